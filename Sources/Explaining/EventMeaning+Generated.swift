@@ -79,6 +79,10 @@ not: ("that its services came with it", "不能证明其服务数据也一并到
       return EventMeaning(
 ("another node asked this node to remove the client", "对等节点通知本节点移除该客户端"),
 not: ("that the client is dead: its responsible node may have changed", "不能证明客户端已下线：可能只是责任节点变化"))
+    case .clientProxied:
+      return EventMeaning(
+("this connection belongs to a client at another address than the one in its id", "该连接所属客户端的地址与连接 ID 中的地址不同"),
+not: ("the address that the client registers; it can set another one", "不能证明客户端注册的地址；它可以另行指定"))
     case .removeUnknownClient:
       return EventMeaning(
 ("this node was asked to remove an instance of a client that it does not know", "本节点被要求删除一个未知客户端的实例"),

@@ -11,12 +11,12 @@ final class Analyzer {
   private(set) var nodeNames: [String]
   /// Events collected for the `trace` command: exact matches first, then substring matches as a fallback.
   private(set) var traces: [TraceEventCollector] = []
-  /// Selects the traced instances for the visibility history, and caches the result for each name.
+  /// Selects the traced instances for the archive, and caches the result for each name.
   private var traceFilter = TraceSubjectFilter([])
   /// The visibility of removed and traced instances on each node over time.
-  private var visibility = VisibilityHistory()
-  /// The number of operation results already added to the visibility history.
-  private var shown = 0
+  private var archive = HistoryArchive()
+  /// The number of operation results already added to the archive.
+  private var archivedCount = 0
   /// Receives every event for the `events` command.
   ///
   /// When it is set, events bypass the cluster state and the rules.
@@ -186,7 +186,7 @@ final class Analyzer {
       let zone = Int(timeline.zones(of: event.node).last?.minutes ?? 0)
       for traceIndex in traces.indices {
         if let service = traces[traceIndex].observe(event, zoneMinutes: zone, clusterState.names) {
-          visibility.follow(service)
+          archive.follow(service)
         }
       }
     }
@@ -242,7 +242,7 @@ final class Analyzer {
     }
     for node in clusterState.servers { updateClock(of: node) }
     detectors.advance(to: second, clusterState)
-    updateVisibility(at: second)
+    updateArchive(at: second)
     clusterState.advance(to: second)
   }
 
@@ -252,30 +252,28 @@ final class Analyzer {
     traceFilter = TraceSubjectFilter(logs)
   }
 
-  /// Updates the visibility history before the cluster state expires the data.
-  private func updateVisibility(at second: Instant) {
+  /// Updates the archive before the cluster state expires the data.
+  private func updateArchive(at second: Instant) {
     let operationResults = detectors.operations.results
-    if shown < operationResults.count {
-      visibility.record(
-        operationResults[shown...].lazy.map { ($0.operation, $0.effects) }, at: second, clusterState
+    if archivedCount < operationResults.count {
+      archive.record(
+        operationResults[archivedCount...].lazy.map { ($0.operation, $0.effects) }, at: second,
+        clusterState
       )
-      shown = operationResults.count
+      archivedCount = operationResults.count
     }
-    visibility.advance(to: second, clusterState, &traceFilter)
+    archive.advance(to: second, clusterState, &traceFilter)
   }
 
-  /// Returns the visibility history, including the results of operations that are still pending.
-  func visibilityStrips(_ pending: [OperationResult], calls: [FailedCalls]) -> (
-    strips: [VisibilityHistory.InstanceHistory], leftOut: Int
-  ) {
-    var visibilityHistory = visibility
-    let remaining = detectors.operations.results[shown...] + pending
-    visibilityHistory.record(
-      remaining.lazy.map { ($0.operation, $0.effects) }, at: nil, clusterState)
-    var traceFilters = traceFilter
-    visibilityHistory.track(
-      calls.map { ($0.consumer, $0.service, $0.instance) }, clusterState, &traceFilters)
-    return (visibilityHistory.finish(clusterState, &traceFilters), visibilityHistory.leftOut)
+  /// Returns the archive of histories, with the instances of the operations that are still pending.
+  func finishedArchive(_ pending: [OperationResult], calls: [FailedCalls]) -> HistoryArchive {
+    var finished = archive
+    let remaining = detectors.operations.results[archivedCount...] + pending
+    finished.record(remaining.lazy.map { ($0.operation, $0.effects) }, at: nil, clusterState)
+    var traceFilter = traceFilter
+    finished.finish(
+      calls: calls.map { ($0.consumer, $0.service, $0.instance) }, clusterState, &traceFilter)
+    return finished
   }
 
   /// Passes the remaining events to the cluster state and the rules, and evaluates everything still pending.

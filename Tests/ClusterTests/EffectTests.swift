@@ -307,9 +307,8 @@ struct EffectTests {
     scene.push(1, "orders", 1, of: 1, at: 35)
     scene.push(2, "orders", 0, of: 0, at: 35)
     scene.push(3, "orders", 0, of: 1, at: 35)
-    #expect(
-      Self.words(try Self.effects(scene, to: 60))
-        == ["unchanged already", "unchanged absent", "not-applied still-shown"])
+    let words = Self.words(try Self.effects(scene, to: 60))
+    #expect(words == ["unchanged already", "unchanged absent", "not-applied still-shown"])
   }
 
   @Test("An online without a later list cannot be evaluated")

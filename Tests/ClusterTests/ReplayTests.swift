@@ -211,6 +211,7 @@ struct ReplayTests {
   @Test("An unexplained change is attributed to the only possible instance")
   func onlyOne() {
     var scene = Scenario()
+    scene.hasAccessLogs = true
     scene.change(1, "orders", Self.clientA, at: 1)
     scene.push(1, "orders", 1, of: 1, at: 1.6)
     scene.push(1, "orders", 0, of: 1, at: 10)

@@ -140,6 +140,7 @@ struct UnidentifiedWriteTests {
   @Test("A list that changed before the write is not attributed to it")
   func before() {
     var scene = Self.scene([Self.own])
+    scene.hasAccessLogs = true
     scene.pushAll("orders", 0, of: 1, at: 28)
     scene.hiddenPut(1, at: 30.2, took: 40)
     #expect(scene.play(to: 45).operations.all.first?.kind == .write)

@@ -38,7 +38,7 @@ struct InstanceUpdateTests {
     #expect(verdicts.operationResults.map(\.operation.kind) == [.offline, .online])
     #expect(verdicts.findings(.undoneByPeer).isEmpty)
     let open = UnresolvedIssues.of(
-      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), verdicts.standing,
+      UnfinishedRequests(verdicts.operationResults, verdicts.clusterState), verdicts.standing,
       verdicts.clusterState)
     let one = try #require(open.first)
     #expect(open.count == 1 && one.reason == .updated && !one.isCertain)
@@ -90,7 +90,7 @@ struct InstanceUpdateTests {
     #expect(verdicts.findings.map(\.grade) == ["warning proved persistent"])
     #expect(verdicts.operationResults[0].effects.map(\.reason) == [.otherKind, .otherKind])
     let open = UnresolvedIssues.of(
-      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), verdicts.standing,
+      UnfinishedRequests(verdicts.operationResults, verdicts.clusterState), verdicts.standing,
       verdicts.clusterState)
     #expect(open.map(\.reason) == [.otherKind] && open[0].isCertain)
     // After a restart no line says that it is still there.
@@ -101,13 +101,13 @@ struct InstanceUpdateTests {
     }
     let later = scene.judged(to: 2_000)
     let left = UnresolvedIssues.of(
-      LastRequestAudit(later.operationResults, later.clusterState), later.standing,
+      UnfinishedRequests(later.operationResults, later.clusterState), later.standing,
       later.clusterState)
     #expect(left.map(\.isCertain) == [false])
     // The lists rebuilt after the restart hold only another instance.
     for node in 1...2 { scene.datum(node, .datumAdded, "orders", "10.0.1.99:8080", at: 1_020) }
     let listed = scene.judged(to: 2_000)
-    let requests = LastRequestAudit(listed.operationResults, listed.clusterState)
+    let requests = UnfinishedRequests(listed.operationResults, listed.clusterState)
     #expect(requests.open.isEmpty)
     #expect(requests.findings(of: listed.operationResults[0]).map(\.healed) == [true])
   }

@@ -30,7 +30,7 @@ struct LagTests {
 
   private func tasks(_ scene: Scenario, at end: Double) -> [String] {
     let verdicts = scene.judged(to: end)
-    return LastRequestAudit(verdicts.operationResults, verdicts.clusterState).open.map {
+    return UnfinishedRequests(verdicts.operationResults, verdicts.clusterState).open.map {
       "\($0.reason.rawValue) \($0.nodes.map(\.rawValue)) \($0.isCertain ? "certain" : "possible")"
     }
   }

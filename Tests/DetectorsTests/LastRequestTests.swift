@@ -20,7 +20,7 @@ struct LastRequestTests {
 
   private func open(_ scene: Scenario, to end: Double = 120) -> [UnresolvedIssue] {
     let verdicts = scene.judged(to: end)
-    return LastRequestAudit(verdicts.operationResults, verdicts.clusterState).open
+    return UnfinishedRequests(verdicts.operationResults, verdicts.clusterState).open
   }
 
   /// Somebody opens the page of `orders` on node 1 and clicks, and the click fails.
@@ -103,9 +103,9 @@ struct LastRequestTests {
     scene.put(3, "orders", Self.a, enabled: false, at: 70.3)
     scene.push(3, "orders", 0, of: 1, at: 75)
     let verdicts = scene.judged(to: 120)
-    let requests = LastRequestAudit(verdicts.operationResults, verdicts.clusterState)
+    let requests = UnfinishedRequests(verdicts.operationResults, verdicts.clusterState)
     let first = try #require(verdicts.operationResults.first)
-    #expect(first.findings.contains { $0.healed == false })
+    #expect(first.findings.contains { $0.rule == .syncMissing })
     #expect(requests.open.isEmpty && !requests.findings(of: first).contains { $0.healed == false })
   }
 

@@ -28,7 +28,7 @@ struct LateWriteTests {
     #expect(verdicts.findings.map(\.rule) == [.operationFailed])
     #expect(
       UnresolvedIssues.of(
-        LastRequestAudit(verdicts.operationResults, verdicts.clusterState), [],
+        UnfinishedRequests(verdicts.operationResults, verdicts.clusterState), [],
         verdicts.clusterState
       ).isEmpty)
   }
@@ -40,7 +40,8 @@ struct LateWriteTests {
     let verdicts = scene.judged(to: 150)
     #expect(verdicts.findings(.operationFailed).map(\.grade) == ["warning proved 5xx"])
     let open = UnresolvedIssues.of(
-      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), [], verdicts.clusterState)
+      UnfinishedRequests(verdicts.operationResults, verdicts.clusterState), [],
+      verdicts.clusterState)
     #expect(open.map(\.reason) == [.failed])
   }
 

@@ -68,13 +68,15 @@ struct MemberRuleTests {
     #expect(found.map(\.detail) == [Scenario.address(6)])
   }
 
-  @Test("In a log that begins with a loss and shows no start, the loss counts if it stays")
+  @Test("In a log that begins with a loss and shows no start, the loss counts")
   func beginning() {
     var scene = Scenario(nodes: 1)
     scene.isTicking = false
     scene.list(1, [1, 2], from: [1, 2, 3], at: 1)
     #expect(scene.judged(to: 5).findings(.memberFlapping).map(\.detail) == [Scenario.address(3)])
     scene.list(1, [1, 2, 3], from: [1, 2], at: 9)
+    #expect(scene.judged(to: 15).findings(.memberFlapping).map(\.healed) == [true])
+    scene.life(1, .nodeStarted, at: 12)
     #expect(scene.judged(to: 15).findings(.memberFlapping).isEmpty)
   }
 

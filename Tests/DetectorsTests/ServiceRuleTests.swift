@@ -26,7 +26,7 @@ struct ServiceRuleTests {
     let one = try #require(found.first)
     #expect(one.began == Scenario.at(100) && one.healed == false && one.detail == Self.a)
     let open = UnresolvedIssues.of(
-      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), verdicts.standing,
+      UnfinishedRequests(verdicts.operationResults, verdicts.clusterState), verdicts.standing,
       verdicts.clusterState)
     #expect(open.map(\.reason) == [.vanished] && open.first?.since == Scenario.at(100))
   }

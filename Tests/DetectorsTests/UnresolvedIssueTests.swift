@@ -9,7 +9,7 @@ struct UnresolvedIssueTests {
 
   private func open(_ verdicts: ScenarioResults) -> [UnresolvedIssue] {
     UnresolvedIssues.of(
-      LastRequestAudit(verdicts.operationResults, verdicts.clusterState), verdicts.standing,
+      UnfinishedRequests(verdicts.operationResults, verdicts.clusterState), verdicts.standing,
       verdicts.clusterState)
   }
 

@@ -11,6 +11,13 @@ delete-had-no-effect:
       advice:
         - en: 'Take it offline instead (the console''s Offline button, or PUT with enabled=false), or stop the client.'
           zh: '请改为下线（控制台的“下线”按钮，或 PUT enabled=false），或停止该客户端。'
+    # The logs begin after the instance would have registered.
+    unseen:
+      title: main
+      text:
+        en: '{node} returned 200 for an HTTP DELETE of {subject}, but logged that it has no HTTP client at that address. If a gRPC client publishes the instance, it is still listed. Its registration would be older than these logs.'
+        zh: '{node} 对 {subject} 的 HTTP DELETE 返回 200，但记录了该地址没有 HTTP 客户端。若该实例由 gRPC 客户端发布，它仍在列表中；其注册早于这些日志。'
+      advice: main
   false-positives:
     - en: 'The lines of a gRPC client do not name its port. If one IP has several instances, there may have been nothing to delete.'
       zh: 'gRPC 客户端的日志不含端口。若同一 IP 上有多个实例，可能只是没有可删除的实例。'

@@ -41,6 +41,15 @@ sync-missing:
       advice:
         - en: 'Raft sends this change: check port 7848 between the nodes. Repeat the operation. If {to} still does not show it, restart that node.'
           zh: '该变更由 Raft 传播：请检查节点之间的 7848 端口。重新执行该操作；若 {to} 仍然落后，请重启该节点。'
+    # A deregistration over a second connection.
+    reconnect:
+      title: {en: '{to} kept listing {subject} after it had deregistered', zh: '{subject} 注销后，{to} 仍列出它'}
+      text:
+        en: 'The provider had reconnected when a node failed. {to} kept its earlier connection, so the deregistration removed only one of two copies, and the list did not get shorter.'
+        zh: '提供者在某节点故障时重连过。{to} 保留了其旧连接，因此注销只删除了两份副本中的一份，列表没有变短。'
+      advice:
+        - en: 'Pause deployments for three minutes after a node has crashed, or take each instance offline before you stop it.'
+          zh: '节点崩溃后请暂停发布三分钟，或在停止每个实例之前先将其下线。'
   false-positives:
     - en: 'naming-server.log loses lines under load: the change may have arrived, and only its line is missing (log-loss).'
       zh: '大量事件同时发生时 naming-server.log 会丢失记录：变更可能已经到达，只是缺少对应的日志（log-loss）。'

@@ -133,6 +133,9 @@ OperationEffect.Reason:
 # Why it is not known what a node showed.
 WordingDoubt:
   sharedAddress: {en: 'several instances share that address, and no line names the port of the one that is shown', zh: '多个实例共用该地址，日志中没有说明显示的是哪个端口'}
+  notNamed: {en: 'no line of the node names the instance', zh: '该节点的日志没有提及该实例'}
+  onlySizes: {en: 'an instance changed, and the node logs only the size of the list', zh: '有实例发生变化，而该节点只记录列表的大小'}
+  heldTwice: {en: 'the node may still hold an earlier connection of the provider', zh: '该节点可能仍保留着提供者的旧连接'}
   wasDown: {en: 'the node was not running', zh: '该节点没有运行'}
   stoodStill: {en: 'the node was paused', zh: '该节点停顿'}
 
@@ -148,8 +151,29 @@ WordingListing:
     en: '{node} is not connected, so its newest lines are missing.'
     zh: '{node} 未连接，缺少它最新的日志。'
   noNamingLog:
-    en: 'The logs of {node} do not show whether it has the instance. Add its naming-server.log, back to the registration.'
-    zh: '{node} 的日志未显示它是否持有该实例。请补充其 naming-server.log，须包含实例注册的时间。'
+    en: 'The logs of {node} do not show whether it has the instance. Add its naming-server.log.'
+    zh: '{node} 的日志未显示它是否持有该实例。请补充其 naming-server.log。'
+  paused:
+    en: '{node} has been paused since {time}.'
+    zh: '{node} 自 {time} 起停顿。'
+  beforeLogs:
+    en: 'The instance may have registered before the logs of {node} begin, and no line shows it since. The instance list of {node} would.'
+    zh: '该实例可能在 {node} 的日志开始之前就已注册，此后没有日志提及它。{node} 的实例列表可以显示其状态。'
+  noList:
+    en: '{node} holds the instance, but has pushed no list that shows whether it is offline. The instance list of {node} would.'
+    zh: '{node} 持有该实例，但未推送过能显示其是否下线的列表。{node} 的实例列表可以显示其状态。'
+  noEarlierList:
+    en: 'The list of {node} leaves out one instance, but no earlier list shows that the request caused that. Send the offline as a PATCH, which Nacos refuses for an unknown instance.'
+    zh: '{node} 的列表少了一个实例，但没有更早的列表能证明这是该请求所致。请用 PATCH 发送下线请求：实例不存在时 Nacos 会拒绝它。'
+  unnamedDeparture:
+    en: 'An instance of the service left at {time}, and no line shows whether it was this one. The instance list of {node} would.'
+    zh: '该服务有实例在 {time} 离开，但日志未显示是否就是它。{node} 的实例列表可以显示其状态。'
+  changeNotLogged:
+    en: 'The naming-server.log of {node} ends before it would show the request of {time}.'
+    zh: '{node} 的 naming-server.log 在能显示 {time} 的请求之前就已结束。'
+  heldTwice:
+    en: 'The provider reconnected when a node failed. {node} can keep its earlier connection, and with it the instance, for three minutes.'
+    zh: '提供者在某节点故障时重连过。{node} 可能将其旧连接连同该实例保留三分钟。'
   logHole:
     en: 'The logs of {node} have a gap from {time}, in which the instance changed on other nodes.'
     zh: '{node} 的日志自 {time} 起有缺口，其间该实例在其他节点上发生了变化。'

@@ -277,7 +277,7 @@ options:
         zh: '只看某个服务、IP、ip:port、应用或客户端 id；analyze 也可写节点，events 也可写某一分钟'
     service:
       takes: {text: 'NAME'}
-      commands: [status]
+      commands: [analyze, status]
       says: {en: 'only the instances of this service: NAME or GROUP@@NAME', zh: '只看该服务的实例：NAME 或 GROUP@@NAME'}
     all:
       commands: [status]

@@ -246,6 +246,19 @@ removalNotApplied:
     en: '{subject} is still online on {nodes}, which {nodes|has|have} not applied its removal.'
     zh: '{subject} 在 {nodes} 上仍在线：注销尚未在那里生效。'
   advice: offlineNotApplied
+heldTwice:
+  text:
+    en: '{subject} has deregistered, but is still online on {nodes}: it had reconnected when a node failed, and its earlier connection is still held.'
+    zh: '{subject} 已注销，但在 {nodes} 上仍在线：它在某节点故障时重连过，其旧连接仍被保留。'
+  advice:
+    - en: 'Calls to it fail if it has stopped. Nacos drops the connection about three minutes after it got it; until then, take the instance offline.'
+      zh: '若它已停止，对它的调用会失败。Nacos 约三分钟后丢弃该连接；在此之前请将该实例下线。'
+nothingRemoved:
+  text:
+    en: '{subject} may still be online: {node} returned 200 for the removal, but removed nothing. An HTTP DELETE cannot remove the instance of a gRPC client.'
+    zh: '{subject} 可能仍在线：经 {node} 的删除返回 200，但没有删除任何实例。HTTP DELETE 无法删除 gRPC 客户端的实例。'
+  advice:
+    - {en: 'If the console lists it, take it offline there, or stop its client.', zh: '若控制台仍列出它，请在控制台将其下线，或停掉它的客户端。'}
 changeNotSeen:
   text:
     en: '{subject} may still be online on {nodes}: the request to {node} succeeded, but the logs of {nodes} do not show the change.'
@@ -259,8 +272,8 @@ clickNotApplied:
   advice: offlineNotApplied
 clickNotSeen:
   text:
-    en: 'An instance of {service} was taken offline through {node}, but the logs of {nodes} do not show the change.'
-    zh: '{service} 的一个实例经 {node} 下线，但 {nodes} 的日志中没有该变更。'
+    en: 'An instance of {service} was taken offline, but the logs of {nodes} do not show the change.'
+    zh: '{service} 的一个实例已下线，但 {nodes} 的日志中没有该变更。'
   advice: changeNotSeen
 updated:
   text:

@@ -55,6 +55,9 @@ switch-changed:
 client-connect:
   proves: {en: 'this node knows this client from now on', zh: '从此刻起本节点知道该客户端'}
   not: {en: 'what the client publishes; a registration over gRPC is not logged here', zh: '不能证明它发布了什么；gRPC 连接的注册不在此处记录'}
+client-proxied:
+  proves: {en: 'this connection belongs to a client at another address than the one in its id', zh: '该连接所属客户端的地址与连接 ID 中的地址不同'}
+  not: {en: 'the address that the client registers; it can set another one', zh: '不能证明客户端注册的地址；它可以另行指定'}
 client-disconnect:
   proves: {en: 'this node removed the client and everything that the client published here', zh: '本节点移除了该客户端及其在此发布的全部内容'}
   not: {en: 'why: the client closed the connection, timed out, or moved to another node', zh: '不能证明原因：客户端关闭、超时，或被其他节点接管'}

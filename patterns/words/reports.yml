@@ -112,6 +112,12 @@ WordingRemoval:
 
 # The short answer.
 WordingAnswer:
+  keptMany:
+    en: '{nodes} kept listing {count} {count|instance|instances} after {count|its|their} offline or removal: {listings}.'
+    zh: '{nodes} 在下线或注销之后仍列出了 {count} 个实例：{listings}。'
+  alsoInServices: {en: 'The same happened to {count} more instances of {names}.', zh: '{names} 的另外 {count} 个实例也是如此。'}
+  keptFor: {en: '{what} for {time}', zh: '{what} 持续 {time}'}
+  keptSoFar: {en: '{what} for {time} so far', zh: '{what} 至今已 {time}'}
   nodes: {en: '{count} {count|node|nodes} of Nacos', zh: '{count} 个节点，Nacos'}
   pasted: {en: 'Lines without a time', zh: '未带时间的日志'}
   applications: {en: 'and {count} {count|client|clients}', zh: '，另有 {count} 个客户端'}
@@ -331,6 +337,8 @@ WordingSummary:
 WordingDone:
   offline: {en: '{what} was taken offline through {node}', zh: '{what} 经 {node} 下线'}
   oneOffline: {en: 'An instance of {what} was taken offline through {node}', zh: '{what} 的一个实例经 {node} 下线'}
+  unloggedOffline: {en: '{what} was taken offline (no log has the request)', zh: '{what} 已下线（日志中没有该请求）'}
+  oneUnloggedOffline: {en: 'An instance of {what} was taken offline (no log has the request)', zh: '{what} 的一个实例已下线（日志中没有该请求）'}
   online: {en: '{what} was put online through {node}', zh: '{what} 经 {node} 上线'}
   delete: {en: '{what} was deleted through {node}', zh: '{what} 经 {node} 删除'}
   removed: {en: '{what} was deregistered or deleted through {node}', zh: '{what} 经 {node} 注销或删除'}
@@ -755,6 +763,7 @@ Operation.RequestChannel:
   openapi: {en: 'open API', zh: 'Open API'}
   client: {en: 'client', zh: '客户端'}
   grpc: {en: 'gRPC', zh: 'gRPC'}
+  unlogged: {en: 'not logged', zh: '未记录'}
   server: {en: 'server', zh: '服务端'}
 
 # What a zone was learned from.

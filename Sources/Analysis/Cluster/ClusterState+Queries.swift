@@ -174,7 +174,8 @@ extension ClusterState {
         continue
       }
       guard !replay.holdsUnloggedClients else { continue }
-      let clients = replay.state.clients.keys.map(ServiceMember.client)
+      let clients = replay.state.clients.keys.filter { !names.isStandIn($0) }.map(
+        ServiceMember.client)
       held.append((node, Set(clients + replay.state.instances.keys.map(ServiceMember.instance))))
     }
     let all = held.reduce(into: Set<ServiceMember>()) { $0.formUnion($1.has) }

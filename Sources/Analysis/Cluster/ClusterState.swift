@@ -33,12 +33,12 @@ package final class ClusterState {
   /// Upper limit for the logged delay of a push, in ms; larger values are clamped.
   private static let longestPush: Int64 = 3_600_000
 
-  private(set) var views = ServiceViews()
+  var views = ServiceViews()
   /// Index in `views`, by service id × (nodes + 1) + node id; -1 when there is none.
   private(set) var viewIndex: [Int32] = []
   /// For each service, the indices in `views` of every node's view of it.
   private(set) var viewsOfService: [ServiceID: [Int32]] = [:]
-  private(set) var servicesByClient: [ServicesByClient]
+  var servicesByClient: [ServicesByClient]
   /// Recent HTTP registrations.
   package private(set) var posts = RecentRegistrations()
   /// The instances for which the most recent request was a registration.
@@ -51,6 +51,7 @@ package final class ClusterState {
   package internal(set) var recent = RecentEvents()
   package private(set) var connectivity = Connectivity()
   private(set) var marks = InstanceMarks()
+  var prior = PriorRegistrations()
   package private(set) var requestSettings = RequestSettings()
   /// Instances whose `ip:port` was logged, by service.
   ///
@@ -172,22 +173,22 @@ package final class ClusterState {
       }
       if servicesByClient[node].add(event.client, event.service) {
         recordObservation(&event, .add, service: event.service)
+        learnFromRegistration(&event)
       } else if nodes[node].isNative(event.client) {
         recent.republished[ClusterState.key(event.client, event.service)] = event.at
       }
     case .clientRemove:
+      let isDeregistration = learnFromRemoval(&event)
       if servicesByClient[node].remove(event.client, event.service) {
         recordObservation(&event, .remove, service: event.service)
       } else if servicesByClient[node].isNew(event.client) {
         // Nacos logs a removal only for an instance that it held (`AbstractClient.removeServiceInstance`).
         recordObservation(&event, .remove, service: event.service, marks: .isFromBefore)
       }
-      if names.isConnection(event.client), nodes[node].isNative(event.client),
-        !isOverwritten(event)
-      {
-        grpcRemoval(event)
-      }
+      if isDeregistration { grpcRemoval(event) }
+    case .clientProxied: learnHost(event)
     case .clientDisconnect:
+      learnFromDisconnect(&event)
       for service in servicesByClient[node].removeAll(event.client) {
         recordObservation(&event, .remove, service: service, marks: .byDisconnect)
       }
@@ -216,6 +217,7 @@ package final class ClusterState {
     case .metadataExpired:
       recent.metadataExpiries.append(RecentEvents.LoggedNodeEvent(event))
       marks.recordMetadataExpiry(event)
+      learnFromMetadataExpiry(event)
       requestSettings.expireUpdate(of: event.instance)
       name(event.instance)
     case .verifyInvalid: recent.installed.append(RecentEvents.LoggedNodeEvent(event))
@@ -304,6 +306,7 @@ package final class ClusterState {
     nextSweep = now + 10_000
     posts.expire(before: now - 660_000)
     recent.expire(before: now - 660_000)
+    prior.expire(at: now)
     if listedUntil.values.contains(where: { $0 < now - ClusterState.beatMemory }) {
       listedUntil = listedUntil.filter { $0.value >= now - ClusterState.beatMemory }
     }
@@ -323,7 +326,7 @@ package final class ClusterState {
     recent.republished[ClusterState.key(client, service)]
   }
 
-  private func recordObservation(
+  func recordObservation(
     _ event: inout Event, _ kind: ServiceObservation.Kind, service: ServiceID,
     marks: ServiceViews.ObservationFlags = []
   ) {
@@ -357,7 +360,11 @@ package final class ClusterState {
   }
 
   private func restart(_ event: Event) {
-    guard nodes[Int(event.node.rawValue)].begin(of: event.log) < event.at - 5_000 else { return }
+    let node = Int(event.node.rawValue)
+    guard nodes[node].begin(of: event.log) < event.at - 5_000 || nodes[node].hadEarlierProcess
+    else {
+      return
+    }
     servicesByClient[Int(event.node.rawValue)].clear()
     var lent = event
     for index in views.views.indices where views.views[index].node == event.node {
@@ -411,9 +418,12 @@ package final class ClusterState {
     let isNew = event.flags.contains(.forSubscriber)
     if isNew, views.isShorter(event, than: slot), !mayBeHidden(event, at: event.at - lag) { return }
     let marks: ServiceViews.ObservationFlags = isNew ? .forSubscriber : []
-    if views.append(&event, .push, lag: lag, marks: marks, view: slot) {
-      recent.unexplainedLists.append(.init(at: event.at - lag, service: event.service))
+    let before = views.summary(of: slot)
+    var isOdd = views.append(&event, .push, lag: lag, marks: marks, view: slot)
+    if views.newestRow(slot) != before.row, mayRevealPriorState(event, after: before) {
+      isOdd = learnFromList(event, view: slot) || isOdd
     }
+    if isOdd { recent.unexplainedLists.append(.init(at: event.at - lag, service: event.service)) }
     if event.listSize == 0 {
       recent.emptied.append(.init(at: event.at - lag, service: event.service))
     }
@@ -452,6 +462,7 @@ package final class ClusterState {
     let service = names.service(instance)
     named[service, default: []].append(instance)
     namedLately.insert(service)
+    names.trust(host: names.ip(instance))
   }
 
   /// The logged instances of `service` at an IP address.
@@ -470,7 +481,7 @@ package final class ClusterState {
     Int(service.rawValue) * (nodeCount + 1) + node
   }
 
-  private func viewSlot(_ service: ServiceID, _ node: NodeID) -> Int {
+  func viewSlot(_ service: ServiceID, _ node: NodeID) -> Int {
     let key = viewKey(service, onNode: Int(node.rawValue))
     if key >= viewIndex.count {
       viewIndex.append(contentsOf: repeatElement(-1, count: key + 1 - viewIndex.count + 64))

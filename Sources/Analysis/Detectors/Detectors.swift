@@ -37,6 +37,12 @@ package struct Detectors {
   /// The indices in `others` of the detectors that observe applications.
   private let applicationObservers: [Int]
   private let asksGaps: EventKindSet
+  /// The first start of each node whose logs begin with it, which may be recognised only by its last line.
+  private var firstStarts: [NodeID: ClosedRange<Instant>] = [:]
+  /// The rules whose symptoms every start has.
+  private static let startSymptoms: Set<Rule> = [
+    .raftNoLeader, .raftGroupStuck, .raftElections, .memberFlapping, .syncFailed,
+  ]
   /// The detectors that come first, so that a node problem lists sync failures before its other findings.
   private static let first: [any Detector.Type] = [
     SyncRules.self, ClientCopyRules.self, PushRules.self, EmptyListRules.self, LogLossRules.self,
@@ -88,6 +94,9 @@ package struct Detectors {
 
   package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     nodes.observe(event, clusterState)
+    if event.kind == .nodeStarted {
+      firstStarts[event.node] = clusterState.state(of: event.node).firstStart
+    }
     if asksGaps.contains(event.kind) { gaps.observe(event, clusterState) }
     for position in subscribers[event.kind.index] { others[position].observe(event, clusterState) }
   }
@@ -126,6 +135,11 @@ package struct Detectors {
   package func standing(at now: Instant, latest: Instant = .distantPast) -> [Finding] {
     ([gaps, nodes] + others).flatMap {
       $0.findings(at: type(of: $0).observesApplications ? max(now, latest) : now)
+    }.filter { finding in
+      guard Self.startSymptoms.contains(finding.rule),
+        let start = firstStarts[finding.opener?.node ?? .none]
+      else { return true }
+      return finding.ended > start.upperBound
     }
   }
 }

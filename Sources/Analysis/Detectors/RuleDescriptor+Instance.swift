@@ -2,7 +2,8 @@
 extension RuleDescriptor {
   static let deleteHadNoEffect = RuleDescriptor(
     .deleteHadNoEffect, about: .instance, severities: [.warning], detector: OperationRules.self,
-    events: [.deregister, .clientConnect, .clientRemove, .removeUnknownClient])
+    events: [.deregister, .clientConnect, .clientRemove, .removeUnknownClient],
+    variants: [.main, .unseen])
 
   static let expiredWhileBeating = RuleDescriptor(
     .expiredWhileBeating, about: .instance, severities: [.critical], detector: ExpiryRules.self,
@@ -148,7 +149,7 @@ extension RuleDescriptor {
   static let syncMissing = RuleDescriptor(
     .syncMissing, about: .spread, severities: [.critical], detector: OperationRules.self,
     events: [.update, .clientChange, .clientRemove, .checksumRepair, .push], role: .outcome,
-    consequence: .ofNodes, variants: [.distro, .raft])
+    consequence: .ofNodes, variants: [.distro, .raft, .reconnect])
 }
 
 // Rules about the data that nodes and subscribers see.

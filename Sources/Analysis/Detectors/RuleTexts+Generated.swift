@@ -146,6 +146,11 @@ words: [
 title: ("The DELETE of {subject} changed nothing", "对 {subject} 的 DELETE 没有生效"),
 text: ("{node} returned 200 for an HTTP DELETE of {subject}. But a gRPC client at that address publishes the instance, and an HTTP DELETE cannot remove it. (The lines of a gRPC client do not name the port, so the two are matched by address.)", "{node} 对 {subject} 的 HTTP DELETE 返回 200，但该实例由此地址的 gRPC 客户端发布，HTTP DELETE 对其无效。（gRPC 客户端的日志不含端口，因此按地址关联。）"),
 advice: [
+("Take it offline instead (the console's Offline button, or PUT with enabled=false), or stop the client.", "请改为下线（控制台的“下线”按钮，或 PUT enabled=false），或停止该客户端。"),]),
+"unseen": RuleWords(
+title: ("The DELETE of {subject} changed nothing", "对 {subject} 的 DELETE 没有生效"),
+text: ("{node} returned 200 for an HTTP DELETE of {subject}, but logged that it has no HTTP client at that address. If a gRPC client publishes the instance, it is still listed. Its registration would be older than these logs.", "{node} 对 {subject} 的 HTTP DELETE 返回 200，但记录了该地址没有 HTTP 客户端。若该实例由 gRPC 客户端发布，它仍在列表中；其注册早于这些日志。"),
+advice: [
 ("Take it offline instead (the console's Offline button, or PUT with enabled=false), or stop the client.", "请改为下线（控制台的“下线”按钮，或 PUT enabled=false），或停止该客户端。"),]),],
 falsePositives: [
 ("The lines of a gRPC client do not name its port. If one IP has several instances, there may have been nothing to delete.", "gRPC 客户端的日志不含端口。若同一 IP 上有多个实例，可能只是没有可删除的实例。"),],
@@ -1109,7 +1114,12 @@ advice: [
 title: ("The change of {subject} did not reach {to}", "{subject} 的变更没有到达 {to}"),
 text: ("The operation went through {node}, and other nodes show it. The later logs of {to} do not show the change.", "操作经 {node} 执行，其他节点已经显示，但 {to} 之后的日志中没有该变更。"),
 advice: [
-("Raft sends this change: check port 7848 between the nodes. Repeat the operation. If {to} still does not show it, restart that node.", "该变更由 Raft 传播：请检查节点之间的 7848 端口。重新执行该操作；若 {to} 仍然落后，请重启该节点。"),]),],
+("Raft sends this change: check port 7848 between the nodes. Repeat the operation. If {to} still does not show it, restart that node.", "该变更由 Raft 传播：请检查节点之间的 7848 端口。重新执行该操作；若 {to} 仍然落后，请重启该节点。"),]),
+"reconnect": RuleWords(
+title: ("{to} kept listing {subject} after it had deregistered", "{subject} 注销后，{to} 仍列出它"),
+text: ("The provider had reconnected when a node failed. {to} kept its earlier connection, so the deregistration removed only one of two copies, and the list did not get shorter.", "提供者在某节点故障时重连过。{to} 保留了其旧连接，因此注销只删除了两份副本中的一份，列表没有变短。"),
+advice: [
+("Pause deployments for three minutes after a node has crashed, or take each instance offline before you stop it.", "节点崩溃后请暂停发布三分钟，或在停止每个实例之前先将其下线。"),]),],
 falsePositives: [
 ("naming-server.log loses lines under load: the change may have arrived, and only its line is missing (log-loss).", "大量事件同时发生时 naming-server.log 会丢失记录：变更可能已经到达，只是缺少对应的日志（log-loss）。"),],
 limits: [:],

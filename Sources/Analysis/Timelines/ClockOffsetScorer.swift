@@ -220,7 +220,7 @@ extension EventKind {
     case .distroStart: 4
     case .distroReceive: 5
     case .verifyDiffers, .verifyInvalid, .verifyResent, .checksumRepair, .ownerConflict: 6
-    case .clientConnect, .clientAdd: 7
+    case .clientConnect, .clientProxied, .clientAdd: 7
     case .clientChange, .clientRemove, .autoDelete, .autoDeleteFailed, .unhealthy, .healthy: 8
     case .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled, .datumHealthy,
       .datumUnhealthy, .datumSame, .datumWeight, .datum, .listed, .unlisted, .instanceList:

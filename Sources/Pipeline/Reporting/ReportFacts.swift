@@ -92,7 +92,7 @@ struct ReportFacts {
     let detected = detected ?? analyzer.standing
     if rejected.allowsComparingNodes {
       reportBuilder.statusQuery = plan.status
-      (reportBuilder.strips, reportBuilder.stripsLeftOut) = analyzer.visibilityStrips(
+      reportBuilder.archive = analyzer.finishedArchive(
         pending, calls: detected.compactMap(\.calls))
     } else {
       operationResults = []

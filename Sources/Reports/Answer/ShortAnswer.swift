@@ -38,6 +38,8 @@ struct ShortAnswer {
     var rank: Int64 = 0
     /// Shell commands that fix the problem, one per instance.
     var commands: [String] = []
+    /// True if the entry reports a wrong listing, which `ShortAnswer.wrongListings` names when there is no room for it.
+    var isWrongListing = false
     /// Ids of the log lines that support the entry.
     var evidence: [String] = []
   }
@@ -78,6 +80,8 @@ struct ShortAnswer {
   let standingRisks: RichText
   /// The non-empty parts of the answer, the most important first.
   let parts: [AnswerSection]
+  /// One sentence with all wrong listings, for outputs that omit an entry about one.
+  let wrongListings: RichText
   /// The closing sentence, which says whether the problems have ended.
   let closing: RichText
   /// Notes on input that the verdict does not cover, shown as the last lines.
@@ -106,6 +110,7 @@ struct ShortAnswer {
       AnswerSection(title: .toCheck, entries: toCheck),
       AnswerSection(title: .happened, entries: contents.happened()),
     ].filter { !$0.entries.isEmpty }
+    wrongListings = contents.wrongListings()
     closing = contents.closing(hasTasks: !tasks.isEmpty)
   }
 }

@@ -4,7 +4,7 @@ internal import Analysis
 extension ShortAnswerBuilder {
   /// The entries about past events, in time order.
   func happened() -> [Entry] {
-    let lagged = laggedOperations()
+    let lagged = (entries: wrongListingEntries(), operations: Set(lags))
     let inLead = report.operations.indices.filter { isInLead(report.operations[$0].id) }
     let reported = faults(besides: lagged.operations.union(inLead))
     let context = explaining(besides: reported.operations)
@@ -80,22 +80,10 @@ extension ShortAnswerBuilder {
       + times.joined(separator: words.comma)
   }
 
-  /// The entries for the operations in `longestLags`, and the indices of those operations.
-  private func laggedOperations() -> (entries: [Entry], operations: Set<Int>) {
-    let entries = longestLags.enumerated().compactMap { order, index -> Entry? in
-      guard !isInLead(report.operations[index].id) else { return nil }
-      var entry = entry(report.operations[index], order == 0 ? .outage : .fault)
-      // It names its cause, so it can stand in for the entry of that node problem.
-      if order == 0 { entry?.rank = 1 }
-      return entry
-    }
-    return (entries, Set(longestLags))
-  }
-
   /// True if the finding only reports a lag that the answer's sentence about its operation already describes.
   private func repeatsLag(_ finding: Report.Finding) -> Bool {
     [Rule.syncDelay, .syncMissing, .splitView].contains(Rule(rawValue: finding.rule))
-      && sections.index.operation(of: finding).map(longestLags.contains) == true
+      && sections.index.operation(of: finding).map { report.operations[$0].hasLag } == true
   }
 
   /// Entries for faults that have ended, one per kind, each preceded by the operation that caused it.

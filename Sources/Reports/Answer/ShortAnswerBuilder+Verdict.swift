@@ -77,7 +77,7 @@ extension ShortAnswerBuilder {
       let areNodesWell =
         report.includesNodeProblems && !report.hasOnlyRequests
         && problems.allSatisfy { $0.isAboutInstance || isApplicationNotice($0) }
-        && longestLags.isEmpty && problems.allSatisfy { $0.calls == nil }
+        && lags.isEmpty && problems.allSatisfy { $0.calls == nil }
       return areNodesWell ? words(WordingAnswer.noTrouble) : RichText()
     }
     // Ongoing problems are listed as tasks instead.

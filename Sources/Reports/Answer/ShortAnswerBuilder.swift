@@ -8,9 +8,8 @@ struct ShortAnswerBuilder {
   let lead: AnswerLead?
   /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
   let standaloneFindings: [Report.Finding]
-  /// Indices of the few operations with the longest lag (a node kept listing the instance afterwards), the longest
-  /// first.
-  let longestLags: [Int]
+  /// Indices of the operations after which a node kept listing the instance, the longest lag first.
+  let lags: [Int]
   var report: Report { sections.report }
   var words: Localizer { sections.words }
   var clock: NodeTimeFormatter { sections.clock }
@@ -25,7 +24,7 @@ struct ShortAnswerBuilder {
     let lags = sections.report.operations.enumerated().compactMap { index, operation in
       operation.effects.compactMap(\.lag?.milliseconds).max().map { (-$0, index) }
     }
-    longestLags = lags.sorted(by: <).prefix(Self.maxNames).map(\.1)
+    self.lags = lags.sorted(by: <).map(\.1)
   }
 
   /// The summary of the logs, such as `3 nodes of Nacos 2.1.1 · 2026-11-23 07:11 – 07:15 (+08:00)`.
@@ -123,10 +122,16 @@ struct ShortAnswerBuilder {
     guard let first = alike.first else { return nil }
     var says = sections.asSentence(sections.localized(first.text))
     // The text for a console action already names all candidate instances.
-    let others = first.isUnnamed ? [] : alike.dropFirst().compactMap { sections.name($0.subject) }
-    if !others.isEmpty {
-      let names = sections.abbreviatedList(
-        others, ShortAnswerBuilder.maxNames, separator: words.listComma)
+    let subjects = first.isUnnamed ? [] : alike.dropFirst().map(\.subject.short)
+    let others = subjects.compactMap(sections.name)
+    if others.count > Self.maxNames, first.operation != nil {
+      let services = subjects.map(\.serviceOnly).distinct.map(sections.subject)
+      let names = sections.abbreviatedList(services, Self.maxServices, separator: words.listComma)
+      says +=
+        words.gap
+        + words(WordingAnswer.alsoInServices, ["count": "\(others.count)", "names": names])
+    } else if !others.isEmpty {
+      let names = sections.abbreviatedList(others, Self.maxNames, separator: words.listComma)
       says += words.gap + words(WordingAnswer.alsoTrue, ["names": names])
     }
     if isExplainedByLead(first) {

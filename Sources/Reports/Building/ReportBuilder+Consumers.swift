@@ -17,11 +17,11 @@ extension ReportBuilder {
   /// The consumers of each instance, the most affected first; cites the list changes of those that the JSON lists.
   /// - Complexity: O(n log n) in the periods of the instances' services
   mutating func consumerRecords(
-    of instances: [VisibilityHistory.TrackedInstance], _ calls: [FailedCalls]
-  ) -> [VisibilityHistory.TrackedInstance: [ConsumerRecord]] {
+    of instances: [InstanceKey], _ calls: [FailedCalls]
+  ) -> [InstanceKey: [ConsumerRecord]] {
     let names = clusterState.names
     let callsByService = Dictionary(grouping: calls.filter { !$0.instance.isNone }, by: \.service)
-    var result: [VisibilityHistory.TrackedInstance: [ConsumerRecord]] = [:]
+    var result: [InstanceKey: [ConsumerRecord]] = [:]
     for group in instances.grouped(by: \.service) {
       let service = group[0].service
       var byAddress: [AddressID: [NodeID: ConsumerRecord]] = [:]

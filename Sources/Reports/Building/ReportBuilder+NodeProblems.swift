@@ -5,9 +5,8 @@ extension ReportBuilder {
   /// The node problems in the requested time range, each with the reported findings that it caused.
   ///
   /// Problems are derived from all node and link findings, including those that filters exclude.
-  func nodeProblems(_ standing: [Finding], _ reportedFindings: [Finding]) -> [NodeProblem] {
-    var all = NodeProblemFinder.of(standing, at: clusterState.now, clusterState)
-      .filter { isInSpan($0.began, $0.ended) }
+  func nodeProblems(_ problems: [NodeProblem], _ reportedFindings: [Finding]) -> [NodeProblem] {
+    var all = problems.filter { isInSpan($0.began, $0.ended) }
     for (place, finding) in reportedFindings.enumerated() {
       if let cause = NodeProblemFinder.cause(of: finding, among: all) {
         all[cause].findings.append(place)

@@ -26,7 +26,7 @@ extension ReportBuilder {
       subject.cluster = names.cluster(instance)
     }
     if !client.isNone {
-      subject.client = names.text(client)
+      if !names.isStandIn(client) { subject.client = names.text(client) }
       if instance.isNone {
         let ip = names.text(names.ip(client))
         if !ip.isEmpty { subject.ip = ip }
@@ -42,7 +42,7 @@ extension ReportBuilder {
     var words: [String] = []
     if let ip = subject.ip {
       words.append(subject.port.map { "\(ip):\($0)" } ?? ip)
-    } else if let client = subject.client {
+    } else if let client = subject.client, subject.service == nil {
       words.append(client)
     }
     if let service = subject.service {
@@ -67,14 +67,17 @@ extension ReportBuilder {
         subject: subject(one.service, one.instance, client, persistent: false),
         verdict: one.certainty, evidence: evidence.ids(one.evidence))
     }
+    let isLogged = operation.via != .unlogged
     return Report.Operation(
       id: id, kind: operation.kind.rawValue, subject: subject(Finding.Subject(operation)),
-      identified: operation.identified, requestedAt: operation.requested.map(moment),
+      identified: operation.identified,
+      requestedAt: isLogged ? operation.requested.map(moment) : nil,
       // A failed request that was not forwarded has no evidence of being executed.
       executedAt: operation.executed.map(moment)
         ?? (operation.status < 400 ? operation.requested.map(moment) : nil),
       by: operation.remote.isNone ? nil : (clusterState.names.text(operation.remote), agent),
-      via: operation.via.rawValue, status: operation.via == .grpc ? nil : Int(operation.status),
+      via: isLogged ? operation.via.rawValue : nil,
+      status: operation.via == .grpc || !isLogged ? nil : Int(operation.status),
       weight: operation.weight.map { (operation.formerWeight?.value, $0.value) },
       effects: operationResult.effects.map { effect($0, of: operation, problems) },
       differential: convertCauses(operationResult.differential),
@@ -105,7 +108,7 @@ extension ReportBuilder {
       let observed = clusterState.observedTime(of: effect.node, at: clusterState.closing)
       let end = lag.until ?? min(observed, span.to + OperationStore.window)
       let cause = NodeProblemFinder.cause(
-        ofLagOn: effect.node, after: operation, until: end, among: problems)
+        of: lag, on: effect.node, after: operation, until: end, among: problems)
       made.lag = Report.PropagationLag(
         milliseconds: max(0, end - span.to), isOver: lag.until != nil, isCertain: lag.isCertain,
         cause: cause.map { report.nodeProblems[$0].id })

@@ -11,7 +11,7 @@ extension ReportBuilder {
       kind: one.kind.rawValue, reason: one.reason.rawValue, isCertain: one.isCertain,
       subject: subject(one.subject), nodes: nodes(one.nodes), since: one.since.milliseconds,
       evidence: evidence.ids(one.evidence))
-    var words = Wording.words(one)
+    var words = Wording.words(one, hasHost: made.subject.ip != nil || one.asked != .offline)
     var places = placeholders(of: one, made)
     if one.operation >= 0 {
       let operation = clusterState.operations[one.operation]

@@ -23,9 +23,8 @@ package struct ReportBuilder {
   /// Whether to list candidate causes even if none has a verdict of at least `possible`; only the JSON report shows
   /// those.
   package var listsAllCauses = true
-  /// The per-node visibility of removed or offline instances; `stripsLeftOut` counts the omitted instances.
-  package var strips: [VisibilityHistory.InstanceHistory] = []
-  package var stripsLeftOut = 0
+  /// The instances to draw.
+  package var archive = HistoryArchive()
   /// The kinds of the operations that have findings, by their first record.
   private(set) var requestKinds: [RecordRef: Operation.Kind] = [:]
   /// Cache of converted cause lists; most operations have equal lists, which then share memory.
@@ -70,7 +69,7 @@ package struct ReportBuilder {
     var findings: [Finding] = []
     findings.reserveCapacity(operationResults.reduce(standing.count) { $0 + $1.findings.count })
     var listed: [Int] = []
-    let requests = LastRequestAudit(operationResults, clusterState)
+    let requests = UnfinishedRequests(operationResults, clusterState)
     let open = UnresolvedIssues.of(requests, standing, clusterState)
     for operationResult in operationResults where isInSpan(operationResult) {
       let own = requests.findings(of: operationResult).filter(isWanted)
@@ -81,7 +80,8 @@ package struct ReportBuilder {
     }
     findings += standing.lazy.filter(isWanted)
     truncate(&findings, "findings") { ($1.severity, $0.began) < ($0.severity, $1.began) }
-    let disturbances = nodeProblems(standing, findings)
+    let problems = NodeProblemFinder.of(standing, at: clusterState.now, clusterState)
+    let disturbances = nodeProblems(problems, findings)
     let cited = Set(findings.compactMap { $0.opener?.ref })
     for (place, operationResult) in operationResults.enumerated() where isInSpan(operationResult) {
       if isListed(operationResult.operation, cited) {
@@ -99,11 +99,12 @@ package struct ReportBuilder {
     for one in open { evidence.cite(one.evidence) }
     cite(listed, operationResults, findings)
     let calls = findings.compactMap(\.calls)
-    let strips = inSpan(strips, calls)
+    let history = ClusterHistory(clusterState, problems: problems)
+    let strips = inSpan(archive.entries(history), calls)
     for one in strips {
-      for step in one.steps.values.joined() { evidence.cite(step.evidence) }
+      for track in one.tracks { evidence.cite(track.steps.flatMap(\.evidence)) }
     }
-    let consumerRecords = consumerRecords(of: strips.map(\.subject), calls)
+    let consumerRecords = consumerRecords(of: strips.map(\.key), calls)
     for (_, example) in examples.sorted(by: { $0.key < $1.key }) {
       evidence.addExample(example.ref, of: example.node)
     }
@@ -121,18 +122,18 @@ package struct ReportBuilder {
         removed.contains(where: $0.subject.isSame)
       }
     }
-    report.timelines = timelines(strips, operationResults, disturbances)
-    if stripsLeftOut > 0 { report.omittedCounts["timelines"] = stripsLeftOut }
+    report.timelines = timelines(strips, operationResults)
+    if archive.leftOut > 0 { report.omittedCounts["timelines"] = archive.leftOut }
     if clusterState.consumers.omitted > 0 {
       report.omittedCounts["consumerLists"] = clusterState.consumers.omitted
     }
     report.shutdown = clusterState.shutdown?.milliseconds
     report.consumers = consumers(calls)
-    for (index, instance) in strips.map(\.subject).enumerated() {
-      let histories = consumerRecords[instance]?.map { history($0, of: instance.service) }
+    for (index, instance) in strips.map(\.key).enumerated() {
+      let histories = consumerRecords[instance]?.map { self.history($0, of: instance.service) }
       report.timelines[index].consumers = histories ?? []
     }
-    report.status = statusQuery.map { status($0, standing) }
+    report.status = statusQuery.map { status($0, history) }
     report.gaveUpStarting = clusterState.gaveUpStarting
     report.starting = clusterState.primaryNodes.compactMap { node in
       clusterState.state(of: node).unfinishedStart.map {

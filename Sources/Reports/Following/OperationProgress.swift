@@ -20,7 +20,7 @@ struct OperationProgress {
   let isRecent: Bool
 
   /// The longest time that a change takes to reach a healthy node of any version, in ms.
-  static let settlingMs: Int64 = 6_000
+  static let settlingMs = SyncDelays.lagLimit(isV1: true)
 
   /// The progress at the log time `now`; nil for routine operations, and for writes that no line identifies.
   init?(_ operation: Report.Operation, now: Int64?) {

@@ -265,6 +265,18 @@ text: Report.Text(("{subject} is still online on {nodes}, which {nodes|has|have}
 advice: [
 Report.Text(("It may still get calls, so keep it running if you can. Check the connections to {nodes}, then repeat the request through another node.", "它可能仍被调用，请尽量保持其运行。请检查通往 {nodes} 的连接，然后经其他节点重试。")),])
   }
+  static var heldTwice: Self {
+    Self(
+text: Report.Text(("{subject} has deregistered, but is still online on {nodes}: it had reconnected when a node failed, and its earlier connection is still held.", "{subject} 已注销，但在 {nodes} 上仍在线：它在某节点故障时重连过，其旧连接仍被保留。")),
+advice: [
+Report.Text(("Calls to it fail if it has stopped. Nacos drops the connection about three minutes after it got it; until then, take the instance offline.", "若它已停止，对它的调用会失败。Nacos 约三分钟后丢弃该连接；在此之前请将该实例下线。")),])
+  }
+  static var nothingRemoved: Self {
+    Self(
+text: Report.Text(("{subject} may still be online: {node} returned 200 for the removal, but removed nothing. An HTTP DELETE cannot remove the instance of a gRPC client.", "{subject} 可能仍在线：经 {node} 的删除返回 200，但没有删除任何实例。HTTP DELETE 无法删除 gRPC 客户端的实例。")),
+advice: [
+Report.Text(("If the console lists it, take it offline there, or stop its client.", "若控制台仍列出它，请在控制台将其下线，或停掉它的客户端。")),])
+  }
   static var changeNotSeen: Self {
     Self(
 text: Report.Text(("{subject} may still be online on {nodes}: the request to {node} succeeded, but the logs of {nodes} do not show the change.", "{subject} 在 {nodes} 上可能仍在线：经 {node} 的请求已成功，但 {nodes} 的日志中没有该变更。")),
@@ -279,7 +291,7 @@ Report.Text(("It may still get calls, so keep it running if you can. Check the c
   }
   static var clickNotSeen: Self {
     Self(
-text: Report.Text(("An instance of {service} was taken offline through {node}, but the logs of {nodes} do not show the change.", "{service} 的一个实例经 {node} 下线，但 {nodes} 的日志中没有该变更。")),
+text: Report.Text(("An instance of {service} was taken offline, but the logs of {nodes} do not show the change.", "{service} 的一个实例已下线，但 {nodes} 的日志中没有该变更。")),
 advice: [
 Report.Text(("Check it in the console of {nodes} before you stop it.", "停止它之前，请在 {nodes} 的控制台确认。")),])
   }

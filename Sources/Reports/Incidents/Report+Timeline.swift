@@ -1,12 +1,19 @@
-package import Analysis
+internal import Analysis
 
 extension Report {
   /// The visibility of one instance on each node over time.
   package struct Timeline: Sendable, Equatable {
-    package typealias State = VisibilityHistory.State
+    package enum State: String, Sendable {
+      case shown
+      /// Registered, and offline.
+      case offline
+      /// Not registered, as far as the node knows.
+      case gone
+      case unknown
+    }
 
     /// The time that a change usually takes to reach all nodes.
-    static let usualDelayMs: Int64 = 3_000
+    static let usualDelayMs = SyncDelays.usual
 
     /// A period in which an instance's visibility on a node did not change.
     package struct VisibilityPeriod: Sendable, Equatable {
@@ -45,7 +52,17 @@ extension Report {
   }
 }
 
-extension VisibilityHistory.State {
+extension Report.Timeline.State {
+  init(_ state: ListingState) {
+    self =
+      switch state {
+      case .online, .unhealthy: .shown
+      case .offline, .hidden: .offline
+      case .gone: .gone
+      case .unknown: .unknown
+      }
+  }
+
   /// The state's name in the JSON report, where both offline and gone are "hidden".
   package var word: String { self == .offline || self == .gone ? "hidden" : rawValue }
 }
@@ -60,60 +77,6 @@ extension [Report.Timeline.VisibilityPeriod] {
         made.append(one)
       }
     }
-  }
-}
-
-extension Report.Timeline {
-  /// Fills a node's unknown periods with the state that the other nodes agree on, if changes could reach the node.
-  ///
-  /// A node without subscribers pushes no list, so its logs do not show whether an offline arrived. An inferred period
-  /// has no evidence.
-  /// - Parameters:
-  ///   - reason: only periods that are unknown for this reason are filled.
-  ///   - isReached: whether changes reached the named node throughout a time range, in ms since the epoch.
-  /// - Complexity: O(n²) in the periods of one instance
-  package mutating func inferFromOtherNodes(
-    where reason: Report.Text, isReached: (String, Int64, Int64) -> Bool
-  ) {
-    let all = nodes
-    for place in nodes.indices {
-      let others = all.indices.filter { $0 != place }.map { all[$0].periods }
-      nodes[place].periods = all[place].periods.flatMap { one -> [VisibilityPeriod] in
-        guard one.state == .unknown, one.reason == reason else { return [one] }
-        return Report.Timeline.pieces(of: one, others).map { piece in
-          // A node that changes did not reach says nothing about the others.
-          let reached = all.filter { isReached($0.node, piece.from ?? .min, piece.to ?? .max) }
-          guard reached.contains(where: { $0.node == all[place].node }),
-            let state = Report.Timeline.common(reached.map(\.periods), in: piece)
-          else { return piece }
-          return VisibilityPeriod(from: piece.from, to: piece.to, state: state)
-        }
-      }.joined { $0.state == $1.state && $0.reason == $1.reason && $0.evidence == $1.evidence }
-    }
-  }
-
-  /// Splits a period at each state change of another node.
-  private static func pieces(of one: VisibilityPeriod, _ others: [[VisibilityPeriod]])
-    -> [VisibilityPeriod]
-  {
-    let cuts: [Int64?] = Set(others.joined().compactMap(\.from)).filter {
-      $0 > one.from ?? .min && $0 < one.to ?? .max
-    }.sorted()
-    var from = one.from
-    return (cuts + [one.to]).map { to in
-      defer { from = to }
-      var piece = one
-      (piece.from, piece.to) = (from, to)
-      return piece
-    }
-  }
-
-  /// The state that the other nodes agree on throughout `piece`, or nil if they differ or all are unknown.
-  private static func common(_ others: [[VisibilityPeriod]], in piece: VisibilityPeriod) -> State? {
-    let states = others.compactMap { stretches in
-      stretches.first { $0.from ?? .min <= piece.from ?? .min && $0.to ?? .max >= piece.to ?? .max }
-    }.filter { $0.state != .unknown }.map(\.state)
-    return Set(states).count == 1 ? states.first : nil
   }
 }
 

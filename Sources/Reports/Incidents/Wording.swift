@@ -143,12 +143,15 @@ extension Wording {
   }
 
   /// The message templates for an unresolved issue.
-  static func words(_ one: UnresolvedIssue) -> ProblemTexts {
+  static func words(_ one: UnresolvedIssue, hasHost: Bool = true) -> ProblemTexts {
     switch one.reason {
     case .failed where one.asked == .offline && !VersionFact.isGone(one.status): .offlineFailed
     case .failed: VersionFact.isGone(one.status) ? .apiGone : .failed
     case .withoutEffect: one.asked == .offline ? .offlineWithoutEffect : .removalWithoutEffect
-    case .neverArrived where one.asked == .write: one.isCertain ? .clickNotApplied : .clickNotSeen
+    case .heldTwice: .heldTwice
+    case .nothingRemoved: .nothingRemoved
+    case .neverArrived where one.asked == .write || one.subject.instance.isNone && !hasHost:
+      one.isCertain ? .clickNotApplied : .clickNotSeen
     case .neverArrived where !one.isCertain: .changeNotSeen
     case .neverArrived: one.asked == .offline ? .offlineNotApplied : .removalNotApplied
     case .unknown where VersionFact.isGone(one.status): .apiGoneAndUnknown
@@ -169,14 +172,20 @@ extension Wording {
   }
 }
 
-extension VisibilityHistory.UnknownReason {
-  /// Explains why an instance's visibility on a node is unknown.
-  var text: Report.Text {
+extension ListingReason {
+  /// Explains in a chart why an instance's state on a node is unknown.
+  var chartText: Report.Text {
     switch self {
-    case .noLog: OperationEffect.Reason.noLog.text
-    case .noPush: OperationEffect.Reason.noPush.text
-    case .changeNotSeen: OperationEffect.Reason.silent.text
+    case .down: WordingDoubt.wasDown.text
+    case .paused: WordingDoubt.stoodStill.text
     case .sharedAddress: WordingDoubt.sharedAddress.text
+    case .beforeLogs, .neverRegistered: WordingDoubt.notNamed.text
+    case .ambiguousList, .unnamedDeparture, .unidentifiedWrite: WordingDoubt.onlySizes.text
+    case .heldTwice: WordingDoubt.heldTwice.text
+    case .logsEnd, .notConnected, .noNamingLog, .logHole, .changeNotLogged:
+      OperationEffect.Reason.noLog.text
+    case .missedPush: OperationEffect.Reason.silent.text
+    default: OperationEffect.Reason.noPush.text
     }
   }
 }

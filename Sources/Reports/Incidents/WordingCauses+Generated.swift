@@ -99,11 +99,14 @@ extension OperationEffect.Reason: LocalizedMessage {
 }
 
 package enum WordingDoubt: String, CaseIterable, LocalizedMessage {
-  case `sharedAddress`, `wasDown`, `stoodStill`
+  case `sharedAddress`, `notNamed`, `onlySizes`, `heldTwice`, `wasDown`, `stoodStill`
 
   package var text: Report.Text {
     switch self {
     case .`sharedAddress`: return Report.Text(("several instances share that address, and no line names the port of the one that is shown", "多个实例共用该地址，日志中没有说明显示的是哪个端口"))
+    case .`notNamed`: return Report.Text(("no line of the node names the instance", "该节点的日志没有提及该实例"))
+    case .`onlySizes`: return Report.Text(("an instance changed, and the node logs only the size of the list", "有实例发生变化，而该节点只记录列表的大小"))
+    case .`heldTwice`: return Report.Text(("the node may still hold an earlier connection of the provider", "该节点可能仍保留着提供者的旧连接"))
     case .`wasDown`: return Report.Text(("the node was not running", "该节点没有运行"))
     case .`stoodStill`: return Report.Text(("the node was paused", "该节点停顿"))
     }
@@ -111,14 +114,21 @@ package enum WordingDoubt: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingListing: String, CaseIterable, LocalizedMessage {
-  case `down`, `logsEnd`, `notConnected`, `noNamingLog`, `logHole`, `neverRegistered`, `noAccessLog`, `unidentifiedWrite`, `ambiguousList`, `sharedAddress`, `failedWrite`, `offlineMayHaveExpired`, `tooRecent`, `noRaftLog`, `nodeProblem`, `missedPush`, `noLeader`, `notApplied`, `incompleteList`, `disconnected`
+  case `down`, `logsEnd`, `notConnected`, `noNamingLog`, `paused`, `beforeLogs`, `noList`, `noEarlierList`, `unnamedDeparture`, `changeNotLogged`, `heldTwice`, `logHole`, `neverRegistered`, `noAccessLog`, `unidentifiedWrite`, `ambiguousList`, `sharedAddress`, `failedWrite`, `offlineMayHaveExpired`, `tooRecent`, `noRaftLog`, `nodeProblem`, `missedPush`, `noLeader`, `notApplied`, `incompleteList`, `disconnected`
 
   package var text: Report.Text {
     switch self {
     case .`down`: return Report.Text(("{node} has been stopped or starting since {time}.", "{node} 自 {time} 起已停止或仍在启动。"))
     case .`logsEnd`: return Report.Text(("The logs of {node} have no line in the {duration} since {time}: it is down or paused, or they are incomplete or were copied earlier.", "{node} 的日志自 {time} 起已有 {duration} 没有记录：节点已停止或停顿，或日志不全、复制得较早。"))
     case .`notConnected`: return Report.Text(("{node} is not connected, so its newest lines are missing.", "{node} 未连接，缺少它最新的日志。"))
-    case .`noNamingLog`: return Report.Text(("The logs of {node} do not show whether it has the instance. Add its naming-server.log, back to the registration.", "{node} 的日志未显示它是否持有该实例。请补充其 naming-server.log，须包含实例注册的时间。"))
+    case .`noNamingLog`: return Report.Text(("The logs of {node} do not show whether it has the instance. Add its naming-server.log.", "{node} 的日志未显示它是否持有该实例。请补充其 naming-server.log。"))
+    case .`paused`: return Report.Text(("{node} has been paused since {time}.", "{node} 自 {time} 起停顿。"))
+    case .`beforeLogs`: return Report.Text(("The instance may have registered before the logs of {node} begin, and no line shows it since. The instance list of {node} would.", "该实例可能在 {node} 的日志开始之前就已注册，此后没有日志提及它。{node} 的实例列表可以显示其状态。"))
+    case .`noList`: return Report.Text(("{node} holds the instance, but has pushed no list that shows whether it is offline. The instance list of {node} would.", "{node} 持有该实例，但未推送过能显示其是否下线的列表。{node} 的实例列表可以显示其状态。"))
+    case .`noEarlierList`: return Report.Text(("The list of {node} leaves out one instance, but no earlier list shows that the request caused that. Send the offline as a PATCH, which Nacos refuses for an unknown instance.", "{node} 的列表少了一个实例，但没有更早的列表能证明这是该请求所致。请用 PATCH 发送下线请求：实例不存在时 Nacos 会拒绝它。"))
+    case .`unnamedDeparture`: return Report.Text(("An instance of the service left at {time}, and no line shows whether it was this one. The instance list of {node} would.", "该服务有实例在 {time} 离开，但日志未显示是否就是它。{node} 的实例列表可以显示其状态。"))
+    case .`changeNotLogged`: return Report.Text(("The naming-server.log of {node} ends before it would show the request of {time}.", "{node} 的 naming-server.log 在能显示 {time} 的请求之前就已结束。"))
+    case .`heldTwice`: return Report.Text(("The provider reconnected when a node failed. {node} can keep its earlier connection, and with it the instance, for three minutes.", "提供者在某节点故障时重连过。{node} 可能将其旧连接连同该实例保留三分钟。"))
     case .`logHole`: return Report.Text(("The logs of {node} have a gap from {time}, in which the instance changed on other nodes.", "{node} 的日志自 {time} 起有缺口，其间该实例在其他节点上发生了变化。"))
     case .`neverRegistered`: return Report.Text(("No node logged a registration from this address. Check the address, service and namespace; a gRPC client may also connect from another IP.", "没有节点记录过来自该地址的注册。请核对地址、服务名和命名空间；gRPC 客户端也可能从另一个 IP 连接。"))
     case .`noAccessLog`: return Report.Text(("An offline would have left no line in these logs. The access logs of all nodes, or naming-push.log of a node with a subscriber, would show it.", "下线不会在这些日志中留下记录。需要所有节点的访问日志，或某个有订阅者的节点的 naming-push.log。"))

@@ -57,8 +57,8 @@ package enum AnswerJSON {
     let unread =
       (answer.scope + answer.caveats)
       + troubles.map { "\($0.source): \(sections.localized($0.message))" as RichText }
-    // List failures before successes.
-    let happened = entries(.happened).sorted { $0.weight > $1.weight }
+    // Wrong listings come first, and failures before successes.
+    let happened = entries(.happened).sorted(on: { ($0.isWrongListing ? 1 : 0, $0.weight) }, by: >)
     let calls = sections.report.failedCalls.compactMap(\.calls).sorted { $0.count > $1.count }
     let shownCalls = Array(calls.prefix(limits.others)).mappingTexts { $0.clipped(to: limits.text) }
     return JsonWriter.document("nacoscope.answer/1", openDepth: 0) { json in

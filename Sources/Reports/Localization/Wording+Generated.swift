@@ -126,10 +126,14 @@ package enum WordingRemoval: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
-  case `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `stillOnline`, `riskToFix`, `riskToCheck`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `appliedLate`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `keptMany`, `alsoInServices`, `keptFor`, `keptSoFar`, `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `stillOnline`, `riskToFix`, `riskToCheck`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `appliedLate`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
     switch self {
+    case .`keptMany`: return Report.Text(("{nodes} kept listing {count} {count|instance|instances} after {count|its|their} offline or removal: {listings}.", "{nodes} 在下线或注销之后仍列出了 {count} 个实例：{listings}。"))
+    case .`alsoInServices`: return Report.Text(("The same happened to {count} more instances of {names}.", "{names} 的另外 {count} 个实例也是如此。"))
+    case .`keptFor`: return Report.Text(("{what} for {time}", "{what} 持续 {time}"))
+    case .`keptSoFar`: return Report.Text(("{what} for {time} so far", "{what} 至今已 {time}"))
     case .`nodes`: return Report.Text(("{count} {count|node|nodes} of Nacos", "{count} 个节点，Nacos"))
     case .`pasted`: return Report.Text(("Lines without a time", "未带时间的日志"))
     case .`applications`: return Report.Text(("and {count} {count|client|clients}", "，另有 {count} 个客户端"))
@@ -333,12 +337,14 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingDone: String, CaseIterable, LocalizedMessage {
-  case `offline`, `oneOffline`, `online`, `delete`, `removed`, `deregister`, `zeroWeight`, `register`, `expire`
+  case `offline`, `oneOffline`, `unloggedOffline`, `oneUnloggedOffline`, `online`, `delete`, `removed`, `deregister`, `zeroWeight`, `register`, `expire`
 
   package var text: Report.Text {
     switch self {
     case .`offline`: return Report.Text(("{what} was taken offline through {node}", "{what} 经 {node} 下线"))
     case .`oneOffline`: return Report.Text(("An instance of {what} was taken offline through {node}", "{what} 的一个实例经 {node} 下线"))
+    case .`unloggedOffline`: return Report.Text(("{what} was taken offline (no log has the request)", "{what} 已下线（日志中没有该请求）"))
+    case .`oneUnloggedOffline`: return Report.Text(("An instance of {what} was taken offline (no log has the request)", "{what} 的一个实例已下线（日志中没有该请求）"))
     case .`online`: return Report.Text(("{what} was put online through {node}", "{what} 经 {node} 上线"))
     case .`delete`: return Report.Text(("{what} was deleted through {node}", "{what} 经 {node} 删除"))
     case .`removed`: return Report.Text(("{what} was deregistered or deleted through {node}", "{what} 经 {node} 注销或删除"))
@@ -751,6 +757,7 @@ extension Operation.RequestChannel: LocalizedMessage {
     case .`openapi`: return Report.Text(("open API", "Open API"))
     case .`client`: return Report.Text(("client", "客户端"))
     case .`grpc`: return Report.Text(("gRPC", "gRPC"))
+    case .`unlogged`: return Report.Text(("not logged", "未记录"))
     case .`server`: return Report.Text(("server", "服务端"))
     }
   }

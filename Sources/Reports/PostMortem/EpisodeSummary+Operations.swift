@@ -104,6 +104,11 @@ extension EpisodeSummaryBuilder {
     var places = ["nodes": list(lagging.map(\.node)), "time": duration(lag)]
     guard isOver else {
       let isLagging = lagging.contains { $0.lag?.isOver == false }
+      let holders = listings.filter { !$0.isOver && $0.periods.count == 1 }.map(\.node)
+      let neverLeft = lagging.filter { $0.state != "applied" && holders.contains($0.node) }
+      if !isLagging, !neverLeft.isEmpty {
+        return say(.stillOnline, ["nodes": list(neverLeft.map(\.node))])
+      }
       if isLive { return say(isLagging ? .listedSoFar : .listedAgainNow, places) }
       return say(isLagging ? .stillListed : .listedAgain, places)
     }

@@ -27,9 +27,14 @@ extension ReportSections {
   /// A clause that says what was asked and through which node; nil if the kind or the instance is unknown.
   func request(of operation: Report.Operation) -> RichText? {
     let node = operation.requestedAt?.node ?? operation.executedAt?.node
-    let isUnnamed = operation.kind == "write"
+    if operation.via == nil, operation.requestedAt == nil, operation.isOffline {
+      let entry: WordingDone = operation.subject.ip == nil ? .oneUnloggedOffline : .unloggedOffline
+      return name(operation.subject.short).map { words(entry, ["what": $0]) }
+    }
+    let isUnnamed =
+      operation.kind == "write" || operation.kind == "offline" && operation.subject.ip == nil
     guard
-      let entry = isUnnamed && operation.hasLag
+      let entry = isUnnamed && operation.isOffline
         ? .oneOffline
         : operation.setsZeroWeight ? .zeroWeight : WordingDone(rawValue: operation.kind),
       let what = name(operation.subject.short)

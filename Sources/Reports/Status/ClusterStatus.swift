@@ -70,18 +70,22 @@ package struct ClusterStatus: Sendable {
     package var since: Int64?
     /// True if the node logged nothing about the last change and is assumed to have applied it.
     package var isInferred = false
+    /// True if the state is only the likely one: an exception would have left no line.
+    package var isPresumed = false
     /// The node that a consumer is connected to.
     package var node: String?
     /// A whole sentence that names the node: why the state is unknown and which log would show it, or why it lags.
     package var reason: Report.Text?
 
     package init(
-      state: State, since: Int64? = nil, isInferred: Bool = false, node: String? = nil,
+      state: State, since: Int64? = nil, isInferred: Bool = false, isPresumed: Bool = false,
+      node: String? = nil,
       reason: Report.Text? = nil
     ) {
       self.state = state
       self.since = since
       self.isInferred = isInferred
+      self.isPresumed = isPresumed
       self.node = node
       self.reason = reason
     }

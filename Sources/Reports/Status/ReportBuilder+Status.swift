@@ -3,18 +3,17 @@ import Analysis
 // The present state of the instances.
 extension ReportBuilder {
   /// Builds the status; only the selected instances are converted to text.
-  func status(_ query: StatusQuery, _ standing: [Finding]) -> ClusterStatus {
-    let problems = NodeProblemFinder.of(standing, at: clusterState.now, clusterState)
-    let evaluator = StatusEvaluator(clusterState, problems: problems)
+  func status(_ query: StatusQuery, _ history: ClusterHistory) -> ClusterStatus {
+    let states = PresentStates(history)
     var status = ClusterStatus()
-    status.at = report.span.to.map { min($0, evaluator.moment.milliseconds) }
+    status.at = report.span.to.map { min($0, history.moment.milliseconds) }
     status.nodes = nodes(clusterState.servers)
     addMembers(to: &status)
     let names = clusterState.names
-    for service in evaluator.services {
+    for service in states.services {
       let serviceNames = subject(service, .none, .none, persistent: nil).names
       guard query.service.map(serviceNames.contains) ?? true else { continue }
-      var instances = evaluator.instances(of: service)
+      var instances = states.instances(of: service)
       if let what = query.what, !serviceNames.contains(what), !status.nodes.contains(what) {
         instances = instances.filter { one in
           let host = names.text(one.host)
@@ -25,7 +24,7 @@ extension ReportBuilder {
       for one in instances {
         let listings = one.nodes.isEmpty ? one.consumers : one.nodes
         if query.listsEveryMatch || one.needsAttention {
-          status.instances.append(row(one, at: evaluator.moment))
+          status.instances.append(row(one, at: history.moment))
         } else if listings.contains(where: { $0.state == .unknown }) {
           status.unknownCount += 1
         } else if listings.contains(where: { $0.state == .online }) {
@@ -94,11 +93,13 @@ extension ReportBuilder {
     }
     row.lastChange = one.lastOperation.map { id in
       let operation = clusterState.operations[id]
+      let isLogged = operation.via != .unlogged
       return ClusterStatus.Change(
         at: (operation.span?.from ?? operation.opener.at).milliseconds,
         kind: operation.kind.rawValue,
         sender: operation.remote.isNone ? nil : clusterState.names.text(operation.remote),
-        via: operation.via.rawValue, node: node(operation.opener.node))
+        via: isLogged ? operation.via.rawValue : nil,
+        node: isLogged ? node(operation.opener.node) : nil)
     }
     return row
   }
@@ -113,7 +114,9 @@ extension ReportBuilder {
       return Wording.fill(message.text, places.mapValues { Report.Text($0) })
     }
     return ClusterStatus.Cell(
-      state: listing.state, since: listing.since?.milliseconds, isInferred: listing.isInferred,
+      state: listing.state, since: listing.since?.milliseconds,
+      isInferred: listing.certainty != .logged,
+      isPresumed: listing.certainty == .presumed,
       node: listing.server.flatMap(node), reason: reason)
   }
 }

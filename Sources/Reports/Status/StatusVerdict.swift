@@ -113,10 +113,11 @@ package struct StatusVerdict: Sendable {
     _ expectation: StatusExpectation, _ status: ClusterStatus, _ report: Report
   ) {
     // The query also matches the IP of a node or consumer, and then selects other instances.
-    let rows = status.instances.filter { expectation.mayName($0.subject) }
+    let rows = status.instances.filter { expectation.mayName($0.subject) }.map(
+      Self.withoutPresumptions)
     let isOffline = expectation.goal == .offline
     var places = ["address": Report.Text(expectation.address)]
-    if !rows.contains(where: { expectation.names($0.subject) }) {
+    if !rows.contains(where: { expectation.names($0.subject) || hasLeft($0, report) }) {
       doubts.append(Self.text(rows.isEmpty ? .neverNamed : .portNotLogged, places))
     }
     if status.nodes.isEmpty || report.hasOnlyApplications {
@@ -149,6 +150,23 @@ package struct StatusVerdict: Sendable {
       return conclude(.no, .notSettled, places)
     }
     conclude(.yes, isOffline ? .isOffline : .isOnline, places)
+  }
+
+  /// True if an offline is expected and the provider on that IP has deregistered, so that its port does not matter.
+  ///
+  /// An offline of the service that no line names and some node lacks may be that of another port.
+  private func hasLeft(_ row: ClusterStatus.Row, _ report: Report) -> Bool {
+    expectation?.goal == .offline && row.lastChange?.kind == Operation.Kind.deregister.rawValue
+      && !report.unresolvedIssues.contains {
+        $0.isLag && $0.subject.ip == nil && $0.subject.serviceOnly == row.subject.serviceOnly
+      }
+  }
+
+  /// The caution that a script needs beyond that of the table: a state that is only presumed counts as unknown.
+  private static func withoutPresumptions(_ row: ClusterStatus.Row) -> ClusterStatus.Row {
+    var row = row
+    for (name, cell) in row.nodes where cell.isPresumed { row.nodes[name]?.state = .unknown }
+    return row
   }
 
   /// The time at which the last state began; nil if that is not known for a node.

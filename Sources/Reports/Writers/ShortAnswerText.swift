@@ -32,6 +32,13 @@ package enum ShortAnswerText {
     for limits in DisplayLimits.all(for: answer) {
       lines = head + (limits.hasGaps && !summary.isEmpty ? [""] : []) + summary
       lines += answer.parts.flatMap { ShortAnswerText.lines($0, sections.words, writer, limits) }
+      let omitsListing = answer.parts.contains { part in
+        limits.shown(of: part).count(where: \.isWrongListing)
+          < part.entries.count(where: \.isWrongListing)
+      }
+      if omitsListing, !answer.wrongListings.isEmpty {
+        lines += writer.wrapped(answer.wrongListings)
+      }
       if limits.hasClosing, !answer.closing.isEmpty { lines += writer.wrapped(answer.closing) }
       if !answer.standingRisks.isEmpty { lines += writer.wrapped(answer.standingRisks) }
       lines += answer.caveats.flatMap { writer.wrapped($0) }
@@ -56,6 +63,15 @@ package enum ShortAnswerText {
     var entries: [WordingAnswer: Int] = [:]
     /// The number of tasks per heading that include advice; later ones only state the problem.
     var advised: [WordingAnswer: Int] = [:]
+
+    /// The entries of a part that fit: the most important ones, in their original order.
+    func shown(of part: ShortAnswer.AnswerSection) -> [ShortAnswer.Entry] {
+      let all = part.entries.filter { $0.weight >= minWeight }
+      return all.indices.sorted {
+        (all[$1].weight, all[$1].rank, $0) < (all[$0].weight, all[$0].rank, $1)
+      }
+      .prefix(entries[part.title] ?? 12).sorted().map { all[$0] }
+    }
 
     /// The limits to try, from most to least detailed.
     ///
@@ -133,13 +149,11 @@ package enum ShortAnswerText {
     _ part: ShortAnswer.AnswerSection, _ words: Localizer, _ writer: TextWriter,
     _ limits: DisplayLimits
   ) -> [String] {
-    let entries = part.entries.filter { $0.weight >= limits.minWeight }
-    let shown = entries.indices.sorted {
-      (entries[$1].weight, entries[$1].rank, $0) < (entries[$0].weight, entries[$0].rank, $1)
-    }
-    .prefix(limits.entries[part.title] ?? 12).sorted().map { entries[$0] }
+    let shown = limits.shown(of: part)
     guard !shown.isEmpty else {
-      let omitted = words(WordingAnswer.moreToCheck, ["count": "\(entries.count)"])
+      let omitted = words(
+        WordingAnswer.moreToCheck,
+        ["count": "\(part.entries.count { $0.weight >= limits.minWeight })"])
       return part.title == .toCheck ? writer.wrapped(omitted) : []
     }
     let tone: SemanticColor? = [.leftToDo: .trouble, .toCheck: .warning][part.title]

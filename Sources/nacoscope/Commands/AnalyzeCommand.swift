@@ -14,13 +14,16 @@ enum AnalyzeCommand {
     options.cluster?.complete(&report)
     report.match(known)
     printInputProblems(report, options, processEnvironment)
-    let isKnown = options.about.map(report.mentions) ?? true
-    if let about = options.about {
-      if isKnown {
-        report = report.about(about)
+    var isKnown = true
+    for case (let option, let name?) in [
+      ("--service", options.service), ("--about", options.about),
+    ] {
+      if report.mentions(name) {
+        report = report.about(name)
       } else {
-        report.filters.removeAll { $0.option == "--about" }
-        processEnvironment.printMessage(RunWords.unknownSubject(about: about))
+        isKnown = false
+        report.filters.removeAll { $0.option == option }
+        processEnvironment.printMessage(RunWords.unknownSubject(about: name))
       }
     }
     var knownWarnings = KnownIssueWarnings(options: options)

@@ -36,6 +36,10 @@ extension Options {
     switch parsed.command.words.first {
     case "analyze", "status":
       about = parsed.text("about")
+      if parsed.command.words.first == "analyze", let name = parsed.text("service") {
+        service = name
+        filters.append(Report.Filter(option: "--service", value: name))
+      }
       // `nacoscope logs orders`: an operand that is not a file may be the subject of the report.
       let words = operands.filter { word in
         !word.isEmpty && !word.contains { "=/".contains($0) } && word != "-"

@@ -19,6 +19,8 @@ struct Options {
   var filters: [Report.Filter] = []
   /// The subject that the report is limited to; nil for a full report.
   var about: String?
+  /// The service that `analyze` is narrowed to, in addition to `about`.
+  var service: String?
   /// The subject of `trace`; nil for other commands.
   var subject: String?
   /// The operands of `explain`; empty for other commands.

@@ -104,6 +104,21 @@ struct DispositionTests {
     case "ordinary-start": return application([(4, cache)])
     case "no-override-rules": return application([(500, emptyList), (500, notified("provider"))])
     case "below-threshold": return server([(500, forward)], in: "naming-server")
+    case "push-retried":
+      let service =
+        "Service{namespace='public', group='DEFAULT_GROUP', name='cart', ephemeral=true, revision=9}"
+      let pushes = [
+        (
+          400,
+          "INFO [PUSH-SUCC] 8ms, all delay time 534ms, SLA 535ms, \(service), originalSize=1, DataSize=1, target=10.0.0.6"
+        ),
+        (
+          500,
+          "ERROR [PUSH-FAIL] 5009ms, \(service), reason=Timeout After 5000 milliseconds,requestId =3476, target=10.0.0.5"
+        ),
+      ]
+      let checks = repeated("INFO Connection check task start", 30...1_000, every: 3)
+      return server(pushes, in: "naming-push").merging(server(checks, in: "remote-digest")) { $1 }
     case "provider-dropped":
       let drop =
         #"INFO removed ips(1) service: DEFAULT_GROUP@@cart -> [{"ip":"10.0.0.5","port":20880,"healthy":true,"enabled":true,"weight":1.0}]"#

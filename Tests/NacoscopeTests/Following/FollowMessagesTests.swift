@@ -50,6 +50,17 @@ struct FollowMessagesTests {
     #expect(TimeFormatter.time(offline.reached, offsetMinutes: 480) < "05:04:35")
   }
 
+  @Test("an instance from before the logs that one node keeps is reported within 20 s of the click")
+  func longRunning() throws {
+    let all = try messages("long-running")
+    let kept = try #require(
+      all.first { $0.text.contains("10.78.31.43:8009") && $0.text.contains("node1 waiting") })
+    #expect(TimeFormatter.time(kept.reached, offsetMinutes: 480) < "14:47:32")
+    let warning = try #require(
+      all.first { $0.text.contains("10.78.31.43:8009") && $0.text.contains("CRITICAL") })
+    #expect(TimeFormatter.time(warning.reached, offsetMinutes: 480) < "14:47:32")
+  }
+
   @Test("a healthy cluster gets one line per operation, and nothing else") func healthy() throws {
     let texts = try messages("healthy-2.3.2").map(\.text)
     #expect(texts.count == 4 && texts.allSatisfy { $0.hasSuffix("node1 ✓ node2 ✓ node3 ✓\n") })

@@ -31,7 +31,8 @@ struct FigureTests {
           let expected = drawn > 0 ? " " + Wording.roundedDuration(drawn) : " late, because"
           #expect(text.contains(expected), "\(drawn) ms: \(text)")
         } else if text.contains("logs of \(effect.node) do not show") {
-          #expect(style(at: began + 6_000) == .unknown, "\(text)")
+          // A deregistration may end the doubt a few seconds later.
+          #expect(style(at: began + 4_000) == .unknown, "\(text)")
         } else if effect.state == "applied", let from = effect.interval?.from,
           let to = effect.interval?.to
         {

@@ -41,6 +41,16 @@ patterns:
         fields: {client: '1795389107281_10.77.0.3_46070', madeAt: '1795389107281', peer: '10.77.0.3', version: '2.1.1'}
       - line: 'new connection registered successfully, connectionId = 1795386606405_10.77.0.3_57540,connection=Connection{traced=false, abilities={}, metaInfo=ConnectionMeta{connectType=''GRPC'', clientIp=''10.77.0.3'', remoteIp=''10.77.0.3'', remotePort=57540, localPort=9849, version=''Nacos-Server:v3.1.0-bugfix'', connectionId=''1795386606405_10.77.0.3_57540'', createTime=Mon Nov 23 06:30:07 CST 2026, lastActiveTime=1795386607299, appName=''-'', tenant=''null'', labels={source=cluster, tls.enable=false}}} '
         fields: {client: '1795386606405_10.77.0.3_57540', madeAt: '1795386606405', peer: '10.77.0.3', version: '3.1.0-bugfix'}
+  - id: remote.client-proxied
+    says: {en: 'a client connected to this node through a proxy or NAT', zh: '客户端经代理或 NAT 接入本节点'}
+    level: INFO
+    log: [remote-digest, plugin-control-connection, nacos]
+    match: '^new connection registered successfully, connectionId = (?<client>(?<madeAt>\d{13})_\S+?),connection=Connection\{.*? clientIp=''(?!127\.|null)(?<name>[^'']+)'', remoteIp=''(?!\k<name>'')(?!.*labels=\{[^}]*source=cluster).*$'
+    event: client-proxied
+    source: {class: 'ConnectionManager', versions: '>=2.0.0'}
+    samples:
+      - line: 'new connection registered successfully, connectionId = 1798613911599_10.77.0.102_55850,connection=Connection{traced=false, abilities=null, metaInfo=ConnectionMeta{connectType=''GRPC'', clientIp=''10.78.0.176'', remoteIp=''10.77.0.102'', remotePort=55850, localPort=9848, version=''Nacos-Java-Client:v2.2.0'', connectionId=''1798613911599_10.77.0.102_55850'', createTime=Wed Dec 30 14:58:31 CST 2026, lastActiveTime=1798613911604, appName=''mail-export'', tenant='''', labels={source=sdk, module=naming, AppName=mail-export}}} '
+        fields: {client: '1798613911599_10.77.0.102_55850', madeAt: '1798613911599', name: '10.78.0.176'}
   - id: remote.client-connected
     says: {en: 'a client connected to this node', zh: '客户端接入本节点'}
     level: INFO

@@ -73,6 +73,24 @@ package struct Connectivity: Sendable {
     }
   }
 
+  /// The first period without a leader that had not ended at `moment`, and that includes it or was logged within `delay` ms.
+  func raftOutage(of node: NodeID, from moment: Instant, within delay: Int64, asOf now: Instant)
+    -> Outage?
+  {
+    leaderless[node]?.first {
+      $0.first.at <= min(now, moment + max(delay, Self.electionTimeoutMs))
+        && $0.end(asOf: now) ?? .distantFuture > moment
+    }
+  }
+
+  /// True if any node has ever been unreachable.
+  var hasLostNode: Bool { !unreachable.isEmpty }
+
+  /// True if peers began to miss some node within `period`.
+  func hasLostNode(in period: ClosedRange<Instant>) -> Bool {
+    unreachable.values.contains { $0.contains { period.contains($0.first.at) } }
+  }
+
   /// The period in which peers could not reach `node` at `moment`, as known at `now`.
   func networkOutage(of node: NodeID, at moment: Instant, asOf now: Instant) -> Outage? {
     unreachable[node]?.last {

@@ -320,11 +320,19 @@ package struct NodeState: Sendable {
           || stopping.last?.at ?? before.at > before.at
       } else {
         min(versionLoggedAt, line.at) - (firstSeen ?? line.at) > NodeState.longestStart
-          || !failedStartStops.isEmpty
+          || !failedStartStops.isEmpty || hadEarlierProcess
       }
     if isAgain { restarts.append(line) }
     started.append(line)
     (starting, lastStop, lingers) = (nil, nil, false)
+  }
+
+  /// True if the logs begin with a process that was already running: it stopped, or it served clients and fell silent.
+  var hadEarlierProcess: Bool {
+    let served = min(begin(of: .access), begin(of: .namingPush))
+    guard served < firstOfProcess else { return false }
+    return stopping.contains { served < $0.at && $0.at < firstOfProcess }
+      || lastSilence.map { served <= $0.lowerBound && $0.lowerBound < firstOfProcess } == true
   }
 
   /// True if no other process of the node was running when the latest one started.
@@ -445,17 +453,19 @@ package struct NodeState: Sendable {
   /// Longest time from the first line of a shutdown to the last line of the process, in ms.
   private static let longestStop: Int64 = 30_000
 
+  /// The period from the node's first line until 30 s after it was up; nil unless its logs begin with a start.
+  package var firstStart: ClosedRange<Instant>? {
+    guard let first = firstSeen, let up = started.first, up.at - first < NodeState.longestStart,
+      restarts.first != up
+    else { return nil }
+    return min(first, up.at)...(up.at + 30_000)
+  }
+
   /// True if the node is starting (until 30 s after the start line) or shutting down at `at`.
   ///
   /// Lines from these periods are noise (docs/nacos.md, Logs).
   package func isStartingOrStopping(_ at: Instant) -> Bool {
-    if let first = firstSeen {
-      if at < first + 30_000, started.isEmpty { return true }
-      // Its log begins with the start.
-      if let up = started.first, at <= up.at + 30_000, up.at - first < NodeState.longestStart {
-        return true
-      }
-    }
+    if let firstStart, at <= firstStart.upperBound { return true }
     if isComingUp(at) { return true }
     // Only the nearest line of each kind counts, and that is nearly always the last one.
     return started.last { $0.at <= at + 30_000 }.map { at <= $0.at + 30_000 } == true

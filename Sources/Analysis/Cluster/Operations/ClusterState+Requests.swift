@@ -22,6 +22,10 @@ extension ClusterState {
     operation.members = membership.list(of: event.node)
     if kind == .update { operation.weight = event.weight }
     if kind == .offline { switched.insert(event.service) }
+    // Unlike a plain PUT, a partial update is refused for an instance that does not exist.
+    if event.kind == .update, event.isPartial, event.status == 200 {
+      addStandIn(for: event.instance, isProved: true)
+    }
     operation.missesKind = kind.isRemoval && isOfOtherKind(event)
     let silence = isCopy ? nodes[Int(event.node.rawValue)].silence(before: event.at) : nil
     operations.add(operation, isCopy: isCopy, afterPause: silence)
@@ -163,146 +167,5 @@ package struct RecentRegistrations: Sendable {
     (byInstance[instance] ?? []).map { rows[$0 - dropped] }
       .filter { $0.ended >= from && $0.ended <= to }
       .sorted { ($0.ended, $0.node) < ($1.ended, $1.node) }
-  }
-}
-
-// Determines where an offline took effect: from a datum line on 1.x, from the sizes of the next list on later versions.
-extension ClusterState {
-  /// The evidence in one node's logs about the target of an operation.
-  struct OperationEvidenceOnNode {
-    let operation: Operation
-    let replay: ServiceReplay
-    /// The instance's transitions since the operation, in time order.
-    let after: [VisibilityTransition]
-    /// Whether the instance was listed before the operation; nil if unknown.
-    let shownBefore: Bool?
-    /// The time until which the operation's effects are tracked.
-    let end: Instant
-
-    var node: NodeID { replay.node }
-    /// The time by which the change should be visible.
-    var due: Instant { (operation.span?.to ?? end) + ClusterState.settling(replay.isV1) }
-  }
-
-  /// The effect of an offline on one node.
-  func offline(_ observed: OperationEvidenceOnNode) -> OperationEffect {
-    let hidden = observed.after.first { $0.kind == .hidden && $0.changedAt <= observed.end + 2_000 }
-    let gone = observed.after.first { $0.kind == .gone }
-    if let gone, gone.byRestart, hidden?.changedAt ?? .distantFuture > gone.changedAt {
-      return OperationEffect(observed.node, .notEvaluable, .noLog)
-    }
-    if let hidden, hidden.changedAt <= gone?.changedAt ?? hidden.changedAt {
-      return applied(observed.node, hidden)
-    }
-    // A failed request may still be applied once the cluster recovers; instances can come and go until then.
-    if let hidden, observed.operation.status >= 500, hidden.operation == observed.operation.id {
-      return applied(observed.node, hidden)
-    }
-    if observed.replay.ambiguousOfflines.contains(observed.operation.id) {
-      return OperationEffect(observed.node, .notEvaluable, .noPush)
-    }
-    if observed.shownBefore == false { return OperationEffect(observed.node, .unchanged, .already) }
-    if let first = observed.after.first, first.kind == .appeared || first.kind == .bornHidden {
-      // Registered later without a logged departure, so the earlier state is unknown.
-      return OperationEffect(observed.node, .notEvaluable, .noPush)
-    }
-    if let gone { return left(observed, gone) }
-    let began = observed.operation.span?.from ?? observed.end
-    guard observed.replay.held(observed.operation, at: began, names) else {
-      return observed.replay.lists(of: observed.operation).first != nil
-        || observed.shownBefore != nil
-        ? OperationEffect(observed.node, .unchanged, .absent)
-        : OperationEffect(observed.node, .notEvaluable, .noPush)
-    }
-    return observed.replay.isV1 ? stayedByDatum(observed) : stayedByLists(observed)
-  }
-
-  /// True if the instance is hidden, and not because of a later request.
-  private func wasHidden(_ observed: OperationEvidenceOnNode) -> Bool {
-    holds(observed.replay, observed.operation) == .hidden
-      && !observed.after.contains { $0.kind == .hidden }
-  }
-
-  /// The effect of an offline whose instance left before the change was seen.
-  private func left(_ observed: OperationEvidenceOnNode, _ gone: VisibilityTransition)
-    -> OperationEffect
-  {
-    let lists = observed.replay.lists(of: observed.operation)
-    // The old state counts as seen once a list should have shown the change; on 1.x the elapsed time is enough.
-    let known =
-      observed.replay.isV1
-      ? observed.operation.span.map { $0.to + OperationPushes.due } : lists.due?.at
-    // A new subscriber gets a list at once. So the recipient of the list without the instance subscribed earlier and
-    // got no list in between.
-    let isUnchanged =
-      !observed.replay.isV1 && lists.first.map { $0.at > gone.changedAt } ?? false
-      && gone.basis == .pushGap && gone.changedAt > observed.due
-    // No list of this node shows the instance's visibility before it left.
-    guard known ?? .distantFuture < gone.changedAt || isUnchanged,
-      observed.replay.isV1 || lists.isListedBefore
-    else { return OperationEffect(observed.node, .notEvaluable, .noPush) }
-    var effect =
-      gone.wasShown
-      ? OperationEffect(observed.node, .notApplied, .left)
-      : OperationEffect(observed.node, .unchanged, .already)
-    effect.evidence = gone.evidence
-    // Check whether the instance is listed again later.
-    setReappearance(&effect, observed.after, gone.changedAt, observed.end, observed.operation)
-    return effect
-  }
-
-  /// The effect of an offline for which a 1.x node logged no change.
-  ///
-  /// If the node kept writing its log, that proves that nothing changed.
-  private func stayedByDatum(_ observed: OperationEvidenceOnNode) -> OperationEffect {
-    guard nodes[Int(observed.node.rawValue)].end(of: .namingServer) >= observed.due else {
-      return OperationEffect(observed.node, .notEvaluable, .noLog)
-    }
-    if wasHidden(observed) {
-      return OperationEffect(observed.node, .unchanged, .already)
-    }
-    return undecided(observed)
-      ?? stillShown(observed, observed.replay.lists(of: observed.operation).last)
-  }
-
-  /// The effect of an offline without a transition on 2.x and 3.x, where only a later list proves that nothing changed.
-  private func stayedByLists(_ observed: OperationEvidenceOnNode) -> OperationEffect {
-    let lists = observed.replay.lists(of: observed.operation)
-    guard let last = lists.last else {
-      return OperationEffect(observed.node, .notEvaluable, .noPush)
-    }
-    if wasHidden(observed) {
-      // "Already hidden" needs an earlier list as evidence.
-      return lists.isListedBefore
-        ? OperationEffect(observed.node, .unchanged, .already)
-        : OperationEffect(observed.node, .notEvaluable, .noPush)
-    }
-    if let undecided = undecided(observed) { return undecided }
-    let began = observed.operation.span?.from ?? observed.end
-    guard last.at >= observed.due,
-      nodes[Int(observed.node.rawValue)].begin(of: .namingPush) <= began
-    else { return OperationEffect(observed.node, .notEvaluable, .noPush) }
-    return stillShown(observed, last)
-  }
-
-  /// A not-evaluable effect if the request failed or was superseded at once; otherwise nil.
-  private func undecided(_ observed: OperationEvidenceOnNode) -> OperationEffect? {
-    guard observed.operation.status < 400 else {
-      return OperationEffect(observed.node, .notEvaluable, .failed)
-    }
-    if let closed = observed.operation.closedAt,
-      closed < (observed.operation.span?.to ?? closed) + 3_000
-    {
-      return OperationEffect(observed.node, .notEvaluable, .overtaken)
-    }
-    return nil
-  }
-
-  private func stillShown(_ observed: OperationEvidenceOnNode, _ last: ServiceObservation?)
-    -> OperationEffect
-  {
-    var effect = OperationEffect(observed.node, .notApplied, last == nil ? .silent : .stillShown)
-    effect.evidence = last.map { [$0.event] } ?? []
-    return effect
   }
 }

@@ -18,9 +18,18 @@ extension ClusterState {
     resolve(operations.hidden.drainRemaining())
   }
 
+  /// Checks the recent writes that may concern `service` ahead of time, because their instance may be leaving.
+  func identifyWrites(to service: ServiceID, before moment: Instant) {
+    let ids = operations.hidden.ids(of: service, around: moment...moment).filter {
+      guard let span = operations[$0].span, !operations[$0].hidesOne else { return false }
+      return (1_000...10_000).contains(moment - span.to)
+    }
+    if !ids.isEmpty { resolve(ids) }
+  }
+
   private func resolve(_ due: [Int]) {
     nameWrites()
-    var known = ReplayCache()
+    var known = HistoryCache()
     for id in due {
       inferService(id)
       let operation = operations[id]
@@ -87,12 +96,12 @@ extension ClusterState {
     guard let span = operation.span, !operation.instance.isNone else { return nil }
     return recent.weights.first {
       $0.instance == operation.instance && $0.at >= span.from - 50
-        && $0.at <= span.to + ClusterState.settling(true)
+        && $0.at <= span.to + SyncDelays.lagLimit(isV1: true)
     }
   }
 
   private func identifyByList(
-    _ operation: Operation, _ span: Operation.ProcessingPeriod, _ known: inout ReplayCache
+    _ operation: Operation, _ span: Operation.ProcessingPeriod, _ known: inout HistoryCache
   ) {
     var found: ListSizeChange?
     var hasRivals = false
@@ -105,7 +114,7 @@ extension ClusterState {
       hasRivals = operations.hidden.mayExplain(
         listsIn: span.from...to, of: found?.service ?? .none, except: operation.id)
     } else {
-      found = changeByLists(operation, span, known.of(operation.service, self))
+      found = changeByLists(operation, span, known.of(operation.service, self).replays)
     }
     if !hasRivals, identifyByConsumers(operation, span, pushed: found) { return }
     guard var found else {
@@ -115,13 +124,15 @@ extension ClusterState {
     }
     let kind: Operation.Kind = found.change < 0 ? .offline : .online
     if kind == .offline, !operation.service.isNone, found.clients.count > 1,
-      let left = leftHidden(operation, span, found, known.of(found.service, self))
+      let left = leftHidden(operation, span, found, known.of(found.service, self).replays)
     {
       found.clients = [left.client]
       found.evidence += left.evidence
     }
     let all = candidates(operation, kind, found.service, found.clients, found.evidence)
-    if all.count == 1, !hasRivals, !found.hasUnloggedClients {
+    if all.count == 1, !hasRivals, !found.hasUnloggedClients,
+      kind == .offline || operation.via != .unlogged
+    {
       operations.identify(
         operation.id, kind: kind, service: found.service, instance: all[0].instance,
         client: all[0].client, identified: .likely, evidence: found.evidence)
@@ -132,15 +143,21 @@ extension ClusterState {
     if !all.isEmpty {
       operations[operation.id].candidates = Array(all.prefix(ClusterState.maxCandidates))
     }
+    if kind == .offline, !hasRivals, found.hasUnloggedClients || operation.via == .unlogged,
+      !operation.hidesOne
+    {
+      operations[operation.id].hidesOne = true
+      prior.unnamedOfflines[found.service, default: []].append(operation.id)
+    }
     // The service is known only if no competing write could have changed the list.
     guard operation.service.isNone, !hasRivals else { return }
     operations.setService(operation.id, found.service)
-    _ = changeByLists(operations[operation.id], span, known.of(found.service, self))
+    _ = changeByLists(operations[operation.id], span, known.of(found.service, self).replays)
   }
 
   /// The services with an unexplained list change just after a write.
   private func changes(
-    after operation: Operation, _ span: Operation.ProcessingPeriod, _ known: inout ReplayCache
+    after operation: Operation, _ span: Operation.ProcessingPeriod, _ known: inout HistoryCache
   ) -> [ListSizeChange] {
     let due = UnidentifiedWrites.listWindow(after: span)
     // Consider only services with a matching permission check, if there are any.

@@ -9,7 +9,11 @@ package struct Operation: Sendable {
   }
 
   /// The channel through which the request arrived.
-  package enum RequestChannel: String, Sendable { case console, openapi, client, grpc, server }
+  package enum RequestChannel: String, Sendable {
+    case console, openapi, client, grpc, server
+    /// No line shows the request; lists became shorter.
+    case unlogged
+  }
 
   /// The period in which a node processed a request, on the reference clock, including the node's clock uncertainty.
   package struct ProcessingPeriod: Sendable {
@@ -55,6 +59,8 @@ package struct Operation: Sendable {
   package var formerWeight: InstanceWeight?
   /// Possible interpretations of an unidentified `write`, best first.
   package var candidates: [WriteCandidate] = []
+  /// True for a `write` after which the lists of its service left out one more instance, of several that no line names.
+  var hidesOne = false
   /// The services whose lists a `write` with an unknown service may have changed; nil until checked.
   var suspects: [ServiceID]?
   /// Per-node effects inferred from the service's lists alone, for a request whose body was not logged.
@@ -113,6 +119,16 @@ package struct Operation: Sendable {
   /// The parameter defaults to true (docs/nacos.md, Offline).
   package var isImplicitOnline: Bool {
     kind == .online && opener.flags.intersection([.enabled, .bodyHidden]).isEmpty
+  }
+
+  /// True for a successful offline or online.
+  var isSwitch: Bool { status < 400 && (kind == .offline || kind == .online) }
+
+  /// True for a write whose body was not logged and that took one of several instances offline.
+  package var isUnnamedOffline: Bool {
+    kind == .write && !service.isNone && status < 400
+      && (hidesOne
+        || candidates.first?.kind == .offline && listed.contains { $0.state == .applied })
   }
 
   /// The period in which the executing node processed the change.
@@ -247,6 +263,8 @@ package struct VisibilityTransition: BitwiseCopyable, Sendable {
   package var byDisconnect = false
   /// True if the instance vanished only because the node restarted.
   package var byRestart = false
+  /// True if the list went only to a new subscriber, so that the change may be older.
+  package var isFirstSight = false
   /// The time at which the change was logged, which is earlier than the list that shows it.
   package var changedAt: Instant
 
@@ -254,38 +272,4 @@ package struct VisibilityTransition: BitwiseCopyable, Sendable {
   ///
   /// Computed on demand because most transitions are never cited.
   package var evidence: [Citation] { list.map { [cause, $0] } ?? [cause] }
-}
-
-/// The instance lists of one node that are relevant to an operation.
-struct OperationPushes {
-  /// True if the node pushed a list before the operation.
-  let isListedBefore: Bool
-  /// The first list rebuilt after the operation began.
-  let first: ServiceObservation?
-  /// The first list rebuilt late enough that it must include the change.
-  let due: ServiceObservation?
-  /// The last list rebuilt between this operation and the next one on the same instance.
-  let last: ServiceObservation?
-
-  /// How long after an operation a rebuilt list may still lack the change, in ms.
-  ///
-  /// The protocol takes 1.2 s (2.3 s on 1.x); the rest allows for a busy host.
-  static let due: Int64 = 3_000
-
-  /// Selects the relevant lists from `lists`, which is sorted oldest first.
-  ///
-  /// `wasListed` is true if an even earlier list was seen.
-  /// - Complexity: O(log n)
-  init(_ operation: Operation, among lists: [ServiceObservation], wasListed: Bool) {
-    guard let span = operation.span else {
-      (isListedBefore, first, due, last) = (false, nil, nil, nil)
-      return
-    }
-    let since = lists[lists.partitioningIndex { $0.at >= span.from }...]
-    isListedBefore = wasListed || since.startIndex > 0
-    first = since.first
-    let due = since.partitioningIndex { $0.at >= span.to + OperationPushes.due }
-    self.due = due < since.endIndex ? since[due] : nil
-    last = since[..<since.partitioningIndex { $0.at > operation.closedAt ?? .distantFuture }].last
-  }
 }

@@ -39,9 +39,12 @@ package final class OperationStore {
   }
 
   /// Ids of the operations on `service` that are still needed.
-  private func ids(of service: ServiceID) -> [Int] {
+  func ids(of service: ServiceID) -> [Int] {
     Int(service.rawValue) < byService.count ? byService[Int(service.rawValue)] : []
   }
+
+  /// The time at which the processing of an operation began.
+  func start(of id: Int) -> Instant { times[id]?.from ?? .distantFuture }
 
   /// Every operation on `service`, oldest first.
   package func of(_ service: ServiceID) -> [Operation] { ids(of: service).map { all[$0] } }

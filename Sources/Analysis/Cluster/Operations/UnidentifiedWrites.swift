@@ -120,6 +120,11 @@ package struct UnidentifiedWrites: Sendable {
     around(range).filter { $0.mayAffect(of: service) }.map(\.id)
   }
 
+  /// Ids of the successful writes that are known to concern `service`.
+  func ids(knownToBeOf service: ServiceID) -> [Int] {
+    writes.filter { $0.service == service && !$0.hasFailed }.map(\.id)
+  }
+
   private func around(_ range: ClosedRange<Instant>) -> ArraySlice<PendingWrite> {
     // Writes are sorted by end time, up to clock uncertainty.
     let first = writes.partitioningIndex { $0.to >= range.lowerBound - 60_000 }

@@ -4,7 +4,8 @@ extension ServiceReplay {
     confirmStale(before: observation.at, names)
     recordList(observation)
     let before = state.delivered
-    if before == -2 { applyFirstList(observation, names) }
+    let revisionCount = revisions.count
+    let firstChange = before == -2 ? applyFirstList(observation) : 0
     let doubtful = state.removed.count { $0.shown == .unknown }
     let unsure = state.added.count { $0.shown == .unknown }
     var left = 0
@@ -21,12 +22,16 @@ extension ServiceReplay {
     if !state.added.isEmpty { state.added.removeAll() }
     if !state.removed.isEmpty { state.removed.removeAll() }
     state.pendingSince = .distantFuture
+    left += firstChange
     if left != 0 { attribute(left, observation, names) }
     state.published = observation.published
     state.unloggedCount = observation.published - Int32(truncatingIfNeeded: state.clients.count)
     state.delivered = observation.delivered
     state.listedAt = observation.at
     resync(observation)
+    for index in revisionCount..<revisions.count where !revisions[index].client.isNone {
+      revisions[index].visibility = state.clients[revisions[index].client] ?? .unknown
+    }
   }
 
   /// The part of a list's size change caused by registrations and removals that were not logged since the previous
@@ -45,7 +50,7 @@ extension ServiceReplay {
   /// An offline that no list has shown yet, and that a list rebuilt at `moment` may be the first to show.
   private func dueOffline(at moment: Instant) -> OpenOperation? {
     open[firstOpen...].first {
-      $0.hides && !$0.done && $0.from <= moment && moment <= $0.to + OperationPushes.due
+      $0.hides && !$0.done && $0.from <= moment && moment <= $0.to + SyncDelays.usual
     }
   }
 
@@ -59,8 +64,7 @@ extension ServiceReplay {
     guard let offline = dueOffline(at: list.at), !offline.target.isPublished(by: newcomer, names)
     else { return false }
     let targets = state.clients.keys { $1 == .shown && offline.target.isPublished(by: $0, names) }
-    for client in targets { state.clients[client] = .unknown }
-    if recordsHistory, !targets.isEmpty { ambiguousOfflines.append(offline.id) }
+    for client in targets { revise(client, to: .unknown, by: list) }
     return !targets.isEmpty
   }
 
@@ -117,7 +121,7 @@ extension ServiceReplay {
         state.remembered.remove(names.ip(client))
         record(.appeared, client, observation, pending, names)
       } else if change == 0, doubtDueOffline(besides: client, observation, names) {
-        state.clients[client] = .unknown
+        revise(client, to: .unknown, by: observation, isArrival: true)
       } else {
         state.clients[client] = .hidden
         record(.bornHidden, client, observation, pending, names)
@@ -156,18 +160,25 @@ extension ServiceReplay {
   }
 
   /// Initialises visibility from the first pushed list, whose sizes show how many clients are hidden but not which.
-  private mutating func applyFirstList(_ observation: ServiceObservation, _ names: SymbolTable) {
-    guard observation.published >= 0 else { return }
+  ///
+  /// Returns the change in size since the logs began, if other nodes' lists show that.
+  private mutating func applyFirstList(_ observation: ServiceObservation) -> Int {
+    guard observation.published >= 0 else { return 0 }
     let hidden = observation.published - observation.delivered
+    if let before = state.hiddenAtStart, before < hidden {
+      reviseAll(to: before == 0 ? .shown : .unknown, by: observation)
+      return Int(before - hidden)
+    }
     if hidden == 0 {
-      state.clients.setAll(.shown)
+      reviseAll(to: .shown, by: observation)
     } else if observation.delivered == 0 {
-      state.clients.setAll(.hidden)
+      reviseAll(to: .hidden, by: observation)
       // Pending additions are hidden from the start, whatever the cause.
       state.added.update { $1.shown = .unknown }
     } else {
-      state.clients.setAll(.unknown)
+      reviseAll(to: .unknown, by: observation)
     }
+    return 0
   }
 
   /// Attributes a size change to open operations and records the remainder as unexplained.
@@ -179,11 +190,13 @@ extension ServiceReplay {
       firstOpen += 1
     }
     // Operations that are due now come first: an earlier one may have been masked by another change in the same list.
-    for isDue in [true, false] {
+    // A failed request comes last, because it is seldom applied later.
+    for (isDue, mayHaveFailed) in [(true, true), (false, false), (false, true)] {
       for index in open.indices[firstOpen...] where left != 0 {
         let one = open[index]
         guard observation.at >= one.from, !one.explainsNothing(after: observation.at),
-          one.hides == (left < 0), (observation.at <= one.to + OperationPushes.due) == isDue
+          mayHaveFailed || !one.hasFailed,
+          one.hides == (left < 0), (observation.at <= one.to + SyncDelays.usual) == isDue
         else { continue }
         explain(&left, by: index, isDue: isDue, observation, names)
       }
@@ -206,7 +219,8 @@ extension ServiceReplay {
       unexplained.append(
         UnexplainedListChange(
           at: observation.at, change: left, event: observation.event,
-          clients: clients, hasUnloggedClients: hasStrangers))
+          clients: clients, hasUnloggedClients: hasStrangers,
+          isForSubscriber: observation.isForSubscriber))
     }
     if areIdentified {
       for client in clients {
@@ -215,7 +229,7 @@ extension ServiceReplay {
         recordVisibility(client, isHidden: left < 0, by: observation)
       }
     } else {
-      for client in clients { state.clients[client] = .unknown }
+      for client in clients { revise(client, to: .unknown, by: observation) }
     }
   }
 
@@ -243,6 +257,11 @@ extension ServiceReplay {
       }
     }
     recordVisibility(client ?? .none, isHidden: one.hides, by: observation, operation: one.id)
+    // The old and the new connection of one provider publish the same instance.
+    guard clients.count == 2, clients.contains(where: names.isSecondConnection),
+      let other = clients.first(where: { $0 != client })
+    else { return }
+    revise(other, to: one.hides ? .hidden : .shown, by: observation)
   }
 
   /// Records that a list hides a client or shows it again.
@@ -253,7 +272,7 @@ extension ServiceReplay {
       VisibilityTransition(
         kind: isHidden ? .hidden : .shownAgain, client: client, instance: .none, from: list.at - 60,
         to: list.at + 20, basis: .pushGap, cause: list.event, operation: operation,
-        wasShown: isHidden, changedAt: list.at))
+        wasShown: isHidden, isFirstSight: list.isForSubscriber, changedAt: list.at))
   }
 
   /// True if the list has more instances than the log lines account for.
@@ -267,10 +286,34 @@ extension ServiceReplay {
   private mutating func resync(_ observation: ServiceObservation) {
     if observation.published >= 0 {
       if observation.published == observation.delivered {
-        state.clients.setAll(.shown)
+        reviseAll(to: .shown, by: observation)
       } else if observation.delivered == 0 {
-        state.clients.setAll(.hidden)
+        reviseAll(to: .hidden, by: observation)
       }
+    }
+  }
+
+  /// Sets a client's visibility as a list shows it, when the list does not show a change of that client.
+  private mutating func revise(
+    _ client: ClientID, to visibility: ServiceView.Visibility, by list: ServiceObservation,
+    isArrival: Bool = false
+  ) {
+    state.clients[client] = visibility
+    guard recordsHistory else { return }
+    revisions.append(
+      Revision(
+        at: list.at - 60, client: client, visibility: visibility, line: list.event,
+        push: list.isForSubscriber ? .firstSight : .change, isArrival: isArrival))
+  }
+
+  private mutating func reviseAll(
+    to visibility: ServiceView.Visibility, by list: ServiceObservation
+  ) {
+    guard recordsHistory, state.clients.count(of: visibility) < state.clients.count else {
+      return state.clients.setAll(visibility)
+    }
+    for client in state.clients.keys(where: { $1 != visibility }) {
+      revise(client, to: visibility, by: list)
     }
   }
 }

@@ -15,15 +15,13 @@ package struct ServiceReplay: Sendable {
   /// Earlier ones are done or were closed long ago.
   var firstOpen = 0
   package private(set) var transitions: [VisibilityTransition] = []
-  /// Additions without a transition, because no list showed whether an earlier offline still applied.
-  private(set) var unconfirmedAdditions: [ClientChange] = []
+  /// The state before the replayed observations; empty unless history is recorded.
+  let base: ServiceView.State
+  var revisions: [Revision] = []
   /// Lists that shrank or grew without a known cause.
   package internal(set) var unexplained: [UnexplainedListChange] = []
-  /// Ids of offlines whose list came together with a registration, so that its size does not show which instance it left out.
-  var ambiguousOfflines: [Int] = []
-  /// The lists that were rebuilt, oldest first, and whether one was seen before these.
+  /// The lists that were rebuilt, oldest first.
   package private(set) var lists: [ServiceObservation] = []
-  private let wasListed: Bool
 
   /// True if transitions and lists are recorded, rather than only the final state.
   let recordsHistory: Bool
@@ -38,6 +36,19 @@ package struct ServiceReplay: Sendable {
     package var clients: [ClientID]
     /// True if the list has instances registered before the log begins, one of which may be the cause.
     package var hasUnloggedClients: Bool
+    var isForSubscriber = false
+  }
+
+  /// A change in what is known about a member, which no transition describes.
+  struct Revision: Sendable {
+    var at: Instant
+    var client = ClientID.none
+    var instance = InstanceID.none
+    var visibility: ServiceView.Visibility
+    var line: Citation
+    var push: ListingStep.Push?
+    /// True if this is the first line about the member.
+    var isArrival = false
   }
 
   /// An offline or online that may explain what a list shows.
@@ -50,6 +61,7 @@ package struct ServiceReplay: Sendable {
     let to: Instant
     /// The time at which the next operation on the same instance superseded this one.
     let closedAt: Instant
+    let hasFailed: Bool
     var done = false
 
     @inline(__always)
@@ -58,6 +70,7 @@ package struct ServiceReplay: Sendable {
       id = operation.id
       target = operation.target
       hides = operation.kind == .offline
+      hasFailed = operation.status >= 400
       from = span.from
       to = span.to
       closedAt = operation.closedAt ?? .distantFuture
@@ -81,10 +94,10 @@ package struct ServiceReplay: Sendable {
     recordsHistory = oddSince == nil
     self.oddSince = oddSince ?? .distantPast
     self.state = state
+    base = oddSince == nil ? state : ServiceView.State()
     self.service = service
     self.node = node
     open = operations
-    wasListed = state.delivered != -2
   }
 
   /// Creates a reusable replay that updates states without recording history.
@@ -92,10 +105,10 @@ package struct ServiceReplay: Sendable {
     recordsHistory = false
     oddSince = .distantFuture
     state = ServiceView.State()
+    base = state
     service = .none
     node = NodeID(0)
     open = []
-    wasListed = false
   }
 
   /// Moves `state` into the replay to update it in place; `swapOut` moves it out again.
@@ -115,11 +128,6 @@ package struct ServiceReplay: Sendable {
 
   /// Moves the updated state back to the caller.
   mutating func swapOut(_ state: inout ServiceView.State) { swap(&self.state, &state) }
-
-  /// This node's lists that are relevant to `operation`.
-  func lists(of operation: Operation) -> OperationPushes {
-    OperationPushes(operation, among: lists, wasListed: wasListed)
-  }
 
   /// Records a pushed list, if history is being recorded.
   mutating func recordList(_ list: ServiceObservation) {
@@ -281,7 +289,12 @@ package struct ServiceReplay: Sendable {
       if let rebuilt {
         record(.appeared, one.client, rebuilt, pending, names)
       } else if pending.shown == .unknown {
-        if recordsHistory { unconfirmedAdditions.append(one) }
+        guard recordsHistory else { return }
+        // No list shows whether an earlier offline still applies.
+        revisions.append(
+          Revision(
+            at: pending.at, client: one.client, visibility: .unknown, line: pending.event,
+            isArrival: true))
       } else {
         var transition = VisibilityTransition(
           kind: .appeared, client: one.client,
@@ -301,6 +314,7 @@ package struct ServiceReplay: Sendable {
       transition.from = rebuilt.at - 60
       transition.to = rebuilt.at + 20
       transition.basis = .pushGap
+      transition.isFirstSight = rebuilt.isForSubscriber
     }
     transition.wasShown = pending.shown != .hidden
     transition.byDisconnect = pending.byDisconnect
@@ -324,6 +338,18 @@ package struct ServiceReplay: Sendable {
 
   // MARK: 1.x
 
+  /// Records an instance of the first datum in a log that begins mid-run, which does not show what changed.
+  private mutating func recordFirstDatum(
+    _ observation: ServiceObservation, _ visibility: ServiceView.Visibility
+  ) {
+    state.firstDatumAt = observation.at
+    guard recordsHistory else { return }
+    revisions.append(
+      Revision(
+        at: observation.at, instance: observation.instance, visibility: visibility,
+        line: observation.event, isArrival: true))
+  }
+
   private mutating func datum(_ observation: ServiceObservation) {
     let instance = observation.instance
     let before = state.instances[instance]
@@ -334,7 +360,7 @@ package struct ServiceReplay: Sendable {
     switch observation.kind {
     case .datumAdded:
       state.instances[instance] = .shown
-      if observation.isFromBefore { return }
+      if observation.isFromBefore { return recordFirstDatum(observation, .shown) }
       guard before == nil else { return }
       transition.wasShown = false
     case .datumRemoved:
@@ -345,7 +371,8 @@ package struct ServiceReplay: Sendable {
       transition.wasShown = before != .hidden
     case .datumDisabled:
       state.instances[instance] = .hidden
-      guard before != .hidden, !observation.isFromBefore else { return }
+      if observation.isFromBefore { return recordFirstDatum(observation, .hidden) }
+      guard before != .hidden else { return }
       if let last = transitions.last, last.instance == instance, last.kind == .appeared,
         last.changedAt == observation.at
       {
@@ -362,39 +389,4 @@ package struct ServiceReplay: Sendable {
     }
     recordTransition(transition)
   }
-}
-
-/// Caches the replays of recently queried services while the cluster state does not change.
-///
-/// Many simultaneous operations can concern the same service.
-package struct ReplayCache {
-  /// Maximum number of cached services; the cache is cleared when it is full.
-  private static let maxCount = 16
-
-  private var replays: [ServiceID: [ServiceReplay]] = [:]
-  private var odd: [ServiceID: (since: Instant, lists: [ServiceReplay.UnexplainedListChange])] = [:]
-
-  /// The cached `ClusterState.replays` of a service; all calls must pass the same moment.
-  package mutating func of(
-    _ service: ServiceID, until moment: Instant = .distantFuture, _ clusterState: ClusterState
-  ) -> [ServiceReplay] {
-    if let known = replays[service] { return known }
-    if replays.count >= ReplayCache.maxCount { replays.removeAll(keepingCapacity: true) }
-    let made = clusterState.replays(service, until: moment)
-    replays[service] = made
-    return made
-  }
-
-  /// The lists of a service with an unexplained size change within `time`.
-  mutating func unexplained(
-    _ service: ServiceID, in time: ClosedRange<Instant>, _ clusterState: ClusterState
-  ) -> [ServiceReplay.UnexplainedListChange] {
-    if odd[service]?.since ?? .distantFuture > time.lowerBound {
-      odd[service] = (time.lowerBound, clusterState.unexplained(service, since: time.lowerBound))
-    }
-    return odd[service]?.lists.filter { time.contains($0.at) } ?? []
-  }
-
-  /// Invalidates the cached results for a service.
-  mutating func forget(_ service: ServiceID) { (replays[service], odd[service]) = (nil, nil) }
 }

@@ -11,7 +11,7 @@
 package struct ServiceView: Sendable {
   package let service: ServiceID
   package let node: NodeID
-  package private(set) var base = State()
+  package internal(set) var base = State()
   /// Age at which observations are folded into the base state if no operation is open, in ms.
   ///
   /// It covers the last check of a write without a logged body, a minute after the write.
@@ -30,6 +30,10 @@ package struct ServiceView: Sendable {
     var listedAt = Instant.distantPast
     /// Number of instances in the last pushed list that no log line accounts for.
     var unloggedCount: Int32 = 0
+    /// The most instances that can have been offline since before the logs, by the lists of all nodes.
+    var hiddenAtStart: Int32?
+    /// The time of the first 1.x datum, if the log begins mid-run.
+    var firstDatumAt: Instant?
     /// Clients added or removed since the list was last rebuilt, with the observation that said so.
     var added = IDMap<ClientID, PendingChange>()
     var removed = IDMap<ClientID, PendingChange>()
@@ -37,6 +41,9 @@ package struct ServiceView: Sendable {
     var pendingSince = Instant.distantFuture
     /// IP addresses that were hidden when they left, so that a new registration from them may start hidden.
     package var remembered: Set<NameID> = []
+
+    /// The number of instances that the last list left out.
+    var hiddenCount: Int32 { published >= 0 ? published - delivered : 0 }
   }
 
   struct PendingChange: BitwiseCopyable, Sendable {
@@ -170,6 +177,12 @@ extension ServiceViews {
       }
       let gapMs = Int32(bitPattern: UInt32(truncatingIfNeeded: moment.milliseconds) &- rebuilt)
       return gapMs.magnitude <= ServiceViews.oneChange
+    }
+
+    /// True if the lines since the last list account for the sizes of this one.
+    func explains(_ push: Event) -> Bool {
+      delivered >= 0 && push.listSize == delivered &+ growth
+        && (published < 0 || push.publishedSize == published &+ growth)
     }
 
     /// Records that a client was added (1) or removed (-1).

@@ -118,6 +118,13 @@ package struct ServiceViews: Sendable {
       && event.listSize < last.delivered
   }
 
+  func summary(of view: Int) -> ViewSummary { newest[view] }
+
+  /// Changes the state before the retained observations, when a later line shows what the node held then.
+  mutating func changeBase(of view: Int, _ body: (inout ServiceView.State) -> Void) {
+    body(&views[view].base)
+  }
+
   /// True if the observations leave the view without instances.
   ///
   /// This may be wrong if the log begins mid-run.

@@ -13,7 +13,7 @@ package struct FailedCallRules: Detector {
 
   private var series: [CallSeries.Key: CallSeries] = [:]
   private var counters: [CallSeries.Key: CallSeries.RecordCounter] = [:]
-  private var histories: [ServiceID: RegistryHistory] = [:]
+  private var histories: [ServiceID: OfferChanges] = [:]
   /// The findings whose calls are still stored.
   private var open: [Finding] = []
   private var closed: [Finding] = []
@@ -25,10 +25,10 @@ package struct FailedCallRules: Detector {
     case .unhealthy, .healthy:
       guard !event.instance.isNone, !clusterState.consumers.consumers(of: event.service).isEmpty
       else { return }
-      let change = RegistryHistory.Change(
+      let change = OfferChanges.Change(
         kind: event.kind == .healthy ? .offered : .lost, node: event.node, instance: event.instance,
         line: Citation(event))
-      histories[event.service, default: RegistryHistory()]
+      histories[event.service, default: OfferChanges()]
         .record(change, host: clusterState.names.ip(event.instance))
     default: break
     }
@@ -75,7 +75,7 @@ package struct FailedCallRules: Detector {
     // Whether the outage of each attributed bucket has ended, by the bucket's first record.
     var hasEnded: [RecordRef: Bool] = [:]
     for (service, buckets) in byService.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
-      histories[service, default: RegistryHistory()].update(service, clusterState)
+      histories[service, default: OfferChanges()].update(service, clusterState)
       let all = outages(of: service, buckets.inOrder(), clusterState)
       let witnesses = FailedCalls.Witnesses(
         nodes: histories[service]?.nodes ?? [], applicationsByHost: byHost)

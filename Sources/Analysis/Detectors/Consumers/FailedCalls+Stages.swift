@@ -87,7 +87,7 @@ extension FailedCalls {
 
   /// Adds the stages between the first node's drop and the consumer's.
   private mutating func addDelivery(
-    from known: Instant, to end: Instant, _ removals: [RegistryHistory.Change], nodes: Set<NodeID>,
+    from known: Instant, to end: Instant, _ removals: [OfferChanges.Change], nodes: Set<NodeID>,
     _ clusterState: ClusterState
   ) {
     let drops = nodes.compactMap { node in removals.first { $0.node == node }?.at }

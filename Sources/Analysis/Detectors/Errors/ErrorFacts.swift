@@ -50,6 +50,9 @@ struct ErrorFacts {
   /// Number of errors of one kind that count as flooding an application's log.
   private static let floodCount: Int64 = 200
 
+  /// Number of failed pushes in one episode that is no longer routine.
+  private static let manyFailedPushes: Int64 = 10
+
   /// Returns nil for a finding that is not a logged error.
   init?(_ error: Finding, _ context: ErrorContext) {
     guard let logged = error.logged, let node = error.affected.first, !node.isNone else {
@@ -177,6 +180,18 @@ struct ErrorFacts {
   }
 
   var isCoveredByOtherFinding: Bool { context.others.includeReport(of: error, logged) }
+
+  /// True for a few failed pushes of a node whose other pushes succeed.
+  ///
+  /// The subscriber had just exited, or answered too early and gets the list again. `push-failed` reports one that
+  /// keeps failing.
+  var isRoutinePushFailure: Bool {
+    let isPush = logged.event == .pushFailed || logged.pattern == "reasons-core-naming.push-timeout"
+    guard isPush, !logged.isPasted, error.measured["count"] ?? 1 < Self.manyFailedPushes,
+      state.hasPushes, NodeState.connectionCheckLogs.contains(where: state.isSteady)
+    else { return false }
+    return !context.others.hasFailingSubscriber(on: state.node, around: error)
+  }
 
   var isAboutGhostInstance: Bool {
     !error.subject.instance.isNone && context.ghosts.contains(error.subject.instance)

@@ -16,6 +16,14 @@ struct OtherFindingsIndex {
     }
   }
 
+  /// True if `push-failed` reports a subscriber of the node at the time of an error.
+  func hasFailingSubscriber(on node: NodeID, around error: Finding) -> Bool {
+    byNode[node]?.contains {
+      $0.rule == .pushFailed && $0.began - LoggedErrorRules.near <= error.ended
+        && error.began - LoggedErrorRules.near <= $0.ended
+    } ?? false
+  }
+
   /// True if another finding covers the error: it cites the line, or its rule handles such lines for the same node
   /// and peer.
   func includeReport(of error: Finding, _ logged: LoggedError) -> Bool {

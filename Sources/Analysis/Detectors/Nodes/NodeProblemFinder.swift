@@ -374,7 +374,8 @@ package struct NodeProblemFinder {
   {
     hasDataPort(node, clusterState) && one.ended - one.began >= NodeProblemFinder.stuck
       && !clusterState.isDisconnected(node, at: one.began + NodeProblemFinder.stuck)
-      && isWitness(.alipayJraft, of: node, from: one.ended - NodeProblemFinder.stuck, clusterState)
+      && (isWitness(.alipayJraft, of: node, from: one.ended - NodeProblemFinder.stuck, clusterState)
+        || clusterState.isRaftQuiet(on: node))
       && !hasRaftFailed(node, during: one)
   }
 
@@ -445,12 +446,28 @@ package struct NodeProblemFinder {
           $0.rule == .memberFlapping && $0.from == node && closed.overlaps($0)
         }
         guard !isAlone, closed.ended - closed.began >= NodeProblemFinder.stuck,
-          // Only nacos-cluster.log can show that the node still sees its peers.
           isWitness(.nacosCluster, of: node, from: closed.began, clusterState)
+            || keptSyncing(node, during: closed, findings, clusterState)
         else { continue }
         found.append(closed)
       }
     }
+  }
+
+  /// True if a node exchanged instances with its peers throughout a problem.
+  ///
+  /// That shows that it still reached them when nacos-cluster.log has no line, as it has none while all is well.
+  private func keptSyncing(
+    _ node: NodeID, during problem: NodeProblem, _ findings: [Finding], _ clusterState: ClusterState
+  ) -> Bool {
+    let state = clusterState.state(of: node)
+    let margin = NodeProblemFinder.stuck
+    return state.processStart == .distantPast
+      && state.covers(.protocolDistro, from: problem.began + margin, to: problem.ended - margin)
+      && !findings.contains {
+        ($0.rule == .syncFailed || $0.rule == .memberFlapping) && [$0.from, $0.to].contains(node)
+          && problem.overlaps($0)
+      }
   }
 
   /// True if a group recovered for good after all the groups that are still stuck had lost their leader.

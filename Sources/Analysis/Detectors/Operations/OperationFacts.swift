@@ -32,6 +32,8 @@ struct OperationFacts {
   /// True if any node applied the operation.
   var isApplied: Bool { effects.contains { $0.state == .applied } }
   let isV1: Bool
+  /// True if no line shows the target's registration, which may be older than the logs.
+  let mayPredateLogs: Bool
   /// True if the node's Nacos version forwards such writes, even if the forwarded copy was not seen.
   let isForwarded: Bool
   /// True if the access log of at least one node was read.
@@ -67,21 +69,25 @@ struct OperationFacts {
   /// Longest normal delay until a change is visible on all nodes, in ms (docs/nacos.md, Delays).
   var limit: Int64 { isV1 ? 5_000 : 3_000 }
 
-  /// Gathers the evidence for an operation from the current `replays` of its service.
+  /// Gathers the evidence for an operation from the current history of its service.
   init?(
-    _ operation: Operation, _ watch: HeartbeatCollector?, _ replays: [ServiceReplay],
+    _ operation: Operation, _ watch: HeartbeatCollector?, _ history: ServiceHistory?,
     _ clusterState: ClusterState
   ) {
     guard let span = operation.span else { return nil }
     self.operation = operation
     self.span = span
-    self.replays = replays
+    replays = history?.replays ?? []
     isV1 = clusterState.state(of: span.node).isV1(at: span.from)
+    mayPredateLogs =
+      !clusterState.consumerNamespaces.wasServed(
+        operation.service, at: clusterState.names.ip(operation.instance))
+      && !clusterState.isLoggedWhole(span.node, at: span.from)
     isForwarded =
       operation.api >= 3 && clusterState.version(of: span.node)?.has(.writesForwarded) == true
     hasAccess = clusterState.servers.contains { clusterState.state(of: $0).hasAccess }
     end = min(clusterState.windowEnd(operation), clusterState.now)
-    effects = clusterState.effects(of: operation, replays)
+    effects = clusterState.effects(of: operation, history)
     let lastChange = effects.lazy.compactMap { $0.back?.changedAt }.min() ?? span.to
     unreadMembers = Int64(clusterState.unreadMemberCount(at: lastChange))
     hasAllAccess = isAccessRead(until: min(end, span.to + 10_000), clusterState)
@@ -114,7 +120,10 @@ struct OperationFacts {
     else { return [] }
     return effects.filter { effect in
       effect.reason == .noPush
-        && replays.contains { $0.node == effect.node && $0.lists(of: operation).isListedBefore }
+        && replays.contains {
+          $0.node == effect.node
+            && ($0.base.delivered >= 0 || $0.lists.first?.at ?? span.from < span.from)
+        }
         && clusterState.state(of: effect.node).covers(
           .namingPush, from: span.from, to: span.to + limit + 1_000)
     }.map(\.node)

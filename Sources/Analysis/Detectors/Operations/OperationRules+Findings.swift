@@ -190,15 +190,17 @@ extension OperationRules {
 
   /// The finding for an HTTP DELETE that changed nothing.
   private func noEffect(_ facts: OperationFacts, _ causes: [CandidateCause]) -> Finding? {
+    let isUnlogged = facts.operation.kind == .delete && facts.mayPredateLogs
     guard let cause = causes.first(where: { $0.name == .deleteHadNoEffect }),
       cause.verdict >= .possible, facts.operation.status < 400,
       facts.effects.contains(where: { $0.state == .notApplied })
-        || cause.because == .deleteOfLiveGrpc
+        || cause.because == .deleteOfLiveGrpc || isUnlogged
     else { return nil }
     return facts.finding(
       .deleteHadNoEffect, .warning, cause.verdict, healed: false,
       affected: facts.effects.filter { $0.state == .notApplied }.map(\.node),
-      evidence: cause.evidence)
+      evidence: cause.evidence,
+      variant: isUnlogged && cause.because == .deleteUnknownClient ? .unseen : .main)
   }
 
   /// The finding for an offline record that expired while its instance was registered, so that it can go online
@@ -221,6 +223,17 @@ extension OperationRules {
           ?? replay.state.clients.keys.contains(where: isPublisher)
       }
       guard !holders.isEmpty else { continue }
+      // A node that was cut off still holds a provider that has deregistered.
+      let deregistered = facts.replays.flatMap(\.transitions).filter {
+        $0.kind == .gone && !$0.byDisconnect && $0.changedAt < mark.at && isMine($0)
+          && clusterState.names.isConnection($0.client)
+      }.map(\.client)
+      let held = holders.flatMap { replay in
+        replay.state.clients.keys.filter(isPublisher)
+          + replay.transitions.filter { $0.changedAt > mark.at && $0.kind == .gone && isMine($0) }
+          .map(\.client)
+      }
+      if !held.isEmpty, held.allSatisfy(deregistered.contains) { continue }
       // A gRPC client's port is not in its lines: with several instances at the address it may have been another's.
       let address = clusterState.names.address(facts.operation.instance)
       let neighbours = clusterState.named(
@@ -347,12 +360,13 @@ extension OperationRules {
     // The finding stays when the instance leaves later: until then the node was wrong.
     let left = facts.effects.filter { $0.reason == .left && $0.lag != nil }
     return (facts.missing + left).map { effect in
-      let until = effect.isBehind ? nil : effect.lag?.until
+      let until = effect.lag?.until
       return facts.finding(
         .syncMissing, .critical, .likely, until: until ?? facts.end, healed: until != nil,
         from: facts.span.node,
         to: effect.node, affected: [effect.node], evidence: effect.evidence,
-        variant: facts.operation.kind.isRemoval || facts.isV1 ? .distro : .raft)
+        variant: effect.lag?.isHeldTwice == true
+          ? .reconnect : facts.operation.kind.isRemoval || facts.isV1 ? .distro : .raft)
     }
   }
 

@@ -26,7 +26,7 @@ package struct OperationRules: Detector {
   /// Call before the cluster state drops their observations.
   package mutating func advance(to now: Instant, _ clusterState: ClusterState) {
     collect(now, clusterState)
-    var known = ReplayCache()
+    var known = HistoryCache()
     while next < clusterState.operations.all.count {
       guard let span = clusterState.operations[next].span else {
         next += 1
@@ -65,7 +65,7 @@ package struct OperationRules: Detector {
   /// Evaluates the remaining operations at the end of the input.
   package mutating func finish(_ clusterState: ClusterState) {
     servicesByName.learn(clusterState.names)
-    var known = ReplayCache()
+    var known = HistoryCache()
     // Group by service, so that each is replayed once.
     let left = (next..<clusterState.operations.all.count)
       .map { (id: $0, service: clusterState.operations[$0].service.rawValue) }
@@ -127,13 +127,16 @@ package struct OperationRules: Detector {
 
   /// Evaluates one operation against the current cluster state.
   private func assess(
-    _ operation: Operation, _ clusterState: ClusterState, _ known: inout ReplayCache
+    _ operation: Operation, _ clusterState: ClusterState, _ known: inout HistoryCache
   ) -> OperationResult? {
     guard operation.kind != .register else { return nil }
     if let change = weightChange(by: operation, clusterState) { return change }
     guard operation.kind != .update else { return nil }
-    let replays = operation.service.isNone ? [] : known.of(operation.service, clusterState)
-    guard let facts = OperationFacts(operation, watches[operation.id], replays, clusterState) else {
+    // The list that suggested an offline was short only for one subscriber.
+    guard operation.via != .unlogged || operation.kind == .offline || operation.isUnnamedOffline
+    else { return nil }
+    let history = operation.service.isNone ? nil : known.of(operation.service, clusterState)
+    guard let facts = OperationFacts(operation, watches[operation.id], history, clusterState) else {
       return nil
     }
     let about = CauseAnalysis(

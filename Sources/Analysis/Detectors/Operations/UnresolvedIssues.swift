@@ -20,6 +20,10 @@ package struct UnresolvedIssue: Sendable {
     case registeredAgain = "registered-again"
     /// The change never reached the nodes that still list the instance.
     case neverArrived = "never-arrived"
+    /// The provider deregistered after a reconnect, and nodes still hold its earlier connection.
+    case heldTwice = "held-twice"
+    /// A DELETE found no HTTP client, and the logs do not show whether a gRPC client publishes the instance.
+    case nothingRemoved = "nothing-removed"
     /// An unrelated update put the offline instance online.
     case updated
     /// The request removed an ephemeral instance but the registered one is persistent, or vice versa.
@@ -69,7 +73,7 @@ package struct UnresolvedIssue: Sendable {
 extension UnresolvedIssue {
   /// Creates an issue for an operation whose instance is still listed on the given nodes.
   init(
-    _ reason: Reason, of operation: Operation, _ standings: [ClusterState.FinalVisibility],
+    _ reason: Reason, of operation: Operation, _ standings: [FinalListing],
     since: Instant?
   ) {
     self.init(
@@ -104,7 +108,7 @@ package enum UnresolvedIssues {
 
   /// The issues from the last requests and from empty services, certain ones first, then by time.
   package static func of(
-    _ requests: LastRequestAudit, _ findings: [Finding], _ clusterState: ClusterState
+    _ requests: UnfinishedRequests, _ findings: [Finding], _ clusterState: ClusterState
   ) -> [UnresolvedIssue] {
     let end = clusterState.closing
     // In a short excerpt, the last lines are the ones that the user cares about.

@@ -6,12 +6,8 @@ struct ConsumerListings {
     var list: HeldList
     /// The latest period of each instance.
     var periods: [InstanceID: HeldPeriod] = [:]
-    var size = 0
     var disconnected: Instant?
   }
-
-  /// The largest difference between a node's and a consumer's record of one push, in ms.
-  private static let pushSlackMs: Int64 = 1_000
 
   private let moment: Instant
   private var consumers: [Consumer] = []
@@ -28,7 +24,6 @@ struct ConsumerListings {
       for period in list.periods where period.isFromBefore || period.from.at <= moment {
         consumer.periods[period.instance] = period
       }
-      consumer.size = consumer.periods.values.count { $0.contains(moment) }
       consumer.disconnected =
         lists.disconnections(of: id).last {
           $0.from.at <= moment && moment < $0.until?.at ?? .distantFuture
@@ -56,28 +51,6 @@ struct ConsumerListings {
       (listing.reason, listing.reasonSince) = (.disconnected, since)
     }
     return listing
-  }
-
-  /// The state of an instance in the last list that a node pushed, if one of its subscribers logged that list.
-  func lastPush(of instance: InstanceID, by replay: ServiceReplay) -> InstanceListing? {
-    guard !instance.isNone, !consumers.isEmpty else { return nil }
-    // A consumer logs only the lists that differ from its previous one.
-    let visible = replay.transitions.last {
-      $0.kind == .gone ? $0.wasShown : $0.kind != .bornHidden
-    }
-    let changed = [visible?.from, replay.unexplained.last?.at].compactMap(\.self)
-    return consumers.first { consumer in
-      consumer.server == replay.node && consumer.disconnected == nil && consumer.list.isComplete
-        && consumer.size == replay.state.delivered
-        && changed.allSatisfy { consumer.list.last.at >= $0 - Self.pushSlackMs }
-    }.map { listing(of: instance, in: $0) }
-  }
-
-  /// True if a connected subscriber of `node` has the instance in its list.
-  func isListed(_ instance: InstanceID, bySubscriberOf node: NodeID) -> Bool {
-    consumers.contains {
-      $0.server == node && $0.disconnected == nil && $0.periods[instance]?.contains(moment) == true
-    }
   }
 
   /// The most recent weight in any present list.

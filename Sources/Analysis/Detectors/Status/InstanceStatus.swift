@@ -28,71 +28,18 @@ package struct InstanceStatus: Sendable {
 
 /// The state of an instance on one node or in one consumer's list.
 package struct InstanceListing: Sendable {
-  /// The reason why a state is unknown, or differs from the last request.
-  package enum Reason: String, CaseIterable, Sendable {
-    /// The node is not running.
-    case down
-    /// The node's logs end long before the others.
-    case logsEnd
-    /// The connection over which the logs are followed is lost.
-    case notConnected
-    /// The node's naming-server.log is missing, or begins after the registration.
-    case noNamingLog
-    /// The node's logs have a gap in which it may have applied a change.
-    case logHole
-    /// Only requests or applications name the address.
-    case neverRegistered
-    /// An offline would have left no line: the node pushed no list, and an access log is missing.
-    case noAccessLog
-    /// A request without a logged target may have changed the instance.
-    case unidentifiedWrite
-    /// The node's list leaves out some instance, and its size does not show which.
-    case ambiguousList
-    /// Several gRPC instances share the host and are in different states.
-    case sharedAddress
-    /// The last request timed out, and may still have been applied.
-    case failedWrite
-    /// The offline state expired, or the instance registered again long after the request.
-    case offlineMayHaveExpired
-    /// Raft trouble since the change would not have been logged yet.
-    case tooRecent
-    /// Raft trouble would be in a log that was not read.
-    case noRaftLog
-    /// The node has a problem that can keep changes from it.
-    case nodeProblem
-    /// The node has a subscriber, but has not pushed the change.
-    case missedPush
-    /// The node has had no raft leader since before the change.
-    case noLeader
-    /// The node still lists the instance after its offline or removal.
-    case notApplied
-    /// The consumer's last list was not logged in full.
-    case incompleteList
-    /// The consumer has lost its connection and keeps its last list.
-    case disconnected
-
-    /// True if there is evidence of a change to this instance, rather than only a lack of logs.
-    var suggestsChange: Bool {
-      switch self {
-      case .down, .logsEnd, .notConnected, .noNamingLog, .logHole, .neverRegistered, .noAccessLog,
-        .unidentifiedWrite, .incompleteList, .disconnected:
-        false
-      default: true
-      }
-    }
-  }
-
   package var writer: NodeID
   package var state: ListingState
   package var since: Instant?
-  package var isInferred = false
-  package var reason: Reason?
+  package var certainty = ListingCertainty.logged
+  package var reason: ListingReason?
   /// The time from which `reason` applies.
   package var reasonSince: Instant?
   /// The node that a consumer is connected to.
   package var server: NodeID?
 
-  static func unknown(_ writer: NodeID, _ reason: Reason, since: Instant? = nil) -> InstanceListing
+  static func unknown(_ writer: NodeID, _ reason: ListingReason, since: Instant? = nil)
+    -> InstanceListing
   {
     InstanceListing(writer: writer, state: .unknown, reason: reason, reasonSince: since)
   }

@@ -77,6 +77,10 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: client.
   case clientDelete = "client-delete"
+  /// A gRPC client connected through a proxy or NAT, so that its id has another IP address than its own.
+  ///
+  /// Fields: client, name = the client's own IP address.
+  case clientProxied = "client-proxied"
   /// A removal named an unknown client (`remove instance from non-exist client`).
   ///
   /// Fields: client.

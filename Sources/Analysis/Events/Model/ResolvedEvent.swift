@@ -192,6 +192,7 @@ extension Event {
     case .checksumRepair: parts.add("operation", a == 2 ? "remove" : "update")
     case .distroTaskSlow: parts.add("ms", a)
     case .clientChange, .clientRemove: parts.add("revision", a)
+    case .clientProxied: parts.add("clientIp", name, names)
     case .unhealthy, .autoDelete: if a > 0 { parts.add("lastBeat", RFC3339.text(a)) }
     case .version: parts.add("version", name, names)
     case .loggedError: parts.add("about", name, names)

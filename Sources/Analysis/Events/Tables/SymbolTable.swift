@@ -35,7 +35,13 @@ package final class SymbolTable {
     var epochMilliseconds: Int64 = 0
     var isConnection = false
     var isPersistent = false
+    var isStandIn = false
+    var isSecondConnection = false
   }
+
+  /// The IP addresses in connection ids that belong to a proxy, and those that turned out to have instances.
+  private var proxies: Set<NameID> = []
+  private var trustedHosts = IDSet<NameID>()
 
   package init() {}
 
@@ -184,7 +190,7 @@ package final class SymbolTable {
   package func text(_ id: ClientID) -> String { clients.text(id.rawValue) }
   /// The `ip:port` of an HTTP client; none for a connection.
   package func address(_ id: ClientID) -> AddressID { clientParts[Int(id.rawValue)].address }
-  /// The IP that a gRPC client connects from, or that an HTTP client represents.
+  /// The IP address of a client's host; none for a connection through a proxy until a line shows it.
   package func ip(_ id: ClientID) -> NameID { clientParts[Int(id.rawValue)].ip }
   /// Whether a client is a connection (gRPC), not an HTTP client.
   @inline(__always)
@@ -199,6 +205,56 @@ package final class SymbolTable {
   /// The time at which a gRPC client connected, by the Nacos server's clock; 0 for an HTTP client.
   package func epochMilliseconds(_ id: ClientID) -> Int64 {
     clientParts[Int(id.rawValue)].epochMilliseconds
+  }
+
+  /// A client that stands for an instance whose real client no line has named; `address` may be none.
+  func standIn(address: AddressID, host: NameID) -> ClientID {
+    let id = client(address.isNone ? "0_\(text(host))_0" : "\(text(address))#unlogged")
+    clientParts[Int(id.rawValue)].isStandIn = true
+    return id
+  }
+
+  package func isStandIn(_ id: ClientID) -> Bool { clientParts[Int(id.rawValue)].isStandIn }
+
+  /// True if another client publishes the same instances: this one is a stand-in, or its provider reconnected.
+  func isSecondConnection(_ id: ClientID) -> Bool {
+    clientParts[Int(id.rawValue)].isSecondConnection || isStandIn(id)
+  }
+
+  func markAsSecondConnection(_ id: ClientID) {
+    clientParts[Int(id.rawValue)].isSecondConnection = true
+  }
+
+  func setHost(of id: ClientID, to host: NameID) { clientParts[Int(id.rawValue)].ip = host }
+
+  /// Records that a connection comes from `host`, and so that the address in its id is that of a proxy.
+  ///
+  /// - Complexity: O(clients) for a new proxy
+  func recordProxied(_ id: ClientID, from host: NameID) {
+    let proxy = addressInID(of: id)
+    guard !proxy.isNone, proxy != host, !trustedHosts.contains(proxy) else { return }
+    if proxies.insert(proxy).inserted {
+      for index in clientParts.indices
+      where clientParts[index].isConnection && clientParts[index].ip == proxy {
+        clientParts[index].ip = .none
+      }
+    }
+    setHost(of: id, to: host)
+  }
+
+  /// Records that an instance is registered at `host`, so that its connections are its own even if NAT changed their address.
+  func trust(host: NameID) {
+    trustedHosts.insert(host)
+    guard !proxies.isEmpty, proxies.remove(host) != nil else { return }
+    for index in clientParts.indices
+    where clientParts[index].isConnection && addressInID(of: ClientID(UInt32(index))) == host {
+      clientParts[index].ip = host
+    }
+  }
+
+  private func addressInID(of id: ClientID) -> NameID {
+    let parts = text(id).split(separator: "_")
+    return parts.count == 3 ? name(String(parts[1])) : .none
   }
 
   private func parse(client bytes: Span<UInt8>) -> ClientParts {
@@ -230,6 +286,7 @@ package final class SymbolTable {
       parts.epochMilliseconds = epoch
       parts.ip = name(bytes.extracting((first + 1)..<last))
       parts.isConnection = true
+      if !proxies.isEmpty, proxies.contains(parts.ip) { parts.ip = .none }
     }
     return parts
   }

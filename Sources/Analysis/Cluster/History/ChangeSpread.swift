@@ -1,0 +1,407 @@
+/// Completes the tracks of an instance with what requests and other nodes imply for a node that logged nothing.
+///
+/// From 2.0 on an offline spreads through raft and shows only in pushed lists. A node without a subscriber is taken to
+/// have applied it once raft trouble would have been logged. Removals and 1.x changes spread through Distro, and every
+/// node logs them, so a missing line means that the change is missing.
+struct ChangeSpread {
+  /// A change of the offline state that all nodes should follow.
+  private struct Switch {
+    var at: Instant
+    /// Online, offline, or unknown for something that may have changed the state without leaving a line.
+    var state: ListingState
+    var reason: ListingReason?
+    /// The time from which a rebuilt list must show the change.
+    var due: Instant
+    var isRequest = false
+  }
+
+  private(set) var tracks: [ListingTrack]
+  private let own: [ListingTrack]
+  private let members: InstanceMembers
+  private let history: ServiceHistory
+
+  private var cluster: ClusterState { history.cluster }
+  private var moment: Instant { history.moment }
+
+  init(_ members: InstanceMembers, own: [ListingTrack], isDatum: [Bool], _ history: ServiceHistory)
+  {
+    (self.members, self.own, self.history) = (members, own, history)
+    tracks = own
+    let raftNodes = own.indices.filter { !isDatum[$0] }
+    if own.contains(where: { $0.steps.contains(where: \.isRegistered) }), !raftNodes.isEmpty {
+      let switches = switches(on: raftNodes)
+      for index in raftNodes {
+        assumeInitialState(on: index, switches)
+        for (position, one) in switches.enumerated() {
+          let end = position + 1 < switches.count ? switches[position + 1].at : .distantFuture
+          follow(one, until: end, on: index)
+        }
+      }
+    }
+    for id in members.writes where cluster.operations[id].status < 400 {
+      for index in own.indices where isDatum[index] || cluster.operations[id].kind.isRemoval {
+        markMissing(id, on: index)
+      }
+    }
+    for index in own.indices { doubtUnloggedRemoval(on: index) }
+  }
+
+  private func node(_ index: Int) -> NodeID { NodeID(UInt16(index + 1)) }
+
+  // MARK: what all nodes should follow
+
+  /// The requests and doubts about the instance, and the lists that show a change without either, oldest first.
+  private func switches(on nodes: [Int]) -> [Switch] {
+    let asked = (requests() + doubts()).sorted { $0.at < $1.at }
+    var lists: [(at: Instant, index: Int)] = []
+    for index in nodes {
+      for step in own[index].steps where step.isRegistered && step.certainty == .logged {
+        if let at = history.firstList(on: index, from: step.from) { lists.append((at, index)) }
+      }
+      for one in asked {
+        if let at = history.firstList(on: index, from: one.due) { lists.append((at, index)) }
+      }
+    }
+    lists.sort(by: <)
+    var all: [Switch] = []
+    var remaining = asked[...]
+    for (at, index) in lists {
+      while let next = remaining.first, next.at <= at { append(remaining.removeFirst(), to: &all) }
+      if let change = change(shownAt: at, on: index, after: all.last) { all.append(change) }
+    }
+    for next in remaining { append(next, to: &all) }
+    return all
+  }
+
+  private func requests() -> [Switch] {
+    members.writes.compactMap { id in
+      guard cluster.operations[id].isSwitch || cluster.operations[id].isUnnamedOffline,
+        let span = cluster.operations[id].span
+      else { return nil }
+      let state: ListingState = cluster.operations[id].kind == .online ? .online : .offline
+      let due = span.to + SyncDelays.usual
+      // A list dates the change more exactly than the second in the access log.
+      let seen = own.flatMap(\.steps).filter {
+        $0.state == state && $0.push != nil && span.from <= $0.from && $0.from <= due
+      }
+      return Switch(
+        at: min(seen.map(\.from).min() ?? span.to, moment), state: state, due: due, isRequest: true)
+    }
+  }
+
+  /// The expiry of the offline state, and the last writes of each kind whose result or target is unknown.
+  private func doubts() -> [Switch] {
+    let operations = cluster.operations
+    var all: [Switch] = []
+    func add(_ span: Operation.ProcessingPeriod?, _ reason: ListingReason) {
+      guard let span else { return }
+      let due = span.to + UnidentifiedWrites.maxListDelayMs
+      all.append(Switch(at: span.evidence.at, state: .unknown, reason: reason, due: due))
+    }
+    if let expiry = cluster.marks.metadataExpiries[members.instance], expiry <= moment {
+      all.append(Switch(at: expiry, state: .unknown, reason: .offlineMayHaveExpired, due: expiry))
+    }
+    let last = members.writes.last {
+      operations[$0].kind == .offline || operations[$0].kind == .online
+    }
+    if let last, operations[last].status >= 500 {
+      let before = members.writes.last { operations[$0].isSwitch }.map { operations[$0].kind }
+      if before ?? .online != operations[last].kind { add(operations[last].span, .failedWrite) }
+    }
+    add(members.possibleWrites.last.flatMap { operations[$0].span }, .unidentifiedWrite)
+    add(history.writes.lastUnidentified, .unidentifiedWrite)
+    // A guess of the service is not good enough where only a request shows the state.
+    let asked = last.map(operations.start(of:))
+    if let asked, own.indices.allSatisfy({ history.firstList(on: $0, from: asked) == nil }) {
+      add(history.writes.lastGuessed, .unidentifiedWrite)
+    }
+    return all
+  }
+
+  /// Appends a request, or a doubt that no subscriber rules out.
+  private func append(_ next: Switch, to all: inout [Switch]) {
+    guard next.state == .unknown else { return all.append(next) }
+    let isOffline = all.last?.state == .offline
+    guard isOffline || next.reason != .offlineMayHaveExpired else { return }
+    // A write does not affect an instance that registers long after it.
+    let reach = next.at + SyncDelays.metadataLifetime
+    guard
+      isOffline
+        || own.contains(where: {
+          $0.step(at: next.at).isRegistered || $0.step(at: reach).isRegistered
+        })
+    else { return }
+    let hasList = all.last.map { last in
+      own.indices.contains {
+        own[$0].step(at: next.at).state == last.state
+          && history.lastList(on: $0, in: min(last.at, next.at)...next.at) != nil
+      }
+    }
+    // A subscriber would have got a list. That it is still there needs proof only for the riskier state.
+    let isWatched =
+      hasList == true
+      && (!isOffline || own.indices.contains(where: history.hasSubscriber) && next.due <= moment)
+    if !isWatched { all.append(next) }
+  }
+
+  /// The change that a node's list shows, unless it only repeats `current` or the node is behind.
+  private func change(shownAt time: Instant, on index: Int, after current: Switch?) -> Switch? {
+    let position = own[index].index(at: time)
+    let step = own[index].steps[position]
+    let isAmbiguous = step.reason == .ambiguousList || step.reason == .sharedAddress
+    guard step.state == .online || step.state == .offline || isAmbiguous && step.state == .unknown,
+      step.state != current?.state || step.reason != current?.reason,
+      outage(on: index, around: time, noticedWithin: 0) == nil
+    else { return nil }
+    let since = step.push == nil ? time : max(step.from, current?.at ?? step.from)
+    let made = Switch(
+      at: min(since, time), state: step.state, reason: step.reason, due: time + SyncDelays.usual)
+    guard let current, current.state != .unknown else { return made }
+    guard time >= current.due || !current.isRequest else { return nil }
+    func hasShownCurrent(_ other: Int) -> Bool {
+      let steps = own[other].steps[own[other].index(at: current.at)...]
+      return steps.contains { $0.state == current.state && $0.from < time + SyncDelays.usual }
+        && history.firstList(on: other, from: current.at) != nil
+    }
+    if hasShownCurrent(index), step.from > current.at { return made }
+    // No node applied the request.
+    guard !isAmbiguous, !own.indices.contains(where: hasShownCurrent) else { return nil }
+    return Switch(at: time, state: step.state, due: made.due)
+  }
+
+  // MARK: one node
+
+  /// Settles the state of a registered instance before the first switch, where no list of the node shows it.
+  private mutating func assumeInitialState(on index: Int, _ switches: [Switch]) {
+    let peers = own.lazy.compactMap { $0.steps.first { $0.isRegistered && $0.reason != .noList } }
+    let isOnline =
+      peers.contains { $0.state == .online } && peers.allSatisfy { $0.state != .offline }
+    let end = switches.first?.at ?? .distantFuture
+    let hasAccessLogs = cluster.servers.allSatisfy { cluster.nodes[Int($0.rawValue)].hasAccess }
+    for (position, step) in own[index].steps.enumerated() where step.from < end {
+      let to = min(end, own[index].end(of: position))
+      if step.reason == .noList, isOnline {
+        tracks[index].change(from: step.from, to: own[index].end(of: position)) {
+          $0.assume(.online)
+        }
+      } else if step.state == .online, step.push == nil, to == .distantFuture, !hasAccessLogs,
+        !own.indices.contains(where: { history.firstList(on: $0, from: step.from) != nil })
+      {
+        tracks[index].change(from: step.from) {
+          ($0.certainty, $0.reason) = (.presumed, .noAccessLog)
+        }
+      }
+    }
+  }
+
+  /// Applies a switch to the steps of a node that do not show it.
+  private mutating func follow(_ change: Switch, until end: Instant, on index: Int) {
+    let track = own[index]
+    for position in track.index(at: change.at)..<track.steps.count {
+      let step = track.steps[position]
+      let (from, to) = (max(step.from, change.at), min(track.end(of: position), end))
+      guard from < to, step.isRegistered, step.state != .hidden else { continue }
+      let due = max(change.due, step.from)
+      let list = due <= to ? history.lastList(on: index, in: due...to) : nil
+      let next = position + 1 < track.steps.count ? track.steps[position + 1] : nil
+      // A list for all subscribers at the end of the step shows that the node had one, and owed it any change.
+      let wasWatched =
+        next?.push == .change && cluster.begin(of: .namingPush, on: node(index)) <= change.due
+      let confirmed = wasWatched ? to : list.map { min($0.at, to) }
+      if step.state == change.state {
+        let before = tracks[index].step(at: from - 1)
+        if step.from < from, before.state != step.state, list == nil, !wasWatched {
+          infer(change, from: from, to: to, was: before.state, on: index)
+        } else if step.from < from, step.state == .offline, step.push == nil, change.isRequest {
+          // The list that hid the instance is no longer retained, but the request is.
+          tracks[index].change(from: step.from, to: from) { $0.assume(.unknown, because: .noList) }
+        }
+      } else if step.state == .unknown && step.reason != .noList || change.state == .unknown {
+        let isOwnListCurrent = history.lastList(on: index, in: min(change.at, to)...to) != nil
+        guard step.state != .unknown || !isOwnListCurrent || step.reason == .noList,
+          confirmed == nil
+        else { continue }
+        guard change.state == .unknown else {
+          // On a shared host, a peer that lists all its connections may hold more than this node.
+          let isComparable = step.reason != .sharedAddress || change.state == .offline
+          if isComparable, !change.isRequest || isShownElsewhere(change) {
+            infer(change, from: from, to: to, was: .unknown, on: index)
+          }
+          continue
+        }
+        tracks[index].change(from: from, to: to) {
+          $0.assume(.unknown, because: change.reason, since: change.at)
+        }
+      } else {
+        if let confirmed, step.state != .unknown {
+          markBehind(change, from: from, to: confirmed, by: list?.line, on: index)
+        }
+        let rest = step.state == .unknown ? from : confirmed ?? from
+        infer(change, from: rest, to: to, was: step.state, on: index, isBehind: list != nil)
+      }
+    }
+  }
+
+  /// True if some node's own list shows the state of a request.
+  private func isShownElsewhere(_ change: Switch) -> Bool {
+    own.indices.contains {
+      own[$0].step(at: change.due).state == change.state
+        && history.firstList(on: $0, from: change.at) != nil
+    }
+  }
+
+  private mutating func markBehind(
+    _ change: Switch, from: Instant, to: Instant, by list: Citation?, on index: Int
+  ) {
+    guard to >= change.due else { return }
+    let outage = outage(on: index, around: change.at, noticedWithin: SyncDelays.raftNotice)
+    tracks[index].change(from: from, to: to) {
+      ($0.reason, $0.reasonSince) =
+        outage.map { (.noLeader, $0.first.at) } ?? (.notApplied, change.at)
+      $0.certainty = .logged
+      if let list { $0.evidence = [list] }
+    }
+  }
+
+  /// The period without a raft leader that includes `time`, or that the node noticed soon after it.
+  private func outage(on index: Int, around time: Instant, noticedWithin delay: Int64)
+    -> Connectivity.Outage?
+  {
+    let now = cluster.observedTime(of: node(index), at: moment)
+    return cluster.connectivity.raftOutage(
+      of: node(index), from: min(time, now), within: delay, asOf: now)
+  }
+
+  /// Sets the state of a node that has pushed no list since `change`, or since a list that lacked it (`isBehind`).
+  private mutating func infer(
+    _ change: Switch, from start: Instant, to: Instant, was old: ListingState, on index: Int,
+    isBehind: Bool = false
+  ) {
+    guard start < to else { return }
+    var from = start
+    func set(until end: Instant, _ body: (inout ListingStep) -> Void) {
+      tracks[index].change(from: from, to: min(end, to), body)
+      from = max(from, min(end, to))
+    }
+    let began = max(change.at, min(cluster.nodes[index + 1].processStart, start))
+    let outage = outage(
+      on: index, around: isBehind ? start : began, noticedWithin: SyncDelays.raftNotice)
+    let recovery = outage?.end(asOf: cluster.observedTime(of: node(index), at: moment))
+    if let outage {
+      // The node may have lost its leader only after the change, unless it missed a push or had already noticed.
+      let hadList = history.lastList(on: index, in: .distantPast...change.at) != nil
+      let hasMissed =
+        isBehind || self.outage(on: index, around: began, noticedWithin: 0) != nil
+        || hadList && (history.hasSubscriber(on: index) || isShownElsewhere(change))
+          && self.outage(on: index, around: change.due + 1_000, noticedWithin: 0) != nil
+      let kept: ListingState = change.state == .offline && old != .offline ? .online : old
+      set(until: recovery ?? .distantFuture) { step in
+        if !hasMissed || step.state != kept { step.assume(hasMissed ? kept : .unknown) }
+        (step.reason, step.reasonSince) = (.noLeader, outage.first.at)
+      }
+    } else if isBehind {
+      return set(until: to) { ($0.reason, $0.reasonSince) = (.notApplied, change.at) }
+    }
+    if let (reason, since) = doubt(about: change, from: from, on: index) {
+      return set(until: to) { $0.assume(.unknown, because: reason, since: since) }
+    }
+    var reached = max(
+      change.at, recovery ?? change.at, min(cluster.nodes[index + 1].processStart, to))
+    for problem in history.problems
+    where problem.nodes.contains(node(index)) && !problem.isDataPort && problem.ended > from
+      && problem.began <= reached + SyncDelays.raftNotice && recovery == nil
+    {
+      set(until: problem.isOver ? problem.ended : to) {
+        $0.assume(.unknown, because: .nodeProblem, since: problem.began)
+      }
+      reached = max(reached, problem.ended)
+    }
+    if let (reason, since) = raftDoubt(since: reached, on: index) {
+      return set(until: to) { $0.assume(.unknown, because: reason, since: since) }
+    }
+    // Nothing changes for an instance that stays online.
+    let isUnchanged = !change.isRequest && change.state == .online && old == .online
+    set(until: to) { if !isUnchanged { $0.assume(change.state) } }
+  }
+
+  /// A reason not to apply a change to a node even if raft reached it.
+  private func doubt(about change: Switch, from: Instant, on index: Int) -> (
+    ListingReason, Instant
+  )? {
+    let arrival = own[index].step(at: from).from
+    let expiry = cluster.marks.metadataExpiries[members.instance] ?? .distantFuture
+    if change.state == .offline, arrival > change.at + SyncDelays.metadataLifetime,
+      change.at < expiry && expiry < arrival
+        || !own.contains(where: { $0.step(at: arrival + SyncDelays.usual).state == .offline })
+    {
+      return (.offlineMayHaveExpired, arrival)
+    }
+    // A request covers only one of several connections from a host.
+    if change.isRequest, !isShownElsewhere(change), members.neighbours.isEmpty,
+      history.connectionCount(of: members.key, on: index) > 1
+    {
+      return (.sharedAddress, change.at)
+    }
+    let isCurrent = history.firstList(on: index, from: from) == nil
+    let isHeld =
+      change.state == .offline && history.isListedBySubscriber(members.instance, of: index)
+    return isCurrent && (history.hasSubscriber(on: index) || isHeld)
+      ? (.missedPush, change.at) : nil
+  }
+
+  /// The reason why the node's logs do not rule out that raft failed at `time`.
+  private func raftDoubt(since time: Instant, on index: Int) -> (ListingReason, Instant)? {
+    // A single server answers a request only after it has applied it.
+    guard !cluster.isStandalone else { return nil }
+    guard cluster.wouldLogRaftTrouble(node(index)) else { return (.noRaftLog, time) }
+    let due = time + SyncDelays.preVote
+    return cluster.nodes[index + 1].lastSeen ?? .distantPast >= due ? nil : (.tooRecent, due)
+  }
+
+  /// Makes the last state unknown if the instance has left other nodes, and this node's log would not show that.
+  private mutating func doubtUnloggedRemoval(on index: Int) {
+    guard tracks[index].last.isRegistered, !tracks[index].last.isBehind,
+      let left = own.filter({ $0.last.state == .gone }).compactMap(\.since).min()
+    else { return }
+    let due = left + SyncDelays.usual
+    guard cluster.nodes[index + 1].begin(of: .namingServer) > due, due <= moment,
+      cluster.connectivity.networkOutage(of: node(index), at: due, asOf: moment) == nil
+    else { return }
+    tracks[index].change(from: left) { $0.assume(.unknown, because: .noNamingLog) }
+  }
+
+  /// Marks the time for which a node kept its state after a request that Distro spreads.
+  private mutating func markMissing(_ id: Int, on index: Int) {
+    let kind = cluster.operations[id].kind
+    guard kind.hides || kind == .online, !cluster.operations[id].missesKind,
+      let span = cluster.operations[id].span
+    else { return }
+    let track = tracks[index]
+    let isV1 = cluster.nodes[index + 1].isV1(at: span.from)
+    let due = span.to + SyncDelays.lagLimit(isV1: isV1)
+    let first = track.index(at: span.from)
+    let isHeldTwice = members.hasEarlierConnection
+    let end =
+      track.steps[first...].first {
+        guard !isHeldTwice else { return false }
+        return kind.isRemoval
+          ? !$0.isRegistered : $0.state != (kind == .online ? .offline : .online)
+      }?.from ?? .distantFuture
+    let to = min(end, cluster.operations[id].closedAt ?? .distantFuture)
+    guard to > span.to + SyncDelays.usual else { return }
+    // A missing line counts only if the log continues, or if the node was cut off and so had nothing to log.
+    let now = cluster.observedTime(of: node(index), at: moment)
+    let outage = cluster.connectivity.networkOutage(of: node(index), at: due, asOf: now)
+    let isProved =
+      cluster.nodes[index + 1].end(of: .namingServer) >= due
+      || outage != nil && outage?.end(asOf: now) == nil
+    let reason: ListingReason = isHeldTwice ? .heldTwice : isProved ? .notApplied : .changeNotLogged
+    let hasLog = cluster.begin(of: .namingServer, on: node(index)) <= due || outage != nil
+    tracks[index].change(from: min(span.to, moment), to: to) { step in
+      guard step.state == (kind == .online ? .offline : .online) else { return }
+      if !hasLog, !isHeldTwice { return step.assume(.unknown, because: .noNamingLog) }
+      (step.reason, step.reasonSince) = (reason, span.evidence.at)
+      if reason == .changeNotLogged { step.certainty = .presumed }
+    }
+  }
+}

@@ -1,0 +1,68 @@
+/// The writes that changed or may have changed one service.
+struct ServiceWrites {
+  /// The ids of the writes to known instances, oldest first.
+  var named: [Int] = []
+  /// The ids of the writes to the service whose instance is unknown, oldest first.
+  var unnamed: [Int] = []
+  /// The last write of which not even the service is known.
+  var lastUnidentified: Operation.ProcessingPeriod?
+  /// The last write whose service is only a guess, such as the console page that its sender read last.
+  var lastGuessed: Operation.ProcessingPeriod?
+
+  init() {}
+
+  /// The writes whose lines are still retained.
+  init(recentOf service: ServiceID, _ operations: OperationStore) {
+    named = operations.ids(of: service)
+    unnamed = operations.hidden.ids(knownToBeOf: service)
+    named.sort { operations.start(of: $0) < operations.start(of: $1) }
+  }
+}
+
+/// The histories of all services at the end of the logs, with every write and node problem of the run.
+package struct ClusterHistory {
+  let cluster: ClusterState
+  /// The end of the servers' logs, or the time just before they all shut down.
+  package let moment: Instant
+  private let problems: [NodeProblem]
+  private var writes: [ServiceID: ServiceWrites] = [:]
+  private var common = ServiceWrites()
+  /// The instances that any line names, including heartbeats.
+  package private(set) var instances: [ServiceID: [InstanceID]] = [:]
+
+  /// - Complexity: O(instances + operations log operations)
+  package init(_ cluster: ClusterState, problems: [NodeProblem], until end: Instant? = nil) {
+    let moment =
+      end ?? (cluster.nodeCount > 0 && cluster.shutdown != nil ? cluster.closing : cluster.now)
+    (self.cluster, self.moment) = (cluster, moment)
+    self.problems = problems.filter { $0.began <= moment }
+    for instance in cluster.names.allInstances {
+      instances[cluster.names.service(instance), default: []].append(instance)
+    }
+    let operations = cluster.operations
+    let ids = (0..<operations.nextID).sorted { operations.start(of: $0) < operations.start(of: $1) }
+    for id in ids
+    where operations.start(of: id) <= moment && !(400..<500).contains(operations[id].status) {
+      let own = operations[id].service
+      guard let service = own.isNone ? operations[id].candidates.first?.service : own else {
+        common.lastUnidentified = operations[id].span
+        continue
+      }
+      if own.isNone { common.lastGuessed = operations[id].span }
+      if operations[id].kind == .write {
+        writes[service, default: ServiceWrites()].unnamed.append(id)
+      } else {
+        writes[service, default: ServiceWrites()].named.append(id)
+      }
+    }
+  }
+
+  /// - Complexity: One replay per node
+  package func of(_ service: ServiceID) -> ServiceHistory {
+    var own = writes[service] ?? ServiceWrites()
+    (own.lastUnidentified, own.lastGuessed) = (common.lastUnidentified, common.lastGuessed)
+    return ServiceHistory(
+      service, until: moment, instances: instances[service] ?? [], writes: own, problems: problems,
+      cluster)
+  }
+}

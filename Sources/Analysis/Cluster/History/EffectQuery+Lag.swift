@@ -1,0 +1,81 @@
+// Which nodes took longer than usual to stop listing an instance.
+extension EffectQuery {
+  func addLags(to effects: inout [OperationEffect]) {
+    guard operation.status < 400, operation.kind.hides || operation.isUnnamedOffline else { return }
+    let isDoneSomewhere = effects.contains { $0.state == .applied || $0.reason == .already }
+    guard isDoneSomewhere || operation.kind != .write else { return }
+    for index in effects.indices {
+      let due = span.to + SyncDelays.lagLimit(isV1: service.replay(on: index)?.isV1 == true)
+      switch effects[index].state {
+      case .unchanged: continue
+      case .applied:
+        guard let applied = effects[index].from, applied > due else { continue }
+        effects[index].lag = OperationEffect.Lag(until: applied, isCertain: true)
+      case .notApplied, .notEvaluable:
+        addLag(to: &effects[index], on: index, due: due, isDoneSomewhere)
+      }
+    }
+  }
+
+  private func addLag(
+    to effect: inout OperationEffect, on index: Int, due: Instant, _ isDoneSomewhere: Bool
+  ) {
+    let now = cluster.observedTime(of: effect.node, at: service.moment)
+    let track = history.tracks[index]
+    let step = track.step(at: due)
+    let isListed = step.state.isListed == true
+    // A listing also stops being wrong when the instance is put online.
+    let putOnline = operation.closedBy?.hides == false ? operation.closedAt : nil
+    let next = track.steps[track.index(at: due)...].first {
+      isListed ? $0.state.isListed != true : $0.state != .unknown
+    }
+    let until = [next?.from, putOnline].compactMap(\.self).min()
+    guard min(until ?? now, cluster.closing) > due else { return }
+    let isHeldTwice = isListed && step.reason == .heldTwice
+    if effect.state == .notApplied {
+      // On a shared host the history cannot tell the instance from its neighbours, but its own lines can.
+      guard isDoneSomewhere || isHeldTwice || step.reason == .noLeader,
+        isListed || step.reason == .sharedAddress
+      else { return }
+      effect.lag = OperationEffect.Lag(until: until, isCertain: true, isHeldTwice: isHeldTwice)
+      return
+    }
+    guard effect.reason == .noPush || effect.reason == .noLog, cluster.nodeCount > 1,
+      cluster.nodes[index + 1].lastSeen ?? .distantPast >= due,
+      cluster.nodes[index + 1].runsContinuously(from: span.from, to: due),
+      cluster.nodes[index + 1].firstSeen ?? .distantFuture <= span.from
+    else { return }
+    guard isListed, step.isBehind, step.reason != .changeNotLogged else {
+      let isPossible =
+        step.reason == .changeNotLogged || until == nil && mayHaveMissedPush(step, on: index, now)
+      if isPossible, isDoneSomewhere { effect.lag = .init(until: until, isCertain: false) }
+      return
+    }
+    guard isDoneSomewhere || step.reason == .noLeader else { return }
+    if next?.state != .offline, next?.state != .unknown {
+      effect = OperationEffect(effect.node, .notApplied, until == nil ? .silent : .left)
+    }
+    effect.lag = OperationEffect.Lag(until: until, isCertain: true)
+    let outage =
+      step.reason == .noLeader
+      ? cluster.connectivity.raftOutage(
+        of: effect.node, from: span.from, within: SyncDelays.raftNotice, asOf: now)
+      : cluster.connectivity.networkOutage(of: effect.node, at: due, asOf: now)
+    effect.evidence += outage.map { [$0.first] } ?? []
+  }
+
+  /// True if a node that had a subscriber or lost its leader has not shown the change.
+  private func mayHaveMissedPush(_ step: ListingStep, on index: Int, _ now: Instant) -> Bool {
+    guard step.state == .unknown, service.firstList(on: index, from: span.from) == nil else {
+      return false
+    }
+    switch step.reason {
+    case .missedPush, .noLeader: return true
+    // If the subscriber may have left, the missing push counts only until raft trouble would have been logged.
+    case .tooRecent, .noRaftLog:
+      return now - span.to < SyncDelays.raftNotice
+        && service.lastList(on: index, in: .distantPast...span.from) != nil
+    default: return false
+    }
+  }
+}

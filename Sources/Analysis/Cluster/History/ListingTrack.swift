@@ -1,0 +1,143 @@
+/// The usual delays between a request and its effect on a healthy node, in ms (docs/nacos.md, Delays).
+package enum SyncDelays {
+  /// A list rebuilt this long after a request includes its change.
+  ///
+  /// The protocol takes 1.2 s (2.3 s on 1.x); the rest allows for a busy host.
+  package static let usual: Int64 = 3_000
+  /// A follower that hears nothing from its leader logs `start preVote` within this time.
+  ///
+  /// Source: JRaft's `NodeImpl`: the election timeout is 5 s, and is checked every 5 to 6 s.
+  static let preVote: Int64 = 11_000
+  /// Any node that lost its raft leader has logged that after this time: two election timeouts and a failed connect.
+  static let raftNotice: Int64 = 15_000
+  /// Nacos keeps the offline state of an instance that has left for at least this long.
+  static let metadataLifetime: Int64 = 60_000
+
+  /// A node that lacks a change for longer than this is lagging.
+  package static func lagLimit(isV1: Bool) -> Int64 { usual + (isV1 ? 3_000 : 1_000) }
+}
+
+/// The state of an instance on one node from one time until the next step.
+package struct ListingStep: Sendable {
+  /// The kind of pushed list in which a step began.
+  enum Push: Sendable {
+    /// A list for all subscribers, which dates the change.
+    case change
+    /// A new subscriber's first list, which may come long after the change.
+    case firstSight
+  }
+
+  /// The distant past for the first step.
+  package var from = Instant.distantPast
+  package var state = ListingState.unknown
+  package var certainty = ListingCertainty.logged
+  package var reason: ListingReason?
+  /// The time from which `reason` applies.
+  package var reasonSince: Instant?
+  package var evidence: [Citation] = []
+  var push: Push?
+
+  /// True if the node holds the instance, whether or not it lists it.
+  var isRegistered: Bool {
+    switch state {
+    case .online, .unhealthy, .offline: true
+    case .gone: false
+    case .hidden, .unknown:
+      reason == .noList || reason == .ambiguousList || reason == .sharedAddress
+    }
+  }
+
+  /// True if the node has, or may have, missed a change that was requested or that other nodes made.
+  var isBehind: Bool {
+    switch reason {
+    case .notApplied, .noLeader, .changeNotLogged, .heldTwice, .missedPush: true
+    default: false
+    }
+  }
+
+  /// Replaces the state with one that the node's lines do not show.
+  mutating func assume(
+    _ state: ListingState, _ certainty: ListingCertainty = .inferred,
+    because reason: ListingReason? = nil, since: Instant? = nil
+  ) {
+    self = ListingStep(
+      from: from, state: state, certainty: state == .unknown ? .logged : certainty, reason: reason,
+      reasonSince: since)
+  }
+}
+
+/// The states of an instance on one node over all time, beginning as unknown.
+package struct ListingTrack: Sendable {
+  /// In time order, and never empty.
+  package private(set) var steps: [ListingStep]
+
+  package init(_ first: ListingStep) { steps = [first] }
+
+  package init(unknown reason: ListingReason) { steps = [ListingStep(reason: reason)] }
+
+  package var last: ListingStep { steps[steps.count - 1] }
+
+  func index(at moment: Instant) -> Int { max(1, steps.partitioningIndex { $0.from > moment }) - 1 }
+
+  package func step(at moment: Instant) -> ListingStep { steps[index(at: moment)] }
+
+  /// The end of the step at `index`; the distant future for the last.
+  package func end(of index: Int) -> Instant {
+    index + 1 < steps.count ? steps[index + 1].from : .distantFuture
+  }
+
+  /// The time at which the last state began; nil if that is not known.
+  package var since: Instant? {
+    let state = last.state
+    return steps.lastIndex { $0.state != state }.map { steps[$0 + 1].from }
+  }
+
+  /// The first step after `moment` in which the instance is not known to be listed; nil if it stays listed.
+  func listingEnd(after moment: Instant) -> ListingStep? {
+    steps[index(at: moment)...].first { $0.state.isListed != true }
+  }
+
+  /// Appends a step that begins no earlier than the last, unless it repeats that one's state and reason.
+  mutating func append(_ step: ListingStep) {
+    if step.from <= last.from {
+      let from = steps.removeLast().from
+      var step = step
+      step.from = from
+      return steps.isEmpty ? steps.append(step) : append(step)
+    }
+    if step.state != last.state || step.reason != last.reason || step.certainty != last.certainty {
+      steps.append(step)
+    }
+  }
+
+  /// Changes the steps from `from` until `to`, splitting those that extend beyond.
+  mutating func change(
+    from: Instant, to: Instant = .distantFuture, _ body: (inout ListingStep) -> Void
+  ) {
+    guard from < to else { return }
+    let first = split(at: from)
+    let end = to == .distantFuture ? steps.count : split(at: to)
+    for index in first..<end { body(&steps[index]) }
+  }
+
+  /// Replaces everything after `moment` with the steps that `other` has then.
+  mutating func replace(after moment: Instant, with other: ListingTrack) {
+    steps.removeLast(steps.count - 1 - index(at: moment))
+    for var step in other.steps[other.index(at: moment)...] {
+      // The step that is under way has lost its first lines in `other`.
+      if step.from <= moment, step.state == last.state, step.certainty != .presumed { continue }
+      step.from = max(step.from, moment)
+      append(step)
+    }
+  }
+
+  /// Returns the index of the step that begins at `moment`, which is created if necessary.
+  private mutating func split(at moment: Instant) -> Int {
+    let index = index(at: moment)
+    guard steps[index].from < moment else { return index }
+    var rest = steps[index]
+    (rest.from, rest.push) = (moment, nil)
+    steps.insert(rest, at: index + 1)
+    return index + 1
+  }
+}

@@ -1,0 +1,303 @@
+/// The track of an instance on one node, from that node's own lines.
+struct NodeListing {
+  private struct Change {
+    var at: Instant
+    var member: ServiceMember
+    /// Nil after a removal.
+    var visibility: ServiceView.Visibility?
+    var evidence: [Citation]
+    var push: ListingStep.Push?
+    var isArrival = false
+    /// What the change shows about the time before it.
+    var before: ServiceView.Visibility?
+    /// The time until which the node may still hold an earlier connection of a provider that left.
+    var mayBeHeldUntil: Instant?
+    var isRestart = false
+  }
+
+  /// Longest overlap of an instance's old and new connection when no node has failed, in ms.
+  private static let overlapMs: Int64 = 5_000
+
+  private(set) var track = ListingTrack(unknown: .noNamingLog)
+  private(set) var transitions: [VisibilityTransition] = []
+  /// True if the lines are 1.x datums, which give the offline state with every change.
+  private(set) var isDatum = false
+  private let members: InstanceMembers
+  private let history: ServiceHistory
+  private let index: Int
+  /// The number of instances that the connections from the host publish.
+  private var instanceCount = 1
+
+  private var cluster: ClusterState { history.cluster }
+
+  init(_ members: InstanceMembers, _ lines: HostLines, on index: Int, _ history: ServiceHistory) {
+    (self.members, self.history, self.index) = (members, history, index)
+    let hasV2Core = cluster.nodes[index + 1].hasV2Core
+    let isV1 = cluster.nodes[index + 1].isV1(at: history.moment)
+    // An upgraded node has both datums and clients, but serves only one of them.
+    func isOwn(_ member: ServiceMember) -> Bool {
+      guard members.contains(member) else { return false }
+      if case .client = member { return !isV1 }
+      return true
+    }
+    transitions = lines.transitions.filter { members.contains($0.member) }
+    var held: [ServiceMember: ServiceView.Visibility] = [:]
+    for (member, visibility) in lines.base where isOwn(member) { held[member] = visibility }
+    let changes = changes(lines, where: isOwn)
+    let all = Array(held.keys) + changes.map(\.member)
+    isDatum =
+      (isV1 || !hasV2Core) && all.contains { if case .instance = $0 { true } else { false } }
+    var seen: Set<ServiceMember> = []
+    for change in changes where seen.insert(change.member).inserted {
+      // A base state already has the members whose first list was still due.
+      if change.isArrival || held[change.member] == nil { held[change.member] = change.before }
+    }
+    instanceCount = max(1 + members.neighbours.count, simultaneousConnections(held, changes))
+    sweep(held, changes)
+    if !isDatum { extendBackwards(changes) }
+  }
+
+  private func changes(_ lines: HostLines, where isOwn: (ServiceMember) -> Bool) -> [Change] {
+    var all = lines.transitions.filter { isOwn($0.member) }.map { one in
+      let (before, after): (ServiceView.Visibility?, ServiceView.Visibility?) =
+        switch one.kind {
+        case .appeared: (nil, .shown)
+        case .bornHidden: (nil, .hidden)
+        case .hidden: (.shown, .hidden)
+        case .shownAgain: (.hidden, .shown)
+        case .gone: (one.wasShown ? .shown : .hidden, nil)
+        }
+      // A change in the last lines counts, although its push would follow the end of the logs.
+      return Change(
+        at: min(one.from, max(one.changedAt, history.moment - 1)), member: one.member,
+        visibility: after, evidence: one.evidence,
+        push: one.basis != .pushGap ? nil : one.isFirstSight ? .firstSight : .change,
+        isArrival: one.kind.isArrival, before: before,
+        mayBeHeldUntil: one.kind == .gone ? cluster.expiryOfEarlierConnection(of: one) : nil,
+        isRestart: one.byRestart)
+    }
+    all += lines.revisions.filter { isOwn($0.member) }.map { one in
+      Change(
+        at: one.at, member: one.member, visibility: one.visibility, evidence: [one.line],
+        push: one.push, isArrival: one.isArrival, before: one.isArrival ? nil : .unknown)
+    }
+    // Of a transition and a revision by the same list, the revision has the final state.
+    return all.indices.sorted { (all[$0].at, $0) < (all[$1].at, $1) }.map { all[$0] }
+  }
+
+  /// The most connections from the host that were open at once, not counting one that replaced another.
+  private func simultaneousConnections(
+    _ initial: [ServiceMember: ServiceView.Visibility], _ changes: [Change]
+  ) -> Int {
+    var held = Set(initial.keys)
+    var most = 1
+    for position in -1..<changes.count {
+      if position >= 0, changes[position].visibility == nil {
+        held.remove(changes[position].member)
+      } else if position >= 0 {
+        held.insert(changes[position].member)
+      }
+      let next = position + 1 < changes.count ? changes[position + 1].at : .distantFuture
+      guard held.count > most, position < 0 || next - changes[position].at > Self.overlapMs else {
+        continue
+      }
+      let open = held.compactMap(connection)
+      most = max(
+        most, open.count { new in !open.contains { cluster.isReconnect(new, replacing: $0) } })
+    }
+    return members.key.client.isNone ? most : 1
+  }
+
+  private func connection(_ member: ServiceMember) -> ClientID? {
+    guard case .client(let client) = member, history.names.isConnection(client),
+      !history.names.isStandIn(client)
+    else { return nil }
+    return client
+  }
+
+  private mutating func sweep(
+    _ initial: [ServiceMember: ServiceView.Visibility], _ changes: [Change]
+  ) {
+    var held = initial
+    track = ListingTrack(
+      held.isEmpty ? absence(before: changes.first) : step(held, at: .distantPast))
+    if let arrival = arrival(of: held) {
+      var first = track.last
+      first.from = arrival
+      let isNew =
+        held.keys.compactMap(connection).allSatisfy(cluster.isNewProvider)
+        || cluster.isLoggedWhole(NodeID(UInt16(index + 1)), at: arrival)
+      track = ListingTrack(
+        isNew ? ListingStep(state: .gone, certainty: .inferred) : ListingStep(reason: .beforeLogs))
+      track.append(first)
+    }
+    var evidence: [Citation] = []
+    for (position, change) in changes.enumerated() {
+      held[change.member] = change.visibility
+      evidence += change.evidence.filter { !evidence.contains($0) }
+      // Changes from the same list form one step.
+      if position + 1 < changes.count, changes[position + 1].at == change.at { continue }
+      var step = held.isEmpty ? departure(by: change) : step(held, at: change.at)
+      (step.from, step.evidence, step.push) = (change.at, evidence, change.push)
+      track.append(step)
+      evidence = []
+    }
+    if let expiry = changes.last?.mayBeHeldUntil, expiry <= history.moment,
+      track.last.reason == .heldTwice
+    {
+      track.change(from: expiry) { $0.assume(.gone) }
+    }
+    // The first datum of a log that begins mid-run does not show what came before it.
+    if isDatum, let first = history.replay(on: index)?.state.firstDatumAt,
+      track.steps[0].state == .gone
+    {
+      track.change(from: .distantPast, to: first) { $0.assume(.unknown, because: .beforeLogs) }
+    }
+    if let since = cluster.prior.doubt(about: held.keys, of: history.service) {
+      track.change(from: since) {
+        let state: ListingState = $0.state == .offline ? .hidden : .unknown
+        if $0.isRegistered { $0.assume(state, because: .unnamedDeparture, since: since) }
+      }
+    }
+  }
+
+  /// The time at which the first of the members in the base state registered, if that was logged for all.
+  private func arrival(of held: [ServiceMember: ServiceView.Visibility]) -> Instant? {
+    guard !held.isEmpty, let base = history.replay(on: index)?.base else { return nil }
+    let times = held.keys.map { member -> Instant? in
+      if case .client(let client) = member { base.clients.since(client) } else { nil }
+    }
+    return times.contains(nil) ? nil : times.compactMap(\.self).min()
+  }
+
+  /// The state while the node holds at least one member.
+  private func step(_ held: [ServiceMember: ServiceView.Visibility], at moment: Instant)
+    -> ListingStep
+  {
+    var (shown, hidden, unknown, connections) = (0, 0, 0, 0)
+    var byAddress: ServiceView.Visibility?
+    for (member, visibility) in held {
+      if connection(member) != nil {
+        connections += 1
+      } else if byAddress != .shown {
+        byAddress = visibility
+      }
+      switch visibility {
+      case .shown: shown += 1
+      case .hidden: hidden += 1
+      case .unknown: unknown += 1
+      }
+    }
+    if byAddress == .shown || shown >= instanceCount { return ListingStep(state: .online) }
+    let isListed =
+      history.lastList(on: index, in: .distantPast...max(moment + 100, baseTime)) != nil
+    if shown == 0, unknown == 0 {
+      // With fewer connections than instances on the host, this one may not be registered at all.
+      let isSure = byAddress != nil || connections >= instanceCount
+      return isSure
+        ? ListingStep(state: .offline) : ListingStep(state: .hidden, reason: .sharedAddress)
+    }
+    guard instanceCount > 1, byAddress == nil else {
+      return ListingStep(reason: isListed ? .ambiguousList : .noList)
+    }
+    if connections == instanceCount, unknown == 0, let state = requestedState(hidden, at: moment) {
+      return ListingStep(state: state)
+    }
+    return ListingStep(reason: .sharedAddress)
+  }
+
+  private var baseTime: Instant { history.replay(on: index)?.base.listedAt ?? .distantPast }
+
+  /// The state by the last request, if the requests for all instances on the host account for its hidden connections.
+  private func requestedState(_ hiddenCount: Int, at moment: Instant) -> ListingState? {
+    let operations = cluster.operations
+    let limit = max(moment, baseTime)
+    guard members.neighbours.count + 1 == instanceCount, members.possibleWrites.isEmpty else {
+      return nil
+    }
+    let offline = (members.neighbours + [members.instance]).filter { instance in
+      let last = history.writes.named.last {
+        operations[$0].instance == instance && operations[$0].isSwitch
+          && operations.start(of: $0) <= limit
+      }
+      guard let last, operations[last].kind == .offline else { return false }
+      let expiry = cluster.marks.metadataExpiries[instance] ?? .distantFuture
+      return !(operations.start(of: last)...limit).contains(expiry)
+    }
+    guard offline.count == hiddenCount else { return nil }
+    return offline.contains(members.instance) ? .offline : .online
+  }
+
+  /// The state after the last member has left.
+  private func departure(by change: Change) -> ListingStep {
+    if change.mayBeHeldUntil ?? .distantPast > change.at { return ListingStep(reason: .heldTwice) }
+    // A restarted node loads connections whose lines name no host, and another instance of the host may predate the logs.
+    if !members.neighbours.isEmpty && !isDatum || change.isRestart, !namesEveryInstance {
+      return ListingStep(reason: .beforeLogs)
+    }
+    return ListingStep(state: .gone)
+  }
+
+  /// The state before any retained line has the instance; `next` is the first that does.
+  private func absence(before next: Change?) -> ListingStep {
+    guard
+      cluster.begin(of: .namingServer, on: NodeID(UInt16(index + 1))) < .distantFuture
+        || next != nil || history.replay(on: index)?.isV1 == true
+    else { return ListingStep(reason: .noNamingLog) }
+    guard members.wasRegistered else {
+      return ListingStep(reason: namesEveryInstance ? .neverRegistered : .beforeLogs)
+    }
+    if let next {
+      // A new connection or a changed datum is a registration. Other lines may repeat an earlier one.
+      let isNew =
+        connection(next.member).map(cluster.isNewProvider)
+        ?? (isDatum || namesEveryInstance)
+      return isNew || cluster.isLoggedWhole(NodeID(UInt16(index + 1)), at: next.at)
+        ? ListingStep(state: .gone) : ListingStep(reason: .beforeLogs)
+    }
+    if namesEveryInstance { return ListingStep(state: .gone) }
+    if members.isNew || members.wasHeld(on: index, cluster), members.neighbours.isEmpty {
+      return ListingStep(state: .gone, certainty: .inferred)
+    }
+    // The removal is no longer retained, and Distro has since verified all copies.
+    let hasExpired =
+      !members.isRetained && members.neighbours.isEmpty && history.replay(on: index) != nil
+      && cluster.nodes[index + 1].begin(of: .namingServer)
+        < history.moment - ServiceView.retentionMs
+      && history.problems.allSatisfy(\.isOver)
+    return hasExpired
+      ? ListingStep(state: .gone, certainty: .inferred) : ListingStep(reason: .beforeLogs)
+  }
+
+  /// True if the node holds no instance of the service that its lines do not name.
+  private var namesEveryInstance: Bool {
+    if let replay = history.replay(on: index) {
+      if replay.holdsUnloggedClients { return false }
+      if replay.state.clients.keys.contains(where: { history.names.ip($0).isNone }) { return false }
+      if replay.state.published >= 0 || replay.isV1 { return true }
+    }
+    return cluster.isLoggedWhole(NodeID(UInt16(index + 1)), at: history.moment)
+      && (cluster.nodes[index + 1].hasDatum || cluster.nodes[index + 1].hasV2Core)
+  }
+
+  /// Resolves unknown steps by what follows them: an instance that is then listed, hidden or dropped from a list was online.
+  private mutating func extendBackwards(_ changes: [Change]) {
+    for position in track.steps.indices.dropLast().reversed() {
+      let (step, next) = (track.steps[position], track.steps[position + 1])
+      guard step.reason == .noList || step.reason == .ambiguousList, instanceCount == 1 else {
+        continue
+      }
+      let change = changes.first { $0.at == next.from }
+      // The size of a list shows whether a client that left had been hidden only if an earlier list is known.
+      let wasShown =
+        change?.before == .shown && change?.push != nil
+        && (next.state == .offline || step.reason == .ambiguousList)
+      let isFirstList = step.reason == .noList && next.state == .online && change?.before != .hidden
+      let wasPutOnline = members.writes.contains {
+        cluster.operations[$0].kind == .online && cluster.operations.start(of: $0) < next.from
+      }
+      guard wasShown || isFirstList, !wasPutOnline else { continue }
+      track.change(from: step.from, to: next.from) { $0.assume(.online) }
+    }
+  }
+}

@@ -1,0 +1,80 @@
+// Which nodes still run at the end of the logs, and when that end is.
+extension ClusterState {
+  /// Nodes that shut down within this many ms of each other belong to one shutdown of the cluster.
+  private static let oneShutdown: Int64 = 30_000
+  /// Departures of clients this long before a cluster shutdown are ignored, in ms.
+  ///
+  /// Clients are often stopped before their servers.
+  private static let clientsLeave: Int64 = 15_000
+
+  /// The first line of a node's final shutdown, read without copying its `NodeState`; nil while it runs.
+  package func lastStop(of node: NodeID) -> Citation? { nodes[Int(node.rawValue)].lastStop }
+
+  /// The line that shows that a node runs standalone, if any, read without copying its `NodeState`.
+  func standalone(_ node: NodeID) -> Citation? { nodes[Int(node.rawValue)].standalone }
+
+  /// Whether no node that was read belongs to a cluster.
+  package var isStandalone: Bool { primaryNodes.allSatisfy { standalone($0) != nil } }
+
+  /// Whether the logs come from several members of a cluster, or list several.
+  package var showsCluster: Bool {
+    let members = servers.count { node in
+      standalone(node) == nil
+        && LogKind.allCases.contains { $0.isServerLog && begin(of: $0, on: node) < .distantFuture }
+    }
+    return members > 1 || members == 1 && membership.maxMemberCount > 1
+  }
+
+  /// One log line for each restart of a node, read without copying its `NodeState`.
+  func restarts(of node: NodeID) -> [Citation] { nodes[Int(node.rawValue)].restarts }
+
+  /// True if `node` tried and failed to start after its last shutdown.
+  package func failedToStart(_ node: NodeID) -> Bool {
+    lastStop(of: node).map { nodes[Int(node.rawValue)].processStart > $0.at } ?? false
+  }
+
+  /// The time at which the whole cluster was shut down; nil if a node kept running or tried to restart.
+  package var shutdown: Instant? { shutdown(of: primaryNodes) }
+
+  private func shutdown(of writers: [NodeID]) -> Instant? {
+    let stops = writers.compactMap { failedToStart($0) ? nil : lastStop(of: $0)?.at }
+    guard stops.count == writers.count, let last = stops.max() else { return nil }
+    return stops.filter { last - $0 <= ClusterState.oneShutdown }.min()
+  }
+
+  /// Time of the last record with a known date that any of `writers` logged.
+  package func lastDated(of writers: [NodeID]) -> Instant? {
+    writers.compactMap { nodes[Int($0.rawValue)].lastDated }.max()
+  }
+
+  /// True if the last stop of every node was a failed start.
+  package var gaveUpStarting: Bool {
+    primaryNodes.map(state(of:)).allSatisfy {
+      $0.lastStop.map($0.failedStartStops.contains) == true
+    }
+  }
+
+  /// The time at which unresolved issues are assessed: the end of the input, or just before the cluster shut down.
+  package var closing: Instant { closing(of: nodeCount > 0 ? .server : .application) }
+
+  /// The end of the logs with this role, or the time just before all their writers shut down.
+  package func closing(of role: WriterRole) -> Instant {
+    let writers = role == .server ? servers : applications
+    let stops = writers.map { lastStop(of: $0)?.at ?? .distantFuture }
+    guard let last = stops.max(), last < .distantFuture else { return now(of: role) }
+    return (shutdown(of: writers) ?? last) - ClusterState.clientsLeave
+  }
+
+  /// Silence after which a node that normally logs every few seconds counts as dead, in ms.
+  private static let dead: Int64 = 20_000
+
+  /// True if the node had been neither shut down nor killed at `moment`, so that it still served its lists.
+  func isRunning(_ node: NodeID, at moment: Instant) -> Bool {
+    let state = nodes[Int(node.rawValue)]
+    if (state.lastStop?.at ?? .distantFuture) <= moment { return false }
+    if isDisconnected(node, at: moment) { return false }
+    guard let seen = state.lastSeen, seen < moment - ClusterState.dead else { return true }
+    return !NodeState.connectionCheckLogs.contains(where: state.isSteady)
+      || !nodes[...nodeCount].contains { $0.lastSeen ?? .distantPast > seen + ClusterState.dead }
+  }
+}

@@ -1,0 +1,73 @@
+/// A failure of nodes or the links between them, which is the common cause of several findings.
+package struct NodeProblem: Sendable {
+  /// The type of node or link failure.
+  package enum Kind: String, CaseIterable, Sendable {
+    /// One node is partitioned from all others but keeps logging.
+    case cutOff = "cut-off"
+    /// Two nodes do not reach each other, and a third reaches both, as far as is known.
+    case link
+    /// Only the traffic through one port fails.
+    case portClosed = "port-closed"
+    /// A node's logs stop and resume without a restart.
+    case paused
+    /// A node's process ended; it is over when the next one is up.
+    case down
+    /// A node gets hardly any CPU: it answers, but late.
+    case slow
+    /// A node's logs pause while it works: its disk is full, or a file was lost.
+    case logHole = "log-hole"
+    /// A node does not match its peers' member lists, or announces an address that none of them knows.
+    case misconfigured
+  }
+
+  package var kind: Kind
+  /// The failed node, or both ends of a broken link.
+  package var nodes: [NodeID]
+  /// Start and end on the reference clock; an ongoing problem ends with the logs.
+  package var began: Instant
+  package var ended: Instant
+  package var isOver: Bool
+  package var verdict: Certainty
+  package var evidence: [Citation] = []
+  /// True if a node that was down had been shut down cleanly.
+  package var isOrderly = false
+  /// True if a node that was down failed to start before it came up.
+  package var hadFailed = false
+  /// The only node that reported a broken link or port, in which case the other end may just have been paused.
+  package var reporter = NodeID.none
+  /// Addresses of the peers involved whose logs were not read.
+  package var peers: [String] = []
+  /// The number of the closed port; 0 for other kinds of problem.
+  package var port = 0
+  /// True if the closed port carries instance synchronisation, false if it carries raft.
+  package var isDataPort = false
+  /// True if one raft group has a leader again while others stay stuck, so the port may be open by now.
+  package var isPartlyRecovered = false
+  /// True for a cut that only the other nodes noticed: connections to the node failed while it kept running.
+  package var isInboundOnly = false
+  /// True if a paused node answered a peer between its pauses.
+  package var isIntermittent = false
+  /// True if the misconfigured nodes reject each other's server identity.
+  package var isIdentityMismatch = false
+  /// The longest time that a request waited for a slow node, in ms; 0 if unknown.
+  package var longest: Int64 = 0
+  /// Indices of the findings that this problem caused.
+  package var findings: [Int] = []
+
+  /// True if the problem stops registrations from being synchronised between nodes.
+  package var blocksSync: Bool {
+    switch kind {
+    case .cutOff, .link: true
+    case .portClosed: isDataPort
+    default: false
+    }
+  }
+
+  /// True if the affected nodes cannot reliably make or receive changes to instances.
+  package var blocksChanges: Bool { kind != .slow && kind != .logHole }
+
+  /// True if `moment` lies within the problem's duration, extended by the given margins in ms.
+  func lasts(at moment: Instant, before: Int64, after behind: Int64) -> Bool {
+    moment >= began - before && moment <= ended + behind
+  }
+}

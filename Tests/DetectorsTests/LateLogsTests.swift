@@ -1,0 +1,238 @@
+import Scenarios
+import Testing
+
+@testable import Analysis
+
+@Suite("Logs that begin after the instances have registered")
+struct LateLogsTests {
+  /// Three nodes that have run for long, with four instances of `stock` that no line registers.
+  private struct Cluster {
+    static let address = "10.4.0.1:9000"
+    var scene = Scenario()
+
+    init(hasAccessLogs: Bool = true, hasEarlierList: Bool = true) {
+      scene.isTicking = false
+      for node in 1...3 {
+        for second in stride(from: -90.0, to: 1_000, by: 3) {
+          scene.check(node, at: second)
+          for log in [LogKind.namingServer, .namingPush] + (hasAccessLogs ? [.access] : []) {
+            scene.add(node, .alive, log, at: second)
+          }
+        }
+        scene.add(node, .alive, .namingDistro, at: -90)
+      }
+      if hasEarlierList { scene.pushAll("stock", 4, of: 4, at: 2) }
+    }
+
+    /// A connection made a day before the logs, or at a second of the scenario.
+    static func client(_ host: String = "10.4.0.1", madeAt second: Double = -86_400) -> String {
+      "\(Scenario.at(second).milliseconds)_\(host)_40000"
+    }
+
+    mutating func push(_ shown: Int32, of published: Int32, on nodes: [Int], at second: Double) {
+      for node in nodes { scene.push(node, "stock", shown, of: published, at: second) }
+    }
+
+    /// The provider deregisters on node 2 and exits, so that the other nodes log only a disconnect.
+    mutating func exit(_ client: String, at second: Double, leaving size: Int32) {
+      scene.remove(2, "stock", client, at: second)
+      for node in 1...3 {
+        let delay = node == 2 ? 0.0 : 1.0
+        scene.disconnect(node, client, at: second + delay + 0.2)
+        push(size, of: size, on: [node], at: second + delay + 0.7)
+      }
+    }
+
+    mutating func loseLeader(on node: Int, from: Double, to: Double) {
+      for second in stride(from: from, to: to, by: 5) {
+        scene.raft(node, .raftPreVote, Connectivity.metadataGroup, at: second)
+      }
+    }
+
+    /// The state on each node: `*` marks an inferred one, `~` a presumed one, and `?` precedes the reason of an unknown one.
+    func cells(of host: String = "10.4.0.1", at end: Double) -> String {
+      let states = PresentStates(ClusterHistory(scene.judged(to: end).clusterState, problems: []))
+      let status = states.services.flatMap(states.instances).first {
+        scene.names.text($0.host) == host
+      }
+      return (status?.nodes ?? []).map {
+        $0.state == .unknown
+          ? "?\($0.reason?.rawValue ?? "")"
+          : $0.state.rawValue
+            + ($0.certainty == .logged ? "" : $0.certainty == .inferred ? "*" : "~")
+      }.joined(separator: " ")
+    }
+
+    func tasks(at end: Double) -> [String] {
+      let results = scene.judged(to: end)
+      return UnfinishedRequests(results.operationResults, results.clusterState).open.map {
+        "\($0.reason.rawValue) \($0.nodes.map(\.rawValue))"
+      }
+    }
+
+    /// The seconds for which each node lagged behind the first operation; -1 while it still does.
+    func lags(at end: Double) -> [Int?] {
+      let result = scene.judged(to: end).operationResults.first
+      return result?.effects.map { effect in
+        effect.lag.map { $0.until.map { Int(Scenario.seconds($0).rounded()) - 40 } ?? -1 }
+      } ?? []
+    }
+  }
+
+  private func everywhere(_ cell: String) -> String { "\(cell) \(cell) \(cell)" }
+
+  @Test(
+    "An offline that shortens the lists proves that its instance was registered",
+    arguments: [50.0, 900])
+  func offline(end: Double) {
+    var cluster = Cluster()
+    cluster.scene.put(1, "stock", Cluster.address, enabled: false, at: 40)
+    cluster.push(3, of: 4, on: [1, 2, 3], at: 40.6)
+    #expect(cluster.cells(at: end) == everywhere("offline"))
+    #expect(cluster.tasks(at: end).isEmpty)
+  }
+
+  @Test("An offline that leaves the lists as they were proves nothing")
+  func typo() {
+    var cluster = Cluster()
+    cluster.scene.put(1, "stock", Cluster.address, enabled: false, at: 40)
+    cluster.push(4, of: 4, on: [1, 2, 3], at: 40.6)
+    cluster.push(3, of: 4, on: [1, 2, 3], at: 100)
+    #expect(cluster.cells(at: 120) == everywhere("?beforeLogs"))
+  }
+
+  @Test(
+    "Without an earlier list, only a request that Nacos checks proves the instance",
+    arguments: [false, true])
+  func firstList(isPatch: Bool) {
+    var cluster = Cluster(hasEarlierList: false)
+    let instance = cluster.scene.instance("stock", Cluster.address)
+    let request = cluster.scene.request(
+      1, .update, instance, by: .curl("10.0.9.9"), at: 40, flags: .disabled)
+    cluster.scene.change(request) { $0.b = isPatch ? 1 : 0 }
+    cluster.push(3, of: 4, on: [1, 2, 3], at: 40.6)
+    #expect(cluster.cells(at: 50) == everywhere(isPatch ? "offline" : "offline~"))
+  }
+
+  @Test(
+    "A node without a leader keeps the instance until its list shrinks", arguments: [true, false])
+  func lag(hasAccessLogs: Bool) {
+    var cluster = Cluster(hasAccessLogs: hasAccessLogs)
+    if hasAccessLogs { cluster.scene.put(1, "stock", Cluster.address, enabled: false, at: 40) }
+    cluster.push(3, of: 4, on: [2, 3], at: 40.6)
+    cluster.loseLeader(on: 1, from: 30, to: 110)
+    cluster.push(3, of: 4, on: [1], at: 109)
+    #expect(
+      cluster.tasks(at: 60) == ["never-arrived [1]"] && cluster.lags(at: 60) == [-1, nil, nil])
+    #expect(cluster.tasks(at: 130).isEmpty && cluster.lags(at: 130) == [69, nil, nil])
+    #expect(cluster.scene.judged(to: 130).operationResults.count == 1)
+  }
+
+  @Test("An offline that no line names stays a task for as long as the node has no leader")
+  func lastingLag() {
+    var cluster = Cluster(hasAccessLogs: false)
+    cluster.push(3, of: 4, on: [2, 3], at: 40.6)
+    cluster.loseLeader(on: 1, from: 30, to: 1_000)
+    #expect(cluster.tasks(at: 900) == ["never-arrived [1]"])
+    cluster.exit(Cluster.client(), at: 920, leaving: 3)
+    #expect(cluster.tasks(at: 950).isEmpty)
+  }
+
+  @Test("The instance of such an offline is the one that leaves without shortening the list")
+  func identified() throws {
+    var cluster = Cluster(hasAccessLogs: false)
+    cluster.push(3, of: 4, on: [1, 2, 3], at: 40.6)
+    cluster.exit(Cluster.client(), at: 70, leaving: 3)
+    let offline = try #require(cluster.scene.judged(to: 90).operationResults.first)
+    #expect(offline.operation.kind == .offline)
+    #expect(offline.operation.client == cluster.scene.client(Cluster.client()))
+    #expect(offline.effects.allSatisfy { $0.state == .applied })
+  }
+
+  @Test("A new subscriber's list does not date an offline")
+  func firstSight() {
+    var cluster = Cluster()
+    cluster.scene.disconnect(1, Cluster.client("10.4.0.9"), at: 20)
+    cluster.scene.put(2, "stock", Cluster.address, enabled: false, at: 40)
+    cluster.push(3, of: 4, on: [2, 3], at: 40.6)
+    cluster.push(3, of: 4, on: [1], at: 80)
+    cluster.scene.change(cluster.scene.events.count - 1) { $0.flags.insert(.forSubscriber) }
+    #expect(cluster.lags(at: 100) == [nil, nil, nil])
+    #expect(cluster.cells(at: 70) == "offline* offline offline")
+  }
+
+  @Test("A removal on one node explains the disconnects on the others, and a missing one is a lag")
+  func removal() {
+    var cluster = Cluster()
+    cluster.exit(Cluster.client(), at: 40, leaving: 3)
+    #expect(cluster.cells(at: 50) == everywhere("gone") && cluster.tasks(at: 60).isEmpty)
+    var missed = Cluster()
+    missed.scene.remove(2, "stock", Cluster.client(), at: 40)
+    missed.scene.disconnect(3, Cluster.client(), at: 41)
+    #expect(missed.cells(at: 60) == "online gone gone")
+    #expect(missed.tasks(at: 60) == ["never-arrived [1]"])
+  }
+
+  @Test("Behind a proxy, the connection that leaves while hidden is that of the offline instance")
+  func proxy() {
+    var cluster = Cluster()
+    let new = cluster.scene.client(Cluster.client("10.0.0.2", madeAt: 10))
+    cluster.scene.add(1, .clientProxied, .pluginControlConnection, at: 10) {
+      ($0.client, $0.name) = (new, $1.name("10.4.0.8"))
+    }
+    for node in 1...3 {
+      cluster.scene.change(node, "stock", Cluster.client("10.0.0.2", madeAt: 10), at: 11)
+    }
+    cluster.scene.pushAll("stock", 5, of: 5, at: 11.6)
+    cluster.scene.put(1, "stock", Cluster.address, enabled: false, at: 40)
+    cluster.push(4, of: 5, on: [1, 2, 3], at: 40.6)
+    cluster.exit(Cluster.client("10.0.0.2"), at: 70, leaving: 4)
+    #expect(cluster.cells(at: 90) == everywhere("gone"))
+    #expect(cluster.cells(of: "10.4.0.8", at: 90) == everywhere("online"))
+    #expect(cluster.cells(of: "10.0.0.2", at: 90).isEmpty)
+  }
+
+  @Test(
+    "A provider that reconnected after a crash stays listed until its old connection is dropped")
+  func heldTwice() {
+    var cluster = Cluster()
+    let new = Cluster.client(madeAt: 20)
+    cluster.scene.connect(2, new, at: 20)
+    for node in 1...3 {
+      if node != 2 { cluster.scene.synced(node, new, at: 20.5) }
+      cluster.scene.change(node, "stock", new, at: 21)
+    }
+    cluster.scene.pushAll("stock", 4, of: 4, at: 21.6)
+    cluster.exit(new, at: 40, leaving: 4)
+    for node in 1...3 { cluster.scene.disconnect(node, Cluster.client(), at: 200) }
+    cluster.scene.pushAll("stock", 3, of: 3, at: 200.6)
+    #expect(cluster.cells(at: 60) == everywhere("online"))
+    #expect(cluster.tasks(at: 60) == ["held-twice [1, 2, 3]"])
+    #expect(cluster.cells(at: 220) == everywhere("gone") && cluster.tasks(at: 220).isEmpty)
+    #expect(cluster.lags(at: 220) == [161, 161, 161])
+  }
+
+  @Test("Without lists, such a removal is unknown until the old connection must have expired")
+  func mayBeHeldTwice() {
+    var cluster = Cluster(hasEarlierList: false)
+    let new = Cluster.client(madeAt: 20)
+    cluster.scene.peer(2, .memberReportFailed, 1, at: 22)
+    for node in 1...3 {
+      cluster.scene.change(node, "stock", new, at: 21)
+      cluster.scene.remove(node, "stock", new, at: 40)
+    }
+    #expect(cluster.cells(at: 60) == everywhere("?heldTwice"))
+    #expect(cluster.cells(at: 300) == everywhere("gone*"))
+  }
+
+  @Test("A restart soon after the first line is a restart, and what precedes it no start")
+  func earlyRestart() {
+    var cluster = Cluster()
+    cluster.scene.life(1, .nodeStopping, at: 10)
+    cluster.scene.life(1, .nodeStarting, at: 30)
+    cluster.scene.life(1, .nodeStarted, at: 50)
+    let state = cluster.scene.judged(to: 100).clusterState
+    #expect(state.restarts(of: NodeID(1)).count == 1)
+    for node in state.servers { #expect(!state.isStartingOrStopping(node, at: Scenario.at(-85))) }
+  }
+}
