@@ -173,6 +173,20 @@ struct LateLogsTests {
     #expect(missed.tasks(at: 60) == ["never-arrived [1]"])
   }
 
+  @Test("In a mass departure only the first removals and those that a node misses are operations")
+  func massDeparture() {
+    var cluster = Cluster()
+    for number in 1...40 {
+      let (client, second) = (Cluster.client("10.4.1.\(number)"), 40 + Double(number) / 100)
+      cluster.scene.remove(2, "stock", client, at: second)
+      cluster.scene.disconnect(3, client, at: second + 1)
+      if number != 30 { cluster.scene.disconnect(1, client, at: second + 1) }
+    }
+    #expect(cluster.scene.judged(to: 60).operationResults.count == 4)
+    #expect(cluster.cells(of: "10.4.1.30", at: 60) == "online gone gone")
+    #expect(cluster.tasks(at: 60) == ["never-arrived [1]"])
+  }
+
   @Test("Behind a proxy, the connection that leaves while hidden is that of the offline instance")
   func proxy() {
     var cluster = Cluster()

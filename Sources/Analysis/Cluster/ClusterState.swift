@@ -52,6 +52,7 @@ package final class ClusterState {
   package private(set) var connectivity = Connectivity()
   private(set) var marks = InstanceMarks()
   var prior = PriorRegistrations()
+  var massDepartures = MassDepartures()
   package private(set) var requestSettings = RequestSettings()
   /// Instances whose `ip:port` was logged, by service.
   ///
@@ -166,6 +167,7 @@ package final class ClusterState {
       requestSettings.record(event, names)
       request(event)
     case .clientChange:
+      massDepartures.confirm(event.client, on: event.node)
       if !names.isConnection(event.client) {
         let instance = names.instance(event.service, names.address(event.client))
         recordPersistence(instance, names.isPersistent(event.client))
@@ -293,6 +295,7 @@ package final class ClusterState {
       idlePeriods.record(since: latest, at: second, isSleep: isSleep)
     }
     recent.advance()
+    learnFromMissedDepartures()
     operations.advance(to: now)
     identifyDueWrites()
     views.fold(at: now, operations: operations, names: names)
@@ -420,8 +423,8 @@ package final class ClusterState {
     let marks: ServiceViews.ObservationFlags = isNew ? .forSubscriber : []
     let before = views.summary(of: slot)
     var isOdd = views.append(&event, .push, lag: lag, marks: marks, view: slot)
-    if views.newestRow(slot) != before.row, mayRevealPriorState(event, after: before) {
-      isOdd = learnFromList(event, view: slot) || isOdd
+    if views.newestRow(slot) != before.row, mayRevealPriorState(&event, after: before) {
+      isOdd = learnFromList(event, after: before, view: slot) || isOdd
     }
     if isOdd { recent.unexplainedLists.append(.init(at: event.at - lag, service: event.service)) }
     if event.listSize == 0 {

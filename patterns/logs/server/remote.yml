@@ -45,7 +45,7 @@ patterns:
     says: {en: 'a client connected to this node through a proxy or NAT', zh: '客户端经代理或 NAT 接入本节点'}
     level: INFO
     log: [remote-digest, plugin-control-connection, nacos]
-    match: '^new connection registered successfully, connectionId = (?<client>(?<madeAt>\d{13})_\S+?),connection=Connection\{.*? clientIp=''(?!127\.|null)(?<name>[^'']+)'', remoteIp=''(?!\k<name>'')(?!.*labels=\{[^}]*source=cluster).*$'
+    match: '^new connection registered successfully, connectionId = (?<client>(?<madeAt>\d{13})_\S+?),connection=Connection\{.*? clientIp=''(?<name>[^'']+)'', remoteIp=''(?!\k<name>'')(?!.*labels=\{[^}]*source=cluster).*$'
     event: client-proxied
     source: {class: 'ConnectionManager', versions: '>=2.0.0'}
     samples:
@@ -55,7 +55,7 @@ patterns:
     says: {en: 'a client connected to this node', zh: '客户端接入本节点'}
     level: INFO
     log: [remote-digest, plugin-control-connection, nacos]
-    match: '^new connection registered successfully, connectionId = (?<client>(?<madeAt>\d{13})_\S+?),connection=Connection\{(?!.*labels=\{[^}]*source=cluster).*$'
+    match: '^new connection registered successfully, connectionId = (?<client>(?<madeAt>\d{13})_\S+?),connection=Connection\{(?!.*? clientIp=''([^'']+)'', remoteIp=''(?!\g{-1}''))(?!.*labels=\{[^}]*source=cluster).*$'
     source: {class: 'ConnectionManager', versions: '>=2.0.0'}
     samples:
       - line: 'new connection registered successfully, connectionId = 1795387839143_10.77.0.104_55524,connection=Connection{traced=false, abilities=null, metaInfo=ConnectionMeta{connectType=''GRPC'', clientIp=''10.77.0.104'', remoteIp=''10.77.0.104'', remotePort=55524, localPort=9848, version=''Nacos-Java-Client:v2.3.2'', connectionId=''1795387839143_10.77.0.104_55524'', createTime=Mon Nov 23 06:50:39 CST 2026, lastActiveTime=1795387839793, appName=''unknown'', tenant=''null'', labels={source=sdk, module=naming, AppName=unknown, tls.enable=false}}} '

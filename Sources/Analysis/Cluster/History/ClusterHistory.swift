@@ -27,8 +27,8 @@ package struct ClusterHistory {
   private let problems: [NodeProblem]
   private var writes: [ServiceID: ServiceWrites] = [:]
   private var common = ServiceWrites()
-  /// The instances that any line names, including heartbeats.
-  package private(set) var instances: [ServiceID: [InstanceID]] = [:]
+  /// The instances that any line names, including heartbeats, indexed by service id.
+  private var instances: [[InstanceID]] = []
 
   /// - Complexity: O(instances + operations log operations)
   package init(_ cluster: ClusterState, problems: [NodeProblem], until end: Instant? = nil) {
@@ -37,7 +37,9 @@ package struct ClusterHistory {
     (self.cluster, self.moment) = (cluster, moment)
     self.problems = problems.filter { $0.began <= moment }
     for instance in cluster.names.allInstances {
-      instances[cluster.names.service(instance), default: []].append(instance)
+      let index = Int(cluster.names.service(instance).rawValue)
+      while instances.count <= index { instances.append([]) }
+      instances[index].append(instance)
     }
     let operations = cluster.operations
     let ids = (0..<operations.nextID).sorted { operations.start(of: $0) < operations.start(of: $1) }
@@ -61,8 +63,10 @@ package struct ClusterHistory {
   package func of(_ service: ServiceID) -> ServiceHistory {
     var own = writes[service] ?? ServiceWrites()
     (own.lastUnidentified, own.lastGuessed) = (common.lastUnidentified, common.lastGuessed)
+    let index = Int(service.rawValue)
     return ServiceHistory(
-      service, until: moment, instances: instances[service] ?? [], writes: own, problems: problems,
+      service, until: moment, instances: index < instances.count ? instances[index] : [],
+      writes: own, problems: problems,
       cluster)
   }
 }

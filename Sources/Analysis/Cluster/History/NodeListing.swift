@@ -81,6 +81,7 @@ struct NodeListing {
         at: one.at, member: one.member, visibility: one.visibility, evidence: [one.line],
         push: one.push, isArrival: one.isArrival, before: one.isArrival ? nil : .unknown)
     }
+    if all.indices.dropFirst().allSatisfy({ all[$0 - 1].at <= all[$0].at }) { return all }
     // Of a transition and a revision by the same list, the revision has the final state.
     return all.indices.sorted { (all[$0].at, $0) < (all[$1].at, $1) }.map { all[$0] }
   }
@@ -134,7 +135,11 @@ struct NodeListing {
     var evidence: [Citation] = []
     for (position, change) in changes.enumerated() {
       held[change.member] = change.visibility
-      evidence += change.evidence.filter { !evidence.contains($0) }
+      if evidence.isEmpty {
+        evidence = change.evidence
+      } else {
+        evidence += change.evidence.filter { !evidence.contains($0) }
+      }
       // Changes from the same list form one step.
       if position + 1 < changes.count, changes[position + 1].at == change.at { continue }
       var step = held.isEmpty ? departure(by: change) : step(held, at: change.at)

@@ -49,12 +49,21 @@ private struct ListChange {
 extension ClusterState {
   /// A quick check of whether a push can show anything that the lines about clients and requests do not.
   @inline(__always)
-  func mayRevealPriorState(_ push: Event, after last: ServiceViews.ViewSummary) -> Bool {
+  func mayRevealPriorState(_ push: inout Event, after last: ServiceViews.ViewSummary) -> Bool {
     guard push.publishedSize >= 0 else { return false }
-    let isRoutine =
-      last.explains(push)
-      && (!last.hasChanged || prior.standIns.isEmpty && !connectivity.hasLostNode)
-    return !isRoutine && (!isLoggedWhole(push.node, at: push.at) || !hasAllAccessLogs)
+    if last.explains(push) {
+      guard last.hasChanged, connectivity.hasLostNode || prior.hasStandIns(push.service) else {
+        return false
+      }
+    } else if last.delivered >= 0, last.published == last.delivered,
+      push.publishedSize == push.listSize, !connectivity.hasLostNode,
+      !prior.hasStandIns(push.service)
+    {
+      // Only a client's line can explain the size. In a mass departure, too many lines fit.
+      guard last.hasChanged || !prior.disconnects.isEmpty, !massDepartures.isOngoing(at: push.at)
+      else { return false }
+    }
+    return !isLoggedWhole(push.node, at: push.at) || !hasAllAccessLogs
   }
 
   private var hasAllAccessLogs: Bool {
@@ -62,7 +71,13 @@ extension ClusterState {
   }
 
   /// Learns from the list just appended to `view`, and returns true if it is a node's first and shows an offline.
-  func learnFromList(_ push: Event, view: Int) -> Bool {
+  func learnFromList(_ push: Event, after last: ServiceViews.ViewSummary, view: Int) -> Bool {
+    if last.delivered < 0, push.publishedSize == push.listSize, !prior.hasStandIns(push.service) {
+      // A first list that has every instance shows nothing else.
+      prior.hiddenAtStart[push.service] = 0
+      views.changeBase(of: view) { $0.hiddenAtStart = 0 }
+      return false
+    }
     guard var change = ListChange(push, views.observations(of: view), base: views.views[view].base)
     else { return false }
     let isUnlogged = !isLoggedWhole(change.node, at: push.at)
@@ -75,6 +90,9 @@ extension ClusterState {
     let isNewOffline = isNewOffline(change)
     if isNewOffline, !hasAllAccessLogs { openUnloggedOffline(change, push) }
     guard isUnlogged else { return false }
+    guard change.before == nil || change.hidden < prior.hiddenAtStart[push.service] ?? .max else {
+      return false
+    }
     let requested = operations.switches(of: push.service).count { $0.hides && !$0.hasFailed }
     let atStart = min(
       change.hidden,
@@ -171,6 +189,7 @@ extension ClusterState {
       $0.kind == .offline && !$0.instance.isNone && $0.closedAt == nil
         && $0.span?.from ?? .distantFuture <= change.list.at
     }
+    guard !offlines.isEmpty else { return }
     let due = offlines.filter { change.list.at <= ($0.span?.to ?? now) + SyncDelays.usual }
     let lists = (viewsOfService[change.service] ?? []).flatMap { view in
       views.observations(of: Int(view)).filter { $0.kind == .push }
@@ -213,7 +232,9 @@ extension ClusterState {
   /// Identifies an offline instance when it leaves: the node then holds one instance less, and lists as many as before.
   private func identifyHiddenDeparture(_ change: ListChange, view: Int) {
     let service = change.service
-    identifyWrites(to: service, before: change.list.at)
+    if !massDepartures.isOngoing(at: change.list.at) {
+      identifyWrites(to: service, before: change.list.at)
+    }
     let unnamed = (prior.unnamedOfflines[service] ?? []).filter { operations[$0].kind == .write }
     prior.unnamedOfflines[service] = unnamed.isEmpty ? nil : unnamed
     let standIns = prior.standIns[service] ?? []

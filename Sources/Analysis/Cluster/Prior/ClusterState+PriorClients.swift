@@ -3,30 +3,71 @@ extension ClusterState {
   /// Learns from a `Client remove` before it is applied, and returns true if it is the provider's own deregistration.
   func learnFromRemoval(_ event: inout Event) -> Bool {
     let (client, index) = (event.client, Int(event.node.rawValue))
+    if massDepartures.confirm(client, on: event.node) { return false }
     let isKnown = nodes[index].knowsClient(client)
     // Nacos logs this line on the node with the connection. Peers may log only the disconnect.
     let isUnlogged =
       servicesByClient[index].isNew(client)
-      || prior.clients[event.node]?.contains(client) == true
-        && !publishes(client, event.service, on: event.node)
+      || !publishes(client, event.service, on: event.node)
+        && prior.clients[event.node]?.contains(client) == true
     let isFirstLine = isUnlogged && (!isKnown || predatesLogs(client))
+    let isConnection = names.isConnection(client)
+    let isUnknownOwner =
+      isConnection && !isKnown && mayHaveConnection(&event, isFirstLine: isFirstLine)
+    let isMass =
+      (isFirstLine || isConnection && !isKnown)
+      && massDepartures.count(at: event.at, logsBegin: nodes[index].firstSeen ?? event.at)
+    if isMass, isFirstLine || isUnknownOwner, !isRequested(&event) {
+      massDepartures.watch(event, isDeregistration: isUnknownOwner)
+      return false
+    }
     if isFirstLine { addPriorClient(client, of: event.service) }
-    guard names.isConnection(client) else { return false }
-    if isKnown { return nodes[index].isNative(client) && !isOverwritten(event) }
+    return isUnknownOwner
+      || isConnection && isKnown && nodes[index].isNative(client) && !isOverwritten(event)
+  }
+
+  /// True if the node that removes a connection of which it has logged nothing is the one that has it.
+  private func mayHaveConnection(_ event: inout Event, isFirstLine: Bool) -> Bool {
     // A peer logs a sync before the removal, or does so after the node with the connection.
     let wouldShowCopy =
-      nodes[index].begin(of: .namingDistro) < .distantFuture
+      begin(of: .namingDistro, on: event.node) < .distantFuture
       || nodeCount > 1 && isFirstLine && unreadMemberCount(at: event.at) == 0
+    let client = event.client
     return wouldShowCopy && !isLoggedWhole(event.node, at: event.at)
       && !operations.ids(of: event.service).contains {
-        operations[$0].client == client && operations[$0].via == .grpc
+        operations.all[$0].client == client && operations.all[$0].via == .grpc
       }
+  }
+
+  /// True if a request has named an instance of the service on the client's host.
+  private func isRequested(_ removal: inout Event) -> Bool {
+    let host = names.ip(removal.client)
+    return operations.ids(of: removal.service).contains {
+      !operations.all[$0].instance.isNone && names.ip(operations.all[$0].instance) == host
+    }
+  }
+
+  /// Evaluates the departures of a mass departure that some node has not logged in time.
+  func learnFromMissedDepartures() {
+    guard massDepartures.isWatching else { return }
+    let logging = (1...nodeCount).lazy.map { NodeID(UInt16($0)) }
+      .filter { self.begin(of: .namingServer, on: $0) < .distantFuture }
+    let limit = now - SyncDelays.lagLimit(isV1: false)
+    for missed in massDepartures.takeMissed(before: limit, by: logging) {
+      let (client, service) = (missed.event.client, missed.event.service)
+      let left = Array(logging).filter {
+        missed.isSeen(by: $0) && !publishes(client, service, on: $0)
+      }
+      addPriorClient(client, of: service)
+      for node in left { _ = servicesByClient[Int(node.rawValue)].remove(client, service) }
+      if missed.isDeregistration { grpcRemoval(missed.event) }
+    }
   }
 
   /// Learns from a client's first `Client change` for a service.
   @inline(__always)
   func learnFromRegistration(_ event: inout Event) {
-    if !prior.standIns.isEmpty { markSuccessor(event.client, of: event.service) }
+    if prior.hasStandIns(event.service) { markSuccessor(event.client, of: event.service) }
     // A restarted node names the services of all clients that it loads from its peers.
     let index = Int(event.node.rawValue)
     if nodes[index].processStart > event.at - NodeState.longestStart, predatesLogs(event.client) {
@@ -44,6 +85,7 @@ extension ClusterState {
   /// Remembers the disconnect of a client whose services the node has not logged.
   func learnFromDisconnect(_ event: inout Event) {
     let client = event.client
+    massDepartures.confirm(client, on: event.node)
     guard !isLoggedWhole(event.node, at: event.at),
       !names.isConnection(client) || predatesLogs(client)
     else { return }
@@ -65,7 +107,12 @@ extension ClusterState {
     prior.disconnects.append(event)
   }
 
-  func learnHost(_ event: Event) { names.recordProxied(event.client, from: event.name) }
+  func learnHost(_ event: Event) {
+    // A client that finds no address of its own reports one of these.
+    let host = names.text(event.name)
+    guard host != "null", !host.hasPrefix("127.") else { return }
+    names.recordProxied(event.client, from: event.name)
+  }
 
   /// Gives its address to the offline instance behind a proxy that left a minute before its metadata expired.
   func learnFromMetadataExpiry(_ event: Event) {
@@ -156,6 +203,7 @@ extension ClusterState {
       return
     }
     prior.standIns[service, default: []].append(standIn)
+    prior.everHadStandIns.insert(service)
     for node in holders { hold(standIn.client, of: service, on: node) }
   }
 

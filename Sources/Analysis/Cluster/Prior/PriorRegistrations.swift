@@ -19,6 +19,8 @@ struct PriorRegistrations: Sendable {
   private static let disconnectMemoryMs: Int64 = 10_000
 
   var standIns: [ServiceID: [StandIn]] = [:]
+  /// Spares most lines a lookup in `standIns`.
+  var everHadStandIns = IDSet<ServiceID>()
   /// The clients that each node is known to hold only from other lines; they may publish further services.
   var clients: [NodeID: IDSet<ClientID>] = [:]
   /// The recent disconnects of clients of which their node has logged no service.
@@ -34,9 +36,16 @@ struct PriorRegistrations: Sendable {
   /// The offline instances that left recently and whose host is unknown.
   var hostlessDepartures: [(service: ServiceID, client: ClientID, at: Instant)] = []
 
+  @inline(__always)
+  func hasStandIns(_ service: ServiceID) -> Bool {
+    everHadStandIns.contains(service) && standIns[service] != nil
+  }
+
   /// The time since which one of these members may have left without a line that names it.
   func doubt(about members: some Collection<ServiceMember>, of service: ServiceID) -> Instant? {
-    guard members.count == 1, case .client(let client)? = members.first else { return nil }
+    guard hasStandIns(service), members.count == 1, case .client(let client)? = members.first else {
+      return nil
+    }
     return standIns[service]?.first { $0.client == client }?.doubtedSince
   }
 

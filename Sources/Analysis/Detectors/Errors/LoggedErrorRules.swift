@@ -346,11 +346,17 @@ package struct LoggedErrorRules: Detector {
     }
   }
 
+  /// The version of all nodes whose version is known; empty if they differ.
+  private var commonVersion: [(since: Instant, text: String)] {
+    let texts = Set(versions.values.joined().map(\.text))
+    return texts.count == 1 ? texts.map { (.distantPast, $0) } : []
+  }
+
   private func finding(
     _ key: EpisodeKey, _ episode: LogEpisode, _ details: ErrorEpisode, on nodes: Int64
   ) -> Finding? {
     // A line belongs to the version that wrote it.
-    let ran = versions[key.node] ?? []
+    let ran = versions[key.node] ?? (details.event.log.isServerLog ? commonVersion : [])
     let version = (ran.last { $0.since <= episode.last } ?? ran.first)?.text ?? ""
     let definition = definition(key)
     guard let patterns,

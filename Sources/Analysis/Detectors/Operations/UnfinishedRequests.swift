@@ -327,7 +327,9 @@ package struct UnfinishedRequests {
     if operationResult.operation.status >= 400 { return (.failed, nil) }
     if operationResult.operation.missesKind { return (.otherKind, nil) }
     let shown = Set(standings.map(\.node))
-    let returned = back.filter { shown.contains($0.node) }.compactMap(\.back)
+    // On a shared host, the node that shows the return may not be the one that certainly lists the instance.
+    let own = back.filter { shown.contains($0.node) }
+    let returned = (own.isEmpty ? back : own).compactMap(\.back)
     if let first = returned.map(\.from).min() {
       let isNew =
         returned.allSatisfy { $0.kind == .appeared }
