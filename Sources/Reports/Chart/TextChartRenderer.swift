@@ -114,8 +114,9 @@ struct TextChartRenderer {
       return TextChartRenderer.shade(from, to, strip.bars).rawValue
     }
     // A wrong listing that ends within the last column must not look as if it continued.
-    if strip.bars.suffix(2).map(\.shade) == [.wrong, .hidden] {
-      signs[cells - 1] = TimelineChart.BarStyle.hidden.rawValue
+    let ending = strip.bars.suffix(2).map(\.shade)
+    if ending == [.wrong, .hidden] || ending == [.wrong, .unknown] {
+      signs[cells - 1] = ending[1].rawValue
     }
     for bar in strip.bars where bar.shade == .disturbed {
       // A Chinese character fills its own column and the next.

@@ -69,7 +69,7 @@ struct IncidentPartsTests {
       "45 from app-web, 6 from app-gateway", "keeps using its last list",
       "05:19:09 app-web loses its connection", "Next: Check the network",
     ],
-    "offline-record-expired": ["bg-service-2 had no instance online for", "07:16:22 node3 stops"],
+    "offline-record-expired": ["node3 served no clients for", "07:16:22 node3 stops"],
   ]
 
   @Test(

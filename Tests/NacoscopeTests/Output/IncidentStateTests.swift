@@ -46,7 +46,8 @@ struct IncidentStateTests {
     #expect(episode.interval.to == listings.compactMap(\.periods.last?.to).max())
     #expect(EpisodeSummary(episode, sections).text.plainText.contains("until 06:54:09"))
     let rows = MarkdownReport.render(sections.chart(of: episode)).split(separator: "\n")
-    #expect(rows.filter { $0.hasPrefix("  node") }.map(\.last) == [".", ".", "."])
+    // The logs end before node2 and node3 push the removal.
+    #expect(rows.filter { $0.hasPrefix("  node") }.map(\.last) == [".", "?", "?"])
   }
 
   @Test(
