@@ -227,6 +227,13 @@ struct PackedKeySuffix: ExpressibleByStringLiteral {
   /// A mask of the used positions in `bytes`.
   private var mask: UInt128 = 0
 
+  // Every key is compared with these, and a literal would be packed each time.
+  static let auth: Self = "auth"
+  static let data: Self = "data"
+  static let value: Self = "value"
+  static let oldValue: Self = "oldvalue"
+  static let newValue: Self = "newvalue"
+
   init() {}
 
   init(stringLiteral text: String) { for byte in text.utf8 { append(byte) } }

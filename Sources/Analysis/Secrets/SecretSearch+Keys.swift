@@ -44,8 +44,8 @@ extension SecretSearch {
   private func isSecret(_ key: ParsedKey, _ sign: UInt8, _ start: Int) -> Bool {
     if SecretNames.isSecret(key.name) { return true }
     // `data=` holds configuration content in a query string or map, while `"data":` is a server push.
-    if key.name.isLast("data") { return sign == UInt8(ascii: "=") }
-    if key.name.isLast("value") { return followsSecretName(key.start) || isBoundSecret(key) }
+    if key.name.isLast(.data) { return sign == UInt8(ascii: "=") }
+    if key.name.isLast(.value) { return followsSecretName(key.start) || isBoundSecret(key) }
     return isChangedSecret(key) || isRedisPassword(key, start)
   }
 

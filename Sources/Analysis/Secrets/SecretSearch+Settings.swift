@@ -6,7 +6,7 @@ extension SecretSearch {
     var i = key.start
     while i > 0, bytes[i - 1] <= 0x20 { i -= 1 }
     guard let property = self.key(endingAt: i),
-      SecretNames.isSecret(property.name) || property.name.isLast("auth")
+      SecretNames.isSecret(property.name) || property.name.isLast(.auth)
     else { return false }
     return bytes[..<property.start].suffix(200).split(separator: 0x20).suffix(2).contains {
       $0.suffix(9).elementsEqual("Property:".utf8)
@@ -23,13 +23,13 @@ extension SecretSearch {
 
   /// Whether `key` is one of the values in `ConfigChangeItem{key='db.password', oldValue='x', newValue='y'}`, in either order.
   func isChangedSecret(_ key: ParsedKey) -> Bool {
-    guard key.name.isLast("oldvalue") || key.name.isLast("newvalue") else { return false }
+    guard key.name.isLast(.oldValue) || key.name.isLast(.newValue) else { return false }
     if followsSecretName(key.start) { return true }
     // The other value may be as long as a private key.
     for i in (max(0, key.start - 8_192)..<key.start).reversed() where "=:".utf8.contains(bytes[i]) {
       guard let other = self.key(endingAt: i) else { continue }
       if other.name.isLast("key") { return false }
-      if other.name.isLast("oldvalue") || other.name.isLast("newvalue") {
+      if other.name.isLast(.oldValue) || other.name.isLast(.newValue) {
         return followsSecretName(other.start)
       }
     }
@@ -38,7 +38,7 @@ extension SecretSearch {
 
   /// Whether `key` is the `auth` of Redis, with a password at `start`; `auth` is also a word of messages and a name of services.
   func isRedisPassword(_ key: ParsedKey, _ start: Int) -> Bool {
-    guard key.name.isLast("auth"), start < bytes.count,
+    guard key.name.isLast(.auth), start < bytes.count,
       key.start == 0 || " \t\n{,=".utf8.contains(bytes[key.start - 1])
     else { return false }
     let end = end(start, maxCount: 200) { $0 > 0x20 }

@@ -99,15 +99,15 @@ extension Report.Evidence {
   /// This is the first 23 characters of a dated line, or the bracketed part of an access log line.
   package static func timestamp(_ text: String) -> String {
     // Timestamps are ASCII, so scan bytes: characters cost ten times as much.
-    let line = text.utf8.prefix { $0 != 0x0A }
-    let isDated = isNumber(line.first) && line.dropFirst(4).first == UInt8(ascii: "-")
-    if isDated, let end = line.index(line.startIndex, offsetBy: 23, limitedBy: line.endIndex) {
-      return String(line[..<end]) ?? ""
-    }
-    guard let open = line.firstIndex(of: UInt8(ascii: "[")),
-      let close = line[open...].firstIndex(of: UInt8(ascii: "]"))
+    let start = text.utf8.prefix(23)
+    let isDated = isNumber(start.first) && start.dropFirst(4).first == UInt8(ascii: "-")
+    if isDated, start.count == 23, !start.contains(0x0A) { return String(start) ?? "" }
+    let bytes = text.utf8
+    guard let open = bytes.firstIndex(where: { $0 == 0x0A || $0 == UInt8(ascii: "[") }),
+      let close = bytes[open...].firstIndex(where: { $0 == 0x0A || $0 == UInt8(ascii: "]") }),
+      bytes[close] != 0x0A
     else { return "" }
-    let inside = line[line.index(after: open)..<close]
+    let inside = bytes[bytes.index(after: open)..<close]
     // Accept `23/Nov/2026:07:31:01 +0800`, but not other bracketed text such as `Basic x`.
     return isNumber(inside.first) && inside.contains(UInt8(ascii: ":")) && inside.count < 40
       ? String(inside) ?? "" : ""

@@ -98,12 +98,13 @@ package struct JsonWriter: Sendable {
   private mutating func quote(_ value: String) {
     bytes.append(UInt8(ascii: "\""))
     var value = value
+    let mayNeedEscape = JsonWriter.mayNeedEscape
     value.withUTF8 { utf8 in
       // Copy runs that need no escaping in one step.
       var copied = 0
       var i = 0
       while i < utf8.count {
-        let length = unsafe JsonWriter.mayNeedEscape[Int(utf8[i])] ? escapedLength(utf8, i) : 0
+        let length = unsafe mayNeedEscape[Int(utf8[i])] ? escapedLength(utf8, i) : 0
         guard length > 0 else {
           i += 1
           continue
