@@ -5,14 +5,14 @@
 # make static    build a program that needs no libraries: .build/static/release/nacoscope
 # make deb       package the static program for Debian, in dist/
 # make release   run the tests and write all release files to dist/
-# make format lint build compat bench score clean   see CONTRIBUTING.md
+# make patterns format lint build compat bench score clean   see CONTRIBUTING.md
 #
 # Targets that build first install the missing packages of dependencies.txt.
 
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := report
-.PHONY: report build dependencies test test-fast install uninstall static deb release format lint compat bench score clean
+.PHONY: report build dependencies test test-fast install uninstall static deb release patterns format lint compat bench score clean
 
 tool := .build/release/nacoscope
 static := .build/static/release/nacoscope
@@ -23,11 +23,11 @@ sources := Sources Tests Package.swift
 captures ?= ../shared/captures
 scorer ?= ../shared/score/score.py
 
-# Builds with the options of tools/run-tests, so that `make test` reuses the build. `make build` replaces the copy with the optimised program.
+# `make build` replaces the copy of the debug build with the optimised program.
 # Build progress goes to stderr, so that stdout has only the report.
 report: dependencies
 	@[ -x $(tool) ] && [ -z "$$(find Sources patterns Package.swift -newer $(tool) -print -quit)" ] \
-	  || { swift build -debug-info-format none --product nacoscope >&2 && install -D .build/debug/nacoscope $(tool); }
+	  || { tools/swift-debug build --product nacoscope >&2 && install -D .build/debug/nacoscope $(tool); }
 	@$(tool) $(example) --fail-on never
 
 build: dependencies
@@ -60,6 +60,9 @@ test: dependencies
 
 test-fast: dependencies
 	@tools/run-tests --skip 'NacoscopeTests|ProcessTests'
+
+patterns: dependencies
+	@tools/swift-debug run generate-patterns
 
 format:
 	@swift format --in-place --recursive $(sources)

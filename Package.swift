@@ -22,7 +22,8 @@ if Context.environment["NACOSCOPE_STATIC"] != nil {
   compressionLibraries = ["z", "bz2", "lzma", "zstd", "lz4"].map { .linkedLibrary($0) }
 }
 
-// Profile-guided optimisation for `Analysis`. Older compilers cannot read a profile recorded with Swift 6.3.
+// Profile-guided optimisation for the modules that every line passes through. Older compilers cannot read a profile
+// recorded with Swift 6.3.
 var profileFlags: [String] = []
 #if compiler(>=6.3)
   profileFlags = [
@@ -30,7 +31,8 @@ var profileFlags: [String] = []
   ]
 #endif
 // Benchmarks/profile.sh builds an instrumented executable. With the static runtime it would receive no arguments (Swift 6.3).
-if let profilingRuntime = Context.environment["NACOSCOPE_COUNTING_RUNTIME"] {
+let profilingRuntime = Context.environment["NACOSCOPE_COUNTING_RUNTIME"]
+if let profilingRuntime {
   profileFlags = ["-Xfrontend", "-ir-profile-generate"]
   runtimeFlags = []
   linkerFlags = ["-Xlinker", "-u__llvm_profile_runtime", profilingRuntime]
@@ -47,12 +49,19 @@ let settings: [SwiftSetting] = [
   // Run-time exclusivity checks cost 9 % of an analysis, so only debug builds and tests have them.
   .unsafeFlags(runtimeFlags + ["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
-// Per-file optimisation uses all cores. Only `Analysis` gains from whole-module optimisation, which uses one.
-let perFileOptimisation: SwiftSetting = .unsafeFlags(
-  ["-no-whole-module-optimization"], .when(configuration: .release))
+// Per-file optimisation uses all cores. Whole-module optimisation uses one, but inlines across files.
+let perFile = ["-no-whole-module-optimization"]
+// While a profile is recorded, optimising the modules that have none would only take time.
+let unprofiledFlags = perFile + (profilingRuntime == nil ? [] : ["-Onone"])
 
-func module(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-  .target(name: name, dependencies: dependencies, swiftSettings: settings + [perFileOptimisation])
+func releaseSettings(_ flags: [String]) -> [SwiftSetting] {
+  settings + [.unsafeFlags(flags, .when(configuration: .release))]
+}
+
+func module(
+  _ name: String, _ dependencies: [Target.Dependency], flags: [String] = unprofiledFlags
+) -> Target {
+  .target(name: name, dependencies: dependencies, swiftSettings: releaseSettings(flags))
 }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
@@ -75,84 +84,100 @@ let package = Package(
     .systemLibrary(name: "CSQLite", pkgConfig: "sqlite3", providers: [.apt(["libsqlite3-dev"])]),
     .systemLibrary(name: "CJansson", pkgConfig: "jansson", providers: [.apt(["libjansson-dev"])]),
 
-    // The per-line hot path, from bytes to findings. It is one module so that the compiler can inline across its stages.
-    .target(
-      name: "Analysis",
-      dependencies: ["CBytes", "CPCRE2", "CYaml", "CNettle", "CIsal", "CArchive"],
-      swiftSettings: settings + [.unsafeFlags(profileFlags, .when(configuration: .release))]),
+    // The way from bytes to findings. `Primitives` exports its function bodies, so that the others inline them.
+    module(
+      "Primitives", ["CBytes", "CPCRE2", "CYaml", "CNettle"],
+      flags: profileFlags + ["-enable-cmo-everything"]),
+    // These two compile side by side: neither may import the other.
+    module("Input", ["Primitives", "CIsal", "CArchive"], flags: profileFlags),
+    module("Analysis", ["Primitives"], flags: profileFlags),
+    module("Detectors", ["Primitives", "Analysis"], flags: perFile + profileFlags),
 
-    // The built-in patterns. `Analysis` does not depend on them, so a pattern edit does not recompile it.
+    // The built-in patterns. The modules above do not depend on them, so a pattern edit does not recompile those.
     .target(name: "CPatterns", exclude: ["tables.txt"]),
-    module("EmbeddedPatterns", ["Analysis", "CPatterns"]),
+    module("EmbeddedPatterns", ["Primitives", "Analysis", "CPatterns"]),
 
-    // The modules built on `Analysis`.
-    module("Explaining", ["Analysis"]),
-    module("Reports", ["Analysis", "Explaining", "CJansson"]),
-    module("Export", ["Analysis", "Reports", "CSQLite"]),
-    module("Alerts", ["Analysis", "Reports"]),
-    module("Pipeline", ["Analysis", "EmbeddedPatterns", "Explaining", "Reports", "Export"]),
-    module("Arguments", ["Analysis"]),
+    module("Explaining", ["Primitives", "Input", "Analysis", "Detectors"]),
+    module("Reports", ["Primitives", "Input", "Analysis", "Detectors", "Explaining", "CJansson"]),
+    module("Export", ["Primitives", "Analysis", "Reports", "CSQLite"]),
+    module("Alerts", ["Primitives", "Input", "Reports"]),
+    module(
+      "Pipeline",
+      [
+        "Primitives", "Input", "Analysis", "Detectors", "EmbeddedPatterns", "Explaining", "Reports",
+        "Export",
+      ]),
+    module("Arguments", ["Primitives"]),
     .executableTarget(
       name: "nacoscope",
       dependencies: [
-        "Arguments", "Analysis", "Explaining", "Reports", "Export", "Alerts",
-        "Pipeline",
+        "Primitives", "Input", "Analysis", "Detectors", "Explaining", "Reports", "Export", "Alerts",
+        "Pipeline", "Arguments",
       ],
-      swiftSettings: settings + [perFileOptimisation],
+      swiftSettings: releaseSettings(unprofiledFlags),
       linkerSettings: [.unsafeFlags(runtimeFlags + linkerFlags, .when(configuration: .release))]
         + compressionLibraries),
 
-    // Generates tables, code and documentation from patterns/: `swift run generate-patterns`.
+    // Generates tables, code and documentation from patterns/: `make patterns`.
     .executableTarget(
       name: "generate-patterns",
-      dependencies: ["Analysis"],
+      dependencies: ["Primitives", "Input", "Analysis", "Detectors"],
       path: "Sources/GeneratePatterns", swiftSettings: settings),
 
-    // Hand-written event scenarios, shared by two test targets.
+    // Hand-written event scenarios, shared by several test targets.
     .target(
-      name: "Scenarios", dependencies: ["Analysis"],
+      name: "Scenarios", dependencies: ["Primitives", "Analysis"],
       path: "Tests/Scenarios", swiftSettings: settings),
     .target(name: "ProcessSupport", path: "Tests/ProcessSupport", swiftSettings: settings),
 
     tests("ArchitectureTests", []),
-    tests("BytesTests", ["Analysis"]),
-    tests("PcreTests", ["Analysis"]),
-    tests("SecretsTests", ["ProcessSupport", "Analysis"]),
-    tests("PreprocessingTests", ["ProcessSupport", "Analysis"]),
-    tests("InputTests", ["Analysis"]),
-    tests("RecordsTests", ["Analysis"]),
-    tests("PatternsTests", ["Analysis", "EmbeddedPatterns"]),
-    tests("EventsTests", ["Scenarios", "Analysis", "EmbeddedPatterns", "generate-patterns"]),
-    tests("TimelinesTests", ["Analysis"]),
-    tests("ClusterTests", ["Scenarios", "Analysis"]),
+    tests("BytesTests", ["Primitives"]),
+    tests("PcreTests", ["Primitives"]),
+    tests("SecretsTests", ["ProcessSupport", "Primitives", "Input"]),
+    tests("PreprocessingTests", ["ProcessSupport", "Primitives", "Input"]),
+    tests("InputTests", ["Primitives", "Input"]),
+    tests("RecordsTests", ["Primitives", "Analysis"]),
+    tests("PatternsTests", ["Primitives", "Analysis", "EmbeddedPatterns"]),
     tests(
-      "DetectorsTests",
-      ["Scenarios", "Analysis"]),
+      "EventsTests",
+      ["Scenarios", "Primitives", "Analysis", "EmbeddedPatterns", "generate-patterns"]),
+    tests("TimelinesTests", ["Primitives", "Analysis"]),
+    tests("ClusterTests", ["Scenarios", "Primitives", "Analysis"]),
+    tests("DetectorsTests", ["Scenarios", "Primitives", "Analysis", "Detectors"]),
     tests(
-      "ExplainingTests",
-      ["Explaining", "Reports", "Analysis", "EmbeddedPatterns"]),
-    tests("ExportTests", ["Export", "Reports", "Analysis"]),
+      "ExplainingTests", ["Primitives", "Input", "Analysis", "EmbeddedPatterns", "Explaining"]),
+    tests("ExportTests", ["Primitives", "Analysis", "Reports", "Export"]),
+    tests("AlertsTests", ["Primitives", "Input", "Reports", "Alerts"]),
     tests(
-      "AlertsTests",
-      ["Alerts", "Analysis", "Reports"]),
-    tests("ReportsTests", ["ProcessSupport", "Reports", "Analysis", "EmbeddedPatterns"]),
+      "ReportsTests",
+      [
+        "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "EmbeddedPatterns",
+        "Reports",
+      ]),
     tests(
       "ArgumentsTests",
       [
-        "ProcessSupport", "Arguments", "Analysis", "Explaining", "Export", "Pipeline", "Reports",
-        "nacoscope",
+        "ProcessSupport", "Primitives", "Input", "Explaining", "Reports", "Export", "Pipeline",
+        "Arguments", "nacoscope",
       ]),
     tests(
       "NacoscopeTests",
-      ["ProcessSupport", "Pipeline", "Reports", "Analysis", "nacoscope"]),
+      [
+        "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Reports", "Export",
+        "Pipeline", "Arguments", "nacoscope",
+      ]),
   ]
 )
 
-// NACOSCOPE_ONLY_TESTS names test targets of `Analysis`. Sanitizer builds use it to skip the modules that those do not need.
-if let selectedTests = Context.environment["NACOSCOPE_ONLY_TESTS"]?.split(separator: " ") {
-  package.products = []
-  package.targets.removeAll {
-    let isCTarget = $0.name.hasPrefix("C") && !$0.isTest
-    return !isCTarget && !(selectedTests + ["Analysis", "EmbeddedPatterns"]).contains($0.name[...])
+// SwiftPM builds every target before any test. tools/run-tests names the test targets that its filter selects, and all
+// targets that those do not need are left out.
+if let selected = Context.environment["NACOSCOPE_ONLY_TESTS"]?.split(whereSeparator: \.isWhitespace)
+{
+  var needed = Set(selected.map(String.init))
+  // A target's dependencies are listed before it.
+  for target in package.targets.reversed() where needed.contains(target.name) {
+    for case .byNameItem(let name, _) in target.dependencies { needed.insert(name) }
   }
+  package.targets.removeAll { !needed.contains($0.name) }
+  if !needed.contains("nacoscope") { package.products = [] }
 }

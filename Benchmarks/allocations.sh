@@ -52,12 +52,16 @@ profile, report = (json.load(open(name)) for name in sys.argv[1:])
 # it is told by the classes of the loop.
 declared = re.compile(r"^(?:package |public |final |indirect )*(?:struct|class|enum) (\w+)", re.M)
 layers = {}
-for file in Path("Sources/Analysis").rglob("*.swift"):
-    for name in declared.findall(file.read_text()):
-        layers[name] = file.parts[2]
+modules = ["Primitives", "Input", "Analysis", "Detectors"]
+for module in modules:
+    for file in Path("Sources", module).rglob("*.swift"):
+        is_one_layer = module in ("Input", "Detectors") and file.parts[2] != "Preprocessing"
+        for name in declared.findall(file.read_text()):
+            layers[name] = module if is_one_layer else file.parts[2]
+prefixes = "|".join(f"{len(module)}{module}" for module in modules)
 
 def layer(frame):
-    mangled = re.search(r": \$s8Analysis(\d+)(\w+)", frame)
+    mangled = re.search(r": \$s(?:%s)(\d+)(\w+)" % prefixes, frame)
     return layers.get(mangled[2][:int(mangled[1])]) if mangled else None
 
 def within(names, classes):
@@ -66,7 +70,7 @@ def within(names, classes):
 early = within({"Input", "Recognition", "Records", "Patterns", "Events"}, "8Pipeline(10FileSource)")
 late = within({"Timelines", "Cluster", "Detectors"}, "7Reports|8Pipeline8Analyzer")
 # The first lines of a file are looked at more closely, however long it is.
-first = [bool(re.search(r": \$s8Analysis(?:14LineNormalizer|9FileProbe)", f)) for f in profile["ftbl"]]
+first = [bool(re.search(r": \$s5Input(?:14LineNormalizer|9FileProbe)", f)) for f in profile["ftbl"]]
 points = [p for p in profile["pps"] if not any(first[i] for i in p["fs"])]
 print(sum(p["tbk"] for p in points))
 print(sum(p["tbk"] for p in points if any(early[i] for i in p["fs"]) and not any(late[i] for i in p["fs"])))

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Regenerates Benchmarks/hot.profdata, the optimiser's profile of `Analysis` (see Package.swift).
+# Regenerates Benchmarks/hot.profdata, the optimiser's profile of the modules from `Primitives` to `Detectors` (see Package.swift).
 #
 # A function that changed since then is compiled without a profile: it is correct, but a little slower. So run this before a
 # release, not after each change. It builds an instrumented program in .build/profile, which then writes the JSON report and the
@@ -27,7 +27,7 @@ for logs in "$work"/{corpus,errors,error-storm,application-log,many-operations} 
   train "$logs" --format json
   train "$logs" --brief
 done
-# Without the functions that never ran, and the few whose names hold the path of this clone.
+# Without the functions that never ran, and the thunks whose names hold the path of this clone.
 "$toolchain/bin/llvm-profdata" merge --sparse --no-function=/ -o Benchmarks/hot.profdata "$work"/*.profraw
 # `swift build` does not know that these depend on the profile.
-rm -rf .build/release/Analysis.build .build/static/release/Analysis.build
+rm -rf .build/{,static/}release/{Primitives,Input,Analysis,Detectors}.build

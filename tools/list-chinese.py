@@ -1,14 +1,14 @@
 #!/usr/bin/env python3
 """Lists the characters of GB18030 as iconv(1) of this system knows them.
 
-Writes Sources/Analysis/Input/Reading/ChineseText+Generated.swift. Codes for characters that users define themselves are left out.
+Writes Sources/Input/Reading/ChineseText+Generated.swift. Codes for characters that users define themselves are left out.
 """
 
 import pathlib
 import subprocess
 
 root = pathlib.Path(__file__).resolve().parent.parent
-file = root / "Sources/Analysis/Input/Reading/ChineseText+Generated.swift"
+file = root / "Sources/Input/Reading/ChineseText+Generated.swift"
 # Codes of four bytes for the first plane of Unicode.
 FOUR = 39420
 

@@ -1,4 +1,5 @@
-internal import Analysis
+import Input
+import Primitives
 internal import Reports
 
 /// The alerts to send to Alertmanager.

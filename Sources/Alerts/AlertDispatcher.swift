@@ -1,4 +1,4 @@
-package import Analysis
+package import Input
 package import Reports
 
 /// Delivers alerts: queues changes per receiver, starts the delivery processes and checks their results.

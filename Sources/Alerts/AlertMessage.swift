@@ -1,4 +1,4 @@
-internal import Analysis
+import Input
 package import Reports
 
 struct AlertMessage: Equatable {

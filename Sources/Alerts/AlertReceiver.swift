@@ -1,4 +1,4 @@
-package import Analysis
+package import Primitives
 package import Reports
 
 /// A destination for alerts, with its delivery settings.

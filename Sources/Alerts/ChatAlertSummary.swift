@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 internal import Reports
 
 /// A chat summary of many changes: counts by severity, then a few examples, worst first.

@@ -1,7 +1,7 @@
-// Made by `swift run generate-patterns` of patterns/words/receivers.yml. Do not edit.
+// Made by `make patterns` of patterns/words/receivers.yml. Do not edit.
 // swift-format-ignore-file
 
-import Analysis
+import Primitives
 
 enum ReceiverWords {
   static var `noCommand`: Bilingual { ("has no command: exec:COMMAND", "没有写明命令：exec:COMMAND") }

@@ -1,4 +1,4 @@
-package import Analysis
+package import Primitives
 
 /// A validated URL to which alerts are posted.
 ///

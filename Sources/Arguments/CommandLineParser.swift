@@ -1,4 +1,4 @@
-package import Analysis
+package import Primitives
 
 /// Parses command-line arguments according to a `CommandTable`.
 ///

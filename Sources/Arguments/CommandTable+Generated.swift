@@ -1,7 +1,5 @@
-// Made by `swift run generate-patterns` of patterns/words/command-line.yml. Do not edit.
+// Made by `make patterns` of patterns/words/command-line.yml. Do not edit.
 // swift-format-ignore-file
-
-import Analysis
 
 extension CommandTable {
   package static let nacoscope = CommandTable(commands: [

@@ -1,4 +1,4 @@
-package import Analysis
+package import Primitives
 
 /// The definition of all commands and options, which drives parsing, help and "did you mean" suggestions.
 ///

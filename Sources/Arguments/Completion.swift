@@ -1,4 +1,4 @@
-package import Analysis
+package import Primitives
 
 /// The shell completions for the word at the cursor: commands, options, values and names.
 ///

@@ -1,4 +1,4 @@
-package import Analysis
+package import Primitives
 
 extension CommandTable {
   /// The short help for `-h`, which fits on one screen.

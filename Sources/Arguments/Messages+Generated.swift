@@ -1,7 +1,7 @@
-// Made by `swift run generate-patterns` of patterns/words/usage.yml. Do not edit.
+// Made by `make patterns` of patterns/words/usage.yml. Do not edit.
 // swift-format-ignore-file
 
-import Analysis
+import Primitives
 
 enum HelpWords {
   static var `says`: Bilingual { ("reads Nacos logs and explains what happened to an instance, and why", "读取 Nacos 集群的日志，说明某个实例发生了什么，以及为什么") }

@@ -1,4 +1,4 @@
-package import Analysis
+package import Primitives
 
 /// A moment as typed for `--since` and `--until`.
 ///

@@ -1,5 +1,6 @@
 package import Analysis
 internal import CPatterns
+package import Primitives
 
 /// The built-in patterns, embedded in the executable both as YAML and as compiled tables.
 ///

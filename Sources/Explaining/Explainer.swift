@@ -1,4 +1,6 @@
 package import Analysis
+package import Input
+package import Primitives
 
 /// Explains pasted text or the contents of a file, one record at a time.
 ///

@@ -1,4 +1,6 @@
 package import Analysis
+package import Detectors
+package import Primitives
 
 /// The result of explaining one record: the matching patterns and their meaning, or the closest patterns if none
 /// matches.

@@ -1,7 +1,7 @@
-// Made by `swift run generate-patterns` of patterns/words/requests.yml. Do not edit.
+// Made by `make patterns` of patterns/words/requests.yml. Do not edit.
 // swift-format-ignore-file
 
-import Analysis
+import Primitives
 
 enum RequestWords {
   static var `registerV1`: Bilingual { ("a node forwards the request to the responsible node. That node stores the instance, syncs it to the other nodes by distro and pushes it to subscribers; with ephemeral=false it uses raft. On 2.x and later an offline instance stays offline", "非责任节点会转发给责任节点；责任节点登记实例，通过 distro 同步其他节点并推送订阅者；ephemeral=false 时经 raft 写入。2.x 起，被运维下线的实例仍保持下线") }

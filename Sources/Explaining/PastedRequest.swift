@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 /// An HTTP request outside an access log line, as written in documentation, a shell command or a message.
 ///

@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 
 /// Explains one record by matching it against every log it could come from.
 ///

@@ -1,4 +1,5 @@
 package import Analysis
+import Primitives
 package import Reports
 
 /// An event for export, with its time and its location in the logs.

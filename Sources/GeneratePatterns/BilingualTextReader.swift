@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 
 /// Reads texts in both languages from a file of patterns/rules or patterns/words.
 struct BilingualTextReader {

@@ -1,9 +1,11 @@
 import Analysis
 import Glibc
+import Input
+import Primitives
 
 /// Generates sources and docs from the files under `patterns/`.
 ///
-/// Run `swift run generate-patterns` in the repository root. Up-to-date files are not rewritten, to avoid rebuilds.
+/// Run `make patterns` in the repository root. Up-to-date files are not rewritten, to avoid rebuilds.
 @main
 enum GeneratePatterns {
   static func main() {

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 extension GeneratedFile {
   /// Generates the tables, the C file that embeds the patterns, the reference page and the schema.

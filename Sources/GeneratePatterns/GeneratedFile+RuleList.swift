@@ -1,4 +1,5 @@
-import Analysis
+import Detectors
+import Primitives
 
 extension GeneratedFile {
   /// Generates the `Rule` enum, the rule ids in the report schema and the rule texts from patterns/rules.
@@ -32,7 +33,7 @@ extension GeneratedFile {
     text += "  package var card: \(RuleDescriptor.self) {\n    switch self {\n"
     for name in ids.map(camelCase) { text += "    case .\(name): .\(name)\n" }
     return GeneratedFile(
-      path: "Sources/Analysis/Detectors/Rule+Generated.swift", text: text + "    }\n  }\n}\n")
+      path: "Sources/Detectors/Rule+Generated.swift", text: text + "    }\n  }\n}\n")
   }
 
   private static func camelCase(_ id: String) -> String {

@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 
 // Generates the Swift sources for the texts of rules, causes, node problems, events, reports and messages.
 extension GeneratedFile {
@@ -29,7 +31,7 @@ extension GeneratedFile {
         "    case \(quoted(rule.rawValue)):\n      return \(literal(says, rule.card.variants))\n"
     }
     text += "    default: return RuleTexts()\n    }\n  }\n}\n"
-    return GeneratedFile(path: "Sources/Analysis/Detectors/RuleTexts+Generated.swift", text: text)
+    return GeneratedFile(path: "Sources/Detectors/RuleTexts+Generated.swift", text: text)
   }
 
   private static func literal(_ texts: RuleTexts, _ variants: [String]) -> String {
@@ -61,7 +63,7 @@ extension GeneratedFile {
     let opening =
       "/// Why a cause has its verdict.\npackage enum Because: String, CaseIterable, Sendable {"
     return GeneratedFile(
-      path: "Sources/Analysis/Detectors/Because+Generated.swift",
+      path: "Sources/Detectors/Because+Generated.swift",
       text: head(file.name, opening) + reasons.map { "  case \($0.key)\n" }.joined() + "}\n")
   }
 
@@ -69,19 +71,25 @@ extension GeneratedFile {
   static func words(of file: (name: String, text: String)) throws -> GeneratedFile {
     let yaml = try YamlFile(name: file.name, text: file.text)
     let reader = try BilingualTextReader(yaml, parts: yaml.root["parts"])
+    let (primitives, rules) = (
+      "import Primitives", "package import Analysis\npackage import Detectors"
+    )
     switch file.name {
     case "patterns/words/causes.yml":
-      return try topics(
-        reader, in: "Reports/Incidents", "package import Analysis", as: "WordingCauses")
-    case "patterns/words/reports.yml":
-      return try topics(reader, in: "Reports/Localization", "package import Analysis")
+      return try topics(reader, in: "Reports/Incidents", rules, as: "WordingCauses")
+    case "patterns/words/reports.yml": return try topics(reader, in: "Reports/Localization", rules)
     case "patterns/words/alerts.yml":
       return try topics(reader, in: "Alerts", "package import Reports")
-    case "patterns/words/input.yml": return try messages(reader, in: "Analysis")
-    case "patterns/words/usage.yml": return try messages(reader, in: "Arguments")
-    case "patterns/words/commands.yml": return try messages(reader, in: "nacoscope")
-    case "patterns/words/requests.yml": return try messages(reader, in: "Explaining")
-    case "patterns/words/receivers.yml": return try messages(reader, in: "Alerts")
+    case "patterns/words/syntax.yml":
+      return try messages(reader, in: "Primitives", "", access: "package ")
+    case "patterns/words/patterns.yml":
+      return try messages(reader, in: "Analysis", "package " + primitives, access: "package ")
+    case "patterns/words/input.yml": return try messages(reader, in: "Input", primitives)
+    case "patterns/words/usage.yml": return try messages(reader, in: "Arguments", primitives)
+    case "patterns/words/commands.yml":
+      return try messages(reader, in: "nacoscope", "import Input\n" + primitives)
+    case "patterns/words/requests.yml": return try messages(reader, in: "Explaining", primitives)
+    case "patterns/words/receivers.yml": return try messages(reader, in: "Alerts", primitives)
     case "patterns/words/command-line.yml": return try commandLine(reader)
     case "patterns/words/disturbances.yml": return try disturbances(reader)
     case "patterns/words/events.yml": return try events(reader)
@@ -119,9 +127,9 @@ extension GeneratedFile {
   /// A section without placeholders also gets `all`, a table by name. A section named `extension Type` adds a `words`
   /// property to that enum.
   private static func messages(
-    _ reader: BilingualTextReader, in folder: String
+    _ reader: BilingualTextReader, in folder: String, _ imports: String, access: String = ""
   ) throws(YamlFileError) -> GeneratedFile {
-    var text = head(reader.file.name, folder == "Analysis" ? "" : "import Analysis")
+    var text = head(reader.file.name, imports)
     for section in reader.file.root.entries ?? [] {
       let entries = try reader.file.entries(of: section.value)
       var members = ""
@@ -131,15 +139,15 @@ extension GeneratedFile {
             "    case .\(one.key): \(literal(try reader.text(one.key, in: section.value)))\n"
         }
         text +=
-          "\n\(section.key) {\n  var words: Bilingual {\n    switch self {\n\(members)    }\n  }\n}\n"
+          "\n\(section.key) {\n  \(access)var words: Bilingual {\n    switch self {\n\(members)    }\n  }\n}\n"
         continue
       }
-      for one in entries { members += member(one.key, try reader.text(one.value)) }
+      for one in entries { members += "  " + access + member(one.key, try reader.text(one.value)) }
       if !members.contains("static func") {
         let rows = entries.map { "\(quoted($0.key)): Self.`\($0.key)`" }
-        members += "  static var all: [String: Bilingual] { [\(lines(rows))] }\n"
+        members += "  \(access)static var all: [String: Bilingual] { [\(lines(rows))] }\n"
       }
-      text += "\nenum \(section.key) {\n\(members)}\n"
+      text += "\n\(access)enum \(section.key) {\n\(members)}\n"
     }
     return GeneratedFile(path: "Sources/\(folder)/Messages+Generated.swift", text: text)
   }
@@ -160,8 +168,8 @@ extension GeneratedFile {
       if !arguments.contains(argument) { arguments.append(argument) }
     }
     return arguments.isEmpty
-      ? "  static var `\(name)`: Bilingual { \(body) }\n"
-      : "  static func `\(name)`(\(arguments.joined(separator: ", "))) -> Bilingual { \(body) }\n"
+      ? "static var `\(name)`: Bilingual { \(body) }\n"
+      : "static func `\(name)`(\(arguments.joined(separator: ", "))) -> Bilingual { \(body) }\n"
   }
 
   /// Generates the `CommandTable` with nacoscope's commands and options.
@@ -174,7 +182,7 @@ extension GeneratedFile {
     }
     let commands = try file.entries(of: file.value("commands", in: root))
     let names = Set(commands.map { String($0.key.prefix { $0 != " " }) }).sorted()
-    var text = head(file.name, "import Analysis\n\nextension CommandTable {")
+    var text = head(file.name, "extension CommandTable {")
     text += "  package static let nacoscope = CommandTable(commands: [\n"
     for (name, node) in commands.map({ ($0.key, $0.value) }) {
       try file.check(node, ["operands", "least", "most", "formats", "examples", "says", "details"])
@@ -252,7 +260,7 @@ extension GeneratedFile {
 
   static func head(_ source: String, _ opening: String) -> String {
     """
-    // Made by `swift run generate-patterns` of \(source). Do not edit.
+    // Made by `make patterns` of \(source). Do not edit.
     // swift-format-ignore-file
 
     \(opening)

@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 
 /// Merges events into one timeline and feeds them to the cluster state and the rules.
 ///
@@ -6,7 +8,7 @@ import Analysis
 final class Analyzer {
   var timeline: Timeline
   let clusterState: ClusterState
-  var detectors: Detectors
+  var detectors: DetectorSet
   /// The names of servers and applications, indexed by node id; index 0 is unused.
   private(set) var nodeNames: [String]
   /// Events collected for the `trace` command: exact matches first, then substring matches as a fallback.
@@ -53,7 +55,7 @@ final class Analyzer {
     nodeNames = [""] + nodes.map(\.name)
     timeline = Timeline(nodes: nodes, options: setup.options)
     clusterState = ClusterState(nodeCount: nodes.count, nodeNames: timeline.names)
-    detectors = Detectors(nodeCount: nodes.count, limits: limits, patterns: patterns)
+    detectors = DetectorSet(nodeCount: nodes.count, limits: limits, patterns: patterns)
     for node in nodes where !node.members.isEmpty {
       clusterState.membership.seed(node.id, members: node.members)
     }

@@ -1,4 +1,6 @@
 package import Analysis
+import Input
+import Primitives
 package import Reports
 
 /// Analyses a fixed set of logs from start to end and builds the report.

@@ -1,5 +1,7 @@
 package import Analysis
 package import Explaining
+package import Input
+package import Primitives
 
 /// Runs `Explainer` on a text, standard input, a file, or one line of a file.
 package struct ExplainRun {

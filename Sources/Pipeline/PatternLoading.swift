@@ -1,5 +1,7 @@
 package import Analysis
 import EmbeddedPatterns
+import Input
+package import Primitives
 
 /// Loads the built-in patterns and those of `--patterns` directories.
 ///
@@ -21,6 +23,17 @@ package enum PatternLoading {
     case complete
   }
 
+  // The built-in patterns are loaded on first use, once for all commands of a process (`mcp` and the tests run many).
+  private static let matchingPlan = Result { () throws(YamlFileError) in
+    try ExtractionPlan.shipped()
+  }
+  private static let explainingPlan = Result { () throws(YamlFileError) in
+    try ExtractionPlan.shipped(withDetails: true)
+  }
+  private static let shippedFiles = Result { () throws(YamlFileError) in
+    try ShippedPatterns.load(vocabulary: .events)
+  }
+
   /// Loads the built-in patterns and the user's patterns; expressions are compiled on first use.
   /// - Returns: The extraction plan and a SHA-256 hash that identifies all pattern files.
   package static func load(
@@ -31,10 +44,10 @@ package enum PatternLoading {
     for name in extra { given.append((name, try bytes(of: Path(name)))) }
     do throws(PatternFileError) {
       if directories.isEmpty, extra.isEmpty, detail != .complete {
-        let plan = try ExtractionPlan.shipped(withDetails: detail == .explaining)
+        let plan = try (detail == .explaining ? explainingPlan : matchingPlan).get()
         return (plan, ShippedPatterns.hash)
       }
-      var files = try ShippedPatterns.load(vocabulary: .events)
+      var files = try shippedFiles.get()
       for (name, bytes) in given {
         files.append(try PatternFile(name: name, text: SmallFile.text(bytes), vocabulary: .events))
       }

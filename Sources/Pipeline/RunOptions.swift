@@ -1,5 +1,7 @@
 package import Analysis
 import Explaining
+package import Input
+package import Primitives
 package import Reports
 
 /// The settings of a run, derived from the command-line options before any log is read.

@@ -1,4 +1,6 @@
 import Analysis
+import Input
+import Primitives
 
 /// The initial configuration of a batch or live run's timeline: its servers and applications, their time zones and
 /// clocks, and the members in `cluster.conf`.

@@ -1,4 +1,6 @@
 package import Analysis
+import Input
+import Primitives
 package import Reports
 
 /// Checks the lines that a report cites against the log files, even if those were moved or rotated.

@@ -1,7 +1,8 @@
-// Made by `swift run generate-patterns` of patterns/words/commands.yml. Do not edit.
+// Made by `make patterns` of patterns/words/commands.yml. Do not edit.
 // swift-format-ignore-file
 
-import Analysis
+import Input
+import Primitives
 
 enum RunWords {
   static func `unknownSubject`(about: some CustomStringConvertible) -> Bilingual { ("\(about): no such file or directory, and no finding or operation has this name; 'nacoscope trace \(about) …' searches all log lines", "\(about)：没有该文件或目录，日志中发生的事情也与它无关；可用 'nacoscope trace \(about) …' 逐行查找") }

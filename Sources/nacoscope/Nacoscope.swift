@@ -1,7 +1,8 @@
-import Analysis
 import Arguments
 import Explaining
 import Export
+import Input
+import Primitives
 import Reports
 
 /// The entry point: parses the arguments, runs one subcommand and exits with its status.

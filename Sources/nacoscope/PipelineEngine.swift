@@ -1,12 +1,17 @@
 import Analysis
 import Arguments
+import Detectors
 import Explaining
 import Export
+import Input
 import Pipeline
+import Primitives
 import Reports
 
 /// The production engine, which builds a `RunOptions` from the options and runs the pipeline.
-struct PipelineEngine: AnalysisEngine {
+///
+/// It has no state. It is a class so that tests can override `analyze` to share reports.
+class PipelineEngine: AnalysisEngine {
   var pcre2Version: String { Pattern.version }
 
   var rules: [CatalogEntry] { RuleCatalogEntries.all }

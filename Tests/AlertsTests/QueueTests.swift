@@ -1,4 +1,5 @@
-import Analysis
+import Input
+import Primitives
 import Testing
 
 @testable import Alerts

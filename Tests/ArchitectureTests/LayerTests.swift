@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("A layer of Analysis uses only the types of the layers that it is allowed to use")
+@Suite("A layer uses only the types of the layers that it is allowed to use")
 struct LayerTests {
   /// The layers in the order of ARCHITECTURE.md, each with the layers that it may use.
   private static let layers: KeyValuePairs<String, Set<String>> = [
@@ -13,9 +13,9 @@ struct LayerTests {
     "Recognition": ["Bytes", "Pcre"],
     "Preprocessing": ["Bytes", "Pcre", "Yaml", "Recognition"],
     "Input": ["Bytes", "Digest", "Pcre", "Yaml", "Secrets", "Recognition", "Preprocessing"],
-    "Records": ["Bytes", "Pcre", "Secrets", "Recognition", "Preprocessing", "Input"],
-    "Patterns": ["Bytes", "Digest", "Pcre", "Yaml", "Recognition", "Preprocessing", "Records"],
-    "Events": ["Bytes", "Pcre", "Recognition", "Preprocessing", "Records", "Patterns"],
+    "Records": ["Bytes", "Pcre", "Secrets", "Recognition"],
+    "Patterns": ["Bytes", "Digest", "Pcre", "Yaml", "Recognition", "Records"],
+    "Events": ["Bytes", "Pcre", "Recognition", "Records", "Patterns"],
     "Timelines": ["Bytes", "Recognition", "Records", "Events"],
     "Cluster": ["Bytes", "Pcre", "Recognition", "Records", "Events", "Timelines"],
     "Detectors": ["Bytes", "Recognition", "Records", "Patterns", "Events", "Timelines", "Cluster"],
@@ -23,7 +23,18 @@ struct LayerTests {
 
   private static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
     .deletingLastPathComponent().deletingLastPathComponent()
-    .appendingPathComponent("Sources/Analysis")
+    .appendingPathComponent("Sources")
+
+  /// The layer of a file under `Sources`; nil for later modules, and for the texts that a module's layers share.
+  private static func layer(of path: String) -> String? {
+    let parts = path.split(separator: "/").map(String.init)
+    switch parts[0] {
+    case "Primitives", "Analysis": return parts.count > 2 ? parts[1] : nil
+    case "Input": return parts.count == 2 ? nil : parts[1] == "Preprocessing" ? parts[1] : parts[0]
+    case "Detectors": return parts[0]
+    default: return nil
+    }
+  }
 
   /// References to a top-level type of a layer that is not allowed, as `file: Type of Layer`.
   private func violations(in files: [SourceFile]) -> [String] {
@@ -48,9 +59,13 @@ struct LayerTests {
   @Test("The sources keep to the table")
   func sources() throws {
     let files = try FileManager.default.subpathsOfDirectory(atPath: Self.root.path)
-      .filter { $0.hasSuffix(".swift") && $0.contains("/") }
-      .map {
-        SourceFile(path: $0, text: try Data(contentsOf: Self.root.appendingPathComponent($0)))
+      .filter { $0.hasSuffix(".swift") }
+      .compactMap { path in
+        try Self.layer(of: path).map { layer in
+          SourceFile(
+            path: path, layer: layer,
+            text: try Data(contentsOf: Self.root.appendingPathComponent(path)))
+        }
       }
     let (found, listed) = (Set(files.map(\.layer)), Set(Self.layers.map(\.key)))
     #expect(found == listed)
@@ -70,10 +85,10 @@ struct LayerTests {
   @Test("A reference to a later layer is found in code, but not in comments or strings")
   func detection() {
     let files = [
-      ("Events/A.swift", "package struct Late {}"),
-      ("Bytes/B.swift", "let text = \"\\(Late())\""),
-      ("Bytes/C.swift", "let text = \"Late\" // Late"),
-    ].map { SourceFile(path: $0, text: Data($1.utf8)) }
-    #expect(violations(in: files) == ["Bytes/B.swift: Late of Events"])
+      ("Analysis/Events/A.swift", "package struct Late {}"),
+      ("Primitives/Bytes/B.swift", "let text = \"\\(Late())\""),
+      ("Primitives/Bytes/C.swift", "let text = \"Late\" // Late"),
+    ].map { SourceFile(path: $0, layer: Self.layer(of: $0) ?? "", text: Data($1.utf8)) }
+    #expect(violations(in: files) == ["Primitives/Bytes/B.swift: Late of Events"])
   }
 }

@@ -2,7 +2,7 @@ import Foundation
 
 /// The types that a formatted Swift file declares and names.
 struct SourceFile {
-  /// Relative to the module's directory.
+  /// Relative to `Sources`.
   let path: String
   let layer: String
   private(set) var topLevelTypes: Set<String> = []
@@ -12,9 +12,9 @@ struct SourceFile {
 
   private static let keywords: Set = ["struct", "class", "enum", "protocol", "typealias"]
 
-  init(path: String, text: Data) {
+  init(path: String, layer: String, text: Data) {
     self.path = path
-    layer = String(path.prefix { $0 != "/" })
+    self.layer = layer
     for line in Array(text).split(separator: UInt8(ascii: "\n")) {
       let words = Self.words(in: line)
       for (previous, word) in zip([""] + words, words) where word.first?.isUppercase == true {

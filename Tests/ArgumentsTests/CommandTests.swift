@@ -1,11 +1,11 @@
-import Analysis
 import Arguments
 import Foundation
+import Primitives
 import Synchronization
 import Testing
 
-@testable import nacoscope
 @testable import Reports
+@testable import nacoscope
 
 @Suite("Commands write results to stdout and messages to stderr, and set the exit status")
 struct CommandTests {

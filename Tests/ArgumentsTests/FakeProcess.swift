@@ -1,6 +1,7 @@
-import Analysis
 import Arguments
 import Export
+import Input
+import Primitives
 import Reports
 import Synchronization
 

@@ -1,5 +1,5 @@
-import Analysis
 import Arguments
+import Primitives
 import Reports
 import Testing
 

@@ -1,5 +1,5 @@
-import Analysis
 import Glibc
+import Input
 import Testing
 
 @testable import nacoscope

@@ -1,5 +1,5 @@
-import Analysis
 import Pipeline
+import Primitives
 import Reports
 import Testing
 

@@ -1,8 +1,9 @@
-import Analysis
+import Input
+import Primitives
 import Testing
 
-@testable import nacoscope
 @testable import Reports
+@testable import nacoscope
 
 @Suite("Every report format is safe to display and is recognised as nacoscope output")
 struct ReportFormatTests {

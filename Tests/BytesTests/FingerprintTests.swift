@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 import Testing
 
 @Suite("Records that differ have different fingerprints")

@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 import Testing
 
 @Suite("IDMap stores and returns values at any size")

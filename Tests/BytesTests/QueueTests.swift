@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 import Testing
 
 @Suite("Queue indices stay valid across appends and drops")

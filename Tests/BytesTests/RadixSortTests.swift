@@ -1,6 +1,5 @@
+import Primitives
 import Testing
-
-@testable import Analysis
 
 @Suite("Radix sort")
 struct RadixSortTests {

@@ -1,4 +1,3 @@
-import Analysis
 import Scenarios
 import Testing
 

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Scenarios
 import Testing
 
@@ -167,13 +168,12 @@ struct OperationTests {
     let all = Self.all(scene)
     #expect(all.count == 3)
     #expect(all.allSatisfy { $0.requested != nil && $0.executed != nil })
-    #expect(
-      all.allSatisfy {
-        abs(
-          ($0.requested?.evidence.at ?? .distantPast) - ($0.executed?.evidence.at ?? .distantFuture)
-        )
-          < 1_000
-      })
+    for operation in all {
+      let requested: Instant = operation.requested?.evidence.at ?? .distantPast
+      let executed: Instant = operation.executed?.evidence.at ?? .distantFuture
+      let delay: Int64 = abs(requested - executed)
+      #expect(delay < 1_000)
+    }
   }
 
   @Test(

@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 import Scenarios
 import Testing
 

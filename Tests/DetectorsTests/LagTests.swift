@@ -1,7 +1,8 @@
+import Analysis
+import Detectors
+import Primitives
 import Scenarios
 import Testing
-
-@testable import Analysis
 
 @Suite("A node that has not applied an operation in the usual time is a task")
 struct LagTests {

@@ -1,7 +1,9 @@
+import Analysis
+import Primitives
 import Scenarios
 import Testing
 
-@testable import Analysis
+@testable import Detectors
 
 @Suite("Tasks follow from the last request and from what the nodes show at the end")
 struct LastRequestTests {

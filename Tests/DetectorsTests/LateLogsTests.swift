@@ -1,7 +1,8 @@
+import Analysis
+import Detectors
+import Primitives
 import Scenarios
 import Testing
-
-@testable import Analysis
 
 @Suite("Logs that begin after the instances have registered")
 struct LateLogsTests {

@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 import Scenarios
 import Testing
 
@@ -40,7 +42,7 @@ struct LogGapRuleTests {
 
   @Test("A gap cites its surrounding lines and appears in the table of logs")
   func pause() throws {
-    var detectors = Detectors(nodeCount: 3)
+    var detectors = DetectorSet(nodeCount: 3)
     let scene = Self.scene([(-170, 200), (400, 700)])
     let clusterState = scene.play(
       to: 700, second: { detectors.advance(to: $0, $1) }, observe: { detectors.observe($0, $1) })

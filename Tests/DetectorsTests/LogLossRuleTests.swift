@@ -1,7 +1,9 @@
+import Analysis
+import Primitives
 import Scenarios
 import Testing
 
-@testable import Analysis
+@testable import Detectors
 
 @Suite("log-loss: records that must have been written are missing")
 struct LogLossRuleTests {

@@ -1,7 +1,9 @@
+import Analysis
+import Primitives
 import Scenarios
 import Testing
 
-@testable import Analysis
+@testable import Detectors
 
 @Suite("node-silent and node-restarted: a node's logs stop, and go on")
 struct NodeRuleTests {

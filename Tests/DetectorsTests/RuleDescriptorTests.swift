@@ -1,7 +1,9 @@
+import Analysis
 import Foundation
+import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Detectors
 
 @Suite("Rule descriptors are complete and consistent")
 struct RuleDescriptorTests {

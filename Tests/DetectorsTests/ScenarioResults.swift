@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 import Scenarios
 import Testing
 
@@ -33,7 +35,7 @@ struct ScenarioResults {
 extension Scenario {
   /// Runs all rules on the scenario, as a batch run does.
   func judged(to end: Double? = nil) -> ScenarioResults {
-    var detectors = Detectors(nodeCount: nodeCount)
+    var detectors = DetectorSet(nodeCount: nodeCount)
     let clusterState = play(
       to: end, second: { detectors.advance(to: $0, $1) },
       observe: { event, state in

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Testing
 
 @Suite("An access line becomes an operation, a heartbeat, or a count")

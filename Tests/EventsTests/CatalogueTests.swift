@@ -1,5 +1,6 @@
 import Analysis
 import Foundation
+import Primitives
 import Testing
 
 @Suite("Every message that Nacos is known to write has its pattern")

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Testing
 
 @Suite("A 1.x datum line produces events for its differences from the previous one")

@@ -1,6 +1,7 @@
 import Analysis
 import EmbeddedPatterns
 import Foundation
+import Primitives
 
 /// Frames log bytes and extracts their events, as the tool does.
 struct ExtractionHarness {

@@ -14,7 +14,7 @@ struct GeneratedPatternsTests {
     for file in try GeneratedFile.all(of: Self.files) {
       let there = try String(contentsOf: Self.root.appending(path: file.path), encoding: .utf8)
       let isCurrent = there == file.text
-      #expect(isCurrent, "\(file.path) is stale: swift run generate-patterns")
+      #expect(isCurrent, "\(file.path) is stale: make patterns")
     }
   }
 

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Testing
 
 @Suite("Instance details are extracted from 1.x lines and requests")

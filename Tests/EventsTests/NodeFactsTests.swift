@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Testing
 
 @Suite("A node's time zone, version, start and stop are extracted from its logs")

@@ -1,5 +1,6 @@
 import Analysis
 import EmbeddedPatterns
+import Primitives
 import Testing
 
 @Suite("Workers share one set of patterns, compiled when first needed")

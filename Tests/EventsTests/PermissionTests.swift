@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Testing
 
 @Suite("core-auth.log identifies the service of an update whose parameters are in its body")

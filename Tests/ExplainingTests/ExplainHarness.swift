@@ -1,6 +1,7 @@
 import Analysis
 import EmbeddedPatterns
 import Foundation
+import Primitives
 import Synchronization
 
 @testable import Explaining

@@ -1,7 +1,8 @@
+import Analysis
 import Foundation
+import Primitives
 import Testing
 
-@testable import Analysis
 @testable import Explaining
 
 @Suite("A pasted line is recognised despite surrounding text, which is reported")

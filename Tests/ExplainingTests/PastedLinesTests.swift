@@ -1,7 +1,7 @@
+import Analysis
 import Foundation
 import Testing
 
-@testable import Analysis
 @testable import Explaining
 
 @Suite("Log lines pasted on public pages are recognised")

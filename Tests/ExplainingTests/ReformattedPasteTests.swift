@@ -1,7 +1,9 @@
+import Analysis
+import Primitives
 import Testing
 
-@testable import Analysis
 @testable import Explaining
+@testable import Input
 
 @Suite("Records are recognised after web pages, exports, terminals or email reformat them")
 struct ReformattedPasteTests {

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 extension Event {
   /// An empty event of a kind that has a peer field.

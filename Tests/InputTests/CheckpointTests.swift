@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Analysis
+@testable import Input
 
 @Suite("State files")
 struct CheckpointTests {

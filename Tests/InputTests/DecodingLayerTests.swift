@@ -1,6 +1,7 @@
+import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Input
 
 @Suite(
   "Layout conversion and demultiplexing while reading files")

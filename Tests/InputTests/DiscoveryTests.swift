@@ -1,7 +1,6 @@
 import Foundation
+import Input
 import Testing
-
-@testable import Analysis
 
 @Suite("Discovery of nodes and streams")
 struct DiscoveryTests {

@@ -1,7 +1,8 @@
 import Foundation
+import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Input
 
 @Suite("Following identifies files by content")
 struct FollowTests {

@@ -1,6 +1,7 @@
+import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Input
 
 @Suite("Following wrapped files while they grow")
 struct FollowWrappedTests {

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Analysis
+@testable import Input
 
 @Suite("Mirroring remote logs")
 struct LogMirrorTests {

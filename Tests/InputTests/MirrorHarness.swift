@@ -1,7 +1,8 @@
 import Foundation
+import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Input
 
 /// A `LogMirror` whose remote script runs on this machine, and a tailer on its directory.
 final class MirrorHarness {

@@ -1,6 +1,6 @@
+import Input
+import Primitives
 import Testing
-
-@testable import Analysis
 
 @Suite("Rereading records by reference")
 struct RecordRereaderTests {

@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 import Testing
 
 @Suite("SHA-256 gives the digests of FIPS 180-4, in one piece or many")

@@ -1,6 +1,7 @@
 import Foundation
+import Primitives
 
-@testable import Analysis
+@testable import Input
 
 /// A temporary directory for one test, deleted on deinit.
 final class ScratchDirectory {

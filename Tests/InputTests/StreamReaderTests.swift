@@ -1,7 +1,8 @@
 import Foundation
+import Primitives
 import Testing
 
-@testable import Analysis
+@testable import Input
 
 @Suite("A stream gives the same bytes whatever the size of its chunks")
 struct StreamReaderTests {

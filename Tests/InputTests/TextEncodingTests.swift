@@ -1,7 +1,7 @@
 import Glibc
 import Testing
 
-@testable import Analysis
+@testable import Input
 
 @Suite("Conversion of other encodings to UTF-8")
 struct TextEncodingTests {

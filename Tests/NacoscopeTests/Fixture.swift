@@ -1,7 +1,5 @@
-import Analysis
 import Foundation
 import Reports
-import Synchronization
 
 @testable import Pipeline
 
@@ -21,21 +19,15 @@ struct Fixture: Sendable, CustomStringConvertible {
     FileManager.default.fileExists(atPath: root.appendingPathComponent("\($0)/truth.jsonl").path)
   }.map(Fixture.init)
 
-  /// The report of each fixture by name, computed when the first test needs it.
-  private static let reports = Mutex<[String: Report]>([:])
-
   var directory: URL { Self.root.appendingPathComponent(name) }
   /// The nodes' directories.
   var nodes: [String] { Self.names(in: directory).filter { $0.hasPrefix("node") } }
   /// The report on the whole fixture.
   var report: Report {
-    if let report = Self.reports.withLock({ $0[name] }) { return report }
-    precondition(Self.all.contains { $0.name == name }, "no fixture \(name)")
-    var report = Analysis().report([directory])
-    // Unread lines hold their files open, and other tests need the descriptors.
-    report.evidence = Report.Citations(report.evidence.all)
-    Self.reports.withLock { [report] in $0[name] = report }
-    return report
+    FixtureReports.report(name) {
+      precondition(Self.all.contains { $0.name == name }, "no fixture \(name)")
+      return Analysis().report([directory])
+    }
   }
 
   /// The findings of one rule.

@@ -1,7 +1,9 @@
 import Analysis
 import Foundation
-import Reports
+import Input
 import Pipeline
+import Primitives
+import Reports
 import Testing
 
 /// Checks that logs appended in time-ordered slices give the same result as the complete files.

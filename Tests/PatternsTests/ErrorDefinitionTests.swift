@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Testing
 
 @Suite("Error definitions in pattern files are parsed, validated and matched")

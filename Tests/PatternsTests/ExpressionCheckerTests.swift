@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Testing
 
 @Suite("patterns check verifies sample coverage, literals and matching cost")

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Analysis
+@testable import Primitives
 
 @Suite("Shortcuts for error storms do not change what matches")
 struct MatchShortcutTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Analysis
+@testable import Primitives
 
 @Suite("YAML is parsed into a tree with source locations")
 struct YamlTests {

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Analysis
+@testable import Primitives
 
 @Suite("A pattern matches bytes, anchored, within limits")
 struct PatternTests {

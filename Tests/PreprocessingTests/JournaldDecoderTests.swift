@@ -1,6 +1,5 @@
+import Input
 import Testing
-
-@testable import Analysis
 
 @Suite("Conversion of multi-line journald entries to JSON lines")
 struct JournaldDecoderTests {

@@ -1,7 +1,7 @@
 import ProcessSupport
 import Testing
 
-@testable import Analysis
+@testable import Input
 
 @Suite("Conversion of custom layouts to the Nacos layout")
 struct LayoutConversionTests {

@@ -1,6 +1,5 @@
+import Input
 import Testing
-
-@testable import Analysis
 
 /// A stub that recognises a few fixed messages, with or without a timestamp.
 private final class StubLineRecognizer: LineRecognizer {

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Testing
 
 @Suite("Access lines are parsed in every supported format")

@@ -1,4 +1,5 @@
-@testable import Analysis
+import Analysis
+import Primitives
 import Testing
 
 @Suite("Every byte is counted as record, separator or truncated")

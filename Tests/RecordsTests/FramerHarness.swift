@@ -1,5 +1,6 @@
 import Analysis
 import Foundation
+import Primitives
 
 /// A record with its bytes, so that it outlives its batch.
 struct CollectedRecord: Equatable, CustomStringConvertible {

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Testing
 
 @Suite("Each logger call becomes one record")

@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 import Testing
 
 @Suite("Records do not depend on how the input is split into reads")

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Testing
 
 @Suite("Unmatched lines are grouped by template and counted")

@@ -1,4 +1,5 @@
 import EmbeddedPatterns
+import Primitives
 import Testing
 
 @testable import Analysis

@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 import Testing
 
 @testable import Reports

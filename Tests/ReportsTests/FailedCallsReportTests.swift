@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 import Testing
 
 @testable import Reports

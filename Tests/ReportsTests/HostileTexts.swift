@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 
 @testable import Reports
 

@@ -1,4 +1,5 @@
 import Analysis
+import Input
 import Testing
 
 @testable import Reports

@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 import Testing
 
 @testable import Reports

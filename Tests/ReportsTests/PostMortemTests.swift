@@ -1,4 +1,7 @@
 import Analysis
+import Detectors
+import Input
+import Primitives
 import Testing
 
 @testable import Reports

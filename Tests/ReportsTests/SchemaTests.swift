@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 import Foundation
 import ProcessSupport
 import Testing

@@ -1,4 +1,6 @@
 import Analysis
+import Input
+import Primitives
 import Testing
 
 @testable import Reports

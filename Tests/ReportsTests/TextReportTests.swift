@@ -14,9 +14,11 @@ struct TextReportTests {
         && lines[1] == String(repeating: "=", count: lines[0].count))
     let titles = zip(lines, lines.dropFirst()).filter { !$1.isEmpty && $1.allSatisfy { $0 == "-" } }
     let markdown = MarkdownReport.render(SampleReports.full()).split(separator: "\n")
-    #expect(
-      titles.map { "## " + $0.0 }
-        == markdown.filter { $0.hasPrefix("## ") }.map { String($0.filter { $0 != "`" }) })
+    let headings: [String] = markdown.filter { $0.hasPrefix("## ") }.map {
+      String($0).replacing("`", with: "")
+    }
+    let expected: [String] = titles.map { "## \($0.0)" }
+    #expect(expected == headings)
   }
 
   @Test(

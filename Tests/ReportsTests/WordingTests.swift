@@ -1,4 +1,5 @@
-import Analysis
+import Detectors
+import Primitives
 import Testing
 
 @testable import Reports

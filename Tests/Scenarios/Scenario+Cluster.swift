@@ -1,4 +1,5 @@
 package import Analysis
+package import Primitives
 
 extension Scenario {
   /// Adds a `healthy server list changed` line, with the new and old members as node numbers.

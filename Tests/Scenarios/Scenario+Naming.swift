@@ -1,4 +1,5 @@
 package import Analysis
+import Primitives
 
 extension Scenario {
   // MARK: 2.x and 3.x

@@ -1,4 +1,5 @@
 package import Analysis
+package import Primitives
 
 extension Scenario {
   /// Feeds the events to a new cluster state, as `Pipeline` does with the steps of a `Timeline`.

@@ -1,4 +1,5 @@
 package import Analysis
+package import Primitives
 
 /// The sender of an HTTP request.
 package enum Caller: Sendable {

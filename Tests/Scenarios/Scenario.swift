@@ -1,4 +1,5 @@
 package import Analysis
+package import Primitives
 
 /// Synthetic events of one cluster, added in any order and replayed in time order.
 ///

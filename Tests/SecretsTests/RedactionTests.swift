@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 import ProcessSupport
 import Testing
 
@@ -102,7 +102,7 @@ struct RedactionTests {
         "{\"headers\":{\"Authorization\":\"Bearer a\"}}",
         "{\"headers\":{\"Authorization\":\"***\"}}"
       ),
-    ])
+    ] as [(String, String)])
   func redacted(_ text: String, _ expected: String) { #expect(Redaction.apply(text) == expected) }
 
   @Test("redaction hides a secret's length and is idempotent")

@@ -1,4 +1,5 @@
-import Analysis
+import Input
+import Primitives
 import Testing
 
 @Suite("Secrets in the settings that applications log")

@@ -1,7 +1,7 @@
+import Analysis
 import Foundation
+import Primitives
 import Testing
-
-@testable import Analysis
 
 /// Uses the DISTRO lines of real three-node Nacos 2.3.2 clusters with deliberately skewed clocks (fixtures/timelines).
 @Suite("Clock offsets of real clusters")

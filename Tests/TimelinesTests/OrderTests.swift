@@ -1,6 +1,6 @@
+import Analysis
+import Primitives
 import Testing
-
-@testable import Analysis
 
 private let start: Int64 = 1_795_385_000_000
 

@@ -1,3 +1,5 @@
+import Primitives
+
 @testable import Analysis
 
 /// A deterministic random number generator (SplitMix64).

@@ -1,6 +1,6 @@
+import Analysis
+import Primitives
 import Testing
-
-@testable import Analysis
 
 private let start: Int64 = 1_795_385_000_000
 private let hour: Int64 = 3_600_000
@@ -149,9 +149,9 @@ struct ZoneTests {
       ])
     #expect(outcome.timeline.lateCount == 0)
     let pushes = outcome.events.filter { $0.log == .namingPush }.map(\.at.milliseconds)
-    #expect(
-      pushes == (0..<100).map { start + 100 + $0 * 1000 }
-        + (0..<100).map { again + 100 + $0 * 1000 })
+    let offsets: [Int64] = Array(stride(from: 100, to: 100_000, by: 1000))
+    let expected = [start, again].flatMap { first in offsets.map { first + $0 } }
+    #expect(pushes == expected)
     for slice in [3, 40, 1000] { #expect(scene.batch(slice: slice).script == outcome.script) }
   }
 
@@ -171,9 +171,9 @@ struct ZoneTests {
     let outcome = scene.batch()
     #expect(outcome.timeline.zones(of: NodeID(1)).map(\.minutes) == [0, 60])
     let pushes = outcome.events.filter { $0.log == .namingPush }.map(\.at.milliseconds)
-    #expect(
-      pushes == (0..<100).map { start + 100 + $0 * 1000 }
-        + (0..<100).map { again + 100 + $0 * 1000 })
+    let offsets: [Int64] = Array(stride(from: 100, to: 100_000, by: 1000))
+    let expected = [start, again].flatMap { first in offsets.map { first + $0 } }
+    #expect(pushes == expected)
     #expect(outcome.timeline.lateCount == 0)
     for slice in [3, 40, 1000] { #expect(scene.batch(slice: slice).script == outcome.script) }
   }

@@ -1,3 +1,5 @@
+package import Primitives
+
 // Writers whose logs have stopped arriving because the connection to them is lost. Their silence is no evidence.
 extension ClusterState {
   /// Returns `moment`, or the earlier time from which the node's logs are unavailable.
@@ -5,12 +7,12 @@ extension ClusterState {
     min(moment, disconnectedSince[node] ?? moment)
   }
 
-  func isDisconnected(_ node: NodeID, at moment: Instant) -> Bool {
+  package func isDisconnected(_ node: NodeID, at moment: Instant) -> Bool {
     observedTime(of: node, at: moment) < moment
   }
 
   /// The number of members that may have received a request at `moment` that no available log shows.
-  func unreadMemberCount(at moment: Instant) -> Int {
+  package func unreadMemberCount(at moment: Instant) -> Int {
     max(0, membership.maxMemberCount - nodeCount)
       + disconnectedSince.count { role(of: $0.key) == .server && $0.value < moment }
   }

@@ -1,3 +1,5 @@
+package import Primitives
+
 // Queries about instance lists and heartbeats, used by the detectors.
 extension ClusterState {
   /// Size of the last list of `service` that `node` pushed; -1 where it pushed none.
@@ -26,7 +28,7 @@ extension ClusterState {
   package func node(of address: String) -> NodeID? { nodeNames.node(ofText: address) }
 
   /// The node that an interned address belongs to; the timeline has already parsed those of peers.
-  func node(of address: NameID) -> NodeID? {
+  package func node(of address: NameID) -> NodeID? {
     nodeNames.node(of: address) ?? node(of: names.text(address))
   }
 
@@ -274,6 +276,8 @@ extension ClusterState {
 package struct ServicesByName: Sendable {
   private var services: [String: [ServiceID]] = [:]
   private var known = 0
+
+  package init() {}
 
   /// Indexes the services that were added to the symbol table since the last call.
   /// - Complexity: O(new services)

@@ -1,3 +1,5 @@
+package import Primitives
+
 // Servers have the node ids 1 to `nodeCount`; applications have the ids after them.
 extension ClusterState {
   package var servers: [NodeID] { (0..<nodeCount).map { NodeID(UInt16($0 + 1)) } }

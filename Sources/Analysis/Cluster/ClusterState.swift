@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The state of the cluster at one point of the merged timeline, queried by the detectors.
 ///
 /// It is built only from events, in time order, and never looks ahead.
@@ -10,7 +12,7 @@ package final class ClusterState {
   package var membership: Membership
   package let operations = OperationStore()
   package let consumers: ConsumerLists
-  var consumerNamespaces = ConsumerNamespaces()
+  package var consumerNamespaces = ConsumerNamespaces()
   package private(set) var nodes: [NodeState]
   package internal(set) var clocks: [ClockOffsetBounds?]
   var zoneMilliseconds: [Int64]
@@ -37,12 +39,12 @@ package final class ClusterState {
   /// Index in `views`, by service id × (nodes + 1) + node id; -1 when there is none.
   private(set) var viewIndex: [Int32] = []
   /// For each service, the indices in `views` of every node's view of it.
-  private(set) var viewsOfService: [ServiceID: [Int32]] = [:]
+  package private(set) var viewsOfService: [ServiceID: [Int32]] = [:]
   var servicesByClient: [ServicesByClient]
   /// Recent HTTP registrations.
   package private(set) var posts = RecentRegistrations()
   /// The instances for which the most recent request was a registration.
-  private(set) var registered = IDSet<InstanceID>()
+  package private(set) var registered = IDSet<InstanceID>()
   private var nextSweep = Instant.distantPast
   /// Number of calls to `advance`, used to spread heartbeat expiry over several seconds.
   private var round = 0
@@ -50,7 +52,7 @@ package final class ClusterState {
   /// Recent events that rules look back at.
   package internal(set) var recent = RecentEvents()
   package private(set) var connectivity = Connectivity()
-  private(set) var marks = InstanceMarks()
+  package private(set) var marks = InstanceMarks()
   var prior = PriorRegistrations()
   var massDepartures = MassDepartures()
   package private(set) var requestSettings = RequestSettings()
@@ -469,12 +471,12 @@ package final class ClusterState {
   }
 
   /// The logged instances of `service` at an IP address.
-  func named(_ service: ServiceID, at ip: NameID) -> [InstanceID] {
+  package func named(_ service: ServiceID, at ip: NameID) -> [InstanceID] {
     (named[service] ?? []).filter { names.ip(names.address($0)) == ip }
   }
 
   /// The logged instance of `service` at an IP address, if there is exactly one.
-  func onlyNamed(_ service: ServiceID, at ip: NameID) -> InstanceID? {
+  package func onlyNamed(_ service: ServiceID, at ip: NameID) -> InstanceID? {
     let same = named(service, at: ip)
     return same.count == 1 ? same.first : nil
   }

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Recent events that rules look back at, grouped by kind and sorted oldest first.
 package struct RecentEvents: Sendable {
   /// Something that a node logged about an instance, a client or a raft group, such as an expiry or a pre-vote.
@@ -163,7 +165,7 @@ package struct RecentEvents: Sendable {
   }
 
   /// True if a node removed an instance of `service` for missing heartbeats around `moment`.
-  func hasExpired(_ service: ServiceID, around moment: Instant) -> Bool {
+  package func hasExpired(_ service: ServiceID, around moment: Instant) -> Bool {
     expiries.contains { $0.service == service && abs($0.at - moment) <= 15_000 }
   }
 

@@ -1,3 +1,5 @@
+import Primitives
+
 /// Combines pattern files into one ordered list, applying overrides and resolving references between patterns.
 ///
 /// The result does not depend on the names or the order of the built-in files. docs/patterns.md describes the order.

@@ -1,3 +1,4 @@
+package import Primitives
 internal import Synchronization
 
 /// All pattern files of a run, ready to be matched.

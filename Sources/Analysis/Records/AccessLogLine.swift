@@ -1,3 +1,5 @@
+package import Primitives
+
 /// A parsed line of a Tomcat access log, as ranges of its buffer.
 ///
 /// The ranges are raw: still percent-encoded.

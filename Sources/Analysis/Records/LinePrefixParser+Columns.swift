@@ -1,3 +1,5 @@
+import Primitives
+
 /// Parsing of the columns that applications put between timestamp and message, in any order and with any separators.
 ///
 ///     orders [trace=] [main] WARN com.shop.Order#pay(L:57) -> message

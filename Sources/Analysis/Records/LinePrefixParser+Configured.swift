@@ -1,3 +1,5 @@
+import Primitives
+
 /// Parsing of customised logback layouts, tried only when the default Nacos layouts do not match.
 ///
 ///     2026-11-23T07:30:48.931+08:00 INFO message               a zone after the timestamp, also `+0800`, `Z`

@@ -1,3 +1,5 @@
+import Primitives
+
 /// The parsed prefix of a log line: its layout, timestamp, level and message offset.
 struct LogLinePrefix {
   /// The line's layout; `plain` if the layout alone does not start a record.

@@ -1,3 +1,5 @@
+import Primitives
+
 /// Counts of the bytes, lines and records read from one source, in total and per file.
 package struct ReadStatistics: Sendable {
   /// The byte, line and record counts and the time span of a part of the input.

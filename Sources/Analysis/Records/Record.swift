@@ -1,3 +1,5 @@
+package import Primitives
+
 /// One log entry, represented as ranges of its batch's buffer.
 ///
 ///     2026-11-23 07:30:48,931 INFO Client connection 10.0.1.21:8080#true connect\n\n

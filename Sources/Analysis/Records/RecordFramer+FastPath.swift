@@ -1,3 +1,5 @@
+import Primitives
+
 /// The framer's fast path for complete lines in the two most common layouts.
 ///
 ///     2026-11-23 07:30:48,931 INFO message¶¶                    like the last plain logback line, perhaps blank lines after it

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Splits the bytes of one source into log records.
 ///
 /// A read may end anywhere: unfinished data waits for the next read, and the records do not depend on read boundaries.

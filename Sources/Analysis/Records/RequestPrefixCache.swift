@@ -1,3 +1,5 @@
+import Primitives
+
 /// A cache of recently parsed request prefixes (method and path), of which an access log has only a few.
 ///
 ///     "PUT /nacos/v1/ns/instance/beat?ip=10.0.1.21&… HTTP/1.1"

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Counts unmatched lines by template, grouping lines that differ only in numbers, ids, addresses, quoted text or
 /// secrets.
 ///

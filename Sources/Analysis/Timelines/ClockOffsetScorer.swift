@@ -1,3 +1,5 @@
+import Primitives
+
 /// Scores a candidate clock offset by counting the sends and receipts that it matches and leaves unmatched.
 ///
 /// A client or service that is synced repeatedly fits many offsets, because a receipt may belong to any earlier send.

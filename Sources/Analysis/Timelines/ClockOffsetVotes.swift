@@ -1,3 +1,5 @@
+import Primitives
+
 /// Collects candidate clock offsets between each pair of nodes from the last ten minutes.
 ///
 /// Each vote states that `clock(second) − clock(first)` lies in `[low, high]` ms if a given receipt belongs to a given

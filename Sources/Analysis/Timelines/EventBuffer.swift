@@ -1,3 +1,5 @@
+import Primitives
+
 /// Buffers one source's events in packed form until they are merged, with their sort keys stored separately.
 ///
 ///     packed:     64 bytes each, written on arrival and read on delivery

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Maps network addresses to nodes.
 ///
 /// The first evidence wins, and an address that two nodes claim belongs to neither.

@@ -1,3 +1,5 @@
+package import Primitives
+
 extension RecordPairing {
   /// How long a send, receipt or request is kept for matching, in ms.
   ///

@@ -1,3 +1,5 @@
+import Primitives
+
 /// Matches related records of two nodes: DISTRO sends with their receipts, and forwarded requests with their copies.
 ///
 /// Events arrive in order of uncorrected time. A receipt R on node t for a send from node s with START S and END E

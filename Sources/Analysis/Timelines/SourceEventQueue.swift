@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Buffers the events of one source and sorts them by time.
 ///
 ///     events:  … │ delivered │ released, sorted │ pending: newer than newest − wait │

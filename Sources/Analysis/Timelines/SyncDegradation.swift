@@ -1,3 +1,5 @@
+import Primitives
+
 /// A period in which the Distro sends from one node to another were slow or failed.
 package struct SyncDegradation: Sendable, Equatable {
   /// The delay from which a send counts as slow; a healthy one takes a few ms.

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Infers one node's time zone over time from the evidence in its logs.
 struct TimeZoneInference: Sendable {
   /// The node's successive time zones; empty while the first is not known.

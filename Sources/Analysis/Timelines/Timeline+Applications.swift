@@ -1,3 +1,5 @@
+package import Primitives
+
 // Applications are merged with the servers, but are no evidence for the servers' zones, clocks or addresses.
 extension Timeline {
   /// Adds an application with the next free node id, which is possible at any time.

@@ -1,3 +1,5 @@
+import Primitives
+
 // The second phase of the timeline: returns events to the caller of `next` in order of corrected time.
 extension Timeline {
   /// Returns the next event or clock tick, or nil if more input is needed or all events have been returned.

@@ -1,3 +1,5 @@
+import Primitives
+
 // The first phase of the timeline: infers time zones, addresses and clock offsets from clues, the events that reveal
 // them (`TimelineClue`), in order of uncorrected time. Between clues it stops waiting for nodes' clock offsets and
 // closes clock correction periods. Both depend only on the timestamps in the logs.

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Merges the events of all sources into one sequence on a reference node's clock, in a single pass.
 ///
 ///     source:  add → reorder → release ─┬─ clues by written time: zones, addresses, pairs → clock corrections

@@ -1,4 +1,6 @@
 import Analysis
+import Input
+import Primitives
 
 extension ApplicationClock {
   /// The number of bytes searched at the start of each log.

@@ -1,4 +1,6 @@
 import Analysis
+import Input
+import Primitives
 
 /// Infers the date of the newest file of a log whose lines have only a time of day.
 ///

@@ -1,4 +1,7 @@
 import Analysis
+import Detectors
+import Input
+import Primitives
 import Reports
 
 /// Where a record begins in the files of its stream.

@@ -1,4 +1,6 @@
 import Analysis
+import Input
+import Primitives
 
 /// Splits a file that contains several logs, such as concatenated logs or a container's console output.
 ///

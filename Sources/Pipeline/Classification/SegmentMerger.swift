@@ -1,4 +1,6 @@
 import Analysis
+import Input
+import Primitives
 
 /// Turns copied or concatenated files into logs that are in time order and contain each record once.
 ///

@@ -1,4 +1,6 @@
 import Analysis
+import Input
+import Primitives
 
 /// Determines the log kind and the node of each source before the analysis starts.
 ///
@@ -104,8 +106,11 @@ enum SourceClassifier {
     nodes.removeAll { $0.logs.isEmpty && !$0.found.streams.isEmpty }
     let names = WriterAssignment.applicationNames(
       of: found, given: given, servers: Set(nodes.map(\.found.name)))
-    var applications = Dictionary(zip(names, found.map { [$0.stream] }), uniquingKeysWith: +)
-      .map { DiscoveredNode($0, role: .application, streams: $1) }.sorted { $0.name < $1.name }
+    var streams: [String: [DiscoveredStream]] = [:]
+    for (name, log) in zip(names, found) { streams[name, default: []].append(log.stream) }
+    var applications = streams.map { DiscoveredNode($0, role: .application, streams: $1) }.sorted {
+      $0.name < $1.name
+    }
     LogDateInference.find(of: &applications)
     return applications.map {
       ClassifiedNode(found: $0, logs: $0.streams.map { ClassifiedLog(stream: $0, kind: .client) })

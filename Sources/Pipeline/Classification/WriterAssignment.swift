@@ -1,4 +1,5 @@
-import Analysis
+import Input
+import Primitives
 
 /// Decides for batch and live runs which logs are of applications, and of which.
 enum WriterAssignment {

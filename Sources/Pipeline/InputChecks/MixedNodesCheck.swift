@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 /// Detects that several nodes wrote one log: a shared volume, or an export without a host column.
 ///

@@ -1,4 +1,7 @@
 import Analysis
+import Detectors
+import Input
+import Primitives
 import Reports
 
 /// The logs that failed `MixedNodesCheck` or `TimestampCheck`: conclusions from them would be false.

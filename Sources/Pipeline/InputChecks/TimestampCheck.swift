@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 /// Detects a log whose timestamps were mostly not read, because an unknown prefix or export format surrounds its lines.
 ///

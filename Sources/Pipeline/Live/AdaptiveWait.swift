@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 /// Detects that lines repeatedly arrive late, and computes a longer wait for them.
 ///

@@ -1,4 +1,5 @@
-import Analysis
+import Input
+import Primitives
 import Reports
 
 // Remote sources, which are read from local copies that can fall behind.

@@ -1,4 +1,7 @@
-package import Analysis
+import Analysis
+import Detectors
+package import Input
+import Primitives
 package import Reports
 
 // Tracks the sources and decides which of them to read.

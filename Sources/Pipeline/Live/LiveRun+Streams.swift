@@ -1,4 +1,6 @@
 import Analysis
+import Input
+import Primitives
 
 // Standard input and pipes.
 extension LiveRun {

@@ -1,4 +1,6 @@
 import Analysis
+import Input
+import Primitives
 
 // Assigns the followed logs to servers and applications. The servers are fixed when a run begins; applications are
 // added as their logs appear.

@@ -1,4 +1,6 @@
 package import Analysis
+package import Input
+import Primitives
 package import Reports
 
 /// Analyses growing logs.

@@ -1,4 +1,4 @@
-package import Analysis
+package import Input
 
 /// How up to date the local copy of a remote source is.
 package struct MirrorState: Sendable {

@@ -1,5 +1,7 @@
 import Analysis
 import Glibc
+import Input
+import Primitives
 import Synchronization
 
 /// A thread pool that reads sources ahead of the analysis and also runs one background task at a time.

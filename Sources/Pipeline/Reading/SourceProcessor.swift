@@ -1,4 +1,6 @@
-package import Analysis
+import Analysis
+package import Input
+package import Primitives
 import Reports
 import Synchronization
 

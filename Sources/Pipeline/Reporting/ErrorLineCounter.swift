@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 
 /// Counts the lines with a time of day and the level ERROR, FATAL or SEVERE in text of any layout.
 struct ErrorLineCounter: Sendable {

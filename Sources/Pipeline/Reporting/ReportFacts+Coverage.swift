@@ -1,4 +1,6 @@
 import Analysis
+import Input
+import Primitives
 import Reports
 
 /// Accounts for every input byte as parsed, unparsed, skipped or unreadable.

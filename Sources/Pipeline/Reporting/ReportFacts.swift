@@ -1,4 +1,7 @@
 import Analysis
+import Detectors
+import Input
+import Primitives
 import Reports
 
 /// Collects a run's nodes, coverage, input problems and analysis results into a final or intermediate report.

@@ -1,5 +1,7 @@
 package import Analysis
 package import Export
+import Input
+package import Primitives
 
 /// Filters the events of a run and writes them as rows in timeline order, for `nacoscope events`.
 ///

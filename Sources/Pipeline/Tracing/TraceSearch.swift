@@ -1,4 +1,6 @@
 import Analysis
+import Input
+import Primitives
 import Reports
 
 /// Searches all records for lines about the traced subject that produced no event: routine lines and unmatched ones.

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Reports
 
 /// The search term of `nacoscope trace`: a time, an IP, an ip:port, a service, a group, a client id or an application.

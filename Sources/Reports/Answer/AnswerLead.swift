@@ -1,4 +1,4 @@
-internal import Analysis
+import Detectors
 
 /// The summary that opens the short answer on a terminal, and the parts of the report that it already describes.
 struct AnswerLead {

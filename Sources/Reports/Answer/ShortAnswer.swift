@@ -1,5 +1,3 @@
-internal import Analysis
-
 /// A brief summary of a report: what to do, what to check, what happened, and whether it is over.
 struct ShortAnswer {
   /// A heading of the answer with its entries.

@@ -1,4 +1,5 @@
-internal import Analysis
+import Detectors
+import Primitives
 
 /// The parts of the answer for application logs that are longer than an excerpt.
 extension ShortAnswerBuilder {

@@ -1,5 +1,3 @@
-internal import Analysis
-
 /// Says which consumer kept an instance too long, in an answer that is narrowed to one subject.
 extension ShortAnswerBuilder {
   private struct KeptInstance {

@@ -1,4 +1,4 @@
-internal import Analysis
+import Detectors
 
 /// The "what happened" part of the answer: node problems, instance faults and user operations.
 extension ShortAnswerBuilder {

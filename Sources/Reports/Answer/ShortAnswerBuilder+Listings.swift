@@ -1,5 +1,3 @@
-internal import Analysis
-
 // The wrong listings in "what happened": every instance that a node kept after its offline or removal.
 extension ShortAnswerBuilder {
   /// The most services that one entry names with a duration; the names of the others follow.

@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 /// The first and the last sentence of the answer.
 extension ShortAnswerBuilder {

@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 /// Chooses what the short answer says.
 struct ShortAnswerBuilder {

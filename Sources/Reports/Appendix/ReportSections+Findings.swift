@@ -1,4 +1,5 @@
-internal import Analysis
+import Analysis
+import Detectors
 
 /// The appendix on node problems and findings, in which each kind appears once.
 extension ReportSections {

@@ -1,4 +1,4 @@
-internal import Analysis
+import Analysis
 
 /// The sections on log coverage, clocks and time zones.
 extension ReportSections {

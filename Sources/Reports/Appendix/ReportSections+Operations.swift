@@ -1,4 +1,4 @@
-internal import Analysis
+import Analysis
 
 /// The operations section: notable operations in full, and the others in a table.
 extension ReportSections {

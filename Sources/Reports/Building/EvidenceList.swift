@@ -1,4 +1,5 @@
-package import Analysis
+import Analysis
+package import Primitives
 
 /// Loads the text of cited records.
 package protocol EvidenceLoader: Sendable {

@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 
 /// Composes the sentences about failed calls: how many failed, where the time went, and what to do.
 struct FailedCallsWording {

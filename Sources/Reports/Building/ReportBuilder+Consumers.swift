@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 
 // The consumers' lists and failed calls, as part of the instances' timelines.
 extension ReportBuilder {

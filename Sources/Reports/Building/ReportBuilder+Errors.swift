@@ -1,4 +1,4 @@
-package import Analysis
+package import Detectors
 
 extension Report {
   /// The disposition of one kind of error on one node, and the rule that decided it.

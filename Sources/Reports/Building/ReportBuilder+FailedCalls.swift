@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 
 extension ReportBuilder {
   /// Adds the details of failed calls to their finding, and replaces the rule's general texts with specific ones.

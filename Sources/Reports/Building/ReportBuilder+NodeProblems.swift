@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 
 // Problems of nodes and network links.
 extension ReportBuilder {

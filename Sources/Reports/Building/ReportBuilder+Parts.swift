@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 
 extension ReportBuilder {
   // MARK: subjects

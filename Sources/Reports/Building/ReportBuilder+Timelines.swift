@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 
 // The per-node visibility of instances that were removed or taken offline.
 extension ReportBuilder {

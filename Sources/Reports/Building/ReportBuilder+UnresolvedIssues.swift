@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 
 // Tasks about instances and services: their texts, their causes, and the requests that fix them.
 extension ReportBuilder {

@@ -1,4 +1,6 @@
 package import Analysis
+package import Detectors
+package import Primitives
 
 /// Builds a `Report` from analysis results: ids become names, facts become sentences, citations become evidence.
 package struct ReportBuilder {

@@ -1,4 +1,4 @@
-internal import Analysis
+import Analysis
 
 /// Builds the chart of instance visibility over time.
 extension ReportSections {

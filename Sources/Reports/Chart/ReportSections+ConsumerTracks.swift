@@ -1,5 +1,3 @@
-internal import Analysis
-
 /// The consumers' tracks in the chart.
 extension ReportSections {
   /// The maximum number of consumers with a track each; above it, similar consumers share a track.

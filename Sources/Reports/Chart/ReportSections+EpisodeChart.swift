@@ -1,5 +1,3 @@
-internal import Analysis
-
 /// The small chart of one episode.
 extension ReportSections {
   /// The maximum height of an episode's chart as text, including its axis and legend.

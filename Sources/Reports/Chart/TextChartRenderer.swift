@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 /// Renders a chart as text; symbols are ASCII, so that they align in any chat, font or terminal.
 struct TextChartRenderer {

@@ -1,4 +1,4 @@
-internal import Analysis
+import Analysis
 
 /// The time for which one node listed an instance that had been taken offline or removed.
 ///

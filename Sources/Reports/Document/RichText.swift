@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 /// Formatted inline text that distinguishes trusted from untrusted parts.
 ///

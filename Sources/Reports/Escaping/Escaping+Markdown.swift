@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 
 extension Escaping {
   /// Escapes text for a Markdown line or cell, so that it forms no link, image, HTML, emphasis, mention, formula or

@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 
 /// Escapes log text for output, with one function per syntax; no other code escapes text.
 ///

@@ -1,5 +1,3 @@
-internal import Analysis
-
 /// The point of a live run at which a report was made.
 package struct FollowMoment {
   /// The log time up to which everything was analysed; it advances even if the logs are silent.

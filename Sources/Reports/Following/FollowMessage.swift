@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 /// One message of `follow` for people, which is worded only when an output asks for it.
 package struct FollowMessage {

@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 /// Words a message of `follow` in one language.
 ///

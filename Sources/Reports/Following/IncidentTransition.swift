@@ -1,5 +1,3 @@
-internal import Analysis
-
 /// A change of an incident that users should hear of.
 struct IncidentChange {
   enum Kind {

@@ -1,4 +1,5 @@
-internal import Analysis
+import Analysis
+import Primitives
 
 /// One cause with its consequences, or a finding that stands alone, as of one report of a live run.
 struct LiveIncident {

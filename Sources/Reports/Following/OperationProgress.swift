@@ -1,4 +1,4 @@
-internal import Analysis
+import Analysis
 
 /// How far one operation has spread: the line that `follow` prints and `status --watch` shows.
 struct OperationProgress {

@@ -1,4 +1,4 @@
-internal import Analysis
+import Detectors
 
 /// Tracks which incidents `follow` has announced, and decides which of their changes deserve a message.
 ///

@@ -1,4 +1,4 @@
-internal import Analysis
+import Analysis
 
 /// Decides which operations get a line: once when their result is known or overdue, and again when they complete.
 struct ReportedOperations {

@@ -1,4 +1,5 @@
-import Analysis
+import Detectors
+import Primitives
 
 /// Groups findings that are close in time and share a subject or node into incidents.
 package enum IncidentGrouping {

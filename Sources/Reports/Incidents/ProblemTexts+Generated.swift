@@ -1,4 +1,4 @@
-// Made by `swift run generate-patterns` of patterns/words/disturbances.yml. Do not edit.
+// Made by `make patterns` of patterns/words/disturbances.yml. Do not edit.
 // swift-format-ignore-file
 
 extension Wording.ProblemTexts {

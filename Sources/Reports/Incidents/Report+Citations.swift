@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 extension Report {
   /// The records that a report cites, in the order of their ids.

@@ -1,4 +1,4 @@
-internal import Analysis
+import Detectors
 
 extension Report {
   /// An application that holds instance lists or made failed calls.
@@ -29,7 +29,7 @@ extension Report {
 
   /// Ids of the findings that only repeat a disconnection which made calls fail.
   func disconnectionSymptoms(among findings: [Finding]) -> Set<String> {
-    let cause = Analysis.FailedCalls.Cause.consumerDisconnected.rawValue
+    let cause = Detectors.FailedCalls.Cause.consumerDisconnected.rawValue
     let calls = Dictionary(
       grouping: findings.compactMap(\.calls).filter { $0.causes.contains(cause) },
       by: \.consumer)

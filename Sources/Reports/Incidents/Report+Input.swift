@@ -1,4 +1,6 @@
 package import Analysis
+package import Detectors
+package import Primitives
 
 extension Report {
   /// A command-line option, such as `--since`, that excludes something from the report.

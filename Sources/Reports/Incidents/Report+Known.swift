@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 extension Report {
   /// An acknowledged problem from the `--known` file.

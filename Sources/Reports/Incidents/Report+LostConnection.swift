@@ -1,4 +1,4 @@
-internal import Analysis
+import Analysis
 
 extension Report.Finding {
   /// Describes a lost connection to a followed node as a finding, which every kind of alert receiver understands.

@@ -1,4 +1,4 @@
-internal import Analysis
+import Detectors
 
 // Narrows a report to one instance, service, client, node or application.
 extension Report {

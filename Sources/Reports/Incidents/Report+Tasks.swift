@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 
 extension Report {
   /// A problem of nodes or network links, with the findings that it caused.
@@ -70,9 +72,9 @@ extension Report {
     package var evidence: [String] = []
 
     /// True for a failed console action whose instance no log line names.
-    var isUnnamed: Bool { reason == Analysis.UnresolvedIssue.Reason.unnamed.rawValue }
+    var isUnnamed: Bool { reason == Detectors.UnresolvedIssue.Reason.unnamed.rawValue }
     /// True if some nodes have not applied a successful operation, or may not have.
-    var isLag: Bool { reason == Analysis.UnresolvedIssue.Reason.neverArrived.rawValue }
+    var isLag: Bool { reason == Detectors.UnresolvedIssue.Reason.neverArrived.rawValue }
   }
 
   /// Ids of the findings caused by a node problem.

@@ -1,4 +1,4 @@
-internal import Analysis
+import Analysis
 
 extension Report {
   /// The visibility of one instance on each node over time.

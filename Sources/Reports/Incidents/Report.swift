@@ -1,4 +1,6 @@
 package import Analysis
+package import Detectors
+package import Primitives
 
 /// The result of an analysis, as described by the schema `nacoscope.report/1`.
 ///

@@ -1,4 +1,6 @@
-package import Analysis
+import Analysis
+package import Detectors
+import Primitives
 
 /// A set of localised messages generated from patterns/words.
 ///

@@ -1,7 +1,8 @@
-// Made by `swift run generate-patterns` of patterns/words/causes.yml. Do not edit.
+// Made by `make patterns` of patterns/words/causes.yml. Do not edit.
 // swift-format-ignore-file
 
 package import Analysis
+package import Detectors
 
 extension Because: LocalizedMessage {
   package var text: Report.Text {

@@ -1,4 +1,4 @@
-package import Analysis
+package import Primitives
 
 /// `nacoscope.answer/1`: the short answer for programs, on one line and in one language.
 package enum AnswerJSON {

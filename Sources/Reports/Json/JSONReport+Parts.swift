@@ -1,4 +1,4 @@
-internal import Analysis
+import Analysis
 
 /// Encoders for the elements of the JSON report; members follow the order of the schema.
 extension JsonWriter {

@@ -1,5 +1,7 @@
 package import Analysis
+import Detectors
 package import Explaining
+import Primitives
 
 /// Encodes one object per record for `nacoscope explain --format jsonl` (schema/nacoscope.explain-1.schema.json).
 package struct ExplanationJSON {

@@ -1,4 +1,6 @@
-internal import Analysis
+import Analysis
+import Detectors
+import Primitives
 
 /// Decodes the parts of a JSON report that `verify` and `diff` need.
 ///

@@ -1,4 +1,4 @@
-package import Analysis
+package import Primitives
 
 /// Looks up and fills message templates in one language.
 struct Localizer: Sendable, Equatable {

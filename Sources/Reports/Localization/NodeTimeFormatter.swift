@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 /// Formats times in the nodes' time zone, so that they can be found in the logs, or in UTC if the zones differ.
 struct NodeTimeFormatter: Sendable {

@@ -1,7 +1,8 @@
-// Made by `swift run generate-patterns` of patterns/words/reports.yml. Do not edit.
+// Made by `make patterns` of patterns/words/reports.yml. Do not edit.
 // swift-format-ignore-file
 
 package import Analysis
+package import Detectors
 
 package enum WordingHeading: String, CaseIterable, LocalizedMessage {
   case `report`, `summary`, `impact`, `cause`, `actions`, `otherActions`, `moreActions`, `appendix`, `findings`, `input`, `number`, `incident`, `state`, `certainty`, `picture`, `known`, `failedCalls`, `calls`, `delays`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`

@@ -1,5 +1,5 @@
-import Analysis
 import Glibc
+import Primitives
 
 /// Finds IPv4 and IPv6 addresses inside any text, percent-encoded colons and host names made of an address included.
 ///

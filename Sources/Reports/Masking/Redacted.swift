@@ -1,4 +1,5 @@
 package import Analysis
+package import Primitives
 
 /// The user's output options, which apply to all output formats of a run.
 package struct RenderOptions: Sendable {

@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 /// The summary of an episode as alerts carry it: plain text that is already redacted and masked.
 package struct AlertSummary: Sendable, Equatable {

@@ -1,4 +1,4 @@
-internal import Analysis
+import Detectors
 
 /// One cause with all its consequences; the outputs call it an incident.
 ///

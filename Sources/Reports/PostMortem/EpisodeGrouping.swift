@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 /// Divides the problems of a report into episodes and standing risks.
 ///

@@ -1,4 +1,4 @@
-internal import Analysis
+import Detectors
 
 /// Decides which node problems, findings, operations and unresolved issues of a report belong together.
 ///

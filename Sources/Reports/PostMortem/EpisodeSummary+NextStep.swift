@@ -1,4 +1,5 @@
-internal import Analysis
+import Detectors
+import Primitives
 
 extension EpisodeSummaryBuilder {
   /// The task that comes before the step against a node problem's cause.

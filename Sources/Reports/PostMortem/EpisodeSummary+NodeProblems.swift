@@ -1,4 +1,4 @@
-internal import Analysis
+import Detectors
 
 // Summaries of node problems during which no node missed an offline or removal.
 extension EpisodeSummaryBuilder {

@@ -1,4 +1,5 @@
-internal import Analysis
+import Analysis
+import Detectors
 
 // Summaries of an offline or removal that was late, failed or was undone.
 extension EpisodeSummaryBuilder {

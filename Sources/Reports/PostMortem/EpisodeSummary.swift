@@ -1,4 +1,5 @@
-internal import Analysis
+import Analysis
+import Detectors
 
 /// The title of an episode, and one paragraph with its cause, its victims and the next step.
 struct EpisodeSummary {

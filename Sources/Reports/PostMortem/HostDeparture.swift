@@ -1,5 +1,3 @@
-internal import Analysis
-
 /// Several instances of one host that left all nodes at once, without a request.
 struct HostDeparture {
   struct Instance {

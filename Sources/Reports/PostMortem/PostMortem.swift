@@ -1,5 +1,3 @@
-internal import Analysis
-
 /// The incident report: a title, a part for each incident, and a folded appendix.
 struct PostMortem {
   /// The number of incidents that get a part; the others are only rows of the overview.

@@ -1,4 +1,5 @@
-internal import Analysis
+import Analysis
+import Detectors
 
 /// Sync delay in figures: from a request to each node's list, and on each link between nodes.
 struct SyncDelay {

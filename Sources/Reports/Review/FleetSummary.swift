@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 /// A summary of many clusters: which need attention, and which problems hit several at the same time.
 ///

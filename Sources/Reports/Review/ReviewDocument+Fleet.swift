@@ -1,5 +1,3 @@
-import Analysis
-
 extension ReviewDocument {
   /// Creates the summary of many clusters: those that need attention, shared problems, and the healthy count.
   ///

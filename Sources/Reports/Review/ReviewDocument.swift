@@ -1,5 +1,3 @@
-import Analysis
-
 /// The output of a command that reads saved reports, as a readable document and as JSON.
 package struct ReviewDocument: Sendable {
   /// The document's blocks, starting with the verdict.
@@ -224,15 +222,17 @@ private struct EvidenceCheckFormatter {
   /// A table with one row per file, those with the most unverified lines first.
   private func files() -> [DocumentBlock] {
     let states = EvidenceVerification.LineStatus.allCases.filter { verification.count($0) > 0 }
-    let byFile = Dictionary(grouping: verification.rows, by: \.file).map { file, rows in
-      (file: file, rows: rows, lost: rows.count { $0.state != .holds && $0.state != .moved })
-    }.sorted { $0.lost != $1.lost ? $0.lost > $1.lost : $0.file < $1.file }
-    let rows = byFile.prefix(EvidenceCheckFormatter.maxItems).map { file, rows, _ in
-      [RichText.code(file)]
-        + states.map { state in
-          let count = rows.count { $0.state == state }
-          return count > 0 ? "\(count)" : RichText()
-        }
+    let byFile = Dictionary(grouping: verification.rows, by: \.file)
+    let lost: [String: Int] = byFile.mapValues {
+      $0.count { $0.state != .holds && $0.state != .moved }
+    }
+    let order = lost.sorted { a, b in a.value != b.value ? a.value > b.value : a.key < b.key }
+    let rows = order.prefix(EvidenceCheckFormatter.maxItems).map { file, _ -> [RichText] in
+      let cells = states.map { state -> RichText in
+        let count = byFile[file, default: []].count { $0.state == state }
+        return count > 0 ? "\(count)" : RichText()
+      }
+      return [RichText.code(file)] + cells
     }
     let head = [words(WordingHeading.file)] + states.map { words($0) }
     return [.table(Table(head: head, rows: rows))] + words.omittedNote(byFile.count - rows.count)

@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 /// A part of a screen that shrinks to the height it is given.
 struct ScreenSection {

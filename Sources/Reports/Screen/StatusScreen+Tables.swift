@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 // The tables of nodes and instances.
 extension StatusScreen {

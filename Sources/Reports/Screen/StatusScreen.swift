@@ -1,4 +1,4 @@
-internal import Analysis
+import Primitives
 
 /// The screen of `status --watch`: the verdict, nodes, instances, open tasks and latest operations.
 ///

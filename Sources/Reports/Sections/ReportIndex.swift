@@ -1,5 +1,3 @@
-internal import Analysis
-
 /// Indexes over one report, built once and used by several sections.
 struct ReportIndex: Sendable {
   private let report: Report

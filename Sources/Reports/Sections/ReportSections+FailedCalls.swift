@@ -1,5 +1,3 @@
-internal import Analysis
-
 extension ReportSections {
   /// The maximum number of rows in the table of failed calls; the JSON report has them all.
   private static let maxCallRows = 50

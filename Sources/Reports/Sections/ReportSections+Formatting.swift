@@ -1,4 +1,4 @@
-internal import Analysis
+import Analysis
 
 /// Formatting helpers for all sections: subjects, times, links and measurements.
 extension ReportSections {

@@ -1,5 +1,3 @@
-internal import Analysis
-
 // The sentence about one operation: what was asked, and what each node did.
 extension ReportSections {
   /// A sentence about an operation and its result, or nil if its kind has no message or its instance is unknown.

@@ -1,4 +1,4 @@
-internal import Analysis
+import Analysis
 
 /// The layout of the HTML report: summary, tasks, chart and main incident are expanded, and details are collapsed.
 extension ReportSections {

@@ -1,5 +1,3 @@
-internal import Analysis
-
 /// Notes on the report's coverage, for users who read only the short answer.
 extension ReportSections {
   /// The service, instance or node that the report is narrowed to.

@@ -1,4 +1,5 @@
-internal import Analysis
+import Detectors
+import Primitives
 
 /// A redacted report with the indexes and formatting helpers that all its outputs share.
 struct ReportSections {

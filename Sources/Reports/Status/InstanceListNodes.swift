@@ -1,4 +1,6 @@
 import Analysis
+import Input
+import Primitives
 
 /// Decides which node gave each response of a transcript.
 struct InstanceListNodes {

@@ -1,4 +1,4 @@
-import Analysis
+import Input
 
 /// Reads the lists and the successful writes in transcripts, and describes each response that is of no use.
 struct InstanceListReader {

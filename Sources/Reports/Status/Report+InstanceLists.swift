@@ -1,4 +1,4 @@
-package import Analysis
+package import Input
 
 extension Report {
   /// A summary of the HTTP responses in the input.

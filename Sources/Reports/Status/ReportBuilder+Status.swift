@@ -1,4 +1,6 @@
 import Analysis
+import Detectors
+import Primitives
 
 // The present state of the instances.
 extension ReportBuilder {

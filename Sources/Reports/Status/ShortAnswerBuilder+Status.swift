@@ -1,5 +1,3 @@
-internal import Analysis
-
 extension ShortAnswerBuilder {
   /// The present state of the instances that the report is narrowed to, if nothing else is said about them.
   func presentStates() -> [RichText] {

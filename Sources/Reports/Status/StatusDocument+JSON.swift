@@ -1,4 +1,4 @@
-internal import Analysis
+import Analysis
 
 extension StatusDocument {
   /// The status as `nacoscope.status/1`.

@@ -1,4 +1,5 @@
-internal import Analysis
+import Analysis
+import Primitives
 
 /// The output of `status`: the verdict, the table of instances, and notes on lagging and unknown cells.
 package struct StatusDocument {

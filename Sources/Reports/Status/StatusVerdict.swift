@@ -1,4 +1,5 @@
-internal import Analysis
+import Analysis
+import Primitives
 
 /// The state that a deploy script expects of an instance.
 package struct StatusExpectation: Sendable, Equatable {

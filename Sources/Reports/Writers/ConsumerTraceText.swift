@@ -1,4 +1,6 @@
 package import Analysis
+package import Detectors
+import Primitives
 
 /// Describes a consumer's records in `trace`.
 ///

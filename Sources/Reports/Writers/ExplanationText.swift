@@ -1,5 +1,7 @@
 import Analysis
+import Detectors
 package import Explaining
+import Primitives
 
 /// Renders the text output of `nacoscope explain`: the record, then one fact about it per line.
 ///

@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 
 /// Renders a report as a self-contained HTML page that also works without JavaScript.
 ///

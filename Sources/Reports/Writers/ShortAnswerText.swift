@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 
 /// Renders the short answer as a few lines of plain text and a chart, for a terminal or chat.
 package enum ShortAnswerText {

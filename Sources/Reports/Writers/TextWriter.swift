@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 
 /// Renders a report as plain text.
 package enum TextReport {

@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 
 /// `nacoscope trace WHAT`: everything about one thing on all nodes, as a plain-text table in time order.
 ///

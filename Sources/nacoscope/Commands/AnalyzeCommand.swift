@@ -1,5 +1,5 @@
-import Analysis
 import Arguments
+import Detectors
 import Glibc
 import Reports
 

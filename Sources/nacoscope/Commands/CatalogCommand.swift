@@ -1,5 +1,7 @@
 import Analysis
 import Arguments
+import Detectors
+import Primitives
 import Reports
 
 /// `nacoscope patterns|rules list|show`: prints a table of all entries, or one entry in full.

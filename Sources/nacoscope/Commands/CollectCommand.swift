@@ -1,5 +1,6 @@
-import Analysis
 import Arguments
+import Input
+import Primitives
 import Reports
 
 /// `nacoscope collect SOURCE… -o FILE.tar.gz`: keeps the logs in one archive, with a manifest.

@@ -2,7 +2,9 @@ import Analysis
 import Arguments
 import Export
 import Glibc
+import Input
 import Pipeline
+import Primitives
 import Reports
 
 /// `nacoscope events SOURCE…`: every event in order, as JSON lines, CSV or an SQLite file.

@@ -1,5 +1,8 @@
 import Analysis
 import Arguments
+import Detectors
+import Input
+import Primitives
 
 /// `nacoscope help [COMMAND]`, `--help`, and the hint shown when there are no arguments.
 enum HelpCommand {

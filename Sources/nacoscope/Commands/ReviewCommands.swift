@@ -1,6 +1,7 @@
-import Analysis
 import Arguments
 import Glibc
+import Input
+import Primitives
 import Reports
 
 /// `nacoscope verify REPORT`: checks that the log lines cited in a report are unchanged.

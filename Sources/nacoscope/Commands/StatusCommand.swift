@@ -1,6 +1,6 @@
-import Analysis
 import Arguments
 import Glibc
+import Primitives
 import Reports
 
 /// `nacoscope status SOURCE… [WHAT]`: which nodes and consumers list which instances at the end of the logs.

@@ -1,5 +1,3 @@
-import Analysis
-
 /// Limits how often a task of growing cost runs, so that it takes only a small fraction of the elapsed time.
 struct AdaptiveThrottle {
   /// The minimum interval between runs, in ms.

@@ -1,5 +1,5 @@
-import Analysis
 import Arguments
+import Primitives
 import Reports
 
 /// Decides when to report that a connection was lost or is back.

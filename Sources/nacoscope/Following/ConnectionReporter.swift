@@ -1,5 +1,6 @@
-import Analysis
 import Arguments
+import Input
+import Primitives
 import Reports
 
 /// Reports lost connections of `follow` on stderr at once, and to the `--alert` receivers if they last.

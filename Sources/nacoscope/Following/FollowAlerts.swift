@@ -1,7 +1,8 @@
 import Alerts
-import Analysis
 import Arguments
 import Glibc
+import Input
+import Primitives
 import Reports
 
 /// Sends each change that `follow` prints to the `--alert` receivers.

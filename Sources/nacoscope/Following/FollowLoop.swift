@@ -1,6 +1,8 @@
 import Analysis
 import Arguments
+import Input
 import Pipeline
+import Primitives
 import Reports
 
 /// The main loop of `follow`: waits for log writes, reads new lines, reports changes and updates the `-o` files.

@@ -1,5 +1,5 @@
-import Analysis
 import Arguments
+import Primitives
 import Reports
 
 /// Reports what changed between two reports of `follow`: each finding to programs, each incident to people.

@@ -1,4 +1,4 @@
-import Analysis
+import Input
 import Reports
 
 /// Tracks which findings `follow` has reported to programs, and in which state.

@@ -1,6 +1,7 @@
-import Analysis
 import Arguments
 import Glibc
+import Input
+import Primitives
 
 /// The `--state` directory, where `follow` saves its state for the next run, locked by one process at a time.
 ///

@@ -1,4 +1,4 @@
-import Analysis
+import Input
 import Pipeline
 import Reports
 

@@ -1,5 +1,7 @@
 import Analysis
 import Arguments
+import Input
+import Primitives
 import Reports
 
 /// The `--cluster` file, which lists a cluster's nodes and their log sources.

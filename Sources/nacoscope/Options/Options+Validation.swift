@@ -1,5 +1,6 @@
-import Analysis
 import Arguments
+import Input
+import Primitives
 import Reports
 
 extension Options {

@@ -1,7 +1,8 @@
-import Analysis
 import Arguments
 import Glibc
+import Input
 import Pipeline
+import Primitives
 import Reports
 
 /// The validated command-line options.

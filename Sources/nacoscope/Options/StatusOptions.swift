@@ -1,5 +1,5 @@
-import Analysis
 import Arguments
+import Input
 import Reports
 
 /// The validated options of `status`.

@@ -1,5 +1,6 @@
-import Analysis
 import Arguments
+import Input
+import Primitives
 
 /// Parses time zone arguments: `+08:00`, `+0800`, `+8`, `UTC`, `Z`, or a name such as `Asia/Shanghai`.
 enum ZoneArgument {

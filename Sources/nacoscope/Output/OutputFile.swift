@@ -1,5 +1,6 @@
-import Analysis
 import Glibc
+import Input
+import Primitives
 
 /// An output file that is replaced atomically.
 ///

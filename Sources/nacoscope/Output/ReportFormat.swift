@@ -1,8 +1,8 @@
 import Alerts
-import Analysis
 import Arguments
 import Explaining
 import Export
+import Input
 import Reports
 
 /// The output formats of a report.

@@ -1,6 +1,7 @@
-import Analysis
 import Glibc
+import Input
 import Pipeline
+import Primitives
 import Reports
 import Synchronization
 

@@ -1,5 +1,5 @@
-import Analysis
 import Glibc
+import Primitives
 import Reports
 import Synchronization
 

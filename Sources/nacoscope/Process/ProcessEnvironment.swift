@@ -1,6 +1,7 @@
-import Analysis
 import Arguments
 import Glibc
+import Input
+import Primitives
 import Reports
 
 /// The arguments, environment variables, standard streams and signals of the process.

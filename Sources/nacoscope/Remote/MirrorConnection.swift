@@ -1,5 +1,6 @@
-import Analysis
 import Arguments
+import Input
+import Primitives
 import Reports
 
 /// Runs the remote shell of one `LogMirror`, schedules its updates, and reconnects.

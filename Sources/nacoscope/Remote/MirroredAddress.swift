@@ -1,5 +1,6 @@
-import Analysis
 import Arguments
+import Input
+import Primitives
 
 /// The connections for one address: a host, a container, or the pods that match it now.
 final class MirroredAddress {

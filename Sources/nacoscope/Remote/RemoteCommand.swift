@@ -1,5 +1,5 @@
-import Analysis
 import Arguments
+import Input
 import Reports
 
 /// A run of `ssh`, `kubectl` or `docker` whose output goes to a temporary file.

@@ -1,4 +1,5 @@
-import Analysis
+import Input
+import Primitives
 import Reports
 
 /// The reason why `ssh`, `kubectl` or `docker` failed.

@@ -1,6 +1,7 @@
-import Analysis
 import Arguments
 import Glibc
+import Input
+import Primitives
 import Reports
 
 /// Fetches remote sources in parallel, each into an anonymous temporary file.

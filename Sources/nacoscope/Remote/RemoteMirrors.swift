@@ -1,5 +1,6 @@
-import Analysis
 import Arguments
+import Input
+import Primitives
 import Reports
 
 /// Keeps local copies of the logs of all remote sources up to date.

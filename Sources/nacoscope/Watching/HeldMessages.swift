@@ -1,5 +1,5 @@
-import Analysis
 import Glibc
+import Input
 import Synchronization
 
 /// Keeps messages for stderr off the terminal while a screen is shown, and prints them afterwards.

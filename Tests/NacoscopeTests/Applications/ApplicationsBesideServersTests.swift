@@ -1,5 +1,6 @@
-import Analysis
+import Detectors
 import Foundation
+import Input
 import Pipeline
 import Reports
 import Testing

@@ -1,6 +1,7 @@
 import Analysis
 import Export
 import Foundation
+import Input
 import Testing
 
 @testable import Pipeline

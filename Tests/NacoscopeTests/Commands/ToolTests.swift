@@ -93,8 +93,7 @@ struct ToolTests {
       for _ in 0..<100 { try handle.write(contentsOf: piece) }
       try handle.write(contentsOf: Data("\n".utf8))
       try handle.close()
-      let answer = try ToolRunner.run(
-        "/bin/sh", ["-c", "\"$0\" --lang en \"$1\"; s=$?; exit $s", ToolRunner.path, copy.path])
+      let answer = try ToolRunner.run([copy.path])
       // The truncated part of the line counts as unread input, hence status 2.
       #expect(answer.status == 2, "\(answer.err)")
       #expect(answer.out.contains("delete-had-no-effect"))
@@ -170,6 +169,7 @@ struct ToolTests {
       print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss)
       """
     let answer = try ToolRunner.run("/usr/bin/python3", ["-c", script, ToolRunner.path] + words)
-    return try #require(Int(answer.out.split(separator: "\n").first.map(String.init) ?? ""))
+    let kilobytes: Int? = Int(answer.out.prefix(while: \.isNumber))
+    return try #require(kilobytes)
   }
 }

@@ -1,3 +1,4 @@
+import Primitives
 import Reports
 
 @testable import Analysis

@@ -1,4 +1,4 @@
-import Analysis
+import Detectors
 import Foundation
 import Reports
 import Testing

@@ -97,9 +97,10 @@ extension LoggedErrorTests {
       (40, "INFO Client change for service \(service), \(client)"),
       (100, "INFO Client remove for service \(service), \(client)"),
     ]
-    let runs = [0, morning].flatMap { start in
-      [(start, Self.begin), (start + 6, Self.upInCluster)]
-        + (1...20).map { (start + 20 * $0, "INFO a") }
+    var runs: [(Int, String)] = []
+    for start in [0, morning] {
+      runs += [(start, Self.begin), (start + 6, Self.upInCluster)]
+      for step in 1...20 { runs.append((start + 20 * step, "INFO a")) }
     }
     let report = try Self.report([
       "nacos.log": Self.log(runs),

@@ -1,5 +1,5 @@
-import Analysis
 import Foundation
+import Input
 import Testing
 
 @testable import Pipeline
@@ -43,7 +43,6 @@ struct LongRunningTests {
     arguments: [("14:47:40", Int32(1)), ("14:48:30", 0)])
   func deployCheck(time: String, status: Int32) throws {
     let result = try ToolRunner.run(
-      ToolRunner.path,
       ["status", Self.fixture.directory.path, "10.78.31.43:8009", "--expect", "offline"]
         + ["--until", "2026-12-30 \(time)"])
     #expect(result.status == status, "\(result.out)")
@@ -52,7 +51,6 @@ struct LongRunningTests {
   @Test("--service narrows the answer to one service")
   func service() throws {
     let result = try ToolRunner.run(
-      ToolRunner.path,
       ["analyze", Self.fixture.directory.path, "--service", "report-core", "--brief"])
     #expect(
       result.out.contains("report-core") && !result.out.contains("mail-rule"), "\(result.out)")

@@ -1,8 +1,10 @@
+import Analysis
 import Foundation
+import Primitives
 import Reports
 import Testing
 
-@testable import Analysis
+@testable import Input
 @testable import Pipeline
 
 @Suite("Followed streams are separated into nodes and logs")

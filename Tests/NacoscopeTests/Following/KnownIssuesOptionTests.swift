@@ -58,10 +58,10 @@ struct KnownIssuesOptionTests {
       let words = [
         "follow", "--until-idle", "0", Self.fixture, "--alert", "exec:echo alarm >&2; exit 0",
       ]
-      let followed = try ToolRunner.run(words + ["--known", file])
+      let followed = try ToolRunner.run(ToolRunner.path, words + ["--known", file])
       #expect(followed.status == 0 && !followed.out.contains("cut off"), "\(followed.out)")
       #expect(!followed.err.contains("alarm"))
-      #expect(try ToolRunner.run(words).err == "alarm\n")
+      #expect(try ToolRunner.run(ToolRunner.path, words).err == "alarm\n")
     }
   }
 

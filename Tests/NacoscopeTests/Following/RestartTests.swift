@@ -1,7 +1,7 @@
-import Analysis
 import Foundation
-import Reports
+import Input
 import Pipeline
+import Reports
 import Testing
 
 @Suite("A restarted follow reads only as far back as its rules need")

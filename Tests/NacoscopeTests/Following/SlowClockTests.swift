@@ -1,5 +1,5 @@
-import Analysis
 import Foundation
+import Input
 import Pipeline
 import Testing
 

@@ -1,6 +1,6 @@
-import Analysis
 import Foundation
 import Glibc
+import Input
 import Reports
 import Testing
 
@@ -301,7 +301,8 @@ struct LabelledStreamTests {
       try handle.close()
       let report = run.finish(now: 3_000)
       #expect(report.nodes.map(\.id) == ["n1", "n2"])
-      #expect(report.nodes.flatMap(\.logs).map(\.records).reduce(0, +) == 2 * 29)
+      let records: Int64 = report.nodes.flatMap(\.logs).map(\.records).reduce(0, +)
+      #expect(records == Int64(2 * 29))
     }
   }
 

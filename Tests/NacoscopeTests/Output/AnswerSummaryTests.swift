@@ -1,5 +1,6 @@
-import Analysis
+import Detectors
 import Foundation
+import Primitives
 import Testing
 
 @testable import Reports

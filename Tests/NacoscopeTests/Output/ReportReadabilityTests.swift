@@ -1,5 +1,7 @@
 import Analysis
+import Detectors
 import Foundation
+import Primitives
 import Reports
 import Testing
 
@@ -63,13 +65,15 @@ struct ReportReadabilityTests {
     let prose = markdown.components(separatedBy: "\n```").enumerated().filter { $0.offset % 2 == 0 }
     let labels = /^- (\[ \] |Trigger|Evidence|Why|起因|依据|为何|调用为何).*?(: |：)|^- |Reason: |原因：/
     let decorations = /\[\[\d+\]\]\(#line-\d+\)|[`\\]| \(since [\d:]+\)|(Next steps?: |下一步：).*/
-    let sentences = prose.flatMap { $0.element.components(separatedBy: "\n").dropFirst() }
-      .filter { !$0.hasPrefix("#") && !$0.hasPrefix("|") }
-      .map { $0.replacing(labels, with: "").replacing(decorations, with: "") + " " }
-      .flatMap {
-        $0.replacing(/。| – (?!\d\d:)/, with: ". ").components(separatedBy: ". ").dropLast()
+    let lines: [String] = prose.flatMap { $0.element.components(separatedBy: "\n").dropFirst() }
+    var sentences: [String] = []
+    for line in lines where !line.hasPrefix("#") && !line.hasPrefix("|") {
+      let bare: String = line.replacing(labels, with: "").replacing(decorations, with: "")
+      let separated: String = "\(bare) ".replacing(/。| – (?!\d\d:)/, with: ". ")
+      for sentence in separated.components(separatedBy: ". ").dropLast() {
+        sentences.append(sentence.trimmingCharacters(in: .whitespaces).lowercased())
       }
-      .map { $0.trimmingCharacters(in: .whitespaces).lowercased() }
+    }
     return sentences.enumerated().filter { index, sentence in
       sentences[..<index].contains {
         sentence.utf8.count < 30 ? $0 == sentence : $0.contains(sentence)

@@ -1,5 +1,5 @@
-import Analysis
 import Foundation
+import Primitives
 import Testing
 
 @Suite("Installation and deployment files")

@@ -1,5 +1,6 @@
 import Analysis
 import Foundation
+import Input
 import Reports
 
 @testable import Pipeline

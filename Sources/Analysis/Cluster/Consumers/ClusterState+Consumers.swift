@@ -1,3 +1,5 @@
+import Primitives
+
 extension ClusterState {
   /// Gives an event of a consumer's list the service and instance that the servers use, and learns those from other events.
   ///

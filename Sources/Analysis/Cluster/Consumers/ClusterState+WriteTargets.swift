@@ -1,3 +1,5 @@
+import Primitives
+
 // Servers log only the size of a list that they push, but its consumers log which instance left or came back.
 extension ClusterState {
   /// The largest difference between a node's and a consumer's record of one push, in ms.

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The instance lists that applications hold, and the nodes from which they get them, according to their own logs.
 package final class ConsumerLists {
   private final class Consumer {
@@ -34,7 +36,7 @@ package final class ConsumerLists {
   package func services(of consumer: NodeID) -> [ServiceID] { byNode[consumer]?.services ?? [] }
 
   /// The services of which any application logged a list, in order of their ids.
-  var allServices: [ServiceID] { byService.keys.sorted { $0.rawValue < $1.rawValue } }
+  package var allServices: [ServiceID] { byService.keys.sorted { $0.rawValue < $1.rawValue } }
 
   /// The applications that logged a list of a service, in node order.
   package func consumers(of service: ServiceID) -> [NodeID] { byService[service] ?? [] }

@@ -1,5 +1,7 @@
+package import Primitives
+
 /// Finds the namespace of a consumer's list, which the client does not log.
-struct ConsumerNamespaces {
+package struct ConsumerNamespaces {
   private struct Choice {
     var service: ServiceID
     /// Whether a registration or an instance's address supports the choice; otherwise it is made again for each event.
@@ -33,7 +35,7 @@ struct ConsumerNamespaces {
   }
 
   /// True if a server logged a provider of the service at `host`.
-  func wasServed(_ service: ServiceID, at host: NameID) -> Bool {
+  package func wasServed(_ service: ServiceID, at host: NameID) -> Bool {
     let key = Self.key(service, host)
     return key == pendingHost || hosts.find(key) != 0
   }

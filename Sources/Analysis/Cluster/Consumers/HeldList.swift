@@ -1,3 +1,5 @@
+package import Primitives
+
 /// A period in which a consumer's list had an instance with the same health and weight.
 package struct HeldPeriod: Sendable {
   /// The reason why a period ended.

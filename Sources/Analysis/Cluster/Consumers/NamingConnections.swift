@@ -1,3 +1,5 @@
+import Primitives
+
 /// The connections over which one application receives its lists, and the periods without them.
 struct NamingConnections: Sendable {
   /// A gRPC connection, or for a 1.x client a series of UDP pushes from one node.

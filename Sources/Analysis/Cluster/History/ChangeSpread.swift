@@ -1,3 +1,5 @@
+import Primitives
+
 /// Completes the tracks of an instance with what requests and other nodes imply for a node that logged nothing.
 ///
 /// From 2.0 on an offline spreads through raft and shows only in pushed lists. A node without a subscriber is taken to

@@ -1,5 +1,7 @@
+package import Primitives
+
 /// The writes that changed or may have changed one service.
-struct ServiceWrites {
+package struct ServiceWrites {
   /// The ids of the writes to known instances, oldest first.
   var named: [Int] = []
   /// The ids of the writes to the service whose instance is unknown, oldest first.
@@ -21,7 +23,7 @@ struct ServiceWrites {
 
 /// The histories of all services at the end of the logs, with every write and node problem of the run.
 package struct ClusterHistory {
-  let cluster: ClusterState
+  package let cluster: ClusterState
   /// The end of the servers' logs, or the time just before they all shut down.
   package let moment: Instant
   private let problems: [NodeProblem]

@@ -1,3 +1,5 @@
+import Primitives
+
 // Which nodes took longer than usual to stop listing an instance.
 extension EffectQuery {
   func addLags(to effects: inout [OperationEffect]) {

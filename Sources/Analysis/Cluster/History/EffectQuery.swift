@@ -1,3 +1,5 @@
+package import Primitives
+
 extension ClusterState {
   /// The effect of `operation` on each node, in node order.
   ///

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Selects instances to archive in addition to those that were taken offline or removed.
 package protocol TraceFilter {
   /// Index of the first filter that matches the instance, or the client if the instance is unknown; nil if none

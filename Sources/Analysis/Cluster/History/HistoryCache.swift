@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Caches the histories of recently queried services while the cluster state does not change.
 ///
 /// Many simultaneous operations can concern the same service.
@@ -6,6 +8,8 @@ package struct HistoryCache {
   private static let maxCount = 16
   private var histories: [ServiceID: ServiceHistory] = [:]
   private var odd: [ServiceID: (since: Instant, lists: [ServiceReplay.UnexplainedListChange])] = [:]
+
+  package init() {}
 
   package mutating func of(_ service: ServiceID, _ clusterState: ClusterState) -> ServiceHistory {
     if let known = histories[service] { return known }

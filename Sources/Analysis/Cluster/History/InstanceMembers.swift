@@ -1,3 +1,5 @@
+import Primitives
+
 /// An entry of a service on a node: an instance on 1.x, a client on later versions.
 enum ServiceMember: Hashable {
   case instance(InstanceID)

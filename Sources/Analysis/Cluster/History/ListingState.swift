@@ -84,7 +84,7 @@ package enum ListingReason: String, CaseIterable, Sendable {
   case disconnected
 
   /// True if there is evidence of a change to this instance, rather than only a lack of logs.
-  var suggestsChange: Bool {
+  package var suggestsChange: Bool {
     switch self {
     case .down, .logsEnd, .notConnected, .noNamingLog, .logHole, .neverRegistered, .noAccessLog,
       .unidentifiedWrite, .incompleteList, .disconnected, .paused, .beforeLogs, .noList:

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The usual delays between a request and its effect on a healthy node, in ms (docs/nacos.md, Delays).
 package enum SyncDelays {
   /// A list rebuilt this long after a request includes its change.
@@ -38,7 +40,7 @@ package struct ListingStep: Sendable {
   var push: Push?
 
   /// True if the node holds the instance, whether or not it lists it.
-  var isRegistered: Bool {
+  package var isRegistered: Bool {
     switch state {
     case .online, .unhealthy, .offline: true
     case .gone: false

@@ -1,3 +1,5 @@
+import Primitives
+
 /// The track of an instance on one node, from that node's own lines.
 struct NodeListing {
   private struct Change {

@@ -1,3 +1,5 @@
+import Primitives
+
 // What the state of the nodes and of their logs adds to a history. Charts and `status` show this result.
 extension ServiceHistory {
   /// A node whose logs end this long before the others may have died, or been copied too early.

@@ -1,3 +1,5 @@
+import Primitives
+
 // Nodes log only the size of a list, but its subscribers log which instances it has.
 extension ServiceHistory {
   /// The largest difference between a node's and a consumer's record of one push, in ms.

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// An instance, as far as the lines identify it.
 package struct InstanceKey: Hashable, Sendable {
   package var service: ServiceID
@@ -68,7 +70,7 @@ package struct ServiceHistory {
 
   var names: SymbolTable { cluster.names }
 
-  init(
+  package init(
     _ service: ServiceID, until moment: Instant = .distantFuture, instances: [InstanceID]? = nil,
     writes: ServiceWrites? = nil,
     problems: [NodeProblem] = [], _ cluster: ClusterState
@@ -85,7 +87,9 @@ package struct ServiceHistory {
   func replay(on index: Int) -> ServiceReplay? { replayIndices[index].map { replays[$0] } }
 
   /// The time at which a node last rebuilt a list within `period`.
-  func lastList(on index: Int, in period: ClosedRange<Instant>) -> (at: Instant, line: Citation?)? {
+  package func lastList(on index: Int, in period: ClosedRange<Instant>) -> (
+    at: Instant, line: Citation?
+  )? {
     guard let place = replayIndices[index] else { return nil }
     let count = replays[place].lists.partitioningIndex { $0.at > period.upperBound }
     let list = count > 0 ? replays[place].lists[count - 1] : nil

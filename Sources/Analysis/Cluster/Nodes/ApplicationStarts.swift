@@ -1,19 +1,21 @@
+package import Primitives
+
 /// The starts of an application, as logged by Spring Boot.
-struct ApplicationStarts: Sendable {
+package struct ApplicationStarts: Sendable {
   /// The time at which each start began.
-  var began: [Instant] = []
+  package var began: [Instant] = []
   /// The time at which each successful start finished.
-  var succeeded: [Instant] = []
+  package var succeeded: [Instant] = []
 
   /// The time at which the last start finished, if it succeeded and its lines have timestamps.
-  var lastUp: Instant? {
+  package var lastUp: Instant? {
     succeeded.last.flatMap {
       !isUnderWay(at: .distantFuture) && !SyntheticTime.isOrder($0.milliseconds) ? $0 : nil
     }
   }
 
   /// True if a start had begun but not finished at `moment`.
-  func isUnderWay(at moment: Instant) -> Bool {
+  package func isUnderWay(at moment: Instant) -> Bool {
     guard let launch = began.last(where: { $0 <= moment }) else { return false }
     return !succeeded.contains { launch <= $0 && $0 <= moment }
   }
@@ -30,19 +32,19 @@ extension NodeState {
   }
 
   /// Whether the last start of the application had worked by `moment`, and it had not been stopped since.
-  func ran(at moment: Instant) -> Bool {
+  package func ran(at moment: Instant) -> Bool {
     guard let up = launches.lastUp, up <= moment else { return false }
     return !stopping.contains { up <= $0.at && $0.at <= moment }
   }
 
   /// True if the application's last start succeeded and it stopped before `moment`, in a log without dates.
-  func ranAndStopped(before moment: Instant) -> Bool {
+  package func ranAndStopped(before moment: Instant) -> Bool {
     guard let up = launches.lastUp, let stop = stopping.last?.at else { return false }
     return up <= stop && stop < moment && SyntheticTime.holds(stop.milliseconds)
   }
 
   /// True if the application began a start after `moment` that has since succeeded or stopped.
-  func wasLaunched(after moment: Instant) -> Bool {
+  package func wasLaunched(after moment: Instant) -> Bool {
     let outcome = max(launches.succeeded.last ?? .distantPast, stopping.last?.at ?? .distantPast)
     // An application reads its configuration just before it logs that it is starting.
     let end = min(stopping.first { $0.at >= moment }?.at ?? .distantFuture, moment + 10_000)

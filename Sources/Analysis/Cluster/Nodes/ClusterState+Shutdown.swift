@@ -1,3 +1,5 @@
+package import Primitives
+
 // Which nodes still run at the end of the logs, and when that end is.
 extension ClusterState {
   /// Nodes that shut down within this many ms of each other belong to one shutdown of the cluster.
@@ -11,7 +13,7 @@ extension ClusterState {
   package func lastStop(of node: NodeID) -> Citation? { nodes[Int(node.rawValue)].lastStop }
 
   /// The line that shows that a node runs standalone, if any, read without copying its `NodeState`.
-  func standalone(_ node: NodeID) -> Citation? { nodes[Int(node.rawValue)].standalone }
+  package func standalone(_ node: NodeID) -> Citation? { nodes[Int(node.rawValue)].standalone }
 
   /// Whether no node that was read belongs to a cluster.
   package var isStandalone: Bool { primaryNodes.allSatisfy { standalone($0) != nil } }
@@ -26,7 +28,7 @@ extension ClusterState {
   }
 
   /// One log line for each restart of a node, read without copying its `NodeState`.
-  func restarts(of node: NodeID) -> [Citation] { nodes[Int(node.rawValue)].restarts }
+  package func restarts(of node: NodeID) -> [Citation] { nodes[Int(node.rawValue)].restarts }
 
   /// True if `node` tried and failed to start after its last shutdown.
   package func failedToStart(_ node: NodeID) -> Bool {
@@ -69,7 +71,7 @@ extension ClusterState {
   private static let dead: Int64 = 20_000
 
   /// True if the node had been neither shut down nor killed at `moment`, so that it still served its lists.
-  func isRunning(_ node: NodeID, at moment: Instant) -> Bool {
+  package func isRunning(_ node: NodeID, at moment: Instant) -> Bool {
     let state = nodes[Int(node.rawValue)]
     if (state.lastStop?.at ?? .distantFuture) <= moment { return false }
     if isDisconnected(node, at: moment) { return false }

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Periods in which changes could not reach a node.
 ///
 /// A node that misses a change logs nothing about it. These periods turn that silence into evidence.
@@ -20,7 +22,7 @@ package struct Connectivity: Sendable {
   }
 
   /// The raft group that carries `enabled=false` from 2.0 on.
-  static let metadataGroup = "naming_instance_metadata"
+  package static let metadataGroup = "naming_instance_metadata"
   /// Longest gap between repeats of a failing pre-vote or member report (docs/nacos.md, Raft and Members).
   private static let maxGapMs: Int64 = 12_000
   /// A follower asks for votes no sooner than this after it last heard from its leader.
@@ -99,7 +101,7 @@ package struct Connectivity: Sendable {
   }
 
   /// True if `node` kept writing logs while its peers failed to reach it, which rules out a pause.
-  func wasActiveWhileUnreachable(_ node: NodeID, from: Instant, to: Instant) -> Bool {
+  package func wasActiveWhileUnreachable(_ node: NodeID, from: Instant, to: Instant) -> Bool {
     // A quiet node writes only every few seconds, and a paused one writes before the last reports time out.
     (unreachable[node] ?? []).contains {
       $0.first.at <= to && from <= $0.last && $0.failuresWhileActive >= 3

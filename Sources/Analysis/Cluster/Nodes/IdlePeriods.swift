@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Periods in which no node logged anything, because the machines slept or nothing ran.
 ///
 /// They do not count towards the duration of a problem that spans them.
@@ -5,7 +7,7 @@ package struct IdlePeriods: Sendable {
   /// Minimum length of an idle period, in ms.
   ///
   /// Even unused servers log every few seconds (docs/nacos.md, Logs).
-  static let minDurationMs: Int64 = 60_000
+  package static let minDurationMs: Int64 = 60_000
   /// How long nodes need to reconnect to each other after a sleep, in ms.
   private static let reconnectMs: Int64 = 60_000
 
@@ -19,6 +21,8 @@ package struct IdlePeriods: Sendable {
   }
   /// The idle periods, oldest first.
   private var all: [IdlePeriod] = []
+
+  package init() {}
 
   /// Records that nothing was logged from `latest` to `moment`.
   mutating func record(since latest: Instant, at moment: Instant, isSleep: Bool) {

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The member list each node works with, and when it changed.
 ///
 /// Read from `healthy server list changed` lines (`DistroMapper`) and, before the first of them, from `cluster.conf`.
@@ -45,7 +47,7 @@ package struct Membership: Sendable {
   /// True if `address` certainly does not belong to a cluster member.
   ///
   /// A host name may stand for any address, so only IPv4 addresses are compared.
-  func excludes(_ address: String) -> Bool {
+  package func excludes(_ address: String) -> Bool {
     func isIPv4(_ host: Substring) -> Bool {
       host.split(separator: ".").compactMap { UInt8($0) }.count == 4
     }
@@ -89,7 +91,7 @@ package struct Membership: Sendable {
   }
 
   /// Whether any node's member list changed in `from...to`.
-  func hasChanged(from: Instant, to: Instant) -> Bool {
+  package func hasChanged(from: Instant, to: Instant) -> Bool {
     changes.indices.contains { changes[$0].at >= from && changes[$0].at <= to }
   }
 

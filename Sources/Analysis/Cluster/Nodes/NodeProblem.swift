@@ -1,3 +1,5 @@
+package import Primitives
+
 /// A failure of nodes or the links between them, which is the common cause of several findings.
 package struct NodeProblem: Sendable {
   /// The type of node or link failure.
@@ -28,11 +30,11 @@ package struct NodeProblem: Sendable {
   package var ended: Instant
   package var isOver: Bool
   package var verdict: Certainty
-  package var evidence: [Citation] = []
+  package var evidence: [Citation]
   /// True if a node that was down had been shut down cleanly.
-  package var isOrderly = false
+  package var isOrderly: Bool
   /// True if a node that was down failed to start before it came up.
-  package var hadFailed = false
+  package var hadFailed: Bool
   /// The only node that reported a broken link or port, in which case the other end may just have been paused.
   package var reporter = NodeID.none
   /// Addresses of the peers involved whose logs were not read.
@@ -54,6 +56,15 @@ package struct NodeProblem: Sendable {
   /// Indices of the findings that this problem caused.
   package var findings: [Int] = []
 
+  package init(
+    kind: Kind, nodes: [NodeID], began: Instant, ended: Instant, isOver: Bool, verdict: Certainty,
+    evidence: [Citation] = [], isOrderly: Bool = false, hadFailed: Bool = false
+  ) {
+    (self.kind, self.nodes, self.began, self.ended) = (kind, nodes, began, ended)
+    (self.isOver, self.verdict, self.evidence) = (isOver, verdict, evidence)
+    (self.isOrderly, self.hadFailed) = (isOrderly, hadFailed)
+  }
+
   /// True if the problem stops registrations from being synchronised between nodes.
   package var blocksSync: Bool {
     switch kind {
@@ -67,7 +78,7 @@ package struct NodeProblem: Sendable {
   package var blocksChanges: Bool { kind != .slow && kind != .logHole }
 
   /// True if `moment` lies within the problem's duration, extended by the given margins in ms.
-  func lasts(at moment: Instant, before: Int64, after behind: Int64) -> Bool {
+  package func lasts(at moment: Instant, before: Int64, after behind: Int64) -> Bool {
     moment >= began - before && moment <= ended + behind
   }
 }

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The process state of one node: its starts and stops, log coverage and version features.
 package struct NodeState: Sendable {
   package let node: NodeID
@@ -50,18 +52,18 @@ package struct NodeState: Sendable {
   package private(set) var firstSeen: Instant?
   package private(set) var lastSeen: Instant?
   /// Time of the node's last record with a known date.
-  private(set) var lastDated: Instant?
+  package private(set) var lastDated: Instant?
   /// The latest period in which the node was silent for longer than a running server normally is.
   private var lastSilence: ClosedRange<Instant>?
   private static let maxLogGapMs: Int64 = 4_000
   /// The line at which the node began to check its peers' identity, as 3.x does once all members run 3.x.
   package private(set) var checksIdentity: Citation?
   /// The line that shows that the node runs standalone; nil for a cluster member or if unknown.
-  var standalone: Citation?
+  package var standalone: Citation?
   /// True if start.out comes from running startup.sh on Windows.
   ///
   /// Later starts with startup.cmd leave that file unchanged.
-  private(set) var triedShellOnWindows = false
+  package private(set) var triedShellOnWindows = false
   /// The latest locally connected client for which a peer sent a copy back.
   private var sentBack: (client: ClientID, at: Instant)?
   /// Times of the first and last record of each log, indexed by `LogKind`.
@@ -77,7 +79,7 @@ package struct NodeState: Sendable {
   }
   /// The time at which a client that may have been a subscriber last left this node.
   private(set) var lastDisconnect = Instant.distantPast
-  private(set) var launches = ApplicationStarts()
+  package private(set) var launches = ApplicationStarts()
   /// True if the node's access log was read.
   package private(set) var hasAccess = false
   package private(set) var hasPushes = false
@@ -98,7 +100,7 @@ package struct NodeState: Sendable {
   init(node: NodeID) { self.node = node }
 
   /// True if the latest process finished starting.
-  var hasComeUp: Bool { started.last.map { $0.at >= processStart } ?? false }
+  package var hasComeUp: Bool { started.last.map { $0.at >= processStart } ?? false }
 
   /// Whether `client` is connected to this node, not copied from a peer.
   ///
@@ -155,7 +157,7 @@ package struct NodeState: Sendable {
   }
 
   /// True if `moment` lies within the node's last start and that start succeeded.
-  func isOfLastStart(_ moment: Instant) -> Bool {
+  package func isOfLastStart(_ moment: Instant) -> Bool {
     guard let up = started.first(where: { $0.at >= firstOfProcess })?.at else { return false }
     return firstOfProcess <= moment && moment < up
       && !stopping.contains { $0.at >= moment && $0.at <= up }
@@ -175,13 +177,13 @@ package struct NodeState: Sendable {
 
   /// The time at which the process that was starting at `moment` aborted its start; nil if the node still has a running
   /// process.
-  func gaveUp(after moment: Instant) -> Instant? {
+  package func gaveUp(after moment: Instant) -> Instant? {
     guard let lastStop, firstOfProcess <= moment else { return nil }
     return failedStartStops.map(\.at).filter { $0 >= max(moment, lastStop.at) }.min()
   }
 
   /// True if a process stopped after `moment` and a later one failed to start.
-  func failedAgain(after moment: Instant) -> Bool {
+  package func failedAgain(after moment: Instant) -> Bool {
     stopping.contains { moment < $0.at && $0.at < processStart }
       && failedStartStops.contains { $0.at > processStart }
   }
@@ -384,19 +386,19 @@ package struct NodeState: Sendable {
   /// True if `log` was read and reaches the node's last start.
   ///
   /// Valid only for logs that every start writes to.
-  func isRead(_ log: LogKind) -> Bool {
+  package func isRead(_ log: LogKind) -> Bool {
     begin(of: log) < .distantFuture && end(of: log) + NodeState.longestStart >= processStart
   }
 
   /// True if naming-server.log was read up to `moment`.
   ///
   /// Its datum lines come just before the lists in naming-event.log and have more detail.
-  func hasDatumLog(at moment: Instant) -> Bool {
+  package func hasDatumLog(at moment: Instant) -> Bool {
     end(of: .namingServer) + NodeState.maxLogGapMs >= moment
   }
 
   /// True if the logs would show running clients registering again between the last start and `end`.
-  func wouldShowReregistrations(until end: Instant) -> Bool {
+  package func wouldShowReregistrations(until end: Instant) -> Bool {
     guard let up = started.last?.at, hasComeUp, end - up > NodeState.oneStart else { return false }
     return hasV2Core
       ? self.end(of: .namingEvent) >= processStart
@@ -415,7 +417,7 @@ package struct NodeState: Sendable {
   }
 
   /// True if a continuously written log covers the whole period from `from` to `to`.
-  func writesSteadily(from: Instant, to: Instant) -> Bool {
+  package func writesSteadily(from: Instant, to: Instant) -> Bool {
     NodeState.connectionCheckLogs.contains { isSteady($0) && covers($0, from: from, to: to) }
   }
 
@@ -430,7 +432,7 @@ package struct NodeState: Sendable {
   }
 
   /// True if a log that records starts begins at or before `moment`.
-  func wouldShowStart(at moment: Instant) -> Bool {
+  package func wouldShowStart(at moment: Instant) -> Bool {
     [.nacos, .startOut, .remote, .protocolRaft, .namingServer].contains { begin(of: $0) <= moment }
   }
 

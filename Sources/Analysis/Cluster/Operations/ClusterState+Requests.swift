@@ -1,3 +1,5 @@
+package import Primitives
+
 extension ClusterState {
   /// Records a DELETE, PUT or PATCH of an instance as an operation.
   func request(_ event: Event) {

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Identifies writes whose body was not logged: console forms that were not forwarded, and all console writes of 3.x.
 extension ClusterState {
   /// Maximum number of candidate instances reported for an unidentified write.
@@ -369,7 +371,7 @@ extension ClusterState {
   /// The string that Nacos hashes to choose an owner: the service name on 1.x, the instance address later.
   ///
   /// Source: `DistroMapper`; docs/nacos.md, Responsible node.
-  func ownerTag(_ service: ServiceID, _ instance: InstanceID, isV1: Bool) -> String {
+  package func ownerTag(_ service: ServiceID, _ instance: InstanceID, isV1: Bool) -> String {
     isV1
       ? "\(names.group(service))@@\(names.serviceName(service))"
       : names.text(names.address(instance))

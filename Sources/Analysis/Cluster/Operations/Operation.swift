@@ -1,3 +1,5 @@
+public import Primitives
+
 /// One write to the service registry: the original request, its forwarded copy on the executing node, and its target.
 package struct Operation: Sendable {
   package enum Kind: String, Sendable {
@@ -82,7 +84,7 @@ package struct Operation: Sendable {
 
   /// The instance or client that an operation affects.
   package struct Target: BitwiseCopyable, Sendable {
-    let instance: InstanceID
+    package let instance: InstanceID
     let client: ClientID
     let isFromConnection: Bool
 
@@ -110,7 +112,7 @@ package struct Operation: Sendable {
     target.isPublished(by: client, names)
   }
 
-  func isAbout(_ transition: VisibilityTransition, _ names: SymbolTable) -> Bool {
+  package func isAbout(_ transition: VisibilityTransition, _ names: SymbolTable) -> Bool {
     transition.instance.isNone ? isAbout(transition.client, names) : transition.instance == instance
   }
 
@@ -235,7 +237,7 @@ package struct VisibilityTransition: BitwiseCopyable, Sendable {
     case gone
 
     /// True if the instance was newly registered on the node.
-    var isArrival: Bool { self == .appeared || self == .bornHidden }
+    package var isArrival: Bool { self == .appeared || self == .bornHidden }
   }
   package enum EvidenceKind: String, BitwiseCopyable, Sendable {
     case pushGap = "push-gap"

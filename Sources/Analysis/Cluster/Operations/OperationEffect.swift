@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Whether and when an operation became visible on one node.
 package struct OperationEffect: Sendable {
   package enum State: String, Sendable {

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Stores the write operations of a run and joins each request with its forwarded copy.
 ///
 /// The executing node logs the copy and names the forwarder (`Request-Source`, or the remote address). The copy's time
@@ -44,7 +46,7 @@ package final class OperationStore {
   }
 
   /// The time at which the processing of an operation began.
-  func start(of id: Int) -> Instant { times[id]?.from ?? .distantFuture }
+  package func start(of id: Int) -> Instant { times[id]?.from ?? .distantFuture }
 
   /// Every operation on `service`, oldest first.
   package func of(_ service: ServiceID) -> [Operation] { ids(of: service).map { all[$0] } }
@@ -52,7 +54,7 @@ package final class OperationStore {
   /// True if a successful offline or removal request explains why the instance left.
   ///
   /// Any request on the service explains a gRPC departure, because with NAT the connection has another IP address than the instance.
-  func explains(_ leaving: RecentEvents.InstanceDeparture) -> Bool {
+  package func explains(_ leaving: RecentEvents.InstanceDeparture) -> Bool {
     ids(of: leaving.service).contains { id in
       guard all[id].kind.hides, all[id].status < 400, let span = all[id].span,
         span.from <= leaving.at, span.to >= leaving.at - 5_000
@@ -63,7 +65,7 @@ package final class OperationStore {
   }
 
   /// Every offline and online on `service`, oldest first.
-  func switches(of service: ServiceID) -> [ServiceReplay.OpenOperation] {
+  package func switches(of service: ServiceID) -> [ServiceReplay.OpenOperation] {
     ids(of: service).lazy.filter { self.all[$0].kind == .offline || self.all[$0].kind == .online }
       .compactMap { ServiceReplay.OpenOperation(self[$0]) }
   }

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Settings seen in logged requests, which the requests that nacoscope suggests must reuse.
 package struct RequestSettings: Sendable {
   /// `server.servlet.context-path` of the naming API; empty for the root.

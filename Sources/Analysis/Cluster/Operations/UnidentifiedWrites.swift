@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Unidentified write requests whose body was not logged, in arrival order.
 ///
 /// Each is checked three times: once every list that it could have changed has arrived; once no request waits for its
@@ -29,7 +31,7 @@ package struct UnidentifiedWrites: Sendable {
   /// Longest delay from a write to the rebuilt instance list, in ms.
   ///
   /// It is 1.2 s with a slow follower, and more on a busy host.
-  static let maxListDelayMs: Int64 = 2_500
+  package static let maxListDelayMs: Int64 = 2_500
   /// The period in which a write can cause an instance list to be rebuilt.
   ///
   /// A write is applied at once and listed 500–700 ms later.

@@ -1,3 +1,5 @@
+import Primitives
+
 /// How a node's list of a service differs from its previous one.
 private struct ListChange {
   /// Longest time from a client's line to the list that shows it, in ms.

@@ -1,3 +1,5 @@
+import Primitives
+
 // Evidence that works backwards: lines about a client that show what it published before the logs begin.
 extension ClusterState {
   /// Learns from a `Client remove` before it is applied, and returns true if it is the provider's own deregistration.

@@ -1,3 +1,5 @@
+import Primitives
+
 /// Follows the departures of providers that predate the logs while there are too many to evaluate each.
 ///
 /// An operation costs as much as ten thousand lines. In a mass departure, only those that some node misses become one.

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// What later lines have shown about the instances that registered before the logs begin.
 ///
 /// Such an instance is added to the base state of its service on each node, so that a replay has it from the start.
@@ -66,7 +68,7 @@ extension ClusterState {
   private static let deadConnectionMs: Int64 = 200_000
 
   /// True if naming-server.log covers the process that runs at `moment` from its start.
-  func isLoggedWhole(_ node: NodeID, at moment: Instant) -> Bool {
+  package func isLoggedWhole(_ node: NodeID, at moment: Instant) -> Bool {
     let index = Int(node.rawValue)
     return nodes[index].isLoggedSinceStart(at: moment)
       && nodes[index].begin(of: .namingServer) <= nodes[index].processStart + NodeState.longestStart
@@ -84,7 +86,7 @@ extension ClusterState {
   }
 
   /// True for a connection that may replace one to a failed node, which that node's peers still hold.
-  func isReconnect(_ client: ClientID) -> Bool {
+  package func isReconnect(_ client: ClientID) -> Bool {
     guard names.isConnection(client), !names.isStandIn(client) else { return false }
     if names.isSecondConnection(client) { return true }
     // Clients notice a crash before the peers do, and a host that went silent after up to a minute and a half.
@@ -126,7 +128,7 @@ extension ClusterState {
   /// True if a node has no raft log because nothing happened.
   ///
   /// Raft writes nothing while it works, but it does write at a start, and all nodes write when one has trouble.
-  func isRaftQuiet(on node: NodeID) -> Bool {
+  package func isRaftQuiet(on node: NodeID) -> Bool {
     let index = Int(node.rawValue)
     return nodes[index].processStart == .distantPast
       && NodeState.connectionCheckLogs.contains(where: nodes[index].isSteady)

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The clients that a node holds of one service, and whether each is shown.
 ///
 /// Counts per state avoid visiting the clients in the usual case that a list shows all of them.

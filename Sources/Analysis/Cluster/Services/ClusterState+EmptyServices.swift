@@ -1,3 +1,5 @@
+package import Primitives
+
 // Services that have no available instance.
 extension ClusterState {
   /// Replays a service up to `moment` on each node that was running at that time.
@@ -54,7 +56,7 @@ extension ClusterState {
 
   /// The addresses of the 1.x instances that any node holds at the end of the logs.
   /// - Complexity: a replay of each service
-  func offeredAddresses() -> Set<AddressID> {
+  package func offeredAddresses() -> Set<AddressID> {
     let all = viewsOfService.keys.flatMap { running($0, at: closing) }
     return Set(all.flatMap(\.state.instances.keys).map(names.address))
   }

@@ -1,5 +1,7 @@
+package import Primitives
+
 /// Facts about instances that are logged once and stay true for longer than observations are retained.
-struct InstanceMarks: Sendable {
+package struct InstanceMarks: Sendable {
   struct Health: Sendable {
     var node: NodeID
     var isHealthy: Bool
@@ -13,7 +15,7 @@ struct InstanceMarks: Sendable {
   /// The time at which Nacos last discarded the offline state and weight of each instance.
   private(set) var metadataExpiries: [InstanceID: Instant] = [:]
   /// The last change of each instance's weight in a 1.x datum.
-  private(set) var weights: [InstanceID: InstanceWeight] = [:]
+  package private(set) var weights: [InstanceID: InstanceWeight] = [:]
   private var health: [UInt64: Health] = [:]
 
   /// The last change of health that `node` logged.

@@ -1,3 +1,5 @@
+package import Primitives
+
 // Applies pushed lists, following the size equation documented on `ServiceReplay`.
 extension ServiceReplay {
   mutating func push(_ observation: ServiceObservation, _ names: SymbolTable) {

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Replays one node's observations of a service and attributes each change to its cause.
 ///
 /// The change in a pushed list's delivered size must equal visible additions − visible removals + onlines − offlines.
@@ -16,7 +18,7 @@ package struct ServiceReplay: Sendable {
   var firstOpen = 0
   package private(set) var transitions: [VisibilityTransition] = []
   /// The state before the replayed observations; empty unless history is recorded.
-  let base: ServiceView.State
+  package let base: ServiceView.State
   var revisions: [Revision] = []
   /// Lists that shrank or grew without a known cause.
   package internal(set) var unexplained: [UnexplainedListChange] = []
@@ -54,10 +56,10 @@ package struct ServiceReplay: Sendable {
   /// An offline or online that may explain what a list shows.
   package struct OpenOperation: Sendable {
     let id: Int
-    let target: Operation.Target
-    let hides: Bool
+    package let target: Operation.Target
+    package let hides: Bool
     /// The period in which the operation was processed.
-    let from: Instant
+    package let from: Instant
     let to: Instant
     /// The time at which the next operation on the same instance superseded this one.
     let closedAt: Instant
@@ -163,7 +165,7 @@ package struct ServiceReplay: Sendable {
   }
 
   /// True if no line of this node names a publisher of the service.
-  var namesNoPublisher: Bool {
+  package var namesNoPublisher: Bool {
     transitions.isEmpty && state.clients.isEmpty && state.instances.isEmpty
   }
 
@@ -174,7 +176,7 @@ package struct ServiceReplay: Sendable {
   }
 
   /// True if the node stores this service as 1.x data.
-  var isV1: Bool { !state.instances.isEmpty || transitions.contains { $0.basis == .datum } }
+  package var isV1: Bool { !state.instances.isEmpty || transitions.contains { $0.basis == .datum } }
 
   /// Sorts changes by time, then by logged client id.
   ///

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The instances that one node holds and lists for one service, reconstructed from its logs.
 ///
 /// A node's list changes in two steps on 2.x and 3.x: a line says what it holds (`Client change`, `Client remove`, a

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Stores the observations of all services, with one view per node and service.
 ///
 /// The latest 75 s are queued in arrival order: a large cluster produces thousands of observations per second over a

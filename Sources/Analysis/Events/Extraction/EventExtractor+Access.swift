@@ -1,3 +1,5 @@
+import Primitives
+
 /// The state that the extractor keeps between the lines of an access log.
 struct AccessLogState {
   /// The current line, reused between records.

@@ -1,3 +1,5 @@
+import Primitives
+
 // The Java client logs each change of a list as differences, followed by the whole list:
 //
 //     removed ips(1) service: DEFAULT_GROUP@@orders -> [{"ip":"10.0.4.12","port":8080,"healthy":true,…}]

@@ -1,3 +1,5 @@
+import Primitives
+
 // Extraction of `loggedError` events, which refer to their error definitions by pattern index.
 extension EventExtractor {
   /// The maximum number of bytes kept from a captured value.

@@ -1,3 +1,5 @@
+import Primitives
+
 // Lists of instances as naming-event.log of 1.x writes them.
 //
 //     … ips: 10.0.4.11:9001_true,10.0.4.12:9001_false,

@@ -1,3 +1,5 @@
+import Primitives
+
 extension EventExtractor {
   /// Reads what a match captured and appends the events of the pattern.
   mutating func emit(

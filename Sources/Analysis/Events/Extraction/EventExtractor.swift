@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The second stage of event extraction, which interns the names that `RecordScanner` found and builds the events.
 ///
 /// Heartbeats go into a `HeartbeatTable`; list reads are only counted.

@@ -1,11 +1,13 @@
+package import Primitives
+
 /// A table, shared by all sources, that maps each pattern to its event kind and each capturing group to an event field.
 package struct ExtractionPlan: Sendable {
   /// The extraction settings for one pattern.
-  struct PatternExtractionSettings: Sendable {
+  package struct PatternExtractionSettings: Sendable {
     var kind = EventKind.none
     /// The index of the pattern's first element in `steps`.
     var first: Int32 = 0
-    var count: Int32 = 0
+    package var count: Int32 = 0
     /// The pattern's constant for `Event.a`, or 0 if unset; `b` to `d` work the same way.
     var a: Int64 = 0
     var b: Int64 = 0
@@ -47,7 +49,7 @@ package struct ExtractionPlan: Sendable {
 
   package let patterns: PatternSet
   /// The settings of each pattern, indexed by `PatternIndex`.
-  private(set) var entries: [PatternExtractionSettings]
+  package private(set) var entries: [PatternExtractionSettings]
   let steps: [CaptureGroupMapping]
   /// The group number for each pattern and capture slot, in one row of `CapturedFields.slotCount` entries per pattern.
   ///

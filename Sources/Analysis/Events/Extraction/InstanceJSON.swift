@@ -1,3 +1,5 @@
+import Primitives
+
 /// The fields of an instance logged as JSON (`Instances` in 1.x, `InstancePublishInfo` in 2.x, or a client's `beat`).
 ///
 /// Keys may come in any order; missing keys keep their defaults.

@@ -1,3 +1,5 @@
+import Primitives
+
 /// A call without an answer, as one error record of an application describes it.
 ///
 /// The library, the target and the failure are often on different lines of the exception chain, and they combine

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The instance-related parameters of an HTTP query, as ranges that are still percent-encoded.
 ///
 ///     app=unknown&serviceName=DEFAULT_GROUP%40%40orders&namespaceId=public&port=8080&&?encoding=UTF-8&nofix=1

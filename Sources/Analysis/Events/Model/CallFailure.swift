@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The library through which a consumer calls its providers.
 package enum CallClient: String, CaseIterable, Sendable {
   /// The line does not show the library, such as a warning of the load balancer.
@@ -40,13 +42,13 @@ extension Event {
   }
 
   /// Whether the stack trace of a `callFailed` event passes through Ribbon.
-  var isRibbonCall: Bool {
+  package var isRibbonCall: Bool {
     get { d == 1 }
     set { d = newValue ? 1 : 0 }
   }
 
   /// The address, or else the service, that a `callFailed` event or a `loggedError` about a call names.
-  var callTarget: NameID {
+  package var callTarget: NameID {
     kind == .loggedError ? NameID(UInt32(bitPattern: d)) : peer.isNone ? name : peer
   }
 }

@@ -1,3 +1,5 @@
+public import Primitives
+
 /// A typed, fixed-size fact extracted from one log record.
 ///
 /// `EventKind` documents which fields each kind fills; unused fields are `none` or 0.
@@ -201,7 +203,7 @@ extension Event {
   /// Whether a standalone node also logs this line.
   @inlinable public var alsoOccursStandalone: Bool { b == 1 }
   /// Whether a `nodeStarting` event is a start in cluster mode with an empty member list.
-  var startsWithoutMembers: Bool { b == 1 }
+  package var startsWithoutMembers: Bool { b == 1 }
   /// Whether a leader steps down because its group lost its majority.
   @inlinable public var hasLostMajority: Bool { b == 1 }
   /// The time zone of a `zoneSeen` event, in minutes east of UTC.

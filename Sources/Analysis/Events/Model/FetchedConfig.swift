@@ -1,28 +1,28 @@
 /// The configuration named by a `config-fetched` or `config-changed` event, parsed from `dataId|group|namespace|md5`.
-struct FetchedConfig: Sendable {
-  let name: String
+package struct FetchedConfig: Sendable {
+  package let name: String
   let group: String
-  let namespace: String
+  package let namespace: String
   /// The MD5 of the node's copy; empty if the node has no such configuration.
-  let checksum: String
+  package let checksum: String
 
-  init(_ text: String) {
+  package init(_ text: String) {
     var parts = text.split(separator: "|", omittingEmptySubsequences: false).makeIterator()
     func next() -> String { parts.next().flatMap { $0 == "null" ? nil : String($0) } ?? "" }
     (name, group, namespace, checksum) = (next(), next(), next(), next())
   }
 
   /// The name for display, with namespace and group unless they are the defaults.
-  var shown: String {
+  package var shown: String {
     let place = [namespace, group].filter { !["", "public", "DEFAULT_GROUP"].contains($0) }
     return place.isEmpty ? name : "\(name) (\(place.joined(separator: ", ")))"
   }
 
   /// The name with namespace and group, even if they are the defaults.
-  var inFull: String { "\(name) (\(namespace.isEmpty ? "public" : namespace), \(group))" }
+  package var inFull: String { "\(name) (\(namespace.isEmpty ? "public" : namespace), \(group))" }
 
   /// The lowercased name without its format extension, even a misspelt one.
-  var stem: String {
+  package var stem: String {
     let name = name.lowercased()
     guard let dot = name.lastIndex(of: ".") else { return name }
     let rest = name[dot...].dropFirst()

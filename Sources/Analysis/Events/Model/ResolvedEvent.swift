@@ -1,3 +1,5 @@
+import Primitives
+
 /// An event with its ids resolved to strings, for display and export.
 ///
 /// Values missing from the log are nil, never guessed.

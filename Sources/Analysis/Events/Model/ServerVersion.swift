@@ -170,7 +170,7 @@ package enum KnownBug: Int, CaseIterable, Sendable {
   package var last: String { releases.last }
 
   /// Whether a release has the bug.
-  func affects(_ version: ServerVersion) -> Bool {
+  package func affects(_ version: ServerVersion) -> Bool {
     version >= releases.first.flatMap { ServerVersion($0) } ?? version
       && version <= ServerVersion(last) ?? version
   }

@@ -1,3 +1,5 @@
+import Primitives
+
 /// A borrowed view of a match's captures, indexed by the event field that they fill.
 ///
 /// Valid only while the underlying `PatternMatcher` or `CaptureStorage` is unchanged.
@@ -201,7 +203,7 @@ package enum LoggedErrorFields {
   /// The key for the code location at which the stack trace shows the failure.
   package static let place = "place"
   /// A key without a value, present if the failing code is in Nacos or its client.
-  static let inNacos = "inNacos"
+  package static let inNacos = "inNacos"
   /// The key for the innermost exception of the stack trace.
   package static let innermost = "innermost"
 

@@ -1,3 +1,5 @@
+public import Primitives
+
 /// A partly built event whose names are still byte ranges, because they are interned later.
 ///
 /// Nearly all events start as drafts. Records that produce several events, have unusual fields or do not fit are built

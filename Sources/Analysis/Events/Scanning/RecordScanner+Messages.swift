@@ -1,3 +1,5 @@
+import Primitives
+
 // Scanning of all logs except access logs: matches each message and drafts its event.
 extension RecordScanner {
   mutating func scanMessages(_ batch: borrowing RecordBatch, into found: inout ScannedBatch) {

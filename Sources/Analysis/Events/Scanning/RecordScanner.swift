@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The first stage of event extraction, which matches records against patterns.
 ///
 /// It needs only one source's bytes, so it can run ahead of `EventExtractor`, which uses the shared symbol table.
@@ -37,7 +39,7 @@ package struct RecordScanner: ~Copyable {
   /// Whether the user explicitly asked about these lines, so that application errors unrelated to Nacos also count.
   package let isUserExcerpt: Bool
   /// The origin to assume for an excerpt.
-  var excerptSource = NacosEvidence.Source.excerpt
+  package var excerptSource = NacosEvidence.Source.excerpt
   /// Whether events without a timestamp are waiting for the next timestamped record.
   var isWaiting = false
   /// The current batch's record count per pattern; all zero between batches.
@@ -122,13 +124,13 @@ package struct RecordScanner: ~Copyable {
 /// Ranges point into the batch's buffer. The value is reused to avoid allocations.
 package struct ScannedBatch: ~Copyable, Sendable {
   /// The result of matching one record, or one line of a paragraph without a timestamp; not used for access logs.
-  struct Match: BitwiseCopyable, Sendable {
+  package struct Match: BitwiseCopyable, Sendable {
     /// The record's index in the batch.
     var record: Int32
     /// The pattern's index, or -1 if none matched.
-    var pattern: Int32
+    package var pattern: Int32
     /// The index of the match's first capture in `ranges`; valid only if a work item refers to the match.
-    var first: Int32
+    package var first: Int32
   }
 
   /// The fields of an access log request that the extractor usually needs.
@@ -164,8 +166,8 @@ package struct ScannedBatch: ~Copyable, Sendable {
   }
 
   /// An action that `EventExtractor` must perform for one record.
-  struct WorkItem: BitwiseCopyable, Sendable {
-    enum ActionKind: UInt8, BitwiseCopyable, Sendable {
+  package struct WorkItem: BitwiseCopyable, Sendable {
+    package enum ActionKind: UInt8, BitwiseCopyable, Sendable {
       /// Emit an `alive` event for the first record of a second.
       case sign
       /// Emit an event for a newly detected time zone.
@@ -188,7 +190,7 @@ package struct ScannedBatch: ~Copyable, Sendable {
     /// The record's index in the batch.
     var record: Int32
     var place: Int32 = 0
-    var action: ActionKind
+    package var action: ActionKind
     /// The source of a time zone: 1 for an explicit offset, 2 for a captured epoch value, 3 for a guess.
     var evidence: UInt8 = 0
     /// The detected time zone, in minutes east of UTC.
@@ -219,13 +221,13 @@ package struct ScannedBatch: ~Copyable, Sendable {
   ///
   /// A timestamped record has one result, plus a second if it names an error's reason. Other records have one result
   /// per matching line.
-  var matches = ReusableBuffer<Match>()
-  var ranges = ReusableBuffer<ByteRange>()
+  package var matches = ReusableBuffer<Match>()
+  package var ranges = ReusableBuffer<ByteRange>()
   var drafts = ReusableBuffer<EventDraft>()
   /// The requests that may produce an event or heartbeat, in file order.
   var requests = ReusableBuffer<Request>()
   /// The actions for the extractor, in file order.
-  var work = ReusableBuffer<WorkItem>()
+  package var work = ReusableBuffer<WorkItem>()
   var counts = ReusableBuffer<PatternCount>()
   /// The indices of the records that matched no pattern.
   var unmatched = ReusableBuffer<Int32>()

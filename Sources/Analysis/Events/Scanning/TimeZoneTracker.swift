@@ -1,3 +1,5 @@
+import Primitives
+
 /// Tracks the evidence for a node's time zone in one source, and detects when the zone is first known or changes.
 struct TimeZoneTracker {
   /// The current time zone in minutes east of UTC, or nil before any evidence.

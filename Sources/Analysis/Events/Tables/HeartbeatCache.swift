@@ -1,3 +1,5 @@
+package import Primitives
+
 /// A cache from the request text of a heartbeat to its parsed instance and attributes.
 ///
 /// A client repeats the same request every few seconds, so most heartbeats cost one hash and one lookup.

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Compact storage for one source's heartbeats, which bypass the merged timeline.
 ///
 /// Each heartbeat is one row, kept until it is older than the longest time that a rule looks back. Query results depend

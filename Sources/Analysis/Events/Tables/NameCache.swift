@@ -1,3 +1,5 @@
+import Primitives
+
 /// Resolves raw names in a log to ids; a name seen before costs one lookup and no allocation.
 struct NameCache {
   /// The service, instance and settings that an HTTP query string names, as ids and flags.

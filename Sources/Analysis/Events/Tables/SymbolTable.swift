@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The symbol table that maps strings, services, addresses, instances and clients to the ids used in events.
 ///
 /// All sources share one table, and its entries live for the whole run.
@@ -55,7 +57,7 @@ package final class SymbolTable {
   package func name(_ text: String) -> NameID { NameID(texts.intern(text)) }
   package func text(_ id: NameID) -> String { texts.text(id.rawValue) }
   /// Whether a name has the given suffix, checked without creating a string.
-  func ends(_ id: NameID, with end: StaticString) -> Bool {
+  package func ends(_ id: NameID, with end: StaticString) -> Bool {
     texts.withBytes(id.rawValue) {
       ByteSearch.hasPrefix(end, in: $0, from: max(0, $0.count - end.utf8CodeUnitCount))
     }

@@ -1,3 +1,5 @@
+import Primitives
+
 /// A parsed regular expression, with its named groups, its literals and any unsupported construct.
 ///
 /// `PatternDispatchTable` and `FieldPrograms` are built from it; PCRE2 compiles the expression only when a record needs it.

@@ -1,3 +1,5 @@
+import Primitives
+
 extension PatternSet {
   /// The format version of `compiledText`.
   private static var layout: Int { 7 }

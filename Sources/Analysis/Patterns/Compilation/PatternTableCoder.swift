@@ -1,3 +1,5 @@
+import Primitives
+
 /// Encodes and decodes the plain-text format of the embedded pattern tables.
 ///
 ///     3 5 -1 10⏎            numbers, each followed by a space or newline

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The definition of a known error: its reporting threshold, cause and remedy.
 ///
 /// Read from the `trouble` key of a pattern (see docs/patterns.md).
@@ -39,23 +41,30 @@ package struct ErrorDefinition: Equatable, Sendable {
     package var zh = ""
   }
 
-  struct ErrorTexts: Equatable, Sendable {
-    var title = BilingualText()
-    var cause = BilingualText()
-    var remedy = BilingualText()
+  package struct ErrorTexts: Equatable, Sendable {
+    package var title: BilingualText
+    package var cause: BilingualText
+    package var remedy: BilingualText
     /// Replaces `remedy` when the logs show a cluster.
     var clusterRemedy: BilingualText?
     var lastResort: LastResortRemedy?
+
+    package init(
+      title: BilingualText = .init(), cause: BilingualText = .init(),
+      remedy: BilingualText = .init()
+    ) {
+      (self.title, self.cause, self.remedy) = (title, cause, remedy)
+    }
   }
 
   /// The Nacos versions that log an error although nothing is wrong, and the texts of the notice shown for them.
-  struct SpuriousVersions: Equatable, Sendable {
+  package struct SpuriousVersions: Equatable, Sendable {
     var versions: [String]
     var words: ErrorTexts
   }
 
   package var severity = Severity.notice
-  var words = ErrorTexts()
+  package var words = ErrorTexts()
   package var title: BilingualText { words.title }
   package var cause: BilingualText { words.cause }
   package var remedy: BilingualText { remedy(inCluster: false) }
@@ -71,22 +80,24 @@ package struct ErrorDefinition: Equatable, Sendable {
   /// Whether the error merely wraps an underlying cause, and is omitted when that cause is reported.
   package var isWrapper = false
   /// Whether the error is about Nacos or an instance, rather than an application's own work.
-  var isAboutNacos = false
+  package var isAboutNacos = false
   /// Whether the error is about reaching the address in its `peer` field.
-  var isAboutPeer = false
+  package var isAboutPeer = false
   /// A name shared by patterns for the same error, whose lines form one finding; empty if there is none.
-  var group = ""
+  package var group = ""
   /// Whether the texts were replaced by those of a notice.
-  private(set) var isDowngraded = false
+  package private(set) var isDowngraded = false
   /// The ids of the patterns whose errors cause this one and are reported instead of it.
   package var follows: [String] = []
   /// Ids of the patterns (with the event `reached`) whose lines resolve this error.
   package var until: [String] = []
-  var mistaken: SpuriousVersions?
+  package var mistaken: SpuriousVersions?
   /// The first version that no longer logs the error spuriously; empty if unknown or not applicable.
   package var fixed = ""
   /// URL of a public issue; "" without one.
   package var reference = ""
+
+  package init() {}
 
   /// Returns a generic definition for an error line whose pattern has a description but no `trouble` key.
   ///
@@ -112,7 +123,7 @@ package struct ErrorDefinition: Equatable, Sendable {
 
   /// Returns the safe remedy followed by the last resort; `inCluster` omits advice that is only for a standalone
   /// server.
-  func remedy(inCluster: Bool) -> BilingualText {
+  package func remedy(inCluster: Bool) -> BilingualText {
     let steps = (inCluster ? words.clusterRemedy : nil) ?? words.remedy
     guard let last = words.lastResort, !(inCluster && last.risk == .raftStandalone) else {
       return steps
@@ -132,7 +143,7 @@ package struct ErrorDefinition: Equatable, Sendable {
   }
 
   /// Returns this definition as a notice with other texts.
-  func downgraded(to words: ErrorTexts) -> ErrorDefinition {
+  package func downgraded(to words: ErrorTexts) -> ErrorDefinition {
     var made = self
     (made.severity, made.words) = (.notice, words)
     (made.isDowngraded, made.isAboutPeer) = (true, false)
@@ -140,7 +151,7 @@ package struct ErrorDefinition: Equatable, Sendable {
   }
 
   /// Returns this definition with `id` as its group, unless it has one.
-  func inGroup(orElse id: String) -> ErrorDefinition {
+  package func inGroup(orElse id: String) -> ErrorDefinition {
     var made = self
     if group.isEmpty { made.group = id }
     return made
@@ -156,7 +167,7 @@ package struct ErrorDefinition: Equatable, Sendable {
   }
 
   /// Whether any text contains the placeholder `name`; fast enough to call for each record.
-  func hasPlaceholder(_ name: String) -> Bool {
+  package func hasPlaceholder(_ name: String) -> Bool {
     let place = Array("\(name)}".utf8)
     func isIn(_ text: String) -> Bool {
       let utf8 = text.utf8
@@ -182,7 +193,9 @@ extension ErrorDefinition.ErrorTexts {
     text.code(optional: &clusterRemedy, of: ErrorDefinition.BilingualText()) {
       $1.code(through: &$0)
     }
-    text.code(optional: &lastResort, of: LastResortRemedy()) { $1.code(through: &$0) }
+    text.code(optional: &lastResort, of: LastResortRemedy(risk: .data, text: .init())) {
+      $1.code(through: &$0)
+    }
     title.code(through: &text)
     cause.code(through: &text)
     remedy.code(through: &text)
@@ -190,8 +203,8 @@ extension ErrorDefinition.ErrorTexts {
 }
 
 extension ErrorDefinition.BilingualText {
-  init(_ text: Bilingual) { self.init(en: text.en, zh: text.zh) }
-  var both: Bilingual { (en, zh) }
+  package init(_ text: Bilingual) { self.init(en: text.en, zh: text.zh) }
+  package var both: Bilingual { (en, zh) }
 
   mutating func code(through text: inout PatternTableCoder) {
     text.code(&en)
@@ -199,7 +212,7 @@ extension ErrorDefinition.BilingualText {
   }
 
   /// The `{placeholder}` names in both languages.
-  var placeholders: [String] {
+  package var placeholders: [String] {
     (en + zh).split(separator: "{", omittingEmptySubsequences: false).dropFirst()
       .map { String($0.prefix { $0 != "}" }) }
   }

@@ -1,18 +1,25 @@
+package import Primitives
+
 /// A step that loses data or weakens security; it follows the remedy and always carries the warning for its risk.
-struct LastResortRemedy: Equatable, Sendable {
-  enum Risk: String, CaseIterable, Sendable {
+package struct LastResortRemedy: Equatable, Sendable {
+  package enum Risk: String, CaseIterable, Sendable {
     case data, security, derby
     case raftNode = "raft-node"
     case raftAll = "raft-all"
     case raftStandalone = "raft-standalone"
   }
 
-  var risk = Risk.data
+  package var risk: Risk
   /// The action to take for the risks `data` and `security`; for other risks, the condition under which their standard
   /// procedure applies.
-  var text = ErrorDefinition.BilingualText()
+  package var text: ErrorDefinition.BilingualText
 
-  var words: Bilingual {
+  package init(risk: Risk, text: ErrorDefinition.BilingualText) {
+    self.risk = risk
+    self.text = text
+  }
+
+  package var words: Bilingual {
     let (text, loss, reset) = (text.both, RiskWords.raftLoss, RiskWords.raftReset)
     return switch risk {
     case .data: RiskWords.data(step: text)

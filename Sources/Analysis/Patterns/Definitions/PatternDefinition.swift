@@ -1,3 +1,5 @@
+package import Primitives
+
 /// One pattern, as declared in a pattern file.
 package struct PatternDefinition: Sendable {
   /// The condition that a record must meet to match the pattern.

@@ -1,3 +1,5 @@
+package import Primitives
+
 package typealias PatternFileError = YamlFileError
 
 /// One pattern file, read and checked as far as that is possible without compiling an expression.

@@ -1,3 +1,5 @@
+import Primitives
+
 /// Converts the YAML tree of a pattern file to definitions, validating every key and reporting errors with their
 /// location.
 struct PatternFileReader {

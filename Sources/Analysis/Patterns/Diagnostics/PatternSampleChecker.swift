@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Verifies patterns against their samples, for `patterns check`.
 ///
 /// Every expression must compile, with the groups that our parser found. Every sample must match its own pattern with

@@ -1,3 +1,5 @@
+import Primitives
+
 /// Finds the patterns most similar to an unmatched message, and the offset at which each stops matching.
 ///
 /// Examines every pattern, so it is suitable only for single lines that a user asks about.

@@ -1,3 +1,5 @@
+public import Primitives
+
 /// The text captured by one group of a pattern match.
 public struct CapturedGroup: BitwiseCopyable, Sendable {
   /// The range of the captured text in the buffer, or `ByteRange.none` if the group did not participate in the match.

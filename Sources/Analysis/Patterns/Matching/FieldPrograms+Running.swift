@@ -1,3 +1,5 @@
+import Primitives
+
 /// The interpreter for field programs, in which each step matches a literal and then consumes the field after it.
 extension FieldPrograms {
   /// The number of bytes that the interpreter may read past the end of a message.

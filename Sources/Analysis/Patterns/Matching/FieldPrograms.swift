@@ -1,3 +1,5 @@
+import Primitives
+
 /// The simple regular expressions of a pattern set, compiled to small programs that capture the same fields without
 /// PCRE2.
 ///

@@ -1,3 +1,5 @@
+import Primitives
+
 /// A keyword index that finds, in one pass over a line, the patterns that could match it.
 ///
 /// Every match of a pattern contains one of its keywords, so only patterns whose keyword occurs are tried. Trying over a

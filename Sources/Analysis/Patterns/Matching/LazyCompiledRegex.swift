@@ -1,3 +1,4 @@
+import Primitives
 internal import Synchronization
 
 /// A regular expression that is compiled on first use and shared by all workers.

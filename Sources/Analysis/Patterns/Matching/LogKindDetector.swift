@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Detects the kind of a log from its first records.
 ///
 /// The file name gives a provisional kind, which wins unless another kind scores more than twice as many points.

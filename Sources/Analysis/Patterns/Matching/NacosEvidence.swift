@@ -1,3 +1,5 @@
+import Primitives
+
 /// Decides whether a reason that blames Nacos applies to a record.
 ///
 /// Any program can write `user not found!` or a `RocksDBException`. The `unless` of such a reason says how much evidence it needs.

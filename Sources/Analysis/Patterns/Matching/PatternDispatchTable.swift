@@ -1,3 +1,5 @@
+import Primitives
+
 /// A hash table that maps the first bytes of a message to the few patterns that can match it, usually just one.
 ///
 ///     message   [PUSH-SUCC] 13ms, all delay time 541ms, SLA 543ms, Service{…

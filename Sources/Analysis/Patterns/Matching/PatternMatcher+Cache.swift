@@ -1,3 +1,5 @@
+import Primitives
+
 // The cache for messages that the fast path cannot match.
 extension PatternMatcher {
   /// A match and its groups, independent of the message's position in a buffer.

@@ -1,3 +1,5 @@
+package import Primitives
+
 // The search for the cause of an error in the lines of its record.
 extension PatternMatcher {
   /// A reason that matched a line, independent of the line's position in a buffer.

@@ -1,3 +1,5 @@
+public import Primitives
+
 /// Matches records against a `PatternSet` and holds the captures of the last match.
 ///
 /// Each worker has its own matcher. Allocates nothing per record.

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// Maps the method and path of an HTTP request to its pattern, without regular expressions.
 package struct RequestPatternTable: Sendable {
   package enum Method: Int, Sendable, CaseIterable {

@@ -1,4 +1,5 @@
-internal import Analysis
+import Analysis
+import Detectors
 
 extension Episode {
   /// The findings of these rules that are more than a remark or a guess, worst first.

@@ -1,5 +1,3 @@
-internal import Analysis
-
 /// The checklist of an episode: its open tasks, what to investigate, and how to prevent it.
 struct EpisodeActions {
   /// The checklist, followed by the commands of its tasks.

@@ -1,4 +1,5 @@
-internal import Analysis
+import Analysis
+import Detectors
 
 /// Explains an episode: its trigger, why it lasted, and the usual suspects that the logs rule out.
 struct EpisodeCause {

@@ -1,4 +1,4 @@
-internal import Analysis
+import Detectors
 
 /// The harm of an episode in the user's terms: wrong lists, failed calls and requests, and missing instances.
 struct EpisodeImpact {

@@ -1,4 +1,4 @@
-internal import Analysis
+import Detectors
 
 // The operations of an episode, and the changes of its main instance on each node.
 extension EpisodeTimeline {

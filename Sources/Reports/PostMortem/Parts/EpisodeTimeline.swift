@@ -1,4 +1,5 @@
-internal import Analysis
+import Analysis
+import Detectors
 
 /// The course of an episode in a few rows: the start of the cause, the operation, its effects and the recovery.
 struct EpisodeTimeline {

@@ -1,4 +1,4 @@
-internal import Analysis
+import Detectors
 
 /// The actions after an episode's open tasks: what to investigate, and how to prevent a repetition.
 struct FollowUpSteps {

@@ -1,0 +1,74 @@
+// Made by `make patterns` of patterns/words/causes.yml. Do not edit.
+// swift-format-ignore-file
+
+/// Why a cause has its verdict.
+package enum Because: String, CaseIterable, Sendable {
+  case beatCannotEnableV1
+  case beatCannotEnableV2
+  case beatAnsweredUnknownThenPost
+  case beatAfterRemovalCreated
+  case beatsButNoReturn
+  case noBeatAfter
+  case noEvidenceAnywhere
+  case memberUnread
+  case noAccessLog
+  case grpcHasNoBeats
+  case nobodyReturned
+  case postBrought
+  case postOverwroteEnabled
+  case noRegistration
+  case publishersOwnRegistration
+  case newClientSameAddress
+  case expiredAndForgotten
+  case recordExpiredBeforeReturn
+  case awayLongerThanKept
+  case notReturned
+  case versionRemembers
+  case versionForgetsButStayed
+  case removalHasNoMemory
+  case recordExpiredWhileAlive
+  case recordExpiredInWindow
+  case noRecordExpired
+  case versionHasNoRecord
+  case burstOnSameService
+  case noBurst
+  case versionKeepsInstancesApart
+  case peerInstalledCopy
+  case backWithoutRequest
+  case anotherAtTheAddress
+  case noReturnByPeer
+  case shownBeforeRaftCaughtUp
+  case raftSpreadsIt
+  case notForwardedNonOwner
+  case wasForwarded
+  case executedByOwner
+  case ownerUnknown
+  case lateOnNode
+  case neverOnNode
+  case leftAnotherWay
+  case maybeLateOnNode
+  case inTimeEverywhere
+  case noEvidenceOnNodes
+  case noListInTime
+  case staleReadSeen
+  case readBeforeVisible
+  case noReadBefore
+  case requestFailed
+  case requestOk
+  case businessErrorPossible
+  case effectSeen
+  case twinHeld
+  case otherKind
+  case targetMayDiffer
+  case bodyNotLogged
+  case deleteOfLiveGrpc
+  case deleteUnknownClient
+  case notADelete
+  case deleteWorked
+  case nothingToDelete
+  case membersChangedAround
+  case membersStable
+  case clocksBounded
+  case clockSkewCorrected
+  case clockUnknown
+}

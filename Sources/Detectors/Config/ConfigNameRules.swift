@@ -1,0 +1,60 @@
+import Analysis
+import Primitives
+
+/// Detects `config-name-differs`: a published configuration is never fetched, while a client requests a similar name
+/// that does not exist.
+///
+/// Spring asks for `shop`, `shop.yml` and `shop-dev.yml` at each start and needs only one: a miss alone means nothing.
+struct ConfigNameRules: Detector {
+  /// Time in which a starting client requests all of its configuration names, in ms.
+  private static let requestWindowMs: Int64 = 2_000
+  /// Maximum number of tracked configurations.
+  private static let maxCount = 4_096
+
+  private struct UnfetchedConfig: Sendable {
+    var config: FetchedConfig
+    var published: Citation
+    /// The last failed request for a similar name.
+    var miss: (config: FetchedConfig, line: Citation)?
+  }
+  /// Published configurations that were not fetched yet, by name without extension.
+  ///
+  /// The latest one wins.
+  private var unfetched: [String: UnfetchedConfig] = [:]
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    let isChange = event.kind == .configChanged
+    guard isChange || event.kind == .configFetched && !unfetched.isEmpty else { return }
+    let config = FetchedConfig(clusterState.names.text(event.name))
+    let stem = config.stem
+    if isChange {
+      unfetched[stem] = nil
+      guard !config.checksum.isEmpty, unfetched.count < Self.maxCount else { return }
+      unfetched[stem] = UnfetchedConfig(config: config, published: Citation(event))
+    } else if !config.checksum.isEmpty || config.namespace == "public" {
+      // The client found its own or its profile's configuration. For "public" a node answers without logging a
+      // checksum.
+      for end in stem.indices.filter({ stem[$0] == "-" }) + [stem.endIndex] {
+        unfetched[String(stem[..<end])] = nil
+      }
+    } else if let one = unfetched[stem], one.config.shown != config.shown {
+      // Among the names requested by one start, prefer the one with an extension.
+      let isSameStart = one.miss.map { event.at - $0.line.at <= Self.requestWindowMs } == true
+      guard !isSameStart || config.name.count > stem.count else { return }
+      unfetched[stem]?.miss = (config, Citation(event))
+    }
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    unfetched.values.compactMap { one in
+      guard let (config, line) = one.miss,
+        (Self.requestWindowMs...UnresolvedIssues.longAgo).contains(now - line.at)
+      else { return nil }
+      return Finding(
+        rule: .configNameDiffers, severity: .warning, verdict: .likely, began: line.at, ended: now,
+        healed: false, affected: [line.node], evidence: [one.published, line],
+        opener: one.published, key: config.shown,
+        detail: one.config.name == config.name ? one.config.inFull : one.config.shown)
+    }.inOrder()
+  }
+}

@@ -1,0 +1,70 @@
+import Analysis
+import Primitives
+
+extension ConfigRules {
+  /// Detects applications that restart at regular intervals, such as a container that crashes before it registers.
+  ///
+  /// Spring Cloud asks for the bare name of the application at each start, and at once for that name with an extension.
+  struct CrashLoopTracker: Sendable {
+    private struct Application: Hashable {
+      var node: NodeID
+      var client: NameID
+      var name: String
+    }
+    private struct StartSeries: Sendable {
+      var client: String
+      /// Time between the last two starts, in ms; 0 after the first.
+      var pause: Int64 = 0
+    }
+    /// Recent requests for a configuration name without an extension.
+    private var asked: [Application: Instant] = [:]
+    private var series = EpisodeTracker<Application, StartSeries>()
+
+    /// Longest gap between the requests without and with an extension, in ms.
+    private static let requestWindowMs: Int64 = 2_000
+    /// Longest interval between starts of a crashing container, in ms: up to 5 min of back-off plus the time to fail.
+    private static let longestPause: Int64 = 420_000
+    /// Minimum number of evenly spaced starts, high enough to rule out manual restarts.
+    private static let minCount: Int64 = 10
+
+    mutating func observe(_ event: Event, _ config: FetchedConfig, _ clusterState: ClusterState) {
+      let application = Application(node: event.node, client: event.peer, name: config.stem)
+      guard config.name.count > application.name.count else {
+        if asked.count < ConfigRules.maxCount { asked[application] = event.at }
+        return
+      }
+      guard let at = asked.removeValue(forKey: application), event.at - at <= Self.requestWindowMs
+      else {
+        return
+      }
+      if let (_, episode, before) = series.open[application] {
+        let pause = event.at - episode.last
+        if before.pause == 0 || abs(pause - before.pause) <= before.pause / 3 {
+          series.open[application]?.episode.append(Citation(event))
+          series.open[application]?.note.pause = pause
+          return
+        }
+        series.close(application, minCount: Self.minCount)
+      }
+      guard series.open.count < ConfigRules.maxCount else { return }
+      series.begin(
+        application, Citation(event), StartSeries(client: clusterState.names.text(event.peer)))
+    }
+
+    mutating func advance(to second: Instant) {
+      asked = asked.filter { second - $0.value <= Self.requestWindowMs }
+      series.closeSilent(at: second, maxGapMs: Self.longestPause, minCount: Self.minCount)
+    }
+
+    func findings(at now: Instant) -> [Finding] {
+      series.all(minCount: Self.minCount).map { application, episode, series in
+        var finding = Finding(
+          .configFetchedRepeatedly, .warning, .likely, episode, at: episode.last,
+          affected: [application.node], measured: ["pauseMs": series.pause], key: application.name,
+          detail: series.client, variant: .starting)
+        finding.healed = now - episode.last > 2 * series.pause
+        return finding
+      }
+    }
+  }
+}

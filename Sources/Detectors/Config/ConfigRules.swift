@@ -1,0 +1,81 @@
+import Analysis
+import Primitives
+
+/// Detects `config-fetched-repeatedly`: a client fetches one configuration in an endless loop (docs/nacos.md, Clients).
+///
+/// A client fetches five times a second if its checksum never matches the node's, and every few seconds if a required
+/// configuration does not exist. A normal start fetches each one once.
+struct ConfigRules: Detector {
+  /// Minimum fetches per minute of one configuration that count as a loop.
+  var loop: Int64 = 120
+  /// Minimum fetches per minute for a configuration that does not exist.
+  var missing: Int64 = 10
+
+  /// Minimum duration of a fetch loop, in ms.
+  private static let minDurationMs: Int64 = 60_000
+  /// Longest gap between fetches of one episode, in ms.
+  private static let maxGapMs: Int64 = 15_000
+  /// Maximum number of entries tracked at a time.
+  static let maxCount = 4_096
+
+  private struct FetchKey: Hashable {
+    var node: NodeID
+    var client: NameID
+    var config: NameID
+  }
+  private struct ConfigFetch: Sendable {
+    var client: String
+    var config: FetchedConfig
+    var status: Int64
+  }
+  private var fetches = EpisodeTracker<FetchKey, ConfigFetch>()
+  private var starts = CrashLoopTracker()
+  private var minCount: Int64 { min(loop, missing) }
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    guard event.kind == .configFetched else { return }
+    let key = FetchKey(node: event.node, client: event.peer, config: event.name)
+    if fetches.append(Citation(event), to: key, maxGapMs: Self.maxGapMs, minCount: minCount) {
+      return
+    }
+    let config = FetchedConfig(clusterState.names.text(event.name))
+    starts.observe(event, config, clusterState)
+    guard fetches.open.count < Self.maxCount else { return }
+    fetches.begin(
+      key, Citation(event),
+      ConfigFetch(client: clusterState.names.text(event.peer), config: config, status: event.a))
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    guard second.milliseconds % Self.maxGapMs == 0 else { return }
+    fetches.closeSilent(at: second, maxGapMs: Self.maxGapMs, minCount: minCount)
+    starts.advance(to: second)
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    (loops(at: now) + starts.findings(at: now)).inOrder()
+  }
+
+  private func loops(at now: Instant) -> [Finding] {
+    fetches.all(minCount: minCount).compactMap { key, episode, fetch in
+      guard episode.last - episode.began >= Self.minDurationMs else { return nil }
+      let rate = episode.count * 60_000 / (episode.last - episode.began)
+      guard let variant = variant(fetch, rate: rate) else { return nil }
+      var finding = Finding(
+        .configFetchedRepeatedly, .warning, .proved, episode, at: episode.last,
+        affected: [key.node], measured: ["rate": rate], key: fetch.config.shown,
+        detail: fetch.client, variant: variant)
+      finding.healed = now - episode.last > Self.maxGapMs
+      return finding
+    }
+  }
+
+  private func variant(_ fetch: ConfigFetch, rate: Int64) -> RuleVariant? {
+    guard fetch.config.checksum.isEmpty else {
+      return rate < loop ? nil : [300, 404].contains(fetch.status) ? .unreadable : .main
+    }
+    // Before 3.0 a node answers for the default namespace, and logs no checksum.
+    if fetch.config.namespace == "public" { return rate < loop ? nil : .namespace }
+    return rate < missing ? nil : .missing
+  }
+}

@@ -1,0 +1,169 @@
+import Analysis
+import Primitives
+
+// Divides the time of an outage into its stages.
+extension FailedCalls {
+  /// The shortest stage on the nodes that is longer than usual, in ms.
+  private static let minStageMs: Int64 = 5_000
+  /// The shortest delay of a list that counts without a logged disconnection, in ms.
+  private static let minUnheardMs: Int64 = 8_000
+  private static let maxSamples = 120
+
+  /// The other writers whose logs can explain an outage.
+  struct Witnesses {
+    /// The servers whose logs mention the service.
+    var nodes: Set<NodeID>
+    var applicationsByHost: [NameID: [NodeID]]
+  }
+
+  init(_ outage: Outage, service: ServiceID, _ witnesses: Witnesses, _ clusterState: ClusterState) {
+    let (run, buckets) = (outage.calls, outage.calls.buckets)
+    self.init(consumer: run.first.node, count: run.count, first: run.first.at, last: run.last.at)
+    self.service = service
+    samples = stride(from: 0, to: buckets.count, by: (buckets.count - 1) / Self.maxSamples + 1)
+      .map { buckets[$0].first }
+    if samples.last != run.last { samples.append(run.last) }
+    loggedTargets = Set(buckets.flatMap { [$0.key.name, $0.key.address] }).subtracting([.none])
+    client = buckets.first { $0.client != .unknown }?.client ?? .unknown
+    usesRibbon = buckets.contains(where: \.usesRibbon)
+    let counts = Dictionary(buckets.map { ($0.key.failure, $0.count) }, uniquingKeysWith: +)
+    failure = CallFailure.allCases.max { counts[$0] ?? 0 < counts[$1] ?? 0 } ?? failure
+    node = clusterState.consumers.node(usedBy: consumer, at: first) ?? .none
+    if clusterState.servers.isEmpty || clusterState.now < first { missingLogs.append(.servers) }
+    if clusterState.consumers.firstList(of: consumer, service) == nil {
+      missingLogs.append(.consumerLists)
+    }
+    serversDoNotProbe = clusterState.servers.contains {
+      clusterState.version(of: $0).map(KnownBug.cutClientStays.affects) == true
+    }
+    if outage.isOfEmptyList {
+      droppedAt = outage.listings.first?.dropped?.at
+      stages = [(.noInstance, last - min(first, droppedAt ?? first))]
+    } else if outage.listings.count == 1 {
+      instance = outage.listings[0].instance
+      address = clusterState.names.text(clusterState.names.address(instance))
+      isInferred = buckets.allSatisfy(\.key.address.isNone)
+      addStages(of: outage.listings[0], run, witnesses, clusterState)
+    } else if outage.listings.isEmpty {
+      if !missingLogs.contains(.consumerLists) { addUndroppedStage(clusterState) }
+    } else {
+      // Only the stages that hold for every instance that fits.
+      let alternatives = outage.listings.map { listing in
+        var one = self
+        one.addStages(of: listing, run, witnesses, clusterState)
+        return one.stages
+      }
+      stages = Cause.allCases.compactMap { cause in
+        let lengths = alternatives.compactMap { $0.first { $0.cause == cause }?.milliseconds }
+        return lengths.count == alternatives.count ? lengths.min().map { (cause, $0) } : nil
+      }
+    }
+  }
+
+  private mutating func addStages(
+    of listing: Listing, _ run: CallRun, _ witnesses: Witnesses, _ clusterState: ClusterState
+  ) {
+    let stop = setStop(of: listing, run, witnesses, clusterState)
+    guard listing.firstDrop != nil else { return addUndroppedStage(clusterState) }
+    droppedAt = listing.dropped?.at
+    let end = droppedAt ?? last
+    // The consumer's own list does not show when the nodes knew.
+    let removals = listing.removals.filter {
+      $0.line.node != consumer && $0.at <= end + Listing.spreadMs
+    }
+    if let known = removals.first.map({ min($0.at, droppedAt ?? $0.at) }) {
+      nodesDroppedAt = known
+      node = clusterState.consumers.node(usedBy: consumer, at: known) ?? node
+      nodeDroppedAt = node.isNone ? nil : removals.first { $0.node == node }?.at
+      add(.notNoticed, known - stop)
+      if !missingLogs.contains(.consumerLists) {
+        addDelivery(from: known, to: end, removals, nodes: witnesses.nodes, clusterState)
+      }
+    } else {
+      add(.consumerDisconnected, disconnectedMs(from: stop, to: end, clusterState))
+    }
+    // A call that timed out after the drop may have begun before it.
+    if let droppedAt, let began = run.buckets.map({ $0.last.at - $0.waitMs }).max() {
+      add(.balancerCache, began - droppedAt, atLeast: 1_000)
+    }
+  }
+
+  /// Adds the stages between the first node's drop and the consumer's.
+  private mutating func addDelivery(
+    from known: Instant, to end: Instant, _ removals: [OfferChanges.Change], nodes: Set<NodeID>,
+    _ clusterState: ClusterState
+  ) {
+    let drops = nodes.compactMap { node in removals.first { $0.node == node }?.at }
+    let isDisconnected = 2 * disconnectedMs(from: known, to: end, clusterState) > end - known
+    if isDisconnected {
+      add(.consumerDisconnected, end - min(nodeDroppedAt ?? known, known + Listing.spreadMs))
+    } else if let sent = nodeDroppedAt
+      ?? (node.isNone && drops.count == nodes.count ? drops.max() : nil)
+    {
+      add(.nodeBehind, min(sent, end) - known)
+      add(.consumerDisconnected, end - sent, atLeast: Self.minUnheardMs)
+    } else {
+      add(.nodeBehind, end - known, atLeast: Self.minUnheardMs)
+    }
+  }
+
+  private mutating func addUndroppedStage(_ clusterState: ClusterState) {
+    let start = stoppedAt ?? first
+    // Without the servers' logs, an unchanged list proves nothing while no list could arrive.
+    if missingLogs.contains(.servers) {
+      add(.consumerDisconnected, disconnectedMs(from: start, to: last, clusterState))
+    }
+    if stages.isEmpty { stages = [(.stillRegistered, last - start)] }
+  }
+
+  /// Sets and returns the time of the provider's stop, from its log, its deregistration or the first failed call.
+  private mutating func setStop(
+    of listing: Listing, _ run: CallRun, _ witnesses: Witnesses, _ clusterState: ClusterState
+  )
+    -> Instant
+  {
+    let host = clusterState.names.ip(listing.instance)
+    let providers = (witnesses.applicationsByHost[host] ?? []).filter { $0 != consumer }
+    let shutdowns = providers.count == 1 ? clusterState.state(of: providers[0]).stopping : []
+    let earliest = max(listing.from, first - run.buckets[0].waitMs - Listing.cacheMs)
+    let logged = (shutdowns + [listing.deregistration].compactMap { $0 }).map(\.at)
+      .first { earliest <= $0 && $0 <= first + Listing.spreadMs }
+    // Read timeouts are set too differently to count back from them.
+    let began = run.buckets.map {
+      $0.first.at - ($0.key.failure == .connectTimeout ? $0.waitMs : 0)
+    }
+    let stop = min(first, logged ?? max(listing.from, began.min() ?? first))
+    (stoppedAt, isStopLogged) = (stop, logged != nil)
+    if providers.isEmpty, logged == nil { missingLogs.append(.provider) }
+    return stop
+  }
+
+  private func disconnectedMs(from: Instant, to: Instant, _ clusterState: ClusterState) -> Int64 {
+    clusterState.consumers.disconnections(of: consumer).reduce(0) {
+      $0 + max(0, min(to, $1.until?.at ?? to) - max(from, $1.from.at))
+    }
+  }
+
+  private mutating func add(_ cause: Cause, _ length: Int64, atLeast least: Int64 = minStageMs) {
+    if length >= least { stages.append((cause, length)) }
+  }
+
+  /// Whether the calls have stopped failing; nil if the consumer's log may only have ended.
+  func isOver(_ clusterState: ClusterState) -> Bool? {
+    let listings = Listing.all(of: consumer, service, clusterState.consumers)
+    if failure == .noInstance {
+      return listings.contains { $0.dropped?.at ?? $0.supersededAt > last + Listing.spreadMs }
+    }
+    let now = clusterState.latest
+    let intervalMs = count < 3 ? 60_000 : (last - first) / Int64(count - 1)
+    let drop = instance.isNone ? nil : listings.last { $0.instance == instance }?.dropped?.at
+    if let expiry = (droppedAt ?? drop).map({ $0 + Listing.cacheMs }), last <= expiry, expiry < now
+    {
+      return true
+    }
+    let quietUntil = last + max(30_000, 5 * intervalMs)
+    guard now > quietUntil else { return false }
+    let isDropped = droppedAt != nil || stages.contains { $0.cause == .balancerCache }
+    return isDropped || clusterState.state(of: consumer).lastSeen ?? last > quietUntil ? true : nil
+  }
+}

@@ -1,0 +1,74 @@
+import Analysis
+import Primitives
+
+// The conditions under which the servers' logs explain an application's error.
+extension ErrorFacts {
+  /// True for an error about Nacos that began when all servers were shut down.
+  var followsClusterShutdown: Bool {
+    guard isBesideServers, concernsNacos || isAboutInstance, context.clusterState.shutdown != nil
+    else { return false }
+    return error.began >= context.clusterState.closing
+      && !SyntheticTime.holds(error.began.milliseconds)
+  }
+
+  /// True for an error about Nacos or an affected instance that began during a node problem and ended with it.
+  var isConsequenceOfNodeProblem: Bool {
+    guard isBesideServers,
+      let index = NodeProblemFinder.cause(ofApplicationError: error, among: context.nodeProblems)
+    else { return false }
+    let problem = context.nodeProblems[index]
+    let silence = (state.lastSeen ?? error.ended) - error.ended
+    let hasStopped = isOver || error.ended <= problem.ended || silence > 2 * logged.repeatIntervalMs
+    guard hasStopped || !problem.isOver else { return false }
+    guard isAboutInstance else { return concernsNacos }
+    let affected = context.affectedByProblem[index] ?? []
+    return affected.contains(logged.peer)
+      || logged.placeholders["name"].map(affected.contains) == true
+  }
+
+  var isBesideServers: Bool { !context.clusterState.isPrimary(state.node) }
+
+  private var namesServer: Bool { context.clusterState.node(of: logged.peer) != nil }
+
+  private var concernsNacos: Bool {
+    logged.isAboutNacos || logged.isNacosConnectionError || namesServer
+      || logged.suppressionConditions.contains(.disturbed)
+  }
+
+  /// True if the application found no instance of a service, or did not reach one that a node problem affected.
+  private var isAboutInstance: Bool {
+    logged.suppressionConditions.contains(.offered)
+      || context.affectedByProblem.values.contains { $0.contains(logged.peer) }
+  }
+}
+
+extension NodeProblemFinder {
+  /// How long after a node problem applications may still be disconnected, in ms; clients try servers in turn.
+  private static let reconnectingMs: Int64 = 60_000
+
+  /// The index of the latest node problem within which an application's error began and ended, or nil.
+  static func cause(ofApplicationError error: Finding, among all: [NodeProblem]) -> Int? {
+    func covers(_ problem: NodeProblem, _ moment: Instant) -> Bool {
+      problem.kind != .logHole
+        && problem.lasts(at: moment, before: firstFailure, after: reconnectingMs)
+    }
+    // An error recurs with each node of a rolling restart.
+    guard all.contains(where: { covers($0, error.began) }) else { return nil }
+    return all.lastIndex { covers($0, error.ended) || !$0.isOver && covers($0, error.began) }
+  }
+
+  /// The service names and instance addresses in the findings that each node problem caused, by its index.
+  static func affected(
+    by problems: [NodeProblem], _ findings: [Finding], _ names: SymbolTable
+  ) -> [Int: Set<String>] {
+    var affected: [Int: Set<String>] = [:]
+    for finding in findings where !finding.subject.service.isNone {
+      guard let index = cause(of: finding, among: problems) else { continue }
+      affected[index, default: []].insert(names.serviceName(finding.subject.service))
+      if !finding.subject.instance.isNone {
+        affected[index]?.insert(names.text(names.address(finding.subject.instance)))
+      }
+    }
+    return affected
+  }
+}

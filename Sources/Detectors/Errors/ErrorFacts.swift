@@ -1,0 +1,231 @@
+import Analysis
+import Primitives
+
+/// The rest of the analysis, indexed once for the triage of all errors.
+struct ErrorContext {
+  let clusterState: ClusterState
+  let nodeProblems: [NodeProblem]
+  /// The service names and instance addresses that each node problem affected, by its index.
+  let affectedByProblem: [Int: Set<String>]
+  let others: OtherFindingsIndex
+  let starts: StartStopErrorClassifier
+  /// The instances that stay listed without heartbeats.
+  let ghosts: Set<InstanceID>
+  let failedCalls: [NodeID: [FailedCalls]]
+  /// Time of the last record with a known date among the servers, and among the applications.
+  private(set) var lastDated: [WriterRole: Instant] = [:]
+  let hasSeveralApplications: Bool
+  /// The errors that can explain a failed start, by application.
+  private(set) var startFailures: [[NodeID]: [Finding]] = [:]
+
+  init(_ errors: [Finding], standing: [Finding], judged: [Finding], _ clusterState: ClusterState) {
+    self.clusterState = clusterState
+    nodeProblems = NodeProblemFinder.of(standing, at: clusterState.now, clusterState)
+    affectedByProblem = NodeProblemFinder.affected(
+      by: nodeProblems, standing + judged, clusterState.names)
+    others = OtherFindingsIndex(standing + judged)
+    starts = StartStopErrorClassifier(errors, clusterState)
+    failedCalls = Dictionary(grouping: standing.compactMap(\.calls), by: \.consumer)
+    ghosts = Set(standing.filter { $0.rule == .ghostInstance }.map(\.subject.instance))
+    hasSeveralApplications = clusterState.applications.count > 1
+    lastDated[.server] = clusterState.lastDated(of: clusterState.servers)
+    lastDated[.application] = clusterState.lastDated(of: clusterState.applications)
+  }
+
+  /// Fills `startFailures` from errors whose final status is known.
+  mutating func indexStartFailures(_ errors: [Finding]) {
+    startFailures = Dictionary(
+      grouping: errors.filter {
+        $0.logged.map { $0.isFromApplication && $0.isError && $0.isSevere && !$0.isBareEndOfStart }
+          == true
+      }, by: \.affected)
+  }
+}
+
+/// One logged error in its context: the conditions that disposition rules test.
+struct ErrorFacts {
+  let error: Finding
+  let logged: LoggedError
+  let context: ErrorContext
+  /// The state of the server or application that logged the error.
+  let state: NodeState
+
+  /// Number of errors of one kind that count as flooding an application's log.
+  private static let floodCount: Int64 = 200
+
+  /// Number of failed pushes in one episode that is no longer routine.
+  private static let manyFailedPushes: Int64 = 10
+
+  /// Returns nil for a finding that is not a logged error.
+  init?(_ error: Finding, _ context: ErrorContext) {
+    guard let logged = error.logged, let node = error.affected.first, !node.isNone else {
+      return nil
+    }
+    self.error = error
+    self.logged = logged
+    self.context = context
+    state = context.clusterState.state(of: node)
+  }
+
+  var status: FinalErrorStatus { FinalErrorStatus(self) }
+
+  var isOver: Bool { error.healed == true }
+
+  /// The value for `LoggedError.hasHistory`.
+  var hasHistory: Bool {
+    let seen = state.lastSeen ?? .distantPast
+    return logged.isFromApplication && !logged.isPasted
+      && (context.hasSeveralApplications || state.launches.lastUp != nil
+        || seen - (state.firstSeen ?? seen) > LoggedErrorRules.quietAfterSingleMs)
+  }
+
+  /// True if every line is about a call to an address that left the consumer's lists when the lines ended.
+  var isAboutDroppedProviders: Bool {
+    guard !logged.callTargets.isEmpty, !logged.callTargets.contains(.none) else { return false }
+    let (names, lists) = (context.clusterState.names, context.clusterState.consumers)
+    let periods = lists.services(of: state.node).flatMap { lists.periods(of: state.node, $0) }
+    let span = error.began...max(error.began, error.ended) + Listing.noticeMs
+    let drops = logged.callTargets.compactMap { target -> Instant? in
+      let address = names.address(names.text(target))
+      return periods.filter { $0.end == .dropped && names.address($0.instance) == address }
+        .compactMap { $0.until?.at }.filter { span.contains($0) }.max()
+    }
+    return drops.count == logged.callTargets.count
+      && drops.contains { error.ended <= $0 + Listing.spreadMs }
+  }
+
+  // MARK: starts and stops
+
+  /// True for a bare "start failed" next to a more specific error.
+  var isExplainedStartFailure: Bool {
+    let moment = LoggedErrorRules.moment
+    return logged.isBareEndOfStart
+      && context.startFailures[error.affected]?.contains {
+        $0.began <= error.ended + moment && error.began <= $0.ended + moment
+          && (isOver || $0.severity == .critical && $0.healed != true)
+      } == true
+  }
+
+  var isPartOfStartOrStop: Bool {
+    logged.suppressionConditions.contains(.starting) && context.starts.explain(error)
+      || context.starts.isCausedByShutdown(error, logged)
+  }
+
+  /// True for a message that a working application causes when it starts, unless the input shows nothing else.
+  var isPartOfOrdinaryStart: Bool {
+    guard !logged.isPasted, error.ended - error.began <= NodeState.longestStart else {
+      return false
+    }
+    if logged.isStartNotice { return logged.hasHistory || isMinorInLongLog }
+    // Without the servers' logs, the start itself may be what the user asks about.
+    return logged.isFromApplication && !logged.isError && !logged.isSevere
+      && !logged.suppressionConditions.contains(.filled)
+      && !context.clusterState.servers.isEmpty && isWithinSuccessfulStart
+  }
+
+  private var isWithinSuccessfulStart: Bool {
+    guard state.launches.isUnderWay(at: error.began),
+      let up = state.launches.succeeded.first(where: { $0 >= error.began })
+    else { return false }
+    return error.ended <= up && !state.launches.began.contains { error.began < $0 && $0 <= up }
+  }
+
+  var mayBlockStart: Bool {
+    logged.isError && error.severity > .info && !error.isRemark && isPartOfStartOrStop
+      && context.starts.stops(at: error)
+  }
+
+  // MARK: other findings
+
+  /// True if every line is about a call, and `failed-calls` reports their targets from the first line to the last.
+  var isCoveredByFailedCalls: Bool {
+    guard !logged.callTargets.isEmpty, let all = context.failedCalls[state.node] else {
+      return false
+    }
+    let margin = LoggedErrorRules.moment
+    let own = all.filter {
+      $0.first - margin <= error.ended && error.began <= $0.last + margin
+        && !$0.loggedTargets.isDisjoint(with: logged.callTargets)
+    }
+    return logged.callTargets.isSubset(of: own.flatMap(\.loggedTargets))
+      && own.contains { $0.first - margin <= error.began }
+      && own.contains { error.ended <= $0.last + margin }
+  }
+
+  /// True if the error was too brief to count, and is not the symptom of a node problem.
+  var isBelowThreshold: Bool {
+    error.severity == .info && (context.nodeProblems.isEmpty || !isCausedByNodeProblem)
+  }
+
+  /// True if the error recurs with each node problem and at shutdown, but does not last from a start to the next stop.
+  var isCausedByNodeProblem: Bool {
+    guard logged.suppressionConditions.contains(.disturbed), !mayBlockStart else { return false }
+    let half = (error.ended - error.began) / 2
+    let moments =
+      [error.began, error.ended]
+      + (half > LoggedErrorRules.quietAfterSingleMs ? [error.began + half] : [])
+    return moments.allSatisfy { moment in
+      !isBesideServers && context.nodeProblems.contains { mayBeCaused(by: $0, at: moment) }
+        || (error.affected + [error.to]).contains {
+          context.starts.explain(of: $0, from: moment, to: moment)
+        }
+    }
+  }
+
+  private func mayBeCaused(by one: NodeProblem, at moment: Instant) -> Bool {
+    // A node may be slow all day: that explains no error that is still there.
+    guard one.kind != .slow || error.healed == true else { return false }
+    // Elections involve all nodes, and an unidentified peer may be any of them.
+    let isNear =
+      error.to.isNone || one.nodes.contains { error.affected.contains($0) || $0 == error.to }
+    return isNear
+      && one.lasts(at: moment, before: LoggedErrorRules.near, after: LoggedErrorRules.settling)
+  }
+
+  var isCoveredByOtherFinding: Bool { context.others.includeReport(of: error, logged) }
+
+  /// True for a few failed pushes of a node whose other pushes succeed.
+  ///
+  /// The subscriber had just exited, or answered too early and gets the list again. `push-failed` reports one that
+  /// keeps failing.
+  var isRoutinePushFailure: Bool {
+    let isPush = logged.event == .pushFailed || logged.pattern == "reasons-core-naming.push-timeout"
+    guard isPush, !logged.isPasted, error.measured["count"] ?? 1 < Self.manyFailedPushes,
+      state.hasPushes, NodeState.connectionCheckLogs.contains(where: state.isSteady)
+    else { return false }
+    return !context.others.hasFailingSubscriber(on: state.node, around: error)
+  }
+
+  var isAboutGhostInstance: Bool {
+    !error.subject.instance.isNone && context.ghosts.contains(error.subject.instance)
+  }
+
+  // MARK: minor errors
+
+  /// True for a minor error in a log that shows normal work too.
+  var isMinorInLongLog: Bool {
+    guard logged.isMinor, !logged.isPasted, error.severity == .notice, logged.doubt == nil else {
+      return false
+    }
+    let at = logged.isFromApplication ? error.ended : error.began
+    return at - (state.firstSeen ?? error.began) > LoggedErrorRules.quietAfterSingleMs
+      || state.started.contains { $0.at < error.began }
+      || logged.isFromApplication && context.hasSeveralApplications
+  }
+
+  var floodsLog: Bool {
+    logged.isFromApplication && logged.isError && !isOver
+      && error.measured["count"] ?? 1 >= Self.floodCount
+  }
+}
+
+extension Finding {
+  /// True for a warning that counts only if it persists, and did not.
+  ///
+  /// That needs a pattern for the message: a reason alone does not show that a server's warning was harmless.
+  var isTransientWarning: Bool {
+    guard let logged else { return false }
+    return logged.isBrief && !logged.isError && healed == true
+      && (!logged.isReason || logged.isFromApplication)
+  }
+}

@@ -1,0 +1,86 @@
+package import Analysis
+import Primitives
+
+/// Decides the disposition of every logged error by the rules in `DispositionRule.all`.
+package struct ErrorTriage {
+  /// The findings to report: those of other rules, and the errors that no rule omitted, merged by kind.
+  package private(set) var findings: [Finding]
+  /// The errors that get no finding in the report.
+  package private(set) var omitted: [Finding] = []
+  /// Ids of the patterns whose lines were all harmless.
+  package private(set) var harmlessPatterns: Set<String> = []
+
+  /// Triages the errors among `standing`, the findings without an operation; `judged` holds those about operations.
+  package init(_ standing: [Finding], beside judged: [Finding], _ clusterState: ClusterState) {
+    findings = standing.filter { $0.logged == nil }
+    var episodes = standing.filter { $0.logged != nil }
+    guard !episodes.isEmpty else { return }
+    var context = ErrorContext(episodes, standing: findings, judged: judged, clusterState)
+    for index in episodes.indices { decideStatus(&episodes[index], context) }
+    context.indexStartFailures(episodes)
+    let merged = merge(episodes, context)
+    let errors = remaining(merged, after: .symptom, context)
+    // An instance whose removal failed did not expire.
+    let unremoved = Set(errors.map(\.subject.instance)).subtracting([.none])
+    findings.removeAll {
+      unremoved.contains($0.subject.instance) && $0.rule.card.events.contains(.autoDelete)
+    }
+    let reported = remaining(LoggedErrorRules.markingRootCauses(errors), after: .action, context)
+    findings += reported
+  }
+
+  /// Applies the first matching rule of a stage, and returns it.
+  ///
+  /// Nothing else chooses a disposition.
+  @discardableResult
+  private mutating func decide(
+    _ error: inout Finding, _ stage: DispositionRule.Stage, _ context: ErrorContext
+  ) -> DispositionRule? {
+    guard let facts = ErrorFacts(error, context),
+      let rule = DispositionRule.all[stage]?.first(where: { $0.applies(facts) })
+    else { return nil }
+    error.decidedBy = rule
+    error.severity = rule.severity ?? error.severity
+    error.verdict = rule.certainty ?? error.verdict
+    if rule.disposition == .resolved { error.healed = true }
+    if rule.omits {
+      omitted.append(error)
+      if rule.disposition == .harmless { harmlessPatterns.insert(facts.logged.pattern) }
+    }
+    return rule
+  }
+
+  /// Returns the errors that a stage does not omit.
+  private mutating func remaining(
+    _ errors: [Finding], after stage: DispositionRule.Stage, _ context: ErrorContext
+  ) -> [Finding] {
+    errors.compactMap { error in
+      var error = error
+      return decide(&error, stage, context)?.omits == true ? nil : error
+    }
+  }
+
+  /// Decides whether an episode is still active at the end of the logs.
+  private mutating func decideStatus(_ error: inout Finding, _ context: ErrorContext) {
+    let hasHistory = ErrorFacts(error, context)?.hasHistory == true
+    error.logged?.hasHistory = hasHistory
+    guard error.healed != true, decide(&error, .ending, context) == nil,
+      let status = ErrorFacts(error, context)?.status
+    else { return }
+    error.logged?.doubt = status.doubt
+    error.logged?.isOld = status.isOld
+    if !error.isRemark { decide(&error, .doubt, context) }
+  }
+
+  /// Merges the episodes that are neither harmless nor covered by another finding.
+  private mutating func merge(_ episodes: [Finding], _ context: ErrorContext) -> [Finding] {
+    let candidates = remaining(episodes, after: .lifecycle, context)
+    var merger = ErrorMerger()
+    for episode in remaining(candidates, after: .coverage, context) {
+      merger.append(episode, context)
+    }
+    harmlessPatterns.subtract(
+      candidates.lazy.filter { !$0.isTransientWarning }.compactMap(\.logged?.pattern))
+    return merger.errors
+  }
+}

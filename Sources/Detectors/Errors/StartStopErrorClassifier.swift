@@ -1,0 +1,99 @@
+import Analysis
+import Primitives
+
+/// Decides which errors are explained by a node starting or stopping.
+struct StartStopErrorClassifier {
+  private let clusterState: ClusterState
+  /// The estimated end of each start whose completion was not logged, based on when its errors stop.
+  private var ends: [NodeID: Instant] = [:]
+
+  init(_ errors: [Finding], _ clusterState: ClusterState) {
+    self.clusterState = clusterState
+    for error in errors.sorted(by: { $0.began < $1.began }) {
+      guard let node = error.affected.first, !node.isNone else { continue }
+      let end = ends[node] ?? clusterState.state(of: node).processStart + LoggedErrorRules.settling
+      ends[node] = error.began <= end ? max(end, error.ended + LoggedErrorRules.settling) : end
+    }
+  }
+
+  /// True if the error lies entirely within a start or a stop of its node.
+  func explain(_ error: Finding) -> Bool {
+    error.affected.first.map { explain(of: $0, from: error.began, to: error.ended) } ?? false
+  }
+
+  /// True if a successful start separates a healed error from an ongoing one.
+  func separate(_ earlier: Finding, from later: Finding) -> Bool {
+    guard earlier.healed == true, later.healed != true, let node = later.affected.first else {
+      return false
+    }
+    return clusterState.state(of: node).started.contains {
+      earlier.ended < $0.at && $0.at < later.began
+    }
+  }
+
+  /// True if the node's last start was aborted after the error.
+  func isGivenUp(of error: Finding) -> Bool {
+    guard let node = error.affected.first, !node.isNone else { return false }
+    return clusterState.state(of: node).gaveUp(after: error.began) != nil
+  }
+
+  /// True if the error is only a side effect of a shutdown.
+  ///
+  /// An error before the shutdown may instead be its cause.
+  func isCausedByShutdown(_ error: Finding, _ logged: LoggedError) -> Bool {
+    guard let node = error.affected.first, !node.isNone,
+      isStopping(node, from: error.began - 1, to: error.ended)
+    else { return false }
+    return logged.isFromApplication
+      ? error.severity < .critical : logged.isBrief && ran(until: error)
+  }
+
+  /// True if the node came up before the error and had no failed start in between.
+  private func ran(until error: Finding) -> Bool {
+    guard let state = error.affected.first.map(clusterState.state(of:)),
+      let up = state.started.last(where: { $0.at < error.began })
+    else { return false }
+    return !state.failedStartStops.contains { $0.at > up.at && $0.at <= error.began }
+  }
+
+  private func isStopping(_ node: NodeID, from: Instant, to: Instant) -> Bool {
+    let state = clusterState.state(of: node)
+    let launch = state.launches.began.last { $0 <= to } ?? .distantPast
+    return state.stopping.contains {
+      from >= $0.at && to <= $0.at + LoggedErrorRules.settling && launch <= $0.at
+    }
+  }
+
+  /// True if an error during a start may have blocked it.
+  ///
+  /// It is either the start's last line, or an unknown error that has not healed.
+  func stops(at error: Finding) -> Bool {
+    guard let node = error.affected.first, !node.isNone else { return false }
+    let state = clusterState.state(of: node)
+    // An error before an aborted start may be its cause.
+    if let stop = state.stopping.first(where: { $0.at >= state.processStart }),
+      state.hasComeUp || stop.at < error.began
+    {
+      return false
+    }
+    return error.logged?.pattern == LoggedError.unknown && error.healed != true
+      || state.lastSeen == error.began && !state.hasComeUp
+  }
+
+  func explain(of node: NodeID, from: Instant, to: Instant) -> Bool {
+    guard !node.isNone else { return false }
+    let state = clusterState.state(of: node)
+    // A stop begins just before its first line, unless it aborts a start: then the preceding error is the cause.
+    let early: Int64 = state.launches.isUnderWay(at: from) ? -1 : 1_000
+    let isOfKnown =
+      state.started.contains {
+        from >= $0.at - NodeState.longestStart && to <= $0.at + LoggedErrorRules.settling
+      }
+      || isStopping(node, from: from + early, to: to)
+    // The start is still under way, or its end was not logged.
+    return isOfKnown
+      || state.processStart > .distantPast && !state.hasComeUp
+        && from >= state.processStart - 1_000
+        && to <= min(state.processStart + NodeState.longestStart, ends[node] ?? .distantFuture)
+  }
+}

@@ -1,0 +1,144 @@
+package import Analysis
+package import Primitives
+
+/// A conclusion of a detector, as plain facts; the user-facing text comes from the rule's descriptor.
+package struct Finding: Sendable {
+  package var rule: Rule
+  package var severity: Severity
+  package var verdict: Certainty
+  /// Start and end of the problem on the reference clock.
+  package var began: Instant
+  package var ended: Instant
+  /// Whether the problem is over; nil if unknown or not applicable.
+  package var healed: Bool?
+  package var subject = Subject()
+  package var operated = NodeID.none
+  package var executed = NodeID.none
+  package var owner = NodeID.none
+  package var from = NodeID.none
+  package var to = NodeID.none
+  package var affected: [NodeID] = []
+  package var measured: [String: Int64] = [:]
+  package var alternatives: [CandidateCause] = []
+  package var evidence: [Citation] = []
+  /// The first record, from which the finding's id is derived; nil if the finding is about missing records.
+  package var opener: Citation?
+  /// The `ip:port`, client id or peer that identifies the finding; empty for a finding about a node.
+  package var key = ""
+  /// A value for the message text, such as a peer address, raft group or log name.
+  package var detail = ""
+  /// The rule that set the disposition of a `logged-error` finding.
+  package internal(set) var decidedBy: DispositionRule?
+  package var disposition: Disposition? { decidedBy?.disposition }
+  /// Selects which of the rule's texts to use.
+  package var variant = RuleVariant.main
+  /// The variant of the latest occurrence, since `variant` may only say that the problem recurred.
+  package var lastTime: RuleVariant?
+  /// Details from the matching pattern, for a `logged-error` finding.
+  package var logged: LoggedError?
+  /// The calls and their causes, for a `failed-calls` finding.
+  package var calls: FailedCalls?
+  /// The Nacos versions in use and their nodes, oldest version first.
+  package var releases: [Release] = []
+
+  /// A hash that changes when the finding worsens, heals or affects other nodes.
+  ///
+  /// It is stable only within this process. Hashes can be summed to compare findings regardless of order.
+  package var fingerprint: Int {
+    var hasher = Hasher()
+    hasher.combine(rule)
+    hasher.combine(severity)
+    hasher.combine(healed)
+    hasher.combine(key)
+    hasher.combine(opener?.ref)
+    hasher.combine(affected)
+    return hasher.finalize()
+  }
+
+  /// A Nacos version and the nodes that run it.
+  package struct Release: Sendable {
+    /// The version string as logged.
+    package var version: String
+    package var nodes: [NodeID]
+    /// Addresses of nodes of which no log was read.
+    package var others: [String]
+  }
+
+  /// How long a node must keep logging without a repeating fault for it to count as resolved, in ms.
+  private static let quietMs: Int64 = 60_000
+
+  /// Returns the finding marked as healed at its last line if the node has since restarted or kept logging without it.
+  package func healedIfQuiet(_ clusterState: ClusterState) -> Finding {
+    guard healed == false, logged == nil, let writer = from.isNone ? affected.first : from,
+      !writer.isNone, let last = evidence.map(\.at).max()
+    else { return self }
+    let state = clusterState.state(of: writer)
+    let isRestarted =
+      rule.card.consequence == .ofNodes && state.restarts.contains { $0.at > ended }
+    guard
+      isRestarted
+        || rule.card.isRepeated && (state.lastSeen ?? .distantPast) - last > Finding.quietMs
+    else { return self }
+    var finding = self
+    finding.healed = true
+    finding.ended = last
+    finding.severity = min(severity, .warning)
+    return finding
+  }
+
+  /// The service, instance or client that a finding concerns; unknown parts are `.none`.
+  package struct Subject: Sendable, Hashable {
+    package var service = ServiceID.none
+    package var instance = InstanceID.none
+    package var client = ClientID.none
+    package var persistent: Bool?
+  }
+}
+
+/// A candidate cause of what an operation did or did not do.
+package struct CandidateCause: Sendable, Hashable {
+  package enum Name: String, CaseIterable, Sendable {
+    case heartbeatAfterOffline = "heartbeat-after-offline"
+    case reregisteredAfterOffline = "reregistered-after-offline"
+    case offlineForgotten = "offline-forgotten"
+    case offlineRecordExpired = "offline-record-expired"
+    case offlineLostInBurst = "offline-lost-in-burst"
+    case undoneByPeer = "undone-by-peer"
+    case writeNotForwarded = "write-not-forwarded"
+    case sync
+    case staleRead = "stale-read"
+    case operationFailed = "operation-failed"
+    case operationMissedTarget = "operation-missed-target"
+    case deleteHadNoEffect = "delete-had-no-effect"
+    case ownerConflict = "owner-conflict"
+    case clockSkew = "clock-skew"
+  }
+
+  package var name: Name
+  package var verdict: Certainty
+  package var because: Because
+  /// The node that the explanation refers to, or `.none` for all.
+  package var node = NodeID.none
+  /// The number shown in the explanation: milliseconds, a count or an HTTP status.
+  package var number: Int64 = 0
+  package var evidence: [Citation] = []
+
+  package init(
+    _ name: Name, _ verdict: Certainty, _ because: Because, node: NodeID = .none,
+    number: Int64 = 0, evidence: [Citation] = []
+  ) {
+    self.name = name
+    self.verdict = verdict
+    self.because = because
+    self.node = node
+    self.number = number
+    self.evidence = evidence
+  }
+}
+
+/// How bad a finding is.
+package enum Severity: Int, Comparable, Sendable, CaseIterable {
+  case info, notice, warning, critical
+  package static func < (a: Severity, b: Severity) -> Bool { a.rawValue < b.rawValue }
+  package var name: String { "\(self)" }
+}

@@ -1,0 +1,172 @@
+import Analysis
+import Primitives
+
+/// Detects `connection-flapping`: a client repeatedly connects and loses its connection.
+///
+/// Each connection has a new id, so clients are identified by address. Only consecutive short connections count, which
+/// excludes several clients on one host. UDP subscribers appear as clients that publish nothing and come and go about
+/// once a minute (`IpPortBasedClient` of a `PushReceiver`); that is normal and reported once.
+struct ConnectionRules: Detector {
+  /// Longest lifetime of a connection that counts as flapping, in ms.
+  var short: Int64 = 60_000
+  /// Longest time until the next connection, in ms.
+  ///
+  /// A client retries at once, then with pauses of up to 5 s (`RpcClient`).
+  var next: Int64 = 15_000
+  /// Minimum number of consecutive short connections to report.
+  var minCount: Int64 = 5
+
+  /// Maximum number of tracked recent connections, reconnect chains or UDP pseudo-clients.
+  private static let maxCount = 4_096
+
+  private struct RecentConnection: Sendable {
+    var ip: NameID
+    var citation: Citation
+    var at: Instant { citation.at }
+  }
+  private struct ReconnectChain: Sendable {
+    var client: ClientID
+    var nodes: Set<NodeID>
+    /// The client's IP address as logged.
+    var text: String
+  }
+  private var young: [ClientID: RecentConnection] = [:]
+  /// Number of recent connections per IP address.
+  private var youngOf: [NameID: Int] = [:]
+  private var chains = EpisodeTracker<NameID, ReconnectChain>()
+  /// Number of disconnects of each client that never published a service.
+  private var bare: [ClientID: Int64] = [:]
+  /// Disconnect episodes of UDP pseudo-clients per node, with the number of clients.
+  private var pseudo = EpisodeTracker<NodeID, Int64>()
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    guard !event.client.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at) else {
+      return
+    }
+    switch event.kind {
+    case .clientConnect where clusterState.names.isConnection(event.client):
+      connected(event, clusterState)
+    case .clientDisconnect where clusterState.names.isConnection(event.client):
+      lost(event, clusterState)
+    case .clientDisconnect where !clusterState.names.isPersistent(event.client):
+      if !clusterState.hasPublished(event.client, on: event.node) { leftBare(event) }
+    default: break
+    }
+  }
+
+  private mutating func connected(_ event: Event, _ clusterState: ClusterState) {
+    guard young.count < ConnectionRules.maxCount,
+      clusterState.isNative(event.client, on: event.node)
+    else { return }
+    let ip = clusterState.names.ip(event.client)
+    // Two simultaneous connections are two clients on one host.
+    if youngOf[ip] != nil { chains.close(ip, minCount: minCount) }
+    let one = RecentConnection(ip: ip, citation: Citation(event))
+    if young.updateValue(one, forKey: event.client) == nil { youngOf[ip, default: 0] += 1 }
+  }
+
+  private mutating func lost(_ event: Event, _ clusterState: ClusterState) {
+    guard let one = young[event.client], one.citation.node == event.node else { return }
+    forget(event.client, one)
+    guard event.at - one.at <= short else { return }
+    if youngOf[one.ip] != nil {
+      chains.close(one.ip, minCount: minCount)
+      return
+    }
+    if let last = chains.open[one.ip]?.episode.last, one.at - last > next {
+      chains.close(one.ip, minCount: minCount)
+    }
+    if chains.append(Citation(event), to: one.ip) {
+      chains.open[one.ip]?.note.client = event.client
+      chains.open[one.ip]?.note.nodes.insert(event.node)
+      return
+    }
+    guard chains.open.count < ConnectionRules.maxCount else { return }
+    chains.begin(
+      one.ip, one.citation,
+      ReconnectChain(
+        client: event.client, nodes: [event.node], text: clusterState.names.text(one.ip)))
+    chains.open[one.ip]?.episode.last = event.at
+    chains.open[one.ip]?.episode.latest = Citation(event)
+  }
+
+  private mutating func forget(_ client: ClientID, _ one: RecentConnection) {
+    young[client] = nil
+    let remaining = youngOf[one.ip, default: 1] - 1
+    youngOf[one.ip] = remaining > 0 ? remaining : nil
+  }
+
+  /// Records the disconnect of a client that published nothing.
+  private mutating func leftBare(_ event: Event) {
+    guard bare.count < ConnectionRules.maxCount || bare[event.client] != nil else { return }
+    let times = bare[event.client, default: 0] + 1
+    bare[event.client] = times
+    guard times >= 2 else { return }
+    pseudo.extend(event.node, Citation(event), or: 0)
+    if times == 2 { pseudo.open[event.node]?.note += 1 }
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    for (client, one) in young where second - one.at > short { forget(client, one) }
+    chains.closeSilent(at: second, maxGapMs: short + next, minCount: minCount)
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    let flapping = chains.all(minCount: minCount).map { _, episode, chain in
+      var finding = Finding(
+        .connectionFlapping, .warning, .likely, episode, at: episode.last,
+        subject: Finding.Subject(client: chain.client), affected: chain.nodes.sorted(),
+        key: chain.text, detail: chain.text)
+      finding.healed = now - episode.last > short
+      return finding
+    }
+    let bare = pseudo.all(minCount: minCount).map { node, episode, clients in
+      var finding = Finding(
+        .connectionFlapping, .info, .likely, episode, at: episode.last, affected: [node],
+        measured: ["clients": clients], variant: .udp)
+      finding.healed = nil
+      return finding
+    }
+    return (flapping + bare).inOrder()
+  }
+}
+
+/// Detects `lost-in-restart`: a starting node loads a peer's stale copy of its own client and drops the services that
+/// the copy lacks.
+struct SnapshotRules: Detector {
+  private struct RegistrationKey: Hashable {
+    var node: NodeID
+    var client: ClientID
+    var service: ServiceID
+  }
+  /// Lost registrations, each with its client id and service name as text.
+  private var losses = EpisodeTracker<RegistrationKey, String>()
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    guard event.kind == .clientRemove, clusterState.isOverwritten(event) else { return }
+    losses.begin(
+      RegistrationKey(node: event.node, client: event.client, service: event.service),
+      Citation(event),
+      clusterState.names.text(event.client) + " " + clusterState.names.serviceName(event.service))
+  }
+
+  /// Ends a loss when the client registers again or disconnects, since it registers everything on a new connection.
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    for key in losses.open.keys
+    where clusterState.publishes(key.client, key.service, on: key.node)
+      || !clusterState.isNative(key.client, on: key.node)
+    {
+      losses.open[key]?.episode.healedAt = second
+      losses.close(key)
+    }
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    losses.all().map { key, episode, text in
+      Finding(
+        .lostInRestart, episode.healedAt == nil ? .critical : .warning, .likely, episode, at: now,
+        subject: Finding.Subject(service: key.service, client: key.client), affected: [key.node],
+        key: text)
+    }.sorted { ($0.began, $0.key) < ($1.began, $1.key) }
+  }
+}

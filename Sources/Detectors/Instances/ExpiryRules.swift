@@ -1,0 +1,240 @@
+import Analysis
+import Primitives
+
+/// Detects `instance-expired`, `expired-while-beating` and `mass-expiry`: instances removed for missing heartbeats
+/// (docs/nacos.md, Heartbeats).
+struct ExpiryRules: Detector {
+  /// Maximum age of a heartbeat on any node for a client to count as alive, in ms.
+  ///
+  /// Clients beat every 5 s and are unhealthy after three lost beats.
+  var alive: Int64 = 15_000
+
+  /// Minimum number of live instances that one node must remove in a row to report a mass expiry.
+  var minMassExpiryCount: Int64 = 5
+  /// Longest gap between removals of one mass expiry, in ms.
+  ///
+  /// The check runs every 5 s, and instances taken over by a new owner all reach 30 s without a heartbeat together
+  /// (`ClientBeatCheckTask`, `ClientBeatCheckTaskV2`).
+  var maxGapMs: Int64 = 30_000
+
+  /// Removals of one host's instances within this time form one finding, in ms.
+  ///
+  /// Each instance is checked every 5 s by its owner.
+  var oneHost: Int64 = 6_000
+
+  private var done: [Finding] = []
+  /// Index in `done` of the finding for each instance and node.
+  private var findingIndices: [InstanceOnNode: Int] = [:]
+  /// Recent expiries, held back because others from the same host may follow or the removal may fail.
+  private var waiting: [PendingExpiry] = []
+  private struct PendingExpiry: Sendable {
+    var finding: Finding
+    var host: NameID
+    /// The host's IP address as text.
+    var address: String
+  }
+  private var sweeps = EpisodeTracker<NodeID, MassExpiry>()
+  /// A series of live instances that one node removed in quick succession.
+  private struct MassExpiry: Sendable {
+    /// The preceding member list change, if any, and the first few removals.
+    var evidence: [Citation]
+    var hasMoved: Bool
+  }
+  /// Lines about the same instance and node within this time are one removal, in ms.
+  ///
+  /// 1.x logs it up to three times per check.
+  var oneRemoval: Int64 = 10_000
+
+  /// Longest gap between a heartbeat and its forwarded copy, in ms.
+  ///
+  /// Allows for whole-second timestamps and clock uncertainty.
+  private static let oneBeat: Int64 = 1_500
+
+  /// Number of stored deregistrations at which those older than any retained heartbeat are dropped.
+  ///
+  /// It is then set to twice the remaining count, so that pruning stays rare.
+  private var pruneThreshold = 1_024
+
+  /// The time at which a removal was last reported, by instance and node.
+  private var lastReported: [InstanceOnNode: Instant] = [:]
+  /// The last deregistration request of each instance, successful or not.
+  ///
+  /// Earlier heartbeats do not count as signs of life.
+  private var deregistrations: [InstanceID: Citation] = [:]
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    guard !event.instance.isNone else { return }
+    switch event.kind {
+    case .deregister: recordDeregistration(event)
+    case .autoDelete: removed(event, clusterState)
+    case .autoDeleteFailed: withdrawExpiry(event)
+    default: break
+    }
+  }
+
+  /// Withdraws the expiry that was just recorded, because the removal failed.
+  private mutating func withdrawExpiry(_ event: Event) {
+    func isOfIt(_ finding: Finding) -> Bool {
+      finding.subject.instance == event.instance && finding.affected == [event.node]
+        && event.at - finding.ended <= 2_000
+    }
+    waiting.removeAll { isOfIt($0.finding) }
+    if let last = done.last, last.rule == .expiredWhileBeating, isOfIt(last) { done.removeLast() }
+  }
+
+  /// Records a deregistration request.
+  ///
+  /// A client then stops its heartbeats even if the request is refused, so later ones mean that it is alive.
+  private mutating func recordDeregistration(_ event: Event) {
+    // 1.x removes an expired instance by a DELETE to itself (`ClientBeatCheckTask`).
+    if event.flags.contains(.loopback), event.flags.contains(.forwarded) { return }
+    deregistrations[event.instance] = Citation(event)
+    guard deregistrations.count > pruneThreshold else { return }
+    deregistrations = deregistrations.filter {
+      event.at - $0.value.at < ClusterState.beatMemory + oneRemoval
+    }
+    pruneThreshold = max(1_024, 2 * deregistrations.count)
+  }
+
+  private mutating func removed(_ event: Event, _ clusterState: ClusterState) {
+    var last: Citation?
+    var sent: Citation?
+    var failing = 0
+    // A request's timestamp is the second in which it ended.
+    let goodbye = deregistrations[event.instance]
+    let left = goodbye.map { $0.at + 1_000 } ?? .distantPast
+    var isAlive = false
+    clusterState.eachBeat(
+      of: event.instance, from: event.at - ClusterState.beatMemory, to: event.at
+    ) {
+      node, beat, at in
+      last.keepLater(beat, of: node, at: at)
+      if !beat.flags.contains(.forwarded) { sent.keepLater(beat, of: node, at: at) }
+      if beat.status >= 500, at > event.at - 30_000 { failing += 1 }
+      if event.at - at < alive, at - Int64(beat.durationMs) >= left { isAlive = true }
+    }
+    // Prefer the original heartbeat to its forwarded copy on another node.
+    if let held = last, let own = sent, held.at - own.at <= ExpiryRules.oneBeat { last = own }
+    let key = InstanceOnNode(instance: event.instance, node: event.node)
+    if let last = lastReported[key], event.at - last < oneRemoval { return }
+    lastReported[key] = event.at
+    let silence = last == nil ? clusterState.silence(event) : nil
+    // A single server that wakes from sleep removes every instance whose last heartbeat came before it.
+    if let silence, silence >= IdlePeriods.minDurationMs,
+      clusterState.standalone(event.node) != nil,
+      clusterState.idlePeriods.awake(from: event.at - silence, to: event.at) < alive
+    {
+      return
+    }
+    var finding = Finding(
+      rule: isAlive ? .expiredWhileBeating : .instanceExpired,
+      severity: isAlive ? .critical : .notice, verdict: isAlive ? .likely : .proved,
+      began: min(last?.at ?? event.at - (silence ?? 30_000), event.at), ended: event.at,
+      // Only ephemeral instances expire.
+      subject: Finding.Subject(service: event.service, instance: event.instance, persistent: false),
+      from: last?.node ?? .none, affected: [event.node], evidence: [Citation(event)],
+      opener: Citation(event),
+      key: clusterState.names.text(clusterState.names.address(event.instance)))
+    finding.measured["lastBeatBeforeMs"] = last.map { event.at - $0.at } ?? silence
+    if failing > 0 { finding.measured["failedBeats"] = Int64(failing) }
+    if let last { finding.evidence.append(last) }
+    if isAlive {
+      finding.variant = failing > 0 ? .refused : .main
+    } else {
+      finding.variant = last != nil ? .main : silence != nil ? .told : .unheard
+    }
+    // A client that tried to deregister and then stopped beating has left, even if the request failed.
+    if !isAlive, let goodbye, let last, goodbye.at + 1_000 >= last.at,
+      event.at - goodbye.at < ClusterState.beatMemory
+    {
+      finding.variant = .goodbye
+      finding.evidence.append(goodbye)
+    }
+    guard isAlive else {
+      let host = clusterState.names.ip(event.instance)
+      waiting.append(
+        PendingExpiry(finding: finding, host: host, address: clusterState.names.text(host)))
+      return
+    }
+    done.append(finding)
+    sweep(event, clusterState)
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    while let first = waiting.first, second - first.finding.ended > oneHost { settle(first) }
+  }
+
+  mutating func finish(_ clusterState: ClusterState) {
+    while let first = waiting.first { settle(first) }
+  }
+
+  /// Reports the pending expiries of one host, as a single finding if several instances expired.
+  private mutating func settle(_ first: PendingExpiry) {
+    let all = waiting.filter { $0.host == first.host }.map(\.finding)
+    waiting.removeAll { $0.host == first.host }
+    let instances = Set(all.map(\.subject.instance))
+    guard instances.count > 1 else {
+      for finding in all { merge(finding) }
+      return
+    }
+    var finding = first.finding
+    finding.subject = Finding.Subject()
+    finding.began = all.map(\.began).min() ?? finding.began
+    finding.ended = all.map(\.ended).max() ?? finding.ended
+    finding.affected = Set(all.flatMap(\.affected)).sorted()
+    finding.measured = ["count": Int64(instances.count)]
+    finding.evidence = all.prefix(8).compactMap(\.opener)
+    finding.key = first.address
+    finding.detail = first.address
+    finding.variant = .host
+    done.append(finding)
+  }
+
+  /// Merges a removal into the finding for the same instance, so that a process killed several times a day is reported
+  /// once.
+  private mutating func merge(_ finding: Finding) {
+    let key = InstanceOnNode(instance: finding.subject.instance, node: finding.affected[0])
+    guard let index = findingIndices[key] else {
+      findingIndices[key] = done.count
+      done.append(finding)
+      return
+    }
+    done[index].ended = finding.ended
+    // Cite the first and the last removal.
+    if done[index].measured["count"] != nil { done[index].evidence.removeLast() }
+    done[index].measured["count", default: 1] += 1
+    done[index].evidence += finding.evidence.prefix(1)
+    // An instance that registered again has a newer heartbeat.
+    let isSameBeat = abs(finding.began - done[index].began) <= ExpiryRules.oneBeat
+    done[index].variant = isSameBeat ? .stays : .again
+  }
+
+  /// Counts the removal of a live instance towards a mass expiry.
+  private mutating func sweep(_ event: Event, _ clusterState: ClusterState) {
+    let citation = Citation(event)
+    if sweeps.append(citation, to: event.node, maxGapMs: maxGapMs, minCount: minMassExpiryCount) {
+      if sweeps.open[event.node]?.note.evidence.count ?? 8 < 8 {
+        sweeps.open[event.node]?.note.evidence.append(citation)
+      }
+      return
+    }
+    // A new owner removes an instance after 30 s without a heartbeat, at most two check rounds later.
+    let moves = clusterState.membership.changed(from: event.at - 90_000, to: event.at)
+      .filter { $0.node == event.node }
+    sweeps.begin(
+      event.node, citation,
+      MassExpiry(evidence: moves.suffix(1).map(\.citation) + [citation], hasMoved: !moves.isEmpty))
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    done
+      + sweeps.all(minCount: minMassExpiryCount).map { node, episode, sweep in
+        var finding = Finding(
+          .massExpiry, .critical, sweep.hasMoved ? .likely : .possible, episode, at: episode.last,
+          affected: [node], variant: sweep.hasMoved ? .main : .unmoved)
+        finding.healed = nil
+        finding.evidence = sweep.evidence
+        return finding
+      }.sorted { ($0.began, $0.affected[0]) < ($1.began, $1.affected[0]) }
+  }
+}

@@ -1,0 +1,262 @@
+import Analysis
+import Primitives
+
+/// Detects `ghost-instance`: an ephemeral instance has stopped sending heartbeats, but no node removes it.
+///
+/// Either it has no check task, or the check runs every 5 s and the removal fails. Instances of gRPC clients never
+/// qualify: they send no heartbeats and leave with their connection. Missing lines count only if the access log and
+/// naming-server.log of every member cover the period, since a heartbeat may go to any member.
+struct GhostRules: Detector {
+  /// Time without a heartbeat before an instance is reported, in ms.
+  ///
+  /// This is three times the normal expiry: unhealthy after 15 s, removed after 30 s (`ClientBeatCheckTask`, every 5 s;
+  /// `preserved.*` can raise both).
+  var silent: Int64 = 95_000
+  /// Minimum number of repeated removals of one instance by one node to report.
+  var removals: Int64 = 5
+  /// Removal lines closer together than this count once, in ms.
+  ///
+  /// 1.x logs up to three per check.
+  var oneRound: Int64 = 4_000
+  /// Longest gap between removals of one loop, in ms.
+  ///
+  /// The check runs every 5 s.
+  var maxGapMs: Int64 = 15_000
+
+  /// Interval between checks of a watched instance, in ms.
+  ///
+  /// It is below `ClusterState.beatMemory`, so no heartbeat is missed.
+  private static let checkIntervalMs: Int64 = 50_000
+  /// Silence after which an instance that cannot be evaluated is no longer watched, in ms.
+  private static let patience: Int64 = 600_000
+  /// Maximum number of watched instances.
+  ///
+  /// Each check costs a look-up in every access log.
+  private static let maxCount = 1_024
+
+  private struct WatchedInstance: Sendable {
+    var instance: InstanceID
+    var service: ServiceID
+    var due: Instant
+    /// The line that shows the instance's registration.
+    var registration: Citation
+    /// The last heartbeat seen.
+    var beat: Citation?
+    /// The time at which a node last marked the instance unhealthy or removed it.
+    var noticed: Instant?
+    var ghost: GhostInstance?
+  }
+  private struct GhostInstance: Sendable {
+    /// The nodes that hold the instance, and a list that one of them pushed.
+    var nodes: [NodeID]
+    var list: Citation?
+    var text: String
+  }
+  /// Repeated removals of one instance by one node in consecutive checks.
+  private struct RemovalLoop: Sendable {
+    var service: ServiceID
+    var text: String
+    /// Why the removal fails; `loop` if no line says so.
+    var variant = RuleVariant.loop
+  }
+  private var watches: [WatchedInstance] = []
+  private var watchIndex: [InstanceID: Int] = [:]
+  private var nextPoll = Instant.distantPast
+  /// True if an operator disabled health checks, so that nothing expires (`switch-changed`).
+  private var checksAreOff = false
+  private var done: [Finding] = []
+  private var loops = EpisodeTracker<InstanceOnNode, RemovalLoop>()
+  /// Number of tracked removal loops at which ended ones with too few removals are dropped.
+  ///
+  /// It is then set to twice the remaining count, so that pruning stays rare.
+  private var pruneThreshold = 4_096
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    switch event.kind {
+    case .clientChange:
+      guard hasCapacity, !event.client.isNone,
+        !clusterState.names.isConnection(event.client),
+        !clusterState.names.isPersistent(event.client),
+        let instance = clusterState.names.knownInstance(
+          event.service, clusterState.names.address(event.client))
+      else { return }
+      watch(instance, event)
+    case .datumAdded: watch(event.instance, event)
+    case .datumRemoved, .unhealthy, .datumUnhealthy, .deregister:
+      // A failed request removed nothing.
+      guard event.kind != .deregister || event.status == 200 else { return }
+      notice(event)
+    case .autoDelete:
+      notice(event)
+      removed(event, clusterState)
+    case .autoDeleteFailed:
+      guard event.isOwnClientDead || event.isOwnRequestRefused else { return }
+      loops.open[InstanceOnNode(instance: event.instance, node: event.node)]?.note.variant =
+        event.isOwnClientDead ? .deadClient : .refused
+    case .switchChanged:
+      guard event.status == 200,
+        clusterState.names.text(event.other) == RuleVariant.check.rawValue
+      else { return }
+      checksAreOff = clusterState.names.text(event.peer) != "true"
+    default: break
+    }
+  }
+
+  /// Whether another instance can be watched.
+  var hasCapacity: Bool { watches.count < GhostRules.maxCount }
+
+  /// Records that a node marked the instance unhealthy or removed it.
+  private mutating func notice(_ event: Event) {
+    guard let at = watchIndex[event.instance] else { return }
+    watches[at].noticed = max(watches[at].noticed ?? event.at, event.at)
+  }
+
+  private mutating func watch(_ instance: InstanceID, _ event: Event) {
+    guard !instance.isNone, hasCapacity, watchIndex[instance] == nil else { return }
+    watchIndex[instance] = watches.count
+    watches.append(
+      WatchedInstance(
+        instance: instance, service: event.service, due: event.at + GhostRules.checkIntervalMs,
+        registration: Citation(event)))
+  }
+
+  /// Counts an expiry of an instance towards a removal loop.
+  private mutating func removed(_ event: Event, _ clusterState: ClusterState) {
+    guard !event.instance.isNone else { return }
+    let key = InstanceOnNode(instance: event.instance, node: event.node)
+    if let last = loops.open[key]?.episode.last, event.at - last < oneRound { return }
+    if loops.append(Citation(event), to: key, maxGapMs: maxGapMs, minCount: removals) { return }
+    if loops.open.count >= pruneThreshold {
+      loops.open = loops.open.filter {
+        event.at - $0.value.episode.last <= maxGapMs || $0.value.episode.count >= removals
+      }
+      pruneThreshold = max(4_096, 2 * loops.open.count)
+    }
+    let text = clusterState.names.text(clusterState.names.address(event.instance))
+    loops.begin(key, Citation(event), RemovalLoop(service: event.service, text: text))
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    guard !watches.isEmpty, second >= nextPoll else { return }
+    nextPoll = second + 5_000
+    var at = 0
+    while at < watches.count {
+      if watches[at].due > second || checkInstance(at, second, clusterState) {
+        at += 1
+      } else {
+        forget(at)
+      }
+    }
+  }
+
+  /// Stops watching an instance, moving the last entry into its slot.
+  private mutating func forget(_ at: Int) {
+    watchIndex[watches[at].instance] = nil
+    watches.swapAt(at, watches.count - 1)
+    watches.removeLast()
+    if at < watches.count { watchIndex[watches[at].instance] = at }
+  }
+
+  /// Checks one watched instance; returns false if it no longer needs watching.
+  private mutating func checkInstance(_ at: Int, _ second: Instant, _ clusterState: ClusterState)
+    -> Bool
+  {
+    watches[at].due = second + GhostRules.checkIntervalMs
+    let instance = watches[at].instance
+    var last = watches[at].beat
+    clusterState.eachBeat(of: instance, from: second - ClusterState.beatMemory, to: second) {
+      node, beat, moment in
+      last.keepLater(beat, of: node, at: moment)
+    }
+    let isNew = last != watches[at].beat
+    watches[at].beat = last
+    // Look up the holders last, because that replays the whole service.
+    guard watches[at].ghost == nil else {
+      guard isNew || holders(instance, clusterState).isEmpty else { return true }
+      done.append(finding(watches[at], until: second, healed: true))
+      return false
+    }
+    guard let last else { return second - watches[at].registration.at < silent }
+    guard !isNew, second - last.at >= silent else { return true }
+    // If a server noticed the silence, a check task exists; its outcome is handled separately.
+    let isNoticed = watches[at].noticed.map { $0 >= last.at - 1_000 } ?? false
+    guard !isNoticed, isCovered(from: last.at, to: second, clusterState) else {
+      return second - last.at < GhostRules.patience
+    }
+    let nodes = holders(instance, clusterState)
+    guard !nodes.isEmpty else { return false }
+    let service = clusterState.names.service(instance)
+    let list = nodes.lazy.compactMap { clusterState.lastList(of: service, on: $0) }.first
+    watches[at].ghost = GhostInstance(
+      nodes: nodes, list: list, text: clusterState.names.text(clusterState.names.address(instance)))
+    return true
+  }
+
+  /// The nodes that still hold the instance, according to their logs.
+  private func holders(_ instance: InstanceID, _ clusterState: ClusterState) -> [NodeID] {
+    let address = clusterState.names.address(instance)
+    let replays = clusterState.replays(clusterState.names.service(instance))
+    // The provider switched to gRPC.
+    for client in replays.flatMap(\.state.clients.keys)
+    where clusterState.names.isConnection(client) {
+      if clusterState.names.ip(client) == clusterState.names.ip(address) { return [] }
+    }
+    return replays.filter { replay in
+      replay.state.instances[instance] != nil
+        || replay.state.clients.keys.contains {
+          !clusterState.names.isConnection($0) && clusterState.names.address($0) == address
+        }
+    }.map(\.node)
+  }
+
+  /// True if the logs of all members cover the period, with no stop, start or membership change.
+  ///
+  /// Any heartbeat or removal would then have been seen.
+  private func isCovered(from: Instant, to: Instant, _ clusterState: ClusterState) -> Bool {
+    guard !checksAreOff, clusterState.nodeCount >= max(1, clusterState.membership.maxMemberCount),
+      !clusterState.membership.hasChanged(from: from - 60_000, to: to)
+    else { return false }
+    return clusterState.servers.allSatisfy { node in
+      let state = clusterState.state(of: node)
+      return state.covers(.access, from: from, to: to - 25_000)
+        && state.begin(of: .namingServer) <= from
+        // The log must continue past the time at which the removal was due.
+        && state.end(of: .namingServer) >= from + 45_000
+        && state.runsContinuously(from: from - 60_000, to: to)
+    }
+  }
+
+  private func finding(_ watch: WatchedInstance, until: Instant, healed: Bool) -> Finding {
+    let began = watch.beat?.at ?? watch.registration.at
+    return Finding(
+      rule: .ghostInstance, severity: .warning, verdict: .likely, began: began, ended: until,
+      healed: healed,
+      subject: Finding.Subject(service: watch.service, instance: watch.instance, persistent: false),
+      from: watch.beat?.node ?? .none, affected: watch.ghost?.nodes ?? [],
+      measured: ["silentMs": until - began],
+      evidence: [watch.registration] + [watch.beat, watch.ghost?.list].compactMap { $0 },
+      opener: watch.beat ?? watch.registration, key: watch.ghost?.text ?? "")
+  }
+
+  private func finding(
+    _ key: InstanceOnNode, _ episode: LogEpisode, _ loop: RemovalLoop, now: Instant
+  )
+    -> Finding
+  {
+    // The loop is over after two check rounds without a removal.
+    let healed = now - episode.last > maxGapMs
+    var finding = Finding(
+      .ghostInstance, .warning, .proved, episode, at: healed ? episode.last : now,
+      subject: Finding.Subject(service: loop.service, instance: key.instance, persistent: false),
+      affected: [key.node], key: loop.text, variant: loop.variant)
+    finding.healed = healed
+    return finding
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    let open = watches.filter { $0.ghost != nil }
+      .map { finding($0, until: max(now, $0.beat?.at ?? now), healed: false) }
+    let looping = loops.all(minCount: removals).map { finding($0, $1, $2, now: now) }
+    return (done + open + looping).inOrder()
+  }
+}

@@ -1,0 +1,134 @@
+import Analysis
+import Primitives
+
+/// Detects `health-check-failing`: a persistent instance fails its health checks and is not removed (docs/nacos.md,
+/// Heartbeats).
+///
+/// Nodes log only changes of the result, so an instance fails until a line shows its recovery or removal. An ephemeral
+/// instance is unhealthy only for the 15 s before its removal, and is reported if the logs end in that time.
+struct HealthCheckRules: Detector {
+  /// An instance that fails for less than this may only be restarting, in ms.
+  var minDurationMs: Int64 = 60_000
+
+  /// Maximum number of tracked addresses.
+  private static let maxCount = 4_096
+  /// Longest delay until a node stores a check result as a client change (2.0 and later), in ms.
+  private static let storing: Int64 = 5_000
+  /// Longest time until an unhealthy ephemeral instance is removed, in ms.
+  private static let removing: Int64 = 20_000
+
+  private struct FailingInstance: Sendable {
+    var subject: Finding.Subject
+    var episode: LogEpisode
+    var address: String
+    /// False after the instance is added again, until the list gives its health.
+    var isUnhealthy = true
+    /// How long the instance has failed while its node ran, in ms; nil if nothing was logged about it after a restart.
+    var lasted: Int64? = 0
+  }
+  /// Failing instances by address and service name, because check lines have no namespace.
+  private var failing: [AddressID: [String: FailingInstance]] = [:]
+  /// Instances on a standalone node that recently missed their heartbeats.
+  ///
+  /// Clusters are excluded because their nodes may disagree.
+  private var silent: [AddressID: Finding] = [:]
+  /// Findings for unhealthy instances that still await removal when the logs end.
+  private var lastSilent: [Finding] = []
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    if event.kind == .unhealthy || !silent.isEmpty { followHeartbeats(event, clusterState) }
+    guard event.isFailedCheck || !failing.isEmpty, !event.service.isNone else { return }
+    let names = clusterState.names
+    let isPersistentClient = !event.client.isNone && names.isPersistent(event.client)
+    guard isPersistentClient || !event.instance.isNone else { return }
+    let address = isPersistentClient ? names.address(event.client) : names.address(event.instance)
+    guard failing[address] != nil || event.isFailedCheck && failing.count < Self.maxCount else {
+      return
+    }
+    let service = names.serviceName(event.service)
+    var one = failing[address]?[service]
+    let isStored = event.flags.contains(.persistent)
+    switch event.kind {
+    case .unhealthy where event.isFailedCheck && one == nil:
+      one = FailingInstance(
+        subject: Finding.Subject(
+          service: event.service, instance: event.instance, persistent: true),
+        episode: LogEpisode(Citation(event)), address: names.text(address))
+    case .unhealthy where event.isFailedCheck, .datumUnhealthy where isStored:
+      one?.episode.append(Citation(event))
+      one?.isUnhealthy = true
+    case .datumAdded where isStored: one?.isUnhealthy = false
+    case .healthy, .unlisted: one = nil
+    case .datumHealthy where isStored, .datumRemoved where isStored,
+      .clientRemove where isPersistentClient:
+      one = nil
+    case .clientChange where isPersistentClient:
+      if event.at - (one?.episode.last ?? event.at) > Self.storing { one = nil }
+    default: break
+    }
+    failing[address, default: [:]][service] = one
+    if failing[address]?.isEmpty == true { failing[address] = nil }
+  }
+
+  private mutating func followHeartbeats(_ event: Event, _ clusterState: ClusterState) {
+    guard !event.instance.isNone else { return }
+    let address = clusterState.names.address(event.instance)
+    switch event.kind {
+    case .unhealthy where !event.isFailedCheck && silent.count < Self.maxCount:
+      guard clusterState.standalone(event.node) != nil else { return }
+      silent[address] = Finding(
+        .healthCheckFailing, .warning, .proved, LogEpisode(Citation(event)), at: event.at,
+        subject: Finding.Subject(
+          service: event.service, instance: event.instance, persistent: false),
+        affected: [event.node], key: clusterState.names.text(address), variant: .silent)
+    case .healthy, .autoDelete, .unlisted, .datumRemoved: silent[address] = nil
+    default: break
+    }
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    guard second.milliseconds % 10_000 == 0 else { return }
+    measure(until: second, clusterState)
+    if !silent.isEmpty {
+      silent = silent.filter { second - $0.value.began <= NodeState.longestStart }
+    }
+  }
+
+  mutating func finish(_ clusterState: ClusterState) {
+    measure(until: clusterState.closing, clusterState)
+    lastSilent = silent.values.filter {
+      (0...Self.removing).contains(clusterState.closing - $0.began)
+    }
+  }
+
+  private mutating func measure(until end: Instant, _ clusterState: ClusterState) {
+    for (address, services) in failing {
+      for (service, one) in services {
+        let born = clusterState.state(of: one.episode.latest.node).processStart
+        failing[address]?[service]?.lasted =
+          one.episode.last + NodeState.longestStart < born
+          ? nil : max(0, clusterState.idlePeriods.awake(from: one.episode.began, to: end))
+      }
+    }
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    let probed = failing.values.flatMap(\.values).compactMap { one -> Finding? in
+      guard one.isUnhealthy, let lasted = one.lasted else { return nil }
+      return Finding(
+        .healthCheckFailing, lasted >= minDurationMs ? .warning : .notice, .proved, one.episode,
+        at: now,
+        subject: one.subject, affected: [one.episode.latest.node], key: one.address)
+    }
+    return (probed + lastSilent).sorted {
+      ($0.began, $0.key, $0.subject.service.rawValue) < (
+        $1.began, $1.key, $1.subject.service.rawValue
+      )
+    }
+  }
+}
+
+extension Event {
+  /// True if the event reports a failed active health check.
+  fileprivate var isFailedCheck: Bool { kind == .unhealthy && b == 1 }
+}

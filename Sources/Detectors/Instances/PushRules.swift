@@ -1,0 +1,323 @@
+import Analysis
+import Primitives
+
+/// Detects `push-failed` and `push-slow`: subscribers were notified of a change late or not at all.
+///
+/// 2.x logs `[PUSH-FAIL]` and retries after 1 s while the connection is open (`PushExecuteTask`,
+/// `PushConfig.pushTaskRetryDelay`). A dead subscriber is dropped with its connection, so only several consecutive
+/// failures are significant.
+struct PushRules: Detector {
+  /// Minimum number of consecutive failed pushes to one subscriber to report.
+  ///
+  /// A dying subscriber causes one or two before its connection closes.
+  var minCount: Int64 = 3
+  /// Failures of one target further apart than this are two episodes, in ms.
+  var maxGapMs: Int64 = 60_000
+  /// Longest gap between UDP failures of one episode, in ms.
+  ///
+  /// Only the next change triggers another push, and an answer ends the episode.
+  var maxUDPGapMs: Int64 = 21_600_000
+  /// Minimum duration of UDP failures to rule out a dead subscriber, in ms.
+  ///
+  /// 1.x drops a subscriber 10 s after its last poll.
+  var minUDPDurationMs: Int64 = 60_000
+  /// Delay from which a push counts as slow, in ms.
+  ///
+  /// The protocol takes 0.5 s (`pushTaskDelay`), a healthy cluster under load 4.6 s (measured), and an unanswered push
+  /// times out after 5 s (`pushTaskTimeout`).
+  var slow: Int64 = 10_000
+  /// Minimum number of slow pushes for a warning rather than a notice.
+  var many: Int64 = 3
+
+  /// Maximum number of subscribers with open failures to track.
+  static let maxCount = 4_096
+  /// Time without a retry after which the subscriber is assumed gone, in ms.
+  ///
+  /// Nacos retries as long as it exists.
+  private static let givenUp: Int64 = 300_000
+
+  struct PushTarget: Hashable {
+    var node: NodeID
+    var name: NameID
+  }
+  private struct FailedPushes: Sendable {
+    /// Up to eight of the services whose pushes failed.
+    ///
+    /// A failure usually affects all of a subscriber's services.
+    var services: Set<ServiceID>
+    var text: String
+    /// True if other lists reached the subscriber well after the last failure.
+    var isReached = false
+  }
+  private struct SlowPushes: Sendable {
+    var longest: Int64
+    var service: ServiceID
+    /// Time of the earliest change that was pushed late.
+    var began: Instant
+  }
+  private var failures = EpisodeTracker<PushTarget, FailedPushes>()
+  /// The last failure of each subscriber with enough failures to report, until a much later push succeeds.
+  private var unreached: [PushTarget: Instant] = [:]
+  private var overUDP = UDPPushTracker()
+  private var delays = EpisodeTracker<NodeID, SlowPushes>()
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    switch event.kind {
+    case .pushFailed: failed(event, clusterState)
+    case .pushAnswered: overUDP.answered(event, clusterState)
+    case .push:
+      if event.pushDelay >= slow, !event.flags.contains(.forSubscriber) { late(event) }
+      if !failures.open.isEmpty || !unreached.isEmpty { succeeded(event) }
+      overUDP.succeeded(event, clusterState)
+    default: break
+    }
+  }
+
+  private mutating func failed(_ event: Event, _ clusterState: ClusterState) {
+    guard !event.name.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at) else {
+      return
+    }
+    guard !event.service.isNone else {
+      return overUDP.failed(event, maxGapMs: maxUDPGapMs, lasting: minUDPDurationMs, clusterState)
+    }
+    let target = PushTarget(node: event.node, name: event.name)
+    if failures.append(Citation(event), to: target, maxGapMs: maxGapMs, minCount: minCount) {
+      if failures.open[target]?.note.services.count ?? 8 < 8 {
+        failures.open[target]?.note.services.insert(event.service)
+      }
+      let isKept = unreached[target] != nil || unreached.count < PushRules.maxCount
+      if isKept, failures.open[target]?.episode.count ?? 0 >= minCount {
+        unreached[target] = event.at
+      }
+      return
+    }
+    guard failures.open.count < PushRules.maxCount else { return }
+    failures.begin(
+      target, Citation(event),
+      FailedPushes(services: [event.service], text: clusterState.names.text(event.name)))
+  }
+
+  /// Records a successful push, which ends the subscriber's failures at once if it is for an affected service.
+  private mutating func succeeded(_ event: Event) {
+    let target = PushTarget(node: event.node, name: event.name)
+    if let last = unreached[target], event.at - last > maxGapMs {
+      unreached[target] = nil
+      failures.changeNotes(of: target) { $0.isReached = true }
+    }
+    guard !event.flags.contains(.late), let failing = failures.open[target],
+      failing.note.services.contains(event.service), event.at > failing.episode.last
+    else { return }
+    failures.heal(target, by: Citation(event), minCount: minCount)
+  }
+
+  private mutating func late(_ event: Event) {
+    let began = event.at - event.pushDelay
+    let first = SlowPushes(longest: event.pushDelay, service: event.service, began: began)
+    delays.extend(event.node, Citation(event), maxGapMs: maxGapMs, or: first)
+    guard var slow = delays.open[event.node]?.note else { return }
+    slow.longest = max(slow.longest, event.pushDelay)
+    slow.began = min(slow.began, began)
+    if slow.service != event.service { slow.service = .none }
+    delays.open[event.node]?.note = slow
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    failures.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount)
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    let udp = overUDP.findings(at: now, minCount: minCount)
+    // 2.x logs a push over UDP that fails in both ways.
+    let others = failures.all(minCount: minCount).filter { target, episode, failing in
+      !udp.contains {
+        $0.affected == [target.node] && $0.key == failing.text && $0.began <= episode.last
+          && episode.began <= $0.ended
+      }
+    }
+    return (udp + others.map { failure($0, $1, $2, at: now) } + delays.all().map(delay))
+      .sorted {
+        ($0.began, $0.rule.rawValue, $0.affected[0], $0.key)
+          < ($1.began, $1.rule.rawValue, $1.affected[0], $1.key)
+      }
+  }
+
+  private func failure(
+    _ target: PushTarget, _ episode: LogEpisode, _ failing: FailedPushes, at now: Instant
+  )
+    -> Finding
+  {
+    var finding = Finding(
+      .pushFailed, .warning, .proved, episode, at: episode.last, affected: [target.node],
+      measured: ["services": Int64(failing.services.count)], key: failing.text,
+      detail: failing.text, variant: failing.text.hasPrefix("127.") ? .loopback : .main)
+    if failing.services.count == 1, let only = failing.services.first {
+      finding.subject.service = only
+    }
+    // The subscriber gets other lists, and the failed push is no longer retried.
+    if failing.isReached { finding.healed = true }
+    // Without a successful push the outcome is unknown: the connection is gone or nothing more was pushed.
+    if finding.healed == false, now - episode.last > PushRules.givenUp { finding.healed = nil }
+    return finding
+  }
+
+  private func delay(_ node: NodeID, _ episode: LogEpisode, _ slow: SlowPushes) -> Finding {
+    var finding = Finding(
+      .pushSlow, episode.count < many ? .notice : .warning, .proved, episode, at: episode.last,
+      subject: Finding.Subject(service: slow.service), affected: [node],
+      measured: ["longestMs": slow.longest])
+    finding.began = slow.began
+    finding.healed = true
+    return finding
+  }
+}
+
+/// Detects `empty-list-pushed`: subscribers received an empty list although providers are alive.
+///
+/// A node that just started, lost its copies or was partitioned rebuilds a list before it has its peers' data. An empty
+/// service is normal if all nodes agree, so the check waits until they have had time to.
+struct EmptyListRules: Detector {
+  /// How long other nodes' lists must be unchanged before and after the empty list to rule out a change in transit, in
+  /// ms.
+  ///
+  /// A failed sync is retried every 3 s and a list is rebuilt 0.5 s later, plus delays on a busy host.
+  var settled: Int64 = 15_000
+  /// Empty lists of one node further apart than this are two episodes, in ms.
+  var maxGapMs: Int64 = 30_000
+
+  /// Maximum number of services checked for recovery per node and second.
+  private static let asked = 64
+
+  /// Maximum number of empty lists that await evaluation; further ones are dropped.
+  private static let maxCount = 4_096
+
+  private struct EmptyPush: Sendable {
+    /// The time at which the list was rebuilt.
+    var at: Instant
+    var service: ServiceID
+    var citation: Citation
+    var node: NodeID { citation.node }
+  }
+  private struct ServiceOnNode: Hashable {
+    var service: ServiceID
+    var node: NodeID
+  }
+  private struct EmptyListDetails: Sendable {
+    var holder: NodeID
+    var services: Set<ServiceID>
+    /// The services for which the node has not listed an instance yet; may contain duplicates.
+    var unhealed: [ServiceID]
+    var publishers: Int64
+    var shown: Citation?
+  }
+  private var waiting: [EmptyPush] = []
+  private var isWaiting: Set<ServiceOnNode> = []
+  private var cases = EpisodeTracker<NodeID, EmptyListDetails>()
+
+  /// True if a pushed list has no instances at all, not even offline ones.
+  static func isEmpty(_ push: Event) -> Bool { push.listSize == 0 && push.publishedSize <= 0 }
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    // Persistent instances have a separate list with the same name.
+    guard event.kind == .push, EmptyListRules.isEmpty(event), !event.service.isNone,
+      !event.flags.contains(.persistent),
+      waiting.count < EmptyListRules.maxCount,
+      isWaiting.insert(ServiceOnNode(service: event.service, node: event.node)).inserted
+    else { return }
+    waiting.append(
+      EmptyPush(
+        at: event.at - min(max(event.sinceRebuilt, 0), 60_000), service: event.service,
+        citation: Citation(event)))
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    for (node, _, one) in cases.open.values where !one.unhealed.isEmpty {
+      // The episode ends when all services recover. Only the last few are checked each time.
+      let tail = one.unhealed.suffix(EmptyListRules.asked)
+      let left = tail.filter { clusterState.lastDelivered(of: $0, on: node) <= 0 }
+      guard left.count < tail.count else { continue }
+      cases.open[node]?.note.unhealed.replaceSubrange(tail.indices, with: left)
+      if left.isEmpty, tail.count == one.unhealed.count {
+        cases.open[node]?.episode.healedAt = second
+      }
+    }
+    guard let first = waiting.first, second - first.at >= settled else { return }
+    let due = waiting.prefix { second - $0.at >= settled }
+    waiting.removeFirst(due.count)
+    for empty in due {
+      isWaiting.remove(ServiceOnNode(service: empty.service, node: empty.node))
+      judge(empty, clusterState)
+    }
+  }
+
+  private mutating func judge(_ empty: EmptyPush, _ clusterState: ClusterState) {
+    let others = clusterState.servers.filter {
+      $0 != empty.node && clusterState.lastDelivered(of: empty.service, on: $0) > 0
+        && !clusterState.isDisconnected($0, at: empty.at + settled)
+    }
+    guard !others.isEmpty, !isStopping(empty, clusterState) else { return }
+    let replays = clusterState.replays(empty.service)
+    // A node that never had the instance is outvoted by the others; one that removed it may be right.
+    let hadNone =
+      replays.first { $0.node == empty.node }?.transitions.contains {
+        $0.kind == .gone && !$0.byRestart && $0.to >= empty.at - settled
+      } != true
+    var agreeing: [(node: NodeID, publishers: Int64)] = []
+    for replay in replays where others.contains(replay.node) {
+      // Nothing came or went there: the publishers it shows were there all the while.
+      guard clusterState.state(of: replay.node).begin(of: .namingPush) < empty.at - settled,
+        !replay.transitions.contains(where: { $0.to >= empty.at - settled })
+      else { continue }
+      // An HTTP instance of v2 and v3 may stay on the node that it was registered on (`write-not-forwarded`).
+      let publishers = replay.state.clients.filter {
+        $0.value == .shown && clusterState.names.isConnection($0.key)
+      }
+      guard !publishers.isEmpty else { continue }
+      agreeing.append((replay.node, Int64(publishers.count)))
+      // The node that holds the connection knows best.
+      let isHolder = publishers.contains { clusterState.isNative($0.key, on: replay.node) }
+      guard
+        isHolder || hadNone && agreeing.count >= 2 && agreeing.count == clusterState.nodeCount - 1
+      else { continue }
+      let shown = clusterState.lastList(of: empty.service, on: replay.node)
+      record(empty, replay.node, Int64(publishers.count), shown, clusterState)
+      return
+    }
+  }
+
+  /// True if the list was pushed during a shutdown, when a node drops its clients first.
+  private func isStopping(_ empty: EmptyPush, _ clusterState: ClusterState) -> Bool {
+    clusterState.state(of: empty.node).stopping.contains {
+      empty.at >= $0.at - 1_000 && empty.at <= $0.at + 15_000
+    }
+  }
+
+  private mutating func record(
+    _ empty: EmptyPush, _ holder: NodeID, _ publishers: Int64, _ shown: Citation?,
+    _ clusterState: ClusterState
+  ) {
+    let isHealed = clusterState.lastDelivered(of: empty.service, on: empty.node) > 0
+    if let last = cases.open[empty.node]?.episode.last, empty.at - last > maxGapMs {
+      cases.close(empty.node)
+    }
+    cases.extend(
+      empty.node, empty.citation,
+      or: EmptyListDetails(
+        holder: holder, services: [], unhealed: [], publishers: publishers, shown: shown))
+    guard var one = cases.open[empty.node]?.note else { return }
+    if one.services.count < 64 { one.services.insert(empty.service) }
+    if !isHealed { one.unhealed.append(empty.service) }
+    cases.open[empty.node]?.note = one
+    cases.open[empty.node]?.episode.healedAt = one.unhealed.isEmpty ? clusterState.now : nil
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    cases.all().map { node, episode, one in
+      var finding = Finding(
+        .emptyListPushed, .warning, .likely, episode, at: now, from: one.holder, affected: [node],
+        measured: ["services": Int64(one.services.count), "publishers": one.publishers])
+      if one.services.count == 1, let only = one.services.first { finding.subject.service = only }
+      if let shown = one.shown { finding.evidence.append(shown) }
+      return finding
+    }.sorted { ($0.began, $0.affected[0]) < ($1.began, $1.affected[0]) }
+  }
+}

@@ -1,0 +1,326 @@
+import Analysis
+import Primitives
+
+/// Detects `cluster-misconfigured`: nodes that fail to form a cluster because of their `cluster.conf` or their
+/// announced address.
+///
+/// One cause is reported per node: for example, an unreadable file also explains why the node has no peers.
+struct ClusterConfRules: Detector {
+  /// How long member lists may differ while a cluster starts or grows, in ms.
+  var settling: Int64 = 60_000
+  /// Time without a "waiting for members" line after which the wait is over, in ms.
+  ///
+  /// `DistroLoadDataTask` logs one every second.
+  private static let waiting: Int64 = 10_000
+
+  private struct ClusterConfProblem: Sendable {
+    var episode: LogEpisode
+    var detail = ""
+  }
+  private struct NodeConfig: Sendable {
+    /// True if the node logged where it gets its member list from.
+    var hasLookup = false
+    /// The node's open problems: an `unreadable` file, no peers (`alone`), or absence from its own list (`main`).
+    var problems: [RuleVariant: ClusterConfProblem] = [:]
+    /// Peers that report to the node but are not in its member list, by logged address.
+    var strangers: [String: LogEpisode] = [:]
+    /// The node's member list, and the line that shows it.
+    var members: Set<String> = []
+    var source: Citation?
+    /// An unfinished start with an empty member list; an address server may still supply members.
+    var emptyStart: LogEpisode?
+  }
+  private var confs: [NodeConfig] = []
+  private var corrected: [(NodeID, RuleVariant, ClusterConfProblem)] = []
+  private var isFinished = false
+  /// One line from each standalone node that ran alongside the others at the end of the logs.
+  private var sideBySide: [Citation] = []
+
+  mutating func prepare(nodeCount: Int) {
+    confs = Array(repeating: NodeConfig(), count: nodeCount + 1)
+  }
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    let index = Int(event.node.rawValue)
+    let citation = Citation(event)
+    let isStandalone = clusterState.standalone(event.node) != nil
+    switch event.kind {
+    case .memberLookup:
+      confs[index].hasLookup = true
+      if isStandalone { confs[index].emptyStart = nil }
+      for variant in [RuleVariant.alone, .main] where isStandalone {
+        resolve(event.node, variant, citation)
+      }
+    case .membersUnreadable:
+      recordProblem(
+        .unreadable, citation, ClusterConfRules.quoted(clusterState.names.text(event.name)))
+    case .selfUnlisted where !isStandalone:
+      recordProblem(.main, citation, clusterState.names.text(event.peer))
+    case .membersAwaited:
+      if event.alsoOccursStandalone, !confs[index].hasLookup || isStandalone { return }
+      // 1.x waits in the same way for members that it knows, until one of them is up.
+      guard confs[index].members.count < 2 else { return }
+      resume(at: citation, clusterState)
+      recordProblem(.alone, citation)
+    case .nodeStarting where event.startsWithoutMembers:
+      confs[index].emptyStart = LogEpisode(citation)
+    case .stillStarting: confs[index].emptyStart?.append(citation)
+    case .nodeStarted:
+      confs[index].emptyStart = nil
+      // If the problem remained, this start would have logged it again.
+      if let alone = confs[index].problems[.alone], citation.at - alone.episode.last > settling {
+        resolve(event.node, .alone, citation)
+      }
+      if let unlisted = confs[index].problems[.main],
+        citation.at - unlisted.episode.last > NodeState.longestStart
+      {
+        resolve(event.node, .main, citation)
+      }
+    case .strangerReported:
+      confs[index].strangers[clusterState.names.text(event.peer)].extend(citation)
+    case .nodeStarting where !event.name.isNone, .memberList:
+      let members = MemberList.addresses(clusterState.names.text(event.name))
+      list(members, event.node, citation, isOfStart: event.kind == .nodeStarting)
+    default: break
+    }
+  }
+
+  private mutating func recordProblem(
+    _ variant: RuleVariant, _ citation: Citation, _ detail: String = ""
+  ) {
+    let index = Int(citation.node.rawValue)
+    guard confs[index].problems[variant] != nil else {
+      confs[index].problems[variant] = ClusterConfProblem(
+        episode: LogEpisode(citation), detail: detail)
+      return
+    }
+    confs[index].problems[variant]?.episode.append(citation)
+  }
+
+  /// Reopens a "no peers" problem that only seemed to end because the machine slept.
+  private mutating func resume(at line: Citation, _ clusterState: ClusterState) {
+    guard confs[Int(line.node.rawValue)].problems[.alone] == nil,
+      let position = corrected.lastIndex(where: { $0.0 == line.node && $0.1 == .alone })
+    else { return }
+    var problem = corrected[position].2
+    guard problem.episode.healer == nil,
+      clusterState.idlePeriods.awake(from: problem.episode.last, to: line.at)
+        <= ClusterConfRules.waiting
+    else { return }
+    corrected.remove(at: position)
+    problem.episode.healedAt = nil
+    confs[Int(line.node.rawValue)].problems[.alone] = problem
+  }
+
+  /// Records a node's member list and resolves the problems that it disproves.
+  private mutating func list(
+    _ members: [String], _ node: NodeID, _ citation: Citation, isOfStart: Bool
+  ) {
+    let index = Int(node.rawValue)
+    if let entry = members.first(where: { !MemberList.isReadable($0) }) {
+      recordProblem(.unreadable, citation, entry)
+      return
+    }
+    resolve(node, .unreadable, citation)
+    if members.count > 1 { resolve(node, .alone, citation) }
+    if isOfStart || members.count > 1 { confs[index].emptyStart = nil }
+    let members = Set(members.map { $0.contains(":") ? $0 : "\($0):8848" })
+    // A node missing from its list logs that and adds itself at once. It repeats the list whenever a member changes
+    // state.
+    if let unlisted = confs[index].problems[.main], citation.at - unlisted.episode.last > 1_000,
+      isOfStart || members != confs[index].members
+    {
+      resolve(node, .main, citation)
+    }
+    confs[index].members = members
+    confs[index].source = citation
+  }
+
+  private mutating func resolve(_ node: NodeID, _ variant: RuleVariant, _ citation: Citation?) {
+    guard var problem = confs[Int(node.rawValue)].problems.removeValue(forKey: variant) else {
+      return
+    }
+    problem.episode.healedAt = citation?.at ?? problem.episode.last
+    problem.episode.healer = citation
+    if (problem.episode.healedAt ?? problem.episode.last) - problem.episode.began >= settling {
+      corrected.append((node, variant, problem))
+    }
+  }
+
+  /// Extracts the quoted part of an error message.
+  ///
+  ///     The IPv4 address("10.0.0.1.8848") is incorrect.
+  private static func quoted(_ message: String) -> String {
+    let parts = message.split(separator: "\"", omittingEmptySubsequences: false)
+    return parts.count > 2 ? String(parts[1]) : message
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    for index in confs.indices {
+      guard let alone = confs[index].problems[.alone], alone.episode.count > 1,
+        second - alone.episode.last > ClusterConfRules.waiting
+      else { continue }
+      resolve(NodeID(UInt16(index)), .alone, nil)
+    }
+  }
+
+  mutating func finish(_ clusterState: ClusterState) {
+    isFinished = true
+    let lines = clusterState.servers.compactMap(clusterState.standalone).sorted { $0.at < $1.at }
+    guard let last = lines.last else { return }
+    sideBySide = lines.filter { line in
+      let end =
+        clusterState.lastStop(of: line.node)?.at ?? clusterState.state(of: line.node).lastSeen
+        ?? line.at
+      return end - last.at >= settling
+    }
+  }
+
+  // MARK: findings
+
+  func findings(at now: Instant) -> [Finding] {
+    var all = corrected.map { finding([$0], $1, $2, at: now) }
+    for index in confs.indices {
+      let node = NodeID(UInt16(index))
+      if let unreadable = confs[index].problems[.unreadable] {
+        all.append(finding([node], .unreadable, unreadable, at: now))
+      } else if let unlisted = confs[index].problems[.main] {
+        all.append(finding([node], .main, unlisted, at: now))
+      } else if let alone = confs[index].problems[.alone],
+        isFinished || alone.episode.last - alone.episode.began >= settling
+      {
+        all.append(finding([node], .alone, alone, at: now))
+      } else if let start = confs[index].emptyStart, start.last - start.began >= settling {
+        all.append(finding([node], .starting, ClusterConfProblem(episode: start), at: now))
+      }
+    }
+    let known = Set(all.flatMap(\.affected))
+    all += differing(except: known, at: now)
+    all += strangers(
+      except: Set(all.flatMap(\.affected)), announced: Set(all.map(\.detail)), at: now)
+    if sideBySide.count > 1, let last = sideBySide.last {
+      all.append(
+        Finding(
+          rule: .clusterMisconfigured, severity: .warning, verdict: .likely, began: last.at,
+          ended: now, healed: false, affected: sideBySide.map(\.node).sorted(),
+          evidence: sideBySide, opener: last, variant: .standalone))
+    }
+    return all.inOrder()
+  }
+
+  private func finding(
+    _ nodes: [NodeID], _ variant: RuleVariant, _ problem: ClusterConfProblem, at now: Instant
+  ) -> Finding {
+    let (episode, detail) = (problem.episode, problem.detail)
+    var finding = Finding(
+      .clusterMisconfigured, episode.healedAt == nil ? .critical : .warning, .proved, episode,
+      at: now, affected: nodes, key: detail, detail: detail, variant: variant)
+    finding.measured = [:]
+    return finding
+  }
+
+  /// Reports nodes whose member list differs from the majority; without a majority, all are reported.
+  private func differing(except known: Set<NodeID>, at now: Instant) -> [Finding] {
+    let comparable = confs.indices.filter {
+      !confs[$0].members.isEmpty && !known.contains(NodeID(UInt16($0)))
+    }
+    var counts: [Set<String>: Int] = [:]
+    for index in comparable { counts[confs[index].members, default: 0] += 1 }
+    guard counts.count > 1 else { return [] }
+    let usual = counts.filter { $0.value > 1 }.max {
+      ($0.value, $1.key.sorted().joined()) < ($1.value, $0.key.sorted().joined())
+    }?.key
+    let common =
+      usual
+      ?? comparable.reduce(confs[comparable[0]].members) { $0.intersection(confs[$1].members) }
+    // Nodes without a common member are two clusters.
+    let odd = comparable.filter {
+      (usual == nil || confs[$0].members != usual) && !confs[$0].members.isDisjoint(with: common)
+    }
+    let sources = odd.compactMap { confs[$0].source }.sorted { $0.at < $1.at }
+    guard let first = sources.first, let last = sources.last,
+      isFinished || now - last.at >= settling
+    else { return [] }
+    let differences = odd.reduce(into: Set<String>()) {
+      $0.formUnion(confs[$1].members.symmetricDifference(common))
+    }
+    var episode = LogEpisode(first)
+    for source in sources.dropFirst() { episode.append(source) }
+    let problem = ClusterConfProblem(
+      episode: episode, detail: differences.sorted().joined(separator: ", "))
+    return [finding(odd.map { NodeID(UInt16($0)) }, .differing, problem, at: now)]
+  }
+
+  /// Reports peers that act as members but are missing from the lists of the nodes they report to.
+  private func strangers(
+    except known: Set<NodeID>, announced: Set<String>, at now: Instant
+  ) -> [Finding] {
+    var found: [String: (nodes: [NodeID], episode: LogEpisode)] = [:]
+    for index in confs.indices where !known.contains(NodeID(UInt16(index))) {
+      for (peer, episode) in confs[index].strangers
+      where !announced.contains(peer) && episode.last - episode.began >= settling / 2 {
+        let before = found[peer]
+        found[peer] = (
+          (before?.nodes ?? []) + [NodeID(UInt16(index))],
+          before.map { $0.episode.began < episode.began ? $0.episode : episode } ?? episode
+        )
+      }
+    }
+    return found.sorted { $0.key < $1.key }.map { peer, one in
+      finding(one.nodes, .stranger, ClusterConfProblem(episode: one.episode, detail: peer), at: now)
+    }
+  }
+}
+
+/// Detects `switch-changed`: an operator disabled synchronisation, health checks or pushes.
+///
+/// `PUT …/operator/switches?entry=…&value=…` (`OperatorController`, `SwitchManager`) reaches all nodes through raft and
+/// appears only in the access log. Tuning entries (intervals, limits) are not reported, nor are unknown ones, which
+/// Nacos answers with `ok` and ignores.
+struct SwitchRules: Detector {
+  private struct SwitchChange: Sendable {
+    var entry: RuleVariant
+    var began: Instant
+    var opener: Citation
+    /// True if the change applies only to the node that received the request.
+    var isLocal: Bool
+    var healer: Citation?
+  }
+  private var open: [RuleVariant: SwitchChange] = [:]
+  private var closed: [SwitchChange] = []
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    guard event.kind == .switchChanged, event.status == 200, !event.other.isNone,
+      !event.peer.isNone
+    else { return }
+    // 3.3 accepts a second name for the heartbeat check.
+    let name = clusterState.names.text(event.other)
+    guard let entry = name == "healthCheckEnabled" ? .check : RuleVariant(rawValue: name),
+      RuleDescriptor.switchChanged.variants.contains(entry.rawValue)
+    else { return }
+    // Any value other than "true" means false (`Boolean.parseBoolean`).
+    guard clusterState.names.text(event.peer).lowercased() == "true" else {
+      if open[entry] == nil {
+        open[entry] = SwitchChange(
+          entry: entry, began: event.at - Int64(event.took), opener: Citation(event),
+          isLocal: event.appliesToOneNode)
+      }
+      return
+    }
+    guard !event.flags.contains(.late), var change = open.removeValue(forKey: entry) else { return }
+    change.healer = Citation(event)
+    closed.append(change)
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    (closed + open.values).map { change in
+      Finding(
+        rule: .switchChanged, severity: .warning, verdict: .proved, began: change.began,
+        ended: max(change.healer?.at ?? now, change.began), healed: change.healer != nil,
+        affected: [change.opener.node],
+        evidence: [change.opener] + (change.healer.map { [$0] } ?? []), opener: change.opener,
+        key: change.entry.rawValue, detail: change.entry.rawValue,
+        variant: change.isLocal ? .oneNode : change.entry)
+    }.sorted { ($0.began, $0.key) < ($1.began, $1.key) }
+  }
+}

@@ -1,0 +1,144 @@
+import Analysis
+import Primitives
+
+/// Detects `member-flapping`: a node loses contact with a cluster member and regains it.
+struct MemberRules: Detector {
+  /// Failed reports further apart than this are two episodes; each peer is reported to every 2–4 s (docs/nacos.md, Members).
+  var maxGapMs: Int64 = 20_000
+  /// Minimum number of failed member reports.
+  ///
+  /// After a single one Nacos only marks the member suspicious and retries.
+  var minCount: Int64 = 2
+
+  private struct NodeAndPeer: Hashable, Comparable {
+    var node: NodeID
+    var peer: String
+    static func < (a: NodeAndPeer, b: NodeAndPeer) -> Bool { (a.node, a.peer) < (b.node, b.peer) }
+  }
+  private struct MemberLoss: Sendable {
+    /// The peer, as far as it was known when the episode was closed.
+    var peer = NodeID.none
+    var byList = false
+    var listChanges: Int64 = 0
+    /// Number of failures while neither node was starting or stopping, and whether the peer left the member list in
+    /// that time.
+    var failureCount: Int64 = 0
+    var wasDroppedFromList = false
+    /// Size of the member list before the peer was removed.
+    var size = 0
+    /// True if the peer was removed at the beginning of the log, with no logged start to explain it.
+    var isAtBeginning = false
+  }
+  private var losses = EpisodeTracker<NodeAndPeer, MemberLoss>()
+  private var peers: [String: NodeID] = [:]
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    switch event.kind {
+    case .healthyListChanged: listChanged(event, clusterState)
+    case .memberReportFailed, .memberUnhealthy, .distroVerifyCancelled:
+      guard !event.peer.isNone else { return }
+      let peer = clusterState.names.text(event.peer)
+      failed(
+        NodeAndPeer(node: event.node, peer: peer), event,
+        isNoise: isNoise(event, clusterState, peer, owner: clusterState.node(of: event.peer)))
+    default: break
+    }
+  }
+
+  /// True if either side is starting or stopping; `owner` is the node that has the peer's address now.
+  private mutating func isNoise(
+    _ event: Event, _ clusterState: ClusterState, _ peer: String, owner: NodeID?
+  ) -> Bool {
+    if let owner { peers[peer] = owner }
+    if clusterState.isStartingOrStopping(event.node, at: event.at) { return true }
+    guard let node = owner ?? peers[peer] else { return false }
+    return clusterState.restarts(of: node).count < 2
+      && clusterState.state(of: node).isStartingOrStopping(event.at)
+  }
+
+  private mutating func listChanged(_ event: Event, _ clusterState: ClusterState) {
+    guard !event.flags.contains(.same) else { return }
+    let now = Set(clusterState.membership.list(of: event.node))
+    // Use the line's old list: the list may have changed without being logged, as at a start.
+    let before = Set(MemberList.addresses(clusterState.names.text(event.other)))
+    // The only member of a list is the node itself, which 1.x drops when its machine wakes.
+    for peer in before.subtracting(now).sorted() where before.count > 1 {
+      let pair = NodeAndPeer(node: event.node, peer: peer)
+      let isNoise = isNoise(event, clusterState, peer, owner: clusterState.node(of: peer))
+      failed(pair, event, isNoise: isNoise)
+      losses.open[pair]?.note.byList = true
+      losses.open[pair]?.note.listChanges += 1
+      losses.open[pair]?.note.size = before.count
+      let isAtBeginning = isNoise && isBeginning(event, clusterState, peer)
+      if isAtBeginning { losses.open[pair]?.note.isAtBeginning = true }
+      if !isNoise { losses.open[pair]?.note.wasDroppedFromList = true }
+    }
+    guard !now.isSubset(of: before) else { return }
+    // A list that is as long as before has all its members, one perhaps under a new address.
+    for (pair, _, lost) in losses.open.values.sorted(by: { $0.key < $1.key })
+    where pair.node == event.node
+      && (now.contains(pair.peer) || lost.byList && now.count >= lost.size)
+    {
+      losses.open[pair]?.episode.heal(by: Citation(event))
+      losses.open[pair]?.note.listChanges += 1
+      close(pair, lost)
+    }
+  }
+
+  /// True if no start or stop of the node or its peer is known, so that the log merely begins here.
+  private func isBeginning(_ event: Event, _ clusterState: ClusterState, _ peer: String) -> Bool {
+    let state = clusterState.state(of: event.node)
+    guard state.processStart == .distantPast, state.stopping.isEmpty else { return false }
+    return clusterState.node(of: peer).map { !clusterState.isStartingOrStopping($0, at: event.at) }
+      ?? true
+  }
+
+  /// Records a failure to reach a peer, even during a start, since it may continue afterwards.
+  private mutating func failed(_ pair: NodeAndPeer, _ event: Event, isNoise: Bool) {
+    let count: Int64 = isNoise ? 0 : 1
+    let isOpen = losses.append(Citation(event), to: pair) { loss, _ in loss.failureCount += count }
+    if !isOpen { losses.begin(pair, Citation(event), MemberLoss(failureCount: count)) }
+  }
+
+  private mutating func close(_ pair: NodeAndPeer, _ lost: MemberLoss) {
+    losses.open[pair]?.note.peer = peers[pair.peer] ?? .none
+    losses.close(pair, minCount: isReportable(lost) ? 1 : .max)
+  }
+
+  private func isReportable(_ lost: MemberLoss) -> Bool {
+    lost.wasDroppedFromList || lost.failureCount >= minCount
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    // Without a list change the end of the failures is the only sign of health.
+    for (pair, episode, lost) in losses.open.values
+    where !lost.byList && second - episode.last > maxGapMs {
+      losses.open[pair]?.episode.healedAt = episode.last
+      close(pair, lost)
+    }
+  }
+
+  mutating func finish(_ clusterState: ClusterState) {
+    // After a real start the member would soon have returned.
+    for (pair, _, lost) in losses.open.values where lost.isAtBeginning {
+      losses.open[pair]?.note.wasDroppedFromList = true
+    }
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    var going = losses.open.values.filter { isReportable($0.note) }
+    for index in going.indices { going[index].note.peer = peers[going[index].key.peer] ?? .none }
+    let all = (losses.closed + going).sorted {
+      ($0.episode.began, $0.key) < ($1.episode.began, $1.key)
+    }
+    return all.map { pair, episode, lost in
+      var finding = Finding(
+        .memberFlapping, .warning, lost.byList ? .proved : .likely, episode, at: now,
+        from: pair.node, to: lost.peer, affected: [lost.peer.isNone ? pair.node : lost.peer],
+        key: pair.peer,
+        detail: pair.peer, variant: lost.byList ? .list : .main)
+      if lost.byList { finding.measured["listChanges"] = lost.listChanges }
+      return finding
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package import Analysis
+package import Primitives
+
+// Relates node problems to findings.
+extension NodeProblem {
+  /// True if the problem and the finding overlap in time.
+  func overlaps(_ finding: Finding) -> Bool { began <= finding.ended && finding.began <= ended }
+
+  /// True if a finding began during the problem, allowing for the delay with which nodes notice its start and end.
+  func mayBegin(_ finding: Finding) -> Bool {
+    lasts(
+      at: finding.began, before: NodeProblemFinder.detectionDelayMs,
+      after: NodeProblemFinder.settling)
+  }
+
+  /// True if a finding ended together with the problem.
+  ///
+  /// A healed finding gets more time, because raft waits for its next election.
+  func mayEnd(_ finding: Finding) -> Bool {
+    let settled = ended + (finding.healed == true ? 2 : 1) * NodeProblemFinder.settling
+    // A fault that is logged again and again is seen only up to its last line.
+    let isSeen = finding.healed == false && finding.rule.card.isRepeated
+    let last = (isSeen ? finding.evidence.map(\.at).max() : nil) ?? finding.ended
+    return finding.ended >= began - NodeProblemFinder.firstFailure && (!isOver || last <= settled)
+  }
+
+  /// Creates a problem with the duration, nodes and evidence of one finding.
+  init(_ kind: Kind, _ finding: Finding) {
+    self.init(
+      kind: kind, nodes: finding.affected.sorted(), began: finding.began, ended: finding.ended,
+      isOver: finding.healed == true, verdict: finding.verdict, evidence: finding.evidence)
+  }
+
+  /// Creates a problem that spans all the given findings.
+  init(_ kind: Kind, _ nodes: [NodeID], _ verdict: Certainty, over findings: [Finding]) {
+    self.init(
+      kind: kind, nodes: nodes.sorted(), began: findings.map(\.began).min() ?? .distantPast,
+      ended: findings.map(\.ended).max() ?? .distantPast,
+      isOver: findings.allSatisfy { $0.healed == true }, verdict: verdict,
+      evidence: findings.flatMap(\.evidence))
+  }
+}
+
+extension NodeProblemFinder {
+  /// The index of the node problem that kept an operation from reaching `node`; nil if none fits.
+  package static func cause(
+    of lag: OperationEffect.Lag, on node: NodeID, after operation: Operation, until end: Instant,
+    among all: [NodeProblem]
+  ) -> Int? {
+    guard let span = operation.span else { return nil }
+    if lag.isHeldTwice { return all.lastIndex { $0.blocksChanges && $0.began <= span.to } }
+    let fitting = all.indices.filter { index in
+      let problem = all[index]
+      let isRaftOnly = problem.kind == .portClosed && !problem.isDataPort
+      return problem.kind != .logHole
+        && problem.lasts(at: span.to, before: detectionDelayMs, after: 0)
+        && problem.began <= end + firstFailure
+        && !(isRaftOnly && operation.kind.isRemoval && !operation.persistent)
+    }
+    return fitting.first { all[$0].nodes.contains(node) }
+      ?? fitting.first { all[$0].nodes.contains(span.node) && all[$0].blocksSync }
+  }
+
+  /// The index of the node problem that caused a finding, or nil.
+  ///
+  /// The problem must involve one of the finding's nodes and match its start and end, although effects on an instance
+  /// may outlast it. Among several, the one closest to the finding's start wins.
+  package static func cause(of finding: Finding, among all: [NodeProblem]) -> Int? {
+    if finding.logged?.isFromApplication == true {
+      return finding.disposition == .explained
+        ? cause(ofApplicationError: finding, among: all) : nil
+    }
+    guard finding.rule.card.consequence != .none, !all.isEmpty else { return nil }
+    // A restart does not explain why a service stays away.
+    guard finding.lastTime != .starting else { return nil }
+    let nodes = Set(
+      finding.affected + [finding.from, finding.to, finding.operated, finding.executed])
+    let isOfCluster = finding.rule.card.consequence == .ofCluster
+    let possible = all.indices.filter { position in
+      guard all[position].mayBegin(finding) else { return false }
+      let one = all[position]
+      // A group that loses its majority with the nodes that are down has no leader for the others either.
+      // Clients that know only that node are lost to all.
+      let isLost = finding.variant == .silent && finding.rule == .serviceEmpty
+      let isOfGroup = (finding.rule == .raftGroupStuck || isLost) && one.kind == .down
+      return (!nodes.isDisjoint(with: one.nodes) || isOfCluster || isOfGroup)
+        && (one.kind != .portClosed || one.isDataPort || finding.goesThroughRaft)
+    }
+    guard finding.rule.card.topic != .nodes || all.contains(where: { $0.mayEnd(finding) }) else {
+      return nil
+    }
+    func distance(_ position: Int) -> Int64 {
+      max(0, all[position].began - finding.began, finding.began - all[position].ended)
+    }
+    return possible.reversed().min { distance($0) < distance($1) }
+  }
+}
+
+extension Finding {
+  /// True if a closed raft port can cause this finding.
+  ///
+  /// Registrations, heartbeats and pushes use other ports.
+  fileprivate var goesThroughRaft: Bool {
+    switch rule {
+    case .raftElections, .raftGroupStuck, .raftNoLeader, .operationFailed, .splitView, .staleRead:
+      true
+    default: variant == .raft
+    }
+  }
+}

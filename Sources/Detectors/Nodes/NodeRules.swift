@@ -1,0 +1,271 @@
+package import Analysis
+package import Primitives
+
+/// Detects `node-silent` (a node's logs stop while its peers' continue) and `node-restarted`.
+package struct NodeRules: Detector {
+  /// Shortest silence to report, in ms.
+  ///
+  /// Nodes write something every 3 s from 2.0 on (connection check) and at least every
+  /// 4–5 s on 1.x (reports and checksums of the peers); idle 1.4.1 nodes were silent for 7 s and more (docs/nacos.md, Logs).
+  package var minSilenceMs: Int64 = 9_000
+  /// Factor by which a silence must exceed the node's longest normal gap between records to be reported.
+  package var times: Int64 = 2
+  /// Longest gap between records that counts as a node's normal cadence rather than a stall, in ms.
+  package var ordinary: Int64 = 8_000
+
+  /// Longest time until peers log that a node is unreachable, in ms.
+  ///
+  /// Reports go to one member every 2 s and time out after 3 s, two must fail, and a busy host adds delay
+  /// (docs/nacos.md, Members).
+  package var soon: Int64 = 20_000
+
+  /// The state of a node at the moment it stopped logging.
+  private struct SilenceOnset: Sendable {
+    var since: Citation
+    /// True if the node was starting.
+    var wasStarting: Bool
+    /// True if a continuously written log of the node was read.
+    var hasRhythm: Bool
+    /// True if a peer's log was read that would show the node as unreachable.
+    var hasWitness: Bool
+    /// True if a log was read that the node would have kept writing during a mere network partition.
+    var wouldShowPartition: Bool
+  }
+
+  private struct NodeActivity: Sendable {
+    var last: Citation?
+    var longest: Int64 = 0
+    var restarts: [Citation] = []
+    var silent: SilenceOnset?
+    /// True if a log that would show a network partition begins only after a silence.
+    var hasLaterPartitionLog = false
+    /// The time at which the node's access log begins, if one has been read.
+    var requestsSince = Instant.distantPast
+    /// The time at which a peer first failed to reach the node or dropped it from its member list, since the node's
+    /// last record.
+    var missed: Instant?
+
+    /// Fast path that records an ordinary event; returns false for the node's first event or one that ends a silence.
+    mutating func recordOrdinary(_ event: Event, _ ordinary: Int64) -> Bool {
+      guard silent == nil, let before = last?.at else { return false }
+      guard event.at >= before else { return true }
+      let gap = event.at - before
+      if gap <= ordinary, gap > longest { longest = gap }
+      last = Citation(event)
+      return true
+    }
+  }
+
+  private struct SilentPeriod: Sendable {
+    var node: NodeID
+    var onset: SilenceOnset
+    var until: Citation
+    var wasMissed: Bool
+  }
+  private var lives: [NodeActivity] = []
+  private var silences: [SilentPeriod] = []
+
+  mutating func prepare(nodeCount: Int) {
+    lives = Array(repeating: NodeActivity(), count: nodeCount + 1)
+  }
+
+  package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    let index = Int(event.node.rawValue)
+    recordUnreachablePeer(event, clusterState)
+    if lives[index].recordOrdinary(event, ordinary) { return }
+    let citation = Citation(event)
+    // An event that arrived too late for the merged timeline may add to findings but not retract them.
+    let isLate = event.flags.contains(.late) && lives[index].silent != nil
+    if let last = lives[index].last, event.at > last.at, !isLate {
+      if let onset = lives[index].silent {
+        lives[index].silent = nil
+        let wasMissed = wasMissed(lives[index], since: onset.since)
+        silences.append(
+          SilentPeriod(node: event.node, onset: onset, until: citation, wasMissed: wasMissed))
+      } else if event.at - last.at <= ordinary {
+        lives[index].longest = max(lives[index].longest, event.at - last.at)
+      }
+    }
+    if !isLate, citation.at >= lives[index].last?.at ?? .distantPast {
+      lives[index].last = citation
+    }
+  }
+
+  package mutating func finish(_ clusterState: ClusterState) {
+    for index in lives.indices.dropFirst() {
+      lives[index].restarts = clusterState.restarts(of: NodeID(UInt16(index)))
+    }
+  }
+
+  package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    if let silence = silences.last, !silence.onset.wouldShowPartition {
+      lives[Int(silence.node.rawValue)].hasLaterPartitionLog = clusterState.state(of: silence.node)
+        .wouldShowPartition(
+          at: second)
+    }
+    for index in 1..<max(lives.count, 1) {
+      let node = NodeID(UInt16(index))
+      lives[index].restarts = clusterState.restarts(of: node)
+      let requests = clusterState.begin(of: .access, on: node)
+      if requests < .distantFuture { lives[index].requestsSince = requests }
+      guard lives[index].silent == nil, let last = lives[index].last,
+        clusterState.lastStop(of: node) == nil, second - last.at > limit(lives[index])
+      else { continue }
+      // A silence counts only if the peers kept logging.
+      let others = lives.indices.contains {
+        $0 != index && $0 > 0
+          && (lives[$0].last?.at ?? .distantPast) > last.at + limit(lives[index]) - 2_000
+      }
+      guard others, !isResuming(lives[index], since: last, at: second, clusterState) else {
+        continue
+      }
+      let state = clusterState.state(of: node)
+      // Silence and unreachability during a start are part of that start.
+      let wasStarting =
+        state.starting != nil || state.started.last.map { last.at - $0.at <= 30_000 } ?? false
+      lives[index].silent = SilenceOnset(
+        since: last, wasStarting: wasStarting,
+        hasRhythm: hasRhythm(node, at: last.at, clusterState),
+        hasWitness: hasWitness(node, clusterState),
+        wouldShowPartition: state.wouldShowPartition(at: last.at))
+    }
+  }
+
+  /// True if all nodes stopped logging together and the others resumed more recently than a start takes.
+  ///
+  /// Machines do not wake from sleep at the same moment.
+  private func isResuming(
+    _ life: NodeActivity, since last: Citation, at second: Instant, _ clusterState: ClusterState
+  )
+    -> Bool
+  {
+    let awakeMs = clusterState.idlePeriods.awake(from: last.at, to: second)
+    return awakeMs < min(second - last.at, NodeState.longestStart) && !wasMissed(life, since: last)
+  }
+
+  /// True if a continuously written log of the node was read up to `moment`.
+  ///
+  /// These are the access log and the connection check logs. If they were truncated, silence in the other logs means
+  /// nothing.
+  private func hasRhythm(_ node: NodeID, at moment: Instant, _ clusterState: ClusterState) -> Bool {
+    let state = clusterState.state(of: node)
+    let steady = ([.remote] + NodeState.connectionCheckLogs).filter(state.isSteady)
+    return ([.access] + steady).contains {
+      state.begin(of: $0) <= moment && state.end(of: $0) >= moment - 2 * ordinary
+    }
+  }
+
+  /// True if another node has a log that records unreachable peers.
+  private func hasWitness(_ node: NodeID, _ clusterState: ClusterState) -> Bool {
+    clusterState.servers.contains { other in
+      other != node
+        && [.nacosCluster, .namingServer, .protocolDistro, .alipayJraft].contains {
+          clusterState.begin(of: $0, on: other) < .distantFuture
+        }
+    }
+  }
+
+  /// Records events that show a peer as unreachable.
+  ///
+  /// Peers log a paused or dead node within seconds (docs/nacos.md, Members), but not one whose log merely ends.
+  private mutating func recordUnreachablePeer(_ event: Event, _ clusterState: ClusterState) {
+    switch event.kind {
+    case .memberReportFailed, .memberUnhealthy, .distroSyncCancelled, .distroSyncFailed,
+      .distroVerifyCancelled, .forwardFailed, .raftRpcFailed, .distroEnd:
+      if event.kind == .distroEnd, event.flags.contains(.ok) { return }
+      guard !event.peer.isNone,
+        let node = clusterState.node(of: event.peer)
+      else {
+        return
+      }
+      miss(node, at: event.at, clusterState)
+    case .healthyListChanged
+    where !event.flags.contains(.same) && event.memberCount < event.oldMemberCount:
+      let list = clusterState.membership.list(of: event.node).compactMap {
+        clusterState.node(of: $0)
+      }
+      for node in clusterState.servers where node != event.node && !list.contains(node) {
+        miss(node, at: event.at, clusterState)
+      }
+    default: break
+    }
+  }
+
+  /// Records that a peer failed to reach `node`, which shows that the node itself was silent, not just its log.
+  private mutating func miss(_ node: NodeID, at moment: Instant, _ clusterState: ClusterState) {
+    let life = lives[Int(node.rawValue)]
+    if life.missed.map({ $0 < (life.last?.at ?? .distantPast) - 1_000 }) ?? true {
+      lives[Int(node.rawValue)].missed = moment
+    }
+    for index in silences.indices.reversed() where silences[index].node == node {
+      // A report waits up to 3 s, a change of the list some more.
+      let silence = silences[index]
+      // If the node has stopped since, the failure is due to the stop.
+      let stops = clusterState.lastStop(of: node).map { $0.at >= silence.onset.since.at } ?? false
+      if !stops, moment <= min(silence.until.at, silence.onset.since.at + soon) + 15_000 {
+        silences[index].wasMissed = true
+      }
+      return
+    }
+  }
+
+  private func wasMissed(_ life: NodeActivity, since: Citation) -> Bool {
+    // A later failure may be due to the peers' own shutdown.
+    life.missed.map { $0 >= since.at - 1_000 && $0 <= since.at + soon } ?? false
+  }
+
+  private func limit(_ life: NodeActivity) -> Int64 { max(minSilenceMs, life.longest * times) }
+
+  private func finding(
+    _ node: NodeID, _ onset: SilenceOnset, until: Instant, wasMissed: Bool, ender: Citation?
+  ) -> Finding {
+    let (since, wasStarting) = (onset.since, onset.wasStarting)
+    // If no peer noticed the silence, the log was truncated or not written.
+    return Finding(
+      rule: .nodeSilent, severity: wasMissed && !wasStarting ? .warning : .notice,
+      verdict: ender == nil || !wasMissed ? .likely : .proved, began: since.at, ended: until,
+      healed: ender != nil, affected: [node], measured: ["silentMs": until - since.at],
+      evidence: [since] + (ender.map { [$0] } ?? []), opener: since,
+      variant: wasStarting ? .starting : wasMissed ? .main : .unnoticed)
+  }
+
+  private func restart(_ citation: Citation) -> Finding {
+    Finding(
+      rule: .nodeRestarted, severity: .notice, verdict: .proved, began: citation.at - 1,
+      ended: citation.at, affected: [citation.node], evidence: [citation], opener: citation)
+  }
+
+  /// The lines before and after each silence that no peer noticed.
+  package var unnoticed: [(since: Citation, until: Citation)] {
+    silences.filter { !$0.wasMissed }.map { ($0.onset.since, $0.until) }
+  }
+
+  package func findings(at now: Instant) -> [Finding] {
+    var all = lives.flatMap(\.restarts).sorted { $0.at < $1.at }.map(restart)
+    for silence in silences where silence.wasMissed || silence.onset.hasRhythm {
+      // The logs that would show a partition begin after the silence, so they may have been truncated.
+      if silence.wasMissed, !silence.onset.wouldShowPartition,
+        lives[Int(silence.node.rawValue)].hasLaterPartitionLog
+      {
+        continue
+      }
+      // The node's only continuous log begins later: `tail` cut off its records from this period.
+      let requests = lives[Int(silence.node.rawValue)].requestsSince
+      if !silence.onset.hasRhythm, requests > silence.until.at { continue }
+      // Without peer logs to check, assume that a pause in the log was a pause of the node.
+      var one = finding(
+        silence.node, silence.onset, until: silence.until.at,
+        wasMissed: silence.wasMissed || !silence.onset.hasWitness, ender: silence.until)
+      if !silence.wasMissed { one.verdict = .likely }
+      all.append(one)
+    }
+    for index in lives.indices {
+      guard let onset = lives[index].silent else { continue }
+      let missed = wasMissed(lives[index], since: onset.since)
+      guard missed || onset.hasRhythm else { continue }
+      let until = max(now, onset.since.at)
+      all.append(finding(NodeID(UInt16(index)), onset, until: until, wasMissed: missed, ender: nil))
+    }
+    return all
+  }
+}

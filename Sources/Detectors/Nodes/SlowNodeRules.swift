@@ -1,0 +1,185 @@
+import Analysis
+import Primitives
+
+/// Detects `node-slow`: a node is starved of CPU and runs its 3 s timer tasks late.
+///
+/// From 2.0 on a server checks its connections 3 s after the last check ended, from 2.2 on it counts them in the same way
+/// (`ConnectionManager`, `ConnectionControlManager`). On a host with time for it the next one is 1 or 2 ms late. Of nodes that
+/// worked, also under load or while others failed, no more than half of the tasks in half a minute were late; of each that was
+/// starved, seven in ten and more (measured, docs/nacos.md, Logs).
+struct SlowNodeRules: Detector {
+  /// Delay from which a timer task counts as late, in ms.
+  var late: Int64 = 10
+  /// Percentage of late tasks within half a minute that makes a node slow.
+  var share: Int64 = 60
+  /// Request duration that raises the finding to a warning, in ms.
+  ///
+  /// A healthy node takes a few ms.
+  var longest: Int64 = 500
+
+  /// The interval between two runs of a node's timer task, in ms.
+  private static let intervalMs: Int64 = 3_000
+  /// Length of the sliding window, in ms: ten runs of each task.
+  private static let windowMs: Int64 = 32_000
+  /// Minimum number of timer task runs, and of late runs, needed to call a node slow.
+  private static let minRuns = 10
+  private static let minLateRuns = 7
+  /// The timer resolution of Windows, in ms.
+  ///
+  /// Tasks are about this late even on an idle host.
+  private static let tick: Int64 = 16
+  /// The delay that macOS adds to background timers to save power, in ms: about 5 % of the interval.
+  private static let leeway: ClosedRange<Int64> = 130...160
+  /// Delay from which the node counts as paused rather than slow, in ms.
+  ///
+  /// Another rule reports that.
+  private static let pause: Int64 = 30_000
+  /// Longest buffering delay of the access log, in ms.
+  private static let flush: Int64 = 12_000
+
+  private struct TimerRun: Sendable {
+    /// The time at which the task was due.
+    var due: Instant
+    var line: Citation
+    var lateBy: Int64
+  }
+  private struct SlowPeriod: Sendable {
+    var began: Instant
+    var first: Citation
+    var last: Citation
+    /// Number of runs since the slow period began, and how many were late.
+    var runs: Int64
+    var late: Int64
+    var slowest: Citation?
+    var longest: Int64 = 0
+    /// The time up to which requests have been searched for the slowest one.
+    var searched: Instant
+    /// True for a standalone node.
+    ///
+    /// On a desktop, late tasks alone only indicate power saving or other load.
+    var isAlone: Bool
+  }
+  private struct NodeTimerDelays: Sendable {
+    /// The time at which each timer task last ended, by its logged name.
+    var ended: [NameID: Instant] = [:]
+    var runs: [TimerRun] = []
+    var slow: SlowPeriod?
+    /// Number of timer task runs that began on time, and of those late by at most the Windows timer resolution.
+    var punctual = 0
+    var ticked = 0
+
+    /// True if the host's timers are as coarse as those of Windows.
+    var isCoarse: Bool { ticked >= 2 * SlowNodeRules.minRuns && ticked > punctual }
+  }
+
+  private var rhythms: [NodeTimerDelays] = []
+  private var done: [SlowPeriod] = []
+
+  mutating func prepare(nodeCount: Int) {
+    rhythms = Array(repeating: NodeTimerDelays(), count: nodeCount + 1)
+  }
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    guard event.kind == .timerRan else { return }
+    let index = Int(event.node.rawValue)
+    // The check says when it begins and when it ends; the count is one line.
+    if clusterState.names.ends(event.name, with: "end") {
+      rhythms[index].ended[.none] = event.written
+      return
+    }
+    let key = clusterState.names.ends(event.name, with: "start") ? NameID.none : event.name
+    let before = rhythms[index].ended[key]
+    rhythms[index].ended[key] = key.isNone ? nil : event.written
+    guard let before, !clusterState.isStartingOrStopping(event.node, at: event.at) else { return }
+    let lateBy = event.written - before - SlowNodeRules.intervalMs
+    guard lateBy > -SlowNodeRules.intervalMs / 2, lateBy < SlowNodeRules.pause else { return }
+    if lateBy <= 2 {
+      rhythms[index].punctual += 1
+    } else if lateBy <= SlowNodeRules.tick {
+      rhythms[index].ticked += 1
+    }
+    rhythms[index].runs.append(
+      TimerRun(due: event.at - max(lateBy, 0), line: Citation(event), lateBy: lateBy))
+    judge(index, clusterState)
+  }
+
+  /// Starts, extends or ends a node's slow period, based on the runs of the last half minute.
+  private mutating func judge(_ index: Int, _ clusterState: ClusterState) {
+    guard let newest = rhythms[index].runs.last else { return }
+    rhythms[index].runs.removeAll { newest.line.at - $0.line.at > SlowNodeRules.windowMs }
+    let runs = rhythms[index].runs
+    let late = late + (rhythms[index].isCoarse ? SlowNodeRules.tick : 0)
+    let isSaving = runs.count { SlowNodeRules.leeway.contains($0.lateBy) } * 3 > runs.count
+    let lateOnes = runs.filter { $0.lateBy >= (isSaving ? SlowNodeRules.leeway.upperBound : late) }
+    if var slow = rhythms[index].slow {
+      slow.runs += 1
+      // A late run after a gap in the log does not show that the node was slow during the gap.
+      if newest.lateBy >= late, runs.count > 1 {
+        slow.late += 1
+        slow.last = newest.line
+      }
+      // Up to half of the runs are late on a merely busy host.
+      let isOver = lateOnes.count * 2 < runs.count || runs.count < SlowNodeRules.minRuns
+      if isOver || newest.line.at - slow.searched > 2 * SlowNodeRules.flush {
+        search(&slow, NodeID(UInt16(index)), isOver: isOver, clusterState)
+      }
+      rhythms[index].slow = isOver ? nil : slow
+      if isOver { done.append(slow) }
+      return
+    }
+    guard runs.count >= SlowNodeRules.minRuns, lateOnes.count >= SlowNodeRules.minLateRuns,
+      Int64(lateOnes.count * 100) >= share * Int64(runs.count),
+      lateOnes.count(where: { $0.lateBy > SlowNodeRules.tick }) * 3 >= lateOnes.count,
+      lateOnes.contains(where: { $0.lateBy > SlowNodeRules.tick * 3 / 2 }),
+      let first = lateOnes.first, let last = lateOnes.last
+    else { return }
+    rhythms[index].slow = SlowPeriod(
+      began: first.due, first: first.line, last: last.line,
+      runs: Int64(runs.count { $0.due >= first.due }), late: Int64(lateOnes.count),
+      searched: first.due, isAlone: clusterState.standalone(first.line.node) != nil)
+  }
+
+  /// Looks for the request that waited longest for the node.
+  private func search(
+    _ slow: inout SlowPeriod, _ node: NodeID, isOver: Bool, _ clusterState: ClusterState
+  ) {
+    let until = isOver ? slow.last.at + 1_000 : slow.last.at - SlowNodeRules.flush
+    guard until > slow.searched else { return }
+    if let (beat, at) = clusterState.slowestBeat(on: node, from: slow.searched, to: until),
+      Int64(beat.durationMs) > slow.longest
+    {
+      slow.longest = Int64(beat.durationMs)
+      slow.slowest = Citation(beat, of: node, at: at)
+    }
+    slow.searched = until
+  }
+
+  mutating func finish(_ clusterState: ClusterState) {
+    for index in rhythms.indices {
+      guard var slow = rhythms[index].slow else { continue }
+      search(&slow, NodeID(UInt16(index)), isOver: true, clusterState)
+      rhythms[index].slow = slow
+    }
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    // The log with the timer lines may end long before the others.
+    done.compactMap { finding($0, until: nil) }
+      + rhythms.compactMap(\.slow).compactMap {
+        finding($0, until: now - $0.last.at > 2 * SlowNodeRules.windowMs ? nil : now)
+      }
+  }
+
+  private func finding(_ slow: SlowPeriod, until now: Instant?) -> Finding? {
+    let isFelt = slow.longest >= longest
+    guard isFelt || !slow.isAlone else { return nil }
+    var finding = Finding(
+      rule: .nodeSlow, severity: isFelt ? .warning : .notice, verdict: isFelt ? .proved : .likely,
+      began: slow.began, ended: max(now ?? slow.last.at, slow.last.at), healed: now == nil,
+      affected: [slow.first.node], measured: ["late": slow.late, "runs": slow.runs],
+      evidence: [slow.first, slow.last] + (isFelt ? [slow.slowest].compactMap { $0 } : []),
+      opener: slow.first, variant: isFelt ? .main : .unfelt)
+    if isFelt { finding.measured["longestMs"] = slow.longest }
+    return finding
+  }
+}

@@ -1,0 +1,156 @@
+import Analysis
+import Primitives
+
+/// Detects `upgrade-unfinished`: nodes run different releases, or 2.0 nodes never left 1.x mode.
+///
+/// A node of 2.0 (of 2.1 where `nacos.core.support.upgrade.from.1x` is set) works as 1.x does until all members are of 2.x and
+/// ready, and says every 5 s whether they are (`UpgradeJudgement`).
+struct UpgradeRules: Detector {
+  /// How long 1.x mode may last after a start, in ms.
+  ///
+  /// A healthy cluster leaves it 25 to 60 s after the last start.
+  var waiting: Int64 = 90_000
+  /// How long versions may differ during a rolling upgrade, in ms.
+  ///
+  /// At the end of the logs a difference is reported at once.
+  var rolling: Int64 = 600_000
+
+  /// Time without an "upgrade pending" line after which a node is no longer waiting, in ms.
+  ///
+  /// It logs one every 5 s.
+  private static let maxGapMs: Int64 = 15_000
+  /// Minimum interval between version comparisons, with and without a new version line, in ms.
+  ///
+  /// Without one, only nodes that stop or leave change the result.
+  private static let compareIntervalMs = (news: Int64(30_000), quiet: Int64(300_000))
+  /// Maximum number of peer addresses whose version is tracked.
+  private static let maxCount = 256
+
+  private struct LoggedVersion: Sendable {
+    var version: NameID
+    var line: Citation
+  }
+  /// The version that each node logged for itself.
+  private var own: [NodeID: LoggedVersion] = [:]
+  /// The versions that nodes logged for their peers, by peer address.
+  private var ofPeers: [NameID: LoggedVersion] = [:]
+  /// The nodes that are still in 1.x mode.
+  private var pending: [NodeID: LogEpisode] = [:]
+  /// The releases known to be running, oldest first.
+  private var releases: [Finding.Release] = []
+  private var lines: [Citation] = []
+  private var isMixed: Bool { releases.count > 1 }
+  private var isOwn = false
+  /// The time at which the cluster began to run mixed versions.
+  private var since: Instant?
+  private var compared = Instant.distantPast
+  /// True if a version was logged since the last comparison.
+  private var hasNewVersion = false
+  private var isFinished = false
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    let told = LoggedVersion(version: event.name, line: Citation(event))
+    if event.kind == .version { hasNewVersion = true }
+    switch event.kind {
+    case .version where event.peer.isNone: own[event.node] = told
+    case .version:
+      if ofPeers.count < UpgradeRules.maxCount || ofPeers[event.peer] != nil {
+        ofPeers[event.peer] = told
+      }
+    case .upgradePending: pending[event.node].extend(told.line)
+    case .upgradedToV2: pending[event.node] = nil
+    default: break
+    }
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    let interval =
+      hasNewVersion ? UpgradeRules.compareIntervalMs.news : UpgradeRules.compareIntervalMs.quiet
+    guard second >= compared + interval, own.count + ofPeers.count > 1 else { return }
+    compared = second
+    hasNewVersion = false
+    compare(at: second, clusterState)
+  }
+
+  mutating func finish(_ clusterState: ClusterState) {
+    compare(at: clusterState.closing, clusterState)
+    isFinished = true
+    for (node, episode) in pending where episode.last < clusterState.closing - UpgradeRules.maxGapMs
+    {
+      // The wait ended without a line, or its log was truncated.
+      let end =
+        clusterState.lastStop(of: node)?.at ?? clusterState.state(of: node).lastSeen ?? episode.last
+      if episode.last < end - UpgradeRules.maxGapMs { pending[node] = nil }
+    }
+  }
+
+  /// Recomputes which releases are running at `moment`.
+  private mutating func compare(at moment: Instant, _ clusterState: ClusterState) {
+    var latest: [String: (node: NodeID, told: LoggedVersion)] = [:]
+    func recordLatest(_ key: String, _ node: NodeID, _ told: LoggedVersion) {
+      if let before = latest[key], before.told.line.at >= told.line.at { return }
+      latest[key] = (node, told)
+    }
+    for (node, told) in own { recordLatest("\(node.rawValue)", node, told) }
+    for (peer, told) in ofPeers {
+      let text = clusterState.names.text(peer)
+      if let node = clusterState.node(of: text) {
+        recordLatest("\(node.rawValue)", node, told)
+      } else if let member = member(text, clusterState) {
+        recordLatest(member, .none, told)
+      }
+    }
+    var runs: [ServerVersion: Finding.Release] = [:]
+    var lines: [Citation] = []
+    var isOwn = true
+    for (key, one) in latest.sorted(by: { $0.key < $1.key }) {
+      let text = clusterState.names.text(one.told.version)
+      guard let version = ServerVersion(text),
+        one.node.isNone || isUp(one.node, moment, clusterState)
+      else { continue }
+      var release = runs[version] ?? Finding.Release(version: text, nodes: [], others: [])
+      if one.node.isNone { release.others.append(key) } else { release.nodes.append(one.node) }
+      if runs[version] == nil { lines.append(one.told.line) }
+      if one.told.line.node != one.node { isOwn = false }
+      release.nodes.sort()
+      runs[version] = release
+    }
+    releases = runs.sorted { $0.key < $1.key }.map(\.value)
+    self.lines = lines.sorted { ($0.at, $0.node) < ($1.at, $1.node) }
+    self.isOwn = isOwn
+    since = isMixed ? since ?? self.lines.last?.at : nil
+  }
+
+  private func isUp(_ node: NodeID, _ moment: Instant, _ clusterState: ClusterState) -> Bool {
+    (clusterState.lastStop(of: node)?.at ?? .distantFuture) > moment
+      && !clusterState.failedToStart(node)
+  }
+
+  /// The member list entry for a peer whose logs were not read, matched by host; nil if it is not a member.
+  private func member(_ peer: String, _ clusterState: ClusterState) -> String? {
+    let members = Set(clusterState.servers.flatMap { clusterState.membership.list(of: $0) })
+    let onHost = members.filter { $0.prefix { $0 != ":" } == peer.prefix { $0 != ":" } }
+    if onHost.count == 1 { return onHost.first }
+    // A line may use the IP address of a member that is listed by host name.
+    return onHost.isEmpty && !members.contains { $0.first?.isLetter == true } ? nil : peer
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    // Once one node has waited too long, all waiting nodes belong to the finding.
+    let isLong = pending.values.contains { $0.last - $0.began >= waiting }
+    let waiters = isLong || isMixed ? pending : [:]
+    let isOld = isMixed && (isFinished || now - (since ?? now) >= rolling)
+    guard isOld || !isMixed && !waiters.isEmpty else { return [] }
+    let first = waiters.values.map(\.opener).min { ($0.at, $0.node) < ($1.at, $1.node) }
+    let last = waiters.values.map(\.latest).max { ($0.at, $0.node) < ($1.at, $1.node) }
+    guard let opener = isMixed ? lines.last : first else { return [] }
+    var finding = Finding(
+      rule: .upgradeUnfinished, severity: .warning, verdict: isMixed && !isOwn ? .likely : .proved,
+      began: opener.at, ended: max(now, opener.at), healed: false,
+      affected: isMixed ? releases.flatMap(\.nodes).sorted() : waiters.keys.sorted(),
+      evidence: (isMixed ? lines : []) + [first, last].compactMap { $0 }, opener: opener,
+      variant: isMixed ? waiters.isEmpty ? .mixed : .halfway : .main, releases: releases)
+    finding.measured["longestMs"] = waiters.values.map { $0.last - $0.began }.max()
+    return [finding]
+  }
+}

@@ -1,0 +1,64 @@
+import Analysis
+import Primitives
+
+/// Whether one running node lists an instance at the end of the logs.
+struct FinalListing {
+  var node: NodeID
+  /// Nil if unknown.
+  var isShown: Bool?
+  /// Whether the node holds the instance and leaves it out of its list.
+  var isOffline: Bool
+  var reason: ListingReason?
+  /// True if the node's logs reveal offline instances, through pushed lists or 1.x data.
+  var logsOfflines: Bool
+  /// The supporting line: the node's last list, or the instance's last change.
+  var evidence: Citation?
+}
+
+/// Reads the last step of the histories of operations' targets.
+struct FinalListings {
+  private let cluster: ClusterState
+  private let history: ClusterHistory
+  /// Callers go service by service.
+  private var current: ServiceHistory?
+
+  init(_ cluster: ClusterState) {
+    self.cluster = cluster
+    history = ClusterHistory(cluster, problems: [], until: cluster.closing)
+  }
+
+  /// One element for each running node that logged the service, in node order.
+  ///
+  /// Losing the connection to one of the `lagging` nodes does not end its lag.
+  mutating func of(_ operation: Operation, lagging: [NodeID] = []) -> [FinalListing] {
+    let service =
+      current.flatMap { $0.service == operation.service ? $0 : nil }
+      ?? history.of(operation.service)
+    current = service
+    let target = service.history(of: operation)
+    let end = history.moment
+    return service.replays.filter {
+      cluster.isRunning($0.node, at: end)
+        || lagging.contains($0.node) && cluster.isDisconnected($0.node, at: end)
+    }.map { replay in
+      let index = Int(replay.node.rawValue) - 1
+      let step = target.tracks[index].last
+      let since = min(operation.span?.from ?? end, end)
+      let list = service.lastList(
+        on: index, in: since...max(since, min(end, operation.closedAt ?? end)))
+      let isShown: Bool? =
+        switch step.reason {
+        // A restarted node restores persistent instances without a line.
+        case _ where operation.missesKind && replay.namesNoPublisher: nil
+        // A request that timed out is not known to have changed anything.
+        case .failedWrite: true
+        case .neverRegistered: false
+        default: step.state.isListed
+        }
+      return FinalListing(
+        node: replay.node, isShown: isShown, isOffline: step.state == .offline, reason: step.reason,
+        logsOfflines: replay.state.delivered >= 0 || replay.isV1,
+        evidence: list?.line ?? target.transitions[index].last?.evidence.last)
+    }
+  }
+}

@@ -1,0 +1,372 @@
+package import Analysis
+import Primitives
+
+/// The log evidence about one operation, gathered once for the cause analysis and the findings.
+struct OperationFacts {
+  let operation: Operation
+  let span: Operation.ProcessingPeriod
+  /// The replay of the operation's service on each node.
+  let replays: [ServiceReplay]
+  var effects: [OperationEffect]
+  /// The time until which the operation's effects are tracked.
+  var end: Instant
+  /// Beats of the instance that began after the operation ended, oldest first.
+  var beats: [HeartbeatCollector.ObservedHeartbeat] = []
+  /// Registrations by POST after the operation began, oldest first, one per request.
+  var posts: [RecentRegistrations.HTTPRegistration] = []
+  /// A heartbeat answered with "unknown instance", and the registration that immediately followed.
+  var compensation:
+    (beat: HeartbeatCollector.ObservedHeartbeat, post: RecentRegistrations.HTTPRegistration)?
+  /// The `Remove expired metadata` lines for this instance while the operation's effects were tracked.
+  var forgotten: [RecentEvents.LoggedNodeEvent] = []
+  /// Removals of the instance for missing heartbeats while the operation's effects were tracked.
+  var expiries: [RecentEvents.LoggedNodeEvent] = []
+  /// Changes of the member list within 30 s of the operation.
+  var memberChanges: [Membership.MemberListChange] = []
+  /// True if any request that brought the instance back would be visible in the logs.
+  ///
+  /// Every access log (for gRPC, the log of the node with the connection) must cover the time until the return, with no
+  /// unidentified write before it.
+  var requestsAreKnown = true
+  /// The operation's effects on those nodes that listed the instance again.
+  var returned: [OperationEffect] { effects.filter { $0.back != nil } }
+  /// The time at which the instance first reappeared, if it did.
+  var firstReturn: Instant? { effects.compactMap { $0.back?.changedAt }.min() }
+  /// True if any node applied the operation.
+  var isApplied: Bool { effects.contains { $0.state == .applied } }
+  let isV1: Bool
+  /// True if no line shows the target's registration, which may be older than the logs.
+  let mayPredateLogs: Bool
+  /// True if the node's Nacos version forwards such writes, even if the forwarded copy was not seen.
+  let isForwarded: Bool
+  /// True if the access log of at least one node was read.
+  let hasAccess: Bool
+  /// True if every node's access log continues for two heartbeats after the operation.
+  ///
+  /// Only then is a missing request meaningful.
+  private(set) var hasAllAccess = false
+  /// How long the instance was absent from all nodes before it reappeared, in ms; 0 if some node always held it.
+  private(set) var awayFor: Int64 = 0
+  /// Number of cluster members whose logs were not read.
+  let unreadMembers: Int64
+  /// The size of a v2 or v3 response with status 200 that differs from a success body, if no effect was seen; otherwise
+  /// nil.
+  ///
+  /// `{"code":0,"message":"success","data":"ok"}` has 42 bytes, 53 when chunked (docs/nacos.md, Logs).
+  var oddAnswer: Int64? {
+    let size = operation.opener.responseSize
+    guard operation.api >= 2, operation.status == 200, size > 0, size != 42, size != 53,
+      operation.via != .grpc,
+      !effects.contains(where: { $0.state == .applied || $0.reason == .already })
+    else { return nil }
+    return size
+  }
+  /// True if no node's logs show whether the instance came back.
+  var isBlind: Bool {
+    isReturnUnseen || effects.allSatisfy { $0.state == .notEvaluable && $0.back == nil }
+  }
+  /// True if the logs that show the operation all end too early to show the instance reappearing.
+  private(set) var isReturnUnseen = false
+  /// Nodes that did not push the change to their subscribers in time, although other nodes show it.
+  private(set) var unlisted: [NodeID] = []
+  /// Longest normal delay until a change is visible on all nodes, in ms (docs/nacos.md, Delays).
+  var limit: Int64 { isV1 ? 5_000 : 3_000 }
+
+  /// Gathers the evidence for an operation from the current history of its service.
+  init?(
+    _ operation: Operation, _ watch: HeartbeatCollector?, _ history: ServiceHistory?,
+    _ clusterState: ClusterState
+  ) {
+    guard let span = operation.span else { return nil }
+    self.operation = operation
+    self.span = span
+    replays = history?.replays ?? []
+    isV1 = clusterState.state(of: span.node).isV1(at: span.from)
+    mayPredateLogs =
+      !clusterState.consumerNamespaces.wasServed(
+        operation.service, at: clusterState.names.ip(operation.instance))
+      && !clusterState.isLoggedWhole(span.node, at: span.from)
+    isForwarded =
+      operation.api >= 3 && clusterState.version(of: span.node)?.has(.writesForwarded) == true
+    hasAccess = clusterState.servers.contains { clusterState.state(of: $0).hasAccess }
+    end = min(clusterState.windowEnd(operation), clusterState.now)
+    effects = clusterState.effects(of: operation, history)
+    let lastChange = effects.lazy.compactMap { $0.back?.changedAt }.min() ?? span.to
+    unreadMembers = Int64(clusterState.unreadMemberCount(at: lastChange))
+    hasAllAccess = isAccessRead(until: min(end, span.to + 10_000), clusterState)
+    if !operation.instance.isNone { gather(watch, clusterState) }
+    memberChanges = clusterState.membership.changed(from: span.from - 30_000, to: span.to + 30_000)
+    if operation.kind.isRemoval { endAtOwnRegistration(clusterState) }
+    requestsAreKnown = areRequestsKnown(clusterState)
+    let judged = effects.filter { $0.state != .notEvaluable }
+    isReturnUnseen =
+      returned.isEmpty && !judged.isEmpty && judged.allSatisfy { endsEarly($0, clusterState) }
+    if operation.kind == .offline { awayFor = absence(clusterState) }
+    if isApplied { unlisted = withoutList(clusterState) }
+  }
+
+  /// True if the access log of every member covers the time from the operation to `end`.
+  ///
+  /// A member without logs may have received a request.
+  private func isAccessRead(until end: Instant, _ clusterState: ClusterState) -> Bool {
+    unreadMembers == 0
+      && clusterState.servers.allSatisfy {
+        clusterState.state(of: $0).covers(.access, from: span.from, to: end)
+      }
+  }
+
+  /// The nodes that should have pushed a list but did not.
+  ///
+  /// A node that pushed one earlier is assumed to still have a subscriber.
+  private func withoutList(_ clusterState: ClusterState) -> [NodeID] {
+    guard !isV1, operation.kind == .offline || operation.kind == .online, operation.status < 400
+    else { return [] }
+    return effects.filter { effect in
+      effect.reason == .noPush
+        && replays.contains {
+          $0.node == effect.node
+            && ($0.base.delivered >= 0 || $0.lists.first?.at ?? span.from < span.from)
+        }
+        && clusterState.state(of: effect.node).covers(
+          .namingPush, from: span.from, to: span.to + limit + 1_000)
+    }.map(\.node)
+  }
+
+  /// True if a node's logs cannot show a reappearance: they end before the others, or have a new registration without a
+  /// pushed list.
+  private func endsEarly(_ effect: OperationEffect, _ clusterState: ClusterState) -> Bool {
+    // All nodes log client changes in naming-server.log within seconds of each other.
+    let furthest =
+      clusterState.servers.map { clusterState.state(of: $0).end(of: .namingServer) }.max() ?? end
+    if clusterState.state(of: effect.node).end(of: .namingServer) < min(end, furthest) - 60_000 {
+      return true
+    }
+    guard operation.kind == .offline, !isV1,
+      let replay = replays.first(where: { $0.node == effect.node }),
+      let again = replay.unlisted(operation, clusterState.names)
+    else { return false }
+    // With a subscriber, a list would have followed within a second.
+    return again > span.to && again < end && clusterState.now - again > 5_000
+  }
+
+  private func absence(_ clusterState: ClusterState) -> Int64 {
+    guard let back = firstReturn, returned.allSatisfy({ $0.back?.kind == .appeared }) else {
+      return 0
+    }
+    // Copies are removed and added a second or two after their original.
+    for replay in replays where replay.held(operation, at: back - 1_000, clusterState.names) {
+      return 0
+    }
+    let left = replays.compactMap { replay in
+      replay.transitions.last {
+        $0.kind == .gone && $0.changedAt < back && $0.instance.isNone
+          && operation.isAbout($0.client, clusterState.names)
+      }?.changedAt
+    }.max()
+    return left.map { back - $0 } ?? 0
+  }
+
+  private func areRequestsKnown(_ clusterState: ClusterState) -> Bool {
+    guard let back = firstReturn else { return true }
+    if operation.via == .grpc {
+      return clusterState.state(of: span.node).covers(.namingServer, from: span.from, to: back)
+    }
+    guard isAccessRead(until: back, clusterState) else { return false }
+    return !clusterState.operations.hidden.mayExplain(
+      listsIn: back...back, of: operation.service, except: operation.id)
+  }
+
+  private mutating func gather(_ watch: HeartbeatCollector?, _ clusterState: ClusterState) {
+    let instance = operation.instance
+    let start = span.from
+    var watch = watch ?? HeartbeatCollector(from: start - HeartbeatCollector.before)
+    watch.collect(instance, to: end + 1_001, clusterState)
+    let seen = watch.beats.filter { $0.to <= end + 2_000 }
+    // The original and its forwarded copy are one beat: the line of the node that executed it counts, by which the
+    // answer was made; copies lie within a second of each other.
+    beats = seen.filter { $0.to > start }
+    posts = clusterState.posts.of(instance, from: start - 1_000, to: end + 1_000)
+      .filter { $0.status == 200 }
+    for beat in beats where beat.to >= span.from && wasRefused(beat, among: seen) {
+      if let post = posts.first(where: {
+        $0.ended >= beat.from - 1_000 && $0.ended <= beat.to + 3_000
+      }) {
+        compensation = (beat, post)
+        break
+      }
+    }
+    let isOfIt = { [end] (mark: RecentEvents.LoggedNodeEvent) in
+      mark.instance == instance && mark.at >= start && mark.at <= end
+    }
+    forgotten = clusterState.recent.metadataExpiries.filter(isOfIt)
+    expiries = clusterState.recent.expiries.filter(isOfIt)
+  }
+
+  /// Whether a beat was answered "unknown instance".
+  ///
+  /// On 1.x and 3.x the response size shows this. 2.x uses one size for both answers (seen 2.0.3–2.3.2: 64 relayed, 75
+  /// local), so there a heartbeat counts if it continues the client's regular interval across a removal by someone
+  /// else.
+  private func wasRefused(
+    _ beat: HeartbeatCollector.ObservedHeartbeat, among seen: [HeartbeatCollector.ObservedHeartbeat]
+  ) -> Bool {
+    if beat.unknown { return true }
+    guard operation.kind == .delete, operation.requested != nil, !isV1, operation.api == 1 else {
+      return false
+    }
+    return seen.contains {
+      let gap = beat.beat.written - $0.beat.written
+      return gap >= 3_500 && gap <= 6_500 && $0.from < span.to
+    }
+  }
+
+  /// Stops tracking a removal's effects once the provider deliberately registers again, which is not a reappearance.
+  private mutating func endAtOwnRegistration(_ clusterState: ClusterState) {
+    var limit = end
+    if operation.via == .grpc {
+      // Its own connection published the service again.
+      for replay in replays where replay.node == span.node {
+        for transition in replay.transitions
+        where transition.client == operation.client && transition.changedAt > span.to
+          && transition.kind.isArrival
+        {
+          limit = min(limit, transition.changedAt)
+        }
+      }
+    } else if operation.kind == .deregister, compensation == nil,
+      let post = posts.first(where: { $0.began > span.to - 1_000 || $0.ended > span.from + 500 })
+    {
+      limit = min(limit, post.began - 500)
+    }
+    guard limit < end else { return }
+    end = limit
+    for index in effects.indices {
+      if let back = effects[index].back, back.changedAt >= limit - 2_000 {
+        effects[index].back = nil
+      }
+    }
+  }
+
+  /// Beats that certainly began after the operation had ended.
+  var beatsAfter: [HeartbeatCollector.ObservedHeartbeat] {
+    beats.filter { $0.from > span.to && $0.from < end }
+  }
+
+  /// Creates a finding that lasts from the start of the operation to `end`, or to the operation's end if nil.
+  func finding(
+    _ rule: Rule, _ severity: Severity, _ verdict: Certainty, until end: Instant? = nil,
+    healed: Bool? = nil, from: NodeID = .none, to: NodeID = .none, affected: [NodeID] = [],
+    measured: [String: Int64] = [:], evidence: [Citation] = [], variant: RuleVariant = .main
+  ) -> Finding {
+    Finding(
+      rule: rule, severity: severity, verdict: verdict, began: span.from,
+      ended: max(end ?? span.to, span.from), healed: healed, from: from, to: to, affected: affected,
+      measured: measured, evidence: evidence, variant: variant)
+  }
+
+  /// The effects that were applied late, even by the lowest estimate of their delay.
+  var late: [OperationEffect] {
+    effects.filter { $0.state == .applied && ($0.delayLow ?? 0) > limit }
+  }
+
+  /// Nodes whose later lists still show the old state although others changed.
+  var missing: [OperationEffect] {
+    let changed = effects.contains { $0.state == .applied || $0.state == .unchanged }
+    return effects.filter { $0.isBehind && (changed || $0.isLagging) }
+  }
+}
+
+/// Collects the heartbeats of an open operation's instance before the heartbeat tables drop them.
+///
+/// The tables retain one minute, but an operation is evaluated after ten.
+struct HeartbeatCollector: Sendable {
+  /// One heartbeat, on the reference clock.
+  struct ObservedHeartbeat: Sendable {
+    var node: NodeID
+    /// The earliest time at which the heartbeat request began, and the latest at which it ended.
+    var from: Instant
+    var to: Instant
+    /// True if the response size indicates "unknown instance".
+    var unknown: Bool
+    var beat: Heartbeat
+  }
+
+  /// The heartbeats, sorted by time, node and file offset.
+  private(set) var beats: [ObservedHeartbeat] = []
+  /// The time up to which heartbeats have been collected, on the reference clock.
+  private(set) var until: Instant
+  /// Maximum number of stored heartbeats: twelve minutes at one per 5 s, including forwarded copies.
+  static let maxCount = 320
+  /// How long before an operation collection begins, in ms: enough for one 5 s heartbeat interval.
+  static let before: Int64 = 6_500
+  /// Longest delay until a heartbeat appears in the access log, due to buffering and reordering, in ms.
+  static let settling: Int64 = 30_000
+
+  init(from: Instant) { until = from }
+
+  /// Collects the heartbeats from the previous call up to `limit`.
+  mutating func collect(_ instance: InstanceID, to limit: Instant, _ clusterState: ClusterState) {
+    guard limit > until, beats.count < HeartbeatCollector.maxCount else { return }
+    var found: [ObservedHeartbeat] = []
+    clusterState.eachBeat(of: instance, from: until, to: limit - 1) { node, beat, at in
+      guard beat.status == 200 else { return }
+      found.append(
+        ObservedHeartbeat(
+          node: node, from: at - Int64(beat.durationMs), to: at + 1_000,
+          unknown: beat.flags.contains(.unknownInstance), beat: beat))
+    }
+    until = limit
+    found.sort {
+      ($0.to, $0.node, $0.beat.evidence.offset) < ($1.to, $1.node, $1.beat.evidence.offset)
+    }
+    let capacity = max(0, HeartbeatCollector.maxCount - beats.count)
+    beats += found.prefix(capacity)
+  }
+}
+
+extension Citation {
+  /// Creates a citation for a heartbeat, which is stored in a table rather than as an event.
+  init(_ beat: Heartbeat, of node: NodeID, at moment: Instant) {
+    var event = Event(
+      written: beat.written, node: node, log: .access, kind: .none, evidence: beat.evidence)
+    event.at = moment
+    self.init(event)
+  }
+}
+
+extension Citation? {
+  /// Keeps the later of two heartbeats.
+  ///
+  /// Ties go to the lowest node, so the result does not depend on table order.
+  mutating func keepLater(_ beat: Heartbeat, of node: NodeID, at moment: Instant) {
+    if let held = self, (moment, held.node) <= (held.at, node) { return }
+    self = Citation(beat, of: node, at: moment)
+  }
+}
+
+/// The evaluation of one operation: its per-node effects, candidate causes and findings.
+package struct OperationResult: Sendable {
+  package var operation: Operation
+  package var effects: [OperationEffect]
+  package var differential: [CandidateCause]
+  package var findings: [Finding]
+
+  /// A hash of the findings, and of the effects of a request, for change detection.
+  ///
+  /// It also changes when a later operation ends one of the findings.
+  var fingerprint: Int {
+    findings.reduce(effectsFingerprint) {
+      $0 &+ $1.fingerprint &+ ($1.healed == false && operation.closedAt != nil ? 1 : 0)
+    }
+  }
+
+  private var effectsFingerprint: Int {
+    switch operation.kind {
+    case .register, .beatStop, .expire: 0
+    case .offline, .online, .deregister, .delete, .update, .write:
+      effects.reduce(operation.kind == .write ? 1 : 2) {
+        $0 &* 31 &+ ($1.state == .applied ? 1 : 0) &+ ($1.isLagging ? 2 : 0)
+      }
+    }
+  }
+}

@@ -1,0 +1,413 @@
+import Analysis
+import Primitives
+
+extension OperationRules {
+  /// All findings for one operation.
+  func findings(
+    _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis,
+    _ clusterState: ClusterState
+  ) -> [Finding] {
+    let operation = facts.operation
+    var found: [Finding] = []
+    func add(_ finding: Finding?) { if let finding { found.append(finding) } }
+    if operation.status >= 400 { add(failed(facts, clusterState)) }
+    add(businessError(facts))
+    add(missedTarget(facts, about))
+    if operation.kind.hides {
+      let (back, expired) = (comeBack(facts, causes, about), recordExpired(facts, clusterState))
+      // If the record expired while the instance was registered, do not also report it as forgotten by design.
+      if expired == nil || back?.rule != .offlineForgotten { add(back) }
+      add(noEffect(facts, causes))
+      add(expired)
+      add(inherited(facts, clusterState))
+      add(beats(facts))
+    }
+    found += late(facts) + missing(facts)
+    add(split(facts))
+    found += stale(facts, about.reads)
+    add(notForwarded(facts, about))
+    add(ownerMoved(facts, clusterState))
+    return found.map { finish($0, facts, causes, clusterState) }
+  }
+
+  /// Fills in the fields that all findings of an operation share.
+  private func finish(
+    _ finding: Finding, _ facts: OperationFacts, _ causes: [CandidateCause],
+    _ clusterState: ClusterState
+  ) -> Finding {
+    var finding = finding
+    let operation = facts.operation
+    finding.subject = Finding.Subject(operation)
+    finding.operated = operation.requested?.node ?? .none
+    // A successful request that was not forwarded ran on the receiving node.
+    finding.executed =
+      operation.executed?.node ?? (operation.status < 400 ? facts.span.node : .none)
+    if clusterState.isExecutedByOwner(operation) == true { finding.owner = facts.span.node }
+    // A finding is no more certain than the identification of its instance.
+    finding.verdict = min(finding.verdict, operation.identified)
+    finding.evidence.insert(Citation(operation.opener), at: 0)
+    finding.opener = Citation(operation.opener)
+    if !operation.instance.isNone {
+      finding.key = clusterState.names.text(clusterState.names.address(operation.instance))
+    } else if !operation.client.isNone {
+      finding.key = clusterState.names.text(operation.client)
+    }
+    let isOfSync = finding.rule == .syncDelay || finding.rule == .syncMissing
+    finding.alternatives = causes.filter {
+      $0.name.rawValue != finding.rule.rawValue && !(isOfSync && $0.name == .sync)
+    }
+    return finding
+  }
+
+  /// The finding for a request that returned an error status.
+  private func failed(_ facts: OperationFacts, _ clusterState: ClusterState) -> Finding {
+    var finding = facts.finding(
+      .operationFailed, .warning, .proved,
+      measured: [
+        "status": Int64(facts.operation.status), "tookMs": facts.span.to - facts.span.from,
+      ])
+    // Where the copy worked, only the node that was asked failed.
+    let asked = facts.span.status < 400 ? facts.operation.requested?.node : nil
+    finding.affected = [asked ?? facts.span.node]
+    switch facts.operation.status {
+    case VersionFact.firstAPIGone where facts.operation.api < 3,
+      VersionFact.legacyAPIsGone.status where isLegacyAPIGone(facts, clusterState):
+      finding.variant = .legacy
+    case VersionFact.operatorAPIsOff.status: finding.variant = .gone
+    case 500...:
+      let done = facts.effects.filter { $0.state == .applied }
+      finding.variant = done.isEmpty ? .unfinished : .done
+      finding.evidence = done.flatMap(\.evidence)
+      if let first = done.compactMap(\.from).min() {
+        finding.measured["delayMs"] = max(0, first - facts.span.to)
+      }
+    default: finding.variant = .main
+    }
+    return finding
+  }
+
+  /// True if a v1 or v2 request went to a Nacos version without those APIs.
+  ///
+  /// If the version is unknown, v3 requests on the node are taken as evidence.
+  private func isLegacyAPIGone(_ facts: OperationFacts, _ clusterState: ClusterState) -> Bool {
+    guard facts.operation.api < 3 else { return false }
+    let node = facts.operation.requested?.node ?? facts.span.node
+    return clusterState.version(of: node)?.has(.legacyAPIsGone)
+      ?? clusterState.state(of: node).hasV3
+  }
+
+  /// The finding for a possible error inside a 200 response, since v2 and v3 bodies have their own result code.
+  private func businessError(_ facts: OperationFacts) -> Finding? {
+    guard let size = facts.oddAnswer else { return nil }
+    return facts.finding(
+      .operationFailed, .notice, .possible, affected: [facts.span.node], measured: ["bytes": size],
+      variant: .hidden)
+  }
+
+  /// The finding for a request that named the wrong namespace, group or persistence type.
+  private func missedTarget(_ facts: OperationFacts, _ about: CauseAnalysis) -> Finding? {
+    if facts.operation.missesKind {
+      return facts.finding(
+        .operationMissedTarget, .warning, .proved, healed: false, affected: [facts.span.node],
+        variant: facts.operation.persistent ? .ephemeral : .persistent)
+    }
+    guard let twin = about.twin else { return nil }
+    var finding = facts.finding(
+      .operationMissedTarget, twin.isSeen ? .warning : .notice, twin.isSeen ? .likely : .possible,
+      healed: false, affected: [facts.span.node])
+    finding.detail = twin.location
+    return finding
+  }
+
+  /// The finding for an instance that reappeared after its offline or removal.
+  private func comeBack(
+    _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis
+  ) -> Finding? {
+    let operation = facts.operation
+    let returned = facts.returned
+    guard operation.status < 400, !returned.isEmpty || facts.compensation != nil else { return nil }
+    let candidates: [(CandidateCause.Name, Rule)] = [
+      (.heartbeatAfterOffline, .heartbeatAfterOffline), (.undoneByPeer, .undoneByPeer),
+      (.offlineForgotten, .offlineForgotten), (.offlineRecordExpired, .offlineRecordExpired),
+      (.reregisteredAfterOffline, .reregisteredAfterOffline),
+      (.offlineLostInBurst, .offlineLostInBurst),
+    ]
+    var best: (cause: CandidateCause, rule: Rule)?
+    for (name, rule) in candidates {
+      guard let cause = causes.first(where: { $0.name == name }), cause.verdict >= .possible,
+        // This cause has its own finding, which does not describe the reappearance.
+        cause.because != .recordExpiredWhileAlive
+      else { continue }
+      if let held = best, held.cause.verdict >= cause.verdict {
+        // Among merely possible causes, prefer the registration that was actually logged.
+        let wasSeen = rule == .reregisteredAfterOffline && about.isPublishedByItself
+        guard wasSeen, held.cause.verdict == cause.verdict, about.sharesAddress else { continue }
+      }
+      best = (cause, rule)
+    }
+    guard let best else { return nil }
+    // The record's expiry has a finding of its own, with the line that proves it.
+    if best.rule == .offlineRecordExpired { return nil }
+    let last =
+      returned.compactMap { $0.back?.to }.max() ?? facts.compensation?.post.ended ?? facts.span.to
+    var severity: Severity
+    switch best.rule {
+    case .heartbeatAfterOffline: severity = healsAsRace(facts) ? .warning : .critical
+    case .undoneByPeer, .offlineLostInBurst: severity = .critical
+    case .offlineForgotten: severity = facts.isV1 ? .critical : .notice
+    default: severity = .warning
+    }
+    if best.cause.verdict == .possible { severity = min(severity, .notice) }
+    var finding = facts.finding(
+      best.rule, severity, best.cause.verdict, until: last, affected: returned.map(\.node),
+      evidence: best.cause.evidence + returned.flatMap { $0.back?.evidence ?? [] })
+    let ended = returned.compactMap { $0.backEnded?.to }
+    finding.healed = healsAsRace(facts) || !returned.isEmpty && ended.count == returned.count
+    if finding.healed == true, let last = ended.max() {
+      finding.ended = max(finding.ended, last)
+      finding.evidence += returned.flatMap { $0.backEnded?.evidence ?? [] }
+    }
+    if let first = returned.compactMap({ $0.back?.from }).min() {
+      finding.measured["backAfterMs"] = first - facts.span.to
+    }
+    if best.rule == .heartbeatAfterOffline {
+      let refused = facts.beats.filter(\.unknown).count
+      if refused > 0 { finding.measured["beats"] = Int64(refused) }
+      finding.variant = returned.isEmpty ? .unseen : .main
+    }
+    if best.cause.because == .shownBeforeRaftCaughtUp { finding.variant = .raft }
+    if best.rule == .reregisteredAfterOffline, about.sharesAddress {
+      finding.variant = .address
+    }
+    if best.rule == .offlineForgotten { finding.variant = facts.isV1 ? .v1 : .record }
+    return finding
+  }
+
+  /// True if a single in-flight heartbeat brought the instance back, so that it will expire again.
+  private func healsAsRace(_ facts: OperationFacts) -> Bool {
+    guard let compensation = facts.compensation else { return false }
+    let end = compensation.post.ended + 5_000
+    return facts.operation.kind == .deregister
+      && facts.beats.filter { $0.beat.flags.contains(.forwarded) == false && $0.from > end }.isEmpty
+  }
+
+  /// The finding for an HTTP DELETE that changed nothing.
+  private func noEffect(_ facts: OperationFacts, _ causes: [CandidateCause]) -> Finding? {
+    let isUnlogged = facts.operation.kind == .delete && facts.mayPredateLogs
+    guard let cause = causes.first(where: { $0.name == .deleteHadNoEffect }),
+      cause.verdict >= .possible, facts.operation.status < 400,
+      facts.effects.contains(where: { $0.state == .notApplied })
+        || cause.because == .deleteOfLiveGrpc || isUnlogged
+    else { return nil }
+    return facts.finding(
+      .deleteHadNoEffect, .warning, cause.verdict, healed: false,
+      affected: facts.effects.filter { $0.state == .notApplied }.map(\.node),
+      evidence: cause.evidence,
+      variant: isUnlogged && cause.because == .deleteUnknownClient ? .unseen : .main)
+  }
+
+  /// The finding for an offline record that expired while its instance was registered, so that it can go online
+  /// unexpectedly.
+  func recordExpired(_ facts: OperationFacts, _ clusterState: ClusterState) -> Finding? {
+    guard facts.operation.kind == .offline, !facts.isV1, facts.operation.status < 400 else {
+      return nil
+    }
+    func isMine(_ one: VisibilityTransition) -> Bool {
+      facts.operation.isAbout(one, clusterState.names)
+    }
+    func isPublisher(_ client: ClientID) -> Bool {
+      facts.operation.isAbout(client, clusterState.names)
+    }
+    for mark in facts.forgotten {
+      let holders = facts.replays.filter { replay in
+        // Held when the record went: held now without having been added since, or removed since.
+        let next = replay.transitions.first { $0.changedAt > mark.at && isMine($0) }
+        return next.map { !$0.kind.isArrival }
+          ?? replay.state.clients.keys.contains(where: isPublisher)
+      }
+      guard !holders.isEmpty else { continue }
+      // A node that was cut off still holds a provider that has deregistered.
+      let deregistered = facts.replays.flatMap(\.transitions).filter {
+        $0.kind == .gone && !$0.byDisconnect && $0.changedAt < mark.at && isMine($0)
+          && clusterState.names.isConnection($0.client)
+      }.map(\.client)
+      let held = holders.flatMap { replay in
+        replay.state.clients.keys.filter(isPublisher)
+          + replay.transitions.filter { $0.changedAt > mark.at && $0.kind == .gone && isMine($0) }
+          .map(\.client)
+      }
+      if !held.isEmpty, held.allSatisfy(deregistered.contains) { continue }
+      // A gRPC client's port is not in its lines: with several instances at the address it may have been another's.
+      let address = clusterState.names.address(facts.operation.instance)
+      let neighbours = clusterState.named(
+        facts.operation.service, at: clusterState.names.ip(address))
+      let byAddress = holders.flatMap(\.state.clients.keys).filter(isPublisher)
+        .allSatisfy { clusterState.names.isConnection($0) }
+      let unsure = byAddress && neighbours.count > 1
+      var finding = facts.finding(
+        .offlineRecordExpired, unsure ? .notice : .critical,
+        unsure ? .possible : byAddress ? .likely : .proved, until: mark.at, healed: false,
+        affected: holders.map(\.node), measured: ["offlineForMs": mark.at - facts.span.to],
+        evidence: [mark.citation])
+      finding.began = mark.at - 1
+      return finding
+    }
+    return nil
+  }
+
+  /// The finding for a new instance that inherited the offline state of its address.
+  private func inherited(_ facts: OperationFacts, _ clusterState: ClusterState) -> Finding? {
+    guard facts.operation.kind == .offline else { return nil }
+    var end = facts.end
+    // A deregistration ends the window of an offline, not the offline: it holds until the next offline or online.
+    if facts.operation.closedBy?.isRemoval == true {
+      let next = clusterState.operations.switches(of: facts.operation.service).first {
+        $0.target.instance == facts.operation.instance && $0.from > facts.span.from
+      }
+      guard next?.hides ?? true else { return nil }
+      end = min(next?.from ?? clusterState.now, facts.span.to + OperationStore.window)
+    }
+    var births: [(NodeID, VisibilityTransition)] = []
+    var graceful = false
+    var reconnected = false
+    for replay in facts.replays {
+      let mine = replay.transitions.filter {
+        $0.changedAt > facts.span.from && $0.changedAt < end
+          && facts.operation.isAbout($0, clusterState.names)
+      }
+      guard let birth = mine.first(where: { $0.kind == .bornHidden }) else { continue }
+      births.append((replay.node, birth))
+      let before = mine.last { $0.kind == .gone && $0.changedAt < birth.changedAt }
+      // The same process on a new connection (redo), its old copy still held or just dropped.
+      if before.map({ $0.byDisconnect && birth.changedAt - $0.changedAt < 10_000 }) ?? true {
+        reconnected = true
+      }
+      if before?.byDisconnect == false, !facts.expiries.contains(where: { $0.at < birth.changedAt })
+      {
+        graceful = true
+      }
+    }
+    guard let first = births.map(\.1.changedAt).min() else { return nil }
+    // Offline, stop, start is a normal deployment: a cleanly restarted instance waits for its online. After a crash,
+    // the offline was meant for the previous process.
+    let online = facts.operation.closedBy == .online
+    var finding = facts.finding(
+      .offlineInherited, graceful || online || reconnected ? .notice : .warning, .proved,
+      until: births.map(\.1.to).max(),
+      // An offline that stays in force across a reconnect has nothing to heal.
+      healed: reconnected && !online ? nil : online, affected: births.map(\.0),
+      evidence: births.flatMap(\.1.evidence),
+      variant: reconnected ? .reconnect : graceful || online ? .deploy : .main)
+    finding.began = first - 1
+    return finding
+  }
+
+  /// The finding for harmless heartbeats after an offline or removal, reported so that users do not suspect them.
+  private func beats(_ facts: OperationFacts) -> Finding? {
+    let after = facts.beatsAfter.filter { !$0.beat.flags.contains(.forwarded) }
+    guard let first = after.first, let last = after.last, facts.operation.status < 400 else {
+      return nil
+    }
+    if facts.operation.kind == .offline {
+      return facts.finding(
+        .heartbeatAfterOffline, .info, .proved, until: last.to,
+        measured: ["beats": Int64(after.count), "firstAfterMs": first.from - facts.span.to],
+        evidence: ends(first, last), variant: .normal)
+    }
+    guard facts.compensation == nil, facts.returned.isEmpty else { return nil }
+    return facts.finding(
+      .heartbeatAfterOffline, .notice, .proved, until: last.to,
+      measured: ["beats": Int64(after.count)], evidence: ends(first, last), variant: .noReturn)
+  }
+
+  /// The lines of the first and the last heartbeat.
+  private func ends(
+    _ first: HeartbeatCollector.ObservedHeartbeat, _ last: HeartbeatCollector.ObservedHeartbeat
+  ) -> [Citation] {
+    let both = [first, last].map { Citation($0.beat, of: $0.node, at: $0.to - 1_000) }
+    return both[0].ref == both[1].ref ? [both[0]] : both
+  }
+
+  private func notForwarded(_ facts: OperationFacts, _ about: CauseAnalysis) -> Finding? {
+    guard facts.operation.kind.isRemoval, facts.operation.api >= 2,
+      facts.operation.executed == nil, about.executedByOwner == false, !facts.isForwarded,
+      !facts.operation.missesKind,
+      facts.operation.status < 400
+    else { return nil }
+    return facts.finding(
+      .writeNotForwarded, .warning, .likely, affected: [facts.span.node], variant: .delete)
+  }
+}
+
+// Findings about changes that nodes applied late, never, or inconsistently.
+extension OperationRules {
+  func late(_ facts: OperationFacts) -> [Finding] {
+    guard facts.operation.status < 400 else { return [] }
+    let critical: Int64 = facts.isV1 ? 12_000 : 10_000
+    return facts.late.map { effect in
+      let delay = effect.delayLow ?? 0
+      return facts.finding(
+        .syncDelay,
+        delay >= critical ? .critical : .warning,
+        facts.operation.identified == .proved ? .proved : .likely,
+        until: effect.to, healed: true, from: facts.span.node, to: effect.node,
+        affected: [effect.node],
+        measured: ["delayMs": delay, "delayAtMostMs": effect.delayHigh ?? delay],
+        evidence: effect.evidence,
+        variant: facts.operation.kind.isRemoval || facts.isV1 ? .distro : .raft)
+    }
+  }
+
+  func missing(_ facts: OperationFacts) -> [Finding] {
+    guard facts.operation.status < 400, facts.compensation == nil else { return [] }
+    // The finding stays when the instance leaves later: until then the node was wrong.
+    let left = facts.effects.filter { $0.reason == .left && $0.lag != nil }
+    return (facts.missing + left).map { effect in
+      let until = effect.lag?.until
+      return facts.finding(
+        .syncMissing, .critical, .likely, until: until ?? facts.end, healed: until != nil,
+        from: facts.span.node,
+        to: effect.node, affected: [effect.node], evidence: effect.evidence,
+        variant: effect.lag?.isHeldTwice == true
+          ? .reconnect : facts.operation.kind.isRemoval || facts.isV1 ? .distro : .raft)
+    }
+  }
+
+  /// The finding for nodes that showed different states for longer than one sync retry and one verification.
+  func split(_ facts: OperationFacts) -> Finding? {
+    guard facts.operation.status < 400 else { return nil }
+    let limit = facts.isV1 ? splitLimitV1 : splitLimit
+    let applied = facts.effects.filter { $0.state == .applied }
+    guard let first = applied.compactMap(\.to).min() else { return nil }
+    var behind: [OperationEffect] = []
+    var until = first
+    for effect in facts.effects {
+      if effect.state == .applied, let from = effect.from, from - first > limit {
+        behind.append(effect)
+        until = max(until, from)
+      } else if effect.isBehind, facts.end - first > limit {
+        behind.append(effect)
+        until = max(until, facts.end)
+      } else if effect.reason == .left, let left = effect.lag?.until, left - first > limit {
+        behind.append(effect)
+        until = max(until, left)
+      }
+    }
+    guard !behind.isEmpty else { return nil }
+    var finding = facts.finding(
+      .splitView, .critical, .likely, until: until,
+      healed: !behind.contains(where: \.isBehind), affected: behind.map(\.node),
+      measured: ["differedMs": until - first],
+      evidence: behind.flatMap(\.evidence) + applied.flatMap(\.evidence).prefix(2))
+    finding.began = first
+    return finding
+  }
+
+  func stale(_ facts: OperationFacts, _ reads: [CauseAnalysis.StaleRead]) -> [Finding] {
+    reads.prefix(3).map { read in
+      facts.finding(
+        .staleRead, .notice, read.same ? .likely : .possible, until: read.citation.at + 1_000,
+        affected: [read.node], evidence: [read.citation], variant: read.same ? .same : .main)
+    }
+  }
+}

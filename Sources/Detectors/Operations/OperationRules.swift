@@ -1,0 +1,398 @@
+package import Analysis
+package import Primitives
+
+/// Evaluates each operation once the time for tracking it has passed: its effects, their causes and the resulting
+/// findings.
+///
+/// The result is a pure function of the operation and the cluster state, so a live run can ask at any time and ends up
+/// with the batch result.
+package struct OperationRules: Detector {
+  /// How long nodes may disagree beyond the protocol's delay before a split view is reported, in ms.
+  ///
+  /// Allows one retry and one verification (docs/nacos.md, Delays).
+  package var splitLimitV1: Int64 = 12_000
+  package var splitLimit: Int64 = 10_000
+
+  private var next = 0
+  /// The heartbeats collected for the instance of each open operation, by operation id.
+  private var watches: [Int: HeartbeatCollector] = [:]
+  private var nextCollect = Instant.distantPast
+  package private(set) var results: [OperationResult] = []
+  /// The combined change-detection hash of all finished results.
+  private var finishedFingerprint = 0
+
+  /// Does nothing, because the cluster state turns events into operations.
+  package mutating func observe(_ event: Event, _ clusterState: ClusterState) {}
+
+  /// Evaluates the operations whose effects are no longer tracked.
+  ///
+  /// Call before the cluster state drops their observations.
+  package mutating func advance(to now: Instant, _ clusterState: ClusterState) {
+    collect(now, clusterState)
+    var known = HistoryCache()
+    while next < clusterState.operations.all.count {
+      guard let span = clusterState.operations[next].span else {
+        next += 1
+        continue
+      }
+      guard now - span.to >= OperationStore.window - 2_000 else { return }
+      let operation = clusterState.operations[next]
+      servicesByName.learn(clusterState.names)
+      if let operationResult = assess(operation, clusterState, &known) {
+        store(compacted(operationResult))
+      }
+      watches[operation.id] = nil
+      next += 1
+    }
+  }
+
+  /// Interval between heartbeat collections, in ms.
+  ///
+  /// A heartbeat is logged within 30 s and dropped from the tables after 60 s.
+  private static let collecting: Int64 = 20_000
+
+  /// Collects the heartbeats of open operations before the heartbeat tables drop them.
+  private mutating func collect(_ now: Instant, _ clusterState: ClusterState) {
+    guard now >= nextCollect else { return }
+    nextCollect = now + OperationRules.collecting
+    let settled = now - HeartbeatCollector.settling
+    for id in next..<clusterState.operations.all.count {
+      guard let one = clusterState.operations.watched(id) else { continue }
+      let end = min(one.closedAt.map { $0 + 1_001 } ?? settled, settled)
+      guard now - end <= ClusterState.beatMemory else { continue }
+      watches[id, default: HeartbeatCollector(from: one.from - HeartbeatCollector.before)]
+        .collect(one.instance, to: end, clusterState)
+    }
+  }
+
+  /// Evaluates the remaining operations at the end of the input.
+  package mutating func finish(_ clusterState: ClusterState) {
+    servicesByName.learn(clusterState.names)
+    var known = HistoryCache()
+    // Group by service, so that each is replayed once.
+    let left = (next..<clusterState.operations.all.count)
+      .map { (id: $0, service: clusterState.operations[$0].service.rawValue) }
+      .sorted { ($0.service, $0.id) < ($1.service, $1.id) }
+    var judged: [(id: Int, operationResult: OperationResult)] = []
+    for (id, _) in left {
+      guard let operationResult = assess(clusterState.operations[id], clusterState, &known) else {
+        continue
+      }
+      judged.append((id, compacted(operationResult)))
+    }
+    for (_, operationResult) in judged.sorted(by: { $0.id < $1.id }) { store(operationResult) }
+    for (id, _) in left { watches[id] = nil }
+    next = clusterState.operations.all.count
+  }
+
+  /// Always empty, because findings about operations are stored in `results`.
+  package func findings(at now: Instant) -> [Finding] { [] }
+
+  /// Provisional results for the operations that are still open.
+  package func pending(_ clusterState: ClusterState) -> [OperationResult] {
+    var copy = self
+    copy.results = []
+    copy.finish(clusterState)
+    return copy.results
+  }
+
+  /// A hash that changes when a finding about an operation appears, disappears, worsens or heals, but not when the
+  /// tracking of an operation ends.
+  /// - Complexity: O(open operations)
+  package func fingerprint(_ clusterState: ClusterState) -> Int {
+    pending(clusterState).reduce(finishedFingerprint) { $0 &+ $1.fingerprint }
+  }
+
+  private mutating func store(_ operationResult: OperationResult) {
+    results.append(operationResult)
+    finishedFingerprint &+= operationResult.fingerprint
+  }
+
+  /// An index of services by name, ignoring namespace and group.
+  private var servicesByName = ServicesByName()
+  /// Interned cause lists, so that the many operations with equal lists share storage.
+  private var lists: Set<[CandidateCause]> = []
+
+  /// Reduces a result's memory by interning its cause lists and dropping its transitions.
+  private mutating func compacted(_ operationResult: OperationResult) -> OperationResult {
+    var operationResult = operationResult
+    // Only the evaluation needed these, and they take half of a result's memory.
+    for index in operationResult.effects.indices { operationResult.effects[index].transition = nil }
+    let causes = lists.insert(operationResult.differential).memberAfterInsert
+    operationResult.differential = causes
+    for index in operationResult.findings.indices {
+      let own = operationResult.findings[index].alternatives
+      operationResult.findings[index].alternatives =
+        own == causes ? causes : lists.insert(own).memberAfterInsert
+    }
+    return operationResult
+  }
+
+  /// Evaluates one operation against the current cluster state.
+  private func assess(
+    _ operation: Operation, _ clusterState: ClusterState, _ known: inout HistoryCache
+  ) -> OperationResult? {
+    guard operation.kind != .register else { return nil }
+    if let change = weightChange(by: operation, clusterState) { return change }
+    guard operation.kind != .update else { return nil }
+    // The list that suggested an offline was short only for one subscriber.
+    guard operation.via != .unlogged || operation.kind == .offline || operation.isUnnamedOffline
+    else { return nil }
+    let history = operation.service.isNone ? nil : known.of(operation.service, clusterState)
+    guard let facts = OperationFacts(operation, watches[operation.id], history, clusterState) else {
+      return nil
+    }
+    let about = CauseAnalysis(
+      facts: facts, executedByOwner: clusterState.isExecutedByOwner(operation),
+      grpcPublisher: grpcPublisher(facts, clusterState),
+      unknownClient: unknownClient(operation, clusterState),
+      verifies: verifies(facts, clusterState),
+      stuck: stuck(facts, clusterState), reads: staleReads(facts, clusterState),
+      largestSkew: skew(clusterState),
+      sharesAddress: sharesAddress(facts, clusterState),
+      twin: twin(facts, clusterState), parallel: parallel(facts, clusterState),
+      isPublishedByItself: isPublishedByItself(facts, clusterState),
+      wasThere: recordExpired(facts, clusterState)?.verdict)
+    let isNamed = !operation.instance.isNone || !operation.client.isNone
+    var causes = operation.kind.hides && isNamed ? about.causes() : []
+    for index in causes.indices where causes[index].verdict > .notEvaluable {
+      causes[index].verdict = min(causes[index].verdict, operation.identified)
+    }
+    return OperationResult(
+      operation: operation, effects: facts.effects, differential: causes,
+      findings: findings(facts, causes, about, clusterState))
+  }
+
+  /// The result for a request that changed only an instance's weight; nil for any other.
+  ///
+  /// The console always sends `enabled` too, so such a request can look like an online.
+  private func weightChange(by operation: Operation, _ clusterState: ClusterState)
+    -> OperationResult?
+  {
+    guard operation.status < 400, operation.kind == .update || operation.kind == .online else {
+      return nil
+    }
+    var updated = operation
+    if let mark = clusterState.weightChange(by: operation) {
+      updated.weight = mark.weight
+      updated.formerWeight = mark.formerWeight
+      updated.evidence.append(mark.citation)
+      // If the instance was offline before, the request really was an online.
+      let isOnline = clusterState.recent.flips.contains {
+        $0.instance == operation.instance && !$0.disabled && abs($0.at - mark.at) <= 1_000
+      }
+      guard !isOnline else { return nil }
+    } else if operation.kind == .online {
+      return nil
+    }
+    updated.kind = .update
+    return OperationResult(operation: updated, effects: [], differential: [], findings: [])
+  }
+
+  // MARK: cluster state queries
+
+  /// Finds a service with the same name in another namespace or group that holds the requested address.
+  private func twin(_ facts: OperationFacts, _ clusterState: ClusterState) -> CauseAnalysis
+    .SameNameService?
+  {
+    let operation = facts.operation
+    guard operation.kind.hides || operation.kind == .online, operation.status < 400,
+      !operation.instance.isNone,
+      facts.effects.allSatisfy({ $0.reason == .absent || $0.state == .notEvaluable })
+    else { return nil }
+    let isSeen = facts.effects.contains { $0.reason == .absent }
+    guard isSeen || facts.replays.isEmpty else { return nil }
+    let address = clusterState.names.address(operation.instance)
+    for other in servicesByName.of(operation.service, clusterState.names)
+    where other != operation.service {
+      var theirs = operation
+      theirs.service = other
+      theirs.instance = clusterState.names.knownInstance(other, address) ?? .none
+      guard !theirs.instance.isNone else { continue }
+      if clusterState.replays(other).contains(where: {
+        $0.held(theirs, at: facts.span.from, clusterState.names)
+      }) {
+        return CauseAnalysis.SameNameService(
+          location: "\(clusterState.names.namespace(other)) / \(clusterState.names.group(other))",
+          isSeen: isSeen)
+      }
+    }
+    return nil
+  }
+
+  /// Requests on other instances of the service that may have run at the same time: 1.x reads, changes and writes the
+  /// whole list (docs/nacos.md, Storage).
+  private func parallel(_ facts: OperationFacts, _ clusterState: ClusterState) -> [Citation] {
+    guard facts.isV1, facts.operation.kind == .offline else { return [] }
+    return clusterState.operations.of(facts.operation.service).filter { other in
+      guard other.id != facts.operation.id, other.kind != .write, other.status < 400,
+        other.instance != facts.operation.instance, let span = other.span
+      else { return false }
+      return span.from <= facts.span.to && span.to >= facts.span.from
+    }.map { Citation($0.opener) }
+  }
+
+  private func grpcPublisher(_ facts: OperationFacts, _ clusterState: ClusterState) -> Bool {
+    guard facts.operation.kind.isRemoval, !facts.operation.instance.isNone else { return false }
+    return facts.replays.contains { replay in
+      replay.heldByConnection(facts.operation, at: facts.span.from, clusterState.names)
+    }
+  }
+
+  private func unknownClient(_ operation: Operation, _ clusterState: ClusterState) -> Citation? {
+    guard operation.kind.isRemoval, let span = operation.span, !operation.instance.isNone else {
+      return nil
+    }
+    let address = clusterState.names.address(operation.instance)
+    return clusterState.recent.unknownRemovals.first {
+      $0.node == span.node && clusterState.names.address($0.client) == address
+        && $0.at >= span.from - 100 && $0.at <= span.to + 100
+    }?.citation
+  }
+
+  private func sharesAddress(_ facts: OperationFacts, _ clusterState: ClusterState) -> Bool {
+    let operation = facts.operation
+    let returned = facts.effects.compactMap(\.back?.client)
+    guard returned.contains(where: { clusterState.names.isConnection($0) }) else { return false }
+    let republished = clients(of: facts.effects).contains {
+      clusterState.republished($0, operation.service) != nil
+    }
+    if republished { return true }
+    let ip =
+      operation.instance.isNone
+      ? clusterState.names.ip(operation.client) : clusterState.names.ip(operation.instance)
+    return clusterState.named(operation.service, at: ip).count > 1
+  }
+
+  /// True if the reappeared instance was registered again by its own connection, rather than restored by a peer.
+  private func isPublishedByItself(_ facts: OperationFacts, _ clusterState: ClusterState) -> Bool {
+    guard let back = facts.firstReturn else { return false }
+    // Clock uncertainty can put a copy's timestamp before the original's.
+    let window = facts.span.from...back + 1_500
+    return clients(of: facts.returned).contains { client in
+      if let again = clusterState.republished(client, facts.operation.service),
+        window.contains(again)
+      {
+        return true
+      }
+      return facts.replays.contains { replay in
+        clusterState.isNative(client, on: replay.node)
+          && replay.transitions.contains {
+            $0.client == client && window.contains($0.changedAt) && $0.kind.isArrival
+          }
+      }
+    }
+  }
+
+  /// The gRPC clients that these effects are about.
+  private func clients(of effects: [OperationEffect]) -> [ClientID] {
+    effects.flatMap { [$0.back?.client, $0.transition?.client] }.compactMap { $0 }
+      .filter { !$0.isNone }
+  }
+
+  /// Copies of the operation's client that a node fetched from a peer between the removal and the return.
+  private func verifies(_ facts: OperationFacts, _ clusterState: ClusterState) -> [Citation] {
+    facts.effects.flatMap { effect -> [Citation] in
+      guard let back = effect.back?.changedAt else { return [] }
+      return clusterState.recent.installed.filter {
+        $0.node == effect.node && $0.at >= back - 2_000 && $0.at <= back + 100
+          // A newer connection is not a copy of the removed instance.
+          && clusterState.names.epochMilliseconds($0.client) <= facts.span.to.milliseconds + 5_000
+          && facts.operation.isAbout($0.client, clusterState.names)
+      }.map(\.citation)
+    }
+  }
+
+  /// Pre-vote lines of lagging nodes during the operation, in the raft group that carries the offline state.
+  private func stuck(_ facts: OperationFacts, _ clusterState: ClusterState) -> [Citation] {
+    guard facts.operation.kind == .offline || facts.operation.kind == .online, !facts.isV1 else {
+      return []
+    }
+    let nodes = facts.effects.filter {
+      $0.state == .notApplied || $0.back != nil || ($0.delayLow ?? 0) > facts.limit
+    }.map(\.node)
+    guard !nodes.isEmpty else { return [] }
+    let (from, to) = (facts.span.from - 15_000, facts.end)
+    var latest: [Citation] = []
+    for vote in clusterState.recent.preVotes.reversed()
+    where vote.at >= from && vote.at <= to && nodes.contains(vote.node)
+      && clusterState.names.text(vote.group) == Connectivity.metadataGroup
+    {
+      latest.insert(vote.citation, at: 0)
+      if latest.count == 3 { break }
+    }
+    return latest
+  }
+
+  /// Reads of the service's console page that a node answered after the operation but before it showed the change.
+  func staleReads(_ facts: OperationFacts, _ clusterState: ClusterState) -> [CauseAnalysis
+    .StaleRead]
+  {
+    guard facts.operation.status < 400 else { return [] }
+    var found: [CauseAnalysis.StaleRead] = []
+    let pages = clusterState.recent.pages(of: facts.operation.service).filter { $0.status == 200 }
+    for effect in facts.effects where effect.state == .applied && !pages.isEmpty {
+      guard let visible = effect.to else { continue }
+      let reads = pages.filter { $0.node == effect.node }
+      guard
+        let read = reads.first(where: {
+          $0.began + 1_000 > facts.span.to && $0.began <= visible
+            && $0.ended + 1_000 > facts.span.from
+            && $0.ended >= Instant(facts.span.to.milliseconds - 1_000)
+        })
+      else { continue }
+      let before = reads.last { $0.ended < facts.span.from }
+      let after = reads.first { $0.began > visible + 1_000 }
+      let same =
+        (before.map { $0.size == read.size } ?? false)
+        && (after.map { $0.size != read.size } ?? true)
+      found.append(CauseAnalysis.StaleRead(node: effect.node, same: same, citation: read.citation))
+    }
+    return found
+  }
+
+  private func skew(_ clusterState: ClusterState) -> Int64? {
+    var largest: Int64 = 0
+    for node in clusterState.servers {
+      guard let bound = clusterState.clock(node) else { return nil }
+      // Include the uncertainty of the estimate.
+      largest = max(largest, Int64(max(abs(bound.low), abs(bound.high))))
+    }
+    return largest
+  }
+}
+
+extension OperationRules {
+  /// `owner-moved`: another node became responsible for the instance around the operation.
+  ///
+  /// The owner is a hash over the healthy members (`DistroMapper`), by service on 1.x and by ip:port later; what is
+  /// published over gRPC belongs to the node that holds the connection, and an offline is spread by raft from 2.0 on.
+  func ownerMoved(_ facts: OperationFacts, _ clusterState: ClusterState) -> Finding? {
+    let operation = facts.operation
+    guard !operation.instance.isNone, operation.via != .grpc, operation.status < 500,
+      facts.isV1 || operation.kind.isRemoval && !(facts.beats.isEmpty && facts.posts.isEmpty)
+    else { return nil }
+    let tag = clusterState.ownerTag(operation.service, operation.instance, isV1: facts.isV1)
+    // A much later owner change is irrelevant if the operation was applied everywhere in time and stayed in force.
+    let isOdd =
+      !facts.late.isEmpty || !facts.missing.isEmpty || !facts.returned.isEmpty
+      || operation.status >= 400
+    let until = facts.span.to + (isOdd ? 30_000 : 10_000)
+    var moved: [Membership.MemberListChange] = []
+    var owners: (before: String, after: String)?
+    for change in facts.memberChanges where change.at <= until {
+      guard let before = Membership.owner(of: tag, among: change.old),
+        let after = Membership.owner(of: tag, among: change.new), before != after
+      else { continue }
+      moved.append(change)
+      if owners == nil { owners = (before, after) }
+    }
+    guard let owners, let first = moved.first, let last = moved.last else { return nil }
+    return Finding(
+      rule: .ownerMoved, severity: .notice, verdict: .proved, began: min(first.at, facts.span.from),
+      ended: max(last.at, facts.span.to), from: clusterState.node(of: owners.before) ?? .none,
+      to: clusterState.node(of: owners.after) ?? .none, affected: Set(moved.map(\.node)).sorted(),
+      measured: ["changes": Int64(moved.count)], evidence: moved.prefix(4).map(\.citation),
+      detail: owners.after)
+  }
+}

@@ -1,0 +1,435 @@
+package import Analysis
+import Primitives
+
+/// Compares the last request for each instance with what the running nodes list at the end of the logs.
+package struct UnfinishedRequests {
+  /// Maximum number of candidate instances to name for a failed console click.
+  private static let maxCandidates = 3
+  /// Time after a failed click in which another from the same browser counts as a retry, in ms.
+  private static let retry: Int64 = 300_000
+
+  /// Requests that failed without a retry, were undone, or have an unknown outcome.
+  package private(set) var open: [UnresolvedIssue] = []
+
+  private struct TargetKey: Hashable {
+    var service: ServiceID
+    var instance: InstanceID
+    var client: ClientID
+
+    init(_ operation: borrowing Operation) {
+      (service, instance) = (operation.service, operation.instance)
+      client = operation.instance.isNone ? operation.client : .none
+    }
+  }
+
+  private let clusterState: ClusterState
+  private let results: [OperationResult]
+  private let end: Instant
+  private var listings: FinalListings
+  /// Index in `operationResults` of the last request for each instance.
+  private var last: [TargetKey: Int] = [:]
+  /// Successful writes with an unknown instance, sorted by end time.
+  private let hidden: [(span: Operation.ProcessingPeriod, service: ServiceID)]
+  /// Ids of the operations whose instance no node lists any more.
+  private var done: Set<Int> = []
+
+  /// Evaluates the requests against the cluster state at `clusterState.closing`.
+  package init(_ operationResults: [OperationResult], _ clusterState: ClusterState) {
+    self.clusterState = clusterState
+    self.results = operationResults
+    end = clusterState.closing
+    listings = FinalListings(clusterState)
+    hidden = operationResults.lazy.filter {
+      $0.operation.kind == .write && $0.operation.status < 400
+    }
+    .compactMap { one in one.operation.span.map { ($0, one.operation.service) } }
+    .sorted { $0.span.to < $1.span.to }
+    for index in operationResults.indices where isRequest(operationResults[index].operation) {
+      let key = TargetKey(operationResults[index].operation)
+      if let held = last[key], began(held) > began(index) { continue }
+      last[key] = index
+    }
+    // Service by service, so that each is replayed once.
+    for (_, index) in last.sorted(by: {
+      ($0.key.service.rawValue, $0.value) < ($1.key.service.rawValue, $1.value)
+    }) {
+      let operationResult = operationResults[index]
+      if operationResult.operation.kind.hides, let one = stillShown(operationResult) {
+        open.append(one)
+      }
+      if operationResult.operation.isImplicitOnline, let one = putOnline(operationResult) {
+        open.append(one)
+      }
+    }
+    explainReturns()
+    for index in operationResults.indices
+    where operationResults[index].operation.kind == .write
+      && operationResults[index].operation.status >= 400
+    {
+      open += failedClick(index)
+    }
+    for result in operationResults where result.operation.isUnnamedOffline {
+      if let one = laggingClick(result) {
+        open.append(one)
+      } else {
+        done.insert(result.operation.id)
+      }
+    }
+  }
+
+  private func began(_ index: Int) -> Instant {
+    results[index].operation.span?.from ?? .distantPast
+  }
+
+  /// True if an operation expresses the intended state of an instance.
+  private func isRequest(_ operation: borrowing Operation) -> Bool {
+    guard let span = operation.span, !operation.service.isNone else { return false }
+    // Clients deregister when everything is shut down, and an online that failed changed nothing.
+    if operation.kind == .deregister { return span.from <= end }
+    return operation.kind.hides || operation.kind == .online && operation.status < 400
+  }
+
+  /// The findings of an operation, marked as healed if a later request superseded it or no node lists the instance any
+  /// more.
+  package func findings(of operationResult: OperationResult) -> [Finding] {
+    operationResult.findings.map { finding in
+      guard finding.healed == false else { return finding }
+      var over = finding
+      over.healed = true
+      if let next = replacement(of: operationResult.operation, finding.rule) {
+        over.ended = max(finding.began, next)
+        return over
+      }
+      if finding.rule == .operationMissedTarget,
+        isRegisteredAgain(operationResult.operation) || isGoneSinceStart(operationResult.operation)
+      {
+        return over
+      }
+      // These are about an instance that is hidden, or about another one than the request named.
+      let others: [Rule] = [.offlineInherited, .offlineRecordExpired, .operationMissedTarget]
+      return done.contains(operationResult.operation.id) && !others.contains(finding.rule)
+        ? over : finding
+    }
+  }
+
+  /// True if a deregistered client registered again, or may have after a restart that the access logs do not cover.
+  private func isRegisteredAgain(_ operation: Operation) -> Bool {
+    guard operation.kind == .deregister, !operation.instance.isNone else { return false }
+    return clusterState.registered.contains(operation.instance)
+      || clusterState.servers.map(clusterState.state).allSatisfy {
+        $0.hasAccess && $0.processStart > $0.end(of: .access)
+      }
+  }
+
+  /// True if all nodes restarted after a removal missed its instance, and none lists it now.
+  private func isGoneSinceStart(_ operation: Operation) -> Bool {
+    operation.missesKind && done.contains(operation.id)
+      && clusterState.servers.allSatisfy {
+        clusterState.state(of: $0).processStart > operation.span?.to ?? end
+      }
+  }
+
+  /// The time at which a later request superseded an operation, or nil.
+  ///
+  /// It must target the same instance or, if the operation missed, the same address.
+  private func replacement(of operation: Operation, _ rule: Rule) -> Instant? {
+    if let next = operation.closedAt { return next }
+    let names = clusterState.names
+    let keys =
+      rule != .operationMissedTarget
+      ? [TargetKey(operation)]
+      : last.keys.filter {
+        !$0.instance.isNone && names.address($0.instance) == names.address(operation.instance)
+          && names.serviceName($0.service) == names.serviceName(operation.service)
+      }
+    return keys.compactMap { last[$0] }.filter { results[$0].operation.status < 400 }
+      .map(began).filter { $0 > operation.span?.from ?? end }.min()
+  }
+
+  // MARK: instances that should be gone
+
+  private mutating func stillShown(_ operationResult: OperationResult) -> UnresolvedIssue? {
+    let operation = operationResult.operation
+    let hasFailed = operation.status >= 400
+    let lagging = operationResult.effects.filter(\.isLagging)
+    guard let span = operation.span,
+      hasFailed || !lagging.isEmpty || span.to <= end - UnresolvedIssues.settling
+    else {
+      return nil
+    }
+    let back = operationResult.effects.filter {
+      $0.back != nil && $0.backEnded?.changedAt ?? .distantFuture > end
+    }
+    if operation.via == .grpc, clusterState.isReconnect(operation.client) {
+      let twice = listings.of(operation).filter { $0.isShown == true && $0.reason == .heldTwice }
+      if !twice.isEmpty {
+        var open = UnresolvedIssue(.heldTwice, of: operation, twice, since: nil)
+        open.isCertain = true
+        open.subject.instance =
+          clusterState.onlyNamed(operation.service, at: clusterState.names.ip(operation.client))
+          ?? .none
+        return open
+      }
+    }
+    // A client that deregistered and is there again registered by itself, as at each deploy, unless a peer brought it back.
+    if operation.kind == .deregister, back.isEmpty {
+      guard
+        hasFailed || operation.missesKind
+          || operationResult.effects.contains(where: { $0.isBehind || $0.isLagging }),
+        !isRegisteredAgain(operation)
+      else { return nil }
+    }
+    let applied = operationResult.effects.filter { $0.state == .applied }.map(\.node)
+    let all = listings.of(operation, lagging: lagging.map(\.node))
+    if let lag = lag(of: operationResult, all) { return lag }
+    // An instance of the other kind exists even if no list shows it.
+    let shown = all.filter { operation.missesKind ? $0.isShown != false : $0.isShown == true }
+    guard !shown.isEmpty else { return unknown(operationResult, back, all) }
+    let (reason, since) = reason(operationResult, back, shown)
+    if reason == .registeredAgain, operation.kind == .offline, isReplaced(operation, at: since) {
+      return nil
+    }
+    var open = UnresolvedIssue(reason, of: operation, shown, since: since)
+    open.evidence.insert(contentsOf: back.flatMap { $0.back?.evidence ?? [] }, at: 1)
+    // gRPC ports are not logged, so the request may have meant another instance on the same host.
+    let host = clusterState.names.ip(operation.instance)
+    let isAlone =
+      operation.instance.isNone || clusterState.named(operation.service, at: host).count < 2
+    guard isAlone || reason != .withoutEffect else { return nil }
+    let isRefuted = operationResult.effects.contains {
+      open.nodes.contains($0.node) && !$0.isBehind
+    }
+    if reason == .withoutEffect || reason == .neverArrived, operation.kind != .delete, isRefuted {
+      // It took effect and came back after its window, unless a later click put it online.
+      guard operation.kind == .offline, end - span.to > OperationStore.window,
+        open.nodes.allSatisfy(applied.contains), !isClicked(operation.service, after: span.to)
+      else { return nil }
+      open.reason = .registeredAgain
+      return open
+    }
+    open.isCertain =
+      isAlone && operation.identified >= .likely && isProved(reason, operationResult, back)
+      // Without pushed lists, a later click that took it offline would go unseen.
+      && (shown.contains(where: \.logsOfflines) || !isClicked(operation.service, after: span.to))
+      // After a restart, only the node's own lines show what it holds.
+      && shown.contains {
+        $0.isShown == true || clusterState.state(of: $0.node).processStart <= span.to
+      }
+    return open
+  }
+
+  /// True if the provider deregistered after its offline and before `arrival`, as in a deployment that reuses its address.
+  private func isReplaced(_ offline: Operation, at arrival: Instant?) -> Bool {
+    guard let from = offline.span?.from, let arrival else { return false }
+    return results.contains {
+      $0.operation.via == .grpc && $0.operation.service == offline.service
+        && offline.isAbout($0.operation.client, clusterState.names)
+        && (from...max(from, arrival)).contains($0.operation.opener.at)
+    }
+  }
+
+  /// The task for nodes that have not applied a successful operation; nil if there are none, or other nodes list the instance too.
+  private func lag(of operationResult: OperationResult, _ standings: [FinalListing])
+    -> UnresolvedIssue?
+  {
+    let operation = operationResult.operation
+    var (certain, possible): ([FinalListing], [FinalListing]) = ([], [])
+    for standing in standings where standing.isShown != false {
+      let effect = operationResult.effects.first { $0.node == standing.node }
+      // A node that dropped the instance and got it back still lacks the offline until raft reaches it.
+      if let lag = effect?.lag,
+        lag.until == nil || standing.reason == .noLeader
+      {
+        // A node that has a leader again catches up at once.
+        if lag.isCertain, standing.reason == .tooRecent { continue }
+        if lag.isCertain, standing.isShown == true {
+          certain.append(standing)
+        } else {
+          possible.append(standing)
+        }
+      } else if standing.isShown == true, effect?.state != .notEvaluable {
+        return nil
+      }
+    }
+    guard !certain.isEmpty || !possible.isEmpty else { return nil }
+    var open = UnresolvedIssue(
+      .neverArrived, of: operation, certain.isEmpty ? possible : certain, since: nil)
+    open.isCertain = !certain.isEmpty && operation.identified >= .likely
+    return open
+  }
+
+  /// The task for nodes that have not applied an offline of which only the service is known, or nil.
+  private mutating func laggingClick(_ operationResult: OperationResult) -> UnresolvedIssue? {
+    var lagging = operationResult.effects.filter(\.isLagging).map(\.node)
+    guard !lagging.isEmpty else { return nil }
+    // Its instance may have been identified since the click was judged.
+    let click = clusterState.operations[operationResult.operation.id]
+    let behind = listings.of(click, lagging: lagging).filter { $0.isShown != false }
+    lagging = lagging.filter(behind.map(\.node).contains)
+    let certain = behind.filter { $0.isShown == true }.map(\.node).filter(lagging.contains)
+    guard !lagging.isEmpty, !certain.isEmpty || end < clusterState.windowEnd(click) else {
+      return nil
+    }
+    var open = UnresolvedIssue(.neverArrived, of: click, [], since: nil)
+    (open.nodes, open.isCertain) = (certain.isEmpty ? lagging : certain, !certain.isEmpty)
+    return open
+  }
+
+  /// True if the reason is certain enough for a task.
+  private func isProved(
+    _ reason: UnresolvedIssue.Reason, _ operationResult: OperationResult, _ back: [OperationEffect]
+  ) -> Bool {
+    guard reason == .undone || reason == .registeredAgain else { return true }
+    // The request that put it online may be in logs that were not read.
+    guard clusterState.unreadMemberCount(at: end) == 0 else { return false }
+    if reason == .registeredAgain { return operationResult.operation.kind == .delete }
+    // A reappeared gRPC instance may have another port, unless a line names the cause.
+    return !back.contains { $0.back.map { clusterState.names.isConnection($0.client) } ?? false }
+      || operationResult.findings.contains { $0.severity == .critical && $0.verdict >= .likely }
+  }
+
+  /// An issue to check if the operation went wrong and the instance's final state is unknown; otherwise nil.
+  private mutating func unknown(
+    _ operationResult: OperationResult, _ back: [OperationEffect],
+    _ standings: [FinalListing]
+  ) -> UnresolvedIssue? {
+    let operation = operationResult.operation
+    let wrong = (back + operationResult.effects.filter(\.isBehind)).map(\.node)
+    let unknown = standings.filter {
+      $0.isShown == nil && $0.reason != .tooRecent && wrong.contains($0.node)
+    }
+    if !unknown.isEmpty {
+      return UnresolvedIssue(
+        .unknown, of: operation, unknown, since: back.compactMap(\.back?.from).min())
+    }
+    if standings.contains(where: { $0.isShown == false }) {
+      done.insert(operation.id)
+    } else if operationResult.findings.contains(where: { $0.rule == .deleteHadNoEffect }) {
+      return UnresolvedIssue(.nothingRemoved, of: operation, standings, since: nil)
+    } else if operation.status >= 400, operation.kind != .deregister,
+      !operationResult.effects.contains(where: { $0.state == .applied })
+    {
+      return UnresolvedIssue(.unknown, of: operation, standings, since: nil)
+    }
+    return nil
+  }
+
+  /// Whether somebody made a click after `moment` that may have been about `service`.
+  private func isClicked(_ service: ServiceID, after moment: Instant) -> Bool {
+    hidden[hidden.partitioningIndex { $0.span.to > moment }...].contains {
+      $0.service.isNone || $0.service == service
+    }
+  }
+
+  /// The reason why the instance is still listed, and when it reappeared, if it did.
+  private func reason(
+    _ operationResult: OperationResult, _ back: [OperationEffect],
+    _ standings: [FinalListing]
+  ) -> (UnresolvedIssue.Reason, Instant?) {
+    // A failed request removed nothing, so nothing came back.
+    if operationResult.operation.status >= 400 { return (.failed, nil) }
+    if operationResult.operation.missesKind { return (.otherKind, nil) }
+    let shown = Set(standings.map(\.node))
+    // On a shared host, the node that shows the return may not be the one that certainly lists the instance.
+    let own = back.filter { shown.contains($0.node) }
+    let returned = (own.isEmpty ? back : own).compactMap(\.back)
+    if let first = returned.map(\.from).min() {
+      let isNew =
+        returned.allSatisfy { $0.kind == .appeared }
+        && !operationResult.findings.contains { $0.rule == .undoneByPeer && $0.verdict >= .likely }
+      return (isNew ? .registeredAgain : .undone, first)
+    }
+    if operationResult.findings.contains(where: { $0.rule == .deleteHadNoEffect }) {
+      return (.withoutEffect, nil)
+    }
+    let wasDone = operationResult.effects.contains {
+      $0.state == .applied && !shown.contains($0.node)
+    }
+    return (wasDone ? .neverArrived : .withoutEffect, nil)
+  }
+
+  /// Drops the issues for reappeared instances if as many write requests at that time may have put them online.
+  ///
+  /// With fewer writes, all are kept as uncertain, since the unexplained one cannot be identified.
+  private mutating func explainReturns() {
+    let returns = open.filter { $0.reason == .undone }.map(\.since).sorted()
+    open = open.compactMap { one in
+      guard one.reason == .undone else { return one }
+      let writes = writes(before: one)
+      let together =
+        returns.partitioningIndex { $0 > one.since + UnidentifiedWrites.maxListDelayMs }
+        - returns.partitioningIndex { $0 >= one.since - UnidentifiedWrites.maxListDelayMs }
+      var one = one
+      one.isCertain = one.isCertain && writes == 0
+      return writes >= together ? nil : one
+    }
+  }
+
+  /// Number of requests that may have put an instance online just before it reappeared.
+  ///
+  /// Counts unidentified clicks, and onlines on the same host, which list sizes cannot distinguish.
+  private func writes(before one: UnresolvedIssue) -> Int {
+    let time = (one.since - UnresolvedIssues.settling)...(one.since + 1_000)
+    let clicks = hidden[hidden.partitioningIndex { $0.span.to >= time.lowerBound }...]
+      .prefix { $0.span.to <= time.upperBound + UnresolvedIssues.settling }
+      .count {
+        $0.span.from <= time.upperBound
+          && ($0.service.isNone || $0.service == one.subject.service)
+      }
+    let names = clusterState.names
+    let host = names.ip(one.subject.instance)
+    return clicks
+      + clusterState.operations.of(one.subject.service).count { other in
+        guard other.kind == .online, other.status < 400, let span = other.span else { return false }
+        return time.overlaps(span.from...span.to) && names.ip(other.instance) == host
+      }
+  }
+
+  /// An issue for an offline instance that an unrelated update put online, perhaps by accident.
+  private mutating func putOnline(_ operationResult: OperationResult) -> UnresolvedIssue? {
+    let operation = operationResult.operation
+    let shown = listings.of(operation).filter { $0.isShown == true }
+    return shown.isEmpty
+      ? nil : UnresolvedIssue(.updated, of: operation, shown, since: Citation(operation.opener).at)
+  }
+
+  // MARK: clicks that failed
+
+  /// One issue per possible target of a failed, unidentified console click, unless a list shows that it was done.
+  private mutating func failedClick(_ index: Int) -> [UnresolvedIssue] {
+    let click = results[index].operation
+    guard let span = click.span else { return [] }
+    var unnamed = UnresolvedIssue(.unnamed, of: click, [], since: nil)
+    guard let service = click.candidates.first?.service else {
+      let limit = span.to + UnfinishedRequests.retry
+      let later = results[(index + 1)...].lazy.map(\.operation)
+      let isRepeated = later.prefix { ($0.span?.from ?? span.to) <= limit }
+        .contains { $0.remote == click.remote && $0.via == click.via && $0.status < 400 }
+      return isRepeated ? [] : [unnamed]
+    }
+    var left: [UnresolvedIssue] = []
+    for candidate in click.candidates where candidate.kind == .offline {
+      var meant = click
+      (meant.kind, meant.service, meant.instance) = (.offline, service, candidate.instance)
+      meant.client = candidate.instance.isNone ? candidate.client : .none
+      // A later request for this instance is judged by itself.
+      if let later = last[TargetKey(meant)], began(later) > span.from {
+        if results[later].operation.kind == .offline { return [] }
+        continue
+      }
+      let standings = listings.of(meant)
+      let shown = standings.filter { $0.isShown == true }
+      if shown.isEmpty, standings.contains(where: { $0.isOffline || $0.isShown == nil }) {
+        return []
+      }
+      if !shown.isEmpty { left.append(UnresolvedIssue(.unnamed, of: meant, shown, since: nil)) }
+    }
+    guard left.count <= UnfinishedRequests.maxCandidates else {
+      unnamed.subject.service = service
+      return [unnamed]
+    }
+    let candidates = left.map(\.subject)
+    for index in left.indices { left[index].candidates = candidates }
+    return left
+  }
+}

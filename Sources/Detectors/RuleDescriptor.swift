@@ -1,0 +1,157 @@
+package import Analysis
+package import Primitives
+
+/// The metadata of a rule: its detector, topic, limits and texts from patterns/rules.
+///
+/// Event dispatch, the order of findings in an incident, `rules show`, `explain` and the report schema all derive from
+/// these descriptors.
+package struct RuleDescriptor: Sendable {
+  /// The subject area of a rule, in the order in which an incident presents its findings.
+  package enum Topic: Int, Sendable {
+    /// Changes to an instance.
+    case instance
+    /// Propagation of changes between nodes.
+    case spread
+    /// The data that nodes and subscribers see.
+    case view
+    /// The health of the nodes.
+    case nodes
+    /// The completeness and reliability of the logs.
+    case logs
+  }
+
+  /// The causal role of a finding among others on the same node at the same time.
+  package enum CausalRole: Sendable {
+    /// The finding can explain why a change was late, lost or undone.
+    case reason
+    /// The finding can be a consequence of another finding.
+    case outcome
+    case other
+  }
+
+  /// Which node problems can cause a rule's findings, which are then reported under that problem.
+  package enum NodeProblemScope: Sendable {
+    /// The finding is independent of node problems.
+    case none
+    /// A problem of one of the finding's own nodes can cause it.
+    case ofNodes
+    /// A problem of any node can cause the finding, because ownership and leadership move between all nodes.
+    case ofCluster
+  }
+
+  package let topic: Topic
+  /// The severities that the rule can report, in ascending order.
+  package let severities: [Severity]
+  /// The detector that implements the rule; nil for rules about the logs as a whole (`LogQualityRules`).
+  let detector: (any Detector.Type)?
+  /// The event kinds that are evidence for or against the rule, and are dispatched to its detector.
+  package let events: [EventKind]
+  package let role: CausalRole
+  /// True if the rule describes a permanent behaviour of a Nacos version, reported once however often it occurs.
+  package let isStanding: Bool
+  package let consequence: NodeProblemScope
+  /// True if the finding is a fault only when the operator intended something else, so that its advice begins with
+  /// "if".
+  package let dependsOnIntent: Bool
+  /// True if the node logs the problem every few seconds for as long as it lasts.
+  let isRepeated: Bool
+  /// The names of the rule's text variants, main one first; a single "" if it has only one text.
+  package let variants: [String]
+  package let limits: [RuleLimit]
+  /// The rule's user-facing texts.
+  package let texts: RuleTexts
+
+  init(
+    _ rule: Rule, about topic: Topic, severities: [Severity], detector: (any Detector.Type)?,
+    events: [EventKind], role: CausalRole = .other, isStanding: Bool = false,
+    consequence: NodeProblemScope = .none, dependsOnIntent: Bool = false, isRepeated: Bool = false,
+    variants: [RuleVariant] = [.main], limits: [RuleLimit] = []
+  ) {
+    self.topic = topic
+    self.severities = severities
+    self.detector = detector
+    self.events = events
+    self.role = role
+    self.isStanding = isStanding
+    self.consequence = consequence
+    self.dependsOnIntent = dependsOnIntent
+    self.isRepeated = isRepeated
+    self.variants = variants.map(\.rawValue)
+    self.limits = limits
+    texts = RuleTexts.of(rule)
+  }
+
+  /// The texts of a variant, or of the main variant if the name is unknown.
+  package func words(_ variant: String) -> RuleWords {
+    guard let words = texts.words[variant] ?? texts.words[variants[0]] else {
+      preconditionFailure("patterns/rules has no words for the variant '\(variant)'")
+    }
+    return words
+  }
+
+  /// The description of a limit, including its unit.
+  package func words(of limit: RuleLimit) -> Bilingual { texts.limits[limit.key] ?? ("", "") }
+}
+
+/// Selects one of a rule's alternative texts; patterns/rules defines the meaning of each per rule.
+package enum RuleVariant: String, Sendable {
+  case main = ""
+  case oneNode = "debug"
+  case noReturn = "no-return"
+  case gone = "410"
+  case legacy = "404"
+  case unfinished = "5xx"
+  case done = "5xx-done"
+  case hidden = "200"
+  case address, again, alone, asked, check, client, console, copy, cut, deadClient, delete, deploy
+  case differing, disconnected, distro, end, ephemeral, failed, goodbye, halfway, host, joining
+  case late, list, loop, loopback, metadata, missing, mixed, namespace, normal, offline, old
+  case persistent, pushEnabled, raft
+  case reconnect, record, refused, register, same, set, several, silent, standalone, starting, stays
+  case stranger, told, udp, unanswered, unfelt, unheard, unmoved, unnamed, unnoticed, unreadable
+  case unseen, v1
+}
+
+/// A threshold of a rule that `--limit RULE.KEY=VALUE` overrides; patterns/rules describes it.
+package struct RuleLimit: Sendable {
+  package let key: String
+  /// The default value.
+  package let defaultValue: Int64
+  /// Sets the limit on a detector; does nothing for a detector of another type.
+  let set: @Sendable (inout any Detector, Int64) -> Void
+
+  init<Owner: Detector>(_ key: String, _ place: any WritableKeyPath<Owner, Int64> & Sendable) {
+    self.key = key
+    defaultValue = Owner()[keyPath: place]
+    set = { detector, value in
+      guard var owner = detector as? Owner else { return }
+      owner[keyPath: place] = value
+      detector = owner
+    }
+  }
+}
+
+/// The user-facing texts of a rule, generated from patterns/rules into `RuleTexts+Generated.swift`.
+package struct RuleTexts: Sendable {
+  /// A one-sentence description of the rule, without placeholders.
+  package var summary: Bilingual = ("", "")
+  /// The title, text and advice of each variant, by its raw value.
+  package var words: [String: RuleWords] = [:]
+  /// Known situations in which the rule reports a wrong or harmless finding.
+  package var falsePositives: [Bilingual] = []
+  /// The description and unit of each limit, by key.
+  package var limits: [String: Bilingual] = [:]
+  /// URLs of public issues.
+  package var references: [String] = []
+
+  /// The texts of a rule that has no entry in patterns/rules.
+  package static let empty = RuleTexts()
+}
+
+/// The title, text and advice templates of a rule.
+///
+/// Placeholders filled for each finding: {subject}, {node} (the receiving node), {executed}, {affected}, {from}, {to},
+/// {peer} (the other node's name or address), {detail}, {key}, {releases} (versions by node), and each measured number
+/// by its key, with `…Ms` shown as a duration. {ahead} is a measured difference, {apart} its absolute value, {low} and
+/// {high} its bounds in ms. `{name|one|more}` selects the singular or plural word.
+package typealias RuleWords = (title: Bilingual, text: Bilingual, advice: [Bilingual])

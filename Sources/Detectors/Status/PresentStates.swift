@@ -1,0 +1,69 @@
+package import Analysis
+package import Primitives
+
+/// Reads the present state of every instance from the end of its history.
+package struct PresentStates {
+  private let history: ClusterHistory
+
+  private var cluster: ClusterState { history.cluster }
+
+  package init(_ history: ClusterHistory) { self.history = history }
+
+  /// The services that a node or a consumer's list names, in no particular order.
+  package var services: [ServiceID] {
+    Array(
+      Set(cluster.viewsOfService.keys).union(cluster.named.keys)
+        .union(cluster.consumers.allServices).subtracting([.none]))
+  }
+
+  /// The state of every instance that a service has or had and whose host a line shows, in no particular order.
+  /// - Complexity: One replay per node
+  package func instances(of service: ServiceID) -> [InstanceStatus] {
+    let histories = history.of(service)
+    let moment = history.moment
+    let consumers = ConsumerListings(
+      service, at: moment < cluster.now ? moment : cluster.latest, cluster)
+    let keys = histories.keys.filter { !$0.host.isNone }
+    return histories.histories(of: keys).map { one in
+      var one = one
+      histories.addAvailability(to: &one)
+      let instance = cluster.names.knownInstance(service, one.key.address) ?? .none
+      var status = InstanceStatus(service: service, instance: instance, host: one.key.host)
+      status.nodes = zip(cluster.servers, one.tracks).map(InstanceListing.init)
+      status.consumers = consumers.listings(of: instance).map {
+        cluster.disconnectedSince[$0.writer] == nil ? $0 : .unknown($0.writer, .notConnected)
+      }
+      status.weight =
+        consumers.weight(of: instance) ?? cluster.marks.weights[instance]
+        ?? cluster.requestSettings.weight(of: instance)?.value
+      status.lastOperation = lastOperation(on: one)
+      return status
+    }
+  }
+
+  /// The last effective write; of those before a restart of the provider, only an offline that is still in force.
+  private func lastOperation(on one: InstanceHistory) -> Int? {
+    let operations = cluster.operations
+    let offline = one.tracks.filter { $0.last.state == .offline }
+    let effective = one.writes.filter { id in
+      // An offline that timed out may be in force all the same.
+      operations[id].status < 400
+        || operations[id].kind == .offline
+          && offline.contains { $0.since ?? .distantPast >= operations.start(of: id) }
+    }
+    guard let last = effective.last, operations[last].kind == .deregister,
+      let left = operations[last].span?.to,
+      one.tracks.allSatisfy({ $0.last.isRegistered && $0.since ?? .distantPast > left })
+    else { return effective.last }
+    return offline.isEmpty ? nil : effective.last { operations[$0].kind == .offline }
+  }
+}
+
+extension InstanceListing {
+  fileprivate init(_ node: NodeID, _ track: ListingTrack) {
+    let step = track.last
+    self.init(
+      writer: node, state: step.state, since: step.state == .unknown ? nil : track.since,
+      certainty: step.certainty, reason: step.reason, reasonSince: step.reasonSince)
+  }
+}

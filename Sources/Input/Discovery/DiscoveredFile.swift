@@ -1,0 +1,255 @@
+import Glibc
+package import Primitives
+
+/// A file found in the sources, with the result of probing its first bytes.
+package struct DiscoveredFile: Hashable, Sendable {
+  /// The path to open, or "-" for standard input.
+  package var path: Path
+  /// The name in reports, such as `node1/logs/naming-server.log`, or the full path if that would be ambiguous.
+  package var shown: String
+  var name: LogFileName
+  var status: FileStatus
+  var probe: FileProbe
+  package var readOptions = ReadOptions()
+  /// Whether the user named this file explicitly or pasted it.
+  var isExplicit = false
+  /// Whether the user named or pasted this file and it is short.
+  var isUserExcerpt: Bool { Excerpt.isHandPicked(isNamedByUser: isExplicit, bytes: size) }
+
+  package var identity: FileIdentity { status.identity }
+  /// The date for undated lines, as midnight UTC in ms, if the file name or other files provide one.
+  package var day: Int64? { readOptions.day ?? LogFileName.day(of: Path(shown)) }
+  /// Bytes on disk when it was found.
+  package var size: Int64 { status.size }
+  /// Whether the bytes on disk need decoding: decompressing, unwrapping, layout conversion or line filtering.
+  package var isEncoded: Bool { probe.isEncoded || readOptions.share != nil }
+  /// The first timestamp within the first 64 KiB, read as UTC, in epoch ms.
+  package var firstTimestamp: Int64? { probe.firstTimestamp }
+  /// Whether each of the file's first records appears twice.
+  package var isDoubled: Bool { probe.order == .doubled }
+
+  package static let standardInput = DiscoveredFile(
+    path: Path("-"), shown: "-", name: LogFileName(Path("-")), status: FileStatus(stat()),
+    probe: FileProbe(bytes: []))
+
+  /// Whether this is standard input that is streamed rather than spooled.
+  package var isStandardInput: Bool { path == Path("-") }
+
+  /// The name in error messages: the path, or "-" for standard input.
+  package var sourceName: String { shown == SpooledInput.displayName ? shown : path.text }
+
+  private static let endCount = 64 * 1024
+
+  /// Returns the last 64 KiB, or nil for an encoded file, which would have to be read in full.
+  package func lastBytes() -> [UInt8]? {
+    guard !isEncoded, let descriptor = try? OpenFile(path) else { return nil }
+    return descriptor.bytes(
+      at: max(0, size - Int64(DiscoveredFile.endCount)), count: DiscoveredFile.endCount)
+  }
+
+  /// Returns the last timestamp within the last 64 KiB, read as UTC, in epoch ms.
+  /// - Complexity: O(1), or O(size) for an encoded file
+  package func lastTimestamp() -> Int64? {
+    guard let descriptor = try? OpenFile(path) else { return nil }
+    let start = isEncoded ? 0 : max(0, size - Int64(DiscoveredFile.endCount))
+    let reader = FileReader(descriptor, at: start, isPlain: !isEncoded, reading: readOptions)
+    var last: Int64?
+    while true {
+      let (bytes, outcome) = reader.read(DiscoveredFile.endCount)
+      for line in bytes.split(separator: 0x0A).reversed() {
+        switch LogLineKind(line) {
+        case .server(let stamp), .client(let stamp): last = stamp
+        default: continue
+        }
+        break
+      }
+      guard outcome == .more, isEncoded else { return last }
+    }
+  }
+}
+
+extension DiscoveredFile {
+  /// Probes a file that the user named, accepting any content.
+  ///
+  /// `layouts` holds custom line layouts.
+  /// - Throws: `InputError` when it cannot be opened.
+  package init(named path: Path, layouts: LayoutFile? = nil) throws(InputError) {
+    var reading = SourceTreeBuilder.readOptions(of: path, layouts)
+    reading.lines = .ofAll
+    do throws(SystemError) {
+      let descriptor = try OpenFile(path)
+      guard let status = descriptor.status else { throw SystemError.last }
+      self.init(
+        path: path, shown: path.text, name: LogFileName(path), status: status,
+        probe: try FileProbe(descriptor, reading), readOptions: reading)
+    } catch {
+      throw InputError(opening: path, error)
+    }
+  }
+}
+
+/// One log and its rotated files in one directory, read in sequence.
+package struct DiscoveredStream: Sendable {
+  /// The directory of the files, or "-" for standard input.
+  package var directory: Path
+  /// The files' common name without `.log`, dates and numbers: `naming-server`, `access_log`, `start.out`.
+  ///
+  /// This is only a hint; the content determines the kind of log.
+  package var name: String
+  /// The log's files, oldest first.
+  package var files: [DiscoveredFile]
+  /// Whether an application's Nacos client wrote this log, rather than a Nacos server.
+  package var isClientLog: Bool
+  /// Whether all files are short excerpts that the user named or pasted.
+  package var isUserExcerpt: Bool { files.allSatisfy(\.isUserExcerpt) }
+
+  package init(directory: Path, name: String, files: [DiscoveredFile], isClientLog: Bool = false) {
+    self.directory = directory
+    self.name = name
+    self.files = files
+    self.isClientLog = isClientLog
+  }
+
+  /// The name split from the number that a browser adds to a second download: `nacos` and ` (1)`.
+  package var nameAndNumber: (name: String, number: String) {
+    let (rest, number) = LogFileName.splitNumber(Array(name.utf8))
+    return (String(decoding: rest, as: UTF8.self), number)
+  }
+
+  /// Whether the stream reads only the lines of one pod, host or log from shared files.
+  package var isDemultiplexed: Bool { files.contains(where: \.readOptions.isDemultiplexed) }
+
+  /// The total size of the files on disk.
+  package var byteCount: Int64 { files.reduce(0) { $0 + $1.size } }
+}
+
+/// One node and where its logs are.
+package struct DiscoveredNode: Sendable {
+  /// The unique node name, given by the user or derived from the directory.
+  package var name: String
+  /// The node's logs, sorted by directory and name.
+  package var streams: [DiscoveredStream] = []
+  /// Every `cluster.conf` found, sorted.
+  package var confFiles: [Path] = []
+  /// The node's offset in minutes east of UTC, if it can be inferred from a collector's timestamps.
+  package var zone: Int16?
+  /// The directory of the node's cluster, if the source contains several clusters.
+  package var cluster: Path?
+  package var role = WriterRole.server
+
+  /// The first and last local timestamp in the node's files; the ends of encoded files are not read.
+  package var loggedRange: ClosedRange<Int64>? {
+    let ends = streams.compactMap(\.files.last).filter { !$0.isEncoded }.compactMap {
+      $0.lastTimestamp()
+    }
+    let stamps = streams.flatMap(\.files).compactMap(\.firstTimestamp) + ends
+    guard let first = stamps.min(), let last = stamps.max() else { return nil }
+    return first...last
+  }
+
+  /// The default name of a server known only from pasted lines.
+  package static let nameless = "nacos"
+  package static let namelessApplication = "application"
+}
+
+extension DiscoveredNode {
+  package init(
+    _ name: String, role: WriterRole, streams: [DiscoveredStream], confFiles: [Path] = []
+  ) {
+    self.init(
+      name: name, streams: streams, confFiles: confFiles,
+      zone: streams.lazy.flatMap(\.files).compactMap(\.probe.zone).first, role: role)
+  }
+}
+
+/// A file that is counted but not read, because it duplicates another.
+package struct DuplicateFile: Hashable, Sendable {
+  package var node: String
+  package var path: Path
+  /// Bytes on disk.
+  package var size: Int64
+  /// The file that is read in its place.
+  package var original: Path
+}
+
+extension DuplicateFile {
+  /// Describes `file` as a duplicate; a file shared by several pods or hosts counts its size only for the first.
+  init(_ file: DiscoveredFile, node: String, original: Path) {
+    let counts = file.readOptions.label?.isFirst ?? true
+    self.init(node: node, path: file.path, size: counts ? file.status.size : 0, original: original)
+  }
+}
+
+/// A file that was found but not read, recorded so that nothing is skipped silently.
+package struct SkippedFile: Hashable, Sendable {
+  package enum SkipReason: Hashable, Sendable {
+    /// Text in a file named like a log, without a line that looks like one of Nacos.
+    case unrecognised
+    case clientLog
+    /// Neither the name nor the content looks like a log, as with a README or a configuration file.
+    case noLog
+    /// The start of the file contains NUL bytes.
+    case binary
+    case otherCompression(String)
+    case otherEncoding(String)
+    /// A note, excerpt or copy with log lines, outside the node directories.
+    case besideNodes
+    /// A log that ends long before the others begin.
+    case older
+    /// The lines also appear elsewhere in the input.
+    case repeated
+    /// The file is output of this tool.
+    case ownOutput
+  }
+
+  /// The node that the file belongs to, or "" for none.
+  package var node: String
+  package var file: DiscoveredFile
+  package var reason: SkipReason
+
+  /// Creates an entry, deriving the reason from the file's content and name if none is given.
+  package init(node: String, file: DiscoveredFile, reason: SkipReason? = nil) {
+    self.node = node
+    self.file = file
+    self.reason = reason ?? SkippedFile.reason(file)
+  }
+
+  private static func reason(_ file: DiscoveredFile) -> SkipReason {
+    switch file.probe.content {
+    case .client: .clientLog
+    case .binary, .noText: .binary
+    case .otherCompression(let format): .otherCompression(format)
+    case .otherEncoding(let name): .otherEncoding(name)
+    case .report: .ownOutput
+    case .server, .undecided, .empty, .text:
+      file.isNamedLog ? .unrecognised : .noLog
+    }
+  }
+}
+
+extension DiscoveredFile {
+  var groupKey: SourceTree.FileGroup.Key {
+    SourceTree.FileGroup.Key(
+      directory: path.parent, name: name.baseName, label: readOptions.label?.text ?? "")
+  }
+
+  /// Returns a copy with the display name `text`; archive members are shown as `archive/member` instead.
+  func shown(as text: String) -> DiscoveredFile {
+    var file = self
+    file.shown =
+      path.temporaryFile?.member.map { "\($0.archive.lastComponent.text)/\($0.name)" } ?? text
+    return file
+  }
+
+  var isNamedLog: Bool { DiscoveredFile.isNamedLog(path) }
+
+  var isNamedServerLog: Bool {
+    probe.content == .server && LogKind.of(fileName: path.text).isServerLog
+  }
+
+  /// Whether `path` is named like a log file.
+  static func isNamedLog(_ path: Path) -> Bool {
+    let name = path.lastComponent.text
+    return name.contains(".log") || name.hasPrefix("start.out") || name.hasPrefix("catalina.out")
+  }
+}

@@ -1,0 +1,294 @@
+import Primitives
+
+/// The properties of a file detected from its first bytes.
+struct FileProbe: Hashable, Sendable {
+  enum ContentKind: Hashable, Sendable {
+    /// The file is empty so far.
+    case empty
+    case server
+    case client
+    /// Text in which no line looks like a log line.
+    case text
+    /// Output of this tool, which quotes log lines but is not a log.
+    case report
+    case binary
+    case otherCompression(String)
+    case otherEncoding(String)
+    /// An image or document of the named format.
+    case noText(String)
+    /// A gzip file that yields no data yet, because it is incomplete or corrupt.
+    case undecided
+  }
+
+  var content: ContentKind
+  /// Whether the file needs decoding: it is compressed, wrapped by a collector or in another layout.
+  var isEncoded: Bool
+  /// The number of probed lines that were converted from another layout.
+  var rewritten = 0
+  /// The pods, containers or hosts named in the probed lines.
+  var labels: [ReadOptions.PodOrHostLabel] = []
+  /// Whether the file uses epoch timestamps, which have no time zone.
+  var needsZone = false
+  /// The log's UTC offset in minutes, if it can be inferred from a collector's timestamps.
+  var zone: Int16?
+  /// Whether the lines have no date, though some have a time of day.
+  var isUndated = false
+  /// Whether an editor, a terminal or a person may have altered the lines.
+  var looksAltered = false
+  var order = LineOrder.asWritten
+  /// The first timestamp, read as UTC, in epoch ms.
+  var firstTimestamp: Int64?
+  /// The first `headCount` decoded bytes, which identify the file after a rename or copy.
+  var head: [UInt8]
+
+  /// The number of leading bytes that identify a log file.
+  ///
+  /// In start.out, the process id follows some 700 bytes of constant banner.
+  static let headCount = 1024
+  /// The number of decoded bytes to probe.
+  static let byteCount = 64 * 1024
+  /// The difference between the counts of Nacos server lines and client lines at which probing stops early.
+  private static let lead = 64
+
+  /// Probes the first 64 KiB of a file.
+  /// - Throws: the error of reading; a broken gzip file is no error here.
+  init(_ descriptor: OpenFile, _ reading: ReadOptions = ReadOptions()) throws(SystemError) {
+    let reader = FileReader(descriptor, reading: reading)
+    var (bytes, outcome) = reader.read(FileProbe.byteCount)
+    // A writer that starts late in a shared file is preceded by many blank placeholder lines.
+    while reading.label != nil, outcome == .more, bytes.allSatisfy({ $0 == 0x0A }) {
+      (bytes, outcome) = reader.read(FileProbe.byteCount)
+    }
+    if case .failed(let error) = outcome { throw error }
+    let own = reading.label == nil ? bytes[...] : bytes.drop { $0 == 0x0A }
+    self.init(bytes: own, isEncoded: reader.isEncoded ?? false)
+    if let collectorDecoder = reader.decoder {
+      labels = collectorDecoder.writers.map(\.label)
+      rewritten = collectorDecoder.rewritten
+      needsZone = collectorDecoder.needsZone
+      zone = collectorDecoder.zone
+    }
+    if !isEncoded, content == .server || content == .client, let size = descriptor.status?.size,
+      let end = descriptor.bytes(at: max(0, size - 32), count: 32),
+      TextEncoding.endsInUTF16(end[...])
+    {
+      looksAltered = true
+    }
+    if isEncoded, bytes.isEmpty, outcome != .end { content = .undecided }
+    if isEncoded, reading.label == nil {
+      // The still wrapped bytes may reveal another format.
+      let whole = FileReader(descriptor, isPlain: true).read(FileProbe.formCount).bytes
+      content = FileProbe.form(of: whole[...]) ?? content
+    }
+  }
+
+  init(bytes: ArraySlice<UInt8>, isEncoded isPacked: Bool = false) {
+    self.isEncoded = isPacked
+    head = Array(bytes.prefix(FileProbe.headCount))
+    if bytes.isEmpty {
+      content = .empty
+      return
+    }
+    // This tool's output is often saved next to the logs and is full of their lines.
+    if let form = FileProbe.form(of: bytes) {
+      content = form
+      return
+    }
+    var servers = 0
+    var clients = 0
+    var timed = 0
+    var start = bytes.startIndex
+    // Stop once one kind leads by so much that the rest is unlikely to change the result.
+    while start < bytes.endIndex, firstTimestamp == nil || abs(servers - clients) < FileProbe.lead {
+      let end = bytes[start...].firstIndex(of: 0x0A) ?? bytes.endIndex
+      let line = bytes[start..<end]
+      start = end + 1
+      guard !line.isEmpty else { continue }
+      switch LogLineKind(line) {
+      case .server(let stamp):
+        servers += 1
+        firstTimestamp = firstTimestamp ?? stamp
+      case .client(let stamp):
+        clients += 1
+        firstTimestamp = firstTimestamp ?? stamp
+      case .startUp: servers += 1
+      case .timed: timed += 1
+      case .nothing: break
+      }
+    }
+    isUndated = timed > 0 && servers + clients == 0
+    servers += timed
+    // The console of a server may have the layout of an application.
+    let isFromApplication = clients > servers && ErrorHeuristics.program(of: bytes) != .server
+    content =
+      isFromApplication
+      ? .client : clients + servers > 0 ? .server : bytes.contains(0) ? .binary : .text
+    if firstTimestamp != nil { order = LineOrder(bytes) }
+    looksAltered =
+      content != .binary
+      && (order == .newestFirst || FileProbe.looksAltered(bytes, isPacked: isPacked))
+  }
+
+  /// Whether the text needs decoding or shows signs of editing, such as colours, trailing spaces or file headers.
+  ///
+  /// Trailing spaces in collector output do not count, because Nacos wrote them.
+  private static func looksAltered(_ bytes: ArraySlice<UInt8>, isPacked: Bool) -> Bool {
+    if TextEncoding(bytes) != nil { return true }
+    var (stamped, trailing) = (0, 0)
+    let isStrange = LeadingLineClassifier.classify(bytes, isWhole: true, else: false) { line in
+      if ByteSearch.find(0x1B, in: line.span) != nil || line.starts(with: "==> ".utf8)
+        || LineNormalizer.isTypeset(line)
+      {
+        return true
+      }
+      if LogLineKind.hasTimestamp(line) {
+        // Log lines start with a timestamp or a host, never a space.
+        if line.first == 0x20 { return true }
+        stamped += 1
+        let last = line.last == 0x0D ? line.dropLast().last : line.last
+        if last == 0x20 || last == 0x09 { trailing += 1 }
+      } else if LogLineKind.access(line) != nil {
+        // Text before the host means that the line was quoted.
+        return true
+      }
+      return nil
+    }
+    return isStrange == true || !isPacked && trailing > 0 && 2 * trailing >= stamped
+  }
+
+  /// The magic numbers of archive and compression formats.
+  ///
+  /// Sources: RFC 8878 (zstd), the formats' own documentation, file(1)'s magic(5).
+  private static let packed: [([UInt8], String)] = [
+    ([0x28, 0xB5, 0x2F, 0xFD], "zstd"), ([0xFD, 0x37, 0x7A, 0x58, 0x5A], "xz"),
+    ([0x42, 0x5A, 0x68], "bzip2"), ([0x50, 0x4B, 0x03, 0x04], "zip"),
+    ([0x04, 0x22, 0x4D, 0x18], "lz4"), ([0x37, 0x7A, 0xBC, 0xAF, 0x27, 0x1C], "7z"),
+    ([0x52, 0x61, 0x72, 0x21, 0x1A, 0x07], "rar"), ([0x4C, 0x5A, 0x49, 0x50], "lzip"),
+    ([0x89, 0x4C, 0x5A, 0x4F, 0x00], "lzop"), ([0x1F, 0x9D], "compress"),
+  ]
+
+  /// Signatures of images and documents that users send instead of logs.
+  ///
+  /// Office files are ZIP archives, recognised by the name of their first member.
+  private static let documents: [(expression: LineExpression, name: String)] = [
+    (#"(?s)\s*<!DOCTYPE html.{0,200}<title>Logback Log Messages"#, "Logback HTML"),
+    (#"\x89PNG"#, "PNG"), (#"\xFF\xD8\xFF"#, "JPEG"), ("GIF8[79]a", "GIF"),
+    ("(?s)RIFF.{4}WEBP", "WebP"),
+    ("%PDF-", "PDF"), (#"\{\\rtf"#, "RTF"),
+    (
+      #"(?s)\xD0\xCF\x11\xE0|PK\x03\x04.{26}(?:\[Content_Types\]|_rels/|docProps/|mimetype)"#,
+      "Word or Excel"
+    ),
+  ].map { (LineExpression(known: $0), $1) }
+
+  /// The number of uncompressed bytes needed to detect a format; the tar magic is at offset 257.
+  static let formCount = ToolOutputKind.headCount
+
+  /// Detects documents, archives, other encodings and this tool's own output; returns nil for anything else.
+  static func form(of bytes: ArraySlice<UInt8>) -> ContentKind? {
+    let head = bytes.prefix(formCount)
+    if head.first?.isDigit == false,
+      let document = documents.first(where: { $0.expression.match(head) != nil })
+    {
+      return .noText(document.name)
+    }
+    if let format = packed.first(where: { head.starts(with: $0.0) }) {
+      return .otherCompression(format.1)
+    }
+    if head.dropFirst(257).starts(with: "ustar".utf8) { return .otherCompression("tar") }
+    // Check this after archives: a report as the first member says nothing about the other members.
+    if ToolOutputKind(head: head) != nil { return .report }
+    if JournaldDecoder.form(of: head) != nil { return .otherEncoding("journald") }
+    if CSVDecoder.form(of: head) != nil { return .otherEncoding("CSV") }
+    return TextEncoding.isWide(head) == nil ? nil : .otherEncoding("UTF-16")
+  }
+}
+
+/// A log file name, parsed into its base name and rotation suffix.
+///
+///     naming-server.log.2026-11-22.0      access_log.2026-11-23-06.log      naming-server.log.7.r
+///     └── base ───┘    └ suffix ────┘     └─ base ─┘└─ date ─────┘          └── base ───┘    └ suffix
+///
+/// Sources: logback's `%d{yyyy-MM-dd}.%i` after the name, as Nacos configures it, Tomcat's AccessLogValve
+/// (`prefix.date.suffix`), logrotate's `.N` and `-yyyymmdd` with `.gz`.
+struct LogFileName: Hashable, Sendable {
+  /// The name without `.log`, date, number and compression.
+  var baseName: String
+  /// Whether the name has no date or suffix, which usually marks the active file.
+  var isPlain: Bool
+  /// Whether anything follows `.log`, as in a rotated or copied file.
+  var hasSuffix: Bool
+  /// Whether the suffix is a bare counter where higher means older, as with logrotate and log4j's fixed window.
+  ///
+  /// Logback's counter after a date runs the other way.
+  var isAged: Bool
+
+  /// Captures a name's stem, the counter after `.log`, and any remaining suffix.
+  ///
+  /// A counter has at most five digits; a longer number is a date or a process id.
+  private static let parts = LineExpression(
+    known: #"(?s)(?|(.+?)\.log(?![A-Za-z_])(\.\d{1,5}(?:\.gz)?$)?|(start\.out|catalina\.out)"#
+      + #"|(.*)(?=\.(?:gz|r|old|bak)$)|(.*))(.*)"#)
+  /// Matches year, month and day with optional separators.
+  private static let day = #"(20\d\d)[._-]?([01]\d)[._-]? ?([0-3]\d)(?:\d\d){0,3}(?!\d)"#
+  /// Captures the base name before a date or number.
+  private static let dated = LineExpression(known: #"(?s)(?|(.+?)[._-]\#(day)|(.+)\.\d+$)"#)
+
+  /// Captures the ` (1)` that browsers and Windows add to a repeated file name.
+  private static let counted = LineExpression(known: #"(?s).+?( ?\(\d+\))(?=\.|$)"#)
+
+  /// Splits `nacos (1).log` into `nacos.log` and ` (1)`; the number is empty where there is none.
+  static func splitNumber(_ name: [UInt8]) -> (name: [UInt8], number: String) {
+    guard let range = counted.match(name[...])?[1] else { return (name, "") }
+    var rest = name
+    rest.removeSubrange(range)
+    return (rest, String(decoding: name[range], as: UTF8.self))
+  }
+
+  private static let date = LineExpression(known: #"(?s)(?:.*?[._-])??\#(day)"#)
+
+  /// Returns the date in a rotated file's name as midnight UTC in ms, or nil if there is none.
+  static func day(of path: Path) -> Int64? {
+    let bytes = path.lastComponent.bytes[...]
+    let numbers = (date.match(bytes) ?? []).dropFirst().compactMap { place in
+      place.flatMap { Int(String(decoding: bytes[$0], as: UTF8.self)) }
+    }
+    guard numbers.count == 3 else { return nil }
+    return CivilCalendar.milliseconds(
+      year: numbers[0], month: numbers[1], day: numbers[2], hour: 0, minute: 0, second: 0)
+  }
+
+  /// Parses the last component of `path`.
+  init(_ path: Path) {
+    let (name, number) = LogFileName.splitNumber(path.lastComponent.bytes)
+    let bytes = name[...]
+    let parts = LogFileName.parts.match(bytes) ?? [nil, nil, nil, nil]
+    let stem = parts[1].map { bytes[$0] } ?? bytes
+    isAged = parts[2] != nil
+    hasSuffix = isAged || parts[3]?.isEmpty == false
+    let cut = LogFileName.dated.match(stem)?[1]
+    isPlain = cut == nil && !hasSuffix
+    baseName = String(decoding: cut.map { bytes[$0] } ?? stem, as: UTF8.self) + number
+  }
+
+  /// Whether `a` sorts before `b` when runs of digits are compared numerically.
+  static func naturallyPrecedes(_ a: Path, _ b: Path) -> Bool {
+    let (x, y) = (a.bytes, b.bytes)
+    var (i, j) = (0, 0)
+    while i < x.count, j < y.count {
+      if x[i].isDigit, y[j].isDigit {
+        let left = x[i...].prefix(while: \.isDigit)
+        let right = y[j...].prefix(while: \.isDigit)
+        let (l, r) = (left.drop { $0 == 0x30 }, right.drop { $0 == 0x30 })
+        if l.count != r.count { return l.count < r.count }
+        if !l.elementsEqual(r) { return l.lexicographicallyPrecedes(r) }
+        (i, j) = (left.endIndex, right.endIndex)
+      } else {
+        if x[i] != y[j] { return x[i] < y[j] }
+        (i, j) = (i + 1, j + 1)
+      }
+    }
+    if (x.count - i) != (y.count - j) { return x.count - i < y.count - j }
+    return a < b
+  }
+}

@@ -1,0 +1,43 @@
+import Primitives
+
+extension SourceTreeBuilder {
+  /// Records the responses of the instance API in `file`, and returns the part that is still to be read as a log.
+  ///
+  /// The logs of Nacos are never searched: anybody who can send a request can get text into them.
+  mutating func extractingTranscript(_ file: DiscoveredFile, node: String?, isExplicit: Bool)
+    -> DiscoveredFile?
+  {
+    switch file.probe.content {
+    case .text, .otherEncoding: break
+    case .server, .client: guard isExplicit || !file.isNamedLog else { return file }
+    case .empty, .report, .binary, .otherCompression, .noText, .undecided: return file
+    }
+    guard let normalizer, file.size < HTTPTranscript.maxBytes,
+      LogKind.of(fileName: file.path.text) == .unknown,
+      let head = try? TextFileReader.bytes(of: file.path, FileProbe.byteCount),
+      HTTPTranscript.isCandidate(head),
+      let text = try? TextFileReader.bytes(of: file.path, HTTPTranscript.maxBytes),
+      text.count < HTTPTranscript.maxBytes,
+      var transcript = HTTPTranscript(text, acceptsErrors: !isExplicit || node != nil)
+    else { return file }
+    (transcript.path, transcript.node) = (Path(file.path.displayName), node)
+    if !tree.transcripts.contains(where: { $0.path == transcript.path }) {
+      tree.transcripts.append(transcript)
+    }
+    guard let remainder = transcript.remainder else { return nil }
+    do throws(SystemError) {
+      let copy = try TemporaryFile(
+        in: normalizer.spoolOptions.directories, member: file.path.temporaryFile?.member)
+      try copy.write(remainder)
+      let path = Path(file.path, temporaryFile: copy)
+      return self.file(path, try SystemCalls.status(of: path))
+    } catch {
+      // The original has the same log lines.
+      return file
+    }
+  }
+
+  func hasTranscript(below directory: Path) -> Bool {
+    tree.transcripts.contains { $0.path.relative(to: directory) != nil }
+  }
+}

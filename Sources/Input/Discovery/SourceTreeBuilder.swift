@@ -1,0 +1,335 @@
+import Primitives
+
+/// Builds a `SourceTree` from the source arguments.
+///
+/// File probes are cached, so a rebuild costs one stat(2) per file.
+struct SourceTreeBuilder: Sendable {
+  struct CachedPodOrHostProbe {
+    var size: Int64
+    /// The number of bytes that the pod or host had written to the shared file at the time of the probe.
+    var written: Int64
+    var probe: FileProbe
+  }
+
+  /// The name and files collected so far for one node, before the files are grouped by log.
+  struct CollectedNodeFiles {
+    var name: String
+    var isNamed: Bool
+    var files: [DiscoveredFile] = []
+    var explicit: Set<Path> = []
+    var confFiles: Set<Path> = []
+    var cluster: Path?
+  }
+
+  enum NodeKey: Hashable {
+    case named(String)
+    case root(Path)
+  }
+
+  let layouts: LayoutFile?
+  /// The non-empty files covered by each layout entry, by index; `fitting` holds the entries that matched a line.
+  var filesByLayout: [Int: [Path]] = [:]
+  var fitting: Set<Int> = []
+  /// The user's UTC offsets by node name; "" applies to all nodes.
+  let zones: [String: Int16]
+  /// The spooled standard input, or nil if it is streamed.
+  let input: SpooledInput?
+  /// Standard input and the pipes of a live run.
+  var streams = FollowedStreams()
+  /// Unpacks archives and normalises other input; nil in live mode.
+  let normalizer: InputNormalizer?
+  /// For each file with labelled lines, the scanner that finds the pods or hosts that wrote them.
+  var writerScanners: [FileIdentity: PodOrHostScanner] = [:]
+  var seenLabels: [FileIdentity: [[UInt8]: CachedPodOrHostProbe]] = [:]
+  /// The nodes that were split by pod or host, which stay split even while only one pod or host is active.
+  var demultiplexedNodes: Set<NodeKey> = []
+  /// Whether this is the final build, in which deferred probes must run.
+  var isLast = false
+  /// Whether only one source was given.
+  private var isAlone = false
+  /// Whether reading outside the current source is forbidden.
+  private(set) var isConfined = false
+  /// Whether the current source was fetched from a remote machine, which may host several nodes.
+  private(set) var isFetched = false
+  /// The UTC offset chosen for each node's epoch timestamps.
+  var epochZones: [NodeKey: Int16] = [:]
+  private var seen: [FileIdentity: (status: FileStatus, peek: FileProbe)] = [:]
+  /// Cached comparisons of file pairs from different nodes: which file is the copy, if any, and their sizes then.
+  var compared: [Set<FileIdentity>: (copy: FileIdentity?, sizes: [FileIdentity: Int64])] = [:]
+  var drafts: [NodeKey: CollectedNodeFiles] = [:]
+  /// Archives that are taken as directories.
+  var archives: Set<Path> = []
+  var known: Set<SourceTree.FileGroup.Key> = []
+  var tree = SourceTree()
+
+  /// Creates a builder with optional custom line layouts and UTC offsets by node.
+  init(
+    _ layouts: LayoutFile? = nil, zones: [String: Int16] = [:], input: SpooledInput? = nil,
+    normalizer inputNormalizer: InputNormalizer? = nil
+  ) {
+    self.input = input
+    self.normalizer = inputNormalizer
+    self.layouts = layouts
+    self.zones = zones
+  }
+
+  /// Returns the read options for `path`, with its custom layout if one applies.
+  ///
+  /// A rotated file also matches entries for its log's base name.
+  static func readOptions(of path: Path, _ layouts: LayoutFile?) -> ReadOptions {
+    guard let layouts, let index = entry(of: path, layouts) else { return ReadOptions() }
+    return ReadOptions(format: layouts.entries[index].format)
+  }
+
+  private static func entry(of path: Path, _ layouts: LayoutFile) -> Int? {
+    let set = LogFileName(path).baseName
+    return layouts.entry(for: [path.lastComponent.text, set, "\(set).log"])
+  }
+
+  /// Lists the sources, in any order, and groups their files by log; files of `known` logs are always included.
+  /// - Complexity: O(files found), and 64 KiB read of each that is new or was not recognised before.
+  mutating func build(
+    _ arguments: [SourceArgument], known: Set<SourceTree.FileGroup.Key> = []
+  ) -> SourceTree {
+    self.known = known
+    isAlone = arguments.count == 1
+    drafts = [:]
+    tree = SourceTree()
+    filesByLayout = [:]
+    fitting = []
+    for stream in streams.all { add(stream) }
+    let others = arguments.filter { !streams.contains($0) }
+    let inputs = Set(others.filter { $0.path == "-" })
+    if let argument = inputs.min(by: { name($0) < name($1) }) {
+      if let input {
+        addStandardInput(input, argument)
+      } else {
+        tree.readsStandardInput = name(argument)
+      }
+    }
+    for argument in others where argument.path != "-" { addSource(argument) }
+    // All logs are open at once, and again to quote them; 200 applications exceed the usual limit of 1024.
+    SystemCalls.allowOpenFiles(3 * seen.count)
+    splitByLabel()
+    finish()
+    if let normalizer {
+      tree.errors += normalizer.errors
+      normalizer.errors = []
+    }
+    reportMissingNodes(arguments)
+    return tree
+  }
+
+  /// Converts the errors of named sources that yielded no logs into missing-node errors.
+  private mutating func reportMissingNodes(_ arguments: [SourceArgument]) {
+    let read = tree.demultiplexedNodes.union(tree.nodes.map(\.name))
+    for argument in arguments {
+      guard let node = argument.node, !read.contains(node) else { continue }
+      let path = Path(argument.path).normalized.text
+      for i in tree.errors.indices where tree.errors[i].source == path {
+        if tree.errors[i].isMissingNode { continue }
+        tree.errors[i].kind = .wholeNode(node, tree.errors[i].kind)
+      }
+    }
+    // Report one error per node instead of one per file.
+    let nodes = tree.errors.filter(\.isMissingNode)
+    tree.errors.removeAll { trouble in
+      !trouble.isMissingNode && nodes.contains { trouble.isAt(Path($0.source)) }
+    }
+  }
+
+  private func name(_ argument: SourceArgument) -> String {
+    argument.node ?? DiscoveredNode.nameless
+  }
+
+  /// Adds the spooled standard input as an ordinary file.
+  private mutating func addStandardInput(_ input: SpooledInput, _ argument: SourceArgument) {
+    guard let path = input.path, let status = try? SystemCalls.status(of: path),
+      let whole = file(path, status, named: Path("-")),
+      var file = extractingTranscript(whole, node: argument.node, isExplicit: true)
+    else { return }
+    if isArchive(file.probe) {
+      addArchive(path, named: Path(SpooledInput.displayName), argument.node)
+      return
+    }
+    normalize(&file, isWanted: true)
+    file.isExplicit = true
+    file.shown = SpooledInput.displayName
+    file.name = LogFileName(Path("stdin"))
+    file.readOptions = readOptions(of: Path("-"), file.probe)
+    _ = addExplicitFile(
+      file, sourceName: SpooledInput.displayName,
+      argument.node.map(NodeKey.named) ?? .root(Path("-")),
+      CollectedNodeFiles(name: name(argument), isNamed: argument.node != nil))
+  }
+
+  // MARK: arguments
+
+  private mutating func addSource(_ argument: SourceArgument) {
+    if let mirror = argument.mirror { return addMirror(mirror, of: name(argument)) }
+    if argument.copy != nil || argument.failure != nil { return addFetched(argument) }
+    isConfined = argument.isConfined
+    let path = Path(argument.path).normalized
+    do throws(SystemError) {
+      let status = try SystemCalls.status(of: path)
+      switch status.kind {
+      case .directory: addDirectory(path, argument.node)
+      case .regular: addFile(path, status, argument.node)
+      case .fifo, .socket, .device, .link, .other:
+        if status.kind == .fifo, let kept = normalizer?.spool(pipe: path),
+          let own = try? SystemCalls.status(of: kept)
+        {
+          addFile(kept, own, argument.node)
+        } else {
+          tree.errors.append(InputError(path.text, .special(status.kind)))
+        }
+      }
+    } catch {
+      let isLink = (try? SystemCalls.status(of: path, followLinks: false)) != nil
+      tree.errors.append(
+        error.number == 2 && isLink
+          ? InputError(path.text, .brokenLink) : InputError(opening: path, error))
+    }
+  }
+
+  private mutating func addFetched(_ argument: SourceArgument) {
+    let (node, known) = (name(argument), tree.errors.count)
+    func count() -> Int { drafts.values.reduce(0) { $0 + $1.files.count } }
+    let before = count()
+    isFetched = true
+    if let copy = argument.copy { addArchive(copy, named: Path(node), node) }
+    isFetched = false
+    let isEmpty = count() == before
+    guard isEmpty || argument.failure != nil else { return }
+    // A damaged or empty archive is only a consequence of the failed fetch.
+    tree.errors.removeSubrange(known...)
+    normalizer?.errors.removeAll { $0.source == argument.path || $0.isAt(Path(node)) }
+    let source = Path(argument.path).normalized.text
+    tree.errors.append(InputError(source, argument.failure.map { .notFetched($0) } ?? .nothingNew))
+  }
+
+  /// Adds the growing copy of a remote source, whose files are named like those of a fetched archive.
+  private mutating func addMirror(_ directory: Path, of node: String) {
+    isFetched = true
+    addDirectory(directory, node)
+    isFetched = false
+    func renamed(_ file: DiscoveredFile) -> DiscoveredFile {
+      file.path.relative(to: directory).map { file.shown(as: "\(node)/\($0.text)") } ?? file
+    }
+    for (key, draft) in drafts { drafts[key]?.files = draft.files.map(renamed) }
+    for i in tree.skipped.indices { tree.skipped[i].file = renamed(tree.skipped[i].file) }
+  }
+
+  private mutating func addFile(_ path: Path, _ status: FileStatus, _ node: String?) {
+    guard let whole = file(path, status),
+      var file = extractingTranscript(whole, node: node, isExplicit: true)
+    else { return }
+    if isArchive(file.probe) {
+      addArchive(path, named: path, node)
+      return
+    }
+    normalize(&file, isWanted: true)
+    file.isExplicit = true
+    let root = path.parent.normalized
+    let base = directoryName(root)
+    // A lone `error.log` is often in a folder like "Downloads", which is not a node name.
+    let isSaved = isAlone && normalizer != nil && LogKind.of(fileName: path.text) == .unknown
+    let name = file.isNamedLog && !isSaved ? base : DiscoveredNode.nameless
+    let isTaken = addExplicitFile(
+      file.shown(as: "\(base)/\(path.lastComponent.text)"), sourceName: path.text,
+      node.map(NodeKey.named) ?? .root(SystemCalls.resolved(root) ?? root),
+      CollectedNodeFiles(name: node ?? name, isNamed: node != nil))
+    if isTaken { tree.directories.insert(root) }
+  }
+
+  /// Adds a file that was given by name to a node, and says whether it was added.
+  ///
+  /// `draft` is used if the node is new. A rejected file is reported as an error under the given source name.
+  mutating func addExplicitFile(
+    _ file: DiscoveredFile, sourceName told: String, _ key: NodeKey, _ draft: CollectedNodeFiles
+  ) -> Bool {
+    switch file.probe.content {
+    case .server, .empty, .undecided:
+      drafts[key, default: draft].files.append(file)
+      drafts[key]?.explicit.insert(file.path)
+      if drafts[key]?.name == DiscoveredNode.nameless { drafts[key]?.name = draft.name }
+      return true
+    case .client: tree.errors.append(InputError(told, .clientLogsOnly))
+    case .text, .binary, .noText, .report, .otherCompression, .otherEncoding:
+      tree.errors.append(InputError(told, file.probe.content.errorKind ?? .nothingRecognised))
+    }
+    tree.skipped.append(SkippedFile(node: draft.isNamed ? draft.name : "", file: file))
+    return false
+  }
+
+  /// Returns the last path component, resolving "." and ".." first.
+  func directoryName(_ path: Path) -> String {
+    let last = path.lastComponent
+    guard last == Path(".") || last == Path("..") else { return last.text }
+    return (SystemCalls.resolved(path) ?? path).lastComponent.text
+  }
+
+  /// Probes a file, or returns nil if it is gone or unreadable; the latter is recorded as an error.
+  ///
+  /// `name` replaces `path` when looking up a custom layout.
+  mutating func file(
+    _ path: Path, _ status: FileStatus, named name: Path? = nil
+  ) -> DiscoveredFile? {
+    let name = name ?? path
+    guard let peek = cachedProbe(path, status, name) else { return nil }
+    if let layouts, let index = SourceTreeBuilder.entry(of: name, layouts) {
+      if [.server, .client, .text].contains(peek.content) {
+        filesByLayout[index, default: []].append(path)
+      }
+      if peek.rewritten > 0 { fitting.insert(index) }
+    }
+    return DiscoveredFile(
+      path: path, shown: path.text, name: LogFileName(path), status: status, probe: peek,
+      readOptions: readOptions(of: name, peek))
+  }
+
+  private func readOptions(of path: Path, _ peek: FileProbe) -> ReadOptions {
+    var reading = SourceTreeBuilder.readOptions(of: path, layouts)
+    reading.isUndated = peek.isUndated
+    return reading
+  }
+
+  private mutating func cachedProbe(_ path: Path, _ status: FileStatus, _ name: Path) -> FileProbe?
+  {
+    if let known = seen[status.identity] {
+      let isRecognised = known.peek.content == .server || known.peek.content == .client
+      let isSame = known.status.size == status.size && known.status.modified == status.modified
+      if isSame || isRecognised && status.size >= known.status.size { return known.peek }
+    }
+    do throws(SystemError) {
+      var reading = SourceTreeBuilder.readOptions(of: name, layouts)
+      reading.lines = .ofAll
+      let peek = try FileProbe(OpenFile(path), reading)
+      seen[status.identity] = (status, peek)
+      return peek
+    } catch {
+      // Ignore a file deleted since the listing.
+      if error.number != 2 { tree.errors.append(InputError(opening: path, error)) }
+      return nil
+    }
+  }
+
+  /// Assigns the time zone of a node's other logs to its epoch timestamps, since later stages assume one zone per node.
+  ///
+  /// The choice is final, because the decoded bytes of a log must not change while it is read.
+  mutating func assignZone(_ key: NodeKey, _ draft: inout CollectedNodeFiles) {
+    guard draft.files.contains(where: \.probe.needsZone) else { return }
+    if epochZones[key] == nil {
+      let given = zones[draft.name] ?? zones[""]
+      let told = draft.files.lazy.compactMap { SourceTreeBuilder.accessZone($0.probe.head) }.first
+      epochZones[key] = given ?? told ?? 0
+    }
+    for i in draft.files.indices { draft.files[i].readOptions.zone = epochZones[key] }
+  }
+
+  /// Returns the UTC offset in the first line of an access log.
+  private static func accessZone(_ head: [UInt8]) -> Int16? {
+    let line = head.prefix { $0 != 0x0A }
+    return LogLineKind.hasTimestamp(line) ? LogLineKind.access(line)?.zone : nil
+  }
+}

@@ -1,0 +1,120 @@
+import Primitives
+
+/// Logs on another machine, in a pod or in a container, and the commands that read them.
+///
+///     ssh://[USER@]HOST[:PORT][/PATH]     PATH may begin with ~/
+///     k8s://NAMESPACE/POD[/PATH]          POD may end in *, or be a label: app=nacos
+///     docker://CONTAINER[/PATH]
+package struct RemoteSource: Sendable {
+  /// The address as given; for one of several matching pods, the address of that pod.
+  package let address: String
+  /// The user of a host, or the namespace of a pod; may be empty.
+  package let scope: String
+  /// The host, pod or container name, which never starts with a dash and so cannot be mistaken for an option.
+  package let name: String
+  private let port, path: String
+  /// Whether to override a `RemoteCommand` in the configuration of `ssh`; OpenSSH before 7.6 rejects that option.
+  package var overridesRemoteCommand = false
+
+  /// Matches a remote address and captures its scope, name, port and path.
+  private static let addressExpression = LineExpression(
+    known: #"(?s)(?|ssh://(?:(\w[\w.@-]*)@)?(?|(\w[\w.-]*)|\[([\w:.]+)\])(?::(\d+))?"#
+      + #"|k8s://(\w[\w-]*)/((?:(?:\w[\w.-]*\.\w+/)?\w[\w.-]*[!=]?=[\w.-]*,?)+|\w[\w.-]*\*?|\*)"#
+      + #"|docker://()(\w[\w.-]*))(/.*)?\z"#)
+
+  /// Whether `location` starts with a remote scheme, even if the rest is invalid.
+  package static func isAddress(_ location: String) -> Bool {
+    ["ssh://", "k8s://", "docker://"].contains(where: location.hasPrefix)
+  }
+
+  /// Parses an `ssh://`, `k8s://` or `docker://` address, or returns nil if it is invalid.
+  package init?(_ address: String) {
+    let bytes = Array(address.utf8)
+    guard let groups = RemoteSource.addressExpression.match(bytes[...]) else { return nil }
+    let parts = groups.map { String(decoding: bytes[$0 ?? 0..<0], as: UTF8.self) }
+    (self.address, scope, name, port) = (address, parts[1], parts[2], parts[3])
+    path = parts[4].count > 1 ? parts[4] : RemoteSource.home
+  }
+
+  package var isSSH: Bool { address.hasPrefix("ssh") }
+  package var isDocker: Bool { address.hasPrefix("docker") }
+
+  /// The directory of the logs, as far as the address shows it.
+  package var logDirectory: String { path == RemoteSource.home ? path + "/logs" : path }
+
+  /// The Nacos installation directory in the official image.
+  private static let home = "/home/nacos"
+
+  /// The command that lists candidate pods for a wildcard or label, or nil if the address names one target.
+  package var podListCommand: [String]? {
+    let all = ["kubectl", "get", "pods", "-n", scope, "-o", "name"]
+    return name.contains("=") ? all + ["-l", name] : name.hasSuffix("*") ? all : nil
+  }
+
+  /// Returns a source for each matching pod in the output of `podListCommand`.
+  package func pods(in listed: String) -> [RemoteSource] {
+    let prefix = "pod/" + (name.contains("=") ? "" : name.dropLast())
+    return listed.split(separator: "\n").filter { $0.hasPrefix(prefix) }.compactMap {
+      RemoteSource("k8s://\(scope)/\($0.dropFirst(4))\(path)")
+    }
+  }
+
+  /// The start of both remote scripts, which selects the logs in `$1` that were modified in the last `$2` minutes.
+  ///
+  /// `enter` changes to the parent of the logs, and `logs` applies an action of `find` to each of them.
+  ///
+  /// Tomcat writes access logs below the directory in which Nacos was started, which is often `bin`. `data` holds the stored
+  /// configurations, hidden directories hold keys, and only root can read `lost+found`. Names with a newline are skipped
+  /// because they could inject a `tar` option or a request.
+  static let fileSelection =
+    #"p=$1; m=$2; case $p in /~/*) p=$HOME${p#/?};; esac; set -f; IFS=$(printf "\n\t"); "#
+    + #"enter() { [ -d "$p/logs" ] && p=$p/logs; h=$(dirname "$p"); "#
+    + #"ls -d "$p" >/dev/null && cd "$h" || exit 2; d=./$(basename "$p"); n=0; [ -d "$d" ] && n=1; }; "#
+    + #"walk() { w=$1; g=$2; shift 2; "#
+    + #"find -L "$w" -mindepth $n "(" -name ".*" -o -name data -o -name lost+found ")" "#
+    + #"-prune -o -type f -name "$g" -mmin "-$m" ! -name "*.hprof" ! -name "*.properties" "#
+    + #"! -path "*[[:cntrl:]]*" "$@"; }; logs() { walk "$d" "*" "$@"; s=$?; "#
+    + #"[ "$d" = ./logs ] && [ -d bin/logs ] && walk ./bin/logs "access_log*" "$@"; return $s; }; enter; "#
+
+  /// A read-only shell script that archives `cluster.conf` and the logs, and needs only BusyBox.
+  ///
+  /// GNU tar exits with 1 if a file grew while it was read.
+  private static let archiveScript =
+    fileSelection + #"export TAR_OPTIONS=--no-unquote; set -- $(logs -print); [ $# = 0 ] && exit; "#
+    + #"tar -czhf - "$@" $(ls conf/cluster.conf 2>/dev/null); s=$?; "#
+    + #"[ $s = 1 ] && tar --version 2>&1 | grep -q GNU && s=0; exit $s"#
+
+  /// The command that writes the logs of the last minutes to standard output; only with `mayAsk` does `ssh` ask for a password.
+  package func command(minutes: Int64, mayAsk: Bool) -> [String] {
+    command(RemoteSource.archiveScript, minutes: minutes, mayAsk: mayAsk, staysOpen: false)
+  }
+
+  /// The command that answers the requests of a `LogMirror` until its standard input ends.
+  package func mirrorCommand(mayAsk: Bool) -> [String] {
+    command(RemoteShell.script, minutes: 0, mayAsk: mayAsk, staysOpen: true)
+  }
+
+  private func command(_ script: String, minutes: Int64, mayAsk: Bool, staysOpen: Bool) -> [String]
+  {
+    let words = ["sh", "-c", script, "sh", path, "\(minutes)"]
+    let exec = staysOpen ? ["exec", "-i"] : ["exec"]
+    if isDocker { return ["docker"] + exec + [name] + words }
+    guard isSSH else { return ["kubectl"] + exec + ["-n", scope, name, "--"] + words }
+    var options = ["-T"] + (mayAsk ? [] : ["-o", "BatchMode=yes"])
+    // The timeouts end `ssh` on a dead network even if nacoscope was killed.
+    if staysOpen { options += ["-C", "-o", "ServerAliveInterval=15", "-o", "ConnectTimeout=20"] }
+    if overridesRemoteCommand { options += ["-o", "RemoteCommand=none"] }
+    if !port.isEmpty { options += ["-p", port] }
+    // The remote shell parses these arguments, so quote them.
+    let line = words.map { "'\($0.replacing("'", with: #"'\''"#))'" }.joined(separator: " ")
+    return ["ssh"] + options + [scope.isEmpty ? name : "\(scope)@\(name)", line]
+  }
+
+  /// Returns the node name, adding the last distinctive part of the address if other sources have the same name.
+  package func node(among all: [RemoteSource]) -> String {
+    func parts(_ one: RemoteSource) -> [Substring] { one.address.split { "/:@".contains($0) } }
+    let others = all.filter { $0.name == name && $0.address != address }.flatMap(parts)
+    let own = others.isEmpty ? nil : parts(self).last { !others.contains($0) }
+    return own.map { "\(name)-\($0)" } ?? name
+  }
+}

@@ -1,0 +1,76 @@
+import Primitives
+
+/// The order of the records in a file.
+enum LineOrder: Sendable {
+  case asWritten
+  /// Reverse chronological order, as search engines and spreadsheets export it.
+  case newestFirst
+  /// Each record appears twice, written by two appenders or collectors.
+  case doubled
+
+  /// The maximum size of a file to reverse, since it must fit in memory.
+  static let maxBytes = 256 * 1024 * 1024
+  /// The number of timestamped lines to sample.
+  private static let sampleLineCount = 64
+  /// The ratio of backward to forward time steps above which a file counts as newest first.
+  ///
+  /// Interleaved threads or a single clock adjustment must not trigger it.
+  private static let backwardRatio = 4
+  private static let minSteps = 2
+
+  /// Detects the order from the first timestamped lines.
+  init(_ bytes: ArraySlice<UInt8>) {
+    var last: (stamp: Int64, line: ArraySlice<UInt8>)?
+    var (back, forward, same, again, asked) = (0, 0, 0, 0, 0)
+    var rest = bytes
+    while !rest.isEmpty, asked < LineOrder.sampleLineCount,
+      forward - same <= LineOrder.sampleLineCount / LineOrder.backwardRatio
+    {
+      let end = rest.firstIndex(of: 0x0A) ?? rest.endIndex
+      let line = rest[..<end]
+      rest = rest[end...].dropFirst()
+      let stamp: Int64
+      switch LogLineKind(line) {
+      case .server(let found), .client(let found): stamp = found
+      case .startUp, .timed, .nothing: continue
+      }
+      asked += 1
+      if let last, stamp > last.stamp { forward += 1 }
+      if let last, stamp < last.stamp { back += 1 }
+      if last?.line == line, asked.isMultiple(of: 2) { same += 1 }
+      // More than two repeats come from concurrent threads, not from duplication.
+      if last?.line == line, !asked.isMultiple(of: 2) { again += 1 }
+      last = (stamp, line)
+    }
+    if back >= LineOrder.minSteps, back > forward * LineOrder.backwardRatio {
+      self = .newestFirst
+    } else {
+      let isTwice = same == asked / 2 && 2 * again < same
+      self = isTwice && forward >= LineOrder.minSteps ? .doubled : .asWritten
+    }
+  }
+
+  /// Reverses the order of records, keeping each with its continuation lines.
+  /// - Complexity: O(`bytes.count`)
+  static func reversed(_ bytes: [UInt8]) -> [UInt8] {
+    var starts: [Int] = []
+    var at = 0
+    while at < bytes.count {
+      let end = bytes[at...].firstIndex(of: 0x0A) ?? bytes.count
+      let line = bytes[at..<end]
+      if at == 0 || LogLineKind.hasTimestamp(line) || CollectorFormat(around: line) != nil {
+        starts.append(at)
+      }
+      at = end + 1
+    }
+    var out: [UInt8] = []
+    out.reserveCapacity(bytes.count + 1)
+    var end = bytes.count
+    for start in starts.reversed() {
+      out += bytes[start..<end]
+      if out.last != 0x0A { out.append(0x0A) }
+      end = start
+    }
+    return out
+  }
+}
