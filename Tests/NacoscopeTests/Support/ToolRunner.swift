@@ -1,16 +1,25 @@
 import Foundation
-import ProcessSupport
 import Glibc
+import ProcessSupport
+import Synchronization
 
-/// Runs the built executable, or another program, as a subprocess.
+@testable import nacoscope
+
+/// Runs a nacoscope command in the test process, or a program as a subprocess.
 enum ToolRunner {
-  /// The executable under test: the absolute path in `NACOSCOPE_TEST_TOOL`, or else the one next to the test runner.
+  /// Another build to test, such as the optimised one; every command then starts it.
+  private static let otherBuild = ProcessInfo.processInfo.environment["NACOSCOPE_TEST_TOOL"]
+  private static let variables = [
+    "LC_ALL": "C.UTF-8", "PATH": "/usr/bin:/bin", "TZ": "UTC", "PAGER": "",
+  ]
+
+  /// The executable, for tests of signals, pipes, terminals and packaging.
   static let path =
-    ProcessInfo.processInfo.environment["NACOSCOPE_TEST_TOOL"]
+    otherBuild
     ?? URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
     .deletingLastPathComponent().appendingPathComponent("nacoscope").path
 
-  /// The exit status, stdout and stderr of a finished process.
+  /// The exit status, stdout and stderr of a finished command.
   struct ProcessResult {
     var status: Int32
     var out: String
@@ -18,14 +27,37 @@ enum ToolRunner {
   }
 
   /// Runs nacoscope with these arguments and English output.
-  static func run(_ words: [String]) throws -> ProcessResult { try run(path, words) }
+  ///
+  /// The command has no standard input, and the output of the programs that it starts is not captured.
+  static func run(_ words: [String]) throws -> ProcessResult {
+    if let otherBuild { return try run(otherBuild, words) }
+    _ = ignoresClosedPipes
+    let out = Mutex<[UInt8]>([])
+    let err = Mutex<[UInt8]>([])
+    var environment = ProcessEnvironment(
+      words: words, environment: { variables[$0] },
+      out: { bytes in
+        out.withLock { $0 += bytes }
+        return true
+      }, err: { bytes in err.withLock { $0 += bytes } })
+    environment.exists = { FileManager.default.fileExists(atPath: $0) }
+    environment.directory = FileManager.default.currentDirectoryPath
+    environment.now = WallClock.milliseconds / 1_000
+    return ProcessResult(
+      status: Nacoscope.run(environment, FixtureEngine()).rawValue,
+      out: out.withLock { String(decoding: $0, as: UTF8.self) },
+      err: err.withLock { String(decoding: $0, as: UTF8.self) })
+  }
+
+  /// As in the program, a child that exits before reading its input must not end the process.
+  private static let ignoresClosedPipes: Void = { signal(SIGPIPE, SIG_IGN) }()
 
   /// Runs a program to its end; stdin is empty.
   static func run(_ program: String, _ words: [String]) throws -> ProcessResult {
     let process = Process()
     process.executableURL = URL(fileURLWithPath: program)
     process.arguments = words
-    process.environment = ["LC_ALL": "C.UTF-8", "PATH": "/usr/bin:/bin", "TZ": "UTC", "PAGER": ""]
+    process.environment = variables
     process.standardInput = FileHandle.nullDevice
     return try ScratchDirectory.with { folder in
       // Use files, since the process would block on a full pipe.

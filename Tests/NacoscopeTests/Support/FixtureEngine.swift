@@ -1,0 +1,22 @@
+import Arguments
+import Foundation
+import Input
+import Reports
+
+@testable import nacoscope
+
+/// The program's engine, which analyses a fixture only once for all commands that merely present it differently.
+final class FixtureEngine: PipelineEngine {
+  override func analyze(
+    _ options: Options, _ processEnvironment: ProcessEnvironment
+  ) throws(UsageError) -> Report {
+    func analyze() throws(UsageError) -> Report { try super.analyze(options, processEnvironment) }
+    // Every option that can change the content of a report is in `rerunArguments`.
+    guard options.rerunArguments.isEmpty,
+      options.sources.allSatisfy({ $0.location.hasPrefix(Fixture.root.path + "/") })
+    else { return try analyze() }
+    let listsAllCauses = options.outputs.contains { $0.kind == .reportData }
+    let key = "\(options.sources.map(\.typed)) \(options.status?.query as Any) \(listsAllCauses)"
+    return try FixtureReports.report(key, analyze: analyze)
+  }
+}
