@@ -158,7 +158,7 @@ package final class AlertDispatcher {
       case .web(let address):
         let request = CurlRequest(body, to: receiver, at: address, wall: wall)
         state.child = try ChildProcess(
-          CurlRequest.commandLine, input: request.configuration, .answer)
+          Curl.commandLine, input: request.configuration, .answer)
       }
     } catch {
       recordOutcome(state, .later(WordingAlert.noStart.filled([:])), now)

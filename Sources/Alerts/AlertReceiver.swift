@@ -182,7 +182,7 @@ extension DeliveryOutcome {
   /// Derives the outcome from curl's exit status and output: the response body, then a line with the HTTP status.
   init(curl status: Int32, _ answer: [UInt8], _ preset: AlertReceiverKind) {
     guard status == 0 else {
-      self = .later(DeliveryOutcome.failure(curl: status))
+      self = .later(Curl.failure(status))
       return
     }
     let end = answer.lastIndex(of: 0x0A) ?? answer.startIndex
@@ -243,20 +243,5 @@ extension DeliveryOutcome {
     case (.feishu, 19_024): return .refused(words(.keyword))
     default: return .refused(words(.code))
     }
-  }
-
-  /// The message for a curl exit status.
-  ///
-  /// Source: curl(1), "exit codes".
-  private static func failure(curl status: Int32) -> Report.Text {
-    let wording: WordingAlert =
-      switch status {
-      case 5, 6: .noHost
-      case 7, 52, 56: .noConnection
-      case 28: .noAnswer
-      case 35, 51, 53, 54, 58, 59, 60, 66, 77, 80, 82, 83, 90, 91: .noCertificate
-      default: .curlFailed
-      }
-    return wording.filled(["code": String(status)])
   }
 }

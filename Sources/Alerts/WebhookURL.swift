@@ -147,11 +147,6 @@ enum Base64 {
 struct CurlRequest {
   let configuration: [UInt8]
 
-  /// The curl command line.
-  ///
-  /// `-q` disables `.curlrc`, which could redirect or save the message; old releases ignore the option's long form.
-  static let commandLine = ["curl", "-q", "--config", "-"]
-
   /// Creates the request that posts `body` to a receiver, signing the URL if the service requires it.
   init(_ body: [UInt8], to receiver: AlertReceiver, at address: WebhookURL, wall: Int64) {
     var url = address.text
@@ -164,7 +159,7 @@ struct CurlRequest {
     }
     let type = receiver.preset == .json ? "application/x-ndjson" : "application/json"
     var lines = [
-      "url = \(CurlRequest.quoted(url))",
+      "url = \(Curl.quoted(url))",
       // By default curl does not follow redirects.
       // Without the quotes, curl reads `=` as config syntax and allows all protocols.
       "proto = \"\(address.isPlain ? "=http" : "=https")\"", "globoff", "silent",
@@ -172,26 +167,12 @@ struct CurlRequest {
       "user-agent = \"nacoscope\"", "connect-timeout = 5", "max-time = 15",
       "write-out = \"\\n%{http_code}\"",
       // The curl of CentOS 7 lacks `data-raw`. `data` is safe, since no message begins with `@`.
-      "data = \(CurlRequest.quoted(String(decoding: body, as: UTF8.self)))",
+      "data = \(Curl.quoted(String(decoding: body, as: UTF8.self)))",
     ]
     if address.isLoopback { lines.append("noproxy = \"*\"") }
     if receiver.preset == .json, let secret = receiver.secret {
-      lines.append("header = \(CurlRequest.quoted("Authorization: Bearer \(secret)"))")
+      lines.append("header = \(Curl.quoted("Authorization: Bearer \(secret)"))")
     }
     configuration = Array((lines.joined(separator: "\n") + "\n").utf8)
-  }
-
-  private static func quoted(_ text: String) -> String {
-    var result: [UInt8] = [UInt8(ascii: "\"")]
-    for byte in text.utf8 {
-      switch byte {
-      case 0x22, 0x5C: result += [0x5C, byte]
-      case 0x0A: result += "\\n".utf8
-      case 0x0D: result += "\\r".utf8
-      case 0x09: result += "\\t".utf8
-      default: result.append(byte)
-      }
-    }
-    return String(decoding: result + [UInt8(ascii: "\"")], as: UTF8.self)
   }
 }

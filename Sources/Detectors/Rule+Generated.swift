@@ -19,6 +19,7 @@ package enum Rule: String, CaseIterable, Sendable {
   case heartbeatAfterOffline = "heartbeat-after-offline"
   case hostGone = "host-gone"
   case instanceExpired = "instance-expired"
+  case listsDiffer = "lists-differ"
   case logGap = "log-gap"
   case logLoss = "log-loss"
   case logMissing = "log-missing"
@@ -80,6 +81,7 @@ package enum Rule: String, CaseIterable, Sendable {
     case .heartbeatAfterOffline: .heartbeatAfterOffline
     case .hostGone: .hostGone
     case .instanceExpired: .instanceExpired
+    case .listsDiffer: .listsDiffer
     case .logGap: .logGap
     case .logLoss: .logLoss
     case .logMissing: .logMissing

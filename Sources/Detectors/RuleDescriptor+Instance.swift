@@ -201,6 +201,10 @@ extension RuleDescriptor {
     events: [.push], consequence: .ofNodes,
     limits: [RuleLimit("slow", \PushRules.slow), RuleLimit("many", \PushRules.many)])
 
+  static let listsDiffer = RuleDescriptor(
+    .listsDiffer, about: .view, severities: [.warning, .critical], detector: nil, events: [],
+    role: .outcome, variants: [.main, .missing, .offline, .differing])
+
   static let splitView = RuleDescriptor(
     .splitView, about: .view, severities: [.critical], detector: OperationRules.self,
     events: [

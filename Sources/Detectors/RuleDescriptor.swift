@@ -42,7 +42,8 @@ package struct RuleDescriptor: Sendable {
   package let topic: Topic
   /// The severities that the rule can report, in ascending order.
   package let severities: [Severity]
-  /// The detector that implements the rule; nil for rules about the logs as a whole (`LogQualityRules`).
+  /// The detector that implements the rule; nil for rules about the logs as a whole (`LogQualityRules`) or about the
+  /// answers of the nodes.
   let detector: (any Detector.Type)?
   /// The event kinds that are evidence for or against the rule, and are dispatched to its detector.
   package let events: [EventKind]

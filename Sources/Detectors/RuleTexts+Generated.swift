@@ -386,6 +386,34 @@ limits: [
 "one-host": ("removals on one host within this time are reported together, ms", "同一主机的实例在此时间内被移除时合并为一条，毫秒"),],
 references: [
 "https://github.com/alibaba/nacos/issues/12707",])
+    case "lists-differ":
+      return RuleTexts(
+summary: ("The nodes answer differently about an instance (needs nacos://)", "各节点对同一实例的应答不一致（需要 nacos://）"),
+words: [
+"": RuleWords(
+title: ("{subject} is listed only by {affected}, not by {others}", "{subject} 仅出现在 {affected} 的列表中，{others} 没有列出"),
+text: ("Consumers that use {affected} call it, and the others do not.", "连接 {affected} 的消费者会调用它，其他消费者不会。"),
+advice: [
+("Check the connections between {affected} and the other nodes (by default ports 8848, 7848 and, from 2.0 on, 9849). If the instance has stopped, restarting {affected} removes it.", "请检查 {affected} 与其他节点之间的连接（默认端口 8848、7848，2.0 起还有 9849）。若该实例已停止，重启 {affected} 可将其清除。"),]),
+"missing": RuleWords(
+title: ("{subject} is listed by {others}, but not by {affected}", "{others} 列出了 {subject}，{affected} 却没有"),
+text: ("Consumers that use {affected} do not call it, and the others do.", "连接 {affected} 的消费者不会调用它，其他消费者会。"),
+advice: [
+("Check the connections between {affected} and the other nodes (by default ports 8848, 7848 and, from 2.0 on, 9849).", "请检查 {affected} 与其他节点之间的连接（默认端口 8848、7848，2.0 起还有 9849）。"),]),
+"offline": RuleWords(
+title: ("{subject} is still listed by {affected}, but offline on {others}", "{subject} 仍在 {affected} 的列表中，但在 {others} 上已下线"),
+text: ("Consumers that use {affected} still call it.", "连接 {affected} 的消费者仍在调用它。"),
+advice: [
+("Keep the instance running, and check the connections between {affected} and the other nodes: from 2.0 on an offline travels over port 7848, before that over 8848.", "请保持该实例运行，并检查 {affected} 与其他节点之间的连接：下线状态自 2.0 起经 7848 端口同步，此前经 8848 端口。"),]),
+"differing": RuleWords(
+title: ("{subject} has another health or weight on {affected} than on {others}", "{subject} 在 {affected} 上的健康状态或权重与 {others} 不同"),
+text: ("Its share of the calls depends on the node that a consumer uses.", "它分到多少调用，取决于消费者连接的是哪个节点。"),
+advice: [
+("Check the connections between {affected} and the other nodes (by default ports 8848, 7848 and, from 2.0 on, 9849).", "请检查 {affected} 与其他节点之间的连接（默认端口 8848、7848，2.0 起还有 9849）。"),]),],
+falsePositives: [
+("An overloaded cluster can need more than a few seconds to copy a change. The finding then heals by itself.", "过载的集群同步一次变更可能需要不止几秒，此时该问题会自行恢复。"),],
+limits: [:],
+references: [])
     case "log-gap":
       return RuleTexts(
 summary: ("One log of a node has a gap", "节点的某个日志有缺口"),

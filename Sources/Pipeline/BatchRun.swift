@@ -23,6 +23,9 @@ package struct BatchRun {
   /// Node names indexed by node id; index 0 is unused.
   package var nodeNames: [String] { analyzer.nodeNames }
 
+  /// The namespaces that the logs read so far name.
+  package var namespaces: Set<String> { analyzer.clusterState.names.namespaces }
+
   /// Discovers the sources and determines the log kind of each.
   ///
   /// Events about `subject` are collected for `traced`. `eventLog` receives every event in timeline order.
@@ -336,11 +339,10 @@ package struct BatchRun {
   func report() -> Report {
     let transcripts = discovery.transcripts
     var options = plan
+    let registries = plan.asksNodes ? [] : discovery.registries
     // Instance lists can change which rows a query selects.
-    if !transcripts.isEmpty {
-      options.status = StatusQuery(all: true)
-      options.status?.scrutiny = plan.status?.scrutiny ?? .none
-    }
+    let hasLists = !transcripts.isEmpty || !registries.isEmpty
+    if hasLists { options.status = (plan.status ?? StatusQuery()).widened }
     let facts = ReportFacts(
       plan: options, nodeNames: nodeNames, patterns: patterns,
       sources: sources.map {
@@ -350,9 +352,10 @@ package struct BatchRun {
       troubles: discovery.errors, skipped: discovery.skipped, duplicates: discovery.duplicates,
       analyzer: analyzer, countsSkipped: true, savedLists: transcripts.map(\.path))
     var report = facts.report(texts())
-    if !transcripts.isEmpty {
-      report.merge(transcripts, query: plan.status, until: facts.instant(plan.until)?.milliseconds)
-    }
+    let until = facts.instant(plan.until)?.milliseconds
+    if !transcripts.isEmpty { report.merge(transcripts, until: until) }
+    report.merge(storedAnswers: registries, until: until, withFindings: plan.reportsDifferences)
+    if hasLists { report.status = plan.status.flatMap { report.status?.selecting($0) } }
     report.clusters = discovery.clusters
     return report
   }

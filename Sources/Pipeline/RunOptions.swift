@@ -1,4 +1,5 @@
 package import Analysis
+import Detectors
 import Explaining
 package import Input
 package import Primitives
@@ -23,6 +24,8 @@ package struct RunOptions: Sendable {
   package var until: TimeBound?
   /// The instances whose present state the report includes; nil for none.
   package var status: StatusQuery?
+  /// Whether the caller merges the present answers of the nodes, so that stored ones are ignored.
+  package var asksNodes = false
   /// Whether the analysis stops at `until`, so that the status is the one at that time.
   package var stopsAtUntil = false
   /// Whether to skip logs that end long before the others begin; ignored if a time range is given.
@@ -146,6 +149,12 @@ extension RunOptions {
       lines = found.transcripts.flatMap(\.exchanges).flatMap(\.responses).flatMap(\.body)
     }
     return Array(lines.prefix(maxBytes))
+  }
+
+  /// Whether `--only` and `--skip` allow the findings from the answers of the nodes.
+  package var reportsDifferences: Bool {
+    let rule = Rule.listsDiffer.rawValue
+    return (only.isEmpty || only.contains(rule)) && !skip.contains(rule)
   }
 
   var window: TimeWindow { TimeWindow(since: since, until: until) }

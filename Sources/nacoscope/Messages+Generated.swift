@@ -89,6 +89,32 @@ enum FetchWords {
   static var `secrets`: Bilingual { ("the logs may contain passwords and tokens; add --redact to remove them", "日志中可能含有密码和令牌；加上 --redact 可将其去除") }
 }
 
+enum APIWords {
+  static var `noAddress`: Bilingual { ("the address of a Nacos server is nacos://HOST[:PORT][/CONTEXT] or nacos+https://…; give a login in NACOS_USERNAME and NACOS_PASSWORD", "Nacos 服务端地址的写法是 nacos://HOST[:PORT][/CONTEXT] 或 nacos+https://…；登录信息请放在 NACOS_USERNAME 和 NACOS_PASSWORD 中") }
+  static var `mixedAddresses`: Bilingual { ("all nacos:// addresses must have the same scheme and context path", "所有 nacos:// 地址的协议和上下文路径必须相同") }
+  static func `onlyLogs`(command: some CustomStringConvertible) -> Bilingual { ("\(command) reads only logs; use nacos:// with status, analyze, follow or collect", "\(command) 只读取日志；nacos:// 可用于 status、analyze、follow 或 collect") }
+  static var `onlyPresent`: Bilingual { ("the nodes know only their present state", "节点只知道当前的状态") }
+  static func `needsAddress`(option: some CustomStringConvertible) -> Bilingual { ("--\(option) needs a nacos:// source", "--\(option) 需要 nacos:// 来源") }
+  static var `shortInterval`: Bilingual { ("is shorter than 1s", "短于 1s") }
+  static var `noNamespace`: Bilingual { ("is not the id of a namespace", "不是命名空间的 ID") }
+  static var `noCurl`: Bilingual { ("nacos:// needs curl, which is not in PATH; install it", "nacos:// 需要 curl，而 PATH 中没有：请先安装") }
+  static func `unreachableMember`(reason: Bilingual) -> Bilingual { ("\(reason.en); each member must be reachable at its own address, so in Kubernetes run this in a pod", "\(reason.zh)；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行") }
+  static var `needsLogin`: Bilingual { ("it needs a login; set NACOS_USERNAME and NACOS_PASSWORD", "需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD") }
+  static func `wrongLogin`(status: some CustomStringConvertible) -> Bilingual { ("the login was refused (HTTP \(status)) and is not tried again; check NACOS_USERNAME and NACOS_PASSWORD", "登录被拒绝（HTTP \(status)），不会重试；请核对 NACOS_USERNAME 和 NACOS_PASSWORD") }
+  static func `forbidden`(path: some CustomStringConvertible) -> Bilingual { ("it refuses \(path) to this account, which needs to read the members and every namespace", "该账号无权访问 \(path)；它需要有读取集群成员和所有命名空间的权限") }
+  static func `redirect`(status: some CustomStringConvertible) -> Bilingual { ("it answers with a redirect (HTTP \(status)), which is not followed; give the target address", "返回了重定向（HTTP \(status)），不会跟随；请给出目标地址") }
+  static func `noAPI`(path: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { ("it has no Nacos API at \(path) (HTTP \(status)); check the port (usually 8848) and the context path", "\(path) 处没有 Nacos 接口（HTTP \(status)）；请核对端口（通常为 8848）和上下文路径") }
+  static func `failed`(path: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { ("it answers \(path) with HTTP \(status)", "对 \(path) 返回 HTTP \(status)") }
+  static func `notUnderstood`(path: some CustomStringConvertible) -> Bilingual { ("its answer to \(path) was not understood", "无法理解它对 \(path) 的应答") }
+  static func `tooLarge`(size: some CustomStringConvertible) -> Bilingual { ("its answer is larger than \(size) MiB", "其应答超过 \(size) MiB") }
+  static func `tooManyMembers`(count: some CustomStringConvertible) -> Bilingual { ("the cluster has more than \(count) members", "集群成员超过 \(count) 个") }
+  static func `tooManyNamespaces`(count: some CustomStringConvertible) -> Bilingual { ("there are more than \(count) namespaces", "命名空间超过 \(count) 个") }
+  static func `tooManyInstances`(count: some CustomStringConvertible) -> Bilingual { ("it has more than \(count) services and instances", "其服务和实例超过 \(count) 个") }
+  static var `memberLeft`: Bilingual { ("it is no longer a member of the cluster", "它已不再是集群成员") }
+  static func `watching`(seconds: some CustomStringConvertible) -> Bilingual { ("asking the nodes every \(seconds) s; press Ctrl-C to stop", "每 \(seconds) 秒询问一次节点；按 Ctrl-C 结束") }
+  static func `collected`(file: some CustomStringConvertible) -> Bilingual { ("the answers of the nodes are in \(file)", "各节点的应答保存在 \(file) 中") }
+}
+
 enum StatusWords {
   static func `needsExpect`(option: some CustomStringConvertible) -> Bilingual { ("--\(option) needs --expect offline or --expect online", "--\(option) 需要与 --expect offline 或 --expect online 同用") }
   static var `onlyScreen`: Bilingual { ("--watch only shows the present state on the terminal", "--watch 只在终端上显示当前状态") }
@@ -113,6 +139,8 @@ enum AssistantWords {
   static var `service`: Bilingual { ("Only the instances of this service.", "只看该服务的实例。") }
   static var `expect`: Bilingual { ("offline or online: check that the IP or ip:port in about has this state everywhere.", "offline 或 online：检查 about 给出的 IP 或 ip:port 是否处处都是该状态。") }
   static func `path`(roots: some CustomStringConvertible) -> Bilingual { ("A directory with one subdirectory per node, a log file or an archive, in \(roots). Default: the first of these.", "位于 \(roots) 之内的目录（每个子目录是一个节点）、日志文件或归档。默认为其中第一个。") }
+  static func `address`(addresses: some CustomStringConvertible) -> Bilingual { ("Also ask the running nodes what they list, through one of these addresses: \(addresses). Without path, no logs are read.", "同时通过以下地址之一询问运行中的节点列出了什么：\(addresses)。不给 path 则不读取日志。") }
+  static func `otherAddress`(addresses: some CustomStringConvertible) -> Bilingual { ("only these addresses may be asked: \(addresses)", "只允许询问这些地址：\(addresses)") }
   static var `about`: Bilingual { ("Only this service, IP, ip:port, node or consumer.", "只看该服务、IP、ip:port、节点或消费者。") }
   static var `what`: Bilingual { ("An IP, ip:port, service, client id, or a minute such as 21:24.", "IP、ip:port、服务、客户端 id，或某一分钟（如 21:24）。") }
   static var `since`: Bilingual { ("Start at this time of the logs: 2026-05-20 21:24, 21:24, or 15m before they end.", "从日志中的此时间开始：2026-05-20 21:24、21:24，或 15m（结束前 15 分钟）。") }
@@ -290,6 +318,7 @@ extension ToolOutputKind {
     case .review: ("a result of verify, diff or fleet", "verify、diff 或 fleet 的结果")
     case .archive: ("empty", "空的")
     case .manifest: ("the manifest of collected logs", "所收集日志的清单")
+    case .registry: ("the stored answers of the nodes", "保存的节点应答")
     case .explanationData: ("a result of explain", "explain 的结果")
     case .reviewData: ("a result of verify, diff or fleet", "verify、diff 或 fleet 的结果")
     }

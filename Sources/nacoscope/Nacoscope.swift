@@ -70,14 +70,14 @@ enum Nacoscope {
     var options = try Options(parsed, processEnvironment, rules: engine.rules.map(\.id))
     processEnvironment.redacts = options.redacts
     try options.readCluster(parsed.text("cluster"), processEnvironment)
+    try options.readAPI(parsed, processEnvironment)
     try options.status?.check(options.sources, until: options.until)
     try options.status?.checkTerminal(options, processEnvironment)
     IneffectiveOptionWarnings.warn(options, parsed, processEnvironment)
     // The key is random until the logs are available.
     processEnvironment.mask = options.mask
-    let follows = parsed.command.name == "follow" || options.status?.follows == true
     if options.sources.contains(where: { RemoteSource.isAddress($0.location) }) {
-      if follows {
+      if options.follows {
         // The copies must be removed after a signal too.
         processEnvironment.endGracefully()
         processEnvironment.endGracefullyOnHangup()
@@ -88,7 +88,7 @@ enum Nacoscope {
     }
     defer { options.mirrors?.close() }
     if options.mask != nil, !options.sources.isEmpty {
-      try options.readMask(processEnvironment, engine, isGrowing: follows)
+      try options.readMask(processEnvironment, engine)
       processEnvironment.mask = options.mask
       options.mirrors?.setMask(options.mask)
     }
@@ -162,6 +162,10 @@ protocol AnalysisEngine {
     _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment,
     in directories: [String]
   ) throws(UsageError) -> EvidenceVerification
+
+  /// Asks the members of the `nacos://` sources, also about the namespaces that the logs name.
+  func registry(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> Registry?
 
   /// Finds the files of the sources.
   func files(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)

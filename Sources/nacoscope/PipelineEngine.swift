@@ -39,11 +39,27 @@ class PipelineEngine: AnalysisEngine {
     var plan = try plan(options, processEnvironment, patterns)
     plan.leavesOutOlder = true
     // A healthy instance has no finding or operation.
-    if plan.status == nil {
-      plan.status = options.about.map { StatusQuery(what: $0) }
-    }
+    plan.status = plan.status ?? options.about.map { StatusQuery(what: $0) }
+    let answers = AnswerMerge(&plan, options, processEnvironment)
     var run = BatchRun(plan, patterns.plan)
-    return readAll(&run, options, processEnvironment)
+    let report = readAll(&run, options, processEnvironment)
+    answers?.monitor.loggedNamespaces = { [namespaces = run.namespaces] in namespaces }
+    answers?.monitor.readOnce()
+    return answers?.applied(to: report) ?? report
+  }
+
+  func registry(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
+    -> Registry?
+  {
+    guard let monitor = RegistryMonitor(options, processEnvironment) else { return nil }
+    let patterns = try load(options)
+    var plan = try plan(options, processEnvironment, patterns)
+    plan.sources.removeAll { $0.path == "-" }
+    var run = BatchRun(plan, patterns.plan)
+    _ = readAll(&run, options, processEnvironment)
+    monitor.loggedNamespaces = { [namespaces = run.namespaces] in namespaces }
+    monitor.readOnce()
+    return monitor.registry
   }
 
   /// Runs the batch to its end or until `goesOn` returns false, showing progress if enabled.
@@ -115,7 +131,7 @@ class PipelineEngine: AnalysisEngine {
     let deadline = MonotonicClock.milliseconds + timeoutMs
     let patterns = try loadValidated(options, processEnvironment)
     let plan = try plan(options, processEnvironment, patterns)
-    let live = LiveSession(plan, patterns.plan, mirrors: options.mirrors)
+    let live = LiveSession(plan, patterns.plan, options, processEnvironment)
     return WaitLoop(live: live, deadline: deadline) { processEnvironment.signal() != 0 }
       .run(until: isMet, onWait: onWait)
   }

@@ -166,7 +166,7 @@ struct MessageTests {
         "hook?key=SECRETKEY&timestamp=1599360473000&sign=tGWkA5eQOQNCNPDgphtxIoNLO%2B%2FgD8"))
     #expect(text.contains(#"data = "{\"a\":\"\\\\ \n\"}""#))
     #expect(text.contains("proto = \"=https\""))
-    #expect(!text.contains("location") && !CurlRequest.commandLine.joined().contains("SECRET"))
+    #expect(!text.contains("location") && !Curl.commandLine.joined().contains("SECRET"))
     #expect(!receiver.name.contains("SECRET"))
   }
 

@@ -168,6 +168,37 @@ push-slow:
     slow: {en: 'a push is slow after this delay, ms', zh: '推送滞后超过此值视为缓慢，毫秒'}
     many: {en: 'with fewer slow pushes the finding is only a notice', zh: '少于此数量的缓慢推送仅作提示'}
 
+lists-differ:
+  summary: {en: 'The nodes answer differently about an instance (needs nacos://)', zh: '各节点对同一实例的应答不一致（需要 nacos://）'}
+  says:
+    main:
+      title: {en: '{subject} is listed only by {affected}, not by {others}', zh: '{subject} 仅出现在 {affected} 的列表中，{others} 没有列出'}
+      text: {en: 'Consumers that use {affected} call it, and the others do not.', zh: '连接 {affected} 的消费者会调用它，其他消费者不会。'}
+      advice:
+        - en: 'Check the connections between {affected} and the other nodes (by default ports 8848, 7848 and, from 2.0 on, 9849). If the instance has stopped, restarting {affected} removes it.'
+          zh: '请检查 {affected} 与其他节点之间的连接（默认端口 8848、7848，2.0 起还有 9849）。若该实例已停止，重启 {affected} 可将其清除。'
+    missing:
+      title: {en: '{subject} is listed by {others}, but not by {affected}', zh: '{others} 列出了 {subject}，{affected} 却没有'}
+      text: {en: 'Consumers that use {affected} do not call it, and the others do.', zh: '连接 {affected} 的消费者不会调用它，其他消费者会。'}
+      advice:
+        - en: 'Check the connections between {affected} and the other nodes (by default ports 8848, 7848 and, from 2.0 on, 9849).'
+          zh: '请检查 {affected} 与其他节点之间的连接（默认端口 8848、7848，2.0 起还有 9849）。'
+    offline:
+      title: {en: '{subject} is still listed by {affected}, but offline on {others}', zh: '{subject} 仍在 {affected} 的列表中，但在 {others} 上已下线'}
+      text: {en: 'Consumers that use {affected} still call it.', zh: '连接 {affected} 的消费者仍在调用它。'}
+      advice:
+        - en: 'Keep the instance running, and check the connections between {affected} and the other nodes: from 2.0 on an offline travels over port 7848, before that over 8848.'
+          zh: '请保持该实例运行，并检查 {affected} 与其他节点之间的连接：下线状态自 2.0 起经 7848 端口同步，此前经 8848 端口。'
+    differing:
+      title: {en: '{subject} has another health or weight on {affected} than on {others}', zh: '{subject} 在 {affected} 上的健康状态或权重与 {others} 不同'}
+      text: {en: 'Its share of the calls depends on the node that a consumer uses.', zh: '它分到多少调用，取决于消费者连接的是哪个节点。'}
+      advice:
+        - en: 'Check the connections between {affected} and the other nodes (by default ports 8848, 7848 and, from 2.0 on, 9849).'
+          zh: '请检查 {affected} 与其他节点之间的连接（默认端口 8848、7848，2.0 起还有 9849）。'
+  false-positives:
+    - en: 'An overloaded cluster can need more than a few seconds to copy a change. The finding then heals by itself.'
+      zh: '过载的集群同步一次变更可能需要不止几秒，此时该问题会自行恢复。'
+
 split-view:
   summary: {en: 'The nodes showed different states of an instance', zh: '各节点对同一实例的显示不一致'}
   says:

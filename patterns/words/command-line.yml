@@ -3,8 +3,8 @@
 # Shared texts, which the others include as {name}.
 parts:
   source:
-    en: 'SOURCE is [NODE=]LOCATION. LOCATION is a directory, a log file (plain or compressed), an archive (.tar.gz, .zip), or - for stdin. It can also be an address: ssh://HOST/PATH, k8s://NAMESPACE/POD[/PATH] or docker://CONTAINER[/PATH]. POD can end in * or be a label. Without a SOURCE, nacoscope reads what is piped in. In a directory, each subdirectory with the logs of a Nacos server is one node. File names do not matter, and rotated files count as one log. If kubectl, compose, stern or journald put the name of a pod or host before each line, each name is one node.'
-    zh: 'SOURCE 的写法是 [NODE=]LOCATION。LOCATION 可以是目录、日志文件（无论是否压缩）、归档（.tar.gz、.zip），或 -，即标准输入。也可以是地址：ssh://HOST/PATH、k8s://NAMESPACE/POD[/PATH] 或 docker://CONTAINER[/PATH]；POD 可以以 * 结尾，也可以是标签。没有 SOURCE 时读取管道传入的内容。目录中每个存放 Nacos 服务端日志的子目录是一个节点。文件名无关紧要，轮转出的多个文件视为一个日志。kubectl、compose、stern 或 journald 在行首写有 pod 或主机的名称时，每个名称是一个节点。'
+    en: 'SOURCE is [NODE=]LOCATION. LOCATION is a directory, a log file (plain or compressed), an archive (.tar.gz, .zip), or - for stdin. It can also be an address: ssh://HOST/PATH, k8s://NAMESPACE/POD[/PATH] or docker://CONTAINER[/PATH]. POD can end in * or be a label. nacos://HOST[:PORT][/CONTEXT] (or nacos+https://) asks every node what it lists, with the login in NACOS_USERNAME and NACOS_PASSWORD; trace and events do not take it. Without a SOURCE, nacoscope reads what is piped in. In a directory, each subdirectory with the logs of a Nacos server is one node. File names do not matter, and rotated files count as one log. If kubectl, compose, stern or journald put the name of a pod or host before each line, each name is one node.'
+    zh: 'SOURCE 的写法是 [NODE=]LOCATION。LOCATION 可以是目录、日志文件（无论是否压缩）、归档（.tar.gz、.zip），或 -，即标准输入。也可以是地址：ssh://HOST/PATH、k8s://NAMESPACE/POD[/PATH] 或 docker://CONTAINER[/PATH]；POD 可以以 * 结尾，也可以是标签。nacos://HOST[:PORT][/CONTEXT]（或 nacos+https://）会询问每个节点列出了什么，登录信息取自 NACOS_USERNAME 和 NACOS_PASSWORD；trace 和 events 不支持它。没有 SOURCE 时读取管道传入的内容。目录中每个存放 Nacos 服务端日志的子目录是一个节点。文件名无关紧要，轮转出的多个文件视为一个日志。kubectl、compose、stern 或 journald 在行首写有 pod 或主机的名称时，每个名称是一个节点。'
 
 # `says` is one line without a full stop; `details` appears below the usage line of the command's own help. `least` and `most` count
 # operands; without `most` there may be any number. `formats` is what `--format` takes; the program adds the formats of reports.
@@ -27,17 +27,17 @@ commands:
     operands: 'SOURCE… [WHAT]'
     least: 1
     formats: [txt, md, json]
-    examples: ['status /logs', 'status /logs --service orders --watch', 'status /logs 10.0.4.1 --expect offline']
+    examples: ['status nacos://nacos.example', 'status /logs --service orders --watch', 'status /logs 10.0.4.1 --expect offline']
     says: {en: 'show which nodes and consumers list which instances now', zh: '显示各节点和消费者当前列出了哪些实例'}
     details:
       en: |-
-        Shows the state at the end of the logs, or at --until. It lists the instances that are offline, unhealthy, of weight 0 or disputed. With WHAT (a service, an IP or an ip:port), --service or --all it lists every match. It also reads saved or pasted responses of 'curl …/instance/list'.
+        Shows the state at the end of the logs or at --until, or with nacos:// what the nodes answer now. It lists the instances that are offline, unhealthy, of weight 0 or disputed. With WHAT (a service, an IP or an ip:port), --service or --all it lists every match. It also reads saved or pasted responses of 'curl …/instance/list'.
 
-        Exit status: 1 if nodes or consumers disagree, 2 if some input cannot be read or nothing matches, else 0. With --expect: 0 if the instance has that state everywhere, 1 if not yet, 2 if the logs cannot show it.
+        Exit status: 1 if nodes or consumers disagree, 2 if some input cannot be read or nothing matches, else 0. With --expect: 0 if the instance has that state everywhere, 1 if not yet, 2 if the logs or the nodes cannot show it.
 
         {source}
       zh: |-
-        显示日志结束时（或 --until 时）的状态，列出已下线、不健康、权重为 0 或状态不一致的实例。给出 WHAT（服务、IP 或 ip:port）、--service 或 --all 时列出所有匹配的实例。也可读取保存或粘贴的 'curl …/instance/list' 响应。
+        显示日志结束时（或 --until 时）的状态，或使用 nacos:// 时各节点当前的应答，列出已下线、不健康、权重为 0 或状态不一致的实例。给出 WHAT（服务、IP 或 ip:port）、--service 或 --all 时列出所有匹配的实例。也可读取保存或粘贴的 'curl …/instance/list' 响应。
 
         退出状态：节点或消费者不一致时为 1，部分输入无法读取或没有匹配的实例时为 2，否则为 0。指定 --expect 时：实例处处都是该状态为 0，尚未达到为 1，无法判断为 2。
 
@@ -92,11 +92,11 @@ commands:
     says: {en: 'keep the logs of all nodes in one archive', zh: '把所有节点的日志保存为一个归档'}
     details:
       en: |-
-        Writes the logs into the .tar.gz file of -o, with one directory per node and a manifest. 'nacoscope FILE.tar.gz' reads it. The logs keep their passwords and tokens unless you add --redact.
+        Writes the logs into the .tar.gz file of -o, with one directory per node, the answers of a nacos:// source, and a manifest. 'nacoscope FILE.tar.gz' reads it. The logs keep their passwords and tokens unless you add --redact.
 
         {source}
       zh: |-
-        把日志写入 -o 指定的 .tar.gz 文件，每个节点一个目录，并附清单。可用 'nacoscope FILE.tar.gz' 读取。除非加上 --redact，日志中的密码和令牌会原样保留。
+        把日志写入 -o 指定的 .tar.gz 文件，每个节点一个目录，并附 nacos:// 来源的应答和清单。可用 'nacoscope FILE.tar.gz' 读取。除非加上 --redact，日志中的密码和令牌会原样保留。
 
         {source}
   explain:
@@ -161,8 +161,8 @@ commands:
     examples: ['mcp /incident']
     says: {en: 'answer an AI assistant about the logs in these directories', zh: '供 AI 助手查询这些目录中的日志'}
     details:
-      en: 'Runs a server of the Model Context Protocol on stdin and stdout, with the tools analyze, trace, status and explain. It opens no port and changes nothing. It reads only these directories, and follows no links in them.'
-      zh: '在标准输入输出上运行 Model Context Protocol 服务，提供 analyze、trace、status 和 explain 四个工具。不监听端口，不做任何修改；只读取这些目录，且不跟随其中的链接。'
+      en: 'Runs a server of the Model Context Protocol on stdin and stdout, with the tools analyze, trace, status and explain. It opens no port and changes nothing. It reads only these directories, and follows no links in them. A DIR can also be a nacos:// address, which analyze and status may then ask.'
+      zh: '在标准输入输出上运行 Model Context Protocol 服务，提供 analyze、trace、status 和 explain 四个工具。不监听端口，不做任何修改；只读取这些目录，且不跟随其中的链接。DIR 也可以是 nacos:// 地址，analyze 和 status 便可向它询问。'
   patterns list:
     least: 0
     most: 0
@@ -264,6 +264,13 @@ options:
       says:
         en: 'the time zone of the logs of one node, or of all: Asia/Shanghai, UTC, +08:00'
         zh: '某个节点或所有节点的日志所用的时区：Asia/Shanghai、UTC、+08:00'
+    namespace:
+      takes: {text: 'ID'}
+      repeats: true
+      commands: [analyze, status, follow, collect]
+      says:
+        en: 'with nacos://, also ask for this namespace, which was never created in the console'
+        zh: '使用 nacos:// 时，另外查询这个未在控制台创建的命名空间'
     root:
       takes: {text: 'DIR'}
       commands: [verify]
@@ -335,13 +342,17 @@ options:
       takes: {duration: 'SECONDS'}
       commands: [follow]
       says: {en: 'exit after SECONDS without new lines', zh: '这么久没有新日志后退出'}
+    interval:
+      takes: {duration: 'SECONDS'}
+      commands: [status, follow]
+      says: {en: 'with nacos://, follow and --watch read the registry this often (default: 15s)', zh: '使用 nacos:// 时，follow 和 --watch 每隔这么久读取一次注册表（默认 15s）'}
     watch:
       commands: [status]
       says: {en: 'show nodes, instances, tasks and operations on a live screen; q quits', zh: '全屏实时显示节点、实例、待办事项和操作；按 q 退出'}
     timeout:
       takes: {duration: 'SECONDS'}
       commands: [status]
-      says: {en: 'follow the logs until --expect holds, at most this long', zh: '跟踪日志直到满足 --expect，最多等待这么久'}
+      says: {en: 'wait until --expect holds, at most this long', zh: '等待直到满足 --expect，最多等待这么久'}
   messages:
     progress:
       takes: {choice: [auto, always, never]}

@@ -133,6 +133,42 @@ FetchWords:
   nothingCollected: {en: 'no log was found, so no file was written', zh: '没有找到日志，未写出文件'}
   secrets: {en: 'the logs may contain passwords and tokens; add --redact to remove them', zh: '日志中可能含有密码和令牌；加上 --redact 可将其去除'}
 
+# Errors of a `nacos://` source; most follow the address of a node.
+APIWords:
+  noAddress:
+    en: 'the address of a Nacos server is nacos://HOST[:PORT][/CONTEXT] or nacos+https://…; give a login in NACOS_USERNAME and NACOS_PASSWORD'
+    zh: 'Nacos 服务端地址的写法是 nacos://HOST[:PORT][/CONTEXT] 或 nacos+https://…；登录信息请放在 NACOS_USERNAME 和 NACOS_PASSWORD 中'
+  mixedAddresses: {en: 'all nacos:// addresses must have the same scheme and context path', zh: '所有 nacos:// 地址的协议和上下文路径必须相同'}
+  onlyLogs: {en: '{command} reads only logs; use nacos:// with status, analyze, follow or collect', zh: '{command} 只读取日志；nacos:// 可用于 status、analyze、follow 或 collect'}
+  onlyPresent: {en: 'the nodes know only their present state', zh: '节点只知道当前的状态'}
+  needsAddress: {en: '--{option} needs a nacos:// source', zh: '--{option} 需要 nacos:// 来源'}
+  shortInterval: {en: 'is shorter than 1s', zh: '短于 1s'}
+  noNamespace: {en: 'is not the id of a namespace', zh: '不是命名空间的 ID'}
+  noCurl: {en: 'nacos:// needs curl, which is not in PATH; install it', zh: 'nacos:// 需要 curl，而 PATH 中没有：请先安装'}
+  unreachableMember:
+    en: '{reason.en}; each member must be reachable at its own address, so in Kubernetes run this in a pod'
+    zh: '{reason.zh}；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行'
+  needsLogin: {en: 'it needs a login; set NACOS_USERNAME and NACOS_PASSWORD', zh: '需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD'}
+  wrongLogin:
+    en: 'the login was refused (HTTP {status}) and is not tried again; check NACOS_USERNAME and NACOS_PASSWORD'
+    zh: '登录被拒绝（HTTP {status}），不会重试；请核对 NACOS_USERNAME 和 NACOS_PASSWORD'
+  forbidden:
+    en: 'it refuses {path} to this account, which needs to read the members and every namespace'
+    zh: '该账号无权访问 {path}；它需要有读取集群成员和所有命名空间的权限'
+  redirect: {en: 'it answers with a redirect (HTTP {status}), which is not followed; give the target address', zh: '返回了重定向（HTTP {status}），不会跟随；请给出目标地址'}
+  noAPI:
+    en: 'it has no Nacos API at {path} (HTTP {status}); check the port (usually 8848) and the context path'
+    zh: '{path} 处没有 Nacos 接口（HTTP {status}）；请核对端口（通常为 8848）和上下文路径'
+  failed: {en: 'it answers {path} with HTTP {status}', zh: '对 {path} 返回 HTTP {status}'}
+  notUnderstood: {en: 'its answer to {path} was not understood', zh: '无法理解它对 {path} 的应答'}
+  tooLarge: {en: 'its answer is larger than {size} MiB', zh: '其应答超过 {size} MiB'}
+  tooManyMembers: {en: 'the cluster has more than {count} members', zh: '集群成员超过 {count} 个'}
+  tooManyNamespaces: {en: 'there are more than {count} namespaces', zh: '命名空间超过 {count} 个'}
+  tooManyInstances: {en: 'it has more than {count} services and instances', zh: '其服务和实例超过 {count} 个'}
+  memberLeft: {en: 'it is no longer a member of the cluster', zh: '它已不再是集群成员'}
+  watching: {en: 'asking the nodes every {seconds} s; press Ctrl-C to stop', zh: '每 {seconds} 秒询问一次节点；按 Ctrl-C 结束'}
+  collected: {en: 'the answers of the nodes are in {file}', zh: '各节点的应答保存在 {file} 中'}
+
 # Remarks and errors of `status`.
 StatusWords:
   needsExpect: {en: '--{option} needs --expect offline or --expect online', zh: '--{option} 需要与 --expect offline 或 --expect online 同用'}
@@ -180,6 +216,10 @@ AssistantWords:
   path:
     en: 'A directory with one subdirectory per node, a log file or an archive, in {roots}. Default: the first of these.'
     zh: '位于 {roots} 之内的目录（每个子目录是一个节点）、日志文件或归档。默认为其中第一个。'
+  address:
+    en: 'Also ask the running nodes what they list, through one of these addresses: {addresses}. Without path, no logs are read.'
+    zh: '同时通过以下地址之一询问运行中的节点列出了什么：{addresses}。不给 path 则不读取日志。'
+  otherAddress: {en: 'only these addresses may be asked: {addresses}', zh: '只允许询问这些地址：{addresses}'}
   about: {en: 'Only this service, IP, ip:port, node or consumer.', zh: '只看该服务、IP、ip:port、节点或消费者。'}
   what: {en: 'An IP, ip:port, service, client id, or a minute such as 21:24.', zh: 'IP、ip:port、服务、客户端 id，或某一分钟（如 21:24）。'}
   since: {en: 'Start at this time of the logs: 2026-05-20 21:24, 21:24, or 15m before they end.', zh: '从日志中的此时间开始：2026-05-20 21:24、21:24，或 15m（结束前 15 分钟）。'}
@@ -361,5 +401,6 @@ extension ToolOutputKind:
   review: {en: 'a result of verify, diff or fleet', zh: 'verify、diff 或 fleet 的结果'}
   archive: {en: 'empty', zh: '空的'}
   manifest: {en: 'the manifest of collected logs', zh: '所收集日志的清单'}
+  registry: {en: 'the stored answers of the nodes', zh: '保存的节点应答'}
   explanationData: explanation
   reviewData: review

@@ -436,6 +436,36 @@ WordingList:
     en: 'an instance'
     zh: '某个实例'
 
+# The answers of the nodes to a `nacos://` source.
+WordingRegistry:
+  header: {en: '{nodes}, no logs', zh: '{nodes}，无日志'}
+  agree:
+    en: 'The {nodes} nodes agree about {count} {count|instance|instances}.'
+    zh: '{nodes} 个节点对 {count} 个实例的状态一致。'
+  single: {en: 'The server has {count} {count|instance|instances}.', zh: '该服务端有 {count} 个实例。'}
+  noMembers: {en: 'The members of the cluster could not be found.', zh: '无法获取集群成员。'}
+  noAnswer: {en: 'No usable answer from {names}.', zh: '未从 {names} 得到可用的应答。'}
+  neverSeen:
+    en: 'No node has an instance {address}, and neither this run nor a log shows that one had. Check the address, the service and the namespace. To wait for a deregistration, start the check before it.'
+    zh: '没有节点存有实例 {address}，本次运行和日志也都没有见过它。请核对地址、服务名和命名空间。若要等待注销，请在注销之前开始检查。'
+  noMember:
+    en: 'its logs match no member of the cluster; give its address in a --cluster file, or leave these logs out'
+    zh: '其日志与集群的任何成员都对不上；请在 --cluster 文件中写明其地址，或去掉这些日志'
+  notAsked:
+    en: 'The nodes were not asked about the namespace {namespace}.'
+    zh: '未向节点查询命名空间 {namespace}。'
+  changing:
+    en: '{what} has just changed, so the differences in its row do not count yet.'
+    zh: '{what} 刚刚发生变更，该行的差异暂不计入。'
+  addLogs:
+    en: 'Only the present lists were read. Add the logs of the nodes to see why and since when.'
+    zh: '只读取了当前的列表。加上各节点的日志可查看原因和起始时间。'
+  suggestion:
+    en: 'The nodes can answer what the logs do not show: add the source {source}.'
+    zh: '日志看不出的状态可以直接询问节点：请加上来源 {source}。'
+  unreadable: {en: 'is not a complete file of stored answers', zh: '不是完整的节点应答文件'}
+  outdated: {en: 'has answers that are older than the logs, so they were not used', zh: '其中的节点应答早于日志，未被使用'}
+
 # The verdict of `status`, and why it may be in doubt.
 WordingStatusVerdict:
   agree: {en: 'The nodes agree.', zh: '各节点一致。'}

@@ -14,6 +14,8 @@ package struct SourceDiscovery: Sendable {
   package var skipped: [SkippedFile] = []
   /// The pasted or saved responses of the instance API, sorted by path.
   package var transcripts: [HTTPTranscript] = []
+  /// The files in which `collect` stored the answers of the nodes, sorted.
+  package var registries: [Path] = []
   /// The log locations of each cluster, if there are several; only the first cluster is read.
   package var clusters: [[String]] = []
 
@@ -38,6 +40,7 @@ package struct SourceDiscovery: Sendable {
     duplicates = tree.duplicates
     skipped = tree.skipped
     transcripts = tree.transcripts.sorted { $0.path < $1.path }
+    registries = tree.registries.sorted()
     for node in tree.nodes {
       let (groups, doubled) = DuplicateFileFinder.remove(node)
       duplicates += doubled

@@ -42,6 +42,7 @@ struct SourceTree: Sendable {
   var directories: Set<Path> = []
   var duplicates: [DuplicateFile] = []
   var transcripts: [HTTPTranscript] = []
+  var registries: Set<Path> = []
   /// The files found but not read, sorted by path.
   var skipped: [SkippedFile] = []
   /// The input errors, sorted by source.

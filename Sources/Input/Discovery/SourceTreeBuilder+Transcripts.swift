@@ -7,6 +7,13 @@ extension SourceTreeBuilder {
   mutating func extractingTranscript(_ file: DiscoveredFile, node: String?, isExplicit: Bool)
     -> DiscoveredFile?
   {
+    if normalizer != nil, file.probe.content == .report,
+      let head = try? TextFileReader.bytes(of: file.path, ToolOutputKind.headCount),
+      ToolOutputKind(head: head[...]) == .registry
+    {
+      tree.registries.insert(file.path)
+      return nil
+    }
     switch file.probe.content {
     case .text, .otherEncoding: break
     case .server, .client: guard isExplicit || !file.isNamedLog else { return file }
@@ -46,6 +53,6 @@ extension SourceTreeBuilder {
   }
 
   func hasTranscript(below directory: Path) -> Bool {
-    tree.transcripts.contains { $0.path.relative(to: directory) != nil }
+    (tree.transcripts.map(\.path) + tree.registries).contains { $0.relative(to: directory) != nil }
   }
 }

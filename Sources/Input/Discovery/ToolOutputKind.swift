@@ -25,6 +25,8 @@ package enum ToolOutputKind: CaseIterable, Sendable {
   case reviewData
   /// The archive from `collect`, which has no recognisable prefix, and its `nacoscope.collection/1` manifest.
   case archive, manifest
+  /// The answers of the nodes in that archive, with the schema `nacoscope.registry/1`.
+  case registry
 
   /// The number of leading bytes needed to recognise any kind of output.
   package static let headCount = 4096
@@ -106,6 +108,7 @@ package enum ToolOutputKind: CaseIterable, Sendable {
     (.status, ["# Instance status\n", "# 实例状态\n"], ["**"]),
     (.status, ["{\n"], ["  \"schema\": \"nacoscope.status/"]),
     (.manifest, ["{\n"], ["  \"schema\": \"nacoscope.collection/"]),
+    (.registry, ["{\n"], ["  \"schema\": \"nacoscope.registry/"]),
     (.report, ["{\"schema\":\"nacoscope.answer/"], []),
     (.events, ["{\"schema\":\"nacoscope.event/"], []),
     (.eventTable, ["at,at_ms,low_ms,high_ms,written,node,"], []),
@@ -122,7 +125,7 @@ package enum ToolOutputKind: CaseIterable, Sendable {
     if rest.startIndex > first.startIndex { return nodes.contains { rest.starts(with: $0.utf8) } }
     let others = [
       " with a Nacos client", " 个 Nacos 客户端应用", "Lines without a time", "未带时间的日志", " file read",
-      " files read", " 个文件", ", no logs", " 份实例列表",
+      " files read", " 个文件", ", no logs", "，无日志",
     ]
     return ["● ", "✓ "].contains { first.starts(with: $0.utf8) }
       && lines.prefix(8).contains { line in

@@ -17,6 +17,8 @@ package final class LogArchiveWriter {
   private let now: Int
 
   private static let manifest = "manifest.json"
+  /// The name of the file with the answers of the nodes.
+  package static let registry = "registry.json"
 
   /// Packs the logs as text, with or without their secrets; `now` is in seconds since the epoch.
   /// - Complexity: O(bytes)
@@ -50,15 +52,21 @@ package final class LogArchiveWriter {
       guard let conf = node.confFiles.first else { continue }
       try add(conf, as: "\(node.name)/conf/cluster.conf", redacts)
     }
+    for path in found.registries { try add(path, as: LogArchiveWriter.registry, redacts) }
   }
 
   deinit { unsafe archive_write_free(archive) }
 
+  /// Adds a file with these bytes.
+  package func add(_ bytes: [UInt8], as wanted: String) throws(SystemError) {
+    let name = unusedName(wanted)
+    members.append((name, Int64(bytes.count), SHA256.hexadecimal(bytes.span)))
+    try pack(bytes, as: name)
+  }
+
   /// Adds the manifest and returns the finished archive.
   package func finish(manifest: [UInt8]) throws(SystemError) -> TemporaryFile {
-    let file = try TemporaryFile(in: spoolOptions.directories)
-    try file.write(manifest)
-    try pack(file, as: LogArchiveWriter.manifest)
+    try pack(manifest, as: LogArchiveWriter.manifest)
     try check(unsafe archive_write_close(archive))
     return packed
   }
@@ -79,9 +87,14 @@ package final class LogArchiveWriter {
     }
   }
 
-  private func add(_ path: Path, as wanted: String, _ redacts: Bool) throws(SystemError) {
+  private func unusedName(_ wanted: String) -> String {
     var name = InputNormalizer.sanitizedName(wanted) ?? "log"
     while members.contains(where: { $0.name == name }) { name += ".1" }
+    return name
+  }
+
+  private func add(_ path: Path, as wanted: String, _ redacts: Bool) throws(SystemError) {
+    let name = unusedName(wanted)
     let (text, reader) = (
       try TemporaryFile(in: spoolOptions.directories), FileReader(try OpenFile(path))
     )
@@ -98,6 +111,12 @@ package final class LogArchiveWriter {
     }
     members.append((name, text.size, SHA256.hexadecimal(digest: hash.finish())))
     try pack(text, as: name)
+  }
+
+  private func pack(_ bytes: [UInt8], as name: String) throws(SystemError) {
+    let file = try TemporaryFile(in: spoolOptions.directories)
+    try file.write(bytes)
+    try pack(file, as: name)
   }
 
   private func pack(_ file: TemporaryFile, as name: String) throws(SystemError) {

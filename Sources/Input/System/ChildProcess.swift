@@ -20,6 +20,8 @@ package final class ChildProcess {
     ///
     /// Ctrl-C does not end the child. It has no terminal unless it `mayPrompt`; then it shares our process group.
     case dialogue(mayPrompt: Bool)
+    /// Like a dialogue without a terminal, but standard input ends after the initial bytes.
+    case reply
   }
 
   /// The tail of the output captured so far.
@@ -36,6 +38,7 @@ package final class ChildProcess {
 
   private let process: pid_t
   private let hasGroup: Bool
+  private let endsInput: Bool
   private var input: Int32
   private var output: Int32
   private var unwritten: ArraySlice<UInt8>
@@ -54,25 +57,27 @@ package final class ChildProcess {
     let (toChild, fromChild) = (try pipe(), try pipe())
     var (streams, flags) = ([toChild.read], POSIX_SPAWN_SETPGROUP)
     var replies: Int32?
+    let mayPrompt = kind == .dialogue(mayPrompt: true)
     switch kind {
     case .answer: streams += [fromChild.write, -1]
     case .shown: streams += [STDERR_FILENO]
     case .file(let file):
       streams += [file, fromChild.write]
       flags = 0
-    case .dialogue(let mayPrompt):
+    case .dialogue, .reply:
       let ends = try pipe()
       _ = fcntl(ends.read, ChildProcess.setPipeSize, 1 << 20)
       streams += [ends.write, fromChild.write]
       (replies, flags) = (ends.read, mayPrompt ? 0 : ChildProcess.newSessionFlag)
     }
     var started = pid_t()
-    let blocked = kind == .dialogue(mayPrompt: true) ? [SIGINT] : []
+    let blocked = mayPrompt ? [SIGINT] : []
     let failure = ChildProcess.start(words, streams, flags: flags, blocking: blocked, &started)
     guard failure == 0 else { throw SystemError(failure) }
     let ours = [toChild.write, fromChild.read, replies].compactMap { $0 }
     opened.removeAll(where: ours.contains)
     hasGroup = flags != 0
+    endsInput = kind == .reply
     replyDescriptor = replies
     process = started
     input = toChild.write
@@ -147,7 +152,7 @@ package final class ChildProcess {
   private func write() {
     while input >= 0 {
       guard !unwritten.isEmpty else {
-        if replyDescriptor == nil { closeInput() }
+        if endsInput || replyDescriptor == nil { closeInput() }
         return
       }
       let count = unsafe unwritten.withUnsafeBytes {

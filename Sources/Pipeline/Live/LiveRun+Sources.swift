@@ -221,6 +221,9 @@ extension LiveRun {
   /// The number of servers, or of applications if there is no server.
   package var nodeCount: Int { analyzer.clusterState.primaryNodes.count }
 
+  /// The namespaces that the logs read so far name.
+  package var namespaces: Set<String> { analyzer.clusterState.names.namespaces }
+
   package var judgedCount: Int { analyzer.events }
 
   /// The time (UTC, ms) up to which all records have been analysed.

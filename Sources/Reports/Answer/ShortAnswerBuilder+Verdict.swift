@@ -38,6 +38,7 @@ extension ShortAnswerBuilder {
 
   /// The closing sentence: whether and when the problems ended, and what to investigate.
   func closing(hasTasks: Bool) -> RichText {
+    if report.hasOnlyAnswers { return isQuiet ? RichText() : words(WordingRegistry.addLogs) }
     if report.hasOnlyResponses { return RichText() }
     guard !isQuiet else {
       if report.hasNoRecords || report.inputProblems.contains(where: \.isRejection) {
@@ -78,6 +79,7 @@ extension ShortAnswerBuilder {
         report.includesNodeProblems && !report.hasOnlyRequests
         && problems.allSatisfy { $0.isAboutInstance || isApplicationNotice($0) }
         && lags.isEmpty && problems.allSatisfy { $0.calls == nil && !$0.isIgnoredList }
+        && !problems.contains(where: \.isFromAnswers)
       return areNodesWell ? words(WordingAnswer.noTrouble) : RichText()
     }
     // Ongoing problems are listed as tasks instead.

@@ -29,6 +29,13 @@ struct ShortAnswerBuilder {
 
   /// The summary of the logs, such as `3 nodes of Nacos 2.1.1 · 2026-11-23 07:11 – 07:15 (+08:00)`.
   func header() -> RichText {
+    if report.hasOnlyAnswers {
+      let nodes = words(WordingAnswer.nodes, ["count": "\(report.nodes.count)"])
+      let header = words(
+        WordingRegistry.header, ["nodes": [nodes, versions()].joined(separator: " ")])
+      let cluster = report.cluster.map { RichText.strong("\($0)") }
+      return [header, cluster, time(report.span.to)].compactMap(\.self).joined(separator: " · ")
+    }
     if report.hasOnlyResponses, report.responses.lists > 0 {
       return words(WordingList.header, ["count": "\(report.responses.lists)"])
     }

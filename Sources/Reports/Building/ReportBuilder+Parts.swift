@@ -89,7 +89,7 @@ extension ReportBuilder {
 
   /// The stable id of an operation on the given subject.
   func id(of operation: Operation, _ subject: Report.Subject) -> String {
-    id("op-", ["operation"] + identity(Citation(operation.opener)) + [describe(subject).en])
+    Self.id("op-", ["operation"] + identity(Citation(operation.opener)) + [describe(subject).en])
   }
 
   private func moment(_ span: Operation.ProcessingPeriod) -> Report.NodeInterval {
@@ -147,7 +147,7 @@ extension ReportBuilder {
     let fields = logged?.placeholders ?? [:]
     let title = Wording.fill(Report.Text(words.title), places)
     return Report.Finding(
-      id: id("f-", key + identity(finding.opener)), rule: finding.rule.rawValue,
+      id: Self.id("f-", key + identity(finding.opener)), rule: finding.rule.rawValue,
       variant: finding.logged?.pattern ?? finding.variant.rawValue,
       reason: finding.logged?.cause ?? "", disposition: finding.disposition,
       severity: Report.Severity.allCases[finding.severity.rawValue], verdict: finding.verdict,

@@ -249,7 +249,7 @@ package struct ReportBuilder {
   // MARK: ids
 
   /// A stable id: the prefix followed by a hash of the identifying parts.
-  func id(_ prefix: String, _ parts: [String]) -> String {
+  static func id(_ prefix: String, _ parts: [String]) -> String {
     let text = Array(parts.joined(separator: "\u{1F}").utf8)
     return prefix + String(SHA256.hexadecimal(text.span).prefix(16))
   }

@@ -181,7 +181,7 @@ extension Escaping {
 
 extension Escaping {
   /// Percent-encodes all but unreserved characters and `@`, so that neither a URL nor a shell interprets the text (RFC 3986, 2.3).
-  static func urlComponent(_ text: String) -> String {
+  package static func urlComponent(_ text: String) -> String {
     text.utf8.map { byte in
       byte.isKeyCharacter || "~@".utf8.contains(byte)
         ? String(Unicode.Scalar(byte)) : "%" + String(byte, radix: 16, width: 2).uppercased()

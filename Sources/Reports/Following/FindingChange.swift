@@ -42,6 +42,8 @@ extension Report.Finding {
 
   /// Whether the finding ended before the logs of one of its nodes now begin, so that its absence disproves nothing.
   package func precedesLogs(of report: Report) -> Bool {
+    // Differences are forgotten a day after their end.
+    if isFromAnswers { return healed == true }
     let own = report.nodes.filter { nodes.affected.contains($0.id) }
     let begins = own.map { $0.logs.compactMap(\.span.from).min() } + [report.span.from]
     return interval.to ?? interval.from ?? .max < begins.compactMap(\.self).max() ?? .min

@@ -249,6 +249,6 @@ package struct FollowFeed {
 
 extension Report {
   fileprivate var isFullyRead: Bool {
-    inputProblems.isEmpty && unreadNodes.isEmpty && !hasNoRecords
+    inputProblems.isEmpty && unreadNodes.isEmpty && (!hasNoRecords || registry != nil)
   }
 }

@@ -75,8 +75,8 @@ struct IncidentTransition {
       incident.members.contains { $0.nodes.affected.contains(node) }
     }
     // A single server or an application may have nothing more to log once its error is over.
-    if isUnobserved || !hidden.isEmpty || moment.isSilent && !incident.lead.isLoggedError,
-      let merged,
+    let needsLines = !incident.lead.isLoggedError && !incident.lead.isFromAnswers
+    if isUnobserved || !hidden.isEmpty || moment.isSilent && needsLines, let merged,
       merged.phase != .over
     {
       phase = merged.phase

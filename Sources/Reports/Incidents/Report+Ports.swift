@@ -17,6 +17,9 @@ extension Report {
     for i in findings.indices { findings[i].subject.fillPort(from: ports) }
     for i in unresolvedIssues.indices { unresolvedIssues[i].subject.fillPort(from: ports) }
     for i in timelines.indices { timelines[i].subject.fillPort(from: ports) }
+    for i in status?.instances.indices ?? 0..<0 {
+      status?.instances[i].subject.fillPort(from: ports)
+    }
   }
 }
 

@@ -67,6 +67,7 @@ extension Report: Redactable {
     sync.mapTexts(change, of: \.from, \.to)
     notEvaluable.mapTexts(change, of: \.node, \.reason, \.remedy)
     listCommand.contextPath.mapTexts(change)
+    registry?.members.mapTexts(change, of: \.node)
     harmless.mapTexts(change, of: \.says)
     errorDecisions.mapTexts(change, of: \.node)
     meanings.mapTexts(change, of: \.says)

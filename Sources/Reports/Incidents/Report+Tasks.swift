@@ -308,7 +308,7 @@ extension Report {
   /// True if the logs confirm the finding well enough to make it a definite task.
   private func isConfirmed(_ finding: Finding) -> Bool {
     if let disposition = finding.disposition { return disposition == .toDo }
-    if finding.calls != nil { return finding.verdict == .proved }
+    if finding.calls != nil || finding.isFromAnswers { return finding.verdict == .proved }
     guard finding.isAboutInstance else {
       return finding.verdict == .proved && hasLasted(since: finding.interval.from)
     }

@@ -72,6 +72,8 @@ package struct Report: Sendable {
   package var unmatched: [UnmatchedLineGroup] = []
   /// The pasted or saved HTTP responses; not part of the JSON report.
   package var responses = Responses()
+  /// Set if the members were asked; not part of the JSON report.
+  package var registry: RegistrySummary?
   /// How to ask the nodes for an instance list; not part of the JSON report.
   var listCommand = InstanceListCommand()
   package var inputProblems: [InputProblem] = []
@@ -169,7 +171,8 @@ package struct Report: Sendable {
   package struct Zone: Sendable {
     /// The UTC offset, such as `+08:00`.
     package var offset: String
-    /// How the time zone was determined: `access-log`, `client-id`, `option`, `agreement` or `assumed`.
+    /// How the time zone was determined: `access-log`, `client-id`, `option`, `agreement`, `assumed`
+    /// or, without logs, `machine`.
     package var basis: String
     package var from: Int64?
     package init(offset: String, basis: String, from: Int64?) {

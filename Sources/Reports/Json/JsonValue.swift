@@ -41,6 +41,11 @@ package indirect enum JsonValue: Sendable, Equatable {
     return if case .integer(let number) = self { number } else { nil }
   }
 
+  /// The value of any number; nil for anything else.
+  package var number: Double? {
+    if case .real(let number) = self { number } else { integer.map(Double.init) }
+  }
+
   /// The value of a boolean; nil for anything else.
   package var bool: Bool? {
     if case .bool(let truth) = self { truth } else { nil }

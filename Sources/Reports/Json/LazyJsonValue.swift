@@ -50,6 +50,24 @@ package struct LazyJsonValue: Sendable {
   /// - Throws: `JsonError` if the value is not an object.
   package func members(_ keys: [StaticString]) throws(JsonError) -> [LazyJsonValue?] {
     var found = [LazyJsonValue?](repeating: nil, count: keys.count)
+    try forEachMember { key, value in
+      let name = key.lowerBound + 1..<key.upperBound - 1
+      let position = keys.firstIndex { LazyJsonValue.matchesKey(bytes.span, name, $0) }
+      if let position, found[position] == nil { found[position] = LazyJsonValue(bytes, value) }
+    }
+    return found
+  }
+
+  /// The keys and values of an object, in document order.
+  /// - Throws: `JsonError` if the value is not an object.
+  package func entries() throws(JsonError) -> [(key: LazyJsonValue, value: LazyJsonValue)] {
+    var found: [(key: LazyJsonValue, value: LazyJsonValue)] = []
+    try forEachMember { found.append((LazyJsonValue(bytes, $0), LazyJsonValue(bytes, $1))) }
+    return found
+  }
+
+  /// Passes the range of each key, with its quotes, and of its value to `body`.
+  private func forEachMember(_ body: (Range<Int>, Range<Int>) -> Void) throws(JsonError) {
     let span = bytes.span
     try walk("an object", open: 0x7B, close: 0x7D) { (start: Int) throws(JsonError) in
       guard span[start] == LazyJsonValue.quote else {
@@ -62,15 +80,9 @@ package struct LazyJsonValue: Sendable {
       }
       let value = LazyJsonValue.skipWhitespace(span, colon + 1)
       let end = try LazyJsonValue.end(span, value)
-      let position = keys.firstIndex {
-        LazyJsonValue.matchesKey(span, start + 1..<endOfKey - 1, $0)
-      }
-      if let position, found[position] == nil {
-        found[position] = LazyJsonValue(bytes, value..<end)
-      }
+      body(start..<endOfKey, value..<end)
       return end
     }
-    return found
   }
 
   /// The elements of an array.

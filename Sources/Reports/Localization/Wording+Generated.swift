@@ -394,6 +394,28 @@ package enum WordingList: String, CaseIterable, LocalizedMessage {
   }
 }
 
+package enum WordingRegistry: String, CaseIterable, LocalizedMessage {
+  case `header`, `agree`, `single`, `noMembers`, `noAnswer`, `neverSeen`, `noMember`, `notAsked`, `changing`, `addLogs`, `suggestion`, `unreadable`, `outdated`
+
+  package var text: Report.Text {
+    switch self {
+    case .`header`: return Report.Text(("{nodes}, no logs", "{nodes}，无日志"))
+    case .`agree`: return Report.Text(("The {nodes} nodes agree about {count} {count|instance|instances}.", "{nodes} 个节点对 {count} 个实例的状态一致。"))
+    case .`single`: return Report.Text(("The server has {count} {count|instance|instances}.", "该服务端有 {count} 个实例。"))
+    case .`noMembers`: return Report.Text(("The members of the cluster could not be found.", "无法获取集群成员。"))
+    case .`noAnswer`: return Report.Text(("No usable answer from {names}.", "未从 {names} 得到可用的应答。"))
+    case .`neverSeen`: return Report.Text(("No node has an instance {address}, and neither this run nor a log shows that one had. Check the address, the service and the namespace. To wait for a deregistration, start the check before it.", "没有节点存有实例 {address}，本次运行和日志也都没有见过它。请核对地址、服务名和命名空间。若要等待注销，请在注销之前开始检查。"))
+    case .`noMember`: return Report.Text(("its logs match no member of the cluster; give its address in a --cluster file, or leave these logs out", "其日志与集群的任何成员都对不上；请在 --cluster 文件中写明其地址，或去掉这些日志"))
+    case .`notAsked`: return Report.Text(("The nodes were not asked about the namespace {namespace}.", "未向节点查询命名空间 {namespace}。"))
+    case .`changing`: return Report.Text(("{what} has just changed, so the differences in its row do not count yet.", "{what} 刚刚发生变更，该行的差异暂不计入。"))
+    case .`addLogs`: return Report.Text(("Only the present lists were read. Add the logs of the nodes to see why and since when.", "只读取了当前的列表。加上各节点的日志可查看原因和起始时间。"))
+    case .`suggestion`: return Report.Text(("The nodes can answer what the logs do not show: add the source {source}.", "日志看不出的状态可以直接询问节点：请加上来源 {source}。"))
+    case .`unreadable`: return Report.Text(("is not a complete file of stored answers", "不是完整的节点应答文件"))
+    case .`outdated`: return Report.Text(("has answers that are older than the logs, so they were not used", "其中的节点应答早于日志，未被使用"))
+    }
+  }
+}
+
 package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
   case `agree`, `noDisagreement`, `someUnknown`, `nodesDisagree`, `consumersDisagree`, `noMatch`, `noInstances`, `isOffline`, `isOfflineIn`, `otherServices`, `otherPorts`, `damaged`, `notConfirmed`, `isOnline`, `stillListed`, `notOnline`, `notSettled`, `maybeOffline`, `maybeOnline`, `missingMembers`, `shutDown`, `neverNamed`, `portNotLogged`, `noServers`, `membersUnknown`, `unreadInput`, `unknownOn`, `sinceUnknown`
 

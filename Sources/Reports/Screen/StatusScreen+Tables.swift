@@ -33,8 +33,11 @@ extension StatusScreen {
 
   /// The nodes in the order of the report, but those with a problem first, since the last ones may not fit.
   func nodeSection(_ context: Context, _ writer: TextWriter) -> ScreenSection {
-    let connections = Dictionary(
+    var connections = Dictionary(
       firstOf: context.connections.map { (sections.options.clean($0.key), $0.value) })
+    for (node, silentSince) in sections.report.registry?.members ?? [] {
+      connections[node] = silentSince.map { .lost(since: $0) } ?? connections[node] ?? .connected
+    }
     let known = sections.report.nodes.map(\.id)
     let names = known + connections.keys.filter { !known.contains($0) }.sorted()
     let rows = names.map { nodeRow($0, connections[$0], context, width: writer.width) }
@@ -49,7 +52,7 @@ extension StatusScreen {
     -> (cells: [RichText], urgency: Int)
   {
     var lastLine: RichText = "–"
-    var isSilent = true
+    var isSilent = !sections.report.hasOnlyAnswers
     if let node = sections.report.nodes.first(where: { $0.id == name }),
       let logged = node.logs.compactMap(\.span.to).max()
     {

@@ -34,12 +34,13 @@ extension ReportSections {
 
   /// Sentences about the first few incompletely read inputs, other than whole nodes; empty if no log was read.
   private func unread() -> [RichText] {
-    guard !report.nodes.isEmpty || report.hasOnlyResponses else { return [] }
+    let hasOnlyLists = report.hasOnlyResponses || report.hasOnlyAnswers
+    guard !report.nodes.isEmpty || hasOnlyLists else { return [] }
     let troubles = report.inputProblems.filter { !$0.isUnreadNode }
     let named = troubles.prefix(ShortAnswerBuilder.maxNames).map { trouble in
       asSentence(
         words(
-          report.hasOnlyResponses ? WordingScope.unusable : .unread,
+          hasOnlyLists ? WordingScope.unusable : .unread,
           ["source": .code(trouble.source), "reason": localized(trouble.message)]))
     }
     let more = troubles.count - named.count
@@ -64,6 +65,7 @@ extension ReportSections {
     if report.inputProblems.contains(where: \.isRejection) {
       return unknown(words(WordingScope.rejectedInput))
     }
+    if let answers = report.registry, report.hasNoRecords { return verdictOnAnswers(answers) }
     if report.hasOnlyResponses { return verdictOnLists() }
     let logs = report.nodes.flatMap(\.logs)
     let understood = logs.reduce(0) { $0 + $1.matched + $1.known }

@@ -4,7 +4,7 @@ extension ClusterStatus {
   /// Applies a query to a status that has a row for every instance.
   ///
   /// Without instance lists the builder selects instead, before it converts instances to text.
-  func selecting(_ query: StatusQuery) -> ClusterStatus {
+  package func selecting(_ query: StatusQuery) -> ClusterStatus {
     var selected = self
     selected.instances = []
     for row in instances where row.matches(query) {

@@ -26,6 +26,13 @@ package struct StatusQuery: Sendable, Equatable {
     self.all = all
   }
 
+  /// The query that gives a row for every instance, so that lists can be merged before this one selects.
+  package var widened: StatusQuery {
+    var query = StatusQuery(all: true)
+    query.scrutiny = scrutiny
+    return query
+  }
+
   /// True if every match gets a row, not only those that need attention.
   package var listsEveryMatch: Bool { all || what != nil || service != nil }
 }
@@ -87,12 +94,30 @@ package struct ClusterStatus: Sendable {
     var needsAttention = false
     /// True if a list has instances that no line names, which may be other ports of this provider.
     var mayHaveOtherPorts = false
+    /// What repeated answers of the members say about a difference; nil if they show none or were not asked.
+    var comparison: Comparison?
+
+    enum Comparison {
+      /// The difference is too recent to count.
+      case changing
+      /// The members differ for good, if only in health or weight.
+      case differs
+    }
 
     package init() {}
 
     /// True if one node or consumer lists the instance and another does not.
     package var hasDisagreement: Bool {
-      Set((Array(nodes.values) + consumers.values).compactMap(\.state.isListed)).count > 1
+      comparison.map { $0 == .differs }
+        ?? (Set((Array(nodes.values) + consumers.values).compactMap(\.state.isListed)).count > 1)
+    }
+
+    /// Sets `needsAttention` after lists have changed the cells.
+    mutating func updateAttention(nodes names: [String], hasZeroWeight: Bool) {
+      let states = Set(names.map { nodes[$0]?.state ?? .unknown })
+      needsAttention =
+        hasDisagreement || !states.isDisjoint(with: [.offline, .unhealthy, .unknown])
+        || states.contains(.online) && hasZeroWeight
     }
   }
 
@@ -101,6 +126,8 @@ package struct ClusterStatus: Sendable {
     package var state: State
     /// The time at which the state began; nil if the logs do not show it.
     package var since: Int64?
+    /// The time from which `--settle` counts, on the clock of the members' answers; nil without those.
+    var provenSince: Int64?
     /// True if the node logged nothing about the last change and is assumed to have applied it.
     package var isInferred = false
     /// True if the state is only the likely one: an exception would have left no line.

@@ -26,8 +26,9 @@ struct DeployCheck {
   enum Condition: CaseIterable {
     /// No node or consumer is known to have another state.
     case nobodyContradicts
-    /// The logs show which members the cluster has.
+    /// The logs or the cluster itself show which members it has.
     case membersAreKnown
+    /// Each member has answered or, without a `nacos://` source, has logs.
     case allMembersAreRead
     case clusterIsRunning
     /// The address is that of an instance, and not a typo.
@@ -95,7 +96,8 @@ struct DeployCheck {
     }
     if let text = contradictions.first { return (.no, text, doubts, nil) }
     if !doubts.isEmpty {
-      return (.unknown, text(isOffline ? .maybeOffline : .maybeOnline), doubts, nil)
+      let headline = text(isOffline ? .maybeOffline : .maybeOnline)
+      return (.unknown, headline, doubts.grouped(by: \.en).map { $0[0] }, nil)
     }
     if let text = waits.first { return (.no, text, [], since) }
     let passed: WordingStatusVerdict =
@@ -111,11 +113,18 @@ struct DeployCheck {
       ]
       return waitingFor.isEmpty
         ? nil : .contradiction(text(isOffline ? .stillListed : .notOnline, places))
+    case .membersAreKnown where report.registry != nil:
+      return StatusVerdict.missingAnswers(report).map(Objection.doubt)
     case .membersAreKnown:
       if status.nodes.isEmpty || report.hasOnlyApplications { return .doubt(text(.noServers)) }
       return status.areMembersKnown ? nil : .doubt(text(.membersUnknown))
     case .allMembersAreRead: return StatusVerdict.missingMembers(status).map(Objection.doubt)
     case .clusterIsRunning: return StatusVerdict.shutdown(report).map(Objection.doubt)
+    case .instanceIsNamed where rows.isEmpty && report.registry != nil:
+      let isAsked = report.registry?.members.contains { $0.silentSince == nil } == true
+      let text = Wording.fill(
+        WordingRegistry.neverSeen.text, ["address": Report.Text(expectation.address)])
+      return .doubt(isAsked ? text : WordingStatusVerdict.unreadInput.text)
     case .instanceIsNamed:
       return rows.contains(where: isNamed)
         ? nil : .doubt(text(rows.isEmpty ? .neverNamed : .portNotLogged))
@@ -160,9 +169,11 @@ struct DeployCheck {
 
   /// The time at which the last state began; nil if that is not known for a node.
   private var since: Int64? {
-    let nodes = rows.flatMap { row in row.nodes.values.map { $0.since ?? row.lastChange?.at } }
+    let nodes = rows.flatMap { row in
+      row.nodes.values.map { $0.provenSince ?? $0.since ?? row.lastChange?.at }
+    }
     // A consumer that never listed the instance has no time.
-    let consumers = rows.flatMap { $0.consumers.values.map(\.since) }
+    let consumers = rows.flatMap { $0.consumers.values.map { $0.provenSince ?? $0.since } }
     return nodes.contains(nil) ? nil : (nodes + consumers).compactMap(\.self).max()
   }
 

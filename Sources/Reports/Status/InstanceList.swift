@@ -9,10 +9,7 @@ import Primitives
 ///     {"code":0,"data":[…]}                                 v3 client and admin
 ///     {"code":0,"data":{"pageItems":[…],"totalCount":3}}    v3 console, paged
 struct InstanceList {
-  struct Address: Hashable {
-    var ip: String
-    var port: Int
-  }
+  typealias Address = Registry.Address
 
   struct Entry {
     var state: ListingState
@@ -94,8 +91,7 @@ extension InstanceList.Entry {
     let isHealthy = (item["healthy"] ?? item["valid"])?.bool ?? true
     state = item["enabled"]?.bool == false ? .offline : isHealthy ? .online : .unhealthy
     cluster = item["clusterName"]?.string
-    weight = item["weight"]?.integer.map(Double.init)
-    if case .real(let value) = item["weight"] { weight = value }
+    weight = item["weight"]?.number
   }
 }
 

@@ -6,6 +6,13 @@ struct InstanceListCommand: Sendable {
   var contextPath = "/nacos"
   var needsLogin = false
 
+  /// The `nacos://` source for the first valid address.
+  func source(addresses: [String]) -> String {
+    let host = addresses.lazy.compactMap(MemberList.urlHost).first ?? "HOST:8848"
+    let context = contextPath.split(separator: "/").map { Escaping.urlComponent(String($0)) }
+    return "nacos://" + host + (context == ["nacos"] ? "" : "/" + context.joined(separator: "/"))
+  }
+
   /// The command for the first valid address, with placeholders in capitals for unknown parts.
   ///
   /// `-i` prints the `Date` header, which is the only time in a v3 response.

@@ -114,10 +114,9 @@ struct InstanceListMerger {
       seen[list.node] = Observation(at: list.time?.lowerBound, weight: entry?.weight)
       if list.time != nil || logged.weight == nil { row.weight = entry?.weight ?? row.weight }
     }
-    let states = Set(status.nodes.map { row.nodes[$0]?.state ?? .unknown })
-    row.needsAttention =
-      row.hasDisagreement || !states.isDisjoint(with: [.offline, .unhealthy, .unknown])
-      || states.contains(.online) && (row.weight == 0 || seen.values.contains { $0.weight == 0 })
+    row.updateAttention(
+      nodes: status.nodes,
+      hasZeroWeight: row.weight == 0 || seen.values.contains { $0.weight == 0 })
     (status.instances[index], observations[index]) = (row, seen)
   }
 

@@ -18,8 +18,8 @@ extension Report {
 
   /// Adds the tasks and input problems of the transcripts, and merges their lists into `status`.
   ///
-  /// `status` must have a row for every instance. Afterwards it has the rows of `query`, or is nil without one.
-  package mutating func merge(_ transcripts: [HTTPTranscript], query: StatusQuery?, until: Int64?) {
+  /// `status` must have a row for every instance.
+  package mutating func merge(_ transcripts: [HTTPTranscript], until: Int64?) {
     let logged = status ?? ClusterStatus()
     let reader = InstanceListReader(transcripts, report: self, status: logged)
     let merger = InstanceListMerger(reader, into: logged, report: self, until: until)
@@ -47,7 +47,7 @@ extension Report {
       coverage.bytes += bytes
       coverage.parsed += bytes
     }
-    status = query.map(merger.status.selecting)
+    status = merger.status
   }
 
   /// Adds an issue from lists, or uses it to name the instance of a lag that the logs already show.
@@ -68,6 +68,20 @@ extension Report {
 }
 
 extension ReportSections {
+  /// The verdict on answers of the members that gave no task.
+  func verdictOnAnswers(_ answers: Report.RegistrySummary) -> ShortAnswer.Verdict {
+    guard report.inputProblems.isEmpty, otherFilters.isEmpty else {
+      let headline = StatusVerdict.missingAnswers(report) ?? WordingVerdict.incomplete.text
+      return .init(state: .unknown, headline: localized(headline))
+    }
+    let places: [String: RichText] = [
+      "nodes": "\(answers.members.count)", "count": "\(answers.instanceCount)",
+    ]
+    return .init(
+      state: .well,
+      headline: words(answers.members.count > 1 ? WordingRegistry.agree : .single, places))
+  }
+
   /// The verdict on instance lists that gave no task.
   func verdictOnLists() -> ShortAnswer.Verdict {
     guard report.responses.areComparable, report.inputProblems.isEmpty else {

@@ -182,6 +182,10 @@ package struct StatusDocument {
     let cells = status.instances.flatMap(\.cells).map(\.cell)
     let reasons = cells.compactMap(\.reason).grouped(by: \.en).map { sections.localized($0[0]) }
     var notes = limited(reasons) + limited(status.instances.compactMap(disagreeingConsumers))
+    notes += limited(
+      status.instances.filter { $0.comparison == .changing }.map {
+        words(WordingRegistry.changing, ["what": sections.subject($0.subject.short)])
+      })
     if cells.contains(where: \.isInferred) {
       notes.append("\("*") " + words(WordingStatusTable.inferred))
     }
@@ -192,7 +196,23 @@ package struct StatusDocument {
     if changes.contains(where: { $0.kind == "offline" && $0.sender != nil }) {
       notes.append(words(WordingStatusTable.noAccount))
     }
-    return notes + countNotes
+    if sections.report.hasOnlyAnswers, status.instances.contains(where: \.hasDisagreement) {
+      return notes + countNotes + [words(WordingRegistry.addLogs)]
+    }
+    return notes + countNotes + suggestion
+  }
+
+  /// The advice to ask the nodes, if the logs leave a state or an address unknown.
+  private var suggestion: [RichText] {
+    let isOpen =
+      status.unknownCount > 0 || !commands.isEmpty
+      || verdict.outcome == .unknown && status.instances.isEmpty
+    guard isOpen, sections.report.registry == nil, sections.report.shutdown == nil,
+      !sections.report.hasNoRecords
+    else { return [] }
+    let addresses = sections.report.nodes.flatMap(\.addresses)
+    let source = sections.report.listCommand.source(addresses: addresses)
+    return [words(WordingRegistry.suggestion, ["source": .code(source)])]
   }
 
   /// Sentences that count the instances without a row.
@@ -232,7 +252,8 @@ package struct StatusDocument {
 
   /// The requests whose answers would settle the unknown cells.
   var commands: [String] {
-    status.instances.flatMap(sections.report.listCommands).grouped { $0 }.map { $0[0] }
+    sections.report.registry != nil
+      ? [] : status.instances.flatMap(sections.report.listCommands).grouped { $0 }.map { $0[0] }
   }
 
   private var commandBlocks: [DocumentBlock] {

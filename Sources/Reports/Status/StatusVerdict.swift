@@ -54,19 +54,23 @@ package struct StatusVerdict: Sendable {
     let filters = [query.what, query.service].compactMap(\.self)
     if !disputed.isEmpty {
       let amongNodes = disputed.allSatisfy {
-        Set($0.nodes.values.compactMap(\.state.isListed)).count > 1
+        $0.comparison == .differs || Set($0.nodes.values.compactMap(\.state.isListed)).count > 1
       }
       conclude(
         .no, amongNodes ? .nodesDisagree : .consumersDisagree,
         ["count": Report.Text("\(disputed.count)")])
-    } else if rows.isEmpty, report.hasOnlyResponses, !report.responses.areComparable {
+    } else if let text = Self.missingAnswers(report) {
+      headline = text
+    } else if rows.isEmpty, report.hasOnlyResponses, report.registry == nil,
+      !report.responses.areComparable
+    {
       headline = WordingList.notComparable.text
     } else if rows.isEmpty, status.otherCount + unknown == 0, !report.inputProblems.isEmpty {
       conclude(.unknown, .unreadInput)
     } else if rows.isEmpty, !filters.isEmpty {
       conclude(.unknown, .noMatch, ["names": Self.list(filters)])
     } else if rows.isEmpty, status.otherCount + unknown == 0 {
-      conclude(report.hasNoRecords ? .unknown : .yes, .noInstances)
+      conclude(report.hasNoRecords && report.registry == nil ? .unknown : .yes, .noInstances)
     } else if unknown > 0 {
       conclude(.yes, .someUnknown, ["count": Report.Text("\(unknown)")])
     } else {
@@ -101,6 +105,15 @@ package struct StatusVerdict: Sendable {
   static func missingMembers(_ status: ClusterStatus) -> Report.Text? {
     status.membersWithoutLogs.isEmpty
       ? nil : text(.missingMembers, ["names": list(status.membersWithoutLogs)])
+  }
+
+  /// Why the answers to a `nacos://` source do not cover every member.
+  static func missingAnswers(_ report: Report) -> Report.Text? {
+    guard let answers = report.registry else { return nil }
+    if answers.members.isEmpty { return WordingRegistry.noMembers.text }
+    let silent = answers.silentNodes
+    return silent.isEmpty
+      ? nil : Wording.fill(WordingRegistry.noAnswer.text, ["names": list(silent)])
   }
 
   static func shutdown(_ report: Report) -> Report.Text? {

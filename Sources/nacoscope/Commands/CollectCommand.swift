@@ -10,6 +10,7 @@ enum CollectCommand {
     _ engine: some AnalysisEngine
   ) throws(UsageError) -> ExitStatus {
     let (found, file) = (try engine.files(options, processEnvironment), options.files[0])
+    let registry = try engine.registry(options, processEnvironment)
     func say(_ words: Bilingual) {
       if options.verbosity != .quiet { processEnvironment.printMessage(words) }
     }
@@ -18,7 +19,12 @@ enum CollectCommand {
         found, redacts: redacts, place: processEnvironment.spoolLocation,
         now: processEnvironment.now)
       for one in logs.troubles { say(RunWords.at(place: one.source, reason: one.words)) }
-      guard !found.nodes.isEmpty else {
+      for one in registry?.failures ?? [] {
+        say(RunWords.at(place: one.source, reason: (one.reason.en, one.reason.zh)))
+      }
+      if let registry { try logs.add(registry.json, as: LogArchiveWriter.registry) }
+      guard !found.nodes.isEmpty || !found.registries.isEmpty || registry?.members.isEmpty == false
+      else {
         processEnvironment.printError(FetchWords.nothingCollected)
         return .incomplete
       }
@@ -32,9 +38,14 @@ enum CollectCommand {
       if options.verbosity != .quiet {
         processEnvironment.announce(file, isLinked: options.colours)
       }
-      say(FetchWords.collected(packed: logs.members.count, others: logs.excluded.count))
-      if !redacts { say(FetchWords.secrets) }
-      return isWhole && logs.troubles.isEmpty ? .finished : .incomplete
+      if registry != nil { say(APIWords.collected(file: LogArchiveWriter.registry)) }
+      if !found.nodes.isEmpty {
+        let count = logs.members.count - (registry == nil ? 0 : 1)
+        say(FetchWords.collected(packed: count, others: logs.excluded.count))
+        if !redacts { say(FetchWords.secrets) }
+      }
+      let isComplete = isWhole && logs.troubles.isEmpty && registry?.isComplete != false
+      return isComplete ? .finished : .incomplete
     } catch {
       let number = (error as? SystemError)?.number ?? 0
       let failure = error as? OutputError ?? OutputError(path: file.path, number: number)
@@ -52,9 +63,12 @@ enum CollectCommand {
       json.member("tool", Nacoscope.version)
       json.member("at", RFC3339.text(processEnvironment.now * 1_000))
       json.member("redacted", redacts)
-      json.objects("sources", options.sources) { json, source in
-        json.member("node", source.node)
-        json.member("location", processEnvironment.absolutePath(source.location))
+      let sources =
+        options.sources.map { ($0.node, processEnvironment.absolutePath($0.location)) }
+        + (options.api?.entries ?? []).map { ($0.node, $0.typed) }
+      json.objects("sources", sources) { json, source in
+        json.member("node", source.0)
+        json.member("location", source.1)
       }
       json.objects("files", logs.members) { json, member in
         json.member("name", member.name)

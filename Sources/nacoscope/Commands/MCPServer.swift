@@ -4,12 +4,14 @@ import Primitives
 import Reports
 import Synchronization
 
-/// `nacoscope mcp DIR…`: an MCP server on stdin and stdout that reads logs only in the given directories.
+/// `nacoscope mcp DIR…`: an MCP server on stdin and stdout that reads only the given directories and addresses.
 ///
 /// Source: Model Context Protocol, revision 2025-11-25: "Lifecycle", "Transports" (stdio), "Tools"; revision 2026-07-28:
 /// "Versioning"; JSON-RPC 2.0 for the errors.
 struct MCPServer<Reader: AnalysisEngine> {
   private var roots: [Path] = []
+  /// The `nacos://` addresses that may be asked.
+  private var addresses: [String] = []
   private let processEnvironment: ProcessEnvironment
   private let engine: Reader
 
@@ -23,40 +25,40 @@ struct MCPServer<Reader: AnalysisEngine> {
 
   /// An MCP tool, whose arguments are all strings.
   private typealias ToolDefinition = (
-    name: String, says: Bilingual, needs: [String], takes: KeyValuePairs<String, Bilingual>
+    name: String, says: Bilingual, needs: [String], takes: [(key: String, says: Bilingual)]
   )
 
   private var tools: [ToolDefinition] {
-    let path = AssistantWords.path(roots: rootNames)
-    let (since, until) = (AssistantWords.since, AssistantWords.until)
-    return [
-      (
-        "analyze", AssistantWords.analyze, [],
-        ["path": path, "about": AssistantWords.about, "since": since, "until": until]
-      ),
+    let path = roots.isEmpty ? [] : [("path", AssistantWords.path(roots: rootNames))]
+    let address =
+      addresses.isEmpty ? [] : [("address", AssistantWords.address(addresses: addressNames))]
+    let about = ("about", AssistantWords.about)
+    let (since, until) = (("since", AssistantWords.since), ("until", AssistantWords.until))
+    let filters = [about, ("service", AssistantWords.service), ("expect", AssistantWords.expect)]
+    let all: [ToolDefinition] = [
+      ("analyze", AssistantWords.analyze, [], path + address + [about, since, until]),
       (
         "trace", AssistantWords.trace, ["what"],
-        ["what": AssistantWords.what, "path": path, "since": since, "until": until]
+        [("what", AssistantWords.what)] + path + [since, until]
       ),
-      (
-        "status", AssistantWords.status, [],
-        [
-          "path": path, "about": AssistantWords.about, "service": AssistantWords.service,
-          "expect": AssistantWords.expect, "until": until,
-        ]
-      ),
-      ("explain", AssistantWords.explain, ["line"], ["line": AssistantWords.line]),
+      ("status", AssistantWords.status, [], path + address + filters + [until]),
+      ("explain", AssistantWords.explain, ["line"], [("line", AssistantWords.line)]),
     ]
+    return all.filter { $0.name != "trace" || !roots.isEmpty }
   }
 
+  private var addressNames: String { addresses.joined(separator: ", ") }
   private var rootNames: String { roots.map(\.text).joined(separator: ", ") }
 
-  /// - Throws: `UsageError` if a path is not a directory.
+  /// - Throws: `UsageError` if an operand is neither a directory nor a `nacos://` address.
   init(_ directories: [String], _ processEnvironment: ProcessEnvironment, _ engine: Reader)
     throws(UsageError)
   {
     (self.processEnvironment, self.engine) = (processEnvironment, engine)
-    for directory in directories {
+    addresses = try directories.filter(NacosAddress.hasScheme).map { word throws(UsageError) in
+      try NacosAddress(word).typed
+    }
+    for directory in directories where !NacosAddress.hasScheme(directory) {
       guard let root = SystemCalls.resolved(Path(directory)),
         (try? SystemCalls.status(of: root).kind) == .directory
       else { throw UsageError(AssistantWords.noDirectory(path: directory)) }
@@ -213,12 +215,20 @@ struct MCPServer<Reader: AnalysisEngine> {
       return refuse(AssistantWords.arguments(names: names.joined(separator: ", "), needed: needed))
     }
     var words = [tool.name, "--lang=\(processEnvironment.language.rawValue)"]
-    words += given.filter { $0.key != "path" && !tool.needs.contains($0.key) }
+    words += given.filter { !(["path", "address"] + tool.needs).contains($0.key) }
       .map { "--\($0.key)=\($0.value.string ?? "")" }
     if tool.name == "analyze" { words += ["--format=json", "--brief"] }
     words += ["--"] + tool.needs.compactMap { arguments[$0]?.string }
-    if names.contains("path") {
-      let path = arguments["path"]?.string ?? ""
+    let path = arguments["path"]?.string ?? ""
+    let typed = given.first { $0.key == "address" }?.value.string
+    let address = typed ?? (roots.isEmpty && names.contains("address") ? addresses.first : nil)
+    if let address {
+      guard addresses.contains(address) else {
+        return refuse(AssistantWords.otherAddress(addresses: addressNames))
+      }
+      words.append(address)
+    }
+    if names.contains("path"), address == nil || !path.isEmpty {
       guard let inside = resolveAllowedPath(path) else {
         return refuse(AssistantWords.outside(path: path, roots: rootNames))
       }

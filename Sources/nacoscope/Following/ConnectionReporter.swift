@@ -52,13 +52,29 @@ struct ConnectionReporter {
       finding.advice = [Report.Text(FetchWords.lostAdvice(address: connection.address))]
     } else if all.contains(where: { $0.address == connection.address })
       || RemoteSource(connection.address)?.podListCommand != nil
+      || NacosAddress.hasScheme(connection.node)
     {
       state = FetchWords.reconnected(seconds: max(1, (wall - connection.since) / 1_000))
     } else {
-      state = FetchWords.podGone
+      state = NacosAddress.hasScheme(connection.address) ? APIWords.memberLeft : FetchWords.podGone
     }
     finding.title = Report.Text(RunWords.at(place: connection.node, reason: state))
     finding.text = finding.title
     return finding
+  }
+}
+
+extension Registry {
+  /// A connection for each member, and a lost one for each given address that has failed.
+  func connections(_ language: Language) -> [NodeConnection] {
+    let sources = Set(members.map(\.address) + failures.map(\.source))
+    return sources.sorted().map { source in
+      let failure = failures.first { $0.source == source }
+      return NodeConnection(
+        node: members.first { $0.address == source }?.name ?? source,
+        address: NacosAddress.hasScheme(source) ? source : "nacos://" + source,
+        state: failure == nil ? .connected : .lost, since: failure?.since ?? 0,
+        reason: failure.map { language.pick($0.reason) })
+    }
   }
 }

@@ -1,6 +1,5 @@
 import Alerts
 import Arguments
-import Glibc
 import Input
 import Primitives
 import Reports
@@ -44,7 +43,7 @@ final class FollowAlerts {
     let receivers = try options.alerts.map { word throws(UsageError) in
       try receiver(word, options, processEnvironment)
     }
-    if receivers.contains(where: \.needsCurl), !FollowAlerts.hasCurl(processEnvironment) {
+    if receivers.contains(where: \.needsCurl), !processEnvironment.hasCurl {
       throw UsageError(RunWords.noCurl)
     }
     return receivers
@@ -67,12 +66,6 @@ final class FollowAlerts {
     let path = String(word.dropFirst())
     return try SettingsFile.read(path, of: "--alert") { text throws(YamlFileError) in
       try AlertReceiver(file: path, text, language: language, cluster: cluster)
-    }
-  }
-
-  private static func hasCurl(_ processEnvironment: ProcessEnvironment) -> Bool {
-    (processEnvironment.environment("PATH") ?? "/bin:/usr/bin").split(separator: ":").contains {
-      unsafe access("\($0)/curl", X_OK) == 0
     }
   }
 

@@ -46,6 +46,8 @@ struct FollowLoop: ~Copyable {
   private var hasPendingChanges = false
   private var connectionReporter: ConnectionReporter
   private var announcedWaitMs: Int64?
+  /// The number of reads of the registry at the last check, and the hash of their result.
+  private var answers = (readCount: 0, fingerprint: 0)
   private(set) var isOver = false
 
   private static let position = "told-position/1"
@@ -80,13 +82,17 @@ struct FollowLoop: ~Copyable {
       let pause = position.map { max(0, WallClock.milliseconds - $0) } ?? 0
       plan.lookback = LiveSession.lookbackMs + pause
     }
-    live = LiveSession(plan, patterns, mirrors: options.mirrors, mark: position)
+    live = LiveSession(
+      plan, patterns, options, session.processEnvironment, mark: position,
+      differences: sections[RegistryMonitor.stateSection])
     IneffectiveOptionWarnings.warn(options, nodes: live.run.nodeNames, session.processEnvironment)
     if session.processEnvironment.errIsTerminal, options.verbosity != .quiet {
       let count = live.run.nodeCount
+      let asking = options.api.map { APIWords.watching(seconds: $0.intervalMs / 1_000) }
       session.processEnvironment.printMessage(
         count == 0
-          ? RunWords.waiting : count == 1 ? RunWords.watchingOne : RunWords.watching(count: count))
+          ? asking ?? RunWords.waiting
+          : count == 1 ? RunWords.watchingOne : RunWords.watching(count: count))
     }
   }
 
@@ -107,12 +113,16 @@ struct FollowLoop: ~Copyable {
     notice.notifyAlive(now)
     pollLogs(now)
     if live.run.hasCaughtUp { reportConnections() }
-    if live.run.hasSettled(now: now) { reportChanges(now) }
+    if live.run.hasSettled(now: now), live.monitor?.hasSettled != false { reportChanges(now) }
     session.alarm?.poll()
     if let idle = options.untilIdleMilliseconds, live.isIdle(for: idle, now: now) {
       isOver = true
     }
     if live.run.isOver || session.shouldStop() { isOver = true }
+    // A monitor that could never log in has nothing to watch; one that is refused later raises an alert.
+    if options.sources.isEmpty, answers.readCount == 1, live.monitor?.isLoginImpossible == true {
+      isOver = true
+    }
     guard !isOver, !live.run.hasMore else { return }
     trim(now)
     waitForChanges()
@@ -126,8 +136,10 @@ struct FollowLoop: ~Copyable {
   }
 
   private mutating func reportConnections() {
+    let members = live.monitor?.registry.connections(session.processEnvironment.language) ?? []
     let hasChanged = connectionReporter.update(
-      disconnected: live.disconnected, among: live.connections, wall: WallClock.milliseconds,
+      disconnected: live.disconnected + members.filter { $0.state == .lost },
+      among: live.connections + members, wall: WallClock.milliseconds,
       report: { [live] in live.report() })
     if hasChanged { reported = nil }
   }
@@ -142,6 +154,11 @@ struct FollowLoop: ~Copyable {
 
   private mutating func pollLogs(_ now: Int64) {
     if live.poll(now: now, shouldStop: session.shouldStop) { isDirty = true }
+    if let monitor = live.monitor, monitor.readCount != answers.readCount {
+      let fingerprint = monitor.registry.fingerprint
+      if fingerprint != answers.fingerprint { reported = nil }
+      (answers, isDirty) = ((monitor.readCount, fingerprint), true)
+    }
     if let wait = live.run.raisedWait, wait != announcedWaitMs {
       announcedWaitMs = wait
       let seconds = wait / 1_000
@@ -220,6 +237,7 @@ struct FollowLoop: ~Copyable {
     var sections = reporter.save()
     sections[KnownIssueFilter.section] = known.encoded
     sections[LogStartTimes.section] = begins?.encoded
+    sections[RegistryMonitor.stateSection] = live.monitor?.registry.lastingDifferences.json
     if let position {
       sections[FollowLoop.position] = Array(String(position).utf8)
       let begins = live.run.begins(before: position, atMost: LiveSession.lookbackMs)
@@ -253,7 +271,7 @@ struct FollowLoop: ~Copyable {
   consuming func finish() -> Report? {
     let isStopped = session.processEnvironment.signal() != 0
     notice.notifyStopping()
-    guard live.hasReadOnce || !session.shouldStop() else {
+    guard live.hasReadOnce && live.monitor?.readCount != 0 || !session.shouldStop() else {
       withExtendedLifetime(state) { session.alarm?.finish() }
       return nil
     }

@@ -17,11 +17,14 @@ final class LiveSession {
 
   /// The nodes whose logs do not arrive.
   var disconnected: [NodeConnection] { lostMirrors + lostStreams }
+  /// Asks the members of a `nacos://` source.
+  var monitor: RegistryMonitor? { answers?.monitor }
   var connections: [NodeConnection] { (mirrors?.connections ?? []) + lostStreams }
 
   /// The disconnected remote nodes; each keeps the time of the loss until its backlog is copied.
   private var lostMirrors: [NodeConnection] = []
   private let mirrors: RemoteMirrors?
+  private let answers: AnswerMerge?
   private var mirrorStates: [MirrorState] = []
   private var watcher = DirectoryWatcher()
   private var change = DirectoryWatcher.WaitResult.other
@@ -50,11 +53,16 @@ final class LiveSession {
     return MonotonicClock.milliseconds + (timeoutMs ?? startTimeoutMs)
   }
 
-  /// Opens the sources; `mark` is the time of the run's checkpoint report.
-  init(_ plan: RunOptions, _ patterns: ExtractionPlan, mirrors: RemoteMirrors?, mark: Int64? = nil)
-  {
-    self.mirrors = mirrors
+  /// Opens the sources; `mark` is the time of the run's checkpoint report, and `differences` are those that it saved.
+  init(
+    _ plan: RunOptions, _ patterns: ExtractionPlan, _ options: Options,
+    _ processEnvironment: ProcessEnvironment, mark: Int64? = nil, differences: [UInt8]? = nil
+  ) {
+    var plan = plan
+    mirrors = options.mirrors
+    answers = AnswerMerge(&plan, options, processEnvironment, state: differences)
     run = LiveRun(plan, patterns, mark: mark)
+    monitor?.loggedNamespaces = { [unowned self] in run.namespaces }
   }
 
   /// Rereads all logs if the patterns have changed, and returns whether they have.
@@ -91,6 +99,8 @@ final class LiveSession {
       isPressed: { MonotonicClock.milliseconds - now > Self.maxPollMs || shouldStop() })
     if hasGrown { lastGrowth = now }
     if run.hasCaughtUp { hasReadOnce = true }
+    // The logs come first, because they name namespaces.
+    if hasReadOnce { monitor?.poll() }
     if written == nil {
       watcher.watch(run.directories)
       if !hasGrown { rescans.end() }
@@ -106,9 +116,11 @@ final class LiveSession {
     // A stream delivers line by line, so gather its lines unless it has a backlog.
     let inputs = isBusy && !run.awaitsStreams ? [] : run.descriptors
     let untilRequestMs = (mirrors?.nextPoll ?? .max) - MonotonicClock.milliseconds
+    let untilReadMs = hasReadOnce ? monitor?.idleMs ?? .max : .max
+    let remote = (mirrors?.descriptors ?? []) + (monitor?.descriptors ?? [])
     Sleep.milliseconds(
-      min(atMostMs, untilRequestMs, isBusy ? Self.debounceMs : Self.idleMs),
-      orUntilReadable: [watcher.descriptor] + inputs + others + (mirrors?.descriptors ?? []))
+      min(atMostMs, untilRequestMs, untilReadMs, isBusy ? Self.debounceMs : Self.idleMs),
+      orUntilReadable: [watcher.descriptor] + inputs + others + remote)
     change = watcher.wait(milliseconds: 0)
     guard case .written = change else { return }
     // Writes often come in bursts.
@@ -126,16 +138,23 @@ final class LiveSession {
 
   /// Whether all available lines are read and none has arrived for `durationMs`.
   func isIdle(for durationMs: Int64, now: Int64) -> Bool {
-    !run.hasMore && !run.awaitsStreams && !isCopying && now - lastGrowth >= durationMs
+    !run.hasMore && !run.awaitsStreams && !isCopying && monitor?.isBusy != true
+      && now - lastGrowth >= durationMs
   }
 
   /// Builds a report of the current state.
   func report(reusing snapshot: LiveRun.FindingsSnapshot? = nil) -> Report {
-    withConnectionProblems(run.report(reusing: snapshot))
+    withAnswers(withConnectionProblems(run.report(reusing: snapshot)))
   }
 
   /// Reads the remaining input and completes the analysis as `analyze` would.
-  func finish() -> Report {
+  func finish() -> Report { withAnswers(finishLogs()) }
+
+  /// Adds the latest answers of the members, if they are asked, to a report of the logs.
+  func withAnswers(_ logged: Report) -> Report { answers?.applied(to: logged) ?? logged }
+
+  /// Like `finish`, but without the answers of the members.
+  func finishLogs() -> Report {
     let (start, deadline) = (
       WallClock.milliseconds, MonotonicClock.milliseconds + Self.finishTimeoutMs
     )
@@ -146,7 +165,9 @@ final class LiveSession {
       mirrors?.synchronize(deadline: deadline)
     }
     updateConnections(finalAt: start)
-    return withConnectionProblems(run.finish(now: MonotonicClock.milliseconds))
+    let report = run.finish(now: MonotonicClock.milliseconds)
+    monitor?.finishFirstRead()
+    return withConnectionProblems(report)
   }
 
   // MARK: remote sources

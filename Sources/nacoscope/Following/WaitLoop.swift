@@ -2,7 +2,7 @@ import Input
 import Pipeline
 import Reports
 
-/// Follows the logs for `status --timeout` until their report meets a condition.
+/// Follows the sources for `status --timeout` until their report meets a condition.
 struct WaitLoop {
   let live: LiveSession
   /// The monotonic time in ms at which to give up.
@@ -38,10 +38,14 @@ struct WaitLoop {
       // Records that arrived late were analysed out of order, so only a new run gives the right state.
       if live.run.lateCount > lateCount { live.restart() }
       // A live report lacks the newest seconds, in which the instance may have come back.
-      let report = withOutdatedLogs(live.finish())
-      if isMet(report) || live.run.isOver || MonotonicClock.milliseconds >= deadline {
-        return report
+      let logged = withOutdatedLogs(live.finishLogs())
+      var report = live.withAnswers(logged)
+      if let monitor = live.monitor, isMet(report) {
+        // The address may have joined another service while only its own were asked for.
+        monitor.readOnce()
+        report = live.withAnswers(logged)
       }
+      if isMet(report) || isHopeless || MonotonicClock.milliseconds >= deadline { return report }
       if isFirstRun { onWait(report) }
       isFirstRun = false
       Sleep.milliseconds(Self.pollIntervalMs)
@@ -49,12 +53,19 @@ struct WaitLoop {
     }
   }
 
+  /// Whether no further input can change the result.
+  private var isHopeless: Bool {
+    guard let monitor = live.monitor else { return live.run.isOver }
+    return live.run.isOver || monitor.isLoginImpossible
+      || live.run.plan.sources.isEmpty && monitor.isUnknownAddress
+  }
+
   /// Polls until the condition is met, a record arrives late, or the time is up.
   private func follow(endingAt end: Int64, until isMet: (Report) -> Bool) {
     let lateCount = live.run.lateCount
     var reports = AdaptiveThrottle(minIntervalMs: 400, share: 4, maxIntervalMs: 5_000)
     while case let now = MonotonicClock.milliseconds, now < deadline, !isCancelled(),
-      !live.run.isOver
+      !isHopeless
     {
       // Without a node the condition cannot be met, and each final report would retry its login at once.
       if live.disconnected.isEmpty, now >= end || live.run.lateCount > lateCount { return }

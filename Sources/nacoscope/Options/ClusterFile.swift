@@ -8,6 +8,7 @@ import Reports
 ///
 ///     name: pay-eu
 ///     zone: Asia/Shanghai               # of all nodes; optional
+///     sources: [nacos://10.0.0.1]       # of the whole cluster; with these, nodes are optional
 ///     nodes:
 ///       - name: node1
 ///         sources: [node1/logs]         # as on the command line; from the directory of this file on
@@ -15,6 +16,8 @@ import Reports
 ///         zone: +08:00                  # optional
 struct ClusterFile: Sendable {
   let name: String
+  /// The sources that belong to no single node.
+  let sources: [String]
   /// The nodes, in file order.
   private(set) var nodes: [Node] = []
   /// The default time zone of the nodes; nil to infer it from the logs.
@@ -37,16 +40,19 @@ struct ClusterFile: Sendable {
   }
 
   private init(_ file: YamlFile) throws(YamlFileError) {
-    try file.check(file.root, ["name", "zone", "nodes"])
+    try file.check(file.root, ["name", "zone", "sources", "nodes"])
     guard let name = try file.text("name", in: file.root) else {
       throw file.missing("name", SettingWords.clusterName, in: file.root)
     }
     self.name = name
     zone = try file.text("zone", in: file.root)
+    let parent = Path(file.name).parent
+    sources = try ClusterFile.texts("sources", of: file.root, in: file)
+      .map { ClusterFile.resolve($0, in: parent) }
+    if !sources.isEmpty, file.root["nodes"] == nil { return }
     guard let items = file.root["nodes"]?.items, !items.isEmpty else {
       throw file.failure(SettingWords.noNodes, at: file.root["nodes"] ?? file.root)
     }
-    let parent = Path(file.name).parent
     for item in items {
       try file.check(item, ["name", "sources", "addresses", "zone"])
       guard let name = try file.text("name", in: item) else {
@@ -56,7 +62,9 @@ struct ClusterFile: Sendable {
         throw file.failure(SettingWords.sameName(name: name), at: item)
       }
       let sources = try ClusterFile.texts("sources", of: item, in: file)
-      guard !sources.isEmpty else { throw file.missing("sources", SettingWords.sources, in: item) }
+      guard !sources.isEmpty || !self.sources.isEmpty else {
+        throw file.missing("sources", SettingWords.sources, in: item)
+      }
       nodes.append(
         Node(
           name: name, sources: sources.map { ClusterFile.resolve($0, in: parent) },
@@ -82,7 +90,7 @@ struct ClusterFile: Sendable {
 
   private static func resolve(_ source: String, in directory: Path) -> String {
     source == "-" || source.hasPrefix("/") || RemoteSource.isAddress(source)
-      || directory.text == "."
+      || NacosAddress.hasScheme(source) || directory.text == "."
       ? source : directory.appending(Path(source)).text
   }
 
@@ -105,6 +113,7 @@ extension Options {
     guard let path else { return }
     let file = try ClusterFile(path)
     cluster = file
+    sources += file.sources.map { Source(node: nil, location: $0, typed: "") }
     for node in file.nodes {
       sources += node.sources.map { Source(node: node.name, location: $0, typed: "") }
     }

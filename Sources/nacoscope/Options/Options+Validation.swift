@@ -28,6 +28,7 @@ extension Options {
     untilIdleMilliseconds = parsed.milliseconds("until-idle")
     alerts = parsed.all("alert")
     followsFromNow = parsed.text("from") == "now"
+    follows = parsed.command.name == "follow" || status?.follows == true
   }
 
   private mutating func readOperands(

@@ -11,6 +11,10 @@ import Reports
 struct Options {
   /// The operands that are sources, as typed: `[NODE=]LOCATION`.
   var sources: [Source] = []
+  /// The `nacos://` sources, which are not among `sources`; nil if there are none.
+  var api: APIOptions?
+  /// Whether the command follows its sources as they change.
+  var follows = false
   /// The growing copies of the remote sources; nil unless a command follows some.
   var mirrors: RemoteMirrors?
   var readsStandardInput: Bool { sources.contains { $0.location == "-" } }
@@ -111,10 +115,10 @@ struct Options {
   ///
   /// This lets users query the names that they see in masked output.
   mutating func readMask(
-    _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine, isGrowing: Bool
+    _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
   ) throws(UsageError) {
     // A followed stream cannot be read to its end first, so keep the random key.
-    if isGrowing, sources.contains(where: { FollowedStreams.isStream($0.location) }) { return }
+    if follows, sources.contains(where: { FollowedStreams.isStream($0.location) }) { return }
     let mask = try engine.mask(&self, processEnvironment)
     self.mask = mask
     subject = subject.map(mask.reveal)
@@ -133,7 +137,7 @@ extension Options {
   /// Options that affect the presentation, destination or speed of a result, but not its content.
   private static let presentationOptions: Set = [
     "output", "format", "brief", "state", "until-idle", "from", "threads", "progress", "color",
-    "quiet", "verbose", "alert", "force",
+    "quiet", "verbose", "alert", "force", "interval",
   ]
   private static let filtering: Set = ["since", "until", "only", "skip", "limit", "known", "about"]
 

@@ -26,6 +26,7 @@ enum ExitStatus: Int32, Sendable {
     let recognised =
       report.findings.contains { $0.isLoggedError || $0.isIgnoredList }
       || report.responses.lists + report.responses.writes > 0
+      || report.registry != nil && report.hasNoRecords
       || report.nodes.contains { $0.logs.contains { $0.matched > 0 || $0.known > 0 } }
     if !report.inputProblems.isEmpty || !recognised {
       self = .incomplete

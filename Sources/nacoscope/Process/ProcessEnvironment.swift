@@ -60,6 +60,12 @@ struct ProcessEnvironment: Sendable {
     return (given ?? terminalWidth).map { max($0, 40) }
   }
 
+  var hasCurl: Bool {
+    (environment("PATH") ?? "/bin:/usr/bin").split(separator: ":").contains {
+      unsafe access("\($0)/curl", X_OK) == 0
+    }
+  }
+
   /// Whether file access is restricted to the sources, because the arguments come from an MCP client.
   var isConfined = false
 

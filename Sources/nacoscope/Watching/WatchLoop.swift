@@ -27,6 +27,7 @@ struct WatchLoop {
   private struct Progress: Equatable {
     var lastGrowth: Int64
     var eventCount: Int
+    var readCount: Int?
     var connections: [String: StatusScreen.Connection]
   }
 
@@ -45,7 +46,7 @@ struct WatchLoop {
     renderOptions = OutputRenderer(options, processEnvironment).options(for: nil)
     screen = StatusScreen(Report(), query, renderOptions)
     terminal = try Terminal()
-    live = LiveSession(plan, patterns, mirrors: options.mirrors)
+    live = LiveSession(plan, patterns, options, processEnvironment)
   }
 
   mutating func run() {
@@ -78,12 +79,13 @@ struct WatchLoop {
       (inherentLateCount, shownProgress) = (nil, nil)
     }
     _ = live.poll(now: now) { [processEnvironment] in processEnvironment.signal() != 0 }
-    guard live.run.hasCaughtUp else { return false }
+    guard live.run.hasCaughtUp, live.monitor?.readCount != 0 else { return false }
     if inherentLateCount == nil, rereads.last > 0 { rereads.end() }
     inherentLateCount = min(inherentLateCount ?? .max, live.run.lateCount)
-    hasEnded = live.run.isOver && !live.run.hasMore && !hasLateRecords
+    hasEnded = live.run.isOver && !live.run.hasMore && !hasLateRecords && live.monitor == nil
     let progress = Progress(
-      lastGrowth: live.lastGrowth, eventCount: live.run.judgedCount, connections: connections)
+      lastGrowth: live.lastGrowth, eventCount: live.run.judgedCount,
+      readCount: live.monitor?.readCount, connections: connections)
     let isUrgent = hasEnded || progress.connections != shownProgress?.connections
     guard isUrgent || reports.isDue(now, after: progress == shownProgress ? Self.idleReportMs : 0)
     else { return false }

@@ -1,4 +1,4 @@
-/// The ports that applications logged for instances; servers know a gRPC instance only by its IP address.
+/// The ports of instances, from applications or the API; server logs name a gRPC instance only by its IP address.
 package struct InstancePorts: Sendable {
   private struct Key: Hashable {
     var namespace: String
@@ -12,6 +12,8 @@ package struct InstancePorts: Sendable {
 
   private var ports: [Key: Set<Int>] = [:]
 
+  package init() {}
+
   package var isEmpty: Bool { ports.isEmpty }
 
   /// Records the instance of a registration or of a change in a consumer's list.
@@ -20,12 +22,23 @@ package struct InstancePorts: Sendable {
       namespace: names.namespace(event.service),
       group: event.kind == .registering ? nil : names.group(event.service),
       service: names.serviceName(event.service), ip: names.text(names.ip(event.instance)))
-    // Two ports are enough to know that the address is ambiguous.
-    guard ports[key].map({ $0.count < 2 }) ?? (ports.count < Self.maxCount) else { return }
-    ports[key, default: []].insert(names.port(names.address(event.instance)))
+    record(names.port(names.address(event.instance)), for: key)
   }
 
-  /// The port of a service at an IP address, if applications logged exactly one.
+  /// Records an instance that a node has listed.
+  package mutating func record(
+    namespace: String, group: String, service: String, ip: String, port: Int
+  ) {
+    record(port, for: Key(namespace: namespace, group: group, service: service, ip: ip))
+  }
+
+  private mutating func record(_ port: Int, for key: Key) {
+    // Two ports are enough to know that the address is ambiguous.
+    guard ports[key].map({ $0.count < 2 }) ?? (ports.count < Self.maxCount) else { return }
+    ports[key, default: []].insert(port)
+  }
+
+  /// The port of a service at an IP address, if exactly one is known.
   package func port(namespace: String, group: String, service: String, ip: String) -> Int? {
     let known = Set(
       [group, nil].flatMap {

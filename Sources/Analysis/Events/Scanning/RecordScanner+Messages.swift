@@ -363,7 +363,7 @@ extension RecordScanner {
     if RecordScanner.mayBeBeat(line.method, in: buffer) {
       request.beatHash = HeartbeatCache.hash(line.method, line.query, in: buffer) ?? 0
     }
-    let pattern: Int32
+    var pattern: Int32
     if heads.isClassified(head) {
       pattern = requests[head].pattern
       request.classification = requests[head].what
@@ -374,7 +374,7 @@ extension RecordScanner {
     switch tails.tag(tail) {
     case RecordScanner.fromServer: request.isForwarded = true
     case RecordScanner.fromOther: break
-    default: readAgent(&request, line, tail: tail, in: buffer)
+    default: pattern = readAgent(&request, line, tail: tail, in: buffer) ?? pattern
     }
     if pattern < 0 { request.beatHash = 0 }
     // A 3.x client also probes the paths of older servers, which answer 404.
@@ -427,14 +427,23 @@ extension RecordScanner {
   /// Marks a request as forwarded if its user agent is a Nacos server, and flags an agent not seen recently.
   ///
   /// Not inlined, because the result is cached for nearly every line.
+  /// - Returns: The pattern of `/`, which gives no event, if the request is a read by a `nacos://` source.
   @inline(never)
   private mutating func readAgent(
     _ request: inout ScannedBatch.Request, _ line: AccessLogLine, tail: Int,
     in buffer: Span<UInt8>
-  ) {
+  ) -> Int32? {
+    if line.agent.exists, ByteSearch.hasPrefix("nacoscope", in: buffer, from: Int(line.agent.start))
+    {
+      // Anybody can send this user agent, so it must not hide a write.
+      guard [.catalogRead, .listRead].contains(request.classification.kind) else { return nil }
+      request.classification.kind = .none
+      let root = ByteRange(Int(line.path.start), Int(line.path.start) + 1)
+      return plan.patterns.request(method: line.method, path: root, in: buffer)?.0.rawValue
+    }
     guard RecordScanner.isFromServer(line.agent, in: buffer) else {
       tails.setTag(tail, RecordScanner.fromOther)
-      return
+      return nil
     }
     request.isForwarded = true
     request.isNewAgent = agents.isNew(RecordScanner.key(line.agent, line.sender, in: buffer))
@@ -445,6 +454,7 @@ extension RecordScanner {
     }
     // Without a Request-Source the cached suffix does not identify the sender.
     if line.requestSource.exists { tails.setTag(tail, RecordScanner.fromServer) }
+    return nil
   }
 
   /// Whether the method could be a heartbeat's: `PUT` (v1, v2) or `POST` (v3).

@@ -98,6 +98,7 @@ package final class SymbolTable {
   package func group(_ id: ServiceID) -> String { serviceParts[Int(id.rawValue)].group }
   package func serviceName(_ id: ServiceID) -> String { serviceParts[Int(id.rawValue)].name }
   package var serviceCount: Int { serviceParts.count - 1 }
+  package var namespaces: Set<String> { Set(serviceParts.dropFirst().map(\.namespace)) }
 
   // MARK: addresses
 

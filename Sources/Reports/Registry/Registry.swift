@@ -1,0 +1,202 @@
+package import Analysis
+
+/// What the members of a cluster have answered about their instances during a run.
+///
+/// Times are milliseconds since the epoch on this machine's clock.
+package struct Registry: Sendable {
+  package struct Service: Hashable, Sendable {
+    package var namespace, group, name: String
+
+    package init(namespace: String, group: String, name: String) {
+      (self.namespace, self.group, self.name) = (namespace, group, name)
+    }
+  }
+
+  package struct Address: Hashable, Sendable {
+    var ip: String
+    var port: Int
+
+    package init(ip: String, port: Int) { (self.ip, self.port) = (ip, port) }
+  }
+
+  /// The state of one instance on one member.
+  package struct Listing: Sendable {
+    package let state: ListingState
+    package let weight: Double?
+    /// The time of the first answer with this state, if an earlier answer had another.
+    var changedAt: Int64?
+
+    package init(state: ListingState, weight: Double?) {
+      (self.state, self.weight) = (state, weight)
+    }
+
+    static let absent = Listing(state: .gone, weight: nil)
+  }
+
+  package typealias Lists = [Service: [Address: Listing]]
+
+  package struct Member: Sendable {
+    /// The host and port, as the cluster names the member.
+    package let address: String
+    package var version: String?
+    /// The node name that the user gave.
+    package var name: String?
+    /// The time of the first answer since the last failure; nil while `lists` is not current.
+    package internal(set) var answersSince: Int64?
+    var lists: Lists = [:]
+
+    package init(address: String, version: String?) {
+      (self.address, self.version) = (address, version)
+    }
+  }
+
+  package struct Failure: Sendable, Equatable {
+    /// The address of a member, or a source as it was given.
+    package let source: String
+    package let reason: Report.Text
+    package let since: Int64
+  }
+
+  /// The members, sorted by address.
+  package internal(set) var members: [Member] = []
+  package internal(set) var failures: [Failure] = []
+  /// The namespaces that were read, each with the time of its first answer.
+  var namespaces: [String: Int64] = [:]
+  var differences = ListDifferences()
+  /// The start of the first read and of the last one.
+  package internal(set) var span = Report.Interval()
+  /// This machine's time zone in minutes east of UTC, for reports without logs.
+  package var zoneMinutes = 0
+
+  package init() {}
+
+  // MARK: recording
+
+  /// Replaces the member list, and keeps the answers of those who stay.
+  package mutating func setMembers(_ all: [Member]) {
+    members = all.grouped(by: \.address).map { same in
+      var member = members.first { $0.address == same[0].address } ?? same[0]
+      (member.version, member.name) = (same[0].version, same.compactMap(\.name).first)
+      return member
+    }.sorted(on: { ($0.address.utf8.count, $0.address) }, by: <)
+  }
+
+  /// Replaces the failures with those of the latest read.
+  package mutating func setFailures(_ reasons: [String: Report.Text], at time: Int64) {
+    failures = reasons.sorted { $0.key < $1.key }.map { source, reason in
+      let since = failures.first { $0.source == source }?.since
+      return Failure(source: source, reason: reason, since: since ?? time)
+    }
+    for index in members.indices where reasons[members[index].address] != nil {
+      members[index].answersSince = nil
+    }
+  }
+
+  /// Records what a member has answered about `services` or, if that is nil, about all.
+  ///
+  /// An instance that has gone is forgotten, unless it is at the IP or ip:port `watched`.
+  package mutating func record(
+    _ lists: Lists, of address: String, about services: Set<Service>?, at time: Int64,
+    watched: String?
+  ) {
+    guard let index = members.firstIndex(where: { $0.address == address }) else { return }
+    let hasAnswered = members[index].answersSince != nil
+    members[index].answersSince = members[index].answersSince ?? time
+    for service in services ?? Set(lists.keys).union(members[index].lists.keys) {
+      let old = members[index].lists[service] ?? [:]
+      var new = lists[service] ?? [:]
+      for address in old.keys where new[address] == nil && watched.map(address.matches) == true {
+        new[address] = .absent
+      }
+      if hasAnswered, namespaces[service.namespace] != nil {
+        for (address, listing) in new {
+          let former = old[address] ?? .absent
+          let isSame =
+            former.state == listing.state
+            || former.state.isListed == false && listing.state.isListed == false
+          new[address]?.changedAt = isSame ? former.changedAt : time
+        }
+      }
+      members[index].lists[service] = new.isEmpty ? nil : new
+    }
+  }
+
+  /// Sets the namespaces of a read of all services.
+  package mutating func setNamespaces(_ ids: [String], at time: Int64) {
+    namespaces = Dictionary(firstOf: ids.map { ($0, namespaces[$0] ?? time) })
+  }
+
+  /// Compares the members after a read of `services` or, if that is nil, of all.
+  ///
+  /// A difference counts once a read that began `lastingMs` after its first sighting still shows it.
+  package mutating func finishRead(
+    of services: Set<Service>?, during read: ClosedRange<Int64>, lastingMs: Int64
+  ) {
+    span = Report.Interval(from: span.from ?? read.lowerBound, to: read.lowerBound)
+    differences.update(
+      members, services: services ?? self.services.union(differences.services), during: read,
+      lastingMs: lastingMs)
+  }
+
+  // MARK: queries
+
+  var answering: [Member] { members.filter { $0.answersSince != nil } }
+  /// Whether the members are known and all of them have answered everything.
+  package var isComplete: Bool { !members.isEmpty && failures.isEmpty }
+  var services: Set<Service> { Set(members.flatMap(\.lists.keys)) }
+
+  /// The namespaces with instances, which must be read even after they were deleted in the console.
+  package var usedNamespaces: Set<String> {
+    Set(services.union(differences.services).map(\.namespace))
+  }
+
+  /// The services with a difference that has not lasted long enough to count.
+  package var unconfirmedServices: Set<Service> {
+    Set(differences.open.values.filter { !$0.isLasting }.map(\.instance.service))
+  }
+
+  /// A hash that changes when a lasting difference or a failure begins, changes or ends.
+  package var fingerprint: Int {
+    (differences.lasting + differences.ended).reduce(failures.map(\.source).hashValue) {
+      $0 &+ $1.hashValue
+    }
+  }
+
+  /// The services with this name, or with an instance at this IP or ip:port; nil matches any.
+  package func services(named name: String?, at address: String?) -> Set<Service> {
+    services.filter { service in
+      name.map(service.subject().names.contains) ?? true
+        && address.map { text in addresses(of: service).contains { $0.matches(text) } } ?? true
+    }
+  }
+
+  /// The instances of a service on the members that answer.
+  func addresses(of service: Service) -> Set<Address> {
+    members.reduce(into: []) { found, member in
+      if member.answersSince != nil, let list = member.lists[service] { found.formUnion(list.keys) }
+    }
+  }
+}
+
+extension Registry.Address {
+  /// Whether `text` is this IP or ip:port.
+  func matches(_ text: String) -> Bool {
+    text == ip || text == Report.Subject(ip: ip, port: port).address
+  }
+}
+
+extension Registry.Service {
+  /// The service of a subject, with the default namespace and group; nil if it names none.
+  init?(_ subject: Report.Subject) {
+    let full = subject.listedService
+    guard let namespace = full.namespace, let group = full.group, let name = full.service else {
+      return nil
+    }
+    self.init(namespace: namespace, group: group, name: name)
+  }
+
+  func subject(at address: Registry.Address? = nil) -> Report.Subject {
+    Report.Subject(
+      namespace: namespace, group: group, service: name, ip: address?.ip, port: address?.port)
+  }
+}

@@ -1,0 +1,117 @@
+import Analysis
+import Primitives
+import Reports
+
+/// Parses the answers to each `APIQuestion`.
+///
+/// Every method throws if a field is missing: a list that is taken for empty would let a deploy check pass.
+struct APIAnswer {
+  typealias Instances = [Registry.Address: Registry.Listing]
+
+  struct Invalid: Error {}
+
+  /// The document without the envelope `{"code":0,"data":…}`, which most answers have.
+  private let data: LazyJsonValue
+
+  init(_ body: [UInt8]) throws {
+    let document = try LazyJsonValue(body)
+    guard let envelope = try? document.members(["code", "data"]), let code = envelope[0] else {
+      data = document
+      return
+    }
+    guard [0, 200].contains(try code.value().integer) else { throw Invalid() }
+    data = try Self.need(envelope[1])
+  }
+
+  /// Whether an error says that the service or its Nacos cluster does not exist.
+  ///
+  /// The status is 400, 404 or 500, depending on the release, so only the text shows it.
+  static func meansNotFound(_ response: APIRequest.Response) -> Bool {
+    let text = String(decoding: response.body.prefix(4_096), as: UTF8.self)
+    return [400, 404, 500].contains(response.status)
+      && (text.contains(" is not found") || text.contains("\"code\":21008"))
+  }
+
+  func token() throws -> (text: String, lifeSeconds: Int64) {
+    let fields = try data.members(["accessToken", "tokenTtl"])
+    let text = try Self.need(fields[0]?.string)
+    guard !text.isEmpty, text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else { throw Invalid() }
+    return (text, try Self.need(fields[1]?.value().integer))
+  }
+
+  func members() throws -> [Registry.Member] {
+    let members = try data.elements().map { member in
+      let fields = try member.members(["address", "extendInfo"])
+      let version = try? fields[1]?.members(["version"])[0]?.string
+      return Registry.Member(
+        address: try Self.need(fields[0]?.string.flatMap(MemberList.urlHost)),
+        version: version?.clipped(to: 40))
+    }
+    return try Self.need(members.isEmpty ? nil : members)
+  }
+
+  func namespaces() throws -> [String] {
+    try data.elements().map {
+      let id = try Self.need($0.members(["namespace"])[0]?.string)
+      return id.isEmpty ? "public" : id
+    }
+  }
+
+  /// The services of a page, also those without instances.
+  func page(of namespace: String, _ api: APIVersion) throws -> [(Registry.Service, Instances)] {
+    let items = api == .v1 ? data : try Self.need(data.members(["pageItems"])[0])
+    return try items.elements().map { item in
+      let fields = try item.members(["serviceName", "groupName", "clusterMap"])
+      let service = Registry.Service(
+        namespace: namespace, group: try Self.need(fields[1]?.string),
+        name: try Self.need(fields[0]?.string))
+      var instances: Instances = [:]
+      for cluster in try Self.need(fields[2]).entries() {
+        try Self.add(Self.need(cluster.value.members(["hosts"])[0]).elements(), to: &instances)
+      }
+      return (service, instances)
+    }
+  }
+
+  func clusters(_ api: APIVersion) throws -> [String] {
+    let fields = try data.members(["clusters", "clusterMap"])
+    return api == .v1
+      ? try Self.need(fields[0]).elements().map { try Self.need($0.members(["name"])[0]?.string) }
+      : try Self.need(fields[1]).entries().map { try Self.need($0.key.string) }
+  }
+
+  func addInstances(_ api: APIVersion, to instances: inout Instances) throws {
+    guard api == .v1 else { return try Self.add(data.elements(), to: &instances) }
+    let fields = try data.members(["list", "count"])
+    let items = try Self.need(fields[0]).elements()
+    guard try fields[1]?.value().integer == Int64(items.count) else { throw Invalid() }
+    try Self.add(items, to: &instances)
+  }
+
+  private static func add(_ items: [LazyJsonValue], to instances: inout Instances) throws {
+    for item in items {
+      let fields = try item.members(["ip", "port", "enabled", "healthy", "valid", "weight"])
+      let address = Registry.Address(
+        ip: IPAddress.canonical(try need(fields[0]?.string)),
+        port: Int(try need(fields[1]?.value().integer)))
+      let isEnabled = try need(fields[2]?.value().bool)
+      let isHealthy = try need((fields[3] ?? fields[4])?.value().bool)
+      let listing = Registry.Listing(
+        state: !isEnabled ? .offline : isHealthy ? .online : .unhealthy,
+        weight: try fields[5]?.value().number)
+      // An address can be registered in two Nacos clusters, and gets calls if either lists it.
+      if instances[address].map({ rank($0) < rank(listing) }) ?? true {
+        instances[address] = listing
+      }
+    }
+  }
+
+  private static func rank(_ listing: Registry.Listing) -> (Int, Double) {
+    (listing.state == .online ? 2 : listing.state == .unhealthy ? 1 : 0, listing.weight ?? 0)
+  }
+
+  private static func need<Value>(_ value: Value?) throws -> Value {
+    guard let value else { throw Invalid() }
+    return value
+  }
+}

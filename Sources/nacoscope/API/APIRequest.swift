@@ -1,0 +1,70 @@
+import Alerts
+import Input
+import Primitives
+import Reports
+
+/// One HTTP request to a node, made by `curl`; nothing blocks.
+///
+/// The URL, token and password travel on standard input, so they are in no process's arguments.
+final class APIRequest {
+  struct Response {
+    var status: Int
+    var body: [UInt8]
+  }
+
+  enum Outcome {
+    case answered(Response)
+    case unreachable(Report.Text)
+    case tooLarge
+  }
+
+  static let maxBytes = 64 << 20
+  private static let timeoutSeconds: Int64 = 10
+
+  private let child: ChildProcess?
+  private var output: [UInt8] = []
+  /// The time at which a `curl` that ignores its own limit is killed.
+  private let deadline = MonotonicClock.milliseconds + (APIRequest.timeoutSeconds + 2) * 1_000
+
+  /// Becomes readable when `poll` has work.
+  var descriptor: Int32? { child?.replyDescriptor }
+
+  /// Starts a GET, or a POST if there is a `form`.
+  init(url: String, token: String?, form: String?) {
+    // By default curl does not follow redirects. A proxy from the environment would see the password.
+    var lines = [
+      "url = \(Curl.quoted(url))", "proto = \"=http,https\"", "globoff", "silent",
+      "noproxy = \"*\"",
+      "user-agent = \"nacoscope\"", "connect-timeout = 5", "max-time = \(Self.timeoutSeconds)",
+      "write-out = \"\\n%{http_code}\"",
+    ]
+    if let token { lines.append("header = \(Curl.quoted("Authorization: Bearer " + token))") }
+    if let form { lines.append("data = \(Curl.quoted(form))") }
+    let configuration = Array((lines.joined(separator: "\n") + "\n").utf8)
+    child = try? ChildProcess(Curl.commandLine, input: configuration, .reply)
+  }
+
+  /// Reads what has arrived, and returns the outcome once there is one.
+  func poll() -> Outcome? {
+    guard let child else { return .unreachable(WordingAlert.noStart.text) }
+    while let bytes = child.receive() {
+      output += bytes
+      if output.count > Self.maxBytes { return .tooLarge }
+    }
+    var status = child.pollStatus()
+    // The output ends just before the process does.
+    while status == nil, child.replyDescriptor == nil, MonotonicClock.milliseconds < deadline {
+      Sleep.milliseconds(1)
+      status = child.pollStatus()
+    }
+    guard let status else {
+      return MonotonicClock.milliseconds < deadline ? nil : .unreachable(WordingAlert.noAnswer.text)
+    }
+    guard child.replyDescriptor == nil else { return nil }
+    guard status == 0, let end = output.lastIndex(of: 0x0A),
+      let code = Int(String(decoding: output[(end + 1)...], as: UTF8.self))
+    else { return .unreachable(Curl.failure(status)) }
+    output.removeSubrange(end...)
+    return .answered(Response(status: code, body: output))
+  }
+}

@@ -1,0 +1,28 @@
+import Pipeline
+import Reports
+
+/// Merges the answers of the members into the reports of a run.
+struct AnswerMerge {
+  let monitor: RegistryMonitor
+  private let query: StatusQuery?
+  private let withFindings: Bool
+
+  /// Changes `plan` so that its reports can take the answers; nil without a `nacos://` source.
+  init?(
+    _ plan: inout RunOptions, _ options: Options, _ processEnvironment: ProcessEnvironment,
+    state: [UInt8]? = nil
+  ) {
+    guard let monitor = RegistryMonitor(options, processEnvironment, state: state) else {
+      return nil
+    }
+    (self.monitor, query, withFindings) = (monitor, plan.status, plan.reportsDifferences)
+    (plan.status, plan.asksNodes) = (query?.widened, true)
+  }
+
+  func applied(to logged: Report) -> Report {
+    var report = logged
+    report.merge(monitor.registry, withFindings: withFindings)
+    report.status = query.flatMap { report.status?.selecting($0) }
+    return report
+  }
+}

@@ -1,0 +1,147 @@
+import Analysis
+import Input
+import Primitives
+import Reports
+
+/// Decides when the members are asked, and for what.
+///
+/// A live command calls `poll`, which never blocks. The others call `readOnce`.
+final class RegistryMonitor {
+  /// Whether the first read is complete, and the second look at its differences too.
+  private(set) var hasSettled = false
+  /// The number of completed reads.
+  private(set) var readCount = 0
+  /// Supplies the namespaces that the logs name.
+  var loggedNamespaces: () -> Set<String> = { [] }
+
+  private let reader: ClusterReader
+  private let intervalMs: Int64
+  private let lastingMs: Int64
+  private let check: (expectation: StatusExpectation, service: String?)?
+  private let isCancelled: () -> Bool
+  /// The monotonic time of the next read in ms, and its services; nil stands for all.
+  private var next: (at: Int64, services: Set<Registry.Service>?) = (.min, nil)
+  /// The monotonic times in ms at which the last full read began, and the last read ended.
+  private var (lastFullRead, lastEnd): (Int64, Int64) = (0, 0)
+  /// Whether the last read only looked again at a part of the full read before it.
+  private var isSecondLook = false
+  private var isFull = false
+
+  static let stateSection = "registry-differences/1"
+  /// More services than this cost a node less in a full read.
+  private static let maxSingleServices = 10
+  /// The time between two reads of a waiting check that has to read everything, in ms.
+  private static let searchIntervalMs: Int64 = 5_000
+
+  var registry: Registry { reader.registry }
+  var descriptors: [Int32] { reader.descriptors }
+  var isLoginImpossible: Bool { reader.login.isImpossible }
+  /// Whether a read is under way, or a difference awaits its second look.
+  var isBusy: Bool { reader.isReading || !hasSettled || next.services != nil }
+
+  /// The time in ms after which `poll` has work even if no descriptor is readable.
+  var idleMs: Int64 {
+    guard !reader.isReading else { return descriptors.isEmpty ? 1 : 1_000 }
+    return max(next.at, MonotonicClock.milliseconds) - MonotonicClock.milliseconds
+  }
+
+  /// Nil without a `nacos://` source; `state` is the `stateSection` of an earlier run.
+  init?(_ options: Options, _ processEnvironment: ProcessEnvironment, state: [UInt8]? = nil) {
+    guard let api = options.api else { return nil }
+    intervalMs = api.intervalMs
+    check = options.status?.expectation.map { ($0, options.status?.query.service) }
+    isCancelled = { processEnvironment.signal() != 0 }
+    // Nodes apply a change up to 2 s apart. An alert waits longer than a person does, and a check fails at once.
+    lastingMs = check != nil ? 0 : options.follows ? 5_000 : 3_000
+    let names = (options.cluster?.nodes ?? []).flatMap { node in
+      node.addresses.compactMap(MemberList.urlHost).map { ($0, node.name) }
+    }
+    var registry = state.flatMap { Registry(json: $0) } ?? Registry()
+    registry.zoneMinutes = Int(
+      options.zones.last { $0.node == nil }?.minutesEast ?? options.machineZoneMinutes)
+    reader = ClusterReader(
+      api, continuing: registry, names: Dictionary(firstOf: names),
+      watched: check?.expectation.address, lastingMs: lastingMs, processEnvironment.environment)
+  }
+
+  /// Starts a read if one is due, and advances it.
+  func poll() {
+    if !reader.isReading, case let now = MonotonicClock.milliseconds, now >= next.at {
+      isSecondLook = isFull && !isSecondLook && needsSecondLook
+      isFull = next.services == nil
+      if let services = next.services {
+        reader.beginRead(of: services)
+      } else {
+        lastFullRead = now
+        reader.beginFullRead(loggedNamespaces: loggedNamespaces())
+      }
+    }
+    guard reader.poll() else { return }
+    lastEnd = MonotonicClock.milliseconds
+    readCount += 1
+    schedule()
+  }
+
+  /// Reads the whole registry, and looks again at whatever that leaves in doubt.
+  ///
+  /// Does nothing if that has just happened.
+  func readOnce() {
+    while reader.isReading, step() {}
+    if readCount > 0, !(isFull || isSecondLook) || MonotonicClock.milliseconds - lastEnd > 1_000 {
+      (next, hasSettled, isFull) = ((lastEnd + 1_000, nil), false, false)
+    }
+    finishFirstRead()
+  }
+
+  /// Blocks until `hasSettled`.
+  func finishFirstRead() {
+    while !hasSettled, step() {}
+  }
+
+  /// Whether the answers alone show that waiting cannot make a check pass.
+  var isUnknownAddress: Bool {
+    guard let expectation = check?.expectation, expectation.goal == .offline else { return false }
+    return registry.isComplete
+      && registry.services(named: check?.service, at: expectation.address).isEmpty
+  }
+
+  private func step() -> Bool {
+    Sleep.milliseconds(min(idleMs, 1_000), orUntilReadable: descriptors)
+    poll()
+    return !isCancelled()
+  }
+
+  private var needsSecondLook: Bool {
+    check == nil ? !registry.unconfirmedServices.isEmpty : reader.wasPaged && !inQuestion.isEmpty
+  }
+
+  /// The services of the instance that a check waits for or, while none has it, the one that the user named.
+  private var inQuestion: Set<Registry.Service> {
+    guard let check else { return [] }
+    let found = registry.services(named: check.service, at: check.expectation.address)
+    return found.isEmpty && check.service != nil
+      ? registry.services(named: check.service, at: nil) : found
+  }
+
+  private func schedule() {
+    if isFull, !isSecondLook, needsSecondLook {
+      let unconfirmed = registry.unconfirmedServices
+      // The margin covers the difference between the two clocks.
+      next =
+        check != nil
+        ? (lastEnd + 1_000, inQuestion)
+        : (lastEnd + lastingMs + 20, unconfirmed.count > Self.maxSingleServices ? nil : unconfirmed)
+      return
+    }
+    hasSettled = true
+    if check == nil {
+      next = (max(lastFullRead + intervalMs, lastEnd + 500), nil)
+    } else if case let services = inQuestion, !services.isEmpty, registry.isComplete {
+      // On average a member gets one request a second, unless the address has many services.
+      let requests = isFull ? 1 : Int64(reader.requestCount)
+      next = (lastEnd + min(max(requests, 1) * 1_000, Self.searchIntervalMs), services)
+    } else {
+      next = (lastEnd + Self.searchIntervalMs, nil)
+    }
+  }
+}
