@@ -11,6 +11,7 @@
 #   INSTANCES="1000 50000"  also the peak memory at these numbers of instances, on INSTANCES_SIZE of logs (at least 30 s)
 #   LIVE=7                  the rounds of following live logs; 0 skips them
 #   GROWTH=0, STORMS=0      skip growth.py and consumers.py, or storms.py
+#   REGISTRY=0              skips registry.py, which needs curl
 #   BASELINE=PROGRAM        another build for storms.py to compare with
 #   NOTE=TEXT               a sentence above the tables
 #
@@ -70,6 +71,7 @@ status=0
 [ "${GROWTH:-1}" = 0 ] || Benchmarks/growth.py --rounds "$rounds" "${write[@]}" || status=1
 [ "${GROWTH:-1}" = 0 ] || Benchmarks/consumers.py --rounds "$rounds" "${write[@]}" || status=1
 [ "${STORMS:-1}" = 0 ] || Benchmarks/storms.py --megabytes 100 --rounds "$rounds" ${BASELINE:+--baseline "$BASELINE"} "${write[@]}" || status=1
+[ "${REGISTRY:-1}" = 0 ] || Benchmarks/registry.py "${write[@]}" || status=1
 # The figures count only if the report is correct.
 if [ -f "$corpus/planted.json" ]; then
   report=$(mktemp)
