@@ -85,6 +85,7 @@ struct FakeEngine: AnalysisEngine {
   {
     AddressMask()
   }
+  func registry(_ options: Options, _ processEnvironment: ProcessEnvironment) -> Registry? { nil }
   func files(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
     -> SourceDiscovery
   {

@@ -33,7 +33,8 @@ struct InstanceListTests {
     var report = Report()
     report.status = logged
     report.merge(
-      [try #require(HTTPTranscript(Array(text.utf8)))], query: StatusQuery(all: true), until: until)
+      [try #require(HTTPTranscript(Array(text.utf8)))], until: until)
+    report.status = report.status?.selecting(StatusQuery(all: true))
     return report
   }
 
@@ -148,7 +149,7 @@ struct InstanceListTests {
     let later = Report.Interval(from: Self.changed + 5_000, to: Self.changed + 5_100)
     clicked.operations = [.init(kind: "write", requestedAt: .init(node: "n1", interval: later))]
     clicked.merge(
-      [try #require(HTTPTranscript(Array(Self.short.utf8)))], query: StatusQuery(), until: nil)
+      [try #require(HTTPTranscript(Array(Self.short.utf8)))], until: nil)
     #expect(states(clicked) == [.unknown])
 
     logged.instances[0].lastChange = .init(at: Self.changed, kind: "online")
@@ -161,7 +162,7 @@ struct InstanceListTests {
     let service = Report.Subject(group: "G", service: "pay")
     report.unresolvedIssues = [.init(reason: "never-arrived", subject: service, nodes: ["#2"])]
     report.merge(
-      [try #require(HTTPTranscript(Array((Self.short + Self.long).utf8)))], query: nil, until: nil)
+      [try #require(HTTPTranscript(Array((Self.short + Self.long).utf8)))], until: nil)
     #expect(report.unresolvedIssues.map(\.subject.address) == ["10.8.1.2:70"])
   }
 

@@ -439,6 +439,8 @@ WordingList:
 # The answers of the nodes to a `nacos://` source.
 WordingRegistry:
   header: {en: '{nodes}, no logs', zh: '{nodes}，无日志'}
+  nothingRead: {en: 'No answers, no logs', zh: '无应答，无日志'}
+  firstAnswer: {en: 'the nodes answer: {what}', zh: '节点应答：{what}'}
   agree:
     en: 'The {nodes} nodes agree about {count} {count|instance|instances}.'
     zh: '{nodes} 个节点对 {count} 个实例的状态一致。'
@@ -448,6 +450,9 @@ WordingRegistry:
   neverSeen:
     en: 'No node has an instance {address}, and neither this run nor a log shows that one had. Check the address, the service and the namespace. To wait for a deregistration, start the check before it.'
     zh: '没有节点存有实例 {address}，本次运行和日志也都没有见过它。请核对地址、服务名和命名空间。若要等待注销，请在注销之前开始检查。'
+  needsTimeout:
+    en: 'The nodes do not say since when it has had this state; add `--timeout` to wait for `--settle`.'
+    zh: '节点不会告知该状态从何时开始；请加上 `--timeout` 以等待 `--settle` 的时长。'
   noMember:
     en: 'its logs match no member of the cluster; give its address in a --cluster file, or leave these logs out'
     zh: '其日志与集群的任何成员都对不上；请在 --cluster 文件中写明其地址，或去掉这些日志'

@@ -30,6 +30,7 @@ struct ShortAnswerBuilder {
   /// The summary of the logs, such as `3 nodes of Nacos 2.1.1 · 2026-11-23 07:11 – 07:15 (+08:00)`.
   func header() -> RichText {
     if report.hasOnlyAnswers {
+      guard !report.nodes.isEmpty else { return words(WordingRegistry.nothingRead) }
       let nodes = words(WordingAnswer.nodes, ["count": "\(report.nodes.count)"])
       let header = words(
         WordingRegistry.header, ["nodes": [nodes, versions()].joined(separator: " ")])

@@ -35,6 +35,7 @@ extension ReportSections {
   }
 
   func clocks() -> [DocumentBlock] {
+    guard !report.hasOnlyAnswers else { return [] }
     let rows: [[RichText]] = report.nodes.map { node in
       [
         "\(node.id)", codes(node.addresses, separator: " "),

@@ -58,7 +58,7 @@ package struct Report: Sendable {
   }
   /// True if only application logs were read.
   var hasOnlyApplications: Bool {
-    nodes.allSatisfy { $0.logs.allSatisfy { $0.log == LogKind.client.name } }
+    !hasOnlyAnswers && nodes.allSatisfy { $0.logs.allSatisfy { $0.log == LogKind.client.name } }
   }
   /// True if no log record was read.
   package var hasNoRecords: Bool { nodes.allSatisfy { $0.logs.allSatisfy { $0.records == 0 } } }

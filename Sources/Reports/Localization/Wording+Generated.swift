@@ -395,16 +395,19 @@ package enum WordingList: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingRegistry: String, CaseIterable, LocalizedMessage {
-  case `header`, `agree`, `single`, `noMembers`, `noAnswer`, `neverSeen`, `noMember`, `notAsked`, `changing`, `addLogs`, `suggestion`, `unreadable`, `outdated`
+  case `header`, `nothingRead`, `firstAnswer`, `agree`, `single`, `noMembers`, `noAnswer`, `neverSeen`, `needsTimeout`, `noMember`, `notAsked`, `changing`, `addLogs`, `suggestion`, `unreadable`, `outdated`
 
   package var text: Report.Text {
     switch self {
     case .`header`: return Report.Text(("{nodes}, no logs", "{nodes}，无日志"))
+    case .`nothingRead`: return Report.Text(("No answers, no logs", "无应答，无日志"))
+    case .`firstAnswer`: return Report.Text(("the nodes answer: {what}", "节点应答：{what}"))
     case .`agree`: return Report.Text(("The {nodes} nodes agree about {count} {count|instance|instances}.", "{nodes} 个节点对 {count} 个实例的状态一致。"))
     case .`single`: return Report.Text(("The server has {count} {count|instance|instances}.", "该服务端有 {count} 个实例。"))
     case .`noMembers`: return Report.Text(("The members of the cluster could not be found.", "无法获取集群成员。"))
     case .`noAnswer`: return Report.Text(("No usable answer from {names}.", "未从 {names} 得到可用的应答。"))
     case .`neverSeen`: return Report.Text(("No node has an instance {address}, and neither this run nor a log shows that one had. Check the address, the service and the namespace. To wait for a deregistration, start the check before it.", "没有节点存有实例 {address}，本次运行和日志也都没有见过它。请核对地址、服务名和命名空间。若要等待注销，请在注销之前开始检查。"))
+    case .`needsTimeout`: return Report.Text(("The nodes do not say since when it has had this state; add `--timeout` to wait for `--settle`.", "节点不会告知该状态从何时开始；请加上 `--timeout` 以等待 `--settle` 的时长。"))
     case .`noMember`: return Report.Text(("its logs match no member of the cluster; give its address in a --cluster file, or leave these logs out", "其日志与集群的任何成员都对不上；请在 --cluster 文件中写明其地址，或去掉这些日志"))
     case .`notAsked`: return Report.Text(("The nodes were not asked about the namespace {namespace}.", "未向节点查询命名空间 {namespace}。"))
     case .`changing`: return Report.Text(("{what} has just changed, so the differences in its row do not count yet.", "{what} 刚刚发生变更，该行的差异暂不计入。"))

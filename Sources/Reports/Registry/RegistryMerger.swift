@@ -9,6 +9,8 @@ struct RegistryMerger {
   private(set) var status: ClusterStatus
   private let registry: Registry
   private let names: MemberNames
+  /// The members without an answer, whose unknown states would make every instance need attention.
+  private let silentNodes: [String]
   /// What to add to a time in the logs so that their end becomes the time of the answers; nil without server logs.
   private let logShiftMs: Int64?
 
@@ -20,6 +22,7 @@ struct RegistryMerger {
     (status, self.registry, self.names) = (logged, registry, names)
     let (logsEnd, now) = (logged.nodes.isEmpty ? nil : logged.at, registry.span.to)
     logShiftMs = logsEnd.flatMap { end in now.map { $0 - end } }
+    silentNodes = registry.failures.map { names[$0.source] }
     let nodes = registry.members.map { names[$0.address] }
     status.nodes += nodes.filter { !logged.nodes.contains($0) }
     status.membersWithoutLogs.removeAll { one in registry.members.contains { $0.address == one } }
@@ -102,7 +105,8 @@ struct RegistryMerger {
       row.comparison = .changing
     }
     if registry.isComplete { row.mayHaveOtherPorts = false }
-    row.updateAttention(nodes: status.nodes, hasZeroWeight: row.weight == 0)
+    row.updateAttention(
+      nodes: status.nodes.filter { !silentNodes.contains($0) }, hasZeroWeight: row.weight == 0)
     status.instances.append(row)
   }
 

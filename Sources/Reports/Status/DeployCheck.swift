@@ -128,12 +128,14 @@ struct DeployCheck {
     case .instanceIsNamed:
       return rows.contains(where: isNamed)
         ? nil : .doubt(text(rows.isEmpty ? .neverNamed : .portNotLogged))
-    case .filesAreUnderstood: return report.inputProblems.isEmpty ? nil : .doubt(text(.unreadInput))
+    case .filesAreUnderstood:
+      return report.inputProblems.allSatisfy { silentMembers.contains($0.source) }
+        ? nil : .doubt(text(.unreadInput))
     case .linesAreUnderstood:
       let places = status.damagedLogs.filter(mayHideChange).map(\.place)
       return places.isEmpty ? nil : .doubt(text(.damaged, ["place": StatusVerdict.list(places)]))
     case .statesAreKnown:
-      return unknown.isEmpty
+      return unknown.allSatisfy(silentMembers.contains)
         ? nil : .doubt(text(.unknownOn, ["names": StatusVerdict.list(unknown)]))
     case .portsAreKnown:
       let isOpen =
@@ -141,8 +143,11 @@ struct DeployCheck {
       return isOpen && waitingFor.isEmpty ? .doubt(text(.otherPorts)) : nil
     case .startIsKnown:
       let isExpectedState = !rows.isEmpty && waitingFor.isEmpty && unknown.isEmpty
-      return isExpectedState && expectation.settleMs > 0 && heldMs == nil
-        ? .doubt(text(.sinceUnknown)) : nil
+      guard isExpectedState, expectation.settleMs > 0 else { return nil }
+      if report.hasOnlyAnswers, expectation.waitingSince == nil {
+        return .doubt(WordingRegistry.needsTimeout.text)
+      }
+      return heldMs == nil ? .doubt(text(.sinceUnknown)) : nil
     case .stateHasSettled:
       let places = [
         "held": Wording.duration(heldMs ?? 0), "settle": Wording.duration(expectation.settleMs),
@@ -157,6 +162,9 @@ struct DeployCheck {
         ? nil : .tooEarly(text(.notConfirmed))
     }
   }
+
+  /// The members without an answer, for which `membersAreKnown` has already failed.
+  private var silentMembers: [String] { report.registry?.silentNodes ?? [] }
 
   private var isOffline: Bool { expectation.goal == .offline }
 

@@ -196,7 +196,9 @@ package struct StatusDocument {
     if changes.contains(where: { $0.kind == "offline" && $0.sender != nil }) {
       notes.append(words(WordingStatusTable.noAccount))
     }
-    if sections.report.hasOnlyAnswers, status.instances.contains(where: \.hasDisagreement) {
+    if sections.report.hasOnlyAnswers, verdict.expectation == nil,
+      status.instances.contains(where: \.hasDisagreement)
+    {
       return notes + countNotes + [words(WordingRegistry.addLogs)]
     }
     return notes + countNotes + suggestion

@@ -23,6 +23,7 @@ final class ClusterReader {
   private let names: [String: String]
   private let watched: String?
   private let lastingMs: Int64
+  private var hasReachedMember = false
   private var apis: [String: APIVersion] = [:]
   /// The only member, if it is asked through the given address: its own is often that of a container.
   private var standalone: (address: String, host: String)?
@@ -156,13 +157,13 @@ final class ClusterReader {
   }
 
   private func recordLists() {
-    let isNoneReachable = registry.span.from == nil && readers.allSatisfy(\.reader.isUnreachable)
+    if !readers.allSatisfy(\.reader.isUnreachable) { hasReachedMember = true }
     for (address, reader) in readers {
       if let failure = reader.failure {
         for entry in options.entries where entry.host == reader.host { failures[entry.typed] = nil }
         failures[address] =
-          isNoneReachable
-          ? Report.Text(APIWords.unreachableMember(reason: (failure.en, failure.zh))) : failure
+          hasReachedMember
+          ? failure : Report.Text(APIWords.unreachableMember(reason: (failure.en, failure.zh)))
       } else {
         registry.record(
           reader.lists, of: address, about: services, at: reader.answeredAt, watched: watched)

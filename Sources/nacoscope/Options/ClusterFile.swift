@@ -62,7 +62,7 @@ struct ClusterFile: Sendable {
         throw file.failure(SettingWords.sameName(name: name), at: item)
       }
       let sources = try ClusterFile.texts("sources", of: item, in: file)
-      guard !sources.isEmpty || !self.sources.isEmpty else {
+      guard !sources.isEmpty || self.sources.contains(where: NacosAddress.hasScheme) else {
         throw file.missing("sources", SettingWords.sources, in: item)
       }
       nodes.append(

@@ -144,8 +144,9 @@ struct RuleTests {
     let scenes = Fixture.package.appendingPathComponent("Tests/DetectorsTests")
     let text = try FileManager.default.contentsOfDirectory(atPath: scenes.path)
       .map { try String(contentsOf: scenes.appendingPathComponent($0), encoding: .utf8) }.joined()
-    // Logged errors are defined by patterns and covered by `LoggedErrorTests`.
-    for rule in Rule.allCases where !Self.hasFixture(rule) && rule != .loggedError {
+    // Logged errors are defined by patterns and covered by `LoggedErrorTests`; `APISourceTests` covers differing lists.
+    for rule in Rule.allCases
+    where !Self.hasFixture(rule) && ![.loggedError, .listsDiffer].contains(rule) {
       #expect(
         Self.rows.contains { $0.rule == rule.rawValue } || text.contains("findings(.\(rule))"),
         "\(rule)")

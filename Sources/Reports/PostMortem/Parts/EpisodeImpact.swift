@@ -294,6 +294,7 @@ struct EpisodeImpact {
 
   /// Silent logs do not prove that nobody was harmed, so this is no all-clear.
   private func unknownImpact() -> RichText {
+    if let main = episode.mainFinding, main.isFromAnswers { return sections.localized(main.text) }
     let errors = episode.findings.filter(\.isLoggedError)
     guard episode.kind == .loggedError, !errors.isEmpty else {
       return sections.sentence(words(WordingImpact.notShown), during: episode)

@@ -208,7 +208,9 @@ struct EpisodeTimeline {
       let priority: Milestone.Priority = areMain && index == 0 ? .essential : .notable
       let from = first.interval.from
       let title = { sections.localized(first.title) + sections.similarSuffix(alike.count - 1) }
-      var rows = milestone(at: from, priority, words(WordingMilestone.firstSign, ["what": title()]))
+      let sign: any LocalizedMessage =
+        first.isFromAnswers ? WordingRegistry.firstAnswer : WordingMilestone.firstSign
+      var rows = milestone(at: from, priority, words(sign, ["what": title()]))
       // The interval of any other ongoing finding ends with the logs.
       let hasEnd = first.isLoggedError || !alike.contains(where: \.isOngoing)
       if !first.isAboutInstance, hasEnd, areMain || first.isReason, let from, !rows.isEmpty,
@@ -224,7 +226,7 @@ struct EpisodeTimeline {
 
   private func endOfLogs(after all: [Milestone]) -> [Milestone] {
     guard !episode.isOver, let first = all.map(\.at).min(), let last = all.map(\.at).max(),
-      let end = sections.report.span.to, end - first >= 1_000
+      !sections.report.hasOnlyAnswers, let end = sections.report.span.to, end - first >= 1_000
     else { return [] }
     return milestone(
       at: max(end, last), .essential,

@@ -1,0 +1,83 @@
+import Foundation
+import Reports
+import Testing
+
+@Suite("follow alerts on a lasting disagreement between the nodes")
+struct APIFollowTests {
+  private func changes(_ file: URL) throws -> [String] {
+    let text = (try? String(contentsOf: file, encoding: .utf8)) ?? ""
+    return try text.split(separator: "\n").map { line in
+      let value = try JsonValue(reading: String(line))
+      return [value["change"], value["rule"], value["subject"]?["ip"]].compactMap { $0?.string }
+        .joined(separator: " ")
+    }
+  }
+
+  /// Waits until the last node has answered this many more full reads.
+  private func awaitReads(_ count: Int, _ cluster: MockCluster, _ tool: RunningTool) throws {
+    func reads() -> Int {
+      cluster.requests.count { $0.node == 2 && $0.query["namespaceId"] == "test" }
+    }
+    let goal = reads() + count
+    try tool.wait { reads() >= goal }
+  }
+
+  @Test("once when it begins and once when it ends, also across a restart")
+  func lasting() throws {
+    try ScratchDirectory.with { folder in
+      let alerts = folder.appendingPathComponent("alerts")
+      try MockCluster.with { cluster in
+        let words = [
+          "follow", cluster.source, "--interval", "1s", "--alert", "exec:cat >> \(alerts.path)",
+          "--state", folder.appendingPathComponent("state").path,
+        ]
+        try RunningTool.with(words) { tool in
+          try awaitReads(2, cluster, tool)
+          cluster.change { $0.disable("10.6.1.2", on: [0, 1]) }
+          try tool.wait { try !changes(alerts).isEmpty }
+          try awaitReads(2, cluster, tool)
+          #expect(try tool.lines().count { $0.contains("is still listed by") } > 0)
+        }
+        try RunningTool.with(words) { tool in
+          try awaitReads(3, cluster, tool)
+          // The others agree when the node that differs stops answering, but that ends nothing.
+          cluster.change { $0.intercept = { request, _ in request.node == 2 ? (0, "") : nil } }
+          try tool.wait { try tool.errorLines().contains { $0.contains("not connected") } }
+          #expect(try changes(alerts) == ["new lists-differ 10.6.1.2"])
+          cluster.change {
+            $0.intercept = { _, _ in nil }
+            $0.disable("10.6.1.2")
+          }
+          try tool.wait { try changes(alerts).count > 1 }
+          try awaitReads(3, cluster, tool)
+          let lines = try tool.lines()
+          #expect(lines.count { $0.contains("healed") } == 1, "\(lines)")
+        }
+        #expect(try changes(alerts) == ["new", "healed"].map { $0 + " lists-differ 10.6.1.2" })
+      }
+    }
+  }
+
+  @Test("not for a difference of 2 s")
+  func brief() throws {
+    try MockCluster.with { cluster in
+      try RunningTool.with(["follow", cluster.source, "--interval", "1s", "--format", "jsonl"]) {
+        tool in
+        try awaitReads(2, cluster, tool)
+        cluster.change { state in
+          let start = state.requests.count
+          // The 2 s begin with a read, so that this read sees the difference.
+          state.intercept = { request, state in
+            guard let first = state.requests[start...].first(where: { $0.path.hasSuffix("/nodes") })
+            else { return nil }
+            state.disable(
+              "10.6.1.2", on: request.at.timeIntervalSince(first.at) < 2 ? [0] : [0, 1, 2])
+            return nil
+          }
+        }
+        try awaitReads(5, cluster, tool)
+        #expect(try tool.lines().isEmpty && tool.status == nil)
+      }
+    }
+  }
+}
