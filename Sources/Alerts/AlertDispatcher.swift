@@ -1,3 +1,4 @@
+import Analysis
 package import Input
 package import Reports
 
@@ -100,7 +101,7 @@ package final class AlertDispatcher {
         AlertChange.identityKeys($0.id, $0.rule, $0.interval.from ?? $0.interval.to)
       }
       + report.nodeProblems.flatMap {
-        AlertChange.identityKeys($0.id, $0.kind, $0.interval.from ?? $0.interval.to)
+        AlertChange.identityKeys($0.id, $0.kind?.rawValue ?? "", $0.interval.from ?? $0.interval.to)
       }
     let present = Set(signs)
     for state in receiverStates { state.feed.reconcile(present, now: now, wall: wall) }

@@ -189,7 +189,7 @@ extension AlertChange {
 
   /// Writes the summary; outboxes store these after all changes, where older releases stop reading.
   func encodeSummary(_ writer: inout StateWriter) {
-    for text in [summary?.episodeID, summary?.text.en, summary?.text.zh] {
+    for text in [summary?.incidentID, summary?.text.en, summary?.text.zh] {
       writer.write(text ?? "")
     }
   }
@@ -199,7 +199,7 @@ extension AlertChange {
     guard !reader.isAtEnd else { return }
     let id = try reader.readText()
     let text = Report.Text(en: try reader.readText(), zh: try reader.readText())
-    summary = id.isEmpty ? nil : AlertSummary(episodeID: id, text: text)
+    summary = id.isEmpty ? nil : AlertSummary(incidentID: id, text: text)
   }
 }
 

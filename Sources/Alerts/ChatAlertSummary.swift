@@ -41,9 +41,11 @@ struct ChatAlertSummary {
     var remainingBytes = AlertReceiverKind.maxTextBytes - self.head.utf8.count - 320
     var listedCount = 0
     // Each episode is summarised once, in its latest version.
-    var summaries = Dictionary(changes.compactMap(\.summary).map { ($0.episodeID, $0.text) }) { $1 }
+    var summaries = Dictionary(changes.compactMap(\.summary).map { ($0.incidentID, $0.text) }) {
+      $1
+    }
     for group in ChatAlertSummary.groups(settled).prefix(ChatAlertSummary.examples) {
-      let summary = group[0].summary.flatMap { summaries.removeValue(forKey: $0.episodeID) }
+      let summary = group[0].summary.flatMap { summaries.removeValue(forKey: $0.incidentID) }
       let versions = [summary, nil].map { Self.lines(of: group, summary: $0, language, escape) }
       guard let example = versions.first(where: { Self.size($0) <= remainingBytes }) else { break }
       remainingBytes -= Self.size(example)

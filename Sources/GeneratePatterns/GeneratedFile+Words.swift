@@ -76,8 +76,8 @@ extension GeneratedFile {
     )
     switch file.name {
     case "patterns/words/causes.yml":
-      return try topics(reader, in: "Reports/Incidents", rules, as: "WordingCauses")
-    case "patterns/words/reports.yml": return try topics(reader, in: "Reports/Localization", rules)
+      return try topics(reader, in: "Reports", rules, as: "WordingCauses")
+    case "patterns/words/reports.yml": return try topics(reader, in: "Reports", rules)
     case "patterns/words/alerts.yml":
       return try topics(reader, in: "Alerts", "package import Reports")
     case "patterns/words/syntax.yml":
@@ -235,7 +235,7 @@ extension GeneratedFile {
       text += "advice: [\(lines(advice.map { "Report.Text(\(literal($0)))" }))])\n  }\n"
     }
     return GeneratedFile(
-      path: "Sources/Reports/Incidents/ProblemTexts+Generated.swift", text: text + "}\n")
+      path: "Sources/Reports/ProblemTexts+Generated.swift", text: text + "}\n")
   }
 
   private static func events(_ reader: BilingualTextReader) throws(YamlFileError) -> GeneratedFile {

@@ -45,10 +45,10 @@ struct MessageTests {
   func summaries() throws {
     var changes = (0..<3).map { AlertSamples.change($0, rule: "rule-\($0)") }
     changes[0].advice = Report.Text("Open the port.")
-    changes[0].summary = AlertSummary(episodeID: "d-1", text: Report.Text("A port is closed."))
+    changes[0].summary = AlertSummary(incidentID: "d-1", text: Report.Text("A port is closed."))
     changes[1].summary = AlertSummary(
-      episodeID: "d-1", text: Report.Text("node3 lags. Open the port."))
-    changes[2].summary = AlertSummary(episodeID: "d-2", text: Report.Text("<!channel> froze."))
+      incidentID: "d-1", text: Report.Text("node3 lags. Open the port."))
+    changes[2].summary = AlertSummary(incidentID: "d-2", text: Report.Text("<!channel> froze."))
     let text = try #require(shown(.slack, json(changes, AlertSamples.receiver(.slack))))
     #expect(
       text.split(separator: "\n").dropFirst().filter { !$0.hasPrefix("WARNING") } == [
@@ -65,7 +65,7 @@ struct MessageTests {
     var before: any AlertOutbox = preset.isChat ? AlertQueue(receiver) : ActiveAlerts(receiver)
     var after = before
     var change = AlertSamples.change(1)
-    change.summary = AlertSummary(episodeID: "d-1", text: Report.Text("A port is closed"))
+    change.summary = AlertSummary(incidentID: "d-1", text: Report.Text("A port is closed"))
     before.add(change, now: 0, wall: Self.wall)
     var (state, summary) = (StateWriter(), StateWriter())
     before.encode(&state)

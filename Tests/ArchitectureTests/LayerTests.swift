@@ -4,7 +4,9 @@ import Testing
 @Suite("A layer uses only the types of the layers that it is allowed to use")
 struct LayerTests {
   /// The layers in the order of ARCHITECTURE.md, each with the layers that it may use.
-  private static let layers: KeyValuePairs<String, Set<String>> = [
+  private static let layers = earlyLayers.map { ($0, $1) } + reportLayers
+
+  private static let earlyLayers: KeyValuePairs<String, Set<String>> = [
     "Bytes": [],
     "Digest": [],
     "Pcre": ["Bytes"],
@@ -21,6 +23,14 @@ struct LayerTests {
     "Detectors": ["Bytes", "Recognition", "Records", "Patterns", "Events", "Timelines", "Cluster"],
   ]
 
+  /// The folders of `Reports`, each of which may use those before it and every earlier module.
+  private static let reportLayers = """
+    Escaping Model Localization Masking Document Writers JsonSyntax Building Lists Incidents Sections Chart
+    Statements Answer Appendix PostMortem Status Following Screen Json Output Review
+    """.split(whereSeparator: \.isWhitespace).reduce(into: [(String, Set<String>)]()) {
+      $0.append(("Reports/\($1)", Set($0.map(\.0) + earlyLayers.map(\.key))))
+    }
+
   private static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
     .deletingLastPathComponent().deletingLastPathComponent()
     .appendingPathComponent("Sources")
@@ -32,18 +42,25 @@ struct LayerTests {
     case "Primitives", "Analysis": return parts.count > 2 ? parts[1] : nil
     case "Input": return parts.count == 2 ? nil : parts[1] == "Preprocessing" ? parts[1] : parts[0]
     case "Detectors": return parts[0]
+    case "Reports": return parts.count > 2 ? "Reports/" + parts[1] : nil
     default: return nil
     }
   }
 
   /// References to a top-level type of a layer that is not allowed, as `file: Type of Layer`.
+  ///
+  /// Within `Reports`, where one type is extended in many folders, the members of those extensions count too.
   private func violations(in files: [SourceFile]) -> [String] {
     Self.layers.flatMap { layer, allowed in
-      let visible = Set(
-        files.filter { $0.layer == layer || allowed.contains($0.layer) }.flatMap(\.topLevelTypes))
+      let usable = files.filter { $0.layer == layer || allowed.contains($0.layer) }
+      let visible = Set(usable.flatMap(\.topLevelTypes) + usable.flatMap(\.declaredNames))
       var hidden: [String: String] = [:]
-      for file in files {
-        for type in file.topLevelTypes.subtracting(visible) { hidden[type] = file.layer }
+      // The compiler keeps the earlier modules from using `Reports`.
+      for file in files where file.layer.hasPrefix("Reports") == layer.hasPrefix("Reports") {
+        let members = layer.hasPrefix("Reports") ? file.extensionMembers : []
+        for name in file.topLevelTypes.union(members).subtracting(visible) {
+          hidden[name] = file.layer
+        }
       }
       let own = files.filter { $0.layer == layer }
       // A nested type may have the name of another layer's type.
@@ -67,7 +84,7 @@ struct LayerTests {
             text: try Data(contentsOf: Self.root.appendingPathComponent(path)))
         }
       }
-    let (found, listed) = (Set(files.map(\.layer)), Set(Self.layers.map(\.key)))
+    let (found, listed) = (Set(files.map(\.layer)), Set(Self.layers.map(\.0)))
     #expect(found == listed)
     let violations = violations(in: files)
     #expect(violations.isEmpty)
@@ -88,7 +105,12 @@ struct LayerTests {
       ("Analysis/Events/A.swift", "package struct Late {}"),
       ("Primitives/Bytes/B.swift", "let text = \"\\(Late())\""),
       ("Primitives/Bytes/C.swift", "let text = \"Late\" // Late"),
+      ("Reports/Answer/D.swift", "extension Report {\n  func lead() {}\n}"),
+      ("Reports/Model/E.swift", "extension Report {\n  var text: Int { lead() }\n}"),
     ].map { SourceFile(path: $0, layer: Self.layer(of: $0) ?? "", text: Data($1.utf8)) }
-    #expect(violations(in: files) == ["Primitives/Bytes/B.swift: Late of Events"])
+    #expect(
+      violations(in: files) == [
+        "Primitives/Bytes/B.swift: Late of Events", "Reports/Model/E.swift: lead of Reports/Answer",
+      ])
   }
 }

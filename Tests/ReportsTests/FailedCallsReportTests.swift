@@ -26,7 +26,7 @@ struct FailedCallsReportTests {
     var calls = Report.FailedCalls(
       consumer: "shop", service: "stock", instance: "10.4.0.7:9000", count: 12, first: first,
       last: last, node: "node2",
-      stages: facts.stages.map { .init(cause: $0.cause.rawValue, milliseconds: $0.milliseconds) })
+      stages: facts.stages.map { .init(cause: $0.cause, milliseconds: $0.milliseconds) })
     change(&facts, &calls)
     var finding = Report.Finding(
       id: "f-\(calls.consumer)", rule: Rule.failedCalls.rawValue, severity: .warning,
@@ -154,7 +154,7 @@ struct FailedCallsReportTests {
   func consequence(isOver: Bool) {
     var report = report([finding([.nodeBehind: 40])])
     report.findings[0].healed = isOver
-    report.nodeProblems = [Report.NodeProblem(kind: "cut-off", isOver: true, findings: ["f-shop"])]
+    report.nodeProblems = [Report.NodeProblem(kind: .cutOff, isOver: true, findings: ["f-shop"])]
     // Calls that still fail are in the summary and in their task.
     #expect(answer(report).ranges(of: "12 calls from shop").count == (isOver ? 1 : 2))
     #expect(answer(report).contains("node2, which lagged by 40 s"))

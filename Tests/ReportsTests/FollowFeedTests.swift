@@ -44,13 +44,13 @@ private struct Scenario {
   }
 
   static func offline(_ number: Int, at start: Int64, isLagging: Bool = false) -> Report.Operation {
-    var effects = ["a", "b", "c"].map { Report.NodeEffect(node: $0, state: "applied") }
+    var effects = ["a", "b", "c"].map { Report.NodeEffect(node: $0, state: .applied) }
     if isLagging {
-      effects[1].state = "not-applied"
+      effects[1].state = .notApplied
       effects[1].lag = Report.PropagationLag(milliseconds: 8_000, isOver: false, isCertain: true)
     }
     return Report.Operation(
-      id: "op-\(number)", kind: "offline",
+      id: "op-\(number)", kind: .offline,
       subject: Report.Subject(service: "pay", ip: "10.3.0.\(number)"),
       requestedAt: Report.NodeInterval(node: "a", interval: Report.Interval(from: time(start))),
       status: 200, effects: effects)
@@ -61,7 +61,7 @@ private struct Scenario {
     report.findings.append(Self.finding("f-\(id)", .raftGroupStuck, .critical, at: start))
     report.nodeProblems.append(
       Report.NodeProblem(
-        id: id, kind: "cut-off", nodes: ["b"],
+        id: id, kind: .cutOff, nodes: ["b"],
         interval: Report.Interval(from: Self.time(start), to: Self.time(start + 20)),
         verdict: .proved, title: Report.Text("b cut off"),
         findings: report.findings.filter { $0.healed == false }.map(\.id)))
@@ -150,7 +150,7 @@ struct FollowFeedTests {
     var run = Scenario()
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
-    run.report.nodeProblems[0].kind = "down"
+    run.report.nodeProblems[0].kind = .down
     #expect((run.step(60) + run.step(70)).map { $0.prefix(23) } == ["10:01:00 CRITICAL cause"])
   }
 
@@ -208,7 +208,7 @@ struct FollowFeedTests {
     run.cut(at: 10)
     run.report.unresolvedIssues = [
       Report.UnresolvedIssue(
-        kind: "still-shown", isCertain: true, since: Scenario.time(20), cause: "d-1",
+        kind: .stillShown, isCertain: true, since: Scenario.time(20), cause: "d-1",
         text: Report.Text("pay is still online"))
     ]
     #expect(run.step(40).count == 1)
@@ -247,7 +247,7 @@ struct FollowFeedTests {
     run.report.operations[0].id = "op-renamed"
     #expect(run.step(20).isEmpty)
     run.report.operations[0].effects[1] = Report.NodeEffect(
-      node: "b", state: "applied", interval: Report.Interval(from: Scenario.time(41)),
+      node: "b", state: .applied, interval: Report.Interval(from: Scenario.time(41)),
       lag: Report.PropagationLag(milliseconds: 31_000, isOver: true, isCertain: true))
     #expect(
       run.step(45) == [

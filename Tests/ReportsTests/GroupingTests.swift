@@ -31,7 +31,7 @@ struct GroupingTests {
 
   private static func rules(_ findings: [Report.Finding]) -> [[String]] {
     let names = Dictionary(uniqueKeysWithValues: findings.map { ($0.id, $0.rule) })
-    return IncidentGrouping.incidents(of: findings).map { $0.findings.compactMap { names[$0] } }
+    return FindingGrouping.incidents(of: findings).map { $0.findings.compactMap { names[$0] } }
   }
 
   @Test("incidents that differ only in the instance are merged")
@@ -94,7 +94,6 @@ struct GroupingTests {
     report.findings = [8_080, 8_081, 8_082].map {
       Self.finding("instance-expired", .notice, at: 10, port: $0)
     }
-    report.incidents = IncidentGrouping.incidents(of: report.findings)
     let text = MarkdownReport.render(report, RenderOptions())
     func count(_ word: String) -> Int {
       text.split(separator: "## Appendix")[1].ranges(of: word).count

@@ -1,3 +1,4 @@
+import Analysis
 import Primitives
 
 @testable import Reports
@@ -56,24 +57,17 @@ enum HostileTexts {
     report.tool.version = hostile
     report.tool.pcre2 = hostile
     report.tool.patterns = hostile
-    report.uncited = [hostile: 1]
+    report.uncited = [.register: 1]
     report.omittedCounts = [hostile: 1]
     for i in report.nodes.indices {
       report.nodes[i].zone[0].offset = hostile
-      report.nodes[i].zone[0].basis = hostile
       report.nodes[i].logs[0].log = hostile
     }
     for i in report.operations.indices {
-      report.operations[i].kind = hostile
-      report.operations[i].via = hostile
       for j in report.operations[i].effects.indices {
         report.operations[i].effects[j].basis = hostile
       }
-      for j in report.operations[i].differential.indices {
-        report.operations[i].differential[j].cause = hostile
-      }
       var candidate = Report.OperationCandidate()
-      candidate.kind = hostile
       candidate.subject = report.operations[i].subject
       report.operations[i].candidates = [candidate]
     }
@@ -82,7 +76,7 @@ enum HostileTexts {
       report.findings[i].references = [hostile]
       report.findings[i].measured = [hostile: 1, hostile + "Ms": 2]
       report.findings[i].alternatives = report.findings[i].alternatives.map {
-        SampleReports.cause(hostile, $0.verdict, $0.because, [])
+        SampleReports.cause($0.cause, $0.verdict, $0.because, [])
       }
     }
     report.timelines = [SampleReports.timeline().mappingTexts { _ in hostile }]

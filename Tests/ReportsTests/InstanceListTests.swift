@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 import Input
 import Testing
 
@@ -147,12 +148,12 @@ struct InstanceListTests {
     var clicked = Report()
     clicked.status = logged
     let later = Report.Interval(from: Self.changed + 5_000, to: Self.changed + 5_100)
-    clicked.operations = [.init(kind: "write", requestedAt: .init(node: "n1", interval: later))]
+    clicked.operations = [.init(kind: .write, requestedAt: .init(node: "n1", interval: later))]
     clicked.merge(
       [try #require(HTTPTranscript(Array(Self.short.utf8)))], until: nil)
     #expect(states(clicked) == [.unknown])
 
-    logged.instances[0].lastChange = .init(at: Self.changed, kind: "online")
+    logged.instances[0].lastChange = .init(at: Self.changed, kind: .online)
     #expect(states(try report(saved, logged: logged)) == [.unknown])
   }
 
@@ -160,7 +161,7 @@ struct InstanceListTests {
   func loggedLag() throws {
     var report = Report()
     let service = Report.Subject(group: "G", service: "pay")
-    report.unresolvedIssues = [.init(reason: "never-arrived", subject: service, nodes: ["#2"])]
+    report.unresolvedIssues = [.init(reason: .neverArrived, subject: service, nodes: ["#2"])]
     report.merge(
       [try #require(HTTPTranscript(Array((Self.short + Self.long).utf8)))], until: nil)
     #expect(report.unresolvedIssues.map(\.subject.address) == ["10.8.1.2:70"])

@@ -33,7 +33,6 @@ struct ManyFindingsTests {
       report.findings.append(finding)
     }
     report.span = Report.Interval(from: 0, to: Int64(count) * 3_600_000)
-    report.incidents = IncidentGrouping.incidents(of: report.findings)
     return report
   }
 

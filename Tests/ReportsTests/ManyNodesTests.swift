@@ -1,3 +1,4 @@
+import Analysis
 import Foundation
 import Testing
 
@@ -17,7 +18,7 @@ struct ManyNodesTests {
   private static func hole(_ node: Int, after: Int64 = 0) -> Report.NodeProblem {
     var one = Report.NodeProblem()
     one.id = "d-\(node)-\(after)"
-    one.kind = "log-hole"
+    one.kind = .logHole
     one.nodes = ["node\(node)"]
     let from = SampleReports.start + after * 1_000
     one.interval = Report.Interval(from: from, to: from + 30_000)
@@ -61,7 +62,7 @@ struct ManyNodesTests {
     #expect(lines.dropLast().last == "Over since 06:10:09. Check the disk of node2.")
   }
 
-  @Test("a few episodes get an entry each, and many are counted")
+  @Test("a few incidents get an entry each, and many are counted")
   func times() {
     var report = Self.report()
     let hours: [Int64] = [0, 3_600, 7_200, 10_800, 14_400]
@@ -144,13 +145,13 @@ struct ManyNodesTests {
     report.operations = (0..<500).map { number in
       var operation = Report.Operation()
       operation.id = "o\(number)"
-      operation.kind = number % 2 == 0 ? "offline" : "delete"
+      operation.kind = number % 2 == 0 ? .offline : .delete
       operation.subject = SampleReports.subject()
       operation.subject.port = number
       operation.effects = names.map { node in
         var effect = Report.NodeEffect()
         effect.node = node
-        effect.state = node == "node7" ? "not-applied" : "applied"
+        effect.state = node == "node7" ? .notApplied : .applied
         return effect
       }
       return operation

@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 
 @testable import Reports
 
@@ -29,9 +30,8 @@ enum SampleReports {
     report.nodes = (1...3).map { node($0) }
     report.evidence = Report.Citations(evidence())
     report.operations = [deregistration(), offline()]
-    report.uncited = ["register": 7, "beat-stop": 2]
+    report.uncited = [.register: 7, .beatStop: 2]
     report.findings = [undone(), syncFailed(), harmlessBeat()]
-    report.incidents = [incident()]
     report.sync = sync()
     report.notEvaluable = [notEvaluable()]
     report.harmless = [harmless()]
@@ -105,7 +105,7 @@ enum SampleReports {
     node.id = "node\(i)"
     node.addresses = ["10.77.0.\(i):8848"]
     node.version = (value: "2.3.2", basis: "user-agent Nacos-Server:v2.3.2")
-    node.zone = [Report.Zone(offset: "+08:00", basis: "access-log", from: nil)]
+    node.zone = [Report.Zone(offset: "+08:00", basis: .accessLog, from: nil)]
     node.clock = Report.ClockOffset(
       reference: "node1", lowMs: i == 3 ? -12 : 0, highMs: i == 3 ? 4 : 0, pairs: 212,
       appliedMs: i == 3 ? -4 : 0)
@@ -180,36 +180,36 @@ enum SampleReports {
   static func deregistration() -> Report.Operation {
     var operation = Report.Operation()
     operation.id = "op-1"
-    operation.kind = "deregister"
+    operation.kind = .deregister
     operation.subject = subject()
     let span = Report.Interval(from: start - 2, to: start)
     operation.requestedAt = Report.NodeInterval(node: "node1", interval: span)
     operation.executedAt = Report.NodeInterval(node: "node1", interval: span)
     operation.by = (address: "10.77.0.101", agent: "Nacos-Java-Client:v1.4.2")
-    operation.via = "client"
+    operation.via = .client
     operation.status = 200
     operation.effects = [
-      effect("node1", "applied", 540, 600, ["e2"]),
-      effect("node2", "applied", 1_014, 1_620, ["e4"]),
-      effect("node3", "not-applied", nil, nil, ["e3"]),
+      effect("node1", .applied, 540, 600, ["e2"]),
+      effect("node2", .applied, 1_014, 1_620, ["e4"]),
+      effect("node3", .notApplied, nil, nil, ["e3"]),
     ]
     operation.differential = [
       cause(
-        "heartbeat-after-offline", .ruledOut,
+        .heartbeatAfterOffline, .ruledOut,
         Report.Text(
           en: "no beat of 10.0.3.5:8080 after the removal in three complete access logs",
           zh: "三个节点完整的访问日志中，移除之后没有 10.0.3.5:8080 的心跳"), []),
       cause(
-        "undone-by-peer", .proved,
+        .undoneByPeer, .proved,
         Report.Text(
           en: "node2 asked node3 for the client after a failed verify, and showed it again",
           zh: "校验失败后 node2 向 node3 取回该客户端，并再次显示"), ["e5", "e6", "e7"]),
       cause(
-        "sync", .proved,
+        .sync, .proved,
         Report.Text(en: "node1 could not send the removal to node3", zh: "node1 无法把移除发给 node3"),
         ["e3"]),
       cause(
-        "stale-read", .notEvaluable,
+        .staleRead, .notEvaluable,
         Report.Text(en: "no console page was read", zh: "没有读取控制台页面"), []),
     ]
     operation.evidence = ["e1", "e2"]
@@ -219,20 +219,20 @@ enum SampleReports {
   static func offline() -> Report.Operation {
     var operation = Report.Operation()
     operation.id = "op-2"
-    operation.kind = "offline"
+    operation.kind = .offline
     operation.subject = subject()
     operation.subject.service = "slow-1"
     operation.executedAt = Report.NodeInterval(
       node: "node2", interval: Report.Interval(from: start - 40_000, to: start - 39_900))
     operation.requestedAt = operation.executedAt
-    operation.via = "console"
+    operation.via = .console
     operation.status = 200
-    operation.effects = (1...3).map { effect("node\($0)", "applied", 600, 900, []) }
+    operation.effects = (1...3).map { effect("node\($0)", .applied, 600, 900, []) }
     return operation
   }
 
   static func effect(
-    _ node: String, _ state: String, _ low: Int?, _ high: Int?, _ evidence: [String]
+    _ node: String, _ state: OperationEffect.State, _ low: Int?, _ high: Int?, _ evidence: [String]
   ) -> Report.NodeEffect {
     var effect = Report.NodeEffect()
     effect.node = node
@@ -242,22 +242,17 @@ enum SampleReports {
       effect.delayMs = (low: low, high: high)
       effect.basis = "client-line"
     } else {
-      effect.reason = Report.Text(
-        en: "expired 22.1 s later without the removal", zh: "22.1 秒后过期，未收到移除")
+      effect.reason = .noPush
     }
     effect.evidence = evidence
     return effect
   }
 
   static func cause(
-    _ name: String, _ verdict: Report.Verdict, _ because: Report.Text, _ evidence: [String]
+    _ name: CandidateCause.Name, _ verdict: Report.Verdict, _ because: Report.Text,
+    _ evidence: [String]
   ) -> Report.Cause {
-    var cause = Report.Cause()
-    cause.cause = name
-    cause.verdict = verdict
-    cause.because = because
-    cause.evidence = evidence
-    return cause
+    Report.Cause(cause: name, verdict: verdict, because: because, evidence: evidence)
   }
 
   static func undone() -> Report.Finding {
@@ -291,7 +286,7 @@ enum SampleReports {
     ]
     finding.alternatives = [
       cause(
-        "clock-skew", .ruledOut, Report.Text(en: "clocks agree within 12 ms", zh: "时钟差在 12 毫秒以内"),
+        .clockSkew, .ruledOut, Report.Text(en: "clocks agree within 12 ms", zh: "时钟差在 12 毫秒以内"),
         [])
     ]
     finding.evidence = ["e2", "e4", "e5", "e6", "e7"]
@@ -327,19 +322,6 @@ enum SampleReports {
       en: "beats went on after the offline: normal", zh: "下线后心跳仍在继续：正常")
     finding.evidence = ["e2"]
     return finding
-  }
-
-  static func incident() -> Report.Incident {
-    var incident = Report.Incident()
-    incident.id = "i-1"
-    incident.severity = .critical
-    incident.interval = Report.Interval(from: start, to: start + 27_000)
-    incident.title = Report.Text(
-      en: "A removal was undone while node1 and node3 could not talk",
-      zh: "node1 与 node3 无法通信期间，一次移除被撤销")
-    incident.subjects = [subject()]
-    incident.findings = ["f-1", "f-2"]
-    return incident
   }
 
   static func sync() -> [Report.SyncStatistics] {

@@ -64,14 +64,13 @@ struct SchemaTests {
         finding.interval = Report.Interval()
         finding.healed = nil
         finding.calls = Report.FailedCalls(
-          stages: FailedCalls.Cause.allCases.map { .init(cause: $0.rawValue, milliseconds: 9_000) })
+          stages: FailedCalls.Cause.allCases.map { .init(cause: $0, milliseconds: 9_000) })
         return finding
       }
     }
     report.operations = [
-      "offline", "online", "register", "deregister", "delete", "update", "write", "beat-stop",
-      "expire",
-    ].map { kind in
+      .offline, .online, .register, .deregister, .delete, .update, .write, .beatStop, .expire,
+    ].map { (kind: Report.Operation.Kind) in
       var operation = SampleReports.deregistration()
       operation.kind = kind
       operation.via = nil
@@ -79,7 +78,7 @@ struct SchemaTests {
       operation.status = nil
       operation.requestedAt = nil
       operation.differential = CandidateCause.Name.allCases.map {
-        SampleReports.cause($0.rawValue, .possible, Report.Text(en: "x", zh: "x"), ["e1"])
+        SampleReports.cause($0, .possible, Report.Text(en: "x", zh: "x"), ["e1"])
       }
       return operation
     }

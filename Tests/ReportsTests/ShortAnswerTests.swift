@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 import Primitives
 import Testing
 
@@ -17,7 +18,7 @@ struct ShortAnswerTests {
   private static func restart(_ node: Int, after: Int64) -> Report.NodeProblem {
     var one = Report.NodeProblem()
     one.id = "d-\(node)"
-    one.kind = "down"
+    one.kind = .down
     one.nodes = ["node\(node)"]
     one.interval = Report.Interval(
       from: SampleReports.start + after, to: SampleReports.start + after + 20_000)
@@ -34,8 +35,8 @@ struct ShortAnswerTests {
 
   private static func open() -> Report.UnresolvedIssue {
     var end = Report.UnresolvedIssue()
-    end.kind = "still-shown"
-    end.reason = "failed"
+    end.kind = .stillShown
+    end.reason = .failed
     end.isCertain = true
     end.subject = SampleReports.subject()
     end.nodes = ["node2"]
@@ -127,7 +128,7 @@ struct ShortAnswerTests {
   func recovered() {
     var report = Self.report()
     report.nodeProblems = [Self.restart(1, after: 0)]
-    report.nodeProblems[0].kind = "misconfigured"
+    report.nodeProblems[0].kind = .misconfigured
     report.nodeProblems[0].advice = [Report.Text(en: "Mend cluster.conf.", zh: "请修改 cluster.conf。")]
     report.unresolvedIssues = [Self.open()]
     let later = Report.Interval(from: SampleReports.start, to: SampleReports.start + 300_000)
@@ -170,7 +171,7 @@ struct ShortAnswerTests {
   func zone() {
     var report = Self.report()
     for place in report.nodes.indices {
-      report.nodes[place].zone = [Report.Zone(offset: "+00:00", basis: "assumed", from: nil)]
+      report.nodes[place].zone = [Report.Zone(offset: "+00:00", basis: .assumed, from: nil)]
     }
     #expect(
       ShortAnswerText.render(report).contains("3 nodes of Nacos 2.3.2 · 2026-11-22 22:08 – 22:19\n")
@@ -182,7 +183,7 @@ struct ShortAnswerTests {
     var report = Self.report()
     report.unresolvedIssues = (0..<3).map { number in
       var one = Self.open()
-      (one.isCertain, one.command, one.reason) = (number == 0, nil, "reason \(number)")
+      (one.isCertain, one.command, one.nodes) = (number == 0, nil, ["node\(number)"])
       one.text = Report.Text(en: "shelf \(number) is loose", zh: "架子 \(number) 松了")
       one.advice = [Report.Text(en: String(repeating: "Turn the screw. ", count: 25), zh: "拧紧。")]
       return one

@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 import Primitives
 import Testing
 
@@ -27,8 +28,8 @@ struct StatusScreenTests {
       var row = ClusterStatus.Row()
       row.subject = Report.Subject(service: service, ip: "10.4.0.\(number)", port: 9000)
       let at = Self.end - 20_000 - Int64(number) * 1_000
-      row.lastChange = .init(at: at, kind: "offline", sender: "10.4.9.9", node: "nacos-1")
-      var operation = Report.Operation(id: "o\(number)", kind: "offline", subject: row.subject)
+      row.lastChange = .init(at: at, kind: .offline, sender: "10.4.9.9", node: "nacos-1")
+      var operation = Report.Operation(id: "o\(number)", kind: .offline, subject: row.subject)
       operation.executedAt = .init(node: "nacos-1", interval: .init(from: at, to: at))
       for name in status.nodes {
         let isLate = lags && number == instances && name == status.nodes.last
@@ -36,8 +37,8 @@ struct StatusScreenTests {
         let lag = Report.PropagationLag(milliseconds: Self.end - at, isOver: false, isCertain: true)
         operation.effects.append(
           isLate
-            ? .init(node: name, state: "not-applied", lag: lag)
-            : .init(node: name, state: "applied", delayMs: (700, 700)))
+            ? .init(node: name, state: .notApplied, lag: lag)
+            : .init(node: name, state: .applied, delayMs: (700, 700)))
       }
       status.instances.append(row)
       report.operations.insert(operation, at: 0)
@@ -48,7 +49,7 @@ struct StatusScreenTests {
   }
 
   private var issue: Report.UnresolvedIssue {
-    .init(kind: "empty", isCertain: true, text: .init("It is empty."), advice: [.init("Start it.")])
+    .init(kind: .empty, isCertain: true, text: .init("It is empty."), advice: [.init("Start it.")])
   }
 
   private func lines(

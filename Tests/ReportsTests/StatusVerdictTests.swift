@@ -116,7 +116,7 @@ struct StatusVerdictTests {
   func formats(language: Language) {
     var hostile = row([.offline, .online], consumer: .online)
     hostile.subject.service = "a\u{1B}[2Jb"
-    hostile.lastChange = .init(at: Self.end, kind: "offline", sender: "10.4.5.5", node: "east")
+    hostile.lastChange = .init(at: Self.end, kind: .offline, sender: "10.4.5.5", node: "east")
     var options = RenderOptions()
     (options.language, options.mask) = (language, AddressMask())
     let document = StatusDocument(report(hostile), verdict(report(hostile)), options)
@@ -129,7 +129,7 @@ struct StatusVerdictTests {
   @Test("on a narrow terminal the last change moves below its row")
   func narrow() {
     var changed = row([.offline, .online])
-    changed.lastChange = .init(at: Self.end, kind: "offline", sender: "10.4.5.5", node: "east")
+    changed.lastChange = .init(at: Self.end, kind: .offline, sender: "10.4.5.5", node: "east")
     var options = RenderOptions()
     (options.wraps, options.width) = (true, 64)
     let text = StatusDocument(report(changed), verdict(report(changed)), options).text

@@ -1,3 +1,4 @@
+import Analysis
 import Foundation
 import Primitives
 import ProcessSupport
@@ -30,7 +31,9 @@ struct TimelineChartTests {
     return timeline
   }
 
-  private static func operation(_ kind: String, _ node: String, at: Int64, _ status: Int)
+  private static func operation(
+    _ kind: Report.Operation.Kind, _ node: String, at: Int64, _ status: Int
+  )
     -> Report.Operation
   {
     var operation = Report.Operation()
@@ -58,10 +61,10 @@ struct TimelineChartTests {
       timeline("10.0.4.1", "cut-0", gone: [60, 60, nil], away: 60),
     ]
     report.operations = [
-      operation("offline", "node1", at: 60, 200), operation("offline", "node2", at: 80, 500),
+      operation(.offline, "node1", at: 60, 200), operation(.offline, "node2", at: 80, 500),
     ]
     var cut = Report.NodeProblem()
-    cut.kind = "cut-off"
+    cut.kind = .cutOff
     cut.nodes = ["node3"]
     cut.interval = Report.Interval(from: begin + 55_000, to: begin + 100_000)
     report.nodeProblems = [cut]
@@ -131,9 +134,11 @@ struct TimelineChartTests {
     var report = Self.report()
     let gone: [Int64?] = (0..<12).map { (index: Int64) in 60 + 5 * index }
     report.timelines = [Self.timeline("10.0.4.1", "cut-0", gone: gone, away: 60)]
-    var episode = Episode(kind: .nodeProblem)
-    (episode.nodeProblems, episode.subjects) = (report.nodeProblems, [report.timelines[0].subject])
-    let blocks = ReportSections(Redacted(report, RenderOptions())).chart(of: episode)
+    var incident = Incident(kind: .nodeProblem)
+    (incident.nodeProblems, incident.subjects) = (
+      report.nodeProblems, [report.timelines[0].subject]
+    )
+    let blocks = ReportSections(Redacted(report, RenderOptions())).chart(of: incident)
     let text = MarkdownReport.render(blocks)
     #expect(MarkdownReport.lineCount(blocks) == 14 && text.contains("(6 rows omitted)"), "\(text)")
   }

@@ -824,6 +824,7 @@ TimeZoneBasis:
   option: {en: 'given by option', zh: '由选项指定'}
   agreement: {en: 'agreement with other nodes', zh: '与其他节点吻合'}
   assumed: {en: 'assumed', zh: '假定'}
+  machine: {en: 'this machine', zh: '本机时区'}
 
 # Why one node differed from the others: every cause that is considered.
 CandidateCause.Name:

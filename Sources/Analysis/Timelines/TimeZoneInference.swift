@@ -124,6 +124,8 @@ package enum TimeZoneBasis: String, Sendable {
   case agreement
   /// No evidence: the time zone that the other nodes share, or else this machine's.
   case assumed
+  /// There are no logs, so the zone of this machine is used.
+  case machine
 }
 
 /// A period during which a node logs in one time zone, with the evidence for that time zone.

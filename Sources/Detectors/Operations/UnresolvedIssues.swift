@@ -9,6 +9,10 @@ package struct UnresolvedIssue: Sendable {
     case stillShown = "still-shown"
     /// A service without an instance.
     case empty
+    /// Saved instance lists of the nodes differ.
+    case listsDiffer = "lists-differ"
+    /// No list shows the result of a pasted request.
+    case unconfirmed
   }
 
   /// The cause of an unresolved issue.

@@ -179,7 +179,7 @@ struct ReportFacts {
     made.formerVersions = Array(banners.dropLast())
     made.zone = analyzer.timeline.zones(of: id).map {
       Report.Zone(
-        offset: RFC3339.offset(minutes: Int($0.minutes)), basis: $0.basis.rawValue,
+        offset: RFC3339.offset(minutes: Int($0.minutes)), basis: $0.basis,
         from: $0.from?.milliseconds)
     }
     made.zone = withWinterTime(made.zone, of: id)

@@ -1,65 +1,66 @@
+import Analysis
 import Detectors
 
 /// The summary that opens the short answer on a terminal, and the parts of the report that it already describes.
 struct AnswerLead {
-  let episode: Episode
+  let incident: Incident
   let text: RichText
   /// True if `text` ends with the next step; otherwise the tasks below it give that.
   let hasNextStep: Bool
   /// Ids of the node problems, findings and the operation that need no entry of their own.
   let describedIDs: Set<String>
 
-  /// Creates the lead for the main episode; nil if there is none, or if its entries are the better answer.
+  /// Creates the lead for the main incident; nil if there is none, or if its entries are the better answer.
   init?(_ sections: ReportSections) {
-    guard let episode = sections.episodes.first, Self.needsSummary(episode, in: sections.report)
+    guard let incident = sections.incidents.first, Self.needsSummary(incident, in: sections.report)
     else { return nil }
-    let summary = EpisodeSummary(episode, sections)
-    self.episode = episode
-    hasNextStep = episode.tasks.isEmpty && !summary.nextStep.isEmpty
+    let summary = IncidentSummary(incident, sections)
+    self.incident = incident
+    hasNextStep = incident.tasks.isEmpty && !summary.nextStep.isEmpty
     text = hasNextStep ? summary.text : summary.account
     // The summary cites the request of the operation that it describes.
-    let operation = episode.operations.prefix(1).first {
+    let operation = incident.operations.prefix(1).first {
       $0.evidence.prefix(1).allSatisfy(summary.evidence.contains)
     }
     describedIDs = Set(
-      Self.describedProblems(of: episode, operation).map(\.id)
-        + Self.describedFindings(of: episode, operation).map(\.id)
+      Self.describedProblems(of: incident, operation).map(\.id)
+        + Self.describedFindings(of: incident, operation).map(\.id)
         + (operation.map { [$0.id] } ?? []))
   }
 
-  private static func needsSummary(_ episode: Episode, in report: Report) -> Bool {
-    switch episode.kind {
+  private static func needsSummary(_ incident: Incident, in report: Report) -> Bool {
+    switch incident.kind {
     case .hostLeft: true
-    case .operation: episode.mainFinding != nil || episode.operations.contains(where: \.hasLag)
-    case .failedCalls: episode.tasks.isEmpty
+    case .operation: incident.mainFinding != nil || incident.operations.contains(where: \.hasLag)
+    case .failedCalls: incident.tasks.isEmpty
     // The operator of a single server already knows about its restarts.
     case .nodeProblem:
-      report.nodes.count > 1 || episode.nodeProblems.contains { $0.kind != "down" }
+      report.nodes.count > 1 || incident.nodeProblems.contains { $0.kind != .down }
     // An entry for an error names its reason, so the summary would only repeat it.
     case .loggedError, .emptyService, .other:
-      episode.tasks.isEmpty && !report.isExcerpt && !report.hasOnlyApplications
+      incident.tasks.isEmpty && !report.isExcerpt && !report.hasOnlyApplications
     }
   }
 
   /// The main problem, with the cause of the operation's lag or else with the problems like it.
-  private static func describedProblems(of episode: Episode, _ operation: Report.Operation?)
+  private static func describedProblems(of incident: Incident, _ operation: Report.Operation?)
     -> [Report.NodeProblem]
   {
-    guard let main = episode.mainProblem else { return [] }
+    guard let main = incident.mainProblem else { return [] }
     if let operation {
       let causes = operation.effects.compactMap(\.lag?.cause)
-      return [main] + episode.nodeProblems.filter { causes.contains($0.id) }.prefix(1)
+      return [main] + incident.nodeProblems.filter { causes.contains($0.id) }.prefix(1)
     }
-    return episode.problemsLikeMain
+    return incident.problemsLikeMain
   }
 
   /// The findings that are the subject of the summary, or details of it.
-  private static func describedFindings(of episode: Episode, _ operation: Report.Operation?)
+  private static func describedFindings(of incident: Incident, _ operation: Report.Operation?)
     -> [Report.Finding]
   {
-    let mainKind = episode.mainFinding?.kind
-    return episode.findings.filter { one in
-      switch episode.kind {
+    let mainKind = incident.mainFinding?.kind
+    return incident.findings.filter { one in
+      switch incident.kind {
       case .hostLeft:
         return one.isEmptyService || one.severity < .warning && one.calls == nil || one.isHostLoss
       case .emptyService, .loggedError, .failedCalls, .other: return one.kind == mainKind
@@ -67,11 +68,11 @@ struct AnswerLead {
         // The summary only counts failed calls, so their entry adds the causes.
         if one.calls != nil || one.isStillEmpty { return false }
         if one.severity < .warning { return true }
-        if episode.kind == .operation, one.kind == mainKind, operation?.hasLag == false {
+        if incident.kind == .operation, one.kind == mainKind, operation?.hasLag == false {
           return true
         }
         guard let main = operation?.subject else {
-          return episode.kind == .nodeProblem && one.matches(.expiredWhileBeating)
+          return incident.kind == .nodeProblem && one.matches(.expiredWhileBeating)
         }
         return one.subject.ip == main.ip && one.subject.service == main.service
           && (one.subject.port == nil || one.subject.port == main.port)
@@ -91,7 +92,7 @@ extension ShortAnswerBuilder {
 
   /// True if the opening summary already says why the instance is still online.
   func isExplainedByLead(_ issue: Report.UnresolvedIssue) -> Bool {
-    lead?.episode.kind == .operation && issue.isCertain && !issue.advice.isEmpty
+    lead?.incident.kind == .operation && issue.isCertain && !issue.advice.isEmpty
       && issue.operation.map(isInLead) == true
   }
 

@@ -72,7 +72,7 @@ struct ShortAnswer {
   let header: RichText
   /// Caveats about the input, such as missing logs and active filters.
   let scope: [RichText]
-  /// The summary of the main episode; empty unless the answer has a lead.
+  /// The summary of the main incident; empty unless the answer has a lead.
   let summary: RichText
   /// One sentence for the standing risks that `parts` omits; empty unless the answer has a lead.
   let standingRisks: RichText
@@ -110,5 +110,14 @@ struct ShortAnswer {
     ].filter { !$0.entries.isEmpty }
     wrongListings = contents.wrongListings()
     closing = contents.closing(hasTasks: !tasks.isEmpty)
+  }
+}
+
+extension ReportSections {
+  /// An entry of the answer with its time and the lines that prove it.
+  func render(_ entry: ShortAnswer.Entry) -> RichText {
+    let says = entry.lines.joined(separator: words.gap)
+    let proof = links(entry.evidence, limit: 2)
+    return [entry.time.map { .strong($0) } ?? RichText(), says, proof].joined(separator: " ")
   }
 }

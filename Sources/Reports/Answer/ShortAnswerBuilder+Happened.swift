@@ -1,3 +1,4 @@
+import Analysis
 import Detectors
 
 /// The "what happened" part of the answer: node problems, instance faults and user operations.
@@ -33,7 +34,7 @@ extension ShortAnswerBuilder {
       }
       lines += consequences.prefix(ShortAnswerBuilder.maxNames).map { title($0.first, $0.count) }
       // The operator of a single server already knows about its restarts.
-      let isRoutine = report.nodes.count == 1 && group.first.kind == "down" && lines.count == 1
+      let isRoutine = report.nodes.count == 1 && group.first.kind == .down && lines.count == 1
       return Entry(
         at: group.first.interval.from ?? 0, time: clock.span(group.interval, isOver: areOver),
         lines: lines, gist: sections.asSentence(describe(group)),
@@ -52,7 +53,7 @@ extension ShortAnswerBuilder {
 
   /// Entries for the effects of the lead's past node problems on other instances than the main one.
   private func otherConsequences() -> [Entry] {
-    let problems = lead?.episode.nodeProblems.filter { $0.isOver && isInLead($0.id) } ?? []
+    let problems = lead?.incident.nodeProblems.filter { $0.isOver && isInLead($0.id) } ?? []
     let kinds = consequences(of: problems).grouped(by: \.kind)
     return kinds.filter { $0.count > 1 || !repeatsLead(title($0[0], 1)) }.prefix(Self.maxNames).map
     { alike in
@@ -82,7 +83,7 @@ extension ShortAnswerBuilder {
 
   /// True if the finding only reports a lag that the answer's sentence about its operation already describes.
   private func repeatsLag(_ finding: Report.Finding) -> Bool {
-    [Rule.syncDelay, .syncMissing, .splitView].contains(Rule(rawValue: finding.rule))
+    [Rule.syncDelay, .syncMissing, .splitView].contains(finding.knownRule)
       && sections.index.operation(of: finding).map { report.operations[$0].hasLag } == true
   }
 
@@ -178,7 +179,7 @@ extension ShortAnswerBuilder {
   private func isResolvedByRestart(_ errors: [Report.Finding]) -> Bool {
     errors.allSatisfy { error in
       report.nodeProblems.contains {
-        $0.kind == "down" && $0.isOver && $0.nodes == error.nodes.affected
+        $0.kind == .down && $0.isOver && $0.nodes == error.nodes.affected
           && error.interval.to ?? .max < $0.interval.to ?? .min
       }
     }
@@ -222,7 +223,7 @@ extension ShortAnswerBuilder {
     let weight: Entry.Importance = isAsked && isQuiet && sections.tasks.isEmpty ? .fault : .ordinary
     // Users notice frequent errors in the log, and unhealthy instances in the console.
     func isPlain(_ one: Report.Finding) -> Bool {
-      !isAsked && (one.isFrequent || one.rule == Rule.healthCheckFailing.rawValue)
+      !isAsked && (one.isFrequent || one.matches(.healthCheckFailing))
     }
     let ordered = notices.filter(isPlain) + notices.filter { !isPlain($0) } + remarks
     let reported = ordered.grouped(by: \.kind).prefix(ShortAnswerBuilder.maxNames).map { alike in
@@ -256,7 +257,7 @@ extension ShortAnswerBuilder {
     let counts = asked.grouped { all[$0].kind }.map { alike in
       words(
         WordingReport.operationCount,
-        ["kind": sections.kind(all[alike[0]].kind), "count": "\(alike.count)"])
+        ["kind": words(all[alike[0]].kind), "count": "\(alike.count)"])
     }
     let says = words(WordingAnswer.operations, ["counts": counts.joined(separator: words.comma)])
     let span = Report.Interval(from: all[asked[0]].began, to: all[asked[asked.count - 1]].began)

@@ -1,3 +1,4 @@
+import Analysis
 import Primitives
 
 /// The first and the last sentence of the answer.
@@ -88,8 +89,8 @@ extension ShortAnswerBuilder {
     // A past restart or slowdown of a single server says nothing about its tasks.
     let isSingle =
       report.nodes.count == 1
-      && report.nodeProblems.allSatisfy { ["down", "slow", "log-hole"].contains($0.kind) }
-    let isRoutine = isSingle && report.nodeProblems.allSatisfy { $0.kind == "down" }
+      && report.nodeProblems.allSatisfy { [.down, .slow, .logHole].contains($0.kind) }
+    let isRoutine = isSingle && report.nodeProblems.allSatisfy { $0.kind == .down }
     if isSingle && hasTasks || isRoutine && problems.isEmpty { return RichText() }
     let ends = report.nodeProblems.flatMap { one in
       [one.interval.to]
@@ -99,7 +100,7 @@ extension ShortAnswerBuilder {
       ($0.isLoggedError || $0.calls != nil) && $0.severity >= .warning
     }
     // The summary and the chart show the end of the last wrong listing, which may be later.
-    let main = sections.episodes.first { $0.kind == .nodeProblem }?.operations.first
+    let main = sections.incidents.first { $0.kind == .nodeProblem }?.operations.first
     let listings = main.flatMap { $0.hasLag ? sections.wrongListings(after: $0) : nil } ?? []
     guard let recovered = (ends + listings.map(\.periods.last?.to)).compactMap(\.self).max() else {
       return RichText()
@@ -116,7 +117,7 @@ extension ShortAnswerBuilder {
       ? words(WordingVerdict.recovered, ["time": clock.second(recovered)])
       : words(WordingAnswer.over, ["time": clock.second(last)])
     // A misconfiguration that ended has been fixed, so earlier problems need no advice.
-    let fixTimes = report.nodeProblems.filter { $0.kind == "misconfigured" }.compactMap(
+    let fixTimes = report.nodeProblems.filter { $0.kind == .misconfigured }.compactMap(
       \.interval.to)
     let advised = NodeProblemGroup.of(report.nodeProblems).lazy
       .filter { one in
@@ -132,7 +133,7 @@ extension ShortAnswerBuilder {
   /// Beside an incident it may be a symptom, so the answer then makes no claim about the nodes.
   private func isApplicationNotice(_ one: Report.Finding) -> Bool {
     !report.hasOnlyApplications && one.severity == .notice && one.lost == nil
-      && !one.isUnsettledError && sections.episodes.isEmpty
+      && !one.isUnsettledError && sections.incidents.isEmpty
       && !one.nodes.affected.isEmpty && one.nodes.affected.allSatisfy(report.applications.contains)
   }
 

@@ -14,8 +14,7 @@ struct ShortAnswerBuilder {
   var words: Localizer { sections.words }
   var clock: NodeTimeFormatter { sections.clock }
 
-  /// The maximum number of names or consequences listed before the rest is only counted.
-  static let maxNames = 3
+  static let maxNames = ReportSections.maxNames
 
   init(_ sections: ReportSections, lead: AnswerLead? = nil) {
     self.sections = sections

@@ -120,15 +120,15 @@ extension ReportSections {
     var open = causes.filter { $0.verdict >= .possible }.sorted { $0.verdict > $1.verdict }
     // The copy from a peer also looks like a new client, so that is no sign of a registration.
     if open.contains(where: {
-      $0.cause == CandidateCause.Name.undoneByPeer.rawValue && $0.verdict > .possible
+      $0.cause == .undoneByPeer && $0.verdict > .possible
     }) {
       open.removeAll {
-        $0.cause == CandidateCause.Name.reregisteredAfterOffline.rawValue && $0.verdict == .possible
+        $0.cause == .reregisteredAfterOffline && $0.verdict == .possible
       }
     }
     guard !open.isEmpty else { return [] }
     let refuted = ReportSections.suspects.compactMap { suspect in
-      causes.first { $0.cause == suspect.rawValue && $0.verdict == .ruledOut }
+      causes.first { $0.cause == suspect && $0.verdict == .ruledOut }
     }.prefix(1).map(describeCause)
     // If there are more certain causes, only name the merely possible ones.
     let maybe = open.filter { $0.verdict == .possible }
@@ -153,10 +153,9 @@ extension ReportSections {
       .joined(separator: " ")
   }
 
-  /// A cause's translated name with its identifier, or only the identifier if it has no translation.
-  func causeName(_ cause: String) -> RichText {
-    let code = RichText.code(cause)
-    return CandidateCause.Name(rawValue: cause).map { "\(words($0)) (\(code))" } ?? code
+  /// A cause's translated name with its identifier.
+  func causeName(_ cause: CandidateCause.Name) -> RichText {
+    "\(words(cause)) (\(RichText.code(cause.rawValue)))"
   }
 }
 

@@ -61,7 +61,7 @@ extension ReportSections {
   }
 
   private func zone(_ zone: Report.Zone) -> RichText {
-    let basis = words(TimeZoneBasis.self, zone.basis)
+    let basis = words(zone.basis)
     guard let from = zone.from else { return "\(zone.offset) (\(basis))" }
     return words(
       WordingNote.zoneFrom, ["offset": "\(zone.offset)", "basis": basis, "from": moment(from)])

@@ -21,8 +21,8 @@ extension ReportSections {
     let table = others.count <= ReportSections.inTable ? compactTable(others) : kindTable(others)
     blocks += shown.isEmpty ? table : section(.otherOperations, level: 4, table)
     if !report.uncited.isEmpty {
-      let counts = report.uncited.sorted { $0.key < $1.key }.map {
-        words(WordingReport.operationCount, ["kind": kind($0.key), "count": "\($0.value)"])
+      let counts = report.uncited.sorted { $0.key.rawValue < $1.key.rawValue }.map {
+        words(WordingReport.operationCount, ["kind": words($0.key), "count": "\($0.value)"])
       }
       let all = counts.joined(separator: words.comma)
       blocks.append(.paragraph(words(WordingNote.uncited, ["counts": all])))
@@ -41,9 +41,9 @@ extension ReportSections {
     if let cited = index.worst(of: place), cited.severity >= .notice {
       return 10 + cited.severity.rank
     }
-    if operation.effects.contains(where: { $0.state == "not-applied" }) { return 3 }
+    if operation.effects.contains(where: { $0.state == .notApplied }) { return 3 }
     if operation.identified != .proved { return 2 }
-    return operation.effects.contains { $0.state == "not-evaluable" } ? 1 : 0
+    return operation.effects.contains { $0.state == .notEvaluable } ? 1 : 0
   }
 
   private func operation(_ operation: Report.Operation) -> DocumentBlock {
@@ -84,22 +84,22 @@ extension ReportSections {
       if isMany {
         nodes = nodes.filter { involved.contains($0) } + nodes.filter { !involved.contains($0) }
       }
-      let names = abbreviatedList(nodes, isMany ? ShortAnswerBuilder.maxNames : nodes.count)
+      let names = abbreviatedList(nodes, isMany ? ReportSections.maxNames : nodes.count)
       return (names + words.colon + group[0].shown, group.flatMap(\.lines))
     }
   }
 
   /// Describes an operation's effect on one node: applied with its delay, not applied, unchanged or unknown.
   private func shown(_ effect: Report.NodeEffect) -> RichText {
-    let reason = effect.reason.map { localized($0) } ?? RichText()
+    let reason = effect.reason.map { localized($0.text) } ?? RichText()
     switch effect.state {
-    case "applied":
+    case .applied:
       let says = words(WordingNote.inEffect, ["time": duration(effect)])
       return [says, reason].joined(separator: words.comma)
-    case "not-applied":
+    case .notApplied:
       return [.strong(words(WordingTerm.notApplied)), reason].joined(separator: words.colon)
     // The reason is enough: the state was already set, or the instance was absent.
-    case "unchanged": return reason.isEmpty ? words(WordingTerm.unchanged) : reason
+    case .unchanged: return reason.isEmpty ? words(WordingTerm.unchanged) : reason
     default: return [words(Report.Verdict.notEvaluable), reason].joined(separator: words.colon)
     }
   }
@@ -110,7 +110,7 @@ extension ReportSections {
       let verdict = words(candidate.verdict)
       let what = words(
         WordingNote.operationUnplaced,
-        ["kind": kind(candidate.kind), "what": subject(candidate.subject)])
+        ["kind": words(candidate.kind), "what": subject(candidate.subject)])
       return "\(verdict)\(words.colon)\(what) \(links(candidate.evidence, limit: 4))" as RichText
     }
     return [.paragraph(words(WordingHeading.candidates) + words.closingColon), .list(items)]
@@ -120,7 +120,7 @@ extension ReportSections {
   private func similarityKey(_ place: Int) -> String {
     let operation = report.operations[place]
     let worst = index.worst(of: place).map { "\($0.severity.rawValue) \($0.kind)" }
-    let states = operation.effects.map(\.state).sorted().joined(separator: " ")
+    let states = operation.effects.map(\.state.rawValue).sorted().joined(separator: " ")
     return "\(operation.kind) \(operation.status ?? 0) \(states) \(worst ?? "")"
   }
 
@@ -130,7 +130,7 @@ extension ReportSections {
   private func compactTable(_ places: [Int]) -> [DocumentBlock] {
     let rows = places.map { report.operations[$0] }.map { operation in
       [
-        moment(operation.began), kind(operation.kind),
+        moment(operation.began), words(operation.kind),
         name(operation.subject) ?? words(WordingNote.someInstance),
         status(operation), weight(of: operation) ?? shownEach(operation),
         links(operation.evidence, limit: 3),
@@ -146,7 +146,7 @@ extension ReportSections {
     let cells = described.map { one in
       let operation = report.operations[one[0]]
       return [
-        kind(operation.kind), status(operation), "\(one.count)", moment(operation.began),
+        words(operation.kind), status(operation), "\(one.count)", moment(operation.began),
         moment(report.operations[one[one.count - 1]].began), subject(operation.subject),
         shownEach(operation), links(operation.evidence, limit: 3),
       ]
@@ -165,16 +165,11 @@ extension ReportSections {
   private func shownEach(_ operation: Report.Operation) -> RichText {
     guard operation.effects.count <= NodeProblemGroup.manyNodes else {
       return abbreviatedList(
-        groups(of: operation).map(\.says), ShortAnswerBuilder.maxNames, separator: words.semicolon)
+        groups(of: operation).map(\.says), ReportSections.maxNames, separator: words.semicolon)
     }
     return operation.effects.map { "\($0.node)\(words.colon)\(shown($0))" }
       .joined(separator: words.comma)
   }
-}
-
-extension Report.Node {
-  /// True if the node's clock correction is large enough for a reader to notice.
-  var isCorrected: Bool { (clock?.appliedMs ?? 0).magnitude >= 100 }
 }
 
 extension Report.Evidence {

@@ -1,13 +1,5 @@
 import Analysis
-package import Primitives
-
-/// Loads the text of cited records.
-package protocol EvidenceLoader: Sendable {
-  /// The bytes of each record, in the order asked; nil where they can no longer be read.
-  func texts(_ refs: [RecordRef]) -> [[UInt8]?]
-  /// The name that reports use for the file containing a record.
-  func file(_ ref: RecordRef) -> String
-}
+import Primitives
 
 /// Collects the records that a report cites, then numbers them by corrected time, node, log and hash.
 struct EvidenceList {

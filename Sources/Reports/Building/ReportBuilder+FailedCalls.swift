@@ -14,7 +14,7 @@ extension ReportBuilder {
       stoppedAt: facts.isStopLogged ? facts.stoppedAt?.milliseconds : nil,
       nodesDroppedAt: facts.nodesDroppedAt?.milliseconds, node: node(facts.node),
       nodeDroppedAt: facts.nodeDroppedAt?.milliseconds, droppedAt: facts.droppedAt?.milliseconds,
-      stages: facts.stages.map { .init(cause: $0.cause.rawValue, milliseconds: $0.milliseconds) })
+      stages: facts.stages.map { .init(cause: $0.cause, milliseconds: $0.milliseconds) })
     FailedCallsWording(facts: facts, calls: calls, clock: clock).apply(to: &finding)
   }
 }

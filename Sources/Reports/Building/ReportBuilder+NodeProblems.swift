@@ -34,7 +34,7 @@ extension ReportBuilder {
     let isPortStillClosed = one.kind == .portClosed && !one.isOver && !one.isPartlyRecovered
     let advice = isPortStillClosed ? [WordingTask.openPort.text] : words.advice
     return Report.NodeProblem(
-      id: Self.id("d-", identity(first)), kind: one.kind.rawValue, nodes: names,
+      id: Self.id("d-", identity(first)), kind: one.kind, nodes: names,
       interval: Report.Interval(one.began, one.ended), isOver: one.isOver, verdict: one.verdict,
       title: Wording.fill(Wording.ongoingTitle(one) ?? words.title, places),
       text: Wording.fill(words.text, places),

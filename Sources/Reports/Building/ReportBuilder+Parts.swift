@@ -65,20 +65,20 @@ extension ReportBuilder {
     let candidates = (operation.kind == .write ? operation.candidates.prefix(8) : []).map { one in
       let client = one.instance.isNone ? one.client : .none
       return Report.OperationCandidate(
-        kind: one.kind.rawValue,
+        kind: one.kind,
         subject: subject(one.service, one.instance, client, persistent: false),
         verdict: one.certainty, evidence: evidence.ids(one.evidence))
     }
     let isLogged = operation.via != .unlogged
     return Report.Operation(
-      id: id, kind: operation.kind.rawValue, subject: subject(Finding.Subject(operation)),
+      id: id, kind: operation.kind, subject: subject(Finding.Subject(operation)),
       identified: operation.identified,
       requestedAt: isLogged ? operation.requested.map(moment) : nil,
       // A failed request that was not forwarded has no evidence of being executed.
       executedAt: operation.executed.map(moment)
         ?? (operation.status < 400 ? operation.requested.map(moment) : nil),
       by: operation.remote.isNone ? nil : (clusterState.names.text(operation.remote), agent),
-      via: isLogged ? operation.via.rawValue : nil,
+      via: isLogged ? operation.via : nil,
       status: operation.via == .grpc || !isLogged ? nil : Int(operation.status),
       weight: operation.weight.map { (operation.formerWeight?.value, $0.value) },
       effects: operationResult.effects.map { effect($0, of: operation, problems) },
@@ -100,8 +100,8 @@ extension ReportBuilder {
     -> Report.NodeEffect
   {
     var made = Report.NodeEffect(
-      node: node(effect.node) ?? "", state: effect.state.rawValue, basis: effect.basis?.rawValue,
-      reason: effect.reason?.text, evidence: evidence.ids(effect.evidence))
+      node: node(effect.node) ?? "", state: effect.state, basis: effect.basis?.rawValue,
+      reason: effect.reason, evidence: evidence.ids(effect.evidence))
     if let from = effect.from, let to = effect.to { made.interval = Report.Interval(from, to) }
     if let low = effect.delayLow, let high = effect.delayHigh {
       made.delayMs = (Int(low), Int(high))

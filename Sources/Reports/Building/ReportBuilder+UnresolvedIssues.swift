@@ -10,7 +10,7 @@ extension ReportBuilder {
   func unresolvedIssue(_ one: UnresolvedIssue, _ problems: [NodeProblem]) -> Report.UnresolvedIssue
   {
     var made = Report.UnresolvedIssue(
-      kind: one.kind.rawValue, reason: one.reason.rawValue, isCertain: one.isCertain,
+      kind: one.kind, reason: one.reason, isCertain: one.isCertain,
       subject: subject(one.subject), nodes: nodes(one.nodes), since: one.since.milliseconds,
       evidence: evidence.ids(one.evidence))
     var words = Wording.words(one, hasHost: made.subject.ip != nil || one.asked != .offline)

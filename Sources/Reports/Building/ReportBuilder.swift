@@ -89,7 +89,7 @@ package struct ReportBuilder {
       if isListed(operationResult.operation, cited) {
         listed.append(place)
       } else {
-        report.uncited[operationResult.operation.kind.rawValue, default: 0] += 1
+        report.uncited[operationResult.operation.kind, default: 0] += 1
       }
     }
     truncate(&listed, "operations") {
@@ -239,7 +239,7 @@ package struct ReportBuilder {
       let because = reasons[bare] ?? explanation(cause)
       reasons[bare] = because
       return Report.Cause(
-        cause: cause.name.rawValue, verdict: cause.verdict, because: because,
+        cause: cause.name, verdict: cause.verdict, because: because,
         evidence: evidence.ids(cause.evidence))
     }
     causes[list] = made

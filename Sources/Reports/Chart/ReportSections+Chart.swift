@@ -24,13 +24,13 @@ extension ReportSections {
       .first {
         $0.wrong > 0 || $0.hasFailedCalls || narrowedTo != nil
       }
-    let ofSummary = narrowedTo == nil ? episodes.first.flatMap(laggingTimeline) : nil
+    let ofSummary = narrowedTo == nil ? incidents.first.flatMap(laggingTimeline) : nil
     guard let timeline = ofSummary ?? ofTask ?? worst?.timeline, var picture = chart(of: [timeline])
     else {
       return nil
     }
     // The answer above the chart already names these nodes.
-    if picture.nodes.count > ShortAnswerBuilder.maxNames { picture.nodes = [] }
+    if picture.nodes.count > ReportSections.maxNames { picture.nodes = [] }
     (picture.leftOut, picture.nodesLeftOut) = (0, RichText())
     return picture
   }
@@ -170,7 +170,7 @@ extension ReportSections {
       let from = max(one.interval.from ?? .min, time.lowerBound, bars.last?.to ?? .min)
       let to = min(one.interval.to ?? .max, time.upperBound)
       guard to > from else { continue }
-      let kind = NodeProblem.Kind(rawValue: one.kind)
+      let kind = one.kind
       let label = kind.map { words($0) } ?? words(TimelineChart.BarStyle.disturbed)
       bars.append(
         TimelineChart.Bar(
@@ -250,28 +250,12 @@ extension ReportSections {
         let from = asked.interval.from ?? asked.interval.to
       else { return nil }
       let at = (from + (asked.interval.to ?? from)) / 2
-      let hides = ["offline", "delete", "deregister"].contains(kind)
-      guard hides || kind == "online", time.contains(at) else { return nil }
+      let hides = [.offline, .delete, .deregister].contains(kind)
+      guard hides || kind == .online, time.contains(at) else { return nil }
       let hasFailed = operation.status ?? 200 >= 400
       return TimelineChart.OperationMarker(
         at: at, sign: hasFailed ? .failed : hides ? .takenAway : .broughtBack,
         tooltip: "\(clock.second(at)) \(describe(operation))")
     }
-  }
-}
-
-extension Report.Operation {
-  /// The operation's kind and subject, or the best candidate if the request body was not logged.
-  var guess: (kind: String, subject: Report.Subject, verdict: Report.Verdict) {
-    guard kind == "write", let best = candidates.first else { return (kind, subject, identified) }
-    return (best.kind, best.subject, best.verdict)
-  }
-}
-
-extension Report.Subject {
-  /// True if both subjects denote the same instance; an unknown port matches any port.
-  func isSame(as other: Report.Subject) -> Bool {
-    serviceOnly == other.serviceOnly && ip == other.ip
-      && (port == other.port || port == nil || other.port == nil)
   }
 }

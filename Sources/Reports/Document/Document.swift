@@ -103,7 +103,7 @@ struct HTMLPage: Sendable {
     }
 
     var time: ClosedRange<Int64>
-    var ticks: [TimelineChart.AxisTick]
+    var ticks: [AxisTick]
     var series: [Series]
   }
 

@@ -35,16 +35,16 @@ package struct FollowMessage {
 
     init(_ report: Report) { self.report = report }
 
-    /// Sections with at most one episode, so that the cost of a message does not grow with the report.
-    func sections(_ options: RenderOptions, of episode: Episode? = nil) -> ReportSections {
+    /// Sections with at most one incident, so that the cost of a message does not grow with the report.
+    func sections(_ options: RenderOptions, of incident: Incident? = nil) -> ReportSections {
       var part = Report()
       (part.nodes, part.span, part.shutdown) = (report.nodes, report.span, report.shutdown)
       part.skipped = skippedWithErrors
-      if let episode {
+      if let incident {
         (part.applications, part.filters) = (report.applications, report.filters)
-        (part.nodeProblems, part.findings) = (episode.nodeProblems, episode.findings)
-        (part.operations, part.unresolvedIssues) = (episode.operations, episode.unresolvedIssues)
-        part.timelines = episode.subjects.map(\.service).distinct.flatMap { timelines[$0] ?? [] }
+        (part.nodeProblems, part.findings) = (incident.nodeProblems, incident.findings)
+        (part.operations, part.unresolvedIssues) = (incident.operations, incident.unresolvedIssues)
+        part.timelines = incident.subjects.map(\.service).distinct.flatMap { timelines[$0] ?? [] }
       }
       return ReportSections(Redacted(part, options))
     }
@@ -109,7 +109,7 @@ package struct FollowMessage {
       (finding.id, finding.severity, finding.text) = (id, change.severity, Report.Text())
       finding.title = both { $0.chatTitle(of: change) }
       let text = both { $0.summary(of: change) }
-      let summary = text.en.isEmpty ? nil : AlertSummary(episodeID: id, text: text)
+      let summary = text.en.isEmpty ? nil : AlertSummary(incidentID: id, text: text)
       if summary != nil || !change.hasAdvice { finding.advice = [] }
       return Alert(finding: finding, change: change.kind.basic, summary: summary, time: time)
     }

@@ -92,10 +92,10 @@ struct FollowMessageText {
     let headline = words.language.pick(Redacted(change.lead.headline, options).value)
     var title = RichText(StatedSentences.withoutStop(headline))
     var similar = change.similarCount
-    if let episode = change.incident?.episode {
-      if episode.kind == .loggedError { similar += episode.findings.count - 1 }
+    if let incident = change.incident?.base {
+      if incident.kind == .loggedError { similar += incident.findings.count - 1 }
       if change.lead.isEmptyService {
-        similar += episode.findings.count(where: \.isEmptyService) - 1
+        similar += incident.findings.count(where: \.isEmptyService) - 1
       }
     }
     title += sections.similarSuffix(similar)
@@ -131,11 +131,11 @@ struct FollowMessageText {
   /// The report's paragraph on the incident; empty if the title and its advice say as much.
   func summary(of change: IncidentChange) -> RichText {
     guard let incident = change.incident, incident.members.count > 1,
-      incident.episode.kind != .loggedError, change.lead.calls == nil
+      incident.base.kind != .loggedError, change.lead.calls == nil
     else { return RichText() }
-    let own = message.source.sections(options, of: incident.episode)
-    guard let episode = own.episodes.first else { return RichText() }
-    let summary = EpisodeSummary(episode, own, isLive: true)
+    let own = message.source.sections(options, of: incident.base)
+    guard let incident = own.incidents.first else { return RichText() }
+    let summary = IncidentSummary(incident, own, isLive: true)
     return change.kind == .healed ? summary.account : summary.text
   }
 

@@ -140,7 +140,7 @@ struct IncidentTransition {
     if previous.phase == .over, phase == .ongoing, incident.severity >= .warning {
       return make(.worse, incident.lead)
     }
-    guard hasFinalCallCount, let calls = incident.episode.mainCalls else { return nil }
+    guard hasFinalCallCount, let calls = incident.base.mainCalls else { return nil }
     return make(phase == .over ? .healed : .worse, calls)
   }
 

@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 import Primitives
 
 /// One cause with its consequences, or a finding that stands alone, as of one report of a live run.
@@ -10,7 +11,7 @@ struct LiveIncident {
     case ongoing
   }
 
-  let episode: Episode
+  let base: Incident
   /// The node problems as findings, in order of start time.
   let causes: [Report.Finding]
   /// The causes and findings; the unresolved issues only if there is nothing else.
@@ -29,25 +30,25 @@ struct LiveIncident {
   /// The incidents of a report, the most severe first.
   /// - Complexity: O(n log n) in the findings and operations
   static func all(in report: Report, tasks: [Report.Task]) -> [LiveIncident] {
-    var episodes = EpisodeGrouping.occurrences(in: report, tasks: tasks)
-    let grouped = Set(episodes.lazy.flatMap(\.findings).map(\.id))
+    var incidents = IncidentGrouping.occurrences(in: report, tasks: tasks)
+    let grouped = Set(incidents.lazy.flatMap(\.findings).map(\.id))
     // The line of an operation says all that a remark about its instance would.
     for one in report.findings
     where !grouped.contains(one.id) && (one.severity > .info || !one.isAboutInstance) {
-      episodes.append(Episode(kind: .other, interval: one.interval, findings: [one]))
+      incidents.append(Incident(kind: .other, interval: one.interval, findings: [one]))
     }
-    let errors = episodes.filter(\.hasOnlyMinorErrors).flatMap(\.findings)
-    let emptied = episodes.filter { $0.kind == .emptyService }
-    episodes.removeAll { $0.hasOnlyMinorErrors || $0.kind == .emptyService }
-    return (episodes + bursts(of: errors) + joinedBySameLine(emptied))
+    let errors = incidents.filter(\.hasOnlyMinorErrors).flatMap(\.findings)
+    let emptied = incidents.filter { $0.kind == .emptyService }
+    incidents.removeAll { $0.hasOnlyMinorErrors || $0.kind == .emptyService }
+    return (incidents + bursts(of: errors) + joinedBySameLine(emptied))
       .compactMap(LiveIncident.init).sorted(on: \.severity, by: >)
   }
 
   /// Joins the services that one line emptied, such as the disconnect of their only client.
-  private static func joinedBySameLine(_ episodes: [Episode]) -> [Episode] {
-    episodes.indices.grouped { episodes[$0].findings.first?.evidence.first ?? "\($0)" }.map {
-      let all = $0.map { episodes[$0] }
-      return Episode(
+  private static func joinedBySameLine(_ incidents: [Incident]) -> [Incident] {
+    incidents.indices.grouped { incidents[$0].findings.first?.evidence.first ?? "\($0)" }.map {
+      let all = $0.map { incidents[$0] }
+      return Incident(
         kind: .emptyService, interval: Report.Interval(around: all.map(\.interval)),
         isOver: all.allSatisfy { $0.isOver && !$0.findings.contains(where: \.isStillEmpty) },
         operations: all.flatMap(\.operations), findings: all.flatMap(\.findings),
@@ -57,82 +58,82 @@ struct LiveIncident {
   }
 
   /// Groups the errors that begin together and either say the same or are about raft.
-  private static func bursts(of errors: [Report.Finding]) -> [Episode] {
+  private static func bursts(of errors: [Report.Finding]) -> [Incident] {
     errors.sorted(on: \.start, by: <).grouped { $0.isRaftError ? "" : $0.kind }.flatMap { alike in
       var start = alike[0].start
       return alike.grouped { error in
         if error.start - start > causeDelayMs { start = error.start }
         return start
       }.map {
-        Episode(
+        Incident(
           kind: .loggedError, interval: Report.Interval(around: $0.map(\.interval)),
           isOver: !$0.contains(where: \.isUnsettledError), findings: $0)
       }
     }
   }
 
-  private init?(_ episode: Episode) {
+  private init?(_ base: Incident) {
     var own = Report()
-    own.findings = episode.findings
-    let causes = episode.nodeProblems.map { $0.asFinding(of: own) }
-    let known = causes + episode.findings
-    let members = known.isEmpty ? episode.unresolvedIssues.map(\.asMember) : known
+    own.findings = base.findings
+    let causes = base.nodeProblems.map { $0.asFinding(of: own) }
+    let known = causes + base.findings
+    let members = known.isEmpty ? base.unresolvedIssues.map(\.asMember) : known
     guard let worst = members.max(by: { $0.severity < $1.severity }) else { return nil }
-    let mainID = episode.mainProblem?.id
-    let main = episode.mainFinding.flatMap { $0.severity == worst.severity ? $0 : nil }
-    self.episode = episode
+    let mainID = base.mainProblem?.id
+    let main = base.mainFinding.flatMap { $0.severity == worst.severity ? $0 : nil }
+    self.base = base
     self.causes = causes
     self.members = members
     lead = causes.first { $0.id == mainID } ?? main ?? worst
     // As for `--fail-on`, something that has to be done is at least a warning.
-    severity = max(worst.severity, episode.tasks.contains(where: \.isCertain) ? .warning : .info)
+    severity = max(worst.severity, base.tasks.contains(where: \.isCertain) ? .warning : .info)
   }
 
   var start: Int64 { causes.first?.start ?? lead.start }
-  var callCount: Int { episode.findings.reduce(0) { $0 + ($1.calls?.count ?? 0) } }
+  var callCount: Int { base.findings.reduce(0) { $0 + ($1.calls?.count ?? 0) } }
 
   /// The end of the causes, or of their effect on instances if that lasted clearly longer.
   var end: Int64? {
-    guard let recovery = episode.nodeProblems.interval.to else { return episode.interval.to }
+    guard let recovery = base.nodeProblems.interval.to else { return base.interval.to }
     let last = harm.filter { $0.healed == true }.compactMap(\.interval.to).max() ?? recovery
     return last - recovery > OperationProgress.settlingMs ? last : recovery
   }
 
   private var harm: [Report.Finding] {
-    episode.findings.filter { $0.severity >= .warning && ($0.isAboutInstance || $0.calls != nil) }
+    base.findings.filter { $0.severity >= .warning && ($0.isAboutInstance || $0.calls != nil) }
   }
 
   /// The first thing that is still wrong, apart from the node problems themselves.
   var leftover: Report.Finding? {
-    let issue = episode.unresolvedIssues.first { !$0.isUnnamed }
-    return issue?.asMember ?? episode.tasks.first?.asFinding(of: Report())
+    let issue = base.unresolvedIssues.first { !$0.isUnnamed }
+    return issue?.asMember ?? base.tasks.first?.asFinding(of: Report())
   }
 
   /// The phase at the log time `now`; nil stands for the end of the run.
   func phase(at now: Int64?) -> Phase {
     guard !causes.isEmpty else {
-      return episode.isOver && lead.healed != false ? .over : .ongoing
+      return base.isOver && lead.healed != false ? .over : .ongoing
     }
-    guard episode.nodeProblems.allSatisfy(\.isOver) else { return .ongoing }
-    let isRecovering = now ?? .max < (episode.nodeProblems.interval.to ?? start) + Self.recoveryMs
-    guard episode.isOver else { return isRecovering ? .ongoing : .aftermath }
+    guard base.nodeProblems.allSatisfy(\.isOver) else { return .ongoing }
+    let isRecovering = now ?? .max < (base.nodeProblems.interval.to ?? start) + Self.recoveryMs
+    guard base.isOver else { return isRecovering ? .ongoing : .aftermath }
     return isRecovering && harm.contains { $0.healed == false } ? .ongoing : .over
   }
 
   /// Whether to announce the incident now, rather than wait for a cause that may explain it.
   func isReady(at now: Int64) -> Bool {
     if lead.isUnresolvedIssue { return now >= start + Self.recoveryMs }
-    guard episode.hasOnlyMinorErrors else { return true }
+    guard base.hasOnlyMinorErrors else { return true }
     return isEarlyWarning
       || now >= start + Self.causeDelayMs && !members.allSatisfy(\.isUnsettledError)
   }
 
   /// Whether several nodes keep logging raft errors, which is the first sign of a cut or a closed port.
   var isEarlyWarning: Bool {
-    guard episode.hasOnlyMinorErrors else { return false }
+    guard base.hasOnlyMinorErrors else { return false }
     let lasting = members.filter { $0.isRaftError && $0.isUnsettledError && $0.healed == false }
     return Set(lasting.flatMap(\.nodes.affected)).count > 1
-      && episode.interval.to ?? start >= start + Self.electionMs
+      && base.interval.to ?? start >= start + Self.electionMs
   }
 
   /// Whether the incident accounts for a finding that has left the report.
@@ -145,7 +146,7 @@ struct LiveIncident {
   }
 
   private func explains(symptom: Report.Finding) -> Bool {
-    (causes + episode.findings.filter(\.isReason)).contains { cause in
+    (causes + base.findings.filter(\.isReason)).contains { cause in
       // An error does not say which peer it is about, and a node whose logs were missing had only an address.
       cause.isNear(symptom, withinMs: Self.recoveryMs)
         && (symptom.isLoggedError || symptom.rule == cause.rule
@@ -154,7 +155,7 @@ struct LiveIncident {
   }
 }
 
-extension Episode {
+extension Incident {
   fileprivate var hasOnlyMinorErrors: Bool {
     kind == .loggedError && findings.allSatisfy { $0.isLoggedError && $0.severity < .warning }
   }
@@ -165,7 +166,9 @@ extension Report.UnresolvedIssue {
 
   /// The issue as a finding with an id of its own.
   fileprivate var asMember: Report.Finding {
-    let parts = [kind, subject.namespace, subject.group, subject.service, subject.ip, operation]
+    let parts = [
+      kind.rawValue, subject.namespace, subject.group, subject.service, subject.ip, operation,
+    ]
     let key = Array(parts.map { $0 ?? "" }.joined(separator: "\n").utf8)
     var finding = asFinding
     finding.id = Self.idPrefix + SHA256.hexadecimal(key.span).prefix(16)

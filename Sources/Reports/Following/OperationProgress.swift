@@ -24,7 +24,7 @@ struct OperationProgress {
 
   /// The progress at the log time `now`; nil for routine operations, and for writes that no line identifies.
   init?(_ operation: Report.Operation, now: Int64?) {
-    let isListed = ["offline", "online", "delete", "deregister"].contains(operation.kind)
+    let isListed = [.offline, .online, .delete, .deregister].contains(operation.kind)
     guard isListed || operation.isOffline || operation.setsZeroWeight else { return nil }
     let isRecent = now.map { $0 < (operation.began ?? 0) + Self.settlingMs } ?? false
     let isExpected = isRecent && operation.status ?? 200 < 400
@@ -32,13 +32,13 @@ struct OperationProgress {
     self.isRecent = isRecent
     states = operation.effects.map { effect in
       if effect.lag?.isOver == false { return .waiting }
-      switch OperationEffect.State(rawValue: effect.state) {
+      switch effect.state {
       case .applied: return .applied
       case .unchanged:
         // A request that found no instance has changed nothing.
-        return effect.reason == OperationEffect.Reason.already.text ? .applied : .unknown
+        return effect.reason == .already ? .applied : .unknown
       case .notApplied: return isExpected ? .waiting : .missed
-      case .notEvaluable, nil: return isExpected ? .waiting : .unknown
+      case .notEvaluable: return isExpected ? .waiting : .unknown
       }
     }
   }
@@ -53,7 +53,7 @@ extension ReportSections {
     let operation = progress.operation
     let action =
       operation.setsZeroWeight
-      ? words(WordingFollow.zeroWeight) : kind(operation.isOffline ? "offline" : operation.kind)
+      ? words(WordingFollow.zeroWeight) : words(operation.isOffline ? .offline : operation.kind)
     var results: [RichText] = []
     if progress.hasFailed {
       let failure = words(WordingFollow.failed, ["status": "\(operation.status ?? 0)"])

@@ -1,262 +1,239 @@
+import Analysis
+import Detectors
 import Detectors
 import Primitives
 
-/// Groups findings that are close in time and share a subject or node into incidents.
-package enum IncidentGrouping {
-  /// The maximum gap between findings of one incident, in ms.
-  static let maxGapMs: Int64 = 30_000
+/// Divides the problems of a report into incidents and standing risks.
+///
+/// Every task ends up in exactly one of them. Ordinary operations and notices that need no action are in neither,
+/// unless they are related to an incident.
+struct IncidentGrouping {
+  /// The main incident first.
+  private(set) var incidents: [Incident] = []
+  private(set) var standingRisks = StandingRisks()
+  private let report: Report
+  /// The problems acknowledged in `--known`, whose past consequences are no incident.
+  private let knownIDs: Set<String>
+  private let isApplicationHistory: Bool
+  /// The index of each task in `Report.tasks`.
+  private let taskOrder: [TaskKey: [Int]]
 
-  /// Groups the findings into incidents, the most important first.
-  ///
-  /// A finding below `notice` is included only if it is related to a more severe one.
-  package static func incidents(of findings: [Report.Finding]) -> [Report.Incident] {
-    // Findings are large, so groups hold their indices.
-    let order = Array(findings.indices).sorted(
-      on: { (findings[$0].interval.from ?? 0, findings[$0].id) }, by: <)
-    var ties = FindingUnionFind(near: maxGapMs)
-    for index in order { ties.add(findings[index]) }
-    let groups = zip(order, ties.groups()).grouped(by: \.1).map { $0.map(\.0) }
-      .filter { $0.contains { findings[$0].severity >= .notice } }
-    return mergeSimilar(groups, of: findings).map { group in
-      let (main, made) = incident(group.map { findings[$0] })
-      let key = (importance(main), -made.severity.rank, made.interval.from ?? 0, made.id)
-      return (key: key, made)
-    }.sorted { $0.key < $1.key }.map(\.1)
-  }
+  private enum TaskKey: Hashable {
+    case id(String)
+    case issue(Report.Subject, reason: UnresolvedIssue.Reason, operation: String?)
 
-  /// The sort rank of an incident, given its main finding; lower is more important.
-  ///
-  /// 0 is a critical result of an operation, 1 any other critical finding, 2 any other result of an operation, and 3
-  /// the rest. A permanent limitation of the Nacos version does not count as the result of an operation.
-  package static func importance(_ main: Report.Finding) -> Int {
-    let isAsked = (main.nodes.operated != nil || main.nodes.executed != nil) && !main.isStanding
-    if main.severity == .critical { return isAsked ? 0 : 1 }
-    return isAsked ? 2 : 3
-  }
-
-  /// Merges nearby groups whose findings differ only in their subject.
-  ///
-  /// Groups arrive by start time and have only short internal gaps, so only the latest group of a kind can be near the
-  /// next.
-  private static func mergeSimilar(_ groups: [[Int]], of findings: [Report.Finding]) -> [[Int]] {
-    var made: [[Int]] = []
-    var last: [SimilarityKey: (place: Int, end: Int64)] = [:]
-    for group in groups {
-      guard let kind = kind(group, of: findings) else {
-        made.append(group)
-        continue
-      }
-      let began = group.map { findings[$0].interval.from ?? 0 }.min() ?? 0
-      let end = group.map { findings[$0].interval.to ?? 0 }.max() ?? 0
-      // A permanent limitation of the Nacos version is one incident, whenever it shows.
-      if let held = last[kind], began - held.end <= maxGapMs || findings[group[0]].isStanding {
-        made[held.place] += group
-        last[kind] = (held.place, max(held.end, end))
-      } else {
-        last[kind] = (made.count, end)
-        made.append(group)
+    init(_ source: Report.Task.TaskSource) {
+      switch source {
+      case .open(let one): self = .issue(one.subject, reason: one.reason, operation: one.operation)
+      case .disturbance(let one): self = .id(one.id)
+      case .finding(let one): self = .id(one.id)
       }
     }
+  }
+
+  private init(indexing report: Report, _ tasks: [Report.Task]) {
+    self.report = report
+    knownIDs = Set(report.known.flatMap(\.matches))
+    isApplicationHistory = report.isApplicationHistory
+    taskOrder = Dictionary(grouping: tasks.indices) { TaskKey(tasks[$0].source) }
+  }
+
+  /// One incident for each time that something happened, however minor, in no particular order.
+  static func occurrences(in report: Report, tasks: [Report.Task]) -> [Incident] {
+    let grouping = IncidentGrouping(indexing: report, tasks)
+    var links = IncidentLinks(report, foldsRepeats: false)
+    return links.sets().map { members in
+      var made = grouping.incident(of: members, links)
+      made.tasks = grouping.taskIndices(of: made).map { tasks[$0] }
+      made.isOver = grouping.isOver(made)
+      made.interval = grouping.interval(of: made)
+      return made
+    }
+  }
+
+  init(_ report: Report, tasks: [Report.Task]) {
+    self.init(indexing: report, tasks)
+    var links = IncidentLinks(report)
+    let sets = links.sets().filter { $0.contains { makesIncident($0, links) } }
+      .map { (members: $0, incident: incident(of: $0, links)) }
+    var assigned: Set<Int> = []
+    incidents = sets.indices.grouped { similarityKey(sets[$0].incident) ?? "\($0)" }.map { alike in
+      var made =
+        alike.count == 1
+        ? sets[alike[0]].incident : incident(of: alike.flatMap { sets[$0].members }, links)
+      made.tasks = taskIndices(of: made).filter { assigned.insert($0).inserted }.map { tasks[$0] }
+      made.isOver = isOver(made)
+      made.interval = interval(of: made)
+      return made
+    }.sorted(on: rank, by: <)
+    let caused = report.consequenceIDs
+    standingRisks = StandingRisks(
+      tasks: tasks.indices.filter { !assigned.contains($0) }.map { tasks[$0] },
+      findings: ReportIndex.worstFirst(
+        report.findings.filter {
+          $0.severity >= .warning && $0.isStandingRisk && !caused.contains($0.id)
+        }))
+  }
+
+  private func incident(of members: [IncidentLinks.Member], _ links: IncidentLinks) -> Incident {
+    var made = Incident(kind: .other)
+    for member in members {
+      switch member {
+      case .problems(let index): made.nodeProblems = links.problemGroups[index]
+      case .departure(let index): made.departure = links.departures[index]
+      case .finding(let index): made.findings.append(report.findings[index])
+      case .operation(let index): made.operations.append(report.operations[index])
+      case .issue(let index): made.unresolvedIssues.append(report.unresolvedIssues[index])
+      }
+    }
+    made.findings = ReportIndex.worstFirst(made.findings)
+    made.operations = mainFirst(operationsOf: made)
+    made.kind = kind(of: made)
+    let subjects = [
+      made.operations.prefix(made.kind == .failedCalls ? 0 : 1).map(\.subject),
+      made.departure?.instances.map(\.subject) ?? [], made.unresolvedIssues.map(\.subject),
+      made.findings.filter(\.isAboutInstance).map(\.subject), made.operations.map(\.subject),
+    ]
+    made.subjects = subjects.joined().filter { $0.service != nil || $0.ip != nil }
+      .grouped(by: \.instanceOnly).map { $0[0].short }
     return made
   }
 
-  /// The grouping key of findings that differ only in their subject.
-  private struct SimilarityKey: Hashable {
-    var rule: String
-    var variant: String
-    var severity: Report.Severity
-  }
-
-  /// The kind shared by all findings of at least `notice` severity, or nil if they differ.
-  private static func kind(_ group: [Int], of findings: [Report.Finding]) -> SimilarityKey? {
-    let kinds = group.map {
-      SimilarityKey(
-        rule: findings[$0].rule, variant: findings[$0].variant, severity: findings[$0].severity)
-    }.filter { $0.severity >= .notice }
-    return kinds.allSatisfy { $0 == kinds[0] } ? kinds.first : nil
-  }
-
-  /// Builds the incident for a group and returns it with its main finding.
-  private static func incident(
-    _ findings: [Report.Finding]
-  ) -> (main: Report.Finding, Report.Incident) {
-    func key(_ one: Report.Finding) -> (Int, Int, Int64, String, String) {
-      (-one.severity.rank, one.topic, one.interval.from ?? 0, name(one.subject), one.id)
+  /// Orders the operations: those that a node missed, those that left a task, then by their worst finding.
+  private func mainFirst(operationsOf incident: Incident) -> [Report.Operation] {
+    guard incident.operations.count > 1 else { return incident.operations }
+    let open = Set(incident.unresolvedIssues.filter { !$0.isUnnamed }.map(\.operation))
+    let severities = Dictionary(
+      firstOf: incident.findings.flatMap { one in one.evidence.map { ($0, one.severity.rank) } })
+    func weight(_ one: Report.Operation) -> (Int, Int, Int, Int64, Int) {
+      let lags = one.effects.compactMap(\.lag)
+      let certain = lags.filter(\.isCertain)
+      return (
+        certain.contains { $0.cause != nil } ? 2 : certain.isEmpty ? 0 : 1,
+        open.contains(one.id) ? 1 : 0, !lags.isEmpty && one.isOffline ? 1 : 0,
+        lags.map(\.milliseconds).max() ?? 0, one.evidence.compactMap { severities[$0] }.max() ?? 0
+      )
     }
-    let sorted = findings.sorted(on: key, by: <)
-    let ids = sorted.map(\.id)
-    let text = Array(ids.sorted().joined(separator: ",").utf8)
-    let made = Report.Incident(
-      id: "i-" + String(SHA256.hexadecimal(text.span).prefix(16)), severity: sorted[0].severity,
-      interval: Report.Interval(around: findings.map(\.interval)), title: sorted[0].title,
-      subjects: subjects(sorted), findings: ids)
-    return (sorted[0], made)
+    return incident.operations.sorted(on: weight, by: >)
   }
 
-  /// The distinct subjects of the findings; of those that differ only in `ephemeral`, the first is kept.
-  private static func subjects(_ findings: [Report.Finding]) -> [Report.Subject] {
-    var seen: Set<Report.Subject> = []
-    return findings.map(\.subject).filter { subject in
-      var bare = subject
-      bare.ephemeral = nil
-      return subject != Report.Subject() && seen.insert(bare).inserted
-    }
+  private func kind(of incident: Incident) -> Incident.Kind {
+    if !incident.nodeProblems.isEmpty { return .nodeProblem }
+    if incident.departure != nil { return .hostLeft }
+    let faults = incident.findings.filter { $0.severity >= .warning && !$0.isEmptyService }
+    let hasFailed =
+      incident.operations.contains(where: \.hasLag)
+      || incident.unresolvedIssues.contains { $0.operation != nil }
+      || faults.contains(where: \.isAboutOperation)
+    if hasFailed, !incident.operations.isEmpty { return .operation }
+    if incident.findings.contains(where: { $0.calls != nil }) { return .failedCalls }
+    let isEmpty =
+      incident.unresolvedIssues.contains { $0.kind == .empty }
+      || incident.findings.contains(where: \.isEmptyService)
+    if isEmpty, faults.isEmpty { return .emptyService }
+    let isError =
+      incident.findings.first?.isLoggedError == true && faults.allSatisfy(\.isLoggedError)
+    return isError ? .loggedError : .other
   }
 
-  /// A sort key that orders otherwise equal findings by instance, since ids mean nothing to a reader.
-  private static func name(_ subject: Report.Subject) -> String {
-    "\(subject.service ?? "") \(subject.ip ?? "") \(subject.port ?? 0)"
-  }
-}
-
-/// A union-find structure that groups related findings in one pass in time order.
-///
-/// Each finding is stored under some keys and looks up others. All findings found under one key become one group, so
-/// only the one that ends last stays stored. Each finding is therefore visited once per key.
-///
-/// - Complexity: O(n) for n findings with few keys each
-struct FindingUnionFind {
-  /// Something that two findings can have in common, such as an instance or a node, and that puts them into one
-  /// incident.
-  enum FindingRelation: Hashable {
-    case instance(ip: String, port: Int?, service: String?)
-    /// A finding that affects this node and is about no instance or service.
-    case node(String)
-    /// A restart of this node.
-    case restart(String)
-    /// A node-level finding of at least `warning` severity that affects this node.
-    case trouble(String)
-    /// Any finding of at least `warning` severity that affects this node.
-    case grave(String)
-    /// One node lost contact with another.
-    case loss(from: String, to: String)
-  }
-
-  /// The maximum gap between related findings, in ms.
-  private let near: Int64
-  private var waiting: [FindingRelation: [Int]] = [:]
-  /// The end time of each finding, in ms.
-  private var ends: [Int64] = []
-  /// The union-find parent of each finding; the first finding of a group is its own parent.
-  private var parents: [Int] = []
-  /// Number of findings visited so far, so that tests can check that the work is linear.
-  private(set) var steps = 0
-
-  init(near: Int64) { self.near = near }
-
-  /// Adds a finding; findings must be added in order of start time.
-  mutating func add(_ finding: Report.Finding) {
-    let place = parents.count
-    parents.append(place)
-    ends.append(finding.interval.to ?? 0)
-    let (borne, sought) = FindingUnionFind.keys(finding)
-    let limit = (finding.interval.from ?? 0) - near
-    for tie in sought {
-      guard let others = waiting[tie] else { continue }
-      steps += others.count
-      var furthest: Int?
-      for other in others where ends[other] >= limit {
-        join(other, place)
-        if furthest.map({ ends[$0] < ends[other] }) ?? true { furthest = other }
+  /// Whether a set with this member is worth reporting as an incident.
+  private func makesIncident(_ member: IncidentLinks.Member, _ links: IncidentLinks) -> Bool {
+    switch member {
+    case .departure: true
+    case .problems(let index):
+      // The operator of a single server already knows about its orderly restarts.
+      links.problemGroups[index].contains {
+        report.nodes.count > 1 || $0.kind != .down || !$0.isOver || !$0.advice.isEmpty
+          || taskOrder[.id($0.id)] != nil
       }
-      // A finding that ended too early for this one is also too early for all later ones.
-      waiting[tie] = furthest.map { [$0] }
-    }
-    for tie in borne { waiting[tie, default: []].append(place) }
-  }
-
-  /// For each finding, the index of the first finding in its group.
-  mutating func groups() -> [Int] { parents.indices.map { root($0) } }
-
-  private mutating func join(_ one: Int, _ other: Int) {
-    let (one, other) = (root(one), root(other))
-    parents[max(one, other)] = min(one, other)
-  }
-
-  private mutating func root(_ place: Int) -> Int {
-    var place = place
-    while parents[place] != place {
-      parents[place] = parents[parents[place]]
-      place = parents[place]
-    }
-    return place
-  }
-
-  /// The relations (same instance, same node and so on) by which later findings can find this one, and those by which
-  /// it finds earlier ones.
-  private static func keys(_ finding: Report.Finding) -> (
-    borne: [FindingRelation], sought: [FindingRelation]
-  ) {
-    let (subject, nodes) = (finding.subject, finding.nodes)
-    let isNodeLevel = subject.ip == nil && subject.service == nil
-    let isSevere = finding.severity >= .warning
-    var (borne, sought): ([FindingRelation], [FindingRelation]) = ([], [])
-    if let ip = subject.ip {
-      borne.append(.instance(ip: ip, port: subject.port, service: subject.service))
-      sought = borne
-    }
-    for node in Set(nodes.affected) {
-      // Group a node's faults with delays and losses on that node, but not with normal behaviour.
-      if isSevere {
-        borne.append(.grave(node))
-        sought.append(isNodeLevel ? .grave(node) : .trouble(node))
-        if isNodeLevel { borne.append(.trouble(node)) }
+    case .operation(let index):
+      report.operations[index].effects.compactMap(\.lag).contains {
+        !$0.isOver || !knownIDs.contains($0.cause ?? "")
       }
-      guard isNodeLevel else { continue }
-      // Group a node's restart with its silence.
-      let isRestart = finding.rule == Rule.nodeRestarted.rawValue
-      borne.append(.node(node))
-      sought.append(isRestart ? .node(node) : .restart(node))
-      if isRestart { borne.append(.restart(node)) }
+    case .finding(let index):
+      report.findings[index].severity >= .warning || report.findings[index].isHostLoss
+        || taskOrder[.id(report.findings[index].id)] != nil
+    case .issue(let index): taskOrder[TaskKey(.open(report.unresolvedIssues[index]))] != nil
     }
-    // Two nodes that lost contact with each other are one network partition.
-    if isNodeLevel, isSevere, let from = nodes.from, let to = nodes.to {
-      borne.append(.loss(from: from, to: to))
-      sought.append(.loss(from: to, to: from))
+  }
+
+  /// A key shared by incidents in which the same thing happened to other instances or nodes, or at other times.
+  private func similarityKey(_ incident: Incident) -> String? {
+    switch incident.kind {
+    case .nodeProblem, .hostLeft: return nil
+    case .failedCalls:
+      return
+        "calls \(incident.mainFinding?.kind ?? "") \(incident.mainFinding?.calls?.service ?? "")"
+    case .emptyService: return "empty \(incident.unresolvedIssues.first?.reason.rawValue ?? "")"
+    case .operation, .loggedError, .other:
+      let lagging = incident.operations.first?.effects.filter { $0.lag != nil }.map(\.node) ?? []
+      guard lagging.isEmpty else { return "lag \(lagging)" }
+      return incident.mainFinding?.kind ?? incident.unresolvedIssues.first?.reason.rawValue
     }
-    return (borne, sought)
   }
-}
 
-// General collection helpers.
-
-extension Array {
-  /// Sorts by a key that is computed once per element; large elements are moved only once.
-  func sorted<Key>(on key: (Element) -> Key, by isBefore: (Key, Key) -> Bool) -> [Element] {
-    guard count > 1 else { return self }
-    let keys = map(key)
-    return indices.sorted { isBefore(keys[$0], keys[$1]) }.map { self[$0] }
+  private func taskIndices(of incident: Incident) -> [Int] {
+    let ids = incident.nodeProblems.map(\.id) + incident.findings.map(\.id)
+    let keys = ids.map(TaskKey.id) + incident.unresolvedIssues.map { TaskKey(.open($0)) }
+    return Set(keys).flatMap { taskOrder[$0] ?? [] }.sorted()
   }
-}
 
-extension Sequence {
-  /// Groups the elements by key, in order of first appearance.
-  /// - Complexity: O(n)
-  package func grouped<Key: Hashable>(by key: (Element) -> Key) -> [[Element]] {
-    var places: [Key: Int] = [:]
-    var groups: [[Element]] = []
-    for element in self {
-      let key = key(element)
-      if let place = places[key] {
-        groups[place].append(element)
-      } else {
-        places[key] = groups.count
-        groups.append([element])
+  private func isOver(_ incident: Incident) -> Bool {
+    incident.nodeProblems.allSatisfy(\.isOver)
+      && incident.tasks.allSatisfy { task in
+        // Asking what a failed click was for, or checking a stray error, does not keep the incident open.
+        switch task.source {
+        case .open(let issue): issue.isUnnamed
+        case .finding(let one): one.isUnsettledError && incident.kind == .nodeProblem
+        case .disturbance: false
+        }
       }
+  }
+
+  private func interval(of incident: Incident) -> Report.Interval {
+    var all = incident.nodeProblems.map(\.interval)
+    all += (incident.departure?.instances ?? []).map {
+      Report.Interval(from: $0.leftAt, to: $0.returnedAt ?? $0.leftAt)
     }
-    return groups
+    all += incident.unresolvedIssues.map { Report.Interval(from: $0.since, to: $0.since) }
+    all += incident.operations.map { one in
+      let lag = one.effects.compactMap(\.lag?.milliseconds).max() ?? 0
+      return Report.Interval(from: one.began, to: one.began.map { $0 + lag })
+    }
+    if incident.kind == .operation, let main = incident.operations.first {
+      all += report.wrongListings(after: main).filter(\.isOver).flatMap(\.periods)
+    }
+    // A consequence that never heals, such as repeated elections, lasts as long as the logs.
+    all += incident.findings.filter {
+      $0.severity >= .warning && (incident.nodeProblems.isEmpty || $0.healed != false)
+    }.map(\.interval)
+    var interval = Report.Interval(around: all.isEmpty ? incident.findings.map(\.interval) : all)
+    if !incident.isOver, incident.kind != .loggedError {
+      interval.to = report.shutdown ?? report.span.to ?? interval.to
+    }
+    return interval
   }
-}
 
-extension Dictionary {
-  /// Creates a dictionary that keeps the first value of each duplicate key.
-  /// - Complexity: O(n)
-  package init(firstOf pairs: some Sequence<(Key, Value)>) {
-    self.init(pairs, uniquingKeysWith: { first, _ in first })
+  /// The sort key: things to do, ongoing faults, recent faults, things to check, then the rest.
+  private func rank(_ incident: Incident) -> (Int, Int, Int, Int64) {
+    let severity = incident.findings.first?.severity ?? .notice
+    let hasVictim = !incident.subjects.isEmpty
+    let end = incident.interval.to ?? 0
+    let isRecent = (report.span.to ?? end) - end < CivilCalendar.day
+    let isFault =
+      severity >= .warning || hasVictim || incident.nodeProblems.contains { !$0.isRestart }
+    if let task = taskIndices(of: incident).first {
+      if incident.tasks.contains(where: \.isCertain) { return (0, task, 0, 0) }
+      if isApplicationHistory || !incident.isOver && severity >= .warning {
+        return (1, task, 0, 0)
+      }
+      if !isFault || !isRecent { return (3, task, 0, 0) }
+    }
+    let wasNoticed =
+      incident.operations.contains(where: \.hasLag)
+      || incident.findings.contains { $0.calls != nil }
+    let isAboutNacos = incident.kind != .loggedError || incident.findings[0].isAboutNacos
+    let harm = wasNoticed ? 3 : hasVictim ? 2 : isAboutNacos ? 1 : 0
+    return (isFault && isRecent ? 2 : 4, -harm, -severity.rank, -end)
   }
-}
-
-extension CaseIterable where Self: Equatable {
-  /// The zero-based index of this case in `allCases`.
-  package var rank: Int { Self.allCases.prefix { $0 != self }.count }
 }

@@ -17,7 +17,7 @@ package enum AnswerJSON {
   package static func bytes(_ report: Report, _ options: RenderOptions) -> [UInt8] {
     let sections = ReportSections(Redacted(report, options))
     let answer = ShortAnswer(sections)
-    let summary = sections.episodes.first.map { EpisodeSummary($0, sections) }
+    let summary = sections.incidents.first.map { IncidentSummary($0, sections) }
     let cited = answer.parts.flatMap(\.entries).flatMap { $0.evidence.prefix(limitSteps[0].lines) }
     let records = Dictionary(firstOf: sections.records(cited).map { ($0.id, $0) })
     return limitSteps.lazy.map { bytes(answer, summary, sections, records, $0) }.first {
@@ -31,7 +31,7 @@ package enum AnswerJSON {
   }
 
   private static func bytes(
-    _ answer: ShortAnswer, _ summary: EpisodeSummary?, _ sections: ReportSections,
+    _ answer: ShortAnswer, _ summary: IncidentSummary?, _ sections: ReportSections,
     _ records: [String: Report.Evidence],
     _ limits: SizeLimits
   ) -> [UInt8] {
@@ -63,7 +63,7 @@ package enum AnswerJSON {
     let shownCalls = Array(calls.prefix(limits.others)).mappingTexts { $0.clipped(to: limits.text) }
     return JsonWriter.document("nacoscope.answer/1", openDepth: 0) { json in
       json.member("notice", notice(sections.words.language))
-      json.member("state", answer.verdict.state.rawValue)
+      json.member("state", answer.verdict.state)
       json.member("verdict", text(answer.verdict.headline))
       json.member("title", summary.map { text($0.title) })
       // The summary stays whole for longer than the other texts.

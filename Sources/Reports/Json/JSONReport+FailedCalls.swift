@@ -1,3 +1,5 @@
+import Detectors
+
 extension JsonWriter {
   /// Writes the members of a `failedCalls` entry of the report.
   mutating func failedCalls(of finding: Report.Finding) {
@@ -27,6 +29,6 @@ extension JsonWriter {
     member("first", at: calls.first)
     member("last", at: calls.last)
     member("droppedAt", at: calls.droppedAt)
-    member("causes", calls.causes)
+    member("causes", calls.causes.map(\.rawValue))
   }
 }

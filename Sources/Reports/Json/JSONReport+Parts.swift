@@ -41,7 +41,7 @@ extension JsonWriter {
     member("id", operation.id)
     member("kind", operation.kind)
     member("subject", operation.subject)
-    member("identified", operation.identified.rawValue)
+    member("identified", operation.identified)
     object("requestedAt", operation.requestedAt) { $0.moment($1) }
     object("executedAt", operation.executedAt) { $0.moment($1) }
     object("by", operation.by) { json, by in
@@ -61,7 +61,7 @@ extension JsonWriter {
     objects("candidates", operation.candidates) { json, candidate in
       json.member("kind", candidate.kind)
       json.member("subject", candidate.subject)
-      json.member("verdict", candidate.verdict.rawValue)
+      json.member("verdict", candidate.verdict)
       json.member("evidence", candidate.evidence)
     }
     member("evidence", operation.evidence)
@@ -89,13 +89,13 @@ extension JsonWriter {
       }
     }
     member("basis", effect.basis)
-    member("reason", effect.reason)
+    member("reason", effect.reason?.text)
     member("evidence", effect.evidence)
   }
 
   private mutating func cause(_ cause: Report.Cause) {
     member("cause", cause.cause)
-    member("verdict", cause.verdict.rawValue)
+    member("verdict", cause.verdict)
     member("because", cause.because)
     member("evidence", cause.evidence)
   }
@@ -104,8 +104,8 @@ extension JsonWriter {
   mutating func head(of finding: Report.Finding) {
     member("id", finding.id)
     member("rule", finding.rule)
-    member("severity", finding.severity.rawValue)
-    member("verdict", finding.verdict.rawValue)
+    member("severity", finding.severity)
+    member("verdict", finding.verdict)
     member("subject", finding.subject)
     object("nodes", finding.nodes) { json, nodes in
       json.member("operated", nodes.operated)
@@ -132,9 +132,9 @@ extension JsonWriter {
     member("known", known)
   }
 
-  mutating func incident(_ incident: Report.Incident) {
+  mutating func incident(_ incident: Report.FindingGroup) {
     member("id", incident.id)
-    member("severity", incident.severity.rawValue)
+    member("severity", incident.severity)
     member("interval", incident.interval)
     member("title", incident.title)
     objects("subjects", incident.subjects) { $0.subject($1) }
@@ -147,7 +147,7 @@ extension JsonWriter {
     member("nodes", one.nodes)
     member("interval", one.interval)
     member("over", one.isOver)
-    member("verdict", one.verdict.rawValue)
+    member("verdict", one.verdict)
     member("title", one.title)
     member("text", one.text)
     member(advice: one.advice)
@@ -269,7 +269,7 @@ extension JsonWriter {
   mutating func skipped(_ item: Report.SkippedInput) {
     member("node", item.node)
     member("file", item.file)
-    member("reason", item.reason.rawValue)
+    member("reason", item.reason)
     member("bytes", item.bytes)
     member("lines", item.lines)
     member("shape", item.shape)

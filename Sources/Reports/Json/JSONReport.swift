@@ -1,3 +1,5 @@
+import Analysis
+
 /// Encodes a report as JSON according to `schema/nacoscope.report-1.schema.json`.
 ///
 ///     {
@@ -30,7 +32,7 @@ extension JsonWriter {
     _ whole: Report, _ options: RenderOptions, _ write: ([UInt8]) -> Bool
   ) {
     var rest = whole
-    (rest.operations, rest.findings, rest.incidents) = ([], [], [])
+    (rest.operations, rest.findings) = ([], [])
     let report = Redacted(rest, options).value
     beginObject()
     member("schema", JSONReport.schema)
@@ -46,11 +48,13 @@ extension JsonWriter {
     guard streamArray("operations", whole.operations, options, write, { $0.operation($1) }) else {
       return
     }
-    counts("uncited", report.uncited)
+    counts("uncited", Dictionary(firstOf: report.uncited.map { ($0.rawValue, $1) }))
     guard
       streamArray(
         "findings", whole.findings, options, write, { $0.finding($1, known: reasons[$1.id]) }),
-      streamArray("incidents", whole.incidents, options, write, { $0.incident($1) }),
+      streamArray(
+        "incidents", FindingGrouping.incidents(of: whole.findings), options, write,
+        { $0.incident($1) }),
       streamArray("failedCalls", whole.failedCalls, options, write, { $0.failedCalls(of: $1) })
     else { return }
     objects("disturbances", report.nodeProblems) { $0.nodeProblem($1) }

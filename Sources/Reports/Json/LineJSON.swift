@@ -134,7 +134,7 @@ package enum FindingChangeJSON {
   ///   - finding: the finding to report.
   ///   - change: how the finding changed.
   ///   - evidence: the records it cites, best first.
-  ///   - summary: the summary of the finding's episode, if it has one.
+  ///   - summary: the summary of the finding's incident, if it has one.
   ///   - options: redaction and mask; the output always has both languages.
   /// - Returns: a JSON object.
   /// - Complexity: O(size of the texts)
@@ -144,7 +144,7 @@ package enum FindingChangeJSON {
   ) -> String {
     let finding = Redacted(finding, options).value
     let bytes = JsonWriter.document("nacoscope.change/1", openDepth: 0) { json in
-      json.member("change", change.rawValue)
+      json.member("change", change)
       json.member("at", at: finding.interval.from ?? finding.interval.to)
       json.head(of: finding)
       json.member("title", finding.title)

@@ -68,7 +68,8 @@ package enum ReportDecoder {
     node.id = value.string(at: "id")
     node.zone = value["zone"].list.map {
       Report.Zone(
-        offset: $0.string(at: "offset"), basis: $0.string(at: "basis"), from: $0["from"].time)
+        offset: $0.string(at: "offset"), basis: $0.word(at: "basis") ?? .assumed,
+        from: $0["from"].time)
     }
     node.logs = value["logs"].list.map { value in
       var log = Report.LogCoverage()
@@ -94,7 +95,7 @@ package enum ReportDecoder {
   private static func finding(_ value: JsonValue) -> Report.Finding {
     var finding = Report.Finding(
       id: value.string(at: "id"), rule: value.string(at: "rule"),
-      severity: Report.Severity(rawValue: value.string(at: "severity")) ?? .info,
+      severity: value.word(at: "severity") ?? .info,
       verdict: value.verdict, subject: value["subject"].subject, nodes: value["nodes"].roles,
       interval: value["interval"].interval, healed: value["healed"]?.bool,
       title: value["title"].text, text: value["text"].text, advice: value["advice"].texts,
@@ -119,14 +120,14 @@ package enum ReportDecoder {
       failure: value.string(at: "failure"), stoppedAt: value["stoppedAt"].time,
       nodesDroppedAt: value["nodesDroppedAt"].time, node: value["node"]?.string,
       nodeDroppedAt: value["nodeDroppedAt"].time, droppedAt: value["droppedAt"].time,
-      stages: value["stages"].list.map {
-        .init(cause: $0.string(at: "cause"), milliseconds: $0["ms"]?.integer ?? 0)
+      stages: value["stages"].list.compactMap { stage in
+        stage.word(at: "cause").map { .init(cause: $0, milliseconds: stage["ms"]?.integer ?? 0) }
       })
   }
 
   private static func nodeProblem(_ value: JsonValue) -> Report.NodeProblem {
     Report.NodeProblem(
-      id: value.string(at: "id"), kind: value.string(at: "kind"), nodes: value["nodes"].strings,
+      id: value.string(at: "id"), kind: value.word(at: "kind"), nodes: value["nodes"].strings,
       interval: value["interval"].interval, isOver: value["over"]?.bool ?? false,
       verdict: value.verdict, title: value["title"].text, text: value["text"].text,
       advice: value["advice"].texts, evidence: value["evidence"].strings,
@@ -135,7 +136,7 @@ package enum ReportDecoder {
 
   private static func unresolvedIssue(_ value: JsonValue) -> Report.UnresolvedIssue {
     Report.UnresolvedIssue(
-      kind: value.string(at: "kind"), reason: value.string(at: "reason"),
+      kind: value.word(at: "kind") ?? .unconfirmed, reason: value.word(at: "reason") ?? .unknown,
       isCertain: value["certain"]?.bool ?? false, subject: value["subject"].subject,
       nodes: value["nodes"].strings, since: value["since"].time,
       operation: value["operation"]?.string, cause: value["cause"]?.string,
@@ -230,7 +231,12 @@ extension JsonValue {
   fileprivate func string(at key: String) -> String { self[key]?.string ?? "" }
 
   fileprivate var verdict: Report.Verdict {
-    Report.Verdict(rawValue: string(at: "verdict")) ?? .possible
+    word(at: "verdict") ?? .possible
+  }
+
+  /// The case that a member names; nil if this release does not know it.
+  fileprivate func word<Word: RawRepresentable<String>>(at key: String) -> Word? {
+    Word(rawValue: string(at: key))
   }
 }
 

@@ -14,13 +14,6 @@ struct Localizer: Sendable, Equatable {
     callAsFunction(entry.text, places)
   }
 
-  /// The translation of an identifier, or the identifier itself if it has none.
-  func callAsFunction<Topic: LocalizedMessage & RawRepresentable<String>>(
-    _ topic: Topic.Type, _ identifier: String
-  ) -> RichText {
-    Topic(rawValue: identifier).map { callAsFunction($0) } ?? "\(identifier)"
-  }
-
   /// Fills the placeholders of a trusted bilingual template.
   func callAsFunction(_ text: Report.Text, _ places: [String: RichText]) -> RichText {
     MessageTemplate.fill(language.pick(text), places, spelled: \.plainText).reduce(into: RichText())

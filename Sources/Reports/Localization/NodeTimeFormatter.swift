@@ -1,3 +1,4 @@
+import Analysis
 import Primitives
 
 /// Formats times in the nodes' time zone, so that they can be found in the logs, or in UTC if the zones differ.
@@ -14,7 +15,7 @@ struct NodeTimeFormatter: Sendable {
     let first = zones.first ?? []
     let isCommon = !first.isEmpty && zones.allSatisfy { $0.map(\.offset) == first.map(\.offset) }
     offsets = isCommon ? first.map { ($0.from ?? .min, $0.minutes ?? 0) } : []
-    let isAssumed = zones.joined().allSatisfy { $0.basis == "assumed" }
+    let isAssumed = zones.joined().allSatisfy { $0.basis == .assumed }
     let names = first.grouped(by: \.offset).map { "\($0[0].offset)" as RichText }
     zone = !isCommon ? "UTC" : isAssumed ? nil : names.joined(separator: ", ")
     if let from = report.span.from, let to = report.span.to {
@@ -90,7 +91,7 @@ struct NodeTimeFormatter: Sendable {
     .map { $0 * 1_000 } + [1, 2, 7, 14, 28].map { $0 * CivilCalendar.day }
 
   /// About six axis ticks at round times, with the shortest unambiguous labels.
-  func ticks(_ span: ClosedRange<Int64>) -> [TimelineChart.AxisTick] {
+  func ticks(_ span: ClosedRange<Int64>) -> [AxisTick] {
     let length = span.upperBound - span.lowerBound
     let step = NodeTimeFormatter.steps.first { length / $0 <= 6 } ?? length / 6 + 1
     let ahead = Int64(offset(span.lowerBound)) * 60_000
@@ -100,7 +101,7 @@ struct NodeTimeFormatter: Sendable {
       let text = dateAndTime(at)
       // `07:12:30`, `07:12`, `11-23 07:12`.
       let time = text.suffix(12).prefix(step % 60_000 == 0 ? 5 : 8)
-      return TimelineChart.AxisTick(
+      return AxisTick(
         at: at, label: RichText(own: isOneDay ? "\(time)" : "\(text.dropFirst(5).prefix(6))\(time)")
       )
     }
@@ -144,4 +145,9 @@ package enum TimeFormatter {
     let days = [a, b].map { rfc3339($0 + Int64(offsetMinutes) * 60_000)?.prefix(10) }
     return days[0] != nil && days[0] == days[1]
   }
+}
+
+package struct AxisTick: Sendable, Equatable {
+  package var at: Int64
+  package var label: RichText
 }

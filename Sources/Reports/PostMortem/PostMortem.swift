@@ -12,26 +12,26 @@ struct PostMortem {
 
   private let sections: ReportSections
   private let answer: ShortAnswer
-  private let episodes: [Episode]
+  private let incidents: [Incident]
   private var words: Localizer { sections.words }
 
   init(_ sections: ReportSections) {
     self.sections = sections
     answer = ShortAnswer(sections)
-    episodes = sections.episodes
+    incidents = sections.incidents
   }
 
   /// The whole report, with its citations numbered from 1.
   func document() -> [DocumentBlock] {
     var body = [.heading(title, level: 1), .paragraph(header)] + caveats + overview
     let ending = standingRisks + routineEvents + closing
-    let described = episodes.prefix(Self.maxParts)
+    let described = incidents.prefix(Self.maxParts)
     var freeLines = Self.maxLines * described.count - MarkdownReport.lineCount(body + ending)
     var movedCharts: [DocumentBlock] = []
-    for (index, episode) in described.enumerated() {
-      let heading: RichText = "\(index + 1). \(EpisodeSummary(episode, sections).title)"
-      let opening: [DocumentBlock] = episodes.count > 1 ? [.heading(heading, level: 2)] : []
-      var blocks = opening + parts(of: episode, level: 2 + opening.count)
+    for (index, incident) in described.enumerated() {
+      let heading: RichText = "\(index + 1). \(IncidentSummary(incident, sections).title)"
+      let opening: [DocumentBlock] = incidents.count > 1 ? [.heading(heading, level: 2)] : []
+      var blocks = opening + parts(of: incident, level: 2 + opening.count)
       let share = freeLines / (described.count - index)
       if MarkdownReport.lineCount(blocks) > min(share, Self.maxLines) {
         movedCharts += blocks.filter(\.isChart)
@@ -48,7 +48,7 @@ struct PostMortem {
 
   /// The title of the main incident, or the state of a cluster that had none.
   var title: RichText {
-    guard let main = episodes.first else {
+    guard let main = incidents.first else {
       if sections.tasks.isEmpty, !sections.otherFilters.isEmpty,
         sections.report.inputProblems.isEmpty
       {
@@ -58,18 +58,18 @@ struct PostMortem {
       return sections.standingRisks.title(sections)?.clipped(to: Self.maxTitleLength)
         ?? words(WordingReport.uncertainTitle)
     }
-    let title = EpisodeSummary(main, sections).title.clipped(to: Self.maxTitleLength)
-    guard episodes.count > 1 else { return title }
-    return words(WordingReport.severalTitle, ["title": title, "count": "\(episodes.count - 1)"])
+    let title = IncidentSummary(main, sections).title.clipped(to: Self.maxTitleLength)
+    guard incidents.count > 1 else { return title }
+    return words(WordingReport.severalTitle, ["title": title, "count": "\(incidents.count - 1)"])
   }
 
   private var isVerdictTitle: Bool {
-    episodes.isEmpty && [.well, .over].contains(answer.verdict.state)
+    incidents.isEmpty && [.well, .over].contains(answer.verdict.state)
   }
 
   /// The time and state of a single incident, the verdict, and the logs that were read.
   private var header: RichText {
-    var facts = episodes.count == 1 ? [time(of: episodes[0]), state(of: episodes[0])] : []
+    var facts = incidents.count == 1 ? [time(of: incidents[0]), state(of: incidents[0])] : []
     if !isVerdictTitle {
       facts.append(.toned(.strong(answer.verdict.headline), answer.verdict.tone))
     }
@@ -85,53 +85,53 @@ struct PostMortem {
 
   /// A table of the incidents; empty unless there are several.
   var overview: [DocumentBlock] {
-    guard episodes.count > 1 else { return [] }
-    let rows = episodes.prefix(Self.maxOverviewRows).enumerated().map { index, one -> [RichText] in
-      ["\(index + 1)", time(of: one), EpisodeSummary(one, sections).title, state(of: one)]
+    guard incidents.count > 1 else { return [] }
+    let rows = incidents.prefix(Self.maxOverviewRows).enumerated().map { index, one -> [RichText] in
+      ["\(index + 1)", time(of: one), IncidentSummary(one, sections).title, state(of: one)]
     }
     return sections.table([.number, .when, .incident, .state], rows)
-      + sections.leftOut(episodes.count - rows.count)
+      + sections.leftOut(incidents.count - rows.count)
   }
 
-  private func time(of episode: Episode) -> RichText {
-    guard let from = episode.interval.from, sections.clock.isKnown(from) else { return RichText() }
-    return episode.isOver
-      ? sections.clock.span(episode.interval, isOver: true)
+  private func time(of incident: Incident) -> RichText {
+    guard let from = incident.interval.from, sections.clock.isKnown(from) else { return RichText() }
+    return incident.isOver
+      ? sections.clock.span(incident.interval, isOver: true)
       : words(WordingNote.opened, ["time": sections.clock.second(from)])
   }
 
-  private func state(of episode: Episode) -> RichText {
-    if episode.isOver { return words(WordingReport.over) }
-    return words(episode.tasks.contains(where: \.isCertain) ? WordingReport.ongoing : .endUnknown)
+  private func state(of incident: Incident) -> RichText {
+    if incident.isOver { return words(WordingReport.over) }
+    return words(incident.tasks.contains(where: \.isCertain) ? WordingReport.ongoing : .endUnknown)
   }
 
   // MARK: incidents
 
   /// The summary without the sentences that an earlier incident's summary has too.
-  private func summary(of episode: Episode) -> RichText {
+  private func summary(of incident: Incident) -> RichText {
     var stated = StatedSentences()
-    for earlier in sections.episodes(before: episode) {
-      stated.record(EpisodeSummary(earlier, sections).text)
+    for earlier in sections.incidents(before: incident) {
+      stated.record(IncidentSummary(earlier, sections).text)
     }
-    return stated.removingRepeats(from: EpisodeSummary(episode, sections).text, gap: words.gap)
+    return stated.removingRepeats(from: IncidentSummary(incident, sections).text, gap: words.gap)
   }
 
   /// Summary, impact, cause, timeline and actions, each below a heading of this level unless it is empty.
-  func parts(of episode: Episode, level: Int, withChart: Bool = true) -> [DocumentBlock] {
-    let chart: [DocumentBlock] = withChart ? sections.chart(of: episode) : []
+  func parts(of incident: Incident, level: Int, withChart: Bool = true) -> [DocumentBlock] {
+    let chart: [DocumentBlock] = withChart ? sections.chart(of: incident) : []
     let parts: [(WordingHeading, [DocumentBlock])] = [
-      (.summary, [.paragraph(summary(of: episode))]),
-      (.impact, EpisodeImpact(episode, sections).blocks + chart),
-      (.cause, EpisodeCause(episode, sections).blocks),
-      (.timeline, EpisodeTimeline(episode, sections).blocks),
-      (.actions, EpisodeActions(episode, sections).blocks),
+      (.summary, [.paragraph(summary(of: incident))]),
+      (.impact, IncidentImpact(incident, sections).blocks + chart),
+      (.cause, IncidentCause(incident, sections).blocks),
+      (.timeline, IncidentTimeline(incident, sections).blocks),
+      (.actions, IncidentActions(incident, sections).blocks),
     ]
     return parts.flatMap { sections.section($0, level: level, $1) }
   }
 
   /// The open tasks of the incidents that have no part.
   private var remainingTasks: [DocumentBlock] {
-    let tasks = episodes.dropFirst(Self.maxParts).flatMap(\.tasks)
+    let tasks = incidents.dropFirst(Self.maxParts).flatMap(\.tasks)
     guard !tasks.isEmpty else { return [] }
     let entries = ShortAnswerBuilder(sections).entries(tasks)
     return sections.section(
@@ -148,7 +148,7 @@ struct PostMortem {
   /// The most important events of logs without an incident, such as successful operations.
   var routineEvents: [DocumentBlock] {
     let entries = answer.parts.filter { $0.title == .happened }.flatMap(\.entries)
-    guard episodes.isEmpty, !entries.isEmpty else { return [] }
+    guard incidents.isEmpty, !entries.isEmpty else { return [] }
     let shown = entries.indices.sorted { entries[$0].weight > entries[$1].weight }.prefix(
       Self.maxRoutineEvents)
     return [.list(shown.sorted().map { sections.render(entries[$0]) })]
@@ -168,7 +168,7 @@ struct PostMortem {
   /// The answer's closing sentence, unless an incident already says whether it is over and what to do.
   var closing: [DocumentBlock] {
     let report = sections.report
-    let isNew = episodes.isEmpty || report.isExcerpt && report.nodeProblems.isEmpty
+    let isNew = incidents.isEmpty || report.isExcerpt && report.nodeProblems.isEmpty
     return isNew && !answer.closing.isEmpty ? [.paragraph(answer.closing)] : []
   }
 
@@ -177,7 +177,7 @@ struct PostMortem {
   private func appendingAppendix(to body: [DocumentBlock], charts: [DocumentBlock])
     -> [DocumentBlock]
   {
-    let actions = episodes.prefix(Self.maxParts).flatMap { EpisodeActions($0, sections).deferred }
+    let actions = incidents.prefix(Self.maxParts).flatMap { IncidentActions($0, sections).deferred }
     let overflow: [DocumentBlock] = [
       .part(words(WordingHeading.moreActions), level: 3, actions),
       .part(words(WordingHeading.picture), level: 3, charts),
@@ -199,5 +199,16 @@ struct PostMortem {
 extension DocumentBlock {
   fileprivate var isChart: Bool {
     if case .picture = self { true } else { false }
+  }
+}
+
+extension StandingRisks {
+  /// The title of a report without an incident, which names the first open risk; nil if none is open.
+  func title(_ sections: ReportSections) -> RichText? {
+    guard let first = tasks.first else { return nil }
+    let count = Set(tasks.map(\.group)).count
+    return sections.words(
+      count == 1 ? WordingReport.riskTitle : .risksTitle,
+      ["risk": sections.clause(first.asFinding(of: sections.report).title), "count": "\(count)"])
   }
 }

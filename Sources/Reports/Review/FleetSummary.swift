@@ -1,3 +1,4 @@
+import Analysis
 import Primitives
 
 /// A summary of many clusters: which need attention, and which problems hit several at the same time.
@@ -295,7 +296,9 @@ extension Report {
         && $0.interval.from ?? .min > start
     }
     let all =
-      nodeProblems.filter { $0.kind != "misconfigured" }.map { ($0.kind, $0.interval) }
+      nodeProblems.filter { $0.kind != .misconfigured }.map {
+        ($0.kind?.rawValue ?? "", $0.interval)
+      }
       + faults.map { ($0.rule, $0.interval) }
     var last: [String: Int64] = [:]
     var beginnings: [(kind: String, interval: Interval)] = []

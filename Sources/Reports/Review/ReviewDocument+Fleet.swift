@@ -1,3 +1,5 @@
+import Analysis
+
 extension ReviewDocument {
   /// Creates the summary of many clusters: those that need attention, shared problems, and the healthy count.
   ///
@@ -167,7 +169,9 @@ private struct FleetFormatter {
         "count": "\(event.clusters.count)", "names": names(event.clusters),
         "kinds": kinds.joined(separator: words.comma),
       ])
-    let isOfNetwork = event.kinds.contains { ["cut-off", "link", "port-closed"].contains($0.kind) }
+    let isOfNetwork = event.kinds.contains {
+      [.cutOff, .link, .portClosed].contains(NodeProblem.Kind(rawValue: $0.kind))
+    }
     let time = RichText.strong(sections.clock.span(event.interval, isOver: true))
     return "\(time) \(says)\(words.gap)\(words(isOfNetwork ? WordingFleet.network : .shared))"
   }
@@ -240,13 +244,13 @@ extension FleetSummary.ClusterSummary {
 extension JsonWriter {
   fileprivate mutating func cluster(_ cluster: FleetSummary.ClusterSummary) {
     member("name", cluster.name)
-    member("state", cluster.state.rawValue)
-    member("severity", cluster.severity?.rawValue)
+    member("state", cluster.state)
+    member("severity", cluster.severity)
     member("source", cluster.source)
     member("span", cluster.span)
     objects("tasks", cluster.tasks) { json, task in
       json.member("kind", task.kind)
-      json.member("severity", task.severity.rawValue)
+      json.member("severity", task.severity)
       json.member("urgent", task.isUrgent)
       json.member("count", task.count)
       json.member("since", at: task.since)

@@ -146,7 +146,7 @@ private struct ReportDiffFormatter {
   /// Encodes the comparison as `nacoscope.diff/1`.
   func json() -> [UInt8] {
     JsonWriter.document("nacoscope.diff/1") { json in
-      json.member("answer", comparison.answer.rawValue)
+      json.member("answer", comparison.answer)
       json.member("says", Localizer.both(answer, count))
       json.member("old", comparison.old)
       json.member("new", comparison.new)
@@ -154,11 +154,11 @@ private struct ReportDiffFormatter {
       let counts = ReportComparison.Change.allCases.map { ($0.rawValue, comparison.count($0)) }
       json.counts("counts", Dictionary(uniqueKeysWithValues: counts))
       json.objects("changes", comparison.items) { json, item in
-        json.member("change", item.change.rawValue)
-        json.member("kind", item.kind.rawValue)
+        json.member("change", item.change)
+        json.member("kind", item.kind)
         json.member("was", item.before?.id)
         json.head(of: item.finding)
-        json.member("severityBefore", item.before?.severity.rawValue)
+        json.member("severityBefore", item.before?.severity)
         json.member("healedBefore", item.before?.healed)
         json.member("title", item.finding.title)
         json.member(advice: item.finding.advice)
@@ -257,7 +257,7 @@ private struct EvidenceCheckFormatter {
         json.member("id", row.id)
         json.member("file", row.file)
         json.member("line", row.line)
-        json.member("state", row.state.rawValue)
+        json.member("state", row.state)
         json.member("foundIn", row.foundIn)
         json.member("foundLine", row.foundLine)
       }

@@ -94,20 +94,20 @@ extension ReportSections {
       case (_, _?): .operationExecuted
       case (nil, nil): .operationUnplaced
       }
-    if operation.kind == Operation.Kind.write.rawValue, name(operation.subject) == nil, let asked {
-      let isConsole = operation.via == Operation.RequestChannel.console.rawValue
+    if operation.kind == .write, name(operation.subject) == nil, let asked {
+      let isConsole = operation.via == .console
       return words(isConsole ? WordingReport.unknownClick : .unknownRequest, ["node": "\(asked)"])
     }
     var text = words(
       entry,
       [
-        "kind": kind(operation.kind),
+        "kind": words(operation.kind),
         "what": name(operation.subject) ?? words(WordingNote.someInstance),
         "asked": "\(asked ?? "")", "executed": "\(executed ?? "")",
       ])
     if let via = operation.via {
       text +=
-        words.comma + words(WordingNote.via, ["way": words(Operation.RequestChannel.self, via)])
+        words.comma + words(WordingNote.via, ["way": words(via)])
     }
     if let weight = weight(of: operation) { text += words.colon + weight }
     return text.capitalized
@@ -121,9 +121,6 @@ extension ReportSections {
       return words(WordingNote.weightChanged, ["from": RichText(own: "\(from)"), "to": to])
     }
   }
-
-  /// The translated name of an operation kind, or the identifier if it has none.
-  func kind(_ kind: String) -> RichText { words(Operation.Kind.self, kind) }
 
   /// The effect's delay, such as "within 0.6 s" or "after 1.0 … 1.6 s", or its time if the delay is unknown.
   func duration(_ effect: Report.NodeEffect) -> RichText {
@@ -148,7 +145,7 @@ extension ReportSections {
       .compactMap { same in (same.first { !$0.isInferred } ?? same[0]).instanceLabel }
     guard !names.isEmpty else { return RichText() }
     let list = abbreviatedList(
-      names.map(localized), ShortAnswerBuilder.maxNames, separator: words.listComma)
+      names.map(localized), ReportSections.maxNames, separator: words.listComma)
     return words(WordingCalls.otherInstances, ["names": list])
   }
 

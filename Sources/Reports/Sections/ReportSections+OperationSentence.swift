@@ -1,3 +1,5 @@
+import Analysis
+
 // The sentence about one operation: what was asked, and what each node did.
 extension ReportSections {
   /// A sentence about an operation and its result, or nil if its kind has no message or its instance is unknown.
@@ -30,11 +32,11 @@ extension ReportSections {
       return name(operation.subject.short).map { words(entry, ["what": $0]) }
     }
     let isUnnamed =
-      operation.kind == "write" || operation.kind == "offline" && operation.subject.ip == nil
+      operation.kind == .write || operation.kind == .offline && operation.subject.ip == nil
     guard
       let entry = isUnnamed && operation.isOffline
         ? .oneOffline
-        : operation.setsZeroWeight ? .zeroWeight : WordingDone(rawValue: operation.kind),
+        : operation.setsZeroWeight ? .zeroWeight : WordingDone(rawValue: operation.kind.rawValue),
       let what = name(operation.subject.short)
     else { return nil }
     // A forwarded request shows neither its original sender nor the node that received it.
@@ -48,7 +50,7 @@ extension ReportSections {
       !sender.isEmpty, let node
     {
       says = words(
-        operation.via == "console" ? WordingAnswer.offlineInConsole : .offlineBy,
+        operation.via == .console ? WordingAnswer.offlineInConsole : .offlineBy,
         ["what": what, "node": "\(node)", "sender": "\(sender)"])
       says += words.gap + words(WordingAnswer.accountUnknown)
     }
@@ -57,7 +59,7 @@ extension ReportSections {
 
   /// A clause that says whether the operation succeeded, and on which nodes.
   func result(of operation: Report.Operation) -> RichText {
-    let done = operation.effects.filter { $0.state == "applied" }
+    let done = operation.effects.filter { $0.state == .applied }
     if let status = operation.status, status >= 400 {
       let places: [String: RichText] = [
         "status": "\(status)", "nodes": list(done.map(\.node)),
@@ -66,7 +68,7 @@ extension ReportSections {
     }
     if operation.hasLag { return resultByNode(of: operation) }
     guard !done.isEmpty else { return RichText() }
-    let isEverywhere = operation.effects.allSatisfy { ["applied", "unchanged"].contains($0.state) }
+    let isEverywhere = operation.effects.allSatisfy { [.applied, .unchanged].contains($0.state) }
     // The logs of a single node do not show what the other nodes did.
     guard isEverywhere, operation.effects.count > 1 else {
       return resultByNode(of: operation)
@@ -90,7 +92,7 @@ extension ReportSections {
   private func resultByNode(of operation: Report.Operation) -> RichText {
     let listings = operation.hasLag ? wrongListings(after: operation) : []
     func clause(_ wording: WordingAnswer, _ effects: [Report.NodeEffect]) -> RichText {
-      let nodes = abbreviatedList(effects.map(\.node), ShortAnswerBuilder.maxNames)
+      let nodes = abbreviatedList(effects.map(\.node), ReportSections.maxNames)
       let longest =
         effects.compactMap { effect in
           listings.first { $0.node == effect.node }?.milliseconds ?? effect.lag?.milliseconds
@@ -111,42 +113,17 @@ extension ReportSections {
       return words(WordingAnswer.because, ["what": listed, "cause": self.clause(cause.title)])
     }
     let servers = Set(report.nodes.filter { !$0.logs.isEmpty }.map(\.id))
-    let unknown = others.filter { $0.state == "not-evaluable" && servers.contains($0.node) }
+    let unknown = others.filter { $0.state == .notEvaluable && servers.contains($0.node) }
     let inferred = inferredNodes(of: operation)
-    var clauses = [clause(.someFollowed, others.filter { $0.state == "applied" })]
+    var clauses = [clause(.someFollowed, others.filter { $0.state == .applied })]
     clauses += [clause(.likelyFollowed, unknown.filter { inferred.contains($0.node) })] + lags
-    clauses.append(clause(.notApplied, others.filter { $0.state == "not-applied" }))
+    clauses.append(clause(.notApplied, others.filter { $0.state == .notApplied }))
     clauses.append(clause(.notLogged, unknown.filter { !inferred.contains($0.node) }))
     return clauses.joined(separator: words.semicolon)
   }
 }
 
 extension Report.Operation {
-  /// True for a failed write request whose instance no log line names.
-  var isUnnamedFailure: Bool { kind == "write" && subject.ip == nil && status ?? 0 >= 400 }
-
-  /// True for an offline, including one that only its lag identifies.
-  var isOffline: Bool { kind == "offline" || kind == "write" && hasLag }
-
-  /// True if a node kept listing the instance for longer than usual, or may have.
-  var hasLag: Bool { effects.contains { $0.lag != nil } }
-
-  /// True for an offline, online, delete or deregister request that was not rejected.
-  var isAsked: Bool {
-    ["offline", "online", "delete", "deregister"].contains(kind) && status ?? 200 < 400
-  }
-
-  /// True if the operation came from an HTTP request.
-  fileprivate var isByRequest: Bool { via != "grpc" && kind != "expire" }
-
-  /// The time at which the operation was executed or, if that is unknown, requested.
-  var began: Int64? {
-    let moment = executedAt ?? requestedAt
-    return moment?.interval.from ?? moment?.interval.to
-  }
-}
-
-extension Report.Operation {
   /// True for a successful update to weight 0, which operators use instead of an offline.
-  var setsZeroWeight: Bool { kind == "update" && weight?.to == 0 && status ?? 200 < 400 }
+  var setsZeroWeight: Bool { kind == .update && weight?.to == 0 && status ?? 200 < 400 }
 }

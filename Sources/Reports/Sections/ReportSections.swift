@@ -9,7 +9,7 @@ struct ReportSections {
   let report: Report
   let tasks: [Report.Task]
   /// The incidents as users see them, the main one first.
-  let episodes: [Episode]
+  let incidents: [Incident]
   let standingRisks: StandingRisks
   let index: ReportIndex
   let words: Localizer
@@ -17,13 +17,16 @@ struct ReportSections {
   let options: RenderOptions
   private let consequenceIndices: [String: Int]
 
+  /// The maximum number of names or consequences listed before the rest is only counted.
+  static let maxNames = 3
+
   /// The sections of a report that was redacted and masked.
   init(_ outgoing: Redacted<Report>) {
     fullReport = outgoing.value
     report = fullReport.withoutKnown
     tasks = report.tasks
-    let grouping = EpisodeGrouping(report, tasks: tasks)
-    (episodes, standingRisks) = (grouping.episodes, grouping.standingRisks)
+    let grouping = IncidentGrouping(report, tasks: tasks)
+    (incidents, standingRisks) = (grouping.incidents, grouping.standingRisks)
     index = ReportIndex(report.withoutConsequences)
     words = Localizer(language: outgoing.options.language)
     clock = NodeTimeFormatter(fullReport)
@@ -42,13 +45,6 @@ struct ReportSections {
       let node = report.nodes.compactMap(\.clock?.reference).first(where: { !$0.isEmpty })
     else { return RichText() }
     return " · " + words(WordingNote.timesNote, ["node": "\(node)"])
-  }
-
-  /// An entry of the answer with its time and the lines that prove it.
-  func render(_ entry: ShortAnswer.Entry) -> RichText {
-    let says = entry.lines.joined(separator: words.gap)
-    let proof = links(entry.evidence, limit: 2)
-    return [entry.time.map { .strong($0) } ?? RichText(), says, proof].joined(separator: " ")
   }
 
   /// Notes on the logs that are missing for a check, and on input that could not be read.
@@ -81,7 +77,7 @@ struct ReportSections {
     let kind = first.kind
     let others = findings.filter { $0.kind == kind && $0.id != first.id }
     let names = others.compactMap { other -> String? in
-      if other.rule == Rule.serviceEmpty.rawValue { return other.subject.service }
+      if other.matches(.serviceEmpty) { return other.subject.service }
       let new = other.title.en.split(separator: " ").filter { !own.contains($0) }
       // A number is not a name.
       guard new.count == 1, new[0].first != "(", Double(new[0]) == nil else { return nil }
@@ -90,12 +86,12 @@ struct ReportSections {
     guard !names.isEmpty, names.count == others.count else {
       let nodes = Set(others.compactMap(\.nodes.operated)).filter { $0 != first.nodes.operated }
       guard !nodes.isEmpty else { return similarSuffix(others.count) }
-      let names = abbreviatedList(nodes.sorted(), ShortAnswerBuilder.maxNames)
+      let names = abbreviatedList(nodes.sorted(), ReportSections.maxNames)
       return words.gap + words(WordingNote.alikeOn, ["count": "\(others.count)", "names": names])
     }
     let each = names.grouped { $0 }.map { $0[0] }
     return words.gap
-      + words(WordingNote.alsoOf, ["names": abbreviatedList(each, ShortAnswerBuilder.maxNames)])
+      + words(WordingNote.alsoOf, ["names": abbreviatedList(each, ReportSections.maxNames)])
   }
 
   /// A suffix such as " (and 2 similar)"; empty if the count is 0.

@@ -114,7 +114,7 @@ struct DeployCheck {
       return waitingFor.isEmpty
         ? nil : .contradiction(text(isOffline ? .stillListed : .notOnline, places))
     case .membersAreKnown where report.registry != nil:
-      return StatusVerdict.missingAnswers(report).map(Objection.doubt)
+      return report.missingAnswers.map(Objection.doubt)
     case .membersAreKnown:
       if status.nodes.isEmpty || report.hasOnlyApplications { return .doubt(text(.noServers)) }
       return status.areMembersKnown ? nil : .doubt(text(.membersUnknown))
@@ -193,7 +193,7 @@ struct DeployCheck {
       return true
     }
     // An offline of the service that no line names and some node lacks may be that of another port.
-    return isOffline && row.lastChange?.kind == Operation.Kind.deregister.rawValue
+    return isOffline && row.lastChange?.kind == .deregister
       && !report.unresolvedIssues.contains {
         $0.isLag && $0.subject.ip == nil && $0.subject.serviceOnly == row.subject.serviceOnly
       }

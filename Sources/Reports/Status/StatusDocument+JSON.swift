@@ -5,11 +5,11 @@ extension StatusDocument {
   package var json: [UInt8] {
     JsonWriter.document("nacoscope.status/1") { json in
       json.member("at", at: status.at)
-      json.member("outcome", verdict.outcome.rawValue)
+      json.member("outcome", verdict.outcome)
       json.member("verdict", words.language.pick(verdict.headline))
       json.member("caveats", caveats.map(\.plainText))
       json.object("expectation", verdict.expectation) { json, expectation in
-        json.member("state", expectation.goal.rawValue)
+        json.member("state", expectation.goal)
         json.member("address", expectation.address)
         json.member("settleMs", expectation.settleMs)
         json.member("waitingFor", verdict.waitingFor)
@@ -46,7 +46,7 @@ extension StatusDocument {
   private func write(_ cells: [String: ClusterStatus.Cell], to json: inout JsonWriter) {
     for (name, cell) in cells.sorted(by: { $0.key < $1.key }) {
       json.object(name) { json in
-        json.member("state", cell.state.rawValue)
+        json.member("state", cell.state)
         json.member("since", at: cell.since)
         json.member("inferred", cell.isInferred)
         if let node = cell.node { json.member("node", node) }

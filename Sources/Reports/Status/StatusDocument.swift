@@ -169,10 +169,10 @@ package struct StatusDocument {
       origin.append(words(WordingStatusTable.by, ["who": "\(sender)"]))
     }
     if let node = change.node {
-      let place: WordingStatusTable = change.via == "console" ? .inConsole : .onNode
+      let place: WordingStatusTable = change.via == .console ? .inConsole : .onNode
       origin.append(words(place, ["node": "\(node)"]))
     }
-    let what: RichText = "\(sections.clock.second(change.at)) \(sections.kind(change.kind))"
+    let what: RichText = "\(sections.clock.second(change.at)) \(words(change.kind))"
     return [what, origin.joined(separator: " ")].joined(separator: words.comma)
   }
 
@@ -193,7 +193,7 @@ package struct StatusDocument {
       notes.append(words(WordingStatusTable.hidden))
     }
     let changes = status.instances.compactMap(\.lastChange)
-    if changes.contains(where: { $0.kind == "offline" && $0.sender != nil }) {
+    if changes.contains(where: { $0.kind == .offline && $0.sender != nil }) {
       notes.append(words(WordingStatusTable.noAccount))
     }
     if sections.report.hasOnlyAnswers, verdict.expectation == nil,

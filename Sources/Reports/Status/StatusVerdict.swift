@@ -59,7 +59,7 @@ package struct StatusVerdict: Sendable {
       conclude(
         .no, amongNodes ? .nodesDisagree : .consumersDisagree,
         ["count": Report.Text("\(disputed.count)")])
-    } else if let text = Self.missingAnswers(report) {
+    } else if let text = report.missingAnswers {
       headline = text
     } else if rows.isEmpty, report.hasOnlyResponses, report.registry == nil,
       !report.responses.areComparable
@@ -105,15 +105,6 @@ package struct StatusVerdict: Sendable {
   static func missingMembers(_ status: ClusterStatus) -> Report.Text? {
     status.membersWithoutLogs.isEmpty
       ? nil : text(.missingMembers, ["names": list(status.membersWithoutLogs)])
-  }
-
-  /// Why the answers to a `nacos://` source do not cover every member.
-  static func missingAnswers(_ report: Report) -> Report.Text? {
-    guard let answers = report.registry else { return nil }
-    if answers.members.isEmpty { return WordingRegistry.noMembers.text }
-    let silent = answers.silentNodes
-    return silent.isEmpty
-      ? nil : Wording.fill(WordingRegistry.noAnswer.text, ["names": list(silent)])
   }
 
   static func shutdown(_ report: Report) -> Report.Text? {

@@ -5,11 +5,6 @@ import Primitives
 /// All text goes through `html`, which escapes it, and the content security policy allows only the page's own script.
 /// Cited lines appear in the part that cites them, or else at the end.
 package enum HTMLReport {
-  /// Renders the full report.
-  /// - Complexity: O(size of the report)
-  package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    render(ReportSections(Redacted(report, options)).page(), options)
-  }
 
   /// Renders a page model as an HTML document.
   static func render(_ page: HTMLPage, _ options: RenderOptions) -> String {

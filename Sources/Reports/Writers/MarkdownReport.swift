@@ -9,12 +9,6 @@ package enum MarkdownReport {
   /// Closes the block opened by `runOpens`.
   package static let runCloses = "<!-- /run -->"
 
-  /// Renders the full report.
-  /// - Complexity: O(size of the report)
-  package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    render(PostMortem(ReportSections(Redacted(report, options))).document(), isCompact: true)
-  }
-
   /// Renders document blocks as Markdown; `isCompact` omits the blank line after headings.
   static func render(_ blocks: [DocumentBlock], isCompact: Bool = false) -> String {
     lines(blocks, isCompact).map { $0 + "\n" }.joined()

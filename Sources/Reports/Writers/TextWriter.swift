@@ -1,14 +1,5 @@
 import Primitives
 
-/// Renders a report as plain text.
-package enum TextReport {
-  /// Renders the full report.
-  /// - Complexity: O(size of the report)
-  package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    TextWriter(options).text(PostMortem(ReportSections(Redacted(report, options))).document())
-  }
-}
-
 /// Renders rich text and blocks as plain text, optionally with terminal colours.
 ///
 /// These colours are the only escape sequences that the tool writes, and each is reset.

@@ -37,7 +37,7 @@ struct AssistantTests {
     let (long, first) = (Report.Text((text, text)), try #require(report.unresolvedIssues.first))
     report.unresolvedIssues = (0..<50).map { number in
       var open = first
-      (open.reason, open.text, open.command) = ("\(number)", long, long.en)
+      (open.nodes, open.text, open.command) = (["\(number)"], long, long.en)
       return open
     }
     report.inputProblems = (0..<50).map { Report.InputProblem(long.en + "\($0)", long) }

@@ -179,7 +179,7 @@ struct ConsumerViewTests {
   func realConsumer(_ word: String) {
     let whole = Fixture("clicked-node-behind").report
     let report = whole.about(word)
-    #expect(whole.mentions(word) && report.nodeProblems.map(\.kind) == ["port-closed"])
+    #expect(whole.mentions(word) && report.nodeProblems.map(\.kind) == [.portClosed])
     let text = unwrapped(ShortAnswerText.render(report))
     #expect(
       text.contains(

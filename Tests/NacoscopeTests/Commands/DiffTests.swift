@@ -1,3 +1,4 @@
+import Analysis
 import Foundation
 import Testing
 
@@ -113,7 +114,7 @@ struct DiffTests {
     var new = report([finding("f-1", .warning, healed: true)])
     var cut = Report.NodeProblem()
     cut.id = "d-1"
-    cut.kind = "cut-off"
+    cut.kind = .cutOff
     cut.nodes = ["node1"]
     cut.findings = ["f-1"]
     new.nodeProblems = [cut]

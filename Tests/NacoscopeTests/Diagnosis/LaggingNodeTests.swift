@@ -36,7 +36,7 @@ struct LaggingNodeTests {
   @Test("A failed click on an unknown instance stays in a narrowed answer")
   func failedClick() {
     let report = Fixture("offline-one-node-behind").report.about("10.0.4.1:8080")
-    #expect(report.unresolvedIssues.map(\.reason) == ["unnamed"])
+    #expect(report.unresolvedIssues.map(\.reason) == [.unnamed])
   }
 
   @Test(

@@ -84,7 +84,7 @@ extension LoggedErrorTests {
     let waits = "INFO [DISTRO-INIT] waiting server list init..."
     let lines = [0, 9_000, 20_000].flatMap { start in (0..<100).map { (start + $0, waits) } }
     let report = try Self.report(["protocol-distro.log": Self.log(lines)])
-    #expect(report.nodeProblems.map(\.kind) == ["misconfigured"] && report.tasks.count == 1)
+    #expect(report.nodeProblems.map(\.kind) == [.misconfigured] && report.tasks.count == 1)
   }
 
   @Test(
@@ -106,7 +106,7 @@ extension LoggedErrorTests {
       "nacos.log": Self.log(runs),
       "naming-server.log": Self.log(naming + [(morning + 5, "INFO a")]),
     ])
-    #expect(report.unresolvedIssues.map(\.kind) == (morning == 900 ? ["empty"] : []))
+    #expect(report.unresolvedIssues.map(\.kind) == (morning == 900 ? [.empty] : []))
   }
 
   @Test("A crash is quoted instead of the routine line before it")
@@ -146,7 +146,7 @@ extension LoggedErrorTests {
       "nacos.log": Self.log(runs), "naming-server.log": Self.log(naming),
       "nacos-cluster.log": Self.line(1, isStandalone ? Self.alone : "INFO a"),
     ])
-    #expect(report.unresolvedIssues.map(\.reason) == (isStandalone ? [] : ["vanished"]))
+    #expect(report.unresolvedIssues.map(\.reason) == (isStandalone ? [] : [.vanished]))
   }
 
   @Test("A standalone server's changed address is one task, whatever errors it causes")
@@ -264,7 +264,7 @@ extension LoggedErrorTests {
       "nacos.log": Self.log(runs), "naming-server.log": Self.line(5, "INFO a"),
       "naming-event.log": Self.log(events),
     ])
-    #expect(report.unresolvedIssues.map(\.kind) == ["empty"])
+    #expect(report.unresolvedIssues.map(\.kind) == [.empty])
   }
 
   @Test(
@@ -291,7 +291,7 @@ extension LoggedErrorTests {
       (0, starts), (40, one), (1_000, starts), (1_040, one), (1_200, datum("")), (1_400, "INFO a"),
     ]
     let report = try Self.report(["naming-server.log": Self.log(lines)])
-    #expect(report.unresolvedIssues.map(\.kind) == ["empty"])
+    #expect(report.unresolvedIssues.map(\.kind) == [.empty])
   }
 
   @Test("Services that have been gone for days are mentioned but are not tasks")

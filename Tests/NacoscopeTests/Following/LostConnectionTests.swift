@@ -99,7 +99,7 @@ struct LostConnectionTests {
   func unreachable() throws {
     let replay = try InterruptedReplay(
       "offline-one-node-behind", losing: "node3", during: 20_000..<Int64.max)
-    #expect(replay.last.nodeProblems.map { [$0.kind] + $0.nodes } == [["cut-off", "node3"]])
+    #expect(replay.last.nodeProblems.map { [$0.kind?.rawValue] + $0.nodes } == [["cut-off", "node3"]])
   }
 
   @Test("a problem does not heal because its node's lines stop")
@@ -107,7 +107,7 @@ struct LostConnectionTests {
     let report = try InterruptedReplay(
       "clicked-node-behind", losing: "node3", during: 95_000..<Int64.max
     ).last
-    #expect(report.nodeProblems.filter { !$0.isOver }.map(\.kind) == ["port-closed"])
+    #expect(report.nodeProblems.filter { !$0.isOver }.map(\.kind) == [.portClosed])
     #expect(report.findings.filter { $0.rule == "sync-missing" }.map(\.healed) == [false])
     // The offline came 62 s after the first record.
     let lag = try #require(report.operations.flatMap(\.effects).compactMap(\.lag).first)

@@ -1,3 +1,4 @@
+import Analysis
 import Foundation
 import Reports
 import Testing
@@ -339,7 +340,7 @@ struct SavedLogsTests {
           ? $0 : $0.filter { $0.node != "node3" || $0.time > "07:13:00" }
       }
       #expect(!saved.report.findings.contains { $0.rule == "node-silent" })
-      #expect(!saved.report.nodeProblems.contains { $0.kind == "paused" })
+      #expect(!saved.report.nodeProblems.contains { $0.kind == .paused })
     }
   }
 }

@@ -10,10 +10,10 @@ struct AnswerSummaryTests {
   private static let cut = Fixture("offline-one-node-behind")
 
   private func summary(of report: Report, _ options: RenderOptions = .init()) throws
-    -> EpisodeSummary
+    -> IncidentSummary
   {
     let sections = ReportSections(Redacted(report, options))
-    return EpisodeSummary(try #require(sections.episodes.first), sections)
+    return IncidentSummary(try #require(sections.incidents.first), sections)
   }
 
   /// The answer without its chart.
@@ -59,7 +59,7 @@ struct AnswerSummaryTests {
     let first = try #require(report.unresolvedIssues.first)
     report.unresolvedIssues += (0..<20).map { number in
       var issue = first
-      issue.reason = "reason \(number)"
+      issue.nodes = ["node\(number)"]
       return issue
     }
     let text = answer(report, options)

@@ -1,3 +1,4 @@
+import Analysis
 import Foundation
 import Primitives
 import Testing
@@ -16,7 +17,7 @@ struct FigureTests {
   func agreement(_ fixture: Fixture) throws {
     let sections = sections(fixture.report)
     for operation in sections.report.operations
-    where operation.isAsked && operation.kind != "online" {
+    where operation.isAsked && operation.kind != .online {
       let timelines = sections.report.timelines.filter { $0.subject.isSame(as: operation.subject) }
       guard let row = sections.chart(of: timelines)?.rows.first, let began = operation.began,
         let text = sections.sentence(operation)?.plainText
@@ -33,7 +34,7 @@ struct FigureTests {
         } else if text.contains("logs of \(effect.node) do not show") {
           // A deregistration may end the doubt a few seconds later.
           #expect(style(at: began + 4_000) == .unknown, "\(text)")
-        } else if effect.state == "applied", let from = effect.interval?.from,
+        } else if effect.state == .applied, let from = effect.interval?.from,
           let to = effect.interval?.to
         {
           #expect(
@@ -46,11 +47,11 @@ struct FigureTests {
   }
 
   @Test("an incident's chart is short and has no empty row", arguments: Fixture.all)
-  func episodeCharts(_ fixture: Fixture) {
+  func incidentCharts(_ fixture: Fixture) {
     for language in Language.allCases {
       let sections = sections(fixture.report, language)
-      for case .picture(let chart) in sections.episodes.flatMap({ sections.chart(of: $0) }) {
-        #expect(TextChartRenderer.lines(chart).count <= ReportSections.maxEpisodeChartLines)
+      for case .picture(let chart) in sections.incidents.flatMap({ sections.chart(of: $0) }) {
+        #expect(TextChartRenderer.lines(chart).count <= ReportSections.maxIncidentChartLines)
         #expect(chart.nodes.allSatisfy { !$0.bars.isEmpty })
       }
     }
@@ -80,7 +81,7 @@ struct FigureTests {
   @Test("the page has the summary in its band, one time axis, and one incident for one cut")
   func page() throws {
     let sections = sections(Fixture("offline-one-node-behind").report)
-    let summary = EpisodeSummary(try #require(sections.episodes.first), sections)
+    let summary = IncidentSummary(try #require(sections.incidents.first), sections)
     let page = HTMLReport.render(sections.fullReport)
     let band = page.components(separatedBy: "</header>")[0]
     #expect(band.contains("<h1>\(HTMLReport.html(summary.title))</h1>"))

@@ -1,3 +1,4 @@
+import Analysis
 import Detectors
 import Foundation
 import Testing
@@ -8,10 +9,10 @@ import Testing
 struct IncidentPartsTests {
   private func parts(of report: Report) throws -> String {
     let sections = ReportSections(Redacted(report, RenderOptions()))
-    let episode = try #require(sections.episodes.first)
+    let incident = try #require(sections.incidents.first)
     let blocks = [
-      EpisodeImpact(episode, sections).blocks, EpisodeCause(episode, sections).blocks,
-      EpisodeTimeline(episode, sections).blocks, EpisodeActions(episode, sections).blocks,
+      IncidentImpact(incident, sections).blocks, IncidentCause(incident, sections).blocks,
+      IncidentTimeline(incident, sections).blocks, IncidentActions(incident, sections).blocks,
     ]
     return blocks.joined().flatMap(\.phrases).map(\.plainText).joined(separator: " ")
   }
@@ -21,13 +22,13 @@ struct IncidentPartsTests {
     arguments: Fixture.all)
   func timeline(_ fixture: Fixture) {
     let sections = ReportSections(Redacted(fixture.report, RenderOptions()))
-    for episode in sections.episodes.prefix(PostMortem.maxParts) {
-      guard case .table(let table)? = EpisodeTimeline(episode, sections).blocks.first else {
+    for incident in sections.incidents.prefix(PostMortem.maxParts) {
+      guard case .table(let table)? = IncidentTimeline(incident, sections).blocks.first else {
         Issue.record("no timeline")
         continue
       }
       let times = table.rows.map(\.[0].plainText)
-      #expect(times == times.sorted() && times.count <= EpisodeTimeline.maxRows)
+      #expect(times == times.sorted() && times.count <= IncidentTimeline.maxRows)
       // A row for several nodes has the time of the first.
       func hasRow(at time: Int64?, orEarlierBy seconds: Int64 = 0) -> Bool {
         guard let time else { return true }
@@ -35,14 +36,14 @@ struct IncidentPartsTests {
           times.contains(sections.clock.second(time - $0 * 1_000).plainText)
         }
       }
-      #expect(hasRow(at: episode.nodeProblems.first?.interval.from))
-      #expect(hasRow(at: episode.nodeProblems.filter(\.isOver).compactMap(\.interval.to).max()))
-      #expect(hasRow(at: episode.findings.compactMap(\.calls?.first).min()))
+      #expect(hasRow(at: incident.nodeProblems.first?.interval.from))
+      #expect(hasRow(at: incident.nodeProblems.filter(\.isOver).compactMap(\.interval.to).max()))
+      #expect(hasRow(at: incident.findings.compactMap(\.calls?.first).min()))
       let end = sections.report.span.to.map { sections.clock.second($0).plainText }
       #expect(times.allSatisfy { $0 <= end ?? "" })
-      guard let operation = episode.operations.first, episode.host == nil else { continue }
+      guard let operation = incident.operations.first, incident.host == nil else { continue }
       #expect(hasRow(at: operation.began))
-      let applied = operation.effects.filter { $0.state == "applied" }
+      let applied = operation.effects.filter { $0.state == .applied }
       #expect(hasRow(at: applied.compactMap(\.interval?.to).min(), orEarlierBy: 3))
       let healed = sections.wrongListings(after: operation).compactMap(\.periods.last?.to).max()
       #expect(hasRow(at: healed, orEarlierBy: 3))

@@ -23,7 +23,7 @@ struct IncidentStateTests {
   @Test("several pauses are not presented as one outage")
   func repeatedPauses() throws {
     let sections = ReportSections(Redacted(Fixture("stalled-node").report, RenderOptions()))
-    let impact = EpisodeImpact(try #require(sections.episodes.first), sections)
+    let impact = IncidentImpact(try #require(sections.incidents.first), sections)
     #expect(
       MarkdownReport.render(impact.blocks).contains("node3 stopped serving clients several times"))
   }
@@ -32,19 +32,19 @@ struct IncidentStateTests {
   func lostOfflineState() throws {
     let report = Fixture("offline-record-expired").report
     let sections = ReportSections(Redacted(report, RenderOptions()))
-    let summary = EpisodeSummary(try #require(sections.episodes.first), sections)
+    let summary = IncidentSummary(try #require(sections.incidents.first), sections)
     #expect(summary.text.plainText.contains("The offline state of 10.77.0.102:9090"))
   }
 
   @Test("a removal in the last lines ends the wrong listing, and with it the incident")
   func lastLines() throws {
     let sections = ReportSections(Redacted(Fixture("delete-had-no-effect").report, RenderOptions()))
-    let episode = try #require(sections.episodes.first)
-    let listings = sections.wrongListings(after: try #require(episode.operations.first))
-    #expect(listings.map(\.isOver) == [true, true, true] && episode.isOver)
-    #expect(episode.interval.to == listings.compactMap(\.periods.last?.to).max())
-    #expect(EpisodeSummary(episode, sections).text.plainText.contains("until 06:54:09"))
-    let rows = MarkdownReport.render(sections.chart(of: episode)).split(separator: "\n")
+    let incident = try #require(sections.incidents.first)
+    let listings = sections.wrongListings(after: try #require(incident.operations.first))
+    #expect(listings.map(\.isOver) == [true, true, true] && incident.isOver)
+    #expect(incident.interval.to == listings.compactMap(\.periods.last?.to).max())
+    #expect(IncidentSummary(incident, sections).text.plainText.contains("until 06:54:09"))
+    let rows = MarkdownReport.render(sections.chart(of: incident)).split(separator: "\n")
     // The logs end before node2 and node3 push the removal.
     #expect(rows.filter { $0.hasPrefix("  node") }.map(\.last) == [".", "?", "?"])
   }
@@ -61,8 +61,8 @@ struct IncidentStateTests {
     }
     report.match([.init(rule: "cut-off", because: "maintenance")])
     let sections = ReportSections(Redacted(report, RenderOptions()))
-    let summaries = sections.episodes.filter { $0.operations.contains(where: \.hasLag) }
-      .map { EpisodeSummary($0, sections).text.plainText }
+    let summaries = sections.incidents.filter { $0.operations.contains(where: \.hasLag) }
+      .map { IncidentSummary($0, sections).text.plainText }
     #expect(summaries.isEmpty == isOver)
     #expect(summaries.allSatisfy { $0.contains("node3 was cut off") }, "\(summaries)")
   }

@@ -433,8 +433,7 @@ extension RecordScanner {
     _ request: inout ScannedBatch.Request, _ line: AccessLogLine, tail: Int,
     in buffer: Span<UInt8>
   ) -> Int32? {
-    if line.agent.exists, ByteSearch.hasPrefix("nacoscope", in: buffer, from: Int(line.agent.start))
-    {
+    if line.isFromNacoscope(buffer) {
       // Anybody can send this user agent, so it must not hide a write.
       guard [.catalogRead, .listRead].contains(request.classification.kind) else { return nil }
       request.classification.kind = .none
@@ -525,4 +524,8 @@ struct CachedRequest: BitwiseCopyable, Sendable {
 extension AccessLogLine {
   /// The address of the forwarding node: the Request-Source header, or else the remote address.
   var sender: ByteRange { requestSource.exists ? requestSource : remote }
+
+  func isFromNacoscope(_ buffer: Span<UInt8>) -> Bool {
+    agent.exists && ByteSearch.hasPrefix("nacoscope", in: buffer, from: Int(agent.start))
+  }
 }

@@ -257,6 +257,7 @@ package struct RoutineRequestReader: ~Copyable {
       if fields.source.exists, !fields.source.isEmpty {
         made.peer = EventExtractor.name(fields.source, in: buffer, names)
       }
+    case .listRead where line.isFromNacoscope(buffer): return nil
     case .beat, .listRead, .register:
       let query = extractor.resolve(line.query, in: buffer, names: names)
       if entry.kind == .register {

@@ -1,0 +1,74 @@
+// The verdict of a report without findings.
+extension ReportSections {
+  /// The verdict without findings: it says that nothing went wrong only if the logs can show that.
+  func quiet() -> ShortAnswer.Verdict {
+    func unknown(_ says: RichText) -> ShortAnswer.Verdict { .init(state: .unknown, headline: says) }
+    if report.inputProblems.contains(where: \.isRejection) {
+      return unknown(words(WordingScope.rejectedInput))
+    }
+    if let answers = report.registry, report.hasNoRecords { return verdictOnAnswers(answers) }
+    if report.hasOnlyResponses { return verdictOnLists() }
+    let logs = report.nodes.flatMap(\.logs)
+    let understood = logs.reduce(0) { $0 + $1.matched + $1.known }
+    let missed = logs.reduce(0) { $0 + $1.unmatched }
+    guard understood + missed > 0 else { return unknown(words(WordingNote.nothingRead)) }
+    // Most application lines are expected to match no pattern, and every error is reported anyway.
+    guard missed <= understood || report.isApplicationHistory else {
+      let counts: [String: RichText] = [
+        "records": "\(understood + missed)", "unknown": "\(missed)",
+      ]
+      return unknown(words(WordingScope.notUnderstood, counts))
+    }
+    if !otherFilters.isEmpty { return unknown(words(WordingScope.nothingLeft)) }
+    if report.hasOnlyRequests { return unknown(words(WordingScope.onlyRequests)) }
+    guard report.unreadNodes.isEmpty, report.inputProblems.isEmpty else {
+      return unknown(words(WordingScope.nothingInRest))
+    }
+    guard !report.meanings.isEmpty else {
+      // Avoid a full all-clear if the report is narrowed, or a service became empty without a request.
+      let well = report.older == nil ? WordingNote.nothingWrong : .nothingWrongLately
+      let asked = Set(report.operations.filter(\.isAsked).map(\.subject.serviceOnly))
+      let isMissed = report.findings.contains {
+        $0.isEmptyService && $0.severity > .info && !asked.contains($0.subject.serviceOnly)
+      }
+      let isAll = narrowedTo == nil && !isMissed
+      guard skippedErrors().isEmpty else {
+        return unknown(isAll ? words(WordingScope.nothingInRest) : words(WordingVerdict.incomplete))
+      }
+      return .init(state: .well, headline: isAll ? words(well) : words(WordingVerdict.noTask))
+    }
+    let harmless = Set(report.harmless.map(\.pattern))
+    let meanings = report.meanings.prefix(4).map { one in
+      words(
+        harmless.contains(one.pattern) ? WordingScope.meansNoHarm : .means,
+        ["says": localized(one.says), "count": "\(one.count)"])
+    }
+    let all = meanings.joined(separator: words.semicolon)
+    // A user who asks about shutdown lines did not expect the shutdown.
+    let says = report.shutdown == nil ? WordingScope.tooFew : .stopped
+    return unknown(words(says, ["meanings": all]))
+  }
+
+  /// The verdict on answers of the members that gave no task.
+  func verdictOnAnswers(_ answers: Report.RegistrySummary) -> ShortAnswer.Verdict {
+    guard report.inputProblems.isEmpty, otherFilters.isEmpty else {
+      let headline = report.missingAnswers ?? WordingVerdict.incomplete.text
+      return .init(state: .unknown, headline: localized(headline))
+    }
+    let places: [String: RichText] = [
+      "nodes": "\(answers.members.count)", "count": "\(answers.instanceCount)",
+    ]
+    return .init(
+      state: .well,
+      headline: words(answers.members.count > 1 ? WordingRegistry.agree : .single, places))
+  }
+
+  /// The verdict on instance lists that gave no task.
+  func verdictOnLists() -> ShortAnswer.Verdict {
+    guard report.responses.areComparable, report.inputProblems.isEmpty else {
+      return .init(state: .unknown, headline: words(WordingList.notComparable))
+    }
+    return .init(
+      state: .well, headline: words(WordingList.agree, ["count": "\(report.responses.nodes)"]))
+  }
+}

@@ -1,0 +1,43 @@
+extension ShortAnswerBuilder {
+  /// Entries for failed calls that have ended, one for each kind.
+  ///
+  /// When space is short, the recent one with the most calls stays longest and keeps its advice.
+  func pastFailedCalls() -> [Entry] {
+    let kinds = standaloneFindings.filter { $0.calls != nil && !$0.isOngoing && !isInLead($0.id) }
+      .grouped(by: \.kind)
+    var entries = kinds.compactMap(entry(ofFailedCalls:)).sorted {
+      ($0.weight, $0.rank) > ($1.weight, $1.rank)
+    }
+    if entries.first?.weight == .fault {
+      entries[0].weight = .outage
+      entries[0].lines = [entries[0].lines.joined(separator: words.gap)]
+    }
+    return entries
+  }
+
+  /// One entry for similar failed calls: their total, then the text and advice of the largest case.
+  func entry(ofFailedCalls alike: [Report.Finding]) -> Entry? {
+    func size(_ one: Report.Finding) -> (Int, Int) {
+      (one.calls?.instance == nil ? 0 : 1, one.calls?.count ?? 0)
+    }
+    guard let main = alike.max(by: { size($0) < size($1) }) else { return nil }
+    let calls = alike.compactMap(\.calls)
+    let title = sections.asSentence(sections.localized(FailedCallsWording.title(of: calls)))
+    let says = [
+      repeatsLead(title) && !main.isOngoing ? RichText() : title, sections.localized(main.text),
+      sections.otherInstances(in: calls, than: main),
+    ]
+    .joined(separator: words.gap)
+    let all = interval(of: alike)
+    if main.isOngoing {
+      return Entry(
+        time: since(all.from), lines: [says + advice(main.advice)], gist: says,
+        evidence: main.evidence)
+    }
+    return Entry(
+      at: all.from ?? 0, time: time(all.from).map { _ in clock.span(all, isOver: true) },
+      lines: [says] + main.advice.prefix(isRecent(all) ? 1 : 0).map(sections.localized),
+      weight: isRecent(all) ? .fault : .context,
+      rank: Int64(calls.reduce(0) { $0 + $1.count }), evidence: main.evidence)
+  }
+}

@@ -1,0 +1,88 @@
+/// The small chart of one incident.
+extension ReportSections {
+  /// The maximum height of an incident's chart as text, including its axis and legend.
+  static let maxIncidentChartLines = 11
+
+  /// The chart of the incident's main instance and node problems; empty if it would show only one bar.
+  func chart(of incident: Incident) -> [DocumentBlock] {
+    let from = incident.interval.from ?? .min
+    let window = from...max(from, incident.isOver ? incident.interval.to ?? .max : .max)
+    let timelines =
+      (laggingTimeline(of: incident) ?? mainTimeline(of: incident, in: window)).map { [$0] } ?? []
+    // A removal period begins at its request, which may precede the first symptom.
+    let removal = timelines.first?.removalPeriods.last {
+      $0.from ?? .min <= from && from < $0.to ?? .max
+    }
+    let moments = [incident.interval.from, incident.interval.to, removal?.from].compactMap(\.self)
+    guard let time = time(of: timelines, covering: moments, within: window) else { return [] }
+    var chart = chart(of: timelines, incident.nodeProblems, in: time)
+    guard !chart.rows.isEmpty || chart.nodes.count > 1 else { return [] }
+    chart.leftOut = 0
+    return chart.fitted(toLines: Self.maxIncidentChartLines).map { [.picture($0)] } ?? []
+  }
+
+  /// The instance of the incident's main operation if a node lagged, since the summary is then about that instance.
+  func laggingTimeline(of incident: Incident) -> Report.Timeline? {
+    guard let main = incident.operations.first, main.hasLag else { return nil }
+    return report.timelines.first { $0.subject.isSame(as: main.subject) }
+  }
+
+  /// The first of the incident's instances that was listed wrongly or had failed calls, or else the first that changed.
+  private func mainTimeline(of incident: Incident, in window: ClosedRange<Int64>) -> Report
+    .Timeline?
+  {
+    let byService = Dictionary(grouping: report.timelines, by: \.subject.serviceOnly)
+    let candidates = incident.subjects.prefix(Self.maxChartRows).flatMap { subject in
+      byService[subject.serviceOnly, default: []].filter {
+        subject.ip == nil || $0.subject.isSame(as: subject)
+      }
+    }
+    let affected = candidates.first { timeline in
+      timeline.consumers.contains { $0.failedCalls.contains(where: window.contains) }
+        || wrongListings(of: timeline).flatMap(\.periods).contains {
+          $0.from ?? .min <= window.upperBound && $0.to ?? .max >= window.lowerBound
+        }
+    }
+    return affected
+      ?? candidates.first { timeline in
+        hasFailedCalls(timeline)
+          || timeline.nodes.flatMap(\.periods).compactMap(\.from).contains(where: window.contains)
+      }
+  }
+}
+
+extension TimelineChart {
+  /// The chart with similar tracks merged and the least important ones counted instead of drawn, until its text fits.
+  ///
+  /// Nil if it cannot be made to fit.
+  fileprivate func fitted(toLines limit: Int) -> TimelineChart? {
+    var chart = self
+    var fits: Bool { TextChartRenderer.lines(chart).count <= limit }
+    if fits { return chart }
+    chart.nodes = ChartSelection.folded(nodes, in: from...to)
+    for index in rows.indices {
+      chart.rows[index].strips = rows[index].strips.grouped(by: \.isConsumer).flatMap {
+        ChartSelection.folded($0, in: from...to)
+      }
+    }
+    while !fits {
+      let strips = chart.rows.first?.strips ?? []
+      let unaffected = strips.lastIndex { strip in
+        strip.marks.isEmpty && !strip.bars.contains { $0.shade == .wrong }
+      }
+      if let unaffected, strips[unaffected].isConsumer {
+        chart.omittedTracks += 1 + chart.rows[0].strips.remove(at: unaffected).others
+      } else if chart.rows.count > 1 {
+        chart.omittedTracks += chart.rows.removeLast().strips.reduce(0) { $0 + 1 + $1.others }
+      } else if chart.nodes.count > 1 {
+        chart.omittedTracks += 1 + chart.nodes.removeLast().others
+      } else if strips.count > 2 {
+        let index = strips.count(where: \.isConsumer) > 1 ? nil : unaffected
+        chart.omittedTracks += 1 + chart.rows[0].strips.remove(at: index ?? strips.count - 1).others
+      } else {
+        return nil
+      }
+    }
+    return chart
+  }
+}

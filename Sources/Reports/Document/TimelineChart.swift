@@ -1,0 +1,194 @@
+import Primitives
+
+/// A format-independent chart of instance visibility: one track per instance and node or consumer, with node problems on top.
+///
+///     node3                 ....# cut off ########........
+///     10.0.4.1:8080 cut-0
+///       node1               ..=======v....................
+///       node3               ..=======!!!!!!!!!!!..........
+///       web                 ..=======!!!!!!*!*!*.o.o......
+package struct TimelineChart: Sendable, Equatable {
+  /// The state that a bar shows; the raw value is its symbol in text charts.
+  package enum BarStyle: String, Sendable {
+    case shown = "="
+    /// The instance was listed although it had been removed or taken offline.
+    case wrong = "!"
+    case hidden = "."
+    case unknown = "?"
+    /// The node itself was cut off, paused or down.
+    case disturbed = "#"
+  }
+
+  /// The operation or failed call that a marker shows; the raw value is its symbol in text charts.
+  package enum MarkerSymbol: String, Sendable, CaseIterable {
+    case takenAway = "v"
+    case broughtBack = "^"
+    case failed = "x"
+    case failedCall = "*"
+    /// The consumer's Nacos client no longer listed the instance when the failure was logged.
+    case failedCallAfterDrop = "o"
+
+    var isCall: Bool { self == .failedCall || self == .failedCallAfterDrop }
+  }
+
+  package struct Bar: Sendable, Equatable {
+    /// The bar's start, in ms since the epoch; always before `to`.
+    package var from: Int64
+    package var to: Int64
+    package var shade: BarStyle
+    /// The name of the node problem, if the bar shows one.
+    package var label = RichText()
+    /// The bar's tooltip: its state and time range.
+    package var tooltip: RichText
+  }
+
+  package struct OperationMarker: Sendable, Equatable {
+    package var at: Int64
+    package var sign: MarkerSymbol
+    package var tooltip: RichText
+  }
+
+  /// One horizontal track of the chart, for one node or consumer, or several that look the same.
+  package struct NodeTrack: Sendable, Equatable {
+    package var name: RichText
+    /// The bars in time order: contiguous for an instance, and only the problem periods for a node.
+    package var bars: [Bar]
+    package var marks: [OperationMarker] = []
+    /// The number of other nodes that this track also represents because their bars look the same.
+    package var others = 0
+    package var isConsumer = false
+    /// The track's name, followed by the number of other merged nodes.
+    var title: RichText { others > 0 ? "\(name) +\(others)" : name }
+  }
+
+  /// The part of the chart that shows one instance, with a horizontal track for each node.
+  package struct InstanceRow: Sendable, Equatable {
+    /// The instance's `ip:port`.
+    package var address: String
+    package var service: String
+    package var strips: [NodeTrack]
+    /// The number of similar instances that are not drawn because this one represents them.
+    package var alike = 0
+    /// A sentence that counts the consumers that are not drawn; empty if there are none.
+    package var note = RichText()
+  }
+
+  /// The start of the time axis, in ms since the epoch.
+  package var from: Int64
+  package var to: Int64
+  package var ticks: [AxisTick]
+  package var nodes: [NodeTrack]
+  /// The instances, the most important first.
+  package var rows: [InstanceRow]
+  /// Translates the legend.
+  var words: Localizer
+  /// The number of instances that are not drawn.
+  package var leftOut: Int
+  /// A sentence that counts the nodes with problems that are not drawn; empty if there are none.
+  package var nodesLeftOut = RichText()
+  /// The number of tracks that were removed to limit the height of a text chart.
+  var omittedTracks = 0
+
+  /// The markers of failed calls that occur in the chart.
+  var callSymbols: [MarkerSymbol] {
+    let used = Set(rows.flatMap(\.strips).flatMap(\.marks).map(\.sign))
+    return MarkerSymbol.allCases.filter { $0.isCall && used.contains($0) }
+  }
+}
+
+/// Selects the instances and nodes to draw, putting the most important first and merging similar ones.
+struct ChartSelection {
+  /// An instance's timeline with the values by which it is ranked.
+  struct RankedTimeline {
+    var timeline: Report.Timeline
+    /// How long the instance was listed after its removal or offline, summed over nodes, in ms.
+    var wrong: Int64
+    /// True if the instance is still wrongly listed at the end of the chart.
+    var isOpen: Bool
+    /// The time at which the instance was first removed or taken offline.
+    var since: Int64
+    var hasFailedCalls = false
+    /// The number of similar instances that are not drawn because this one represents them.
+    var alike = 0
+  }
+
+  private(set) var shown: [RankedTimeline]
+  /// The number of instances that are neither drawn nor merged into a drawn one.
+  private(set) var leftOut = 0
+
+  init(_ all: [RankedTimeline], maxCount most: Int) {
+    shown = all.sorted { one, other in
+      if one.isOpen != other.isOpen { return one.isOpen }
+      if one.hasFailedCalls != other.hasFailedCalls { return one.hasFailedCalls }
+      if (one.wrong > 0) != (other.wrong > 0) { return one.wrong > 0 }
+      return one.since < other.since
+    }
+    guard shown.count > most else { return }
+    let folded = shown.grouped(by: ChartSelection.kind).map { alike in
+      var first = alike[0]
+      first.alike = alike.count - 1
+      return first
+    }
+    leftOut = folded.dropFirst(most).reduce(0) { $0 + 1 + $1.alike }
+    shown = Array(folded.prefix(most))
+  }
+
+  /// The key for merging similar instances: their service and the sequence of states on each node.
+  private static func kind(_ one: RankedTimeline) -> String {
+    let rows = one.timeline.nodes.map { row in row.listed.map(\.state.word).joined(separator: ",") }
+    let subject = one.timeline.subject
+    return [
+      subject.namespace ?? "", subject.group ?? "", subject.service ?? "",
+      one.isOpen ? "open" : one.wrong > 0 ? "wrong" : "", rows.joined(separator: ";"),
+      "\(one.hasFailedCalls)",
+    ].joined(separator: "\u{1F}")
+  }
+
+  /// Merges tracks that have the same states at nearly the same times, except those with an operation marker.
+  static func folded(_ strips: [TimelineChart.NodeTrack], in time: ClosedRange<Int64>)
+    -> [TimelineChart.NodeTrack]
+  {
+    strips.enumerated().grouped { place, strip in
+      strip.marks.isEmpty ? fingerprint(strip, in: time) : "\(place)"
+    }.map { alike in
+      var first = alike[0].element
+      first.others = alike.reduce(-1) { $0 + 1 + $1.element.others }
+      return first
+    }
+  }
+
+  /// A coarse fingerprint of a track: its main state in each of 40 time slots, and every fault, however short.
+  static func fingerprint(_ strip: TimelineChart.NodeTrack, in time: ClosedRange<Int64>)
+    -> String
+  {
+    let step = max(1_000, (time.upperBound - time.lowerBound) / 40)
+    let parts = stride(from: time.lowerBound, to: time.upperBound, by: Int64.Stride(step)).map {
+      "\(TimelineChart.shade($0, $0 + step, strip.bars))"
+    }
+    let faults = strip.bars.filter { $0.shade == .wrong || $0.shade == .disturbed }.map { bar in
+      "\(bar.label.plainText) \((bar.from + step / 2) / step) \((bar.to + step / 2) / step)"
+    }
+    return (parts + faults).joined(separator: " ")
+  }
+}
+
+extension TimelineChart {
+  /// The state that covers most of a column's time range; a faulty state wins if it covers a quarter.
+  static func shade(_ from: Int64, _ to: Int64, _ bars: [TimelineChart.Bar])
+    -> TimelineChart.BarStyle
+  {
+    var best = TimelineChart.BarStyle.hidden
+    var bestWeight: Int64 = 0
+    let first = bars.partitioningIndex { $0.to > from }
+    for bar in bars[first...] {
+      guard bar.from < to else { break }
+      let part = min(to, bar.to) - max(from, bar.from)
+      let weight = bar.shade == .wrong || bar.shade == .disturbed ? part * 3 : part
+      if weight > bestWeight {
+        bestWeight = weight
+        best = bar.shade
+      }
+    }
+    return best
+  }
+}

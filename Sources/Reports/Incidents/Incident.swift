@@ -1,0 +1,98 @@
+import Detectors
+
+/// One cause with all its consequences.
+struct Incident {
+  enum Kind {
+    /// Nodes were cut off, paused, slow, down or misconfigured. `nodeProblems` is not empty.
+    case nodeProblem
+    /// Several instances left at once with their `host`.
+    case hostLeft
+    /// An operation failed, was late or was undone, and no node problem explains that.
+    case operation
+    /// Calls to a provider failed, and no node problem explains that.
+    case failedCalls
+    /// Services lost their last instance.
+    case emptyService
+    /// A node or an application logged an error, such as a failed start.
+    case loggedError
+    case other
+  }
+
+  var kind: Kind
+  /// From the start of the cause to the last consequence that the logs show.
+  var interval = Report.Interval()
+  /// Whether the cause and its consequences have ended; there may still be something to check.
+  var isOver = true
+  /// In order of start time.
+  var nodeProblems: [Report.NodeProblem] = []
+  /// The operations that went wrong or led to the findings, the main one first.
+  var operations: [Report.Operation] = []
+  /// Worst first, including failed calls.
+  var findings: [Report.Finding] = []
+  var unresolvedIssues: [Report.UnresolvedIssue] = []
+  /// In the order of `Report.tasks`.
+  var tasks: [Report.Task] = []
+  /// The affected instances and services, the main one first.
+  var subjects: [Report.Subject] = []
+  /// The instances that left, for `Kind.hostLeft`.
+  var departure: HostDeparture?
+
+  /// The IP of the host that left, for `Kind.hostLeft`.
+  var host: String? { departure?.host }
+
+  /// The node problem that lasted longest, preferring one that continues.
+  var mainProblem: Report.NodeProblem? {
+    func weight(_ one: Report.NodeProblem) -> (Int, Int64) {
+      (one.isOver ? 0 : 1, (one.interval.to ?? 0) - (one.interval.from ?? 0))
+    }
+    return nodeProblems.max { weight($0) < weight($1) }
+  }
+
+  /// The main problem, and those in which the same happened to other nodes or at other times.
+  var problemsLikeMain: [Report.NodeProblem] {
+    guard let main = mainProblem else { return [] }
+    return nodeProblems.filter {
+      $0.kind == main.kind && $0.isOver == main.isOver && $0.isRestart == main.isRestart
+        && $0.groupTexts.title == main.groupTexts.title
+    }
+  }
+
+  /// The finding that best says what went wrong.
+  /// - Complexity: O(findings)
+  var mainFinding: Report.Finding? {
+    switch kind {
+    case .operation:
+      let instance = operations.first?.subject
+      return findings.first {
+        $0.isAboutOperation && $0.subject.service == instance?.service
+          && $0.subject.ip == instance?.ip
+          && ($0.subject.port == nil || $0.subject.port == instance?.port)
+          && ($0.severity >= .warning || !$0.matches(.offlineInherited))
+      }
+    case .failedCalls:
+      // Every outage ends with a stale cache, so any other cause says more.
+      func weight(_ one: Report.Finding) -> (Int, Int, Int) {
+        let hasCause = one.calls?.causes.contains { $0 != .balancerCache } == true
+        return (one.isOngoing ? 1 : 0, hasCause ? 1 : 0, one.calls?.count ?? 0)
+      }
+      return findings.filter { $0.calls != nil }.max { weight($0) < weight($1) }
+    case .emptyService: return findings.first(where: \.isEmptyService)
+    case .nodeProblem, .hostLeft: return findings.first
+    case .loggedError, .other:
+      // Errors that accompany another fault are its symptoms.
+      func canLead(_ one: Report.Finding) -> Bool { kind == .loggedError || !one.isLoggedError }
+      if case .finding(let open)? = tasks.first?.source, canLead(open) { return open }
+      return findings.first(where: canLead)
+    }
+  }
+}
+
+/// The problems that belong to no incident, because they are a state of the cluster rather than an event.
+struct StandingRisks {
+  var tasks: [Report.Task] = []
+  /// Worst first, including the findings of `tasks`.
+  var findings: [Report.Finding] = []
+
+  var isEmpty: Bool { tasks.isEmpty && findings.isEmpty }
+
+}

@@ -1,0 +1,413 @@
+import Analysis
+import Detectors
+
+/// Decides which node problems, findings, operations and unresolved issues of a report belong together.
+///
+/// This is a union-find structure in which a set has at most one cause: a group of node problems or a host's departure.
+/// Two sets that each have one are never joined, so the strongest links are made first.
+struct IncidentLinks {
+  /// An element of the report by its index; `problems` and `departure` index the arrays of this type.
+  enum Member: Hashable {
+    case problems(Int)
+    case departure(Int)
+    case finding(Int)
+    case operation(Int)
+    case issue(Int)
+
+    var isCause: Bool {
+      switch self {
+      case .problems, .departure: true
+      case .finding, .operation, .issue: false
+      }
+    }
+  }
+
+  let problemGroups: [[Report.NodeProblem]]
+  private(set) var departures: [HostDeparture] = []
+  private let report: Report
+  /// Indices of the findings that can be part of an incident, in order of start time.
+  private let findings: [Int]
+  private let consequenceIndices: [String: Int]
+  private var parents: [Member: Member] = [:]
+  private var problemsByNode: [String: IntervalIndex<Period>] = [:]
+  private let applications: Set<String>
+
+  /// A period of the node problems with this index in `problemGroups`.
+  private typealias Period = (interval: Report.Interval, group: Int)
+
+  /// The maximum gap between events that count as simultaneous, in ms.
+  private static let marginMs: Int64 = 10_000
+  /// The maximum gap between related findings on one instance or service, in ms.
+  private static let maxGapMs: Int64 = 60_000
+  /// How long after a reconnect Nacos may delete an offline state, in ms: 3 min for the old client, then its metadata.
+  private static let recordExpiryMs: Int64 = 330_000
+
+  /// Links the report; without `foldsRepeats`, each recurrence of a node problem is a cause of its own.
+  init(_ report: Report, foldsRepeats: Bool = true) {
+    self.report = report
+    consequenceIndices = report.consequenceIndices
+    applications = Set(report.applications)
+    problemGroups = Self.groups(of: report.nodeProblems, foldsRepeats: foldsRepeats)
+    findings = report.findings.indices.filter {
+      report.findings[$0].severity >= .notice && !report.findings[$0].isStandingRisk
+    }.sorted(on: { report.findings[$0].interval.from ?? 0 }, by: <)
+    linkNodeProblems()
+    linkOperations()
+    linkDepartures()
+    linkInstances()
+    linkEmptyServices()
+    linkFailedCalls()
+    linkSymptomsOfNodes()
+    linkAftereffects()
+  }
+
+  /// The sets of related members; an operation that went well and is related to nothing is left out.
+  mutating func sets() -> [[Member]] {
+    var all = problemGroups.indices.map(Member.problems) + departures.indices.map(Member.departure)
+    all += report.unresolvedIssues.indices.map(Member.issue)
+    let candidates = Set(findings)
+    all += report.findings.indices.filter {
+      candidates.contains($0) || parents[.finding($0)] != nil
+    }.map(Member.finding)
+    all += report.operations.indices.filter {
+      parents[.operation($0)] != nil || report.operations[$0].hasLag
+    }.map(Member.operation)
+    return all.grouped { root($0) }
+  }
+
+  // MARK: causes
+
+  /// Groups a rolling restart, a recurring problem, nodes down or misconfigured together, and adjoining problems of one node.
+  private static func groups(of problems: [Report.NodeProblem], foldsRepeats: Bool) -> [[Report
+    .NodeProblem]]
+  {
+    let alike =
+      foldsRepeats
+      ? NodeProblemGroup.of(problems).flatMap { $0.isFolded ? [$0.all] : $0.times }
+      : problems.map { [$0] }
+    var groups: [[Report.NodeProblem]] = []
+    for group in NodeProblemGroup.inOrder(alike, by: { $0[0] }) {
+      let next = group[0]
+      let continues = groups.last?.contains { one in
+        if one.kind == next.kind, [.down, .misconfigured].contains(one.kind) {
+          return !one.isOver && !next.isOver
+            || one.interval.isNear(next.interval.from, within: FindingUnionFind.incidentGapMs)
+        }
+        return one.nodes.contains(where: next.nodes.contains)
+          && one.interval.isNear(next.interval.from, within: marginMs)
+      }
+      if continues == true { groups[groups.count - 1] += group } else { groups.append(group) }
+    }
+    return groups.map { NodeProblemGroup.inOrder($0) { $0 } }
+  }
+
+  private mutating func linkNodeProblems() {
+    guard !problemGroups.isEmpty else { return }
+    var causes: [String?: Member] = [:]
+    var periods: [String: [Period]] = [:]
+    let byNodes = Dictionary(grouping: findings) { report.findings[$0].nodes.affected }
+    for (group, problems) in problemGroups.enumerated() {
+      for problem in problems {
+        causes[problem.id] = .problems(group)
+        for node in problem.nodes {
+          periods[node, default: []].append((problem.interval, group))
+        }
+        let candidates = problem.isOver ? [] : byNodes[problem.nodes] ?? []
+        let reasons = candidates.filter { problem.isExplained(by: report.findings[$0]) }
+        for index in problem.findings.compactMap({ consequenceIndices[$0] }) + reasons {
+          join(.finding(index), .problems(group))
+        }
+      }
+    }
+    problemsByNode = periods.mapValues { IntervalIndex($0, interval: \.interval) }
+    for (index, issue) in report.unresolvedIssues.enumerated() {
+      join(.issue(index), causes[issue.cause])
+    }
+    for (index, operation) in report.operations.enumerated() {
+      for lag in operation.effects.compactMap(\.lag) { join(.operation(index), causes[lag.cause]) }
+      if operation.status ?? 0 >= 500, let node = operation.requestedAt?.node {
+        join(.operation(index), problem(of: [node], at: operation.began))
+      }
+    }
+    for index in findings {
+      let one = report.findings[index]
+      if let calls = one.calls, let node = calls.node, calls.has(.nodeBehind) {
+        join(.finding(index), problem(of: [node], at: calls.nodesDroppedAt))
+      } else if one.matches(.offlineInherited, .reconnect) {
+        join(.finding(index), problem(of: report.nodes.map(\.id), at: one.interval.from))
+      }
+    }
+  }
+
+  /// The group of the problem that one of the nodes had at that time.
+  private func problem(of nodes: [String], at time: Int64?) -> Member? {
+    nodes.lazy.compactMap { node in
+      problemsByNode[node]?.last(at: time, within: Self.marginMs)
+    }.first.map { .problems($0.group) }
+  }
+
+  /// Links the latest departure of each host, and earlier ones that left a service empty, to their consequences.
+  private mutating func linkDepartures() {
+    let nodes = report.nodes.map(\.id)
+    let all = HostDeparture.all(in: report.timelines).filter {
+      problem(of: nodes, at: $0.at) == nil
+    }
+    guard !all.isEmpty else { return }
+    let latest = Dictionary(all.map { ($0.host, $0.at) }, uniquingKeysWith: max)
+    let issues = report.unresolvedIssues
+    let issuesByService = Dictionary(grouping: issues.indices) { issues[$0].subject }
+    let emptied = Dictionary(grouping: findings.filter { report.findings[$0].isEmptyService }) {
+      report.findings[$0].subject.serviceOnly
+    }.mapValues(indexedByStart)
+    let byHost = Dictionary(grouping: findings) { report.findings[$0].subject.ip }
+    let hostLosses = indexed(findings.filter { report.findings[$0].isHostLoss })
+    for departure in all {
+      let moment = Report.Interval(from: departure.at, to: departure.instances.last?.leftAt)
+      let services = departure.instances.map(\.subject.serviceOnly).distinct
+      let open = services.flatMap { issuesByService[$0] ?? [] }.filter {
+        moment.isNear(issues[$0].since, within: Self.marginMs)
+      }
+      guard !open.isEmpty || latest[departure.host] == departure.at else { continue }
+      var candidates = services.flatMap {
+        emptied[$0]?.values(at: departure.at, within: HostDeparture.windowMs + Self.marginMs) ?? []
+      }
+      candidates += byHost[departure.host, default: []].filter {
+        services.contains(report.findings[$0].subject.serviceOnly)
+      }
+      candidates += hostLosses.values(at: departure.at, within: Self.marginMs)
+      let related = candidates.filter { index in
+        let one = report.findings[index]
+        if one.isEmptyService { return moment.isNear(one.interval.from, within: Self.marginMs) }
+        let isOfHost =
+          one.isHostLoss
+          ? one.measured["count"] == Int64(departure.instances.count)
+          : one.subject.ip == departure.host && (one.calls != nil || one.matches(.instanceExpired))
+        return isOfHost && one.interval.isNear(departure.at, within: Self.marginMs)
+      }
+      let members = open.map(Member.issue) + related.map(Member.finding)
+      // Failed calls alone have a better explanation of their own.
+      guard !open.isEmpty || related.contains(where: { report.findings[$0].calls == nil }),
+        !members.contains(where: { root($0).isCause })
+      else { continue }
+      for member in members { join(member, .departure(departures.count)) }
+      departures.append(departure)
+    }
+  }
+
+  // MARK: consequences
+
+  /// Links each operation to its unresolved issues and to the findings on its service that cite it.
+  private mutating func linkOperations() {
+    var byID: [String?: Int] = [:]
+    var byEvidence: [String: Int] = [:]
+    for (index, operation) in report.operations.enumerated().reversed() {
+      byID[operation.id] = index
+      guard operation.kind != .register || operation.status ?? 0 >= 400 else { continue }
+      for id in operation.evidence { byEvidence[id] = index }
+    }
+    for index in findings {
+      let one = report.findings[index]
+      let cited = one.evidence.compactMap { byEvidence[$0] }.filter {
+        report.operations[$0].subject.service == one.subject.service
+      }
+      join(.finding(index), cited.min().map(Member.operation))
+    }
+    for (index, issue) in report.unresolvedIssues.enumerated() {
+      join(.issue(index), byID[issue.operation].map(Member.operation))
+    }
+  }
+
+  /// Links the findings on one instance that follow each other closely, and its unresolved issue to the last of them.
+  private mutating func linkInstances() {
+    var latest: [Report.Subject: (member: Member, end: Int64)] = [:]
+    // A cut or restart nearby does not explain these.
+    let selfExplained = Set(
+      findings.filter { report.findings[$0].hasOwnCause }.map { root(.finding($0)) })
+    let isSeparate = Set(findings.filter { selfExplained.contains(root(.finding($0))) })
+    for index in findings
+    where report.findings[index].subject.ip != nil && !isSeparate.contains(index) {
+      let one = report.findings[index]
+      let key = one.subject.instanceOnly
+      let gap = one.matches(.offlineRecordExpired) ? Self.recordExpiryMs : Self.maxGapMs
+      if let last = latest[key], one.interval.from ?? 0 <= last.end + gap {
+        join(.finding(index), last.member)
+      }
+      latest[key] = (.finding(index), max(one.interval.to ?? 0, latest[key]?.end ?? .min))
+    }
+    for (index, issue) in report.unresolvedIssues.enumerated()
+    where !selfExplained.contains(root(.issue(index))) {
+      if let last = latest[issue.subject.instanceOnly], issue.since ?? 0 <= last.end + Self.marginMs
+      {
+        join(.issue(index), last.member)
+      }
+    }
+  }
+
+  /// Links a service that is still empty to the findings on how its last instance left.
+  private mutating func linkEmptyServices() {
+    let byService = Dictionary(grouping: findings) { report.findings[$0].subject.serviceOnly }
+    for (index, issue) in report.unresolvedIssues.enumerated() where issue.kind == .empty {
+      for other in byService[issue.subject.serviceOnly] ?? [] {
+        let one = report.findings[other]
+        if one.isStillEmpty || one.interval.isNear(issue.since, within: Self.marginMs) {
+          join(.issue(index), .finding(other))
+        }
+      }
+    }
+  }
+
+  /// Links failed calls to others of their service, to the service being empty, and to the errors that they come with.
+  private mutating func linkFailedCalls() {
+    guard findings.contains(where: { report.findings[$0].calls != nil }) else { return }
+    let symptoms = report.disconnectionSymptoms(among: findings.map { report.findings[$0] })
+    var byService: [String: (member: Member, end: Int64)] = [:]
+    var byConsumer: [String: [Int]] = [:]
+    var byStart: [Int64: Int] = [:]
+    var disconnected: [Int] = []
+    for index in findings {
+      let one = report.findings[index]
+      if let calls = one.calls {
+        byConsumer[calls.consumer, default: []].append(index)
+        for second in -2...2 as ClosedRange<Int64> { byStart[calls.first / 1_000 + second] = index }
+        if calls.has(.consumerDisconnected) { disconnected.append(index) }
+      }
+      guard let service = one.isEmptyService ? one.subject.service : one.calls?.service else {
+        continue
+      }
+      if let last = byService[service], one.interval.from ?? 0 <= last.end + Self.maxGapMs {
+        join(.finding(index), last.member)
+      }
+      let end = max(one.interval.to ?? 0, byService[service]?.end ?? .min)
+      byService[service] = (.finding(index), end)
+    }
+    let callsByConsumer = byConsumer.mapValues(indexed)
+    let sinceDisconnected = IntervalIndex(disconnected) {
+      Report.Interval(from: report.findings[$0].interval.from, to: nil)
+    }
+    for index in findings {
+      let one = report.findings[index]
+      var calls: Int?
+      if symptoms.contains(one.id) {
+        calls = sinceDisconnected.last(at: one.interval.to, within: 0)
+      } else if one.isLoggedError, !one.isOngoing, let name = one.nodes.affected.first {
+        // Another consumer's errors count only if they begin with the calls.
+        let simultaneous =
+          applications.contains(name) ? byStart[(one.interval.from ?? 0) / 1_000] : nil
+        let candidates = callsByConsumer[name] ?? simultaneous.map { indexed([$0]) }
+        calls = candidates?.last(covering: one.interval, within: Self.marginMs)
+      }
+      join(.finding(index), calls.map(Member.finding))
+    }
+  }
+
+  /// Links simultaneous faults of one node that are too short or too unclear to be a node problem.
+  private mutating func linkSymptomsOfNodes() {
+    let symptoms = findings.filter { index in
+      let one = report.findings[index]
+      return (one.isReason || one.mayHaveReason) && !one.isLoggedError && one.severity >= .warning
+        && !root(.finding(index)).isCause
+    }
+    var ties = FindingUnionFind(near: Self.marginMs)
+    for index in symptoms {
+      var one = report.findings[index]
+      // A broken link concerns both of its ends, whichever peer the finding has as its subject.
+      if one.isReason { one.subject = Report.Subject() }
+      one.nodes.affected += [one.nodes.from, one.nodes.to].compactMap(\.self)
+      ties.add(one)
+    }
+    for (index, first) in zip(symptoms, ties.groups()) {
+      join(.finding(index), .finding(symptoms[first]))
+    }
+    linkErrors(to: symptoms.filter { report.findings[$0].isReason })
+  }
+
+  /// Links the errors that begin together with a fault: those of its node, and any node's raft errors to a raft fault.
+  private mutating func linkErrors(to faults: [Int]) {
+    guard !faults.isEmpty else { return }
+    let gap = FindingUnionFind.incidentGapMs
+    let byNodes = Dictionary(grouping: faults) { report.findings[$0].nodes.affected }
+      .mapValues(indexedByStart)
+    let outages = indexedByStart(faults.filter { report.findings[$0].isRaftOutage })
+    for index in findings {
+      let error = report.findings[index]
+      guard error.disposition?.isTask == true, error.severity < .critical,
+        let start = error.interval.from
+      else { continue }
+      let outage = error.isRaftError ? outages.last(at: start, within: gap) : nil
+      let fault = outage ?? byNodes[error.nodes.affected]?.last(at: start, within: gap)
+      join(.finding(index), fault.map(Member.finding))
+    }
+  }
+
+  /// Links faults of a node's links, and its stray errors, to a problem of the cluster whose consequences still last.
+  private mutating func linkAftereffects() {
+    guard report.nodes.count > 1, !problemGroups.isEmpty else { return }
+    var periods: [String: [Period]] = [:]
+    for (group, problems) in problemGroups.enumerated() {
+      for problem in problems where problem.isOver && problem.kind != .logHole {
+        let healed = problem.findings.compactMap { consequenceIndices[$0] }
+          .filter { report.findings[$0].healed == true }.map { report.findings[$0].interval }
+        let interval = Report.Interval(around: [problem.interval] + healed)
+        for node in problem.nodes { periods[node, default: []].append((interval, group)) }
+      }
+    }
+    let byNode = periods.mapValues { IntervalIndex($0, interval: \.interval) }
+    let ofAnyNode = IntervalIndex(
+      periods.sorted { $0.key < $1.key }.flatMap(\.value), interval: \.interval)
+    for index in findings {
+      let one = report.findings[index]
+      guard one.isLoggedError ? one.isUnsettledError : one.isReason && !one.isOngoing else {
+        continue
+      }
+      guard !one.nodes.affected.contains(where: applications.contains) else { continue }
+      let nodes = one.nodes.affected + [one.nodes.to].compactMap(\.self)
+      // An error does not say which peer it is about.
+      let candidates = one.isLoggedError ? [ofAnyNode] : nodes.compactMap { byNode[$0] }
+      let period = candidates.compactMap {
+        $0.last(covering: one.interval, within: FindingUnionFind.incidentGapMs)
+      }.last
+      join(.finding(index), period.map { .problems($0.group) })
+    }
+  }
+
+  // MARK: findings by time
+
+  private func indexed(_ findings: [Int]) -> IntervalIndex<Int> {
+    IntervalIndex(findings) { report.findings[$0].interval }
+  }
+
+  private func indexedByStart(_ findings: [Int]) -> IntervalIndex<Int> {
+    IntervalIndex(findings) { index in
+      let start = report.findings[index].interval.from ?? 0
+      return Report.Interval(from: start, to: start)
+    }
+  }
+
+  // MARK: union-find
+
+  private mutating func join(_ one: Member, _ other: Member?) {
+    guard let other else { return }
+    let (first, second) = (root(one), root(other))
+    guard !first.isCause || !second.isCause else { return }
+    let parent = first.isCause ? first : second
+    parents[first] = parent
+    parents[second] = parent
+  }
+
+  private mutating func root(_ member: Member) -> Member {
+    var member = member
+    while let parent = parents[member], parent != member {
+      let next = parents[parent] ?? parent
+      parents[member] = next
+      member = next
+    }
+    return member
+  }
+}
+
+extension Report.Interval {
+  /// True if the time lies in the interval or at most `margin` ms outside it.
+  fileprivate func isNear(_ time: Int64?, within margin: Int64) -> Bool {
+    time.map { $0 + margin >= from ?? .min && $0 - margin <= to ?? .max } ?? false
+  }
+}

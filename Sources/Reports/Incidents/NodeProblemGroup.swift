@@ -1,0 +1,99 @@
+import Analysis
+
+/// Node problems of one kind that are reported together.
+struct NodeProblemGroup {
+  /// The problems in order of start time; never empty.
+  let all: [Report.NodeProblem]
+  /// True if there are too many problems to list, so that only a count, some names and the times are shown.
+  let isFolded: Bool
+
+  /// The number of affected nodes from which the report gives a count and names only some of them.
+  static let manyNodes = 5
+  /// The number of repetitions of a node problem from which the report counts them instead of listing each.
+  private static let manyTimes = 9
+  /// The maximum gap between problems of one run, in ms; long enough for a rolling restart.
+  private static let maxGapMs: Int64 = 600_000
+  /// The maximum number of runs of node problems close in time that are reported separately.
+  private static let maxSeparateRuns = 3
+
+  var first: Report.NodeProblem { all[0] }
+  /// The distinct names of the affected nodes; both ends of a link form one name.
+  let names: [String]
+  /// The problems grouped into runs that are close in time.
+  let times: [[Report.NodeProblem]]
+  var interval: Report.Interval { all.interval }
+
+  private init(_ all: [Report.NodeProblem], isFolded: Bool) {
+    self.all = all
+    self.isFolded = isFolded
+    names = NodeProblemGroup.names(all)
+    times = NodeProblemGroup.times(all)
+  }
+
+  /// Groups node problems by their description, in order of start time.
+  ///
+  /// Problems of a few nodes are reported per node, except for restarts. Problems of many nodes form one group per
+  /// run, or a single group if they recur often.
+  /// - Complexity: O(n²) in the kinds, O(n) in the problems
+  static func of(_ disturbances: [Report.NodeProblem]) -> [NodeProblemGroup] {
+    let kinds = disturbances.grouped {
+      "\($0.kind?.rawValue ?? "") \($0.isOver) \($0.groupTexts.title.en)"
+    }
+    return inOrder(kinds.flatMap { groups(of: $0) }) { $0.first }
+  }
+
+  /// Sorts elements by the start time of their first node problem.
+  static func inOrder<Element>(
+    _ all: [Element], by first: (Element) -> Report.NodeProblem
+  ) -> [Element] {
+    all.sorted { first($0).interval.from ?? .min < first($1).interval.from ?? .min }
+  }
+
+  /// Splits node problems of one kind into the groups to report.
+  private static func groups(of alike: [Report.NodeProblem]) -> [NodeProblemGroup] {
+    let canFold = !alike[0].groupTexts.title.en.isEmpty
+    guard canFold, names(alike).count >= manyNodes else {
+      return alike.grouped { $0.isRestart ? "" : $0.title.en }.map {
+        NodeProblemGroup($0, isFolded: canFold && $0.count >= manyTimes)
+      }
+    }
+    let times = times(alike)
+    guard times.count <= maxSeparateRuns else {
+      return [NodeProblemGroup(alike, isFolded: true)]
+    }
+    return times.flatMap { time in
+      names(time).count > 1
+        ? [NodeProblemGroup(time, isFolded: true)]
+        : time.map { NodeProblemGroup([$0], isFolded: false) }
+    }
+  }
+
+  static func names(_ all: [Report.NodeProblem]) -> [String] {
+    var seen: Set<String> = []
+    return all.flatMap { one in
+      one.kind == .link ? [one.nodes.joined(separator: " – ")] : one.nodes
+    }.filter { seen.insert($0).inserted }
+  }
+
+  private static func times(_ all: [Report.NodeProblem]) -> [[Report.NodeProblem]] {
+    var times: [[Report.NodeProblem]] = []
+    var end = Int64.min
+    for one in all {
+      let from = one.interval.from ?? .min
+      if times.isEmpty || from > end {
+        times.append([one])
+      } else {
+        times[times.count - 1].append(one)
+      }
+      end = max(end, (one.interval.to ?? from) + maxGapMs)
+    }
+    return times
+  }
+}
+
+extension [Report.NodeProblem] {
+  /// The interval that covers all problems, which must be sorted by start time.
+  var interval: Report.Interval {
+    Report.Interval(from: first?.interval.from, to: compactMap(\.interval.to).max())
+  }
+}

@@ -1,0 +1,135 @@
+import Input
+
+/// Reads the lists and the successful writes in transcripts, and describes each response that is of no use.
+struct InstanceListReader {
+  private(set) var lists: [InstanceList] = []
+  private(set) var writes: [InstanceRequest] = []
+  /// The nodes that were asked for a list, including those that gave none.
+  private(set) var nodes: [String] = []
+  /// The list command that fits the logs and the requests read so far.
+  private(set) var command: InstanceListCommand
+  private var failures: [(node: String, service: Report.Subject, problem: Report.InputProblem)] = []
+
+  /// The maximum number of nodes to compare; each adds a cell to every row.
+  private static let maxNodes = 64
+
+  /// The failed requests, except those for a list that the node gave in another response.
+  var problems: [Report.InputProblem] {
+    let answered = Dictionary(grouping: lists, by: \.node).mapValues { Set($0.map(\.service)) }
+    return failures.filter { answered[$0.node]?.contains($0.service) != true }.map(\.problem)
+  }
+
+  init(_ transcripts: [HTTPTranscript], report: Report, status: ClusterStatus) {
+    command = report.listCommand
+    let naming = InstanceListNodes(
+      nodes: report.nodes.filter { status.nodes.contains($0.id) },
+      membersWithoutLogs: status.membersWithoutLogs, paths: transcripts.map(\.path))
+    for transcript in transcripts { read(transcript, naming) }
+    resolveServices(logged: Set(status.instances.map(\.subject.listedService)))
+  }
+
+  private mutating func read(_ transcript: HTTPTranscript, _ naming: InstanceListNodes) {
+    let requests = transcript.exchanges.map { InstanceRequest($0.command) }
+    let count = transcript.exchanges.reduce(0) { $0 + max(1, $1.responses.count) }
+    let isOfOneNode =
+      count == 1
+      || count == requests.count && Set(requests.map { $0?.host }).count == 1
+        && Set(requests.map { $0?.service }).count == count
+    let owner = isOfOneNode ? naming.owner(of: transcript) : nil
+    let file = transcript.path.text
+    let fallback = file == SpooledInput.displayName ? "" : naming.fallbackName(of: transcript.path)
+    var unnamed: [Report.Subject?: Int] = [:]
+    for (exchange, request) in zip(transcript.exchanges, requests) {
+      if let request, !request.path.contains("/console/") {
+        command.contextPath = request.contextPath
+        command.isV3 = command.isV3 || request.path.contains("/v3/")
+        command.needsLogin = command.needsLogin || exchange.command.contains("accessToken".utf8)
+      }
+      if let request, request.method != "GET" {
+        writes.append(request)
+        continue
+      }
+      for index in 0..<max(1, exchange.responses.count) {
+        unnamed[request?.service, default: 0] += 1
+        let number = isOfOneNode && !fallback.isEmpty ? "" : "#\(unnamed[request?.service] ?? 1)"
+        let name = naming.name(ofResponse: index, in: exchange, host: request?.host, owner: owner)
+        let node = name ?? fallback + number
+        if !nodes.contains(node) {
+          guard nodes.count < Self.maxNodes else {
+            let text = WordingList.tooManyNodes.filled(["count": Report.Text("\(Self.maxNodes)")])
+            return failures.append((node, Report.Subject(), Report.InputProblem(file, text)))
+          }
+          nodes.append(node)
+        }
+        let response = exchange.responses.dropFirst(index).first
+        read(response, to: request, node: node, source: "\(file):\(exchange.line)")
+      }
+    }
+  }
+
+  private mutating func read(
+    _ response: HTTPTranscript.Response?, to request: InstanceRequest?, node: String, source: String
+  ) {
+    // Decoding replaces invalid UTF-8, such as metadata that a console printed in GBK.
+    let body = String(decoding: response?.body ?? [], as: UTF8.self)
+    let document = try? JsonValue(reading: body)
+    let status =
+      response?.status ?? (document?["status"] ?? document?["code"])?.integer.map(Int.init)
+    if let document, response?.status ?? 200 == 200,
+      var list = InstanceList(document, request: request, date: response?.date)
+    {
+      (list.node, list.source) = (node, source)
+      return lists.append(list)
+    }
+    let reason: WordingList
+    switch status {
+    case 401, 403: (reason, command.needsLogin) = (.refused, true)
+    case 410, 501: (reason, command.isV3) = (.apiRemoved, true)
+    case _ where (document?["data"] ?? document)?["ip"] != nil: reason = .singleInstance
+    case _ where document == nil && body.hasPrefix("{"): reason = .truncated
+    case _ where body.isEmpty || body.hasPrefix("curl:"): reason = .noResponse
+    default: reason = .notAList
+    }
+    let service = request?.service ?? Report.Subject()
+    fail(reason, node: node, host: request?.host, service: service, source: source)
+  }
+
+  private mutating func fail(
+    _ reason: WordingList, node: String, host: String?, service: Report.Subject, source: String
+  ) {
+    let text = WordingList.askAgain.filled([
+      "reason": reason.filled(["node": Report.Text(node)]),
+      "command": Report.Text(command.text(for: service, addresses: host.map { [$0] } ?? [])),
+    ])
+    failures.append((node, service, Report.InputProblem(source, text)))
+  }
+
+  /// Completes the service of each list that lacks its command, from the logs and the other lists.
+  private mutating func resolveServices(logged: Set<Report.Subject>) {
+    let named = Set(lists.map(\.service).filter { $0.service != nil })
+    let known = Dictionary(grouping: logged.union(named), by: \.service)
+    let all = lists
+    lists = []
+    for var list in all {
+      if list.service.service == nil, logged.isEmpty, named.count == 1, let only = named.first {
+        list.service = only
+      }
+      if list.service.namespace == nil {
+        let namespaces = known[list.service.service, default: []]
+          .filter { $0.group == list.service.group }.compactMap(\.namespace)
+        if namespaces.count <= 1 { list.service.namespace = namespaces.first ?? "public" }
+        // A request that omits the namespace also gets an empty list.
+        if list.entries.isEmpty, list.service.namespace != "public" { list.isPartial = true }
+      }
+      if list.service.service == nil || list.service.namespace == nil {
+        fail(.noService, node: list.node, host: nil, service: list.service, source: list.source)
+      } else {
+        lists.append(list)
+      }
+    }
+  }
+}
+
+extension WordingList {
+  func filled(_ places: [String: Report.Text]) -> Report.Text { Wording.fill(text, places) }
+}

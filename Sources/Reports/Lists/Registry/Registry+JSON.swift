@@ -1,0 +1,162 @@
+import Analysis
+import Input
+import Primitives
+
+// The format `nacoscope.registry/1`, in which `collect` stores answers and `follow` its open differences.
+extension Registry {
+  private static let schema = "nacoscope.registry/1"
+  /// The largest file that is read: about three million listings.
+  private static let maxBytes = 256 << 20
+
+  /// The last answers, without the metadata of instances, which may hold secrets.
+  package var json: [UInt8] {
+    JsonWriter.document(Self.schema) { json in
+      json.member("fromMs", span.from)
+      json.member("toMs", span.to)
+      json.member("zoneMinutes", zoneMinutes)
+      json.member("namespaces", namespaces.keys.sorted())
+      json.objects("members", members) { json, member in
+        json.member("address", member.address)
+        json.member("name", member.name)
+        json.member("version", member.version)
+      }
+      json.objects("failures", failures) { json, failure in
+        json.member("source", failure.source)
+        json.member("reason", failure.reason)
+        json.member("sinceMs", failure.since)
+      }
+      let all = Array(differences.open.values).sorted(
+        on: \.instance.subject.order, by: <)
+      json.objects("differences", all) { json, one in
+        json.instance(one.instance)
+        json.member("kind", one.split.kind)
+        json.member("affected", one.split.affected)
+        json.member("others", one.split.others)
+        json.member("sinceMs", one.began)
+        json.member("lasting", one.isLasting)
+      }
+      let instances = services.flatMap { service in
+        addresses(of: service).map { ListDifferences.Instance(service: service, address: $0) }
+      }
+      json.objects("instances", instances.sorted(on: \.subject.order, by: <)) {
+        json, instance in
+        let listings = members.map {
+          $0.answersSince == nil
+            ? Listing(state: .unknown, weight: nil)
+            : $0.lists[instance.service]?[instance.address] ?? .absent
+        }
+        json.instance(instance)
+        json.member("states", listings.map(\.state.rawValue))
+        json.list("weights", listings) { $0.number($1.weight ?? .nan) }
+      }
+    }
+  }
+
+  /// A copy with only the lasting differences, which a restarted `follow` must not report again.
+  package var lastingDifferences: Registry {
+    var copy = Registry()
+    for one in differences.lasting { copy.differences.open[one.instance] = one }
+    return copy
+  }
+
+  /// Reads a stored file; nil if it is unreadable or incomplete.
+  init?(file: Path) {
+    guard let bytes = try? TextFileReader.bytes(of: file, Self.maxBytes) else { return nil }
+    self.init(json: bytes)
+  }
+
+  /// Reads the output of `json`; nil if anything is missing.
+  package init?(json bytes: [UInt8]) {
+    do throws(JsonError) { try self.init(LazyJsonValue(bytes)) } catch { return nil }
+  }
+
+  private init(_ document: LazyJsonValue) throws(JsonError) {
+    let parts = try document.members([
+      "schema", "fromMs", "toMs", "zoneMinutes", "namespaces", "members", "failures", "differences",
+      "instances",
+    ])
+    func part(_ index: Int) throws(JsonError) -> JsonValue { try need(parts[index]).value() }
+    try check(try part(0).string == Self.schema)
+    self.init()
+    zoneMinutes = Int(try need(try part(3).integer, in: -1_440...1_440))
+    span = Report.Interval(from: try? part(1).time(), to: try? part(2).time())
+    let time = span.to ?? 0
+    setNamespaces(try part(4).strings(), at: time)
+    for one in try part(5).elements {
+      var member = Member(
+        address: try need(one["address"]?.string), version: one["version"]?.string)
+      member.name = one["name"]?.string
+      members.append(member)
+    }
+    for one in try part(6).elements {
+      let reason = Report.Text(
+        en: try need(one["reason"]?["en"]?.string), zh: try need(one["reason"]?["zh"]?.string))
+      let (source, since) = (try need(one["source"]?.string), try need(one["sinceMs"]).time())
+      failures.append(Failure(source: source, reason: reason, since: since))
+    }
+    for index in members.indices
+    where !failures.contains(where: { $0.source == members[index].address }) {
+      members[index].answersSince = time
+    }
+    for one in try part(7).elements {
+      let split = ListDifferences.Split(
+        kind: try need(one["kind"]?.string.flatMap(ListDifferences.Split.Kind.init)),
+        affected: try need(one["affected"]).strings(), others: try need(one["others"]).strings())
+      let instance = try one.instance()
+      differences.open[instance] = ListDifferences.Difference(
+        instance: instance, split: split, began: try need(one["sinceMs"]).time(),
+        isLasting: try need(one["lasting"]?.bool))
+    }
+    for element in try need(parts[8]).elements() { try add(element.value()) }
+  }
+
+  private mutating func add(_ row: JsonValue) throws(JsonError) {
+    let (instance, states) = (try row.instance(), try need(row["states"]).strings())
+    let weights = try need(row["weights"]).elements
+    try check(states.count == members.count && weights.count == members.count)
+    for index in members.indices where members[index].answersSince != nil {
+      let state = try need(ListingState(rawValue: states[index]))
+      members[index].lists[instance.service, default: [:]][instance.address] = Listing(
+        state: state, weight: weights[index].number)
+    }
+  }
+}
+
+private func check(_ isValid: Bool) throws(JsonError) {
+  if !isValid { throw JsonError(reason: "a value is invalid") }
+}
+
+private func need<Value>(_ value: Value?) throws(JsonError) -> Value {
+  guard let value else { throw JsonError(reason: "a value is missing") }
+  return value
+}
+
+private func need(_ value: Int64?, in range: ClosedRange<Int64>) throws(JsonError) -> Int64 {
+  try need(value.flatMap { range.contains($0) ? $0 : nil })
+}
+
+extension JsonValue {
+  fileprivate func time() throws(JsonError) -> Int64 { try need(integer, in: 0...1 << 43) }
+
+  fileprivate func strings() throws(JsonError) -> [String] {
+    try elements.map { one throws(JsonError) in try need(one.string) }
+  }
+
+  fileprivate func instance() throws(JsonError) -> ListDifferences.Instance {
+    func text(_ key: String) throws(JsonError) -> String { try need(self[key]?.string) }
+    return ListDifferences.Instance(
+      service: .init(
+        namespace: try text("namespace"), group: try text("group"), name: try text("service")),
+      address: .init(ip: try text("ip"), port: Int(try need(self["port"]?.integer))))
+  }
+}
+
+extension JsonWriter {
+  fileprivate mutating func instance(_ instance: ListDifferences.Instance) {
+    member("namespace", instance.service.namespace)
+    member("group", instance.service.group)
+    member("service", instance.service.name)
+    member("ip", instance.address.ip)
+    member("port", instance.address.port)
+  }
+}

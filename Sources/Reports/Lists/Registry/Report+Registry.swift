@@ -1,0 +1,156 @@
+import Analysis
+import Detectors
+package import Input
+import Primitives
+
+extension Report {
+
+  /// Merges the newest of the files that `collect` stored, unless it is later than `until`.
+  package mutating func merge(storedAnswers files: [Path], until: Int64?, withFindings: Bool) {
+    var stored: [(file: String, registry: Registry)] = []
+    for file in files {
+      if let registry = Registry(file: file), registry.span.to != nil {
+        stored.append((file.text, registry))
+      } else {
+        inputProblems.append(InputProblem(file.text, WordingRegistry.unreadable.text))
+      }
+    }
+    guard let newest = stored.max(by: { $0.registry.span.to ?? 0 < $1.registry.span.to ?? 0 }),
+      let at = newest.registry.span.to, at <= until ?? .max
+    else { return }
+    let isZoneKnown = !nodes.contains { $0.zone.last?.basis == .assumed }
+    if isZoneKnown, let end = span.to, end - at > RegistryMerger.maxLogAgeMs {
+      return inputProblems.append(InputProblem(newest.file, WordingRegistry.outdated.text))
+    }
+    merge(newest.registry, withFindings: withFindings)
+  }
+
+  /// Adds the answers of the members: as states, ports, findings, and as the outcome of what the logs leave open.
+  ///
+  /// `status`, if there is one, must have a row for every instance.
+  package mutating func merge(_ answers: Registry, withFindings: Bool) {
+    let names = MemberNames(answers.members, servers: hasOnlyApplications ? [] : nodes)
+    addNodes(of: answers, names)
+    if !hasNoRecords { fillPorts(from: answers.ports) }
+    if let logged = status { status = RegistryMerger(answers, names: names, into: logged).status }
+    if !answers.answering.isEmpty { shutdown = nil }
+    let lasting = answers.differences.lasting
+    let shown = lasting.prefix(ListDifferences.maxCount).map { Finding($0, names, at: span.to) }
+    if answers.isComplete { settleIssues(answers, differences: shown) }
+    guard withFindings else { return }
+    setFindings(
+      findings + shown + answers.differences.ended.map { Finding($0, names, at: span.to) })
+    if lasting.count > shown.count {
+      omittedCounts["findings", default: 0] += lasting.count - shown.count
+    }
+  }
+
+  private mutating func addNodes(of answers: Registry, _ names: MemberNames) {
+    var summary = RegistrySummary()
+    summary.instanceCount = answers.services.reduce(0) { $0 + answers.addresses(of: $1).count }
+    let hasLogs = !hasNoRecords
+    if !hasLogs { span = answers.span }
+    for member in answers.members {
+      let name = names[member.address]
+      summary.members.append((name, answers.failures.first { $0.source == member.address }?.since))
+      if !hasLogs, !nodes.contains(where: { $0.id == name }) {
+        var node = Node()
+        node.id = name
+        let offset = RFC3339.offset(minutes: answers.zoneMinutes)
+        node.zone = [Zone(offset: offset, basis: .machine, from: nil)]
+        nodes.append(node)
+      }
+      guard let index = nodes.firstIndex(where: { $0.id == name }) else { continue }
+      if nodes[index].addresses.isEmpty { nodes[index].addresses = [member.address] }
+      nodes[index].version = nodes[index].version ?? member.version.map { ($0, "api") }
+    }
+    registry = summary
+    inputProblems += answers.failures.map { InputProblem(names[$0.source], $0.reason) }
+    guard !answers.members.isEmpty else { return }
+    inputProblems += names.unmatched.map { InputProblem($0.id, WordingRegistry.noMember.text) }
+  }
+
+  /// Removes the issues that the answers refute, and names the instance of a lag that they confirm.
+  private mutating func settleIssues(_ answers: Registry, differences: [Finding]) {
+    unresolvedIssues = unresolvedIssues.compactMap { logged in
+      guard !answers.refutes(logged) else { return nil }
+      let service = Registry.Service(logged.subject)
+      let same = differences.first {
+        $0.nodes.affected.sorted() == logged.nodes.sorted() && $0.severity == .critical
+          && !$0.matches(.listsDiffer, .missing)
+          && [nil, Registry.Service($0.subject)].contains(service)
+          && [nil, $0.subject.ip].contains(logged.subject.ip)
+          && [nil, $0.subject.port].contains(logged.subject.port)
+      }
+      guard logged.isLag, let same, !logged.isCertain || logged.subject.port == nil else {
+        return logged
+      }
+      var issue = logged
+      (issue.subject, issue.text, issue.isCertain) = (same.subject, same.title, true)
+      if !logged.isCertain, logged.cause == nil { issue.advice = same.advice }
+      return issue
+    }
+  }
+}
+
+extension Registry {
+  fileprivate var ports: InstancePorts {
+    var ports = InstancePorts()
+    for service in services {
+      for address in addresses(of: service) {
+        ports.record(
+          namespace: service.namespace, group: service.group, service: service.name, ip: address.ip,
+          port: address.port)
+      }
+    }
+    return ports
+  }
+
+  /// Whether complete answers show that an issue from the logs is over.
+  fileprivate func refutes(_ issue: Report.UnresolvedIssue) -> Bool {
+    guard let service = Service(issue.subject) else {
+      return issue.isLag && differences.open.isEmpty
+    }
+    guard namespaces[service.namespace] != nil else { return false }
+    let lists = members.map { $0.lists[service] ?? [:] }
+    if issue.kind == .empty {
+      return lists.allSatisfy { $0.values.contains { $0.state == .online } }
+    }
+    guard let ip = issue.subject.ip, let port = issue.subject.port else {
+      return issue.isLag && !differences.services.contains(service)
+    }
+    return lists.allSatisfy { $0[Address(ip: ip, port: port)]?.state.isListed != true }
+  }
+}
+
+extension Report.Finding {
+  /// Describes a lasting difference; `end` is the end of the report.
+  fileprivate init(_ difference: ListDifferences.Difference, _ names: MemberNames, at end: Int64?) {
+    let (subject, split) = (difference.instance.subject, difference.split)
+    let variant: RuleVariant =
+      switch split.kind {
+      case .extra: .main
+      case .missing: .missing
+      case .offline: .offline
+      case .attributes: .differing
+      }
+    let affected = split.affected.map { names[$0] }
+    let places = [
+      "subject": Report.Text("\(subject.address ?? "") (\(subject.service ?? ""))"),
+      "affected": Wording.list(affected), "others": Wording.list(split.others.map { names[$0] }),
+    ]
+    let words = Rule.listsDiffer.card.words(variant.rawValue)
+    let parts = [subject.namespace, subject.group, subject.service, subject.address]
+    self.init(
+      id: ReportBuilder.id("f-", parts.compactMap(\.self) + [String(difference.began)]),
+      rule: Rule.listsDiffer.rawValue, variant: variant.rawValue,
+      severity: split.kind == .attributes ? .warning : .critical, verdict: .proved,
+      subject: subject, nodes: Report.NodeRoles(affected: affected),
+      interval: Report.Interval(
+        from: difference.began, to: difference.ended ?? max(difference.began, end ?? 0)),
+      healed: difference.ended != nil, title: Wording.fill(Report.Text(words.title), places),
+      text: Wording.fill(Report.Text(words.text), places),
+      advice: words.advice.map { AdviceFormatter.fill(Report.Text($0), places) })
+  }
+
+}

@@ -1,0 +1,55 @@
+package import Input
+
+extension Report {
+
+  /// The maximum number of tasks from instance lists; `status` shows all differences.
+  private static let maxListIssues = 1_000
+
+  /// Adds the tasks and input problems of the transcripts, and merges their lists into `status`.
+  ///
+  /// `status` must have a row for every instance.
+  package mutating func merge(_ transcripts: [HTTPTranscript], until: Int64?) {
+    let logged = status ?? ClusterStatus()
+    let reader = InstanceListReader(transcripts, report: self, status: logged)
+    let merger = InstanceListMerger(reader, into: logged, report: self, until: until)
+    listCommand = reader.command
+    inputProblems += reader.problems
+    let covered = Set(unresolvedIssues.map { [$0.subject.service, $0.subject.address] })
+    let issues = InstanceListIssues(reader: reader, merger: merger).all.filter {
+      !covered.contains([$0.subject.service, $0.subject.address])
+    }
+    for issue in issues.prefix(Self.maxListIssues) { add(issue) }
+    if issues.count > Self.maxListIssues {
+      omittedCounts["open", default: 0] += issues.count - Self.maxListIssues
+    }
+    let complete = Set(reader.lists.filter { !$0.isPartial }.map(\.service))
+    responses = Responses(
+      files: transcripts.count, lists: reader.lists.count, writes: reader.writes.count,
+      nodes: reader.nodes.count,
+      areComparable: reader.nodes.count > 1 && !merger.observations.isEmpty
+        && reader.lists.allSatisfy { complete.contains($0.service) }
+        && merger.observations.values.allSatisfy { $0.count == reader.nodes.count })
+    for transcript in transcripts {
+      // The rest of a file with log lines is already counted as a log.
+      let bytes = Int64(transcript.byteCount - (transcript.remainder?.count ?? 0))
+      coverage.files += transcript.remainder == nil ? 1 : 0
+      coverage.bytes += bytes
+      coverage.parsed += bytes
+    }
+    status = merger.status
+  }
+
+  /// Adds an issue from lists, or uses it to name the instance of a lag that the logs already show.
+  private mutating func add(_ issue: UnresolvedIssue) {
+    let same = unresolvedIssues.firstIndex {
+      $0.isLag && $0.nodes == issue.nodes && $0.subject.port == nil
+        && [nil, issue.subject.ip].contains($0.subject.ip)
+        && $0.subject.listedService == issue.subject.listedService
+    }
+    guard let same, issue.isCertain else { return unresolvedIssues.append(issue) }
+    unresolvedIssues[same].subject = issue.subject
+    unresolvedIssues[same].text = issue.text
+    unresolvedIssues[same].isCertain = true
+  }
+
+}

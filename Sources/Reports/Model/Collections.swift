@@ -1,0 +1,45 @@
+extension Array {
+  /// Sorts by a key that is computed once per element; large elements are moved only once.
+  func sorted<Key>(on key: (Element) -> Key, by isBefore: (Key, Key) -> Bool) -> [Element] {
+    guard count > 1 else { return self }
+    let keys = map(key)
+    return indices.sorted { isBefore(keys[$0], keys[$1]) }.map { self[$0] }
+  }
+}
+
+extension Sequence {
+  /// Groups the elements by key, in order of first appearance.
+  /// - Complexity: O(n)
+  package func grouped<Key: Hashable>(by key: (Element) -> Key) -> [[Element]] {
+    var places: [Key: Int] = [:]
+    var groups: [[Element]] = []
+    for element in self {
+      let key = key(element)
+      if let place = places[key] {
+        groups[place].append(element)
+      } else {
+        places[key] = groups.count
+        groups.append([element])
+      }
+    }
+    return groups
+  }
+}
+
+extension Dictionary {
+  /// Creates a dictionary that keeps the first value of each duplicate key.
+  /// - Complexity: O(n)
+  package init(firstOf pairs: some Sequence<(Key, Value)>) {
+    self.init(pairs, uniquingKeysWith: { first, _ in first })
+  }
+}
+
+extension CaseIterable where Self: Equatable {
+  /// The zero-based index of this case in `allCases`.
+  package var rank: Int { Self.allCases.prefix { $0 != self }.count }
+}
+
+extension Sequence where Element: Hashable {
+  /// The elements without repetitions, in order of first appearance.
+  var distinct: [Element] { grouped { $0 }.map { $0[0] } }
+}

@@ -1,0 +1,50 @@
+import Detectors
+
+extension Report.Finding {
+  /// True if the finding is of that rule and, if one is given, that variant.
+  func matches(_ rule: Rule, _ variant: RuleVariant? = nil) -> Bool {
+    self.rule == rule.rawValue && (variant == nil || self.variant == variant?.rawValue)
+  }
+
+  /// True for a setting or limitation that holds all the time, as opposed to something that happened.
+  var isStandingRisk: Bool {
+    isStanding && !matches(.writeNotForwarded, .delete) || isAboutLogs
+      || matches(.upgradeUnfinished) || matches(.switchChanged)
+  }
+
+  /// True if the finding reports that several instances of one host left together.
+  var isHostLoss: Bool { matches(.hostGone) || matches(.instanceExpired, .host) }
+
+  var isRaftError: Bool {
+    variant.hasPrefix("alipay-jraft.") || variant.hasPrefix("protocol-raft.")
+  }
+
+  var isRaftOutage: Bool { matches(.raftGroupStuck) || matches(.raftNoLeader) }
+
+  /// True for a bad result of an operation that would be the same in a healthy cluster.
+  var hasOwnCause: Bool {
+    matches(.heartbeatAfterOffline) || matches(.deleteHadNoEffect)
+      || matches(.operationMissedTarget)
+  }
+
+  /// True if the finding reports that an operation failed, was late or was undone.
+  var isAboutOperation: Bool {
+    switch knownRule {
+    case .offlineForgotten, .offlineInherited, .offlineLostInBurst, .offlineRecordExpired,
+      .operationFailed, .reregisteredAfterOffline, .undoneByPeer, .writeNotForwarded, .syncDelay,
+      .syncMissing, .splitView:
+      true
+    default: hasOwnCause
+    }
+  }
+
+  /// True if the finding comes from the answers of the members, not from logs.
+  var isFromAnswers: Bool { matches(.listsDiffer) }
+
+  /// The start of the last period in which a service had no instance.
+  var lastEmptiedAt: Int64? { interval.to.map { $0 - (measured["emptyMs"] ?? 0) } }
+}
+
+extension Report.FailedCalls {
+  func has(_ cause: FailedCalls.Cause) -> Bool { stages.contains { $0.cause == cause } }
+}

@@ -1,0 +1,56 @@
+package import Detectors
+
+extension Report {
+  /// The failed calls of one consumer to one instance during one outage.
+  package struct FailedCalls: Sendable, Equatable {
+    package typealias Cause = Detectors.FailedCalls.Cause
+
+    /// A step between the end of a provider and the last call to it that took longer than usual.
+    package struct Stage: Sendable, Equatable {
+      package var cause: Cause
+      package var milliseconds: Int64
+    }
+
+    package var consumer = ""
+    package var service: String?
+    /// The `ip:port` that was called; nil if the logs do not show it.
+    package var instance: String?
+    /// True if the errors name only the service, and the address follows from the consumer's list.
+    package var isInferred = false
+    package var count = 0
+    package var first: Int64 = 0
+    package var last: Int64 = 0
+    /// The library that made the calls.
+    package var client = ""
+    /// How the calls failed.
+    package var failure = ""
+    /// When the provider stopped; nil unless a log shows it.
+    package var stoppedAt: Int64?
+    /// When the first node dropped the instance.
+    package var nodesDroppedAt: Int64?
+    /// The node from which the consumer got its list.
+    package var node: String?
+    package var nodeDroppedAt: Int64?
+    /// When the consumer's Nacos client stopped listing the instance as healthy.
+    package var droppedAt: Int64?
+    /// The slow stages, in the order in which they happened.
+    package var stages: [Stage] = []
+
+    package var causes: [Cause] { stages.map(\.cause) }
+  }
+
+  /// The findings that have `calls`, ordered by their first failed call.
+  /// - Complexity: O(findings), plus sorting the result
+  package var failedCalls: [Finding] {
+    findings.filter { $0.calls != nil }.sorted(on: { ($0.calls?.first ?? 0, $0.id) }, by: <)
+  }
+}
+
+extension Report.FailedCalls: Redactable {
+  package mutating func mapTexts(_ change: (String) -> String) {
+    consumer.mapTexts(change)
+    service.mapTexts(change)
+    instance.mapTexts(change)
+    node.mapTexts(change)
+  }
+}

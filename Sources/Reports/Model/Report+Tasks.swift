@@ -1,0 +1,335 @@
+package import Analysis
+package import Detectors
+import Primitives
+
+extension Report {
+  /// A problem of nodes or network links, with the findings that it caused.
+  package struct NodeProblem: Sendable {
+    package var id = ""
+    /// Nil in a stored report whose kind this release does not know.
+    package var kind: Analysis.NodeProblem.Kind?
+    /// The node that was paused, down or common to all broken links; otherwise both ends of the link.
+    package var nodes: [String] = []
+    package var interval = Interval()
+    /// True if the problem ended before the logs do.
+    package var isOver = false
+    package var verdict = Verdict.possible
+    package var title = Text()
+    package var text = Text()
+    package var advice: [Text] = []
+    /// The title and advice to use when `{count}` nodes had the same problem; not part of the JSON report.
+    package var groupTexts = (title: Text(), advice: Text())
+    /// True if the node was shut down cleanly and started again; not part of the JSON report.
+    package var isRestart = false
+    /// True for a closed port without any sign of recovery; not part of the JSON report.
+    package var isPortStillClosed = false
+    /// True if the interval spans several pauses; not part of the JSON report.
+    package var isIntermittent = false
+    package var evidence: [String] = []
+    /// Instances missing on some nodes when the logs end; set only for an ongoing problem that blocks replication.
+    package var missingInstances: [MissingInstance] = []
+    /// Ids of the findings that this problem caused.
+    package var findings: [String] = []
+
+    /// True if the finding is the fatal error that keeps the node down, or explains its misconfiguration.
+    package func isExplained(by finding: Finding) -> Bool {
+      if kind == .misconfigured, finding.matches(.clusterMisconfigured) {
+        return !isOver && finding.nodes.affected == nodes
+      }
+      return kind == .down && !isOver && finding.severity == .critical && finding.isLoggedError
+        && finding.nodes.affected == nodes
+        && finding.interval.to ?? .min >= interval.from ?? .max
+    }
+  }
+
+  /// An instance that some nodes do not have.
+  package struct MissingInstance: Sendable {
+    package var nodes: [String] = []
+    package var subject = Subject()
+  }
+
+  /// Something that is left to do, or to be checked, when the logs end.
+  package struct UnresolvedIssue: Sendable {
+    package var kind = Detectors.UnresolvedIssue.Kind.stillShown
+    package var reason = Detectors.UnresolvedIssue.Reason.unknown
+    /// True if action is definitely needed, false if that depends on the operator's intent.
+    package var isCertain = false
+    package var subject = Subject()
+    /// The nodes that still list the instance, or that have no instance of the service.
+    package var nodes: [String] = []
+    /// The time at which the issue began, in ms since the epoch.
+    package var since: Int64?
+    /// Id of the unresolved operation, if any.
+    package var operation: String?
+    /// Id of the node problem that must be fixed first.
+    package var cause: String?
+    package var text = Text()
+    package var advice: [Text] = []
+    /// A shell command that fixes the issue, or nil if no single request does.
+    package var command: String?
+    package var evidence: [String] = []
+
+    /// True for a failed console action whose instance no log line names.
+    var isUnnamed: Bool { reason == .unnamed }
+    /// True if some nodes have not applied a successful operation, or may not have.
+    var isLag: Bool { reason == .neverArrived }
+  }
+
+  /// Ids of the findings caused by a node problem.
+  /// - Complexity: O(these findings)
+  package var consequenceIDs: Set<String> { Set(nodeProblems.flatMap(\.findings)) }
+
+  /// The index in `findings` of each of `consequenceIDs`.
+  /// - Complexity: O(findings)
+  var consequenceIndices: [String: Int] {
+    let ids = consequenceIDs
+    let indices = findings.indices.filter { ids.contains(findings[$0].id) }
+    return Dictionary(firstOf: indices.map { (findings[$0].id, $0) })
+  }
+}
+
+// Conversions for consumers that handle only findings.
+extension Report.NodeProblem {
+  /// The node problem as a finding, with the severity of its worst consequence.
+  /// - Complexity: O(findings of `report`)
+  package func asFinding(of report: Report) -> Report.Finding {
+    let caused = Set(findings)
+    return Report.Finding(
+      id: id, rule: kind?.rawValue ?? "",
+      severity: report.findings.lazy.filter { caused.contains($0.id) }.map(\.severity).max()
+        ?? .notice, verdict: verdict, nodes: Report.NodeRoles(affected: nodes), interval: interval,
+      healed: isOver, title: title, text: text, advice: advice, evidence: evidence)
+  }
+}
+
+extension Report.UnresolvedIssue {
+  /// The issue as an ongoing finding; it is only a notice if it depends on the operator's intent.
+  var asFinding: Report.Finding {
+    // A script must not take a node that may be lagging for an all-clear.
+    Report.Finding(
+      id: operation ?? "", rule: kind.rawValue,
+      severity: isCertain ? .critical : isLag ? .warning : .notice, verdict: .proved,
+      subject: subject, nodes: Report.NodeRoles(affected: nodes),
+      interval: Report.Interval(from: since), healed: false, title: text, advice: advice,
+      evidence: evidence)
+  }
+}
+
+// Properties from the rule's descriptor. A rule unknown to this release gets neutral defaults.
+extension Report.Finding {
+  /// Nil for a rule of a later release, and for a node problem or issue as a finding.
+  var knownRule: Rule? { Rule(rawValue: rule) }
+  private var descriptor: RuleDescriptor? { knownRule?.card }
+
+  /// A grouping key shared by findings that differ only in their instance or node.
+  var kind: String { "\(rule) \(variant) \(reason)" }
+
+  /// The sort rank among findings of equal severity; topics that readers ask about first are lowest.
+  var topic: Int { descriptor?.topic.rawValue ?? 0 }
+
+  /// True for a permanent limitation of the Nacos version, as opposed to the result of a request.
+  var isStanding: Bool { descriptor?.isStanding ?? false }
+
+  /// True if the problem is still ongoing when the logs end.
+  package var isOngoing: Bool {
+    healed.map { !$0 } ?? (isStanding || descriptor?.topic == .nodes || descriptor?.topic == .logs)
+  }
+
+  /// True if the finding is a fault only when the operator did not intend it.
+  package var dependsOnIntent: Bool { descriptor?.dependsOnIntent ?? false }
+
+  /// True if the finding is only about the logs themselves, not about the cluster.
+  package var isAboutLogs: Bool { descriptor?.topic == .logs && variant.isEmpty }
+
+  /// True if the finding affects a specific instance or service, rather than a node or its logs.
+  package var isAboutInstance: Bool {
+    switch descriptor?.topic {
+    case .instance, .spread, .view: subject != Report.Subject()
+    case .nodes, .logs, nil: false
+    }
+  }
+
+  /// True if the finding can explain why a change was late, lost or undone on a node.
+  package var isReason: Bool { descriptor?.role == .reason }
+
+  /// True if a fault of a node can be the cause of this finding.
+  package var mayHaveReason: Bool { descriptor?.role == .outcome }
+
+  /// True for an ongoing fault that needs action regardless of the operator's intent.
+  package var isLeftToDo: Bool { severity >= .warning && mayBeTask && !dependsOnIntent }
+
+  /// True for a logged error that is to do or to check, and for any other finding that is ongoing.
+  fileprivate var mayBeTask: Bool { disposition?.isTask ?? isOngoing }
+
+  /// True if the finding reports an error line from a log.
+  package var isLoggedError: Bool { matches(.loggedError) }
+
+  /// True if the finding reports consumers that ignored an empty list.
+  package var isIgnoredList: Bool { matches(.emptyListIgnored) }
+
+  /// True if the finding reports a service that lost all its instances.
+  var isEmptyService: Bool { matches(.serviceEmpty) }
+
+  /// True if the finding reports a service that still has no instance when the logs end.
+  var isStillEmpty: Bool { isEmptyService && isOngoing }
+
+  /// True for an error with a known reason that was logged many times or keeps recurring.
+  var isFrequent: Bool { !reason.isEmpty && measured["count"] ?? 0 >= (isOngoing ? 3 : 10) }
+
+  /// True for an error that is neither suppressed nor resolved, but has too few lines to count as a fault.
+  package var isUnsettledError: Bool { disposition == .toCheck && severity == .notice }
+}
+
+extension Report {
+  /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
+  ///
+  /// The answer lists these on their own. Failed calls and ignored lists are always among them, since their cause does not
+  /// say who was hit.
+  /// - Complexity: O(findings)
+  package var standaloneFindings: [Finding] {
+    func place(_ one: Subject) -> Subject {
+      Subject(service: one.service, ip: one.ip, port: one.port)
+    }
+    let caused = consequenceIDs
+    let covered = Set(unresolvedIssues.map { place($0.subject) })
+    return findings.filter {
+      $0.calls != nil || $0.isIgnoredList
+        || $0.severity >= .notice && !caused.contains($0.id)
+          && ($0.subject == Subject() || !covered.contains(place($0.subject)))
+    }
+  }
+
+  /// One thing that is left to do, or to check, when the logs end.
+  package struct Task: Sendable {
+    /// The part of the report that a task is derived from.
+    package enum TaskSource: Sendable {
+      case open(UnresolvedIssue)
+      case disturbance(NodeProblem)
+      case finding(Finding)
+    }
+
+    /// True if action is definitely needed, false if the user only has to check.
+    package var isCertain: Bool
+    package var source: TaskSource
+
+    /// A grouping key shared by tasks that differ only in their instance or node.
+    package var group: String {
+      switch source {
+      case .open(let one):
+        one.isUnnamed
+          ? one.operation ?? ""
+          : ([one.reason.rawValue] + one.nodes + one.advice.map(\.en)).joined(separator: "\n")
+      case .disturbance: "disturbance"
+      case .finding(let one): one.kind
+      }
+    }
+
+    /// A shell command that fixes the problem, or nil if no single request does.
+    package var command: String? {
+      switch source {
+      case .open(let one): one.command
+      case .finding(let one): one.command
+      case .disturbance: nil
+      }
+    }
+
+    /// The task's text, subject, time and evidence as a finding.
+    package func asFinding(of report: Report) -> Finding {
+      switch source {
+      case .open(let one): one.asFinding
+      case .disturbance(let one): one.asFinding(of: report)
+      case .finding(let one): one
+      }
+    }
+  }
+
+  /// The minimum time that logs must cover to show that an error at their end persists, in ms.
+  package static let minCoverageMs: Int64 = 300_000
+  /// How long a transient disruption (lost peers, leader election, reconnects) may last, in ms.
+  private static let transientMs: Int64 = 30_000
+
+  /// The things to do followed by the things to check, in the order that every output uses.
+  /// - Complexity: O(findings)
+  package var tasks: [Task] {
+    // The unresolved issues decide which empty services are tasks.
+    let alone = standaloneFindings.filter { $0.mayBeTask && !$0.isStillEmpty }
+    let lasting = nodeProblems.filter { !$0.isOver }
+    let certain = alone.filter { $0.isLeftToDo && isConfirmed($0) }
+    // For a node that cannot start, report the reason instead of advising to start it.
+    func isReason(_ finding: Finding) -> Bool { lasting.contains { $0.isExplained(by: finding) } }
+    let unexplained = lasting.filter { one in !certain.contains { one.isExplained(by: $0) } }
+    // A node problem that blocks a task comes before it, however recently it began.
+    let blocking = Set(unresolvedIssues.filter(\.isCertain).compactMap(\.cause))
+    let toDo: [[Task.TaskSource]] = [
+      unexplained.filter { blocking.contains($0.id) }.map { .disturbance($0) },
+      unresolvedIssues.filter(\.isCertain).map { .open($0) },
+      certain.filter(isReason).map { .finding($0) },
+      unexplained.filter { isConfirmed($0) && !blocking.contains($0.id) }.map { .disturbance($0) },
+      certain.filter { !isReason($0) }.map { .finding($0) },
+    ]
+    var unsure = alone.filter {
+      $0.severity >= .warning && ($0.dependsOnIntent || !isConfirmed($0))
+    }
+    var few = alone.filter(\.isUnsettledError)
+    if isApplicationHistory {
+      (unsure, few) = ((unsure + few).sorted(on: urgency, by: >), [])
+    }
+    let toCheck: [[Task.TaskSource]] = [
+      unresolvedIssues.filter { !$0.isCertain }.map { .open($0) },
+      unsure.map { .finding($0) },
+      lasting.filter { one in
+        !isConfirmed(one) && !blocking.contains(one.id) && !alone.contains(where: one.isExplained)
+      }.map { .disturbance($0) },
+      few.map { .finding($0) },
+    ]
+    return [(true, toDo), (false, toCheck)].flatMap { isCertain, sources in
+      sources.joined().map { Task(isCertain: isCertain, source: $0) }.grouped(by: \.group).joined()
+    }
+  }
+
+  /// The sort key for application errors to check: recent ones first, then severe or frequent ones, then the latest.
+  private func urgency(of error: Finding) -> (Int, Int64) {
+    let isWeighty = error.severity >= .warning || error.measured["count"] ?? 1 >= 10
+    return ((error.isOld ? 0 : 2) + (isWeighty ? 1 : 0), error.interval.to ?? 0)
+  }
+
+  /// The highest severity overall and among the tasks only, for `--fail-on`; nil if there is none.
+  ///
+  /// A task that is certain counts at least as a warning.
+  package var severities: (all: Severity?, open: Severity?) {
+    let tasks = tasks
+    let certain = tasks.filter(\.isCertain).map { max($0.asFinding(of: self).severity, .warning) }
+    let all =
+      findings.map(\.severity) + certain
+      + unresolvedIssues.filter(\.isLag).map(\.asFinding.severity)
+    return (all.max(), (tasks.map { $0.asFinding(of: self).severity } + certain).max())
+  }
+
+  /// True if the logs confirm the finding well enough to make it a definite task.
+  private func isConfirmed(_ finding: Finding) -> Bool {
+    if let disposition = finding.disposition { return disposition == .toDo }
+    if finding.calls != nil || finding.isFromAnswers { return finding.verdict == .proved }
+    guard finding.isAboutInstance else {
+      return finding.verdict == .proved && hasLasted(since: finding.interval.from)
+    }
+    // Access logs show requests, not their effect; only naming-server.log would show that a likely fault is over.
+    return finding.verdict == .proved
+      ? !hasOnlyRequests
+      : finding.verdict == .likely
+        && nodes.flatMap(\.logs).contains { $0.log == LogKind.namingServer.name }
+  }
+
+  /// True if the node problem is confirmed to persist; a "slow" node without a slow request may be healthy.
+  private func isConfirmed(_ one: NodeProblem) -> Bool {
+    hasLasted(since: one.interval.from) && (one.kind != .slow || one.verdict == .proved)
+  }
+
+  /// True if a problem began long enough before the logs end that it is not transient.
+  ///
+  /// A single log needs longer: it may be written only during failures, and then shows no recovery.
+  private func hasLasted(since began: Int64?) -> Bool {
+    guard let began, let end = span.to else { return true }
+    let isAlone = nodes.allSatisfy { $0.logs.count < 2 }
+    return (shutdown ?? end) - began >= (isAlone ? Report.minCoverageMs : Report.transientMs)
+  }
+}

@@ -1,0 +1,427 @@
+package import Analysis
+package import Detectors
+package import Primitives
+
+/// The result of an analysis, as described by the schema `nacoscope.report/1`.
+///
+/// Times are milliseconds since the epoch on the reference node's clock unless noted. Lists are sorted, so equal runs
+/// give equal values.
+package struct Report: Sendable {
+  package var tool = ToolInfo()
+  /// The cluster name given by the user, if any.
+  package var cluster: String?
+  package var span = Interval()
+  package var nodes: [Node] = []
+  package var operations: [Operation] = []
+  /// Counts by kind of the routine operations, such as registrations, that `operations` omits because no finding cites
+  /// them.
+  package var uncited: [Operation.Kind: Int] = [:]
+  package var findings: [Finding] = []
+  /// Whether the report covers node problems and unresolved issues; JSON reports of older releases do not.
+  package var includesNodeProblems = true
+  /// Problems of nodes and network links, ordered by start time.
+  package var nodeProblems: [NodeProblem] = []
+  /// The time at which the whole cluster was shut down, in ms since the epoch; nil if it is still running.
+  package var shutdown: Int64?
+  /// True if the shutdown ended nodes that were still starting; not part of the JSON report.
+  package var gaveUpStarting = false
+  /// Nodes still starting when their logs end, with the time the start began; not part of the JSON report.
+  package var starting: [(node: String, since: Int64)] = []
+  /// Whether the latest logged start succeeded, by application name; not part of the JSON report.
+  package var lastStarts: [String: Bool] = [:]
+  /// Issues that are unresolved when the logs end, the most important first.
+  package var unresolvedIssues: [UnresolvedIssue] = []
+  /// The visibility history on each node of instances that were removed or taken offline.
+  package var timelines: [Timeline] = []
+  /// The applications that hold lists or made failed calls; not part of the JSON report.
+  package var consumers: [Consumer] = []
+  /// The present state of the instances, if it was asked for; not part of the JSON report.
+  package var status: ClusterStatus?
+  /// The name that `about` narrowed the report to; not part of the JSON report.
+  var askedName: String?
+  package var sync: [SyncStatistics] = []
+  package var notEvaluable: [UnevaluatedRule] = []
+  package var harmless: [PatternSummary] = []
+  /// The reason why each logged error is or is not a task, for `-v`; not part of the JSON report.
+  package var errorDecisions: [ErrorDecision] = []
+  /// Explanations of the matched lines, filled only for short excerpts; not part of the JSON report.
+  package var meanings: [PatternSummary] = []
+  /// True if the input is short enough to fit on a screen or two.
+  package var isExcerpt: Bool {
+    Excerpt.fitsOnScreen(records: nodes.flatMap(\.logs).reduce(0) { $0 + $1.records })
+  }
+  /// True if only access logs were read; they show requests but no failures inside a node.
+  var hasOnlyRequests: Bool {
+    let logs = nodes.flatMap(\.logs)
+    return !logs.isEmpty && logs.allSatisfy { $0.log == LogKind.access.name }
+  }
+  /// True if only application logs were read.
+  var hasOnlyApplications: Bool {
+    !hasOnlyAnswers && nodes.allSatisfy { $0.logs.allSatisfy { $0.log == LogKind.client.name } }
+  }
+  /// True if no log record was read.
+  package var hasNoRecords: Bool { nodes.allSatisfy { $0.logs.allSatisfy { $0.records == 0 } } }
+  /// True if the input is only application logs and longer than an excerpt.
+  var isApplicationHistory: Bool { hasOnlyApplications && !isExcerpt }
+  /// True if dated application lines are followed by lines that have only a time of day.
+  var endsUndated: Bool {
+    hasOnlyApplications && span.to.map(SyntheticTime.holds) == false
+      && nodes.flatMap(\.logs).contains { $0.span.to.map(SyntheticTime.isTimeOfDay) == true }
+  }
+  package var unmatched: [UnmatchedLineGroup] = []
+  /// The pasted or saved HTTP responses; not part of the JSON report.
+  package var responses = Responses()
+  /// Set if the members were asked; not part of the JSON report.
+  package var registry: RegistrySummary?
+  /// How to ask the nodes for an instance list; not part of the JSON report.
+  var listCommand = InstanceListCommand()
+  package var inputProblems: [InputProblem] = []
+  /// Input byte counts by outcome (parsed, skipped and so on).
+  package var coverage = ByteTotals()
+  /// Files that were found but not read as logs, sorted by reason and name.
+  package var skipped: [SkippedInput] = []
+  /// Records that were read too late to be sorted into the merged timeline, by node and file.
+  package var late: [LateRecordSummary] = []
+  package var evidence: Citations = []
+  /// The number of elements omitted from each truncated list, by list name.
+  package var omittedCounts: [String: Int] = [:]
+  /// Names of the applications whose logs were analysed together with the server logs.
+  package var applications: [String] = []
+  /// Nodes whose logs could not be read at all, sorted by name.
+  package var unreadNodes: [UnreadNode] = []
+  /// The log locations of each cluster if several were found, the analysed one first.
+  ///
+  /// Users learn of the other clusters through `inputProblems`.
+  package var clusters: [[String]] = []
+  /// The time range of logs skipped because they end long before the others begin, or nil.
+  ///
+  /// Times are the logged ones read as UTC, in ms.
+  package var older: Interval?
+  /// Earlier nacoscope outputs that were found among the logs and skipped.
+  ///
+  /// No other part of the report may depend on them, or a second run would give a different result.
+  package var ownOutputs: [String] = []
+  /// Acknowledged problems, in the order of the `--known` file.
+  package var known: [KnownIssue] = []
+  /// Command-line options that exclude something from the report.
+  package var filters: [Filter] = []
+  /// The actual time range of the logs if no line lies between `--since` and `--until`.
+  ///
+  /// When this is set, the rest of the report is not meaningful.
+  package var actualLogRange: LogTimeRange?
+  /// The sources and result-changing options from the command line, for the "how to reproduce" section.
+  package var arguments: [String] = []
+  /// Sorted locations of the logs, used to reopen cited files.
+  package var sources: [Source] = []
+
+  package init() {}
+
+  /// A text in English and Chinese.
+  package struct Text: Sendable, Equatable {
+    package var en: String
+    package var zh: String
+    package init(en: String = "", zh: String = "") {
+      self.en = en
+      self.zh = zh
+    }
+    package init(_ text: Bilingual) { self.init(en: text.en, zh: text.zh) }
+    /// Creates a text that is the same in both languages, such as a name or number.
+    package init(_ text: String) { self.init(en: text, zh: text) }
+  }
+
+  /// A time range in ms since the epoch; a nil end is unbounded.
+  package struct Interval: Sendable, Equatable {
+    package var from: Int64?
+    package var to: Int64?
+    package init(from: Int64? = nil, to: Int64? = nil) {
+      self.from = from
+      self.to = to
+    }
+    /// Creates the interval from the earliest known start to the latest known end.
+    init(around all: [Interval]) {
+      self.init(from: all.compactMap(\.from).min(), to: all.compactMap(\.to).max())
+    }
+    package init(_ from: Instant, _ to: Instant) {
+      self.init(from: from.milliseconds, to: to.milliseconds)
+    }
+  }
+
+  package struct ToolInfo: Sendable {
+    package var name = "nacoscope"
+    package var version = ""
+    package var pcre2 = ""
+    /// SHA-256 of the pattern set, hex.
+    package var patterns = ""
+  }
+
+  package struct Node: Sendable {
+    package var id = ""
+    package var addresses: [String] = []
+    /// The Nacos version that the node ran last, and how it was determined.
+    package var version: (value: String, basis: String)?
+    /// Earlier Nacos versions of the node, oldest first, according to its startup lines.
+    package var formerVersions: [String] = []
+    package var zone: [Zone] = []
+    package var clock: ClockOffset?
+    package var logs: [LogCoverage] = []
+    package init() {}
+  }
+
+  package struct Zone: Sendable {
+    /// The UTC offset, such as `+08:00`.
+    package var offset: String
+    package var basis: TimeZoneBasis
+    package var from: Int64?
+    package init(offset: String, basis: TimeZoneBasis, from: Int64?) {
+      self.offset = offset
+      self.basis = basis
+      self.from = from
+    }
+
+    /// The offset in minutes east of UTC; nil unless it has the form `+08:00`, `+0800` or `Z`.
+    package var minutes: Int? {
+      if offset == "Z" || offset == "UTC" { return 0 }
+      let digits = offset.filter(\.isNumber)
+      guard digits.utf8.count == 4, let number = Int(digits) else { return nil }
+      let minutes = number / 100 * 60 + number % 100
+      return offset.hasPrefix("+") ? minutes : offset.hasPrefix("-") ? -minutes : nil
+    }
+  }
+
+  package typealias ClockOffset = (
+    reference: String, lowMs: Int, highMs: Int, pairs: Int, appliedMs: Int
+  )
+
+  package struct LogCoverage: Sendable {
+    package var log = ""
+    package var files = 0
+    package var bytes: Int64 = 0
+    package var records: Int64 = 0
+    /// Number of records matched by a pattern that emits an event.
+    package var matched: Int64 = 0
+    /// Number of records matched by a pattern that emits no event, so that no rule uses them.
+    package var known: Int64 = 0
+    package var unmatched: Int64 = 0
+    package var span = Interval()
+    package var gaps: [Interval] = []
+    /// True if the log's appender drops records under load.
+    package var lossy = false
+    package init() {}
+  }
+
+  package struct Subject: Sendable, Equatable, Hashable {
+    package var namespace: String?
+    package var group: String?
+    package var service: String?
+    package var cluster: String?
+    package var ip: String?
+    package var port: Int?
+    package var ephemeral: Bool?
+    package var client: String?
+
+    /// `ip:port`, or only the IP if the port is unknown; nil if the IP is unknown.
+    package var address: String? {
+      guard let ip, let port else { return self.ip }
+      return ip.contains(":") ? "[\(ip)]:\(port)" : "\(ip):\(port)"
+    }
+  }
+
+  package typealias Verdict = Certainty
+
+  package enum Severity: String, Sendable, CaseIterable, Comparable {
+    case info, notice, warning, critical
+
+    /// The index in `allCases`, without the search of `CaseIterable.rank`: sorts compare severities often.
+    package var rank: Int {
+      switch self {
+      case .info: 0
+      case .notice: 1
+      case .warning: 2
+      case .critical: 3
+      }
+    }
+
+    package static func < (a: Severity, b: Severity) -> Bool { a.rank < b.rank }
+  }
+
+  package struct NodeInterval: Sendable {
+    package var node: String
+    package var interval: Interval
+  }
+
+  package struct Operation: Sendable {
+    package typealias Kind = Analysis.Operation.Kind
+    package typealias Channel = Analysis.Operation.RequestChannel
+
+    package var id = ""
+    package var kind = Kind.write
+    package var subject = Subject()
+    /// The certainty with which the operation's subject was identified.
+    package var identified = Verdict.proved
+    package var requestedAt: NodeInterval?
+    package var executedAt: NodeInterval?
+    package var by: (address: String, agent: String)?
+    /// Nil if no log has the request.
+    package var via: Channel?
+    package var status: Int?
+    /// The previous weight (if known) and the new one, for an `update` that set the weight.
+    package var weight: (from: Double?, to: Double)?
+    package var effects: [NodeEffect] = []
+    package var differential: [Cause] = []
+    /// Up to eight guesses at what an unidentified `write` request did, best first.
+    package var candidates: [OperationCandidate] = []
+    package var evidence: [String] = []
+  }
+
+  package struct NodeEffect: Sendable {
+    package var node = ""
+    package var state = OperationEffect.State.notEvaluable
+    package var interval: Interval?
+    package var delayMs: (low: Int, high: Int)?
+    /// The kind of evidence for `state`: push-gap, datum or client-line; nil if the effect cannot be evaluated.
+    package var basis: String?
+    package var reason: OperationEffect.Reason?
+    package var evidence: [String] = []
+    package var lag: PropagationLag?
+  }
+
+  /// How long a node kept listing an instance after its offline or removal, if that was longer than usual.
+  package struct PropagationLag: Sendable {
+    /// How long the node kept listing the instance, in ms; if it still lists it, only the time observed so far.
+    package var milliseconds: Int64
+    package var isOver: Bool
+    package var isCertain: Bool
+    /// Id of the node problem that caused the lag.
+    package var cause: String?
+  }
+
+  package struct Cause: Sendable {
+    package var cause: CandidateCause.Name
+    package var verdict = Verdict.notEvaluable
+    package var because = Text()
+    package var evidence: [String] = []
+  }
+
+  package struct OperationCandidate: Sendable {
+    package var kind = Operation.Kind.write
+    package var subject = Subject()
+    package var verdict = Verdict.possible
+    package var evidence: [String] = []
+  }
+
+  package struct Finding: Sendable {
+    package var id = ""
+    /// The id of a `Rule`, also of a later release, or the kind of the node problem or issue that this stands for.
+    package var rule = ""
+    /// Selects one of the rule's message variants; not part of the JSON report.
+    package var variant = ""
+    /// The pattern that says why an error was logged; not part of the JSON report.
+    package var reason = ""
+    /// The action that a logged error needs; nil for other findings.
+    package var disposition: Disposition?
+    package var severity = Severity.info
+    package var verdict = Verdict.possible
+    package var subject = Subject()
+    package var nodes = NodeRoles()
+    package var interval = Interval()
+    package var healed: Bool?
+    /// Measurements by name; outputs sort them by name.
+    package var measured: [String: Int64] = [:]
+    package var title = Text()
+    package var text = Text()
+    package var advice: [Text] = []
+    package var alternatives: [Cause] = []
+    package var evidence: [String] = []
+    package var references: [String] = []
+    /// True for a logged error that may be a bug although its advice does not say so; not part of the JSON report.
+    package var mayBeBug = false
+    /// True if the logs do not show whether the problem has ended; not part of the JSON report.
+    package var mayBeOver = false
+    /// True for an error last logged long before the logs end (`LoggedError.isOld`); not part of the JSON report.
+    package var isOld = false
+    /// True for a logged error about Nacos or an instance; not part of the JSON report.
+    package var isAboutNacos = false
+    /// The remote host or service that an application cannot reach (`LoggedError.lost`); not part of the JSON report.
+    package var lost: String?
+    /// The IP that a `push-failed` finding could not reach; not part of the JSON report.
+    package var subscriber: String?
+    /// The details of a `failed-calls` finding; the JSON report lists them under `failedCalls`.
+    package var calls: FailedCalls?
+    /// The request that the advice asks for, as a shell command; the JSON report has it under `tasks`.
+    package var command: String?
+  }
+
+  package struct NodeRoles: Sendable {
+    package var operated: String?
+    package var executed: String?
+    package var owner: String?
+    package var from: String?
+    package var to: String?
+    package var affected: [String] = []
+  }
+
+  package struct SyncStatistics: Sendable {
+    package var from = ""
+    package var to = ""
+    package var kind = "distro"
+    package var count = 0
+    package var p50Ms = 0
+    package var p95Ms = 0
+    package var p99Ms = 0
+    package var maxMs = 0
+    package var failed = 0
+    package var unfinished = 0
+    /// The median delay of the sends that were not slow; not part of the JSON report.
+    package var usualMs = 0
+    /// The periods of slow or failed sends; not part of the JSON report.
+    package var degradations: [SyncDegradation] = []
+    package init() {}
+  }
+
+  package struct UnevaluatedRule: Sendable {
+    package var rule = ""
+    package var node: String?
+    package var reason = Text()
+    package var remedy = Text()
+  }
+
+  package typealias PatternSummary = (pattern: String, count: Int, says: Text)
+
+  package struct UnmatchedLineGroup: Sendable {
+    package var log = ""
+    package var shape = ""
+    package var count = 0
+    /// True if `count` is exact, false if there may be more such lines than were counted.
+    package var isExact = true
+    package var example: String?
+  }
+
+  package struct InputProblem: Sendable {
+    package var source = ""
+    package var message = Text()
+    /// Whether the input was read, but nothing was concluded from it; not part of the JSON report.
+    package var isRejection = false
+    /// Whether `unreadNodes` has this problem too; not part of the JSON report.
+    package var isUnreadNode = false
+  }
+
+  package struct Evidence: Sendable {
+    package var id = ""
+    package var node = ""
+    /// Path as given or found, relative to the source's parent: `node1/logs/naming-server.log`.
+    package var file = ""
+    package var member: String?
+    package var line = 0
+    package var offset: Int64 = 0
+    package var length: Int64 = 0
+    package var sha256 = ""
+    /// The record's time on the reference clock, in ms since the epoch; nil if it has no timestamp.
+    package var at: Int64?
+    /// The timestamp exactly as logged.
+    package var written = ""
+    /// The record's raw text, limited in length.
+    ///
+    /// Each output format must redact and escape it.
+    package var text = ""
+  }
+}

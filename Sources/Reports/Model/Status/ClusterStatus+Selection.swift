@@ -1,0 +1,39 @@
+import Analysis
+
+extension ClusterStatus {
+  /// Applies a query to a status that has a row for every instance.
+  ///
+  /// Without instance lists the builder selects instead, before it converts instances to text.
+  package func selecting(_ query: StatusQuery) -> ClusterStatus {
+    var selected = self
+    selected.instances = []
+    for row in instances where row.matches(query) {
+      let states = row.nodes.values.map(\.state)
+      if query.listsEveryMatch || row.needsAttention {
+        selected.instances.append(row)
+      } else if states.contains(.unknown) {
+        selected.unknownCount += 1
+      } else if states.contains(.online) {
+        selected.otherCount += 1
+      }
+    }
+    if let address = query.what, query.service != nil {
+      let others = instances.filter { (row: Row) -> Bool in
+        row.subject.mayHave(address: address) && !row.matches(query)
+          && !row.names { $0.isListed != false }.isEmpty
+      }
+      selected.otherServices = Set(others.compactMap(\.subject.service)).sorted()
+    }
+    selected.instances = selected.instances.sorted(on: \.subject.order, by: <)
+    return selected
+  }
+}
+
+extension ClusterStatus.Row {
+  fileprivate func matches(_ query: StatusQuery) -> Bool {
+    guard query.service.map(subject.serviceOnly.names.contains) ?? true else { return false }
+    guard let what = query.what else { return true }
+    return subject.mayHave(address: what) || subject.names.contains(what) || nodes[what] != nil
+      || consumers[what] != nil
+  }
+}

@@ -1,0 +1,198 @@
+import Primitives
+
+/// `nacoscope trace WHAT`: everything about one thing on all nodes, as a plain-text table in time order.
+///
+///     Everything about 10.0.1.21:8080
+///
+///     ● 1 thing left to do.  …                       the short answer about it, then its chart
+///
+///     What each node showed (+08:00):
+///     node1  10.0.1.21:8080 (orders)  online 06:01:03 – 06:09:39, gone since 06:09:39
+///
+///     2026-11-23
+///     Time (+08:00)  written       Node   Log              What
+///     06:09:39.767   06:09:39.767  node1  access         ! DELETE 10.0.1.21:8080, status 200  (node1/…/access_log:81)
+///     06:09:40.781   06:09:40.781  node2  naming-server  - gone
+///
+/// Symbols: `!` a request, `+` shown, `~` hidden, `-` gone, `x` a failure.
+package enum TraceReport {
+  /// Renders the trace, with the rows in the given order (the caller sorts by time, node and log).
+  ///
+  /// `report` supplies the nodes' time zone. `answer` is the report narrowed to the traced subject, or nil if the
+  /// report does not mention it.
+  /// - Complexity: O(rows)
+  package static func render(
+    _ rows: [Report.TraceRow], _ timelines: [Report.Timeline] = [], of report: Report = Report(),
+    answer: Report? = nil, what: String, _ options: RenderOptions = RenderOptions()
+  ) -> String {
+    let words = Localizer(language: options.language)
+    let writer = TextWriter(options)
+    let what: [String: RichText] = ["what": "\(options.clean(what))"]
+    guard !rows.isEmpty else { return writer.line(words(WordingNote.traceEmpty, what)) + "\n" }
+    // A consumer has no timeline of its own.
+    let isConsumer = answer?.askedConsumers.isEmpty == false
+    let timelines = isConsumer ? answer?.timelines ?? timelines : timelines
+    let clock = NodeTimeFormatter(report)
+    let time = words(WordingHeading.time) + (clock.zone.map { " (\($0))" } ?? RichText())
+    let head = [time] + [WordingHeading.written, .node, .log].map { words($0) }
+    var days: [String] = []
+    var cells = [head + [" "]]
+    var texts = [words(WordingHeading.what)]
+    for row in rows.lazy.map({ Redacted($0, options).value }) {
+      days.append(row.at.map { String(clock.dateAndTime($0).prefix(10)) } ?? days.last ?? "")
+      let place = row.evidence.map { "  \(RichText.toned("(\($0))", .faint))" } ?? RichText()
+      let says = marked(options.language.pick(row.says), row.mark)
+      cells.append([
+        RichText(own: row.at.map { clock.time($0) } ?? ""), "\(shortTimestamp(row.written))",
+        "\(row.node)", "\(row.log)", RichText(own: row.mark.rawValue),
+      ])
+      texts.append(says + place)
+    }
+    let isNarrow = writer.width < ShortAnswerText.narrow
+    // Drop the original timestamp, which can be looked up in the log.
+    if isNarrow { for i in cells.indices { cells[i].remove(at: 1) } }
+    let fronts = TextColumns.table(cells.map { $0.map { writer.line($0) } + ["|"] })
+    let lines = zip(fronts, texts).map { front, text in
+      // The bar was only there to preserve the last column's padding.
+      let front = String(front.dropLast(2))
+      let indent = writer.width - TextColumns.width(front) >= 50 ? nil : 4
+      return writer.wrapped(text, prefix: front, indent: indent).joined(separator: "\n")
+    }
+    var text = writer.line(words(WordingNote.traceOf, what)) + "\n"
+    if let answer {
+      text += "\n" + ShortAnswerText.text(ReportSections(Redacted(answer, options)), options)
+    }
+    let consumers = consumerSummary(timelines, report, clock, words, options)
+    let descriptions = (summary(timelines, clock, words, options) + consumers).flatMap {
+      writer.wrapped($0, indent: 4)
+    }
+    if let picture = chart(timelines, report, options) {
+      text += "\n" + writer.text([.picture(picture)])
+    }
+    if !descriptions.isEmpty { text += "\n" + descriptions.map { $0 + "\n" }.joined() }
+    if !isNarrow { text += "\n" + writer.text([.paragraph(words(WordingVerdict.traceTimes))]) }
+    var day = ""
+    for (i, line) in lines.dropFirst().enumerated() {
+      if i == 0 || (days[i] != day && !days[i].isEmpty) {
+        day = days[i]
+        text += "\n" + (day.isEmpty ? "" : day + "\n") + (i == 0 ? lines[0] + "\n" : "")
+      }
+      text += line + "\n"
+    }
+    return text
+  }
+
+  private static func chart(
+    _ timelines: [Report.Timeline], _ report: Report, _ options: RenderOptions
+  ) -> TimelineChart? {
+    guard !timelines.isEmpty else { return nil }
+    var drawn = report
+    drawn.timelines = timelines
+    // Skip redacting the parts that are not drawn.
+    (drawn.evidence, drawn.findings, drawn.omittedCounts) = ([], [], [:])
+    let sections = ReportSections(Redacted(drawn, options))
+    return sections.chart(of: sections.report.timelines)
+  }
+
+  /// The maximum number of summary lines above the table; `maxSteps` limits the state changes per line.
+  private static let maxStates = 24
+  private static let maxSteps = 6
+
+  /// One line per node that ever had the instance, with its online, offline and gone periods.
+  private static func summary(
+    _ timelines: [Report.Timeline], _ clock: NodeTimeFormatter, _ words: Localizer,
+    _ options: RenderOptions
+  ) -> [RichText] {
+    var lines: [RichText] = []
+    for timeline in timelines.lazy.map({ Redacted($0, options).value }) {
+      let subject = timeline.subject
+      let what = "\(subject.ip ?? "")\(subject.port.map { ":\($0)" } ?? "")"
+      for row in timeline.nodes
+      where row.periods.contains(where: { $0.state == .shown || $0.state == .offline }) {
+        let descriptions = row.periods.enumerated()
+          // Skip the period before the first registration.
+          .filter { $0.offset > 0 || $0.element.state != .gone }
+          .map { step(words($0.element.state), $0.element, clock, words) }
+        lines.append(
+          "\(row.node)  \(what) (\(subject.service ?? ""))  "
+            + abridged(descriptions).joined(separator: words.comma))
+      }
+    }
+    return titled(words(WordingNote.traceStates), lines, clock, words)
+  }
+
+  /// One line per consumer and instance: when it listed and dropped the instance, and its failed calls.
+  private static func consumerSummary(
+    _ timelines: [Report.Timeline], _ report: Report, _ clock: NodeTimeFormatter,
+    _ words: Localizer, _ options: RenderOptions
+  ) -> [RichText] {
+    let calls = Redacted(report.failedCalls.compactMap(\.calls), options).value
+    let outages = Dictionary(grouping: calls) { [$0.consumer, $0.service, $0.instance] }
+    let lines = Redacted(timelines, options).value.flatMap { timeline in
+      let subject = timeline.subject
+      return timeline.consumers.map { consumer -> RichText in
+        let steps = consumer.periods.drop { $0.state != .shown }.filter { $0.state != .unknown }.map
+        {
+          step(words($0.state == .shown ? WordingConsumer.listed : .dropped), $0, clock, words)
+        }
+        let failures = (outages[[consumer.name, subject.service, subject.address]] ?? []).map {
+          let time = clock.span(Report.Interval(from: $0.first, to: $0.last), isOver: true)
+          return words(WordingConsumer.failedCalls, ["count": "\($0.count)", "time": time])
+        }
+        return "\(consumer.name)  \(subject.address ?? "") (\(subject.service ?? ""))  "
+          + (abridged(steps) + abridged(failures)).joined(separator: words.comma)
+      }
+    }
+    return titled(words(WordingConsumer.traceStates), lines, clock, words)
+  }
+
+  /// Keeps the first and the last of many changes.
+  private static func abridged(_ steps: [RichText]) -> [RichText] {
+    var steps = steps
+    if steps.count > maxSteps { steps[maxSteps - 2..<steps.count - 2] = ["…"] }
+    return steps
+  }
+
+  private static func titled(
+    _ title: RichText, _ lines: [RichText], _ clock: NodeTimeFormatter, _ words: Localizer
+  ) -> [RichText] {
+    guard !lines.isEmpty else { return [] }
+    let rest = lines.count - maxStates
+    let zone = clock.zone.map { " (\($0))" as RichText } ?? RichText()
+    return [title + zone + words.closingColon] + lines.prefix(maxStates)
+      + (rest > 0 ? ["… +\(rest)"] : [])
+  }
+
+  private static func step(
+    _ state: RichText, _ one: Report.Timeline.VisibilityPeriod, _ clock: NodeTimeFormatter,
+    _ words: Localizer
+  ) -> RichText {
+    let time: RichText =
+      switch (one.from, one.to) {
+      case (let from?, let until?): "\(clock.second(from)) – \(clock.second(until))"
+      case (let from?, nil): words(WordingNote.opened, ["time": clock.second(from)])
+      case (nil, let until?): words(WordingNote.closed, ["time": clock.second(until)])
+      case (nil, nil): RichText()
+      }
+    return [state, time].joined(separator: " ")
+  }
+
+  private static func marked(_ says: String, _ mark: Report.TraceRow.RowMarker) -> RichText {
+    switch mark {
+    case .plain: "\(says)"
+    case .operation: .strong("\(says)")
+    case .shown: .toned("\(says)", .shown)
+    case .hidden, .gone: .toned("\(says)", .gone)
+    case .trouble: .toned("\(says)", .trouble)
+    }
+  }
+
+  /// Removes the leading date from a timestamp; all Nacos logs but the access log have one.
+  private static func shortTimestamp(_ written: String) -> String {
+    let bytes = Array(written.utf8)
+    guard bytes.count > 11, bytes[4] == UInt8(ascii: "-"), " T".utf8.contains(bytes[10]) else {
+      return written
+    }
+    return String(decoding: bytes[11...], as: UTF8.self)
+  }
+}

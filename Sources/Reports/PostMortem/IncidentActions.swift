@@ -1,0 +1,139 @@
+import Detectors
+
+/// The checklist of an incident: its open tasks, what to investigate, and how to prevent it.
+struct IncidentActions {
+  /// The checklist, followed by the commands of its tasks.
+  private(set) var blocks: [DocumentBlock] = []
+  /// The tasks and commands that did not fit, for the appendix.
+  private(set) var deferred: [DocumentBlock] = []
+
+  private struct OpenTask {
+    var text: RichText
+    var commands: [String]
+  }
+
+  /// The number of lines that `blocks` may have in markdown.
+  static let maxLines = 9
+  /// The lines that commands need besides their own: a blank one and two fences.
+  private static let fenceLines = 3
+  /// The number of commands shown for each of several tasks.
+  private static let maxCommands = 2
+
+  init(_ incident: Incident, _ sections: ReportSections) {
+    let words = sections.words
+    var stated = StatedSentences()
+    for earlier in sections.incidents(before: incident) {
+      stated.record(IncidentSummary(earlier, sections).account)
+      _ = Self.openTasks(earlier, sections, &stated)
+      for step in FollowUpSteps(earlier, sections).reusableAdvice { stated.record(step) }
+    }
+    stated.record(IncidentSummary(incident, sections).account)
+    for text in IncidentCause(incident, sections).blocks.flatMap(\.phrases) { stated.record(text) }
+    var tasks = Self.openTasks(incident, sections, &stated)
+    let followUp = FollowUpSteps(incident, sections).items(besides: &stated)
+
+    var commands: [String] = []
+    var lines = followUp.count
+    var shown = 0
+    for (index, task) in tasks.enumerated() {
+      let spare = tasks.count == 1 ? Self.maxLines - lines - 1 - Self.fenceLines : 0
+      let fits = task.commands.count <= max(spare, Self.maxCommands)
+      let own = fits ? task.commands : []
+      lines += 1 + own.count + (commands.isEmpty && !own.isEmpty ? Self.fenceLines : 0)
+      // Unless this is the last task, the note on the others may need a line.
+      guard lines + (index + 1 < tasks.count ? 1 : 0) <= Self.maxLines else { break }
+      commands += own
+      shown += 1
+      guard !fits else { continue }
+      deferred += Self.blocks([task.text], task.commands)
+      tasks[index].text +=
+        words.gap + words(WordingAction.commandsDeferred, ["count": "\(task.commands.count)"])
+    }
+    var items = tasks.prefix(shown).map(\.text)
+    if shown < tasks.count {
+      let note = words(WordingAction.deferred, ["count": "\(tasks.count - shown)"])
+      items.append(words(WordingAction.now) + words.gap + sections.sentence(note, during: incident))
+      deferred += Self.blocks(tasks[shown...].map(\.text), tasks[shown...].flatMap(\.commands))
+    }
+    blocks = Self.blocks(items + followUp, commands)
+  }
+
+  private static func blocks(_ items: [RichText], _ commands: [String]) -> [DocumentBlock] {
+    (items.isEmpty ? [] : [.checklist(items)])
+      + (commands.isEmpty ? [] : [.command(commands.joined(separator: "\n"))])
+  }
+
+  /// One item for each group of similar tasks, with the advice of the short answer.
+  private static func openTasks(
+    _ incident: Incident, _ sections: ReportSections, _ stated: inout StatedSentences
+  ) -> [OpenTask] {
+    guard !incident.tasks.isEmpty else { return [] }
+    let builder = ShortAnswerBuilder(sections)
+    // The step for an empty service does not depend on the nodes that noticed it.
+    let tasks = incident.tasks.map { task -> Report.Task in
+      guard case .open(var issue) = task.source, issue.kind == .empty else { return task }
+      issue.nodes = []
+      return Report.Task(isCertain: task.isCertain, source: .open(issue))
+    }
+    return tasks.grouped(by: \.isCertain).flatMap { $0.grouped(by: \.group) }.flatMap {
+      alike in
+      builder.entries(alike).map { entry in
+        let text = text(
+          of: entry, isSummarised: incident.summarises(alike[0]), &stated, sections.words)
+        return OpenTask(
+          text: label(of: alike, sections) + sections.words.gap + text, commands: entry.commands)
+      }
+    }
+  }
+
+  /// The urgency of the tasks, with the instances or services to which their advice refers.
+  private static func label(of alike: [Report.Task], _ sections: ReportSections) -> RichText {
+    let subjects = alike.compactMap { task -> Report.Subject? in
+      switch task.source {
+      case .open(let issue): issue.subject.short
+      case .finding(let finding): finding.calls == nil ? finding.subject.short : nil
+      case .disturbance: nil
+      }
+    }.filter { $0.service != nil || $0.ip != nil }.distinct
+    let (words, isCertain) = (sections.words, alike[0].isCertain)
+    guard !subjects.isEmpty else { return words(isCertain ? WordingAction.now : .check) }
+    let names = sections.abbreviatedList(
+      subjects.map { sections.subject($0) }, ReportSections.maxNames + 1,
+      separator: words.listComma)
+    return words(isCertain ? WordingAction.nowFor : .checkFor, ["names": names])
+  }
+
+  /// The advice, followed by the problem unless the report has already described it.
+  private static func text(
+    of entry: ShortAnswer.Entry, isSummarised: Bool, _ stated: inout StatedSentences,
+    _ words: Localizer
+  ) -> RichText {
+    let problem = StatedSentences.split(entry.gist?.plainText ?? "")
+    let notes = [WordingTask.weightUnknown, .tryEachNode].map { words.language.pick($0.text) }
+    // Only notes on commands are omitted when known: a step or its warning must stay with each task.
+    let advice = StatedSentences.split(entry.lines.first?.plainText ?? "")
+      .filter { !problem.contains($0) && !(notes.contains($0) && stated.contains($0)) }
+      .map { RichText($0) }
+      .joined(separator: words.gap)
+    guard !advice.isEmpty else { return entry.gist ?? RichText() }
+    stated.record(advice)
+    guard !isSummarised, let opening = problem.first, !stated.contains(opening) else {
+      return advice
+    }
+    let reason = stated.removingRepeats(from: entry.gist ?? RichText(), gap: words.gap)
+    return advice + words.gap + words(WordingAction.reason, ["text": reason])
+  }
+}
+
+extension Incident {
+  /// Whether the task is about the main event, which the summary describes in its own words.
+  fileprivate func summarises(_ task: Report.Task) -> Bool {
+    switch task.source {
+    case .open(let issue):
+      issue.operation == nil
+        ? host != nil : kind == .operation && issue.operation == operations.first?.id
+    case .finding(let finding): kind != .nodeProblem && finding.id == mainFinding?.id
+    case .disturbance: false
+    }
+  }
+}

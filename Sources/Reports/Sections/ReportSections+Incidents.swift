@@ -1,0 +1,53 @@
+extension ReportSections {
+  /// The incidents that the report describes before this one.
+  func incidents(before incident: Incident) -> [Incident] {
+    Array(incidents.prefix { $0.identity != incident.identity })
+  }
+
+  /// The histories of the instances that the incident's operations and findings are about, the main one first.
+  func instanceHistories(of incident: Incident) -> [Report.Timeline] {
+    var remaining = Dictionary(grouping: report.timelines) { [$0.subject.service, $0.subject.ip] }
+    let subjects = incident.operations.map(\.guess.subject) + incident.subjects
+    return (subjects + incident.findings.map(\.subject)).compactMap { subject in
+      let key = [subject.service, subject.ip]
+      let matches = remaining[key]?.filter { $0.subject.isSame(as: subject) } ?? []
+      // A history without a port is a second view of the same instance.
+      guard let best = matches.first(where: { $0.subject.port != nil }) ?? matches.first else {
+        return nil
+      }
+      remaining[key]?.removeAll { $0.subject.isSame(as: best.subject) }
+      return best
+    }
+  }
+
+  /// The distinct names in order, as in "node1, node2 and node3".
+  func enumeration(_ names: [String]) -> RichText {
+    localized(Wording.list(Set(names).sorted()))
+  }
+
+  /// Names an instance, or says as much of it as is known.
+  func instanceName(_ subject: Report.Subject) -> RichText {
+    if subject.ip != nil { return self.subject(subject.short) }
+    guard subject.service != nil else { return words(WordingMilestone.someInstance) }
+    return words(WordingImpact.oneOf, ["service": self.subject(subject.serviceOnly)])
+  }
+
+  /// The services, or else the addresses, that these calls went to.
+  func targets(of calls: [Report.FailedCalls]) -> RichText {
+    let names = calls.compactMap { $0.service ?? $0.instance }
+    return names.isEmpty ? words(WordingCalls.someService) : enumeration(names)
+  }
+
+  /// Ends a clause with the time of the incident, if the logs have one, and a full stop.
+  func sentence(_ clause: RichText, during incident: Incident) -> RichText {
+    sentence(clause, during: incident.interval, isOver: incident.isOver)
+  }
+
+  func sentence(_ clause: RichText, during interval: Report.Interval, isOver: Bool) -> RichText {
+    guard let from = interval.from, clock.isKnown(from) else { return asSentence(clause) }
+    let time =
+      isOver
+      ? clock.span(interval, isOver: true) : words(WordingNote.opened, ["time": clock.second(from)])
+    return words(WordingImpact.during, ["what": clause, "time": time]) + words.stop
+  }
+}

@@ -1,0 +1,152 @@
+import Analysis
+import Detectors
+
+/// Sync delay in figures: from a request to each node's list, and on each link between nodes.
+struct SyncDelay {
+  /// The maximum number of rows in a table; a larger cluster shows its worst nodes and links.
+  private static let maxRows = 12
+  /// The maximum number of sentences about slowed links above the table.
+  private static let maxSentences = 4
+  /// How long before its first logged symptom a node problem may have slowed a link.
+  private static let leadMs: Int64 = 10_000
+
+  private let sections: ReportSections
+  private var words: Localizer { sections.words }
+
+  init(_ sections: ReportSections) { self.sections = sections }
+
+  /// The tables of nodes and links, without a heading; empty if nothing was measured.
+  var blocks: [DocumentBlock] { nodeTable + linkTable }
+
+  /// A sentence for each link that became slow in the incident's node problems or sync findings, the slowest first.
+  func slowedLinks(in incident: Incident) -> [RichText] {
+    slowedLinks(incident.nodeProblems, incident.findings)
+  }
+
+  private func slowedLinks(_ problems: [Report.NodeProblem], _ findings: [Report.Finding])
+    -> [RichText]
+  {
+    // Sends to a node that has just started are always slow.
+    var faults = problems.filter { $0.kind != .down }.map {
+      (nodes: $0.nodes, interval: $0.interval)
+    }
+    faults += findings.filter { $0.matches(.syncDelay) }.map {
+      ($0.nodes.affected, $0.interval)
+    }
+    let slowed = sections.report.sync.compactMap { link in
+      link.degradations.filter { period in
+        period.slowestMs > 0
+          && faults.contains { nodes, interval in
+            period.from <= interval.to ?? .max && period.to + Self.leadMs >= interval.from ?? .min
+              && (nodes.contains(link.from) || nodes.contains(link.to))
+          }
+      }.max { $0.slowestMs < $1.slowestMs }.map { (link: link, period: $0) }
+    }
+    // Links with the same rounded figure keep their order.
+    return slowed.sorted { ($0.period.slowestMs + 50) / 100 > ($1.period.slowestMs + 50) / 100 }.map
+    { link, period in
+      words(
+        period.failed > 0 ? WordingSync.slowedAndFailed : .slowed,
+        [
+          "from": "\(link.from)", "to": "\(link.to)", "usual": Self.figure(Int64(link.usualMs)),
+          "slow": Self.figure(period.slowestMs), "count": "\(period.failed)",
+        ])
+    }
+  }
+
+  private var nodeTable: [DocumentBlock] {
+    var delays = sections.report.visibilityDelays
+    if delays.count > Self.maxRows {
+      delays.sort { $0.samples.last?.milliseconds ?? 0 > $1.samples.last?.milliseconds ?? 0 }
+    }
+    let rows = delays.prefix(Self.maxRows).map { delay -> [RichText] in
+      let figures = [50, 99, 100].map { percent -> RichText in
+        delay.percentile(percent).map(figure) ?? "–"
+      }
+      return ["\(delay.node)", "\(delay.samples.count)"] + figures + ["\(delay.unknown)"]
+    }
+    guard !rows.isEmpty else { return [] }
+    let head = head(.node, .changes) + [words(WordingSync.unknown)]
+    return [.paragraph(words(WordingSync.toVisible)), .table(Table(head: head, rows: rows))]
+      + sections.leftOut(delays.count - rows.count)
+  }
+
+  private var linkTable: [DocumentBlock] {
+    var links = sections.report.sync
+    if links.count > Self.maxRows {
+      links.sort { ($0.failed + $0.unfinished, $0.maxMs) > ($1.failed + $1.unfinished, $1.maxMs) }
+    }
+    let rows = links.prefix(Self.maxRows).map { link -> [RichText] in
+      let figures = [link.p50Ms, link.p99Ms, link.maxMs].map {
+        link.count > 0 ? Self.figure(Int64($0)) : "–"
+      }
+      let failures: [RichText] = ["\(link.failed)", "\(link.unfinished)"]
+      return ["\(link.from) → \(link.to)", "\(link.count)"] + figures + failures
+    }
+    guard !rows.isEmpty else { return [] }
+    let slowed = slowedLinks(sections.report.nodeProblems, sections.report.findings)
+    let lead = slowed.prefix(Self.maxSentences) + [words(WordingSync.transfers)]
+    let head = head(.link, .copies) + [WordingHeading.failed, .unfinished].map { words($0) }
+    return [.paragraph(lead.joined(separator: words.gap)), .table(Table(head: head, rows: rows))]
+      + sections.leftOut(links.count - rows.count)
+  }
+
+  private func head(_ name: WordingSync, _ count: WordingSync) -> [RichText] {
+    [words(name), words(count), words(WordingSync.median), "p99", words(WordingSync.worst)]
+  }
+
+  private func figure(_ sample: VisibilityDelay.Sample) -> RichText {
+    let time = Self.figure(sample.milliseconds)
+    return sample.isLowerBound ? words(WordingSync.atLeast, ["time": time]) : time
+  }
+
+  /// A rounded duration: `5 ms`, `0.7 s`, `22 s`.
+  private static func figure(_ milliseconds: Int64) -> RichText {
+    let tenths = (milliseconds + 50) / 100
+    if milliseconds < 100 { return "\(milliseconds) ms" }
+    if tenths < 100 { return "\(tenths / 10).\(tenths % 10) s" }
+    return RichText(own: Wording.roundedDuration(milliseconds))
+  }
+}
+
+// The figures of the live screen.
+extension SyncDelay {
+  /// The latest delays of one node.
+  struct Current {
+    /// The delay of a change that the node still lacks, or else of the last one that could be measured.
+    var visibility: RichText = "–"
+    /// The time that copies need on the slowest link to the node.
+    var copies: RichText = "–"
+    var isSlow = false
+  }
+
+  /// The delay from which a node is marked as slow; about 2 s is normal.
+  private static let slowMs: Int64 = 5_000
+  /// How long after its last slow or failed copy a link still counts as degraded.
+  private static let recentMs: Int64 = 15_000
+
+  var currentByNode: [String: Current] {
+    var nodes: [String: Current] = [:]
+    for delay in sections.report.visibilityDelays {
+      guard let sample = delay.pending ?? delay.latest else { continue }
+      let isSlow = sample.isLowerBound || sample.milliseconds >= Self.slowMs
+      nodes[delay.node] = Current(
+        visibility: .toned(figure(sample), isSlow ? .trouble : nil), isSlow: isSlow)
+    }
+    let end = sections.report.span.to ?? .min
+    for links in sections.report.sync.grouped(by: \.to) {
+      var node = nodes[links[0].to] ?? Current()
+      let recent = links.flatMap(\.degradations).filter { $0.to + Self.recentMs >= end }
+      if let slowest = recent.map(\.slowestMs).max() {
+        let isFailing = recent.contains { $0.failed > 0 }
+        node.copies = .toned(
+          isFailing ? words(WordingScreen.failing) : Self.figure(slowest), .trouble)
+        node.isSlow = true
+      } else if let usual = links.filter({ $0.count > 0 }).map(\.usualMs).max() {
+        node.copies = Self.figure(Int64(usual))
+      }
+      nodes[links[0].to] = node
+    }
+    return nodes
+  }
+}

@@ -1,0 +1,68 @@
+import Analysis
+
+/// How long one node took to show offlines, onlines and removals.
+struct VisibilityDelay {
+  struct Sample {
+    var milliseconds: Int64
+    /// True if the node had not applied the change when the instance left or the logs ended.
+    var isLowerBound = false
+  }
+
+  var node: String
+  /// Shortest first.
+  var samples: [Sample] = []
+  /// The sample of the last change that has one.
+  var latest: Sample?
+  /// The sample of the oldest change that the node has yet to show.
+  var pending: Sample?
+  /// The number of changes whose delay the node's logs do not show.
+  var unknown = 0
+
+  var notApplied: Int { samples.count(where: \.isLowerBound) }
+
+  /// The percentile by nearest rank, or nil if there is no sample.
+  func percentile(_ percent: Int) -> Sample? {
+    samples.isEmpty ? nil : samples[max(1, (samples.count * percent + 99) / 100) - 1]
+  }
+}
+
+extension Report {
+  /// The delays of the successful operations, in node order; empty if none was measured.
+  var visibilityDelays: [VisibilityDelay] {
+    var delays: [String: VisibilityDelay] = [:]
+    for operation in operations where operation.isAsked || operation.hasLag {
+      let listings = operation.hasLag ? wrongListings(after: operation) : []
+      for effect in operation.effects {
+        let empty = VisibilityDelay(node: effect.node)
+        if let sample = sample(effect, listings.first { $0.node == effect.node }) {
+          delays[effect.node, default: empty].samples.append(sample)
+          delays[effect.node]?.latest = sample
+          if effect.lag?.isOver == false, delays[effect.node]?.pending == nil {
+            delays[effect.node]?.pending = sample
+          }
+        } else if effect.state == .notEvaluable || effect.state == .applied {
+          delays[effect.node, default: empty].unknown += 1
+        }
+      }
+    }
+    guard delays.values.contains(where: { !$0.samples.isEmpty }) else { return [] }
+    return nodes.compactMap { node in
+      var delay = delays[node.id]
+      delay?.samples.sort { $0.milliseconds < $1.milliseconds }
+      return delay
+    }
+  }
+
+  private func sample(_ effect: NodeEffect, _ listing: WrongListing?) -> VisibilityDelay.Sample? {
+    guard let lag = effect.lag, lag.isCertain else {
+      guard effect.state == .applied, let delay = effect.delayMs else { return nil }
+      return .init(milliseconds: Int64(max(0, delay.low) + max(0, delay.high)) / 2)
+    }
+    let isMissed = effect.state == .notApplied
+    // A node that dropped the instance for another reason may list it again before the change arrives.
+    guard isMissed, let periods = listing?.periods, periods.count > 1, let from = periods[0].from,
+      let to = periods.last?.to ?? lastMoment
+    else { return .init(milliseconds: lag.milliseconds, isLowerBound: isMissed || !lag.isOver) }
+    return .init(milliseconds: to - from, isLowerBound: true)
+  }
+}

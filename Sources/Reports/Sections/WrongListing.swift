@@ -1,0 +1,111 @@
+import Analysis
+
+/// The time for which one node listed an instance that had been taken offline or removed.
+///
+/// Sentences and the chart's `!` both come from these periods, so they cannot disagree.
+struct WrongListing {
+  var node: String
+  /// In time order; the last has no end if the node still lists the instance.
+  var periods: [Report.Interval]
+  /// The total length of the periods, up to the end of the logs.
+  var milliseconds: Int64
+
+  var isOver: Bool { periods.last?.to != nil }
+}
+
+extension Report.Timeline.NodeHistory {
+  /// The parts of `removals` in which the instance was listed for longer than usual; an open one ends at `.max`.
+  func wronglyListedPeriods(_ removals: [Report.Interval]) -> [(from: Int64, to: Int64)] {
+    var merged: [(from: Int64, to: Int64)] = []
+    for period in periods where period.state == .shown {
+      for removal in removals {
+        let from = max(period.from ?? .min, removal.from ?? .min)
+        let to = min(period.to ?? .max, removal.to ?? .max)
+        guard to > from, to - max(from, 0) > Report.Timeline.usualDelayMs else { continue }
+        // The periods of an offline and a later deregistration overlap.
+        if let last = merged.last, from <= last.to, to >= last.from {
+          merged[merged.count - 1] = (min(from, last.from), max(to, last.to))
+        } else {
+          merged.append((from, to))
+        }
+      }
+    }
+    return merged
+  }
+}
+
+extension Report {
+  /// The time before a cluster shutdown that charts omit, in ms, because clients are often stopped first.
+  private static let shutdownMarginMs: Int64 = 15_000
+
+  /// The end of the logs, or the last moment before the cluster was shut down.
+  var lastMoment: Int64? {
+    span.to.map { min($0, shutdown.map { $0 - Report.shutdownMarginMs } ?? $0) }
+  }
+
+  /// The nodes that listed the instance between this offline or removal and its next online.
+  func wrongListings(after operation: Operation) -> [WrongListing] {
+    removal(by: operation).map { wrongListings(of: $0.timeline, during: [$0.period]) } ?? []
+  }
+
+  fileprivate func wrongListings(of timeline: Timeline, during removals: [Interval])
+    -> [WrongListing]
+  {
+    guard let end = lastMoment else { return [] }
+    return timeline.nodes.compactMap { history in
+      let periods = history.wronglyListedPeriods(removals).filter { $0.from < end }
+      guard !periods.isEmpty else { return nil }
+      return WrongListing(
+        node: history.node,
+        periods: periods.map { Interval(from: $0.from, to: $0.to > end ? nil : $0.to) },
+        milliseconds: periods.reduce(0) { $0 + min($1.to, end) - max($1.from, 0) })
+    }
+  }
+
+  /// The timeline of the operation's instance, and the removal period that the operation began.
+  fileprivate func removal(by operation: Operation) -> (timeline: Timeline, period: Interval)? {
+    let request = Interval(
+      around: [operation.requestedAt, operation.executedAt].compactMap { $0?.interval })
+    guard let from = request.from, let to = request.to, from <= to else { return nil }
+    for timeline in timelines
+    where timeline.subject.ip == operation.subject.ip
+      && timeline.subject.isSame(as: operation.subject)
+    {
+      let period = timeline.removalPeriods.first { (from...to).contains($0.from ?? .min) }
+      if let period { return (timeline, period) }
+    }
+    return nil
+  }
+}
+
+extension ReportSections {
+  /// The nodes that listed the instance at any time at which it should not have been listed.
+  func wrongListings(of timeline: Report.Timeline) -> [WrongListing] {
+    report.wrongListings(of: timeline, during: timeline.removalPeriods)
+  }
+
+  func wrongListings(after operation: Report.Operation) -> [WrongListing] {
+    report.wrongListings(after: operation)
+  }
+
+  /// True if the node applied a change late because it was paused, during which it gave its old list to nobody.
+  func wasDelayedByPause(_ effect: Report.NodeEffect) -> Bool {
+    effect.state == .applied
+      && fullReport.nodeProblems.contains {
+        $0.id == effect.lag?.cause && $0.kind == .paused
+      }
+  }
+
+  /// The nodes that logged nothing about an offline, but whose state is inferred from the nodes that they were in sync with.
+  func inferredNodes(of operation: Report.Operation) -> [String] {
+    let silent = operation.effects.filter { $0.state == .notEvaluable && $0.lag == nil }
+    let applied = operation.effects.filter { $0.state == .applied && $0.lag == nil }
+    guard !silent.isEmpty, let moment = applied.compactMap(\.interval?.to).max(),
+      let timeline = report.removal(by: operation)?.timeline
+    else { return [] }
+    return timeline.nodes.filter { history in
+      silent.contains { $0.node == history.node }
+        && history.periods.last { $0.from ?? .min <= moment }?.state == .offline
+    }.map(\.node)
+  }
+}

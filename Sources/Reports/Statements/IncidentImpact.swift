@@ -1,0 +1,354 @@
+import Analysis
+import Detectors
+
+/// The harm of an incident in the user's terms: wrong lists, failed calls and requests, and missing instances.
+struct IncidentImpact {
+  private let incident: Incident
+  private let sections: ReportSections
+  private var words: Localizer { sections.words }
+
+  /// An instance with the nodes that listed it wrongly; `nodes` is never empty.
+  private struct ListedInstance {
+    var subject: Report.Subject
+    var timeline: Report.Timeline?
+    var nodes: [WrongListing]
+  }
+
+  init(_ incident: Incident, _ sections: ReportSections) {
+    self.incident = incident
+    self.sections = sections
+  }
+
+  /// A list of at most four items.
+  var blocks: [DocumentBlock] {
+    let timelines = sections.instanceHistories(of: incident)
+    let listed = listedInstances(timelines)
+    let kept = staleConsumers(timelines)
+    let topics: [[RichText]] = [
+      listed.prefix(1).map { describe($0, withSubscribers: kept.isEmpty) } + kept
+        + otherInstances(listed.dropFirst()),
+      failedCalls(to: listed.first) + failedRequests(), emptyServices() + otherEmptyServices(),
+      missingInstances(),
+    ]
+    var items = topics.map { $0.joined(separator: words.gap) }.filter { !$0.isEmpty }
+    let outage = outage()
+    let extent = items.isEmpty && outage.isEmpty ? unknownImpact() : outage
+    if items.count < topics.count, !extent.isEmpty { items.append(extent) }
+    return [.list(items)]
+  }
+
+  // MARK: wrong lists
+
+  private func listedInstances(_ timelines: [Report.Timeline]) -> [ListedInstance] {
+    let charted = timelines.map { timeline in
+      let nodes = sections.wrongListings(of: timeline).filter {
+        $0.periods.contains { incident.overlaps(from: $0.from, to: $0.to) }
+      }
+      return ListedInstance(subject: timeline.subject, timeline: timeline, nodes: nodes)
+    }.filter { !$0.nodes.isEmpty }
+    // An instance that no log names has no history, and neither has one beyond the limit on histories.
+    let known = Set(timelines.map { [$0.subject.service, $0.subject.ip] })
+    let others = incident.operations.filter {
+      $0.hasLag && !known.contains([$0.guess.subject.service, $0.guess.subject.ip])
+    }.grouped(by: \.subject.short).map {
+      ListedInstance(subject: $0[0].subject, nodes: lags(of: $0[0]))
+    }
+    return charted + others.filter { !$0.nodes.isEmpty }
+  }
+
+  private func lags(of operation: Report.Operation) -> [WrongListing] {
+    operation.effects.compactMap { effect in
+      guard let lag = effect.lag, lag.isCertain, let from = operation.began else { return nil }
+      let period = Report.Interval(from: from, to: lag.isOver ? from + lag.milliseconds : nil)
+      return WrongListing(node: effect.node, periods: [period], milliseconds: lag.milliseconds)
+    }
+  }
+
+  private func describe(_ instance: ListedInstance, withSubscribers: Bool) -> RichText {
+    let sorted = instance.nodes.sorted(on: { ($0.isOver ? 0 : 1, $0.milliseconds) }, by: >)
+    let worst = sorted.prefix {
+      $0.isOver == sorted[0].isOver
+        && sorted[0].milliseconds - $0.milliseconds <= Report.Timeline.usualDelayMs
+    }
+    let request = incident.operations.first { $0.guess.subject.isSame(as: instance.subject) }
+    let isOffline = request.map { [.offline, .write].contains($0.guess.kind) } ?? false
+    func clause(_ message: WordingImpact, _ nodes: ArraySlice<WrongListing>) -> RichText {
+      guard let first = nodes.first else { return RichText() }
+      var time = duration(nodes.map(\.milliseconds))
+      if first.isOver, first.periods.count > 1 {
+        time = words(WordingImpact.inAll, ["duration": time])
+      }
+      return words(
+        message,
+        [
+          "nodes": sections.enumeration(nodes.map(\.node)), "duration": time,
+          "instance": sections.instanceName(instance.subject),
+          "state": words(isOffline ? WordingImpact.offline : .gone),
+        ])
+    }
+    let clauses = [
+      clause(sorted[0].isOver || incident.isOver ? .listed : .stillListed, worst),
+      clause(.alsoListed, sorted.dropFirst(worst.count)),
+      withSubscribers ? subscribers(of: instance) : RichText(),
+    ]
+    return clauses.joined(separator: words.semicolon) + words.stop
+  }
+
+  /// A clause on the consumers to which the nodes pushed the wrong list.
+  ///
+  /// The analysis does not keep the receiver of every push, so this reads it from the few that are cited.
+  private func subscribers(of instance: ListedInstance) -> RichText {
+    let cited = instance.nodes.flatMap { wrong in
+      let periods = instance.timeline?.nodes.first { $0.node == wrong.node }?.periods ?? []
+      return periods.filter { period in
+        period.state == .shown
+          && wrong.periods.contains {
+            $0.from ?? .min < period.to ?? .max && $0.to ?? .max > period.from ?? .min
+          }
+      }.suffix(ReportSections.maxNames).flatMap(\.evidence)
+    }
+    let hosts = sections.records(cited).compactMap(\.pushTarget)
+    return words(
+      hosts.isEmpty ? WordingImpact.consumersUnknown : .subscribers,
+      ["names": sections.enumeration(hosts)])
+  }
+
+  /// The consumers whose own logs show a withdrawn instance, for the first instance that has any.
+  private func staleConsumers(_ timelines: [Report.Timeline]) -> [RichText] {
+    for timeline in timelines where !timeline.consumers.isEmpty {
+      let withdrawn = timeline.withdrawnPeriods
+      let stale = timeline.consumers.map { consumer in
+        let periods = consumer.stalePeriods(withdrawn, end: sections.lastMoment)
+        return (name: consumer.name, periods: periods)
+      }.filter { $0.periods.contains { incident.overlaps(from: $0.from, to: $0.to) } }
+      guard !stale.isEmpty else { continue }
+      return stale.grouped { $0.periods.last?.to == nil }.map { alike in
+        let totals = alike.map { $0.periods.map { ($0.to ?? $0.from) - $0.from }.reduce(0, +) }
+        return words(
+          alike[0].periods.last?.to == nil ? WordingImpact.consumersKeep : .consumersKept,
+          [
+            "names": sections.enumeration(alike.map(\.name)),
+            "instance": sections.instanceName(timeline.subject), "duration": duration(totals),
+          ])
+      }
+    }
+    return []
+  }
+
+  private func otherInstances(_ all: ArraySlice<ListedInstance>) -> [RichText] {
+    guard !all.isEmpty else { return [] }
+    let names = abbreviated(Array(all), separator: words.semicolon) { one in
+      words(
+        WordingImpact.otherListed,
+        [
+          "instance": sections.instanceName(one.subject),
+          "nodes": sections.enumeration(one.nodes.map(\.node)),
+          "duration": duration(one.nodes.map(\.milliseconds)),
+        ])
+    }
+    return [words(WordingImpact.othersListed, ["names": names])]
+  }
+
+  // MARK: failures
+
+  private func failedCalls(to listed: ListedInstance?) -> [RichText] {
+    let calls = incident.findings.compactMap(\.calls)
+    guard !calls.isEmpty else {
+      guard let listed, let from = listed.nodes.flatMap(\.periods).compactMap(\.from).min() else {
+        return []
+      }
+      let instance = sections.instanceName(listed.subject)
+      return [
+        words(
+          WordingImpact.callsUnknown, ["instance": instance, "time": sections.clock.second(from)])
+      ]
+    }
+    let totals = calls.grouped(by: \.consumer)
+      .map { (name: $0[0].consumer, count: $0.map(\.count).reduce(0, +)) }
+      .sorted { $0.count > $1.count }
+    let shares = abbreviated(totals, separator: words.listComma) {
+      words(WordingImpact.share, ["count": "\($0.count)", "consumer": "\($0.name)"])
+    }
+    let places: [String: RichText] = [
+      "count": "\(totals.map(\.count).reduce(0, +))", "consumer": "\(totals[0].name)",
+      "services": sections.targets(of: calls), "shares": shares,
+      "time": span(calls.flatMap { [$0.first, $0.last] }),
+    ]
+    return [words(totals.count == 1 ? WordingImpact.callsOfOne : .calls, places)]
+  }
+
+  private func failedRequests() -> [RichText] {
+    var sentences: [RichText] = []
+    let failed = incident.operations.filter { $0.status ?? 200 >= 400 }
+    if !failed.isEmpty {
+      let nodes = sections.enumeration(
+        failed.compactMap { ($0.requestedAt ?? $0.executedAt)?.node })
+      let time = span(failed.compactMap(\.began))
+      sentences.append(
+        words(WordingImpact.requests, ["count": "\(failed.count)", "nodes": nodes, "time": time]))
+    }
+    let leaderless = incident.faults(.raftNoLeader).compactMap { $0.measured["leaderlessMs"] }
+    if leaderless.contains(where: { $0 > Report.Timeline.usualDelayMs }) {
+      sentences.append(
+        words(
+          WordingImpact.noLeader,
+          ["duration": duration(leaderless), "nodes": nodes(of: incident.faults(.raftNoLeader))]))
+    }
+    let pushes = incident.faults(.pushFailed).filter { $0.subscriber != nil }
+    if !pushes.isEmpty {
+      let hosts = sections.enumeration(pushes.compactMap(\.subscriber))
+      sentences.append(
+        words(WordingImpact.notPushed, ["nodes": nodes(of: pushes), "names": hosts]))
+    }
+    return sentences
+  }
+
+  // MARK: missing instances
+
+  private func emptyServices() -> [RichText] {
+    incident.emptyServices.grouped(by: \.healed).map { alike in
+      let starts = alike.compactMap(\.lastEmptiedAt).sorted()
+      var time = duration(alike.compactMap { $0.measured["emptyMs"] })
+      if alike.contains(where: { $0.measured["count"] ?? 1 > 1 }) {
+        time = words(WordingImpact.lastTime, ["duration": time])
+      }
+      let message: WordingImpact =
+        alike[0].healed.map { $0 ? .wereEmpty : .areEmpty } ?? .mayBeEmpty
+      return words(
+        message,
+        [
+          "names": names(alike.map(\.subject.serviceOnly)),
+          "duration": time, "time": span(message == .areEmpty ? starts.suffix(1) : starts),
+        ])
+    }
+  }
+
+  private func otherEmptyServices() -> [RichText] {
+    let issues = incident.otherEmptyServices
+    guard let since = issues.compactMap(\.since).max() else { return [] }
+    let places = ["names": names(issues.map(\.subject.serviceOnly)), "time": span([since])]
+    return [words(WordingImpact.areEmpty, places)]
+  }
+
+  private func missingInstances() -> [RichText] {
+    let removed = incident.faults(.expiredWhileBeating, .lostInRestart)
+    let hidden = incident.faults(.offlineInherited).filter(\.isOngoing)
+
+    let lists: [(message: WordingImpact, subjects: [Report.Subject])] = [
+      (.removedAlive, removed.map(\.subject)),
+      (.noTraffic, hidden.map(\.subject)),
+    ]
+    let sentences = lists.map { message, subjects in
+      let names = names(subjects.filter { $0.service != nil || $0.ip != nil })
+      return names.isEmpty
+        ? names
+        : words(
+          message, ["names": names, "nodes": nodes(of: removed)])
+    }
+    // Ongoing problems all report the same missing instances.
+    let blocking = incident.nodeProblems.first { !$0.missingInstances.isEmpty }
+    var stated = StatedSentences()
+    stated.record(IncidentSummary(incident, sections).account)
+    let lacking = blocking.map(sections.lacking) ?? []
+    let incomplete = blocking?.missingInstances.flatMap(\.nodes) ?? []
+    let new = lacking.filter { !stated.contains($0.plainText) }
+    let effect = words(WordingImpact.incompleteLists, ["nodes": sections.enumeration(incomplete)])
+    return departedInstances() + sentences + (lacking.isEmpty ? [] : [effect] + new)
+  }
+
+  private func departedInstances() -> [RichText] {
+    guard let departure = incident.departure else { return [] }
+    return departure.instances.grouped { $0.returnedAt == nil }.map { alike in
+      words(
+        alike[0].returnedAt == nil ? WordingImpact.hostLeft : .hostReturned,
+        [
+          "host": "\(departure.host)", "names": names(alike.map(\.subject.serviceOnly)),
+          "duration": duration(alike.map { ($0.returnedAt ?? $0.leftAt) - $0.leftAt }),
+        ])
+    }
+  }
+
+  // MARK: the problem itself
+
+  private func outage() -> RichText {
+    func length(_ one: Report.NodeProblem) -> Int64 {
+      one.interval.from.map { (one.interval.to ?? $0) - $0 } ?? 0
+    }
+    let outages = incident.nodeProblems.filter {
+      [.down, .paused].contains($0.kind) && (!$0.isOver || length($0) >= 1_000)
+    }
+    return outages.grouped(by: \.isOver).map { alike in
+      let places = [
+        "nodes": sections.enumeration(alike.flatMap(\.nodes)),
+        "duration": duration(alike.map(length)),
+      ]
+      let isOver = alike[0].isOver
+      let isRepeated = alike.grouped(by: \.nodes).allSatisfy {
+        $0.count > 1 || $0[0].isIntermittent
+      }
+      let past: WordingImpact = isRepeated ? .wasUnavailableAtTimes : .wasUnavailable
+      return sections.sentence(
+        words(isOver ? past : .isUnavailable, places),
+        during: Report.Interval(around: alike.map(\.interval)), isOver: isOver)
+    }.joined(separator: words.gap)
+  }
+
+  /// Silent logs do not prove that nobody was harmed, so this is no all-clear.
+  private func unknownImpact() -> RichText {
+    if let main = incident.mainFinding, main.isFromAnswers { return sections.localized(main.text) }
+    let errors = incident.findings.filter(\.isLoggedError)
+    guard incident.kind == .loggedError, !errors.isEmpty else {
+      return sections.sentence(words(WordingImpact.notShown), during: incident)
+    }
+    let count = errors.map { $0.measured["count"] ?? 1 }.reduce(0, +)
+    let clause = words(WordingImpact.errors, ["nodes": nodes(of: errors), "count": "\(count)"])
+    return sections.sentence(clause, during: incident)
+  }
+
+  // MARK: formatting
+
+  /// The longest duration, marked as such if the others differ from it.
+  private func duration(_ milliseconds: [Int64]) -> RichText {
+    let (shortest, longest) = (milliseconds.min() ?? 0, milliseconds.max() ?? 0)
+    let text = RichText(own: Wording.roundedDuration(longest))
+    return longest - shortest > Report.Timeline.usualDelayMs
+      ? words(WordingImpact.upTo, ["duration": text]) : text
+  }
+
+  private func span(_ times: [Int64]) -> RichText {
+    guard let from = times.min(), sections.clock.isKnown(from) else {
+      return words(WordingAnswer.noTime)
+    }
+    return sections.clock.span(Report.Interval(from: from, to: times.max()), isOver: true)
+  }
+
+  private func nodes(of findings: [Report.Finding]) -> RichText {
+    sections.enumeration(findings.flatMap(\.nodes.affected))
+  }
+
+  private func names(_ subjects: [Report.Subject]) -> RichText {
+    abbreviated(subjects.grouped(by: \.short), separator: words.listComma) {
+      sections.subject($0[0].short)
+    }
+  }
+
+  /// Describes the first few elements and counts the rest.
+  private func abbreviated<Element>(
+    _ all: [Element], separator: RichText, _ describe: (Element) -> RichText
+  ) -> RichText {
+    let limit = ReportSections.maxNames + 1
+    let texts = all.enumerated().map { $0 < limit ? describe($1) : RichText() }
+    return sections.abbreviatedList(texts, limit, separator: separator)
+  }
+}
+
+extension Report.Evidence {
+  /// The receiver of a successful push, as `PushExecuteTask` logs it from 2.0 on.
+  fileprivate var pushTarget: String? {
+    guard text.contains("[PUSH-SUCC]"),
+      let label = text.firstRange(of: ", target=") ?? text.firstRange(of: " for subscriber ")
+    else { return nil }
+    let host = text[label.upperBound...].prefix { !$0.isWhitespace && !",\"\\".contains($0) }
+    return host.isEmpty ? nil : String(host)
+  }
+}

@@ -1,0 +1,118 @@
+import Analysis
+import Detectors
+import Primitives
+
+extension IncidentSummaryBuilder {
+  /// The task that comes before the step against a node problem's cause.
+  var urgentTask: Report.Task? { incident.tasks.first { $0.isCertain || $0.isAboutOperation } }
+
+  /// One sentence with the first task and, after a node problem, the step against its cause.
+  func nextStep() -> RichText {
+    let task = incident.tasks.first
+    let steps: [RichText?]
+    if let problem = incident.mainProblem {
+      let own = step(for: problem)
+      // Requests cannot fix anything while the problem lasts.
+      steps = problem.isOver ? [(own == nil ? task : urgentTask).flatMap(step), own] : [own]
+    } else if let host = incident.host {
+      steps = [say(incident.isOver ? .findOutHost : .checkHost, ["host": .code(host)])]
+    } else if incident.kind == .failedCalls {
+      steps = [incident.mainFinding.flatMap(step)]
+    } else if incident.kind == .operation {
+      let open = incident.tasks.first(where: \.isAboutOperation)
+      steps = [open.flatMap(step) ?? incident.mainFinding.flatMap(step) ?? task.flatMap(step)]
+    } else {
+      steps = [task.flatMap(step) ?? incident.mainFinding.flatMap(step)]
+    }
+    var known = steps.compactMap(\.self)
+    if known.isEmpty, incident.mainProblem?.isRestart == true, report.nodes.count > 1,
+      !incident.subjects.isEmpty
+    {
+      known = [say(.checkFailover)]
+    } else if known.isEmpty {
+      let faults = incident.findings.filter { $0.isAboutInstance && $0.severity >= .warning }
+      known = faults.lazy.compactMap(step).first.map { [$0] } ?? []
+    }
+    guard let first = known.first else { return RichText() }
+    return known.count == 1
+      ? say(.next, ["step": first]) : say(.nextTwo, ["step": first, "other": known[1]])
+  }
+
+  private func step(for task: Report.Task) -> RichText? {
+    switch task.source {
+    case .open(let issue): step(for: issue)
+    case .disturbance(let problem): step(for: problem)
+    case .finding(let finding): step(for: finding)
+    }
+  }
+
+  private func step(for problem: Report.NodeProblem) -> RichText? {
+    if let error = incident.findings.first(where: problem.isExplained) { return step(for: error) }
+    if problem.isPortStillClosed { return say(.openPort) }
+    let alike = incident.nodeProblems.filter { $0.groupTexts.title == problem.groupTexts.title }
+    let isShared = NodeProblemGroup.names(alike).count > 1
+    return firstSentence(of: isShared ? problem.groupTexts.advice : problem.advice.first)
+  }
+
+  private func step(for issue: Report.UnresolvedIssue) -> RichText? {
+    let places = ["what": name(issue.subject), "nodes": list(issue.nodes)]
+    if issue.isLag {
+      return say(
+        incident.findings.contains(where: \.isRaftOutage) ? .checkRaftPort : .keepRunning, places)
+    }
+    let kind = incident.operations.first { $0.id == issue.operation }?.kind
+    switch (issue.reason, kind) {
+    case (.registeredAgain, .delete), (.withoutEffect, .delete): return say(.offlineInstead)
+    case (.failed, .offline) where !incident.nodeProblems.isEmpty:
+      return say(.repeatOffline, places)
+    case (.registeredAgain, .offline), (.undone, .offline), (.updated, _):
+      return say(.offlineAgain, places)
+    case (.lost, _), (.vanished, _), (.deregistered, _): return say(.startService, places)
+    default: return firstSentence(of: issue.advice.first)
+    }
+  }
+
+  private func step(for finding: Report.Finding) -> RichText? {
+    switch finding.knownRule {
+    case .loggedError: remedy(for: finding)
+    case .heartbeatAfterOffline, .deleteHadNoEffect: say(.offlineInstead)
+    case .splitView, .syncMissing, .syncDelay, .undoneByPeer:
+      say(.checkNodes, ["nodes": list(finding.nodes.affected)])
+    case .operationFailed where finding.matches(.operationFailed, .main): say(.checkRequest)
+    default: firstSentence(of: finding.advice.first)
+    }
+  }
+
+  /// The first sentence of the advice as a clause; the actions have all of it.
+  private func firstSentence(of advice: Report.Text?) -> RichText? {
+    advice.flatMap { clauses(of: $0).first }
+  }
+
+  /// The length in English characters up to which the advice for an error is given in full.
+  private static let maxAdviceLength = 240
+  /// The length below which the first sentence of longer advice is not enough.
+  private static let minAdviceLength = 60
+
+  /// The advice for an error, which often begins with a condition or a check rather than the remedy.
+  private func remedy(for error: Report.Finding) -> RichText? {
+    guard let advice = error.advice.first else { return nil }
+    if error.mayBeOver { return say(.checkIfOver) }
+    let opening = StatedSentences.split(advice.en).first?.count ?? 0
+    let count =
+      advice.en.count <= Self.maxAdviceLength ? Int.max : opening < Self.minAdviceLength ? 2 : 1
+    return clauses(of: advice).prefix(count).joined(separator: words.language == .zh ? "；" : "; ")
+  }
+
+  private func clauses(of advice: Report.Text) -> [RichText] {
+    StatedSentences.split(words.language.pick(advice)).map(StatedSentences.withoutStop).map {
+      words.language == .zh ? RichText($0) : clause(Report.Text(en: $0, zh: advice.zh))
+    }
+  }
+}
+
+extension Report.Task {
+  /// True if a known instance is not in the state that an operation asked for.
+  fileprivate var isAboutOperation: Bool {
+    if case .open(let issue) = source { issue.operation != nil && !issue.isUnnamed } else { false }
+  }
+}

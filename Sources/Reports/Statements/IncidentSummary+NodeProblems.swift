@@ -1,0 +1,149 @@
+import Analysis
+import Detectors
+
+// Summaries of node problems during which no node missed an offline or removal.
+extension IncidentSummaryBuilder {
+  func nodeProblem(_ main: Report.NodeProblem) -> Draft {
+    let alike = incident.problemsLikeMain
+    let what = describe(alike)
+    let first =
+      restartTimes(alike)
+      ?? dated(what, Report.Interval(around: alike.map(\.interval)), isOver: main.isOver)
+    let effects = [harm, leftOnline, failedCallCount].filter { !$0.isEmpty }
+    let open = effects.count < 2 ? Array(sections.lacking(main).prefix(1)) : []
+    if let error = incident.findings.first(where: main.isExplained) {
+      let others = sections.similarSuffix(error, in: incident.findings)
+      // A misconfiguration's title is only a vaguer form of its finding.
+      let opening =
+        error.isLoggedError
+        ? [
+          because(first, clause(error.title) + others, error.verdict),
+          effects.isEmpty ? usualCause(of: error, maxSentences: 1) : RichText(),
+        ]
+        : [
+          dated(sections.localized(error.title) + others, main.interval, isOver: false),
+          sections.localized(main.text),
+        ]
+      return Draft(
+        title: sections.localized(error.title),
+        sentences: opening + effects + open,
+        evidence: error.evidence + main.evidence)
+    }
+    // The text of a cut only restates its title.
+    let hasDetail =
+      alike.count == 1 && (effects.isEmpty || ![.cutOff, .link].contains(main.kind))
+    let isHarmless = incident.isOver && incident.subjects.isEmpty && effects.isEmpty
+    return Draft(
+      title: what,
+      sentences: [
+        isHarmless ? say(.noHarm, ["what": first]) : first,
+        hasDetail ? sections.localized(main.text) : RichText(), slowedLink,
+      ] + effects + open, evidence: main.evidence)
+  }
+
+  /// The problem with its times, as the clause after "because".
+  func cause(_ problem: Report.NodeProblem) -> RichText {
+    let title = incident.findings.first(where: problem.isExplained)?.title ?? problem.title
+    let cause = dated(clause(title), problem.interval, isOver: problem.isOver)
+    guard let main = incident.mainProblem, main.kind != problem.kind else { return cause }
+    let other = dated(clause(main.title), main.interval, isOver: main.isOver)
+    return say(.andAlso, ["what": cause, "other": other])
+  }
+
+  /// The sentence that distinguishes a slow link from a broken one; empty for other problems.
+  var slowedLink: RichText {
+    guard incident.mainProblem?.kind == .link else { return RichText() }
+    return SyncDelay(sections).slowedLinks(in: incident).first ?? RichText()
+  }
+
+  private func isRollingRestart(_ alike: [Report.NodeProblem]) -> Bool {
+    alike[0].isRestart && NodeProblemGroup.names(alike).count > 1
+      && zip(alike, alike.dropFirst()).allSatisfy {
+        $0.interval.to ?? .max <= $1.interval.from ?? .min
+      }
+  }
+
+  /// A rolling restart with the downtime of each node; nil for other problems, and for too many to list.
+  private func restartTimes(_ alike: [Report.NodeProblem]) -> RichText? {
+    guard alike.count < NodeProblemGroup.manyNodes, isRollingRestart(alike) else { return nil }
+    return words(WordingAnswer.restarts) + words.colon
+      + alike.map { dated(list($0.nodes), $0.interval) }.joined(separator: words.listComma)
+  }
+
+  /// One title for problems of the same kind.
+  private func describe(_ alike: [Report.NodeProblem]) -> RichText {
+    let (first, names) = (alike[0], NodeProblemGroup.names(alike))
+    let title = sections.localized(first.title)
+    guard alike.count > 1 else { return title }
+    guard names.count > 1, !first.groupTexts.title.en.isEmpty else {
+      return say(.repeated, ["what": title, "count": "\(alike.count)"])
+    }
+    let all =
+      isRollingRestart(alike)
+      ? words(WordingAnswer.restarts) : words(first.groupTexts.title, ["count": "\(names.count)"])
+    let times = alike.grouped(by: \.nodes).map(\.count).min() ?? 1
+    let counted = times > 1 ? say(.repeated, ["what": all, "count": "\(times)"]) : all
+    return counted + words.colon + list(names)
+  }
+
+  /// The worst consequence for instances that the analysis attributes to the problems.
+  private var harm: RichText {
+    let ids = Set(incident.nodeProblems.flatMap(\.findings))
+    let caused = incident.findings.filter {
+      ids.contains($0.id) && $0.severity >= .notice && $0.isAboutInstance && $0.calls == nil
+        && !$0.matches(.offlineRecordExpired)
+    }
+    let dropped = caused.filter { $0.matches(.expiredWhileBeating) }
+    let emptied = caused.filter { $0.isEmptyService && $0.severity >= .warning }.map(\.subject)
+    var clauses: [RichText] = []
+    if !dropped.isEmpty { clauses.append(droppedInstances(dropped)) }
+    if !emptied.isEmpty { clauses.append(say(.emptied, serviceNames(emptied))) }
+    if clauses.isEmpty, let worst = caused.first {
+      let what = clause(worst.title) + sections.similarSuffix(worst, in: caused)
+      // A notice may only coincide with the problem.
+      guard worst.severity >= .warning else { return say(.meanwhile, ["what": what]) }
+      clauses = [what]
+    }
+    return clauses.isEmpty
+      ? RichText() : say(.becauseOfThat, ["what": clauses.joined(separator: words.semicolon)])
+  }
+
+  /// Counts the running instances that nodes dropped, and says whether those nodes got them back.
+  private func droppedInstances(_ drops: [Report.Finding]) -> RichText {
+    let timelines = Dictionary(firstOf: report.timelines.map { ($0.subject.instanceOnly, $0) })
+    func history(_ drop: Report.Finding) -> Report.Timeline.NodeHistory? {
+      timelines[drop.subject.instanceOnly]?.nodes.first { drop.nodes.affected.contains($0.node) }
+    }
+    func returnTime(_ drop: Report.Finding) -> Int64? {
+      history(drop)?.periods.first {
+        [.shown, .offline].contains($0.state) && $0.from ?? .min > drop.interval.to ?? .max
+      }?.from
+    }
+    let instances = drops.grouped(by: \.subject.instanceOnly)
+    let returns = instances.compactMap { ofInstance -> Int64? in
+      let times = ofInstance.compactMap(returnTime)
+      return times.count == ofInstance.count ? times.max() : nil
+    }
+    var places = serviceNames(drops.map(\.subject))
+    places["count"] = "\(instances.count)"
+    let what = say(.droppedRunning, places)
+    guard let end = time(returns.max()) else {
+      let areGone = drops.allSatisfy { history($0)?.periods.last?.state == .gone }
+      return areGone && returns.isEmpty ? say(.noneReturned, ["what": what]) : what
+    }
+    return say(
+      returns.count == instances.count ? .allReturned : .someReturned,
+      ["what": what, "time": end, "count": "\(returns.count)"])
+  }
+
+  /// The first instance that should be offline and is not, or that has lost its offline state.
+  private var leftOnline: RichText {
+    if let issue = incident.unresolvedIssues.first(where: { $0.operation != nil }) {
+      return sections.localized(issue.text)
+    }
+    guard let lost = incident.findings.first(where: { $0.matches(.offlineRecordExpired) }) else {
+      return RichText()
+    }
+    return dated(sections.localized(lost.title), lost.interval, isOver: false)
+  }
+}

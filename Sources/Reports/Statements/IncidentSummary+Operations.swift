@@ -1,0 +1,225 @@
+import Analysis
+import Detectors
+
+// Summaries of an offline or removal that was late, failed or was undone.
+extension IncidentSummaryBuilder {
+  /// Says where the main operation took effect, and why not elsewhere; nil unless a node missed it.
+  func laggedOperation() -> Draft? {
+    guard let operation = incident.operations.first, let request = sections.request(of: operation)
+    else { return nil }
+    let certain = operation.effects.filter { $0.lag?.isCertain == true }
+    let lagging = certain.isEmpty ? operation.effects.filter { $0.lag != nil } : certain
+    guard !lagging.isEmpty else { return nil }
+    // A cause that is acknowledged in `--known` belongs to no incident.
+    let problems =
+      incident.nodeProblems.isEmpty ? sections.fullReport.nodeProblems : incident.nodeProblems
+    let cause = problems.first { one in lagging.contains { $0.lag?.cause == one.id } }
+    // A node problem that does not explain the lag is the larger event.
+    guard cause != nil || incident.nodeProblems.isEmpty else { return nil }
+    let listings = sections.wrongListings(after: operation).filter { listing in
+      lagging.contains { $0.node == listing.node }
+    }
+    let isOver =
+      lagging.allSatisfy { $0.lag?.isOver == true }
+      && !incident.unresolvedIssues.contains { $0.operation == operation.id && $0.isCertain }
+    let subject = name(operation.subject)
+    let places = [
+      "nodes": list(lagging.map(\.node)),
+      "what": operation.subject.ip == nil ? say(.instanceOf, ["what": subject]) : subject,
+      "done": say(
+        operation.isOffline
+          ? .wasTakenOffline : operation.kind == .deregister ? .deregistered : .wasRemoved),
+    ]
+    let wasPaused = listings.isEmpty && lagging.allSatisfy(sections.wasDelayedByPause)
+    let missed = say(certain.isEmpty ? .mayHaveMissed : wasPaused ? .gotItLate : .missed, places)
+    let isRaftPort =
+      cause?.kind == .portClosed && operation.isOffline
+      && incident.findings.contains(where: \.isRaftOutage)
+    let sentences = [
+      dated(request, operation.began), appliedInTime(operation),
+      explain(missed, on: lagging, by: cause), isRaftPort ? say(.raftPort) : slowedLink,
+      certain.isEmpty ? RichText() : outcome(of: operation, certain, listings, isOver: isOver),
+      heartbeats(after: operation), failedCallCount, otherOpenInstance(than: operation),
+    ]
+    return Draft(
+      title: say(
+        certain.isEmpty
+          ? .mayShow : !isOver ? .stillShows : wasPaused ? .learnedLate : .keptShowing, places),
+      sentences: sentences,
+      evidence: Array(operation.evidence.prefix(1)) + (cause?.evidence.prefix(1) ?? [])
+        + lagging.flatMap(\.evidence))
+  }
+
+  /// Introduces the instance that the next step is about, unless it is that of the operation.
+  private func otherOpenInstance(than operation: Report.Operation) -> RichText {
+    guard incident.mainProblem?.isOver != false, case .open(let issue)? = urgentTask?.source,
+      !issue.subject.isSame(as: operation.subject)
+    else { return RichText() }
+    return issue.isCertain && issue.reason == .failed
+      ? say(.otherFailed, ["what": name(issue.subject)]) : sections.localized(issue.text)
+  }
+
+  private func appliedInTime(_ operation: Report.Operation) -> RichText {
+    let others = operation.effects.filter { $0.lag == nil }
+    let applied = others.filter { $0.state == .applied }
+    guard !applied.isEmpty else { return RichText() }
+    let delays = applied.compactMap(\.delayMs?.high)
+    let places: [String: RichText] = [
+      "nodes": list(applied.map(\.node)),
+      "seconds": "\(max(1, ((delays.max() ?? 0) + 999) / 1_000))",
+    ]
+    var text = say(delays.count == applied.count ? .appliedWithin : .applied, places)
+    let inferred = sections.inferredNodes(of: operation)
+    if !inferred.isEmpty { text += say(.alsoInferred, ["nodes": list(inferred)]) }
+    let unknown = others.filter { $0.state == .notEvaluable && !inferred.contains($0.node) }
+    guard !unknown.isEmpty else { return text }
+    return text + words.semicolon
+      + words(WordingAnswer.notLogged, ["nodes": list(unknown.map(\.node))])
+  }
+
+  private func explain(
+    _ missed: RichText, on lagging: [Report.NodeEffect], by problem: Report.NodeProblem?
+  )
+    -> RichText
+  {
+    if let problem {
+      let explainsAll = lagging.allSatisfy { $0.lag?.cause == problem.id }
+      return because(missed, cause(problem), min(problem.verdict, explainsAll ? .proved : .likely))
+    }
+    let nodes = lagging.map(\.node)
+    let reason = incident.findings.first { one in
+      one.isReason && nodes.contains { one.nodes.affected.contains($0) || one.nodes.to == $0 }
+    }
+    if let reason { return because(missed, clause(reason.title), .likely) }
+    // A filter may have removed the reason.
+    return report.filters.isEmpty ? say(.noCause, ["what": missed]) : missed
+  }
+
+  /// Says for how long the lagging nodes listed the instance, and what ended that.
+  private func outcome(
+    of operation: Report.Operation, _ lagging: [Report.NodeEffect], _ listings: [WrongListing],
+    isOver: Bool
+  ) -> RichText {
+    let lag = lagging.compactMap(\.lag?.milliseconds).max() ?? 0
+    let longest = listings.max { $0.milliseconds < $1.milliseconds }
+    var places = ["nodes": list(lagging.map(\.node)), "time": duration(lag)]
+    guard isOver else {
+      let isLagging = lagging.contains { $0.lag?.isOver == false }
+      let holders = listings.filter { !$0.isOver && $0.periods.count == 1 }.map(\.node)
+      let neverLeft = lagging.filter { $0.state != .applied && holders.contains($0.node) }
+      if !isLagging, !neverLeft.isEmpty {
+        return say(.stillOnline, ["nodes": list(neverLeft.map(\.node))])
+      }
+      if isLive { return say(isLagging ? .listedSoFar : .listedAgainNow, places) }
+      return say(isLagging ? .stillListed : .listedAgain, places)
+    }
+    // A listing that continues into a shutdown has no end in the chart.
+    let ended = longest?.isOver == true ? longest : nil
+    places["time"] = duration(ended?.milliseconds ?? lag)
+    let end = ended?.periods.last?.to ?? operation.began.map { $0 + lag }
+    places["end"] = time(end) ?? "–"
+    let next = sections.instanceHistories(of: incident).first?.nodes.first {
+      $0.node == ended?.node
+    }?.periods.first { $0.from == end }
+    // A listing that ends in an unknown state, such as a pause, does not show when the node caught up.
+    if next?.state == .unknown { return say(.listedAtLeast, places) }
+    let wording: WordingSummary
+    if ended?.periods.count ?? 0 > 1 {
+      wording = next?.state == .offline ? .caughtUpInAll : .listedInAll
+    } else if operation.isOffline, next?.state == .gone {
+      wording = .listedUntilGone
+    } else {
+      wording = lagging.allSatisfy { $0.state == .applied } ? .caughtUp : .listedUntil
+    }
+    guard incident.nodeProblems.allSatisfy(\.isOver), let end,
+      let recovery = incident.nodeProblems.interval.to, end - recovery >= Self.lateRecoveryMs
+    else { return say(wording, places) }
+    // The difference of the two times as they are printed.
+    let delay = (end / 1_000 - recovery / 1_000) * 1_000
+    return say(.afterRecovery, ["what": say(wording, places), "time": duration(delay)])
+  }
+
+  /// The delay between the end of a node problem and the end of its effect from which the summary mentions it.
+  private static let lateRecoveryMs: Int64 = 10_000
+
+  /// Clears the usual suspect, if the analysis has ruled it out.
+  private func heartbeats(after operation: Report.Operation) -> RichText {
+    let isRuledOut = operation.differential.contains {
+      $0.cause == .heartbeatAfterOffline && $0.verdict == .ruledOut
+    }
+    return isRuledOut && operation.isOffline && operation.status ?? 200 < 400
+      ? say(.notHeartbeats) : RichText()
+  }
+
+  /// Describes an operation that failed, had no effect or was undone.
+  func failedOperation(_ operation: Report.Operation) -> Draft? {
+    guard let main = incident.mainFinding, let request = sections.request(of: operation) else {
+      return nil
+    }
+    let open = incident.unresolvedIssues.first {
+      $0.operation == operation.id && $0.kind == .stillShown
+    }
+    let why = explanation(of: main)
+    let mayBeHeartbeat = !main.matches(.offlineInherited) && !main.matches(.offlineForgotten, .v1)
+    let sentences = [
+      [dated(request, operation.began), sections.result(of: operation)]
+        .joined(separator: words.semicolon),
+      why ?? sections.localized(main.text),
+      mayBeHeartbeat ? heartbeats(after: operation) : RichText(),
+      open.map { say(.stillOnline, ["nodes": list($0.nodes)]) }
+        ?? leftAgain(main, after: operation),
+      sameFor(
+        incident.findings.filter { $0.kind == main.kind }.map(\.subject), besides: main.subject),
+      failedCallCount,
+    ]
+    return Draft(
+      title: title(of: main, isStillOnline: open != nil),
+      sentences: sentences, evidence: Array(operation.evidence.prefix(1)) + main.evidence)
+  }
+
+  /// The result of an operation as a title, which is no more certain than the summary.
+  private func title(of finding: Report.Finding, isStillOnline: Bool) -> RichText {
+    let places = ["what": name(finding.subject)]
+    if finding.matches(.offlineForgotten), isStillOnline || finding.verdict > .possible {
+      return say(.backTitle, places)
+    }
+    if finding.matches(.heartbeatAfterOffline, .main), finding.verdict == .likely {
+      return say(.removedBackTitle, places)
+    }
+    if finding.matches(.offlineInherited, .main) { return say(.keptOfflineTitle, places) }
+    return sections.localized(finding.title)
+  }
+
+  private func leftAgain(_ finding: Report.Finding, after operation: Report.Operation) -> RichText {
+    let listings = sections.wrongListings(after: operation)
+    if listings.allSatisfy(\.isOver), let end = time(listings.compactMap(\.periods.last?.to).max())
+    {
+      return say(.stayedUntil, ["time": end])
+    }
+    guard finding.healed == true, finding.measured["backAfterMs"] != nil,
+      let end = time(finding.interval.to)
+    else { return RichText() }
+    return say(.stayedUntil, ["time": end])
+  }
+
+  /// The result of an operation with its cause; nil if the finding's own text says it best.
+  private func explanation(of finding: Report.Finding) -> RichText? {
+    let back = finding.measured["backAfterMs"].map { say(.backAfter, ["time": duration($0)]) }
+    var result = back ?? say(.back)
+    let cause: WordingSummary
+    switch (finding.knownRule, RuleVariant(rawValue: finding.variant)) {
+    case (.heartbeatAfterOffline, .main), (.heartbeatAfterOffline, .unseen): cause = .byHeartbeat
+    case (.offlineForgotten, .record): cause = .byLongAbsence
+    case (.offlineForgotten, .v1): cause = .byForgetting
+    case (.reregisteredAfterOffline, .main): cause = .byRegistration
+    case (.undoneByPeer, .main): cause = .byOldCopy
+    case (.undoneByPeer, .raft): cause = .byMissingState
+    case (.offlineLostInBurst, _): cause = .byParallelChange
+    case (.deleteHadNoEffect, _): (result, cause) = (say(.notRemoved), .byGrpcClient)
+    case (.offlineInherited, .main):
+      (result, cause) = (dated(say(.registeredOffline), finding.interval.from), .byKeptState)
+    default: return nil
+    }
+    return because(result, say(cause), finding.verdict)
+  }
+}

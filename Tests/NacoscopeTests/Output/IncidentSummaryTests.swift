@@ -1,0 +1,60 @@
+import Primitives
+import Testing
+
+@testable import Reports
+
+@Suite("The summaries of the fixtures")
+struct IncidentSummaryTests {
+  @Test("no task is lost, and every incident has a complete summary", arguments: Fixture.all)
+  func complete(fixture: Fixture) {
+    for language in [Language.en, .zh] {
+      var options = RenderOptions()
+      options.language = language
+      let sections = ReportSections(Redacted(fixture.report, options))
+      let grouped = sections.incidents.flatMap(\.tasks) + sections.standingRisks.tasks
+      #expect(grouped.map(\.group).sorted() == sections.tasks.map(\.group).sorted())
+      for incident in sections.incidents {
+        let summary = IncidentSummary(incident, sections)
+        #expect(!summary.title.isEmpty && summary.account.isSentence)
+        #expect(!(summary.title + summary.text).plainText.contains("{"))
+        #expect(incident.tasks.isEmpty || !summary.nextStep.isEmpty)
+      }
+    }
+  }
+
+  @Test(
+    "the main summary has the victim, the cause and the next step",
+    arguments: [
+      (
+        "offline-one-node-behind",
+        [
+          "10.0.4.1:8080", "because node3 was cut off", "got the offline state at 07:14:36",
+          "network of node3", "on and off", "after the fault had ended",
+        ]
+      ),
+      (
+        "clicked-node-behind",
+        [
+          "offline through node3", "because port 7848", "Heartbeats were not the cause",
+          "between all nodes", "that port (Raft)",
+        ]
+      ),
+      (
+        "heartbeat-after-offline",
+        [
+          "10.0.1.21:8080", "because its client kept sending heartbeats",
+          "offline instead of deleting",
+        ]
+      ),
+      (
+        "delete-had-no-effect",
+        ["10.77.0.102:8080", "because an HTTP DELETE cannot", "offline instead of deleting"]
+      ),
+      ("failed-calls", ["to orders failed", "some because", "others because", "Next step"]),
+    ])
+  func mainSummary(name: String, phrases: [String]) throws {
+    let sections = ReportSections(Redacted(Fixture(name).report, RenderOptions()))
+    let text = IncidentSummary(try #require(sections.incidents.first), sections).text.plainText
+    for phrase in phrases { #expect(text.contains(phrase)) }
+  }
+}

@@ -1,0 +1,192 @@
+import Analysis
+import Detectors
+import Detectors
+import Testing
+
+@testable import Reports
+
+@Suite("The impact, cause, timeline and actions of made incidents")
+struct IncidentPartsTests {
+  private static let instance = Report.Subject(service: "pay", ip: "10.9.0.4", port: 81)
+
+  /// The time so many seconds after 10:00:00 UTC.
+  private func at(_ second: Int) -> Int64 { 1_772_445_600_000 + Int64(second) * 1_000 }
+
+  private func sections(_ timelines: [Report.Timeline] = []) -> ReportSections {
+    var report = Report()
+    report.span = Report.Interval(from: at(0), to: at(600))
+    report.timelines = timelines
+    return ReportSections(Redacted(report, RenderOptions()))
+  }
+
+  private func texts(_ blocks: [DocumentBlock]) -> [String] {
+    blocks.flatMap(\.phrases).map(\.plainText)
+  }
+
+  private func rows(_ incident: Incident, _ sections: ReportSections) -> [String] {
+    guard case .table(let table)? = IncidentTimeline(incident, sections).blocks.first else {
+      return []
+    }
+    return table.rows.map { $0.joined(separator: " ").plainText }
+  }
+
+  /// An offline through "east" at second 20.
+  private func offline(isOver: Bool = true) -> Incident {
+    let time = Report.Interval(from: at(20), to: at(20))
+    let operation = Report.Operation(
+      kind: .offline, subject: Self.instance, requestedAt: .init(node: "east", interval: time),
+      status: 200)
+    return Incident(
+      kind: .operation, interval: .init(from: at(20), to: at(300)), isOver: isOver,
+      operations: [operation])
+  }
+
+  /// "east" applies the offline at once; "west" alternates between offline and listed at these seconds.
+  private func history(west changes: [Int]) -> Report.Timeline {
+    let nodes = [("east", [21]), ("west", changes)].map { name, seconds in
+      let bounds: [Int64?] = [nil] + seconds.map { at($0) } + [nil]
+      let periods = (0...seconds.count).map { index in
+        Report.Timeline.VisibilityPeriod(
+          from: bounds[index], to: bounds[index + 1],
+          state: index.isMultiple(of: 2) ? .shown : .offline, evidence: ["e1"])
+      }
+      return Report.Timeline.NodeHistory(node: name, periods: periods)
+    }
+    return Report.Timeline(
+      subject: Self.instance, nodes: nodes, removalPeriods: [.init(from: at(20))])
+  }
+
+  @Test("The impact adds up the periods of a node, and says what the logs leave open")
+  func wrongListing() {
+    let impact = texts(IncidentImpact(offline(), sections([history(west: [50, 70, 82])])).blocks)
+    #expect(
+      impact == [
+        "west listed 10.9.0.4:81 (pay) for 42 s in all while it should have been offline; the logs do not show which consumers got that list.",
+        "The logs do not show how many calls went to 10.9.0.4:81 (pay) from 10:00:20 on.",
+      ])
+  }
+
+  @Test("A listing that continues has no recovery")
+  func ongoing() {
+    let (incident, sections) = (offline(isOver: false), sections([history(west: [])]))
+    #expect(texts(IncidentImpact(incident, sections).blocks)[0].hasPrefix("west still lists"))
+    let rows = rows(incident, sections)
+    #expect(rows.contains("10:00:21 east stops listing 10.9.0.4:81; west still lists it"))
+    #expect(rows.last?.hasPrefix("10:10:00 the logs end") == true)
+  }
+
+  @Test("An instance that flaps keeps its first return and its recovery")
+  func flapping() {
+    let rows = rows(offline(), sections([history(west: Array(stride(from: 40, to: 250, by: 10)))]))
+    #expect(rows.count == 6)
+    #expect(rows.contains("10:00:50 west lists 10.9.0.4:81 again"))
+    #expect(rows.last == "10:04:00 west gets the offline state of 10.9.0.4:81; all nodes agree")
+  }
+
+  @Test("Many pauses fold into the first start and the last recovery")
+  func manyProblems() {
+    let pauses = (1...40).map { number in
+      Report.NodeProblem(
+        kind: .paused, nodes: ["n\(number)"],
+        interval: .init(from: at(number * 10), to: at(number * 10 + 5)), isOver: true)
+    }
+    #expect(
+      rows(Incident(kind: .nodeProblem, nodeProblems: pauses), sections()) == [
+        "10:00:10 n1 stops responding (and 39 more like this until 10:06:40)",
+        "10:06:45 n40 responds again (and 39 more like this since 10:00:15)",
+      ])
+  }
+
+  @Test("Heartbeats are ruled out only with proof", arguments: [true, false])
+  func heartbeats(isProved: Bool) {
+    var incident = offline()
+    incident.operations[0].differential = [
+      .init(cause: .heartbeatAfterOffline, verdict: isProved ? .ruledOut : .notEvaluable),
+      .init(cause: .sync, verdict: .possible),
+    ]
+    let cause = texts(IncidentCause(incident, sections()).blocks)
+    #expect(cause.contains { $0.hasPrefix("Ruled out: heartbeats") } == isProved)
+  }
+
+  @Test("Tasks and commands that do not fit are deferred", arguments: [1, 2, 5, 30], [1, 2, 7])
+  func manyTasks(kinds: Int, instances: Int) {
+    let issues = (0..<kinds * instances).map { number in
+      Report.UnresolvedIssue(
+        reason: UnresolvedIssue.Reason.allCases[number % kinds], isCertain: true,
+        subject: Self.instance,
+        text: .init("Problem \(number % kinds)."), command: "fix \(number);")
+    }
+    var incident = offline(isOver: false)
+    incident.tasks = issues.map { Report.Task(isCertain: true, source: .open($0)) }
+    let actions = IncidentActions(incident, sections())
+    let shown = MarkdownReport.render(actions.blocks)
+    #expect(shown.count { $0 == "\n" } - 1 <= IncidentActions.maxLines)
+    #expect(shown.hasPrefix("- [ ] Now, for `10.9.0.4:81` (`pay`): Problem 0"))
+    #expect(shown.contains("appendix") == !actions.deferred.isEmpty)
+    let all = shown + MarkdownReport.render(actions.deferred)
+    #expect(issues.allSatisfy { all.contains($0.text.en) && all.contains($0.command ?? "?") })
+  }
+
+  @Test("An action names its instances, begins with the step, and gives only a new reason")
+  func imperative() {
+    var incident = Incident(kind: .other, isOver: false)
+    let steps: [(Int, String)] = [(81, "Stop it."), (82, "Stop it."), (83, "Try again.")]
+    incident.unresolvedIssues = steps.map { (port: Int, step: String) in
+      Report.UnresolvedIssue(
+        isCertain: true, subject: .init(service: "pay", ip: "10.9.0.4", port: port),
+        since: at(20), text: .init("Port \(port) is still online on all nodes."),
+        advice: [.init(step)])
+    }
+    incident.tasks = incident.unresolvedIssues.map {
+      Report.Task(isCertain: true, source: .open($0))
+    }
+    #expect(
+      texts(IncidentActions(incident, sections()).blocks) == [
+        "Now, for 10.9.0.4:81 (pay), 10.9.0.4:82 (pay): Stop it.",
+        "Now, for 10.9.0.4:83 (pay): Try again. Reason: Port 83 is still online on all nodes.",
+      ])
+  }
+
+  @Test("Services that emptied on different nodes are one action")
+  func emptyServices() {
+    var incident = offline(isOver: false)
+    incident.tasks = [("pay", "east"), ("cart", "west")].map { (service: String, node: String) in
+      let issue = Report.UnresolvedIssue(
+        kind: .empty, subject: .init(service: service), nodes: [node],
+        text: .init("\(service) is empty."), advice: [.init("Start it.")])
+      return Report.Task(isCertain: false, source: .open(issue))
+    }
+    let actions = texts(IncidentActions(incident, sections()).blocks)
+    #expect(actions.count == 1 && actions[0].hasPrefix("Check pay, cart now: Start it."))
+  }
+
+  @Test("A trigger that the summary describes is still named")
+  func knownTrigger() {
+    var pause = Report.NodeProblem(
+      kind: .paused, nodes: ["west"], interval: .init(from: at(10), to: at(15)), isOver: true)
+    pause.text = .init("west wrote no logs for 5 s.")
+    let cause = texts(
+      IncidentCause(Incident(kind: .nodeProblem, nodeProblems: [pause]), sections()).blocks)
+    #expect(
+      cause.first?.contains("): A pause of the Nacos process on west (10:00:10 – 10:00:15).")
+        == true)
+  }
+
+  @Test("An instance with a second history without its port is listed once")
+  func historyWithoutPort() {
+    var (incident, withoutPort) = (offline(), history(west: [50]))
+    withoutPort.subject.port = nil
+    incident.operations += incident.operations
+    let impact = texts(
+      IncidentImpact(incident, sections([withoutPort, history(west: [50])])).blocks)
+    #expect(impact[0].hasPrefix("west listed 10.9.0.4:81 (pay)") && !impact[0].contains("Also"))
+  }
+
+  @Test("Repeated sentences are removed in both languages, and addresses stay whole")
+  func repeats() {
+    var stated = StatedSentences()
+    stated.record("Start 10.0.0.1. 请重试。")
+    let text: RichText = "Start 10.0.0.2. Start 10.0.0.1. 请重试。请确认。"
+    #expect(stated.removingRepeats(from: text, gap: " ").plainText == "Start 10.0.0.2. 请确认。")
+  }
+}

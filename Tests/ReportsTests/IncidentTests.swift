@@ -1,0 +1,269 @@
+import Analysis
+import Detectors
+import Analysis
+import Testing
+
+@testable import Reports
+
+@Suite("An incident is one cause with its consequences, and its summary names both")
+struct IncidentTests {
+  private var report = Report()
+
+  init() {
+    report.span = Self.during(-60, 7_200)
+    report.nodes = (1...3).map { SampleReports.node($0) }
+  }
+
+  private static func at(_ second: Int64) -> Int64 { SampleReports.start + second * 1_000 }
+
+  private static func during(_ from: Int64, _ to: Int64) -> Report.Interval {
+    Report.Interval(from: at(from), to: at(to))
+  }
+
+  private static func instance(_ service: String) -> Report.Subject {
+    Report.Subject(service: service, ip: "172.20.0.9", port: 9000)
+  }
+
+  private static func problem(_ kind: NodeProblem.Kind, of node: String, at start: Int64)
+    -> Report.NodeProblem
+  {
+    Report.NodeProblem(
+      id: "d-\(start)", kind: kind, nodes: [node], interval: during(start, start + 40),
+      isOver: true, verdict: .proved,
+      title: Report.Text("\(node) was \(kind)"),
+      advice: kind == .down ? [] : [Report.Text(en: "Check \(node). Then relax.", zh: "检查。")],
+      groupTexts: (Report.Text("{count} nodes were \(kind)"), Report.Text()),
+      isRestart: kind == .down)
+  }
+
+  private static func finding(_ rule: Rule, _ subject: Report.Subject, at start: Int64)
+    -> Report.Finding
+  {
+    Report.Finding(
+      id: "f-\(rule)-\(start)", rule: rule.rawValue, variant: RuleVariant.main.rawValue,
+      severity: .warning, verdict: .proved, subject: subject,
+      interval: during(start, start + 5), healed: true, title: Report.Text(rule.rawValue))
+  }
+
+  private static func offline(_ lag: Report.PropagationLag) -> Report.Operation {
+    Report.Operation(
+      id: "o-1", kind: .offline, subject: instance("cart"),
+      requestedAt: .init(node: "node3", interval: during(10, 10)), status: 200,
+      effects: [
+        .init(node: "node1", state: .applied, delayMs: (0, 1_200)),
+        .init(node: "node2", state: .applied, lag: lag),
+        .init(node: "node3", state: .applied, delayMs: (0, 900)),
+      ])
+  }
+
+  private var sections: ReportSections { ReportSections(Redacted(report, RenderOptions())) }
+
+  private func mainSummary() throws -> (title: String, text: String) {
+    let summary = IncidentSummary(try #require(sections.incidents.first), sections)
+    return (summary.title.plainText, summary.text.plainText)
+  }
+
+  @Test("a missed offline names its cause, and comes before a later harmless problem")
+  mutating func missedOffline() throws {
+    report.nodeProblems = [
+      Self.problem(.paused, of: "node2", at: 0), Self.problem(.slow, of: "node1", at: 900),
+    ]
+    report.operations = [
+      Self.offline(.init(milliseconds: 31_000, isOver: true, isCertain: true, cause: "d-0"))
+    ]
+    #expect(sections.incidents.map(\.operations.count) == [1, 0])
+    let (title, text) = try mainSummary()
+    #expect(title == "node2 learned late that 172.20.0.9:9000 (cart) was taken offline")
+    #expect(
+      text.contains(
+        "node1 and node3 applied that within 2 s. node2 got the change late, because node2 was paused"
+      ))
+    #expect(text.contains("caught up after 31 s"))
+    #expect(text.hasSuffix("Next step: check node2."))
+    #expect(!text.contains("Heartbeats"))
+    report.operations[0].differential = [
+      .init(cause: .heartbeatAfterOffline, verdict: .ruledOut)
+    ]
+    #expect(try mainSummary().text.contains("Heartbeats were not the cause."))
+    var failed = Report.UnresolvedIssue(
+      kind: .stillShown, reason: .failed, subject: Self.instance("mail"), since: Self.at(20))
+    (failed.cause, failed.isCertain) = ("d-0", true)
+    report.unresolvedIssues = [failed]
+    #expect(try mainSummary().text.contains("A request for 172.20.0.9:9000 (mail) failed"))
+  }
+
+  @Test("an uncertain lag without a cause is reported as such")
+  mutating func uncertainLag() throws {
+    report.operations = [Self.offline(.init(milliseconds: 9_000, isOver: true, isCertain: false))]
+    let (title, text) = try mainSummary()
+    #expect(title.hasPrefix("node2 may have kept"))
+    #expect(text.contains("the logs do not show why") && !text.contains("because"))
+  }
+
+  @Test("a rolling restart is one incident, and a restart an hour later is another")
+  mutating func restarts() {
+    report.nodeProblems = [("node1", 0), ("node2", 90), ("node3", 200), ("node1", 4_000)].map {
+      Self.problem(.down, of: $0, at: $1)
+    }
+    #expect(sections.incidents.map(\.nodeProblems.count) == [1, 3])
+  }
+
+  @Test("dropped instances count as back only once the node that dropped them has them again")
+  mutating func droppedInstances() throws {
+    report.findings = [("cart", 10), ("mail", 11)].map { (service: String, second: Int64) in
+      var drop = Self.finding(.expiredWhileBeating, Self.instance(service), at: second)
+      drop.nodes.affected = ["node2"]
+      return drop
+    }
+    report.nodeProblems = [Self.problem(.cutOff, of: "node2", at: 0)]
+    report.nodeProblems[0].findings = report.findings.map(\.id)
+    #expect(try mainSummary().text.contains("were dropped."))
+    report.timelines = report.findings.map {
+      Report.Timeline(
+        subject: $0.subject,
+        nodes: [.init(node: "node2", periods: [.init(from: $0.interval.to, state: .gone)])])
+    }
+    #expect(try mainSummary().text.contains("no sign of a return"))
+    for (index, phrase) in ["at least 1 came back", "and came back by"].enumerated() {
+      report.timelines[index].nodes[0].periods[0].to = Self.at(45)
+      report.timelines[index].nodes[0].periods.append(.init(from: Self.at(45), state: .shown))
+      #expect(try mainSummary().text.contains(phrase))
+    }
+  }
+
+  @Test("the summary of an error adds who logged it, how often, and its usual cause")
+  mutating func loggedError() throws {
+    report.nodes[0].logs[0].records = 100_000
+    var error = Self.finding(.loggedError, .init(), at: 20)
+    (error.nodes.affected, error.measured) = (["node2"], ["count": 7])
+    error.title = Report.Text("MySQL is slow")
+    error.text = Report.Text("Usual cause: A lock. " + LoggedError.repetitionNote(count: 7).en)
+    report.findings = [error]
+    let text = try mainSummary().text
+    #expect(text.hasPrefix("node2 logged 7 errors ("))
+    #expect(text.hasSuffix("): MySQL is slow. Usual cause: A lock."))
+  }
+
+  @Test("without an incident, the title names the standing risk")
+  mutating func riskTitle() {
+    report.findings = [Self.finding(.writeNotForwarded, Self.instance("cart"), at: 5)]
+    report.findings[0].healed = nil
+    report.findings[0].title = Report.Text(en: "A write went to the wrong node", zh: "写请求发错了节点")
+    #expect(
+      PostMortem(sections).title.plainText
+        == "A risk needs attention: a write went to the wrong node")
+  }
+
+  @Test("nodes that are misconfigured together are one incident")
+  mutating func sharedMisconfiguration() {
+    report.nodeProblems = [("node1", 0), ("node3", 20)].map {
+      Self.problem(.misconfigured, of: $0, at: $1)
+    }
+    #expect(sections.incidents.map(\.nodeProblems.count) == [2])
+  }
+
+  @Test("the interval index finds what a scan finds")
+  func intervalIndex() {
+    let all = (0..<60).map { (step: Int64) in
+      Self.during(step / 2 * 5, step / 2 * 5 + step * step % 37)
+    }
+    let index = IntervalIndex(Array(all.indices)) { all[$0] }
+    for time in (-5..<200).map(Self.at) {
+      let expected = all.indices.filter {
+        (all[$0].from!...all[$0].to!).overlaps(time - 2_000...time + 2_000)
+      }
+      #expect(index.values(at: time, within: 2_000) == expected.reversed())
+      #expect(index.last(at: time, within: 2_000) == expected.last)
+    }
+    #expect(index.last(covering: Self.during(10, 100), within: 0) == nil)
+  }
+
+  @Test("the orderly restart of a single server and a notice are no incident")
+  mutating func routine() {
+    report.nodes.removeLast(2)
+    report.nodeProblems = [Self.problem(.down, of: "node1", at: 0)]
+    report.findings = [Self.finding(.instanceExpired, Self.instance("cart"), at: 300)]
+    report.findings[0].severity = .notice
+    #expect(sections.incidents.isEmpty)
+  }
+
+  @Test("a pause does not absorb a return by heartbeat or a standing risk on the same instance")
+  mutating func separateCauses() {
+    report.findings = [.syncDelay, .heartbeatAfterOffline, .writeNotForwarded].map {
+      Self.finding($0, Self.instance("cart"), at: 5)
+    }
+    report.findings[2].healed = nil
+    report.nodeProblems = [Self.problem(.paused, of: "node2", at: 0)]
+    report.nodeProblems[0].findings = [report.findings[0].id]
+    #expect(
+      Set(sections.incidents.map { $0.findings.map(\.rule) }) == [
+        ["sync-delay"], ["heartbeat-after-offline"],
+      ])
+    #expect(sections.standingRisks.tasks.count == 1)
+  }
+
+  @Test("raft errors belong to the outage that begins with them, and later errors do not")
+  mutating func beginningOutage() {
+    var stuck = Self.finding(.raftGroupStuck, .init(), at: 100)
+    stuck.nodes.affected = ["node1"]
+    report.findings =
+      [stuck]
+      + [95, 110, 900].map { (second: Int64) in
+        var error = Self.finding(.loggedError, .init(), at: second)
+        (error.variant, error.disposition) = ("alipay-jraft.rpc-failed", .toCheck)
+        error.nodes.affected = ["node2"]
+        return error
+      }
+    #expect(sections.incidents.map(\.findings.count).sorted() == [1, 3])
+  }
+
+  @Test("the same fault on many instances is one incident")
+  mutating func manyInstances() {
+    report.findings = (0..<500).map {
+      Self.finding(.serviceFlapping, Self.instance("s\($0)"), at: $0 * 10)
+    }
+    #expect(sections.incidents.map(\.subjects.count) == [500])
+  }
+
+  @Test("instances that leave together name their host, unless they were removed on request")
+  mutating func hostLeft() throws {
+    report.timelines = ["cart", "mail", "stock"].map { service in
+      let back = service == "mail" ? nil : Self.at(80)
+      let periods: [Report.Timeline.VisibilityPeriod] = [
+        .init(to: Self.at(50), state: .shown),
+        .init(from: Self.at(50), to: back, state: .gone, evidence: ["e1"]),
+      ]
+      return Report.Timeline(
+        subject: Self.instance(service),
+        nodes: [
+          .init(
+            node: "node1",
+            periods: periods + (back == nil ? [] : [.init(from: back, state: .shown)]))
+        ])
+    }
+    report.unresolvedIssues = [
+      .init(kind: .empty, reason: .lost, subject: .init(service: "mail"), since: Self.at(51))
+    ]
+    let (title, text) = try mainSummary()
+    #expect(title == "Host 172.20.0.9 left with its instances of 3 services")
+    #expect(text.contains("2 were back on it after 30 s. mail is still empty."))
+    #expect(sections.incidents.map(\.tasks.count) == [1])
+    for index in 0..<2 { report.timelines[index].removalPeriods = [Self.during(49, 80)] }
+    #expect(sections.incidents.map(\.kind) == [.emptyService])
+  }
+
+  @Test("a failed start explains why its node is down, and gives the next step")
+  mutating func failedStart() throws {
+    report.nodeProblems = [Self.problem(.down, of: "node2", at: 0)]
+    (report.nodeProblems[0].isOver, report.nodeProblems[0].isRestart) = (false, false)
+    var error = Self.finding(.loggedError, .init(), at: 20)
+    (error.severity, error.disposition, error.nodes.affected) = (.critical, .toDo, ["node2"])
+    error.title = Report.Text(en: "MySQL refused the login", zh: "MySQL 拒绝登录")
+    error.advice = [Report.Text(en: "Correct db.password.0.", zh: "更正 db.password.0。")]
+    report.findings = [error]
+    #expect(sections.incidents.map(\.isOver) == [false])
+    #expect(
+      try mainSummary().text.hasSuffix(
+        "because MySQL refused the login. Next step: correct db.password.0."))
+  }
+}
