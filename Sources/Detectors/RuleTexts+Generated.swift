@@ -44,7 +44,7 @@ advice: [
 ("Write all members into conf/cluster.conf on every node, one ADDRESS:PORT per line (in the official image: NACOS_SERVERS). If {affected} is the only node, start it standalone (startup.sh -m standalone, in the image MODE=standalone).", "把全部成员写入每个节点的 conf/cluster.conf，每行一个 地址:端口（官方镜像使用 NACOS_SERVERS）。若只需要 {affected} 一个节点，请以单机模式启动（startup.sh -m standalone，镜像中为 MODE=standalone）。"),]),
 "differing": RuleWords(
 title: ("The nodes have different members in cluster.conf: {detail} ({affected})", "各节点 cluster.conf 中的成员不一致：{detail}（{affected}）"),
-text: ("Nodes with different lists disagree about which node is responsible for an instance. They refuse each other's requests, and some changes never arrive.", "列表不同的节点对实例的责任归属判断不同：它们会拒绝彼此的请求，部分变更永远无法到达。"),
+text: ("Nodes with different lists disagree about which node is responsible for an instance. They refuse each other's requests, and some changes never arrive.", "列表不同的节点对实例的责任归属判断不同：它们会拒绝彼此的请求，部分变更始终无法同步。"),
 advice: [
 ("Write the same lines into cluster.conf on every node: names or addresses, but not both.", "让每个节点的 cluster.conf 内容一致，统一用主机名或 IP。"),]),
 "stranger": RuleWords(
@@ -162,7 +162,7 @@ summary: ("A client ignored an empty list and keeps calling the last instances",
 words: [
 "": RuleWords(
 title: ("{affected} kept {subject} after Nacos had dropped it: the client ignores an empty list", "Nacos 已不再列出 {subject}，{affected} 却仍保留它：客户端会忽略空列表"),
-text: ("It was the last instance of the service. The client does not apply an empty list, so it calls this address until the service has another.", "它是该服务最后的实例。客户端不应用空列表，因此在服务有其他实例之前会一直调用该地址。"),
+text: ("It was the last instance of the service. The client does not apply an empty list, so it calls this address until the service has another.", "它是该服务最后的实例。客户端会忽略空列表，因此在服务有其他实例之前会一直调用该地址。"),
 advice: [
 ("Put an instance of the service online. To make the client drop the last one, set {detail}.", "请让该服务有实例上线。若要让客户端丢弃最后的实例，请设置 {detail}。"),]),
 "unnamed": RuleWords(
@@ -786,7 +786,7 @@ summary: ("A node refuses the requests of another node", "节点拒绝其他节�
 words: [
 "": RuleWords(
 title: ("{to} refuses the requests of {from}", "{to} 拒绝 {from} 的请求"),
-text: ("{from} sent requests as a member of the cluster, and {to} answered with {status}: the two do not trust each other. Nothing that they send over HTTP arrives. On 1.x that is all data; on later versions it is the member reports.", "{from} 以集群成员身份发出的请求被 {to} 以 {status} 拒绝：两者互不信任。它们之间经 HTTP 传递的内容都无法到达：1.x 为全部数据，之后的版本为成员上报。"),
+text: ("{from} sent requests as a member of the cluster, and {to} answered with {status}: the two do not trust each other. Nothing that they send over HTTP arrives. On 1.x that is all data; on later versions it is the member reports.", "{from} 以集群成员身份发出的请求被 {to} 以 {status} 拒绝：两者互不信任。它们之间经 HTTP 传递的内容都无法送达：1.x 为全部数据，之后的版本为成员上报。"),
 advice: [
 ("Set nacos.core.auth.server.identity.key, nacos.core.auth.server.identity.value and the token secret key to the same values on all nodes. Then restart the nodes one by one.", "在所有节点上把 nacos.core.auth.server.identity.key、nacos.core.auth.server.identity.value 以及令牌密钥设为一致，然后逐个重启。"),]),],
 falsePositives: [
@@ -864,7 +864,7 @@ advice: [
 ("Check port {port} between the nodes. If {affected} still does not follow when the link is back, restart it.", "检查节点之间的 {port} 端口。若网络恢复后 {affected} 仍未跟上，请重启该节点。"),]),
 "metadata": RuleWords(
 title: ("{affected} did not hear from the leader of the raft group {detail}", "{affected} 与 Raft 组 {detail} 的 Leader 失联"),
-text: ("{affected} asked for votes in {detail} {preVotes} {preVotes|time|times}: it did not hear from the leader. During that time it got no offline or online changes, even if distro worked.", "{affected} 在 {detail} 中发起了 {preVotes} 次预投票：它没有收到 Leader 的消息。在此期间上线、下线变更都无法到达该节点，即使 Distro 协议同步正常。"),
+text: ("{affected} asked for votes in {detail} {preVotes} {preVotes|time|times}: it did not hear from the leader. During that time it got no offline or online changes, even if distro worked.", "{affected} 在 {detail} 中发起了 {preVotes} 次预投票：它没有收到 Leader 的消息。在此期间上线、下线变更都无法同步到该节点，即使 Distro 协议同步正常。"),
 advice: [
 ("Check port {port} between the nodes. If {affected} still does not follow when the link is back, restart it.", "检查节点之间的 {port} 端口。若网络恢复后 {affected} 仍未跟上，请重启该节点。"),]),
 "unanswered": RuleWords(
@@ -953,7 +953,7 @@ advice: [
 title: ("{node} could not register {key} ({status})", "{node} 未能注册 {key}（{status}）"),
 text: ("{node} answered {count} registrations from {detail} with {status}. No later one worked in the logs that were read.", "{node} 对来自 {detail} 的 {count} 次注册返回 {status}。已读取的日志中此后没有成功的注册。"),
 advice: [
-("Read nacos.log and naming-server.log of {node} at that time: they say why. Often the cluster has no leader, or the node that is responsible does not answer. Then start the application again.", "请查看 {node} 同一时间的 nacos.log 和 naming-server.log 了解原因。常见原因是集群没有 leader，或责任节点无响应。之后重新启动该应用。"),]),
+("Read nacos.log and naming-server.log of {node} at that time: they say why. Often the cluster has no leader, or the node that is responsible does not answer. Then start the application again.", "请查看 {node} 同一时间的 nacos.log 和 naming-server.log 了解原因。常见原因是集群没有 Leader，或责任节点无响应。之后重新启动该应用。"),]),
 "404": RuleWords(
 title: ("{node} no longer has the API by which {key} registers ({status})", "{node} 已没有 {key} 注册所用的接口（{status}）"),
 text: ("{node} answered {count} heartbeats or registrations from {detail} with {status}, so the client cannot keep its instance listed. Nacos 3.2 and later have no v1 and v2 APIs. Clients of 1.x need them.", "{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}，该客户端的实例无法保留在列表中。Nacos 3.2 起没有 v1 和 v2 接口，而 1.x 客户端依赖这些接口。"),
@@ -1101,7 +1101,7 @@ references: [])
 summary: ("Somebody switched off sync, heartbeat checks or pushes", "有人关闭了节点间同步、心跳检查或推送"),
 words: [
 "distro": RuleWords(
-title: ("Somebody switched off distro, the sync between nodes", "有人关闭了节点间同步（开关 distro）"),
+title: ("Somebody switched off distro, the sync between nodes", "有人关闭了节点间同步（开关 Distro）"),
 text: ("{detail}=false was set through {affected}. Since then every node thinks that it is responsible for everything and forwards nothing. The lists of the nodes become more and more different.", "经 {affected} 设置了 {detail}=false。此后每个节点都认为自己负责全部数据且不再转发请求，各节点的列表会逐渐不一致。"),
 advice: [
 ("Set it back: PUT /nacos/v1/ns/operator/switches?entry={detail}&value=true (v2: /nacos/v2/ns/operator/switches, 3.x: /nacos/v3/admin/ns/ops/switches).", "恢复设置：PUT /nacos/v1/ns/operator/switches?entry={detail}&value=true（v2 为 /nacos/v2/ns/operator/switches，3.x 为 /nacos/v3/admin/ns/ops/switches）。"),]),
@@ -1165,15 +1165,15 @@ limits: [
 references: [])
     case "sync-missing":
       return RuleTexts(
-summary: ("A change never reached one of the nodes", "变更始终没有到达某个节点"),
+summary: ("A change never reached one of the nodes", "变更始终没有同步到某个节点"),
 words: [
 "distro": RuleWords(
-title: ("The change of {subject} did not reach {to}", "{subject} 的变更没有到达 {to}"),
+title: ("The change of {subject} did not reach {to}", "{subject} 的变更没有同步到 {to}"),
 text: ("The operation went through {node}, and other nodes show it. The later logs of {to} do not show the change.", "操作经 {node} 执行，其他节点已经显示，但 {to} 之后的日志中没有该变更。"),
 advice: [
 ("Repeat the operation. If {to} still does not show it, restart that node. For the reason, see the findings on sync and members.", "请重新执行该操作；若 {to} 仍然落后，请重启该节点。原因可参考关于同步与成员的发现。"),]),
 "raft": RuleWords(
-title: ("The change of {subject} did not reach {to}", "{subject} 的变更没有到达 {to}"),
+title: ("The change of {subject} did not reach {to}", "{subject} 的变更没有同步到 {to}"),
 text: ("The operation went through {node}, and other nodes show it. The later logs of {to} do not show the change.", "操作经 {node} 执行，其他节点已经显示，但 {to} 之后的日志中没有该变更。"),
 advice: [
 ("Raft sends this change: check port 7848 between the nodes. Repeat the operation. If {to} still does not show it, restart that node.", "该变更由 Raft 传播：请检查节点之间的 7848 端口。重新执行该操作；若 {to} 仍然落后，请重启该节点。"),]),
@@ -1183,7 +1183,7 @@ text: ("The provider had reconnected when a node failed. {to} kept its earlier c
 advice: [
 ("Pause deployments for three minutes after a node has crashed, or take each instance offline before you stop it.", "节点崩溃后请暂停发布三分钟，或在停止每个实例之前先将其下线。"),]),],
 falsePositives: [
-("naming-server.log loses lines under load: the change may have arrived, and only its line is missing (log-loss).", "大量事件同时发生时 naming-server.log 会丢失记录：变更可能已经到达，只是缺少对应的日志（log-loss）。"),],
+("naming-server.log loses lines under load: the change may have arrived, and only its line is missing (log-loss).", "大量事件同时发生时 naming-server.log 会丢失记录：变更可能已经同步，只是缺少对应的日志（log-loss）。"),],
 limits: [:],
 references: [])
     case "sync-silent":
@@ -1194,7 +1194,7 @@ words: [
 title: ("{from} seems to have stopped sending data to {to}", "{from} 似乎不再向 {to} 同步任何数据"),
 text: ("{to} dropped {clients} {clients|client|clients} that {from} still has, because no verification arrived. {from} logged no sync for 3 minutes, not even a failed one: its sync has stopped.", "{to} 因没有收到校验，丢弃了 {from} 仍保持连接的 {clients} 个客户端。{from} 已有 3 分钟没有任何同步记录，无论成功或失败：其同步已经停止。"),
 advice: [
-("Take a thread dump of {from} (tasks named distro), then restart it.", "请先导出 {from} 的线程栈（distro 相关任务），再重启该节点。"),]),],
+("Take a thread dump of {from} (tasks named distro), then restart it.", "请先导出 {from} 的线程栈（Distro 相关任务），再重启该节点。"),]),],
 falsePositives: [
 ("A node also looks silent if its protocol-distro.log was cut or not copied completely.", "protocol-distro.log 被截断或未完整复制的节点，看起来同样没有发送记录。"),],
 limits: [
@@ -1213,7 +1213,7 @@ advice: [
 ("If it is still shown, repeat the operation when the nodes can reach each other again. For the reason, see the findings on sync, members and raft at that time.", "若仍然显示，请在节点恢复互通后重新执行该操作；未能互通的原因见当时关于同步、成员与 Raft 的发现。"),]),
 "raft": RuleWords(
 title: ("{affected} showed {subject} online again: its offline state was missing", "{affected} 缺少 {subject} 的下线状态，又将其显示为在线"),
-text: ("{subject} was taken offline through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. Nacos copies the instance with distro, and its offline state with raft. Only the instance had reached {affected}.", "{subject} 经 {node} 下线，{backAfterMs} 后 {affected} 又显示它。实例由 Distro 协议同步到 {affected}，而下线状态由 Raft 传播，尚未到达。"),
+text: ("{subject} was taken offline through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. Nacos copies the instance with distro, and its offline state with raft. Only the instance had reached {affected}.", "{subject} 经 {node} 下线，{backAfterMs} 后 {affected} 又显示它。实例由 Distro 协议同步到 {affected}，而下线状态由 Raft 传播，尚未同步过来。"),
 advice: [
 ("Until {affected} {affected|gets|get} raft updates again, clients that ask there still get {subject}. If the instance must not get traffic, stop it. If it is still shown afterwards, take it offline again.", "在 {affected} 重新跟上 Raft 之前，向其查询的客户端仍会得到 {subject}。若必须断流，请直接停止该实例；之后若仍然显示，请再次下线。"),]),],
 falsePositives: [

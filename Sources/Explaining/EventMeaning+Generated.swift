@@ -138,7 +138,7 @@ not: ("that the data is different", "不能证明数据不一致"))
     case .distroSyncFailed:
       return EventMeaning(
 ("this node failed to send a change to another node", "向对等节点发送变更失败"),
-not: ("that the change never arrived: the node sends it again", "不能证明变更从未到达：会重试"))
+not: ("that the change never arrived: the node sends it again", "不能证明变更从未同步成功：会重试"))
     case .distroTaskSlow:
       return EventMeaning(
 ("a sync task took that long on this node", "本节点的一个同步任务耗时如所示"),
@@ -357,39 +357,39 @@ not: ("that the client uses it", "不能证明客户端使用了它"))
 not: ("that a client got the change", "不能证明客户端收到了变更"))
     case .raftLeader:
       return EventMeaning(
-("this node sees that leader in the raft group", "在本节点看来，该 raft 组有此 leader"),
+("this node sees that leader in the raft group", "在本节点看来，该 Raft 组有此 Leader"),
 not: ("that all members follow it", "不能证明所有成员都跟随"))
     case .raftBecameLeader:
       return EventMeaning(
-("this node sees that leader in the raft group", "在本节点看来，该 raft 组有此 leader"),
+("this node sees that leader in the raft group", "在本节点看来，该 Raft 组有此 Leader"),
 not: ("that all members follow it", "不能证明所有成员都跟随"))
     case .raftNoLeader:
       return EventMeaning(
-("this node sees no leader in the raft group", "在本节点看来，该 raft 组没有 leader"),
-not: ("that the group has no leader: this node may be cut off", "不能证明该组没有 leader：可能只是本节点失联"))
+("this node sees no leader in the raft group", "在本节点看来，该 Raft 组没有 Leader"),
+not: ("that the group has no leader: this node may be cut off", "不能证明该组没有 Leader：可能只是本节点失联"))
     case .voteRefused:
       return EventMeaning(
 ("another node answered the vote request with an error", "对方以错误响应了投票请求"),
 not: ("that the other node was down: it answered. This node may be missing from its member list", "不能证明对方宕机：它已应答，可能是其成员列表中没有本节点"))
     case .raftPreVote:
       return EventMeaning(
-("a member asked for an election because it had not heard from its leader", "有成员因未收到 leader 消息而请求选举"),
-not: ("that the leader was gone: other members may still reach it", "不能证明 leader 已失效：其他成员可能仍认可"))
+("a member asked for an election because it had not heard from its leader", "有成员因未收到 Leader 消息而请求选举"),
+not: ("that the leader was gone: other members may still reach it", "不能证明 Leader 已失效：其他成员可能仍认可"))
     case .raftPreVoteIgnored:
       return EventMeaning(
-("a member asked for an election because it had not heard from its leader", "有成员因未收到 leader 消息而请求选举"),
-not: ("that the leader was gone: other members may still reach it", "不能证明 leader 已失效：其他成员可能仍认可"))
+("a member asked for an election because it had not heard from its leader", "有成员因未收到 Leader 消息而请求选举"),
+not: ("that the leader was gone: other members may still reach it", "不能证明 Leader 已失效：其他成员可能仍认可"))
     case .raftStepDown:
       return EventMeaning(
-("this node stopped leading the group, or stopped following its leader", "本节点不再担任该组 leader，或不再跟随原 leader"),
+("this node stopped leading the group, or stopped following its leader", "本节点不再担任该组 Leader，或不再跟随原 Leader"),
 not: ("that data was lost", "不能证明数据丢失"))
     case .raftRpcFailed:
       return EventMeaning(
-("raft on this node could not reach the named node", "本节点的 raft 无法访问对方"),
+("raft on this node could not reach the named node", "本节点的 Raft 无法访问对方"),
 not: ("that the other node is down", "不能证明对方宕机"))
     case .raftApplyFailed:
       return EventMeaning(
-("this node could not apply a change that the group had committed: its offline states and metadata may be different", "本节点未能应用该组已提交的内容：下线状态与元数据可能与他处不同"),
+("this node could not apply a change that the group had committed: its offline states and metadata may be different", "该组已提交的内容未能在本节点生效：下线状态与元数据可能与他处不同"),
 not: ("that other nodes failed too", "不能证明其他节点也失败"))
     case .nodeStarted:
       return EventMeaning(

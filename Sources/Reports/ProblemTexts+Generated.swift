@@ -82,7 +82,7 @@ Report.Text(("Check the free space on the log disk of {nodes} (df -h).", "请检
   static var misconfigured: Self {
     Self(
 title: Report.Text(("{nodes} did not match the cluster: its address or its cluster.conf is wrong", "{nodes} 与集群配置不符：地址或 cluster.conf 有误")),
-text: Report.Text(("For {time} {nodes} had a different member list, or used an address that the other nodes do not know. Some requests between them were refused, and some changes never arrived.", "{time} 内 {nodes} 的成员列表或自身地址与其他节点所知的不同：部分请求被拒绝，部分变更永远无法到达。")),
+text: Report.Text(("For {time} {nodes} had a different member list, or used an address that the other nodes do not know. Some requests between them were refused, and some changes never arrived.", "{time} 内 {nodes} 的成员列表或自身地址与其他节点所知的不同：部分请求被拒绝，部分变更始终无法同步。")),
 many: Report.Text(("{count} nodes did not match the cluster: their addresses or cluster.conf are wrong", "{count} 个节点与集群配置不符：地址或 cluster.conf 有误")),
 manyAdvice: Report.Text(("Write the same members into cluster.conf on all nodes, and make each node use its address from that file.", "在所有节点的 cluster.conf 中写入相同的成员，并让每个节点使用其中的地址。")),
 advice: [
@@ -91,7 +91,7 @@ Report.Text(("Write the same members into cluster.conf on all nodes, and make {n
   static var portUnanswered: Self {
     Self(
 title: Report.Text(("Port {port} of {peer} did not answer {teller}", "{peer} 的 {port} 端口没有应答 {teller}")),
-text: Report.Text(("For {time} that node got no data through port {port}: no offline and online states, weights or metadata. Its own logs show whether only the port was closed.", "{time} 内经 {port} 端口同步的内容（上线、下线状态、权重和元数据）无法到达该节点。是否仅此端口不通，要看该节点自己的日志。")),
+text: Report.Text(("For {time} that node got no data through port {port}: no offline and online states, weights or metadata. Its own logs show whether only the port was closed.", "{time} 内经 {port} 端口同步的内容（上线、下线状态、权重和元数据）无法同步到该节点。是否仅此端口不通，要看该节点自己的日志。")),
 many: Report.Text(("Port {port} was closed between {count} nodes and the other nodes", "{count} 个节点与其他节点之间的 {port} 端口不通")),
 manyAdvice: Report.Text(("Keep that port open between all nodes.", "请保持该端口在所有节点之间畅通。")),
 advice: [

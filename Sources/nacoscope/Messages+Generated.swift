@@ -95,7 +95,7 @@ enum APIWords {
   static func `onlyLogs`(command: some CustomStringConvertible) -> Bilingual { ("\(command) reads only logs; use nacos:// with status, analyze, follow or collect", "\(command) 只读取日志；nacos:// 可用于 status、analyze、follow 或 collect") }
   static var `onlyPresent`: Bilingual { ("the nodes know only their present state", "节点只知道当前的状态") }
   static func `needsAddress`(option: some CustomStringConvertible) -> Bilingual { ("--\(option) needs a nacos:// source", "--\(option) 需要 nacos:// 来源") }
-  static var `shortInterval`: Bilingual { ("is shorter than 1s", "短于 1s") }
+  static var `shortInterval`: Bilingual { ("is shorter than 1s", "短于 1 秒") }
   static var `noNamespace`: Bilingual { ("is not the id of a namespace", "不是命名空间的 ID") }
   static var `noCurl`: Bilingual { ("nacos:// needs curl, which is not in PATH; install it", "nacos:// 需要 curl，而 PATH 中没有：请先安装") }
   static func `unreachableMember`(reason: Bilingual) -> Bilingual { ("\(reason.en); each member must be reachable at its own address, so in Kubernetes run this in a pod", "\(reason.zh)；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行") }

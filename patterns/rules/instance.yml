@@ -553,7 +553,7 @@ requests-refused:
         zh: '{node} 对来自 {detail} 的 {count} 次注册返回 {status}。已读取的日志中此后没有成功的注册。'
       advice:
         - en: 'Read nacos.log and naming-server.log of {node} at that time: they say why. Often the cluster has no leader, or the node that is responsible does not answer. Then start the application again.'
-          zh: '请查看 {node} 同一时间的 nacos.log 和 naming-server.log 了解原因。常见原因是集群没有 leader，或责任节点无响应。之后重新启动该应用。'
+          zh: '请查看 {node} 同一时间的 nacos.log 和 naming-server.log 了解原因。常见原因是集群没有 Leader，或责任节点无响应。之后重新启动该应用。'
   false-positives:
     - {en: 'Somebody may be trying the API by hand, without a login.', zh: '可能有人在未登录的情况下手动调用接口。'}
   limits:
@@ -693,7 +693,7 @@ undone-by-peer:
       title: {en: '{affected} showed {subject} online again: its offline state was missing', zh: '{affected} 缺少 {subject} 的下线状态，又将其显示为在线'}
       text:
         en: '{subject} was taken offline through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. Nacos copies the instance with distro, and its offline state with raft. Only the instance had reached {affected}.'
-        zh: '{subject} 经 {node} 下线，{backAfterMs} 后 {affected} 又显示它。实例由 Distro 协议同步到 {affected}，而下线状态由 Raft 传播，尚未到达。'
+        zh: '{subject} 经 {node} 下线，{backAfterMs} 后 {affected} 又显示它。实例由 Distro 协议同步到 {affected}，而下线状态由 Raft 传播，尚未同步过来。'
       advice:
         - en: 'Until {affected} {affected|gets|get} raft updates again, clients that ask there still get {subject}. If the instance must not get traffic, stop it. If it is still shown afterwards, take it offline again.'
           zh: '在 {affected} 重新跟上 Raft 之前，向其查询的客户端仍会得到 {subject}。若必须断流，请直接停止该实例；之后若仍然显示，请再次下线。'

@@ -48,7 +48,7 @@ cluster-misconfigured:
         zh: '各节点 cluster.conf 中的成员不一致：{detail}（{affected}）'
       text:
         en: 'Nodes with different lists disagree about which node is responsible for an instance. They refuse each other''s requests, and some changes never arrive.'
-        zh: '列表不同的节点对实例的责任归属判断不同：它们会拒绝彼此的请求，部分变更永远无法到达。'
+        zh: '列表不同的节点对实例的责任归属判断不同：它们会拒绝彼此的请求，部分变更始终无法同步。'
       advice:
         - en: 'Write the same lines into cluster.conf on every node: names or addresses, but not both.'
           zh: '让每个节点的 cluster.conf 内容一致，统一用主机名或 IP。'
@@ -265,7 +265,7 @@ peers-refuse:
       title: {en: '{to} refuses the requests of {from}', zh: '{to} 拒绝 {from} 的请求'}
       text:
         en: '{from} sent requests as a member of the cluster, and {to} answered with {status}: the two do not trust each other. Nothing that they send over HTTP arrives. On 1.x that is all data; on later versions it is the member reports.'
-        zh: '{from} 以集群成员身份发出的请求被 {to} 以 {status} 拒绝：两者互不信任。它们之间经 HTTP 传递的内容都无法到达：1.x 为全部数据，之后的版本为成员上报。'
+        zh: '{from} 以集群成员身份发出的请求被 {to} 以 {status} 拒绝：两者互不信任。它们之间经 HTTP 传递的内容都无法送达：1.x 为全部数据，之后的版本为成员上报。'
       advice:
         - en: 'Set nacos.core.auth.server.identity.key, nacos.core.auth.server.identity.value and the token secret key to the same values on all nodes. Then restart the nodes one by one.'
           zh: '在所有节点上把 nacos.core.auth.server.identity.key、nacos.core.auth.server.identity.value 以及令牌密钥设为一致，然后逐个重启。'
@@ -308,7 +308,7 @@ raft-group-stuck:
       title: main
       text:
         en: '{affected} asked for votes in {detail} {preVotes} {preVotes|time|times}: it did not hear from the leader. During that time it got no offline or online changes, even if distro worked.'
-        zh: '{affected} 在 {detail} 中发起了 {preVotes} 次预投票：它没有收到 Leader 的消息。在此期间上线、下线变更都无法到达该节点，即使 Distro 协议同步正常。'
+        zh: '{affected} 在 {detail} 中发起了 {preVotes} 次预投票：它没有收到 Leader 的消息。在此期间上线、下线变更都无法同步到该节点，即使 Distro 协议同步正常。'
       advice: main
     # A peer without logs does not answer the leader.
     unanswered:
@@ -418,7 +418,7 @@ switch-changed:
   says:
     # Forwarding and sync between the nodes.
     distro:
-      title: {en: 'Somebody switched off distro, the sync between nodes', zh: '有人关闭了节点间同步（开关 distro）'}
+      title: {en: 'Somebody switched off distro, the sync between nodes', zh: '有人关闭了节点间同步（开关 Distro）'}
       text:
         en: '{detail}=false was set through {affected}. Since then every node thinks that it is responsible for everything and forwards nothing. The lists of the nodes become more and more different.'
         zh: '经 {affected} 设置了 {detail}=false。此后每个节点都认为自己负责全部数据且不再转发请求，各节点的列表会逐渐不一致。'
@@ -488,7 +488,7 @@ sync-silent:
         en: '{to} dropped {clients} {clients|client|clients} that {from} still has, because no verification arrived. {from} logged no sync for 3 minutes, not even a failed one: its sync has stopped.'
         zh: '{to} 因没有收到校验，丢弃了 {from} 仍保持连接的 {clients} 个客户端。{from} 已有 3 分钟没有任何同步记录，无论成功或失败：其同步已经停止。'
       advice:
-        - {en: 'Take a thread dump of {from} (tasks named distro), then restart it.', zh: '请先导出 {from} 的线程栈（distro 相关任务），再重启该节点。'}
+        - {en: 'Take a thread dump of {from} (tasks named distro), then restart it.', zh: '请先导出 {from} 的线程栈（Distro 相关任务），再重启该节点。'}
   false-positives:
     - en: 'A node also looks silent if its protocol-distro.log was cut or not copied completely.'
       zh: 'protocol-distro.log 被截断或未完整复制的节点，看起来同样没有发送记录。'

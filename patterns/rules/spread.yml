@@ -23,11 +23,11 @@ sync-delay:
     - {en: 'If a clock jumps during the incident, it looks like a delay until the new clock difference is measured.', zh: '若时钟在事件期间发生跳变，在重新测得偏差之前看起来就像延迟。'}
 
 sync-missing:
-  summary: {en: 'A change never reached one of the nodes', zh: '变更始终没有到达某个节点'}
+  summary: {en: 'A change never reached one of the nodes', zh: '变更始终没有同步到某个节点'}
   says:
     # What distro spreads.
     distro:
-      title: {en: 'The change of {subject} did not reach {to}', zh: '{subject} 的变更没有到达 {to}'}
+      title: {en: 'The change of {subject} did not reach {to}', zh: '{subject} 的变更没有同步到 {to}'}
       text:
         en: 'The operation went through {node}, and other nodes show it. The later logs of {to} do not show the change.'
         zh: '操作经 {node} 执行，其他节点已经显示，但 {to} 之后的日志中没有该变更。'
@@ -52,4 +52,4 @@ sync-missing:
           zh: '节点崩溃后请暂停发布三分钟，或在停止每个实例之前先将其下线。'
   false-positives:
     - en: 'naming-server.log loses lines under load: the change may have arrived, and only its line is missing (log-loss).'
-      zh: '大量事件同时发生时 naming-server.log 会丢失记录：变更可能已经到达，只是缺少对应的日志（log-loss）。'
+      zh: '大量事件同时发生时 naming-server.log 会丢失记录：变更可能已经同步，只是缺少对应的日志（log-loss）。'

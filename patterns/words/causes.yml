@@ -63,8 +63,8 @@ Because:
   noReturnByPeer: {en: 'it did not come back', zh: '没有恢复'}
   shownBeforeRaftCaughtUp:
     en: 'the node showed the instance again without its offline state: distro brings the instance, but raft brings the state'
-    zh: '该节点重新显示了实例却缺少下线状态：实例由 distro 同步，状态由 raft 同步'
-  raftSpreadsIt: {en: 'raft sends enabled=false to all nodes, so any node can execute the request', zh: 'enabled=false 由 raft 传播，与执行节点无关'}
+    zh: '该节点重新显示了实例却缺少下线状态：实例由 Distro 同步，状态由 Raft 同步'
+  raftSpreadsIt: {en: 'raft sends enabled=false to all nodes, so any node can execute the request', zh: 'enabled=false 由 Raft 传播，与执行节点无关'}
   notForwardedNonOwner:
     en: 'v2/v3 HTTP writes are not forwarded, and {node} is not responsible for the instance'
     zh: 'v2/v3 的 HTTP 写请求不会转发，而 {node} 不是责任节点'
@@ -231,19 +231,19 @@ WordingListing:
     zh: 'Nacos 可能已在 {time} 前丢弃下线状态，此后 {node} 未推送列表。{node} 上有订阅者时才能看出。'
   tooRecent:
     en: '{node} has pushed no list since the change. It counts as applied if {node} logs no raft trouble until {time}.'
-    zh: '变更之后 {node} 未推送列表。若 {node} 到 {time} 仍未记录 raft 故障，即视为已生效。'
+    zh: '变更之后 {node} 未推送列表。若 {node} 到 {time} 仍未记录 Raft 故障，即视为已生效。'
   noRaftLog:
     en: '{node} has pushed no list since the change. Its alipay-jraft.log, or a subscriber on {node}, would show whether the change arrived.'
-    zh: '变更之后 {node} 未推送列表。需要其 alipay-jraft.log 或 {node} 上的订阅者，才能看出变更是否到达。'
+    zh: '变更之后 {node} 未推送列表。需要其 alipay-jraft.log 或 {node} 上的订阅者，才能看出变更是否已同步。'
   nodeProblem:
     en: '{node} has pushed no list since the change, and has had a problem since {time} that can keep changes from it.'
-    zh: '变更之后 {node} 未推送列表，且它自 {time} 起存在可能阻碍变更到达的故障。'
+    zh: '变更之后 {node} 未推送列表，且它自 {time} 起存在可能阻碍变更同步的故障。'
   missedPush:
     en: '{node} has a subscriber, but has not pushed the change after {duration}.'
     zh: '{node} 有订阅者，但 {duration} 后仍未推送该变更。'
   noLeader:
     en: '{node} cannot apply an offline or online: it has not heard from its raft leader since {time}.'
-    zh: '{node} 无法应用下线或上线：它自 {time} 起未收到 raft leader 的消息。'
+    zh: '下线和上线在 {node} 上不会生效：它自 {time} 起未收到 Raft Leader 的消息。'
   notApplied:
     en: '{node} still lists the instance {duration} after the request.'
     zh: '请求发出 {duration} 后，{node} 仍列出该实例。'

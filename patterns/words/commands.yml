@@ -142,7 +142,7 @@ APIWords:
   onlyLogs: {en: '{command} reads only logs; use nacos:// with status, analyze, follow or collect', zh: '{command} 只读取日志；nacos:// 可用于 status、analyze、follow 或 collect'}
   onlyPresent: {en: 'the nodes know only their present state', zh: '节点只知道当前的状态'}
   needsAddress: {en: '--{option} needs a nacos:// source', zh: '--{option} 需要 nacos:// 来源'}
-  shortInterval: {en: 'is shorter than 1s', zh: '短于 1s'}
+  shortInterval: {en: 'is shorter than 1s', zh: '短于 1 秒'}
   noNamespace: {en: 'is not the id of a namespace', zh: '不是命名空间的 ID'}
   noCurl: {en: 'nacos:// needs curl, which is not in PATH; install it', zh: 'nacos:// 需要 curl，而 PATH 中没有：请先安装'}
   unreachableMember:

@@ -75,7 +75,7 @@ misconfigured:
   title: {en: '{nodes} did not match the cluster: its address or its cluster.conf is wrong', zh: '{nodes} 与集群配置不符：地址或 cluster.conf 有误'}
   text:
     en: 'For {time} {nodes} had a different member list, or used an address that the other nodes do not know. Some requests between them were refused, and some changes never arrived.'
-    zh: '{time} 内 {nodes} 的成员列表或自身地址与其他节点所知的不同：部分请求被拒绝，部分变更永远无法到达。'
+    zh: '{time} 内 {nodes} 的成员列表或自身地址与其他节点所知的不同：部分请求被拒绝，部分变更始终无法同步。'
   advice:
     - en: 'Write the same members into cluster.conf on all nodes, and make {nodes} use its address from that file.'
       zh: '在所有节点的 cluster.conf 中写入相同的成员，并让 {nodes} 使用其中的地址。'
@@ -85,7 +85,7 @@ portUnanswered:
   title: {en: 'Port {port} of {peer} did not answer {teller}', zh: '{peer} 的 {port} 端口没有应答 {teller}'}
   text:
     en: 'For {time} that node got no data through port {port}: no offline and online states, weights or metadata. Its own logs show whether only the port was closed.'
-    zh: '{time} 内经 {port} 端口同步的内容（上线、下线状态、权重和元数据）无法到达该节点。是否仅此端口不通，要看该节点自己的日志。'
+    zh: '{time} 内经 {port} 端口同步的内容（上线、下线状态、权重和元数据）无法同步到该节点。是否仅此端口不通，要看该节点自己的日志。'
   advice:
     - {en: 'Keep port {port} open between all nodes.', zh: '请保持 {port} 端口在所有节点之间畅通。'}
   many: portClosed

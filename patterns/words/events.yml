@@ -162,7 +162,7 @@ distro-verify-cancelled:
   not: {en: 'that the data is different', zh: '不能证明数据不一致'}
 distro-sync-failed:
   proves: {en: 'this node failed to send a change to another node', zh: '向对等节点发送变更失败'}
-  not: {en: 'that the change never arrived: the node sends it again', zh: '不能证明变更从未到达：会重试'}
+  not: {en: 'that the change never arrived: the node sends it again', zh: '不能证明变更从未同步成功：会重试'}
 distro-task-slow:
   proves: {en: 'a sync task took that long on this node', zh: '本节点的一个同步任务耗时如所示'}
   not: {en: 'that anything was lost', zh: '不能证明有数据丢失'}
@@ -314,33 +314,33 @@ config-changed:
 
 # Raft
 raft-leader:
-  proves: {en: 'this node sees that leader in the raft group', zh: '在本节点看来，该 raft 组有此 leader'}
+  proves: {en: 'this node sees that leader in the raft group', zh: '在本节点看来，该 Raft 组有此 Leader'}
   not: {en: 'that all members follow it', zh: '不能证明所有成员都跟随'}
 raft-became-leader:
   proves: raft-leader
   not: raft-leader
 raft-no-leader:
-  proves: {en: 'this node sees no leader in the raft group', zh: '在本节点看来，该 raft 组没有 leader'}
-  not: {en: 'that the group has no leader: this node may be cut off', zh: '不能证明该组没有 leader：可能只是本节点失联'}
+  proves: {en: 'this node sees no leader in the raft group', zh: '在本节点看来，该 Raft 组没有 Leader'}
+  not: {en: 'that the group has no leader: this node may be cut off', zh: '不能证明该组没有 Leader：可能只是本节点失联'}
 vote-refused:
   proves: {en: 'another node answered the vote request with an error', zh: '对方以错误响应了投票请求'}
   not: {en: 'that the other node was down: it answered. This node may be missing from its member list', zh: '不能证明对方宕机：它已应答，可能是其成员列表中没有本节点'}
 raft-pre-vote:
-  proves: {en: 'a member asked for an election because it had not heard from its leader', zh: '有成员因未收到 leader 消息而请求选举'}
-  not: {en: 'that the leader was gone: other members may still reach it', zh: '不能证明 leader 已失效：其他成员可能仍认可'}
+  proves: {en: 'a member asked for an election because it had not heard from its leader', zh: '有成员因未收到 Leader 消息而请求选举'}
+  not: {en: 'that the leader was gone: other members may still reach it', zh: '不能证明 Leader 已失效：其他成员可能仍认可'}
 raft-pre-vote-ignored:
   proves: raft-pre-vote
   not: raft-pre-vote
 raft-step-down:
-  proves: {en: 'this node stopped leading the group, or stopped following its leader', zh: '本节点不再担任该组 leader，或不再跟随原 leader'}
+  proves: {en: 'this node stopped leading the group, or stopped following its leader', zh: '本节点不再担任该组 Leader，或不再跟随原 Leader'}
   not: {en: 'that data was lost', zh: '不能证明数据丢失'}
 raft-rpc-failed:
-  proves: {en: 'raft on this node could not reach the named node', zh: '本节点的 raft 无法访问对方'}
+  proves: {en: 'raft on this node could not reach the named node', zh: '本节点的 Raft 无法访问对方'}
   not: {en: 'that the other node is down', zh: '不能证明对方宕机'}
 raft-apply-failed:
   proves:
     en: 'this node could not apply a change that the group had committed: its offline states and metadata may be different'
-    zh: '本节点未能应用该组已提交的内容：下线状态与元数据可能与他处不同'
+    zh: '该组已提交的内容未能在本节点生效：下线状态与元数据可能与他处不同'
   not: {en: 'that other nodes failed too', zh: '不能证明其他节点也失败'}
 
 # Nodes

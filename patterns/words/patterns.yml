@@ -109,10 +109,10 @@ ErrorWords:
     zh: '若报错与你的配置或传入的值无关，可能是该版本的缺陷：请升级，并在 github.com/alibaba/nacos/issues 搜索该方法名。插件须与该版本匹配。'
   otherPorts:
     en: 'Those are the default ports, but your line has {port}: count from your main port (raft -1000, clients +1000, servers +1001).'
-    zh: '以上为默认端口，而日志中的端口是 {port}：请按你的主端口推算（raft 为 -1000，客户端 +1000，服务端之间 +1001）。'
+    zh: '以上为默认端口，而日志中的端口是 {port}：请按你的主端口推算（Raft 为 -1000，客户端 +1000，服务端之间 +1001）。'
   unwitnessed:
     en: 'The raft log of the last start was not read, so this may be over: see whether logs/alipay-jraft.log still has such lines. If so:'
-    zh: '未读到最后一次启动后的 raft 日志，问题可能已经消失：请查看 logs/alipay-jraft.log 中是否仍有此类日志。若有：'
+    zh: '未读到最后一次启动后的 Raft 日志，问题可能已经消失：请查看 logs/alipay-jraft.log 中是否仍有此类日志。若有：'
   itself: {en: '{says.en}, which is this standalone server itself', zh: '{says.zh}（即这台单机服务端自己）'}
   flappingTitle: {en: 'the application''s list of {name} keeps becoming empty', zh: '应用中 {name} 的实例列表反复变空'}
   flappingCause:
@@ -184,13 +184,13 @@ RiskWords:
     zh: '停止 Nacos，移走 data/protocol/raft 后再启动。'
   raftNode:
     en: '{condition.en}, reset raft on that node. It gets its data back only from a healthy majority of other nodes; without one it {loss.en}. Never reset most nodes of a cluster: an embedded database loses its configurations. {reset.en}'
-    zh: '{condition.zh}，可重置该节点的 raft。只有多数其他节点正常时才能取回数据，否则{loss.zh}。切勿重置集群的多数节点：内置数据库会丢失配置。{reset.zh}'
+    zh: '{condition.zh}，可重置该节点的 Raft。只有多数其他节点正常时才能取回数据，否则{loss.zh}。切勿重置集群的多数节点：内置数据库会丢失配置。{reset.zh}'
   raftAll:
     en: '{condition.en}, reset raft on all nodes at once. That {loss.en}; a cluster with the embedded database also loses its configurations, so export them first. {reset.en}'
-    zh: '{condition.zh}，可同时重置所有节点的 raft。这{loss.zh}；使用内置数据库的集群还会丢失配置，请先导出。{reset.zh}'
+    zh: '{condition.zh}，可同时重置所有节点的 Raft。这{loss.zh}；使用内置数据库的集群还会丢失配置，请先导出。{reset.zh}'
   raftStandalone:
     en: '{condition.en}, a single server can reset raft. It {loss.en}. {reset.en}'
-    zh: '{condition.zh}，单机可重置 raft。这{loss.zh}。{reset.zh}'
+    zh: '{condition.zh}，单机可重置 Raft。这{loss.zh}。{reset.zh}'
 
 # What to do about an error that no pattern explains, by the family that its words put it in.
 extension ErrorHeuristics.Family:

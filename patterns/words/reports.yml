@@ -230,7 +230,7 @@ WordingSummary:
   keptShowing: {en: '{nodes} kept showing {what} online after it {done}', zh: '{what} {done}后，{nodes} 一度仍显示其在线'}
   stillShows: {en: '{nodes} still {nodes|shows|show} {what} online although it {done}', zh: '{what} 已{done}，但 {nodes} 仍显示其在线'}
   mayShow: {en: '{nodes} may have kept {what} online after it {done}', zh: '{what} {done}后，{nodes} 可能仍显示其在线'}
-  lateTitle: {en: 'A change did not reach all nodes in time', zh: '一次变更未及时到达所有节点'}
+  lateTitle: {en: 'A change did not reach all nodes in time', zh: '一次变更未及时同步到所有节点'}
   instanceOf: {en: 'an instance of {what}', zh: '{what} 的一个实例'}
   wasTakenOffline: {en: 'was taken offline', zh: '下线'}
   deregistered: {en: 'had deregistered', zh: '注销'}
@@ -328,7 +328,7 @@ WordingSummary:
   checkNodes: {en: 'check {nodes} for a network fault, a pause or overload at that time', zh: '检查 {nodes} 当时是否有网络故障、停顿或过载'}
   checkRaftPort:
     en: 'keep {what} running, and check the raft port of {nodes} (7848 by default)'
-    zh: '先不要停止 {what}，并检查 {nodes} 的 raft 端口（默认 7848）'
+    zh: '先不要停止 {what}，并检查 {nodes} 的 Raft 端口（默认 7848）'
   checkIfOver: {en: 'check whether the error still occurs', zh: '确认该错误是否仍在出现'}
   checkFailover: {en: 'before the next restart, check that every client can switch to another node', zh: '下次重启前，确认每个客户端都能切换到其他节点'}
   checkRequest: {en: 'check the names, the login and the API version in the request', zh: '核对请求中的名称、登录信息和 API 版本'}
@@ -559,20 +559,20 @@ WordingStatusTable:
   consumers: {en: 'CONSUMERS', zh: '消费者'}
   lastChange: {en: 'LAST CHANGE', zh: '最近变更'}
   noWeight: {en: '(weight 0)', zh: '（权重 0）'}
-  listedBy: {en: '{count} of {all} {count|lists|list} it', zh: '{count}/{all} 个列出'}
+  listedBy: {en: '{count} of {all} {count|lists|list} it', zh: '{all} 个中 {count} 个仍持有'}
   unknownCount: {en: '{count} unknown', zh: '{count} 个未知'}
   by: {en: 'by {who}', zh: '由 {who}'}
   inConsole: {en: 'in the console of {node}', zh: '在 {node} 的控制台操作'}
   onNode: {en: 'through {node}', zh: '经 {node}'}
   callsUntil:
     en: 'Calls may still arrive until {time}: Spring Cloud''s load balancer keeps an address for up to 35 s.'
-    zh: '{time} 之前仍可能有调用到达：Spring Cloud 的负载均衡器最多再保留地址 35 秒。'
+    zh: '{time} 之前仍可能收到调用：Spring Cloud 的负载均衡器最多再保留地址 35 秒。'
   callsEnded:
     en: 'Calls could arrive until {time}, when the default cache of Spring Cloud''s load balancer (35 s) expired.'
     zh: 'Spring Cloud 负载均衡器的默认缓存（35 秒）已于 {time} 过期，此后不应再有调用。'
   pollsUntil:
     en: 'Calls can arrive until {time}: a 1.x client may notice a change 10 s late, and Spring Cloud''s load balancer keeps an address for 35 s more. Use `--settle 45s`.'
-    zh: '{time} 之前都可能有调用到达：1.x 客户端可能晚 10 秒才感知变更，Spring Cloud 的负载均衡器还会再保留地址 35 秒。请使用 `--settle 45s`。'
+    zh: '{time} 之前都可能收到调用：1.x 客户端可能晚 10 秒才感知变更，Spring Cloud 的负载均衡器还会再保留地址 35 秒。请使用 `--settle 45s`。'
   noConsumers: {en: 'No log of a running consumer was read, so only the nodes were checked.', zh: '没有读到运行中的消费者的日志，只检查了节点。'}
   keptBy: {en: 'Consumers that list {what}: {names}.', zh: '列出 {what} 的消费者：{names}。'}
   missedBy: {en: 'Consumers that do not list {what}: {names}.', zh: '未列出 {what} 的消费者：{names}。'}
@@ -612,10 +612,10 @@ WordingTask:
   isUnreachable: {en: '{others} cannot reach {nodes}', zh: '{others} 无法访问 {nodes}'}
   awaitNode:
     en: 'It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.'
-    zh: '它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，变更随后会自动到达。'
+    zh: '它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。'
   awaitRaft:
     en: 'Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. The change then arrives by itself.'
-    zh: '请暂勿停止它。{blocked} 已与 Raft leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动到达。'
+    zh: '请暂勿停止它。{blocked} 已与 Raft Leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动同步。'
   fixFirst: {en: 'Fix {blocked} first: until then a new request can fail.', zh: '请先恢复 {blocked}：在此之前新的请求可能失败。'}
   retryElsewhere: {en: 'Try again through {through}.', zh: '请经 {through} 重试。'}
   onlineOne: {en: 'The command does that for {instance}, if that is still registered.', zh: '该命令上线的是 {instance}（前提是它仍处于注册状态）。'}
@@ -652,7 +652,7 @@ WordingNote:
   uncited: {en: 'Counted, not listed: {counts}.', zh: '只计数、未列出：{counts}。'}
   reference: {en: 'reference', zh: '参考节点'}
   noClock: {en: 'not known: events on this node cannot be ordered against other nodes', zh: '未知：不对该节点判断先后'}
-  ahead: {en: '{low} to {high} ms', zh: '{low} … {high} ms'}
+  ahead: {en: '{low} to {high} ms', zh: '{low} … {high} 毫秒'}
   measuredNote: {en: '{name} = {value}', zh: '{name} = {value}'}
   decodedSubject: {en: 'the match with this instance is {verdict}', zh: '该操作对应的实例：{verdict}'}
   moreEvidence: {en: '+{count}', zh: '+{count}'}
@@ -955,7 +955,7 @@ WordingPicture:
 WordingSync:
   toVisible:
     en: 'Time from an offline, online or removal request until each node showed it. Requests are logged to the second, and about 2 s is normal.'
-    zh: '从下线、上线或注销请求到各节点可见的耗时。请求时间只精确到秒，2 s 左右属于正常。'
+    zh: '从下线、上线或注销请求到各节点可见的耗时。请求时间只精确到秒，2 秒左右属于正常。'
   transfers: {en: 'Time to copy a registration or removal to another node:', zh: '将注册或注销同步到其他节点的耗时：'}
   node: {en: 'Node', zh: '节点'}
   link: {en: 'Link', zh: '链路'}
@@ -1109,7 +1109,7 @@ WordingRootCause:
     en: 'Nacos copies an instance (Distro) and its offline state (Raft) separately, and on {nodes} Raft recovered later.'
     zh: 'Nacos 分别同步实例（Distro）和它的下线状态（Raft），而 {nodes} 上的 Raft 恢复得更晚。'
   stateNeedsLeader: {en: 'A node gets the offline state only from the Raft leader, and {nodes} did not hear from the leader for {duration}.', zh: '下线状态只能来自 Raft Leader，而 {nodes} 有 {duration} 收不到 Leader 的消息。'}
-  ownCopy: {en: 'Each node answers from its own copy of the list, and the change of {instance} did not reach the copy on {nodes} in time.', zh: '每个节点都用自己的列表副本应答，而 {instance} 的变更没有及时到达 {nodes} 的副本。'}
+  ownCopy: {en: 'Each node answers from its own copy of the list, and the change of {instance} did not reach the copy on {nodes} in time.', zh: '每个节点都用自己的列表副本应答，而 {instance} 的变更没有及时同步到 {nodes} 的副本。'}
   oldCopy: {en: 'A node that had missed the change sent its old copy of {instance} to {nodes}.', zh: '未收到变更的节点把 {instance} 的旧副本同步给了 {nodes}。'}
   heartbeat: {en: 'Removing {instance} did not stop its client, and a heartbeat for an unknown instance leads to a new registration.', zh: '移除 {instance} 并不会停止其客户端，而未知实例的心跳会触发重新注册。'}
   countedHeartbeats: {en: 'the {count} {count|heartbeat|heartbeats} of {instance} after the offline (a heartbeat cannot undo it)', zh: '{instance} 下线后的 {count} 次心跳（心跳不会撤销下线）'}

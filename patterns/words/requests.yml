@@ -6,7 +6,7 @@
 RequestWords:
   registerV1:
     en: 'a node forwards the request to the responsible node. That node stores the instance, syncs it to the other nodes by distro and pushes it to subscribers; with ephemeral=false it uses raft. On 2.x and later an offline instance stays offline'
-    zh: '非责任节点会转发给责任节点；责任节点登记实例，通过 distro 同步其他节点并推送订阅者；ephemeral=false 时经 raft 写入。2.x 起，被运维下线的实例仍保持下线'
+    zh: '非责任节点会转发给责任节点；责任节点登记实例，通过 Distro 同步其他节点并推送订阅者；ephemeral=false 时经 Raft 写入。2.x 起，被运维下线的实例仍保持下线'
   register:
     en: 'the node that gets the request stores the instance: before {since:writesForwarded} it does not forward v2 and v3 requests. If another node is responsible for ip:port, the other nodes may never see it'
     zh: '被访问的节点自行登记实例：{since:writesForwarded} 之前 v2、v3 请求不会转发给责任节点；若 ip:port 由他节点负责，其他节点可能看不到它'
@@ -18,10 +18,10 @@ RequestWords:
     zh: '被访问的节点只删除在其上经 HTTP 注册的实例，{since:writesForwarded} 之前不转发：由他节点负责的实例不受影响。gRPC 客户端发布的实例始终不受影响'
   updateV1:
     en: '1.x: the responsible node changes its list, and the others follow about 2 s later; enabled=false is lost when the instance leaves the list. 2.x: enabled, weight and metadata are stored separately through raft; every node applies them, and its list changes 0.5 to 1.2 s later. 3.x answers 410 unless the old admin API is switched on; {since:legacyAPIsGone} and later answer 501'
-    zh: '1.x：责任节点修改列表，其他节点约 2 秒后一致；实例离开列表后 enabled=false 即丢失。2.x：enabled、权重、元数据经 raft 单独保存，各节点应用后 0.5～1.2 秒反映到列表。3.x 默认回答 410，除非开启旧版管理接口；{since:legacyAPIsGone} 起回答 501'
+    zh: '1.x：责任节点修改列表，其他节点约 2 秒后一致；实例离开列表后 enabled=false 即丢失。2.x：enabled、权重、元数据经 Raft 单独保存，各节点应用后 0.5～1.2 秒反映到列表。3.x 默认回答 410，除非开启旧版管理接口；{since:legacyAPIsGone} 起回答 501'
   update:
     en: 'enabled, weight and metadata are stored separately through raft; every node applies them, and its list changes 0.5 to 1.2 s later. The service must exist, but the instance does not have to'
-    zh: 'enabled、权重、元数据经 raft 单独保存；各节点应用后 0.5～1.2 秒反映到列表。实例可以不存在，但服务必须存在'
+    zh: 'enabled、权重、元数据经 Raft 单独保存；各节点应用后 0.5～1.2 秒反映到列表。实例可以不存在，但服务必须存在'
   beatV3:
     en: 'the node records the heartbeat; for an unknown instance it answers with code 21003 and does not create it'
     zh: '被访问的节点刷新心跳；未知实例回答 21003，不会重建'
@@ -37,7 +37,7 @@ RequestWords:
   peerRequest: {en: 'only nodes send this request to each other; clients and operators do not', zh: '集群节点之间的内部请求，不由客户端或运维发出'}
   switchChanged:
     en: 'raft sets the switch on all nodes; with debug=true only the node that gets the request sets it'
-    zh: '通过 raft 在所有节点生效；带 debug=true 时只在被访问的节点生效'
+    zh: '通过 Raft 在所有节点生效；带 debug=true 时只在被访问的节点生效'
   denied:
     en: 'this node refused the request with {status}: the sender has no valid login, or no permission. Nothing changed; a refused heartbeat does not keep an instance alive'
     zh: '本节点以 {status} 拒绝了该请求：请求方没有有效登录，或没有权限。没有任何改变；被拒绝的心跳不能使实例保持存活'
@@ -53,7 +53,7 @@ RequestWords:
   failed: {en: 'the request failed on this node, which answered {status}', zh: '该请求在本节点失败，回答 {status}'}
   failedNot:
     en: 'that nothing was done: a forwarded request or a raft write may take effect later'
-    zh: '不能证明什么都没有执行：已转发或经 raft 写入的内容可能稍后生效'
+    zh: '不能证明什么都没有执行：已转发或经 Raft 写入的内容可能稍后生效'
   asked: {en: 'what the request asks for, if somebody sends it', zh: '若发送，请求内容即如所示'}
   askedNot:
     en: 'that it was sent, which node it reached, or what the result was: look for its line in the access log of every node; parameters sent in a body are not in that line'

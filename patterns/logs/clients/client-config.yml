@@ -47,7 +47,7 @@ patterns:
       after: {count: 3, seconds: 10}
       unless: [reconnected]
       title: {en: '{node} does not reach Nacos at {ip}:{port}', zh: '{node} 无法访问 {ip}:{port} 的 Nacos'}
-      cause: {en: 'The server is down, or this host has no way to it. Meanwhile the application misses changes of its configurations.', zh: '服务端已停止，或本机无法到达它。其间应用收不到配置变更。'}
+      cause: {en: 'The server is down, or this host has no way to it. Meanwhile the application misses changes of its configurations.', zh: '服务端已停止，或本机连不上它。其间应用收不到配置变更。'}
       remedy: {en: 'Run on this host: nc -vz {ip} {port}. If nothing answers, start Nacos, or correct its address.', zh: '在本机执行 nc -vz {ip} {port}。若无响应，请启动 Nacos 或更正地址。'}
     source: {class: 'ServerHttpAgent', versions: 'all'}
     samples:

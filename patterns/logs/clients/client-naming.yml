@@ -119,7 +119,7 @@ patterns:
       after: {count: 3, seconds: 10}
       unless: [reconnected]
       title: {en: 'requests from {node} to Nacos fail', zh: '{node} 对 Nacos 的请求失败'}
-      cause: {en: 'Heartbeats and registrations do not arrive: after 15 s its instances count as unhealthy, after 30 s they are removed.', zh: '心跳与注册无法到达：15 秒后其实例被视为不健康，30 秒后被移除。'}
+      cause: {en: 'Heartbeats and registrations do not arrive: after 15 s its instances count as unhealthy, after 30 s they are removed.', zh: '心跳与注册都发不出去：15 秒后其实例被视为不健康，30 秒后被移除。'}
       remedy: {en: 'Read the error in the line. If the connection is refused or times out, check that the server runs and that this host reaches its port 8848. With 403 check the login; with 500 or 503 read the logs of the server.', zh: '查看该行中的错误。若是拒绝连接或超时，确认服务端在运行且本机能访问其 8848 端口；403 请检查账号；500 或 503 请查看服务端日志。'}
     source: {class: 'HttpClient, NamingProxy, ServerListManager, NamingHttpClientProxy, AbstractNamingClientProxy', versions: 'all'}
     samples:

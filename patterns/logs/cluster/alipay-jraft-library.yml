@@ -2,7 +2,7 @@
 log: alipay-jraft
 patterns:
   - id: alipay-jraft-library.node
-    says: {en: 'a member of a raft group starts, votes or changes its peers', zh: 'raft 组成员启动、投票或变更成员'}
+    says: {en: 'a member of a raft group starts, votes or changes its peers', zh: 'Raft 组成员启动、投票或变更成员'}
     match: '^(?:Adding learners: .*|Adding peers: .*|Init node [^\s]*+ with empty conf\.)$'
     source: {class: 'NodeImpl', versions: '>=1.3.0'}
     samples:
@@ -10,7 +10,7 @@ patterns:
       - line: 'Adding peers: value.'
       - line: 'Init node <naming_instance_metadata/10.0.0.1:7848> with empty conf.'
   - id: alipay-jraft-library.node-failed
-    says: {en: 'a member of a raft group starts, votes or changes its peers (a warning or an error)', zh: 'raft 组成员启动、投票或变更成员（告警或错误）'}
+    says: {en: 'a member of a raft group starts, votes or changes its peers (a warning or an error)', zh: 'Raft 组成员启动、投票或变更成员（告警或错误）'}
     match: '^(?:Another peer [^\s]*+ declares that it is the leader at term .*|Bootstrapping an empty node makes no sense\.|Corrupted log entry received from leader, index=.*|Do not set snapshot uri, ignore initSnapshotStorage\.|Fail to add a learner replicator, peer=.*|Fail to add signal\.|Fail to init fsm caller, null instance, bootstrapId=.*|Fail to init fsm caller\.|Fail to init meta storage\.|Fail to init readOnlyService\.|Fail to init rpc service\.|Fail to init snapshot storage\.|Ignore onCaughtUp message, mismatch configuration context version, expect .*|Invalid arguments for bootstrap, groupConf=.*|Invalid conf entry .*|No RPC server attached to, did you forget to call addService\?|No such peer \S+\.|Node can''t started from IP_ANY\.|NodeManager add .*|Parse peer from string failed: .*|Raft-Node-Lock report: currentThread=.*)$'
     source: {class: 'NodeImpl, ConfigurationEntry, SnapshotExecutorImpl, PeerId', versions: '>=1.3.0'}
     samples:
@@ -36,7 +36,7 @@ patterns:
       - line: 'Parse peer from string failed: java.net.ConnectException: Connection refused.'
       - line: 'Raft-Node-Lock report: currentThread=value, acquireMode=value, heldThread=value, queuedThreads=value, blockedMs=12.'
   - id: alipay-jraft-library.replication
-    says: {en: 'entries of a raft group are sent, agreed on and applied', zh: 'raft 组日志的复制、提交与应用'}
+    says: {en: 'entries of a raft group are sent, agreed on and applied', zh: 'Raft 组日志的复制、提交与应用'}
     match: '^(?:Blocking [^\s]*+ for .*|Committed log fromIndex=.*|LastLogIndex at peer=.*|Replicated logs in \[.*|logIndex=[^\s]*+ dismatch|logIndex=[^\s]*+ was compacted)$'
     source: {class: 'Replicator, BallotBox', versions: '>=1.3.0'}
     samples:
@@ -47,7 +47,7 @@ patterns:
       - line: 'logIndex=12 dismatch'
       - line: 'logIndex=12 was compacted'
   - id: alipay-jraft-library.replication-failed
-    says: {en: 'entries of a raft group are sent, agreed on and applied (a warning or an error)', zh: 'raft 组日志的复制、提交与应用（告警或错误）'}
+    says: {en: 'entries of a raft group are sent, agreed on and applied (a warning or an error)', zh: 'Raft 组日志的复制、提交与应用（告警或错误）'}
     match: '^(?:A response: [^\s]*+ sent repeatedly!|Closed connection to peer .*|Empty conf entry for lastAppliedIndex=.*|FSMCaller already in error status, ignore new error\.|FSMCaller already in error status, ignore new error: .*|FSMCaller is stopped, can not apply new task\.|Fail to add timer|Fail to add timer for replicator .*|Fail to appendingTask, pendingIndex=.*|Fail to check install snapshot connection to peer=.*|Fail to check replicator connection to peer=.*|Fail to init ballot\.|Fail to notify ReplicatorStatusListener, listener=.*|Fail to run ReadIndexClosure with status: .*|Fail to schedule heartbeat timer|Fail to unlock with .*|Fail to unlockAndDestroy with .*|Fail, response term .*|Invalid endIndex=.*|Iterator is still valid, did you return before iterator reached the end\?|Peer=[^\s]*+ declares that log at index=0 doesn''t match, which is not supposed to happen|Peer=[^\s]*+ declares that log at index=0 doesn''t match, which is not supposed to happen, groupId=.*|Previous wait_for_caught_up is not over|Previous wait_for_caught_up is not over, peer: .*|ThreadId: [^\s]*+ already destroyed, ignore error code: .*|Too many pending responses .*|\[Timeout\] fail to run ReadIndexClosure with status: .*|resetPendingIndex fail, newPendingIndex=.*|resetPendingIndex fail, pendingIndex=.*|waiter or closure queue is null\.)$'
     source: {class: 'Replicator, ClosureQueueImpl, BallotBox, ThreadId, AppendEntriesRequestProcessor, RpcRequestClosure', versions: '>=1.3.0'}
     samples:
@@ -82,7 +82,7 @@ patterns:
       - line: 'resetPendingIndex fail, pendingIndex=12, pendingMetaQueueSize=12.'
       - line: 'waiter or closure queue is null.'
   - id: alipay-jraft-library.storage
-    says: {en: 'the log of a raft group on disk', zh: 'raft 组的磁盘日志'}
+    says: {en: 'the log of a raft group on disk', zh: 'Raft 组的磁盘日志'}
     match: '^(?:Commit segment file .*|Create a new segment file .*|Created a new segment file .*|Deleted segment file .*|Destroyed segments and checkpoint in path .*|Loaded checkpoint: .*|Loaded segment file .*|Recover segment file .*|Resetting storage to nextLogIndex=.*|Segment file [^\s]*+ cleared data in \[.*|Segment file [^\s]*+ is blank, truncate it from .*|Segment file [^\s]*+ truncate suffix from pos=.*|SegmentAllocator exit\.|SegmentAllocator is started\.|Start to recover segment file .*|Swapped in segment file .*|Swapped out segment file .*|Swapped out [^\s]*+ segment files, cost .*|Truncate prefix, firstIndexKept is :.*|Truncate suffix :.*|Truncated prefix logs in data path: .*|Truncating all segments in .*|Truncating storage to firstIndexKept=.*|Unloaded segment file .*|madvise\(MADV_DONTNEED\) .*|madvise\(MADV_WILLNEED\) .*|set snapshot: .*)$'
     source: {class: 'LogManagerImpl, RocksDBSegmentLogStorage, SegmentFile, RocksDBLogStorage', versions: '>=1.3.0'}
     samples:
@@ -114,7 +114,7 @@ patterns:
       - line: 'madvise(MADV_WILLNEED) value value value ret = value time consuming = value'
       - line: 'set snapshot: value.'
   - id: alipay-jraft-library.storage-failed
-    says: {en: 'the log of a raft group on disk (a warning or an error)', zh: 'raft 组的磁盘日志（告警或错误）'}
+    says: {en: 'the log of a raft group on disk (a warning or an error)', zh: 'Raft 组的磁盘日志（告警或错误）'}
     match: '^(?:\*\*Critical error\*\*, fail to appendEntries, nAppent=.*|Bad log entry format for index=.*|Call fsync on file .*|Corrupted data in segment file .*|Corrupted data length in segment file .*|Corrupted magic bytes in segment file .*|DB is null while truncating prefixed logs in data path: .*|DB not initialized or destroyed in data path: .*|DB not initialized or destroyed\.|Detected corrupted header segment file .*|Detected corrupted header segment files: .*|Detected corrupted segment file .*|Did you forget to call truncateSuffix before the last log index goes back\.|Entry not found for nextLogIndex .*|Execute batch failed with interrupt\.|Execute batch failed with io exception\.|Execute batch failed with rocksdb exception\.|FATAL ERROR: Can''t truncate logs before appliedId=.*|Fail to init RocksDBLogStorage, path=.*|Fail to init logStorage|Fail to init segment file .*|Fail to mkdir .*|Fail to mmap segment file .*|Fail to notify LastLogIndexListener, listener=.*|Fail to reset next log index\.|Fail to run closure with status: .*|Fail to swap out segments\.|Fail to truncatePrefix .*|Fail to truncateSuffix .*|Fail to un-mapped segment file\.|Fatal error, fail to do checkpoint, last segment file is .*|File [^\s]*+ already exists\.|File [^\s]*+ is not exists\.|Log entry not found at index=.*|Missing segment files, checkpoint is: .*|Raft meta storage is already inited\.|Received entries of which the lastLog=.*|Reset log manager failed, nextLogIndex=.*|RocksDBLogStorage init\(\) already\.|RocksDBLogStorage init\(\) in .*|RocksDBSegmentLogStorage is not recommended on mac os x, it''s performance is poorer than RocksDBLogStorage\.|Segment file not found by logIndex=.*|The segment file .*|Truncate the last segment file .*|Truncated segment file .*|Truncating storage to lastIndexKept=.*|Try to read data from segment file .*|Unknown entry in configuration storage key=.*)$'
     source: {class: 'LocalRaftMetaStorage, SegmentFile, LogManagerImpl, RocksDBLogStorage, RocksDBSegmentLogStorage, Utils', versions: '>=1.3.0'}
     samples:
@@ -167,7 +167,7 @@ patterns:
       - line: 'Try to read data from segment file /home/nacos/data/protocol/raft out of comitted position, logIndex=12, readPos=12, wrotePos=12, this.committedPos=12.'
       - line: 'Unknown entry in configuration storage key=value, value=value.'
   - id: alipay-jraft-library.snapshot
-    says: {en: 'a snapshot of a raft group is written, copied or loaded', zh: 'raft 组快照的写入、复制或加载'}
+    says: {en: 'a snapshot of a raft group is written, copied or loaded', zh: 'Raft 组快照的写入、复制或加载'}
     match: '^(?:Deleted file: .*|Found the same file =.*|GetFile from [^\s]*+ path=.*|Initial file reader id in FileService is .*|Keep file=[^\s]*+ checksum=.*|Send get file request .*|Skipped downloading .*|The snapshot temp path is .*|Trying to cancel downloading snapshot: .*)$'
     source: {class: 'LocalSnapshotCopier, CopySession, FileService, LocalSnapshotStorage, SnapshotExecutorImpl', versions: '>=1.3.0'}
     samples:
@@ -181,7 +181,7 @@ patterns:
       - line: 'The snapshot temp path is value'
       - line: 'Trying to cancel downloading snapshot: value.'
   - id: alipay-jraft-library.snapshot-failed
-    says: {en: 'a snapshot of a raft group is written, copied or loaded (a warning or an error)', zh: 'raft 组快照的写入、复制或加载（告警或错误）'}
+    says: {en: 'a snapshot of a raft group is written, copied or loaded (a warning or an error)', zh: 'Raft 组快照的写入、复制或加载（告警或错误）'}
     match: '^(?:Address is not specified|Bad meta_table format|Close snapshot writer .*|Delete new snapshot path failed, path is .*|Fail to add reader to file_service\.|Fail to call fsm onSnapshotLoad\.|Fail to destroy snapshot .*|Fail to filter writer before copying, destroy and create a new writer\.|Fail to init channel to .*|Fail to init copier to .*|Fail to init reader for path .*|Fail to init snapshot writer\.|Fail to join on copier|Fail to link [^\s]*+ to .*|Fail to register downloading snapshot\.|Fail to start copy job|Fail to sync snapshot writer path=.*|Fail to sync writer .*|Failed to check file: .*|File\[[^\]]*+\] are not allowed to be created outside of directory\[.*|Ignore destroy invalid readerId: .*|Install snapshot copy job was canceled\.|Invalid file length .*|Invalid uri \S+\.|Join on snapshot copier was interrupted\.|No such path [^\s]*+ for snapshot reader\.|Null buf to load\.|Open snapshot .*|Register DownloadingSnapshot failed: an older snapshot is under installing, cancel downloading, lastIncludeIndex=.*|Register DownloadingSnapshot failed: fail to copy file from .*|Register DownloadingSnapshot failed: interrupted by retry installing request\.|Register DownloadingSnapshot failed: interrupted by retry installling request\.|Register DownloadingSnapshot failed: is installing a newer one, lastIncludeIndex=.*|Register DownloadingSnapshot failed: is loading an older snapshot, lastIncludeIndex=.*|Register DownloadingSnapshot failed: is saving snapshot\.|Register DownloadingSnapshot failed: node is stopped\.|Register DownloadingSnapshot failed: snapshot is not newer, request lastIncludedIndex=.*|Register DownloadingSnapshot failed: term mismatch, expect .*|Wait for FirstSnapshotLoadDone run is interrupted\.)$'
     source: {class: 'LocalSnapshotReader, RemoteFileCopier, LocalSnapshotMetaTable, LocalSnapshotCopier, LocalSnapshotStorage, LocalDirReader', versions: '>=1.3.0'}
     samples:
@@ -225,7 +225,7 @@ patterns:
       - line: 'Register DownloadingSnapshot failed: term mismatch, expect value but value.'
       - line: 'Wait for FirstSnapshotLoadDone run is interrupted.'
   - id: alipay-jraft-library.administration
-    says: {en: 'somebody changes or reads the members or the leader of a raft group', zh: '查询或变更 raft 组的成员、leader'}
+    says: {en: 'somebody changes or reads the members or the leader of a raft group', zh: '查询或变更 Raft 组的成员、Leader'}
     match: '^(?:Configuration of replication group .*|Group [^\s]*+ transfer leader to .*|Learners of replication group .*|Rebalance start with raft groups=.*|Rebalanced raft groups=.*|Receive AddLearnersRequest to .*|Receive AddPeerRequest to .*|Receive ChangePeersRequest to .*|Receive RemoveLearnersRequest to .*|Receive RemovePeerRequest to .*|Receive ResetLearnersRequest to .*|Receive ResetPeerRequest to .*|Receive SnapshotRequest to .*|Receive TransferLeaderRequest to .*)$'
     source: {class: 'CliServiceImpl, AddPeerRequestProcessor, SnapshotRequestProcessor, ResetPeerRequestProcessor, RemovePeerRequestProcessor, AddLearnersRequestProcessor', versions: '>=1.3.0'}
     samples:
@@ -244,7 +244,7 @@ patterns:
       - line: 'Receive SnapshotRequest to 10.0.0.2:7848 from 10.0.0.2:7848'
       - line: 'Receive TransferLeaderRequest to 10.0.0.2:7848 from 10.0.0.2:7848, newLeader will be value.'
   - id: alipay-jraft-library.other
-    says: {en: 'the raft library about itself', zh: 'raft 库自身信息'}
+    says: {en: 'the raft library about itself', zh: 'Raft 库自身信息'}
     match: '^(?:Describing raft nodes with signal: .*|Disconnect from .*|Handling signal .*|Printing raft nodes metrics with signal: .*|Printing thread pools metrics with signal: .*|The target file .*)$'
     source: {class: 'AbstractClientService, SignalHelper, Utils, NodeDescribeSignalHandler, NodeMetricsSignalHandler, ThreadPoolMetricsSignalHandler', versions: '>=1.3.0'}
     samples:
@@ -255,7 +255,7 @@ patterns:
       - line: 'Printing thread pools metrics with signal: value to file: /home/nacos/data/protocol/raft.'
       - line: 'The target file /home/nacos/data/protocol/raft was already existing.'
   - id: alipay-jraft-library.other-failed
-    says: {en: 'the raft library about itself (a warning or an error)', zh: 'raft 库自身信息（告警或错误）'}
+    says: {en: 'the raft library about itself (a warning or an error)', zh: 'Raft 库自身信息（告警或错误）'}
     match: '^(?:An exception was thrown by .*|An exception was thrown while process a cancellation task|Atomic move not supported, falling back to non-atomic move, error: .*|Atomic move not supported\. falling back to non-atomic move, error: .*|Caught an unknown error while executing a task|Error constructing spinner class: .*|Fail to check replicator \S+\.|Fail to close|Fail to describe nodes: .*|Fail to print nodes metrics: .*|Fail to print thread pools metrics\.|Fail to run RpcResponseClosure, the request is .*|Fail to run done closure|Fail to run done closure\.|Fail to shutdown grpc server: .*|Fail to shutdown pool: .*|Fail to shutdown [^\s]*+ disruptor|Fail to start [^\s]*+ disruptor|Handle [^\s]*+ disruptor event error, event is .*|JRaft SET [^\s]*+ to be false for replicator pipeline optimistic\.|Node: [^\s]*+ received a signal to print metric, but it does not have metric enabled\.|Run timer task failed, taskName=.*|Shutdown hook raised an exception\.|Unable to delete .*|Unable to fsync directory .*|Unable to move .*|Unable to parse the boolean system property ''.*|Unable to parse the integer system property ''.*|Unable to parse the long integer system property ''.*|Unable to parse the long system property ''.*|Unable to retrieve a system property ''.*|You are creating too many .*|sun\.misc\.Signal: unavailable, .*|sun\.misc\.Signal: unavailable\.|sun\.misc\.Unsafe\.theUnsafe: unavailable, .*|sun\.misc\.Unsafe\.theUnsafe: unavailable\.)$'
     source: {class: 'Utils, ThreadPoolsFactory, ExecutorServiceHelper, NodeDescribeSignalHandler, RpcUtils, HashedWheelTimer', versions: '>=1.3.0'}
     samples:

@@ -2,7 +2,7 @@
 log: alipay-jraft
 patterns:
   - id: alipay-jraft.became-leader
-    says: {en: 'this node became leader of a raft group', zh: '本节点成为 raft 组的 leader'}
+    says: {en: 'this node became leader of a raft group', zh: '本节点成为 Raft 组的 Leader'}
     level: INFO
     match: '^Node <(?<raftGroup>[^/>]+)/(?<leader>[^>]+)> become leader of group, term=(?<term>\d+), conf=(?<members>.*), oldConf=.*\.$'
     event: raft-became-leader
@@ -15,7 +15,7 @@ patterns:
       - line: 'Node <lock_acquire_service_v2/10.77.0.2:7848> become leader of group, term=1, conf=10.77.0.2:7848,10.77.0.3:7848,10.77.0.1:7848, oldConf=.'
         fields: {raftGroup: 'lock_acquire_service_v2', leader: '10.77.0.2:7848', term: '1', members: '10.77.0.2:7848,10.77.0.3:7848,10.77.0.1:7848'}
   - id: alipay-jraft.pre-vote
-    says: {en: 'this node lost the leader of a raft group and asks whether to elect', zh: '本节点失去 raft 组 leader，开始预投票'}
+    says: {en: 'this node lost the leader of a raft group and asks whether to elect', zh: '本节点失去 Raft 组 Leader，开始预投票'}
     level: INFO
     match: '^Node <(?<raftGroup>[^/>]+)/(?<peer>[^>]+)> term (?<term>\d+) start preVote\.$'
     event: raft-pre-vote
@@ -28,7 +28,7 @@ patterns:
       - line: 'Node <lock_acquire_service_v2/10.77.0.2:7848> term 0 start preVote.'
         fields: {raftGroup: 'lock_acquire_service_v2', peer: '10.77.0.2:7848', term: '0'}
   - id: alipay-jraft.pre-vote-ignored
-    says: {en: 'another node has lost the leader that this node still has', zh: '其它节点失去 leader，而本节点仍有 leader'}
+    says: {en: 'another node has lost the leader that this node still has', zh: '其它节点失去 Leader，而本节点仍有 Leader'}
     level: INFO
     match: '^Node <(?<raftGroup>[^/>]+)/[^>]+> ignore PreVoteRequest from (?<peer>[^,]+), term=\d+, currTerm=\d+, because the leader \S+''s lease is still valid\.$'
     event: raft-pre-vote-ignored
@@ -41,7 +41,7 @@ patterns:
       - line: 'Node <naming_instance_metadata/10.77.0.1:7848> ignore PreVoteRequest from 10.77.0.3:7848, term=2, currTerm=2, because the leader 10.77.0.2:7848''s lease is still valid.'
         fields: {raftGroup: 'naming_instance_metadata', peer: '10.77.0.3:7848'}
   - id: alipay-jraft.no-quorum
-    says: {en: 'the leader of a raft group stepped down: too few nodes answer', zh: '多数节点失联，leader 退位'}
+    says: {en: 'the leader of a raft group stepped down: too few nodes answer', zh: '多数节点失联，Leader 退位'}
     level: WARN
     match: '^Node <(?<raftGroup>[^/>]+)/[^>]+> steps down when alive nodes don''t satisfy quorum, term=(?<term>\d+), deadNodes=.*, conf=.*\.$'
     event: raft-step-down
@@ -51,7 +51,7 @@ patterns:
       after: {count: 2, seconds: 10}
       about: raftGroup
       unless: [starting, disturbed]
-      title: {en: '{node} gave up leading the raft group {raftGroup}: most nodes do not answer', zh: '{node} 放弃了 raft 组 {raftGroup} 的 leader：多数节点没有响应'}
+      title: {en: '{node} gave up leading the raft group {raftGroup}: most nodes do not answer', zh: '{node} 放弃了 Raft 组 {raftGroup} 的 Leader：多数节点没有响应'}
       cause: {en: 'Without a majority of its nodes, a group accepts no changes to configurations in an embedded database, persistent instances or switches.', zh: '没有多数节点时该组无法写入：内嵌数据库的配置、持久化实例和开关都不能修改。'}
       remedy: {en: 'Start the missing nodes, and check port 7848 between all of them: nc -vz HOST 7848. More than half of the nodes must be running.', zh: '启动缺少的节点，并检查所有节点之间的 7848 端口：nc -vz HOST 7848。必须有多数节点在运行。'}
     source: {class: 'NodeImpl', versions: 'all'}
@@ -72,7 +72,7 @@ patterns:
       after: {count: 3, seconds: 30}
       about: raftGroup
       unless: [starting, disturbed]
-      title: {en: '{node} finds no majority to elect a leader of {raftGroup}', zh: '{node} 选举 {raftGroup} 的 leader 时得不到多数票'}
+      title: {en: '{node} finds no majority to elect a leader of {raftGroup}', zh: '{node} 选举 {raftGroup} 的 Leader 时得不到多数票'}
       cause: {en: 'Too few nodes are running or can reach each other, or their member lists differ.', zh: '在运行或能互相访问的节点不足，或各节点的成员列表不同。'}
       remedy: {en: 'Start the missing nodes, check port 7848 between all of them (nc -vz HOST 7848), and make cluster.conf the same everywhere.', zh: '启动缺少的节点，检查所有节点之间的 7848 端口（nc -vz HOST 7848），并使各节点的 cluster.conf 一致。'}
     source: {class: 'NodeImpl', versions: 'all'}
@@ -82,7 +82,7 @@ patterns:
       - line: 'Candidate node <naming_persistent_service_v2/10.77.0.1:7848> term 1 steps down when election reaching vote timeout: fail to get quorum vote-granted.'
         fields: {raftGroup: 'naming_persistent_service_v2', term: '1'}
   - id: alipay-jraft.leader-stop
-    says: {en: 'this node stops being a leader of some group', zh: '本节点不再是某 raft 组的 leader'}
+    says: {en: 'this node stops being a leader of some group', zh: '本节点不再是某 Raft 组的 Leader'}
     level: INFO
     match: '^onLeaderStop: status=.*\.$'
     event: raft-step-down
@@ -92,7 +92,7 @@ patterns:
       - line: 'onLeaderStop: status=Status[ERAFTTIMEDOUT<10001>: Majority of the group dies: 2/3].'
       - line: 'onLeaderStop: status=Status[EHIGHERTERMRESPONSE<10008>: Raft node receives higher term RequestVoteRequest.].'
   - id: alipay-jraft.stop-following
-    says: {en: 'this node stops following a leader', zh: '本节点停止跟随 leader'}
+    says: {en: 'this node stops following a leader', zh: '本节点停止跟随 Leader'}
     level: INFO
     match: '^onStopFollowing: LeaderChangeContext \[leaderId=[^,]*, term=\d+, status=.*\]\.$'
     event: raft-step-down
@@ -111,7 +111,7 @@ patterns:
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
-      title: {en: '{node} cannot send its raft log to {peer}', zh: '{node} 无法向 {peer} 发送 raft 日志'}
+      title: {en: '{node} cannot send its raft log to {peer}', zh: '{node} 无法向 {peer} 发送 Raft 日志'}
       cause: {en: '{peer} is down, does not answer at port 7848, or does not take part in the group.', zh: '{peer} 未运行、7848 端口没有响应，或没有加入该组。'}
       remedy: {en: 'Check that {peer} runs, and try that address and port from {node} with nc -vz. If it answers, read logs/alipay-jraft.log there.', zh: '确认 {peer} 在运行，并在 {node} 上用 nc -vz 测试该地址和端口。若能通，查看对方的 logs/alipay-jraft.log。'}
     source: {class: 'Replicator', versions: 'all'}
@@ -133,9 +133,9 @@ patterns:
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
-      title: {en: '{node} cannot reach the raft port of {peer}', zh: '{node} 无法访问 {peer} 的 raft 端口'}
-      cause: {en: 'That node is down, has another address now, or a firewall blocks its raft port, the main port - 1000 (7848 for 8848). Offline states, weights and metadata reach it only through this port.', zh: '该节点已停止、地址已变更，或防火墙拦截了它的 raft 端口（主端口 - 1000，8848 对应 7848）。上下线状态、权重与元数据只通过该端口同步。'}
-      remedy: {en: 'Check that {peer} runs and still has that address, and open its raft port (main port - 1000) between all nodes.', zh: '确认 {peer} 在运行且地址未变，并在所有节点之间开放其 raft 端口（主端口 - 1000）。'}
+      title: {en: '{node} cannot reach the raft port of {peer}', zh: '{node} 无法访问 {peer} 的 Raft 端口'}
+      cause: {en: 'That node is down, has another address now, or a firewall blocks its raft port, the main port - 1000 (7848 for 8848). Offline states, weights and metadata reach it only through this port.', zh: '该节点已停止、地址已变更，或防火墙拦截了它的 Raft 端口（主端口 - 1000，8848 对应 7848）。上下线状态、权重与元数据只通过该端口同步。'}
+      remedy: {en: 'Check that {peer} runs and still has that address, and open its raft port (main port - 1000) between all nodes.', zh: '确认 {peer} 在运行且地址未变，并在所有节点之间开放其 Raft 端口（主端口 - 1000）。'}
     source: {class: 'Replicator', versions: 'all'}
     samples:
       - line: 'Heartbeat to peer 10.77.0.3:7848 failure, try to send a probe request, groupId=naming_service_metadata.'
@@ -163,7 +163,7 @@ patterns:
       - line: 'Node <naming_service_metadata/10.77.0.3:7848> start vote and grant vote self, term=0.'
       - line: 'Node <lock_acquire_service_v2/10.77.0.2:7848> start vote and grant vote self, term=0.'
   - id: alipay-jraft.node-init
-    says: {en: 'a raft group begins or ends on this node', zh: 'raft 组在本节点启动或关闭'}
+    says: {en: 'a raft group begins or ends on this node', zh: 'Raft 组在本节点启动或关闭'}
     level: INFO
     match: '^Node <[^/>]+/[^>]+> (?:init, term=\d+, .*|init ballot box''s lastCommittedIndex=\d+\.|shutdown, currTerm=\d+ state=\w+\.|is not in active state, currTerm=\d+\.)$'
     source: {class: 'NodeImpl', versions: 'all'}
@@ -184,9 +184,9 @@ patterns:
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
-      title: {en: '{node} cannot reach the raft port of {peer}', zh: '{node} 无法访问 {peer} 的 raft 端口'}
-      cause: {en: 'That node is down, has another address now, or a firewall blocks its raft port, the main port - 1000 (7848 for 8848). Offline states, weights and metadata reach it only through this port.', zh: '该节点已停止、地址已变更，或防火墙拦截了它的 raft 端口（主端口 - 1000，8848 对应 7848）。上下线状态、权重与元数据只通过该端口同步。'}
-      remedy: {en: 'Check that {peer} runs and still has that address, and open its raft port (main port - 1000) between all nodes.', zh: '确认 {peer} 在运行且地址未变，并在所有节点之间开放其 raft 端口（主端口 - 1000）。'}
+      title: {en: '{node} cannot reach the raft port of {peer}', zh: '{node} 无法访问 {peer} 的 Raft 端口'}
+      cause: {en: 'That node is down, has another address now, or a firewall blocks its raft port, the main port - 1000 (7848 for 8848). Offline states, weights and metadata reach it only through this port.', zh: '该节点已停止、地址已变更，或防火墙拦截了它的 Raft 端口（主端口 - 1000，8848 对应 7848）。上下线状态、权重与元数据只通过该端口同步。'}
+      remedy: {en: 'Check that {peer} runs and still has that address, and open its raft port (main port - 1000) between all nodes.', zh: '确认 {peer} 在运行且地址未变，并在所有节点之间开放其 Raft 端口（主端口 - 1000）。'}
     source: {class: 'NodeImpl', versions: 'all'}
     samples:
       - line: 'Node <naming_service_metadata/10.77.0.3:7848> RequestVote to 10.77.0.1:7848 error: Status[ENOENT<1012>: Peer id not found: 10.77.0.1:7848, group: naming_service_metadata].'
@@ -198,7 +198,7 @@ patterns:
       - line: 'Node <naming_instance_metadata/10.77.0.2:7848> PreVote to 10.77.0.3:7848 error: Status[EINTERNAL<1004>: RPC exception:DEADLINE_EXCEEDED: deadline exceeded after 4.999898170s. [remote_addr=10.77.0.3/10.77.0.3:7848]].'
         fields: {peer: '10.77.0.3:7848'}
   - id: alipay-jraft.channel-init-failed
-    says: {en: 'another node is not reachable by raft', zh: 'raft 无法连接其它节点'}
+    says: {en: 'another node is not reachable by raft', zh: 'Raft 无法连接其它节点'}
     level: WARN
     match: '^Node <[^/>]+/[^>]+> channel init failed, address=(?<peer>\S+)\.$'
     trouble:
@@ -208,9 +208,9 @@ patterns:
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
-      title: {en: '{node} cannot reach the raft port of {peer}', zh: '{node} 无法访问 {peer} 的 raft 端口'}
-      cause: {en: 'That node is down, has another address now, or a firewall blocks its raft port, the main port - 1000 (7848 for 8848). Offline states, weights and metadata reach it only through this port.', zh: '该节点已停止、地址已变更，或防火墙拦截了它的 raft 端口（主端口 - 1000，8848 对应 7848）。上下线状态、权重与元数据只通过该端口同步。'}
-      remedy: {en: 'Check that {peer} runs and still has that address, and open its raft port (main port - 1000) between all nodes.', zh: '确认 {peer} 在运行且地址未变，并在所有节点之间开放其 raft 端口（主端口 - 1000）。'}
+      title: {en: '{node} cannot reach the raft port of {peer}', zh: '{node} 无法访问 {peer} 的 Raft 端口'}
+      cause: {en: 'That node is down, has another address now, or a firewall blocks its raft port, the main port - 1000 (7848 for 8848). Offline states, weights and metadata reach it only through this port.', zh: '该节点已停止、地址已变更，或防火墙拦截了它的 Raft 端口（主端口 - 1000，8848 对应 7848）。上下线状态、权重与元数据只通过该端口同步。'}
+      remedy: {en: 'Check that {peer} runs and still has that address, and open its raft port (main port - 1000) between all nodes.', zh: '确认 {peer} 在运行且地址未变，并在所有节点之间开放其 Raft 端口（主端口 - 1000）。'}
     source: {class: 'NodeImpl', versions: 'all'}
     samples:
       - line: 'Node <nacos_config/10.77.0.3:7848> channel init failed, address=10.77.0.1:7848.'
@@ -220,29 +220,29 @@ patterns:
       - line: 'Node <naming_instance_metadata/10.77.0.1:7848> channel init failed, address=10.77.0.3:7848.'
         fields: {peer: '10.77.0.3:7848'}
   - id: alipay-jraft.log-empty
-    says: {en: 'the raft log of this node is empty and the leader fills it; that is normal for a new node, but after a restart it means that data/ was lost and belongs on a persistent volume', zh: '本节点的 raft 日志为空，leader 正在补齐；新节点属于正常现象，若发生在重启后，说明 data/ 已丢失，应放到持久卷上'}
+    says: {en: 'the raft log of this node is empty and the leader fills it; that is normal for a new node, but after a restart it means that data/ was lost and belongs on a persistent volume', zh: '本节点的 Raft 日志为空，Leader 正在补齐；新节点属于正常现象，若发生在重启后，说明 data/ 已丢失，应放到持久卷上'}
     match: '^Node <[^/>]+/[^>]+> reject term_unmatched AppendEntriesRequest from [^,]+, .*lastLogIndex=0,.*$'
     level: WARN
     trouble:
       severity: notice
       after: {count: 3, seconds: 30}
       unless: [starting, disturbed]
-      title: {en: 'the raft log of {node} stays empty', zh: '{node} 的 raft 日志一直为空'}
+      title: {en: 'the raft log of {node} stays empty', zh: '{node} 的 Raft 日志一直为空'}
       cause: {en: 'The node started without its data/protocol and has not caught up yet.', zh: '节点启动时没有 data/protocol 数据，且尚未追上。'}
-      remedy: {en: 'Keep data/ on a persistent volume. If it continues, look for snapshot errors in alipay-jraft.log of this node and of the leader.', zh: '把 data/ 放到持久卷上。若持续出现，查看本节点和 leader 的 alipay-jraft.log 中是否有快照错误。'}
+      remedy: {en: 'Keep data/ on a persistent volume. If it continues, look for snapshot errors in alipay-jraft.log of this node and of the leader.', zh: '把 data/ 放到持久卷上。若持续出现，查看本节点和 Leader 的 alipay-jraft.log 中是否有快照错误。'}
     source: {class: 'NodeImpl', versions: 'all'}
     samples:
       - line: 'Node <naming_instance_metadata/10.77.0.3:7848> reject term_unmatched AppendEntriesRequest from 10.77.0.1:7848, term=2, prevLogIndex=9, prevLogTerm=2, localPrevLogTerm=0, lastLogIndex=0, entriesSize=0.'
   - id: alipay-jraft.append-rejected
-    says: {en: 'a follower is catching up, or an old leader still sends', zh: 'follower 追赶中，或旧 leader 仍在发送'}
+    says: {en: 'a follower is catching up, or an old leader still sends', zh: 'Follower 追赶中，或旧 Leader 仍在发送'}
     level: WARN
     match: '^Node <[^/>]+/[^>]+> (?:reject term_unmatched|ignore stale) AppendEntriesRequest from [^,]+, (?!.*lastLogIndex=0,).*$'
     trouble:
       severity: notice
       after: {count: 3, seconds: 30}
       unless: [starting, disturbed]
-      title: {en: 'two nodes send {node} the changes of one raft group', zh: '有两个节点向 {node} 发送同一 raft 组的变更'}
-      cause: {en: 'An old leader does not know yet that another was elected, or this node is catching up.', zh: '旧 leader 尚不知道已有新 leader，或本节点正在追赶。'}
+      title: {en: 'two nodes send {node} the changes of one raft group', zh: '有两个节点向 {node} 发送同一 Raft 组的变更'}
+      cause: {en: 'An old leader does not know yet that another was elected, or this node is catching up.', zh: '旧 Leader 尚不知道已有新 Leader，或本节点正在追赶。'}
       remedy: {en: 'If it continues, compare the clocks and the network of the nodes.', zh: '若持续出现，请比较各节点的时钟和网络。'}
     source: {class: 'NodeImpl', versions: 'all'}
     samples:
@@ -270,7 +270,7 @@ patterns:
       - line: 'onShutdown.'
       - line: 'onStartFollowing: LeaderChangeContext [leaderId=10.77.0.1:7848, term=1, status=Status[ENEWLEADER<10011>: Raft node receives message from new leader with higher term.]].'
   - id: alipay-jraft.connect-failed
-    says: {en: 'the raft port of another node is not reachable', zh: '其它节点的 raft 端口不可达'}
+    says: {en: 'the raft port of another node is not reachable', zh: '其它节点的 Raft 端口不可达'}
     level: ERROR
     match: '^(?:Fail to connect (?:peer )?(?=\S+(?:, remoting exception: | to get leader for group ))|Fail to init sending channel to |Fail to start replicator to peer=|Fail to add a replicator, peer=)(?<peer>[\w.-]++:\d++).*$'
     trouble:
@@ -280,9 +280,9 @@ patterns:
       after: {count: 3, seconds: 30}
       about: peer
       unless: [starting, disturbed]
-      title: {en: '{node} cannot reach the raft port of {peer}', zh: '{node} 无法访问 {peer} 的 raft 端口'}
-      cause: {en: 'That node is down, has another address now, or a firewall blocks its raft port, the main port - 1000 (7848 for 8848). Offline states, weights and metadata reach it only through this port.', zh: '该节点已停止、地址已变更，或防火墙拦截了它的 raft 端口（主端口 - 1000，8848 对应 7848）。上下线状态、权重与元数据只通过该端口同步。'}
-      remedy: {en: 'Check that {peer} runs and still has that address, and open its raft port (main port - 1000) between all nodes.', zh: '确认 {peer} 在运行且地址未变，并在所有节点之间开放其 raft 端口（主端口 - 1000）。'}
+      title: {en: '{node} cannot reach the raft port of {peer}', zh: '{node} 无法访问 {peer} 的 Raft 端口'}
+      cause: {en: 'That node is down, has another address now, or a firewall blocks its raft port, the main port - 1000 (7848 for 8848). Offline states, weights and metadata reach it only through this port.', zh: '该节点已停止、地址已变更，或防火墙拦截了它的 Raft 端口（主端口 - 1000，8848 对应 7848）。上下线状态、权重与元数据只通过该端口同步。'}
+      remedy: {en: 'Check that {peer} runs and still has that address, and open its raft port (main port - 1000) between all nodes.', zh: '确认 {peer} 在运行且地址未变，并在所有节点之间开放其 Raft 端口（主端口 - 1000）。'}
     source: {class: 'GrpcClient, NodeImpl', versions: 'all'}
     samples:
       - line: 'Fail to add a replicator, peer=10.77.0.3:7848.'
@@ -316,7 +316,7 @@ patterns:
       - line: 'Shutdown managed channel: 10.77.0.1:7848, ManagedChannelOrphanWrapper{delegate=ManagedChannelImpl{logId=12, target=10.77.0.1:7848}}.'
       - line: 'Fail to shutdown managed channel: ManagedChannelOrphanWrapper{delegate=ManagedChannelImpl{logId=1055, target=10.77.0.3:7848}}.'
   - id: alipay-jraft.replicator
-    says: {en: 'the leader side of one follower', zh: 'leader 侧复制器'}
+    says: {en: 'the leader side of one follower', zh: 'Leader 侧复制器'}
     level: INFO
     match: '^(?:Replicator .*|Replicator=.*|Stop replicator to .*|ThreadId: Replicator .*|Destroyed peer request context for .*|Peer \S+ is connected.*)$'
     source: {class: 'Replicator', versions: 'all'}
@@ -347,14 +347,14 @@ patterns:
       after: {count: 2}
       unless: [disturbed]
       title: {en: '{node} needs more than 5 s to write a vote to its disk', zh: '{node} 把一次投票写入磁盘用了 5 秒以上'}
-      cause: {en: 'The disk of data/protocol/raft is very slow, or the whole host stood still. An election is given up after 5 s, so leaders change or none is elected.', zh: 'data/protocol/raft 所在磁盘很慢，或整台主机曾停顿。选举 5 秒即超时，因此 leader 会频繁变更或选不出来。'}
+      cause: {en: 'The disk of data/protocol/raft is very slow, or the whole host stood still. An election is given up after 5 s, so leaders change or none is elected.', zh: 'data/protocol/raft 所在磁盘很慢，或整台主机曾停顿。选举 5 秒即超时，因此 Leader 会频繁变更或选不出来。'}
       remedy: {en: 'Watch that disk with "iostat -x 1". Put data/ on a local disk that nothing else keeps busy, not on NFS.', zh: '用 "iostat -x 1" 观察该磁盘。把 data/ 放在不被其它程序占满的本地磁盘上，不要用 NFS。'}
     source: {class: 'LocalRaftMetaStorage', versions: 'all'}
     samples:
       - line: 'Save raft meta, path=/data/meta-data, term=4, votedFor=10.0.0.2:7848, cost time=12000 ms'
       - line: 'Save raft meta, path=/home/nacos/data/protocol/raft/nacos_config/meta-data, term=3, votedFor=10.0.0.2:7848, cost time=7400 ms'
   - id: alipay-jraft.housekeeping
-    says: {en: 'bookkeeping of the raft library', zh: 'raft 库内部记录'}
+    says: {en: 'bookkeeping of the raft library', zh: 'Raft 库内部记录'}
     level: INFO
     match: '^(?:SPI service .*|Destroy timer: .*|ThreadPool is terminated: .*|The number of active nodes .*|Starts FSMCaller .*|Shutting down FSMCaller.*|RPC server is not started.*|St(?:art|op) the RaftGroupService.*|No data for snapshot reader .*|DB destroyed, .*|-Djraft\..*|\[GRPC\] failed to send response.*|handleRequest group_id: .*|Fail to run ConfigurationChangeDone.*|A timeout read-index response .*|Run timer failed.*)$'
     source: {class: 'jraft', versions: 'all'}
@@ -378,15 +378,15 @@ patterns:
       - line: 'A timeout read-index response finally returned: Status[OK].'
       - line: 'Run timer failed: JRaft-ElectionTimer'
   - id: alipay-jraft.not-a-member
-    says: {en: 'this node may not vote: its raft group knows other addresses', zh: '本节点不能投票：raft 组记录的是其他地址'}
+    says: {en: 'this node may not vote: its raft group knows other addresses', zh: '本节点不能投票：Raft 组记录的是其他地址'}
     level: WARN
     match: '^Node <(?<raftGroup>[^/>]+)/(?<address>[^>]+)> can''t do preVote as it is not in conf <ConfigurationEntry \[id=LogId \[index=\d{1,20}, term=\d{1,20}\], conf=(?<name>[^\],>]++).*$'
     trouble:
       severity: critical
       lasting: true
-      title: {en: 'the address of {node} changed: its raft groups know {name}, and it now calls itself {address}', zh: '{node} 的地址变了：raft 组中记录的是 {name}，而它现在自称 {address}'}
-      cause: {en: 'With the new address the node cannot vote, so there is no leader. Nobody can take an instance offline or online, or change its weight; ephemeral instances still register.', zh: '因此它不能投票，也就没有 leader：无法对实例上下线或修改权重；临时实例仍可注册。'}
-      remedy: {en: 'Until this is mended, raft has no leader. Give it back the old address (nacos.server.ip) and the old port (server.port, which is the raft port + 1000).', zh: '修复之前 raft 选不出 leader。请恢复原来的地址（nacos.server.ip）和端口（server.port，即 raft 端口 + 1000）。'}
+      title: {en: 'the address of {node} changed: its raft groups know {name}, and it now calls itself {address}', zh: '{node} 的地址变了：Raft 组中记录的是 {name}，而它现在自称 {address}'}
+      cause: {en: 'With the new address the node cannot vote, so there is no leader. Nobody can take an instance offline or online, or change its weight; ephemeral instances still register.', zh: '因此它不能投票，也就没有 Leader：无法对实例上下线或修改权重；临时实例仍可注册。'}
+      remedy: {en: 'Until this is mended, raft has no leader. Give it back the old address (nacos.server.ip) and the old port (server.port, which is the raft port + 1000).', zh: '修复之前 Raft 选不出 Leader。请恢复原来的地址（nacos.server.ip）和端口（server.port，即 Raft 端口 + 1000）。'}
       last-resort: {risk: raft-standalone, en: 'If that is not possible', zh: '若无法做到'}
       see: https://github.com/alibaba/nacos/issues/9700
     source: {class: 'NodeImpl', versions: '>=1.3.0'}
@@ -394,7 +394,7 @@ patterns:
       - line: 'Node <naming_instance_metadata/10.0.0.1:7848> can''t do preVote as it is not in conf <ConfigurationEntry [id=LogId [index=9, term=3], conf=10.0.9.1:7848, oldConf=]>.'
         fields: {raftGroup: 'naming_instance_metadata', address: '10.0.0.1:7848', name: '10.0.9.1:7848'}
   - id: alipay-jraft.node-other
-    says: {en: 'a raft node reports about itself; what it means for naming is not resolved', zh: 'raft 节点自身的消息，含义未细分'}
+    says: {en: 'a raft node reports about itself; what it means for naming is not resolved', zh: 'Raft 节点自身的消息，含义未细分'}
     match: '^Node <[^>]+> (?!can''t do preVote as it is not in conf <|become leader of group|term \d+ start preVote|ignore PreVoteRequest from [^,]+, term=\d+, currTerm=\d+, because|steps down when alive|received (?:invalid )?(?:PreVote|RequestVote|TimeoutNow)|start vote and|init, term|init ballot box|shutdown, currTerm|is not in active|PreVote to |RequestVote to |channel init failed|reject term_unmatched|ignore stale AppendEntries|target priority).+$'
     source: {class: 'NodeImpl', versions: '>=1.3.0'}
     samples:
@@ -426,7 +426,7 @@ patterns:
       - 'Node <naming_service_metadata/10.0.0.1:7848> ignore stale AppendEntriesRequest from 10.0.0.2:7848, term=1'
       - 'Node <naming_service_metadata/10.0.0.1:7848> target priority value has changed from: 1, to: 2.'
   - id: alipay-jraft.snapshot
-    says: {en: 'a raft snapshot is written, read or cleaned up', zh: 'raft 快照写入、读取或清理'}
+    says: {en: 'a raft snapshot is written, read or cleaned up', zh: 'Raft 快照写入、读取或清理'}
     match: '^(?:Loading snapshot, meta=.*|Renam(?:ed|ing) .*|Deleting (?:snapshot|dir) .*|onSnapshotLoadDone,? .*|onSnapshotSave.*|SnapshotExecutor .*|Snapshot .*)$'
     source: {class: 'SnapshotExecutorImpl, LocalSnapshotStorage', versions: '>=1.3.0'}
     samples:
@@ -440,7 +440,7 @@ patterns:
       - line: 'SnapshotExecutor is shutting down'
       - line: 'Snapshot dir /home/nacos/data/protocol/raft/nacos_config/snapshot is empty'
   - id: alipay-jraft.error
-    says: {en: 'the raft library met an error', zh: 'raft 库遇到错误'}
+    says: {en: 'the raft library met an error', zh: 'Raft 库遇到错误'}
     match: '^(?:onError: .*|Unexpected exception.*|Encountered an error=.*|Uncaught exception .*|Fail to (?:append|apply|build|close|copy|create|decode|delete|do|encode|find|flush|get|handle|init log|install|load|lock|make|open|parse|read|recover|refresh|remove|rename|replicate|run a|save|send|set|stop|truncate|write) .*)$'
     source: {class: 'NodeImpl, FSMCallerImpl, LogManagerImpl', versions: '>=1.3.0'}
     samples:
@@ -483,7 +483,7 @@ patterns:
       - line: 'Fail to init log storage'
       - line: 'Fail to run a task'
   - id: alipay-jraft.configuration
-    says: {en: 'the members of a raft group were set', zh: 'raft 组成员已设定'}
+    says: {en: 'the members of a raft group were set', zh: 'Raft 组成员已设定'}
     match: '^onConfigurationCommitted: .*$'
     source: {class: 'StateMachineAdapter', versions: '>=1.3.0'}
     samples:

@@ -206,7 +206,7 @@ patterns:
       severity: warning
       unless: [starting]
       title: {en: 'a background task of {node} failed', zh: '{node} 的一个后台任务异常结束'}
-      cause: {en: 'A change that it had to send may not have reached another node; the next verification repairs that.', zh: '它负责发送的变更可能没有到达其他节点；下一轮校验会修复。'}
+      cause: {en: 'A change that it had to send may not have reached another node; the next verification repairs that.', zh: '它负责发送的变更可能没有同步到其他节点；下一轮校验会修复。'}
       remedy: {en: 'Check the trace below the line. If it happens again, restart the node.', zh: '查看该行下方的堆栈。若反复出现，请重启该节点。'}
     source: {class: 'TaskExecuteWorker', versions: '>=2.0.0'}
     samples:

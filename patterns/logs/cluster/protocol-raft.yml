@@ -2,7 +2,7 @@
 log: protocol-raft
 patterns:
   - id: protocol-raft.leader
-    says: {en: 'a raft group has a new leader or members as this node sees it', zh: '本节点看到 raft 组的 leader 或成员变化'}
+    says: {en: 'a raft group has a new leader or members as this node sees it', zh: '本节点看到 Raft 组的 Leader 或成员变化'}
     level: INFO
     match: '^This Raft event changes : RaftEvent\{groupId=''(?<raftGroup>[^'']*)'', leader=''(?<leader>[^'']*)'', term=(?<term>\d+|null), raftClusterInfo=\[.*\]\}$'
     event: raft-leader
@@ -19,7 +19,7 @@ patterns:
       - line: 'This Raft event changes : RaftEvent{groupId=''nacos_config'', leader=''10.77.0.3:7848'', term=null, raftClusterInfo=[10.77.0.2:7848, 10.77.0.3:7848, 10.77.0.1:7848]}'
         fields: {raftGroup: 'nacos_config', leader: '10.77.0.3:7848', term: 'null'}
   - id: protocol-raft.self-address
-    says: {en: 'this node names its own raft address', zh: '本节点报告自己的 raft 地址'}
+    says: {en: 'this node names its own raft address', zh: '本节点报告自己的 Raft 地址'}
     level: INFO
     match: '^Initializes the Raft protocol, raft-config info : \{.*\"selfMember\":\"(?<peer>[^\"]+)\".*\}$'
     event: self-address
@@ -30,7 +30,7 @@ patterns:
       - line: 'Initializes the Raft protocol, raft-config info : {"data":{},"members":["10.77.0.2:7848","10.77.0.3:7848","10.77.0.1:7848"],"strictMode":false,"selfMember":"10.77.0.1:7848"}'
         fields: {peer: '10.77.0.1:7848'}
   - id: protocol-raft.config
-    says: {en: 'raft starts; this version does not name the address', zh: 'raft 启动，该版本不打印地址'}
+    says: {en: 'raft starts; this version does not name the address', zh: 'Raft 启动，该版本不打印地址'}
     level: INFO
     match: '^Initializes the Raft protocol, raft-config info : \{(?!.*\"selfMember\":\"[^\"]).*\}$'
     source: {class: 'JRaftServer', versions: '1.3.0–2.3.1'}
@@ -39,7 +39,7 @@ patterns:
       - line: 'Initializes the Raft protocol, raft-config info : {}'
       - line: 'Initializes the Raft protocol, raft-config info : {}'
   - id: protocol-raft.starting
-    says: {en: 'raft starts on this node', zh: '本节点 raft 启动'}
+    says: {en: 'raft starts on this node', zh: '本节点 Raft 启动'}
     level: INFO
     match: '^========= The raft protocol is starting\.\.\. =========$'
     event: node-starting
@@ -49,7 +49,7 @@ patterns:
       - line: '========= The raft protocol is starting... ========='
       - line: '========= The raft protocol is starting... ========='
   - id: protocol-raft.stopping
-    says: {en: 'raft stops on this node', zh: '本节点 raft 停止'}
+    says: {en: 'raft stops on this node', zh: '本节点 Raft 停止'}
     level: INFO
     match: '^========= The raft protocol (?:is starting to close|has been closed) =========$'
     event: node-stopping
@@ -59,7 +59,7 @@ patterns:
       - line: '========= The raft protocol is starting to close ========='
       - line: '========= The raft protocol has been closed ========='
   - id: protocol-raft.started
-    says: {en: 'raft is set up or taken down', zh: 'raft 初始化或关闭'}
+    says: {en: 'raft is set up or taken down', zh: 'Raft 初始化或关闭'}
     level: INFO
     match: '^(?:========= The raft protocol start finished\.\.\. =========|create raft group : \S+|shutdown jraft server)$'
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
@@ -70,7 +70,7 @@ patterns:
       - line: 'create raft group : lock_acquire_service_v2'
       - line: '========= The raft protocol start finished... ========='
   - id: protocol-raft.join-retried
-    says: {en: 'a raft group is not joined yet, since it has no leader; normal while a cluster starts', zh: '尚未加入 raft 组（没有 leader），集群启动期间属正常'}
+    says: {en: 'a raft group is not joined yet, since it has no leader; normal while a cluster starts', zh: '尚未加入 Raft 组（没有 Leader），集群启动期间属正常'}
     level: ERROR
     match: '^Failed to join the cluster, retry\.\.\.$'
     event: raft-no-leader
@@ -80,8 +80,8 @@ patterns:
       after: {count: 3, seconds: 30}
       unless: [starting, disturbed]
       follows: [alipay-jraft.not-a-member]
-      title: {en: '{node} cannot join a raft group', zh: '{node} 无法加入 raft 组'}
-      cause: {en: 'The group has no leader, or this node is not a member of it. The node tries again every second. Until it joins, it cannot change the offline state, weight or metadata of an instance.', zh: '该节点每秒重试。在该组没有 leader 或本节点未加入期间，无法经本节点修改实例的上下线状态、权重或元数据。'}
+      title: {en: '{node} cannot join a raft group', zh: '{node} 无法加入 Raft 组'}
+      cause: {en: 'The group has no leader, or this node is not a member of it. The node tries again every second. Until it joins, it cannot change the offline state, weight or metadata of an instance.', zh: '该节点每秒重试。在该组没有 Leader 或本节点未加入期间，无法经本节点修改实例的上下线状态、权重或元数据。'}
       remedy: {en: 'Check that most members run, that each reaches port 7848 of the others (8848 - 1000), and that cluster.conf is the same on all.', zh: '确认多数成员在运行，彼此能访问 7848 端口（8848 - 1000），且各节点 cluster.conf 一致。'}
       last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
@@ -90,7 +90,7 @@ patterns:
       - line: 'Failed to join the cluster, retry...'
       - line: 'Failed to join the cluster, retry...'
   - id: protocol-raft.refresh-failed
-    says: {en: 'this node knows no leader of a raft group', zh: '本节点不知道 raft 组的 leader'}
+    says: {en: 'this node knows no leader of a raft group', zh: '本节点不知道 Raft 组的 Leader'}
     level: ERROR
     match: '^Fail to refresh (?:leader|route configuration) for group : (?<raftGroup>[^,]+), (?:status|error) is : .*$'
     event: raft-no-leader
@@ -101,8 +101,8 @@ patterns:
       about: raftGroup
       unless: [starting, disturbed]
       follows: [alipay-jraft.not-a-member]
-      title: {en: '{node} knows no leader of the raft group {raftGroup}', zh: '{node} 不知道 raft 组 {raftGroup} 的 leader'}
-      cause: {en: 'The group has not elected a leader, or this node cannot reach the other members. Until then, this node cannot change the offline state, weight or metadata of an instance, or register a persistent instance.', zh: '该组成员没有选出 leader，或本节点无法访问它们。期间无法经本节点修改实例的上下线状态、权重、元数据，也不能注册永久实例。'}
+      title: {en: '{node} knows no leader of the raft group {raftGroup}', zh: '{node} 不知道 Raft 组 {raftGroup} 的 Leader'}
+      cause: {en: 'The group has not elected a leader, or this node cannot reach the other members. Until then, this node cannot change the offline state, weight or metadata of an instance, or register a persistent instance.', zh: '该组成员没有选出 Leader，或本节点无法访问它们。期间无法经本节点修改实例的上下线状态、权重、元数据，也不能注册永久实例。'}
       remedy: {en: 'During a start, wait a minute for the election. If it continues, check that most members run and that each reaches port 7848 of the others. A single server must be started with -m standalone.', zh: '启动期间请先等待一分钟完成选主。若持续出现，确认多数成员在运行且彼此能访问 7848 端口。单机须以 -m standalone 启动。'}
       in-cluster: {en: 'During a start, wait a minute for the election. If it continues, check that most members run and that each reaches port 7848 of the others.', zh: '启动期间请先等待一分钟完成选主。若持续出现，确认多数成员在运行且彼此能访问 7848 端口。'}
       last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
@@ -115,7 +115,7 @@ patterns:
       - line: 'Fail to refresh leader for group : lock_acquire_service_v2, status is : Status[UNKNOWN<-1>: Unknown leader, Unknown leader, Unknown leader]'
         fields: {raftGroup: 'lock_acquire_service_v2'}
   - id: protocol-raft.metadata-failed
-    says: {en: 'what this node reports to others about a raft group could not be brought up to date', zh: '本节点对外公布的 raft 组信息未能更新'}
+    says: {en: 'what this node reports to others about a raft group could not be brought up to date', zh: '本节点对外公布的 Raft 组信息未能更新'}
     level: ERROR
     match: '^Fail to refresh raft metadata info for group : [^,]+, error is : .*$'
     harmless: true
@@ -123,16 +123,16 @@ patterns:
     samples:
       - line: 'Fail to refresh raft metadata info for group : naming_service_metadata, error is : {}'
   - id: protocol-raft.read-failed
-    says: {en: 'a linear read failed; the leader is asked instead', zh: '线性读失败，改读 leader'}
+    says: {en: 'a linear read failed; the leader is asked instead', zh: '线性读失败，改读 Leader'}
     level: ERROR
     match: '^(?:ReadIndex has error : .*|Raft linear read failed, go to Leader read logic : .*)$'
     trouble:
       severity: warning
       after: {count: 3, seconds: 30}
       unless: [starting, disturbed]
-      title: {en: '{node} cannot read through raft', zh: '{node} 无法通过 raft 读取'}
-      cause: {en: 'The leader of the group did not answer this node in time. The node sends the read to the leader again.', zh: '该组 leader 未及时响应本节点；读取会改到 leader 上重试。'}
-      remedy: {en: 'Check whether the raft groups have a leader and whether the leader''s port 7848 is reachable.', zh: '请检查 raft 组是否有 leader，以及其 7848 端口是否可达。'}
+      title: {en: '{node} cannot read through raft', zh: '{node} 无法通过 Raft 读取'}
+      cause: {en: 'The leader of the group did not answer this node in time. The node sends the read to the leader again.', zh: '该组 Leader 未及时响应本节点；读取会改到 Leader 上重试。'}
+      remedy: {en: 'Check whether the raft groups have a leader and whether the leader''s port 7848 is reachable.', zh: '请检查 Raft 组是否有 Leader，以及其 7848 端口是否可达。'}
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'ReadIndex has error : Was stopped, go to Leader read.'
@@ -141,14 +141,14 @@ patterns:
       - line: 'ReadIndex has error : Peer id not found: 10.77.0.1:7848, group: nacos_config, go to Leader read.'
       - line: 'Raft linear read failed, go to Leader read logic : java.lang.IllegalStateException: Service already shutdown.'
   - id: protocol-raft.apply-failed
-    says: {en: 'a raft group is dead on this node until it is restarted', zh: '本节点该 raft 组已失效，需重启'}
+    says: {en: 'a raft group is dead on this node until it is restarted', zh: '本节点该 Raft 组已失效，需重启'}
     match: '^processor : (?<raftGroup>[^,]+), stateMachine meet critical error: .*$'
     event: raft-apply-failed
     trouble:
       severity: critical
       about: raftGroup
-      title: {en: 'a raft group of {node} is dead until the node is restarted', zh: '{node} 的一个 raft 组已失效，需重启该节点'}
-      cause: {en: 'This node could not apply an entry that the group had agreed on. From then on this node gets no offline state, weight or metadata of that group: its instance lists differ from those of its peers.', zh: '该组已提交的一条日志在本节点应用失败。此后该组的上下线状态、权重、元数据不再到达本节点，它显示的实例会与其他节点不同。'}
+      title: {en: 'a raft group of {node} is dead until the node is restarted', zh: '{node} 的一个 Raft 组已失效，需重启该节点'}
+      cause: {en: 'This node could not apply an entry that the group had agreed on. From then on this node gets no offline state, weight or metadata of that group: its instance lists differ from those of its peers.', zh: '该组已提交的一条日志在本节点应用失败。此后该组的上下线状态、权重、元数据不再同步到本节点，它显示的实例会与其他节点不同。'}
       remedy: {en: 'Restart this node.', zh: '重启该节点。'}
       last-resort: {risk: raft-node, en: 'If the error comes back', zh: '若错误再次出现'}
     source: {class: 'NacosStateMachine', versions: '>=1.3.0'}
@@ -156,7 +156,7 @@ patterns:
       - line: 'processor : com.alibaba.nacos.naming.core.v2.metadata.InstanceMetadataProcessor@1b2c3d, stateMachine meet critical error: {}.'
         fields: {raftGroup: 'com.alibaba.nacos.naming.core.v2.metadata.InstanceMetadataProcessor@1b2c3d'}
   - id: protocol-raft.execute-failed
-    says: {en: 'raft failed inside', zh: 'raft 内部出错'}
+    says: {en: 'raft failed inside', zh: 'Raft 内部出错'}
     match: '^(?:execute has error : .*|handleRequest has error : .*|Snapshot load failed on : .*|There was an error saving the snapshot , error : .*|apply service metadata error: .*)$'
     source: {class: 'AbstractProcessor, NacosStateMachine', versions: '>=1.3.0'}
     samples:
@@ -166,7 +166,7 @@ patterns:
       - line: 'There was an error saving the snapshot , error : java.net.ConnectException: Connection refused, operation : CHANGE'
       - line: 'apply service metadata error: '
   - id: protocol-raft.persistent-client
-    says: {en: 'a persistent instance was written through raft', zh: '永久实例通过 raft 写入'}
+    says: {en: 'a persistent instance was written through raft', zh: '永久实例通过 Raft 写入'}
     match: '^(?:Client (?:un)?registered\. service=.*|Persistent client operation failed\.\s*|client not exist onInstanceDeregister, clientId : .*|\[SNAPSHOT-[A-Z-]+\] .*|snapshot (?:start|success) to load from : .*)$'
     source: {class: 'PersistentClientOperationServiceImpl', versions: '>=2.1.2'}
     samples:
@@ -178,7 +178,7 @@ patterns:
       - line: '[SNAPSHOT-DATA-ADD] service=Service{namespace=''public'', group=''DEFAULT_GROUP'', name=''order-svc'', ephemeral=true, revision=7}, instance=10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT'
       - line: 'Client unregistered. service=Service{namespace=''public'', group=''DEFAULT_GROUP'', name=''order-svc'', ephemeral=true, revision=7}, clientId=1695112233445_10.1.1.5_54321, instance=10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT'
   - id: protocol-raft.future
-    says: {en: 'a request or an applied entry of raft, in detail (DEBUG)', zh: 'raft 请求或已应用条目的细节（DEBUG）'}
+    says: {en: 'a request or an applied entry of raft, in detail (DEBUG)', zh: 'Raft 请求或已应用条目的细节（DEBUG）'}
     level: DEBUG
     match: '^(?:future\.complete execute .*|data requested this time : .*|receive log : .*)$'
     source: {class: 'FailoverClosureImpl, JRaftServer, NacosStateMachine', versions: '>=1.3.0'}
@@ -187,21 +187,21 @@ patterns:
       - line: 'data requested this time : value'
       - line: 'receive log : java.net.ConnectException: Connection refused'
   - id: protocol-raft.peer-removal-failed
-    says: {en: 'a member could not be removed from a raft group', zh: '未能从 raft 组移除成员'}
+    says: {en: 'a member could not be removed from a raft group', zh: '未能从 Raft 组移除成员'}
     match: '^(?:peer removal failed|Node removal failed : .*)$'
     source: {class: 'JRaftProtocol, JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'peer removal failed'
       - line: 'Node removal failed : [10.0.0.1:8848, 10.0.0.2:8848]'
   - id: protocol-raft.start-failed
-    says: {en: 'raft did not start on this node', zh: '本节点 raft 启动失败'}
+    says: {en: 'raft did not start on this node', zh: '本节点 Raft 启动失败'}
     level: ERROR
     match: '^(?:Fail to init \[BaseRpcServer\]\.|Fail to init \[RpcServer\]\.|raft protocol start failure, cause:.*|raft protocol start failure, error : .*|Init Raft-File dir have some error : .*|Init Raft-File dir have some error, cause:.*|Existing SnapshotOperation for null)$'
     trouble:
       severity: critical
       wraps: true
-      title: {en: 'raft did not start on {node}', zh: '{node} 的 raft 未能启动'}
-      cause: {en: 'The port of raft (8848 - 1000 = 7848) is taken, or data/protocol/raft cannot be written.', zh: 'raft 端口（8848 - 1000 = 7848）被占用，或 data/protocol/raft 不可写。'}
+      title: {en: 'raft did not start on {node}', zh: '{node} 的 Raft 未能启动'}
+      cause: {en: 'The port of raft (8848 - 1000 = 7848) is taken, or data/protocol/raft cannot be written.', zh: 'Raft 端口（8848 - 1000 = 7848）被占用，或 data/protocol/raft 不可写。'}
       remedy: {en: 'Check which process listens on that port and who owns that directory, then start the node again.', zh: '检查该端口被谁占用、该目录归谁所有，然后重新启动该节点。'}
     source: {class: 'JRaftServer, JRaftUtils, NacosStateMachine', versions: '>=1.3.0'}
     samples:
@@ -213,7 +213,7 @@ patterns:
       - line: 'Init Raft-File dir have some error, cause: '
       - line: 'Existing SnapshotOperation for null'
   - id: protocol-raft.stop-failed
-    says: {en: 'raft did not stop cleanly', zh: 'raft 未能正常停止'}
+    says: {en: 'raft did not stop cleanly', zh: 'Raft 未能正常停止'}
     level: ERROR
     match: '^(?:There was an error in the raft protocol shutdown, cause:.*|There was an error in the raft protocol shutdown, error : .*)$'
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
@@ -221,14 +221,14 @@ patterns:
       - line: 'There was an error in the raft protocol shutdown, cause: '
       - line: 'There was an error in the raft protocol shutdown, error : {}'
   - id: protocol-raft.more-failed
-    says: {en: 'raft, other messages (a warning or an error)', zh: 'raft 的其它消息（告警或错误）'}
+    says: {en: 'raft, other messages (a warning or an error)', zh: 'Raft 的其它消息（告警或错误）'}
     level: ERROR
     match: '^(?:Fail to compress snapshot, path=.*|Fail to load snapshot, path=.*)$'
     trouble:
       severity: warning
       unless: [starting]
-      title: {en: '{node} could not store or read the raft snapshot of its locks', zh: '{node} 未能保存或读取分布式锁的 raft 快照'}
-      cause: {en: 'The disk is full or not writable, or the file is damaged. Without snapshots the raft log grows, and a start takes longer.', zh: '磁盘已满或不可写，或文件损坏。没有快照时 raft 日志不断增长，启动变慢。'}
+      title: {en: '{node} could not store or read the raft snapshot of its locks', zh: '{node} 未能保存或读取分布式锁的 Raft 快照'}
+      cause: {en: 'The disk is full or not writable, or the file is damaged. Without snapshots the raft log grows, and a start takes longer.', zh: '磁盘已满或不可写，或文件损坏。没有快照时 Raft 日志不断增长，启动变慢。'}
       remedy: {en: 'Check the disk of {node}; the exception below the line says more.', zh: '检查 {node} 的磁盘；下方的异常有更多说明。'}
     source: {class: 'NacosLockSnapshotOperation', versions: '>=3.0.3'}
     samples:

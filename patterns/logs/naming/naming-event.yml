@@ -130,7 +130,7 @@ patterns:
       group: notify-failed
       after: {count: 3, seconds: 30}
       unless: [starting, disturbed]
-      title: {en: '{node} could not apply data that it received', zh: '{node} 未能应用收到的数据'}
+      title: {en: '{node} could not apply data that it received', zh: '{node} 未能处理收到的数据'}
       cause: {en: 'The node did not apply the data from a peer. The lists of this node may differ from those of others until the next verification.', zh: '对端发送的内容未被采用：在下一轮校验之前，本节点的列表可能与其他节点不同。'}
       remedy: {en: 'The stack trace below the line says why. If it happens again, restart the node: it copies all data again.', zh: '该行下方的堆栈说明原因。若反复出现，请重启该节点：它会重新复制全部数据。'}
     source: {class: 'ServiceManager', versions: '<2.2.0'}

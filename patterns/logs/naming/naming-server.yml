@@ -354,7 +354,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} returns unhealthy instances of {service}, since too few are healthy', zh: '{service} 健康实例过少，{node} 连同不健康实例一起返回'}
       cause: {en: 'When a service is below its protection threshold, Nacos returns all its instances, so that the few healthy ones are not overloaded. 1.x also does this when no instance is healthy.', zh: '低于保护阈值时会返回全部实例，以免少数健康实例被压垮。1.x 在没有健康实例时也会如此。'}
-      remedy: {en: 'See why the heartbeats of its instances do not arrive.', zh: '检查该服务实例的心跳为何没有到达。'}
+      remedy: {en: 'See why the heartbeats of its instances do not arrive.', zh: '检查该服务实例的心跳为何中断。'}
     source: {class: 'InstanceController, ServiceUtil', versions: 'all'}
     samples:
       - line: 'protect threshold reached, return all ips, service: DEFAULT_GROUP@@orders'
@@ -501,7 +501,7 @@ patterns:
       severity: notice
       unless: [starting, disturbed]
       title: {en: '{node} could not send a metadata change (such as offline or online) to raft', zh: '{node} 未能将上下线或其他元数据变更提交到 Raft'}
-      cause: {en: 'The leader of the raft group naming_instance_metadata did not answer in time, or the group had no leader. The sender got an error; the change may still be applied later.', zh: 'Raft 组 naming_instance_metadata 的 leader 未及时应答，或当时没有 leader。请求方收到了错误，但变更之后仍可能生效。'}
+      cause: {en: 'The leader of the raft group naming_instance_metadata did not answer in time, or the group had no leader. The sender got an error; the change may still be applied later.', zh: 'Raft 组 naming_instance_metadata 的 Leader 未及时应答，或当时没有 Leader。请求方收到了错误，但变更之后仍可能生效。'}
       remedy: {en: 'Before you repeat the change, check whether it was applied. Also check that port 7848 is open between all nodes.', zh: '重复操作前请先确认变更是否已经生效，并确认所有节点之间的 7848 端口畅通。'}
     source: {class: 'ResponseExceptionHandler', versions: '>=2.0.0'}
     samples:
@@ -1009,7 +1009,7 @@ patterns:
       - line: '[DOMAIN-STATUS] Failed to add service to be updatd to queue.'
       - line: '[DOMAIN-STATUS] Failed to add service to be updated to queue.'
   - id: naming-server.service-update-failed
-    says: {en: 'a change of a service could not be applied (1.x)', zh: '服务变更未能应用（1.x）'}
+    says: {en: 'a change of a service could not be applied (1.x)', zh: '服务变更未能生效（1.x）'}
     match: '^(?:\[NACOS-SERVICE\] error while processing service update.*|listen for service meta change failed!|received empty push from raft, key: .*|service not empty, key: .*)$'
     source: {class: 'ServiceManager', versions: '<=2.1.2'}
     samples:
@@ -1018,7 +1018,7 @@ patterns:
       - line: 'received empty push from raft, key: com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc'
       - line: 'service not empty, key: com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc'
   - id: naming-server.cluster-state-failed
-    says: {en: 'the raft state of another node could not be read (1.x)', zh: '未能读取其它节点的 raft 状态（1.x）'}
+    says: {en: 'the raft state of another node could not be read (1.x)', zh: '未能读取其它节点的 Raft 状态（1.x）'}
     level: WARN
     match: '^\[QUERY-CLUSTER-STATE\] Exception while query cluster state from .*$'
     source: {class: 'ServiceManager', versions: '1.1.4–1.2.1'}

@@ -376,7 +376,7 @@ patterns:
       - line: '10.77.0.3 - - [23/Nov/2026:06:38:24 +0800] "GET /nacos/v1/ns/instance/statuses?key=public%23%23DEFAULT_GROUP%40%40orders&encoding=UTF-8&nofix=1 HTTP/1.1" 200 43 30 Nacos-Server:1.4.1 10.77.0.3:8848'
       - line: '10.77.0.2 - - [23/Nov/2026:06:54:02 +0800] "GET /nacos/v1/ns/instance/statuses?key=public%23%23DEFAULT_GROUP%40%40bg-grpc&encoding=UTF-8&nofix=1 HTTP/1.1" 200 44 37 Nacos-Server:2.0.3 10.77.0.2:8848'
   - id: access.peer.raft
-    says: {en: 'the old raft of 1.x', zh: '1.x 旧 raft'}
+    says: {en: 'the old raft of 1.x', zh: '1.x 旧 Raft'}
     request: '* /v1/ns/raft/*'
     event: peer-request
     set: {b: 9}
@@ -384,7 +384,7 @@ patterns:
     samples:
       - line: '10.0.9.9 - - [20/May/2024:10:00:00 +0800] "GET /nacos/v1/ns/raft/beat HTTP/1.1" 200 2 11 curl/8.4.0 -'
   - id: access.peer.cluster-state
-    says: {en: 'another node asks for the raft state', zh: '其它节点查询 raft 状态'}
+    says: {en: 'another node asks for the raft state', zh: '其它节点查询 Raft 状态'}
     request: 'GET /v1/ns/operator/cluster/state'
     event: peer-request
     set: {b: 0}
@@ -753,19 +753,19 @@ patterns:
     samples:
       - line: '10.0.9.9 - - [20/May/2024:10:00:00 +0800] "PUT /nacos/v3/admin/core/ops/log HTTP/1.1" 200 75 6 Nacos-Java-Client:v2.0.4 -'
   - id: access.v1.raft-ops
-    says: {en: 'an operator commands raft: leader, peers, snapshot', zh: 'raft 运维操作：leader、成员、快照'}
+    says: {en: 'an operator commands raft: leader, peers, snapshot', zh: 'Raft 运维操作：Leader、成员、快照'}
     request: 'POST /v1/core/ops/raft'
     source: {class: 'CoreOpsController', versions: '1.3.0–2.5.1'}
     samples:
       - line: '10.0.9.9 - - [20/May/2024:10:00:00 +0800] "POST /nacos/v1/core/ops/raft HTTP/1.1" 200 75 6 Nacos-Java-Client:v2.0.4 -'
   - id: access.v2.raft-ops
-    says: {en: 'an operator commands raft: leader, peers, snapshot', zh: 'raft 运维操作：leader、成员、快照'}
+    says: {en: 'an operator commands raft: leader, peers, snapshot', zh: 'Raft 运维操作：Leader、成员、快照'}
     request: 'POST /v2/core/ops/raft'
     source: {class: 'CoreOpsV2Controller', versions: '2.0.4–2.5.1'}
     samples:
       - line: '10.0.9.9 - - [20/May/2024:10:00:00 +0800] "POST /nacos/v2/core/ops/raft HTTP/1.1" 200 75 6 Nacos-Java-Client:v2.0.4 -'
   - id: access.v3.raft-ops
-    says: {en: 'an operator commands raft: leader, peers, snapshot', zh: 'raft 运维操作：leader、成员、快照'}
+    says: {en: 'an operator commands raft: leader, peers, snapshot', zh: 'Raft 运维操作：Leader、成员、快照'}
     request: 'POST /v3/admin/core/ops/raft'
     source: {class: 'CoreOpsControllerV3', versions: '>=3.0.0'}
     samples:

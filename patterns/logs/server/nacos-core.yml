@@ -175,8 +175,8 @@ patterns:
       severity: warning
       unless: [starting, disturbed]
       title: {en: '{node} could not grant or release a distributed lock', zh: '{node} 未能授予或释放分布式锁'}
-      cause: {en: 'Locks are kept by the raft group lock_acquire_service_v2. Locking fails if the group has no leader or {node} cannot reach the leader.', zh: '锁由 raft 组 lock_acquire_service_v2 保存。没有 leader 或 {node} 连不上 leader 时无法加锁。'}
-      remedy: {en: 'Check in alipay-jraft.log on all nodes whether this group has a leader, and whether port 7848 is open between the nodes.', zh: '在各节点的 alipay-jraft.log 中查看该组是否有 leader，并确认节点间 7848 端口畅通。'}
+      cause: {en: 'Locks are kept by the raft group lock_acquire_service_v2. Locking fails if the group has no leader or {node} cannot reach the leader.', zh: '锁由 Raft 组 lock_acquire_service_v2 保存。没有 Leader 或 {node} 连不上 Leader 时无法加锁。'}
+      remedy: {en: 'Check in alipay-jraft.log on all nodes whether this group has a leader, and whether port 7848 is open between the nodes.', zh: '在各节点的 alipay-jraft.log 中查看该组是否有 Leader，并确认节点间 7848 端口畅通。'}
     source: {class: 'LockOperationServiceImpl', versions: '>=3.0.3'}
     samples:
       - line: 'key: com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc, lockType:Nacos:Naming:v2:ClientData, paramSize:12 lock fail, errorMsg: java.net.ConnectException: Connection refused'

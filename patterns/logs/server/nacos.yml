@@ -271,7 +271,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} could not read from its embedded database', zh: '{node} 无法读取内嵌数据库'}
       cause: {en: 'Configurations, users or namespaces were not read; instances of services do not depend on it.', zh: '未能读取配置、用户或命名空间；服务实例不受影响。'}
-      remedy: {en: 'The end of the line says why. For a timeout, check whether the raft group nacos_config has a leader. An error of SQL or of Java is usually a bug of this version: upgrade, or use MySQL.', zh: '原因见该行末尾。若是超时，请检查 raft 组 nacos_config 是否有 Leader。若是 SQL 或 Java 异常，多为该版本的缺陷：请升级或改用 MySQL。'}
+      remedy: {en: 'The end of the line says why. For a timeout, check whether the raft group nacos_config has a leader. An error of SQL or of Java is usually a bug of this version: upgrade, or use MySQL.', zh: '原因见该行末尾。若是超时，请检查 Raft 组 nacos_config 是否有 Leader。若是 SQL 或 Java 异常，多为该版本的缺陷：请升级或改用 MySQL。'}
     source: {class: 'DistributedDatabaseOperateImpl', versions: '>=1.3.0'}
     samples:
       - line: 'Stream Error'

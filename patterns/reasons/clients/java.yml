@@ -34,12 +34,12 @@ patterns:
         fields: {name: 'DEFAULT_GROUP@@providers:com.acme.service.DemoService'}
   - id: reasons-about-applications.listener-failed
     before: [reasons-about-applications.grpc-unreadable, reasons-java.listener-error]
-    says: {en: 'the application could not take over a changed configuration', zh: '应用未能应用变更后的配置'}
+    says: {en: 'the application could not take over a changed configuration', zh: '应用未能加载变更后的配置'}
     reason: '^.*\[notify-error\] dataId=(?<key>[^,\s]{1,200}),.{0,300}listener=[\w.]{0,80}nacos\.refresh\.NacosContextRefresher'
     trouble:
       severity: warning
       wraps: true
-      title: {en: 'the application could not apply the changed configuration {key}', zh: '应用未能应用变更后的配置 {key}'}
+      title: {en: 'the application could not apply the changed configuration {key}', zh: '应用未能加载变更后的配置 {key}'}
       cause: {en: 'Nacos delivered the change, and the listener of the application threw an exception. For example, a value does not fit, a class is missing, or a bean cannot be refreshed.', zh: 'Nacos 已送达变更，但应用的监听器抛出了异常，例如值不合法、缺少类，或某个 bean 无法刷新。'}
       remedy: {en: 'Read the exception after "tx=" or "throwable=", and its last "Caused by". If it names a value, correct the configuration and publish it again. If it names a missing class, add that library. If it names a bean, add that to spring.cloud.refresh.never-refreshable. Until then the application may use the old values.', zh: '查看 tx= 或 throwable= 之后的异常及其最后一个 Caused by。若指向某个值，修正配置后重新发布；若是缺少类，补上对应依赖；若指向某个 Bean，把它加入 spring.cloud.refresh.never-refreshable。在此之前应用可能仍在使用旧值。'}
       see: https://github.com/spring-cloud/spring-cloud-config/issues/3266
@@ -412,7 +412,7 @@ patterns:
     reason: '^.*login http request failed ?url: ?[\[<"]?(?<name>https?://[^\s,/\]]{1,200}+)(?>.{0,900}?errorMsg: ?).{0,80}?(?:Connection refused|拒绝连接|[Cc]onnect(?:ion)? timed out|[Nn]o route to host)'
     trouble:
       severity: warning
-      title: {en: 'the login request does not reach {name}', zh: '登录请求无法到达 {name}'}
+      title: {en: 'the login request does not reach {name}', zh: '登录请求无法发送到 {name}'}
       cause: {en: 'Nothing accepts connections at that address. The login was never checked. Without a token, later requests get 403 even with the right password.', zh: '该地址不接受连接，密码尚未被校验。没有令牌时，即使密码正确，后续请求也会返回 403。'}
       remedy: {en: 'Try from this host: curl -m 5 -i {name}/nacos/. If it is refused, start Nacos or correct the address; in a container localhost is the container itself. If it hangs, open the port in the firewall or security group.', zh: '在本机测试：curl -m 5 -i {name}/nacos/。若被拒绝，启动 Nacos 或修正地址（容器中的 localhost 是容器自身）；若无响应，在防火墙或安全组中放行该端口。'}
     source: {class: 'HttpLoginProcessor', versions: 'all'}
@@ -570,7 +570,7 @@ patterns:
       wraps: true
       title: {en: 'the server was reached, but had an internal error (status 500)', zh: '服务端可以访问，但内部出错（状态 500）'}
       cause: {en: 'The text after "msg:" or "ErrMsg:" is the error of the server, not of this application.', zh: '“msg:” 或 “ErrMsg:” 后面是服务端的错误，不是本应用的错误。'}
-      remedy: {en: 'Read logs/nacos.log and logs/naming-server.log of the server at that time. They name the error, for example a raft group without a leader or a full disk.', zh: '查看服务端该时刻的 logs/nacos.log 和 logs/naming-server.log，其中有具体错误，例如 raft 组没有 leader 或磁盘已满。'}
+      remedy: {en: 'Read logs/nacos.log and logs/naming-server.log of the server at that time. They name the error, for example a raft group without a leader or a full disk.', zh: '查看服务端该时刻的 logs/nacos.log 和 logs/naming-server.log，其中有具体错误，例如 Raft 组没有 Leader 或磁盘已满。'}
     source: {class: 'NamingHttpClientProxy', versions: 'all'}
     samples:
       - line: 'failed to req API:10.0.0.5:8848/nacos/v1/ns/instance. code:500 msg: caused: Get data failed'

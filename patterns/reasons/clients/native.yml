@@ -1,11 +1,11 @@
 # Rust and C++ programs, and the r-nacos server.
 patterns:
   - id: reasons-about-clients.rnacos-log-index
-    says: {en: 'the raft log of this r-nacos node does not fit that of the leader', zh: '该 r-nacos 节点的 raft 日志与 leader 不一致'}
+    says: {en: 'the raft log of this r-nacos node does not fit that of the leader', zh: '该 r-nacos 节点的 Raft 日志与 Leader 不一致'}
     reason: '^.*logfile index != record\.index'
     trouble:
       severity: warning
-      title: {en: 'the raft log of this r-nacos node does not match the leader''s log', zh: '该 r-nacos 节点的 raft 日志与 leader 不一致'}
+      title: {en: 'the raft log of this r-nacos node does not match the leader''s log', zh: '该 r-nacos 节点的 Raft 日志与 Leader 不一致'}
       cause: {en: 'The directory nacos_db came from a backup or from another node, or the node was away for long.', zh: 'nacos_db 目录来自备份或其他节点，或该节点离线过久。'}
       remedy: {en: 'Compare last_log_index and membership_config of all nodes: curl http://NODE:8848/nacos/v1/raft/metrics.', zh: '对比各节点的 last_log_index 和 membership_config：curl http://节点:8848/nacos/v1/raft/metrics。'}
       last-resort: {risk: data, en: 'if most agree, stop this node, move its nacos_db away, start it and let it join: curl -X POST http://LEADER:8848/nacos/v1/raft/joinnode -H "Content-Type: application/json" -d ''[ID,"NODE:9848"]''. Export the configurations first.', zh: '若多数一致，停止该节点，移走 nacos_db 后启动，再让它加入：curl -X POST http://主节点:8848/nacos/v1/raft/joinnode -H "Content-Type: application/json" -d ''[节点号,"节点:9848"]''。请先导出配置。'}
@@ -187,7 +187,7 @@ patterns:
       title: {en: 'r-nacos refuses the login because of the captcha', zh: 'r-nacos 因验证码错误拒绝登录'}
       cause: {en: 'The code is mistyped or older than some minutes. If it is refused each time, the nodes of the cluster have no common data: one of them was emptied or is not part of it.', zh: '验证码输错或已过期。若每次都失败，说明集群节点数据不一致：某个节点被清空数据，或没有加入集群。'}
       remedy: {en: 'Try again with a new code. If a cluster refuses every code, ask each node: curl http://HOST:8848/nacos/v1/raft/metrics.', zh: '换一个验证码重试。若集群每次都拒绝，请逐个节点执行 curl http://主机:8848/nacos/v1/raft/metrics。'}
-      last-resort: {risk: data, en: 'only if one names another leader while the others agree and have your data: stop it, move its data directory away and start it with RNACOS_RAFT_JOIN_ADDR.', zh: '仅当某个节点的 leader 不同，而其他节点一致且数据完整时，才停止它、移走其数据目录，并带 RNACOS_RAFT_JOIN_ADDR 启动。'}
+      last-resort: {risk: data, en: 'only if one names another leader while the others agree and have your data: stop it, move its data directory away and start it with RNACOS_RAFT_JOIN_ADDR.', zh: '仅当某个节点的 Leader 不同，而其他节点一致且数据完整时，才停止它、移走其数据目录，并带 RNACOS_RAFT_JOIN_ADDR 启动。'}
       see: https://github.com/nacos-group/r-nacos/issues/264
     source: {class: 'r-nacos', versions: 'all'}
     samples:
@@ -431,20 +431,20 @@ patterns:
       severity: warning
       wraps: true
       title: {en: 'a request was answered with SYSTEM_ERROR; in r-nacos often the cluster is not healthy', zh: '请求返回 SYSTEM_ERROR；在 r-nacos 中常因集群状态异常'}
-      cause: {en: 'No leader is elected, or this node has lost or broken data.', zh: '没有选出 leader，或该节点数据丢失、损坏。'}
+      cause: {en: 'No leader is elected, or this node has lost or broken data.', zh: '没有选出 Leader，或该节点数据丢失、损坏。'}
       remedy: {en: 'Read the message beside the code, and the log of the server. In a cluster of r-nacos ask each node: curl http://HOST:8848/nacos/v1/raft/metrics.', zh: '查看错误码旁的消息和服务端日志。若是 r-nacos 集群，请逐个节点执行 curl http://主机:8848/nacos/v1/raft/metrics。'}
-      last-resort: {risk: data, en: 'only if one names another leader while the others agree and have your data: stop it, move its data directory away and let it join again with RNACOS_RAFT_JOIN_ADDR.', zh: '仅当某个节点的 leader 不同，而其他节点一致且数据完整时，才停止它、移走其数据目录，并用 RNACOS_RAFT_JOIN_ADDR 重新加入。'}
+      last-resort: {risk: data, en: 'only if one names another leader while the others agree and have your data: stop it, move its data directory away and let it join again with RNACOS_RAFT_JOIN_ADDR.', zh: '仅当某个节点的 Leader 不同，而其他节点一致且数据完整时，才停止它、移走其数据目录，并用 RNACOS_RAFT_JOIN_ADDR 重新加入。'}
       see: https://github.com/nacos-group/r-nacos/issues/125
     source: {class: 'r-nacos', versions: 'all'}
     samples:
       - line: '{"data":null,"success":false,"code":"SYSTEM_ERROR","message":null}'
   - id: reasons-others.r-nacos-leader
     before: [reasons-others.refused]
-    says: {en: 'r-nacos knows no leader of its cluster', zh: 'r-nacos 集群没有 leader'}
+    says: {en: 'r-nacos knows no leader of its cluster', zh: 'r-nacos 集群没有 Leader'}
     reason: '^.*unknown the raft leader addr'
     trouble:
       severity: warning
-      title: {en: 'r-nacos knows no leader of its cluster', zh: 'r-nacos 集群没有 leader'}
+      title: {en: 'r-nacos knows no leader of its cluster', zh: 'r-nacos 集群没有 Leader'}
       cause: {en: 'Most of its nodes have to run and reach each other over gRPC.', zh: '多数节点必须在运行，且彼此能通过 gRPC 访问。'}
       remedy: {en: 'On each node check RNACOS_RAFT_NODE_ID (every node its own), RNACOS_RAFT_NODE_ADDR and RNACOS_RAFT_JOIN_ADDR, and that port 9848 is open between them.', zh: '检查各节点的 RNACOS_RAFT_NODE_ID（各不相同）、RNACOS_RAFT_NODE_ADDR 和 RNACOS_RAFT_JOIN_ADDR，并确认节点之间的 9848 端口已开放。'}
     source: {class: 'r-nacos', versions: 'all'}

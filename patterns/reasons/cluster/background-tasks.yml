@@ -122,14 +122,14 @@ patterns:
       - line: '[DOMAIN-STATUS] Exception while sending service status'
   - id: reasons-core-log.old-raft-peer
     before: [reasons-core-log.listener]
-    says: {en: 'a node does not reach another one for the old raft', zh: '节点无法通过旧版 raft 访问另一个节点'}
+    says: {en: 'a node does not reach another one for the old raft', zh: '节点无法通过旧版 Raft 访问另一个节点'}
     reason: '^.*(?:error while sending heart-beat to peer: ?(?<peer>[\w.:-]{3,100})|\[NACOS-RAFT\] (?:get peer failed|error while getting peer from peer): ?|\[RAFT\] failed to (?:publish|delete) data (?:to|from) peer|\[RAFT\] error while (?:master election|sending beat))'
     trouble:
       severity: notice
       wraps: true
       unless: [starting, disturbed]
-      title: {en: '{node} cannot reach another node for the old raft (port 8848)', zh: '{node} 无法通过旧版 raft 访问另一个节点（8848 端口）'}
-      cause: {en: 'The other node is not running, or runs a newer version that has no old raft.', zh: '对方未运行，或版本较新而不再支持旧版 raft。'}
+      title: {en: '{node} cannot reach another node for the old raft (port 8848)', zh: '{node} 无法通过旧版 Raft 访问另一个节点（8848 端口）'}
+      cause: {en: 'The other node is not running, or runs a newer version that has no old raft.', zh: '对方未运行，或版本较新而不再支持旧版 Raft。'}
       remedy: {en: 'During an upgrade to 1.4 or 2.x, this stops when all nodes are upgraded. Otherwise try: nc -vz HOST 8848', zh: '升级到 1.4 或 2.x 期间，所有节点完成后会自行消失。否则测试 nc -vz HOST 8848。'}
     source: {class: 'RaftCore, RaftPeerSet', versions: '1.x–2.1.x'}
     samples:
@@ -169,7 +169,7 @@ patterns:
       topics: [nacos]
       unless: [starting, disturbed]
       title: {en: 'the cluster did not save a persistent instance or service', zh: '集群未能保存持久化实例或服务'}
-      cause: {en: 'There is no leader, or most nodes do not answer at port 8848. Ephemeral instances still work.', zh: '没有 leader，或多数节点的 8848 端口没有响应。临时实例不受影响。'}
+      cause: {en: 'There is no leader, or most nodes do not answer at port 8848. Ephemeral instances still work.', zh: '没有 Leader，或多数节点的 8848 端口没有响应。临时实例不受影响。'}
       remedy: {en: 'Check that most nodes of conf/cluster.conf run and have the same list. If you do not need persistent instances, remove ephemeral=false (spring.cloud.nacos.discovery.ephemeral). For a permanent fix, update to 2.x.', zh: '确认 conf/cluster.conf 中的多数节点在运行且列表一致。不需要持久化实例时，去掉 ephemeral=false（spring.cloud.nacos.discovery.ephemeral）。彻底解决请升级到 2.x。'}
       see: https://github.com/alibaba/nacos/issues/6361
     source: {class: 'RaftConsistencyServiceImpl', versions: '1.x–2.1.x'}
@@ -258,7 +258,7 @@ patterns:
       title: {en: 'the address of a node has a dot at its end, so the cluster may count that node twice', zh: '节点地址末尾多了一个点，集群可能把它当作两个节点'}
       cause: {en: 'The domain of the Kubernetes cluster was given with a dot at the end. To Nacos "…local.:{port}" and "…local:{port}" are two nodes, and votes fail.', zh: 'Kubernetes 集群域名末尾带了点。对 Nacos 来说“…local.:{port}”与“…local:{port}”是两个节点，选举会失败。'}
       remedy: {en: 'Look at the list of nodes in the console. If one is there with and without the dot, take the dot out of DOMAIN_NAME in the StatefulSet and out of NACOS_SERVERS, delete conf/cluster.conf in the pods, and restart all.', zh: '查看控制台的节点列表。若同一节点带点和不带点各出现一次，去掉 StatefulSet 中 DOMAIN_NAME 以及 NACOS_SERVERS 里末尾的点，删除各 Pod 中的 conf/cluster.conf，然后全部重启。'}
-      last-resort: {risk: raft-all, en: 'Only if raft then finds no leader', zh: '仅当之后 raft 仍选不出 leader 时'}
+      last-resort: {risk: raft-all, en: 'Only if raft then finds no leader', zh: '仅当之后 Raft 仍选不出 Leader 时'}
       see: https://github.com/nacos-group/nacos-k8s/issues/320
     source: {class: 'Kubernetes', versions: 'all'}
     samples:
@@ -325,7 +325,7 @@ patterns:
       severity: notice
       wraps: true
       title: {en: '{node} could not clean up services or metadata that nobody uses', zh: '{node} 未能清理无人使用的服务或元数据'}
-      cause: {en: 'Cleaning up metadata needs raft, and raft has no leader at the moment. The node tries again a minute later.', zh: '清理元数据需要 raft，而目前没有 leader。一分钟后会重试。'}
+      cause: {en: 'Cleaning up metadata needs raft, and raft has no leader at the moment. The node tries again a minute later.', zh: '清理元数据需要 Raft，而目前没有 Leader。一分钟后会重试。'}
       remedy: {en: 'Nothing to do if it happens once. Otherwise check that most nodes run.', zh: '偶尔出现无需处理，否则确认多数节点在运行。'}
     source: {class: 'AbstractNamingCleaner', versions: '>=2.0.0'}
     samples:
@@ -333,13 +333,13 @@ patterns:
       - line: 'Clean expiredMetadata fail'
   - id: reasons-core-log.raft-request
     before: [reasons-core-log.expel]
-    says: {en: 'a node failed at a request that came through raft', zh: '节点处理 raft 请求时出错'}
+    says: {en: 'a node failed at a request that came through raft', zh: '节点处理 Raft 请求时出错'}
     reason: '^.*(?:(?:handleRequest|execute) has error ?: ?(?:java\.lang\.\w{1,60})?$|apply service metadata error: )'
     trouble:
       severity: notice
       wraps: true
       unless: [starting]
-      title: {en: '{node} could not process a request that came through raft', zh: '{node} 处理 raft 请求时出错'}
+      title: {en: '{node} could not process a request that came through raft', zh: '{node} 处理 Raft 请求时出错'}
       cause: {en: 'The exception in this line or after it says why.', zh: '该行或其后的异常说明原因。'}
       remedy: {en: 'Check the last "Caused by". If that does not help, read logs/alipay-jraft.log at that time.', zh: '查看最后一个 Caused by；若无帮助，查看同一时间的 logs/alipay-jraft.log。'}
     source: {class: 'AbstractProcessor, Task', versions: '>=1.3.0'}
@@ -362,12 +362,12 @@ patterns:
       - line: '2026-03-01 10:00:00,123 ERROR Nacos GrpcSdkServer Rpc server stopped fail...'
   - id: reasons-core-log.member-removal
     before: [reasons-core-raft.not-leader]
-    says: {en: 'a node could not take a member out of a raft group', zh: '节点未能从 raft 组中移除成员'}
+    says: {en: 'a node could not take a member out of a raft group', zh: '节点未能从 Raft 组中移除成员'}
     reason: '^.*(?:Node removal failed : ?|IllegalArgumentException: Peer not found in current configuration)'
     trouble:
       severity: notice
-      title: {en: '{node} could not remove a member from a raft group', zh: '{node} 未能从 raft 组中移除成员'}
-      cause: {en: 'The group has no leader, or the member was not in it.', zh: '该组没有 leader，或该成员本就不在组中。'}
+      title: {en: '{node} could not remove a member from a raft group', zh: '{node} 未能从 Raft 组中移除成员'}
+      cause: {en: 'The group has no leader, or the member was not in it.', zh: '该组没有 Leader，或该成员本就不在组中。'}
       remedy: {en: 'Check that most nodes run. The address stays in the list of the group. That does harm only if most addresses in the list are dead.', zh: '确认多数节点在运行。该地址会留在组成员列表中，只有当旧地址过多、超过半数失效时才有影响。'}
       unless: [application]
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
@@ -375,11 +375,11 @@ patterns:
       - line: '2026-03-01 10:00:00,123 ERROR Node removal failed : Status[EPERM<1008>: Not leader]'
       - line: 'IllegalArgumentException: Peer not found in current configuration'
   - id: reasons-core-log.member-is-in
-    says: {en: 'the node already belongs to the raft group that it wanted to join', zh: '节点已属于它要加入的 raft 组'}
+    says: {en: 'the node already belongs to the raft group that it wanted to join', zh: '节点已属于它要加入的 Raft 组'}
     reason: '^.*IllegalArgumentException: Peer already exists in current configuration'
     trouble:
       severity: info
-      title: {en: 'the node already belongs to the raft group that it wanted to join', zh: '节点已属于它要加入的 raft 组'}
+      title: {en: 'the node already belongs to the raft group that it wanted to join', zh: '节点已属于它要加入的 Raft 组'}
       cause: {en: 'Two requests to join came at the same time.', zh: '同时收到了两次加入请求。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}
       unless: [application]
@@ -387,12 +387,12 @@ patterns:
     samples:
       - line: 'java.lang.IllegalArgumentException: Peer already exists in current configuration'
   - id: reasons-core-log.raft-parts
-    says: {en: 'a raft group of a node did not start', zh: '节点上的一个 raft 组没有启动'}
+    says: {en: 'a raft group of a node did not start', zh: '节点上的一个 Raft 组没有启动'}
     reason: '^.*(?:initFSMCaller failed|init ballotBox failed|Fail to init (?:rpc service|readOnlyService|fsm caller|ballot)|NodeManager add \S{1,200} failed|log index mismatch)'
     trouble:
       severity: critical
       lasting: true
-      title: {en: 'a raft group of {node} did not start', zh: '{node} 上的一个 raft 组没有启动'}
+      title: {en: 'a raft group of {node} did not start', zh: '{node} 上的一个 Raft 组没有启动'}
       cause: {en: 'Its data in data/protocol/raft are inconsistent, or the group was started twice in one process.', zh: 'data/protocol/raft 中的数据不匹配，或同一进程中重复启动了该组。'}
       remedy: {en: 'Check that no other Nacos uses this data directory or port 7848, and read the first error in logs/alipay-jraft.log.', zh: '确认没有其他 Nacos 使用该数据目录或 7848 端口，并查看 logs/alipay-jraft.log 中的第一个错误。'}
       last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
@@ -407,11 +407,11 @@ patterns:
       - line: 'Fail to init readOnlyService'
       - line: 'Fail to init rpc service'
   - id: reasons-core-log.raft-address-form
-    says: {en: 'raft cannot read an address', zh: 'raft 无法解析地址'}
+    says: {en: 'raft cannot read an address', zh: 'Raft 无法解析地址'}
     reason: '^.*Illegal format address string \[(?<address>[^\]]{0,200})\]'
     trouble:
       severity: critical
-      title: {en: 'raft cannot read the address "{address}"', zh: 'raft 无法解析地址“{address}”'}
+      title: {en: 'raft cannot read the address "{address}"', zh: 'Raft 无法解析地址“{address}”'}
       cause: {en: 'The address has to be HOST:PORT.', zh: '格式必须为“主机:端口”。'}
       remedy: {en: 'Correct conf/cluster.conf on all nodes (in containers NACOS_SERVERS), one address per line.', zh: '修正所有节点的 conf/cluster.conf（容器中为 NACOS_SERVERS），每行一个地址。'}
       unless: [application]
@@ -529,7 +529,7 @@ patterns:
       wraps: true
       unless: [starting]
       title: {en: '{node} says that it is not ready, as its naming module does not work', zh: '{node} 的 naming 模块未就绪，健康检查失败'}
-      cause: {en: 'Raft has no leader, or the instances of the other nodes are not loaded yet. Kubernetes keeps traffic away from the pod.', zh: 'raft 没有 leader，或尚未加载其他节点的实例。Kubernetes 会暂时不向该 Pod 转发流量。'}
+      cause: {en: 'Raft has no leader, or the instances of the other nodes are not loaded yet. Kubernetes keeps traffic away from the pod.', zh: 'Raft 没有 Leader，或尚未加载其他节点的实例。Kubernetes 会暂时不向该 Pod 转发流量。'}
       remedy: {en: 'Wait two minutes after a start. Otherwise look into logs/protocol-raft.log and logs/protocol-distro.log.', zh: '启动后等待两分钟。否则查看 logs/protocol-raft.log 和 logs/protocol-distro.log。'}
     source: {class: 'NamingReadinessCheckService', versions: '>=2.3'}
     samples:
@@ -599,7 +599,7 @@ patterns:
       severity: critical
       title: {en: '{node} refuses requests over gRPC: their queue is full', zh: '{node} 的 gRPC 线程池队列已满，拒绝请求'}
       cause: {en: 'Very many connections sent something at the same moment, or all threads wait for something slow. The refused requests also use up memory outside the heap.', zh: '大量连接同时发送请求，或所有线程都在等待缓慢的操作。被拒绝的请求还会占用堆外内存。'}
-      remedy: {en: 'If "active threads" equals "pool size", see in "jstack PID" what the threads nacos-grpc-executor wait for, such as the database or raft. If it is far lower, it was a burst: start all nodes with -Dremote.executor.queue.size=65536 in JAVA_OPT, more than the number of connections. 3.1 and later spread the checks between nodes over time.', zh: '若 active threads 等于 pool size，用 jstack PID 查看 nacos-grpc-executor 线程在等待什么（如数据库或 raft）。若远小于它，则是突发流量：在所有节点的 JAVA_OPT 中加入 -Dremote.executor.queue.size=65536，其值应大于连接数。3.1 及以后版本会把节点间的校验分散执行。'}
+      remedy: {en: 'If "active threads" equals "pool size", see in "jstack PID" what the threads nacos-grpc-executor wait for, such as the database or raft. If it is far lower, it was a burst: start all nodes with -Dremote.executor.queue.size=65536 in JAVA_OPT, more than the number of connections. 3.1 and later spread the checks between nodes over time.', zh: '若 active threads 等于 pool size，用 jstack PID 查看 nacos-grpc-executor 线程在等待什么（如数据库或 Raft）。若远小于它，则是突发流量：在所有节点的 JAVA_OPT 中加入 -Dremote.executor.queue.size=65536，其值应大于连接数。3.1 及以后版本会把节点间的校验分散执行。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12792
     source: {class: 'GlobalExecutor', versions: '>=2.0.0'}

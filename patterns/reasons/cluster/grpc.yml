@@ -215,7 +215,7 @@ patterns:
       unless: [starting, reconnected]
       title: {en: 'the server is still starting and accepts no requests yet', zh: '服务端仍在启动，暂不接收请求'}
       cause: {en: 'Port 9848 opens before Nacos has read its data. Clients try again by themselves.', zh: '9848 端口在 Nacos 读取数据之前就已打开。客户端会自动重试。'}
-      remedy: {en: 'Wait two minutes. If the server keeps printing "Nacos is starting...", read logs/nacos.log and logs/alipay-jraft.log: often raft finds no leader or the database does not answer.', zh: '等待两分钟。若服务端一直输出 Nacos is starting...，查看 logs/nacos.log 和 logs/alipay-jraft.log，常因 raft 没有 leader 或数据库无响应。'}
+      remedy: {en: 'Wait two minutes. If the server keeps printing "Nacos is starting...", read logs/nacos.log and logs/alipay-jraft.log: often raft finds no leader or the database does not answer.', zh: '等待两分钟。若服务端一直输出 Nacos is starting...，查看 logs/nacos.log 和 logs/alipay-jraft.log，常因 Raft 没有 Leader 或数据库无响应。'}
     source: {class: 'GrpcRequestAcceptor', versions: '>=2.0.0'}
     samples:
       - line: 'errCode: 300, errMsg: Server is starting,please try later.'
@@ -393,12 +393,12 @@ patterns:
         fields: {name: 'com.alibaba.nacos.common.http.HttpRestResult'}
   - id: reasons-core-remote.not-serializable
     before: [reasons-java-rpc.dubbo-serializable]
-    says: {en: 'a mistake of version 2.1.1 keeps a raft group from saving its data', zh: '2.1.1 的缺陷使 raft 组无法保存数据'}
+    says: {en: 'a mistake of version 2.1.1 keeps a raft group from saving its data', zh: '2.1.1 的缺陷使 Raft 组无法保存数据'}
     reason: '^.*Serialized class com\.alibaba\.nacos\.(?<name>[\w.$]{1,160}) must implement java\.io\.Serializable'
     trouble:
       severity: critical
-      title: {en: 'a bug in version 2.1.1 keeps a raft group from saving its data', zh: '2.1.1 的缺陷使 raft 组无法保存数据'}
-      cause: {en: 'The raft log grows, and after some time the group stops on this node.', zh: 'raft 日志不断增长，一段时间后该组在本节点停止工作。'}
+      title: {en: 'a bug in version 2.1.1 keeps a raft group from saving its data', zh: '2.1.1 的缺陷使 Raft 组无法保存数据'}
+      cause: {en: 'The raft log grows, and after some time the group stops on this node.', zh: 'Raft 日志不断增长，一段时间后该组在本节点停止工作。'}
       remedy: {en: 'Update all nodes to 2.1.2 or later, one after the other.', zh: '逐个把所有节点升级到 2.1.2 及以后版本。'}
       see: https://github.com/alibaba/nacos/issues/8931
       fixed: 2.1.2
@@ -666,11 +666,11 @@ patterns:
       - line: 'received GOAWAY with ENHANCE_YOUR_CALM'
   - id: reasons-network.no-route
     before: [reasons-network.peer-group-unknown]
-    says: {en: 'there is no way to that address', zh: '无法到达该地址'}
+    says: {en: 'there is no way to that address', zh: '无法访问该地址'}
     reason: '^.*(?:[Nn]o route to host|Network is unreachable|EHOSTUNREACH|ENETUNREACH|没有到主机的路由|网络不可达|NoRouteToHostException\W{0,8}$)'
     trouble:
       severity: info
-      title: {en: 'there is no route to that address', zh: '无法到达该地址'}
+      title: {en: 'there is no route to that address', zh: '无法访问该地址'}
       cause: {en: 'A firewall blocks the connection, the host is down, or the address is valid only inside another network, e.g. 172.17.0.x of Docker.', zh: '防火墙拒绝、主机关机，或该地址只在其他网络内有效，例如 Docker 的 172.17.0.x。'}
       remedy: {en: 'Try it from here: nc -vz HOST PORT, and check the firewall of that host. If an instance registers an internal address, let it register the right one (in Spring Cloud spring.cloud.nacos.discovery.ip).', zh: '在本机测试 nc -vz 主机 端口，并检查对方主机的防火墙。若实例注册了内部地址，请改为注册正确的地址（Spring Cloud 为 spring.cloud.nacos.discovery.ip）。'}
     source: {class: 'JVM', versions: 'all'}
@@ -696,11 +696,11 @@ patterns:
       - line: 'java.lang.IllegalArgumentException: Request header is too large'
   - id: reasons-network.peer-group-unknown
     before: [reasons-network.member-not-connected]
-    says: {en: 'a node does not take part in a raft group yet', zh: '节点尚未加入 raft 组'}
+    says: {en: 'a node does not take part in a raft group yet', zh: '节点尚未加入 Raft 组'}
     reason: '^.*Peer id not found: (?<peer>[^\s,]{1,128}), group: '
     trouble:
       severity: info
-      title: {en: '{peer} does not take part in a raft group yet', zh: '{peer} 尚未加入该 raft 组'}
+      title: {en: '{peer} does not take part in a raft group yet', zh: '{peer} 尚未加入该 Raft 组'}
       cause: {en: 'It is still starting, or it came back with an address that the group does not know.', zh: '它仍在启动，或重启后的地址与组内记录不同。'}
       remedy: {en: 'Wait until it has started. If this continues, compare cluster.conf on all nodes: in containers use host names that do not change.', zh: '等待其启动完成。若持续出现，请核对所有节点的 cluster.conf；容器中应使用固定主机名。'}
     source: {class: 'JRaft', versions: '>=1.3.0', basis: log}

@@ -125,7 +125,7 @@ patterns:
       unless: [starting, disturbed]
       wraps: true
       title: {en: 'Nacos could not save a namespace in its embedded database', zh: 'Nacos 未能把命名空间保存到内嵌数据库'}
-      cause: {en: 'Its raft group nacos_config has no leader or stopped after an error.', zh: 'raft 组 nacos_config 没有 leader，或出错后已停止。'}
+      cause: {en: 'Its raft group nacos_config has no leader or stopped after an error.', zh: 'Raft 组 nacos_config 没有 Leader，或出错后已停止。'}
       remedy: {en: 'Check that most nodes run, and look for the first ERROR in logs/alipay-jraft.log. Then try again.', zh: '确认多数节点在运行，查看 logs/alipay-jraft.log 中的第一个 ERROR，然后重试。'}
     source: {class: 'EmbeddedNamespacePersistServiceImpl', versions: '>=1.3.2'}
     samples:
@@ -256,7 +256,7 @@ patterns:
       severity: critical
       topics: [nacos]
       title: {en: 'somebody tried to run their own code inside Nacos', zh: '有人试图在 Nacos 中执行外来程序'}
-      cause: {en: 'The request used the interface for the embedded database (/nacos/v1/cs/ops/derby or /data/removal). It is an attack or a security scan, and can stop the raft group nacos_config.', zh: '该请求使用了内嵌数据库运维接口（/nacos/v1/cs/ops/derby 或 /data/removal）。这是攻击或安全扫描，并可能使 raft 组 nacos_config 停止。'}
+      cause: {en: 'The request used the interface for the embedded database (/nacos/v1/cs/ops/derby or /data/removal). It is an attack or a security scan, and can stop the raft group nacos_config.', zh: '该请求使用了内嵌数据库运维接口（/nacos/v1/cs/ops/derby 或 /data/removal）。这是攻击或安全扫描，并可能使 Raft 组 nacos_config 停止。'}
       remedy: {en: 'Close port 8848 to untrusted hosts now, switch logins on, and update to 2.4.0 or later, where this interface is off. Read logs/access_log.* for the sender, and check the host for unknown processes.', zh: '立即对外关闭 8848 端口并开启鉴权，升级到 2.4.0 及以后版本（默认关闭该接口）。从 logs/access_log.* 查找来源，并检查主机上是否有异常进程。'}
       last-resort: {risk: data, en: 'if the group is dead: export the configurations, stop all nodes, move data/protocol/raft/nacos_config away, start them and import what is missing.', zh: '若该组已停止：先导出配置，停止所有节点，移走 data/protocol/raft/nacos_config 后启动，再导入缺失的配置。'}
       see: https://github.com/alibaba/nacos/issues/14001
@@ -278,7 +278,7 @@ patterns:
       wraps: true
       unless: [starting, disturbed]
       title: {en: '{node} could not save a change in its embedded database', zh: '{node} 未能把修改保存到内嵌数据库'}
-      cause: {en: 'The raft group nacos_config has no leader, or the leader does not answer at port 7848.', zh: 'raft 组 nacos_config 没有 leader，或 leader 的 7848 端口没有响应。'}
+      cause: {en: 'The raft group nacos_config has no leader, or the leader does not answer at port 7848.', zh: 'Raft 组 nacos_config 没有 Leader，或 Leader 的 7848 端口没有响应。'}
       remedy: {en: 'Check that most nodes run and reach each other at port 7848, then repeat the change.', zh: '确认多数节点在运行且彼此 7848 端口互通，然后重试该操作。'}
     source: {class: 'DistributedDatabaseOperateImpl', versions: '>=1.3.0'}
     samples:
@@ -389,7 +389,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos refuses a distributed lock', zh: 'Nacos 拒绝了分布式锁请求'}
       cause: {en: 'The request lacks the key or the type, or names a type that this server does not have. NACOS_LOCK is the one that is built in.', zh: '请求缺少 key 或类型，或服务端没有该类型。内置类型为 NACOS_LOCK。'}
-      remedy: {en: 'Use LockInstance of nacos-client of the same version as the server. If "tryLock error" comes, check that raft has a leader.', zh: '使用与服务端同版本 nacos-client 的 LockInstance。若提示 tryLock error，检查 raft 是否有 leader。'}
+      remedy: {en: 'Use LockInstance of nacos-client of the same version as the server. If "tryLock error" comes, check that raft has a leader.', zh: '使用与服务端同版本 nacos-client 的 LockInstance。若提示 tryLock error，检查 Raft 是否有 Leader。'}
     source: {class: 'LockOperationServiceImpl', versions: '>=3.0'}
     samples:
       - line: 'com.alibaba.nacos.lock.exception.NacosLockException: lockType: REDIS is not exist'

@@ -407,14 +407,14 @@ patterns:
       - line: 'com.alibaba.nacos.api.exception.NacosException: ip: 10.0.0.6 is not in serverlist'
         fields: {ip: '10.0.0.6'}
   - id: reasons-core-naming.old-raft-publish
-    says: {en: 'the nodes of this old cluster do not agree on a leader', zh: '旧版集群的各节点对 leader 认定不一致'}
+    says: {en: 'the nodes of this old cluster do not agree on a leader', zh: '旧版集群的各节点对 Leader 认定不一致'}
     reason: '^.*(?:peer\(\S{3,120}\) tried to publish data but wasn''t leader|Exception: (?:data publish failed, caused failed to notify majority|out of date (?:publish, pub-term|beat, beat-from-term)|invalid state from master, state)|leader failed, caused by: |IllegalStateException: can not find peer: )'
     trouble:
       severity: warning
       unless: [starting, disturbed]
-      title: {en: 'the nodes of this old cluster do not agree on a leader', zh: '旧版集群的各节点对 leader 认定不一致'}
-      cause: {en: 'They do not reach each other at port 8848, have different member lists, or the leader has just changed. The change was not saved.', zh: '节点间 8848 端口不通、成员列表不一致，或 leader 刚刚变更。该修改没有保存。'}
-      remedy: {en: 'Compare conf/cluster.conf on all nodes and try port 8848 between them. Then repeat the change. Also update Nacos: 1.4 replaces the raft of 1.3 and earlier.', zh: '比较所有节点的 conf/cluster.conf，并测试彼此的 8848 端口，然后重试该操作。1.3 及以前的 raft 在 1.4 中已被替换，建议升级。'}
+      title: {en: 'the nodes of this old cluster do not agree on a leader', zh: '旧版集群的各节点对 Leader 认定不一致'}
+      cause: {en: 'They do not reach each other at port 8848, have different member lists, or the leader has just changed. The change was not saved.', zh: '节点间 8848 端口不通、成员列表不一致，或 Leader 刚刚变更。该修改没有保存。'}
+      remedy: {en: 'Compare conf/cluster.conf on all nodes and try port 8848 between them. Then repeat the change. Also update Nacos: 1.4 replaces the raft of 1.3 and earlier.', zh: '比较所有节点的 conf/cluster.conf，并测试彼此的 8848 端口，然后重试该操作。1.3 及以前的 Raft 在 1.4 中已被替换，建议升级。'}
     source: {class: 'RaftCore, RaftProxy', versions: '1.x–2.1.x'}
     samples:
       - line: 'java.lang.IllegalStateException: peer(10.0.0.5:8848) tried to publish data but wasn''t leader'
@@ -608,7 +608,7 @@ patterns:
     trouble:
       severity: notice
       title: {en: '{node} could not read or save the switches of the naming module', zh: '{node} 无法读取或保存 naming 模块的开关'}
-      cause: {en: 'raft has no leader, or data/naming cannot be written. Until then the node uses the last known or default values.', zh: 'raft 没有 leader，或 data/naming 不可写。在此期间节点使用上次的值或默认值。'}
+      cause: {en: 'raft has no leader, or data/naming cannot be written. Until then the node uses the last known or default values.', zh: 'Raft 没有 Leader，或 data/naming 不可写。在此期间节点使用上次的值或默认值。'}
       remedy: {en: 'Check that most nodes run, and "ls -ld data/naming". Then set the switch again.', zh: '确认多数节点在运行，并检查 ls -ld data/naming，然后重新设置开关。'}
     source: {class: 'SwitchManager', versions: '>=2.3.0'}
     samples:
@@ -634,14 +634,14 @@ patterns:
       - line: 'errMsg: Current service DEFAULT_GROUP@@orders is ephemeral service, can''t register persistent instance.'
         fields: {name: 'DEFAULT_GROUP@@orders'}
   - id: reasons-project.data-missing-raft
-    says: {en: 'Nacos 1.4 cannot read a service from its raft data', zh: 'Nacos 1.4 无法从 raft 中读取服务数据'}
+    says: {en: 'Nacos 1.4 cannot read a service from its raft data', zh: 'Nacos 1.4 无法从 Raft 中读取服务数据'}
     reason: '^.*Get data failed, key: com\.alibaba\.nacos\.naming\.iplist\.'
     trouble:
       severity: warning
       topics: [nacos]
-      title: {en: 'Nacos 1.4 cannot read a service from its raft data', zh: 'Nacos 1.4 无法从 raft 中读取服务数据'}
-      cause: {en: 'The raft part of the cluster is not ready: a node is down, or kept its old address after a restart.', zh: '集群的 raft 未就绪：有节点停止，或重启后仍使用旧地址。'}
-      remedy: {en: 'Upgrade Nacos to 1.4.2 or later, and read the raft log of each node.', zh: '把 Nacos 升级到 1.4.2 或更高版本，并查看各节点的 raft 日志。'}
+      title: {en: 'Nacos 1.4 cannot read a service from its raft data', zh: 'Nacos 1.4 无法从 Raft 中读取服务数据'}
+      cause: {en: 'The raft part of the cluster is not ready: a node is down, or kept its old address after a restart.', zh: '集群的 Raft 未就绪：有节点停止，或重启后仍使用旧地址。'}
+      remedy: {en: 'Upgrade Nacos to 1.4.2 or later, and read the raft log of each node.', zh: '把 Nacos 升级到 1.4.2 或更高版本，并查看各节点的 Raft 日志。'}
       last-resort: {risk: raft-node, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/alibaba/nacos/issues/4746
     source: {class: 'Nacos', versions: '1.4'}
@@ -661,13 +661,13 @@ patterns:
     samples:
       - line: 'org.springframework.beans.factory.NoSuchBeanDefinitionException: No qualifying bean of type ''com.alibaba.nacos.naming.core.v2.upgrade.doublewrite.execute.InstanceUpgradeHelper'' available'
   - id: reasons-server.metadata-operation
-    says: {en: 'raft did not take a change that was made in the console', zh: '控制台的操作未能通过 raft 提交'}
+    says: {en: 'raft did not take a change that was made in the console', zh: '控制台的操作未能通过 Raft 提交'}
     reason: '^.*[Dd]o metadata operation failed[ ;]{0,4}$'
     trouble:
       severity: warning
       unless: [starting]
-      title: {en: 'raft did not accept a change that was made in the console', zh: '控制台的操作未能通过 raft 提交'}
-      cause: {en: 'Taking an instance offline or editing a service needs a leader in the raft groups naming_instance_metadata and naming_service_metadata.', zh: '下线实例或编辑服务需要 raft 组 naming_instance_metadata 和 naming_service_metadata 有 leader。'}
+      title: {en: 'raft did not accept a change that was made in the console', zh: '控制台的操作未能通过 Raft 提交'}
+      cause: {en: 'Taking an instance offline or editing a service needs a leader in the raft groups naming_instance_metadata and naming_service_metadata.', zh: '下线实例或编辑服务需要 Raft 组 naming_instance_metadata 和 naming_service_metadata 有 Leader。'}
       remedy: {en: 'Check that most nodes run and reach each other at port 7848.', zh: '确认多数节点在运行，且彼此能访问 7848 端口。'}
       last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/alibaba/nacos/issues/12666

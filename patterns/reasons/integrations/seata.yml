@@ -43,7 +43,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'Seata knows no {key} mode "{name}"', zh: 'Seata 不支持的 {key} 模式：{name}'}
-      cause: {en: 'store.mode takes file, db or redis, in 2.0 and later raft too. Scripts of 0.5 take the mode as a parameter at a fixed place.', zh: 'store.mode 只能是 file、db、redis，2.0 起还支持 raft。0.5 的脚本按固定位置读取该参数。'}
+      cause: {en: 'store.mode takes file, db or redis, in 2.0 and later raft too. Scripts of 0.5 take the mode as a parameter at a fixed place.', zh: 'store.mode 只能是 file、db、redis，2.0 起还支持 Raft。0.5 的脚本按固定位置读取该参数。'}
       remedy: {en: 'Set store.mode=db (seata.store.mode in application.yml), or start with: seata-server.sh -m db', zh: '设置 store.mode=db（application.yml 中为 seata.store.mode），或以 seata-server.sh -m db 启动。'}
       see: https://github.com/apache/incubator-seata-samples/issues/105
     source: {class: 'StoreMode', versions: 'all'}
@@ -176,12 +176,12 @@ patterns:
       - line: 'not found service provider for : org.apache.seata.config.ExtConfigurationProvider'
   - id: reasons-project-beside.seata-raft-registry
     before: [reasons-project-beside.seata-transaction-timeout]
-    says: {en: 'a Seata server that stores with raft cannot register at Nacos', zh: 'Seata 使用 raft 存储时不能注册到 Nacos'}
+    says: {en: 'a Seata server that stores with raft cannot register at Nacos', zh: 'Seata 使用 Raft 存储时不能注册到 Nacos'}
     reason: '^.*Raft store mode not support other Registration Center'
     trouble:
       severity: critical
       topics: [nacos]
-      title: {en: 'a Seata server that stores with raft cannot register at Nacos', zh: 'Seata 使用 raft 存储时不能注册到 Nacos'}
+      title: {en: 'a Seata server that stores with raft cannot register at Nacos', zh: 'Seata 使用 Raft 存储时不能注册到 Nacos'}
       cause: {en: 'In this mode the clients ask the Seata nodes themselves.', zh: '该模式下客户端直接向 Seata 节点查询。'}
       remedy: {en: 'Set seata.registry.type=file at the server, and at the applications seata.registry.type=raft with seata.registry.raft.server-addr. Or store in a database (store.mode=db) to keep Nacos.', zh: '服务端设置 seata.registry.type=file，应用设置 seata.registry.type=raft 和 seata.registry.raft.server-addr。若要继续使用 Nacos，改为 store.mode=db。'}
     source: {class: 'Seata server', versions: '>=2.0'}

@@ -559,7 +559,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the disk of {node} is full', zh: '{node} 磁盘已满'}
-      cause: {en: 'The node cannot write any more: logging stops, and raft and configurations fail.', zh: '无法再写入任何内容：日志中断，raft 与配置写入失败。'}
+      cause: {en: 'The node cannot write any more: logging stops, and raft and configurations fail.', zh: '无法再写入任何内容：日志中断，Raft 与配置写入失败。'}
       remedy: {en: 'See what is large: du -sh logs/* data/*. On a Nacos server it is mostly the access log: move old files away, and set server.tomcat.accesslog.max-days or server.tomcat.accesslog.enabled=false. If heartbeats fill it, check their interval in the clients: it counts milliseconds. Then restart the node.', zh: '用 du -sh logs/* data/* 查看占用。在 Nacos 服务端，多为 access log：移走旧文件，并设置 server.tomcat.accesslog.max-days 或 server.tomcat.accesslog.enabled=false。若其中多是心跳，检查客户端的心跳间隔，其单位是毫秒。然后重启该节点。'}
     source: {class: 'JVM', versions: 'all'}
     samples:

@@ -247,7 +247,7 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'the server does not answer the probe of Kubernetes as it should', zh: '服务没有正常响应 Kubernetes 探针'}
-      cause: {en: 'In the first minutes that is normal. "refused": nothing listens yet. 500 or 503: Nacos runs, but has no database or no leader yet.', zh: '启动后的几分钟内属正常。refused 表示尚未监听端口；500 或 503 表示 Nacos 已运行，但数据库不可用或还没有 leader。'}
+      cause: {en: 'In the first minutes that is normal. "refused": nothing listens yet. 500 or 503: Nacos runs, but has no database or no leader yet.', zh: '启动后的几分钟内属正常。refused 表示尚未监听端口；500 或 503 表示 Nacos 已运行，但数据库不可用或还没有 Leader。'}
       remedy: {en: 'If it continues, read the log of the pod (for Nacos logs/nacos.log), and check that the probe asks for the port that the server uses.', zh: '若持续出现，查看 Pod 的日志（Nacos 为 logs/nacos.log），并确认探针端口与服务端口一致。'}
     source: {class: 'kubelet', versions: 'all'}
     samples:

@@ -9,7 +9,7 @@ patterns:
       topics: [nacos]
       wraps: true
       title: {en: 'Nacos stopped while it converted stored configurations to the format of the new version', zh: 'Nacos 在把已有配置迁移到新版本格式时中止'}
-      cause: {en: 'The database does not answer, lacks a table or column of this version (config_info_gray), or has a plugin of another version. An embedded database in a cluster may not have elected its leader yet.', zh: '数据库没有响应、缺少当前版本的表或列（config_info_gray），或数据源插件版本不符。集群中的内嵌数据库也可能尚未选出 leader。'}
+      cause: {en: 'The database does not answer, lacks a table or column of this version (config_info_gray), or has a plugin of another version. An embedded database in a cluster may not have elected its leader yet.', zh: '数据库没有响应、缺少当前版本的表或列（config_info_gray），或数据源插件版本不符。集群中的内嵌数据库也可能尚未选出 Leader。'}
       remedy: {en: 'With an external database, check that it answers, that its tables match the schema of this version (MySQL: conf/mysql-schema.sql), and that any datasource plugin was made for this version. In a cluster with the embedded database, start all nodes together and check port 7848 between them. In 3.x nacos.config.namespace.compatible.mode=false skips the conversion of the public namespace; use it only if there are no configurations from 2.x.', zh: '使用外部数据库时，确认其可访问、表结构与当前版本的脚本一致（MySQL：conf/mysql-schema.sql），且数据源插件与当前版本匹配。使用内嵌数据库的集群请同时启动所有节点，并检查节点间的 7848 端口。3.x 可设置 nacos.config.namespace.compatible.mode=false 跳过 public 命名空间的迁移，仅适用于没有 2.x 遗留配置的情况。'}
     source: {class: 'Nacos', versions: '>=2.5.0'}
     samples:
@@ -24,7 +24,7 @@ patterns:
       topics: [nacos]
       wraps: true
       title: {en: 'Nacos could not open its embedded database', zh: 'Nacos 无法打开内嵌数据库'}
-      cause: {en: 'An old server still runs, data/ is not writable, or its files are damaged. In a cluster the nodes may not have found a leader. The real cause is in the last "Caused by" below.', zh: '旧进程仍在运行、data/ 不可写，或数据文件损坏；集群中也可能是没有选出 leader。真正原因见下方最后一个 Caused by。'}
+      cause: {en: 'An old server still runs, data/ is not writable, or its files are damaged. In a cluster the nodes may not have found a leader. The real cause is in the last "Caused by" below.', zh: '旧进程仍在运行、data/ 不可写，或数据文件损坏；集群中也可能是没有选出 Leader。真正原因见下方最后一个 Caused by。'}
       remedy: {en: 'See "jps -l" and "ls -ld data". If you meant to use MySQL, set spring.sql.init.platform=mysql and db.url.0 in conf/application.properties.', zh: '用 jps -l 和 ls -ld data 检查。若本应使用 MySQL，说明没有配置生效：请在 conf/application.properties 中设置 spring.sql.init.platform=mysql 和 db.url.0。'}
     source: {class: 'Nacos', versions: '>=1.3.0'}
     samples:
@@ -56,13 +56,13 @@ patterns:
       - line: 'Error creating bean with name ''externalUserPersistServiceImpl'': Invocation of init method failed'
   - id: reasons-config-parts.raft
     before: [reasons-config-parts.members, reasons-project-start.bean-nacos-raft]
-    says: {en: 'Nacos could not start raft, by which its nodes agree', zh: 'Nacos 无法启动节点之间的 raft 协议'}
+    says: {en: 'Nacos could not start raft, by which its nodes agree', zh: 'Nacos 无法启动节点之间的 Raft 协议'}
     reason: '^.*bean with name ''(?:persistent(?:Client|Consistency)\w{1,60}|\w{4,20}MetadataProcessor|namingMetadataOperateService|lockOperationServiceImpl)''[^'']{0,500}(?:Invocation of init method failed|Constructor threw exception)(?:; nested exception is java\.lang\.ExceptionInInitializerError)?$'
     trouble:
       severity: critical
       topics: [nacos]
       wraps: true
-      title: {en: 'Nacos could not start raft, the protocol that keeps its nodes consistent', zh: 'Nacos 无法启动节点之间的 raft 协议'}
+      title: {en: 'Nacos could not start raft, the protocol that keeps its nodes consistent', zh: 'Nacos 无法启动节点之间的 Raft 协议'}
       cause: {en: 'The files in data/protocol/raft are damaged or in use by an old process, port 7848 is taken, or RocksDB does not run on this system. The last "Caused by" below says which.', zh: 'data/protocol/raft 中的文件损坏或被旧进程占用、7848 端口被占用，或 RocksDB 无法在该系统运行，下方最后一个 Caused by 会说明。'}
       remedy: {en: 'Check that no other Nacos uses this data directory or port 7848. If Nacos has never started here: on Windows install the Visual C++ runtime and a 64-bit Java; on Alpine use the official image. If it ran before, read logs/alipay-jraft.log.', zh: '确认没有其他 Nacos 使用该数据目录或 7848 端口。若从未在此启动成功：Windows 上安装 Visual C++ 运行库和 64 位 Java；Alpine 上改用官方镜像。若以前运行正常，请查看 logs/alipay-jraft.log。'}
       last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
@@ -180,13 +180,13 @@ patterns:
       - 'Error creating bean with name ''externalDumpService'': threw exception with message: x'
   - id: reasons-project-start.bean-nacos-raft
     before: [reasons-project-start.bean-nacos-members, reasons-usual-beans.raft]
-    says: {en: 'Nacos did not start, most often because its raft part could not', zh: 'Nacos 没有启动，最常见的原因是 raft 模块无法启动'}
+    says: {en: 'Nacos did not start, most often because its raft part could not', zh: 'Nacos 没有启动，最常见的原因是 Raft 模块无法启动'}
     reason: '^.*Error creating bean with name ''(?:persistentClientOperationServiceImpl|clientOperationServiceProxy|namingHealthController|persistentConsistencyServiceDelegateImpl)''(?!.{0,3000}(?:nested exception is|with message:) (?!java\.lang\.reflect))'
     trouble:
       severity: critical
       topics: [nacos]
       wraps: true
-      title: {en: 'Nacos did not start, most often because raft could not start', zh: 'Nacos 没有启动，最常见的原因是 raft 模块无法启动'}
+      title: {en: 'Nacos did not start, most often because raft could not start', zh: 'Nacos 没有启动，最常见的原因是 Raft 模块无法启动'}
       cause: {en: 'Port 7848 is taken, data/protocol/raft is damaged or belongs to another address, or RocksDB lacks a library of the system (Alpine, Windows, a faulty image).', zh: '7848 端口被占用、data/protocol/raft 损坏或属于其他地址，或 RocksDB 缺少系统依赖库（Alpine、Windows、有缺陷的镜像）。'}
       remedy: {en: 'Check that no second Nacos runs (jps -l). For UnsatisfiedLinkError, or in a new container, pull the image again or take the next patch release. Otherwise read the last "Caused by" in logs/nacos.log.', zh: '确认没有另一个 Nacos 在运行（jps -l）。若是 UnsatisfiedLinkError 或新建的容器，请重新拉取镜像或换用下一个补丁版本。否则查看 logs/nacos.log 中最后一个 Caused by。'}
       last-resort: {risk: raft-node, en: 'Only if the log says that files are damaged', zh: '仅当日志提示文件损坏时'}
@@ -345,13 +345,13 @@ patterns:
       - line: 'Error creating bean with name ''embeddedUserPersistServiceImpl'': Unsatisfied dependency expressed through constructor parameter 0; nested exception is org.springframework.beans.factory.BeanCreationException'
   - id: reasons-usual-beans.raft
     before: [reasons-usual-beans.login]
-    says: {en: 'Nacos did not start: raft, which keeps persistent data, failed', zh: 'Nacos 启动失败：保存持久化数据的 raft 模块出错'}
+    says: {en: 'Nacos did not start: raft, which keeps persistent data, failed', zh: 'Nacos 启动失败：保存持久化数据的 Raft 模块出错'}
     reason: '^.*(?:Failed to instantiate \[com\.alibaba\.nacos\.naming\.(?:core\.v2|consistency\.persistent)\.[\w.]{3,120}\]: Constructor threw exception|name ''(?:strongAgreementProtocol|persistentConsistencyServiceDelegateImpl|persistentClientOperationServiceImpl)''(?: defined in [\w ]{3,60}\[[^\]]{1,400}+\])?: [^;:]{5,200}+)(?:; nested exception is [\w.$]{3,160}+)?+$'
     trouble:
       severity: critical
       topics: [nacos]
       wraps: true
-      title: {en: 'Nacos did not start: raft, which keeps persistent data, failed', zh: 'Nacos 启动失败：保存持久化数据的 raft 模块出错'}
+      title: {en: 'Nacos did not start: raft, which keeps persistent data, failed', zh: 'Nacos 启动失败：保存持久化数据的 Raft 模块出错'}
       cause: {en: 'Port 7848 (main port minus 1000) is in use, a library for RocksDB cannot be loaded (32-bit Java, Alpine, Windows without the Visual C++ runtime), or data/protocol/raft is damaged.', zh: '7848 端口（主端口减 1000）被占用、RocksDB 动态库无法加载（32 位 Java、Alpine、Windows 缺少 VC++ 运行库），或 data/protocol/raft 损坏。'}
       remedy: {en: 'Check java -version (64-bit), and the port: ss -lntp | grep 7848. The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '检查 java -version 是否为 64 位，以及端口：ss -lntp | grep 7848。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
       see: https://github.com/alibaba/nacos/issues/7611

@@ -327,7 +327,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the disk cannot lock files', zh: '磁盘不支持文件锁'}
-      cause: {en: 'The directory is on NFS without a lock service. Raft and Derby need locks.', zh: '目录位于没有锁服务的 NFS 上，而 raft 和 Derby 需要文件锁。'}
+      cause: {en: 'The directory is on NFS without a lock service. Raft and Derby need locks.', zh: '目录位于没有锁服务的 NFS 上，而 Raft 和 Derby 需要文件锁。'}
       remedy: {en: 'Put data/ on a local disk. Or start rpc-statd on the client and mount with nfsvers=4.', zh: '把 data/ 放到本地磁盘；或在客户端启动 rpc-statd，并以 nfsvers=4 挂载。'}
       unless: [unattributed]
     source: {class: 'JVM', versions: 'all'}
@@ -805,7 +805,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the namespace public could not be converted for version 3', zh: 'public 命名空间迁移到 3.x 失败'}
-      cause: {en: 'The database does not answer, lacks a table or column of this version (config_info_gray), or has a plugin of another version. An embedded database in a cluster may not have elected its leader yet. Lines with "[migrate]" in the logs of the server say which.', zh: '数据库没有响应、缺少当前版本的表或列（config_info_gray），或数据源插件版本不符。集群中的内嵌数据库也可能尚未选出 leader。具体原因见服务端日志中带 [migrate] 的行。'}
+      cause: {en: 'The database does not answer, lacks a table or column of this version (config_info_gray), or has a plugin of another version. An embedded database in a cluster may not have elected its leader yet. Lines with "[migrate]" in the logs of the server say which.', zh: '数据库没有响应、缺少当前版本的表或列（config_info_gray），或数据源插件版本不符。集群中的内嵌数据库也可能尚未选出 Leader。具体原因见服务端日志中带 [migrate] 的行。'}
       remedy: {en: 'With an external database, check that it answers, that its tables match the schema of this version (MySQL: conf/mysql-schema.sql), and that any datasource plugin was made for this version. In a cluster with the embedded database, start all nodes together and check port 7848 between them. In 3.x nacos.config.namespace.compatible.mode=false skips the conversion of the public namespace; use it only if there are no configurations from 2.x.', zh: '使用外部数据库时，确认其可访问、表结构与当前版本的脚本一致（MySQL：conf/mysql-schema.sql），且数据源插件与当前版本匹配。使用内嵌数据库的集群请同时启动所有节点，并检查节点间的 7848 端口。3.x 可设置 nacos.config.namespace.compatible.mode=false 跳过 public 命名空间的迁移，仅适用于没有 2.x 遗留配置的情况。'}
       see: https://github.com/alibaba/nacos/issues/13488
     source: {class: 'ConfigMigrateService', versions: '>=3.0.0'}
@@ -994,7 +994,7 @@ patterns:
       topics: [nacos]
       wraps: true
       title: {en: 'the Nacos server could not read the configurations from its database, so it did not start', zh: 'Nacos 服务端 无法从数据库读取配置，因此没有启动'}
-      cause: {en: 'This line only wraps the real error. Most often the database does not answer, refuses the login, or lacks the tables of this version. With the embedded database it can be a missing raft leader or a bug of Nacos.', zh: '这一行只是外层异常。最常见的是数据库无响应、拒绝登录或表结构与版本不符；使用内嵌数据库时，也可能是 raft 没有 leader 或 Nacos 自身的缺陷。'}
+      cause: {en: 'This line only wraps the real error. Most often the database does not answer, refuses the login, or lacks the tables of this version. With the embedded database it can be a missing raft leader or a bug of Nacos.', zh: '这一行只是外层异常。最常见的是数据库无响应、拒绝登录或表结构与版本不符；使用内嵌数据库时，也可能是 Raft 没有 Leader 或 Nacos 自身的缺陷。'}
       remedy: {en: 'Read the next line and the last "Caused by": they name the error. With MySQL, try the login of db.url.0 from this host and compare the tables with conf/mysql-schema.sql. With the embedded database in a cluster, read logs/alipay-jraft.log.', zh: '查看下一行和最后一个 Caused by，那里有具体错误。使用 MySQL 时，在本机用 db.url.0 的账号登录验证，并对照 conf/mysql-schema.sql 核对表结构；集群使用内嵌数据库时查看 logs/alipay-jraft.log。'}
     source: {class: 'DumpService', versions: 'all', basis: log}
     samples:

@@ -419,7 +419,7 @@ patterns:
       severity: warning
       unless: [starting]
       title: {en: 'a server says that it is not ready', zh: '服务端报告自身未就绪'}
-      cause: {en: 'Config is not ready while the database does not answer. Naming is not ready while its data are not loaded or a raft group has no leader.', zh: '数据库没有响应时 Config 未就绪；数据未加载完成或 raft 组没有 leader 时 Naming 未就绪。'}
+      cause: {en: 'Config is not ready while the database does not answer. Naming is not ready while its data are not loaded or a raft group has no leader.', zh: '数据库没有响应时 Config 未就绪；数据未加载完成或 Raft 组没有 Leader 时 Naming 未就绪。'}
       remedy: {en: 'A start takes up to a minute or two. After that look into logs/config-fatal.log or logs/alipay-jraft.log of that server.', zh: '启动通常需要一两分钟。之后仍未就绪时，查看该服务端的 logs/config-fatal.log 或 logs/alipay-jraft.log。'}
     source: {class: 'HealthController', versions: 'all'}
     samples:

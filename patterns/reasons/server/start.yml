@@ -444,7 +444,7 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'the connection was accepted, but closed without an HTTP answer', zh: '连接已建立，但没有收到 HTTP 响应就被关闭'}
-      cause: {en: 'Docker or a proxy accepts the connection while the server behind it still starts or is down. Or the port is one for gRPC (9848, 9849) or raft (7848), or the server wants https.', zh: 'Docker 或代理接受了连接，但其后的服务仍在启动或已停止。也可能该端口是 gRPC（9848、9849）或 raft（7848）端口，或服务端要求 https。'}
+      cause: {en: 'Docker or a proxy accepts the connection while the server behind it still starts or is down. Or the port is one for gRPC (9848, 9849) or raft (7848), or the server wants https.', zh: 'Docker 或代理接受了连接，但其后的服务仍在启动或已停止。也可能该端口是 gRPC（9848、9849）或 Raft（7848）端口，或服务端要求 https。'}
       remedy: {en: 'Check that Nacos has finished starting (docker logs CONTAINER) and that -p names the port on which it listens. Ask the main port: curl http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness)', zh: '确认 Nacos 已启动完成（docker logs 容器），且 -p 映射的是它实际监听的端口。请访问主端口：curl http://主机:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness）'}
     source: {class: 'curl', versions: 'all'}
     samples:
