@@ -25,7 +25,8 @@ package final class LogArchiveWriter {
   package init(
     _ found: SourceDiscovery, redacts: Bool, place: SpooledInput.SpoolOptions, now: Int64
   ) throws(SystemError) {
-    (troubles, self.spoolOptions, self.now) = (found.errors, place, Int(now))
+    troubles = found.errors.filter { !$0.isAboutClientLogsOnly }
+    (self.spoolOptions, self.now) = (place, Int(now))
     packed = try TemporaryFile(in: place.directories)
     unsafe archive = archive_write_new()
     unsafe archive_write_add_filter_gzip(archive)

@@ -23,7 +23,8 @@ enum CollectCommand {
         say(RunWords.at(place: one.source, reason: (one.reason.en, one.reason.zh)))
       }
       if let registry { try logs.add(registry.json, as: LogArchiveWriter.registry) }
-      guard !found.nodes.isEmpty || !found.registries.isEmpty || registry?.members.isEmpty == false
+      let hasLogs = !found.nodes.isEmpty || found.skipped.contains { $0.reason == .clientLog }
+      guard hasLogs || !found.registries.isEmpty || registry?.members.isEmpty == false
       else {
         processEnvironment.printError(FetchWords.nothingCollected)
         return .incomplete
@@ -39,7 +40,7 @@ enum CollectCommand {
         processEnvironment.announce(file, isLinked: options.colours)
       }
       if registry != nil { say(APIWords.collected(file: LogArchiveWriter.registry)) }
-      if !found.nodes.isEmpty {
+      if hasLogs {
         let count = logs.members.count - (registry == nil ? 0 : 1)
         say(FetchWords.collected(packed: count, others: logs.excluded.count))
         if !redacts { say(FetchWords.secrets) }

@@ -180,6 +180,19 @@ struct RemoteTests {
     }
   }
 
+  @Test(
+    "a consumer is collected without an error, with or without servers",
+    arguments: [[], ["k8s://prod/node*"]])
+  func collectConsumer(servers: [String]) throws {
+    try FakeHosts.with { hosts in
+      let consumer = Fixture("clicked-node-behind").directory.path + "/app-web"
+      let collect = ["collect", "web=\(consumer)", "-o", "all.tar.gz"] + servers
+      #expect(try hosts.run(collect).status == 0)
+      try hosts.shell("tar tzf all.tar.gz | grep -q app.log")
+      #expect(try hosts.report(["all.tar.gz"]).1 != 2)
+    }
+  }
+
   @Test("secrets are removed on request, also from compressed files")
   func redact() throws {
     try FakeHosts.with { hosts in
