@@ -69,12 +69,21 @@ struct WordingTests {
       ("node1, node2", "lines"),
     ])
   func plural(_ value: String, _ expected: String) {
-    let pieces = MessageTemplate.fill("{n|a line|lines}", ["n": value], spelled: \.self)
-    guard case .words(let words)? = pieces.first, pieces.count == 1 else {
-      Issue.record("\(pieces)")
-      return
-    }
-    #expect(words == expected)
+    #expect(MessageTemplate.text("{n|a line|lines}", ["n": value]) == expected)
+  }
+
+  @Test(
+    "a duration in a Chinese text has Chinese units, and no space after them",
+    arguments: [
+      ("48 s", "48 秒后"), ("−340 ms", "−340 毫秒后"), ("4 min 07 s", "4 分 7 秒后"),
+      ("2 h 05 min", "2 小时 5 分钟后"), ("至少 3 秒", "至少 3 秒后"), ("orders", "orders 后"),
+      ("3 nodes", "3 nodes 后"),
+    ])
+  func chineseUnits(_ value: String, _ expected: String) {
+    let template = Report.Text(en: "after {time}", zh: "{time} 后")
+    let text = Wording.fill(template, ["time": Report.Text(value)])
+    #expect(text.zh == expected && text.en == "after \(value)")
+    #expect(Localizer(language: .zh)(template, ["time": RichText(value)]).plainText == expected)
   }
 
   @Test("the Chinese report is Chinese: no English heading is left")

@@ -42,7 +42,8 @@ extension ReportSections {
         node.version.map { "\($0.value) (\($0.basis))" } ?? "?",
         node.zone.map { zone($0) }.joined(separator: words.comma), clock(of: node),
         node.clock.map { "\($0.pairs)" } ?? RichText(),
-        node.clock.map { "\(signed(-$0.appliedMs)) ms" } ?? RichText(),
+        node.clock.map { words.duration(("\(signed(-$0.appliedMs)) ms" as RichText).plainText) }
+          ?? RichText(),
       ]
     }
     return section(
@@ -130,7 +131,7 @@ extension ReportSections {
     let rows: [[RichText]] = report.late.prefix(ReportSections.fileRows).map { item in
       [
         "\(item.node)", .code(item.file), "\(item.count)", moment(item.interval.from),
-        moment(item.interval.to), RichText(own: Wording.duration(item.latestMs)),
+        moment(item.interval.to), words.duration(Wording.duration(item.latestMs)),
       ]
     }
     return section(

@@ -16,14 +16,16 @@ struct Localizer: Sendable, Equatable {
 
   /// Fills the placeholders of a trusted bilingual template.
   func callAsFunction(_ text: Report.Text, _ places: [String: RichText]) -> RichText {
-    MessageTemplate.fill(language.pick(text), places, spelled: \.plainText).reduce(into: RichText())
-    {
-      phrase, piece in
-      switch piece {
-      case .words(let words): phrase += Localizer.phrase(words)
-      case .value(let value): phrase += value
-      }
-    }
+    var phrase = RichText()
+    MessageTemplate.scan(
+      language.pick(text), in: language, value: { places[$0] }, spelled: \.plainText,
+      onWords: { phrase += Localizer.phrase(String($0)) }, onValue: { phrase += $0 })
+    return phrase
+  }
+
+  /// A formatted duration that stands alone, as in a table, with the units of the language.
+  func duration(_ text: String) -> RichText {
+    RichText(own: language == .zh ? Wording.chineseDuration(text) ?? text : text)
   }
 
   /// The filled message in both languages, as plain text.

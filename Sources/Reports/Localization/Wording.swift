@@ -23,8 +23,8 @@ package enum Wording {
   /// Fills the template in both languages, asking only for the values that it uses.
   static func fill(_ template: Report.Text, value: (String) -> Report.Text?) -> Report.Text {
     Report.Text(
-      en: MessageTemplate.text(template.en) { value($0)?.en },
-      zh: MessageTemplate.text(template.zh) { value($0)?.zh })
+      en: MessageTemplate.text(template.en, in: .en) { value($0)?.en },
+      zh: MessageTemplate.text(template.zh, in: .zh) { value($0)?.zh })
   }
 
   /// The maximum number of names listed in a sentence; longer lists show only the first three.
@@ -84,6 +84,24 @@ extension Wording {
   /// Formats a duration in whole seconds for use in sentences: `48 s`, `4 min 07 s`.
   static func roundedDuration(_ milliseconds: Int64) -> String {
     milliseconds < 120_000 ? "\((milliseconds + 500) / 1_000) s" : duration(milliseconds)
+  }
+
+  private static let chineseUnits: [Substring: String] = [
+    "ms": "毫秒", "s": "秒", "min": "分钟", "h": "小时",
+  ]
+
+  /// A formatted duration with Chinese units, such as `4 分 7 秒` for `4 min 07 s`; nil for any other text.
+  package static func chineseDuration(_ text: String) -> String? {
+    guard text.utf8.count < 20, let last = text.utf8.last, "sn".utf8.contains(last) else {
+      return nil
+    }
+    let parts = text.split(separator: " ")
+    guard parts.count == 2 || parts.count == 4, let unit = chineseUnits[parts[1]],
+      parts[0].allSatisfy({ $0.isNumber || ".−+N".contains($0) })
+    else { return nil }
+    guard parts.count == 4 else { return "\(parts[0]) \(unit)" }
+    guard let rest = Int(parts[2]), let restUnit = chineseUnits[parts[3]] else { return nil }
+    return "\(parts[0]) \(parts[1] == "min" ? "分" : unit) \(rest) \(restUnit)"
   }
 
   /// Seconds with one decimal and a sign: `+0.6`, `−0.1`.
@@ -213,6 +231,10 @@ extension Wording {
     if let status = operation.status, status > 0 {
       en += ", status \(status)"
       zh += "，状态码 \(status)"
+    }
+    if let sender = operation.by?.address {
+      en += ", sent by \(sender)"
+      zh += "，请求来自 \(sender)"
     }
     if operation.identified != .proved {
       en += " (the match with this instance is \(operation.identified.rawValue))"

@@ -48,8 +48,8 @@ struct SyncDelay {
       words(
         period.failed > 0 ? WordingSync.slowedAndFailed : .slowed,
         [
-          "from": "\(link.from)", "to": "\(link.to)", "usual": Self.figure(Int64(link.usualMs)),
-          "slow": Self.figure(period.slowestMs), "count": "\(period.failed)",
+          "from": "\(link.from)", "to": "\(link.to)", "usual": figure(Int64(link.usualMs)),
+          "slow": figure(period.slowestMs), "count": "\(period.failed)",
         ])
     }
   }
@@ -78,7 +78,7 @@ struct SyncDelay {
     }
     let rows = links.prefix(Self.maxRows).map { link -> [RichText] in
       let figures = [link.p50Ms, link.p99Ms, link.maxMs].map {
-        link.count > 0 ? Self.figure(Int64($0)) : "–"
+        link.count > 0 ? figure(Int64($0)) : "–"
       }
       let failures: [RichText] = ["\(link.failed)", "\(link.unfinished)"]
       return ["\(link.from) → \(link.to)", "\(link.count)"] + figures + failures
@@ -96,16 +96,16 @@ struct SyncDelay {
   }
 
   private func figure(_ sample: VisibilityDelay.Sample) -> RichText {
-    let time = Self.figure(sample.milliseconds)
+    let time = figure(sample.milliseconds)
     return sample.isLowerBound ? words(WordingSync.atLeast, ["time": time]) : time
   }
 
   /// A rounded duration: `5 ms`, `0.7 s`, `22 s`.
-  private static func figure(_ milliseconds: Int64) -> RichText {
+  private func figure(_ milliseconds: Int64) -> RichText {
     let tenths = (milliseconds + 50) / 100
-    if milliseconds < 100 { return "\(milliseconds) ms" }
-    if tenths < 100 { return "\(tenths / 10).\(tenths % 10) s" }
-    return RichText(own: Wording.roundedDuration(milliseconds))
+    if milliseconds < 100 { return words.duration("\(milliseconds) ms") }
+    if tenths < 100 { return words.duration("\(tenths / 10).\(tenths % 10) s") }
+    return words.duration(Wording.roundedDuration(milliseconds))
   }
 }
 
@@ -140,10 +140,10 @@ extension SyncDelay {
       if let slowest = recent.map(\.slowestMs).max() {
         let isFailing = recent.contains { $0.failed > 0 }
         node.copies = .toned(
-          isFailing ? words(WordingScreen.failing) : Self.figure(slowest), .trouble)
+          isFailing ? words(WordingScreen.failing) : figure(slowest), .trouble)
         node.isSlow = true
       } else if let usual = links.filter({ $0.count > 0 }).map(\.usualMs).max() {
-        node.copies = Self.figure(Int64(usual))
+        node.copies = figure(Int64(usual))
       }
       nodes[links[0].to] = node
     }

@@ -97,7 +97,8 @@ struct ProgressLine: Sendable {
     guard elapsed >= estimateDelayMs, share > 0.01 else { return text }
     let seconds = Int((Double(elapsed) / 1_000 * (1 - share) / share).rounded(.up))
     let rest = seconds < 100 ? "\(seconds) s" : "\((seconds + 59) / 60) min"
-    return text + language.pick(RunWords.timeLeft(rest: rest))
+    let shown = language == .zh ? Wording.chineseDuration(rest) ?? rest : rest
+    return text + language.pick(RunWords.timeLeft(rest: shown))
   }
 }
 
