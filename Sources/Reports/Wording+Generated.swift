@@ -204,7 +204,7 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
-  case `toDo`, `toCheck`, `both`, `noTask`, `incomplete`, `noCertainFault`, `filesRead`, `about`, `recovered`, `commands`, `traceTimes`
+  case `toDo`, `toCheck`, `both`, `noTask`, `incomplete`, `noCertainFault`, `filesRead`, `about`, `recovered`, `commands`, `traceMarks`, `traceCut`, `traceTimes`
 
   package var text: Report.Text {
     switch self {
@@ -218,6 +218,8 @@ package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
     case .`about`: return Report.Text(("This answer is only about {what}.", "以下内容只涉及 {what}。"))
     case .`recovered`: return Report.Text(("The nodes recovered at {time}, but the tasks above are still open.", "各节点已于 {time} 恢复，但上述事项仍未完成。"))
     case .`commands`: return Report.Text(("({count} {count|command|commands}: add `-o report.html`)", "（{count} 条命令：加上 `-o report.html` 查看）"))
+    case .`traceMarks`: return Report.Text(("! request   + listed   ~ offline or unhealthy   - removed   x failure", "! 请求   + 进入列表   ~ 下线或不健康   - 移除   x 失败"))
+    case .`traceCut`: return Report.Text(("Long log lines are cut; a pipe or `-o` has them whole.", "过长的日志行已截断，用管道或 `-o` 可得到完整内容。"))
     case .`traceTimes`: return Report.Text(("Log lines. “Time” is corrected for clock differences; “written” is the timestamp in the log.", "相关日志。“时间”已修正时钟差；“原始时间”是日志中的时间。"))
     }
   }
@@ -457,7 +459,7 @@ package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingScreen: String, CaseIterable, LocalizedMessage {
-  case `reading`, `waiting`, `ended`, `outdated`, `lostCount`, `taskCount`, `ago`, `node`, `connection`, `lastLine`, `syncDelay`, `copyTime`, `local`, `connected`, `connecting`, `catchingUp`, `lost`, `failing`, `instances`, `states`, `nodeCount`, `inferred`, `tasks`, `toDo`, `toCheck`, `operations`, `empty`, `more`, `keys`
+  case `reading`, `waiting`, `ended`, `outdated`, `lostCount`, `taskCount`, `ago`, `node`, `connection`, `lastLine`, `syncDelay`, `copyTime`, `local`, `connected`, `connecting`, `catchingUp`, `lost`, `failing`, `instances`, `states`, `nodeCount`, `inferred`, `tasks`, `toDo`, `toCheck`, `operations`, `empty`, `stillOnline`, `mayBeOnline`, `emptyServices`, `alike`, `taskEnded`, `range`, `quit`, `keys`, `taskKeys`
 
   package var text: Report.Text {
     switch self {
@@ -488,8 +490,15 @@ package enum WordingScreen: String, CaseIterable, LocalizedMessage {
     case .`toCheck`: return Report.Text(("To check", "待确认"))
     case .`operations`: return Report.Text(("LATEST OPERATIONS", "最近操作"))
     case .`empty`: return Report.Text(("none found", "未发现"))
-    case .`more`: return Report.Text(("+{count} more", "另有 {count} 项"))
-    case .`keys`: return Report.Text(("q: quit", "q：退出"))
+    case .`stillOnline`: return Report.Text(("{count} withdrawn {count|instance is|instances are} still online on {nodes}: {names}", "{count} 个已下线或注销的实例在 {nodes} 上仍在线：{names}"))
+    case .`mayBeOnline`: return Report.Text(("{count} withdrawn {count|instance|instances} may still be online on {nodes}: {names}", "{count} 个已下线或注销的实例在 {nodes} 上可能仍在线：{names}"))
+    case .`emptyServices`: return Report.Text(("{count} {count|service has|services have} no online instance: {names}", "{count} 个服务没有在线实例：{names}"))
+    case .`alike`: return Report.Text(("{what} ({count}×): {names}", "{what}（{count} 项）：{names}"))
+    case .`taskEnded`: return Report.Text(("This task is no longer open.", "该事项已不在待办之列。"))
+    case .`range`: return Report.Text(("{first}–{last} of {all}", "{first}–{last}，共 {all}"))
+    case .`quit`: return Report.Text(("q: quit", "q：退出"))
+    case .`keys`: return Report.Text(("↑↓ j k PgUp PgDn: move  Tab: next list  Enter: open task", "↑↓ j k PgUp PgDn：移动  Tab：下一列表  Enter：打开待办"))
+    case .`taskKeys`: return Report.Text(("Esc: back  ↑↓ j k PgUp PgDn: scroll", "Esc：返回  ↑↓ j k PgUp PgDn：滚动"))
     }
   }
 }
@@ -993,7 +1002,7 @@ package enum WordingSync: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingPage: String, CaseIterable, LocalizedMessage {
-  case `toDo`, `toCheck`, `happened`, `about`, `contents`, `copy`, `copied`, `more`, `logLines`, `activity`, `incidents`, `changes`, `instances`, `instance`, `service`, `atEnd`, `lastChange`, `lastRequest`, `by`, `stillOnline`, `allNodes`, `clusters`, `cluster`, `state`, `since`, `problem`, `needsAttention`, `logsMissing`, `healthy`, `filterClusters`
+  case `toDo`, `toCheck`, `happened`, `about`, `contents`, `copy`, `copied`, `more`, `logLines`, `activity`, `incidents`, `changes`, `failedCalls`, `noConsumerLogs`, `duration`, `durationSoFar`, `affectedServices`, `affectedNodes`, `instances`, `instance`, `service`, `atEnd`, `lastChange`, `lastRequest`, `by`, `stillOnline`, `allNodes`, `clusters`, `cluster`, `state`, `since`, `problem`, `needsAttention`, `logsMissing`, `healthy`, `filterClusters`
 
   package var text: Report.Text {
     switch self {
@@ -1009,6 +1018,12 @@ package enum WordingPage: String, CaseIterable, LocalizedMessage {
     case .`activity`: return Report.Text(("Incidents and changes over time", "故障与变更的时间分布"))
     case .`incidents`: return Report.Text(("Incidents", "故障"))
     case .`changes`: return Report.Text(("Changes", "变更"))
+    case .`failedCalls`: return Report.Text(("Failed calls", "调用失败"))
+    case .`noConsumerLogs`: return Report.Text(("Failed calls: no consumer log", "调用失败：没有消费者日志"))
+    case .`duration`: return Report.Text(("Duration of {count} {count|incident|incidents}", "{count} 起故障的时长"))
+    case .`durationSoFar`: return Report.Text(("Duration of {count} {count|incident|incidents}, not over", "{count} 起故障的时长，尚未结束"))
+    case .`affectedServices`: return Report.Text(("Services affected", "受影响的服务"))
+    case .`affectedNodes`: return Report.Text(("Nodes affected, of {all}", "受影响的节点，共 {all} 个"))
     case .`instances`: return Report.Text(("Instances that went offline or were removed", "被下线或摘除的实例"))
     case .`instance`: return Report.Text(("Instance", "实例"))
     case .`service`: return Report.Text(("Service", "服务"))

@@ -1,3 +1,4 @@
+import Reports
 import Testing
 
 @testable import nacoscope
@@ -31,6 +32,13 @@ struct WatchTests {
     environment.inIsTerminal = true
     #expect(Nacoscope.run(environment, FakeEngine()) == .usage)
     #expect(process.err.contains(message) && process.out.isEmpty)
+  }
+
+  @Test("an escape sequence is one key, also if it is unknown")
+  func keys() {
+    let keys = Terminal.keys(in: Array("j\u{1B}[6~\u{1B}OQ\u{1B}[1;5A\u{1B}".utf8)[...])
+    #expect(keys == ["j", "\u{1B}[6~", "\u{1B}OQ", "\u{1B}[1;5A", "\u{1B}"])
+    #expect(keys.compactMap { Terminal.bindings[$0] } == [.down, .pageDown, .back])
   }
 
   @Test("only changed lines are written")

@@ -65,14 +65,15 @@ struct StatusScreenTests {
       lines(report()).filter { !$0.isEmpty } == [
         "● The nodes disagree about 1 instance. 1 open task.",
         "as of 2026-09-21 14:13:20 (UTC), 3 s ago · 3 nodes of Nacos",
-        "NODE     CONNECTION  LAST LINE  SYNC DELAY     DISTRO COPY",
-        "nacos-3  local       3 s ago    at least 21 s  –",
-        "nacos-1  local       3 s ago    0.7 s          –",
-        "nacos-2  local       3 s ago    0.7 s          –",
-        "SERVICE  INSTANCE       nacos-1  nacos-2  nacos-3",
-        "billing  10.4.0.1:9000  offline  offline  ONLINE",
-        "OPEN TASKS", "To do: It is empty. Start it.", "LATEST OPERATIONS",
-        "14:12:59 offline 10.4.0.1:9000 (billing): nacos-1 ✓ nacos-2 ✓ nacos-3 waiting", "q: quit",
+        "  NODE     CONNECTION  LAST LINE  SYNC DELAY     DISTRO COPY",
+        "  nacos-1  local       3 s ago    0.7 s          –",
+        "  nacos-2  local       3 s ago    0.7 s          –",
+        "  nacos-3  local       3 s ago    at least 21 s  –",
+        "  SERVICE  INSTANCE       nacos-1  nacos-2  nacos-3",
+        "  billing  10.4.0.1:9000  offline  offline  ONLINE",
+        "OPEN TASKS", "> To do: It is empty.", "LATEST OPERATIONS",
+        "  14:12:59 offline 10.4.0.1:9000 (billing): nacos-1 ✓ nacos-2 ✓ nacos-3 waiting",
+        "q: quit  ↑↓ j k PgUp PgDn: move  Tab: next list  Enter: open task",
       ])
   }
 
@@ -97,12 +98,59 @@ struct StatusScreenTests {
   @Test("a crowded screen shows the wrong entries and counts the others")
   func crowded() {
     let lines = lines(report(nodes: 7, instances: 40))
-    let rows = lines.filter { $0.hasPrefix("billing") }
-    #expect(rows.first == "billing  10.4.0.40:9000  ONLINE: nacos-7 · offline: 6 nodes")
-    #expect(lines.contains("+\(40 - rows.count) more"))
-    #expect(lines.first { $0.hasPrefix("nacos-") }?.hasPrefix("nacos-7") == true)
-    #expect(lines.contains("To do: It is empty. Start it."))
+    let rows = lines.filter { $0.hasPrefix("  billing") }
+    #expect(rows.first == "  billing  10.4.0.40:9000  ONLINE: nacos-7 · offline: 6 nodes")
+    #expect(lines.contains("  1–\(rows.count) of 40"))
+    #expect(lines.contains { $0.hasPrefix("  nacos-7") })
+    #expect(lines.contains("> To do: It is empty."))
     #expect(lines.contains { $0.contains("nacos-7 waiting") })
+  }
+
+  private func context(after keys: [StatusScreen.Key], on report: Report) -> StatusScreen.Context {
+    let screen = StatusScreen(report, StatusQuery(), RenderOptions())
+    return keys.reduce(into: Self.fresh) {
+      $0.position = screen.position(after: $1, columns: 80, rows: 24, $0)
+    }
+  }
+
+  @Test("the selection moves through all lists, and stays on the screen")
+  func moving() {
+    let report = report(instances: 40)
+    let cases: [([StatusScreen.Key], String)] = [
+      ([.up], "10.4.0.39:9000"), ([.up, .up], "10.4.0.38:9000"), ([.up, .back], "To do"),
+      ([.nextList, .nextList, .down], "nacos-2"), ([.up, .pageDown], "10.4.0.39:9000"),
+      ([.up] + Array(repeating: .pageUp, count: 40), "10.4.0.40:9000"),
+    ]
+    for (keys, text) in cases {
+      let selected = lines(report, context(after: keys, on: report)).filter { $0.hasPrefix(">") }
+      #expect(selected.count == 1 && selected[0].contains(text), "\(keys)")
+    }
+  }
+
+  @Test("alike tasks are one line that begins with the point, and can be opened and scrolled")
+  func folding() {
+    var report = report()
+    report.unresolvedIssues = (1...30).map { number in
+      var issue = issue
+      (issue.kind, issue.nodes) = (.stillShown, ["nacos-\(1 + number % 2)"])
+      issue.subject = Report.Subject(service: "billing", ip: "10.4.0.\(number)", port: 9000)
+      return issue
+    }
+    let line = "To do: 30 withdrawn instances are still online on nacos-1, nacos-2: billing"
+    #expect(lines(report).filter { $0.contains("To do") } == ["> " + line])
+    let opened = context(after: [.open], on: report)
+    #expect(
+      lines(report, opened)[0] == line && lines(report, opened).joined().contains("Start it."))
+    let end = lines(report, context(after: [.open, .pageDown, .pageDown], on: report))
+    #expect(end[22].hasPrefix("- 10.4.0.30:9000") && end[23].contains("Esc: back"))
+    #expect(lines(report, context(after: [.open, .back], on: report)) == lines(report))
+    report.unresolvedIssues = []
+    #expect(lines(report, opened)[0] == "This task is no longer open.")
+  }
+
+  @Test("a long command is continued so that a shell joins it again")
+  func commands() {
+    #expect(ScreenTask.continued("curl 'a=1&b=2'", width: 12) == ["curl 'a='\\", "'1&b=2'"])
   }
 
   @Test("the check mark needs fresh logs of all nodes, and no task")
@@ -137,13 +185,13 @@ struct StatusScreenTests {
     (link.from, link.to, link.count, link.usualMs) = ("nacos-1", "nacos-2", 9, 4)
     link.degradations = [SyncDegradation(failureAt: Self.end - secondsAgo * 1_000)]
     report.sync = [link]
-    #expect(lines(report).contains { $0.hasPrefix("nacos-2") && $0.hasSuffix(text) })
+    #expect(lines(report).contains { $0.hasPrefix("  nacos-2") && $0.hasSuffix(text) })
   }
 
   @Test("a filter also selects the operations")
   func filter() {
     let lines = lines(report(instances: 3), query: StatusQuery(what: "10.4.0.2"))
-    #expect(lines.filter { $0.hasPrefix("14:") }.map { $0.contains("10.4.0.2") } == [true])
+    #expect(lines.filter { $0.hasPrefix("  14:") }.map { $0.contains("10.4.0.2") } == [true])
   }
 
   @Test("names and messages are escaped and masked")

@@ -205,6 +205,10 @@ WordingVerdict:
   about: {en: 'This answer is only about {what}.', zh: '以下内容只涉及 {what}。'}
   recovered: {en: 'The nodes recovered at {time}, but the tasks above are still open.', zh: '各节点已于 {time} 恢复，但上述事项仍未完成。'}
   commands: {en: '({count} {count|command|commands}: add `-o report.html`)', zh: '（{count} 条命令：加上 `-o report.html` 查看）'}
+  traceMarks:
+    en: '! request   + listed   ~ offline or unhealthy   - removed   x failure'
+    zh: '! 请求   + 进入列表   ~ 下线或不健康   - 移除   x 失败'
+  traceCut: {en: 'Long log lines are cut; a pipe or `-o` has them whole.', zh: '过长的日志行已截断，用管道或 `-o` 可得到完整内容。'}
   traceTimes: {en: 'Log lines. “Time” is corrected for clock differences; “written” is the timestamp in the log.', zh: '相关日志。“时间”已修正时钟差；“原始时间”是日志中的时间。'}
 
 # The title and summary of an incident. Most entries are clauses, which get their full stop later.
@@ -547,8 +551,15 @@ WordingScreen:
   toCheck: {en: 'To check', zh: '待确认'}
   operations: {en: 'LATEST OPERATIONS', zh: '最近操作'}
   empty: {en: 'none found', zh: '未发现'}
-  more: {en: '+{count} more', zh: '另有 {count} 项'}
-  keys: {en: 'q: quit', zh: 'q：退出'}
+  stillOnline: {en: '{count} withdrawn {count|instance is|instances are} still online on {nodes}: {names}', zh: '{count} 个已下线或注销的实例在 {nodes} 上仍在线：{names}'}
+  mayBeOnline: {en: '{count} withdrawn {count|instance|instances} may still be online on {nodes}: {names}', zh: '{count} 个已下线或注销的实例在 {nodes} 上可能仍在线：{names}'}
+  emptyServices: {en: '{count} {count|service has|services have} no online instance: {names}', zh: '{count} 个服务没有在线实例：{names}'}
+  alike: {en: '{what} ({count}×): {names}', zh: '{what}（{count} 项）：{names}'}
+  taskEnded: {en: 'This task is no longer open.', zh: '该事项已不在待办之列。'}
+  range: {en: '{first}–{last} of {all}', zh: '{first}–{last}，共 {all}'}
+  quit: {en: 'q: quit', zh: 'q：退出'}
+  keys: {en: '↑↓ j k PgUp PgDn: move  Tab: next list  Enter: open task', zh: '↑↓ j k PgUp PgDn：移动  Tab：下一列表  Enter：打开待办'}
+  taskKeys: {en: 'Esc: back  ↑↓ j k PgUp PgDn: scroll', zh: 'Esc：返回  ↑↓ j k PgUp PgDn：滚动'}
 
 # The table of `status` and its notes.
 WordingStatusTable:
@@ -984,6 +995,12 @@ WordingPage:
   activity: {en: 'Incidents and changes over time', zh: '故障与变更的时间分布'}
   incidents: {en: 'Incidents', zh: '故障'}
   changes: {en: 'Changes', zh: '变更'}
+  failedCalls: {en: 'Failed calls', zh: '调用失败'}
+  noConsumerLogs: {en: 'Failed calls: no consumer log', zh: '调用失败：没有消费者日志'}
+  duration: {en: 'Duration of {count} {count|incident|incidents}', zh: '{count} 起故障的时长'}
+  durationSoFar: {en: 'Duration of {count} {count|incident|incidents}, not over', zh: '{count} 起故障的时长，尚未结束'}
+  affectedServices: {en: 'Services affected', zh: '受影响的服务'}
+  affectedNodes: {en: 'Nodes affected, of {all}', zh: '受影响的节点，共 {all} 个'}
   instances: {en: 'Instances that went offline or were removed', zh: '被下线或摘除的实例'}
   instance: {en: 'Instance', zh: '实例'}
   service: {en: 'Service', zh: '服务'}

@@ -1,27 +1,28 @@
 import Primitives
 
-/// A part of a screen that shrinks to the height it is given.
+/// A list on a screen, which shrinks to the height it is given and scrolls.
 struct ScreenSection {
   var heading: String
-  /// The lines of each entry, the most important entry first.
-  var entries: [[String]] = []
-  /// The number of further entries, which were not formatted because they cannot fit.
-  var omittedCount = 0
+  /// The number of entries.
+  var count = 0
+  /// The entry that is shown in any case: the selected one, or else the most urgent.
+  var focus = 0
+  /// The lines of an entry; only those near `focus` are asked for.
+  var entry: (Int) -> [String] = { _ in [] }
   /// Lines that are shown only if all entries fit.
   var notes: [String] = []
 
-  private var fullHeight: Int {
-    1 + entries.joined().count + (omittedCount > 0 ? 1 : 0) + notes.count
-  }
+  /// The width of the margin that marks the selected entry.
+  static let marginWidth = 2
 
-  /// Stacks sections in at most `height` lines; `more` words the number of entries that do not fit.
+  /// Shares `height` lines among the sections, and says whether there is room for a blank line before each.
   ///
-  /// The sections grow in turns, so a long one cannot displace the others. Blank lines are dropped first.
-  static func stack(_ sections: [ScreenSection], height: Int, more: (Int) -> String) -> [String] {
+  /// The sections grow in turns, so a long one cannot displace the others.
+  static func heights(of sections: [ScreenSection], in height: Int) -> (each: [Int], hasGaps: Bool)
+  {
     var free = height
     var heights = sections.map { _ in 0 }
-    func grow(to goal: (ScreenSection) -> Int) {
-      let goals = sections.map(goal)
+    func grow(to goals: [Int]) {
       for level in 0..<max(0, height) {
         for index in sections.indices where heights[index] == level && level < goals[index] {
           // A heading alone would look like an empty list.
@@ -32,28 +33,39 @@ struct ScreenSection {
         }
       }
     }
-    grow { min($0.fullHeight, 4) }
+    let full = sections.map {
+      $0.count > height ? height : 1 + (0..<$0.count).flatMap($0.entry).count + $0.notes.count
+    }
+    grow(to: full.map { min($0, 4) })
     let hasGaps = free >= sections.count
     if hasGaps { free -= sections.count }
-    grow { $0.fullHeight }
-    return zip(sections, heights).filter { $1 > 0 }.flatMap { section, height in
-      (hasGaps ? [""] : []) + section.lines(height: height, more: more)
-    }
+    grow(to: full)
+    return (heights, hasGaps)
   }
 
-  private func lines(height: Int, more: (Int) -> String) -> [String] {
-    let total = entries.count + omittedCount
-    let shown = entries.prefix(total < height ? total : height - 2)
-    let last = shown.count < total ? [more(total - shown.count)] : []
-    var spare = height - 1 - shown.count - last.count
+  /// The entries that fit: the page that holds `focus`.
+  func page(height: Int) -> Range<Int> {
+    guard count >= height else { return 0..<count }
+    let size = min(count, max(1, height - 2))
+    let first = min(focus / size * size, count - size)
+    return first..<first + size
+  }
+
+  /// At most `height` lines; `position` words the entries that are shown, if others are not.
+  func lines(height: Int, isSelected: Bool, position: (Range<Int>) -> String) -> [String] {
+    let shown = page(height: height)
+    let last = shown.count < count ? ["  " + position(shown)] : []
+    var spare = max(0, height - 1 - shown.count - last.count)
     var lines = [heading]
-    for entry in shown {
-      let kept = entry.prefix(1 + spare)
+    for index in shown {
+      let all = entry(index)
+      var kept = all.prefix(1 + spare).map { "  " + $0 }
       spare -= kept.count - 1
+      if isSelected, index == focus { kept[0] = "> " + all[0] }
+      if kept.count < all.count { kept[kept.count - 1] += "…" }
       lines += kept
-      if kept.count < entry.count { lines[lines.count - 1] += "…" }
     }
-    return lines + last + notes.prefix(spare)
+    return Array((lines + last + notes.map { "  " + $0 }).prefix(height))
   }
 }
 

@@ -15,10 +15,10 @@ extension StatusScreen {
       })
   }
 
-  /// The first layout that fits the width or, if none does, the last one.
-  private func firstFitting(_ layouts: some Sequence<[[RichText]]>, _ writer: TextWriter)
-    -> ScreenSection
-  {
+  /// The first layout that fits the width or, if none does, the last one; its rows are the entries from `first` on.
+  private func firstFitting(
+    _ layouts: some Sequence<[[RichText]]>, first: Int = 0, of count: Int, _ writer: TextWriter
+  ) -> ScreenSection {
     var lines = [""]
     for layout in layouts {
       let whole = table(layout, nameWidth: .max, writer)
@@ -26,26 +26,36 @@ extension StatusScreen {
       lines = excess > 0 ? table(layout, nameWidth: writer.width / 3, writer) : whole
       if lines.allSatisfy({ TextColumns.width($0) <= writer.width }) { break }
     }
-    return ScreenSection(heading: lines[0], entries: lines.dropFirst().map { [$0] })
+    return ScreenSection(
+      heading: "  " + lines[0], count: count, entry: { [lines] in [lines[1 + $0 - first]] })
   }
 
   // MARK: nodes
 
-  /// The nodes in the order of the report, but those with a problem first, since the last ones may not fit.
-  func nodeSection(_ context: Context, _ writer: TextWriter) -> ScreenSection {
+  /// The nodes in the order of the report, followed by those that have sent no log.
+  func nodeNames(_ context: Context) -> [String] {
+    let known = sections.report.nodes.map(\.id)
+    return known + connections(context).keys.filter { !known.contains($0) }.sorted()
+  }
+
+  private func connections(_ context: Context) -> [String: Connection] {
     var connections = Dictionary(
       firstOf: context.connections.map { (sections.options.clean($0.key), $0.value) })
     for (node, silentSince) in sections.report.registry?.members ?? [] {
       connections[node] = silentSince.map { .lost(since: $0) } ?? connections[node] ?? .connected
     }
-    let known = sections.report.nodes.map(\.id)
-    let names = known + connections.keys.filter { !known.contains($0) }.sorted()
-    let rows = names.map { nodeRow($0, connections[$0], context, width: writer.width) }
-      .sorted { $0.urgency > $1.urgency }
+    return connections
+  }
+
+  func nodeSection(_ context: Context, _ writer: TextWriter) -> ScreenSection {
+    let connections = connections(context)
+    let rows = nodeNames(context).map { nodeRow($0, connections[$0], context, width: writer.width) }
     let titles: [WordingScreen] = [.node, .connection, .lastLine, .syncDelay, .copyTime]
     let cells = [titles.map { words($0) }] + rows.map(\.cells)
-    return firstFitting(
-      (0...3).lazy.map { count in cells.map { $0.dropLast(count) } }, writer)
+    var section = firstFitting(
+      (0...3).lazy.map { count in cells.map { $0.dropLast(count) } }, of: rows.count, writer)
+    section.focus = rows.indices.max { rows[$0].urgency < rows[$1].urgency } ?? 0
+    return section
   }
 
   private func nodeRow(_ name: String, _ connection: Connection?, _ context: Context, width: Int)
@@ -84,26 +94,19 @@ extension StatusScreen {
 
   // MARK: instances
 
-  /// Sorts disputed instances first, then others that need attention, each by their last change.
-  static func mostUrgentFirst(_ rows: [ClusterStatus.Row]) -> [ClusterStatus.Row] {
-    rows.sorted(
-      on: { ($0.hasDisagreement ? 2 : $0.needsAttention ? 1 : 0, $0.lastChange?.at ?? .min) }, by: >
-    )
-  }
-
-  func instanceSection(maxRows: Int, _ writer: TextWriter) -> ScreenSection {
+  /// Formats only the instances that can be on the same page as `focus`.
+  func instanceSection(around focus: Int, maxRows: Int, _ writer: TextWriter) -> ScreenSection {
     let counts = document.countNotes.map { writer.line($0) }
     guard !instances.isEmpty else {
       let suffix: RichText = counts.isEmpty ? "  " + words(WordingScreen.empty) : RichText()
       return ScreenSection(
         heading: writer.line(.strong(words(WordingScreen.instances)) + suffix), notes: counts)
     }
-    let rows = instances.prefix(maxRows)
+    let rows = instances.prefix(focus + maxRows).dropFirst(max(0, focus - maxRows))
     let layouts = instanceLayouts.lazy.map { columns in
       [columns.map(\.title)] + rows.map { row in columns.map { $0.cell(row) } }
     }
-    var section = firstFitting(layouts, writer)
-    section.omittedCount = instances.count - rows.count
+    var section = firstFitting(layouts, first: rows.startIndex, of: instances.count, writer)
     if rows.contains(where: { $0.nodes.values.contains(where: \.isInferred) }) {
       section.notes = [writer.line(.toned("* " + words(WordingScreen.inferred), .faint))]
     }

@@ -16,6 +16,7 @@ package struct StatusScreen {
     package var isReading = false
     /// Whether all sources are streams that have ended.
     package var hasEnded = false
+    package var position = Position()
 
     package init(now: Int64) { self.now = now }
   }
@@ -31,11 +32,11 @@ package struct StatusScreen {
   private static let maxCaveats = 2
 
   let document: StatusDocument
-  /// The instances, the disputed ones first.
+  /// The disputed instances, then others that need attention, then the rest; each by name, so that a change moves no row.
   let instances: [ClusterStatus.Row]
   let delays: [String: SyncDelay.Current]
-  private let tasks: [RichText]
-  private let operations: [OperationProgress]
+  let tasks: [ScreenTask]
+  let operations: [OperationProgress]
 
   var sections: ReportSections { document.sections }
   var words: Localizer { sections.words }
@@ -45,34 +46,96 @@ package struct StatusScreen {
   /// Redacts and masks a report whose status `query` selected.
   package init(_ report: Report, _ query: StatusQuery, _ options: RenderOptions) {
     document = StatusDocument(report, StatusVerdict(report, query, expecting: nil), options)
-    instances = Self.mostUrgentFirst(document.status.instances)
+    instances = document.status.instances.sorted(on: \.subject.order, by: <)
+      .sorted(on: { $0.hasDisagreement ? 0 : $0.needsAttention ? 1 : 2 }, by: <)
     delays = SyncDelay(document.sections).currentByNode
-    tasks = Self.tasks(document.sections)
+    tasks = ScreenTask.all(document.sections)
     let names = [query.what, query.service].compactMap { $0.map { options.clean($0) } }
     operations = Self.operations(document.sections, about: names)
   }
 
   /// Returns exactly `rows` lines of at most `columns` cells.
   package func lines(columns: Int, rows: Int, _ context: Context) -> [String] {
-    let writer = TextWriter(hasColours: sections.options.colors, wraps: true, width: columns)
-    var lines = head(context).map { writer.line($0) }
-    var parts = [nodeSection(context, writer)].filter { !$0.entries.isEmpty }
-    if hasState {
-      let operations = operations.map { line($0, width: columns) }
-      parts += [
-        instanceSection(maxRows: rows, writer), list(.tasks, tasks, maxRows: rows, writer),
-        list(.operations, operations, maxRows: rows, writer),
-      ]
-    }
-    lines += ScreenSection.stack(parts, height: rows - lines.count - 1) {
-      writer.line(.toned(words(WordingScreen.more, ["count": "\($0)"]), .faint))
+    let writer = textWriter(width: columns)
+    var lines: [String]
+    var keys = words(WordingScreen.keys)
+    if let (id, offset) = context.position.opened {
+      let all = details(of: id, columns: columns)
+      let first = max(0, min(offset, all.count - (rows - 1)))
+      lines = Array(all.dropFirst(first).prefix(max(0, rows - 1)))
+      keys = words(WordingScreen.taskKeys)
+      if lines.count < all.count {
+        keys += "  " + range(first..<first + lines.count, of: all.count)
+      }
+    } else {
+      let (head, parts, hasGaps) = layout(columns: columns, rows: rows, context)
+      let selected = selection(context)?.list
+      lines = head
+      for (list, section, height) in parts where height > 0 {
+        if hasGaps { lines.append("") }
+        lines += section.lines(height: height, isSelected: list == selected) {
+          writer.line(.toned(range($0, of: section.count), .faint))
+        }
+      }
     }
     lines += repeatElement("", count: max(0, rows - lines.count - 1))
-    lines.append(writer.line(footer(context)))
+    let message = context.message.map { message -> RichText in
+      "  \(sections.options.clean(message))"
+    }
+    let footer = RichText.toned(words(WordingScreen.quit), .faint)
+    lines.append(writer.line(footer + (message ?? .toned("  " + keys, .faint))))
     return lines.prefix(rows).map { TextColumns.clipped($0, to: columns) }
   }
 
-  // MARK: first and last lines
+  private func textWriter(width: Int) -> TextWriter {
+    TextWriter(hasColours: sections.options.colors, wraps: true, width: width)
+  }
+
+  /// The first lines, and the lists with their heights.
+  func layout(columns: Int, rows: Int, _ context: Context) -> (
+    head: [String], parts: [(list: List, section: ScreenSection, height: Int)], hasGaps: Bool
+  ) {
+    let (wide, sentences) = (textWriter(width: columns), head(context))
+    let head =
+      (rows < 20 ? [wide.line(sentences[0])] : Array(wide.wrapped(sentences[0]).prefix(2)))
+      + sentences.dropFirst().map { wide.line($0) }
+    let writer = textWriter(width: columns - ScreenSection.marginWidth)
+    let selection = selection(context)
+    var lists: [(List, ScreenSection)] = [(.nodes, nodeSection(context, writer))].filter {
+      $0.1.count > 0
+    }
+    if hasState {
+      let focus = selection?.list == .instances ? selection?.index : nil
+      // The last cell of a line is kept for the ellipsis.
+      let narrow = textWriter(width: writer.width - 1)
+      var latest = list(.operations, operations.map { line($0, width: writer.width) }, narrow)
+      latest.focus = operations.firstIndex(where: \.isWaiting) ?? 0
+      lists += [
+        (.instances, instanceSection(around: focus ?? 0, maxRows: rows, writer)),
+        (.tasks, list(.tasks, tasks.map(\.line), narrow)), (.operations, latest),
+      ]
+    }
+    if let selection, let place = lists.firstIndex(where: { $0.0 == selection.list }) {
+      lists[place].1.focus = selection.index
+    }
+    let heights = ScreenSection.heights(of: lists.map(\.1), in: rows - head.count - 1)
+    return (head, zip(lists, heights.each).map { ($0.0, $0.1, $1) }, heights.hasGaps)
+  }
+
+  /// The lines of an opened task.
+  func details(of id: String, columns: Int) -> [String] {
+    let writer = textWriter(width: columns)
+    return tasks.first { $0.id == id }?.details(sections, writer)
+      ?? writer.wrapped(words(WordingScreen.taskEnded))
+  }
+
+  private func range(_ shown: Range<Int>, of count: Int) -> RichText {
+    words(
+      WordingScreen.range,
+      ["first": "\(shown.lowerBound + 1)", "last": "\(shown.upperBound)", "all": "\(count)"])
+  }
+
+  // MARK: first lines
 
   private func head(_ context: Context) -> [RichText] {
     guard hasState else {
@@ -127,36 +190,18 @@ package struct StatusScreen {
     return words(WordingScreen.ago, ["time": RichText(own: text)])
   }
 
-  private func footer(_ context: Context) -> RichText {
-    let keys = RichText.toned(words(WordingScreen.keys), .faint)
-    return context.message.map { "\(keys)  \(sections.options.clean($0))" } ?? keys
-  }
-
   // MARK: tasks and operations
 
-  private func list(
-    _ title: WordingScreen, _ entries: [RichText], maxRows: Int, _ writer: TextWriter
-  ) -> ScreenSection {
+  private func list(_ title: WordingScreen, _ entries: [RichText], _ writer: TextWriter)
+    -> ScreenSection
+  {
     let suffix: RichText = entries.isEmpty ? "  " + words(WordingScreen.empty) : RichText()
     return ScreenSection(
-      heading: writer.line(.strong(words(title)) + suffix),
-      entries: entries.prefix(maxRows).map { writer.wrapped($0, indent: 2) },
-      omittedCount: max(0, entries.count - maxRows))
+      heading: writer.line(.strong(words(title)) + suffix), count: entries.count,
+      entry: { writer.wrapped(entries[$0], indent: 2) })
   }
 
-  /// The tasks with their advice, but without commands, which would be dangerous to copy once they are cut.
-  private static func tasks(_ sections: ReportSections) -> [RichText] {
-    let builder = ShortAnswerBuilder(sections)
-    return [true, false].flatMap { isCertain in
-      let label = RichText.toned(
-        sections.words(isCertain ? WordingScreen.toDo : .toCheck), isCertain ? .trouble : .warning)
-      return builder.entries(sections.tasks.filter { $0.isCertain == isCertain }).map {
-        label + sections.words.colon + $0.lines.joined(separator: sections.words.gap)
-      }
-    }
-  }
-
-  /// The newest operations on subjects that have all these names; those that a node still waits for come first.
+  /// The newest operations on subjects that have all these names, in that order; none that a node waits for gives way to a newer one.
   private static func operations(_ sections: ReportSections, about names: [String])
     -> [OperationProgress]
   {
@@ -165,7 +210,7 @@ package struct StatusScreen {
     let all = report.operations.compactMap { OperationProgress($0, now: report.span.to) }
       .filter { names.allSatisfy($0.operation.subject.names.contains) }
       .sorted(on: { ($0.isWaiting ? 1 : 0, $0.operation.began ?? .min) }, by: >)
-    return Array(all.prefix(maxOperations))
+    return Array(all.prefix(maxOperations)).sorted(on: { $0.operation.began ?? .min }, by: >)
   }
 
   /// The line of an operation; if its end may be cut off, the nodes that lag come first.

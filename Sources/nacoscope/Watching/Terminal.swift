@@ -1,5 +1,6 @@
 import Arguments
 import Glibc
+import Reports
 
 /// Draws frames on the terminal and reads its keys.
 final class Terminal {
@@ -9,7 +10,18 @@ final class Terminal {
   private var shown: [String] = []
   private var isQuitting = false
 
-  private static let controlL: UInt8 = 0x0C
+  /// The keys that were read but not yet handled.
+  var pressed: [StatusScreen.Key] = []
+
+  private static let controlL = "\u{C}"
+  /// Source: XTerm Control Sequences, PC-Style Function Keys; arrows send `O` in application mode.
+  static let bindings: [String: StatusScreen.Key] = [
+    "k": .up, "\u{1B}[A": .up, "\u{1B}OA": .up, "j": .down, "\u{1B}[B": .down, "\u{1B}OB": .down,
+    "\u{1B}[5~": .pageUp, "\u{1B}[6~": .pageDown, "\t": .nextList, "\n": .open, "\r": .open,
+    "\u{1B}": .back,
+  ]
+
+  var size: Pager.Screen { Pager.screen ?? (rows: 24, columns: 80) }
 
   /// Opens the terminal, which does not change until the first frame is drawn.
   init() throws(UsageError) {
@@ -23,20 +35,34 @@ final class Terminal {
     close(keyboard)
   }
 
-  var needsRedraw: Bool { shown.isEmpty || TerminalMode.needsEntering }
+  var needsRedraw: Bool { shown.isEmpty || !pressed.isEmpty || TerminalMode.needsEntering }
 
-  /// Handles the keys pressed so far, and returns whether the user has quit or closed the terminal.
+  /// Reads the keys pressed so far, and returns whether the user has quit or closed the terminal.
   func shouldQuit() -> Bool {
     if isQuitting || TerminalMode.hasHungUp { return true }
     guard !TerminalMode.needsEntering else { return false }
     var buffer = [UInt8](repeating: 0, count: 256)
     let count = unsafe read(keyboard, &buffer, buffer.count)
     let isClosed = count == 0 || count < 0 && errno == EIO
-    // Function keys send letters after an escape character.
-    let keys = buffer.prefix(max(0, count)).prefix { $0 != 0x1B }
+    let keys = Self.keys(in: buffer.prefix(max(0, count)))
     if keys.contains(Self.controlL) { shown = [] }
-    isQuitting = isClosed || keys.contains(where: "qQ".utf8.contains)
+    pressed += keys.compactMap { Self.bindings[$0] }
+    isQuitting = isClosed || keys.contains("q") || keys.contains("Q")
     return isQuitting
+  }
+
+  /// Splits input into keys, keeping each escape sequence whole, since it ends in a letter.
+  static func keys(in input: ArraySlice<UInt8>) -> [String] {
+    var (rest, keys) = (input, [String]())
+    while let first = rest.first {
+      var length = 1
+      if first == 0x1B, let kind = rest.dropFirst().first, "[O".utf8.contains(kind) {
+        length = 3 + rest.dropFirst(2).prefix { $0 < 0x40 }.count
+      }
+      keys.append(String(decoding: rest.prefix(length), as: UTF8.self))
+      rest = rest.dropFirst(length)
+    }
+    return keys
   }
 
   /// Draws the lines that `frame` returns for the terminal's size.
@@ -45,7 +71,7 @@ final class Terminal {
       guard TerminalMode.enter(keyboard) else { return }
       shown = []
     }
-    let lines = frame(Pager.screen ?? (rows: 24, columns: 80))
+    let lines = frame(size)
     // Ctrl-Z may have brought back the shell's screen meanwhile.
     guard !TerminalMode.needsEntering else { return }
     if !StandardOutput.write(Array(Self.update(from: shown, to: lines).utf8)) { isQuitting = true }

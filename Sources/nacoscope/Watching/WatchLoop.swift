@@ -13,6 +13,7 @@ struct WatchLoop {
   private let live: LiveSession
 
   private var screen: StatusScreen
+  private var position = StatusScreen.Position()
   private var reports = AdaptiveThrottle(minIntervalMs: 1_000, share: 50, maxIntervalMs: 5_000)
   /// The progress of the analysis that `screen` shows; nil before the first report.
   private var shownProgress: Progress?
@@ -102,13 +103,20 @@ struct WatchLoop {
     return true
   }
 
-  private func draw(_ now: Int64) {
+  private mutating func draw(_ now: Int64) {
     var context = StatusScreen.Context(now: WallClock.milliseconds)
     context.connections = connections
     context.message = HeldMessages.latest(now: now)
     context.isReading =
       !live.run.hasCaughtUp || live.run.hasMore || live.run.awaitsStreams || hasLateRecords
     context.hasEnded = hasEnded
+    context.position = position
+    let size = terminal.size
+    for key in terminal.pressed {
+      context.position = screen.position(
+        after: key, columns: size.columns, rows: size.rows, context)
+    }
+    (position, terminal.pressed) = (context.position, [])
     terminal.draw { screen.lines(columns: $0.columns, rows: $0.rows, context) }
   }
 

@@ -1,0 +1,99 @@
+import Analysis
+import Detectors
+import Primitives
+
+/// Alike tasks as one entry of the screen.
+struct ScreenTask {
+  /// Stays the same while tasks join and leave the entry.
+  let id: String
+  /// Begins with the point and ends with the names, since its end may be cut off.
+  let line: RichText
+  private let tasks: [Report.Task]
+
+  /// Those to do before those to check, each in the order in which they began, so that new ones do not move the others.
+  static func all(_ sections: ReportSections) -> [ScreenTask] {
+    func order(_ alike: [Report.Task]) -> (Int, Int64, String) {
+      let starts = alike.compactMap { $0.asFinding(of: sections.report).interval.from }
+      return (alike[0].isCertain ? 0 : 1, starts.min() ?? .min, id(of: alike[0]))
+    }
+    return sections.tasks.grouped(by: id(of:)).sorted(on: order, by: <).map {
+      ScreenTask(id: id(of: $0[0]), line: line(of: $0, sections), tasks: $0)
+    }
+  }
+
+  private static func id(of task: Report.Task) -> String {
+    switch task.source {
+    case .open(let one): "\(task.isCertain) \(one.kind) \(one.isUnnamed)"
+    case .disturbance(let one): "\(task.isCertain) \(one.kind?.rawValue ?? "")"
+    case .finding(let one): "\(task.isCertain) \(one.kind)"
+    }
+  }
+
+  private static func line(of alike: [Report.Task], _ sections: ReportSections) -> RichText {
+    let (words, isCertain) = (sections.words, alike[0].isCertain)
+    let findings = alike.map { $0.asFinding(of: sections.report) }
+    let services = findings.compactMap(\.subject.service).distinct
+    let nodes = Set(findings.flatMap(\.nodes.affected)).sorted()
+    var places: [String: RichText] = [
+      "count": "\(alike.count)", "nodes": sections.abbreviatedList(nodes, ReportSections.maxNames),
+      "names": alike.count == 1
+        ? sections.subject(findings[0].subject.short)
+        : sections.abbreviatedList(services.isEmpty ? nodes : services, ReportSections.maxNames),
+    ]
+    let point: RichText
+    switch alike[0].source {
+    case .open(let one) where one.kind == .stillShown && !one.isUnnamed && !nodes.isEmpty:
+      point = words(isCertain ? WordingScreen.stillOnline : .mayBeOnline, places)
+    case .open(let one) where one.kind == .empty && !services.isEmpty:
+      point = words(WordingScreen.emptyServices, places)
+    case .finding(let one) where alike.count > 1 && !one.isLoggedError:
+      places["what"] = sections.localized(
+        one.knownRule.map { .init($0.card.texts.summary) } ?? one.title)
+      point = words(WordingScreen.alike, places)
+    default:
+      let count: RichText = alike.count > 1 ? "\(alike.count)× " : ""
+      point = count + sections.localized(findings[0].title)
+    }
+    let label = words(isCertain ? WordingScreen.toDo : .toCheck)
+    return .toned(label, isCertain ? .trouble : .warning) + words.colon + point
+  }
+
+  /// The task in full: what is wrong, what to do, and each instance with its command.
+  func details(_ sections: ReportSections, _ writer: TextWriter) -> [String] {
+    var lines = writer.wrapped(.strong(line))
+    for entry in ShortAnswerBuilder(sections).entries(tasks) {
+      lines +=
+        [""]
+        + ([entry.time.map { .toned($0, .faint) }].compactMap(\.self) + entry.lines)
+        .flatMap { writer.wrapped($0) }
+    }
+    if tasks.count > 1 || tasks[0].command != nil { lines.append("") }
+    for task in tasks where tasks.count > 1 || task.command != nil {
+      let one = task.asFinding(of: sections.report)
+      let name = [sections.name(one.subject.short), sections.list(one.nodes.affected)]
+      let title = name[0] == nil ? sections.localized(one.title) : nil
+      lines += writer.wrapped(
+        title ?? name.compactMap(\.self).joined(separator: " · "), prefix: "- ")
+      for command in task.command?.split(separator: "\n") ?? [] {
+        lines += Self.continued(Escaping.terminal(String(command)), width: writer.width)
+      }
+    }
+    return lines
+  }
+
+  /// Breaks a command into lines that a shell joins again, so that it can be copied from the screen.
+  static func continued(_ command: String, width: Int) -> [String] {
+    var (lines, isQuoted, isEscaped) = ([""], false, false)
+    for character in command {
+      if !isEscaped, TextColumns.width(lines[lines.count - 1]) >= max(2, width - 4) {
+        // A backslash does not continue a line between single quotes.
+        lines[lines.count - 1] += isQuoted ? "'\\" : "\\"
+        lines.append(isQuoted ? "'" : "")
+      }
+      lines[lines.count - 1].append(character)
+      if character == "'", !isEscaped { isQuoted.toggle() }
+      isEscaped = character == "\\" && !isQuoted && !isEscaped
+    }
+    return lines
+  }
+}
