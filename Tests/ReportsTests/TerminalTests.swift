@@ -37,6 +37,7 @@ struct TerminalTests {
         Everything about 10.0.3.5:8080
 
         Log lines. “Time” is corrected for clock differences; “written” is the timestamp in the log.
+        ! request   + listed   ~ offline or unhealthy   - removed   x failure
 
         2026-11-22
         Time (UTC)    written       Node    Log              What
@@ -55,7 +56,8 @@ struct TerminalTests {
     var options = RenderOptions()
     (options.wraps, options.width) = (true, width)
     var row = rows()[0]
-    row.says.en = String(repeating: "many words ", count: 20)
+    row.says.en = "a few words " + String(repeating: "DistroKey{a='b'}", count: 30)
+    #expect(TraceReport.render([row], what: "x").contains(row.says.en))
     let lines = TraceReport.render([row], what: "x", options).split(separator: "\n")
     #expect(lines.allSatisfy { TextColumns.width(String($0)) <= width })
     #expect(lines.last?.hasSuffix("(node1/a.log:484)") == true)

@@ -161,11 +161,14 @@ struct TraceEventCollector: Sendable {
     let cited = report.evidence.read(operations.flatMap(\.evidence))
     let places = Dictionary(firstOf: cited.map { ($0.id, $0) })
     return operations.compactMap { operation in
-      guard let opener = operation.evidence.compactMap({ places[$0] }).first,
+      // The node that executes a forwarded request may log it before the node that received it.
+      let lines = operation.evidence.compactMap { places[$0] }
+      guard
+        let opener = lines.first(where: { $0.node == operation.requestedAt?.node }) ?? lines.first,
         !listed.contains("\(opener.file):\(opener.line)")
       else { return nil }
       var row = Report.TraceRow()
-      row.at = opener.at
+      row.at = operation.began ?? opener.at
       row.node = opener.node
       row.written = opener.written
       row.says = Wording.trace(operation)

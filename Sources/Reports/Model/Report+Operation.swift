@@ -27,7 +27,7 @@ extension Report.Operation {
   var isByRequest: Bool { via != .grpc && kind != .expire }
 
   /// The time at which the operation was executed or, if that is unknown, requested.
-  var began: Int64? {
+  package var began: Int64? {
     let moment = executedAt ?? requestedAt
     return moment?.interval.from ?? moment?.interval.to
   }

@@ -13,8 +13,6 @@ import Primitives
 ///     Time (+08:00)  written       Node   Log              What
 ///     06:09:39.767   06:09:39.767  node1  access         ! DELETE 10.0.1.21:8080, status 200  (node1/…/access_log:81)
 ///     06:09:40.781   06:09:40.781  node2  naming-server  - gone
-///
-/// Symbols: `!` a request, `+` shown, `~` hidden, `-` gone, `x` a failure.
 package enum TraceReport {
   /// Renders the trace, with the rows in the given order (the caller sorts by time, node and log).
   ///
@@ -34,30 +32,23 @@ package enum TraceReport {
     let timelines = isConsumer ? answer?.timelines ?? timelines : timelines
     let clock = NodeTimeFormatter(report)
     let time = words(WordingHeading.time) + (clock.zone.map { " (\($0))" } ?? RichText())
-    let head = [time] + [WordingHeading.written, .node, .log].map { words($0) }
-    var days: [String] = []
-    var cells = [head + [" "]]
-    var texts = [words(WordingHeading.what)]
-    for row in rows.lazy.map({ Redacted($0, options).value }) {
-      days.append(row.at.map { String(clock.dateAndTime($0).prefix(10)) } ?? days.last ?? "")
-      let place = row.evidence.map { "  \(RichText.toned("(\($0))", .faint))" } ?? RichText()
-      let says = marked(options.language.pick(row.says), row.mark)
-      cells.append([
-        RichText(own: row.at.map { clock.time($0) } ?? ""), "\(shortTimestamp(row.written))",
-        "\(row.node)", "\(row.log)", RichText(own: row.mark.rawValue),
-      ])
-      texts.append(says + place)
-    }
-    let isNarrow = writer.width < ShortAnswerText.narrow
-    // Drop the original timestamp, which can be looked up in the log.
-    if isNarrow { for i in cells.indices { cells[i].remove(at: 1) } }
-    let fronts = TextColumns.table(cells.map { $0.map { writer.line($0) } + ["|"] })
-    let lines = zip(fronts, texts).map { front, text in
-      // The bar was only there to preserve the last column's padding.
-      let front = String(front.dropLast(2))
-      let indent = writer.width - TextColumns.width(front) >= 50 ? nil : 4
-      return writer.wrapped(text, prefix: front, indent: indent).joined(separator: "\n")
-    }
+    let rows = rows.map { Redacted($0, options).value }
+    // The original timestamp and the log's name follow from the location.
+    let isNarrow = writer.wraps && writer.width < wideWidth
+    let head = [time] + [WordingHeading.written, .node, .log].map { words($0) } + [" "]
+    let cells: [[RichText]] =
+      [head]
+      + rows.map { row in
+        [
+          RichText(own: row.at.map { clock.time($0) } ?? ""), "\(shortTimestamp(row.written))",
+          "\(writer.wraps ? row.node.clippedInside(to: max(8, writer.width / 5)) : row.node)",
+          "\(row.log)", RichText(own: row.mark.rawValue),
+        ]
+      }
+    // The bar preserves the last column's padding.
+    let fronts = TextColumns.table(
+      cells.map { (isNarrow ? [$0[0], $0[2], $0[4]] : $0).map { writer.line($0) } + ["|"] }
+    ).map { String($0.dropLast(2)) }
     var text = writer.line(words(WordingNote.traceOf, what)) + "\n"
     if let answer {
       text += "\n" + ShortAnswerText.text(ReportSections(Redacted(answer, options)), options)
@@ -70,16 +61,69 @@ package enum TraceReport {
       text += "\n" + writer.text([.picture(picture)])
     }
     if !descriptions.isEmpty { text += "\n" + descriptions.map { $0 + "\n" }.joined() }
-    if !isNarrow { text += "\n" + writer.text([.paragraph(words(WordingVerdict.traceTimes))]) }
+    let intro = [isNarrow ? nil : WordingVerdict.traceTimes, writer.wraps ? .traceCut : nil]
+    let sentences = intro.compactMap(\.self).map { words($0) }.joined(separator: words.gap)
+    text += "\n" + writer.text([.paragraph(sentences)])
+    text += writer.text([.paragraph(words(WordingVerdict.traceMarks))])
     var day = ""
-    for (i, line) in lines.dropFirst().enumerated() {
-      if i == 0 || (days[i] != day && !days[i].isEmpty) {
-        day = days[i]
-        text += "\n" + (day.isEmpty ? "" : day + "\n") + (i == 0 ? lines[0] + "\n" : "")
+    for (index, row) in rows.enumerated() {
+      let date = row.at.map { String(clock.dateAndTime($0).prefix(10)) } ?? day
+      if index == 0 || date != day { text += "\n" + (date.isEmpty ? "" : date + "\n") }
+      if index == 0 { text += fronts[0] + writer.line(words(WordingHeading.what)) + "\n" }
+      day = date
+      let indent = TextColumns.width(fronts[index + 1])
+      let lines = Self.lines(of: row, width: max(20, writer.width - indent), options).map {
+        writer.line($0)
       }
-      text += line + "\n"
+      text +=
+        fronts[index + 1] + lines.joined(separator: "\n" + String(repeating: " ", count: indent))
+        + "\n"
     }
     return text
+  }
+
+  /// The width from which a terminal shows all columns.
+  private static let wideWidth = 160
+  /// The maximum number of lines for a record's text on a terminal.
+  private static let maxLines = 3
+
+  /// A row's text and location: whole, or for a terminal broken even within words, since log lines have few spaces.
+  private static func lines(of row: Report.TraceRow, width: Int, _ options: RenderOptions)
+    -> [RichText]
+  {
+    let says = options.language.pick(row.says)
+    let place = row.evidence.map { Escaping.terminal("(\($0))") }
+    var lines = [Escaping.terminal(says)]
+    if options.wraps {
+      var rest = lines.removeLast()[...]
+      // Spring's process, thread and logger would fill the first two lines.
+      if let dashes = rest.firstRange(of: " --- ["),
+        let colon = rest[dashes.upperBound...].firstRange(of: " : ")
+      {
+        rest = rest.prefix { $0 != " " } + " " + rest[colon.upperBound...]
+      }
+      while lines.count < maxLines - 1, TextColumns.width(String(rest)) > width {
+        var cells = 0
+        var line = rest.prefix {
+          cells += TextColumns.width(String($0))
+          return cells <= width
+        }
+        if let space = line.suffix(15).lastIndex(of: " ") { line = line[..<space] }
+        lines.append(String(line))
+        rest = rest[line.endIndex...].drop { $0 == " " }
+      }
+      lines.append(TextColumns.clipped(String(rest), to: width))
+    }
+    var marked = lines.map { Self.marked(RichText(own: $0), row.mark) }
+    guard let place else { return marked }
+    if options.wraps, TextColumns.width(lines[lines.count - 1] + "  " + place) > width {
+      return marked + [
+        .toned(
+          RichText(own: TextColumns.clipped(place.clippedInside(to: width), to: width)), .faint)
+      ]
+    }
+    marked[marked.count - 1] += "  " + .toned(RichText(own: place), .faint)
+    return marked
   }
 
   private static func chart(
@@ -177,13 +221,13 @@ package enum TraceReport {
     return [state, time].joined(separator: " ")
   }
 
-  private static func marked(_ says: String, _ mark: Report.TraceRow.RowMarker) -> RichText {
+  private static func marked(_ says: RichText, _ mark: Report.TraceRow.RowMarker) -> RichText {
     switch mark {
-    case .plain: "\(says)"
-    case .operation: .strong("\(says)")
-    case .shown: .toned("\(says)", .shown)
-    case .hidden, .gone: .toned("\(says)", .gone)
-    case .trouble: .toned("\(says)", .trouble)
+    case .plain: says
+    case .operation: .strong(says)
+    case .shown: .toned(says, .shown)
+    case .hidden, .gone: .toned(says, .gone)
+    case .trouble: .toned(says, .trouble)
     }
   }
 

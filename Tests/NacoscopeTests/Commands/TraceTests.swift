@@ -57,6 +57,13 @@ struct TraceTests {
       })
   }
 
+  @Test("a click in the console is shown on the node that received it, before its effects")
+  func click() throws {
+    let rows = try rows("10.77.0.112:8080", "clicked-node-behind")
+    let first = try #require(rows.first { $0.mark == .operation })
+    #expect(first.node == "node3" && first.says.en.hasPrefix("offline, through the console"))
+  }
+
   @Test("heartbeats are found by ip and port, and many are one row")
   func heartbeats() throws {
     let rows = try rows("10.0.4.1:8080", "offline-one-node-behind")
