@@ -129,6 +129,14 @@ struct TimelineChartTests {
     #expect(listings.map(\.node) == ["node3"] && listings.map(\.milliseconds) == [40_000])
   }
 
+  @Test("a delay that is usual for the node's version is not a wrong listing")
+  func usualDelay() {
+    var timeline = Self.timeline("10.0.4.1", "cut-0", gone: [65, 65, 70], away: 60)
+    for index in 1...2 { timeline.nodes[index].usualDelayMs = SyncDelays.lagLimit(isV1: true) }
+    let sections = ReportSections(Redacted(Self.report(), RenderOptions()))
+    #expect(sections.wrongListings(of: timeline).map(\.node) == ["node1", "node3"])
+  }
+
   @Test("an incident's chart counts the tracks that do not fit")
   func fitted() {
     var report = Self.report()

@@ -61,6 +61,7 @@ extension ReportBuilder {
     var history = Report.Timeline.ConsumerHistory(
       name: node(record.consumer) ?? "", periods: periods(record, of: service),
       failedCalls: Set(record.failedCalls).sorted())
+    history.usualDelayMs = clusterState.servers.map(usualDelayMs(on:)).max() ?? history.usualDelayMs
     for period in history.periods where period.state == .shown {
       // A consumer often drops an instance because it has just moved to another node.
       let end = period.to.map { Instant($0 - Report.Timeline.usualDelayMs) } ?? consumersEnd

@@ -68,15 +68,23 @@ extension ReportBuilder {
       made.subject.port = names.port(one.key.address)
     }
     made.nodes = zip(clusterState.servers, one.tracks).map { node, track in
-      Report.Timeline.NodeHistory(node: self.node(node) ?? "", periods: periods(of: track))
+      Report.Timeline.NodeHistory(
+        node: self.node(node) ?? "", periods: periods(of: track),
+        usualDelayMs: usualDelayMs(on: node))
     }
     made.removalPeriods = removalPeriods(one, operationResults)
     return made
   }
 
+  func usualDelayMs(on node: NodeID) -> Int64 {
+    let isV1 = clusterState.state(of: node).isV1(at: clusterState.now)
+    return isV1 ? SyncDelays.lagLimit(isV1: true) : SyncDelays.usual
+  }
+
   /// The periods in which the instance should not be listed: from each removal or offline until it was restored.
   ///
-  /// A client that deregisters and registers again is normal, unless a rule reports it.
+  /// A client that deregisters and registers again is normal, unless a rule reports it. That also ends an earlier offline,
+  /// unless a node has kept it.
   private func removalPeriods(
     _ one: HistoryArchive.Entry, _ operationResults: [OperationResult]
   ) -> [Report.Interval] {
@@ -93,23 +101,42 @@ extension ReportBuilder {
       // A write with an unlogged body may also have restored the instance, so listing it is no longer provably wrong.
       let perhaps = operationResults.lazy.filter { mayBe(.online, $0.operation, one.key) }
         .compactMap { $0.operation.span?.from }.filter { $0 > span.to }.min()
-      var end = [next?.operation.span?.from, perhaps].compactMap { $0 }.min()
-      if operationResult.operation.kind != .offline, operationResult.operation.status < 400,
-        !operationResult.findings.contains(where: {
-          ReportBuilder.reappearanceRules.contains($0.rule)
-        })
-      {
-        let back = one.tracks.compactMap { track in
-          zip(track.steps, track.steps.dropFirst()).first {
-            $0.state == .gone && $1.state == .online && $1.from > span.to && $0.from > .distantPast
-              && $1.reason != .heldTwice
-          }?.1.from
-        }.min()
-        end = [end, back].compactMap { $0 }.min()
+      let removal = own[place...].first {
+        $0.operation.kind.hides && $0.operation.kind != .offline
+          && ($0.operation.status < 400 || $0.operation.id == operationResult.operation.id)
       }
+      var back = removal.flatMap { registration(after: $0, one) }
+      if operationResult.operation.kind == .offline, let at = back {
+        let due = at + SyncDelays.lagLimit(isV1: true)
+        let isKept = one.tracks.contains { track in
+          track.step(at: at).state == .offline
+            || track.steps.contains {
+              $0.state == .offline && $0.from >= at && $0.from <= due
+            }
+        }
+        if isKept || isUndone(operationResult) { back = nil }
+      }
+      let end = [next?.operation.span?.from, perhaps, back].compactMap(\.self).min()
       away.append(Report.Interval(from: span.to.milliseconds, to: end?.milliseconds))
     }
     return away
+  }
+
+  /// When the first node listed the instance again after a successful removal; nil if none did, or if that was a fault.
+  private func registration(after removal: OperationResult, _ one: HistoryArchive.Entry) -> Instant?
+  {
+    guard let span = removal.operation.span, removal.operation.status < 400, !isUndone(removal)
+    else { return nil }
+    return one.tracks.compactMap { track in
+      zip(track.steps, track.steps.dropFirst()).first {
+        $0.state == .gone && $1.state == .online && $1.from > span.to && $0.from > .distantPast
+          && $1.reason != .heldTwice
+      }?.1.from
+    }.min()
+  }
+
+  private func isUndone(_ result: OperationResult) -> Bool {
+    result.findings.contains { Self.reappearanceRules.contains($0.rule) }
   }
 
   /// The rules that report an instance that reappeared when it should not have.

@@ -124,19 +124,12 @@ extension ReportSections {
     let asked = report.askedConsumers
     let consumers = timeline.consumers.filter { asked.contains($0.name) }
     guard !consumers.isEmpty else {
-      return timeline.nodes.flatMap { wronglyListedPeriods($0, timeline.removalPeriods) }
+      return timeline.nodes.flatMap { $0.wronglyListedPeriods(timeline.removalPeriods) }
     }
     let withdrawn = timeline.withdrawnPeriods
     return consumers.flatMap { $0.stalePeriods(withdrawn, end: lastMoment) }.map {
       ($0.from, $0.to ?? .max)
     }
-  }
-
-  /// The periods in which a node listed the instance although it had been removed or taken offline.
-  func wronglyListedPeriods(_ row: Report.Timeline.NodeHistory, _ away: [Report.Interval]) -> [(
-    from: Int64, to: Int64
-  )] {
-    row.wronglyListedPeriods(away)
   }
 
   // MARK: tracks
@@ -205,7 +198,7 @@ extension ReportSections {
   func bars(
     _ row: Report.Timeline.NodeHistory, _ away: [Report.Interval], in time: ClosedRange<Int64>
   ) -> [TimelineChart.Bar] {
-    let wrong = wronglyListedPeriods(row, away)
+    let wrong = row.wronglyListedPeriods(away)
     var bars: [TimelineChart.Bar] = []
     func add(_ from: Int64, _ to: Int64, _ shade: TimelineChart.BarStyle, _ reason: Report.Text?) {
       let (from, to) = (max(from, time.lowerBound), min(to, time.upperBound))

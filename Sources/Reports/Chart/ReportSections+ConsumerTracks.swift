@@ -19,7 +19,8 @@ extension ReportSections {
         let state = consumer.periods.last { $0.from ?? .min <= at }?.state
         return marker(state == .gone ? .failedCallAfterDrop : .failedCall, at: at)
       }
-      let history = Report.Timeline.NodeHistory(node: consumer.name, periods: consumer.periods)
+      let history = Report.Timeline.NodeHistory(
+        node: consumer.name, periods: consumer.periods, usualDelayMs: consumer.usualDelayMs)
       return TimelineChart.NodeTrack(
         name: "\(consumer.name)", bars: bars(history, withdrawn, in: time), marks: marks)
     }

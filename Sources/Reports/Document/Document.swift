@@ -70,8 +70,8 @@ struct HTMLPage: Sendable {
   enum SectionContent: Sendable {
     case blocks([DocumentBlock])
     case cards([TaskCard], SemanticColor)
-    /// A histogram, and the chart that shares its time axis.
-    case activity(ActivityHistogram, TimelineChart?)
+    /// The chart shares the time axis.
+    case activity(Activity, TimelineChart?)
   }
 
   /// A box on the page that shows one task, or the tasks of one cluster.
@@ -90,27 +90,26 @@ struct HTMLPage: Sendable {
     var command: String?
   }
 
-  /// A histogram of events over time.
-  struct ActivityHistogram: Sendable {
+  /// The incidents and a histogram of the changes, on one time axis.
+  struct Activity: Sendable {
     /// The number of equal time slots in the histogram.
-    static let slots = 60
-
-    struct Series: Sendable {
-      var name: RichText
-      var tone: SemanticColor
-      /// The non-empty slots, with their zero-based index, count and tooltip.
-      var bars: [(slot: Int, count: Int, says: RichText)]
-    }
+    static let slots: Int64 = 60
 
     var time: ClosedRange<Int64>
     var ticks: [AxisTick]
-    var series: [Series]
+    /// The labelled tracks, each with the spans of its incidents.
+    var incidents: [(label: RichText, spans: [TimelineChart.Bar])]
+    var changesTitle: RichText
+    /// The non-empty slots, with their zero-based index, count and tooltip.
+    var changes: [(slot: Int64, count: Int, says: RichText)]
   }
 
   /// The small line above the headline.
   var title: RichText
   var headline: RichText
   var summary = RichText()
+  /// The key figures below the band.
+  var figures: [(value: RichText, label: RichText)] = []
   /// The band's colour, or nil if it is neutral.
   var tone: SemanticColor?
   /// The blocks shown below the summary.

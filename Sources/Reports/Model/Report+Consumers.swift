@@ -78,6 +78,8 @@ extension Report.Timeline {
     package var nodeByPeriodStart: [Int64?: String] = [:]
     /// The times of failed calls in order: about one per second, and fewer in a long outage.
     package var failedCalls: [Int64] = []
+    /// That of the slowest node.
+    var usualDelayMs = Report.Timeline.usualDelayMs
   }
 
   /// A period in which a consumer listed an instance that it should have dropped.
@@ -125,7 +127,7 @@ extension Report.Timeline.ConsumerHistory {
       withdrawn.compactMap { interval in
         let from = max(period.from ?? 0, interval.from ?? 0)
         let to = [period.to, interval.to].compactMap(\.self).min()
-        guard from <= end ?? .max, to ?? end ?? from > from + Report.Timeline.usualDelayMs else {
+        guard from <= end ?? .max, to ?? end ?? from > from + usualDelayMs else {
           return nil
         }
         return .init(from: from, to: to, node: nodeByPeriodStart[period.from])

@@ -32,6 +32,8 @@ extension Report {
       package var node: String
       /// Contiguous periods in time order.
       package var periods: [VisibilityPeriod]
+      /// How long the node's version of Nacos may take to show a change; not part of the JSON report.
+      var usualDelayMs = Timeline.usualDelayMs
 
       /// The periods, with adjacent offline and unregistered ones merged.
       package var listed: [VisibilityPeriod] {

@@ -21,6 +21,7 @@ extension ReportSections {
       let summary = IncidentSummary(main, self)
       (page.title, page.headline) = (.strong(answer.verdict.headline), postMortem.title)
       page.summary = [summary.text, links(Array(summary.evidence.prefix(2)))].joined(separator: " ")
+      page.figures = figures()
     }
     for (title, cards, tone) in [
       (WordingPage.toDo, toDo, SemanticColor.critical), (.toCheck, toCheck, .warning),
@@ -85,36 +86,89 @@ extension ReportSections {
     }
   }
 
+  // MARK: key figures
+
+  /// The time of an incident, up to the end of the logs if it is not over; nil if the logs have no times.
+  private func period(of incident: Incident) -> ClosedRange<Int64>? {
+    guard let from = incident.interval.from, clock.isKnown(from) else { return nil }
+    return from...max(from, (incident.isOver ? incident.interval.to : report.span.to) ?? from)
+  }
+
+  /// The failed calls, duration, services and nodes of all incidents; time in which several overlap counts once.
+  private func figures() -> [(value: RichText, label: RichText)] {
+    let findings = incidents.flatMap(\.findings)
+    let calls = report.failedCalls.reduce(0) { $0 + ($1.calls?.count ?? 0) }
+    let hasConsumers = calls > 0 || report.hasOnlyApplications || !report.applications.isEmpty
+    var figures: [(value: RichText, label: RichText)] = [
+      hasConsumers
+        ? ("\(calls)", words(WordingPage.failedCalls)) : ("?", words(WordingPage.noConsumerLogs))
+    ]
+    let periods = incidents.compactMap(period(of:)).sorted(on: \.lowerBound, by: <)
+    var (total, end) = (Int64(0), Int64.min)
+    for period in periods where period.upperBound > end {
+      total += period.upperBound - max(end, period.lowerBound)
+      end = period.upperBound
+    }
+    if total >= 500 {
+      let label: WordingPage = incidents.allSatisfy(\.isOver) ? .duration : .durationSoFar
+      figures.append(
+        (
+          words.duration(Wording.roundedDuration(total)),
+          words(label, ["count": "\(incidents.count)"])
+        ))
+    }
+    let faults = findings.filter { $0.severity >= .warning }
+    let subjects = incidents.flatMap(\.subjects) + faults.map(\.subject)
+    let services = Set(subjects.filter { $0.service != nil }.map(\.listedService))
+    figures.append(("\(services.count)", words(WordingPage.affectedServices)))
+    guard !report.hasOnlyApplications else { return figures }
+    let nodes = Set(
+      incidents.flatMap { $0.nodeProblems.flatMap(\.nodes) + $0.unresolvedIssues.flatMap(\.nodes) }
+        + faults.flatMap(\.nodes.affected))
+    let count = report.nodes.count { nodes.contains($0.id) }
+    return figures + [
+      ("\(count)", words(WordingPage.affectedNodes, ["all": "\(report.nodes.count)"]))
+    ]
+  }
+
   // MARK: over time
 
-  /// The starts of incidents, the operations and the visibility chart, on one time axis.
+  /// The incidents, the operations and the visibility chart, on one time axis.
   private func activity() -> [HTMLPage.Section] {
-    let incidents = incidents.compactMap(\.interval.from)
-    let changes = report.operations.compactMap(\.began)
-    let chart = chart(of: report.timelines, covering: incidents + changes)
-    guard let from = chart?.from ?? report.span.from, let to = chart?.to ?? report.span.to,
-      from < to, chart != nil || clock.isKnown(from)
-    else { return [] }
-    let slots = Int64(HTMLPage.ActivityHistogram.slots)
-    func series(_ name: WordingPage, _ tone: SemanticColor, _ moments: [Int64])
-      -> HTMLPage.ActivityHistogram.Series
-    {
-      let counts = Dictionary(grouping: moments) {
-        min(slots - 1, max(0, $0 - from) * slots / (to - from))
-      }
-      let bars = counts.sorted { $0.key < $1.key }.map { slot, all in
-        let time = clock.span(Report.Interval(from: all.min(), to: all.max()), isOver: true)
-        return (
-          Int(slot), all.count, "\(time) · \(words(name))\(words.colon)\(all.count)" as RichText
-        )
-      }
-      return HTMLPage.ActivityHistogram.Series(name: words(name), tone: tone, bars: bars)
+    let spans = incidents.enumerated().compactMap { index, incident -> TimelineChart.Bar? in
+      guard let period = period(of: incident) else { return nil }
+      let time =
+        incident.isOver
+        ? clock.span(incident.interval, isOver: true)
+        : words(WordingNote.opened, ["time": clock.second(period.lowerBound)])
+      let number: RichText = incidents.count > 1 ? "\(index + 1). " : ""
+      return TimelineChart.Bar(
+        from: period.lowerBound, to: period.upperBound, shade: .disturbed, label: time,
+        tooltip: number + IncidentSummary(incident, self).title)
     }
-    let all = [series(.incidents, .trouble, incidents), series(.changes, .shown, changes)]
-      .filter { !$0.bars.isEmpty }
-    guard chart != nil || incidents.count + changes.count > 1 else { return [] }
-    let activity = HTMLPage.ActivityHistogram(
-      time: from...to, ticks: clock.ticks(from...to), series: all)
+    let changes = report.operations.compactMap(\.began)
+    let ends = spans.flatMap { [$0.from, min($0.to, lastMoment ?? .max)] }
+    let chart = chart(of: report.timelines, covering: ends + changes)
+    guard let from = chart?.from ?? report.span.from, let to = chart?.to ?? report.span.to,
+      from < to, chart != nil || clock.isKnown(from) && spans.count + changes.count > 1
+    else { return [] }
+    let (slots, name) = (HTMLPage.Activity.slots, words(WordingPage.changes))
+    let bySlot = Dictionary(grouping: changes) {
+      min(slots - 1, max(0, $0 - from) * slots / (to - from))
+    }
+    var activity = HTMLPage.Activity(
+      time: from...to, ticks: clock.ticks(from...to),
+      incidents: spans.prefix(PostMortem.maxParts).map { ($0.tooltip, [$0]) },
+      changesTitle: "\(name) (\(changes.count))",
+      changes: bySlot.sorted { $0.key < $1.key }.map { slot, all in
+        let time = clock.span(Report.Interval(from: all.min(), to: all.max()), isOver: true)
+        return (slot, all.count, "\(time) · \(name)\(words.colon)\(all.count)" as RichText)
+      })
+    let rest = spans.dropFirst(PostMortem.maxParts)
+    if !rest.isEmpty {
+      let label = words(WordingPage.more, ["count": "\(rest.count)"])
+      activity.incidents.append((label, Array(rest.prefix(Self.maxRows))))
+    }
     let title = chart == nil ? words(WordingPage.activity) : words(WordingHeading.picture)
     return [HTMLPage.Section(title: title, content: .activity(activity, chart))]
   }
@@ -173,7 +227,7 @@ extension ReportSections {
   {
     let states = timeline.nodes.map { row in
       let state = row.periods.last { $0.from ?? .min <= end }?.state ?? .unknown
-      let isWrong = wronglyListedPeriods(row, timeline.removalPeriods).contains {
+      let isWrong = row.wronglyListedPeriods(timeline.removalPeriods).contains {
         $0.from <= end && end < $0.to
       }
       let says = isWrong ? words(WordingPage.stillOnline) : words(state)

@@ -21,7 +21,7 @@ extension Report.Timeline.NodeHistory {
       for removal in removals {
         let from = max(period.from ?? .min, removal.from ?? .min)
         let to = min(period.to ?? .max, removal.to ?? .max)
-        guard to > from, to - max(from, 0) > Report.Timeline.usualDelayMs else { continue }
+        guard to > from, to - max(from, 0) > usualDelayMs else { continue }
         // The periods of an offline and a later deregistration overlap.
         if let last = merged.last, from <= last.to, to >= last.from {
           merged[merged.count - 1] = (min(from, last.from), max(to, last.to))

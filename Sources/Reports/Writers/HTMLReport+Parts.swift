@@ -23,6 +23,9 @@ extension HTMLReport {
     header ul{font-size:14px}header .lead{font-size:1.07em;margin-bottom:.6em}
     h1{font-size:1.55em;line-height:1.25;margin:.1em 0 .3em;color:var(--tone)}
     header.critical h1::before{content:"● "}header.warning h1::before{content:"▲ "}header.shown h1::before{content:"✓ "}
+    .figures{display:grid;grid-template-columns:repeat(auto-fit,minmax(150px,1fr));gap:10px;margin:10px 0 0}
+    .figures div{display:flex;flex-direction:column-reverse;justify-content:flex-end;border:1px solid var(--line);border-radius:8px;padding:6px 14px}
+    dt{font-size:13px;color:var(--dim)}dd{margin:0;font-size:1.5em;font-weight:600}
     .chip{color:var(--tone);font-size:13px;font-weight:600;padding:1px 8px;border-radius:1em;display:inline-block}
     #filter{position:sticky;top:0;background:var(--page);padding:10px 0;z-index:2}#none{margin-left:.6em}
     #filter input{font:inherit;width:24em;max-width:100%;box-sizing:border-box;padding:5px 10px;
@@ -125,6 +128,6 @@ extension HTMLReport {
   /// The SHA-256 hashes of `style` and `script` for the content security policy.
   ///
   /// A test checks that they are current.
-  static let styleHash = "TufuC7dcJd7wF0U9QuI9BhrudU62lNLm0gBHK6hU0xk="
+  static let styleHash = "IMt5yFWM0rZVxrrRW/HBQZaZqukCL0/6zcJBA21WjzE="
   static let scriptHash = "HhFKKzurj3wO4P451CI2Q7DFw4W4xZgWYCLCAbbydUI="
 }

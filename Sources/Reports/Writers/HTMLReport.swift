@@ -21,6 +21,10 @@ package enum HTMLReport {
     var body = BodyWriter(page, words)
     let summary = page.summary.isEmpty ? "" : "<p class=\"lead\">\(html(page.summary))</p>\n"
     let notes = summary + body.text(page.notes)
+    let cells = page.figures.map {
+      "<div><dt>\(html($0.label))</dt><dd>\(html($0.value))</dd></div>"
+    }
+    let figures = cells.isEmpty ? "" : "\n<dl class=\"figures\">\(cells.joined())</dl>"
     let sections = page.sections.map { body.text($0) }.joined()
     let policy =
       "default-src 'none'; style-src 'sha256-\(styleHash)'; script-src 'sha256-\(scriptHash)'; "
@@ -34,7 +38,7 @@ package enum HTMLReport {
       <title>\(Escaping.html((page.headline + " · " + page.title).plainText))</title>
       <style>\(style)</style></head><body data-copy="\(label(WordingPage.copy))" data-copied="\(label(WordingPage.copied))">
       <main><header class="\(page.tone.map { "\($0)" } ?? "")"><p>\(html(page.title))</p><h1>\(html(page.headline))</h1>
-      \(notes)\(kept ?? "")</header>
+      \(notes)\(kept ?? "")</header>\(figures)
       <div id="filter" hidden><input id="about" type="search" autocomplete="off" placeholder="\(filter)" aria-label="\(filter)">
       <span id="none" role="status" hidden>\(label(WordingPicture.noMatch))</span></div>
       \(sections)</main>

@@ -8,7 +8,7 @@ enum SVGChartRenderer {
   /// Renders the visibility chart and its legend; each instance is one element, so that the filter can hide it.
   ///
   /// `activity` is drawn on top, and must have the chart's time range.
-  static func page(_ picture: TimelineChart, below activity: HTMLPage.ActivityHistogram? = nil)
+  static func page(_ picture: TimelineChart, below activity: HTMLPage.Activity? = nil)
     -> String
   {
     let words = picture.words
@@ -28,25 +28,32 @@ enum SVGChartRenderer {
       + textAlternative(picture)
   }
 
-  /// Renders the activity histogram, with one bar per time slot.
-  static func page(_ activity: HTMLPage.ActivityHistogram) -> String {
+  static func page(_ activity: HTMLPage.Activity) -> String {
     frame(activity.ticks, activity.time, tracks(activity))
   }
 
-  private static func tracks(_ activity: HTMLPage.ActivityHistogram) -> String {
-    let width = fullWidth / Int64(HTMLPage.ActivityHistogram.slots)
-    let strips = activity.series.map { series in
-      let maxCount = series.bars.map(\.count).max() ?? 1
-      let bars = series.bars.map { bar in
-        let height = max(3, 30 * bar.count / maxCount)
-        let x = fullWidth * Int64(bar.slot) / Int64(HTMLPage.ActivityHistogram.slots)
-        return rect("\(series.tone)", x, width * 4 / 5, y: 34 - height, height: height, bar.says)
+  private static func tracks(_ activity: HTMLPage.Activity) -> String {
+    let incidents = activity.incidents.map { label, spans in
+      let bars = spans.map { span in
+        let from = position(span.from, activity.time)
+        let length = max(50, position(span.to, activity.time) - from)
+        return rect(
+          "trouble", min(from, fullWidth - length), length, y: 3, height: 12, span.tooltip)
       }
-      let sum = series.bars.reduce(0) { $0 + $1.count }
-      let floor = rect("hidden", 0, fullWidth, y: 34, height: 1, RichText())
-      return track("\(series.name) (\(sum))", height: 36, floor + bars.joined())
+      let floor = rect("hidden", 0, fullWidth, y: 8, height: 1, RichText())
+      return "<p class=\"name\">\(html(label))</p>"
+        + track(
+          spans.count == 1 ? spans[0].label : "\(spans.count)×", height: 20, floor + bars.joined())
+    }.joined()
+    guard let maxCount = activity.changes.map(\.count).max() else { return incidents }
+    let slots = HTMLPage.Activity.slots
+    let bars = activity.changes.map { slot, count, says in
+      let height = max(3, 30 * count / maxCount)
+      let (x, width) = (fullWidth * slot / slots, fullWidth / slots * 4 / 5)
+      return rect("shown", x, width, y: 34 - height, height: height, says)
     }
-    return strips.joined()
+    let floor = rect("hidden", 0, fullWidth, y: 34, height: 1, RichText())
+    return incidents + track(activity.changesTitle, height: 36, floor + bars.joined())
   }
 
   private static func html(_ phrase: RichText) -> String { HTMLReport.html(phrase) }

@@ -87,7 +87,17 @@ struct FigureTests {
     #expect(band.contains("<h1>\(HTMLReport.html(summary.title))</h1>"))
     #expect(band.contains(HTMLReport.html(summary.text)))
     #expect(page.components(separatedBy: "class=\"axis\"").count == 2)
-    #expect(page.contains("<span>Incidents (1)</span>"))
+    #expect(page.contains("<p class=\"name\">\(HTMLReport.html(summary.title))</p>"))
+    #expect(page.components(separatedBy: "<rect class=\"trouble\"").count == 2)
+  }
+
+  @Test("the page has key figures if there was an incident")
+  func keyFigures() {
+    let page = HTMLReport.render(Fixture("clicked-node-behind").report)
+    for figure in ["Failed calls</dt><dd>10<", "Services affected</dt><dd>1<", "of 3</dt><dd>1<"] {
+      #expect(page.contains(figure))
+    }
+    #expect(!HTMLReport.render(Fixture("healthy-2.3.2").report).contains("<dl"))
   }
 
   @Test("a card that asks to put an instance online has the command")
