@@ -1021,7 +1021,7 @@ package enum WordingPage: String, CaseIterable, LocalizedMessage {
     case .`failedCalls`: return Report.Text(("Failed calls", "调用失败"))
     case .`noConsumerLogs`: return Report.Text(("Failed calls: no consumer log", "调用失败：没有消费者日志"))
     case .`duration`: return Report.Text(("Duration of {count} {count|incident|incidents}", "{count} 起故障的时长"))
-    case .`durationSoFar`: return Report.Text(("Duration of {count} {count|incident|incidents}, not over", "{count} 起故障的时长，尚未结束"))
+    case .`durationSoFar`: return Report.Text(("{count} {count|incident|incidents}, not over", "{count} 起故障，尚未结束"))
     case .`affectedServices`: return Report.Text(("Services affected", "受影响的服务"))
     case .`affectedNodes`: return Report.Text(("Nodes affected, of {all}", "受影响的节点，共 {all} 个"))
     case .`instances`: return Report.Text(("Instances that went offline or were removed", "被下线或摘除的实例"))

@@ -998,7 +998,7 @@ WordingPage:
   failedCalls: {en: 'Failed calls', zh: '调用失败'}
   noConsumerLogs: {en: 'Failed calls: no consumer log', zh: '调用失败：没有消费者日志'}
   duration: {en: 'Duration of {count} {count|incident|incidents}', zh: '{count} 起故障的时长'}
-  durationSoFar: {en: 'Duration of {count} {count|incident|incidents}, not over', zh: '{count} 起故障的时长，尚未结束'}
+  durationSoFar: {en: '{count} {count|incident|incidents}, not over', zh: '{count} 起故障，尚未结束'}
   affectedServices: {en: 'Services affected', zh: '受影响的服务'}
   affectedNodes: {en: 'Nodes affected, of {all}', zh: '受影响的节点，共 {all} 个'}
   instances: {en: 'Instances that went offline or were removed', zh: '被下线或摘除的实例'}

@@ -136,7 +136,7 @@ extension ReportBuilder {
   }
 
   private func isUndone(_ result: OperationResult) -> Bool {
-    result.findings.contains { Self.reappearanceRules.contains($0.rule) }
+    result.findings.contains { $0.severity > .info && Self.reappearanceRules.contains($0.rule) }
   }
 
   /// The rules that report an instance that reappeared when it should not have.

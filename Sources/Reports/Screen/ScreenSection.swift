@@ -17,9 +17,11 @@ struct ScreenSection {
 
   /// Shares `height` lines among the sections, and says whether there is room for a blank line before each.
   ///
-  /// The sections grow in turns, so a long one cannot displace the others.
-  static func heights(of sections: [ScreenSection], in height: Int) -> (each: [Int], hasGaps: Bool)
-  {
+  /// The sections grow in turns, so a long one cannot displace the others. Spare lines go to the section
+  /// at `favoured` first.
+  static func heights(of sections: [ScreenSection], in height: Int, favoured: Int?) -> (
+    each: [Int], hasGaps: Bool
+  ) {
     var free = height
     var heights = sections.map { _ in 0 }
     func grow(to goals: [Int]) {
@@ -37,6 +39,9 @@ struct ScreenSection {
       $0.count > height ? height : 1 + (0..<$0.count).flatMap($0.entry).count + $0.notes.count
     }
     grow(to: full.map { min($0, 4) })
+    if let favoured, sections[favoured].count >= heights[favoured] {
+      grow(to: full.indices.map { $0 == favoured ? full[$0] : 0 })
+    }
     let hasGaps = free >= sections.count
     if hasGaps { free -= sections.count }
     grow(to: full)

@@ -6,8 +6,9 @@ import Primitives
 struct ScreenTask {
   /// Stays the same while tasks join and leave the entry.
   let id: String
-  /// Begins with the point and ends with the names, since its end may be cut off.
   let line: RichText
+  /// True if the line begins with the point, so that its end may be cut off.
+  let endsWithNames: Bool
   private let tasks: [Report.Task]
 
   /// Those to do before those to check, each in the order in which they began, so that new ones do not move the others.
@@ -17,7 +18,7 @@ struct ScreenTask {
       return (alike[0].isCertain ? 0 : 1, starts.min() ?? .min, id(of: alike[0]))
     }
     return sections.tasks.grouped(by: id(of:)).sorted(on: order, by: <).map {
-      ScreenTask(id: id(of: $0[0]), line: line(of: $0, sections), tasks: $0)
+      ScreenTask($0, sections)
     }
   }
 
@@ -29,7 +30,7 @@ struct ScreenTask {
     }
   }
 
-  private static func line(of alike: [Report.Task], _ sections: ReportSections) -> RichText {
+  private init(_ alike: [Report.Task], _ sections: ReportSections) {
     let (words, isCertain) = (sections.words, alike[0].isCertain)
     let findings = alike.map { $0.asFinding(of: sections.report) }
     let services = findings.compactMap(\.subject.service).distinct
@@ -40,7 +41,7 @@ struct ScreenTask {
         ? sections.subject(findings[0].subject.short)
         : sections.abbreviatedList(services.isEmpty ? nodes : services, ReportSections.maxNames),
     ]
-    let point: RichText
+    var point: RichText?
     switch alike[0].source {
     case .open(let one) where one.kind == .stillShown && !one.isUnnamed && !nodes.isEmpty:
       point = words(isCertain ? WordingScreen.stillOnline : .mayBeOnline, places)
@@ -50,12 +51,13 @@ struct ScreenTask {
       places["what"] = sections.localized(
         one.knownRule.map { .init($0.card.texts.summary) } ?? one.title)
       point = words(WordingScreen.alike, places)
-    default:
-      let count: RichText = alike.count > 1 ? "\(alike.count)× " : ""
-      point = count + sections.localized(findings[0].title)
+    default: break
     }
+    let title: RichText =
+      (alike.count > 1 ? "\(alike.count)× " : "") + sections.localized(findings[0].title)
     let label = words(isCertain ? WordingScreen.toDo : .toCheck)
-    return .toned(label, isCertain ? .trouble : .warning) + words.colon + point
+    line = .toned(label, isCertain ? .trouble : .warning) + words.colon + (point ?? title)
+    (id, endsWithNames, tasks) = (Self.id(of: alike[0]), point != nil, alike)
   }
 
   /// The task in full: what is wrong, what to do, and each instance with its command.
@@ -70,10 +72,10 @@ struct ScreenTask {
     if tasks.count > 1 || tasks[0].command != nil { lines.append("") }
     for task in tasks where tasks.count > 1 || task.command != nil {
       let one = task.asFinding(of: sections.report)
-      let name = [sections.name(one.subject.short), sections.list(one.nodes.affected)]
-      let title = name[0] == nil ? sections.localized(one.title) : nil
-      lines += writer.wrapped(
-        title ?? name.compactMap(\.self).joined(separator: " · "), prefix: "- ")
+      let name = sections.name(one.subject.short).map {
+        [$0, sections.list(one.nodes.affected)].joined(separator: " · ")
+      }
+      lines += writer.wrapped(name ?? sections.localized(one.title), prefix: "- ")
       for command in task.command?.split(separator: "\n") ?? [] {
         lines += Self.continued(Escaping.terminal(String(command)), width: writer.width)
       }

@@ -110,15 +110,20 @@ package struct StatusScreen {
       let narrow = textWriter(width: writer.width - 1)
       var latest = list(.operations, operations.map { line($0, width: writer.width) }, narrow)
       latest.focus = operations.firstIndex(where: \.isWaiting) ?? 0
+      var open = list(.tasks, tasks.map(\.line), narrow)
+      open.entry = { [tasks, wrapped = open.entry] in
+        tasks[$0].endsWithNames ? [writer.line(tasks[$0].line)] : wrapped($0)
+      }
       lists += [
         (.instances, instanceSection(around: focus ?? 0, maxRows: rows, writer)),
-        (.tasks, list(.tasks, tasks.map(\.line), narrow)), (.operations, latest),
+        (.tasks, open), (.operations, latest),
       ]
     }
-    if let selection, let place = lists.firstIndex(where: { $0.0 == selection.list }) {
-      lists[place].1.focus = selection.index
-    }
-    let heights = ScreenSection.heights(of: lists.map(\.1), in: rows - head.count - 1)
+    let place = lists.firstIndex { $0.0 == selection?.list }
+    if let selection, let place { lists[place].1.focus = selection.index }
+    let heights = ScreenSection.heights(
+      of: lists.map(\.1), in: rows - head.count - 1,
+      favoured: context.position.selection == nil ? nil : place)
     return (head, zip(lists, heights.each).map { ($0.0, $0.1, $1) }, heights.hasGaps)
   }
 

@@ -167,12 +167,12 @@ enum SVGChartRenderer {
     }
   }
 
-  /// Renders a node problem's label on the side of its bar that has space.
+  /// Renders a node problem's label on the side of its bar that has space, or else inside it.
   private static func word(_ label: RichText, beside from: Int64, _ length: Int64) -> String {
-    let fitsAfter = from + length < fullWidth * 7 / 10
     let (x, side) =
-      fitsAfter
-      ? (from + length, #"dx="5""#) : (max(from, fullWidth * 3 / 10), #"dx="-5" text-anchor="end""#)
+      from + length < fullWidth * 7 / 10
+      ? (from + length, #"dx="5""#)
+      : (from, from < fullWidth * 3 / 10 ? #"dx="12""# : #"dx="-5" text-anchor="end""#)
     return "<text class=\"said\" x=\"\(percent(x))\" \(side) y=\"13\">\(html(label))</text>"
   }
 
