@@ -77,8 +77,7 @@ extension ReportBuilder {
   }
 
   func usualDelayMs(on node: NodeID) -> Int64 {
-    let isV1 = clusterState.state(of: node).isV1(at: clusterState.now)
-    return isV1 ? SyncDelays.lagLimit(isV1: true) : SyncDelays.usual
+    SyncDelays.lagLimit(isV1: clusterState.state(of: node).isV1(at: clusterState.now))
   }
 
   /// The periods in which the instance should not be listed: from each removal or offline until it was restored.

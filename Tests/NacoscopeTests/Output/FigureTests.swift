@@ -91,6 +91,13 @@ struct FigureTests {
     #expect(page.components(separatedBy: "<rect class=\"trouble\"").count == 2)
   }
 
+  @Test(
+    "an ordinary deployment is not drawn as a fault",
+    arguments: ["rolling-deploy", "healthy-1.4.1"])
+  func ordinaryDelays(_ name: String) {
+    #expect(!HTMLReport.render(Fixture(name).report).contains("<rect class=\"wrong\" x="))
+  }
+
   @Test("the page has key figures if there was an incident")
   func keyFigures() {
     let page = HTMLReport.render(Fixture("clicked-node-behind").report)
