@@ -127,7 +127,7 @@ package enum WordingRemoval: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
-  case `keptMany`, `alsoInServices`, `keptFor`, `keptSoFar`, `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `stillOnline`, `riskToFix`, `riskToCheck`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `appliedLate`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `keptMany`, `alsoInServices`, `keptFor`, `keptSoFar`, `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `stillOnline`, `standingRisk`, `alsoTrue`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `appliedLate`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
     switch self {
@@ -144,10 +144,8 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
     case .`toCheck`: return Report.Text(("TO CHECK", "待确认"))
     case .`happened`: return Report.Text(("WHAT HAPPENED", "事件经过"))
     case .`stillOnline`: return Report.Text(("Still online: {names}.", "{names} 仍在线。"))
-    case .`riskToFix`: return Report.Text(("Standing risk to fix: {risks}", "待处理的长期隐患：{risks}"))
-    case .`riskToCheck`: return Report.Text(("Standing risk to check: {risks}", "待确认的长期隐患：{risks}"))
+    case .`standingRisk`: return Report.Text(("Standing risk:", "长期隐患："))
     case .`alsoTrue`: return Report.Text(("The same happened to {names}.", "{names} 也是如此。"))
-    case .`seeReport`: return Report.Text(("The report says what to do.", "处理方法见报告。"))
     case .`stillEmpty`: return Report.Text(("{names} lost {count|its|their} last instance and still {count|has|have} none when the logs end. That matters only if {count|it|they} should run.", "{names}（共 {count} 个服务）失去了最后一个实例，日志结束时仍没有实例。若本就不该运行，则无需处理。"))
     case .`cameBack`: return Report.Text(("{count|It was|The last of them was} back at {time}.", "这 {count} 个服务最迟于 {time} 重新有了实例。"))
     case .`mayBeBack`: return Report.Text(("The logs that were read do not show whether {count|it|all} came back.", "已读取的日志看不出是否已恢复（{count} 个服务）。"))
@@ -172,7 +170,6 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
     case .`unproved`: return Report.Text(("A few lines cannot prove the cause: if you have more logs, run nacoscope on all of them.", "几行日志不足以确定原因；若有更多日志，请用 nacoscope 一并分析。"))
     case .`suspectVersion`: return Report.Text(("If your settings are right and it still fails, suspect a bug in this version: try the newest release of Nacos, or of the client or library that logs this.", "若配置无误而问题依旧，可能是该版本的缺陷：请尝试最新版本的 Nacos，或输出该日志的客户端、依赖库。"))
     case .`noErrorShown`: return Report.Text(("If something does not work, look for the first error around that time, in the logs of both server and client. If these lines only fill the log, raise the level of their logger (on a server in conf/nacos-logback.xml).", "若确有故障，请在服务端和客户端日志中查找该时间前后的第一条错误。若只是这些日志刷屏，请调高对应 logger 的级别（服务端在 conf/nacos-logback.xml 中）。"))
-    case .`over`: return Report.Text(("Over since {time}.", "{time} 起已恢复。"))
     case .`errorsOver`: return Report.Text(("The errors are over: the last one was at {time}.", "报错已停止：最后一次报错在 {time}。"))
     case .`noTime`: return Report.Text(("no time given", "时间未知"))
     case .`moreToCheck`: return Report.Text(("… and {count} to check, see the report.", "……另有 {count} 项待确认，见完整报告。"))
@@ -204,7 +201,7 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
-  case `toDo`, `toCheck`, `both`, `noTask`, `incomplete`, `noCertainFault`, `filesRead`, `about`, `recovered`, `commands`, `traceTimes`
+  case `toDo`, `toCheck`, `both`, `noTask`, `noIncident`, `over`, `overSince`, `notOver`, `someNotOver`, `mayNotBeOver`, `someMayNotBeOver`, `againstRepeat`, `incomplete`, `noCertainFault`, `filesRead`, `about`, `recovered`, `commands`, `traceTimes`
 
   package var text: Report.Text {
     switch self {
@@ -212,11 +209,19 @@ package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
     case .`toCheck`: return Report.Text(("{count} {count|thing|things} to check.", "{count} 项待确认。"))
     case .`both`: return Report.Text(("{count} {count|thing|things} left to do, {checks} to check.", "{count} 项待处理，{checks} 项待确认。"))
     case .`noTask`: return Report.Text(("Nothing to do now.", "目前无需处理。"))
+    case .`noIncident`: return Report.Text(("No incident.", "未发生故障。"))
+    case .`over`: return Report.Text(("{count} {count|incident|incidents}, over.", "{count} 起故障，已结束。"))
+    case .`overSince`: return Report.Text(("{count} {count|incident|incidents}, over since {time}.", "{count} 起故障，已于 {time} 结束。"))
+    case .`notOver`: return Report.Text(("{count} {count|incident|incidents}, not over.", "{count} 起故障，尚未结束。"))
+    case .`someNotOver`: return Report.Text(("{count} incidents, {open} not over.", "{count} 起故障，{open} 起尚未结束。"))
+    case .`mayNotBeOver`: return Report.Text(("{count} {count|incident|incidents}, no end logged.", "{count} 起故障，日志中未见结束。"))
+    case .`someMayNotBeOver`: return Report.Text(("{count} incidents, {open} with no end logged.", "{count} 起故障，{open} 起未见结束。"))
+    case .`againstRepeat`: return Report.Text(("To avoid a repeat, {step}", "为避免再次发生：{step}"))
     case .`incomplete`: return Report.Text(("No tasks found, but the answer is not complete.", "未发现待处理事项，但结论不完整。"))
     case .`noCertainFault`: return Report.Text(("These few lines show no certain fault.", "这几行日志中没有确定的故障。"))
     case .`filesRead`: return Report.Text(("{count} {count|file|files} read", "已读取 {count} 个文件"))
     case .`about`: return Report.Text(("This answer is only about {what}.", "以下内容只涉及 {what}。"))
-    case .`recovered`: return Report.Text(("The nodes recovered at {time}, but the tasks above are still open.", "各节点已于 {time} 恢复，但上述事项仍未完成。"))
+    case .`recovered`: return Report.Text(("The nodes recovered at {time}.", "各节点已于 {time} 恢复。"))
     case .`commands`: return Report.Text(("({count} {count|command|commands}: add `-o report.html`)", "（{count} 条命令：加上 `-o report.html` 查看）"))
     case .`traceTimes`: return Report.Text(("Log lines. “Time” is corrected for clock differences; “written” is the timestamp in the log.", "相关日志。“时间”已修正时钟差；“原始时间”是日志中的时间。"))
     }
@@ -224,16 +229,18 @@ package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingSummary: String, CaseIterable, LocalizedMessage {
-  case `at`, `during`, `since`, `atTime`, `sinceTime`, `because`, `partlyBecause`, `twoCauses`, `andMore`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `logged`, `loggedOften`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `mayHaveMissed`, `stillListed`, `listedSoFar`, `listedAgainNow`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `caughtUpInAll`, `listedInAll`, `listedAtLeast`, `afterRecovery`, `raftPort`, `otherFailed`, `notHeartbeats`, `backTitle`, `removedBackTitle`, `keptOfflineTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `becauseOfThat`, `droppedRunning`, `emptied`, `allReturned`, `someReturned`, `noneReturned`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkRaftPort`, `checkIfOver`, `checkFailover`, `checkRequest`
+  case `at`, `during`, `but`, `atTime`, `sinceTime`, `because`, `causeIs`, `probableCauseIs`, `partlyBecause`, `twoCauses`, `andMore`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `logged`, `loggedOften`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `missedFor`, `atLeast`, `onAndOff`, `mayHaveMissed`, `stillListed`, `listedSoFar`, `listedAgainNow`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `afterRecovery`, `raftPort`, `otherFailed`, `notHeartbeats`, `backTitle`, `removedBackTitle`, `keptOfflineTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `droppedRunning`, `emptied`, `allReturned`, `someReturned`, `noneReturned`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `inOutages`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `againstRepeat`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkRaftPort`, `checkIfOver`, `checkFailover`, `checkRequest`
 
   package var text: Report.Text {
     switch self {
     case .`at`: return Report.Text(("{what} at {time}", "{time}，{what}"))
     case .`during`: return Report.Text(("{what} ({time})", "{what}（{time}）"))
-    case .`since`: return Report.Text(("{what} (since {time})", "{what}（自 {time} 起）"))
+    case .`but`: return Report.Text(("{what}, but {other}", "{what}，但 {other}"))
     case .`atTime`: return Report.Text(("At {time}, {what}", "{time}，{what}"))
     case .`sinceTime`: return Report.Text(("Since {time}, {what}", "自 {time} 起，{what}"))
     case .`because`: return Report.Text(("{what}, because {cause}", "{what}，原因：{cause}"))
+    case .`causeIs`: return Report.Text(("Cause: {what}", "原因：{what}"))
+    case .`probableCauseIs`: return Report.Text(("Probable cause: {what}", "原因很可能是：{what}"))
     case .`partlyBecause`: return Report.Text(("{what}, in part because {cause}", "{what}，原因之一：{cause}"))
     case .`twoCauses`: return Report.Text(("{what}: some because {cause}, others because {other}", "{what}：部分是因为 {cause}，部分是因为 {other}"))
     case .`andMore`: return Report.Text(("{names} and {count} more", "{names} 及另外 {count} 个"))
@@ -244,7 +251,7 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`logged`: return Report.Text(("{nodes} logged an error", "{nodes} 报错"))
     case .`loggedOften`: return Report.Text(("{nodes} logged {count} errors", "{nodes} 报错 {count} 次"))
     case .`learnedLate`: return Report.Text(("{nodes} learned late that {what} {done}", "{what} {done}后，{nodes} 延迟生效"))
-    case .`gotItLate`: return Report.Text(("{nodes} got the change late", "{nodes} 未能及时收到变更"))
+    case .`gotItLate`: return Report.Text(("{nodes} got the change {time} late", "{nodes} 延迟 {time} 才收到变更"))
     case .`keptShowing`: return Report.Text(("{nodes} kept showing {what} online after it {done}", "{what} {done}后，{nodes} 一度仍显示其在线"))
     case .`stillShows`: return Report.Text(("{nodes} still {nodes|shows|show} {what} online although it {done}", "{what} 已{done}，但 {nodes} 仍显示其在线"))
     case .`mayShow`: return Report.Text(("{nodes} may have kept {what} online after it {done}", "{what} {done}后，{nodes} 可能仍显示其在线"))
@@ -253,21 +260,21 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`wasTakenOffline`: return Report.Text(("was taken offline", "下线"))
     case .`deregistered`: return Report.Text(("had deregistered", "注销"))
     case .`wasRemoved`: return Report.Text(("was removed", "移除"))
-    case .`applied`: return Report.Text(("{nodes} applied that", "{nodes} 已生效"))
-    case .`appliedWithin`: return Report.Text(("{nodes} applied that within {seconds} s", "{nodes} 在 {seconds} 秒内生效"))
+    case .`applied`: return Report.Text(("{nodes} applied the change", "{nodes} 已生效"))
+    case .`appliedWithin`: return Report.Text(("{nodes} applied the change within {seconds} s", "{nodes} 在 {seconds} 秒内生效"))
     case .`alsoInferred`: return Report.Text((", and very likely {nodes} too", "，{nodes} 很可能也已生效"))
     case .`missed`: return Report.Text(("{nodes} kept listing it", "{nodes} 仍显示它在线"))
+    case .`missedFor`: return Report.Text(("{nodes} kept listing it for {time}", "{nodes} 仍显示它在线，持续 {time}"))
+    case .`atLeast`: return Report.Text(("at least {time}", "至少 {time}"))
+    case .`onAndOff`: return Report.Text(("{time} in all, on and off", "累计 {time}（断断续续）"))
     case .`mayHaveMissed`: return Report.Text(("{nodes} may have missed the change", "{nodes} 可能没有收到该变更"))
-    case .`stillListed`: return Report.Text(("It was still listed there {time} later, when the logs end", "{time} 后日志结束时依然如此"))
-    case .`listedSoFar`: return Report.Text(("It is still listed there after {time}", "已过去 {time}，依然如此"))
+    case .`stillListed`: return Report.Text(("{nodes} still listed it {time} later, when the logs end", "{time} 后日志结束时，{nodes} 仍显示它在线"))
+    case .`listedSoFar`: return Report.Text(("{nodes} still {nodes|lists|list} it after {time}", "已过去 {time}，{nodes} 仍显示它在线"))
     case .`listedAgainNow`: return Report.Text(("It is online again now", "现在它又处于在线状态"))
     case .`listedAgain`: return Report.Text(("It is online again when the logs end", "日志结束时它又处于在线状态"))
-    case .`caughtUp`: return Report.Text(("{nodes} caught up after {time}, at {end}", "{nodes} 滞后 {time}，于 {end} 生效"))
-    case .`listedUntil`: return Report.Text(("The wrong listing lasted {time}, until {end}", "这一状态持续了 {time}，直到 {end}"))
-    case .`listedUntilGone`: return Report.Text(("{nodes} listed the instance for {time}, until it was gone at {end}", "这一状态持续了 {time}，直到 {end} 实例离开该节点的列表"))
-    case .`caughtUpInAll`: return Report.Text(("It was listed there on and off, for {time} in all, until {nodes} got the offline state at {end}", "它断断续续被列出，累计 {time}，直到 {end} {nodes} 收到下线状态"))
-    case .`listedInAll`: return Report.Text(("It was listed there on and off until {end}, for {time} in all", "它断断续续被列出，累计 {time}，于 {end} 结束"))
-    case .`listedAtLeast`: return Report.Text(("The wrong listing lasted at least {time}", "这一状态至少持续了 {time}"))
+    case .`caughtUp`: return Report.Text(("{nodes} caught up at {end}", "{nodes} 于 {end} 生效"))
+    case .`listedUntil`: return Report.Text(("The wrong listing ended at {end}", "这一状态于 {end} 结束"))
+    case .`listedUntilGone`: return Report.Text(("The wrong listing ended when the instance was gone, at {end}", "直到 {end} 实例离开该节点的列表，这一状态才结束"))
     case .`afterRecovery`: return Report.Text(("{what}, {time} after the fault had ended", "{what}，此时故障已结束 {time}"))
     case .`raftPort`: return Report.Text(("Nacos sends offline states through that port (Raft)", "下线状态经该 Raft 端口同步"))
     case .`otherFailed`: return Report.Text(("A request for {what} failed, so that instance is still online", "针对 {what} 的请求失败，该实例仍然在线"))
@@ -294,7 +301,6 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`stillOnline`: return Report.Text(("It is still online on {nodes}", "它在 {nodes} 上仍然在线"))
     case .`stayedUntil`: return Report.Text(("It stayed listed until {time}", "它在列表中一直保留到 {time}"))
     case .`repeated`: return Report.Text(("{what}, {count} times", "{what}，共 {count} 次"))
-    case .`becauseOfThat`: return Report.Text(("Because of that, {what}", "受此影响，{what}"))
     case .`droppedRunning`: return Report.Text(("{count} running {count|instance|instances} of {names} {count|was|were} dropped", "{names} 的 {count} 个仍在运行的实例被移除"))
     case .`emptied`: return Report.Text(("{names} lost {count|its|their} last instance", "{names} 失去了最后一个实例"))
     case .`allReturned`: return Report.Text(("{what}, and came back by {time}", "{what}，到 {time} 已恢复"))
@@ -312,6 +318,7 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`stillEmpty`: return Report.Text(("{names} {count|is|are} still empty", "{names} 仍然没有实例"))
     case .`emptyTitle`: return Report.Text(("{names} {count|has|have} no instance to call", "{names} 没有可调用的实例"))
     case .`stayedOffline`: return Report.Text(("Restarted instances stayed offline, because Nacos keeps that state until somebody puts them online", "重启后的实例仍处于下线状态，因为 Nacos 会保留该状态，直到有人将其上线"))
+    case .`inOutages`: return Report.Text(("{what} in {count} outages", "{what}，分布在 {count} 次故障中"))
     case .`callsNotNoticed`: return Report.Text(("a provider failed without deregistering", "提供者未注销就已失效"))
     case .`callsNodeBehind`: return Report.Text(("{consumer} got an old list from its node", "{consumer} 从所连节点拿到的是旧列表"))
     case .`callsDisconnected`: return Report.Text(("{consumer} had lost its connection to Nacos and kept an old list", "{consumer} 与 Nacos 断开，一直使用旧列表"))
@@ -319,6 +326,7 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`callsRegistered`: return Report.Text(("Nacos kept listing an instance that {consumer} could not call", "Nacos 仍列出一个 {consumer} 无法调通的实例"))
     case .`callsNoInstance`: return Report.Text(("the service had no usable instance", "该服务没有可用实例"))
     case .`next`: return Report.Text(("Next step: {step}.", "下一步：{step}。"))
+    case .`againstRepeat`: return Report.Text(("To avoid a repeat, {step}.", "为避免再次发生：{step}。"))
     case .`nextTwo`: return Report.Text(("Next steps: {step}; then {other}.", "下一步：{step}；然后，{other}。"))
     case .`openPort`: return Report.Text(("open that port between all nodes", "在所有节点之间放通该端口"))
     case .`checkHost`: return Report.Text(("check {host}, and start what should run there", "检查 {host}，并启动应在其上运行的服务"))
@@ -420,11 +428,12 @@ package enum WordingRegistry: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
-  case `agree`, `noDisagreement`, `someUnknown`, `nodesDisagree`, `consumersDisagree`, `noMatch`, `noInstances`, `isOffline`, `isOfflineIn`, `otherServices`, `otherPorts`, `damaged`, `notConfirmed`, `isOnline`, `stillListed`, `notOnline`, `notSettled`, `maybeOffline`, `maybeOnline`, `missingMembers`, `shutDown`, `neverNamed`, `portNotLogged`, `noServers`, `membersUnknown`, `unreadInput`, `unknownOn`, `sinceUnknown`
+  case `agree`, `agreed`, `noDisagreement`, `someUnknown`, `nodesDisagree`, `consumersDisagree`, `noMatch`, `noInstances`, `isOffline`, `isOfflineIn`, `otherServices`, `otherPorts`, `damaged`, `notConfirmed`, `isOnline`, `stillListed`, `notOnline`, `notSettled`, `maybeOffline`, `maybeOnline`, `missingMembers`, `shutDown`, `neverNamed`, `portNotLogged`, `noServers`, `membersUnknown`, `unreadInput`, `unknownOn`, `sinceUnknown`
 
   package var text: Report.Text {
     switch self {
     case .`agree`: return Report.Text(("The nodes agree.", "各节点一致。"))
+    case .`agreed`: return Report.Text(("The nodes agreed until they were shut down.", "各节点在停止之前一致。"))
     case .`noDisagreement`: return Report.Text(("No disagreement in what was read.", "已读取的内容中没有不一致。"))
     case .`someUnknown`: return Report.Text(("The state of {count} {count|instance|instances} is not known everywhere; the known states do not differ.", "有 {count} 个实例的状态不完全清楚；已知的状态没有不一致。"))
     case .`nodesDisagree`: return Report.Text(("The nodes disagree about {count} {count|instance|instances}.", "各节点对 {count} 个实例的状态不一致。"))
@@ -567,7 +576,7 @@ package enum WordingTask: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingNote: String, CaseIterable, LocalizedMessage {
-  case `nothingWrong`, `nothingWrongLately`, `nothingRead`, `limits`, `alike`, `alikeOn`, `alsoOf`, `operationAsked`, `operationExecuted`, `operationBoth`, `operationUnplaced`, `by`, `via`, `weightSet`, `weightChanged`, `inEffect`, `within`, `after`, `someInstance`, `troublesNote`, `statusWas`, `capped`, `seeRest`, `ofKind`, `cutList`, `uncited`, `reference`, `noClock`, `ahead`, `measuredNote`, `decodedSubject`, `moreEvidence`, `timesNote`, `toolNote`, `zoneFrom`, `traceOf`, `traceEmpty`, `traceStates`, `opened`, `closed`, `count`
+  case `nothingWrong`, `nothingWrongLately`, `nothingRead`, `limits`, `alike`, `alsoOf`, `operationAsked`, `operationExecuted`, `operationBoth`, `operationUnplaced`, `by`, `via`, `weightSet`, `weightChanged`, `inEffect`, `within`, `after`, `someInstance`, `troublesNote`, `statusWas`, `capped`, `seeRest`, `ofKind`, `cutList`, `uncited`, `reference`, `noClock`, `ahead`, `measuredNote`, `decodedSubject`, `moreEvidence`, `timesNote`, `toolNote`, `zoneFrom`, `traceOf`, `traceEmpty`, `traceStates`, `opened`, `closed`, `count`
 
   package var text: Report.Text {
     switch self {
@@ -576,7 +585,6 @@ package enum WordingNote: String, CaseIterable, LocalizedMessage {
     case .`nothingRead`: return Report.Text(("No Nacos server log was recognised in the input.", "输入中没有识别到 Nacos 服务端日志。"))
     case .`limits`: return Report.Text(("Logs of {nodes} are missing or incomplete, so some checks were not possible: see “Logs and clocks”.", "{nodes} 的日志缺失或不完整，部分检查无法进行，见“日志与时钟”。"))
     case .`alike`: return Report.Text(("(and {count} similar)", "（另有 {count} 个同类事件）"))
-    case .`alikeOn`: return Report.Text(("(and {count} similar, also on {names})", "（另有 {count} 个同类事件，也涉及 {names}）"))
     case .`alsoOf`: return Report.Text(("(also {names})", "（{names} 同样如此）"))
     case .`operationAsked`: return Report.Text(("{kind} of {what}, received by {asked}", "{what} {kind}，由 {asked} 接收"))
     case .`operationExecuted`: return Report.Text(("{kind} of {what}, executed by {executed}", "{what} {kind}，由 {executed} 执行"))
@@ -1085,7 +1093,7 @@ extension EvidenceVerification.LineStatus: LocalizedMessage {
 }
 
 package enum WordingImpact: String, CaseIterable, LocalizedMessage {
-  case `listed`, `stillListed`, `alsoListed`, `offline`, `gone`, `inAll`, `upTo`, `oneOf`, `subscribers`, `consumersUnknown`, `consumersKept`, `consumersKeep`, `othersListed`, `otherListed`, `calls`, `callsOfOne`, `share`, `callsUnknown`, `requests`, `wereEmpty`, `areEmpty`, `mayBeEmpty`, `removedAlive`, `hostLeft`, `noTraffic`, `noLeader`, `notPushed`, `errors`, `notShown`, `during`, `wasUnavailable`, `wasUnavailableAtTimes`, `isUnavailable`, `lastTime`, `incompleteLists`, `hostReturned`
+  case `listed`, `stillListed`, `alsoListed`, `offline`, `gone`, `inAll`, `upTo`, `oneOf`, `subscribers`, `consumersUnknown`, `consumersKept`, `consumersKeep`, `othersListed`, `otherListed`, `calls`, `callsOfOne`, `share`, `requests`, `wereEmpty`, `areEmpty`, `mayBeEmpty`, `removedAlive`, `hostLeft`, `noTraffic`, `noLeader`, `notPushed`, `notShown`, `wasUnavailable`, `wasUnavailableAtTimes`, `isUnavailable`, `lastTime`, `incompleteLists`, `hostReturned`
 
   package var text: Report.Text {
     switch self {
@@ -1106,7 +1114,6 @@ package enum WordingImpact: String, CaseIterable, LocalizedMessage {
     case .`calls`: return Report.Text(("{count} {count|call|calls} to {services} failed ({time}): {shares}.", "对 {services} 的调用失败 {count} 次（{time}）：{shares}。"))
     case .`callsOfOne`: return Report.Text(("{consumer} logged {count} failed {count|call|calls} to {services} ({time}).", "{consumer} 记录了 {count} 次对 {services} 的调用失败（{time}）。"))
     case .`share`: return Report.Text(("{count} from {consumer}", "{consumer} {count} 次"))
-    case .`callsUnknown`: return Report.Text(("The logs do not show how many calls went to {instance} from {time} on.", "日志未显示 {time} 之后有多少调用发往 {instance}。"))
     case .`requests`: return Report.Text(("{count} {count|request|requests} to change an instance failed on {nodes} ({time}).", "{nodes} 上有 {count} 次实例变更请求失败（{time}）。"))
     case .`wereEmpty`: return Report.Text(("{names} had no instance online for {duration}.", "{names} 没有在线实例，持续 {duration}。"))
     case .`areEmpty`: return Report.Text(("No instance of {names} has been online since {time}.", "{names} 自 {time} 起没有在线实例。"))
@@ -1116,9 +1123,7 @@ package enum WordingImpact: String, CaseIterable, LocalizedMessage {
     case .`noTraffic`: return Report.Text(("Running, but offline and so without calls: {names}.", "正在运行但处于下线状态、收不到调用的实例：{names}。"))
     case .`noLeader`: return Report.Text(("For {duration} {nodes} knew no Raft leader, so some writes could not succeed there.", "{nodes} 找不到 Raft Leader，部分写入无法成功，持续 {duration}。"))
     case .`notPushed`: return Report.Text(("{nodes} could not send new lists to the consumers at {names}.", "{nodes} 无法向 {names} 上的消费者推送新列表。"))
-    case .`errors`: return Report.Text(("{nodes} logged {count} {count|error|errors}, but not who was affected", "{nodes} 记录了 {count} 条错误，但未记录谁受到影响"))
     case .`notShown`: return Report.Text(("The logs do not show whether consumers were affected", "日志未显示消费者是否受到影响"))
-    case .`during`: return Report.Text(("{what} ({time})", "{what}（{time}）"))
     case .`wasUnavailable`: return Report.Text(("{nodes} served no clients for {duration}", "{nodes} 无法为客户端提供服务，持续 {duration}"))
     case .`wasUnavailableAtTimes`: return Report.Text(("{nodes} stopped serving clients several times", "{nodes} 多次无法为客户端提供服务"))
     case .`isUnavailable`: return Report.Text(("{nodes} {nodes|serves|serve} no clients", "{nodes} 无法为客户端提供服务"))
@@ -1130,7 +1135,7 @@ package enum WordingImpact: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingRootCause: String, CaseIterable, LocalizedMessage {
-  case `trigger`, `lasted`, `returned`, `callsFailed`, `ruledOut`, `evidence`, `restsOn`, `restart`, `outage`, `pause`, `slowdown`, `lostContact`, `blockedPort`, `hostLeft`, `stateCameLater`, `stateNeedsLeader`, `ownCopy`, `oldCopy`, `heartbeat`, `countedHeartbeats`, `heartbeatsAfterOffline`, `heartbeats`, `sync`, `failedRequest`, `networkUnknown`, `stopUnknown`, `stallUnknown`, `notNoticed`, `nodeLagged`, `consumerDisconnected`, `balancerCache`, `stillRegistered`, `noInstance`, `receiverNeedsLeader`
+  case `trigger`, `lasted`, `returned`, `callsFailed`, `ruledOut`, `restart`, `outage`, `pause`, `slowdown`, `lostContact`, `blockedPort`, `hostLeft`, `stateCameLater`, `stateNeedsLeader`, `ownCopy`, `oldCopy`, `heartbeat`, `countedHeartbeats`, `heartbeatsAfterOffline`, `heartbeats`, `sync`, `failedRequest`, `networkUnknown`, `stopUnknown`, `stallUnknown`, `notNoticed`, `nodeLagged`, `consumerDisconnected`, `balancerCache`, `stillRegistered`, `noInstance`, `receiverNeedsLeader`
 
   package var text: Report.Text {
     switch self {
@@ -1139,8 +1144,6 @@ package enum WordingRootCause: String, CaseIterable, LocalizedMessage {
     case .`returned`: return Report.Text(("Why it came back ({certainty}):", "为何重新上线（{certainty}）："))
     case .`callsFailed`: return Report.Text(("Why calls failed ({certainty}):", "调用为何失败（{certainty}）："))
     case .`ruledOut`: return Report.Text(("Ruled out:", "已排除："))
-    case .`evidence`: return Report.Text(("Evidence ({certainty}):", "依据（{certainty}）："))
-    case .`restsOn`: return Report.Text(("The cause named in the summary rests on {lines}.", "摘要所述的原因依据 {lines}。"))
     case .`restart`: return Report.Text(("{nodes|A restart|Restarts} of {nodes}", "{nodes} 的重启"))
     case .`outage`: return Report.Text(("An outage of {nodes}", "{nodes} 停机"))
     case .`pause`: return Report.Text(("A pause of the Nacos process on {nodes}", "{nodes} 上的 Nacos 进程停顿"))
@@ -1359,7 +1362,7 @@ package enum WordingExplanation: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingCalls: String, CaseIterable, LocalizedMessage {
-  case `title`, `someService`, `someInstance`, `eachInstance`, `someNode`, `inferred`, `nacos`, `firstNode`, `stopped`, `refused`, `unreachable`, `reset`, `silent`, `sentence`, `dropped`, `droppedSoon`, `droppedBefore`, `droppedLate`, `clientDropped`, `clientDroppedLate`, `neverDropped`, `stayedInList`, `onlyThisConsumer`, `nodeLagged`, `disconnected`, `wasDisconnected`, `alsoCached`, `cached`, `listEmpty`, `noAddress`, `emptyCache`, `unnamed`, `needsLists`, `needsServers`, `needsServersForEmpty`, `otherInstances`
+  case `title`, `someService`, `someInstance`, `eachInstance`, `someNode`, `inferred`, `nacos`, `firstNode`, `stopped`, `refused`, `unreachable`, `reset`, `silent`, `withStop`, `dropped`, `droppedSoon`, `droppedBefore`, `droppedLate`, `clientDropped`, `clientDroppedLate`, `neverDropped`, `stayedInList`, `onlyThisConsumer`, `nodeLagged`, `disconnected`, `wasDisconnected`, `alsoCached`, `cached`, `listEmpty`, `noAddress`, `emptyCache`, `unnamed`, `needsLists`, `needsServers`, `needsServersForEmpty`, `otherInstances`
 
   package var text: Report.Text {
     switch self {
@@ -1376,7 +1379,7 @@ package enum WordingCalls: String, CaseIterable, LocalizedMessage {
     case .`unreachable`: return Report.Text(("{instance} was unreachable", "{instance} 不可达"))
     case .`reset`: return Report.Text(("{instance} closed connections without an answer", "{instance} 未响应就关闭了连接"))
     case .`silent`: return Report.Text(("{instance} did not answer", "{instance} 没有响应"))
-    case .`sentence`: return Report.Text(("{what}.", "{what}。"))
+    case .`withStop`: return Report.Text(("{what}.", "{what}。"))
     case .`dropped`: return Report.Text(("{what}; {nodes} dropped it at {time}.", "{what}，{nodes}于 {time} 将其摘除。"))
     case .`droppedSoon`: return Report.Text(("{what} and {nodes} dropped it within {duration}.", "{what}，{nodes}在 {duration} 内将其摘除。"))
     case .`droppedBefore`: return Report.Text(("{what}, {duration} after {nodes} had dropped it.", "{what}，{nodes}已在 {duration} 前将其摘除。"))
@@ -1398,17 +1401,18 @@ package enum WordingCalls: String, CaseIterable, LocalizedMessage {
     case .`needsLists`: return Report.Text(("The naming.log of {consumer} (in ~/logs/nacos) would show which instances it knew.", "{consumer} 的 naming.log（位于 ~/logs/nacos）可以说明它当时持有哪些实例。"))
     case .`needsServers`: return Report.Text(("The nodes' naming-server.log and naming-push.log would show how long each node listed it.", "各节点的 naming-server.log 和 naming-push.log 可以说明每个节点保留了它多久。"))
     case .`needsServersForEmpty`: return Report.Text(("The nodes' naming-server.log would show whether any was registered.", "各节点的 naming-server.log 可以说明当时是否有实例注册。"))
-    case .`otherInstances`: return Report.Text(("Calls to {names} failed likewise.", "对 {names} 的调用同样失败。"))
+    case .`otherInstances`: return Report.Text(("Other failed calls went to {names}.", "另有失败的调用发往 {names}。"))
     }
   }
 }
 
 package enum WordingCallAdvice: String, CaseIterable, LocalizedMessage {
-  case `deregisterFirst`, `fixNode`, `checkWayToNacos`, `waitForCache`, `waitForRibbon`, `waitForDubbo`, `keepOneUp`, `checkNetwork`, `checkProvider`, `checkBoth`, `upgrade`, `retryBalancer`, `retryWebClient`, `retryGateway`, `retryRibbon`, `retryDubbo`, `addProviderLog`
+  case `deregisterFirst`, `checkCrash`, `fixNode`, `checkWayToNacos`, `waitForCache`, `waitForRibbon`, `waitForDubbo`, `keepOneUp`, `checkNetwork`, `checkProvider`, `checkBoth`, `checkReach`, `upgrade`, `retryBalancer`, `retryWebClient`, `retryGateway`, `retryRibbon`, `retryDubbo`, `addProviderLog`
 
   package var text: Report.Text {
     switch self {
     case .`deregisterFirst`: return Report.Text(("Deregister a provider and let its calls finish before you stop it. Only retries help against a crash.", "停止提供者之前，先注销并等待调用结束。若是意外崩溃，只能靠重试。"))
+    case .`checkCrash`: return Report.Text(("Find out why {instance} stopped answering, and let {consumer} retry on another instance: Nacos notices a dead host only after a timeout.", "查明 {instance} 为何不再响应，并让 {consumer} 在其他实例上重试：主机宕机后，Nacos 要等超时才能发现。"))
     case .`fixNode`: return Report.Text(("Check the connection between {node} and the other nodes. Stop a provider only when no node lists it.", "检查 {node} 与其他节点之间的连接。等所有节点都不再列出提供者后再停止它。"))
     case .`checkWayToNacos`: return Report.Text(("Check the network and any proxy between {consumer} and Nacos (by default ports 8848 and 9848).", "检查 {consumer} 与 Nacos 之间的网络和代理（默认端口 8848 和 9848）。"))
     case .`waitForCache`: return Report.Text(("Take a provider offline 40 s before you stop it, or lower spring.cloud.loadbalancer.cache.ttl (default 35 s) in its consumers.", "先下线提供者，等 40 秒再停止；或在消费者中调小 spring.cloud.loadbalancer.cache.ttl（默认 35 秒）。"))
@@ -1418,6 +1422,7 @@ package enum WordingCallAdvice: String, CaseIterable, LocalizedMessage {
     case .`checkNetwork`: return Report.Text(("Check the network and firewalls between {consumer} and {instance}: run nc -vz {ip} {port} on the consumer's host.", "检查 {consumer} 与 {instance} 之间的网络和防火墙：在消费者主机上执行 nc -vz {ip} {port}。"))
     case .`checkProvider`: return Report.Text(("Check the process and host of {instance}, and take it offline if it does not answer.", "检查 {instance} 的进程和主机，若无响应则将其下线。"))
     case .`checkBoth`: return Report.Text(("Run nc -vz {ip} {port} on the host of {consumer} and on another one. If it fails on both, check the provider and the address that it registers; if on one, the network.", "分别在 {consumer} 的主机和另一台主机上执行 nc -vz {ip} {port}。都不通则检查提供者及其注册的地址，只有一台不通则检查网络。"))
+    case .`checkReach`: return Report.Text(("Check whether the instances of {service} answer from the host of {consumer} and from another one. If from neither, check the providers; if from one, the network.", "分别从 {consumer} 的主机和另一台主机检查 {service} 的实例能否访问。都不通则检查提供者，只有一处不通则检查网络。"))
     case .`upgrade`: return Report.Text(("Check the host of {instance}, and take the instance offline if it is down. Nacos 2.2.0 to 2.2.4 do not notice a silent gRPC client: upgrade to 2.3.0 or later.", "检查 {instance} 的主机，若已宕机则将该实例下线。Nacos 2.2.0 至 2.2.4 发现不了失联的 gRPC 客户端，请升级到 2.3.0 或更高版本。"))
     case .`retryBalancer`: return Report.Text(("To retry GET requests on another instance, add spring-retry to {consumer}.", "若要在其他实例上重试 GET 请求，为 {consumer} 添加 spring-retry 依赖。"))
     case .`retryWebClient`: return Report.Text(("To retry GET requests on another instance, set spring.cloud.loadbalancer.retry.enabled=true in {consumer}.", "若要在其他实例上重试 GET 请求，在 {consumer} 中设置 spring.cloud.loadbalancer.retry.enabled=true。"))

@@ -19,8 +19,12 @@ struct SourceFile {
     self.path = path
     self.layer = layer
     var isInExtension = false
+    var isInString = false
     for line in Array(text).split(separator: UInt8(ascii: "\n")) {
-      let words = Self.words(in: line)
+      let isDelimiter = line.contains(repeatElement(UInt8(ascii: "\""), count: 3))
+      defer { if isDelimiter { isInString.toggle() } }
+      let quote = UInt8(ascii: "\"")
+      let words = Self.words(in: isInString ? [quote] + line.filter { $0 != quote } : line)
       if line.first != UInt8(ascii: " ") { isInExtension = words.first == "extension" }
       let isMember = line.prefix { $0 == UInt8(ascii: " ") }.count == 2
       recordMembers(in: words, areOfExtension: isInExtension && isMember)

@@ -1,6 +1,5 @@
 import Analysis
 import Detectors
-import Detectors
 import Testing
 
 @testable import Reports
@@ -21,6 +20,12 @@ struct IncidentPartsTests {
 
   private func texts(_ blocks: [DocumentBlock]) -> [String] {
     blocks.flatMap(\.phrases).map(\.plainText)
+  }
+
+  private func items(_ role: Statement.Role, _ incident: Incident, _ sections: ReportSections)
+    -> [String]
+  {
+    sections.items(role, of: sections.statements(of: incident)).map(\.plainText)
   }
 
   private func rows(_ incident: Incident, _ sections: ReportSections) -> [String] {
@@ -58,18 +63,17 @@ struct IncidentPartsTests {
 
   @Test("The impact adds up the periods of a node, and says what the logs leave open")
   func wrongListing() {
-    let impact = texts(IncidentImpact(offline(), sections([history(west: [50, 70, 82])])).blocks)
+    let impact = items(.impact, offline(), sections([history(west: [50, 70, 82])]))
     #expect(
       impact == [
-        "west listed 10.9.0.4:81 (pay) for 42 s in all while it should have been offline; the logs do not show which consumers got that list.",
-        "The logs do not show how many calls went to 10.9.0.4:81 (pay) from 10:00:20 on.",
+        "west listed 10.9.0.4:81 (pay) for 42 s in all while it should have been offline; the logs do not show which consumers got that list."
       ])
   }
 
   @Test("A listing that continues has no recovery")
   func ongoing() {
     let (incident, sections) = (offline(isOver: false), sections([history(west: [])]))
-    #expect(texts(IncidentImpact(incident, sections).blocks)[0].hasPrefix("west still lists"))
+    #expect(items(.impact, incident, sections)[0].hasPrefix("west still lists"))
     let rows = rows(incident, sections)
     #expect(rows.contains("10:00:21 east stops listing 10.9.0.4:81; west still lists it"))
     #expect(rows.last?.hasPrefix("10:10:00 the logs end") == true)
@@ -104,7 +108,7 @@ struct IncidentPartsTests {
       .init(cause: .heartbeatAfterOffline, verdict: isProved ? .ruledOut : .notEvaluable),
       .init(cause: .sync, verdict: .possible),
     ]
-    let cause = texts(IncidentCause(incident, sections()).blocks)
+    let cause = items(.explanation, incident, sections())
     #expect(cause.contains { $0.hasPrefix("Ruled out: heartbeats") } == isProved)
   }
 
@@ -112,8 +116,7 @@ struct IncidentPartsTests {
   func manyTasks(kinds: Int, instances: Int) {
     let issues = (0..<kinds * instances).map { number in
       Report.UnresolvedIssue(
-        reason: UnresolvedIssue.Reason.allCases[number % kinds], isCertain: true,
-        subject: Self.instance,
+        isCertain: true, subject: Self.instance, nodes: ["node\(number % kinds)"],
         text: .init("Problem \(number % kinds)."), command: "fix \(number);")
     }
     var incident = offline(isOver: false)
@@ -165,8 +168,7 @@ struct IncidentPartsTests {
     var pause = Report.NodeProblem(
       kind: .paused, nodes: ["west"], interval: .init(from: at(10), to: at(15)), isOver: true)
     pause.text = .init("west wrote no logs for 5 s.")
-    let cause = texts(
-      IncidentCause(Incident(kind: .nodeProblem, nodeProblems: [pause]), sections()).blocks)
+    let cause = items(.explanation, Incident(kind: .nodeProblem, nodeProblems: [pause]), sections())
     #expect(
       cause.first?.contains("): A pause of the Nacos process on west (10:00:10 – 10:00:15).")
         == true)
@@ -177,16 +179,22 @@ struct IncidentPartsTests {
     var (incident, withoutPort) = (offline(), history(west: [50]))
     withoutPort.subject.port = nil
     incident.operations += incident.operations
-    let impact = texts(
-      IncidentImpact(incident, sections([withoutPort, history(west: [50])])).blocks)
+    let impact = items(.impact, incident, sections([withoutPort, history(west: [50])]))
     #expect(impact[0].hasPrefix("west listed 10.9.0.4:81 (pay)") && !impact[0].contains("Also"))
   }
 
-  @Test("Repeated sentences are removed in both languages, and addresses stay whole")
-  func repeats() {
-    var stated = StatedSentences()
-    stated.record("Start 10.0.0.1. 请重试。")
-    let text: RichText = "Start 10.0.0.2. Start 10.0.0.1. 请重试。请确认。"
-    #expect(stated.removingRepeats(from: text, gap: " ").plainText == "Start 10.0.0.2. 请确认。")
+  @Test("The text of a node problem is stated once, by the highest statement")
+  func statedOnce() {
+    var pause = Report.NodeProblem(
+      kind: .paused, nodes: ["west"], interval: .init(from: at(10), to: at(15)), isOver: true)
+    pause.text = .init("west wrote no logs for 5 s.")
+    let statements = sections().statements(of: Incident(kind: .nodeProblem, nodeProblems: [pause]))
+    #expect(statements.filter { $0.text.plainText == pause.text.en }.map(\.role) == [.cause])
+    #expect(statements.map(\.role) == statements.map(\.role).sorted())
+  }
+
+  @Test("Sentences are split in both languages, and addresses stay whole")
+  func sentences() {
+    #expect(Sentences.split("Start 10.0.0.1. 请重试。请确认。") == ["Start 10.0.0.1.", "请重试。", "请确认。"])
   }
 }

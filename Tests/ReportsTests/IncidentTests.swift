@@ -1,6 +1,5 @@
 import Analysis
 import Detectors
-import Analysis
 import Testing
 
 @testable import Reports
@@ -76,10 +75,10 @@ struct IncidentTests {
     #expect(title == "node2 learned late that 172.20.0.9:9000 (cart) was taken offline")
     #expect(
       text.contains(
-        "node1 and node3 applied that within 2 s. node2 got the change late, because node2 was paused"
+        "but node2 got the change 31 s late, because node2 was paused"
       ))
-    #expect(text.contains("caught up after 31 s"))
-    #expect(text.hasSuffix("Next step: check node2."))
+    #expect(text.contains("node1 and node3 applied the change within 2 s"))
+    #expect(text.hasSuffix("To avoid a repeat, check node2."))
     #expect(!text.contains("Heartbeats"))
     report.operations[0].differential = [
       .init(cause: .heartbeatAfterOffline, verdict: .ruledOut)
@@ -137,11 +136,50 @@ struct IncidentTests {
     var error = Self.finding(.loggedError, .init(), at: 20)
     (error.nodes.affected, error.measured) = (["node2"], ["count": 7])
     error.title = Report.Text("MySQL is slow")
-    error.text = Report.Text("Usual cause: A lock. " + LoggedError.repetitionNote(count: 7).en)
+    error.text = Report.Text("Usual cause: A lock. It was logged 7 times.")
+    error.usualCause = Report.Text("Usual cause: A lock.")
     report.findings = [error]
     let text = try mainSummary().text
     #expect(text.hasPrefix("node2 logged 7 errors ("))
     #expect(text.hasSuffix("): MySQL is slow. Usual cause: A lock."))
+  }
+
+  private static func failedCalls(_ count: Int, at start: Int64) -> Report.Finding {
+    var calls = finding(.failedCalls, instance("cart"), at: start)
+    calls.calls = Report.FailedCalls(
+      consumer: "web", service: "cart", count: count, first: at(start), last: at(start + 5))
+    return calls
+  }
+
+  @Test("failed calls that are over come before an error that is left to do")
+  mutating func harmFirst() throws {
+    report.nodes[0].logs[0].records = 100_000
+    var error = Self.finding(.loggedError, .init(), at: 3_000)
+    (error.nodes.affected, error.healed, error.disposition) = (["node2"], false, .toDo)
+    report.findings = [error, Self.failedCalls(12, at: 20)]
+    #expect(sections.tasks.map(\.isCertain) == [true])
+    #expect(try mainSummary().text.hasPrefix("12 calls from web to cart failed ("))
+  }
+
+  @Test("two outages count their own calls; many are one incident that counts the outages")
+  mutating func outages() throws {
+    report.findings = [Self.failedCalls(12, at: 20), Self.failedCalls(7, at: 400)]
+    let titles = sections.incidents.map { IncidentSummary($0, sections).title.plainText }
+    #expect(titles == ["12 calls from web to cart failed", "7 calls from web to cart failed"])
+    report.findings.append(Self.failedCalls(1, at: 800))
+    #expect(try mainSummary().text.hasPrefix("20 calls from web to cart failed in 3 outages ("))
+  }
+
+  @Test("failed pushes and the lost connection of their receiver are one incident")
+  mutating func lostSubscriber() throws {
+    var push = Self.finding(.pushFailed, .init(service: "cart"), at: 24)
+    (push.nodes.affected, push.subscriber) = (["node1"], "172.20.0.7")
+    var error = Self.finding(.loggedError, .init(), at: 20)
+    (error.nodes.affected, error.lost, error.isAboutNacos) = (["web"], "Nacos", true)
+    error.title = Report.Text(en: "The client lost Nacos", zh: "客户端断开")
+    report.findings = [push, error]
+    #expect(sections.incidents.count == 1)
+    #expect(try mainSummary().text.contains("probably because the client lost Nacos"))
   }
 
   @Test("without an incident, the title names the standing risk")

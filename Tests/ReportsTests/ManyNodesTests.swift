@@ -46,9 +46,9 @@ struct ManyNodesTests {
     var report = Self.report()
     report.nodeProblems = (6...50).map { Self.hole($0) }
     #expect(
-      Self.lines(report).dropFirst().dropLast().joined(separator: " ") == """
+      Self.lines(report).dropFirst(2).dropLast().joined(separator: " ") == """
         45 nodes did not write all their logs: node6, node7, node8 and 42 others (06:09:39 – 06:10:09); \
-        the logs show no effect on instances. Next step: check their disks. Over since 06:10:09.
+        the logs show no effect on instances. To avoid a repeat, check their disks.
         """)
   }
 
@@ -58,8 +58,8 @@ struct ManyNodesTests {
     report.nodeProblems = (1...4).map { Self.hole($0) }
     let lines = Self.lines(report)
     #expect(lines.count { $0.contains("did not write all its logs") } == 4)
-    #expect(lines.joined(separator: " ").contains("Next step: check the disk of node1."))
-    #expect(lines.dropLast().last == "Over since 06:10:09. Check the disk of node2.")
+    #expect(lines.joined(separator: " ").contains("To avoid a repeat, check the disk of node1."))
+    #expect(lines.dropLast().last == "To avoid a repeat, check the disk of node2.")
   }
 
   @Test("a few incidents get an entry each, and many are counted")

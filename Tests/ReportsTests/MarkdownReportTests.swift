@@ -43,7 +43,7 @@ struct MarkdownReportTests {
     "tables say what each node showed, and why one differed",
     arguments: [
       "- node1: took effect after 0.5 … 0.6 s [n]",
-      "- node3: **not applied**: expired 22.1 s later without the removal [n]",
+      "- node3: **not applied**: that node pushed no list that could show the change, usually because it had no subscriber [n]",
       "- proved: an older copy from another node undid it (`undone-by-peer`), node2 asked node3 for the client after a failed verify, and showed it again [n] +2",
       "- ruled out: a later heartbeat brought it back (`heartbeat-after-offline`), no beat of 10.0.3.5:8080 after the removal in three complete access logs",
       "| node1 → node3 | 212 | 1.0 s | 1.9 s | 2.0 s | 6 | 0 |",

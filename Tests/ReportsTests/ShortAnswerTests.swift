@@ -58,7 +58,7 @@ struct ShortAnswerTests {
         healed: false,
         title: Report.Text(en: "shop-\($0) is only on node\($0)", zh: "shop"))
     }
-    #expect(ShortAnswerText.render(report).contains("(and 1 similar, also on node2)"))
+    #expect(ShortAnswerText.render(report).contains("(also node2)"))
     #expect(report.tasks.map(\.isCertain) == [true, true])
     for i in report.nodes.indices { report.nodes[i].logs[0].log = "naming-push" }
     #expect(report.tasks.map(\.isCertain) == [false, false])
@@ -70,7 +70,8 @@ struct ShortAnswerTests {
     report.nodeProblems = [Self.restart(1, after: 0), Self.restart(2, after: 60_000)]
     #expect(
       ShortAnswerText.render(report) == """
-        ✓ Nothing to do now.  3 nodes of Nacos 2.3.2 · 2026-11-23 06:08 – 06:19 (+08:00)
+        ● Nothing to do now. 1 incident, over since 06:10:59.
+        3 nodes of Nacos 2.3.2 · 2026-11-23 06:08 – 06:19 (+08:00)
 
         Nodes were restarted one by one: node1 (06:09:39 – 06:09:59), node2 (06:10:39 – 06:10:59); the logs show no
         effect on instances.
@@ -111,20 +112,18 @@ struct ShortAnswerTests {
     #expect(page.split(separator: "<article").count == 2)
   }
 
-  @Test("the verdict counts the tasks, and the end does not call it over while one is open")
+  @Test("the verdict counts the tasks, and does not call it over while one is open")
   func verdict() {
     var report = Self.report()
     report.nodeProblems = [Self.restart(1, after: 0)]
     report.unresolvedIssues = [Self.open(), Self.open()]
     report.unresolvedIssues[1].isCertain = false
     let text = ShortAnswerText.render(report)
-    #expect(text.hasPrefix("● 1 thing left to do, 1 to check.  3 nodes "))
-    #expect(
-      text.hasSuffix("The nodes recovered at 06:09:59, but the tasks above are still open.\n"))
+    #expect(text.hasPrefix("● 1 thing left to do, 1 to check. 2 incidents, 1 not over.\n"))
     #expect(MarkdownReport.render(report).contains("**1 thing left to do, 1 to check.**"))
   }
 
-  @Test("the recovery time is the end of the node problem, and a fixed setting needs no advice")
+  @Test("a fixed setting needs no advice")
   func recovered() {
     var report = Self.report()
     report.nodeProblems = [Self.restart(1, after: 0)]
@@ -135,9 +134,8 @@ struct ShortAnswerTests {
     report.findings = [
       Report.Finding(rule: "logged-error", severity: .warning, interval: later, healed: true)
     ]
-    #expect(
-      ShortAnswerText.render(report)
-        .hasSuffix("The nodes recovered at 06:09:59, but the tasks above are still open.\n"))
+    let text = ShortAnswerText.render(report)
+    #expect(text.contains("1 not over") && !text.contains("cluster.conf"))
   }
 
   @Test(
@@ -190,7 +188,7 @@ struct ShortAnswerTests {
     }
     let text = ShortAnswerText.render(report)
     #expect((0..<3).allSatisfy { text.contains("helf \($0) is loose") })
-    #expect(text.contains("Turn the screw") && text.contains("The report says what to do"))
+    #expect(text.contains("helf 2 is loose. Turn the screw.\n"))
   }
 
   @Test("ordinary events are dropped first to keep the answer at 14 lines")

@@ -127,10 +127,8 @@ WordingAnswer:
   toCheck: {en: 'TO CHECK', zh: '待确认'}
   happened: {en: 'WHAT HAPPENED', zh: '事件经过'}
   stillOnline: {en: 'Still online: {names}.', zh: '{names} 仍在线。'}
-  riskToFix: {en: 'Standing risk to fix: {risks}', zh: '待处理的长期隐患：{risks}'}
-  riskToCheck: {en: 'Standing risk to check: {risks}', zh: '待确认的长期隐患：{risks}'}
+  standingRisk: {en: 'Standing risk:', zh: '长期隐患：'}
   alsoTrue: {en: 'The same happened to {names}.', zh: '{names} 也是如此。'}
-  seeReport: {en: 'The report says what to do.', zh: '处理方法见报告。'}
   stillEmpty: {en: '{names} lost {count|its|their} last instance and still {count|has|have} none when the logs end. That matters only if {count|it|they} should run.', zh: '{names}（共 {count} 个服务）失去了最后一个实例，日志结束时仍没有实例。若本就不该运行，则无需处理。'}
   cameBack: {en: '{count|It was|The last of them was} back at {time}.', zh: '这 {count} 个服务最迟于 {time} 重新有了实例。'}
   mayBeBack: {en: 'The logs that were read do not show whether {count|it|all} came back.', zh: '已读取的日志看不出是否已恢复（{count} 个服务）。'}
@@ -161,7 +159,6 @@ WordingAnswer:
   noErrorShown:
     en: 'If something does not work, look for the first error around that time, in the logs of both server and client. If these lines only fill the log, raise the level of their logger (on a server in conf/nacos-logback.xml).'
     zh: '若确有故障，请在服务端和客户端日志中查找该时间前后的第一条错误。若只是这些日志刷屏，请调高对应 logger 的级别（服务端在 conf/nacos-logback.xml 中）。'
-  over: {en: 'Over since {time}.', zh: '{time} 起已恢复。'}
   errorsOver: {en: 'The errors are over: the last one was at {time}.', zh: '报错已停止：最后一次报错在 {time}。'}
   noTime: {en: 'no time given', zh: '时间未知'}
   moreToCheck: {en: '… and {count} to check, see the report.', zh: '……另有 {count} 项待确认，见完整报告。'}
@@ -199,11 +196,19 @@ WordingVerdict:
   toCheck: {en: '{count} {count|thing|things} to check.', zh: '{count} 项待确认。'}
   both: {en: '{count} {count|thing|things} left to do, {checks} to check.', zh: '{count} 项待处理，{checks} 项待确认。'}
   noTask: {en: 'Nothing to do now.', zh: '目前无需处理。'}
+  noIncident: {en: 'No incident.', zh: '未发生故障。'}
+  over: {en: '{count} {count|incident|incidents}, over.', zh: '{count} 起故障，已结束。'}
+  overSince: {en: '{count} {count|incident|incidents}, over since {time}.', zh: '{count} 起故障，已于 {time} 结束。'}
+  notOver: {en: '{count} {count|incident|incidents}, not over.', zh: '{count} 起故障，尚未结束。'}
+  someNotOver: {en: '{count} incidents, {open} not over.', zh: '{count} 起故障，{open} 起尚未结束。'}
+  mayNotBeOver: {en: '{count} {count|incident|incidents}, no end logged.', zh: '{count} 起故障，日志中未见结束。'}
+  someMayNotBeOver: {en: '{count} incidents, {open} with no end logged.', zh: '{count} 起故障，{open} 起未见结束。'}
+  againstRepeat: {en: 'To avoid a repeat, {step}', zh: '为避免再次发生：{step}'}
   incomplete: {en: 'No tasks found, but the answer is not complete.', zh: '未发现待处理事项，但结论不完整。'}
   noCertainFault: {en: 'These few lines show no certain fault.', zh: '这几行日志中没有确定的故障。'}
   filesRead: {en: '{count} {count|file|files} read', zh: '已读取 {count} 个文件'}
   about: {en: 'This answer is only about {what}.', zh: '以下内容只涉及 {what}。'}
-  recovered: {en: 'The nodes recovered at {time}, but the tasks above are still open.', zh: '各节点已于 {time} 恢复，但上述事项仍未完成。'}
+  recovered: {en: 'The nodes recovered at {time}.', zh: '各节点已于 {time} 恢复。'}
   commands: {en: '({count} {count|command|commands}: add `-o report.html`)', zh: '（{count} 条命令：加上 `-o report.html` 查看）'}
   traceTimes: {en: 'Log lines. “Time” is corrected for clock differences; “written” is the timestamp in the log.', zh: '相关日志。“时间”已修正时钟差；“原始时间”是日志中的时间。'}
 
@@ -211,10 +216,12 @@ WordingVerdict:
 WordingSummary:
   at: {en: '{what} at {time}', zh: '{time}，{what}'}
   during: {en: '{what} ({time})', zh: '{what}（{time}）'}
-  since: {en: '{what} (since {time})', zh: '{what}（自 {time} 起）'}
+  but: {en: '{what}, but {other}', zh: '{what}，但 {other}'}
   atTime: {en: 'At {time}, {what}', zh: '{time}，{what}'}
   sinceTime: {en: 'Since {time}, {what}', zh: '自 {time} 起，{what}'}
   because: {en: '{what}, because {cause}', zh: '{what}，原因：{cause}'}
+  causeIs: {en: 'Cause: {what}', zh: '原因：{what}'}
+  probableCauseIs: {en: 'Probable cause: {what}', zh: '原因很可能是：{what}'}
   partlyBecause: {en: '{what}, in part because {cause}', zh: '{what}，原因之一：{cause}'}
   twoCauses: {en: '{what}: some because {cause}, others because {other}', zh: '{what}：部分是因为 {cause}，部分是因为 {other}'}
   andMore: {en: '{names} and {count} more', zh: '{names} 及另外 {count} 个'}
@@ -226,7 +233,7 @@ WordingSummary:
   loggedOften: {en: '{nodes} logged {count} errors', zh: '{nodes} 报错 {count} 次'}
   # A node missed an offline or removal.
   learnedLate: {en: '{nodes} learned late that {what} {done}', zh: '{what} {done}后，{nodes} 延迟生效'}
-  gotItLate: {en: '{nodes} got the change late', zh: '{nodes} 未能及时收到变更'}
+  gotItLate: {en: '{nodes} got the change {time} late', zh: '{nodes} 延迟 {time} 才收到变更'}
   keptShowing: {en: '{nodes} kept showing {what} online after it {done}', zh: '{what} {done}后，{nodes} 一度仍显示其在线'}
   stillShows: {en: '{nodes} still {nodes|shows|show} {what} online although it {done}', zh: '{what} 已{done}，但 {nodes} 仍显示其在线'}
   mayShow: {en: '{nodes} may have kept {what} online after it {done}', zh: '{what} {done}后，{nodes} 可能仍显示其在线'}
@@ -235,23 +242,21 @@ WordingSummary:
   wasTakenOffline: {en: 'was taken offline', zh: '下线'}
   deregistered: {en: 'had deregistered', zh: '注销'}
   wasRemoved: {en: 'was removed', zh: '移除'}
-  applied: {en: '{nodes} applied that', zh: '{nodes} 已生效'}
-  appliedWithin: {en: '{nodes} applied that within {seconds} s', zh: '{nodes} 在 {seconds} 秒内生效'}
+  applied: {en: '{nodes} applied the change', zh: '{nodes} 已生效'}
+  appliedWithin: {en: '{nodes} applied the change within {seconds} s', zh: '{nodes} 在 {seconds} 秒内生效'}
   alsoInferred: {en: ', and very likely {nodes} too', zh: '，{nodes} 很可能也已生效'}
   missed: {en: '{nodes} kept listing it', zh: '{nodes} 仍显示它在线'}
+  missedFor: {en: '{nodes} kept listing it for {time}', zh: '{nodes} 仍显示它在线，持续 {time}'}
+  atLeast: {en: 'at least {time}', zh: '至少 {time}'}
+  onAndOff: {en: '{time} in all, on and off', zh: '累计 {time}（断断续续）'}
   mayHaveMissed: {en: '{nodes} may have missed the change', zh: '{nodes} 可能没有收到该变更'}
-  stillListed: {en: 'It was still listed there {time} later, when the logs end', zh: '{time} 后日志结束时依然如此'}
-  listedSoFar: {en: 'It is still listed there after {time}', zh: '已过去 {time}，依然如此'}
+  stillListed: {en: '{nodes} still listed it {time} later, when the logs end', zh: '{time} 后日志结束时，{nodes} 仍显示它在线'}
+  listedSoFar: {en: '{nodes} still {nodes|lists|list} it after {time}', zh: '已过去 {time}，{nodes} 仍显示它在线'}
   listedAgainNow: {en: 'It is online again now', zh: '现在它又处于在线状态'}
   listedAgain: {en: 'It is online again when the logs end', zh: '日志结束时它又处于在线状态'}
-  caughtUp: {en: '{nodes} caught up after {time}, at {end}', zh: '{nodes} 滞后 {time}，于 {end} 生效'}
-  listedUntil: {en: 'The wrong listing lasted {time}, until {end}', zh: '这一状态持续了 {time}，直到 {end}'}
-  listedUntilGone: {en: '{nodes} listed the instance for {time}, until it was gone at {end}', zh: '这一状态持续了 {time}，直到 {end} 实例离开该节点的列表'}
-  caughtUpInAll:
-    en: 'It was listed there on and off, for {time} in all, until {nodes} got the offline state at {end}'
-    zh: '它断断续续被列出，累计 {time}，直到 {end} {nodes} 收到下线状态'
-  listedInAll: {en: 'It was listed there on and off until {end}, for {time} in all', zh: '它断断续续被列出，累计 {time}，于 {end} 结束'}
-  listedAtLeast: {en: 'The wrong listing lasted at least {time}', zh: '这一状态至少持续了 {time}'}
+  caughtUp: {en: '{nodes} caught up at {end}', zh: '{nodes} 于 {end} 生效'}
+  listedUntil: {en: 'The wrong listing ended at {end}', zh: '这一状态于 {end} 结束'}
+  listedUntilGone: {en: 'The wrong listing ended when the instance was gone, at {end}', zh: '直到 {end} 实例离开该节点的列表，这一状态才结束'}
   afterRecovery: {en: '{what}, {time} after the fault had ended', zh: '{what}，此时故障已结束 {time}'}
   raftPort: {en: 'Nacos sends offline states through that port (Raft)', zh: '下线状态经该 Raft 端口同步'}
   otherFailed: {en: 'A request for {what} failed, so that instance is still online', zh: '针对 {what} 的请求失败，该实例仍然在线'}
@@ -286,7 +291,6 @@ WordingSummary:
   stayedUntil: {en: 'It stayed listed until {time}', zh: '它在列表中一直保留到 {time}'}
   # Node problems.
   repeated: {en: '{what}, {count} times', zh: '{what}，共 {count} 次'}
-  becauseOfThat: {en: 'Because of that, {what}', zh: '受此影响，{what}'}
   droppedRunning: {en: '{count} running {count|instance|instances} of {names} {count|was|were} dropped', zh: '{names} 的 {count} 个仍在运行的实例被移除'}
   emptied: {en: '{names} lost {count|its|their} last instance', zh: '{names} 失去了最后一个实例'}
   allReturned: {en: '{what}, and came back by {time}', zh: '{what}，到 {time} 已恢复'}
@@ -308,6 +312,7 @@ WordingSummary:
     en: 'Restarted instances stayed offline, because Nacos keeps that state until somebody puts them online'
     zh: '重启后的实例仍处于下线状态，因为 Nacos 会保留该状态，直到有人将其上线'
   # Why calls failed.
+  inOutages: {en: '{what} in {count} outages', zh: '{what}，分布在 {count} 次故障中'}
   callsNotNoticed: {en: 'a provider failed without deregistering', zh: '提供者未注销就已失效'}
   callsNodeBehind: {en: '{consumer} got an old list from its node', zh: '{consumer} 从所连节点拿到的是旧列表'}
   callsDisconnected: {en: '{consumer} had lost its connection to Nacos and kept an old list', zh: '{consumer} 与 Nacos 断开，一直使用旧列表'}
@@ -316,6 +321,7 @@ WordingSummary:
   callsNoInstance: {en: 'the service had no usable instance', zh: '该服务没有可用实例'}
   # The next step.
   next: {en: 'Next step: {step}.', zh: '下一步：{step}。'}
+  againstRepeat: {en: 'To avoid a repeat, {step}.', zh: '为避免再次发生：{step}。'}
   nextTwo: {en: 'Next steps: {step}; then {other}.', zh: '下一步：{step}；然后，{other}。'}
   openPort: {en: 'open that port between all nodes', zh: '在所有节点之间放通该端口'}
   checkHost: {en: 'check {host}, and start what should run there', zh: '检查 {host}，并启动应在其上运行的服务'}
@@ -474,6 +480,7 @@ WordingRegistry:
 # The verdict of `status`, and why it may be in doubt.
 WordingStatusVerdict:
   agree: {en: 'The nodes agree.', zh: '各节点一致。'}
+  agreed: {en: 'The nodes agreed until they were shut down.', zh: '各节点在停止之前一致。'}
   noDisagreement: {en: 'No disagreement in what was read.', zh: '已读取的内容中没有不一致。'}
   someUnknown:
     en: 'The state of {count} {count|instance|instances} is not known everywhere; the known states do not differ.'
@@ -629,7 +636,6 @@ WordingNote:
   nothingRead: {en: 'No Nacos server log was recognised in the input.', zh: '输入中没有识别到 Nacos 服务端日志。'}
   limits: {en: 'Logs of {nodes} are missing or incomplete, so some checks were not possible: see “Logs and clocks”.', zh: '{nodes} 的日志缺失或不完整，部分检查无法进行，见“日志与时钟”。'}
   alike: {en: '(and {count} similar)', zh: '（另有 {count} 个同类事件）'}
-  alikeOn: {en: '(and {count} similar, also on {names})', zh: '（另有 {count} 个同类事件，也涉及 {names}）'}
   alsoOf: {en: '(also {names})', zh: '（{names} 同样如此）'}
   operationAsked: {en: '{kind} of {what}, received by {asked}', zh: '{what} {kind}，由 {asked} 接收'}
   operationExecuted: {en: '{kind} of {what}, executed by {executed}', zh: '{what} {kind}，由 {executed} 执行'}
@@ -1069,7 +1075,6 @@ WordingImpact:
   calls: {en: '{count} {count|call|calls} to {services} failed ({time}): {shares}.', zh: '对 {services} 的调用失败 {count} 次（{time}）：{shares}。'}
   callsOfOne: {en: '{consumer} logged {count} failed {count|call|calls} to {services} ({time}).', zh: '{consumer} 记录了 {count} 次对 {services} 的调用失败（{time}）。'}
   share: {en: '{count} from {consumer}', zh: '{consumer} {count} 次'}
-  callsUnknown: {en: 'The logs do not show how many calls went to {instance} from {time} on.', zh: '日志未显示 {time} 之后有多少调用发往 {instance}。'}
   requests: {en: '{count} {count|request|requests} to change an instance failed on {nodes} ({time}).', zh: '{nodes} 上有 {count} 次实例变更请求失败（{time}）。'}
   wereEmpty: {en: '{names} had no instance online for {duration}.', zh: '{names} 没有在线实例，持续 {duration}。'}
   areEmpty: {en: 'No instance of {names} has been online since {time}.', zh: '{names} 自 {time} 起没有在线实例。'}
@@ -1079,9 +1084,7 @@ WordingImpact:
   noTraffic: {en: 'Running, but offline and so without calls: {names}.', zh: '正在运行但处于下线状态、收不到调用的实例：{names}。'}
   noLeader: {en: 'For {duration} {nodes} knew no Raft leader, so some writes could not succeed there.', zh: '{nodes} 找不到 Raft Leader，部分写入无法成功，持续 {duration}。'}
   notPushed: {en: '{nodes} could not send new lists to the consumers at {names}.', zh: '{nodes} 无法向 {names} 上的消费者推送新列表。'}
-  errors: {en: '{nodes} logged {count} {count|error|errors}, but not who was affected', zh: '{nodes} 记录了 {count} 条错误，但未记录谁受到影响'}
   notShown: {en: 'The logs do not show whether consumers were affected', zh: '日志未显示消费者是否受到影响'}
-  during: {en: '{what} ({time})', zh: '{what}（{time}）'}
   wasUnavailable: {en: '{nodes} served no clients for {duration}', zh: '{nodes} 无法为客户端提供服务，持续 {duration}'}
   wasUnavailableAtTimes: {en: '{nodes} stopped serving clients several times', zh: '{nodes} 多次无法为客户端提供服务'}
   isUnavailable: {en: '{nodes} {nodes|serves|serve} no clients', zh: '{nodes} 无法为客户端提供服务'}
@@ -1096,8 +1099,6 @@ WordingRootCause:
   returned: {en: 'Why it came back ({certainty}):', zh: '为何重新上线（{certainty}）：'}
   callsFailed: {en: 'Why calls failed ({certainty}):', zh: '调用为何失败（{certainty}）：'}
   ruledOut: {en: 'Ruled out:', zh: '已排除：'}
-  evidence: {en: 'Evidence ({certainty}):', zh: '依据（{certainty}）：'}
-  restsOn: {en: 'The cause named in the summary rests on {lines}.', zh: '摘要所述的原因依据 {lines}。'}
   restart: {en: '{nodes|A restart|Restarts} of {nodes}', zh: '{nodes} 的重启'}
   outage: {en: 'An outage of {nodes}', zh: '{nodes} 停机'}
   pause: {en: 'A pause of the Nacos process on {nodes}', zh: '{nodes} 上的 Nacos 进程停顿'}
@@ -1299,7 +1300,7 @@ WordingCalls:
   unreachable: {en: '{instance} was unreachable', zh: '{instance} 不可达'}
   reset: {en: '{instance} closed connections without an answer', zh: '{instance} 未响应就关闭了连接'}
   silent: {en: '{instance} did not answer', zh: '{instance} 没有响应'}
-  sentence: {en: '{what}.', zh: '{what}。'}
+  withStop: {en: '{what}.', zh: '{what}。'}
   dropped: {en: '{what}; {nodes} dropped it at {time}.', zh: '{what}，{nodes}于 {time} 将其摘除。'}
   droppedSoon: {en: '{what} and {nodes} dropped it within {duration}.', zh: '{what}，{nodes}在 {duration} 内将其摘除。'}
   droppedBefore: {en: '{what}, {duration} after {nodes} had dropped it.', zh: '{what}，{nodes}已在 {duration} 前将其摘除。'}
@@ -1321,11 +1322,12 @@ WordingCalls:
   needsLists: {en: 'The naming.log of {consumer} (in ~/logs/nacos) would show which instances it knew.', zh: '{consumer} 的 naming.log（位于 ~/logs/nacos）可以说明它当时持有哪些实例。'}
   needsServers: {en: 'The nodes'' naming-server.log and naming-push.log would show how long each node listed it.', zh: '各节点的 naming-server.log 和 naming-push.log 可以说明每个节点保留了它多久。'}
   needsServersForEmpty: {en: 'The nodes'' naming-server.log would show whether any was registered.', zh: '各节点的 naming-server.log 可以说明当时是否有实例注册。'}
-  otherInstances: {en: 'Calls to {names} failed likewise.', zh: '对 {names} 的调用同样失败。'}
+  otherInstances: {en: 'Other failed calls went to {names}.', zh: '另有失败的调用发往 {names}。'}
 
 # Failed calls: the next step for each cause and library.
 WordingCallAdvice:
   deregisterFirst: {en: 'Deregister a provider and let its calls finish before you stop it. Only retries help against a crash.', zh: '停止提供者之前，先注销并等待调用结束。若是意外崩溃，只能靠重试。'}
+  checkCrash: {en: 'Find out why {instance} stopped answering, and let {consumer} retry on another instance: Nacos notices a dead host only after a timeout.', zh: '查明 {instance} 为何不再响应，并让 {consumer} 在其他实例上重试：主机宕机后，Nacos 要等超时才能发现。'}
   fixNode: {en: 'Check the connection between {node} and the other nodes. Stop a provider only when no node lists it.', zh: '检查 {node} 与其他节点之间的连接。等所有节点都不再列出提供者后再停止它。'}
   checkWayToNacos: {en: 'Check the network and any proxy between {consumer} and Nacos (by default ports 8848 and 9848).', zh: '检查 {consumer} 与 Nacos 之间的网络和代理（默认端口 8848 和 9848）。'}
   waitForCache: {en: 'Take a provider offline 40 s before you stop it, or lower spring.cloud.loadbalancer.cache.ttl (default 35 s) in its consumers.', zh: '先下线提供者，等 40 秒再停止；或在消费者中调小 spring.cloud.loadbalancer.cache.ttl（默认 35 秒）。'}
@@ -1335,6 +1337,7 @@ WordingCallAdvice:
   checkNetwork: {en: 'Check the network and firewalls between {consumer} and {instance}: run nc -vz {ip} {port} on the consumer''s host.', zh: '检查 {consumer} 与 {instance} 之间的网络和防火墙：在消费者主机上执行 nc -vz {ip} {port}。'}
   checkProvider: {en: 'Check the process and host of {instance}, and take it offline if it does not answer.', zh: '检查 {instance} 的进程和主机，若无响应则将其下线。'}
   checkBoth: {en: 'Run nc -vz {ip} {port} on the host of {consumer} and on another one. If it fails on both, check the provider and the address that it registers; if on one, the network.', zh: '分别在 {consumer} 的主机和另一台主机上执行 nc -vz {ip} {port}。都不通则检查提供者及其注册的地址，只有一台不通则检查网络。'}
+  checkReach: {en: 'Check whether the instances of {service} answer from the host of {consumer} and from another one. If from neither, check the providers; if from one, the network.', zh: '分别从 {consumer} 的主机和另一台主机检查 {service} 的实例能否访问。都不通则检查提供者，只有一处不通则检查网络。'}
   upgrade: {en: 'Check the host of {instance}, and take the instance offline if it is down. Nacos {releases:cutClientStays} do not notice a silent gRPC client: upgrade to {fixed:cutClientStays} or later.', zh: '检查 {instance} 的主机，若已宕机则将该实例下线。Nacos {releases:cutClientStays} 发现不了失联的 gRPC 客户端，请升级到 {fixed:cutClientStays} 或更高版本。'}
   retryBalancer: {en: 'To retry GET requests on another instance, add spring-retry to {consumer}.', zh: '若要在其他实例上重试 GET 请求，为 {consumer} 添加 spring-retry 依赖。'}
   retryWebClient: {en: 'To retry GET requests on another instance, set spring.cloud.loadbalancer.retry.enabled=true in {consumer}.', zh: '若要在其他实例上重试 GET 请求，在 {consumer} 中设置 spring.cloud.loadbalancer.retry.enabled=true。'}

@@ -218,6 +218,9 @@ package struct LoggedError: Sendable {
     return missesItself ? ErrorWords.itself(says: says) : says
   }
 
+  /// True if the title names the node or application that logged the error.
+  package var namesNode: Bool { ErrorDefinition.BilingualText(title).placeholders.contains("node") }
+
   /// True if a standalone node cannot reach its only member, which is itself.
   private var missesItself: Bool {
     let isMainPort =
@@ -282,21 +285,8 @@ package struct LoggedError: Sendable {
     return ("\(Self.capitalised(own.en)): \(why.en)", "\(own.zh)：\(why.zh)")
   }
 
-  /// The text of an error's finding up to the quoted exception, for outputs that show no log text.
-  package static func explanation(in text: String) -> String {
-    let quotation = ErrorWords.innermost(exception: "\n")
-    let starts = [quotation.en, quotation.zh].compactMap { sentence in
-      text.firstRange(of: sentence.prefix { $0 != "\n" })?.lowerBound
-    }
-    return String(text[..<(starts.min() ?? text.endIndex)])
-  }
-
-  /// The sentence that ends the text of a repeated error.
-  package static func repetitionNote(count: Int64) -> Bilingual {
-    ErrorWords.repeated(count: "\(count)")
-  }
-
-  private var text: Bilingual {
+  /// The opening of the text, which explains the error and quotes no exception.
+  package var usualCause: Bilingual {
     // A reason replaces the "unexplained" text, and a specific reason replaces the pattern's guess.
     var parts = reason != nil && isQuoted || hasReason && !isWrapper ? [] : [definition.cause.both]
     if let reason {
@@ -307,6 +297,11 @@ package struct LoggedError: Sendable {
     }
     // A pattern gives the usual cause, which may not be the actual one.
     if reason != nil || !isQuoted { parts[0] = ErrorWords.usualCause(cause: parts[0]) }
+    return Self.joined(parts)
+  }
+
+  private var text: Bilingual {
+    var parts = [usualCause]
     if let innermost = placeholders[LoggedErrorFields.innermost] {
       parts.append(ErrorWords.innermost(exception: "{innermost}"))
       // No pattern matches this exception, or it would be the reason.

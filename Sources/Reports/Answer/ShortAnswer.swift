@@ -27,6 +27,8 @@ struct ShortAnswer {
     var lines: [RichText]
     /// For a task, the first line without its advice.
     var gist: RichText?
+    /// For a task, the advice with which the first line ends.
+    var advice = RichText()
     /// The location of the last log line, for outputs that cannot link to `evidence`.
     var proof: [RichText] = []
     /// True for a task whose advice is omitted before any past event if the answer is too long.
@@ -68,14 +70,14 @@ struct ShortAnswer {
   }
 
   let verdict: Verdict
+  /// The second sentence of the first line: whether there was an incident, and whether it is over.
+  let incidents: RichText
   /// A summary of the analysed logs: nodes, version and time range.
   let header: RichText
   /// Caveats about the input, such as missing logs and active filters.
   let scope: [RichText]
   /// The summary of the main incident; empty unless the answer has a lead.
   let summary: RichText
-  /// One sentence for the standing risks that `parts` omits; empty unless the answer has a lead.
-  let standingRisks: RichText
   /// The non-empty parts of the answer, the most important first.
   let parts: [AnswerSection]
   /// One sentence with all wrong listings, for outputs that omit an entry about one.
@@ -92,13 +94,11 @@ struct ShortAnswer {
     let contents = ShortAnswerBuilder(sections, lead: lead)
     header = contents.header()
     summary = lead?.text ?? RichText()
-    let (tasks, standing) = contents.partitionedTasks()
-    standingRisks = contents.standingRisks(standing)
+    let tasks = sections.tasks
     let toDo = contents.entries(tasks.filter(\.isCertain))
     let toCheck = contents.entries(tasks.filter { !$0.isCertain })
-    verdict = contents.verdict(
-      toDo: toDo.count + contents.entries(standing.filter(\.isCertain)).count,
-      toCheck: toCheck.count + contents.entries(standing.filter { !$0.isCertain }).count)
+    verdict = contents.verdict(toDo: toDo.count, toCheck: toCheck.count)
+    incidents = contents.incidentCount(after: verdict)
     scope =
       sections.scope() + contents.unfinishedStarts() + contents.lastStarts()
       + contents.commonCause() + contents.presentStates() + contents.leadingConsumerLines()
@@ -109,7 +109,19 @@ struct ShortAnswer {
       AnswerSection(title: .happened, entries: contents.happened()),
     ].filter { !$0.entries.isEmpty }
     wrongListings = contents.wrongListings()
-    closing = contents.closing(hasTasks: !tasks.isEmpty)
+    closing = contents.closing(hasTasks: !tasks.isEmpty, isEndKnown: !incidents.isEmpty)
+  }
+}
+
+extension ShortAnswer.Entry {
+  /// Creates the entry of a task, whose first line is the problem and then the advice.
+  init(
+    since time: RichText?, problem: RichText, advice: [Report.Text], _ sections: ReportSections
+  ) {
+    let advice = advice.first.map { sections.asSentence(sections.localized($0)) } ?? RichText()
+    self.init(
+      time: time, lines: [[problem, advice].joined(separator: sections.words.gap)], gist: problem,
+      advice: advice)
   }
 }
 

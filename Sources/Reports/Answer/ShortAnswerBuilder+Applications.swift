@@ -73,8 +73,8 @@ extension ShortAnswerBuilder {
     let advice = alike[0].advice.prefix(
       isRecent(all) && report.lastStarts.isEmpty && !isTask ? 1 : 0)
     return Entry(
-      at: all.from ?? 0, time: clock.span(all, isOver: true),
-      lines: [title(of: alike) + sections.pauses(in: errors)]
+      at: all.from ?? 0, time: clock.span(all),
+      lines: [title(of: alike, then: sections.pauses(in: errors))]
         + advice.map { sections.asSentence(sections.localized($0)) },
       weight: isSevere && isRecent(all) ? .outage : isSevere || isRecent(all) ? .fault : .context,
       // Rank Nacos errors above other errors of the same day.

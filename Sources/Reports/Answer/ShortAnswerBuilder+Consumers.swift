@@ -88,7 +88,7 @@ extension ShortAnswerBuilder {
     }
     let interval = Report.Interval(from: period.from, to: period.to)
     return Entry(
-      at: period.from, time: clock.span(interval, isOver: period.to != nil),
+      at: period.from, time: sections.period(interval, isOver: period.to != nil),
       lines: [clauses.joined(separator: words.semicolon) + words.stop], weight: .context,
       evidence: kept.consumer.drops.first { $0.from == period.to }?.evidence ?? [])
   }

@@ -23,19 +23,22 @@ extension ShortAnswerBuilder {
     guard let main = alike.max(by: { size($0) < size($1) }) else { return nil }
     let calls = alike.compactMap(\.calls)
     let title = sections.asSentence(sections.localized(FailedCallsWording.title(of: calls)))
-    let says = [
-      repeatsLead(title) && !main.isOngoing ? RichText() : title, sections.localized(main.text),
-      sections.otherInstances(in: calls, than: main),
-    ]
-    .joined(separator: words.gap)
+    let history = [sections.localized(main.text), sections.otherInstances(in: calls, than: main)]
+    // The summary opens with the total of its incident.
+    let isCounted =
+      lead?.incident.findings.count { $0.calls != nil } == alike.count
+      && lead?.incident.findings.contains { $0.id == main.id } == true
+    let says = ((isCounted && !main.isOngoing ? [] : [title]) + history).joined(
+      separator: words.gap)
     let all = interval(of: alike)
     if main.isOngoing {
-      return Entry(
-        time: since(all.from), lines: [says + advice(main.advice)], gist: says,
-        evidence: main.evidence)
+      var entry = Entry(since: since(all.from), problem: says, advice: main.advice, sections)
+      entry.evidence = main.evidence
+      if isInLead(main.id) { (entry.lines, entry.gist) = ([entry.advice], nil) }
+      return entry
     }
     return Entry(
-      at: all.from ?? 0, time: time(all.from).map { _ in clock.span(all, isOver: true) },
+      at: all.from ?? 0, time: time(all.from).map { _ in clock.span(all) },
       lines: [says] + main.advice.prefix(isRecent(all) ? 1 : 0).map(sections.localized),
       weight: isRecent(all) ? .fault : .context,
       rank: Int64(calls.reduce(0) { $0 + $1.count }), evidence: main.evidence)

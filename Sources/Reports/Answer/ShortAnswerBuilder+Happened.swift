@@ -24,22 +24,21 @@ extension ShortAnswerBuilder {
   func entries(_ disturbances: [Report.NodeProblem]) -> [Entry] {
     NodeProblemGroup.of(disturbances).map { group in
       let areOver = group.first.isOver
-      let consequences = sections.kinds(of: consequences(of: group.all))
-      let advice = areOver ? RichText() : advice(sections.advice(group))
-      var lines = [sections.asSentence(describe(group)) + advice]
+      var entry = Entry(
+        since: sections.period(group.interval, isOver: areOver),
+        problem: sections.asSentence(describe(group)),
+        advice: areOver ? [] : sections.advice(group), sections)
       // Ongoing problems all report the same missing instances.
-      for line in group.all.flatMap({ sections.lacking($0) })
-      where !lines.contains(line) && !repeatsLead(line) {
-        lines.append(line)
+      let blocking = group.all.filter { !$0.missingInstances.isEmpty }.prefix(1)
+      entry.lines += besidesLead(blocking.flatMap { sections.missingInstances(.harm, during: $0) })
+      entry.lines += consequences(of: group.all).grouped(by: \.kind).prefix(Self.maxNames).map {
+        title(of: $0)
       }
-      lines += consequences.prefix(ShortAnswerBuilder.maxNames).map { title($0.first, $0.count) }
       // The operator of a single server already knows about its restarts.
-      let isRoutine = report.nodes.count == 1 && group.first.kind == .down && lines.count == 1
-      return Entry(
-        at: group.first.interval.from ?? 0, time: clock.span(group.interval, isOver: areOver),
-        lines: lines, gist: sections.asSentence(describe(group)),
-        weight: !areOver ? .fault : isRoutine ? .context : .outage,
-        evidence: group.first.evidence)
+      let isRoutine = report.nodes.count == 1 && group.first.kind == .down && entry.lines.count == 1
+      entry.weight = !areOver ? .fault : isRoutine ? .context : .outage
+      (entry.at, entry.evidence) = (group.first.interval.from ?? 0, group.first.evidence)
+      return entry
     }
   }
 
@@ -54,12 +53,10 @@ extension ShortAnswerBuilder {
   /// Entries for the effects of the lead's past node problems on other instances than the main one.
   private func otherConsequences() -> [Entry] {
     let problems = lead?.incident.nodeProblems.filter { $0.isOver && isInLead($0.id) } ?? []
-    let kinds = consequences(of: problems).grouped(by: \.kind)
-    return kinds.filter { $0.count > 1 || !repeatsLead(title($0[0], 1)) }.prefix(Self.maxNames).map
-    { alike in
+    return consequences(of: problems).grouped(by: \.kind).prefix(Self.maxNames).map { alike in
       Entry(
         at: alike[0].interval.from ?? 0, time: time(alike[0].interval.from),
-        lines: [title(alike[0], alike.count)], evidence: alike[0].evidence)
+        lines: [title(of: alike)], evidence: alike[0].evidence)
     }
   }
 
@@ -74,7 +71,7 @@ extension ShortAnswerBuilder {
     // Restarts of a single node are not a rolling restart.
     let isRow = group.first.isRestart && group.names.count > 1
     let times = group.all.map { one in
-      let time = clock.span(one.interval, isOver: one.isOver)
+      let time = sections.period(one.interval, isOver: one.isOver)
       return isRow ? "\(sections.list(one.nodes)) \(time)" : time
     }
     return (isRow ? words(WordingAnswer.restarts) : title) + words.colon
@@ -95,7 +92,7 @@ extension ShortAnswerBuilder {
       $0.severity >= .warning && !$0.isOngoing && $0.calls == nil && !repeatsLag($0)
         && !symptoms.contains($0.id) && !isInLead($0.id)
     }
-    let advised = Set(sections.tasks.map { $0.asFinding(of: report).advice.first?.en })
+    let taskKinds = Set(sections.tasks.map(\.group))
     let entries = over.grouped(by: \.kind).map { alike in
       let first = alike[0]
       // Node and application faults get a duration and advice for the next time.
@@ -105,17 +102,17 @@ extension ShortAnswerBuilder {
         let hasAdviceLine = first.isLoggedError && !report.isExcerpt
         let all = interval(of: alike)
         let isKnown =
-          hasAdviceLine && isResolvedByRestart(alike) || advised.contains(first.advice.first?.en)
+          hasAdviceLine && isResolvedByRestart(alike) || taskKinds.contains(first.kind)
         let advice = isRecent(all) && !isKnown ? first.advice : []
         let adviceLines = advice.prefix(1).map { sections.asSentence(sections.localized($0)) }
-        let said = title(of: alike) + (hasAdviceLine ? sections.pauses(in: alike) : RichText())
+        let said = title(of: alike, then: hasAdviceLine ? sections.pauses(in: alike) : RichText())
         return Entry(
-          at: first.interval.from ?? 0, time: clock.span(all, isOver: true),
+          at: first.interval.from ?? 0, time: clock.span(all),
           lines: hasAdviceLine ? [said] + adviceLines : [said + self.advice(advice)] + why(first),
           weight: first.severity == .critical && isRecent(all) ? .outage : .fault,
           evidence: first.evidence)
       }
-      var lines = [title(of: alike) + outcome(alike)]
+      var lines = [title(of: alike, then: outcome(alike))]
       var at = first.interval.from
       if let place = sections.index.operation(of: first), operations.insert(place).inserted,
         let says = sections.sentence(report.operations[place])
@@ -153,10 +150,10 @@ extension ShortAnswerBuilder {
     guard alike[0].isEmptyService else { return RichText() }
     let count: RichText = "\(alike.count)"
     guard alike.allSatisfy({ $0.healed == true }) else {
-      return words.gap + words(WordingAnswer.mayBeBack, ["count": count])
+      return words(WordingAnswer.mayBeBack, ["count": count])
     }
     return time(interval(of: alike).to).map {
-      words.gap + words(WordingAnswer.cameBack, ["count": count, "time": $0])
+      words(WordingAnswer.cameBack, ["count": count, "time": $0])
     } ?? RichText()
   }
 
@@ -172,7 +169,7 @@ extension ShortAnswerBuilder {
   }
 
   private func span(_ interval: Report.Interval) -> RichText? {
-    time(interval.from).map { _ in clock.span(interval, isOver: true) }
+    time(interval.from).map { _ in clock.span(interval) }
   }
 
   /// True if the node was restarted after these errors, so that they need no advice.
@@ -235,7 +232,7 @@ extension ShortAnswerBuilder {
         at: first.interval.from ?? 0,
         time: isSeen && first.isOngoing ? since(first.interval.from) : time(of: alike),
         lines: [
-          title(of: alike) + outcome(alike) + (isSeen ? sections.pauses(in: alike) : RichText())
+          title(of: alike, then: outcome(alike), isSeen ? sections.pauses(in: alike) : RichText())
             + advice
         ] + why(first),
         weight: isWeighty ? .fault : weight, evidence: first.evidence)
@@ -263,7 +260,7 @@ extension ShortAnswerBuilder {
     let span = Report.Interval(from: all[asked[0]].began, to: all[asked[asked.count - 1]].began)
     return others + [
       Entry(
-        at: span.from ?? 0, time: clock.span(span, isOver: true), lines: [says], weight: .ordinary)
+        at: span.from ?? 0, time: clock.span(span), lines: [says], weight: .ordinary)
     ]
   }
 

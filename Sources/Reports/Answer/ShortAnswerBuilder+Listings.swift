@@ -65,7 +65,7 @@ extension ShortAnswerBuilder {
       from: operations.compactMap(\.began).min(), to: ends.compactMap(\.self).max())
     let isOver = operations.allSatisfy { longest($0)?.isOver == true }
     return Entry(
-      at: period.from ?? 0, time: clock.span(period, isOver: isOver), lines: [says],
+      at: period.from ?? 0, time: sections.period(period, isOver: isOver), lines: [says],
       weight: .outage,
       evidence: operations[0].evidence)
   }

@@ -37,8 +37,35 @@ extension ShortAnswerBuilder {
       : .init(state: .over, headline: words(WordingVerdict.noTask))
   }
 
-  /// The closing sentence: whether and when the problems ended, and what to investigate.
-  func closing(hasTasks: Bool) -> RichText {
+  /// A sentence on how many incidents there were and whether they are over; empty if the input cannot show that.
+  func incidentCount(after verdict: ShortAnswer.Verdict) -> RichText {
+    guard !report.isExcerpt, !report.hasNoRecords else { return RichText() }
+    let all = sections.incidents
+    guard !all.isEmpty else {
+      let isComplete = verdict.state != .well && sections.quiet().state == .well
+      return isComplete ? words(WordingVerdict.noIncident) : RichText()
+    }
+    let open = all.filter { !$0.isOver }
+    let certain = open.count { $0.tasks.contains(where: \.isCertain) }
+    let ends = all.compactMap(\.interval.to)
+    var places: [String: RichText] = [
+      "count": "\(all.count)", "open": "\(certain > 0 ? certain : open.count)",
+    ]
+    // Undated times cannot be compared with dated ones.
+    places["time"] = Set(ends.map(SyntheticTime.holds)).count == 1 ? time(ends.max()) : nil
+    let message: WordingVerdict =
+      if open.isEmpty {
+        places["time"] == nil ? .over : .overSince
+      } else if certain > 0 {
+        certain == all.count ? .notOver : .someNotOver
+      } else {
+        open.count == all.count ? .mayNotBeOver : .someMayNotBeOver
+      }
+    return words(message, places)
+  }
+
+  /// The closing sentence: what to investigate and, unless the first line has that, when the problems ended.
+  func closing(hasTasks: Bool, isEndKnown: Bool) -> RichText {
     if report.hasOnlyAnswers { return isQuiet ? RichText() : words(WordingRegistry.addLogs) }
     if report.hasOnlyResponses { return RichText() }
     guard !isQuiet else {
@@ -74,7 +101,7 @@ extension ShortAnswerBuilder {
         problems.allSatisfy({ ($0.isLoggedError || $0.isIgnoredList) && $0.healed == true }),
         let over = areOver(listed)
       {
-        return over
+        return isEndKnown && !sections.incidents.isEmpty ? RichText() : over
       }
       let areNodesWell =
         report.includesNodeProblems && !report.hasOnlyRequests
@@ -91,41 +118,22 @@ extension ShortAnswerBuilder {
       report.nodes.count == 1
       && report.nodeProblems.allSatisfy { [.down, .slow, .logHole].contains($0.kind) }
     let isRoutine = isSingle && report.nodeProblems.allSatisfy { $0.kind == .down }
-    if isSingle && hasTasks || isRoutine && problems.isEmpty { return RichText() }
-    let ends = report.nodeProblems.flatMap { one in
-      [one.interval.to]
-        + sections.consequences(of: one).filter { $0.healed == true }.map(\.interval.to)
-    }
-    let errors = standaloneFindings.filter {
-      ($0.isLoggedError || $0.calls != nil) && $0.severity >= .warning
-    }
-    // The summary and the chart show the end of the last wrong listing, which may be later.
-    let main = sections.incidents.first { $0.kind == .nodeProblem }?.operations.first
-    let listings = main.flatMap { $0.hasLag ? sections.wrongListings(after: $0) : nil } ?? []
-    guard let recovered = (ends + listings.map(\.periods.last?.to)).compactMap(\.self).max() else {
-      return RichText()
-    }
-    let last = errors.compactMap(\.interval.to).reduce(recovered, max)
-    // It also says nothing about ongoing or later problems.
-    let isLater = standaloneFindings.contains {
-      $0.isOngoing ? $0.isFrequent || $0.isStillEmpty : $0.interval.to ?? last > last
-    }
-    if isLater, isSingle { return RichText() }
-    if isRoutine { return areOver(errors) ?? RichText() }
-    let says =
-      hasTasks
-      ? words(WordingVerdict.recovered, ["time": clock.second(recovered)])
-      : words(WordingAnswer.over, ["time": clock.second(last)])
+    if isSingle && hasTasks || isRoutine { return RichText() }
+    let end = isEndKnown ? nil : time(report.nodeProblems.compactMap(\.interval.to).max())
+    let says = end.map { words(WordingVerdict.recovered, ["time": $0]) } ?? RichText()
     // A misconfiguration that ended has been fixed, so earlier problems need no advice.
     let fixTimes = report.nodeProblems.filter { $0.kind == .misconfigured }.compactMap(
       \.interval.to)
     let advised = NodeProblemGroup.of(report.nodeProblems).lazy
       .filter { one in
-        !(lead?.hasNextStep == true && isInLead(one.first.id)) && isRecent(one.interval)
+        !(lead?.hasStep == true && isInLead(one.first.id)) && isRecent(one.interval)
           && fixTimes.allSatisfy { $0 < one.interval.to ?? .max }
       }
-      .map { sections.advice($0) }
-    return says + advice(advised.first { !$0.isEmpty } ?? [])
+      .compactMap { sections.advice($0).first }
+    let step = advised.first.map {
+      words(WordingVerdict.againstRepeat, ["step": sections.clause($0)])
+    }
+    return [says, step.map(sections.asSentence) ?? RichText()].joined(separator: words.gap)
   }
 
   /// True for a minor error of an application that is no sign of a node's failure, such as an empty list.

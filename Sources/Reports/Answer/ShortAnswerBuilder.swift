@@ -146,22 +146,33 @@ struct ShortAnswerBuilder {
         [sections.subject(first.subject)] + others, Self.maxNames, separator: words.listComma)
       says = words(WordingAnswer.stillOnline, ["names": names])
     }
-    return Entry(
-      time: since(first.since), lines: [says + advice(first.advice)], gist: says,
-      commands: alike.compactMap(\.command), evidence: first.evidence)
+    var entry = Entry(since: since(first.since), problem: says, advice: first.advice, sections)
+    (entry.commands, entry.evidence) = (alike.compactMap(\.command), first.evidence)
+    return entry
   }
 
   /// One entry for similar ongoing findings, with the first piece of advice.
   private func entry(_ alike: [Report.Finding]) -> Entry? {
     guard let first = alike.first else { return nil }
     if first.calls != nil { return entry(ofFailedCalls: alike) }
-    let says = title(of: alike)
-    return Entry(
-      time: since(first.interval.from), lines: [says + advice(first.advice)] + why(first),
-      gist: first.mayBeOver ? says + words.gap + words(WordingAnswer.mayBeOver) : says,
-      proof: proof(of: first),
-      isMinor: report.isApplicationHistory && first.isOld,
-      commands: alike.compactMap(\.command), evidence: first.evidence)
+    // Beside an incident, a state of the cluster could be mistaken for its cause.
+    let isAside = lead != nil && sections.standingRisks.findings.contains { $0.id == first.id }
+    let label = isAside ? words(WordingAnswer.standingRisk) : RichText()
+    var entry = Entry(
+      since: since(first.interval.from),
+      problem: [label, title(of: isAside ? [first] : alike)].joined(separator: words.gap),
+      advice: first.advice, sections)
+    if isInLead(first.id), lead?.incident.mainFinding?.id == first.id, !entry.advice.isEmpty,
+      lead?.incident.kind == .other
+    {
+      (entry.lines, entry.gist) = ([entry.advice], nil)
+    }
+    entry.lines += why(first)
+    (entry.proof, entry.isMinor) = (
+      proof(of: first), isAside || report.isApplicationHistory && first.isOld
+    )
+    (entry.commands, entry.evidence) = (alike.compactMap(\.command), first.evidence)
+    return entry
   }
 
   /// The explanation of a logged error if the input is a short excerpt; empty for longer logs.
@@ -169,23 +180,19 @@ struct ShortAnswerBuilder {
     report.isExcerpt && finding.isLoggedError ? [sections.localized(finding.text)] : []
   }
 
-  /// The title of the first finding, followed by the subjects of the similar ones.
-  func title(of alike: [Report.Finding]) -> RichText {
-    let says = sections.localized(alike[0].title) + sections.similarSuffix(alike[0], in: alike)
+  /// The title of the first finding with the subjects of the similar ones, and any further sentences.
+  func title(of alike: [Report.Finding], then more: RichText...) -> RichText {
+    let title = sections.localized(alike[0].title)
+    var says = title + sections.similarSuffix(alike[0], in: alike)
     // With several applications, name those that logged the error.
-    let names = alike.flatMap(\.nodes.affected).grouped { $0 }.map { $0[0] }
-    guard report.hasOnlyApplications, report.nodes.count > 1, let first = names.first,
-      !alike[0].title.en.split(separator: " ").contains(first[...])
-    else { return sections.asSentence(says) }
-    let whose = sections.abbreviatedList(names, ShortAnswerBuilder.maxNames)
-    let isAlike = alike.allSatisfy { $0.title == alike[0].title }
-    return whose + words.colon
-      + sections.asSentence(isAlike ? sections.localized(alike[0].title) : says)
-  }
-
-  /// The finding's title, followed by the number of similar findings.
-  func title(_ first: Report.Finding, _ count: Int) -> RichText {
-    sections.asSentence(sections.localized(first.title) + sections.similarSuffix(count - 1))
+    let names = alike.flatMap(\.nodes.affected).distinct
+    if report.hasOnlyApplications, report.nodes.count > 1, !names.isEmpty,
+      alike[0].isLoggedError && !alike[0].namesNode
+    {
+      let isAlike = alike.allSatisfy { $0.title == alike[0].title }
+      says = sections.abbreviatedList(names, Self.maxNames) + words.colon + (isAlike ? title : says)
+    }
+    return ([sections.asSentence(says)] + more).joined(separator: words.gap)
   }
 
   /// The formatted time, or nil if it is unknown.

@@ -7,7 +7,7 @@ extension ReportSections {
     let all = report.failedCalls
     let rows = all.prefix(Self.maxCallRows).map { one in
       [
-        clock.span(one.interval, isOver: !one.isOngoing), localized(one.title), localized(one.text),
+        period(one.interval, isOver: !one.isOngoing), localized(one.title), localized(one.text),
         links(one.evidence, limit: 2),
       ]
     }

@@ -73,7 +73,7 @@ struct FailedCallsWording {
     let parts = ["what": stop ?? failure, "nodes": nodes.text]
     let unnoticed = duration(of: .notNoticed)
     guard let dropped = calls.nodesDroppedAt else {
-      guard let dropped = calls.droppedAt else { return fill(.sentence, parts) }
+      guard let dropped = calls.droppedAt else { return fill(.withStop, parts) }
       return fill(
         unnoticed == nil ? .clientDropped : .clientDroppedLate, parts, at: dropped, for: unnoticed)
     }
@@ -98,7 +98,7 @@ struct FailedCallsWording {
       waits.popLast().map { fill(.alsoCached, ["what": $0], for: milliseconds) }
         ?? fill(.cached, for: milliseconds)
     }
-    return waits.map { fill(.sentence, ["what": $0]) } + [cache].compactMap(\.self)
+    return waits.map { fill(.withStop, ["what": $0]) } + [cache].compactMap(\.self)
   }
 
   /// The sentences on what the logs leave open, and which log would settle it.
@@ -144,12 +144,17 @@ struct FailedCallsWording {
       steps = [hasEmptyList ? .keepOneUp : wasDropped ? .deregisterFirst : .checkBoth]
     }
     guard !hasEmptyList else { return steps }
+    if calls.instance == nil {
+      steps = steps.map { [.checkBoth, .checkNetwork].contains($0) ? .checkReach : $0 }
+    }
     return steps + [retry] + (facts.missingLogs.contains(.provider) ? [.addProviderLog] : [])
   }
 
   private func steps(for cause: FailedCalls.Cause) -> [WordingCallAdvice] {
     switch cause {
-    case .notNoticed: [.deregisterFirst]
+    // A provider that neither logged its stop nor left its host to refuse connections had no time to deregister.
+    case .notNoticed:
+      [calls.stoppedAt != nil || facts.failure == .refused ? .deregisterFirst : .checkCrash]
     case .nodeBehind: [.fixNode]
     case .consumerDisconnected: [.checkWayToNacos]
     case .balancerCache where facts.client == .dubbo: [.waitForDubbo]
@@ -181,7 +186,7 @@ struct FailedCallsWording {
   private func advice(_ step: WordingCallAdvice) -> Report.Text {
     var places = names
     places["instance"] = calls.instance.map { Report.Text($0) } ?? WordingCalls.eachInstance.text
-    var fields = ["ip": "IP", "port": "PORT"]
+    var fields: [String: String] = [:]
     if let address = calls.instance, let colon = address.lastIndex(of: ":") {
       fields["ip"] = address[..<colon].filter { $0 != "[" && $0 != "]" }
       fields["port"] = String(address[colon...].dropFirst())

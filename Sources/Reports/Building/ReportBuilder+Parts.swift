@@ -156,10 +156,12 @@ extension ReportBuilder {
       // Mark uncertainty in the title, since some outputs show nothing else.
       title: finding.verdict == .possible ? Wording.markedAsPossible(title) : title,
       text: Wording.fill(Report.Text(words.text), places),
+      usualCause: logged.map { Wording.fill(Report.Text($0.usualCause), places) },
       advice: words.advice.map { AdviceFormatter.fill(Report.Text($0), places, fields: fields) },
       alternatives: convertCauses(finding.alternatives), evidence: evidence.ids(finding.evidence),
       references: finding.logged?.references ?? card.texts.references,
-      mayBeBug: finding.logged?.mayBeBug == true, mayBeOver: finding.logged?.doubt != nil,
+      mayBeBug: finding.logged?.mayBeBug == true, namesNode: logged?.namesNode == true,
+      mayBeOver: finding.logged?.doubt != nil,
       isOld: finding.logged?.isOld == true, isAboutNacos: logged?.isAboutNacos == true,
       lost: finding.logged?.lost)
   }

@@ -152,6 +152,7 @@ extension ReportBuilder {
         from: index == 0 ? nil : step.from.milliseconds,
         to: end == .distantFuture ? nil : end.milliseconds, state: .init(step.state),
         reason: step.state == .unknown ? step.reason?.chartText : nil,
+        wasDown: step.state == .unknown && step.reason == .down,
         evidence: evidence.ids(step.evidence))
     }.joined { $0.state == $1.state && $0.reason == $1.reason }
   }

@@ -90,7 +90,7 @@ struct FollowMessageText {
 
   private func title(of change: IncidentChange) -> RichText {
     let headline = words.language.pick(Redacted(change.lead.headline, options).value)
-    var title = RichText(StatedSentences.withoutStop(headline))
+    var title = RichText(Sentences.withoutStop(headline))
     var similar = change.similarCount
     if let incident = change.incident?.base {
       if incident.kind == .loggedError { similar += incident.findings.count - 1 }
@@ -163,7 +163,7 @@ struct FollowMessageText {
     var items = tasks.prefix(Self.maxTasks).map { alike in
       let title = Redacted(alike[0].asFinding(of: report).title, options).value
       let what =
-        RichText(StatedSentences.withoutStop(words.language.pick(title)))
+        RichText(Sentences.withoutStop(words.language.pick(title)))
         + sections.similarSuffix(alike.count - 1)
       return words(alike[0].isCertain ? WordingFollow.toDo : .toCheck, ["what": what])
     }

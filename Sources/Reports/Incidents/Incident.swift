@@ -34,6 +34,8 @@ struct Incident {
   var tasks: [Report.Task] = []
   /// The affected instances and services, the main one first.
   var subjects: [Report.Subject] = []
+  /// The number of separate times that the same thing happened.
+  var occurrences = 1
   /// The instances that left, for `Kind.hostLeft`.
   var departure: HostDeparture?
 
@@ -94,5 +96,4 @@ struct StandingRisks {
   var findings: [Report.Finding] = []
 
   var isEmpty: Bool { tasks.isEmpty && findings.isEmpty }
-
 }

@@ -1,6 +1,5 @@
 import Analysis
 import Detectors
-import Detectors
 import Primitives
 
 /// Divides the problems of a report into incidents and standing risks.
@@ -57,10 +56,16 @@ struct IncidentGrouping {
     let sets = links.sets().filter { $0.contains { makesIncident($0, links) } }
       .map { (members: $0, incident: incident(of: $0, links)) }
     var assigned: Set<Int> = []
-    incidents = sets.indices.grouped { similarityKey(sets[$0].incident) ?? "\($0)" }.map { alike in
+    let groups = sets.indices.grouped { similarityKey(sets[$0].incident) ?? "\($0)" }.flatMap {
+      // Failed calls stay with the fault that caused them, unless it keeps recurring.
+      $0.count < IncidentLinks.manyOutages && $0.contains { sets[$0].incident.mainCalls != nil }
+        ? $0.map { [$0] } : [$0]
+    }
+    incidents = groups.map { alike in
       var made =
         alike.count == 1
         ? sets[alike[0]].incident : incident(of: alike.flatMap { sets[$0].members }, links)
+      made.occurrences = alike.count { sets[$0].incident.mainCalls != nil }
       made.tasks = taskIndices(of: made).filter { assigned.insert($0).inserted }.map { tasks[$0] }
       made.isOver = isOver(made)
       made.interval = interval(of: made)
@@ -200,7 +205,7 @@ struct IncidentGrouping {
       let lag = one.effects.compactMap(\.lag?.milliseconds).max() ?? 0
       return Report.Interval(from: one.began, to: one.began.map { $0 + lag })
     }
-    if incident.kind == .operation, let main = incident.operations.first {
+    if let main = incident.operations.first, incident.kind == .operation || main.hasLag {
       all += report.wrongListings(after: main).filter(\.isOver).flatMap(\.periods)
     }
     // A consequence that never heals, such as repeated elections, lasts as long as the logs.
@@ -214,7 +219,7 @@ struct IncidentGrouping {
     return interval
   }
 
-  /// The sort key: things to do, ongoing faults, recent faults, things to check, then the rest.
+  /// The sort key: urgent tasks, recent harm to users, other tasks and ongoing faults, recent faults, then the rest.
   private func rank(_ incident: Incident) -> (Int, Int, Int, Int64) {
     let severity = incident.findings.first?.severity ?? .notice
     let hasVictim = !incident.subjects.isEmpty
@@ -222,18 +227,26 @@ struct IncidentGrouping {
     let isRecent = (report.span.to ?? end) - end < CivilCalendar.day
     let isFault =
       severity >= .warning || hasVictim || incident.nodeProblems.contains { !$0.isRestart }
-    if let task = taskIndices(of: incident).first {
-      if incident.tasks.contains(where: \.isCertain) { return (0, task, 0, 0) }
-      if isApplicationHistory || !incident.isOver && severity >= .warning {
-        return (1, task, 0, 0)
+    let calls = incident.findings.compactMap(\.calls?.count).reduce(0, +)
+    let wasListed =
+      incident.operations.contains { $0.effects.contains { $0.lag?.isCertain == true } }
+      || incident.findings.contains {
+        $0.measured["backAfterMs"] != nil && $0.verdict >= .likely && $0.severity >= .warning
       }
-      if !isFault || !isRecent { return (3, task, 0, 0) }
+    let task = taskIndices(of: incident).first
+    let isToDo = incident.tasks.contains(where: \.isCertain) && !incident.isOver
+    if isToDo, incident.kind != .loggedError || severity == .critical {
+      return (0, task ?? 0, 0, 0)
     }
-    let wasNoticed =
-      incident.operations.contains(where: \.hasLag)
-      || incident.findings.contains { $0.calls != nil }
+    if isRecent, calls > 0 || wasListed { return (1, incident.isOver ? 1 : 0, -calls, -end) }
+    if let task {
+      if incident.tasks.contains(where: \.isCertain) { return (2, task, 0, 0) }
+      if isApplicationHistory || !incident.isOver && severity >= .warning { return (3, task, 0, 0) }
+      if !isFault || !isRecent { return (5, task, 0, 0) }
+    }
+    let wasNoticed = calls > 0 || incident.operations.contains(where: \.hasLag)
     let isAboutNacos = incident.kind != .loggedError || incident.findings[0].isAboutNacos
     let harm = wasNoticed ? 3 : hasVictim ? 2 : isAboutNacos ? 1 : 0
-    return (isFault && isRecent ? 2 : 4, -harm, -severity.rank, -end)
+    return (isFault && isRecent ? 4 : 6, -harm, -severity.rank, -end)
   }
 }

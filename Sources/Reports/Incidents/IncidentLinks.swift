@@ -42,12 +42,15 @@ struct IncidentLinks {
   /// How long after a reconnect Nacos may delete an offline state, in ms: 3 min for the old client, then its metadata.
   private static let recordExpiryMs: Int64 = 330_000
 
+  /// The number of outages with failed calls from which similar ones are reported as one incident.
+  static let manyOutages = 3
+
   /// Links the report; without `foldsRepeats`, each recurrence of a node problem is a cause of its own.
   init(_ report: Report, foldsRepeats: Bool = true) {
     self.report = report
     consequenceIndices = report.consequenceIndices
     applications = Set(report.applications)
-    problemGroups = Self.groups(of: report.nodeProblems, foldsRepeats: foldsRepeats)
+    problemGroups = Self.groups(of: report, foldsRepeats: foldsRepeats)
     findings = report.findings.indices.filter {
       report.findings[$0].severity >= .notice && !report.findings[$0].isStandingRisk
     }.sorted(on: { report.findings[$0].interval.from ?? 0 }, by: <)
@@ -57,6 +60,7 @@ struct IncidentLinks {
     linkInstances()
     linkEmptyServices()
     linkFailedCalls()
+    linkLostSubscribers()
     linkSymptomsOfNodes()
     linkAftereffects()
   }
@@ -78,13 +82,17 @@ struct IncidentLinks {
   // MARK: causes
 
   /// Groups a rolling restart, a recurring problem, nodes down or misconfigured together, and adjoining problems of one node.
-  private static func groups(of problems: [Report.NodeProblem], foldsRepeats: Bool) -> [[Report
-    .NodeProblem]]
-  {
-    let alike =
-      foldsRepeats
-      ? NodeProblemGroup.of(problems).flatMap { $0.isFolded ? [$0.all] : $0.times }
-      : problems.map { [$0] }
+  private static func groups(of report: Report, foldsRepeats: Bool) -> [[Report.NodeProblem]] {
+    let hasCalls = report.findings.contains { $0.calls != nil }
+    let runs = NodeProblemGroup.of(report.nodeProblems).flatMap {
+      $0.isFolded ? [$0.all] : $0.times
+    }
+    let alike = runs.flatMap { run in
+      // Failed calls belong to the occurrence that caused them.
+      let isSplit =
+        hasCalls && !run[0].isRestart && run.count < manyOutages && run[0].nodes == run.last?.nodes
+      return foldsRepeats && !isSplit ? [run] : run.map { [$0] }
+    }
     var groups: [[Report.NodeProblem]] = []
     for group in NodeProblemGroup.inOrder(alike, by: { $0[0] }) {
       let next = group[0]
@@ -297,6 +305,26 @@ struct IncidentLinks {
         calls = candidates?.last(covering: one.interval, within: Self.marginMs)
       }
       join(.finding(index), calls.map(Member.finding))
+    }
+  }
+
+  /// Links failed pushes to simultaneous ones, and to what their node and their receiver logged about them.
+  private mutating func linkLostSubscribers() {
+    let pushes = findings.filter { report.findings[$0].subscriber != nil }
+    guard !pushes.isEmpty else { return }
+    let all = indexedByStart(pushes)
+    let byNodes = Dictionary(grouping: pushes) { report.findings[$0].nodes.affected }
+      .mapValues(indexed)
+    for index in findings where !root(.finding(index)).isCause {
+      let one = report.findings[index]
+      guard let start = one.interval.from, !one.isOngoing else { continue }
+      var push: Int?
+      if one.subscriber != nil || one.lost != nil && one.isAboutNacos {
+        push = all.last(at: start, within: Self.marginMs)
+      } else if one.isLoggedError {
+        push = byNodes[one.nodes.affected]?.last(covering: one.interval, within: 1_000)
+      }
+      join(.finding(index), push.map(Member.finding))
     }
   }
 

@@ -56,12 +56,10 @@ struct NodeTimeFormatter: Sendable {
 
   /// Formats an interval as `07:12:45 – 07:13:50`.
   ///
-  /// The end has a date if it is on another day, and is omitted if the interval is ongoing.
-  func span(_ interval: Report.Interval, isOver: Bool) -> RichText {
+  /// The end has a date if it is on another day.
+  func span(_ interval: Report.Interval) -> RichText {
     let from = interval.from.map { second($0) } ?? "–"
-    guard isOver, let to = interval.to, to - (interval.from ?? to) >= 1_000 else {
-      return isOver ? from : "\(from) –"
-    }
+    guard let to = interval.to, to - (interval.from ?? to) >= 1_000 else { return from }
     // Without the ellipsis, an undated end would seem to be on the start's day.
     if SyntheticTime.isTimeOfDay(to),
       (interval.from ?? to) / CivilCalendar.day != to / CivilCalendar.day

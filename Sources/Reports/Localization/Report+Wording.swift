@@ -33,7 +33,7 @@ extension Report.Finding {
   /// The title for messages that show no text; for failed calls it also says where the time went.
   package var headline: Report.Text {
     guard calls != nil, text != Report.Text() else { return title }
-    return Wording.paragraph([Wording.fill(WordingCalls.sentence.text, ["what": title]), text])
+    return Wording.paragraph([Wording.fill(WordingCalls.withStop.text, ["what": title]), text])
   }
 }
 

@@ -67,29 +67,6 @@ package struct RichText: Sendable, Equatable {
     return text
   }
 
-  /// The part that covers a range of the Unicode scalars of `plainText`, with its formatting.
-  func slice(_ range: Range<Int>) -> RichText {
-    var part = RichText()
-    var offset = 0
-    for piece in pieces {
-      let scalars = RichText(piece).plainText.unicodeScalars
-      let inner = (range.lowerBound - offset..<range.upperBound - offset)
-        .clamped(to: 0..<scalars.count)
-      offset += scalars.count
-      guard !inner.isEmpty else { continue }
-      let text = String(scalars.dropFirst(inner.lowerBound).prefix(inner.count))
-      switch piece {
-      case .own: part.pieces.append(.own(text))
-      case .foreign: part.pieces.append(.foreign(text))
-      case .code: part.pieces.append(.code(text))
-      case .strong(let phrase): part.pieces.append(.strong(phrase.slice(inner)))
-      case .toned(let phrase, let tone): part.pieces.append(.toned(phrase.slice(inner), tone))
-      case .evidence, .link: if inner.lowerBound == 0 { part.pieces.append(piece) }
-      }
-    }
-    return part
-  }
-
   /// The text itself if it has at most `limit` characters, or else its truncated plain text.
   func clipped(to limit: Int) -> RichText {
     plainText.unicodeScalars.count > limit ? RichText(plainText.clipped(to: limit)) : self

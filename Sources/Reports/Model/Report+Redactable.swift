@@ -137,6 +137,7 @@ extension Report.Finding: Redactable {
     nodes.affected.mapTexts(change)
     title.mapTexts(change)
     text.mapTexts(change)
+    usualCause.mapTexts(change)
     advice.mapTexts(change)
     alternatives.mapTexts(change)
     subscriber.mapTexts(change)

@@ -24,6 +24,8 @@ extension Report {
       package var state: State
       /// The explanation for an unknown state.
       package var reason: Text?
+      /// True if the state is unknown because the node was down; not part of the JSON report.
+      package var wasDown = false
       /// Ids of the lines that prove the state; empty if it is only inferred.
       package var evidence: [String] = []
     }

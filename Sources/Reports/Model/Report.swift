@@ -117,7 +117,7 @@ package struct Report: Sendable {
   package init() {}
 
   /// A text in English and Chinese.
-  package struct Text: Sendable, Equatable {
+  package struct Text: Sendable, Hashable {
     package var en: String
     package var zh: String
     package init(en: String = "", zh: String = "") {
@@ -329,12 +329,16 @@ package struct Report: Sendable {
     package var measured: [String: Int64] = [:]
     package var title = Text()
     package var text = Text()
+    /// The part of a logged error's text that explains it without quoting the log; not part of the JSON report.
+    package var usualCause: Text?
     package var advice: [Text] = []
     package var alternatives: [Cause] = []
     package var evidence: [String] = []
     package var references: [String] = []
     /// True for a logged error that may be a bug although its advice does not say so; not part of the JSON report.
     package var mayBeBug = false
+    /// True if the title names the node or application that logged the error; not part of the JSON report.
+    package var namesNode = false
     /// True if the logs do not show whether the problem has ended; not part of the JSON report.
     package var mayBeOver = false
     /// True for an error last logged long before the logs end (`LoggedError.isOld`); not part of the JSON report.

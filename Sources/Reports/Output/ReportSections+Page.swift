@@ -103,7 +103,7 @@ extension ReportSections {
         min(slots - 1, max(0, $0 - from) * slots / (to - from))
       }
       let bars = counts.sorted { $0.key < $1.key }.map { slot, all in
-        let time = clock.span(Report.Interval(from: all.min(), to: all.max()), isOver: true)
+        let time = clock.span(Report.Interval(from: all.min(), to: all.max()))
         return (
           Int(slot), all.count, "\(time) · \(words(name))\(words.colon)\(all.count)" as RichText
         )

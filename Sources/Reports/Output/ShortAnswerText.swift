@@ -26,7 +26,7 @@ package enum ShortAnswerText {
   static func text(_ sections: ReportSections, _ options: RenderOptions) -> String {
     let answer = ShortAnswer(sections, lead: AnswerLead(sections))
     let writer = TextWriter(hasColours: options.colors, wraps: true, width: options.width)
-    let head = head(answer, writer)
+    let head = head(answer, sections, writer)
     let summary = answer.summary.isEmpty ? [] : writer.wrapped(answer.summary)
     var lines: [String] = []
     for limits in DisplayLimits.all(for: answer) {
@@ -40,7 +40,6 @@ package enum ShortAnswerText {
         lines += writer.wrapped(answer.wrongListings)
       }
       if limits.hasClosing, !answer.closing.isEmpty { lines += writer.wrapped(answer.closing) }
-      if !answer.standingRisks.isEmpty { lines += writer.wrapped(answer.standingRisks) }
       lines += answer.caveats.flatMap { writer.wrapped($0) }
       if lines.count <= maxLines { break }
     }
@@ -61,7 +60,9 @@ package enum ShortAnswerText {
     var commands = 12
     /// The maximum number of entries per heading (12 by default); 0 also hides the heading.
     var entries: [WordingAnswer: Int] = [:]
-    /// The number of tasks per heading that include advice; later ones only state the problem.
+    /// Whether a task without its full advice keeps the first sentence of it.
+    var hasShortAdvice = true
+    /// The number of tasks per heading that have their full advice.
     var advised: [WordingAnswer: Int] = [:]
 
     /// The entries of a part that fit: the most important ones, in their original order.
@@ -116,25 +117,29 @@ package enum ShortAnswerText {
       }
       let barest = candidates[candidates.count - 1].commands
       for fewer in hasToDo ? [2, 1, 0] : [2, 1] { cut { $0.advised[.toCheck] = fewer } }
+      cut { $0.hasShortAdvice = false }
       shorten(.toCheck, to: 1)
       guard hasToDo else {
-        // An answer names at least one task, if need be without its advice.
-        cut { ($0.advised[.toCheck], $0.entries[.toCheck]) = (0, nil) }
+        // An answer names at least one task, if need be with only the start of its advice.
+        cut { ($0.advised[.toCheck], $0.entries[.toCheck], $0.hasShortAdvice) = (0, nil, true) }
         shorten(.toCheck, to: 1)
         return candidates
       }
       // If no item to check fits anyway, give the space to the commands.
       for commands in [3, barest] { cut { ($0.commands, $0.entries[.toCheck]) = (commands, 0) } }
-      for fewer in [2, 1] { cut { $0.advised[.leftToDo] = fewer } }
+      for fewer in [2, 1] { cut { ($0.advised[.leftToDo], $0.hasShortAdvice) = (fewer, true) } }
       shorten(.leftToDo, to: 1)
       return candidates
     }
   }
 
   /// The opening lines: the verdict and log summary (on one line if they fit), then notes on missing input.
-  private static func head(_ answer: ShortAnswer, _ writer: TextWriter) -> [String] {
-    let sign: RichText = [.over, .well].contains(answer.verdict.state) ? "✓ " : "● "
-    let verdict = RichText.toned(sign + .strong(answer.verdict.headline), answer.verdict.tone)
+  private static func head(_ answer: ShortAnswer, _ sections: ReportSections, _ writer: TextWriter)
+    -> [String]
+  {
+    let isClear = [.over, .well].contains(answer.verdict.state) && sections.incidents.isEmpty
+    let text = [answer.verdict.headline, answer.incidents].joined(separator: sections.words.gap)
+    let verdict = RichText.toned((isClear ? "✓ " : "● ") + .strong(text), answer.verdict.tone)
     let both = writer.line(verdict + "  " + .toned(answer.header, .faint))
     let header = answer.header.pieces.split(separator: .own(" · "))
       .map { $0.map { RichText($0) }.joined(separator: "") }.packed(" · ", width: writer.width)
@@ -171,7 +176,8 @@ package enum ShortAnswerText {
       if place >= limits.advised[part.title] ?? .max || entry.isMinor && !limits.advisesMinor,
         let gist = entry.gist
       {
-        says[0] = gist + words.gap + words(WordingAnswer.seeReport)
+        let opening = Sentences.split(entry.advice.plainText).prefix(1).map { RichText($0) }
+        says[0] = ([gist] + (limits.hasShortAdvice ? opening : [])).joined(separator: words.gap)
       } else if place == 0 || limits.lines > 1 {
         says += entry.proof
       }

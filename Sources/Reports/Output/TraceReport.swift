@@ -136,7 +136,7 @@ package enum TraceReport {
           step(words($0.state == .shown ? WordingConsumer.listed : .dropped), $0, clock, words)
         }
         let failures = (outages[[consumer.name, subject.service, subject.address]] ?? []).map {
-          let time = clock.span(Report.Interval(from: $0.first, to: $0.last), isOver: true)
+          let time = clock.span(Report.Interval(from: $0.first, to: $0.last))
           return words(WordingConsumer.failedCalls, ["count": "\($0.count)", "time": time])
         }
         return "\(consumer.name)  \(subject.address ?? "") (\(subject.service ?? ""))  "

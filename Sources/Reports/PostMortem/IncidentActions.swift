@@ -21,16 +21,8 @@ struct IncidentActions {
 
   init(_ incident: Incident, _ sections: ReportSections) {
     let words = sections.words
-    var stated = StatedSentences()
-    for earlier in sections.incidents(before: incident) {
-      stated.record(IncidentSummary(earlier, sections).account)
-      _ = Self.openTasks(earlier, sections, &stated)
-      for step in FollowUpSteps(earlier, sections).reusableAdvice { stated.record(step) }
-    }
-    stated.record(IncidentSummary(incident, sections).account)
-    for text in IncidentCause(incident, sections).blocks.flatMap(\.phrases) { stated.record(text) }
-    var tasks = Self.openTasks(incident, sections, &stated)
-    let followUp = FollowUpSteps(incident, sections).items(besides: &stated)
+    var tasks = Self.openTasks(incident, sections)
+    let followUp = sections.items(.action, of: sections.statements(of: incident))
 
     var commands: [String] = []
     var lines = followUp.count
@@ -64,9 +56,7 @@ struct IncidentActions {
   }
 
   /// One item for each group of similar tasks, with the advice of the short answer.
-  private static func openTasks(
-    _ incident: Incident, _ sections: ReportSections, _ stated: inout StatedSentences
-  ) -> [OpenTask] {
+  private static func openTasks(_ incident: Incident, _ sections: ReportSections) -> [OpenTask] {
     guard !incident.tasks.isEmpty else { return [] }
     let builder = ShortAnswerBuilder(sections)
     // The step for an empty service does not depend on the nodes that noticed it.
@@ -78,10 +68,13 @@ struct IncidentActions {
     return tasks.grouped(by: \.isCertain).flatMap { $0.grouped(by: \.group) }.flatMap {
       alike in
       builder.entries(alike).map { entry in
-        let text = text(
-          of: entry, isSummarised: incident.summarises(alike[0]), &stated, sections.words)
+        let reason = sections.words(WordingAction.reason, ["text": entry.gist ?? RichText()])
+        let texts =
+          entry.advice.isEmpty
+          ? [entry.lines[0]] : [entry.advice] + (incident.summarises(alike[0]) ? [] : [reason])
         return OpenTask(
-          text: label(of: alike, sections) + sections.words.gap + text, commands: entry.commands)
+          text: ([label(of: alike, sections)] + texts).joined(separator: sections.words.gap),
+          commands: entry.commands)
       }
     }
   }
@@ -102,27 +95,6 @@ struct IncidentActions {
       separator: words.listComma)
     return words(isCertain ? WordingAction.nowFor : .checkFor, ["names": names])
   }
-
-  /// The advice, followed by the problem unless the report has already described it.
-  private static func text(
-    of entry: ShortAnswer.Entry, isSummarised: Bool, _ stated: inout StatedSentences,
-    _ words: Localizer
-  ) -> RichText {
-    let problem = StatedSentences.split(entry.gist?.plainText ?? "")
-    let notes = [WordingTask.weightUnknown, .tryEachNode].map { words.language.pick($0.text) }
-    // Only notes on commands are omitted when known: a step or its warning must stay with each task.
-    let advice = StatedSentences.split(entry.lines.first?.plainText ?? "")
-      .filter { !problem.contains($0) && !(notes.contains($0) && stated.contains($0)) }
-      .map { RichText($0) }
-      .joined(separator: words.gap)
-    guard !advice.isEmpty else { return entry.gist ?? RichText() }
-    stated.record(advice)
-    guard !isSummarised, let opening = problem.first, !stated.contains(opening) else {
-      return advice
-    }
-    let reason = stated.removingRepeats(from: entry.gist ?? RichText(), gap: words.gap)
-    return advice + words.gap + words(WordingAction.reason, ["text": reason])
-  }
 }
 
 extension Incident {
@@ -133,7 +105,7 @@ extension Incident {
       issue.operation == nil
         ? host != nil : kind == .operation && issue.operation == operations.first?.id
     case .finding(let finding): kind != .nodeProblem && finding.id == mainFinding?.id
-    case .disturbance: false
+    case .disturbance(let problem): problem.id == mainProblem?.id
     }
   }
 }

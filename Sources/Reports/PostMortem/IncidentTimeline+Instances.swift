@@ -112,7 +112,7 @@ extension IncidentTimeline {
     let single = history.nodes.flatMap { node in
       // A node that was down begins with new lists, which are no change of the old ones.
       let known = node.periods.filter {
-        $0.state != .unknown || $0.reason == WordingDoubt.wasDown.text
+        $0.state != .unknown || $0.wasDown
       }
       return zip(known, known.dropFirst()).compactMap { before, period -> ListChange? in
         guard (before.state == .shown) != (period.state == .shown), !period.evidence.isEmpty,

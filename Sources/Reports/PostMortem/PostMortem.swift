@@ -95,9 +95,7 @@ struct PostMortem {
 
   private func time(of incident: Incident) -> RichText {
     guard let from = incident.interval.from, sections.clock.isKnown(from) else { return RichText() }
-    return incident.isOver
-      ? sections.clock.span(incident.interval, isOver: true)
-      : words(WordingNote.opened, ["time": sections.clock.second(from)])
+    return sections.period(incident.interval, isOver: incident.isOver)
   }
 
   private func state(of incident: Incident) -> RichText {
@@ -107,22 +105,17 @@ struct PostMortem {
 
   // MARK: incidents
 
-  /// The summary without the sentences that an earlier incident's summary has too.
-  private func summary(of incident: Incident) -> RichText {
-    var stated = StatedSentences()
-    for earlier in sections.incidents(before: incident) {
-      stated.record(IncidentSummary(earlier, sections).text)
-    }
-    return stated.removingRepeats(from: IncidentSummary(incident, sections).text, gap: words.gap)
-  }
-
   /// Summary, impact, cause, timeline and actions, each below a heading of this level unless it is empty.
   func parts(of incident: Incident, level: Int, withChart: Bool = true) -> [DocumentBlock] {
     let chart: [DocumentBlock] = withChart ? sections.chart(of: incident) : []
+    let statements = sections.statements(of: incident)
+    func list(_ role: Statement.Role) -> [DocumentBlock] {
+      let items = sections.items(role, of: statements)
+      return items.isEmpty ? [] : [.list(items)]
+    }
     let parts: [(WordingHeading, [DocumentBlock])] = [
-      (.summary, [.paragraph(summary(of: incident))]),
-      (.impact, IncidentImpact(incident, sections).blocks + chart),
-      (.cause, IncidentCause(incident, sections).blocks),
+      (.summary, [.paragraph(sections.paragraph(statements.filter { $0.role <= .step }))]),
+      (.impact, list(.impact) + chart), (.cause, list(.explanation)),
       (.timeline, IncidentTimeline(incident, sections).blocks),
       (.actions, IncidentActions(incident, sections).blocks),
     ]

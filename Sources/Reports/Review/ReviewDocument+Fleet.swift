@@ -172,7 +172,7 @@ private struct FleetFormatter {
     let isOfNetwork = event.kinds.contains {
       [.cutOff, .link, .portClosed].contains(NodeProblem.Kind(rawValue: $0.kind))
     }
-    let time = RichText.strong(sections.clock.span(event.interval, isOver: true))
+    let time = RichText.strong(sections.clock.span(event.interval))
     return "\(time) \(says)\(words.gap)\(words(isOfNetwork ? WordingFleet.network : .shared))"
   }
 

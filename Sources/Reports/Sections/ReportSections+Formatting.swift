@@ -156,6 +156,6 @@ extension ReportSections {
       errors.contains(where: { $0.measured["episodes"] != nil })
     else { return RichText() }
     let count = errors.reduce(0) { $0 + ($1.measured["count"] ?? 1) }
-    return words.gap + words(WordingAnswer.cameAndWent, ["count": "\(count)"])
+    return words(WordingAnswer.cameAndWent, ["count": "\(count)"])
   }
 }

@@ -1,8 +1,4 @@
 extension ReportSections {
-  /// The incidents that the report describes before this one.
-  func incidents(before incident: Incident) -> [Incident] {
-    Array(incidents.prefix { $0.identity != incident.identity })
-  }
 
   /// The histories of the instances that the incident's operations and findings are about, the main one first.
   func instanceHistories(of incident: Incident) -> [Report.Timeline] {
@@ -44,10 +40,18 @@ extension ReportSections {
   }
 
   func sentence(_ clause: RichText, during interval: Report.Interval, isOver: Bool) -> RichText {
-    guard let from = interval.from, clock.isKnown(from) else { return asSentence(clause) }
-    let time =
-      isOver
-      ? clock.span(interval, isOver: true) : words(WordingNote.opened, ["time": clock.second(from)])
-    return words(WordingImpact.during, ["what": clause, "time": time]) + words.stop
+    asSentence(dated(clause, interval, isOver: isOver))
+  }
+
+  /// The clause with its period in parentheses, if the logs have times.
+  func dated(_ clause: RichText, _ interval: Report.Interval, isOver: Bool = true) -> RichText {
+    guard let from = interval.from, clock.isKnown(from) else { return clause }
+    return words(WordingSummary.during, ["what": clause, "time": period(interval, isOver: isOver)])
+  }
+
+  /// A range of times, or "since" and its start if it has no end yet.
+  func period(_ interval: Report.Interval, isOver: Bool) -> RichText {
+    guard !isOver, let from = interval.from else { return clock.span(interval) }
+    return words(WordingNote.opened, ["time": clock.second(from)])
   }
 }

@@ -10,7 +10,7 @@ extension ReportSections {
       : words(problems.first.groupTexts.title, ["count": "\(count)"])
     let times = count == 1 ? problems.all.map { [$0] } : problems.times
     guard times.count > 1, let last = times.last else { return title }
-    let time = clock.span(last.interval, isOver: problems.first.isOver)
+    let time = period(last.interval, isOver: problems.first.isOver)
     return title + words(WordingAnswer.again, ["count": "\(times.count)", "time": time])
   }
 

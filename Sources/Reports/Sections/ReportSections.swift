@@ -71,27 +71,25 @@ struct ReportSections {
     findings.grouped(by: \.kind).map { ($0[0], $0.count) }
   }
 
-  /// A suffix for similar findings: " (also nacos-2:8848)" if their titles differ only in a name, else their count.
+  /// A suffix for similar findings: " (also orders, node2)" if a name tells them from the first, else their count.
   func similarSuffix(_ first: Report.Finding, in findings: [Report.Finding]) -> RichText {
-    let own = first.title.en.split(separator: " ")
+    func roles(_ one: Report.Finding) -> [String] {
+      ([one.nodes.operated].compactMap(\.self) + one.nodes.affected).distinct
+    }
     let kind = first.kind
     let others = findings.filter { $0.kind == kind && $0.id != first.id }
-    let names = others.compactMap { other -> String? in
-      if other.matches(.serviceEmpty) { return other.subject.service }
-      let new = other.title.en.split(separator: " ").filter { !own.contains($0) }
-      // A number is not a name.
-      guard new.count == 1, new[0].first != "(", Double(new[0]) == nil else { return nil }
-      return String(new[0].reversed().drop { ":,.".contains($0) }.reversed())
-    }
-    guard !names.isEmpty, names.count == others.count else {
-      let nodes = Set(others.compactMap(\.nodes.operated)).filter { $0 != first.nodes.operated }
-      guard !nodes.isEmpty else { return similarSuffix(others.count) }
-      let names = abbreviatedList(nodes.sorted(), ReportSections.maxNames)
-      return words.gap + words(WordingNote.alikeOn, ["count": "\(others.count)", "names": names])
-    }
-    let each = names.grouped { $0 }.map { $0[0] }
-    return words.gap
-      + words(WordingNote.alsoOf, ["names": abbreviatedList(each, ReportSections.maxNames)])
+    let names = others.compactMap { other -> RichText? in
+      if let peer = other.subscriber ?? other.lost, peer != first.subscriber ?? first.lost {
+        return "\(peer)"
+      }
+      if other.subject.short != first.subject.short { return name(other.subject.short) }
+      let nodes = roles(other).filter { !roles(first).contains($0) }
+      return nodes.isEmpty ? nil : list(nodes)
+    }.grouped(by: \.plainText).map { $0[0] }
+    guard !names.isEmpty else { return similarSuffix(others.count) }
+    let shown = abbreviatedList(
+      names, first.subject.ip == nil ? Self.maxNames : 2, separator: words.listComma)
+    return words.gap + words(WordingNote.alsoOf, ["names": shown])
   }
 
   /// A suffix such as " (and 2 similar)"; empty if the count is 0.

@@ -14,29 +14,25 @@ struct FollowUpSteps {
     self.sections = sections
   }
 
-  /// At most one checklist item for each of the two, without advice that was already given.
-  func items(besides stated: inout StatedSentences) -> [RichText] {
-    func item(_ label: WordingAction, _ steps: [RichText]) -> RichText {
-      let text = steps.joined(separator: words.gap)
-      return text.isEmpty ? text : words(label) + words.gap + text
-    }
-    let (checks, advice, preventions) = (
-      investigations.map { stated.removingRepeats(from: $0, gap: words.gap) },
-      findingAdvice.map { stated.removingRepeats(from: $0, gap: words.gap) },
-      prevention.map { stated.removingRepeats(from: $0, gap: words.gap) }
-    )
+  /// The statements of at most one checklist item for each of the two.
+  var statements: [Statement] {
     // Whoever searches the records of a network or host needs the time.
-    let check = StatedSentences.withoutStop(checks.joined(separator: words.gap).plainText)
     let period =
       incident.departure.map { Report.Interval(from: $0.at) }
       ?? Report.Interval(around: incident.nodeProblems.filter(\.isOver).map(\.interval))
-    let timed =
-      check.isEmpty ? [] : [sections.sentence(RichText(check), during: period, isOver: true)]
-    return [item(.next, timed + advice), item(.prevent, preventions)].filter { !$0.isEmpty }
+    let check = RichText(
+      Sentences.withoutStop(investigations.joined(separator: words.gap).plainText))
+    let timed = check.isEmpty ? [] : [Statement(.action, sections.dated(check, period))]
+    // The checklist begins with the advice of the tasks.
+    let given = Set(incident.tasks.compactMap { $0.asFinding(of: sections.report).advice.first })
+    func statements(_ advice: [Report.Text]) -> [Statement] {
+      advice.filter { !given.contains($0) }.map {
+        Statement(.action, sections.localized($0), topic: .advice($0))
+      }
+    }
+    return (timed + statements(findingAdvice)).asItem(0, words(WordingAction.next))
+      + statements(prevention).asItem(1, words(WordingAction.prevent))
   }
-
-  /// The advice that also holds for later incidents, which therefore omit it.
-  var reusableAdvice: [RichText] { findingAdvice + prevention }
 
   /// The checks that can find the reason for the trigger, which lies outside the logs.
   private var investigations: [RichText] {
@@ -49,9 +45,9 @@ struct FollowUpSteps {
   }
 
   /// The advice of the main finding, unless a node problem or a task says better what to do.
-  private var findingAdvice: [RichText] {
+  private var findingAdvice: [Report.Text] {
     if let calls = incident.mainCalls, incident.nodeProblems.isEmpty {
-      return calls.advice.prefix(Self.beginsWithCheck(calls) ? 1 : 0).map(sections.localized)
+      return Array(calls.advice.prefix(Self.beginsWithCheck(calls) ? 1 : 0))
     }
     let reason = incident.mainProblem.map { incident.findings.first(where: $0.isExplained) }
     guard incident.host == nil, let main = reason ?? incident.mainFinding, main.calls == nil,
@@ -59,17 +55,20 @@ struct FollowUpSteps {
       !main.isAboutInstance || incident.tasks.isEmpty && main.measured["backAfterMs"] == nil
     else { return [] }
     // Later steps can be drastic, and are only for a problem that persists.
-    return main.advice.prefix(main.isOngoing ? .max : 1).map(sections.localized)
+    return Array(main.advice.prefix(main.isOngoing ? .max : 1))
   }
 
   /// Whether the first advice on failed calls looks for a fault instead of preventing one.
   private static func beginsWithCheck(_ calls: Report.Finding) -> Bool {
-    [.fixNode, .checkWayToNacos, .checkNetwork, .checkProvider, .checkBoth, .upgrade]
-      .contains(WordingCallAdvice(rawValue: calls.variant))
+    [
+      .fixNode, .checkWayToNacos, .checkNetwork, .checkProvider, .checkBoth, .checkReach,
+      .checkCrash, .upgrade,
+    ]
+    .contains(WordingCallAdvice(rawValue: calls.variant))
   }
 
   /// The changes that would have avoided the harm, the most specific first.
-  private var prevention: [RichText] {
+  private var prevention: [Report.Text] {
     let hasLag = incident.operations.contains(where: \.hasLag)
     let lostState = incident.faults(
       .offlineForgotten, .offlineRecordExpired, .reregisteredAfterOffline)
@@ -80,17 +79,17 @@ struct FollowUpSteps {
       (.onlineAfterStart, incident.faults(.offlineInherited).contains(where: \.isOngoing)),
       (.spreadInstances, incident.host != nil && !incident.faults(.serviceEmpty).isEmpty),
     ]
-    var steps = habits.filter(\.applies).map { words($0.step) }
+    var steps = habits.filter(\.applies).map(\.step.text)
     if let calls = incident.mainCalls {
-      steps += calls.advice.dropFirst(Self.beginsWithCheck(calls) ? 1 : 0).map(sections.localized)
+      steps += calls.advice.dropFirst(Self.beginsWithCheck(calls) ? 1 : 0)
     }
     if incident.mainProblem?.isRestart == true, sections.report.nodes.count > 1,
       !incident.subjects.isEmpty
     {
-      steps.append(words(WordingAction.allAddresses))
+      steps.append(WordingAction.allAddresses.text)
     }
     if steps.isEmpty, incident.nodeProblems.contains(where: { !$0.advice.isEmpty }) {
-      steps = [words(WordingAction.alertOnNodes)]
+      steps = [WordingAction.alertOnNodes.text]
     }
     return Array(steps.prefix(Self.maxPreventions))
   }

@@ -7,13 +7,19 @@ struct IncidentCause {
   private let sections: ReportSections
   private var words: Localizer { sections.words }
 
-  private struct Statement {
+  private struct Item {
     var label: WordingRootCause
     var certainty: Report.Verdict
-    var text: RichText
+    var statements: [Statement]
     var evidence: [String]
-    /// Names a trigger in a few words, for use if the summary has its first sentence.
-    var name: RichText?
+
+    init(
+      label: WordingRootCause, certainty: Report.Verdict, text: RichText = RichText(),
+      then more: [Statement] = [], evidence: [String]
+    ) {
+      (self.label, self.certainty, self.evidence) = (label, certainty, evidence)
+      statements = [Statement(.explanation, text)] + more
+    }
   }
 
   /// The number of sentences quoted from a finding; later ones are details.
@@ -24,53 +30,21 @@ struct IncidentCause {
     self.sections = sections
   }
 
-  /// A list of at most four items, without the sentences of the summary and of earlier incidents.
-  var blocks: [DocumentBlock] {
-    var stated = StatedSentences()
-    for earlier in sections.incidents(before: incident) {
-      stated.record(IncidentSummary(earlier, sections).text)
-      for statement in Self(earlier, sections).statements { stated.record(statement.text) }
-    }
-    stated.record(IncidentSummary(incident, sections).text)
-    let items = statements.compactMap { statement -> RichText? in
-      let opening = StatedSentences.split(statement.text.plainText).first ?? ""
-      let isKnownTrigger = statement.label == .trigger && stated.contains(opening)
-      var text = stated.removingRepeats(from: statement.text, gap: words.gap)
-      // Without its first sentence, the rest of a trigger would read as the cause itself.
-      if isKnownTrigger {
-        guard let start = statement.name ?? basis(of: statement) else { return nil }
-        text = [start, text].joined(separator: words.gap)
-      }
-      guard !text.isEmpty else { return nil }
-      let label = words(
-        isKnownTrigger && statement.name == nil ? WordingRootCause.evidence : statement.label,
-        ["certainty": words(statement.certainty)])
-      return ([label + words.gap + text] + statement.evidence.distinct.prefix(2).map(sections.link))
-        .joined(separator: " ")
-    }
-    return items.isEmpty ? [] : [.list(items)]
-  }
-
-  /// A sentence with the locations of the statement's first lines; nil if it cites none.
-  private func basis(of statement: Statement) -> RichText? {
-    let lines = sections.records(statement.evidence.distinct.prefix(2)).map {
-      RichText.code($0.location)
-    }
-    guard !lines.isEmpty else { return nil }
-    return words(WordingRootCause.restsOn, ["lines": lines.joined(separator: words.listComma)])
-  }
-
-  private var statements: [Statement] {
+  /// The statements of at most four list items.
+  var statements: [Statement] {
     let reasons = [lag(), reappearance(), failedCalls()].compactMap(\.self).suffix(2)
     var all = [trigger(isExplained: !reasons.isEmpty)].compactMap(\.self) + reasons
     if !all.isEmpty { all[0].label = .trigger }
-    return all + [ruledOut()].compactMap(\.self)
+    return (all + [ruledOut()].compactMap(\.self)).enumerated().flatMap { number, item in
+      let label = words(item.label, ["certainty": words(item.certainty)])
+      return item.statements.asItem(number, label, citing: item.evidence)
+    }
   }
 
   // MARK: trigger
 
   /// The first cause; nil if the other statements already begin with it.
-  private func trigger(isExplained: Bool) -> Statement? {
+  private func trigger(isExplained: Bool) -> Item? {
     let lagCause = incident.operations.first?.effects.compactMap(\.lag?.cause).first
     if let problem = sections.fullReport.nodeProblems.first(where: { $0.id == lagCause })
       ?? incident.mainProblem
@@ -78,7 +52,7 @@ struct IncidentCause {
       return trigger(problem)
     }
     if let departure = incident.departure {
-      return Statement(
+      return Item(
         label: .trigger, certainty: .likely,
         text: words(WordingRootCause.hostLeft, ["host": "\(departure.host)"]),
         evidence: departure.instances.compactMap(\.evidence.first))
@@ -86,46 +60,44 @@ struct IncidentCause {
     if let reason = incident.findings.first(where: { $0.isReason && $0.severity >= .warning }),
       incident.kind != .loggedError
     {
-      return statement(.trigger, reason)
+      return item(.trigger, reason)
     }
     if let calls = incident.mainCalls?.calls, calls.has(.noInstance),
       let emptied = incident.emptyServices.first(where: { $0.subject.service == calls.service })
     {
-      return statement(.trigger, emptied)
+      return item(.trigger, emptied)
     }
     guard !isExplained || incident.kind == .loggedError else { return nil }
     let finding = incident.mainFinding ?? incident.findings.first { $0.severity > .info }
-    return (finding ?? incident.unresolvedIssues.first?.asFinding).map { statement(.trigger, $0) }
+    return (finding ?? incident.unresolvedIssues.first?.asFinding).map { item(.trigger, $0) }
   }
 
-  private func trigger(_ problem: Report.NodeProblem) -> Statement {
+  private func trigger(_ problem: Report.NodeProblem) -> Item {
     if let reason = incident.findings.first(where: problem.isExplained) {
-      var statement = statement(.trigger, reason)
-      statement.text =
-        sections.asSentence(sections.localized(reason.title)) + words.gap + statement.text
-      return statement
+      return item(.trigger, reason)
     }
     // The text of one restart would hide the others.
     let alike = problem.isRestart ? incident.nodeProblems.filter(\.isRestart) : [problem]
     let places = ["nodes": sections.enumeration(alike.flatMap(\.nodes))]
-    let name = Self.name(of: problem).map {
-      sections.sentence(
-        words($0, places), during: Report.Interval(around: alike.map(\.interval)),
-        isOver: problem.isOver)
+    let name = sections.dated(
+      Self.name(of: problem).map { words($0, places) } ?? sections.localized(problem.title),
+      Report.Interval(around: alike.map(\.interval)), isOver: problem.isOver)
+    let hasCrashed = incident.findings.contains { $0.isLoggedError && $0.severity == .critical }
+    let unknown: WordingRootCause? =
+      switch problem.kind {
+      case .cutOff: .networkUnknown
+      case .down: hasCrashed ? nil : .stopUnknown
+      case .paused, .slow: .stallUnknown
+      default: nil
+      }
+    var more = alike.count > 1 ? [] : [sections.statement(.explanation, textOf: problem)]
+    if let unknown { more.append(Statement(.explanation, words(unknown, places))) }
+    more += SyncDelay(sections).slowedLinks(in: incident).prefix(1).map {
+      Statement(.explanation, $0, topic: .slowedLink)
     }
-    var sentences = [(alike.count > 1 ? name : nil) ?? sections.localized(problem.text)]
-    switch problem.kind {
-    case .cutOff: sentences.append(words(WordingRootCause.networkUnknown, places))
-    case .down
-    where !incident.findings.contains(where: { $0.isLoggedError && $0.severity == .critical }):
-      sentences.append(words(WordingRootCause.stopUnknown, places))
-    case .paused, .slow: sentences.append(words(WordingRootCause.stallUnknown, places))
-    default: break
-    }
-    sentences += SyncDelay(sections).slowedLinks(in: incident).prefix(1)
-    return Statement(
-      label: .trigger, certainty: problem.verdict, text: sentences.joined(separator: words.gap),
-      evidence: problem.evidence, name: name)
+    return Item(
+      label: .trigger, certainty: problem.verdict, text: name, then: more,
+      evidence: problem.evidence)
   }
 
   private static func name(of problem: Report.NodeProblem) -> WordingRootCause? {
@@ -139,22 +111,22 @@ struct IncidentCause {
     }
   }
 
-  private func statement(_ label: WordingRootCause, _ finding: Report.Finding) -> Statement {
-    var text = words.language.pick(finding.text == Report.Text() ? finding.title : finding.text)
-    if finding.isLoggedError { text = LoggedError.explanation(in: text) }
+  /// An item with the finding's title, which stays when the summary already has the text that follows it.
+  private func item(_ label: WordingRootCause, _ finding: Report.Finding) -> Item {
     let limit = finding.isLoggedError || finding.calls != nil ? .max : Self.maxSentences
-    let sentences = StatedSentences.split(text).prefix(limit).map { RichText($0) }
     // The logs prove an error, but its text gives only the usual cause.
-    return Statement(
+    return Item(
       label: label,
       certainty: finding.isLoggedError ? min(finding.verdict, .likely) : finding.verdict,
-      text: sections.asSentence(sentences.joined(separator: words.gap)), evidence: finding.evidence)
+      text: sections.localized(finding.title),
+      then: Array(sections.sentences(.explanation, of: finding).prefix(limit)),
+      evidence: finding.evidence)
   }
 
   // MARK: mechanisms
 
   /// Why nodes kept listing the main instance.
-  private func lag() -> Statement? {
+  private func lag() -> Item? {
     guard let operation = incident.operations.first else { return nil }
     let lagging = operation.effects.filter { $0.lag?.isCertain == true }
     guard !lagging.isEmpty else { return nil }
@@ -166,7 +138,7 @@ struct IncidentCause {
         "duration": RichText(own: Wording.roundedDuration(to - from)),
       ]
       let isReceiver = outage.nodes.affected.contains { $0 == operation.requestedAt?.node }
-      return Statement(
+      return Item(
         label: .lasted, certainty: .likely,
         text: words(isReceiver ? WordingRootCause.receiverNeedsLeader : .stateNeedsLeader, places),
         evidence: outage.evidence)
@@ -177,17 +149,17 @@ struct IncidentCause {
       "instance": sections.instanceName(operation.subject),
     ]
     let evidence = [sync?.evidence ?? [], lagging.flatMap(\.evidence), operation.evidence]
-    return Statement(
+    return Item(
       label: .lasted, certainty: sync?.verdict ?? .likely,
       text: words(WordingRootCause.ownCopy, places), evidence: evidence.first { !$0.isEmpty } ?? [])
   }
 
   /// Why the main instance was listed again.
-  private func reappearance() -> Statement? {
+  private func reappearance() -> Item? {
     guard let operation = incident.operations.first,
       let finding = incident.reappearance(of: operation.guess.subject)
     else { return nil }
-    var statement = statement(.returned, finding)
+    var item = item(.returned, finding)
     let places = [
       "nodes": sections.enumeration(finding.nodes.affected),
       "instance": sections.instanceName(finding.subject),
@@ -195,34 +167,34 @@ struct IncidentCause {
     switch finding.knownRule {
     case .undoneByPeer:
       let isLate = raftOutage(of: finding.nodes.affected, after: operation) != nil
-      statement.text = words(isLate ? WordingRootCause.stateCameLater : .oldCopy, places)
+      let cause: WordingRootCause = isLate ? .stateCameLater : .oldCopy
+      item.statements = [Statement(.explanation, words(cause, places))]
     case .heartbeatAfterOffline where operation.guess.kind != .offline:
-      statement.text = words(WordingRootCause.heartbeat, places)
+      item.statements = [Statement(.explanation, words(WordingRootCause.heartbeat, places))]
     default: break
     }
     // The finding cites the request first; its entry in the differential cites the return.
     if let cause = operation.differential.first(where: { $0.cause.rawValue == finding.rule }),
       !cause.evidence.isEmpty
     {
-      statement.evidence = cause.evidence
+      item.evidence = cause.evidence
     }
-    return statement
+    return item
   }
 
   /// Why consumers called an instance that could not answer.
-  private func failedCalls() -> Statement? {
+  private func failedCalls() -> Item? {
     guard let finding = incident.mainCalls, let calls = finding.calls else { return nil }
-    var statement = statement(.callsFailed, finding)
-    // The summary of such an incident has the figures, but not how Nacos and its clients work.
-    guard incident.kind == .failedCalls else { return statement }
+    var item = item(.callsFailed, finding)
     let places: [String: RichText] = [
       "consumer": "\(calls.consumer)", "service": sections.targets(of: [calls]),
     ]
-    let mechanisms = calls.causes.map {
-      words(Self.mechanism(of: $0), places)
+    // The summary of such an incident has the history, but not how Nacos and its clients work.
+    let mechanisms = (incident.kind == .failedCalls ? calls.causes : []).map {
+      Statement(.explanation, words(Self.mechanism(of: $0), places), topic: .mechanism($0))
     }
-    statement.text = (mechanisms + [statement.text]).joined(separator: words.gap)
-    return statement
+    item.statements.replaceSubrange(..<1, with: mechanisms)
+    return item
   }
 
   private static func mechanism(of cause: FailedCalls.Cause) -> WordingRootCause {
@@ -248,7 +220,7 @@ struct IncidentCause {
 
   // MARK: ruled out
 
-  private func ruledOut() -> Statement? {
+  private func ruledOut() -> Item? {
     guard let operation = incident.operations.first, operation.isAsked, operation.kind != .online,
       operation.differential.contains(where: { $0.verdict >= .possible }),
       incident.kind == .operation || operation.hasLag
@@ -285,7 +257,7 @@ struct IncidentCause {
       suspects.append(.failedRequest)
     }
     guard !suspects.isEmpty else { return nil }
-    return Statement(
+    return Item(
       label: .ruledOut, certainty: .ruledOut,
       text: suspects.map { words($0, places) }.joined(separator: words.semicolon) + words.stop,
       evidence: Array(evidence))

@@ -19,22 +19,25 @@ struct IncidentImpact {
     self.sections = sections
   }
 
-  /// A list of at most four items.
-  var blocks: [DocumentBlock] {
+  /// The statements of at most four list items.
+  var statements: [Statement] {
     let timelines = sections.instanceHistories(of: incident)
     let listed = listedInstances(timelines)
     let kept = staleConsumers(timelines)
     let topics: [[RichText]] = [
+      failedCalls() + failedRequests(),
       listed.prefix(1).map { describe($0, withSubscribers: kept.isEmpty) } + kept
-        + otherInstances(listed.dropFirst()),
-      failedCalls(to: listed.first) + failedRequests(), emptyServices() + otherEmptyServices(),
+        + otherInstances(listed.dropFirst()), emptyServices() + otherEmptyServices(),
       missingInstances(),
     ]
-    var items = topics.map { $0.joined(separator: words.gap) }.filter { !$0.isEmpty }
+    var items = topics.map { $0.filter { !$0.isEmpty }.map { Statement(.impact, $0) } }
+    items[items.count - 1] += incompleteLists()
+    items.removeAll(where: \.isEmpty)
     let outage = outage()
-    let extent = items.isEmpty && outage.isEmpty ? unknownImpact() : outage
-    if items.count < topics.count, !extent.isEmpty { items.append(extent) }
-    return [.list(items)]
+    if items.count < topics.count {
+      items.append([Statement(.impact, items.isEmpty && outage.isEmpty ? unknownImpact() : outage)])
+    }
+    return items.enumerated().flatMap { $1.asItem($0) }
   }
 
   // MARK: wrong lists
@@ -151,18 +154,9 @@ struct IncidentImpact {
 
   // MARK: failures
 
-  private func failedCalls(to listed: ListedInstance?) -> [RichText] {
+  private func failedCalls() -> [RichText] {
     let calls = incident.findings.compactMap(\.calls)
-    guard !calls.isEmpty else {
-      guard let listed, let from = listed.nodes.flatMap(\.periods).compactMap(\.from).min() else {
-        return []
-      }
-      let instance = sections.instanceName(listed.subject)
-      return [
-        words(
-          WordingImpact.callsUnknown, ["instance": instance, "time": sections.clock.second(from)])
-      ]
-    }
+    guard !calls.isEmpty else { return [] }
     let totals = calls.grouped(by: \.consumer)
       .map { (name: $0[0].consumer, count: $0.map(\.count).reduce(0, +)) }
       .sorted { $0.count > $1.count }
@@ -245,15 +239,16 @@ struct IncidentImpact {
         : words(
           message, ["names": names, "nodes": nodes(of: removed)])
     }
-    // Ongoing problems all report the same missing instances.
-    let blocking = incident.nodeProblems.first { !$0.missingInstances.isEmpty }
-    var stated = StatedSentences()
-    stated.record(IncidentSummary(incident, sections).account)
-    let lacking = blocking.map(sections.lacking) ?? []
-    let incomplete = blocking?.missingInstances.flatMap(\.nodes) ?? []
-    let new = lacking.filter { !stated.contains($0.plainText) }
-    let effect = words(WordingImpact.incompleteLists, ["nodes": sections.enumeration(incomplete)])
-    return departedInstances() + sentences + (lacking.isEmpty ? [] : [effect] + new)
+    return departedInstances() + sentences
+  }
+
+  private func incompleteLists() -> [Statement] {
+    guard let problem = incident.nodeProblems.first(where: { !$0.missingInstances.isEmpty }) else {
+      return []
+    }
+    let nodes = sections.enumeration(problem.missingInstances.flatMap(\.nodes))
+    return [Statement(.impact, words(WordingImpact.incompleteLists, ["nodes": nodes]))]
+      + sections.missingInstances(.impact, during: problem)
   }
 
   private func departedInstances() -> [RichText] {
@@ -296,13 +291,7 @@ struct IncidentImpact {
   /// Silent logs do not prove that nobody was harmed, so this is no all-clear.
   private func unknownImpact() -> RichText {
     if let main = incident.mainFinding, main.isFromAnswers { return sections.localized(main.text) }
-    let errors = incident.findings.filter(\.isLoggedError)
-    guard incident.kind == .loggedError, !errors.isEmpty else {
-      return sections.sentence(words(WordingImpact.notShown), during: incident)
-    }
-    let count = errors.map { $0.measured["count"] ?? 1 }.reduce(0, +)
-    let clause = words(WordingImpact.errors, ["nodes": nodes(of: errors), "count": "\(count)"])
-    return sections.sentence(clause, during: incident)
+    return sections.sentence(words(WordingImpact.notShown), during: incident)
   }
 
   // MARK: formatting
@@ -319,7 +308,7 @@ struct IncidentImpact {
     guard let from = times.min(), sections.clock.isKnown(from) else {
       return words(WordingAnswer.noTime)
     }
-    return sections.clock.span(Report.Interval(from: from, to: times.max()), isOver: true)
+    return sections.clock.span(Report.Interval(from: from, to: times.max()))
   }
 
   private func nodes(of findings: [Report.Finding]) -> RichText {

@@ -34,8 +34,8 @@ extension IncidentSummaryBuilder {
       known = faults.lazy.compactMap(step).first.map { [$0] } ?? []
     }
     guard let first = known.first else { return RichText() }
-    return known.count == 1
-      ? say(.next, ["step": first]) : say(.nextTwo, ["step": first, "other": known[1]])
+    guard known.count == 1 else { return say(.nextTwo, ["step": first, "other": known[1]]) }
+    return say(incident.tasks.isEmpty && incident.isOver ? .againstRepeat : .next, ["step": first])
   }
 
   private func step(for task: Report.Task) -> RichText? {
@@ -88,23 +88,15 @@ extension IncidentSummaryBuilder {
     advice.flatMap { clauses(of: $0).first }
   }
 
-  /// The length in English characters up to which the advice for an error is given in full.
-  private static let maxAdviceLength = 240
-  /// The length below which the first sentence of longer advice is not enough.
-  private static let minAdviceLength = 60
-
-  /// The advice for an error, which often begins with a condition or a check rather than the remedy.
+  /// The advice for an error in two sentences, since the first is often only a condition or a check.
   private func remedy(for error: Report.Finding) -> RichText? {
     guard let advice = error.advice.first else { return nil }
     if error.mayBeOver { return say(.checkIfOver) }
-    let opening = StatedSentences.split(advice.en).first?.count ?? 0
-    let count =
-      advice.en.count <= Self.maxAdviceLength ? Int.max : opening < Self.minAdviceLength ? 2 : 1
-    return clauses(of: advice).prefix(count).joined(separator: words.language == .zh ? "；" : "; ")
+    return clauses(of: advice).prefix(2).joined(separator: words.semicolon)
   }
 
   private func clauses(of advice: Report.Text) -> [RichText] {
-    StatedSentences.split(words.language.pick(advice)).map(StatedSentences.withoutStop).map {
+    Sentences.split(words.language.pick(advice)).map(Sentences.withoutStop).map {
       words.language == .zh ? RichText($0) : clause(Report.Text(en: $0, zh: advice.zh))
     }
   }

@@ -9,36 +9,43 @@ extension IncidentSummaryBuilder {
     let first =
       restartTimes(alike)
       ?? dated(what, Report.Interval(around: alike.map(\.interval)), isOver: main.isOver)
-    let effects = [harm, leftOnline, failedCallCount].filter { !$0.isEmpty }
-    let open = effects.count < 2 ? Array(sections.lacking(main).prefix(1)) : []
+    let harm = harm()
+    let effects = leftOnline + harm.statements
+    let open = effects.count < 2 ? sections.missingInstances(.state, during: main).prefix(1) : []
+    // After its effects, the problem is introduced as their cause.
+    let asCause: WordingSummary =
+      main.verdict == .proved && leftOnline.isEmpty ? .causeIs : .probableCauseIs
+    func opening(_ text: RichText) -> Statement {
+      Statement(.cause, effects.contains { $0.role == .harm } ? say(asCause, ["what": text]) : text)
+    }
+    var draft = Draft(
+      title: what, statements: [], evidence: main.evidence, covers: alike.map(\.id) + harm.covers)
     if let error = incident.findings.first(where: main.isExplained) {
       let others = sections.similarSuffix(error, in: incident.findings)
+      (draft.title, draft.evidence) = (
+        sections.localized(error.title), error.evidence + main.evidence
+      )
       // A misconfiguration's title is only a vaguer form of its finding.
-      let opening =
+      draft.statements =
         error.isLoggedError
-        ? [
-          because(first, clause(error.title) + others, error.verdict),
-          effects.isEmpty ? usualCause(of: error, maxSentences: 1) : RichText(),
-        ]
+        ? [opening(because(first, clause(error.title) + others, error.verdict))]
+          + sections.sentences(.cause, of: error).prefix(effects.isEmpty ? 1 : 0)
         : [
-          dated(sections.localized(error.title) + others, main.interval, isOver: false),
-          sections.localized(main.text),
+          opening(dated(draft.title + others, main.interval, isOver: false)),
+          sections.statement(.cause, textOf: main),
         ]
-      return Draft(
-        title: sections.localized(error.title),
-        sentences: opening + effects + open,
-        evidence: error.evidence + main.evidence)
+    } else {
+      let isHurt = !effects.isEmpty || incident.mainCalls != nil
+      let isHarmless = incident.isOver && incident.subjects.isEmpty && !isHurt
+      draft.statements = [opening(isHarmless ? say(.noHarm, ["what": first]) : first)]
+      // The text of a cut only restates its title.
+      if alike.count == 1, !isHurt || ![.cutOff, .link].contains(main.kind) {
+        draft.statements.append(sections.statement(.cause, textOf: main))
+      }
+      draft.statements.append(slowedLink)
     }
-    // The text of a cut only restates its title.
-    let hasDetail =
-      alike.count == 1 && (effects.isEmpty || ![.cutOff, .link].contains(main.kind))
-    let isHarmless = incident.isOver && incident.subjects.isEmpty && effects.isEmpty
-    return Draft(
-      title: what,
-      sentences: [
-        isHarmless ? say(.noHarm, ["what": first]) : first,
-        hasDetail ? sections.localized(main.text) : RichText(), slowedLink,
-      ] + effects + open, evidence: main.evidence)
+    draft.statements += effects + open
+    return draft
   }
 
   /// The problem with its times, as the clause after "because".
@@ -51,9 +58,10 @@ extension IncidentSummaryBuilder {
   }
 
   /// The sentence that distinguishes a slow link from a broken one; empty for other problems.
-  var slowedLink: RichText {
-    guard incident.mainProblem?.kind == .link else { return RichText() }
-    return SyncDelay(sections).slowedLinks(in: incident).first ?? RichText()
+  var slowedLink: Statement {
+    let links =
+      incident.mainProblem?.kind == .link ? SyncDelay(sections).slowedLinks(in: incident) : []
+    return Statement(.cause, links.first ?? RichText(), topic: .slowedLink)
   }
 
   private func isRollingRestart(_ alike: [Report.NodeProblem]) -> Bool {
@@ -87,7 +95,7 @@ extension IncidentSummaryBuilder {
   }
 
   /// The worst consequence for instances that the analysis attributes to the problems.
-  private var harm: RichText {
+  private func harm() -> (statements: [Statement], covers: [String]) {
     let ids = Set(incident.nodeProblems.flatMap(\.findings))
     let caused = incident.findings.filter {
       ids.contains($0.id) && $0.severity >= .notice && $0.isAboutInstance && $0.calls == nil
@@ -96,16 +104,20 @@ extension IncidentSummaryBuilder {
     let dropped = caused.filter { $0.matches(.expiredWhileBeating) }
     let emptied = caused.filter { $0.isEmptyService && $0.severity >= .warning }.map(\.subject)
     var clauses: [RichText] = []
+    var covers = dropped.map(\.id)
     if !dropped.isEmpty { clauses.append(droppedInstances(dropped)) }
     if !emptied.isEmpty { clauses.append(say(.emptied, serviceNames(emptied))) }
     if clauses.isEmpty, let worst = caused.first {
-      let what = clause(worst.title) + sections.similarSuffix(worst, in: caused)
+      let others = sections.similarSuffix(worst, in: caused)
       // A notice may only coincide with the problem.
-      guard worst.severity >= .warning else { return say(.meanwhile, ["what": what]) }
-      clauses = [what]
+      guard worst.severity >= .warning else {
+        return ([Statement(.state, say(.meanwhile, ["what": clause(worst.title) + others]))], [])
+      }
+      clauses = [sections.localized(worst.title) + others]
+      covers = caused.filter { $0.kind == worst.kind }.map(\.id)
     }
-    return clauses.isEmpty
-      ? RichText() : say(.becauseOfThat, ["what": clauses.joined(separator: words.semicolon)])
+    guard !clauses.isEmpty else { return ([], []) }
+    return ([Statement(.harm, clauses.joined(separator: words.semicolon))], covers)
   }
 
   /// Counts the running instances that nodes dropped, and says whether those nodes got them back.
@@ -137,13 +149,12 @@ extension IncidentSummaryBuilder {
   }
 
   /// The first instance that should be offline and is not, or that has lost its offline state.
-  private var leftOnline: RichText {
+  private var leftOnline: [Statement] {
     if let issue = incident.unresolvedIssues.first(where: { $0.operation != nil }) {
-      return sections.localized(issue.text)
+      return [Statement(.harm, sections.localized(issue.text))]
     }
-    guard let lost = incident.findings.first(where: { $0.matches(.offlineRecordExpired) }) else {
-      return RichText()
+    return incident.findings.filter { $0.matches(.offlineRecordExpired) }.prefix(1).map {
+      Statement(.harm, dated(sections.localized($0.title), $0.interval, isOver: false))
     }
-    return dated(sections.localized(lost.title), lost.interval, isOver: false)
   }
 }

@@ -23,7 +23,7 @@ extension IncidentSummaryBuilder {
       lagging.allSatisfy { $0.lag?.isOver == true }
       && !incident.unresolvedIssues.contains { $0.operation == operation.id && $0.isCertain }
     let subject = name(operation.subject)
-    let places = [
+    var places = [
       "nodes": list(lagging.map(\.node)),
       "what": operation.subject.ip == nil ? say(.instanceOf, ["what": subject]) : subject,
       "done": say(
@@ -31,23 +31,39 @@ extension IncidentSummaryBuilder {
           ? .wasTakenOffline : operation.kind == .deregister ? .deregistered : .wasRemoved),
     ]
     let wasPaused = listings.isEmpty && lagging.allSatisfy(sections.wasDelayedByPause)
-    let missed = say(certain.isEmpty ? .mayHaveMissed : wasPaused ? .gotItLate : .missed, places)
+    let outcome = certain.isEmpty ? nil : outcome(of: operation, certain, listings, isOver: isOver)
+    places["time"] = outcome?.duration
+    let lag: WordingSummary =
+      certain.isEmpty
+      ? .mayHaveMissed : places["time"] == nil ? .missed : wasPaused ? .gotItLate : .missedFor
+    let missed = say(.but, ["what": dated(request, operation.began), "other": say(lag, places)])
     let isRaftPort =
       cause?.kind == .portClosed && operation.isOffline
       && incident.findings.contains(where: \.isRaftOutage)
-    let sentences = [
-      dated(request, operation.began), appliedInTime(operation),
-      explain(missed, on: lagging, by: cause), isRaftPort ? say(.raftPort) : slowedLink,
-      certain.isEmpty ? RichText() : outcome(of: operation, certain, listings, isOver: isOver),
-      heartbeats(after: operation), failedCallCount, otherOpenInstance(than: operation),
+    let statements = [
+      Statement(.harm, explain(missed, on: lagging, by: cause)),
+      isRaftPort ? Statement(.cause, say(.raftPort)) : slowedLink, heartbeats(after: operation),
+      Statement(.state, appliedInTime(operation)), Statement(.state, outcome?.end ?? RichText()),
+      Statement(.state, otherOpenInstance(than: operation)),
     ]
     return Draft(
       title: say(
         certain.isEmpty
           ? .mayShow : !isOver ? .stillShows : wasPaused ? .learnedLate : .keptShowing, places),
-      sentences: sentences,
+      statements: statements,
       evidence: Array(operation.evidence.prefix(1)) + (cause?.evidence.prefix(1) ?? [])
-        + lagging.flatMap(\.evidence))
+        + lagging.flatMap(\.evidence),
+      covers: [cause?.id, incident.mainProblem?.id].compactMap(\.self) + ids(about: operation))
+  }
+
+  /// The ids of the operation and of the findings on its instance.
+  private func ids(about operation: Report.Operation) -> [String] {
+    let main = operation.subject
+    return [operation.id]
+      + ids {
+        $0.calls == nil && !$0.isStillEmpty && $0.subject.ip == main.ip
+          && $0.subject.service == main.service && [nil, main.port].contains($0.subject.port)
+      }
   }
 
   /// Introduces the instance that the next step is about, unless it is that of the operation.
@@ -95,11 +111,11 @@ extension IncidentSummaryBuilder {
     return report.filters.isEmpty ? say(.noCause, ["what": missed]) : missed
   }
 
-  /// Says for how long the lagging nodes listed the instance, and what ended that.
+  /// For how long the lagging nodes listed the instance, if that has ended, and a sentence on the end.
   private func outcome(
     of operation: Report.Operation, _ lagging: [Report.NodeEffect], _ listings: [WrongListing],
     isOver: Bool
-  ) -> RichText {
+  ) -> (duration: RichText?, end: RichText) {
     let lag = lagging.compactMap(\.lag?.milliseconds).max() ?? 0
     let longest = listings.max { $0.milliseconds < $1.milliseconds }
     var places = ["nodes": list(lagging.map(\.node)), "time": duration(lag)]
@@ -108,47 +124,43 @@ extension IncidentSummaryBuilder {
       let holders = listings.filter { !$0.isOver && $0.periods.count == 1 }.map(\.node)
       let neverLeft = lagging.filter { $0.state != .applied && holders.contains($0.node) }
       if !isLagging, !neverLeft.isEmpty {
-        return say(.stillOnline, ["nodes": list(neverLeft.map(\.node))])
+        return (nil, say(.stillOnline, ["nodes": list(neverLeft.map(\.node))]))
       }
-      if isLive { return say(isLagging ? .listedSoFar : .listedAgainNow, places) }
-      return say(isLagging ? .stillListed : .listedAgain, places)
+      if isLive { return (nil, say(isLagging ? .listedSoFar : .listedAgainNow, places)) }
+      return (nil, say(isLagging ? .stillListed : .listedAgain, places))
     }
     // A listing that continues into a shutdown has no end in the chart.
     let ended = longest?.isOver == true ? longest : nil
-    places["time"] = duration(ended?.milliseconds ?? lag)
+    var length = duration(ended?.milliseconds ?? lag)
     let end = ended?.periods.last?.to ?? operation.began.map { $0 + lag }
     places["end"] = time(end) ?? "–"
     let next = sections.instanceHistories(of: incident).first?.nodes.first {
       $0.node == ended?.node
     }?.periods.first { $0.from == end }
     // A listing that ends in an unknown state, such as a pause, does not show when the node caught up.
-    if next?.state == .unknown { return say(.listedAtLeast, places) }
-    let wording: WordingSummary
-    if ended?.periods.count ?? 0 > 1 {
-      wording = next?.state == .offline ? .caughtUpInAll : .listedInAll
-    } else if operation.isOffline, next?.state == .gone {
-      wording = .listedUntilGone
-    } else {
-      wording = lagging.allSatisfy { $0.state == .applied } ? .caughtUp : .listedUntil
-    }
+    if next?.state == .unknown { return (say(.atLeast, ["time": length]), RichText()) }
+    if ended?.periods.count ?? 0 > 1 { length = say(.onAndOff, ["time": length]) }
+    let wording: WordingSummary =
+      operation.isOffline && next?.state == .gone
+      ? .listedUntilGone : lagging.allSatisfy { $0.state == .applied } ? .caughtUp : .listedUntil
     guard incident.nodeProblems.allSatisfy(\.isOver), let end,
       let recovery = incident.nodeProblems.interval.to, end - recovery >= Self.lateRecoveryMs
-    else { return say(wording, places) }
+    else { return (length, say(wording, places)) }
     // The difference of the two times as they are printed.
     let delay = (end / 1_000 - recovery / 1_000) * 1_000
-    return say(.afterRecovery, ["what": say(wording, places), "time": duration(delay)])
+    return (length, say(.afterRecovery, ["what": say(wording, places), "time": duration(delay)]))
   }
 
   /// The delay between the end of a node problem and the end of its effect from which the summary mentions it.
   private static let lateRecoveryMs: Int64 = 10_000
 
   /// Clears the usual suspect, if the analysis has ruled it out.
-  private func heartbeats(after operation: Report.Operation) -> RichText {
+  private func heartbeats(after operation: Report.Operation) -> Statement {
     let isRuledOut = operation.differential.contains {
       $0.cause == .heartbeatAfterOffline && $0.verdict == .ruledOut
     }
-    return isRuledOut && operation.isOffline && operation.status ?? 200 < 400
-      ? say(.notHeartbeats) : RichText()
+    let applies = isRuledOut && operation.isOffline && operation.status ?? 200 < 400
+    return Statement(.cause, applies ? say(.notHeartbeats) : RichText())
   }
 
   /// Describes an operation that failed, had no effect or was undone.
@@ -159,22 +171,22 @@ extension IncidentSummaryBuilder {
     let open = incident.unresolvedIssues.first {
       $0.operation == operation.id && $0.kind == .stillShown
     }
-    let why = explanation(of: main)
     let mayBeHeartbeat = !main.matches(.offlineInherited) && !main.matches(.offlineForgotten, .v1)
-    let sentences = [
-      [dated(request, operation.began), sections.result(of: operation)]
-        .joined(separator: words.semicolon),
-      why ?? sections.localized(main.text),
-      mayBeHeartbeat ? heartbeats(after: operation) : RichText(),
-      open.map { say(.stillOnline, ["nodes": list($0.nodes)]) }
-        ?? leftAgain(main, after: operation),
-      sameFor(
-        incident.findings.filter { $0.kind == main.kind }.map(\.subject), besides: main.subject),
-      failedCallCount,
+    let result = [dated(request, operation.began), sections.result(of: operation)]
+    let state = open.map { say(.stillOnline, ["nodes": list($0.nodes)]) }
+    let alike = incident.findings.filter { $0.kind == main.kind }
+    var statements = [Statement(.harm, result.joined(separator: words.semicolon))]
+    statements +=
+      explanation(of: main).map { [Statement(.harm, $0)] } ?? sections.sentences(.cause, of: main)
+    if mayBeHeartbeat { statements.append(heartbeats(after: operation)) }
+    statements += [
+      Statement(.state, state ?? leftAgain(main, after: operation)),
+      sameFor(alike.map(\.subject), besides: main.subject),
     ]
     return Draft(
-      title: title(of: main, isStillOnline: open != nil),
-      sentences: sentences, evidence: Array(operation.evidence.prefix(1)) + main.evidence)
+      title: title(of: main, isStillOnline: open != nil), statements: statements,
+      evidence: Array(operation.evidence.prefix(1)) + main.evidence,
+      covers: alike.map(\.id) + ids(about: operation))
   }
 
   /// The result of an operation as a title, which is no more certain than the summary.

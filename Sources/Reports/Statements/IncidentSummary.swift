@@ -1,37 +1,42 @@
 import Analysis
 import Detectors
 
-/// The title of an incident, and one paragraph with its cause, its victims and the next step.
+/// The title of an incident and its leading statements: who was hurt, why, whether it is over, and what to do.
 struct IncidentSummary {
   /// The headline of the incident, without a full stop.
   let title: RichText
-  /// The whole paragraph, which is complete without the title: `account`, then `nextStep`.
+  /// In the order of rank.
+  let statements: [Statement]
+  /// The statements as a paragraph, which is complete without the title.
   let text: RichText
-  /// The paragraph without the next step, for outputs that list the tasks right after it.
+  /// The paragraph without the step, for outputs that list the tasks right after it.
   let account: RichText
-  /// One sentence; empty if there is nothing to advise.
-  let nextStep: RichText
   /// Ids of the lines that support the summary, the most important first.
   let evidence: [String]
+  /// Ids of the node problems, findings and the operation that the summary describes or explains.
+  let coveredIDs: Set<String>
 
   init(_ incident: Incident, _ sections: ReportSections, isLive: Bool = false) {
     let builder = IncidentSummaryBuilder(incident: incident, sections: sections, isLive: isLive)
     let draft = builder.draft()
     title = draft.title
-    account = draft.sentences.map(sections.asSentence).joined(separator: sections.words.gap)
-    nextStep = builder.nextStep()
-    text = [account, nextStep].joined(separator: sections.words.gap)
+    statements = (builder.failedCalls() + draft.statements + [.init(.step, builder.nextStep())])
+      .filter { !$0.text.isEmpty }.sorted(on: \.role, by: <)
+    text = sections.paragraph(statements)
+    account = sections.paragraph(statements.filter { $0.role < .step })
     evidence = draft.evidence.distinct
+    coveredIDs = Set(draft.covers + builder.explainedFindings.map(\.id))
   }
 }
 
-/// Chooses the sentences of an incident's summary.
+/// Chooses the statements of an incident's summary.
 struct IncidentSummaryBuilder {
   struct Draft {
     var title: RichText
-    /// Empty sentences are skipped, and full stops are added.
-    var sentences: [RichText]
+    var statements: [Statement]
     var evidence: [String]
+    /// Ids of what the statements describe.
+    var covers: [String] = []
   }
 
   let incident: Incident
@@ -48,7 +53,7 @@ struct IncidentSummaryBuilder {
       case .nodeProblem: incident.mainProblem.map(nodeProblem)
       case .hostLeft: incident.departure.map(hostLeft)
       case .operation: incident.operations.first.flatMap(failedOperation)
-      case .failedCalls: incident.mainFinding.map(failedCalls)
+      case .failedCalls: incident.mainFinding.map(historyOfCalls)
       case .emptyService: emptyService()
       case .loggedError, .other: nil
       }
@@ -56,53 +61,52 @@ struct IncidentSummaryBuilder {
       ?? incident.findings.first.map(finding) ?? unknownOperation()
   }
 
-  // MARK: kinds of incidents
-
-  private func hostLeft(_ departure: HostDeparture) -> Draft {
-    let services = departure.instances.grouped(by: \.subject.serviceOnly)
-    let places: [String: RichText] = ["host": .code(departure.host), "count": "\(services.count)"]
-    func shows(_ rule: Rule, _ variant: RuleVariant? = nil) -> Bool {
-      incident.findings.contains { $0.matches(rule, variant) }
+  /// The log messages and notices that are symptoms of the incident, and so need no mention of their own.
+  var explainedFindings: [Report.Finding] {
+    guard ![.loggedError, .emptyService].contains(incident.kind) else { return [] }
+    return incident.findings.filter {
+      $0.calls == nil && !$0.isStillEmpty
+        && ($0.severity < .warning || $0.isLoggedError && !$0.isOngoing)
     }
-    let cause: WordingSummary =
-      shows(.serviceEmpty, .disconnected)
-      ? .hostDisconnected
-      : shows(.instanceExpired) || shows(.serviceEmpty, .silent) ? .hostSilent : .hostVanished
-    let returns = services.compactMap { $0.compactMap(\.returnedAt).min() }
-    let back = returns.max().map {
-      say(.hostBack, ["count": "\(returns.count)", "time": duration($0 - departure.at)])
-    }
-    let empty =
-      incident.unresolvedIssues.filter { $0.kind == .empty }.map(\.subject)
-      + incident.findings.filter(\.isStillEmpty).map(\.subject)
-    let stillEmpty = empty.isEmpty ? RichText() : say(.stillEmpty, serviceNames(empty))
-    return Draft(
-      title: say(.hostTitle, places),
-      sentences: [
-        say(cause, ["what": dated(say(.hostLeft, places), departure.at)]),
-        back ?? say(.hostNotBack), stillEmpty, failedCallCount,
-      ], evidence: departure.instances[0].evidence)
   }
 
-  private func failedCalls(_ main: Report.Finding) -> Draft {
+  // MARK: failed calls
+
+  /// The number, time and cause of the incident's failed calls, which lead any summary; empty if there are none.
+  func failedCalls() -> [Statement] {
     let all = incident.findings.filter { $0.calls != nil }
-    var first = dated(failedCallCount, Report.Interval(around: all.map(\.interval)))
-    if let calls = main.calls, let (cause, clause) = mainCause(of: calls) {
+    guard let main = incident.mainCalls?.calls else { return [] }
+    var text = failedCallCount
+    if incident.occurrences > 1 {
+      text = say(.inOutages, ["what": text, "count": "\(incident.occurrences)"])
+    }
+    text = dated(
+      text, Report.Interval(around: all.map(\.interval)), isOver: !all.contains(where: \.isOngoing))
+    if let (cause, clause) = mainCause(of: main) {
       let rest = all.compactMap(\.calls).filter { !$0.has(cause) }
       let other = rest.max { $0.count < $1.count }.flatMap(mainCause)?.clause
-      first = say(
+      text = say(
         rest.isEmpty ? .because : other == nil ? .partlyBecause : .twoCauses,
-        ["what": first, "cause": clause, "other": other ?? RichText()])
+        ["what": text, "cause": clause, "other": other ?? RichText()])
     }
-    let others = sections.otherInstances(in: all.compactMap(\.calls), than: main)
+    return [Statement(.harm, text)]
+  }
+
+  private var failedCallCount: RichText {
+    sections.localized(FailedCallsWording.title(of: incident.findings.compactMap(\.calls)))
+  }
+
+  private func historyOfCalls(_ main: Report.Finding) -> Draft {
     let emptied = incident.emptyServices.first {
       main.calls?.has(.noInstance) == true && $0.subject.service == main.calls?.service
     }
     let loss = emptied.map { dated(say(.emptied, serviceNames([$0.subject])), $0.interval.from) }
+    let others = sections.otherInstances(in: incident.findings.compactMap(\.calls), than: main)
     return Draft(
       title: failedCallCount,
-      sentences: [first, loss ?? RichText(), sections.localized(main.text), others],
-      evidence: main.evidence)
+      statements: [Statement(.cause, loss ?? RichText())] + sections.sentences(.cause, of: main)
+        + [Statement(.cause, others)], evidence: main.evidence,
+      covers: ids { $0.kind == main.kind || $0.id == emptied?.id && !$0.isStillEmpty })
   }
 
   /// The cause that lasted longest; a stale cache counts only if there is no other.
@@ -128,13 +132,43 @@ struct IncidentSummaryBuilder {
     }
   }
 
+  // MARK: other kinds of incidents
+
+  private func hostLeft(_ departure: HostDeparture) -> Draft {
+    let services = departure.instances.grouped(by: \.subject.serviceOnly)
+    let places: [String: RichText] = ["host": .code(departure.host), "count": "\(services.count)"]
+    func shows(_ rule: Rule, _ variant: RuleVariant? = nil) -> Bool {
+      incident.findings.contains { $0.matches(rule, variant) }
+    }
+    let cause: WordingSummary =
+      shows(.serviceEmpty, .disconnected)
+      ? .hostDisconnected
+      : shows(.instanceExpired) || shows(.serviceEmpty, .silent) ? .hostSilent : .hostVanished
+    let returns = services.compactMap { $0.compactMap(\.returnedAt).min() }
+    let back = returns.max().map {
+      say(.hostBack, ["count": "\(returns.count)", "time": duration($0 - departure.at)])
+    }
+    let empty =
+      incident.unresolvedIssues.filter { $0.kind == .empty }.map(\.subject)
+      + incident.findings.filter(\.isStillEmpty).map(\.subject)
+    let stillEmpty = empty.isEmpty ? RichText() : say(.stillEmpty, serviceNames(empty))
+    return Draft(
+      title: say(.hostTitle, places),
+      statements: [
+        Statement(.harm, say(cause, ["what": dated(say(.hostLeft, places), departure.at)])),
+        Statement(.state, back ?? say(.hostNotBack)), Statement(.state, stillEmpty),
+      ], evidence: departure.instances[0].evidence,
+      covers: ids { $0.isEmptyService || $0.isHostLoss })
+  }
+
   private func emptyService() -> Draft? {
     let issues = incident.unresolvedIssues.filter { $0.kind == .empty }
     guard let last = issues.last else { return nil }
     var draft = issue(last)
     draft.title = say(.emptyTitle, serviceNames(issues.map(\.subject)))
+    draft.covers = ids(of: \.isEmptyService)
     if incident.findings.contains(where: { $0.matches(.offlineInherited, .deploy) }) {
-      draft.sentences.append(say(.stayedOffline))
+      draft.statements.append(Statement(.cause, say(.stayedOffline)))
     }
     return draft
   }
@@ -145,83 +179,58 @@ struct IncidentSummaryBuilder {
       one.isUnnamed
       ? say(.clickTitle)
       : say(one.isCertain ? .onlineTitle : .maybeOnlineTitle, ["what": name(one.subject)])
+    let text = time(one.since).map {
+      say(one.isUnnamed ? .atTime : .sinceTime, ["time": $0, "what": clause(one.text)])
+    }
     return Draft(
       title: title,
-      sentences: [
-        time(one.since).map {
-          say(one.isUnnamed ? .atTime : .sinceTime, ["time": $0, "what": clause(one.text)])
-        } ?? sections.localized(one.text),
+      statements: [
+        Statement(.harm, text ?? sections.localized(one.text)),
         sameFor(others.map(\.subject), besides: one.subject),
       ], evidence: one.evidence)
   }
 
   private func finding(_ main: Report.Finding) -> Draft {
     let alike = incident.findings.filter { $0.kind == main.kind }
-    if main.isLoggedError { return loggedError(main, alike: alike) }
     let title = sections.localized(main.title)
-    var first = dated(
-      title + sections.similarSuffix(main, in: alike),
-      Report.Interval(around: alike.map(\.interval)), isOver: !main.isOngoing)
-    if main.mayHaveReason, let reason = incident.findings.first(where: \.isReason) {
+    let what = title + sections.similarSuffix(main, in: alike)
+    let interval = Report.Interval(around: alike.map(\.interval))
+    var first = dated(what, interval, isOver: !main.isOngoing)
+    var text = sections.sentences(.cause, of: main)
+    if main.isLoggedError {
+      let writers = alike.flatMap(\.nodes.affected).distinct
+      // An excerpt shows neither who wrote the error nor how often.
+      if !report.isExcerpt, !writers.isEmpty {
+        let count = alike.reduce(0) { $0 + ($1.measured["count"] ?? 1) }
+        let nodes = sections.abbreviatedList(writers, ReportSections.maxNames)
+        let who = say(count > 1 ? .loggedOften : .logged, ["nodes": nodes, "count": "\(count)"])
+        first = dated(who, interval, isOver: !main.isOngoing) + words.colon + what
+      }
+      // Without this note, the time range would read as one long outage.
+      text =
+        text.prefix(2)
+        + [Statement(.state, sections.pauses(in: alike))]
+    } else if let reason = incident.findings.first(where: main.mayFollow) {
       first = because(first, clause(reason.title), .likely)
     }
+    let doubt = main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText()
     return Draft(
-      title: title,
-      sentences: [
-        first, sections.localized(main.text),
-        main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText(),
-      ],
-      evidence: main.evidence)
-  }
-
-  /// Says who logged the error, how often and when, and gives its usual cause.
-  private func loggedError(_ main: Report.Finding, alike: [Report.Finding]) -> Draft {
-    let title = sections.localized(main.title)
-    let others = sections.similarSuffix(main, in: alike)
-    let interval = Report.Interval(around: alike.map(\.interval))
-    let writers = alike.flatMap(\.nodes.affected).distinct
-    var first = dated(title + others, interval, isOver: !main.isOngoing)
-    // An excerpt shows neither who wrote the error nor how often.
-    if !report.isExcerpt, !writers.isEmpty {
-      let count = alike.reduce(0) { $0 + ($1.measured["count"] ?? 1) }
-      let who = say(
-        count > 1 ? .loggedOften : .logged,
-        [
-          "nodes": sections.abbreviatedList(writers, ReportSections.maxNames),
-          "count": "\(count)",
-        ])
-      first = dated(who, interval, isOver: !main.isOngoing) + words.colon + title + others
-    }
-    // Without this note, the time range would read as one long outage.
-    let pauses = sections.pauses(in: alike)
-    return Draft(
-      title: title,
-      sentences: [
-        first, usualCause(of: main, maxSentences: pauses.isEmpty ? 2 : 1) + pauses,
-        main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText(),
-      ], evidence: main.evidence)
+      title: title, statements: [Statement(.harm, first)] + text + [Statement(.state, doubt)],
+      evidence: main.evidence, covers: alike.map(\.id))
   }
 
   private func unknownOperation() -> Draft {
     Draft(
-      title: say(.lateTitle), sentences: incident.operations.prefix(1).map(sections.describe),
+      title: say(.lateTitle),
+      statements: incident.operations.prefix(1).map { Statement(.harm, sections.describe($0)) },
       evidence: incident.operations.first?.evidence ?? [])
   }
 
   // MARK: phrases
 
-  /// The opening of an error's explanation, without its closing count of repetitions.
-  func usualCause(of error: Report.Finding, maxSentences: Int) -> RichText {
-    let text = LoggedError.explanation(in: words.language.pick(error.text))
-    let repeats = LoggedError.repetitionNote(count: error.measured["count"] ?? 1)
-    return StatedSentences.split(text).filter { $0 != repeats.en && $0 != repeats.zh }
-      .prefix(maxSentences).map { RichText($0) }.joined(separator: words.gap)
-  }
-
-  /// The total of the incident's failed calls; empty if there are none.
-  var failedCallCount: RichText {
-    let calls = incident.findings.compactMap(\.calls)
-    return calls.isEmpty ? RichText() : sections.localized(FailedCallsWording.title(of: calls))
+  /// The ids of the incident's findings that meet the condition.
+  func ids(of isCovered: (Report.Finding) -> Bool) -> [String] {
+    incident.findings.filter(isCovered).map(\.id)
   }
 
   func say(_ message: WordingSummary, _ places: [String: RichText] = [:]) -> RichText {
@@ -253,15 +262,14 @@ struct IncidentSummaryBuilder {
   }
 
   func dated(_ what: RichText, _ interval: Report.Interval, isOver: Bool = true) -> RichText {
-    guard let from = time(interval.from) else { return what }
-    let span = isOver ? sections.clock.span(interval, isOver: true) : from
-    return say(isOver ? .during : .since, ["what": what, "time": span])
+    sections.dated(what, interval, isOver: isOver)
   }
 
   /// A sentence that names the other subjects to which the same happened; empty if there are none.
-  func sameFor(_ all: [Report.Subject], besides main: Report.Subject) -> RichText {
+  func sameFor(_ all: [Report.Subject], besides main: Report.Subject) -> Statement {
     let others = all.map(\.instanceOnly).distinct.filter { $0 != main.instanceOnly }
-    return others.isEmpty ? RichText() : words(WordingAnswer.alsoTrue, ["names": names(others)])
+    return Statement(
+      .state, others.isEmpty ? RichText() : words(WordingAnswer.alsoTrue, ["names": names(others)]))
   }
 
   func names(_ subjects: [Report.Subject]) -> RichText {
@@ -275,5 +283,12 @@ struct IncidentSummaryBuilder {
   func serviceNames(_ subjects: [Report.Subject]) -> [String: RichText] {
     let services = subjects.map(\.serviceOnly).distinct.sorted(on: { $0.service ?? "" }, by: <)
     return ["names": names(services), "count": "\(services.count)"]
+  }
+}
+
+extension Report.Finding {
+  /// Whether the other finding, which is in the same incident, can be the cause of this one.
+  fileprivate func mayFollow(_ other: Report.Finding) -> Bool {
+    mayHaveReason && other.isReason || matches(.pushFailed) && other.lost != nil
   }
 }

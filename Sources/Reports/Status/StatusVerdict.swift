@@ -76,7 +76,7 @@ package struct StatusVerdict: Sendable {
     } else {
       let isComplete =
         status.nodes.count > 1 && status.membersWithoutLogs.isEmpty && report.inputProblems.isEmpty
-      conclude(.yes, isComplete ? .agree : .noDisagreement)
+      conclude(.yes, !isComplete ? .noDisagreement : report.shutdown == nil ? .agree : .agreed)
     }
     if !report.inputProblems.isEmpty { outcome = .unknown }
   }

@@ -1,3 +1,5 @@
+import Analysis
+import Detectors
 import Foundation
 import Reports
 import Testing

@@ -99,7 +99,8 @@ struct LostConnectionTests {
   func unreachable() throws {
     let replay = try InterruptedReplay(
       "offline-one-node-behind", losing: "node3", during: 20_000..<Int64.max)
-    #expect(replay.last.nodeProblems.map { [$0.kind?.rawValue] + $0.nodes } == [["cut-off", "node3"]])
+    #expect(
+      replay.last.nodeProblems.map { [$0.kind?.rawValue] + $0.nodes } == [["cut-off", "node3"]])
   }
 
   @Test("a problem does not heal because its node's lines stop")

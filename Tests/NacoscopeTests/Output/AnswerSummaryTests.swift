@@ -89,9 +89,8 @@ struct AnswerSummaryTests {
     var report = Self.cut.report
     report.findings += healthy.findings.filter(\.isStandingRisk)
     let text = answer(report)
-    #expect(text.hasPrefix("● 1 thing left to do, 1 to check.") && !text.contains("LEFT TO DO"))
-    #expect(
-      text.split(separator: "\n").last?.hasPrefix("Standing risk to fix: ") == true, "\(text)")
+    #expect(text.hasPrefix("● 1 thing left to do, 1 to check.") && text.contains("LEFT TO DO"))
+    #expect(text.contains("  Standing risk: "), "\(text)")
     #expect(try JsonValue(reading: AnswerJSON.bytes(report, .init()))["tasks"]?.elements.count == 2)
   }
 

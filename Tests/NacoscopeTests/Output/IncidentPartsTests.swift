@@ -10,8 +10,9 @@ struct IncidentPartsTests {
   private func parts(of report: Report) throws -> String {
     let sections = ReportSections(Redacted(report, RenderOptions()))
     let incident = try #require(sections.incidents.first)
+    let statements = sections.statements(of: incident)
     let blocks = [
-      IncidentImpact(incident, sections).blocks, IncidentCause(incident, sections).blocks,
+      [Statement.Role.impact, .explanation].map { .list(sections.items($0, of: statements)) },
       IncidentTimeline(incident, sections).blocks, IncidentActions(incident, sections).blocks,
     ]
     return blocks.joined().flatMap(\.phrases).map(\.plainText).joined(separator: " ")
@@ -117,9 +118,11 @@ struct IncidentPartsTests {
     }
   }
 
-  @Test("The explanation of an error ends before the quoted exception")
-  func noLogText() {
-    #expect(LoggedError.explanation(in: "Full. The innermost exception is E: x.") == "Full. ")
-    #expect(LoggedError.explanation(in: "已满。最内层的异常是 E: x。") == "已满。")
+  @Test("The usual cause of an error is the opening of its text", arguments: Fixture.all)
+  func noLogText(_ fixture: Fixture) {
+    for error in fixture.report.findings where error.isLoggedError {
+      let cause = error.usualCause?.en ?? "?"
+      #expect(error.text.en.hasPrefix(cause) && !cause.contains("innermost exception is"))
+    }
   }
 }

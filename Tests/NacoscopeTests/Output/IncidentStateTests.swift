@@ -23,9 +23,9 @@ struct IncidentStateTests {
   @Test("several pauses are not presented as one outage")
   func repeatedPauses() throws {
     let sections = ReportSections(Redacted(Fixture("stalled-node").report, RenderOptions()))
-    let impact = IncidentImpact(try #require(sections.incidents.first), sections)
+    let impact = IncidentImpact(try #require(sections.incidents.first), sections).statements
     #expect(
-      MarkdownReport.render(impact.blocks).contains("node3 stopped serving clients several times"))
+      sections.paragraph(impact).plainText.contains("node3 stopped serving clients several times"))
   }
 
   @Test("the summary of a crash names the instance that lost its offline state")

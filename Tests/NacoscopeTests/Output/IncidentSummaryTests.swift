@@ -17,9 +17,27 @@ struct IncidentSummaryTests {
         let summary = IncidentSummary(incident, sections)
         #expect(!summary.title.isEmpty && summary.account.isSentence)
         #expect(!(summary.title + summary.text).plainText.contains("{"))
-        #expect(incident.tasks.isEmpty || !summary.nextStep.isEmpty)
+        #expect(incident.tasks.isEmpty || summary.statements.last?.role == .step)
       }
     }
+  }
+
+  @Test("the first line does not contradict what follows it", arguments: Fixture.all)
+  func firstLine(fixture: Fixture) throws {
+    let sections = ReportSections(Redacted(fixture.report, RenderOptions()))
+    var options = RenderOptions()
+    options.width = 10_000
+    let lines = ShortAnswerText.text(sections, options).split(separator: "\n")
+    let (first, rest) = (try #require(lines.first), lines.dropFirst().joined(separator: "\n"))
+    #expect(first.contains("left to do") == rest.contains("LEFT TO DO"))
+    #expect(first.contains("to check") == (rest.contains("TO CHECK") || rest.contains("to check,")))
+    if first.hasPrefix("✓") { #expect(sections.incidents.isEmpty && sections.tasks.isEmpty) }
+    if first.contains("Nothing to do") { #expect(!rest.contains("Next step")) }
+    guard !sections.report.isExcerpt else { return }
+    #expect(first.contains(/\d incident/) == !sections.incidents.isEmpty)
+    let isOver = first.contains(/\d incidents?, over/)
+    #expect(isOver == (!sections.incidents.isEmpty && sections.incidents.allSatisfy(\.isOver)))
+    if isOver { #expect(!rest.contains("still listed it") && !rest.contains("is still online")) }
   }
 
   @Test(

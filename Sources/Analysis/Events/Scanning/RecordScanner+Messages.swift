@@ -374,7 +374,7 @@ extension RecordScanner {
     switch tails.tag(tail) {
     case RecordScanner.fromServer: request.isForwarded = true
     case RecordScanner.fromOther: break
-    default: pattern = readAgent(&request, line, tail: tail, in: buffer) ?? pattern
+    default: pattern = readAgent(&request, line, pattern: pattern, tail: tail, in: buffer)
     }
     if pattern < 0 { request.beatHash = 0 }
     // A 3.x client also probes the paths of older servers, which answer 404.
@@ -427,22 +427,23 @@ extension RecordScanner {
   /// Marks a request as forwarded if its user agent is a Nacos server, and flags an agent not seen recently.
   ///
   /// Not inlined, because the result is cached for nearly every line.
-  /// - Returns: The pattern of `/`, which gives no event, if the request is a read by a `nacos://` source.
+  /// - Returns: `pattern`, or that of `/`, which gives no event, if the request is a read by a `nacos://` source.
   @inline(never)
   private mutating func readAgent(
-    _ request: inout ScannedBatch.Request, _ line: AccessLogLine, tail: Int,
+    _ request: inout ScannedBatch.Request, _ line: AccessLogLine, pattern: Int32, tail: Int,
     in buffer: Span<UInt8>
-  ) -> Int32? {
+  ) -> Int32 {
     if line.isFromNacoscope(buffer) {
       // Anybody can send this user agent, so it must not hide a write.
-      guard [.catalogRead, .listRead].contains(request.classification.kind) else { return nil }
+      guard [.catalogRead, .listRead].contains(request.classification.kind) else { return pattern }
       request.classification.kind = .none
       let root = ByteRange(Int(line.path.start), Int(line.path.start) + 1)
       return plan.patterns.request(method: line.method, path: root, in: buffer)?.0.rawValue
+        ?? pattern
     }
     guard RecordScanner.isFromServer(line.agent, in: buffer) else {
       tails.setTag(tail, RecordScanner.fromOther)
-      return nil
+      return pattern
     }
     request.isForwarded = true
     request.isNewAgent = agents.isNew(RecordScanner.key(line.agent, line.sender, in: buffer))
@@ -453,7 +454,7 @@ extension RecordScanner {
     }
     // Without a Request-Source the cached suffix does not identify the sender.
     if line.requestSource.exists { tails.setTag(tail, RecordScanner.fromServer) }
-    return nil
+    return pattern
   }
 
   /// Whether the method could be a heartbeat's: `PUT` (v1, v2) or `POST` (v3).

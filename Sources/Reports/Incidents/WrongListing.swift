@@ -48,7 +48,7 @@ extension Report {
     removal(by: operation).map { wrongListings(of: $0.timeline, during: [$0.period]) } ?? []
   }
 
-  fileprivate func wrongListings(of timeline: Timeline, during removals: [Interval])
+  func wrongListings(of timeline: Timeline, during removals: [Interval])
     -> [WrongListing]
   {
     guard let end = lastMoment else { return [] }
@@ -63,7 +63,7 @@ extension Report {
   }
 
   /// The timeline of the operation's instance, and the removal period that the operation began.
-  fileprivate func removal(by operation: Operation) -> (timeline: Timeline, period: Interval)? {
+  func removal(by operation: Operation) -> (timeline: Timeline, period: Interval)? {
     let request = Interval(
       around: [operation.requestedAt, operation.executedAt].compactMap { $0?.interval })
     guard let from = request.from, let to = request.to, from <= to else { return nil }
@@ -75,37 +75,5 @@ extension Report {
       if let period { return (timeline, period) }
     }
     return nil
-  }
-}
-
-extension ReportSections {
-  /// The nodes that listed the instance at any time at which it should not have been listed.
-  func wrongListings(of timeline: Report.Timeline) -> [WrongListing] {
-    report.wrongListings(of: timeline, during: timeline.removalPeriods)
-  }
-
-  func wrongListings(after operation: Report.Operation) -> [WrongListing] {
-    report.wrongListings(after: operation)
-  }
-
-  /// True if the node applied a change late because it was paused, during which it gave its old list to nobody.
-  func wasDelayedByPause(_ effect: Report.NodeEffect) -> Bool {
-    effect.state == .applied
-      && fullReport.nodeProblems.contains {
-        $0.id == effect.lag?.cause && $0.kind == .paused
-      }
-  }
-
-  /// The nodes that logged nothing about an offline, but whose state is inferred from the nodes that they were in sync with.
-  func inferredNodes(of operation: Report.Operation) -> [String] {
-    let silent = operation.effects.filter { $0.state == .notEvaluable && $0.lag == nil }
-    let applied = operation.effects.filter { $0.state == .applied && $0.lag == nil }
-    guard !silent.isEmpty, let moment = applied.compactMap(\.interval?.to).max(),
-      let timeline = report.removal(by: operation)?.timeline
-    else { return [] }
-    return timeline.nodes.filter { history in
-      silent.contains { $0.node == history.node }
-        && history.periods.last { $0.from ?? .min <= moment }?.state == .offline
-    }.map(\.node)
   }
 }

@@ -1,0 +1,100 @@
+import Detectors
+
+/// A sentence about an incident. Every output selects from the incident's ranked list of them.
+struct Statement {
+  /// What a statement answers, in the order of rank. The first four make up the summary.
+  enum Role: Comparable {
+    /// Who was hurt, and for how long.
+    case harm
+    case cause
+    /// Whether it is over.
+    case state
+    /// The one thing to do.
+    case step
+    case impact
+    case explanation
+    case action
+  }
+
+  /// The id of something that several parts of a report could say, and only the first should.
+  enum Topic: Hashable {
+    /// A sentence in the text of a node problem or finding; errors of one kind share their text.
+    case sentence(of: String, Int)
+    case missingInstances([String])
+    case slowedLink
+    case mechanism(FailedCalls.Cause)
+    case advice(Report.Text)
+  }
+
+  var role: Role
+  var text: RichText
+  var topic: Topic?
+  /// The statements of a role that have the same number form one list item.
+  var item = 0
+  /// The words that open the item.
+  var label = RichText()
+  /// Ids of the lines that the item cites.
+  var evidence: [String] = []
+
+  init(_ role: Role, _ text: RichText, topic: Topic? = nil) {
+    (self.role, self.text, self.topic) = (role, text, topic)
+  }
+}
+
+extension [Statement] {
+  /// The same statements as one list item.
+  func asItem(_ number: Int, _ label: RichText = RichText(), citing evidence: [String] = [])
+    -> [Statement]
+  {
+    map {
+      var statement = $0
+      (statement.item, statement.label, statement.evidence) = (number, label, evidence)
+      return statement
+    }
+  }
+}
+
+extension ReportSections {
+  /// All statements about the incident by rank, without what a higher one or an earlier incident says.
+  func statements(of incident: Incident) -> [Statement] {
+    func all(_ incident: Incident) -> [Statement] {
+      IncidentSummary(incident, self).statements + IncidentImpact(incident, self).statements
+        + IncidentCause(incident, self).statements + FollowUpSteps(incident, self).statements
+    }
+    let earlier = incidents.prefix { $0.identity != incident.identity }
+    var stated = Set(earlier.flatMap(all).compactMap(\.topic))
+    return all(incident).filter { one in
+      !one.text.isEmpty && one.topic.map { stated.insert($0).inserted } ?? true
+    }
+  }
+
+  func paragraph(_ statements: [Statement]) -> RichText {
+    statements.map { asSentence($0.text) }.joined(separator: words.gap)
+  }
+
+  /// The list items of the statements that have this role.
+  func items(_ role: Statement.Role, of statements: [Statement]) -> [RichText] {
+    statements.filter { $0.role == role }.grouped(by: \.item).map { item in
+      let text = [item[0].label, paragraph(item)].joined(separator: words.gap)
+      return ([text] + item[0].evidence.distinct.prefix(2).map(link)).joined(separator: " ")
+    }
+  }
+
+  /// One statement for each sentence of a finding's text; of an error, only those on its usual cause.
+  func sentences(_ role: Statement.Role, of finding: Report.Finding) -> [Statement] {
+    let key = finding.usualCause?.en ?? finding.id
+    return Sentences.split(words.language.pick(finding.usualCause ?? finding.text)).enumerated()
+      .map { Statement(role, RichText($1), topic: .sentence(of: key, $0)) }
+  }
+
+  func statement(_ role: Statement.Role, textOf problem: Report.NodeProblem) -> Statement {
+    Statement(role, localized(problem.text), topic: .sentence(of: problem.id, 0))
+  }
+
+  /// The instances that nodes lack during an ongoing problem; all such problems report the same ones.
+  func missingInstances(_ role: Statement.Role, during problem: Report.NodeProblem) -> [Statement] {
+    zip(problem.missingInstances.map(\.nodes).distinct, lacking(problem)).map {
+      Statement(role, $1, topic: .missingInstances($0))
+    }
+  }
+}
