@@ -78,11 +78,26 @@ package enum ErrorWords {
   package static var `untried`: Bilingual { ("No line shows whether it was mended. If it still fails:", "日志没有显示它是否已经修复。若仍然失败：") }
   package static var `momentary`: Bilingual { ("It was logged for less than a minute, so the connection may be back. If not:", "该错误出现不足一分钟，连接可能已经恢复。否则：") }
   package static var `endedStart`: Bilingual { ("That is the innermost exception; the \"at\" lines below it show whose code threw it. If a value is missing or null, check that its setting is there, and that the configuration came from Nacos.", "这是最内层的异常，其下的 at 行指出了抛出它的代码。若某个值缺失或为 null，请确认相应配置项存在，且已从 Nacos 读到配置。") }
+  package static var `probe`: Bilingual { ("nc -vz against that address", "nc -vz（对该地址）") }
+  package static func `probePort`(port: some CustomStringConvertible) -> Bilingual { ("nc -vz against port \(port)", "nc -vz（对 \(port) 端口）") }
+  package static func `hostOf`(node: some CustomStringConvertible) -> Bilingual { ("the host of \(node)", "\(node) 所在主机") }
+  package static func `likelyMistaken`(says: Bilingual) -> Bilingual { ("Probably a false alarm: \(says.en)", "很可能是误报：\(says.zh)") }
+  package static var `mistakenPattern`: Bilingual { ("The logs name no version, but every node logs this all the time, and no related error.", "日志未注明版本，但每个节点都始终在记录它，且没有相关错误。") }
+  package static func `notAboutNacos`(says: Bilingual) -> Bilingual { ("Not about Nacos: \(says.en)", "与 Nacos 无关：\(says.zh)") }
   package static var `ownWork`: Bilingual { ("This looks like a matter of the application itself: check its code there, and the request or data that it got.", "这应是应用自身的问题：请检查相应代码，以及它收到的请求或数据。") }
   package static func `endedEarlier`(node: some CustomStringConvertible) -> Bilingual { ("The logs of \(node) end more than a day before the others, so this may be over. If not:", "\(node) 的日志比其他日志早结束一天以上，问题可能已经消失。否则：") }
   package static func `beforeServers`(node: some CustomStringConvertible) -> Bilingual { ("\(node) last logged this more than an hour before the logs of the nodes end, so it may be over. If not:", "\(node) 最后一次记录该错误比节点日志结束早一小时以上，问题可能已经消失。否则：") }
   package static func `mayBeOlder`(node: some CustomStringConvertible) -> Bilingual { ("The line has no date, and the last start in the logs worked. If \(node) still starts, there is nothing to do. If not:", "该行没有日期，而日志中的最后一次启动是成功的。若 \(node) 现在仍能启动，则无需处理。否则：") }
   package static func `ownAddress`(node: some CustomStringConvertible) -> Bilingual { ("That is its own address: check that \(node) still has it, can resolve its own name and reaches that port. If the machine got a new address, restart \(node) and set nacos.inetutils.ip-address. In Kubernetes set publishNotReadyAddresses: true on the headless service.", "这是它自己的地址：请确认 \(node) 仍使用该地址、能解析自身主机名并可访问该端口。若机器地址已变，请重启 \(node) 并设置 nacos.inetutils.ip-address。在 Kubernetes 中为 headless service 设置 publishNotReadyAddresses: true。") }
+}
+
+package enum ValueWords {
+  package static func `line`(says: Bilingual, values: Bilingual) -> Bilingual { ("\(says.en): \(values.en)", "\(says.zh)：\(values.zh)") }
+  package static func `service`(names: some CustomStringConvertible) -> Bilingual { ("service \(names)", "服务 \(names)") }
+  package static func `client`(names: some CustomStringConvertible) -> Bilingual { ("client \(names)", "客户端 \(names)") }
+  package static func `member`(names: some CustomStringConvertible) -> Bilingual { ("node \(names)", "节点 \(names)") }
+  package static func `size`(sizes: some CustomStringConvertible) -> Bilingual { ("list size \(sizes)", "列表大小 \(sizes)") }
+  package static var `empty`: Bilingual { ("no instances in the list", "列表中没有实例") }
 }
 
 package enum RiskWords {
@@ -101,7 +116,7 @@ extension ErrorHeuristics.Family {
     switch self {
     case .database: ("It sounds like an error of the database or its driver. Check that the tables match the schema of the installed version. If Nacos runs on another database than MySQL, it needs the datasource plugin for exactly this version in plugins/, and spring.sql.init.platform set to its name.", "可能是数据库或其驱动的错误。请核对表结构与所装版本的建表脚本是否一致。若 Nacos 使用的不是 MySQL，需在 plugins/ 中放入与该版本完全对应的数据源插件，并把 spring.sql.init.platform 设为其名称。")
     case .libraries: ("A library is missing, or two of them do not fit together. List their versions (mvn dependency:tree, pip check, go mod graph, npm ls), and move the Nacos client and the framework around it to releases that were made for each other, or to the newest ones.", "缺少某个依赖，或依赖之间版本不匹配。请列出依赖版本（mvn dependency:tree、pip check、go mod graph、npm ls），把 Nacos 客户端及其所在框架调整为相互配套的版本，或都升级到最新版。")
-    case .tls: ("The encrypted connection could not be set up. Check that both ends use TLS on this port, or neither, and that the caller trusts the certificate: openssl s_client -connect HOST:PORT.", "加密连接未能建立。请确认两端在该端口上同时启用或同时关闭 TLS，且调用方信任该证书：openssl s_client -connect HOST:PORT。")
+    case .tls: ("The encrypted connection could not be set up. Check that both ends use TLS on this port, or neither, and that the caller trusts the certificate: test it with openssl s_client.", "加密连接未能建立。请确认两端在该端口上同时启用或同时关闭 TLS，且调用方信任该证书，可用 openssl s_client 测试。")
     case .files: ("A file could not be used. Check that it exists, that the user of the process may read and write it and its directory, and that the disk is not full. In a container check the mounted volumes and the security settings (user, read-only file system, SELinux).", "无法使用某个文件。请确认文件存在、进程所属用户对它及其目录有读写权限、磁盘未满。容器中还需检查挂载卷和安全设置（运行用户、只读文件系统、SELinux）。")
     case .login: ("It sounds like a refused login or permission. Check that the caller really sends the username and password, that they work in the console, and that the role of this user may use the namespace.", "可能是登录或权限校验被拒绝。请确认调用方确实带上了用户名和密码、该账号能登录控制台，且其角色拥有该命名空间的权限。")
     case .slow: ("It sounds as if the other end did not answer in time. Test its port from this host: nc -vz HOST PORT (Nacos needs 8848 and 9848). If it answers, check CPU and garbage collection at both ends, and any proxy between them.", "可能是对端未及时响应。请在本机测试其端口：nc -vz HOST PORT（Nacos 需要 8848 和 9848）。若能连通，检查两端的 CPU 和 GC，以及中间的代理。")

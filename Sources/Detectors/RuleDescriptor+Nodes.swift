@@ -15,7 +15,7 @@ extension RuleDescriptor {
   static let connectionFlapping = RuleDescriptor(
     .connectionFlapping, about: .nodes, severities: [.info, .warning],
     detector: ConnectionRules.self, events: [.clientConnect, .clientDisconnect],
-    consequence: .ofNodes, variants: [.main, .udp],
+    consequence: .ofNodes, variants: [.main, .client, .udp],
     limits: [
       RuleLimit("short", \ConnectionRules.short), RuleLimit("next", \ConnectionRules.next),
       RuleLimit("least", \ConnectionRules.minCount),

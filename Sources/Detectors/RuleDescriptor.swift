@@ -102,6 +102,9 @@ package enum RuleVariant: String, Sendable {
   case gone = "410"
   case legacy = "404"
   case unfinished = "5xx"
+  case failedAtOnce = "5xx-quick"
+  case forwardTimedOut = "5xx-forward"
+  case raftTimedOut = "5xx-raft"
   case done = "5xx-done"
   case hidden = "200"
   case address, again, alone, asked, check, client, cluster, console, copy, cut, deadClient, delete,

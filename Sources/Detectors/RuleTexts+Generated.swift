@@ -126,6 +126,11 @@ title: ("A client at {detail} loses its connection again and again", "{detail} �
 text: ("{count} connections of {detail} each ended within a minute, and the next one followed soon. Each time the instances of that client disappear from the node, and come back with the next connection.", "{detail} 连续 {count} 个连接都在一分钟内断开，且随后很快又重新连接。每次断开时，该客户端的实例会从节点上消失，重新连接后恢复。"),
 advice: [
 ("Check the log and the host of the client for restarts, long pauses, a proxy or firewall on port 9848, and connection limits.", "检查该客户端的日志和主机：是否重启或长时间停顿，到 9848 端口之间是否有代理或防火墙，是否有连接数限制。"),]),
+"client": RuleWords(
+title: ("The client {detail} was removed {count} times from {affected}", "客户端 {detail} 在 {affected} 上被移除了 {count} 次"),
+text: ("{detail} came back after each removal. A node removes an HTTP client with its instances when it gets no heartbeat for 30 s.", "{detail} 每次被移除后又重新出现。节点 30 秒收不到心跳，就会移除 HTTP 客户端及其实例。"),
+advice: [
+("Check that {detail} sends a heartbeat every 5 s, and look for restarts or long pauses in its log.", "请确认 {detail} 每 5 秒发送一次心跳，并在其日志中查找重启或长时间停顿。"),]),
 "udp": RuleWords(
 title: ("UDP subscribers come and go on {affected}: this is normal", "{affected} 上的 UDP 订阅者反复出现和消失：正常现象"),
 text: ("{clients} {clients|client|clients} without instances connected to {affected} and disconnected again and again ({count} ×). This is how 1.x clients that subscribe over UDP look to a 2.x server. Nothing is wrong.", "{affected} 上有 {clients} 个不发布实例的客户端反复连接和断开，共 {count} 次。1.x 客户端经 UDP 订阅时，在 2.x 服务端就会如此表现，并无异常。"),
@@ -703,12 +708,27 @@ advice: [
 ("Use the v3 API (/nacos/v3/admin/ns/instance), or install the plugin nacos-api-legacy-adapter on all nodes.", "请使用 v3 接口（/nacos/v3/admin/ns/instance），或在所有节点上安装插件 nacos-api-legacy-adapter。"),]),
 "5xx": RuleWords(
 title: ("The operation on {subject} failed on {node} ({status})", "{node} 上对 {subject} 的操作失败（{status}）"),
-text: ("{node} returned {status} after {tookMs}. A failure after 2 or 4 s means that the responsible node did not answer. A failure after 5 to 10 s means that raft could not write. The change may still have been applied later.", "{node} 在 {tookMs} 后返回 {status}。约 2 或 4 秒表示转发的目标节点没有响应；5 至 10 秒表示 Raft 无法写入。该操作之后仍可能被执行。"),
+text: ("{node} returned {status}. The change may still have been applied later.", "{node} 返回 {status}。该操作之后仍可能被执行。"),
+advice: [
+("First check whether it took effect. If not, repair the link or the raft group, and try again.", "请先确认是否已生效；若未生效，修复网络或 Raft 组后再重试。"),]),
+"5xx-quick": RuleWords(
+title: ("The operation on {subject} failed on {node} ({status})", "{node} 上对 {subject} 的操作失败（{status}）"),
+text: ("{node} returned {status} after {tookMs}, so nothing timed out.", "{node} 在 {tookMs} 后即返回 {status}，因此并非超时。"),
+advice: [
+("Read the error in the logs of {node} at that time, fix its cause, and try again.", "请查看 {node} 当时记录的错误，排除原因后重试。"),]),
+"5xx-forward": RuleWords(
+title: ("The operation on {subject} failed on {node} ({status})", "{node} 上对 {subject} 的操作失败（{status}）"),
+text: ("{node} returned {status} after {tookMs}. A failure after 2 or 4 s means that the responsible node did not answer. The change may still have been applied later.", "{node} 在 {tookMs} 后返回 {status}。约 2 或 4 秒表示转发的目标节点没有响应。该操作之后仍可能被执行。"),
+advice: [
+("First check whether it took effect. If not, repair the link or the raft group, and try again.", "请先确认是否已生效；若未生效，修复网络或 Raft 组后再重试。"),]),
+"5xx-raft": RuleWords(
+title: ("The operation on {subject} failed on {node} ({status})", "{node} 上对 {subject} 的操作失败（{status}）"),
+text: ("{node} returned {status} after {tookMs}. A failure after 5 to 10 s means that Raft could not write. The change may still have been applied later.", "{node} 在 {tookMs} 后返回 {status}。5 至 10 秒表示 Raft 无法写入。该操作之后仍可能被执行。"),
 advice: [
 ("First check whether it took effect. If not, repair the link or the raft group, and try again.", "请先确认是否已生效；若未生效，修复网络或 Raft 组后再重试。"),]),
 "5xx-done": RuleWords(
 title: ("{node} returned {status} for the operation on {subject}, but the change was applied", "{node} 对 {subject} 的操作返回 {status}，但之后仍被执行"),
-text: ("{node} returned {status} after {tookMs}. The request was not lost: the lists showed the change {delayMs} later.", "{node} 在 {tookMs} 后返回 {status}，但请求没有丢失：在其后 {delayMs} 起，实例列表已显示该变更。"),
+text: ("{node} returned {status}. The request was not lost: the lists showed the change {delayMs} later.", "{node} 返回 {status}，但请求没有丢失：在其后 {delayMs} 起，实例列表已显示该变更。"),
 advice: [
 ("Do not repeat it.", "无需重复执行。"),]),
 "200": RuleWords(

@@ -331,6 +331,12 @@ text: Report.Text(("{subject} was {removal} through {node} but is online again o
 advice: [
 Report.Text(("Take it offline again.", "请再次下线。")),])
   }
+  static var maybeUndone: Self {
+    Self(
+text: Report.Text(("{subject} was {removal} through {node} and is possibly online again on {nodes}.", "{subject} 经 {node} {removal}后，可能已在{nodes}上重新上线。")),
+advice: [
+Report.Text(("Check the list of each node, and take it offline again if one has it.", "请检查每个节点的列表，若仍有它，请再次下线。")),])
+  }
   static var deletedAndBack: Self {
     Self(
 text: Report.Text(("{subject} was deleted through {node} but is online again on {nodes}: its client still runs and registered it again.", "{subject} 经 {node} 删除后在{nodes}上重新上线：其客户端仍在运行，并重新注册了它。")),

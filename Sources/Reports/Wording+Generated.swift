@@ -127,7 +127,7 @@ package enum WordingRemoval: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
-  case `keptMany`, `alsoInServices`, `keptFor`, `keptSoFar`, `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `stillOnline`, `riskToFix`, `riskToCheck`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `appliedLate`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `keptMany`, `alsoInServices`, `keptFor`, `keptSoFar`, `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `stillOnline`, `riskToFix`, `riskToCheck`, `alsoTrue`, `seeReport`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `changeShown`, `noErrorShown`, `over`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `appliedLate`, `keptListing`, `stillListing`, `because`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
 
   package var text: Report.Text {
     switch self {
@@ -171,6 +171,7 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
     case .`tooShort`: return Report.Text(("There are too few lines to know whether the problem continues.", "日志太少，不足以判断问题是否持续。"))
     case .`unproved`: return Report.Text(("A few lines cannot prove the cause: if you have more logs, run nacoscope on all of them.", "几行日志不足以确定原因；若有更多日志，请用 nacoscope 一并分析。"))
     case .`suspectVersion`: return Report.Text(("If your settings are right and it still fails, suspect a bug in this version: try the newest release of Nacos, or of the client or library that logs this.", "若配置无误而问题依旧，可能是该版本的缺陷：请尝试最新版本的 Nacos，或输出该日志的客户端、依赖库。"))
+    case .`changeShown`: return Report.Text(("If that was not intended, run nacoscope on the whole logs of all nodes to see why it happened.", "若这并非预期，请用 nacoscope 分析所有节点的完整日志，查明原因。"))
     case .`noErrorShown`: return Report.Text(("If something does not work, look for the first error around that time, in the logs of both server and client. If these lines only fill the log, raise the level of their logger (on a server in conf/nacos-logback.xml).", "若确有故障，请在服务端和客户端日志中查找该时间前后的第一条错误。若只是这些日志刷屏，请调高对应 logger 的级别（服务端在 conf/nacos-logback.xml 中）。"))
     case .`over`: return Report.Text(("Over since {time}.", "{time} 起已恢复。"))
     case .`errorsOver`: return Report.Text(("The errors are over: the last one was at {time}.", "报错已停止：最后一次报错在 {time}。"))
@@ -358,7 +359,7 @@ package enum WordingDone: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingList: String, CaseIterable, LocalizedMessage {
-  case `header`, `agree`, `notComparable`, `askAgain`, `refused`, `apiRemoved`, `singleInstance`, `truncated`, `noResponse`, `notAList`, `noService`, `tooManyNodes`, `noList`, `partial`, `undated`, `tooEarly`, `newerThanLogs`, `listedBySome`, `offlineOnSome`, `healthDiffers`, `weightDiffers`, `findCause`, `askTogether`, `deleteAccepted`, `stopOrDisable`, `writeAccepted`, `compareLists`, `someInstance`
+  case `header`, `agree`, `notComparable`, `askAgain`, `refused`, `apiRemoved`, `singleInstance`, `truncated`, `noResponse`, `notAList`, `noService`, `tooManyNodes`, `noList`, `partial`, `undated`, `tooEarly`, `newerThanLogs`, `listedBySome`, `offlineOnSome`, `healthDiffers`, `weightDiffers`, `findCause`, `askTogether`, `deleteAccepted`, `answeredOK`, `answerMissing`, `protected`, `checkRealHealth`, `stopOrDisable`, `writeAccepted`, `compareLists`, `someInstance`
 
   package var text: Report.Text {
     switch self {
@@ -385,9 +386,13 @@ package enum WordingList: String, CaseIterable, LocalizedMessage {
     case .`weightDiffers`: return Report.Text(("The weight of {subject} on {nodes} differs from that on {others}.", "{subject} 在 {nodes} 上的权重与 {others} 不同。"))
     case .`findCause`: return Report.Text(("It may still get calls. If the lists still differ after a few seconds, check the connections between the nodes (by default ports 8848, 7848 and, from 2.0 on, 9849), and run nacoscope on the logs of all nodes.", "它可能仍被调用。若几秒后列表仍不一致，请检查节点之间的连接（默认端口 8848、7848，2.0 起还有 9849），并用 nacoscope 分析所有节点的日志。"))
     case .`askTogether`: return Report.Text(("These states are from different times, so the instance may have changed in between. Ask all nodes for their lists within a few seconds.", "这些状态来自不同时间，实例可能在此期间发生了变化。请在几秒内查询所有节点的列表。"))
-    case .`deleteAccepted`: return Report.Text(("The DELETE of {subject} was answered “ok”, but a running client keeps its ephemeral instance: an HTTP client registers again with its next heartbeat, and the instance of a gRPC client is not removed at all.", "删除 {subject} 的请求返回了“ok”，但只要客户端仍在运行，临时实例就会保留：HTTP 客户端会在下次心跳时重新注册，gRPC 客户端的实例则根本不会被删除。"))
+    case .`deleteAccepted`: return Report.Text(("The DELETE of {subject} {answer}, but a running client keeps its ephemeral instance: an HTTP client registers again with its next heartbeat, and the instance of a gRPC client is not removed at all.", "删除 {subject} 的请求{answer}，但只要客户端仍在运行，临时实例就会保留：HTTP 客户端会在下次心跳时重新注册，gRPC 客户端的实例则根本不会被删除。"))
+    case .`answeredOK`: return Report.Text(("was answered “ok”", "返回了“ok”"))
+    case .`answerMissing`: return Report.Text(("may have been accepted (its answer is missing)", "可能已被接受（缺少其响应）"))
+    case .`protected`: return Report.Text(("{subject} has reached its protection threshold on {nodes}: too few instances are healthy, so Nacos returns the unhealthy ones too, marked as healthy.", "{subject} 在 {nodes} 上已达到保护阈值：健康实例太少，Nacos 会把不健康的实例也标为健康并一起返回。"))
+    case .`checkRealHealth`: return Report.Text(("The console shows their real health. Start or remove the unhealthy instances, or lower protectThreshold.", "控制台可查看其真实健康状态。请启动或删除不健康的实例，或调低 protectThreshold。"))
     case .`stopOrDisable`: return Report.Text(("Stop the application, or take the instance offline with enabled=false. Then check the list of each node.", "请停止该应用，或用 enabled=false 将实例下线，然后检查每个节点的列表。"))
-    case .`writeAccepted`: return Report.Text(("The request for {subject} was answered “ok”, which does not show that every node has applied it.", "针对 {subject} 的请求返回了“ok”，但这不能说明每个节点都已生效。"))
+    case .`writeAccepted`: return Report.Text(("The request for {subject} {answer}, but nothing shows that every node has applied it.", "针对 {subject} 的请求{answer}，但没有迹象表明每个节点都已生效。"))
     case .`compareLists`: return Report.Text(("Ask each node for its list, and give the commands with their output to nacoscope.", "请查询每个节点的列表，并把命令和输出一起交给 nacoscope。"))
     case .`someInstance`: return Report.Text(("an instance", "某个实例"))
     }

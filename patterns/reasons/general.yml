@@ -62,7 +62,7 @@ patterns:
       severity: warning
       title: {en: 'a number was expected, but the value is "{name}"', zh: '应为数字的位置写成了 “{name}”'}
       cause: {en: 'The port in an address is followed by a space, a semicolon or a path. An empty text means that a setting has no value.', zh: '地址中的端口后多了空格、分号或路径。为空表示某项配置没有值。'}
-      remedy: {en: 'Look for the text in the settings. Write server addresses as HOST:8848,HOST:8848. The first line of the stack that is not java.lang names the place. With URLStrParser of Dubbo in the stack, look for #, @ or : in the login inside the registry address.', zh: '在配置中搜索该文本。服务端地址写成 HOST:8848,HOST:8848。堆栈中第一行非 java.lang 的类指出了位置。若堆栈中有 Dubbo 的 URLStrParser，检查注册中心地址里的账号或密码是否含有 #、@ 或 :。'}
+      remedy: {en: 'Look for the text in the settings. Write server addresses as nacos.example:8848,nacos.example:8848. The first line of the stack that is not java.lang names the place. With URLStrParser of Dubbo in the stack, look for #, @ or : in the login inside the registry address.', zh: '在配置中搜索该文本。服务端地址写成 nacos.example:8848,nacos.example:8848。堆栈中第一行非 java.lang 的类指出了位置。若堆栈中有 Dubbo 的 URLStrParser，检查注册中心地址里的账号或密码是否含有 #、@ 或 :。'}
       unless: [unattributed]
     source: {class: 'Java', versions: 'all'}
     samples:
@@ -195,7 +195,7 @@ patterns:
   - id: reasons.timeout
     before: [reasons.all-servers-failed]
     says: {en: 'no answer came in time', zh: '未及时得到响应'}
-    reason: '^.*(?:[Cc]onnect(?:ion)? timed out|[Rr]ead timed out|i/o timeout|ETIMEDOUT|context deadline exceeded|Timeout connecting to|Waited \d{1,9} milliseconds|DEADLINE_EXCEEDED|concurrent\.TimeoutException|连接超时|deadline exceeded after\W{0,8}$)'
+    reason: '^.*(?:[Cc]onnect(?:ion)? timed out|[Rr]ead timed out|i/o timeout|ETIMEDOUT|context deadline exceeded|Timeout connecting to|Waited \d{1,9} milliseconds|DEADLINE_EXCEEDED|concurrent\.TimeoutException|连接超时|deadline exceeded after\W{0,8}$)(?::? \[?[\w.-]{0,120}/(?<target>[\d.]{7,15}:\d{1,5}))?'
     trouble:
       severity: info
       group: timeout
@@ -209,7 +209,9 @@ patterns:
       - line: 'java.net.ConnectException: 连接超时'
       - line: 'java.net.SocketTimeoutException: Read timed out'
       - line: 'io.netty.channel.ConnectTimeoutException: connection timed out: /10.0.0.2:8848'
+        fields: {target: '10.0.0.2:8848'}
       - line: 'caused: Timeout connecting to [/10.0.0.2:8848];'
+        fields: {target: '10.0.0.2:8848'}
       - line: 'Waited 3000 milliseconds (plus 1 nanoseconds delay) for a'
       - line: 'io.grpc.StatusRuntimeException: DEADLINE_EXCEEDED: deadline exceeded'
       - line: 'java.util.concurrent.TimeoutException'
@@ -582,7 +584,7 @@ patterns:
       wraps: true
       title: {en: 'an address has a form that the client cannot use', zh: '地址的格式无法使用'}
       cause: {en: 'gRPC and HTTP refuse underscores and spaces in a host name, and old Nacos clients cut IPv6 addresses wrongly.', zh: 'gRPC 和 HTTP 不接受主机名中的下划线和空格；旧版 Nacos 客户端会错误地截断 IPv6 地址。'}
-      remedy: {en: 'Write the server address as HOST:8848, with commas between several. Write IPv6 as [2001:db8::2]:8848 and use a current nacos-client, or give the server a host name.', zh: '服务端地址写成 HOST:8848，多个用逗号分隔。IPv6 写成 [2001:db8::2]:8848 并使用较新的 nacos-client，或改用主机名。'}
+      remedy: {en: 'Write the server address as nacos.example:8848, with commas between several. Write IPv6 as [2001:db8::2]:8848 and use a current nacos-client, or give the server a host name.', zh: '服务端地址写成 nacos.example:8848，多个用逗号分隔。IPv6 写成 [2001:db8::2]:8848 并使用较新的 nacos-client，或改用主机名。'}
     source: {class: 'gRPC, java.net.URI', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Invalid host or port'
@@ -1070,7 +1072,7 @@ patterns:
       severity: warning
       title: {en: 'Seata has an address without a port', zh: 'Seata 的地址缺少端口'}
       cause: {en: 'With the registry type "file" it reads the address from service.default.grouplist.', zh: '注册中心类型为 file 时，Seata 从 service.default.grouplist 读取地址。'}
-      remedy: {en: 'To find the server through Nacos, set seata.registry.type=nacos. Otherwise write seata.service.grouplist.default=HOST:8091.', zh: '若要通过 Nacos 查找服务端，设置 seata.registry.type=nacos；否则写 seata.service.grouplist.default=HOST:8091。'}
+      remedy: {en: 'To find the server through Nacos, set seata.registry.type=nacos. Otherwise write seata.service.grouplist.default=server.example:8091.', zh: '若要通过 Nacos 查找服务端，设置 seata.registry.type=nacos；否则写 seata.service.grouplist.default=server.example:8091。'}
     source: {class: 'Seata', versions: 'all'}
     samples:
       - line: 'Failed to get available servers: endpoint format should like ip:port'

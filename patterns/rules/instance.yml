@@ -378,6 +378,8 @@ offline-record-expired:
 
 operation-failed:
   summary: {en: 'A node refused an operation, or the operation failed', zh: '操作被节点拒绝或执行失败'}
+  parts:
+    later: {en: 'The change may still have been applied later.', zh: '该操作之后仍可能被执行。'}
   says:
     # Refused.
     main:
@@ -411,20 +413,38 @@ operation-failed:
     # The node could not do it.
     5xx:
       title: {en: 'The operation on {subject} failed on {node} ({status})', zh: '{node} 上对 {subject} 的操作失败（{status}）'}
-      text:
-        en: '{node} returned {status} after {tookMs}. A failure after 2 or 4 s means that the responsible node did not answer. A failure after 5 to 10 s means that raft could not write. The change may still have been applied later.'
-        zh: '{node} 在 {tookMs} 后返回 {status}。约 2 或 4 秒表示转发的目标节点没有响应；5 至 10 秒表示 Raft 无法写入。该操作之后仍可能被执行。'
+      text: {en: '{node} returned {status}. {later}', zh: '{node} 返回 {status}。{later}'}
       advice:
         - en: 'First check whether it took effect. If not, repair the link or the raft group, and try again.'
           zh: '请先确认是否已生效；若未生效，修复网络或 Raft 组后再重试。'
+    # The same, by the logged duration of the request.
+    5xx-quick:
+      title: {en: 'The operation on {subject} failed on {node} ({status})', zh: '{node} 上对 {subject} 的操作失败（{status}）'}
+      text:
+        en: '{node} returned {status} after {tookMs}, so nothing timed out.'
+        zh: '{node} 在 {tookMs} 后即返回 {status}，因此并非超时。'
+      advice:
+        - {en: 'Read the error in the logs of {node} at that time, fix its cause, and try again.', zh: '请查看 {node} 当时记录的错误，排除原因后重试。'}
+    5xx-forward:
+      title: {en: 'The operation on {subject} failed on {node} ({status})', zh: '{node} 上对 {subject} 的操作失败（{status}）'}
+      text:
+        en: '{node} returned {status} after {tookMs}. A failure after 2 or 4 s means that the responsible node did not answer. {later}'
+        zh: '{node} 在 {tookMs} 后返回 {status}。约 2 或 4 秒表示转发的目标节点没有响应。{later}'
+      advice: 5xx
+    5xx-raft:
+      title: {en: 'The operation on {subject} failed on {node} ({status})', zh: '{node} 上对 {subject} 的操作失败（{status}）'}
+      text:
+        en: '{node} returned {status} after {tookMs}. A failure after 5 to 10 s means that Raft could not write. {later}'
+        zh: '{node} 在 {tookMs} 后返回 {status}。5 至 10 秒表示 Raft 无法写入。{later}'
+      advice: 5xx
     # The node could not do it at once, and it was done later.
     5xx-done:
       title:
         en: '{node} returned {status} for the operation on {subject}, but the change was applied'
         zh: '{node} 对 {subject} 的操作返回 {status}，但之后仍被执行'
       text:
-        en: '{node} returned {status} after {tookMs}. The request was not lost: the lists showed the change {delayMs} later.'
-        zh: '{node} 在 {tookMs} 后返回 {status}，但请求没有丢失：在其后 {delayMs} 起，实例列表已显示该变更。'
+        en: '{node} returned {status}. The request was not lost: the lists showed the change {delayMs} later.'
+        zh: '{node} 返回 {status}，但请求没有丢失：在其后 {delayMs} 起，实例列表已显示该变更。'
       advice:
         - {en: 'Do not repeat it.', zh: '无需重复执行。'}
     # Perhaps an error inside a 200.

@@ -94,6 +94,15 @@ connection-flapping:
       advice:
         - en: 'Check the log and the host of the client for restarts, long pauses, a proxy or firewall on port 9848, and connection limits.'
           zh: '检查该客户端的日志和主机：是否重启或长时间停顿，到 9848 端口之间是否有代理或防火墙，是否有连接数限制。'
+    # An HTTP client in a selection of lines that shows only its removals.
+    client:
+      title: {en: 'The client {detail} was removed {count} times from {affected}', zh: '客户端 {detail} 在 {affected} 上被移除了 {count} 次'}
+      text:
+        en: '{detail} came back after each removal. A node removes an HTTP client with its instances when it gets no heartbeat for 30 s.'
+        zh: '{detail} 每次被移除后又重新出现。节点 30 秒收不到心跳，就会移除 HTTP 客户端及其实例。'
+      advice:
+        - en: 'Check that {detail} sends a heartbeat every 5 s, and look for restarts or long pauses in its log.'
+          zh: '请确认 {detail} 每 5 秒发送一次心跳，并在其日志中查找重启或长时间停顿。'
     # Subscribers of 1.x, which come and go in good health.
     udp:
       title: {en: 'UDP subscribers come and go on {affected}: this is normal', zh: '{affected} 上的 UDP 订阅者反复出现和消失：正常现象'}

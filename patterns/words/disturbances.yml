@@ -311,6 +311,12 @@ undone:
     zh: '{subject} 经 {node} {removal}后在{nodes}上重新上线，但无人执行过上线。'
   advice:
     - {en: 'Take it offline again.', zh: '请再次下线。'}
+maybeUndone:
+  text:
+    en: '{subject} was {removal} through {node} and is possibly online again on {nodes}.'
+    zh: '{subject} 经 {node} {removal}后，可能已在{nodes}上重新上线。'
+  advice:
+    - {en: 'Check the list of each node, and take it offline again if one has it.', zh: '请检查每个节点的列表，若仍有它，请再次下线。'}
 deletedAndBack:
   text:
     en: '{subject} was deleted through {node} but is online again on {nodes}: its client still runs and registered it again.'

@@ -148,6 +148,14 @@ ErrorWords:
   endedStart:
     en: 'That is the innermost exception; the "at" lines below it show whose code threw it. If a value is missing or null, check that its setting is there, and that the configuration came from Nacos.'
     zh: '这是最内层的异常，其下的 at 行指出了抛出它的代码。若某个值缺失或为 null，请确认相应配置项存在，且已从 Nacos 读到配置。'
+  probe: {en: 'nc -vz against that address', zh: 'nc -vz（对该地址）'}
+  probePort: {en: 'nc -vz against port {port}', zh: 'nc -vz（对 {port} 端口）'}
+  hostOf: {en: 'the host of {node}', zh: '{node} 所在主机'}
+  likelyMistaken: {en: 'Probably a false alarm: {says.en}', zh: '很可能是误报：{says.zh}'}
+  mistakenPattern:
+    en: 'The logs name no version, but every node logs this all the time, and no related error.'
+    zh: '日志未注明版本，但每个节点都始终在记录它，且没有相关错误。'
+  notAboutNacos: {en: 'Not about Nacos: {says.en}', zh: '与 Nacos 无关：{says.zh}'}
   ownWork:
     en: 'This looks like a matter of the application itself: check its code there, and the request or data that it got.'
     zh: '这应是应用自身的问题：请检查相应代码，以及它收到的请求或数据。'
@@ -164,6 +172,15 @@ ErrorWords:
   ownAddress:
     en: 'That is its own address: check that {node} still has it, can resolve its own name and reaches that port. If the machine got a new address, restart {node} and set nacos.inetutils.ip-address. In Kubernetes set publishNotReadyAddresses: true on the headless service.'
     zh: '这是它自己的地址：请确认 {node} 仍使用该地址、能解析自身主机名并可访问该端口。若机器地址已变，请重启 {node} 并设置 nacos.inetutils.ip-address。在 Kubernetes 中为 headless service 设置 publishNotReadyAddresses: true。'
+
+# The values in a few pasted lines, after what the lines mean.
+ValueWords:
+  line: {en: '{says.en}: {values.en}', zh: '{says.zh}：{values.zh}'}
+  service: {en: 'service {names}', zh: '服务 {names}'}
+  client: {en: 'client {names}', zh: '客户端 {names}'}
+  member: {en: 'node {names}', zh: '节点 {names}'}
+  size: {en: 'list size {sizes}', zh: '列表大小 {sizes}'}
+  empty: {en: 'no instances in the list', zh: '列表中没有实例'}
 
 # The `last-resort` of a pattern, by its risk. The warning precedes the action, because alerts cut long advice off.
 RiskWords:
@@ -201,8 +218,8 @@ extension ErrorHeuristics.Family:
     en: 'A library is missing, or two of them do not fit together. List their versions (mvn dependency:tree, pip check, go mod graph, npm ls), and move the Nacos client and the framework around it to releases that were made for each other, or to the newest ones.'
     zh: '缺少某个依赖，或依赖之间版本不匹配。请列出依赖版本（mvn dependency:tree、pip check、go mod graph、npm ls），把 Nacos 客户端及其所在框架调整为相互配套的版本，或都升级到最新版。'
   tls:
-    en: 'The encrypted connection could not be set up. Check that both ends use TLS on this port, or neither, and that the caller trusts the certificate: openssl s_client -connect HOST:PORT.'
-    zh: '加密连接未能建立。请确认两端在该端口上同时启用或同时关闭 TLS，且调用方信任该证书：openssl s_client -connect HOST:PORT。'
+    en: 'The encrypted connection could not be set up. Check that both ends use TLS on this port, or neither, and that the caller trusts the certificate: test it with openssl s_client.'
+    zh: '加密连接未能建立。请确认两端在该端口上同时启用或同时关闭 TLS，且调用方信任该证书，可用 openssl s_client 测试。'
   files:
     en: 'A file could not be used. Check that it exists, that the user of the process may read and write it and its directory, and that the disk is not full. In a container check the mounted volumes and the security settings (user, read-only file system, SELinux).'
     zh: '无法使用某个文件。请确认文件存在、进程所属用户对它及其目录有读写权限、磁盘未满。容器中还需检查挂载卷和安全设置（运行用户、只读文件系统、SELinux）。'

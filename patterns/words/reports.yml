@@ -158,6 +158,7 @@ WordingAnswer:
   suspectVersion:
     en: 'If your settings are right and it still fails, suspect a bug in this version: try the newest release of Nacos, or of the client or library that logs this.'
     zh: '若配置无误而问题依旧，可能是该版本的缺陷：请尝试最新版本的 Nacos，或输出该日志的客户端、依赖库。'
+  changeShown: {en: 'If that was not intended, run nacoscope on the whole logs of all nodes to see why it happened.', zh: '若这并非预期，请用 nacoscope 分析所有节点的完整日志，查明原因。'}
   noErrorShown:
     en: 'If something does not work, look for the first error around that time, in the logs of both server and client. If these lines only fill the log, raise the level of their logger (on a server in conf/nacos-logback.xml).'
     zh: '若确有故障，请在服务端和客户端日志中查找该时间前后的第一条错误。若只是这些日志刷屏，请调高对应 logger 的级别（服务端在 conf/nacos-logback.xml 中）。'
@@ -421,14 +422,22 @@ WordingList:
     en: 'These states are from different times, so the instance may have changed in between. Ask all nodes for their lists within a few seconds.'
     zh: '这些状态来自不同时间，实例可能在此期间发生了变化。请在几秒内查询所有节点的列表。'
   deleteAccepted:
-    en: 'The DELETE of {subject} was answered “ok”, but a running client keeps its ephemeral instance: an HTTP client registers again with its next heartbeat, and the instance of a gRPC client is not removed at all.'
-    zh: '删除 {subject} 的请求返回了“ok”，但只要客户端仍在运行，临时实例就会保留：HTTP 客户端会在下次心跳时重新注册，gRPC 客户端的实例则根本不会被删除。'
+    en: 'The DELETE of {subject} {answer}, but a running client keeps its ephemeral instance: an HTTP client registers again with its next heartbeat, and the instance of a gRPC client is not removed at all.'
+    zh: '删除 {subject} 的请求{answer}，但只要客户端仍在运行，临时实例就会保留：HTTP 客户端会在下次心跳时重新注册，gRPC 客户端的实例则根本不会被删除。'
+  answeredOK: {en: 'was answered “ok”', zh: '返回了“ok”'}
+  answerMissing: {en: 'may have been accepted (its answer is missing)', zh: '可能已被接受（缺少其响应）'}
+  protected:
+    en: '{subject} has reached its protection threshold on {nodes}: too few instances are healthy, so Nacos returns the unhealthy ones too, marked as healthy.'
+    zh: '{subject} 在 {nodes} 上已达到保护阈值：健康实例太少，Nacos 会把不健康的实例也标为健康并一起返回。'
+  checkRealHealth:
+    en: 'The console shows their real health. Start or remove the unhealthy instances, or lower protectThreshold.'
+    zh: '控制台可查看其真实健康状态。请启动或删除不健康的实例，或调低 protectThreshold。'
   stopOrDisable:
     en: 'Stop the application, or take the instance offline with enabled=false. Then check the list of each node.'
     zh: '请停止该应用，或用 enabled=false 将实例下线，然后检查每个节点的列表。'
   writeAccepted:
-    en: 'The request for {subject} was answered “ok”, which does not show that every node has applied it.'
-    zh: '针对 {subject} 的请求返回了“ok”，但这不能说明每个节点都已生效。'
+    en: 'The request for {subject} {answer}, but nothing shows that every node has applied it.'
+    zh: '针对 {subject} 的请求{answer}，但没有迹象表明每个节点都已生效。'
   compareLists:
     en: 'Ask each node for its list, and give the commands with their output to nacoscope.'
     zh: '请查询每个节点的列表，并把命令和输出一起交给 nacoscope。'

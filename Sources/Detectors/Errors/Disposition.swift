@@ -23,17 +23,20 @@ package struct DispositionRule: Sendable {
   /// Replacements for the severity and certainty that the report shows; nil keeps those of the pattern.
   let severity: Severity?
   let certainty: Certainty?
+  /// What the error's texts should say about the decision.
+  let context: LoggedError.Context?
   let applies: @Sendable (ErrorFacts) -> Bool
 
   init(
     _ name: String, _ disposition: Disposition, omits: Bool = false, severity: Severity? = nil,
-    certainty: Certainty? = nil, if applies: @escaping @Sendable (ErrorFacts) -> Bool
+    certainty: Certainty? = nil, context: LoggedError.Context? = nil, if applies: @escaping @Sendable (ErrorFacts) -> Bool
   ) {
     self.name = name
     self.disposition = disposition
     self.omits = omits
     self.severity = severity
     self.certainty = certainty
+    self.context = context
     self.applies = applies
   }
 }
@@ -91,6 +94,7 @@ extension DispositionRule {
     .coverage: [
       Self("failed-calls", .explained, omits: true) { $0.isCoveredByFailedCalls },
       Self("node-problem", .explained, omits: true) { $0.isCausedByNodeProblem },
+      Self("after-node-problem", .explained, omits: true) { $0.isAftermathOfNodeProblem },
       Self("other-finding", .explained, omits: true) { $0.isCoveredByOtherFinding },
       Self("push-retried", .harmless, omits: true) { $0.isRoutinePushFailure },
       Self("transient-warning", .harmless, omits: true) { $0.error.isTransientWarning },
@@ -101,6 +105,8 @@ extension DispositionRule {
     .action: [
       Self("other-error", .explained, omits: true) { $0.logged.hasRootCause },
       Self("ended-with-node-problem", .explained) { $0.isConsequenceOfNodeProblem },
+      Self("likely-mistaken", .harmless, severity: .notice, certainty: .likely, context: .likelyMistaken) { $0.isLikelyMistaken },
+      Self("not-about-nacos", .harmless, severity: .notice, context: .notAboutNacos) { $0.isApplicationsOwn },
       Self("floods-log", .toCheck, certainty: .likely) { $0.isMinorInLongLog && $0.floodsLog },
       Self("minor", .harmless, certainty: .proved) { $0.isMinorInLongLog },
       Self("recovered", .resolved) { $0.isOver && $0.error.disposition != .resolved },

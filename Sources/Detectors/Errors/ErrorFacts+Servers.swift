@@ -26,6 +26,15 @@ extension ErrorFacts {
       || logged.placeholders["name"].map(affected.contains) == true
   }
 
+  /// True for an error of a running application about its own database, cache or code.
+  ///
+  /// With the servers' logs the question is whether Nacos works; without them, the application's errors are the question.
+  var isApplicationsOwn: Bool {
+    isBesideServers && !isOver && state.ran(at: error.began) && !isAboutInstance
+      && logged.callTargets.allSatisfy(\.isNone)
+      && (logged.isExplained ? !concernsNacos : logged.isApplicationLogic)
+  }
+
   var isBesideServers: Bool { !context.clusterState.isPrimary(state.node) }
 
   private var namesServer: Bool { context.clusterState.node(of: logged.peer) != nil }

@@ -17,6 +17,8 @@ struct ErrorContext {
   let hasSeveralApplications: Bool
   /// The errors that can explain a failed start, by application.
   private(set) var startFailures: [[NodeID]: [Finding]] = [:]
+  /// The servers' merged errors; set before the last stage.
+  var serverErrors: [Finding] = []
 
   init(_ errors: [Finding], standing: [Finding], judged: [Finding], _ clusterState: ClusterState) {
     self.clusterState = clusterState
@@ -55,6 +57,11 @@ struct ErrorFacts {
 
   /// Number of failed pushes in one episode that is no longer routine.
   private static let manyFailedPushes: Int64 = 10
+
+  /// How long after a network failure its requests may still fail, in ms.
+  ///
+  /// Linux gives up a connection attempt after 127 s, and gRPC waits up to 120 s plus 20 % before it reconnects.
+  private static let aftermathMs: Int64 = 150_000
 
   /// Returns nil for a finding that is not a logged error.
   init?(_ error: Finding, _ context: ErrorContext) {
@@ -176,11 +183,49 @@ struct ErrorFacts {
   private func mayBeCaused(by one: NodeProblem, at moment: Instant) -> Bool {
     // A node may be slow all day: that explains no error that is still there.
     guard one.kind != .slow || error.healed == true else { return false }
-    // Elections involve all nodes, and an unidentified peer may be any of them.
-    let isNear =
-      error.to.isNone || one.nodes.contains { error.affected.contains($0) || $0 == error.to }
-    return isNear
+    return isNear(one)
       && one.lasts(at: moment, before: LoggedErrorRules.near, after: LoggedErrorRules.settling)
+  }
+
+  /// Elections involve all nodes, and an unidentified peer may be any of them.
+  private func isNear(_ one: NodeProblem) -> Bool {
+    error.to.isNone || one.nodes.contains { error.affected.contains($0) || $0 == error.to }
+  }
+
+  /// True for late timeouts of a network failure, unless they persist until the logs end.
+  var isAftermathOfNodeProblem: Bool {
+    guard !isBesideServers, logged.isTypicalOfNodeProblem, !isOver,
+      logged.isBrief || status.isOverdue
+    else { return false }
+    return context.nodeProblems.contains { one in
+      [.cutOff, .link, .portClosed].contains(one.kind) && isNear(one)
+        && [error.began, error.ended].allSatisfy {
+          one.lasts(at: $0, before: LoggedErrorRules.near, after: Self.aftermathMs)
+        }
+    }
+  }
+
+  /// True if all nodes log an error from start to end that some versions log by mistake, and no error that a real fault
+  /// would bring.
+  var isLikelyMistaken: Bool {
+    let cluster = context.clusterState
+    guard logged.mayBeMistaken, cluster.servers.count > 1 else { return false }
+    let (own, margin) = (logged.pattern, LoggedErrorRules.settling)
+    let isThroughout = cluster.servers.allSatisfy { node in
+      let state = cluster.state(of: node)
+      guard let first = state.firstSeen, let last = state.lastSeen, last - first > 2 * margin
+      else { return false }
+      return context.serverErrors.contains {
+        $0.affected == [node] && $0.logged?.pattern == own && $0.measured["episodes"] == nil
+          && $0.began - first <= margin && last - $0.ended <= margin
+      }
+    }
+    return isThroughout
+      && !context.serverErrors.contains { other in
+        guard let details = other.logged, details.pattern != own else { return false }
+        return logged.follows(details) || details.family == .database
+          || details.isSevere && !details.isTypicalOfNodeProblem
+      }
   }
 
   var isCoveredByOtherFinding: Bool { context.others.includeReport(of: error, logged) }

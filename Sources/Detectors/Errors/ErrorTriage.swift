@@ -20,6 +20,7 @@ package struct ErrorTriage {
     context.indexStartFailures(episodes)
     let merged = merge(episodes, context)
     let errors = remaining(merged, after: .symptom, context)
+    context.serverErrors = errors.filter { $0.logged?.isFromApplication == false }
     // An instance whose removal failed did not expire.
     let unremoved = Set(errors.map(\.subject.instance)).subtracting([.none])
     findings.removeAll {
@@ -40,6 +41,7 @@ package struct ErrorTriage {
       let rule = DispositionRule.all[stage]?.first(where: { $0.applies(facts) })
     else { return nil }
     error.decidedBy = rule
+    error.logged?.context = rule.context
     error.severity = rule.severity ?? error.severity
     error.verdict = rule.certainty ?? error.verdict
     if rule.disposition == .resolved { error.healed = true }

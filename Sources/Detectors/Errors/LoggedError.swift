@@ -80,10 +80,19 @@ package struct LoggedError: Sendable {
   package internal(set) var isOld = false
   /// The Nacos version of the server that logged the error, if known.
   var version: ServerVersion?
+  /// What the other logs say about the error, which changes its texts.
+  var context: Context?
   private let definitions: Definitions
   private var definition: ErrorDefinition { definitions.error }
   private var reason: ErrorDefinition? { definitions.reason }
   private let namesInstance: Bool
+
+  enum Context: Sendable {
+    /// The version is unknown, but the logs look like those of one that logs the error by mistake.
+    case likelyMistaken
+    /// The error concerns the application's own work, and Nacos works.
+    case notAboutNacos
+  }
 
   /// Stored inline, these would add a kilobyte to every `Finding`, whatever its rule.
   private final class Definitions: Sendable {
@@ -106,7 +115,9 @@ package struct LoggedError: Sendable {
     let reason = why?.declaredError
     self.pattern = pattern?.id ?? Self.unknown
     isReason = pattern?.isReason == true
-    isWrapper = reason?.isWrapper ?? trouble.isWrapper
+    // An informational reason, such as a timeout, does not say why either.
+    isWrapper =
+      reason?.isWrapper == true || trouble.isWrapper && (reason?.severity ?? .info) == .info
     suppressionConditions = trouble.suppressionConditions + (reason?.suppressionConditions ?? [])
     event = pattern?.event.flatMap(EventKind.init(rawValue:))
     references = [trouble, reason].compactMap { $0?.reference }.filter { !$0.isEmpty }
@@ -127,7 +138,26 @@ package struct LoggedError: Sendable {
   /// The title, text and advice for the user.
   ///
   /// Built on demand because `follow` reads findings every second.
-  package var words: RuleWords { RuleWords(title: title, text: text, advice: advice) }
+  package var words: RuleWords {
+    if context == .likelyMistaken, let mistaken = definition.asMistaken {
+      return RuleWords(
+        title: ErrorWords.likelyMistaken(says: definition.title.both),
+        text: Self.joined([ErrorWords.mistakenPattern, mistaken.cause.both]),
+        advice: [mistaken.remedy.both])
+    }
+    return RuleWords(
+      title: context == .notAboutNacos ? ErrorWords.notAboutNacos(says: title) : title, text: text,
+      advice: advice)
+  }
+
+  /// True if some versions log the error by mistake, and the version is unknown.
+  var mayBeMistaken: Bool { definition.mistaken != nil && version == nil && reason == nil }
+
+  /// True if a pattern says that both the error and its reason can come from a node problem.
+  var isTypicalOfNodeProblem: Bool {
+    !isQuoted && definition.suppressionConditions.contains(.disturbed)
+      && (!hasReason || reason?.suppressionConditions.contains(.disturbed) == true)
+  }
 
   /// True if the error has no description of its own and only quotes the record.
   private var isQuoted: Bool { definition.hasPlaceholder(LoggedErrorFields.text) }
@@ -199,7 +229,7 @@ package struct LoggedError: Sendable {
   /// True for a bug in the application's own code, which only a new start can fix.
   var isOwnBug: Bool { isQuoted && isError && !hasReason && family == .bug && isApplicationLogic }
 
-  private var family: ErrorHeuristics.Family {
+  var family: ErrorHeuristics.Family {
     .init(of: placeholders[LoggedErrorFields.text] ?? "")
   }
 
@@ -345,13 +375,15 @@ package struct LoggedError: Sendable {
     if isFromApplication, !isPasted, endOfStart != nil { advice = [ErrorWords.endedStart] }
     if let port = unusualPort, let first = advice.first,
       first.en.split(whereSeparator: { !$0.isNumber }).contains(where: {
-        Self.usualPorts.contains(Int($0) ?? 0)
+        AdviceAddress.usualPorts.contains(Int($0) ?? 0)
       })
     {
       advice[0] = Self.joined([first, ErrorWords.otherPorts(port: "\(port)")])
     }
     if let version { advice = advice.map { LegacySettingNames.rewrite($0, for: version) } }
     if isFromApplication, !isPasted { advice = advice.map(Self.withoutServers) }
+    advice = advice.map(address.fill)
+    if !isPasted { advice = advice.map(Self.namingHost) }
     if let doubt { advice[0] = Self.joined([doubt, advice[0]]) }
     let fixed = [definition, reason].compactMap { $0?.fixed }.filter { !$0.isEmpty }
     return advice + fixed.map { ErrorWords.fixed(version: $0) }
@@ -373,17 +405,33 @@ package struct LoggedError: Sendable {
     )
   }
 
-  /// The default Nacos ports, which the advice in patterns assumes.
-  private static let usualPorts = [7848, 8848, 9848, 9849]
+  /// Names the writer of the error in place of "this host".
+  private static func namingHost(_ remedy: Bilingual) -> Bilingual {
+    guard remedy.en.contains("this host") else { return remedy }
+    let host = ErrorWords.hostOf(node: "{node}")
+    let zh = remedy.zh.replacing("本机", with: " " + host.zh).trimmingPrefix(" ")
+    return (
+      remedy.en.replacing("this host", with: host.en),
+      ["。", "，", "：", "；", " "].reduce(String(zh)) { $0.replacing($1 + " {node}", with: $1 + "{node}") }
+    )
+  }
+
+  /// The address that the advice should test.
+  private var address: AdviceAddress {
+    let fields = [LoggedErrorFields.reason + AdviceAddress.field, AdviceAddress.field]
+    // A reason of its own may concern another server than the line does.
+    let named = hasReason ? placeholders[LoggedErrorFields.reason + EventField.peer.rawValue] : peer
+    return AdviceAddress(fields.compactMap { placeholders[$0] }.first { !$0.isEmpty } ?? named ?? "")
+  }
 
   /// The peer's port, unless it is a Nacos default or an ephemeral port (32768 and above).
   private var unusualPort: Int? {
     peer.split(separator: ":").dropFirst().last.flatMap { Int($0) }
-      .flatMap { 1..<32_768 ~= $0 && !Self.usualPorts.contains($0) ? $0 : nil }
+      .flatMap { 1..<32_768 ~= $0 && !AdviceAddress.usualPorts.contains($0) ? $0 : nil }
   }
 
   /// True if the error concerns the application's own code or data, so that Nacos advice would mislead.
-  private var isApplicationLogic: Bool {
+  var isApplicationLogic: Bool {
     let text = [LoggedErrorFields.text, LoggedErrorFields.place].compactMap {
       placeholders[$0]?.lowercased()
     }

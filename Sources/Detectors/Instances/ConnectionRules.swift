@@ -38,6 +38,11 @@ struct ConnectionRules: Detector {
   private var bare: [ClientID: Int64] = [:]
   /// Disconnect episodes of UDP pseudo-clients per node, with the number of clients.
   private var pseudo = EpisodeTracker<NodeID, Int64>()
+  /// Removals of HTTP clients while no line has shown a client connecting, as in the output of grep.
+  private var removals = EpisodeTracker<ClientID, String>()
+  private var showsConnects = false
+  /// The lowest port that systems give to a UDP subscriber by default.
+  private static let firstEphemeralPort = 32_768
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     guard !event.client.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at) else {
@@ -46,10 +51,20 @@ struct ConnectionRules: Detector {
     switch event.kind {
     case .clientConnect where clusterState.names.isConnection(event.client):
       connected(event, clusterState)
+    case .clientConnect: showsConnects = true
     case .clientDisconnect where clusterState.names.isConnection(event.client):
       lost(event, clusterState)
     case .clientDisconnect where !clusterState.names.isPersistent(event.client):
-      if !clusterState.hasPublished(event.client, on: event.node) { leftBare(event) }
+      guard !clusterState.hasPublished(event.client, on: event.node) else { return }
+      let (names, address) = (clusterState.names, clusterState.names.address(event.client))
+      // Such lines cannot show that the client published nothing.
+      guard !showsConnects, !address.isNone, 1..<Self.firstEphemeralPort ~= names.port(address),
+        removals.open.count < Self.maxCount
+      else { return leftBare(event) }
+      // Each node logs the same removal.
+      guard removals.open[event.client]?.episode.opener.node ?? event.node == event.node else { return }
+      removals.extend(
+        event.client, Citation(event), maxGapMs: LoggedErrorRules.quietAfterSingleMs, or: names.text(address))
     default: break
     }
   }
@@ -127,7 +142,15 @@ struct ConnectionRules: Detector {
       finding.healed = nil
       return finding
     }
-    return (flapping + bare).inOrder()
+    let removed = removals.all(minCount: minCount).map { client, episode, address in
+      var finding = Finding(
+        .connectionFlapping, .warning, .likely, episode, at: episode.last,
+        subject: Finding.Subject(client: client), affected: [episode.opener.node], key: address,
+        detail: address, variant: .client)
+      finding.healed = now - episode.last > LoggedErrorRules.quietAfterSingleMs
+      return finding
+    }
+    return (flapping + removed + bare).inOrder()
   }
 }
 

@@ -9,6 +9,8 @@ struct FinalListing {
   /// Whether the node holds the instance and leaves it out of its list.
   var isOffline: Bool
   var reason: ListingReason?
+  /// True if the node's own lines show the state.
+  var isLogged: Bool
   /// True if the node's logs reveal offline instances, through pushed lists or 1.x data.
   var logsOfflines: Bool
   /// The supporting line: the node's last list, or the instance's last change.
@@ -56,7 +58,7 @@ struct FinalListings {
         default: step.state.isListed
         }
       return FinalListing(
-        node: replay.node, isShown: isShown, isOffline: step.state == .offline, reason: step.reason,
+        node: replay.node, isShown: isShown, isOffline: step.state == .offline, reason: step.reason, isLogged: step.certainty == .logged,
         logsOfflines: replay.state.delivered >= 0 || replay.isV1,
         evidence: list?.line ?? target.transitions[index].last?.evidence.last)
     }

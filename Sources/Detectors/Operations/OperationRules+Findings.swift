@@ -62,10 +62,10 @@ extension OperationRules {
   /// The finding for a request that returned an error status.
   private func failed(_ facts: OperationFacts, _ clusterState: ClusterState) -> Finding {
     var finding = facts.finding(
-      .operationFailed, .warning, .proved,
-      measured: [
-        "status": Int64(facts.operation.status), "tookMs": facts.span.to - facts.span.from,
-      ])
+      .operationFailed, .warning, .proved, measured: ["status": Int64(facts.operation.status)])
+    // The span is wider than the request, because access logs have whole seconds. Some layouts log no duration.
+    let took = Int64(facts.operation.opener.took)
+    if took > 0 { finding.measured["tookMs"] = took }
     // Where the copy worked, only the node that was asked failed.
     let asked = facts.span.status < 400 ? facts.operation.requested?.node : nil
     finding.affected = [asked ?? facts.span.node]
@@ -76,7 +76,14 @@ extension OperationRules {
     case VersionFact.operatorAPIsOff.status: finding.variant = .gone
     case 500...:
       let done = facts.effects.filter { $0.state == .applied }
-      finding.variant = done.isEmpty ? .unfinished : .done
+      finding.variant =
+        switch took {
+        case _ where !done.isEmpty: .done
+        case 1..<1_000: .failedAtOnce
+        case 1_900..<4_900 where !clusterState.isStandalone: .forwardTimedOut
+        case 4_900..<11_000: .raftTimedOut
+        default: .unfinished
+        }
       finding.evidence = done.flatMap(\.evidence)
       if let first = done.compactMap(\.from).min() {
         finding.measured["delayMs"] = max(0, first - facts.span.to)

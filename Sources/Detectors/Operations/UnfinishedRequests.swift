@@ -216,6 +216,11 @@ package struct UnfinishedRequests {
       && shown.contains {
         $0.isShown == true || clusterState.state(of: $0.node).processStart <= span.to
       }
+    if reason == .undone, !isProved(reason, operationResult, back) {
+      // What one node logged says nothing about the others if the cause is unknown.
+      if shown.contains(where: \.isLogged) { open.nodes = shown.filter(\.isLogged).map(\.node) }
+      open.isGuess = !operationResult.findings.contains { $0.healed == false && $0.verdict >= .likely }
+    }
     return open
   }
 

@@ -13,6 +13,8 @@ package struct UnresolvedIssue: Sendable {
     case listsDiffer = "lists-differ"
     /// No list shows the result of a pasted request.
     case unconfirmed
+    /// A saved list has reached the protection threshold of its service.
+    case protected
   }
 
   /// The cause of an unresolved issue.
@@ -59,6 +61,8 @@ package struct UnresolvedIssue: Sendable {
   package var reason: Reason
   /// True if action is needed regardless of what the operator intended.
   package var isCertain: Bool
+  /// True if the issue itself is only possible, so that it gets no command.
+  package var isGuess = false
   package var subject = Finding.Subject()
   /// The nodes that still list the instance, or on which the service is empty.
   package var nodes: [NodeID] = []

@@ -65,7 +65,7 @@ package struct HTTPTranscript: Sendable {
     return marks.contains { text[...].holds($0) }
   }
 
-  /// Finds the exchanges in a text; nil if it has no response of the instance API.
+  /// Finds the exchanges in a text; nil if it has no response of the instance API, and is not just write commands.
   ///
   /// An error response without its command counts only if `acceptsErrors` is set. Otherwise it is left to the patterns.
   /// - Complexity: O(`text.count`)
@@ -77,12 +77,16 @@ package struct HTTPTranscript: Sendable {
     // Applications log lists too, so among log lines a list needs its command.
     let found = scanner.finish().filter { !scanner.hasLogLines || !$0.exchange.command.isEmpty }
     let hasList = found.contains { $0.exchange.responses.contains(where: Self.isList) }
+    // Any other text might be the answer to a write.
+    let isBareWrite =
+      found.allSatisfy { $0.exchange.responses.isEmpty && Self.isWrite($0.exchange) }
+      && found.reduce(0) { $0 + $1.lines.count } == lines.count { $0.contains { $0 > 0x20 } }
     for (exchange, indices) in found
-    where Self.isRelevant(exchange, acceptsErrors: acceptsErrors, besideList: hasList) {
+    where isBareWrite || Self.isRelevant(exchange, acceptsErrors: acceptsErrors, besideList: hasList) {
       exchanges.append(exchange)
       for index in indices { lines[index] = [] }
     }
-    guard exchanges.contains(where: { !$0.responses.isEmpty }) else { return nil }
+    guard exchanges.contains(where: { isBareWrite || !$0.responses.isEmpty }) else { return nil }
     if scanner.hasLogLines || lines.contains(where: { Self.errorMarks.contains(where: $0.holds) }) {
       remainder = Array(lines.joined(separator: [0x0A]))
     }
@@ -114,6 +118,10 @@ package struct HTTPTranscript: Sendable {
     // The patterns know the reasons why a write fails.
     return writeOption.match(exchange.command[...]) == nil
       || !bodies.isEmpty && bodies.allSatisfy { success.match($0) != nil }
+  }
+
+  private static func isWrite(_ exchange: Exchange) -> Bool {
+    instancePath.match(exchange.command[...]) != nil && writeOption.match(exchange.command[...]) != nil
   }
 
   private static func isList(_ response: Response) -> Bool {

@@ -67,6 +67,7 @@ struct ReportFacts {
       base.meanings = [true, false].flatMap { isEvent in
         lines { ($0.event != nil) == isEvent }.sorted { $0.count > $1.count }
       }
+      ExcerptValues(primarySources.map(\.run), patterns, texts).add(to: &base)
     }
     let skipped = skippedFiles()
     base.skipped = skipped.map(\.row)

@@ -49,6 +49,7 @@ extension ShortAnswerBuilder {
       let isOpen =
         report.isExcerpt && (isUnknown || !report.meanings.isEmpty) && report.shutdown == nil
       let isClean = report.hasOnlyApplications && !isUnknown
+      if isOpen, report.showsChange { return words(WordingAnswer.changeShown) }
       if isOpen { return words(isClean ? WordingAnswer.noFaultShown : .noErrorShown) }
       // Users will see these lines in the logs and wonder about them.
       let harmless = report.harmless.reduce(0) { $0 + $1.count }

@@ -30,7 +30,7 @@ extension ReportBuilder {
         if one.reason == .failed, one.status >= 500, blocked.contains(one.operated) {
           words.advice = [WordingTask.retryElsewhere.text]
         }
-        if one.asked == .offline || one.asked == .delete, one.reason != .twin {
+        if one.asked == .offline || one.asked == .delete, one.reason != .twin, !one.isGuess {
           made.command = command(for: one.subject, through: target, advice: &words.advice)
         }
       } else if !blocked.isEmpty {

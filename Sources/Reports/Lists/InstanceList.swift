@@ -27,6 +27,8 @@ struct InstanceList {
   var time: ClosedRange<Int64>?
   /// True if paging or a filter other than `clusters` may have left instances out.
   var isPartial = false
+  /// True if the node returned unhealthy instances as healthy.
+  var isProtected = false
   /// The Nacos clusters that were requested; empty for all.
   private var clusters: Set<String> = []
   private var includesOffline = false
@@ -53,6 +55,7 @@ struct InstanceList {
     service = request?.service ?? Report.Subject()
     if let name = names.first { service.setService(name, group: data["groupName"]?.string) }
 
+    isProtected = data["reachProtectionThreshold"]?.bool == true && !items.isEmpty
     let isAdmin = request?.path.contains("/admin/") == true
     includesOffline = page != nil || isAdmin
     let requested = data["clusters"]?.string ?? request?["clusters"] ?? request?["clusterName"]
@@ -101,6 +104,7 @@ struct InstanceRequest {
   /// The host and port as typed, which may contain a shell variable.
   let host: String
   let path: String
+  var isAnswered = true
   private let parameters: [String: String]
   private let isPipedToFilter: Bool
 

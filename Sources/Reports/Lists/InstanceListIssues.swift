@@ -13,6 +13,15 @@ struct InstanceListIssues {
     merger.observations.sorted { $0.key < $1.key }.compactMap {
       difference(in: merger.status.instances[$0.key], $0.value)
     } + reader.writes.grouped(by: Self.subject).compactMap(\.last).compactMap(unconfirmed)
+      + reader.lists.filter(\.isProtected).grouped(by: \.service).map(protected)
+  }
+
+  private func protected(_ lists: [InstanceList]) -> Report.UnresolvedIssue {
+    let (service, nodes) = (lists[0].service, lists.map(\.node).distinct)
+    let places = ["subject": Report.Text(service.service ?? "?"), "nodes": Wording.list(nodes)]
+    return Report.UnresolvedIssue(
+      kind: .protected, isCertain: true, subject: service, nodes: nodes,
+      text: WordingList.protected.filled(places), advice: [WordingList.checkRealHealth.text])
   }
 
   private func difference(
@@ -46,7 +55,7 @@ struct InstanceListIssues {
     return issue
   }
 
-  /// The task for a write that was answered `ok`, unless all nodes show its result.
+  /// The task for a write that was not refused, unless all nodes show its result.
   private func unconfirmed(_ write: InstanceRequest) -> Report.UnresolvedIssue? {
     let subject = Self.subject(of: write)
     let isDelete = write.method == "DELETE"
@@ -62,11 +71,12 @@ struct InstanceListIssues {
       }
     guard states.isEmpty || states.contains(where: { $0 != shouldBeListed }) else { return nil }
     let mayReturn = isDelete && write["ephemeral"] != "false"
+    let answer = write.isAnswered ? WordingList.answeredOK : .answerMissing
     let command = reader.command.text(for: subject, addresses: [write.host])
     return Report.UnresolvedIssue(
       kind: .unconfirmed, reason: .unknown, subject: subject,
       text: (mayReturn ? WordingList.deleteAccepted : .writeAccepted)
-        .filled(["subject": Self.name(subject)]),
+        .filled(["subject": Self.name(subject), "answer": answer.text]),
       advice: [(mayReturn ? WordingList.stopOrDisable : .compareLists).text], command: command)
   }
 

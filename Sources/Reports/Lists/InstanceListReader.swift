@@ -45,7 +45,8 @@ struct InstanceListReader {
         command.isV3 = command.isV3 || request.path.contains("/v3/")
         command.needsLogin = command.needsLogin || exchange.command.contains("accessToken".utf8)
       }
-      if let request, request.method != "GET" {
+      if var request, request.method != "GET" {
+        request.isAnswered = !exchange.responses.isEmpty
         writes.append(request)
         continue
       }

@@ -165,6 +165,7 @@ extension Wording {
     case .otherKind: .otherKind
     case .otherCluster: .otherCluster
     case .twin: .twin
+    case .undone where one.isGuess && one.asked != .deregister: .maybeUndone
     case .undone: one.asked == .deregister ? .deregistrationUndone : .undone
     case .registeredAgain: one.asked == .delete ? .deletedAndBack : .registeredAgain
     case .takenOffline: .takenOffline

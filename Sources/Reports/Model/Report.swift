@@ -46,6 +46,8 @@ package struct Report: Sendable {
   package var errorDecisions: [ErrorDecision] = []
   /// Explanations of the matched lines, filled only for short excerpts; not part of the JSON report.
   package var meanings: [PatternSummary] = []
+  /// True if one of `meanings` is a change of the registry.
+  package var showsChange = false
   /// True if the input is short enough to fit on a screen or two.
   package var isExcerpt: Bool {
     Excerpt.fitsOnScreen(records: nodes.flatMap(\.logs).reduce(0) { $0 + $1.records })

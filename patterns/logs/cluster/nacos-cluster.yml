@@ -164,8 +164,8 @@ patterns:
       severity: critical
       title: {en: '{node} cannot read its cluster.conf', zh: '{node} 无法读取 cluster.conf'}
       cause: {en: 'The file is missing, or has a line that is not an address, so the node has no members but itself. It says: {name}', zh: '文件不存在，或某一行不是有效地址，因此该节点除自己外没有其他成员。日志原文：{name}'}
-      remedy: {en: 'List all nodes in conf/cluster.conf, one HOST:8848 per line and nothing else. Use the same file on each node. To run a single server start it with -m standalone.', zh: '在 conf/cluster.conf 中每行写一个 HOST:8848，列出所有节点，各节点保持一致。单机运行请以 -m standalone 启动。'}
-      in-cluster: {en: 'List all nodes in conf/cluster.conf, one HOST:8848 per line and nothing else. Use the same file on each node.', zh: '在 conf/cluster.conf 中每行写一个 HOST:8848，列出所有节点，各节点保持一致。'}
+      remedy: {en: 'List all nodes in conf/cluster.conf, one nacos.example:8848 per line and nothing else. Use the same file on each node. To run a single server start it with -m standalone.', zh: '在 conf/cluster.conf 中每行写一个 nacos.example:8848，列出所有节点，各节点保持一致。单机运行请以 -m standalone 启动。'}
+      in-cluster: {en: 'List all nodes in conf/cluster.conf, one nacos.example:8848 per line and nothing else. Use the same file on each node.', zh: '在 conf/cluster.conf 中每行写一个 nacos.example:8848，列出所有节点，各节点保持一致。'}
     source: {class: 'FileConfigMemberLookup', versions: '>=1.3.0'}
     samples:
       - line: 'nacos-XXXX [serverlist] failed to get serverlist from disk!, error : The IPv4 address("10.0.0.1.8848") is incorrect.'

@@ -8,7 +8,7 @@ patterns:
       severity: critical
       title: {en: 'the program takes "http" for the name of the host', zh: '程序把 http 当成了主机名'}
       cause: {en: 'The address begins with http:// where only a host is expected, or has it twice.', zh: '只需主机名的地方写了 http://，或写了两次。'}
-      remedy: {en: 'Write the address as HOST:8848, without http://.', zh: '把地址写成 HOST:8848，不带 http://。'}
+      remedy: {en: 'Write the address as nacos.example:8848, without http://.', zh: '把地址写成 nacos.example:8848，不带 http://。'}
     source: {class: 'any client', versions: 'all'}
     samples:
       - line: 'java.net.UnknownHostException: http'
@@ -174,7 +174,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the client was not given the address of a Nacos server', zh: '客户端没有配置 Nacos 服务端地址'}
       cause: {en: 'The setting is empty, or the program reads it from a variable that is not set.', zh: '该配置为空，或程序从未设置的环境变量中读取它。'}
-      remedy: {en: 'Go: IpAddr and Port in ServerConfigs. Python: server_address("HOST:8848"). Node.js: serverAddr: "HOST:8848".', zh: 'Go：ServerConfigs 中的 IpAddr 和 Port。Python：server_address("HOST:8848")。Node.js：serverAddr: "HOST:8848"。'}
+      remedy: {en: 'Go: IpAddr and Port in ServerConfigs. Python: server_address("nacos.example:8848"). Node.js: serverAddr: "nacos.example:8848".', zh: 'Go：ServerConfigs 中的 IpAddr 和 Port。Python：server_address("nacos.example:8848")。Node.js：serverAddr: "nacos.example:8848"。'}
     source: {class: 'nacos-sdk-go, nacos-sdk-python, nacos-config', versions: 'all'}
     samples:
       - line: 'both serverlist  and  endpoint are empty'
@@ -191,7 +191,7 @@ patterns:
       severity: critical
       title: {en: 'the address of a server has a format that this program does not accept', zh: '服务端地址的写法不符合该程序的要求'}
       cause: {en: '"http://" is missing or should not be there, or the address contains a space.', zh: '缺少或多写了 http://，或地址中有空格。'}
-      remedy: {en: 'Remove spaces. Go: IpAddr without http:// and port, the port only in Port. .NET: http://HOST:8848. go-zero: nacos://USER:***@HOST:8848/SERVICE. Eureka in Nacos-Sync: http://HOST:PORT/eureka/', zh: '去掉空格。Go：IpAddr 不带 http://，端口写在 Port。go-zero：nacos://用户:***@HOST:8848/服务名。.NET：http://HOST:8848。Nacos-Sync 中的 Eureka：http://HOST:PORT/eureka/'}
+      remedy: {en: 'Remove spaces. Go: IpAddr without http:// and port, the port only in Port. .NET: http://nacos.example:8848. go-zero: nacos://USER:***@nacos.example:8848/SERVICE. Eureka in Nacos-Sync: http://eureka.example:8761/eureka/', zh: '去掉空格。Go：IpAddr 不带 http://，端口写在 Port。go-zero：nacos://用户:***@nacos.example:8848/服务名。.NET：http://nacos.example:8848。Nacos-Sync 中的 Eureka：http://eureka.example:8761/eureka/'}
     source: {class: 'HTTP libraries of all languages', versions: 'all'}
     samples:
       - line: 'Get "http://registry:8848:8848/nacos/v1/ns/service/list": dial tcp: i/o timeout'

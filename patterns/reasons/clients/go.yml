@@ -448,7 +448,7 @@ patterns:
       topics: [nacos]
       title: {en: 'go-zero cannot read the address of Nacos or its own listening address', zh: 'go-zero 无法解析 Nacos 地址或自身的监听地址'}
       cause: {en: 'The target does not start with nacos://, or ListenOn in the settings has no port.', zh: 'Target 不是 nacos:// 形式，或配置中的 ListenOn 没有端口。'}
-      remedy: {en: 'Write Target: nacos://USER:***@HOST:8848/SERVICE?namespaceid=ID&timeout=5000s and ListenOn: 0.0.0.0:8080. Special characters in the password are written as %XX.', zh: 'Target 写作 nacos://用户:***@HOST:8848/服务名?namespaceid=ID&timeout=5000s，ListenOn 写作 0.0.0.0:8080。密码中的特殊字符要写成 %XX。'}
+      remedy: {en: 'Write Target: nacos://USER:***@nacos.example:8848/SERVICE?namespaceid=ID&timeout=5000s and ListenOn: 0.0.0.0:8080. Special characters in the password are written as %XX.', zh: 'Target 写作 nacos://用户:***@nacos.example:8848/服务名?namespaceid=ID&timeout=5000s，ListenOn 写作 0.0.0.0:8080。密码中的特殊字符要写成 %XX。'}
     source: {class: 'zero-contrib', versions: 'all'}
     samples:
       - line: 'panic: Wrong nacos URL: parse "nacos://nacos:p%ss@10.0.0.2:8848/orders.rpc": invalid URL escape "%ss"'
@@ -517,7 +517,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'Kitex or Hertz cannot read the address under which it should register', zh: 'Kitex 或 Hertz 无法解析要注册的地址'}
-      cause: {en: 'The address is not in the form HOST:PORT, or the port is not a number.', zh: '地址不是 HOST:PORT 形式，或端口不是数字。'}
+      cause: {en: 'The address is not in the form host:port, or the port is not a number.', zh: '地址不是 host:port 形式，或端口不是数字。'}
       remedy: {en: 'Give it as utils.NewNetAddr("tcp", "10.0.0.7:8888"), with an address that callers can reach, not 0.0.0.0.', zh: '写作 utils.NewNetAddr("tcp", "10.0.0.7:8888")，使用调用方能访问的地址，不要用 0.0.0.0。'}
     source: {class: 'Kitex, Hertz', versions: 'all'}
     samples:
@@ -693,7 +693,7 @@ patterns:
       topics: [nacos]
       title: {en: 'go-zero finds no running instance of {name}', zh: 'go-zero 找不到服务 {name} 的可用实例'}
       cause: {en: 'Nothing is registered under this name, group and namespace, or the address that is there cannot be reached from here.', zh: '该名称、分组和命名空间下没有实例，或注册的地址从本机无法访问。'}
-      remedy: {en: 'Compare with the console. Target is nacos://HOST:8848/SERVICE?namespaceid=ID, and the program has to import github.com/zeromicro/zero-contrib/zrpc/registry/nacos.', zh: '与控制台核对。Target 写作 nacos://HOST:8848/SERVICE?namespaceid=ID，程序需要导入 github.com/zeromicro/zero-contrib/zrpc/registry/nacos。'}
+      remedy: {en: 'Compare with the console. Target is nacos://nacos.example:8848/SERVICE?namespaceid=ID, and the program has to import github.com/zeromicro/zero-contrib/zrpc/registry/nacos.', zh: '与控制台核对。Target 写作 nacos://nacos.example:8848/SERVICE?namespaceid=ID，程序需要导入 github.com/zeromicro/zero-contrib/zrpc/registry/nacos。'}
     source: {class: 'go-zero', versions: 'all'}
     samples:
       - line: 'rpc dial: nacos://10.0.0.2:8848/orders.rpc, error: context deadline exceeded, make sure rpc service "orders.rpc" is already started'
@@ -764,7 +764,7 @@ patterns:
   - id: reasons-others.grpc-check-silent
     before: [reasons-others.grpc-deadline]
     says: {en: 'the client gets no answer at the gRPC port of Nacos', zh: '客户端在 Nacos 的 gRPC 端口上得不到响应'}
-    reason: '^.*server check request failed.{0,40}?code = DeadlineExceeded'
+    reason: '^.*?(?:serverIp:(?<target>[\w.-]{1,120}) .{1,80}?)?server check request failed.{0,40}?code = DeadlineExceeded'
     trouble:
       severity: warning
       topics: [nacos]
@@ -775,6 +775,8 @@ patterns:
     source: {class: 'nacos-sdk-go', versions: 'all'}
     samples:
       - line: 'error message=server check request failed , err:rpc error: code = DeadlineExceeded desc = context deadline exceeded'
+      - line: 'last try server is {serverIp:10.0.0.2 serverPort:8848 serverGrpcPort:9848}, error=server check request failed , err:rpc error: code = DeadlineExceeded'
+        fields: {target: '10.0.0.2'}
   - id: reasons-others.go-configuration
     before: [reasons-others.error-answer-cast]
     says: {en: 'the Go program got no configuration from Nacos and has no copy of it', zh: 'Go 程序没有从 Nacos 读到配置，本地也没有缓存'}

@@ -93,7 +93,7 @@ patterns:
       unless: [reconnected, application]
       title: {en: 'the client got no answer in time from the gRPC port of Nacos', zh: '客户端未能按时收到 Nacos gRPC 端口的响应'}
       cause: {en: 'A firewall or cloud rule blocks port 9848 (the main port plus 1000). Other causes: a proxy does not forward gRPC, the client is short of CPU while it starts, DNS is slow, or the server is busy.', zh: '防火墙或安全组拦截了 9848 端口（主端口 +1000）；也可能是代理不转发 gRPC、客户端启动时 CPU 不足、DNS 解析慢，或服务端繁忙。'}
-      remedy: {en: 'From that host run nc -vz HOST PORT, with the main port + 1000 (usually 9848). If it hangs, see that the host of Nacos is up, and open the port. If it answers, use the IP of a node (nginx needs a "stream" block and a long proxy_timeout) and see that hostname -i is quick. If it worked before, or other applications there work, check the CPU and garbage collection of this one: jstat -gcutil PID 1000. If it happened only once, do nothing.', zh: '在该主机执行 nc -vz HOST PORT，端口为主端口 + 1000（通常是 9848）。若无响应，确认 Nacos 所在主机已启动，并开放该端口。若能连通，改用节点 IP 直连（nginx 需要 stream 配置和较长的 proxy_timeout），并确认 hostname -i 很快返回。若之前正常，或同一主机上的其他应用正常，检查本应用的 CPU 和垃圾回收：jstat -gcutil PID 1000。若只出现一次，无需处理。'}
+      remedy: {en: 'From that host run nc -vz HOST 9848 (main port + 1000). If it hangs, see that the host of Nacos is up, and open the port. If it answers, use the IP of a node (nginx needs a "stream" block and a long proxy_timeout) and see that hostname -i is quick. If it worked before, or other applications there work, check the CPU and garbage collection of this one: jstat -gcutil PID 1000. If it happened only once, do nothing.', zh: '在该主机执行 nc -vz HOST 9848（主端口 + 1000）。若无响应，确认 Nacos 所在主机已启动，并开放该端口。若能连通，改用节点 IP 直连（nginx 需要 stream 配置和较长的 proxy_timeout），并确认 hostname -i 很快返回。若之前正常，或同一主机上的其他应用正常，检查本应用的 CPU 和垃圾回收：jstat -gcutil PID 1000。若只出现一次，无需处理。'}
       see: https://github.com/alibaba/nacos/issues/7685
     source: {class: 'nacos-client', versions: '>=2.0', basis: log}
     samples:
@@ -448,7 +448,7 @@ patterns:
       wraps: true
       title: {en: 'the client cannot fetch the list of servers from its "endpoint"', zh: '客户端无法从 endpoint 获取服务端列表'}
       cause: {en: '"endpoint" names a separate address server, not Nacos itself. It does not answer, or was set by mistake.', zh: 'endpoint 指的是单独的地址服务器，而不是 Nacos 本身。它没有响应，或是误配的。'}
-      remedy: {en: 'If you run no address server, remove "endpoint" and set server-addr to HOST:8848. Otherwise try its URL with curl from this host.', zh: '若没有部署地址服务器，请删除 endpoint，把 server-addr 设为 HOST:8848；否则在本机用 curl 测试其地址。'}
+      remedy: {en: 'If you run no address server, remove "endpoint" and set server-addr to nacos.example:8848. Otherwise try its URL with curl from this host.', zh: '若没有部署地址服务器，请删除 endpoint，把 server-addr 设为 nacos.example:8848；否则在本机用 curl 测试其地址。'}
       unless: [application]
     source: {class: 'ServerListManager', versions: 'all'}
     samples:

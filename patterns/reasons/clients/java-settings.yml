@@ -91,7 +91,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the address of Nacos or an import from it contains a slash', zh: 'Nacos 地址或导入项中含有斜杠'}
       cause: {en: 'Spring Cloud Alibaba joins server-addr and the entry of spring.config.import into one URL, and takes its whole path as the dataId. That path has more than one part.', zh: 'Spring Cloud Alibaba 把 server-addr 和 spring.config.import 的导入项拼成一个 URL，并把整个路径当作 dataId，而该路径不止一段。'}
-      remedy: {en: 'Write spring.cloud.nacos.config.server-addr (or spring.cloud.nacos.server-addr) as HOST:8848, without /nacos or a slash at the end. Write each import as nacos:orders.yaml?group=GROUP, without an address, namespace or folder before the dataId.', zh: '把 spring.cloud.nacos.config.server-addr（或 spring.cloud.nacos.server-addr）写成 HOST:8848，不要带 /nacos 或结尾的斜杠。每个导入项写成 nacos:orders.yaml?group=GROUP，dataId 前不要加地址、命名空间或目录。'}
+      remedy: {en: 'Write spring.cloud.nacos.config.server-addr (or spring.cloud.nacos.server-addr) as nacos.example:8848, without /nacos or a slash at the end. Write each import as nacos:orders.yaml?group=GROUP, without an address, namespace or folder before the dataId.', zh: '把 spring.cloud.nacos.config.server-addr（或 spring.cloud.nacos.server-addr）写成 nacos.example:8848，不要带 /nacos 或结尾的斜杠。每个导入项写成 nacos:orders.yaml?group=GROUP，dataId 前不要加地址、命名空间或目录。'}
     source: {class: 'NacosConfigDataLocationResolver', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: illegal dataId'
@@ -279,7 +279,7 @@ patterns:
       group: no-address
       title: {en: 'the client has no address of a Nacos server', zh: '客户端没有配置 Nacos 服务端地址'}
       cause: {en: 'serverAddr is empty, or the configuration that holds it is not read.', zh: 'serverAddr 为空，或它所在的配置没有被读取。'}
-      remedy: {en: 'Set serverAddr to HOST:8848 (separate several with commas): in Spring Cloud spring.cloud.nacos.discovery.server-addr and spring.cloud.nacos.config.server-addr. If it is set, it may be read too late: put it into the same file and profile as spring.config.import. bootstrap.yml is read only with spring-cloud-starter-bootstrap. If you use endpoint instead, check that the address server returns a list, and use nacos-client 2.2.0 or later. An application that keeps no configuration in Nacos can drop the starter nacos-config.', zh: '把 serverAddr 设为 HOST:8848（多个用逗号分隔）；Spring Cloud 中为 spring.cloud.nacos.discovery.server-addr 和 spring.cloud.nacos.config.server-addr。若已设置，可能是读取得太晚：请与 spring.config.import 写在同一个文件、同一个 profile 中；bootstrap.yml 需要引入 spring-cloud-starter-bootstrap 才会读取。若使用的是 endpoint，请确认地址服务器能返回列表，并使用 2.2.0 及以上的 nacos-client。若应用不在 Nacos 中保存配置，可去掉 nacos-config 依赖。'}
+      remedy: {en: 'Set serverAddr to nacos.example:8848 (separate several with commas): in Spring Cloud spring.cloud.nacos.discovery.server-addr and spring.cloud.nacos.config.server-addr. If it is set, it may be read too late: put it into the same file and profile as spring.config.import. bootstrap.yml is read only with spring-cloud-starter-bootstrap. If you use endpoint instead, check that the address server returns a list, and use nacos-client 2.2.0 or later. An application that keeps no configuration in Nacos can drop the starter nacos-config.', zh: '把 serverAddr 设为 nacos.example:8848（多个用逗号分隔）；Spring Cloud 中为 spring.cloud.nacos.discovery.server-addr 和 spring.cloud.nacos.config.server-addr。若已设置，可能是读取得太晚：请与 spring.config.import 写在同一个文件、同一个 profile 中；bootstrap.yml 需要引入 spring-cloud-starter-bootstrap 才会读取。若使用的是 endpoint，请确认地址服务器能返回列表，并使用 2.2.0 及以上的 nacos-client。若应用不在 Nacos 中保存配置，可去掉 nacos-config 依赖。'}
       unless: [thrown]
     source: {class: 'ServerListManager', versions: 'all'}
     samples:
@@ -419,7 +419,7 @@ patterns:
       severity: warning
       title: {en: '{name} was asked at the wrong port or with the wrong prefix', zh: '{name} 的端口或前缀不对'}
       cause: {en: 'Nacos 3.x has two web servers, each with its own paths. Servers before 3.0 have none of these.', zh: 'Nacos 3.x 有两个 Web 服务，路径各不相同。3.0 以前没有这些接口。'}
-      remedy: {en: 'Use http://HOST:8080/v3/console/… for the console API, and http://HOST:8848/nacos/v3/admin/… or /nacos/v3/client/… for the others.', zh: '控制台接口使用 http://HOST:8080/v3/console/…，其他接口使用 http://HOST:8848/nacos/v3/admin/… 或 /nacos/v3/client/…。'}
+      remedy: {en: 'Use http://nacos.example:8080/v3/console/… for the console API, and http://nacos.example:8848/nacos/v3/admin/… or /nacos/v3/client/… for the others.', zh: '控制台接口使用 http://nacos.example:8080/v3/console/…，其他接口使用 http://nacos.example:8848/nacos/v3/admin/… 或 /nacos/v3/client/…。'}
     source: {class: 'Nacos', versions: '>=3.0.0'}
     samples:
       - line: '{"status":404,"error":"Not Found","path":"/nacos/v3/console/cs/config"}'
@@ -438,7 +438,7 @@ patterns:
       severity: warning
       title: {en: 'the path has /nacos twice', zh: '路径中出现了两次 /nacos'}
       cause: {en: 'The client adds /nacos by itself, and the address or a proxy adds it again.', zh: '客户端会自动加上 /nacos，而地址或代理又加了一次。'}
-      remedy: {en: 'Write the server address as HOST:8848, without a path. In nginx write proxy_pass http://HOST:8848; without a path.', zh: '服务端地址写成 HOST:8848，不带路径。nginx 中写 proxy_pass http://HOST:8848; 不带路径。'}
+      remedy: {en: 'Write the server address as nacos.example:8848, without a path. In nginx write proxy_pass http://nacos.example:8848; without a path.', zh: '服务端地址写成 nacos.example:8848，不带路径。nginx 中写 proxy_pass http://nacos.example:8848; 不带路径。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '{"status":404,"error":"Not Found","path":"/nacos/nacos/v1/ns/instance"}'
@@ -450,7 +450,7 @@ patterns:
       severity: warning
       title: {en: 'a client of Consul or Eureka asks a server that does not have their API', zh: 'Consul 或 Eureka 的客户端访问了不提供其接口的服务端'}
       cause: {en: 'Nacos does not speak these protocols by itself.', zh: 'Nacos 自身不支持这两种协议。'}
-      remedy: {en: 'In an application replace that starter by spring-cloud-starter-alibaba-nacos-discovery. In Prometheus use http_sd_configs with http://HOST:8848/nacos/prometheus, and set nacos.prometheus.metrics.enabled=true in Nacos.', zh: '应用中把对应的 starter 换成 spring-cloud-starter-alibaba-nacos-discovery。Prometheus 改用 http_sd_configs 访问 http://HOST:8848/nacos/prometheus，并在 Nacos 设置 nacos.prometheus.metrics.enabled=true。'}
+      remedy: {en: 'In an application replace that starter by spring-cloud-starter-alibaba-nacos-discovery. In Prometheus use http_sd_configs with http://nacos.example:8848/nacos/prometheus, and set nacos.prometheus.metrics.enabled=true in Nacos.', zh: '应用中把对应的 starter 换成 spring-cloud-starter-alibaba-nacos-discovery。Prometheus 改用 http_sd_configs 访问 http://nacos.example:8848/nacos/prometheus，并在 Nacos 设置 nacos.prometheus.metrics.enabled=true。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '{"status":404,"error":"Not Found","path":"/v1/agent/self"}'
@@ -463,7 +463,7 @@ patterns:
       severity: warning
       title: {en: 'the server does not have the requested API', zh: '服务端没有所请求的接口'}
       cause: {en: 'In 3.x the console has its own port (8080) without /nacos, and old APIs are switched off or gone. Before 3.0 a changed context path has the same effect.', zh: '3.x 控制台使用独立端口 8080 且路径没有 /nacos，旧接口已关闭或移除。3.0 以前修改了上下文路径也会这样。'}
-      remedy: {en: 'Point clients and tools at the server, http://HOST:8848/nacos, with /nacos only once; port 8080 of 3.x is the console, for browsers. On 3.x use /nacos/v3/admin for operations and /nacos/v3/client for clients, or update the client. In 3.0 and 3.1 nacos.core.api.compatibility.admin.enabled=true brings old paths back. Before 3.0 leave server.servlet.contextPath at /nacos.', zh: '客户端和工具应访问服务端 http://HOST:8848/nacos，/nacos 只写一次；3.x 的 8080 端口是供浏览器访问的控制台。3.x 的运维接口为 /nacos/v3/admin，客户端接口为 /nacos/v3/client，也可升级客户端。3.0 和 3.1 可用 nacos.core.api.compatibility.admin.enabled=true 恢复旧接口。3.0 之前请保持 server.servlet.contextPath 为 /nacos。'}
+      remedy: {en: 'Point clients and tools at the server, http://nacos.example:8848/nacos, with /nacos only once; port 8080 of 3.x is the console, for browsers. On 3.x use /nacos/v3/admin for operations and /nacos/v3/client for clients, or update the client. In 3.0 and 3.1 nacos.core.api.compatibility.admin.enabled=true brings old paths back. Before 3.0 leave server.servlet.contextPath at /nacos.', zh: '客户端和工具应访问服务端 http://nacos.example:8848/nacos，/nacos 只写一次；3.x 的 8080 端口是供浏览器访问的控制台。3.x 的运维接口为 /nacos/v3/admin，客户端接口为 /nacos/v3/client，也可升级客户端。3.0 和 3.1 可用 nacos.core.api.compatibility.admin.enabled=true 恢复旧接口。3.0 之前请保持 server.servlet.contextPath 为 /nacos。'}
       see: https://github.com/alibaba/nacos/issues/13898
     source: {class: 'DistroFilter, ApiCompatibilityFilter', versions: 'all'}
     samples:
@@ -598,7 +598,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the server has nothing at the address that the Nacos client asks', zh: '服务端没有 Nacos 客户端所请求的地址'}
       cause: {en: 'The address leads to another program or through a proxy with a wrong path, or the server is Nacos 3.x and dropped the API of old clients.', zh: '地址指向了其他程序或代理路径错误；或服务端为 Nacos 3.x，已移除旧客户端接口。'}
-      remedy: {en: 'Open http://HOST:8848/nacos/ from the host of the application. With Nacos 3.x use nacos-client 2.x or later.', zh: '在应用主机上访问 http://HOST:8848/nacos/。Nacos 3.x 请使用 nacos-client 2.x 以上。'}
+      remedy: {en: 'Open http://nacos.example:8848/nacos/ from the host of the application. With Nacos 3.x use nacos-client 2.x or later.', zh: '在应用主机上访问 http://nacos.example:8848/nacos/。Nacos 3.x 请使用 nacos-client 2.x 以上。'}
     source: {class: 'nacos-client', versions: 'all'}
     samples:
       - line: 'Caused by: com.alibaba.nacos.api.exception.NacosException: Requested resource does not exist!'
@@ -611,7 +611,7 @@ patterns:
       group: no-address
       title: {en: 'the client has no address of a Nacos server', zh: '客户端没有 Nacos 服务端地址'}
       cause: {en: 'It was given neither server-addr nor endpoint, so it asks a host called "null" for the list.', zh: '既没有配置 server-addr 也没有配置 endpoint，因此向名为 null 的主机查询列表。'}
-      remedy: {en: 'Set spring.cloud.nacos.discovery.server-addr=HOST:8848 and, for configurations, spring.cloud.nacos.config.server-addr in bootstrap.yml.', zh: '设置 spring.cloud.nacos.discovery.server-addr=HOST:8848；配置中心在 bootstrap.yml 中设置 spring.cloud.nacos.config.server-addr。'}
+      remedy: {en: 'Set spring.cloud.nacos.discovery.server-addr=nacos.example:8848 and, for configurations, spring.cloud.nacos.config.server-addr in bootstrap.yml.', zh: '设置 spring.cloud.nacos.discovery.server-addr=nacos.example:8848；配置中心在 bootstrap.yml 中设置 spring.cloud.nacos.config.server-addr。'}
       see: https://github.com/alibaba/nacos/issues/867
     source: {class: 'nacos-client', versions: '<1.0'}
     samples:

@@ -294,7 +294,7 @@ patterns:
       severity: critical
       title: {en: 'the client got no list of servers from its address server', zh: '客户端未能从地址服务器获取服务端列表'}
       cause: {en: '"endpoint" is set, so the client asks that address for the Nacos servers instead of using server-addr.', zh: '配置了 endpoint，客户端会向该地址查询服务端列表，而不使用 server-addr。'}
-      remedy: {en: 'If you have no address server, remove "endpoint" and set serverAddr to HOST:8848 (in Spring Cloud spring.cloud.nacos.server-addr). Otherwise open the URL of the line with curl: it has to answer with one HOST:PORT per line.', zh: '若没有地址服务器，去掉 endpoint，把 serverAddr 设为 HOST:8848（Spring Cloud 为 spring.cloud.nacos.server-addr）。否则用 curl 访问该行中的 URL，它应每行返回一个 HOST:PORT。'}
+      remedy: {en: 'If you have no address server, remove "endpoint" and set serverAddr to nacos.example:8848 (in Spring Cloud spring.cloud.nacos.server-addr). Otherwise open the URL of the line with curl: it has to answer with one host:port per line.', zh: '若没有地址服务器，去掉 endpoint，把 serverAddr 设为 nacos.example:8848（Spring Cloud 为 spring.cloud.nacos.server-addr）。否则用 curl 访问该行中的 URL，它应每行返回一个 host:port。'}
     source: {class: 'ServerListManager', versions: 'all'}
     samples:
       - line: '[init-serverlist] fail to get NACOS-server serverlist! url: http://10.0.0.9:8080/nacos/serverlist'
@@ -505,7 +505,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'the application looks for Nacos on its own host, port {port}, where nothing answers', zh: '应用在本机 {port} 端口查找 Nacos，但没有响应'}
       cause: {en: 'Either Nacos does not run here, or the setting with its address is not read. In a container localhost is the container itself.', zh: 'Nacos 没有在本机运行，或地址配置没有生效。在容器中 localhost 指容器自身。'}
-      remedy: {en: 'If Nacos should run on this host, start it. If not, set its address: spring.cloud.nacos.discovery.server-addr=HOST:8848 (check the indentation), for Dubbo dubbo.registry.address, for Seata seata.registry.nacos.server-addr. In a container localhost is the container itself.', zh: '若 Nacos 本应在本机运行，请启动它。否则配置其地址：spring.cloud.nacos.discovery.server-addr=HOST:8848（注意缩进），Dubbo 为 dubbo.registry.address，Seata 为 seata.registry.nacos.server-addr。容器内的 localhost 指容器自身。'}
+      remedy: {en: 'If Nacos should run on this host, start it. If not, set its address: spring.cloud.nacos.discovery.server-addr=nacos.example:8848 (check the indentation), for Dubbo dubbo.registry.address, for Seata seata.registry.nacos.server-addr. In a container localhost is the container itself.', zh: '若 Nacos 本应在本机运行，请启动它。否则配置其地址：spring.cloud.nacos.discovery.server-addr=nacos.example:8848（注意缩进），Dubbo 为 dubbo.registry.address，Seata 为 seata.registry.nacos.server-addr。容器内的 localhost 指容器自身。'}
       see: https://github.com/alibaba/nacos/issues/3468
     source: {class: 'NamingHttpClientProxy', versions: 'all'}
     samples:
@@ -525,7 +525,7 @@ patterns:
       severity: critical
       title: {en: 'the server does not know the path that the client asks for', zh: '服务端没有客户端请求的路径'}
       cause: {en: 'Its context path is not /nacos, a proxy cuts the path, or the program that answers is not Nacos.', zh: '服务端的上下文路径不是 /nacos、代理截断了路径，或该地址不是 Nacos。'}
-      remedy: {en: 'Open http://HOST:8848/nacos/ in the browser, and check that server-addr is only HOST:PORT. If the server uses another path, give it to the client as contextPath.', zh: '用浏览器打开 http://HOST:8848/nacos/，并确认 server-addr 只写了 HOST:端口。若服务端使用其他路径，通过客户端的 contextPath 设置。'}
+      remedy: {en: 'Open http://nacos.example:8848/nacos/ in the browser, and check that server-addr is only host:port. If the server uses another path, give it to the client as contextPath.', zh: '用浏览器打开 http://nacos.example:8848/nacos/，并确认 server-addr 只写了 主机:端口。若服务端使用其他路径，通过客户端的 contextPath 设置。'}
     source: {class: 'NamingHttpClientProxy', versions: 'all'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: failed to req API:/nacos/v1/ns/instance after all servers([10.0.0.5:8848]) tried: ErrCode:404, ErrMsg:<html><body><h1>Whitelabel Error Page</h1>'
@@ -704,7 +704,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'port 9848 does not answer at 127.0.0.1', zh: '127.0.0.1 的 9848 端口没有响应'}
       cause: {en: 'A client uses 127.0.0.1 if it reads no server address. Clients 2.0 and later need this port as well as 8848. In a container 127.0.0.1 is the container itself.', zh: '客户端没有读到服务端地址时使用 127.0.0.1。2.0 起的客户端除 8848 外还需要该端口。容器中的 127.0.0.1 指容器自身。'}
-      remedy: {en: 'If Nacos should run on this host, start it; in Docker also publish -p 9848:9848. If Nacos runs elsewhere, or the application is in a container, the client needs the real address: set spring.cloud.nacos.server-addr=HOST:8848, and check server-addr below both config and discovery. Dubbo, Seata and each Sentinel datasource (spring.cloud.sentinel.datasource.*.nacos.server-addr) have their own settings. If the application should not use Nacos, set spring.cloud.nacos.discovery.enabled=false and the same for config. A 1.x server needs nacos-client 1.4.', zh: '若 Nacos 应在本机运行，请启动它，Docker 还需映射 -p 9848:9848。若 Nacos 在别处运行，或应用在容器中，需要给客户端配置真实地址：设置 spring.cloud.nacos.server-addr=HOST:8848，并检查 config 和 discovery 下的 server-addr。Dubbo、Seata 和每个 Sentinel 数据源（spring.cloud.sentinel.datasource.*.nacos.server-addr）需各自设置。若应用不需要 Nacos，设置 spring.cloud.nacos.discovery.enabled=false，config 同理。1.x 服务端需使用 nacos-client 1.4。'}
+      remedy: {en: 'If Nacos should run on this host, start it; in Docker also publish -p 9848:9848. If Nacos runs elsewhere, or the application is in a container, the client needs the real address: set spring.cloud.nacos.server-addr=nacos.example:8848, and check server-addr below both config and discovery. Dubbo, Seata and each Sentinel datasource (spring.cloud.sentinel.datasource.*.nacos.server-addr) have their own settings. If the application should not use Nacos, set spring.cloud.nacos.discovery.enabled=false and the same for config. A 1.x server needs nacos-client 1.4.', zh: '若 Nacos 应在本机运行，请启动它，Docker 还需映射 -p 9848:9848。若 Nacos 在别处运行，或应用在容器中，需要给客户端配置真实地址：设置 spring.cloud.nacos.server-addr=nacos.example:8848，并检查 config 和 discovery 下的 server-addr。Dubbo、Seata 和每个 Sentinel 数据源（spring.cloud.sentinel.datasource.*.nacos.server-addr）需各自设置。若应用不需要 Nacos，设置 spring.cloud.nacos.discovery.enabled=false，config 同理。1.x 服务端需使用 nacos-client 1.4。'}
     source: {class: 'gRPC', versions: 'all'}
     samples:
       - line: 'Connection refused: localhost/127.0.0.1:9848'
@@ -766,7 +766,7 @@ patterns:
       follows: [reasons-config-console.tomcat-refuses]
       title: {en: 'the client got a web page in place of data', zh: '客户端收到的是网页而不是数据'}
       cause: {en: 'The address may lead to a proxy or another program, or the path /nacos is wrong. Nacos itself also answers some errors with a page ("Whitelabel Error Page").', zh: '可能是地址指向了代理或其他程序，或 /nacos 路径有误。Nacos 自身对部分错误也会返回网页（Whitelabel Error Page）。'}
-      remedy: {en: 'Read the status in the line or the page. For 403 set username and password; for 500 read logs/nacos.log of the server. Otherwise set server-addr to HOST:8848 of the server itself. If there is a path before /nacos, set spring.cloud.nacos.discovery.context-path too.', zh: '查看该行或网页中的状态码。403 则设置用户名和密码；500 则查看服务端的 logs/nacos.log；否则把 server-addr 设为服务端自身的 HOST:8848。若 /nacos 前还有路径，需同时设置 spring.cloud.nacos.discovery.context-path。'}
+      remedy: {en: 'Read the status in the line or the page. For 403 set username and password; for 500 read logs/nacos.log of the server. Otherwise set server-addr to nacos.example:8848 of the server itself. If there is a path before /nacos, set spring.cloud.nacos.discovery.context-path too.', zh: '查看该行或网页中的状态码。403 则设置用户名和密码；500 则查看服务端的 logs/nacos.log；否则把 server-addr 设为服务端自身的 nacos.example:8848。若 /nacos 前还有路径，需同时设置 spring.cloud.nacos.discovery.context-path。'}
       see: https://github.com/apache/incubator-seata/issues/4871
     source: {class: 'nacos-client', versions: 'all'}
     samples:

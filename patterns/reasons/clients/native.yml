@@ -82,7 +82,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the Rust client got no connection to Nacos at its start', zh: 'Rust 客户端启动时没有连上 Nacos'}
       cause: {en: 'It speaks gRPC, for which a server of 2.x listens 1,000 above its main port. Usually the address is wrong, the server is 1.x, or port 9848 is not open from here.', zh: '客户端使用 gRPC，2.x 服务端在主端口 +1000 上提供。可能是地址错误、服务端为 1.x，或本机无法访问 9848 端口。'}
-      remedy: {en: 'From the host of the program: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos or open the port. If it answers, write the main port in server_addr, HOST:8848, and look for a proxy between them. ClientProps::max_retries allows more attempts.', zh: '在程序所在主机执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或放行端口；若能通，确认 server_addr 写的是主端口 HOST:8848，并排查中间的代理。ClientProps::max_retries 可增加重试次数。'}
+      remedy: {en: 'From the host of the program: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos or open the port. If it answers, write the main port in server_addr, nacos.example:8848, and look for a proxy between them. ClientProps::max_retries allows more attempts.', zh: '在程序所在主机执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或放行端口；若能通，确认 server_addr 写的是主端口 nacos.example:8848，并排查中间的代理。ClientProps::max_retries 可增加重试次数。'}
       see: https://github.com/nacos-group/nacos-sdk-rust/issues/241
     source: {class: 'nacos-sdk-rust', versions: 'all'}
     samples:
@@ -469,7 +469,7 @@ patterns:
       severity: critical
       topics: [nacos]
       title: {en: 'the Rust client cannot read the address of Nacos', zh: 'Rust 客户端无法识别 Nacos 地址'}
-      cause: {en: 'The client expects HOST:PORT, or several of these separated by commas, without http:// and without a path.', zh: '格式应为 HOST:PORT，多个以逗号分隔，不带 http:// 和路径。'}
+      cause: {en: 'The client expects host:port, or several of these separated by commas, without http:// and without a path.', zh: '格式应为 host:port，多个以逗号分隔，不带 http:// 和路径。'}
       remedy: {en: 'Write for example .server_addr("10.0.0.2:8848,10.0.0.3:8848").', zh: '例如 .server_addr("10.0.0.2:8848,10.0.0.3:8848")。'}
       see: https://github.com/nacos-group/nacos-sdk-rust/issues/195
     source: {class: 'nacos-sdk-rust', versions: 'all'}

@@ -69,7 +69,7 @@ patterns:
       severity: critical
       title: {en: 'the client got no list of servers from the address server', zh: '客户端没有从地址服务器获取到服务端列表'}
       cause: {en: '"endpoint" names a web address that lists the servers, not a Nacos server itself.', zh: 'endpoint 是返回服务端列表的地址，而不是 Nacos 服务端本身。'}
-      remedy: {en: 'Without an address server remove "endpoint" and set the servers themselves: serverAddr: "HOST:8848" for configurations, serverList: "HOST:8848" for services.', zh: '没有地址服务器时去掉 endpoint，直接填写服务端：配置客户端用 serverAddr: "HOST:8848"，服务发现客户端用 serverList: "HOST:8848"。'}
+      remedy: {en: 'Without an address server remove "endpoint" and set the servers themselves: serverAddr: "nacos.example:8848" for configurations, serverList: "nacos.example:8848" for services.', zh: '没有地址服务器时去掉 endpoint，直接填写服务端：配置客户端用 serverAddr: "nacos.example:8848"，服务发现客户端用 serverList: "nacos.example:8848"。'}
     source: {class: 'nacos-config, nacos-naming', versions: 'all'}
     samples:
       - line: 'Error: [Nacos#ServerListManager] Nacos return empty hosts'

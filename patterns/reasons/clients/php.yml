@@ -116,7 +116,7 @@ patterns:
       severity: critical
       title: {en: 'Hyperf does not know where to find the service that it calls', zh: 'Hyperf 不知道从哪里查找所调用的服务'}
       cause: {en: 'The consumer in services.php names neither a registry nor fixed nodes, or the package for Nacos is not installed.', zh: 'services.php 的消费者没有配置 registry 或 nodes，或没有安装 Nacos 组件。'}
-      remedy: {en: 'Run: composer require hyperf/service-governance-nacos. In the consumer write ''registry'' => [''protocol'' => ''nacos'', ''address'' => ''http://HOST:8848''].', zh: '执行 composer require hyperf/service-governance-nacos，并在消费者中写 ''registry'' => [''protocol'' => ''nacos'', ''address'' => ''http://HOST:8848'']。'}
+      remedy: {en: 'Run: composer require hyperf/service-governance-nacos. In the consumer write ''registry'' => [''protocol'' => ''nacos'', ''address'' => ''http://nacos.example:8848''].', zh: '执行 composer require hyperf/service-governance-nacos，并在消费者中写 ''registry'' => [''protocol'' => ''nacos'', ''address'' => ''http://nacos.example:8848'']。'}
     source: {class: 'Hyperf', versions: 'all'}
     samples:
       - line: 'InvalidArgumentException: Config of registry or nodes missing.'
@@ -143,7 +143,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Hyperf has no address of Nacos for its configuration center', zh: 'Hyperf 的配置中心没有配置 Nacos 地址'}
       cause: {en: 'The entry "client" is missing in config/autoload/config_center.php.', zh: 'config/autoload/config_center.php 中缺少 client 一项。'}
-      remedy: {en: 'Write there, in drivers.nacos: ''client'' => [''uri'' => '''', ''host'' => ''HOST'', ''port'' => 8848, ''username'' => ''...'', ''password'' => ''***''].', zh: '在 drivers.nacos 中加入 ''client'' => [''uri'' => '''', ''host'' => ''HOST'', ''port'' => 8848, ''username'' => ''...'', ''password'' => ''***'']。'}
+      remedy: {en: 'Write there, in drivers.nacos: ''client'' => [''uri'' => '''', ''host'' => ''nacos.example'', ''port'' => 8848, ''username'' => ''...'', ''password'' => ''***''].', zh: '在 drivers.nacos 中加入 ''client'' => [''uri'' => '''', ''host'' => ''nacos.example'', ''port'' => 8848, ''username'' => ''...'', ''password'' => ''***'']。'}
     source: {class: 'Hyperf', versions: 'all'}
     samples:
       - line: 'The config ''config_center.drivers.nacos.client'' is missing.'

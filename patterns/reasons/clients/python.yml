@@ -107,7 +107,7 @@ patterns:
       severity: warning
       title: {en: 'the login of the Python client is not allowed to read the configuration {name}', zh: 'Python 客户端的用户没有读取配置 {name} 的权限'}
       cause: {en: 'Authentication is on at the server. Username and password are missing, or the user has no role for this namespace.', zh: '服务端开启了鉴权。没有填写用户名密码，或该用户没有此命名空间的权限。'}
-      remedy: {en: 'Create the client with its login: NacosClient("HOST:8848", namespace="ID", username="...", password="***"). In the console give the role of the user the permission for the namespace.', zh: '创建客户端时填写登录信息：NacosClient("HOST:8848", namespace="ID", username="...", password="***")。在控制台为用户的角色添加该命名空间的权限。'}
+      remedy: {en: 'Create the client with its login: NacosClient("nacos.example:8848", namespace="ID", username="...", password="***"). In the console give the role of the user the permission for the namespace.', zh: '创建客户端时填写登录信息：NacosClient("nacos.example:8848", namespace="ID", username="...", password="***")。在控制台为用户的角色添加该命名空间的权限。'}
     source: {class: 'nacos-sdk-python', versions: '<2.0.0'}
     samples:
       - line: '[get-config] no right for data_id:orders.yaml, group:DEFAULT_GROUP, namespace:dev'
@@ -316,7 +316,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the Python client cannot read the server address {name}', zh: 'Python 客户端无法解析服务端地址 {name}'}
-      cause: {en: 'The address must be HOST:PORT, or several of these separated by commas.', zh: '格式为 HOST:PORT，多个地址用逗号分隔。'}
+      cause: {en: 'The address must be host:port, or several of these separated by commas.', zh: '格式为 host:port，多个地址用逗号分隔。'}
       remedy: {en: 'Write NacosClient("10.0.0.2:8848,10.0.0.3:8848"), without a path after the port.', zh: '写作 NacosClient("10.0.0.2:8848,10.0.0.3:8848")，端口后不要带路径。'}
     source: {class: 'nacos-sdk-python', versions: '<2.0.0'}
     samples:

@@ -412,7 +412,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'raft cannot read the address "{address}"', zh: 'raft 无法解析地址“{address}”'}
-      cause: {en: 'The address has to be HOST:PORT.', zh: '格式必须为“主机:端口”。'}
+      cause: {en: 'The address has to be host:port.', zh: '格式必须为“主机:端口”。'}
       remedy: {en: 'Correct conf/cluster.conf on all nodes (in containers NACOS_SERVERS), one address per line.', zh: '修正所有节点的 conf/cluster.conf（容器中为 NACOS_SERVERS），每行一个地址。'}
       unless: [application]
     source: {class: 'JRaft', versions: '>=1.3.0'}
@@ -501,8 +501,8 @@ patterns:
       wraps: true
       title: {en: '{node} cannot read conf/cluster.conf', zh: '{node} 无法读取 conf/cluster.conf'}
       cause: {en: 'The file is missing, or the user of Nacos may not read it.', zh: '文件不存在，或运行 Nacos 的用户无权读取。'}
-      remedy: {en: 'For a single server, start with -m standalone. For a cluster copy conf/cluster.conf.example to conf/cluster.conf and write one HOST:8848 per line.', zh: '单机请以 -m standalone 启动。集群则把 conf/cluster.conf.example 复制为 conf/cluster.conf，每行写一个“主机:8848”。'}
-      in-cluster: {en: 'For a cluster copy conf/cluster.conf.example to conf/cluster.conf and write one HOST:8848 per line.', zh: '集群则把 conf/cluster.conf.example 复制为 conf/cluster.conf，每行写一个“主机:8848”。'}
+      remedy: {en: 'For a single server, start with -m standalone. For a cluster copy conf/cluster.conf.example to conf/cluster.conf and write one nacos.example:8848 per line.', zh: '单机请以 -m standalone 启动。集群则把 conf/cluster.conf.example 复制为 conf/cluster.conf，每行写一个“主机:8848”。'}
+      in-cluster: {en: 'For a cluster copy conf/cluster.conf.example to conf/cluster.conf and write one nacos.example:8848 per line.', zh: '集群则把 conf/cluster.conf.example 复制为 conf/cluster.conf，每行写一个“主机:8848”。'}
     source: {class: 'NacosCoreStartUp', versions: 'all'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR read cluster conf fail'

@@ -580,7 +580,7 @@ patterns:
       severity: warning
       title: {en: 'the encrypted connection could not be made', zh: '无法建立加密连接'}
       cause: {en: 'The two ends have no version of TLS or no cipher in common, or one of them wants a certificate that the other does not send.', zh: '两端没有共同的 TLS 版本或加密套件，或一端要求的证书另一端没有发送。'}
-      remedy: {en: 'Check what the server offers: openssl s_client -connect HOST:9848. Then make the certificates and Java versions match on both sides.', zh: '用 openssl s_client -connect HOST:9848 查看对端支持的内容，然后统一证书和 Java 版本。'}
+      remedy: {en: 'Check what the server offers: openssl s_client -connect nacos.example:9848. Then make the certificates and Java versions match on both sides.', zh: '用 openssl s_client -connect nacos.example:9848 查看对端支持的内容，然后统一证书和 Java 版本。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'javax.net.ssl.SSLHandshakeException: Received fatal alert: handshake_failure'

@@ -59,7 +59,7 @@ patterns:
       severity: critical
       title: {en: '{node} cannot find out its own address', zh: '{node} 无法获取自身地址'}
       cause: {en: 'The host has no network card except lo, or its name is not in /etc/hosts.', zh: '主机除 lo 外没有可用网卡，或主机名不在 /etc/hosts 中。'}
-      remedy: {en: 'Start Nacos with -Dnacos.server.ip=IP (in containers NACOS_SERVER_IP), and add "IP HOSTNAME" to /etc/hosts.', zh: '以 -Dnacos.server.ip=IP（容器中为 NACOS_SERVER_IP）启动，并在 /etc/hosts 中加入“IP 主机名”。'}
+      remedy: {en: 'Start Nacos with -Dnacos.server.ip (in containers NACOS_SERVER_IP), and add "IP HOSTNAME" to /etc/hosts.', zh: '以 -Dnacos.server.ip（容器中为 NACOS_SERVER_IP）启动，并在 /etc/hosts 中加入“IP 主机名”。'}
       unless: [application]
     source: {class: 'InetUtils', versions: '>=1.3.0'}
     samples:
@@ -73,7 +73,7 @@ patterns:
       severity: warning
       title: {en: '{node} could not check whether its address changed', zh: '{node} 未能检查自身地址是否变化'}
       cause: {en: 'Its network card was gone for a moment, as after a new DHCP lease or in a container that ends.', zh: '网卡短暂不可用，例如 DHCP 续租后，或容器正在停止。'}
-      remedy: {en: 'Fix the address so that it cannot change: -Dnacos.server.ip=IP, in containers NACOS_SERVER_IP.', zh: '固定地址以避免变化：-Dnacos.server.ip=IP，容器中为 NACOS_SERVER_IP。'}
+      remedy: {en: 'Fix the address so that it cannot change: -Dnacos.server.ip, in containers NACOS_SERVER_IP.', zh: '固定地址以避免变化：-Dnacos.server.ip，容器中为 NACOS_SERVER_IP。'}
     source: {class: 'InetUtils', versions: '>=2.1.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR refresh ip error'
@@ -452,7 +452,7 @@ patterns:
       unless: [application]
       title: {en: 'a node uses the address {ip}, which no other host reaches', zh: '节点使用了地址 {ip}，其他主机无法访问'}
       cause: {en: 'Nacos used the first network card that it found, and that card has only a self-assigned address.', zh: 'Nacos 选择了第一块网卡，而该网卡只有系统自动分配的地址。'}
-      remedy: {en: 'Set -Dnacos.server.ip=IP (in containers NACOS_SERVER_IP) on that node, remove the line with {ip} from conf/cluster.conf on all nodes, and restart it.', zh: '在该节点设置 -Dnacos.server.ip=IP（容器中为 NACOS_SERVER_IP），从所有节点的 conf/cluster.conf 删除含 {ip} 的行，然后重启该节点。'}
+      remedy: {en: 'Set -Dnacos.server.ip (in containers NACOS_SERVER_IP) on that node, remove the line with {ip} from conf/cluster.conf on all nodes, and restart it.', zh: '在该节点设置 -Dnacos.server.ip（容器中为 NACOS_SERVER_IP），从所有节点的 conf/cluster.conf 删除含 {ip} 的行，然后重启该节点。'}
       see: https://github.com/alibaba/nacos/issues/11742
     source: {class: 'InetUtils', versions: 'all'}
     samples:

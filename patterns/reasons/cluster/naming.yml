@@ -474,7 +474,7 @@ patterns:
       unless: [disturbed]
       title: {en: 'a client did not confirm a push within {ms} ms', zh: '客户端在 {ms} 毫秒内没有确认推送'}
       cause: {en: 'The application is busy (CPU, long garbage collection), blocks in its own listener, or its connection is dead without either end knowing. Nacos pushes again until it works.', zh: '应用繁忙（CPU、长时间 GC）、在自己的监听器中阻塞，或连接已失效而双方未察觉。Nacos 会一直重推直到成功。'}
-      remedy: {en: 'The line [PUSH-FAIL] before it ends with target=IP. On that host, check CPU and garbage collection ("jstat -gcutil PID 1000"), and keep listeners of subscribe() short.', zh: '前面的 [PUSH-FAIL] 行末尾的 target=IP 指出客户端。在该主机上检查 CPU 和 GC（jstat -gcutil PID 1000），并避免在 subscribe() 的监听器中执行耗时操作。'}
+      remedy: {en: 'The line [PUSH-FAIL] before it names the client after "target=". On that host, check CPU and garbage collection ("jstat -gcutil PID 1000"), and keep listeners of subscribe() short.', zh: '前面的 [PUSH-FAIL] 行末尾的 target= 指出客户端。在该主机上检查 CPU 和 GC（jstat -gcutil PID 1000），并避免在 subscribe() 的监听器中执行耗时操作。'}
       see: https://github.com/alibaba/nacos/issues/11637
     source: {class: 'DefaultRequestFuture', versions: '>=2.0.0', basis: log}
     samples:
@@ -682,7 +682,7 @@ patterns:
       topics: [nacos]
       title: {en: 'a service cannot be deleted while it has instances', zh: '服务下仍有实例，无法删除'}
       cause: {en: 'Ephemeral instances disappear when their application stops. Persistent ones stay until somebody deregisters them.', zh: '临时实例会随应用停止而消失，持久化实例需手动注销。'}
-      remedy: {en: 'Stop the applications. For a persistent instance run: curl -X DELETE "http://HOST:8848/nacos/v1/ns/instance?serviceName=NAME&ip=IP&port=PORT&ephemeral=false"', zh: '停止相关应用。持久化实例执行：curl -X DELETE "http://HOST:8848/nacos/v1/ns/instance?serviceName=NAME&ip=IP&port=PORT&ephemeral=false"'}
+      remedy: {en: 'Stop the applications. For a persistent instance run: curl -X DELETE "http://HOST:8848/nacos/v1/ns/instance?serviceName=NAME&ip=192.0.2.1&port=8080&ephemeral=false"', zh: '停止相关应用。持久化实例执行：curl -X DELETE "http://HOST:8848/nacos/v1/ns/instance?serviceName=NAME&ip=192.0.2.1&port=8080&ephemeral=false"'}
       see: https://github.com/alibaba/nacos/issues/6699
     source: {class: 'ServiceOperatorV2Impl', versions: 'all'}
     samples:

@@ -130,7 +130,7 @@ patterns:
       unless: [starting]
       title: {en: 'the raft group {raftGroup} finds no leader; on a single server usually because its address changed', zh: 'raft 组 {raftGroup} 没有 leader；若是单机，多因自身地址已变更'}
       cause: {en: 'The group still knows the address of an earlier start, which a container or DHCP has replaced. Registering persistent instances, online, offline and weights fail until then.', zh: '该组仍记录着上次启动时的地址，而容器或 DHCP 已分配了新地址。在此期间，注册持久化实例、上下线和修改权重都会失败。'}
-      remedy: {en: 'One such line during a start is normal. To keep the address fixed, set NACOS_SERVER_IP, or -Dnacos.server.ip=IP without containers. In a cluster check cluster.conf and port 7848.', zh: '启动时出现一次属正常。为固定地址，容器设置 NACOS_SERVER_IP，非容器使用 -Dnacos.server.ip=IP。集群请检查 cluster.conf 和 7848 端口。'}
+      remedy: {en: 'One such line during a start is normal. To keep the address fixed, set NACOS_SERVER_IP, or -Dnacos.server.ip without containers. In a cluster check cluster.conf and port 7848.', zh: '启动时出现一次属正常。为固定地址，容器设置 NACOS_SERVER_IP，非容器使用 -Dnacos.server.ip。集群请检查 cluster.conf 和 7848 端口。'}
       last-resort: {risk: raft-standalone, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/11468
     source: {class: 'JRaftServer', versions: '>=1.3.0', basis: log}
@@ -394,7 +394,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'raft cannot read the address of a member', zh: 'raft 无法解析成员地址'}
-      cause: {en: 'A line in cluster.conf (in containers NACOS_SERVERS) is not "HOST:PORT": it has a space, a comma, http:// or an IPv6 address without brackets.', zh: 'cluster.conf（容器中为 NACOS_SERVERS）中某行不是“主机:端口”格式：含空格、逗号、http://，或 IPv6 地址没有方括号。'}
+      cause: {en: 'A line in cluster.conf (in containers NACOS_SERVERS) is not "host:port": it has a space, a comma, http:// or an IPv6 address without brackets.', zh: 'cluster.conf（容器中为 NACOS_SERVERS）中某行不是“主机:端口”格式：含空格、逗号、http://，或 IPv6 地址没有方括号。'}
       remedy: {en: 'Write one node per line, such as 10.0.0.4:8848, the same on all nodes. IPv6 needs brackets: [fd00::4]:8848', zh: '每行写一个节点，例如 10.0.0.4:8848，所有节点保持一致。IPv6 需加方括号：[fd00::4]:8848'}
       unless: [application]
     source: {class: 'JRaft', versions: '>=1.3.0'}

@@ -414,7 +414,7 @@ patterns:
       severity: critical
       title: {en: 'the driver {name} does not fit the address of the database', zh: '驱动 {name} 与数据库地址不匹配'}
       cause: {en: 'Class and address belong to different databases, or the address is mistyped. If no class is set, or under a key that this version does not read, Nacos uses the MySQL driver.', zh: '驱动类与地址属于不同的数据库，或地址写错。未设置驱动类，或所用的配置项不被该版本识别时，Nacos 默认使用 MySQL 驱动。'}
-      remedy: {en: 'Make db.pool.config.driverClassName and db.url.0 agree, e.g. org.postgresql.Driver with jdbc:postgresql://HOST:5432/nacos. In an application these are driver-class-name and url.', zh: '使 db.pool.config.driverClassName 与 db.url.0 一致，例如 org.postgresql.Driver 对应 jdbc:postgresql://HOST:5432/nacos。应用中为 driver-class-name 和 url。'}
+      remedy: {en: 'Make db.pool.config.driverClassName and db.url.0 agree, e.g. org.postgresql.Driver with jdbc:postgresql://db.example:5432/nacos. In an application these are driver-class-name and url.', zh: '使 db.pool.config.driverClassName 与 db.url.0 一致，例如 org.postgresql.Driver 对应 jdbc:postgresql://db.example:5432/nacos。应用中为 driver-class-name 和 url。'}
     source: {class: 'HikariCP', versions: 'all'}
     samples:
       - line: 'java.lang.RuntimeException: Driver com.mysql.cj.jdbc.Driver claims to not accept jdbcUrl, jdbc:postgresql://10.0.0.3:5432/nacos'

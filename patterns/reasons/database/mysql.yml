@@ -8,7 +8,7 @@ patterns:
       topics: [nacos]
       title: {en: 'MySQL refuses the login of Nacos (error 1045)', zh: 'MySQL 拒绝用户名或密码（错误 1045）'}
       cause: {en: 'The password is wrong, or the user may not log in from this host. A # or $ in it can get lost in env files.', zh: '该用户不允许从本机登录，或密码不正确。密码中的 # 或 $ 在环境变量文件中可能丢失。'}
-      remedy: {en: 'From the host or container of Nacos try a login by hand: mysql -p -u USER -h HOST. Then set db.user.0 and db.password.0 (in containers MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD). In MySQL the user has to be ''USER''@''%''.', zh: '在 Nacos 所在主机或容器中手工登录测试：mysql -p -u 用户 -h 主机，再设置 db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。MySQL 中的用户应为 ''用户''@''%''。'}
+      remedy: {en: 'From the host or container of Nacos try a login by hand: mysql -p -u USER -h db.example. Then set db.user.0 and db.password.0 (in containers MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD). In MySQL the user has to be ''USER''@''%''.', zh: '在 Nacos 所在主机或容器中手工登录测试：mysql -p -u 用户 -h 主机，再设置 db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。MySQL 中的用户应为 ''用户''@''%''。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/6994
     source: {class: 'MySQL driver', versions: 'all'}
@@ -85,7 +85,7 @@ patterns:
       severity: critical
       title: {en: 'host or port of the database address cannot be read: {name}', zh: '数据库连接串中的主机或端口无法解析：{name}'}
       cause: {en: 'The address has an extra bracket or a second port, or a variable was not replaced. In Kubernetes variables such as MYSQL_PORT hold a whole address (tcp://…).', zh: '多写了括号或端口，或变量没有被替换。Kubernetes 中 MYSQL_PORT 这类变量的值是完整地址（tcp://…）。'}
-      remedy: {en: 'Write it as jdbc:mysql://HOST:3306/nacos?… in db.url.0. In containers set MYSQL_SERVICE_HOST and MYSQL_SERVICE_PORT=3306 yourself. In an application the address is spring.datasource.url.', zh: 'db.url.0 应写成 jdbc:mysql://主机:3306/nacos?…。容器中请自行设置 MYSQL_SERVICE_HOST 和 MYSQL_SERVICE_PORT=3306。应用中对应的地址是 spring.datasource.url。'}
+      remedy: {en: 'Write it as jdbc:mysql://db.example:3306/nacos?… in db.url.0. In containers set MYSQL_SERVICE_HOST and MYSQL_SERVICE_PORT=3306 yourself. In an application the address is spring.datasource.url.', zh: 'db.url.0 应写成 jdbc:mysql://主机:3306/nacos?…。容器中请自行设置 MYSQL_SERVICE_HOST 和 MYSQL_SERVICE_PORT=3306。应用中对应的地址是 spring.datasource.url。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.exceptions.InvalidConnectionAttributeException: Illegal connection port value ''3306}'''
@@ -357,7 +357,7 @@ patterns:
       severity: critical
       title: {en: 'MySQL does not answer at its local socket', zh: '无法通过本机 socket 连接 MySQL'}
       cause: {en: 'MySQL is stopped, still starts, or has its socket at another path. mysql without -h looks for a database on its own host. In a container that is the container.', zh: 'MySQL 已停止、仍在启动，或 socket 在其他路径。mysql 不带 -h 时只连接本机，容器中即该容器自身。'}
-      remedy: {en: 'Start MySQL, or name its host: mysql -h HOST -P 3306 -p -u nacos. If it runs on this host or in Docker, write 127.0.0.1 as HOST, not localhost.', zh: '启动 MySQL，或指定主机：mysql -h 主机 -P 3306 -p -u nacos。若它运行在本机或 Docker 中，主机写 127.0.0.1，不要写 localhost。'}
+      remedy: {en: 'Start MySQL, or name its host: mysql -h db.example -P 3306 -p -u nacos. If it runs on this host or in Docker, write 127.0.0.1 as its host, not localhost.', zh: '启动 MySQL，或指定主机：mysql -h 主机 -P 3306 -p -u nacos。若它运行在本机或 Docker 中，主机写 127.0.0.1，不要写 localhost。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 2002 (HY000): Can''t connect to local MySQL server through socket ''/var/run/mysqld/mysqld.sock'' (2)'
@@ -470,7 +470,7 @@ patterns:
       severity: critical
       title: {en: 'the connection pool has no address of a database', zh: '连接池没有配置数据库地址'}
       cause: {en: 'In an application with more than one database Hikari wants jdbc-url, not url. On a Nacos server db.url.0 is empty.', zh: '多数据源的应用中，Hikari 需要的配置项是 jdbc-url 而不是 url；Nacos 服务端则是 db.url.0 为空。'}
-      remedy: {en: 'Name the setting jdbc-url (e.g. spring.datasource.first.jdbc-url), or set db.url.0=jdbc:mysql://HOST:3306/nacos?… on the server.', zh: '把配置项改为 jdbc-url（例如 spring.datasource.first.jdbc-url）；服务端设置 db.url.0=jdbc:mysql://主机:3306/nacos?…'}
+      remedy: {en: 'Name the setting jdbc-url (e.g. spring.datasource.first.jdbc-url), or set db.url.0=jdbc:mysql://db.example:3306/nacos?… on the server.', zh: '把配置项改为 jdbc-url（例如 spring.datasource.first.jdbc-url）；服务端设置 db.url.0=jdbc:mysql://主机:3306/nacos?…'}
     source: {class: 'Hikari', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: jdbcUrl is required with driverClassName.'
@@ -511,7 +511,7 @@ patterns:
       severity: notice
       title: {en: 'no database connection was available for a change', zh: '执行修改时无法获得数据库连接'}
       cause: {en: 'The database is down, refuses the login, or all connections are in use. The line "Caused by" below says which.', zh: '数据库不可用、拒绝登录或连接已全部占用，下方的 Caused by 行会说明是哪一种。'}
-      remedy: {en: 'Try from this host: mysql -p -u USER -h HOST -P 3306. If that works, see SHOW FULL PROCESSLIST for sessions that hold the connections.', zh: '在本机测试 mysql -p -u 用户 -h 主机 -P 3306。若能登录，用 SHOW FULL PROCESSLIST 查看占用连接的会话。'}
+      remedy: {en: 'Try from this host: mysql -p -u USER -h db.example -P 3306. If that works, see SHOW FULL PROCESSLIST for sessions that hold the connections.', zh: '在本机测试 mysql -p -u 用户 -h 主机 -P 3306。若能登录，用 SHOW FULL PROCESSLIST 查看占用连接的会话。'}
       wraps: true
     source: {class: 'Spring JDBC', versions: 'all'}
     samples:
@@ -523,7 +523,7 @@ patterns:
       severity: critical
       title: {en: 'this MySQL is too old for the driver, or something other than MySQL answers', zh: 'MySQL 版本过低，驱动不支持，或响应的不是 MySQL'}
       cause: {en: 'The driver of Nacos (8.x) wants MySQL 5.5.7 or later. A proxy in front of the database causes the same error.', zh: 'Nacos 的驱动（8.x）要求 MySQL 5.5.7 及以后。数据库前的代理也会导致该错误。'}
-      remedy: {en: 'Use MySQL 5.7 or 8. See what answers: mysql -h HOST -P 3306 -u USER -p -e ''SELECT VERSION()''', zh: '使用 MySQL 5.7 或 8。查看实际版本：mysql -h 主机 -P 3306 -u 用户 -p -e ''SELECT VERSION()'''}
+      remedy: {en: 'Use MySQL 5.7 or 8. See what answers: mysql -h db.example -P 3306 -u USER -p -e ''SELECT VERSION()''', zh: '使用 MySQL 5.7 或 8。查看实际版本：mysql -h 主机 -P 3306 -u 用户 -p -e ''SELECT VERSION()'''}
       unless: [unattributed]
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
@@ -590,7 +590,7 @@ patterns:
       severity: notice
       title: {en: 'the program could not open its first connection to the database', zh: '程序无法建立第一个数据库连接'}
       cause: {en: 'The database does not answer, or refuses the login. The lines below say which.', zh: '数据库没有响应或拒绝登录，具体原因见下方各行。'}
-      remedy: {en: 'Try from this host: mysql -h HOST -P 3306 -u USER -p', zh: '在本机测试 mysql -h 主机 -P 3306 -u 用户 -p'}
+      remedy: {en: 'Try from this host: mysql -h db.example -P 3306 -u USER -p', zh: '在本机测试 mysql -h 主机 -P 3306 -u 用户 -p'}
       wraps: true
     source: {class: 'Hikari', versions: 'all'}
     samples:
@@ -697,7 +697,7 @@ patterns:
       unless: [application]
       title: {en: 'the address of the database in db.url.0 is mistyped', zh: 'db.url.0 中的数据库地址写法有误'}
       cause: {en: 'The driver cannot read it: a character is missing, or a setting has a value that it does not know.', zh: '驱动无法解析：缺少符号，或某个参数的值无效。'}
-      remedy: {en: 'Compare it with jdbc:mysql://HOST:3306/nacos?characterEncoding=utf8&connectTimeout=1000&socketTimeout=3000&autoReconnect=true. In shell and YAML files put it into quotes because of the &.', zh: '对照 jdbc:mysql://HOST:3306/nacos?characterEncoding=utf8&connectTimeout=1000&socketTimeout=3000&autoReconnect=true 检查。在 shell 和 YAML 文件中因含有 & 必须加引号。'}
+      remedy: {en: 'Compare it with jdbc:mysql://db.example:3306/nacos?characterEncoding=utf8&connectTimeout=1000&socketTimeout=3000&autoReconnect=true. In shell and YAML files put it into quotes because of the &.', zh: '对照 jdbc:mysql://db.example:3306/nacos?characterEncoding=utf8&connectTimeout=1000&socketTimeout=3000&autoReconnect=true 检查。在 shell 和 YAML 文件中因含有 & 必须加引号。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.exceptions.WrongArgumentException: The connection property ''useSSL'' only accepts values of the form: ''true'' or ''false''.'

@@ -110,7 +110,7 @@ patterns:
       severity: critical
       title: {en: 'PostgreSQL refuses a text where it wants a time or a number', zh: 'PostgreSQL 拒绝用文本写入时间或数字列'}
       cause: {en: 'Nacos passes values in the form that MySQL accepts. PostgreSQL and Kingbase are stricter.', zh: 'Nacos 按 MySQL 的习惯传值，PostgreSQL 和 Kingbase 更严格。'}
-      remedy: {en: 'Add stringtype=unspecified to db.url.0, e.g. jdbc:postgresql://HOST:5432/nacos?stringtype=unspecified, and restart. In an application the address is spring.datasource.url.', zh: '在 db.url.0 中加上 stringtype=unspecified，例如 jdbc:postgresql://主机:5432/nacos?stringtype=unspecified，然后重启。应用中对应的地址是 spring.datasource.url。'}
+      remedy: {en: 'Add stringtype=unspecified to db.url.0, e.g. jdbc:postgresql://db.example:5432/nacos?stringtype=unspecified, and restart. In an application the address is spring.datasource.url.', zh: '在 db.url.0 中加上 stringtype=unspecified，例如 jdbc:postgresql://主机:5432/nacos?stringtype=unspecified，然后重启。应用中对应的地址是 spring.datasource.url。'}
       unless: [unattributed]
     source: {class: 'PostgreSQL, Kingbase', versions: 'all'}
     samples:
@@ -289,7 +289,7 @@ patterns:
       severity: critical
       title: {en: 'the Oracle driver does not know the name of the database', zh: 'Oracle 驱动无法解析数据库名'}
       cause: {en: 'The address holds a short name (TNS) that is not in any tnsnames.ora of this host.', zh: '连接串使用了 TNS 名称，而本机没有相应的 tnsnames.ora。'}
-      remedy: {en: 'Write host, port and service: jdbc:oracle:thin:@//HOST:1521/SERVICE', zh: '写明主机、端口和服务名：jdbc:oracle:thin:@//主机:1521/服务名'}
+      remedy: {en: 'Write host, port and service: jdbc:oracle:thin:@//db.example:1521/SERVICE', zh: '写明主机、端口和服务名：jdbc:oracle:thin:@//主机:1521/服务名'}
     source: {class: 'Oracle', versions: 'all'}
     samples:
       - line: 'java.sql.SQLRecoverableException: ORA-12154: TNS:could not resolve the connect identifier specified'

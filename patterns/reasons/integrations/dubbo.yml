@@ -73,7 +73,7 @@ patterns:
       wraps: true
       title: {en: 'spring-cloud-starter-dubbo could not be set up', zh: 'spring-cloud-starter-dubbo 初始化失败'}
       cause: {en: 'It works with Dubbo 2.7 and the Spring Cloud Alibaba of its own version only, and is no longer developed.', zh: '它只适用于 Dubbo 2.7 和同版本的 Spring Cloud Alibaba，并已停止维护。'}
-      remedy: {en: 'With Dubbo 3 remove spring-cloud-starter-dubbo and take org.apache.dubbo:dubbo-spring-boot-starter with dubbo.registry.address=nacos://HOST:8848. With Dubbo 2.7 let spring-cloud-alibaba-dependencies set all versions.', zh: '使用 Dubbo 3 时，移除 spring-cloud-starter-dubbo，改用 org.apache.dubbo:dubbo-spring-boot-starter，并设置 dubbo.registry.address=nacos://主机:8848。使用 Dubbo 2.7 时，版本统一由 spring-cloud-alibaba-dependencies 管理。'}
+      remedy: {en: 'With Dubbo 3 remove spring-cloud-starter-dubbo and take org.apache.dubbo:dubbo-spring-boot-starter with dubbo.registry.address=nacos://nacos.example:8848. With Dubbo 2.7 let spring-cloud-alibaba-dependencies set all versions.', zh: '使用 Dubbo 3 时，移除 spring-cloud-starter-dubbo，改用 org.apache.dubbo:dubbo-spring-boot-starter，并设置 dubbo.registry.address=nacos://主机:8848。使用 Dubbo 2.7 时，版本统一由 spring-cloud-alibaba-dependencies 管理。'}
       see: https://github.com/apache/dubbo/issues/9064
     source: {class: 'DubboServiceMetadataRepository', versions: 'all'}
     samples:
@@ -184,7 +184,7 @@ patterns:
       group: no-provider
       title: {en: 'Dubbo finds no provider of {name}', zh: 'Dubbo 找不到 {name} 的提供者'}
       cause: {en: 'localhost:9090 is not a real server: spring-cloud-starter-dubbo writes it in place of Nacos. It asks each provider for its list, and misses one that starts after the consumer. It is no longer developed.', zh: 'localhost:9090 并非真实地址，而是 spring-cloud-starter-dubbo 的占位写法。它向各提供者获取服务列表，若提供者晚于消费者启动就可能漏掉。该 starter 已停止维护。'}
-      remedy: {en: 'Look at the instances of the provider in the console. If one is missing or has no dubbo.* metadata, restart it. Otherwise restart the consumer. For a lasting fix use dubbo-spring-boot-starter 3 with dubbo.registry.address=nacos://HOST:8848.', zh: '在控制台查看提供者的实例。若有实例缺失或没有 dubbo.* 元数据，重启该实例；否则重启消费者。长期方案是改用 dubbo-spring-boot-starter 3，并设置 dubbo.registry.address=nacos://HOST:8848。'}
+      remedy: {en: 'Look at the instances of the provider in the console. If one is missing or has no dubbo.* metadata, restart it. Otherwise restart the consumer. For a lasting fix use dubbo-spring-boot-starter 3 with dubbo.registry.address=nacos://nacos.example:8848.', zh: '在控制台查看提供者的实例。若有实例缺失或没有 dubbo.* 元数据，重启该实例；否则重启消费者。长期方案是改用 dubbo-spring-boot-starter 3，并设置 dubbo.registry.address=nacos://nacos.example:8848。'}
       see: https://github.com/alibaba/spring-cloud-alibaba/issues/1805
     source: {class: 'spring-cloud-starter-dubbo', versions: 'all'}
     samples:
@@ -200,7 +200,7 @@ patterns:
       group: no-provider-cut
       title: {en: 'Dubbo finds no provider of a service', zh: 'Dubbo 找不到服务的提供者'}
       cause: {en: 'localhost:9090 is not a real server: spring-cloud-starter-dubbo writes it in place of Nacos. It can miss a provider that restarts, or that starts after the consumer.', zh: 'localhost:9090 并非真实地址，而是 spring-cloud-starter-dubbo 的占位写法。提供者重启或晚于消费者启动时可能被漏掉。'}
-      remedy: {en: 'Look at the instances of the provider in the console. If one is missing or has no dubbo.* metadata, restart it. Otherwise restart the consumer. For a lasting fix use dubbo-spring-boot-starter 3 with dubbo.registry.address=nacos://HOST:8848.', zh: '在控制台查看提供者的实例。若有实例缺失或没有 dubbo.* 元数据，重启该实例；否则重启消费者。长期方案是改用 dubbo-spring-boot-starter 3，并设置 dubbo.registry.address=nacos://HOST:8848。'}
+      remedy: {en: 'Look at the instances of the provider in the console. If one is missing or has no dubbo.* metadata, restart it. Otherwise restart the consumer. For a lasting fix use dubbo-spring-boot-starter 3 with dubbo.registry.address=nacos://nacos.example:8848.', zh: '在控制台查看提供者的实例。若有实例缺失或没有 dubbo.* 元数据，重启该实例；否则重启消费者。长期方案是改用 dubbo-spring-boot-starter 3，并设置 dubbo.registry.address=nacos://nacos.example:8848。'}
     source: {class: 'spring-cloud-starter-dubbo', versions: 'all'}
     samples:
       - line: 'RpcException: No provider available from registry localhost:9090'
@@ -303,7 +303,7 @@ patterns:
       severity: critical
       title: {en: 'Dubbo has no address of a registry', zh: 'Dubbo 没有配置注册中心地址'}
       cause: {en: 'dubbo.registry.address is not set, or was not loaded.', zh: '没有设置 dubbo.registry.address，或该配置没有加载。'}
-      remedy: {en: 'Set dubbo.registry.address=nacos://HOST:8848?namespace=ID', zh: '设置 dubbo.registry.address=nacos://HOST:8848?namespace=ID'}
+      remedy: {en: 'Set dubbo.registry.address=nacos://nacos.example:8848?namespace=ID', zh: '设置 dubbo.registry.address=nacos://nacos.example:8848?namespace=ID'}
     source: {class: 'Dubbo', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalStateException: No such any registry to reference com.shop.OrderApi on the consumer 10.0.0.8 use dubbo version 2.7.8, please config <dubbo:registry address="..." /> to your spring config.'
@@ -405,7 +405,7 @@ patterns:
       severity: warning
       title: {en: 'Dubbo could not fetch the list of services of an application', zh: 'Dubbo 未能获取某应用的服务列表'}
       cause: {en: 'The consumer asks the provider itself (port 20880 or a metadata port) or the metadata centre, and got no answer.', zh: '消费者会向提供者（20880 或元数据端口）或元数据中心查询，但没有得到响应。'}
-      remedy: {en: 'Test the address in the line with nc -vz HOST PORT. Or keep the list in Nacos on both sides: dubbo.application.metadata-type=remote and dubbo.metadata-report.address=nacos://HOST:8848.', zh: '用 nc -vz HOST PORT 测试该行中的地址。或两侧都把元数据放在 Nacos：dubbo.application.metadata-type=remote，dubbo.metadata-report.address=nacos://HOST:8848。'}
+      remedy: {en: 'Test the address in the line with nc -vz HOST PORT. Or keep the list in Nacos on both sides: dubbo.application.metadata-type=remote and dubbo.metadata-report.address=nacos://nacos.example:8848.', zh: '用 nc -vz HOST PORT 测试该行中的地址。或两侧都把元数据放在 Nacos：dubbo.application.metadata-type=remote，dubbo.metadata-report.address=nacos://nacos.example:8848。'}
     source: {class: 'Dubbo', versions: '>=3'}
     samples:
       - line: '[DUBBO] Failed to get app metadata for revision 1a2b for type local from instance 10.0.0.8:20880'
@@ -431,7 +431,7 @@ patterns:
       wraps: true
       title: {en: 'Dubbo could not use Nacos as its registry', zh: 'Dubbo 无法使用 Nacos 注册中心'}
       cause: {en: 'The last "Caused by" below says why. Most often the gRPC port of Nacos (the main port plus 1000) is not reachable, the address is wrong, or the login is refused.', zh: '原因见下方最后一个 “Caused by”。最常见的是 Nacos 的 gRPC 端口（主端口 +1000）不通、地址有误或登录被拒绝。'}
-      remedy: {en: 'Run on this host: nc -vz HOST PORT, with the port in the address plus 1000 (9848 for 8848). If it fails, start Nacos or map that port to 9848, also for a NodePort or proxy. If it answers, check username, password and namespace in dubbo.registry.address.', zh: '在本机执行 nc -vz HOST PORT，端口为地址中的端口 +1000（8848 对应 9848）。不通则启动 Nacos，或把该端口映射到 9848（NodePort 和代理同样需要）。若能通，检查 dubbo.registry.address 中的用户名、密码和 namespace。'}
+      remedy: {en: 'Run on this host: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos or map that port to 9848, also for a NodePort or proxy. If it answers, check username, password and namespace in dubbo.registry.address.', zh: '在本机执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos，或把该端口映射到 9848（NodePort 和代理同样需要）。若能通，检查 dubbo.registry.address 中的用户名、密码和 namespace。'}
     source: {class: 'Dubbo', versions: 'all'}
     samples:
       - line: 'Can not create registry'
@@ -484,7 +484,7 @@ patterns:
       severity: critical
       title: {en: 'dubbo-go was not given the address of the registry', zh: 'dubbo-go 没有配置注册中心地址'}
       cause: {en: 'The address below "registries" is empty or the entry has the wrong indent, so dubbo-go does not see it.', zh: 'registries 下的 address 为空，或缩进错误导致 dubbo-go 没有读到。'}
-      remedy: {en: 'In dubbogo.yaml write, below dubbo: registries: nacos: protocol: nacos, address: HOST:8848. The variable DUBBO_GO_CONFIG_PATH names the file.', zh: '在 dubbogo.yaml 的 dubbo: registries: nacos: 下填写 protocol: nacos 和 address: HOST:8848。文件路径由环境变量 DUBBO_GO_CONFIG_PATH 指定。'}
+      remedy: {en: 'In dubbogo.yaml write, below dubbo: registries: nacos: protocol: nacos, address: nacos.example:8848. The variable DUBBO_GO_CONFIG_PATH names the file.', zh: '在 dubbogo.yaml 的 dubbo: registries: nacos: 下填写 protocol: nacos 和 address: nacos.example:8848。文件路径由环境变量 DUBBO_GO_CONFIG_PATH 指定。'}
     source: {class: 'dubbo-go', versions: '>=3.0.0'}
     samples:
       - line: 'panic: url.location is empty!'
@@ -522,7 +522,7 @@ patterns:
       severity: warning
       title: {en: 'dubbo-go has no metadata center', zh: 'dubbo-go 没有配置元数据中心'}
       cause: {en: 'Service discovery by application needs one when metadata-type is "remote", or when interfaces are looked up without "provided-by".', zh: '应用级服务发现在 metadata-type 为 remote，或查找接口时没有 provided-by 的情况下需要元数据中心。'}
-      remedy: {en: 'Add to dubbogo.yaml, below dubbo: metadata-report: protocol: nacos, address: HOST:8848. A program that uses registry-type: interface can ignore this.', zh: '在 dubbogo.yaml 的 dubbo: metadata-report: 下填写 protocol: nacos 和 address: HOST:8848。使用 registry-type: interface 时可以忽略。'}
+      remedy: {en: 'Add to dubbogo.yaml, below dubbo: metadata-report: protocol: nacos, address: nacos.example:8848. A program that uses registry-type: interface can ignore this.', zh: '在 dubbogo.yaml 的 dubbo: metadata-report: 下填写 protocol: nacos 和 address: nacos.example:8848。使用 registry-type: interface 时可以忽略。'}
     source: {class: 'dubbo-go', versions: '>=3.0.0'}
     samples:
       - line: 'the metadataReport URL is not configured, you should configure it.'
@@ -727,7 +727,7 @@ patterns:
       severity: critical
       title: {en: 'the settings of Dubbo are missing', zh: '缺少 Dubbo 配置'}
       cause: {en: 'dubbo.application.name or dubbo.registry.address is not set. Often the configuration in Nacos that holds them was not loaded.', zh: '没有设置 dubbo.application.name 或 dubbo.registry.address。常见原因是没有加载到 Nacos 中含这些配置的 dataId。'}
-      remedy: {en: 'Set dubbo.application.name=NAME and dubbo.registry.address=nacos://HOST:8848 in the local file, and check in the start log which configurations were loaded.', zh: '在本地配置文件中设置 dubbo.application.name=名称 和 dubbo.registry.address=nacos://HOST:8848，并查看启动日志中加载了哪些配置。'}
+      remedy: {en: 'Set dubbo.application.name=NAME and dubbo.registry.address=nacos://nacos.example:8848 in the local file, and check in the start log which configurations were loaded.', zh: '在本地配置文件中设置 dubbo.application.name=名称 和 dubbo.registry.address=nacos://nacos.example:8848，并查看启动日志中加载了哪些配置。'}
     source: {class: 'Dubbo', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalStateException: Default registry''s address is invalid'
@@ -741,7 +741,7 @@ patterns:
       wraps: true
       title: {en: 'Dubbo could not keep its metadata in Nacos', zh: 'Dubbo 无法把元数据写入 Nacos'}
       cause: {en: 'Its metadata center is the configuration part of Nacos. The login is missing or has no write permission, the namespace does not exist, or the client has no connection.', zh: '元数据中心使用 Nacos 的配置功能。登录信息缺失、没有写权限，命名空间不存在，或客户端没有连接。'}
-      remedy: {en: 'Dubbo hides the real error: find it in ~/logs/nacos/config.log and remote.log. For "not connected" check port 9848 and the TLS settings. For 403 give dubbo.metadata-report.address the login too: nacos://HOST:8848?username=USER&password=***&namespace=ID', zh: 'Dubbo 不显示真正的错误，请查看 ~/logs/nacos/config.log 和 remote.log。若是 not connected，检查 9848 端口和 TLS 设置；若是 403，dubbo.metadata-report.address 也需要带上登录信息：nacos://HOST:8848?username=用户&password=***&namespace=命名空间ID'}
+      remedy: {en: 'Dubbo hides the real error: find it in ~/logs/nacos/config.log and remote.log. For "not connected" check port 9848 and the TLS settings. For 403 give dubbo.metadata-report.address the login too: nacos://nacos.example:8848?username=USER&password=***&namespace=ID', zh: 'Dubbo 不显示真正的错误，请查看 ~/logs/nacos/config.log 和 remote.log。若是 not connected，检查 9848 端口和 TLS 设置；若是 403，dubbo.metadata-report.address 也需要带上登录信息：nacos://nacos.example:8848?username=用户&password=***&namespace=命名空间ID'}
     source: {class: 'Dubbo', versions: 'all'}
     samples:
       - line: 'Failed to put org.apache.dubbo.metadata.report.identifier.MetadataIdentifier@52c1 to nacos {"parameters":{"side":"provider"}}, cause: publish nacos metadata failed'

@@ -20,7 +20,7 @@ patterns:
       severity: critical
       title: {en: 'this ShenYu cannot use {name} as its register center', zh: '当前 ShenYu 无法使用 {name} 作为注册中心'}
       cause: {en: 'In 2.6.1 and later ShenYu admin accepts registrations only over HTTP. In older versions the module shenyu-register-server-{name} is missing.', zh: '从 2.6.1 起，ShenYu admin 只支持通过 HTTP 注册。更早的版本则是缺少 shenyu-register-server-{name} 模块。'}
-      remedy: {en: 'Set shenyu.register.registerType=http in admin and clients, and serverLists to the address of admin, e.g. http://HOST:9095. Discovery of services by Nacos is a separate plugin (divide, dubbo).', zh: '在 admin 和客户端中设置 shenyu.register.registerType=http，serverLists 填 admin 的地址，例如 http://HOST:9095。通过 Nacos 发现服务由各插件（divide、dubbo）单独配置。'}
+      remedy: {en: 'Set shenyu.register.registerType=http in admin and clients, and serverLists to the address of admin, e.g. http://server.example:9095. Discovery of services by Nacos is a separate plugin (divide, dubbo).', zh: '在 admin 和客户端中设置 shenyu.register.registerType=http，serverLists 填 admin 的地址，例如 http://server.example:9095。通过 Nacos 发现服务由各插件（divide、dubbo）单独配置。'}
       see: https://github.com/apache/shenyu/issues/5441
     source: {class: 'ShenYu', versions: '>=2.4.0'}
     samples:
@@ -81,7 +81,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the MCP registry in Higress cannot use Nacos', zh: 'Higress 的 MCP 注册中心无法使用 Nacos'}
       cause: {en: 'The settings of the server of type nacos-mcp-registry are incomplete: serverAddr, namespace, username and password are read from there.', zh: 'nacos-mcp-registry 类型的服务配置不完整，其中应有 serverAddr、namespace、username 和 password。'}
-      remedy: {en: 'In the ConfigMap higress-config, below mcpServer: servers: config:, write serverAddr as HOST:8848 and the namespace by its id.', zh: '在 ConfigMap higress-config 的 mcpServer: servers: config: 下，serverAddr 写作 HOST:8848，namespace 填 ID。'}
+      remedy: {en: 'In the ConfigMap higress-config, below mcpServer: servers: config:, write serverAddr as nacos.example:8848 and the namespace by its id.', zh: '在 ConfigMap higress-config 的 mcpServer: servers: config: 下，serverAddr 写作 nacos.example:8848，namespace 填 ID。'}
     source: {class: 'Higress', versions: 'all'}
     samples:
       - line: 'failed to initialize NacosMcpRegistry: failed to initial naming config client: [client.SetServerConfig] configs is empty'
@@ -108,7 +108,7 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'APISIX cannot read an address of a server', zh: 'APISIX 无法解析服务端地址'}
-      cause: {en: 'An entry below discovery.nacos.host is not in the form http://HOST:PORT, or the password in it has a character such as @ or #.', zh: 'discovery.nacos.host 中的条目不是 http://HOST:PORT 形式，或其中的密码含有 @、# 等字符。'}
+      cause: {en: 'An entry below discovery.nacos.host is not in the form http://server.example:8080, or the password in it has a character such as @ or #.', zh: 'discovery.nacos.host 中的条目不是 http://server.example:8080 形式，或其中的密码含有 @、# 等字符。'}
       remedy: {en: 'Write "http://USER:***@10.0.0.2:8848", with a password of letters and digits, then apisix reload.', zh: '写作 "http://用户:***@10.0.0.2:8848"，密码使用字母和数字，然后执行 apisix reload。'}
     source: {class: 'APISIX', versions: 'all'}
     samples:
@@ -261,7 +261,7 @@ patterns:
       severity: critical
       title: {en: 'a setting that ShenYu needs is missing in application.yml', zh: 'application.yml 中缺少 ShenYu 所需的配置'}
       cause: {en: 'The line names it: the setting is empty or has the wrong indent.', zh: '该行给出了配置名：其值为空或缩进错误。'}
-      remedy: {en: 'Set what the line names. With Nacos: shenyu.discovery.type: nacos and shenyu.discovery.serverList: HOST:8848.', zh: '设置该行指出的配置。使用 Nacos 时为 shenyu.discovery.type: nacos 和 shenyu.discovery.serverList: HOST:8848。'}
+      remedy: {en: 'Set what the line names. With Nacos: shenyu.discovery.type: nacos and shenyu.discovery.serverList: nacos.example:8848.', zh: '设置该行指出的配置。使用 Nacos 时为 shenyu.discovery.type: nacos 和 shenyu.discovery.serverList: nacos.example:8848。'}
     source: {class: 'ShenYu', versions: 'all'}
     samples:
       - line: 'org.apache.shenyu.common.exception.ShenyuException: The configuration shenyu.discovery.serverList in xml/yml cannot be null'
@@ -469,7 +469,7 @@ patterns:
       topics: [nacos]
       title: {en: 'nginx looks for a file in place of asking Nacos', zh: 'nginx 在本地查找文件，而没有转发给 Nacos'}
       cause: {en: 'No "location" with proxy_pass fits the path, or another one that serves files comes first.', zh: '没有匹配该路径的 proxy_pass 规则，或被提供静态文件的 location 抢先匹配。'}
-      remedy: {en: 'Add to the server block: location ^~ /nacos/ with proxy_pass http://HOST:8848; without a path after the port. Then nginx -t && nginx -s reload', zh: '在 server 块中加入 location ^~ /nacos/，其中写 proxy_pass http://HOST:8848;（端口后不要带路径），然后执行 nginx -t && nginx -s reload'}
+      remedy: {en: 'Add to the server block: location ^~ /nacos/ with proxy_pass http://nacos.example:8848; without a path after the port. Then nginx -t && nginx -s reload', zh: '在 server 块中加入 location ^~ /nacos/，其中写 proxy_pass http://nacos.example:8848;（端口后不要带路径），然后执行 nginx -t && nginx -s reload'}
     source: {class: 'nginx', versions: 'all'}
     samples:
       - line: '2026/01/05 10:00:00 [error] 7#7: *1 open() "/usr/share/nginx/html/nacos/v1/cs/configs" failed (2: No such file or directory), client: 10.0.0.9'
@@ -568,7 +568,7 @@ patterns:
       topics: [nacos]
       title: {en: 'APISIX does not know where Nacos is', zh: 'APISIX 没有启用 Nacos 服务发现'}
       cause: {en: 'config.yaml has no "discovery: nacos:" at its top level, it is indented wrongly, or APISIX still runs with the old file.', zh: 'config.yaml 顶层没有 discovery: nacos:、缩进错误，或 APISIX 仍在使用旧配置。'}
-      remedy: {en: 'Write discovery, below it nacos, below that host: ["http://USER:***@HOST:8848"], beginning in the first column. Then restart APISIX; a reload of routes is not enough.', zh: '从行首写 discovery，其下为 nacos，再其下为 host: ["http://用户:***@HOST:8848"]，然后重启 APISIX，只重新加载路由不会生效。'}
+      remedy: {en: 'Write discovery, below it nacos, below that host: ["http://USER:***@nacos.example:8848"], beginning in the first column. Then restart APISIX; a reload of routes is not enough.', zh: '从行首写 discovery，其下为 nacos，再其下为 host: ["http://用户:***@nacos.example:8848"]，然后重启 APISIX，只重新加载路由不会生效。'}
       see: https://github.com/apache/apisix/issues/11528
     source: {class: 'APISIX', versions: 'all'}
     samples:
@@ -595,7 +595,7 @@ patterns:
       wraps: true
       title: {en: 'APISIX cannot read the services of Nacos', zh: 'APISIX 无法从 Nacos 读取服务'}
       cause: {en: 'What Nacos answered comes after "err:". 403 is a missing or wrong login; 404, 410 and 501 come from Nacos 3.2 and later, which has no API v1.', zh: 'err: 后面是 Nacos 的响应。403 表示登录信息缺失或错误；404、410、501 来自 3.2 及以后版本的 Nacos，已没有 v1 接口。'}
-      remedy: {en: 'Set discovery.nacos.host in config.yaml to http://USER:***@HOST:8848, permit that user to read the namespace, and restart APISIX.', zh: '把 config.yaml 中的 discovery.nacos.host 设为 http://用户:***@HOST:8848，授予该用户命名空间读权限，然后重启 APISIX。'}
+      remedy: {en: 'Set discovery.nacos.host in config.yaml to http://USER:***@nacos.example:8848, permit that user to read the namespace, and restart APISIX.', zh: '把 config.yaml 中的 discovery.nacos.host 设为 http://用户:***@nacos.example:8848，授予该用户命名空间读权限，然后重启 APISIX。'}
     source: {class: 'APISIX', versions: 'all'}
     samples:
       - line: '[lua] init.lua:371: get_url:ns/instance/list?healthyOnly=true&serviceName=orders err:status = 403'

@@ -55,7 +55,7 @@ patterns:
       severity: critical
       title: {en: 'nacos-mcp-router lacks a setting ({name})', zh: 'nacos-mcp-router 缺少配置（{name}）'}
       cause: {en: 'The variables of the process are empty. Programs such as Cursor or Claude pass only those that are in their own settings.', zh: '进程的环境变量为空。Cursor、Claude 等程序只传递其自身配置中写明的变量。'}
-      remedy: {en: 'Set NACOS_ADDR (HOST:8848), NACOS_USERNAME and NACOS_PASSWORD, in the "env" block of the MCP settings.', zh: '在 MCP 配置的 env 中设置 NACOS_ADDR（HOST:8848）、NACOS_USERNAME 和 NACOS_PASSWORD。'}
+      remedy: {en: 'Set NACOS_ADDR (nacos.example:8848), NACOS_USERNAME and NACOS_PASSWORD, in the "env" block of the MCP settings.', zh: '在 MCP 配置的 env 中设置 NACOS_ADDR（nacos.example:8848）、NACOS_USERNAME 和 NACOS_PASSWORD。'}
     source: {class: 'nacos-mcp-router', versions: 'all'}
     samples:
       - line: 'ValueError: passwd must be a non-empty string'
@@ -72,7 +72,7 @@ patterns:
       topics: [nacos]
       title: {en: 'nacos-mcp-router cannot read the MCP servers of Nacos', zh: 'nacos-mcp-router 无法读取 Nacos 中的 MCP 服务'}
       cause: {en: '403: username or password is wrong. 404: the server is older than 3.0, or the address leads to the console (8080).', zh: '403 表示用户名或密码错误；404 表示服务端低于 3.0，或地址指向控制台（8080）。'}
-      remedy: {en: 'Set NACOS_ADDR to HOST:8848 of a Nacos 3.x, and a login that works in its console.', zh: '把 NACOS_ADDR 设为 Nacos 3.x 的 HOST:8848，并使用能登录控制台的账号。'}
+      remedy: {en: 'Set NACOS_ADDR to nacos.example:8848 of a Nacos 3.x, and a login that works in its console.', zh: '把 NACOS_ADDR 设为 Nacos 3.x 的 nacos.example:8848，并使用能登录控制台的账号。'}
     source: {class: 'nacos-mcp-router', versions: 'all'}
     samples:
       - line: 'failed to request with NACOS server, uri: /nacos/v3/admin/ai/mcp/list?pageNo=1, code: 404, response: b'''''
@@ -221,7 +221,7 @@ patterns:
       severity: critical
       title: {en: 'the application could not connect to an MCP server', zh: '应用无法连接 MCP 服务'}
       cause: {en: 'The server does not run, does not speak the set transport (SSE, streamable HTTP or stdio), or has another path than the client asks.', zh: 'MCP 服务没有运行、传输方式不一致（SSE、Streamable HTTP 或 stdio），或路径与客户端不同。'}
-      remedy: {en: 'Open http://HOST:PORT/sse (for streamable HTTP /mcp) with curl -i. Set the same transport on both sides, and put spring.ai.mcp.client.initialized=false to start without the server.', zh: '用 curl -i 访问 http://HOST:PORT/sse（Streamable HTTP 为 /mcp）。两边使用相同的传输方式；若要在服务不可用时启动，设置 spring.ai.mcp.client.initialized=false。'}
+      remedy: {en: 'Open http://server.example:8080/sse (for streamable HTTP /mcp) with curl -i. Set the same transport on both sides, and put spring.ai.mcp.client.initialized=false to start without the server.', zh: '用 curl -i 访问 http://server.example:8080/sse（Streamable HTTP 为 /mcp）。两边使用相同的传输方式；若要在服务不可用时启动，设置 spring.ai.mcp.client.initialized=false。'}
     source: {class: 'Spring AI, MCP Java SDK', versions: 'all'}
     samples:
       - line: 'java.lang.RuntimeException: Client failed to initialize by explicit API call'

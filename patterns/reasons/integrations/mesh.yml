@@ -35,7 +35,7 @@ patterns:
       severity: critical
       title: {en: 'the gateway speaks HTTPS to a service that speaks plain HTTP', zh: '网关用 HTTPS 访问了只支持 HTTP 的服务'}
       cause: {en: 'In the service source or in the tool the protocol is https, or port 443 is treated as https.', zh: '服务来源或工具配置中的协议为 https，或端口 443 被当作 HTTPS。'}
-      remedy: {en: 'Set the protocol of that service source to HTTP in the Higress console, and the protocol of the MCP server in Nacos to http. Try the address: curl -v http://HOST:PORT/.', zh: '在 Higress 控制台把该服务来源的协议改为 HTTP，并把 Nacos 中该 MCP Server 的协议改为 http。测试地址：curl -v http://主机:端口/。'}
+      remedy: {en: 'Set the protocol of that service source to HTTP in the Higress console, and the protocol of the MCP server in Nacos to http. Try the address: curl -v http://server.example:8080/.', zh: '在 Higress 控制台把该服务来源的协议改为 HTTP，并把 Nacos 中该 MCP Server 的协议改为 http。测试地址：curl -v http://主机:端口/。'}
       see: https://github.com/higress-group/higress/issues/2415
     source: {class: 'Envoy, Higress', versions: 'all'}
     samples:
@@ -166,8 +166,8 @@ patterns:
       severity: critical
       topics: [nacos]
       title: {en: 'nacos-controller was not given a usable address of Nacos', zh: 'nacos-controller 没有可用的 Nacos 地址'}
-      cause: {en: 'The resource names neither endpoint nor serverAddr below nacosServer, or the address is not in the form HOST:PORT.', zh: '资源的 nacosServer 下没有 endpoint 或 serverAddr，或地址不是 HOST:PORT 形式。'}
-      remedy: {en: 'In the DynamicConfiguration write nacosServer: serverAddr: HOST:8848. "endpoint" is only for an address server.', zh: '在 DynamicConfiguration 中写 nacosServer: serverAddr: HOST:8848。endpoint 仅用于地址服务器。'}
+      cause: {en: 'The resource names neither endpoint nor serverAddr below nacosServer, or the address is not in the form host:port.', zh: '资源的 nacosServer 下没有 endpoint 或 serverAddr，或地址不是 host:port 形式。'}
+      remedy: {en: 'In the DynamicConfiguration write nacosServer: serverAddr: nacos.example:8848. "endpoint" is only for an address server.', zh: '在 DynamicConfiguration 中写 nacosServer: serverAddr: nacos.example:8848。endpoint 仅用于地址服务器。'}
     source: {class: 'nacos-controller', versions: 'all'}
     samples:
       - line: 'get proxyClient failed, either endpoint or serverAddr should be set'

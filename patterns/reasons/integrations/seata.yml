@@ -95,7 +95,7 @@ patterns:
       until: [client-reached.seata]
       title: {en: 'the application cannot reach the Seata server at {peer}', zh: '应用无法访问 Seata 服务端 {peer}'}
       cause: {en: 'The Seata server does not run, or registered an address that others cannot reach (Docker, several network cards). 127.0.0.1:8091 is also the default of a client that does not look in Nacos.', zh: 'Seata 服务端未运行，或注册了其他主机无法访问的地址（Docker、多网卡）。客户端不从 Nacos 查找时，默认地址也是 127.0.0.1:8091。'}
-      remedy: {en: 'Check that the Seata server runs, and try from here: nc -vz IP PORT. If the line says 127.0.0.1 and the server is elsewhere, set seata.registry.type=nacos in the application. If it names another wrong address, start the server with the right one: seata-server.sh -h IP, in a container SEATA_IP=IP.', zh: '确认 Seata 服务端已运行，并在本机测试 nc -vz IP PORT。若日志中是 127.0.0.1 而服务端在别处，在应用中设置 seata.registry.type=nacos。若是其他错误地址，用正确的地址启动服务端：seata-server.sh -h IP，容器中设置 SEATA_IP=IP。'}
+      remedy: {en: 'Check that the Seata server runs, and try from here: nc -vz HOST PORT. If the line says 127.0.0.1 and the server is elsewhere, set seata.registry.type=nacos in the application. If it names another wrong address, start the server with the right one after seata-server.sh -h, in a container in SEATA_IP.', zh: '确认 Seata 服务端已运行，并在本机测试 nc -vz HOST PORT。若日志中是 127.0.0.1 而服务端在别处，在应用中设置 seata.registry.type=nacos。若是其他错误地址，用正确的地址启动服务端：seata-server.sh -h，容器中设置 SEATA_IP。'}
       see: https://github.com/apache/incubator-seata/issues/2522
     source: {class: 'NettyClientChannelManager', versions: 'all'}
     samples:
@@ -156,7 +156,7 @@ patterns:
       severity: critical
       title: {en: 'the address of the Seata server is mistyped: {name}', zh: 'Seata 服务端地址格式错误：{name}'}
       cause: {en: 'With the registry type "file" the client reads it from service.default.grouplist.', zh: '注册类型为 file 时，客户端从 service.default.grouplist 读取该地址。'}
-      remedy: {en: 'Write seata.service.grouplist.default=HOST:8091', zh: '写成 seata.service.grouplist.default=HOST:8091'}
+      remedy: {en: 'Write seata.service.grouplist.default=server.example:8091', zh: '写成 seata.service.grouplist.default=server.example:8091'}
     source: {class: 'Seata', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: endpoint format should like ip:port, the invalid endpoint: http://10.0.0.6'
@@ -197,7 +197,7 @@ patterns:
       until: [client-reached.seata]
       title: {en: 'the application cannot reach the Seata server at {peer}', zh: '应用无法连接 Seata 服务端 {peer}'}
       cause: {en: 'The Seata server may be stopped, or a firewall blocks its port. In a container it registers its inner address at Nacos, which others cannot reach.', zh: '可能是 Seata 服务端已停止或端口被防火墙拦截。在容器中它会把内部地址注册到 Nacos，其他主机无法访问。'}
-      remedy: {en: 'Check whether this is the address of the Seata host. If so, start Seata or open the port. If not, start it with seata-server.sh -h HOST -p 8091, in a container with -e SEATA_IP=HOST, and check seata.service.grouplist in the application.', zh: '确认该地址是否为 Seata 所在主机的地址。若是，启动 Seata 或放行端口；若不是，用 seata-server.sh -h HOST -p 8091 启动（容器中加 -e SEATA_IP=HOST），并检查应用的 seata.service.grouplist。'}
+      remedy: {en: 'Check whether this is the address of the Seata host. If so, start Seata or open the port. If not, give the right address to seata-server.sh -h (in a container: SEATA_IP), and check seata.service.grouplist in the application.', zh: '确认该地址是否为 Seata 所在主机的地址。若是，启动 Seata 或放行端口；若不是，用 seata-server.sh -h 指定正确地址（容器中设置 SEATA_IP），并检查应用的 seata.service.grouplist。'}
     source: {class: 'Seata', versions: 'all'}
     samples:
       - line: '0101 can not connect to [172.17.0.4:8091]'

@@ -22,7 +22,7 @@ patterns:
       severity: warning
       title: {en: 'Feign got "502 Bad Gateway", which usually comes from a proxy and not from the service', zh: 'Feign 收到 502 Bad Gateway，通常来自代理而不是服务本身'}
       cause: {en: 'A proxy is in between and cannot reach the service. Often it is an HTTP proxy (VPN, http.proxyHost) on the machine of the caller, or the service registered an address that nobody else reaches.', zh: '中间有代理，且代理无法访问目标服务。常见原因是调用方机器上的 HTTP 代理（VPN、http.proxyHost），或服务注册了外部无法访问的地址。'}
-      remedy: {en: 'Look up the address of the service in the console and try it from the caller: curl --noproxy "*" http://IP:PORT/PATH. If that works, switch the proxy off for this address. If it is an IPv6 address, set spring.cloud.nacos.discovery.ip-type=IPv4 at the service.', zh: '在控制台查看服务地址，从调用方执行 curl --noproxy "*" http://IP:端口/路径。若可访问，对该地址关闭代理。若注册的是 IPv6 地址，在服务端应用设置 spring.cloud.nacos.discovery.ip-type=IPv4。'}
+      remedy: {en: 'Look up the address of the service in the console and try it from the caller: curl --noproxy "*" http://server.example:8080/PATH. If that works, switch the proxy off for this address. If it is an IPv6 address, set spring.cloud.nacos.discovery.ip-type=IPv4 at the service.', zh: '在控制台查看服务地址，从调用方执行 curl --noproxy "*" http://IP:端口/路径。若可访问，对该地址关闭代理。若注册的是 IPv6 地址，在服务端应用设置 spring.cloud.nacos.discovery.ip-type=IPv4。'}
       see: https://github.com/spring-cloud/spring-cloud-openfeign/issues/828
     source: {class: 'FeignException', versions: 'all'}
     samples:
@@ -152,7 +152,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Feign reaches no instance of {name}', zh: 'Feign 无法访问 {name} 的实例'}
       cause: {en: 'Nacos has an instance of it, but its address does not answer: it has just ended, or registered an address that is valid only in its own network (Docker, VPN, a second network card).', zh: 'Nacos 中有其实例，但地址没有响应：实例刚刚停止，或注册了只在自身网络内有效的地址（Docker、VPN、第二块网卡）。'}
-      remedy: {en: 'Look up the address of {name} in the console and try it from here: nc -vz IP PORT. If it is the wrong one, set spring.cloud.nacos.discovery.ip in that service.', zh: '在控制台查看 {name} 的地址，并在本机测试 nc -vz IP PORT。若地址不对，在该服务中设置 spring.cloud.nacos.discovery.ip。'}
+      remedy: {en: 'Look up the address of {name} in the console and try it from here: nc -vz HOST PORT. If it is the wrong one, set spring.cloud.nacos.discovery.ip in that service.', zh: '在控制台查看 {name} 的地址，并在本机测试 nc -vz HOST PORT。若地址不对，在该服务中设置 spring.cloud.nacos.discovery.ip。'}
     source: {class: 'Feign', versions: 'all', basis: log}
     samples:
       - line: 'feign.RetryableException: Connection refused (Connection refused) executing GET http://orders/orders/1'

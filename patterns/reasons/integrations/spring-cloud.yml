@@ -81,7 +81,7 @@ patterns:
       severity: critical
       title: {en: 'the program asked Spring for settings that are not there', zh: '程序向 Spring 读取的配置不存在'}
       cause: {en: 'With spring.config.import=nacos:... below it is mostly spring.cloud.nacos.config: it has to be in a file that is read before Nacos.', zh: '使用 spring.config.import=nacos:... 时，通常缺少 spring.cloud.nacos.config，它必须写在先于 Nacos 读取的本地文件中。'}
-      remedy: {en: 'The first frames below name the code that asked. If it is Spring Cloud Alibaba, write spring.cloud.nacos.config.server-addr=HOST:8848 into the application.yml inside the application, not into Nacos or a file of another profile. Otherwise add the settings that this code reads.', zh: '下方最前面的堆栈指出了读取配置的代码。若是 Spring Cloud Alibaba，请把 spring.cloud.nacos.config.server-addr=主机:8848 写入应用内的 application.yml，不要写在 Nacos 或其他 profile 的文件中。否则请补上该代码读取的配置。'}
+      remedy: {en: 'The first frames below name the code that asked. If it is Spring Cloud Alibaba, write spring.cloud.nacos.config.server-addr=nacos.example:8848 into the application.yml inside the application, not into Nacos or a file of another profile. Otherwise add the settings that this code reads.', zh: '下方最前面的堆栈指出了读取配置的代码。若是 Spring Cloud Alibaba，请把 spring.cloud.nacos.config.server-addr=主机:8848 写入应用内的 application.yml，不要写在 Nacos 或其他 profile 的文件中。否则请补上该代码读取的配置。'}
       see: https://github.com/alibaba/spring-cloud-alibaba/issues/4067
     source: {class: 'BindResult', versions: 'all'}
     samples:
@@ -234,7 +234,7 @@ patterns:
       wraps: true
       title: {en: 'the line shows no server address, which does not prove that none is set', zh: '该行没有显示服务端地址，但不代表地址一定没有配置'}
       cause: {en: 'Either Nacos did not answer, often on port 9848, or server-addr is in a file or profile that is not read. Some versions print "null" here although the address is set.', zh: '可能是 Nacos 没有响应（常见为 9848 端口不通），也可能是 server-addr 写在未被读取的文件或 profile 中。部分版本即使配置了地址，这里也会打印 null。'}
-      remedy: {en: 'Run on this host: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos or open the port. If it answers, read the exception below this line. If the log names 127.0.0.1 or "no server available", set spring.cloud.nacos.discovery.server-addr=HOST:8848 in a file of the active profile.', zh: '在本机执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或放行端口；若能通，查看该行下方的异常。若日志中出现 127.0.0.1 或 “no server available”，在生效 profile 的配置文件中设置 spring.cloud.nacos.discovery.server-addr=HOST:8848。'}
+      remedy: {en: 'Run on this host: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos or open the port. If it answers, read the exception below this line. If the log names 127.0.0.1 or "no server available", set spring.cloud.nacos.discovery.server-addr=nacos.example:8848 in a file of the active profile.', zh: '在本机执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或放行端口；若能通，查看该行下方的异常。若日志中出现 127.0.0.1 或 “no server available”，在生效 profile 的配置文件中设置 spring.cloud.nacos.discovery.server-addr=nacos.example:8848。'}
       see: https://github.com/alibaba/spring-cloud-alibaba/issues/3969
     source: {class: 'NacosServiceRegistry', versions: 'all'}
     samples:
@@ -380,7 +380,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the address of Nacos contains an invalid character', zh: 'Nacos 地址中含有非法字符'}
       cause: {en: '{name} contains a space, a line break, or a placeholder that got no value.', zh: '{name} 中含有空格、换行，或没有取到值的占位符。'}
-      remedy: {en: 'Write spring.cloud.nacos.config.server-addr as HOST:8848. In containers look at the variable that it comes from: echo "[$NAME]" shows spaces.', zh: '把 spring.cloud.nacos.config.server-addr 写成 HOST:8848。容器中请检查对应的环境变量，echo "[$NAME]" 可以看出空格。'}
+      remedy: {en: 'Write spring.cloud.nacos.config.server-addr as nacos.example:8848. In containers look at the variable that it comes from: echo "[$NAME]" shows spaces.', zh: '把 spring.cloud.nacos.config.server-addr 写成 nacos.example:8848。容器中请检查对应的环境变量，echo "[$NAME]" 可以看出空格。'}
       see: https://github.com/alibaba/nacos/issues/12703
     source: {class: 'NacosConfigDataLocationResolver', versions: 'all'}
     samples:
@@ -657,7 +657,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the application has no address of Nacos when it loads its configuration', zh: '应用读取配置时没有 Nacos 地址'}
       cause: {en: 'spring.cloud.nacos.config.server-addr is in application.yml, which is read later, or not at all.', zh: 'spring.cloud.nacos.config.server-addr 写在较晚读取的 application.yml 中，或没有设置。'}
-      remedy: {en: 'Write spring.cloud.nacos.config.server-addr=HOST:8848 into bootstrap.yml; since Spring Cloud 2020.0 that file needs spring-cloud-starter-bootstrap. If you do not use Nacos for configurations, remove spring-cloud-starter-alibaba-nacos-config.', zh: '把 spring.cloud.nacos.config.server-addr=HOST:8848 写入 bootstrap.yml；自 Spring Cloud 2020.0 起读取该文件需要 spring-cloud-starter-bootstrap。若不用 Nacos 管理配置，移除 spring-cloud-starter-alibaba-nacos-config。'}
+      remedy: {en: 'Write spring.cloud.nacos.config.server-addr=nacos.example:8848 into bootstrap.yml; since Spring Cloud 2020.0 that file needs spring-cloud-starter-bootstrap. If you do not use Nacos for configurations, remove spring-cloud-starter-alibaba-nacos-config.', zh: '把 spring.cloud.nacos.config.server-addr=nacos.example:8848 写入 bootstrap.yml；自 Spring Cloud 2020.0 起读取该文件需要 spring-cloud-starter-bootstrap。若不用 Nacos 管理配置，移除 spring-cloud-starter-alibaba-nacos-config。'}
       see: https://github.com/alibaba/spring-cloud-alibaba/issues/998
     source: {class: 'NacosConfigProperties', versions: '<2.2'}
     samples:
@@ -687,7 +687,7 @@ patterns:
       severity: critical
       title: {en: 'a value that the code needs is missing; with nacos-config-spring-boot-starter it is often the dataId', zh: '代码需要的某个值缺失；使用 nacos-config-spring-boot-starter 时常是 dataId'}
       cause: {en: 'That starter reads nacos.config.server-addr and data-id from application.yml. It does not know bootstrap.yml or spring.cloud.nacos.', zh: '该 starter 从 application.yml 读取 nacos.config.server-addr 和 data-id，不识别 bootstrap.yml 和 spring.cloud.nacos。'}
-      remedy: {en: 'The first frames below name the code. If it is that starter: write into application.yml: nacos.config.server-addr=HOST:8848, nacos.config.data-id=NAME, nacos.config.bootstrap.enable=true.', zh: '下方最前面的堆栈指出了相关代码。若是该 starter：在 application.yml 中写入 nacos.config.server-addr=HOST:8848、nacos.config.data-id=名称、nacos.config.bootstrap.enable=true。'}
+      remedy: {en: 'The first frames below name the code. If it is that starter: write into application.yml: nacos.config.server-addr=nacos.example:8848, nacos.config.data-id=NAME, nacos.config.bootstrap.enable=true.', zh: '下方最前面的堆栈指出了相关代码。若是该 starter：在 application.yml 中写入 nacos.config.server-addr=nacos.example:8848、nacos.config.data-id=名称、nacos.config.bootstrap.enable=true。'}
       unless: [unattributed]
       see: https://github.com/nacos-group/nacos-spring-boot-project/issues/247
     source: {class: 'nacos-spring-boot-project', versions: 'all'}
@@ -866,7 +866,7 @@ patterns:
       wraps: true
       title: {en: 'the application did not start, because its client for the list of services could not be created', zh: '应用无法创建 Nacos 服务发现客户端，因此没有启动'}
       cause: {en: 'nacos-client or Spring Cloud Alibaba has a version that does not fit, or the address of Nacos is written wrongly.', zh: 'nacos-client 或 Spring Cloud Alibaba 版本不匹配，或 Nacos 地址写错。'}
-      remedy: {en: 'Read the last "Caused by" first. If there is none: take the version of nacos-client out of the pom, so that spring-cloud-alibaba-dependencies sets it. server-addr is HOST:8848, without spaces.', zh: '请先看最后一个 Caused by。若没有：去掉 pom 中单独指定的 nacos-client 版本，由 spring-cloud-alibaba-dependencies 管理。server-addr 写作 HOST:8848，不要有空格。'}
+      remedy: {en: 'Read the last "Caused by" first. If there is none: take the version of nacos-client out of the pom, so that spring-cloud-alibaba-dependencies sets it. server-addr is nacos.example:8848, without spaces.', zh: '请先看最后一个 Caused by。若没有：去掉 pom 中单独指定的 nacos-client 版本，由 spring-cloud-alibaba-dependencies 管理。server-addr 写作 nacos.example:8848，不要有空格。'}
     source: {class: 'spring-cloud-starter-alibaba-nacos-discovery', versions: 'all'}
     samples:
       - line: 'Error creating bean with name ''nacosServiceDiscovery'' defined in class path resource'

@@ -8,7 +8,7 @@ patterns:
       topics: [nacos]
       title: {en: 'confd finds no {name} in Nacos', zh: 'confd 在 Nacos 中找不到 {name}'}
       cause: {en: 'Either it reached no server, or no such dataId is there. confd turns /myapp/database/url into the dataId myapp.database.url.', zh: '可能没有连接到服务端，或不存在对应的 dataId。confd 会把 /myapp/database/url 转换为 dataId myapp.database.url。'}
-      remedy: {en: 'Start it with the address of the server: confd -backend nacos -node http://HOST:8848 -namespace ID -group DEFAULT_GROUP. "-endpoint" is for Alibaba Cloud. Then compare the dataId in the console.', zh: '使用服务端地址启动：confd -backend nacos -node http://主机:8848 -namespace ID -group DEFAULT_GROUP。-endpoint 仅用于阿里云。然后在控制台核对 dataId。'}
+      remedy: {en: 'Start it with the address of the server: confd -backend nacos -node http://nacos.example:8848 -namespace ID -group DEFAULT_GROUP. "-endpoint" is for Alibaba Cloud. Then compare the dataId in the console.', zh: '使用服务端地址启动：confd -backend nacos -node http://主机:8848 -namespace ID -group DEFAULT_GROUP。-endpoint 仅用于阿里云。然后在控制台核对 dataId。'}
       see: https://github.com/nacos-group/nacos-confd/issues/1
     source: {class: 'nacos-confd', versions: 'all'}
     samples:
@@ -26,7 +26,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos-Sync could not copy a service ({name})', zh: 'Nacos-Sync 同步服务失败（{name}）'}
       cause: {en: 'The exception below has the reason: mostly one of the two registries is not reached or its address has a wrong form.', zh: '下面的异常是具体原因：多为其中一个注册中心无法访问，或地址格式错误。'}
-      remedy: {en: 'In the page of Nacos-Sync look at both clusters: HOST:8848 for Nacos without http:// and without a space, http://HOST:PORT/eureka/ for Eureka, HOST:2181 for ZooKeeper. Then save the task again.', zh: '在 Nacos-Sync 页面检查两个集群的地址：Nacos 为 HOST:8848（不带 http:// 和空格），Eureka 为 http://HOST:PORT/eureka/，ZooKeeper 为 HOST:2181。然后重新保存任务。'}
+      remedy: {en: 'In the page of Nacos-Sync look at both clusters: nacos.example:8848 for Nacos without http:// and without a space, http://eureka.example:8761/eureka/ for Eureka, server.example:2181 for ZooKeeper. Then save the task again.', zh: '在 Nacos-Sync 页面检查两个集群的地址：Nacos 为 nacos.example:8848（不带 http:// 和空格），Eureka 为 http://eureka.example:8761/eureka/，ZooKeeper 为 server.example:2181。然后重新保存任务。'}
       see: https://github.com/nacos-group/nacos-sync/issues/172
     source: {class: 'Nacos-Sync', versions: 'all'}
     samples:
@@ -47,7 +47,7 @@ patterns:
       severity: warning
       title: {en: 'a cluster is not connected to nacos-sync', zh: 'nacos-sync 没有连接到某个集群'}
       cause: {en: 'The cluster was removed, its address is wrong, or it refuses the login.', zh: '该集群已被删除、地址有误，或登录被拒绝。'}
-      remedy: {en: 'Check the cluster in the console of nacos-sync: HOST:8848, namespace id, user and password. From its host test the ports 8848 and 9848.', zh: '在 nacos-sync 控制台核对该集群：HOST:8848、命名空间 ID、用户名和密码。在其所在主机测试 8848 和 9848 端口。'}
+      remedy: {en: 'Check the cluster in the console of nacos-sync: nacos.example:8848, namespace id, user and password. From its host test the ports 8848 and 9848.', zh: '在 nacos-sync 控制台核对该集群：nacos.example:8848、命名空间 ID、用户名和密码。在其所在主机测试 8848 和 9848 端口。'}
     source: {class: 'nacos-sync', versions: 'all'}
     samples:
       - line: 'Failed to obtain NamingService for destination clusterId: ab12'
@@ -77,7 +77,7 @@ patterns:
       topics: [nacos, peer]
       title: {en: 'Nacos-Sync lost its connection to ZooKeeper at {peer}', zh: 'Nacos-Sync 与 ZooKeeper {peer} 的连接已断开'}
       cause: {en: 'ZooKeeper was restarted, is overloaded or not reachable. Changes are not copied until it is back.', zh: 'ZooKeeper 重启、过载或无法访问。恢复前不会同步变更。'}
-      remedy: {en: 'Try: echo ruok | nc HOST 2181. Restart Nacos-Sync if services are still missing after the connection is back.', zh: '执行 echo ruok | nc HOST 2181 测试。连接恢复后服务仍缺失时重启 Nacos-Sync。'}
+      remedy: {en: 'Try: echo ruok | nc zookeeper.example 2181. Restart Nacos-Sync if services are still missing after the connection is back.', zh: '执行 echo ruok | nc zookeeper.example 2181 测试。连接恢复后服务仍缺失时重启 Nacos-Sync。'}
     source: {class: 'Nacos-Sync', versions: 'all'}
     samples:
       - line: 'zk address: 10.0.0.4:2181 client state LOST'
@@ -120,7 +120,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos-Sync cannot connect to the cluster {name}', zh: 'Nacos-Sync 无法连接集群 {name}'}
       cause: {en: 'The exception below has the reason, mostly an address in a wrong form or a server that does not answer.', zh: '下面的异常是具体原因，多为地址格式错误或服务端无响应。'}
-      remedy: {en: 'Correct the address of that cluster in the page of Nacos-Sync. For Eureka: http://HOST:PORT/eureka/', zh: '在 Nacos-Sync 页面修正该集群的地址。Eureka 写作 http://HOST:PORT/eureka/'}
+      remedy: {en: 'Correct the address of that cluster in the page of Nacos-Sync. For Eureka: http://eureka.example:8761/eureka/', zh: '在 Nacos-Sync 页面修正该集群的地址。Eureka 写作 http://eureka.example:8761/eureka/'}
       see: https://github.com/nacos-group/nacos-sync/issues/97
     source: {class: 'Nacos-Sync', versions: 'all'}
     samples:

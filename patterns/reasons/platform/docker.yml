@@ -550,7 +550,7 @@ patterns:
       severity: critical
       title: {en: 'a port is taken by another program or container', zh: '端口已被其他程序或容器占用'}
       cause: {en: 'Nacos takes 8848 and with it 7848, 9848 and 9849; 3.x also 8080. A second server on the same host collides with these, too.', zh: 'Nacos 除 8848 外还使用 7848、9848、9849，3.x 还使用 8080。同一主机上的第二个服务也可能与它们冲突。'}
-      remedy: {en: 'Find the process that uses it: "docker ps" and "ss -ltnp", on Windows "netstat -ano | findstr PORT" with the port of the error. End that one or choose another port.', zh: '用 docker ps 和 ss -ltnp（Windows 为 netstat -ano | findstr 报错的端口）查看占用者，结束它或更换端口。'}
+      remedy: {en: 'Find the process that uses it: "docker ps" and "ss -ltnp", on Windows "netstat -ano", and look for the port of the error. End that one or choose another port.', zh: '用 docker ps 和 ss -ltnp（Windows 为 netstat -ano | findstr 报错的端口）查看占用者，结束它或更换端口。'}
     source: {class: 'Docker, JVM', versions: 'all'}
     samples:
       - line: 'Bind for 0.0.0.0:8848 failed'

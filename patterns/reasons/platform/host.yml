@@ -145,7 +145,7 @@ patterns:
       severity: critical
       title: {en: 'Windows does not let the program use this port', zh: 'Windows 不允许程序使用该端口'}
       cause: {en: 'Hyper-V, WSL and Docker Desktop reserve whole ranges of ports. Nobody listens there, and yet the port cannot be used. Port 80 is often held by IIS.', zh: 'Hyper-V、WSL 和 Docker Desktop 会保留整段端口。端口没有被监听，却无法使用。80 端口则常被 IIS 占用。'}
-      remedy: {en: 'See: netsh interface ipv4 show excludedportrange protocol=tcp. As administrator run "net stop winnat", start Nacos, then "net start winnat". If the port is in none of these ranges, find who holds it: netstat -ano | findstr PORT. Or choose another port.', zh: '执行 netsh interface ipv4 show excludedportrange protocol=tcp 查看。以管理员执行 net stop winnat，启动 Nacos 后再执行 net start winnat。若端口不在这些范围内，用 netstat -ano | findstr 端口 查找占用者。也可以更换端口。'}
+      remedy: {en: 'See: netsh interface ipv4 show excludedportrange protocol=tcp. As administrator run "net stop winnat", start Nacos, then "net start winnat". If the port is in none of these ranges, find who holds it: netstat -ano. Or choose another port.', zh: '执行 netsh interface ipv4 show excludedportrange protocol=tcp 查看。以管理员执行 net stop winnat，启动 Nacos 后再执行 net start winnat。若端口不在这些范围内，用 netstat -ano | findstr 端口 查找占用者。也可以更换端口。'}
       see: https://github.com/docker/for-win/issues/3171
     source: {class: 'Windows', versions: 'all'}
     samples:
@@ -160,7 +160,7 @@ patterns:
       severity: notice
       title: {en: 'Windows lacks this tool for testing ports, so the port was not tested', zh: 'Windows 没有这个端口测试工具，端口并未被测试'}
       cause: {en: 'telnet is switched off by default, and nc does not come with Windows.', zh: 'Windows 默认不启用 telnet，也不自带 nc。'}
-      remedy: {en: 'In PowerShell run: Test-NetConnection HOST -Port 8848, and the same for 9848.', zh: '在 PowerShell 中执行 Test-NetConnection 主机 -Port 8848，并同样测试 9848。'}
+      remedy: {en: 'In PowerShell run: Test-NetConnection nacos.example -Port 8848, and the same for 9848.', zh: '在 PowerShell 中执行 Test-NetConnection 主机 -Port 8848，并同样测试 9848。'}
     source: {class: 'cmd.exe, PowerShell', versions: 'all'}
     samples:
       - line: '''telnet'' is not recognized as an internal or external command,'
@@ -454,7 +454,7 @@ patterns:
       severity: critical
       title: {en: 'the port {port} does not exist', zh: '端口 {port} 不存在'}
       cause: {en: '-1 means that an address has no port, or could not be read. Ports end at 65535, and Nacos also uses those 1,000 and 1,001 above its own and 1,000 below.', zh: '-1 表示地址中没有端口或无法解析。端口最大为 65535，Nacos 还会使用主端口 +1000、+1001 和 -1000 的端口。'}
-      remedy: {en: 'For -1 write the address as HOST:PORT, without an underscore in the host. Otherwise choose a port between 2024 and 64534 for the server.', zh: '若为 -1，把地址写成 HOST:PORT，主机名不要含下划线；否则把服务端端口设在 2024 到 64534 之间。'}
+      remedy: {en: 'For -1 write the address as host:port, without an underscore in the host. Otherwise choose a port between 2024 and 64534 for the server.', zh: '若为 -1，把地址写成 host:port，主机名不要含下划线；否则把服务端端口设在 2024 到 64534 之间。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: port out of range:66848'

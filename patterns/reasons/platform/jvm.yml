@@ -121,7 +121,7 @@ patterns:
       severity: critical
       title: {en: 'the port {port} for remote monitoring (JMX) is taken', zh: 'JMX 监控端口 {port} 被占用'}
       cause: {en: 'Another Java process has it, often an earlier one of the same program.', zh: '被另一个 Java 进程占用，常为同一程序的旧进程。'}
-      remedy: {en: 'Find it with ss -ltnp | grep PORT (Windows: netstat -ano | findstr PORT) and end it, or choose another -Dcom.sun.management.jmxremote.port.', zh: '用 ss -ltnp | grep 端口（Windows 为 netstat -ano | findstr 端口）查找并结束它，或更换 -Dcom.sun.management.jmxremote.port。'}
+      remedy: {en: 'Find it with ss -ltnp | grep {port} (Windows: netstat -ano | findstr {port}) and end it, or choose another -Dcom.sun.management.jmxremote.port.', zh: '用 ss -ltnp | grep 端口（Windows 为 netstat -ano | findstr 端口）查找并结束它，或更换 -Dcom.sun.management.jmxremote.port。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'Error: Exception thrown by the agent : java.rmi.server.ExportException: Port already in use: 9000; nested exception is:'
@@ -416,7 +416,7 @@ patterns:
       severity: critical
       title: {en: 'the program did not start: the debugger could not open its port, usually because it is in use', zh: '程序未能启动：调试器无法打开端口，通常是端口被占用'}
       cause: {en: 'The option -agentlib:jdwp with a fixed port is set twice, or a second program on this host uses the same port. In a container, jps and other tools inherit the option from JAVA_TOOL_OPTIONS.', zh: '设置了两次带固定端口的 -agentlib:jdwp，或本机另一程序使用了相同端口。容器中 jps 等工具也会继承 JAVA_TOOL_OPTIONS。'}
-      remedy: {en: 'Take -agentlib:jdwp or -Xrunjdwp out of JAVA_OPT and JAVA_TOOL_OPTIONS, or give each program another address=PORT. For Nacos in a container set NACOS_DEBUG=n.', zh: '从 JAVA_OPT 和 JAVA_TOOL_OPTIONS 中去掉 -agentlib:jdwp 或 -Xrunjdwp，或为每个程序设置不同的 address=端口。Nacos 容器设置 NACOS_DEBUG=n。'}
+      remedy: {en: 'Take -agentlib:jdwp or -Xrunjdwp out of JAVA_OPT and JAVA_TOOL_OPTIONS, or give each program another port in address=. For Nacos in a container set NACOS_DEBUG=n.', zh: '从 JAVA_OPT 和 JAVA_TOOL_OPTIONS 中去掉 -agentlib:jdwp 或 -Xrunjdwp，或为每个程序设置不同的 address=端口。Nacos 容器设置 NACOS_DEBUG=n。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'FATAL ERROR in native method: JDWP No transports initialized, jvmtiError=AGENT_ERROR_TRANSPORT_INIT(197)'

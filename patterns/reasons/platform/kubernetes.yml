@@ -476,7 +476,7 @@ patterns:
       severity: critical
       title: {en: 'Kubernetes does not permit the node port {port}', zh: 'Kubernetes 不允许使用节点端口 {port}'}
       cause: {en: 'Node ports are between 30000 and 32767, and each can be used once.', zh: '节点端口范围为 30000 到 32767，且不能重复使用。'}
-      remedy: {en: 'Clients add 1000 to the port that they are given. So publish 8848 as e.g. 30848 and 9848 as 31848, and give clients HOST:30848.', zh: '客户端会在所配端口上加 1000。可把 8848 映射为 30848、9848 映射为 31848，客户端配置 主机:30848。'}
+      remedy: {en: 'Clients add 1000 to the port that they are given. So publish 8848 as e.g. 30848 and 9848 as 31848, and give clients nacos.example:30848.', zh: '客户端会在所配端口上加 1000。可把 8848 映射为 30848、9848 映射为 31848，客户端配置 主机:30848。'}
       see: https://github.com/nacos-group/nacos-k8s/issues/172
     source: {class: 'Kubernetes', versions: 'all'}
     samples:

@@ -101,6 +101,23 @@ patterns:
     source: {class: 'nginx', versions: 'all'}
     samples:
       - line: '2026/01/05 10:00:00 [error] 7#7: *9 upstream prematurely closed connection while reading response header from upstream, client: 10.0.0.9'
+  - id: reasons-others.nginx-provider-silent
+    before: [reasons-others.nginx-silent]
+    says: {en: 'a call through nginx or APISIX to an application timed out', zh: '经 nginx 或 APISIX 对应用的调用超时'}
+    reason: '^.*upstream timed out \(\d{2,5}: .{1,60}? while (?<name>connecting to|reading response header from) upstream.{1,2000}?upstream: \"(?:https?|grpcs?)://(?![^/\"]{1,120}:\d?(?:884[89]|984[89])\b)(?<peer>[\w.-]{1,120}:\d{1,5})(?=[/\"])(?!/nacos\b|/v[123]/(?:ns|cs|auth|console|core|admin|client)/)'
+    trouble:
+      severity: warning
+      about: peer
+      title: {en: 'calls through the gateway to {peer} timed out while {name} it', zh: '经网关对 {peer} 的调用超时（while {name}）'}
+      cause: {en: 'That is an application, not Nacos. If no connection is made, the instance is usually gone and the gateway still has its address; otherwise the application is slow.', zh: '该地址属于应用，而非 Nacos。若无法建立连接，通常是实例已不存在而网关仍保留其地址；否则是应用响应慢。'}
+      remedy: {en: 'Check whether {peer} still runs, and whether Nacos lists it. If only the gateway has it, check its connection to Nacos and reload it. If Nacos lists an instance that is gone, take it offline.', zh: '请确认 {peer} 是否仍在运行、Nacos 是否仍列出它。若只有网关保留该地址，请检查网关到 Nacos 的连接并重新加载。若 Nacos 仍列出已不存在的实例，请将其下线。'}
+    source: {class: 'nginx', versions: 'all', basis: thread}
+    samples:
+      - line: '2026/01/05 10:00:00 [error] 7#7: *9 upstream timed out (110: Connection timed out) while connecting to upstream, client: 10.0.0.9, server: _, request: "GET /cart HTTP/1.1", upstream: "http://10.0.3.4:9000/cart", host: "shop.example"'
+        fields: {name: 'connecting to', peer: '10.0.3.4:9000'}
+    refuses:
+      - '2026/01/05 10:00:00 [error] 7#7: *9 upstream timed out (110: Connection timed out) while connecting to upstream, client: 10.0.0.9, upstream: "grpc://10.0.3.4:9848"'
+      - '2026/01/05 10:00:00 [error] 7#7: *9 upstream timed out (110: Connection timed out) while connecting to upstream, client: 10.0.0.9, upstream: "http://10.0.3.4:8080/nacos/v1/cs/configs"'
   - id: reasons-others.nginx-silent
     before: [reasons-others.refused]
     says: {en: 'the server behind nginx did not answer in time', zh: 'nginx 后端的服务响应超时'}
@@ -174,7 +191,7 @@ patterns:
       severity: warning
       title: {en: 'a proxy has no server to which it could forward the request', zh: '代理没有可用的后端服务（503）'}
       cause: {en: 'Its list of servers is empty, or none passes its health check. In Kubernetes no pod behind the service is ready.', zh: '后端列表为空，或全部未通过健康检查。在 Kubernetes 中是 Service 后没有就绪的 Pod。'}
-      remedy: {en: 'Check the health of the servers in the proxy or load balancer, in Kubernetes: kubectl get endpoints SERVICE. The check for Nacos is http://HOST:8848/nacos/v1/console/health/readiness, in 3.x http://HOST:8080/v3/console/health/readiness.', zh: '在代理或负载均衡中查看后端健康状态，Kubernetes 执行 kubectl get endpoints SERVICE。Nacos 的健康检查地址为 http://HOST:8848/nacos/v1/console/health/readiness，3.x 为 http://HOST:8080/v3/console/health/readiness。'}
+      remedy: {en: 'Check the health of the servers in the proxy or load balancer, in Kubernetes: kubectl get endpoints SERVICE. The check for Nacos is http://nacos.example:8848/nacos/v1/console/health/readiness, in 3.x http://nacos.example:8080/v3/console/health/readiness.', zh: '在代理或负载均衡中查看后端健康状态，Kubernetes 执行 kubectl get endpoints SERVICE。Nacos 的健康检查地址为 http://nacos.example:8848/nacos/v1/console/health/readiness，3.x 为 http://nacos.example:8080/v3/console/health/readiness。'}
     source: {class: 'nginx, APISIX', versions: 'all'}
     samples:
       - line: '<head><title>503 Service Temporarily Unavailable</title></head>'

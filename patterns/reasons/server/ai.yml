@@ -274,7 +274,7 @@ patterns:
       severity: warning
       title: {en: 'the console could not read the tools of an MCP server', zh: '控制台无法读取 MCP 服务的工具列表'}
       cause: {en: 'Nacos itself connects to the MCP server for that. It did not answer within 10 seconds, wants a token, or does not speak SSE.', zh: 'Nacos 会直接连接 MCP 服务。它在 10 秒内没有响应、需要令牌，或不支持 SSE。'}
-      remedy: {en: 'Try from the host of the console: curl -N http://HOST:PORT/sse. Or import the tools from an OpenAPI file.', zh: '在控制台所在主机测试 curl -N http://HOST:PORT/sse，或从 OpenAPI 文件导入工具。'}
+      remedy: {en: 'Try from the host of the console: curl -N http://server.example:8080/sse. Or import the tools from an OpenAPI file.', zh: '在控制台所在主机测试 curl -N http://server.example:8080/sse，或从 OpenAPI 文件导入工具。'}
     source: {class: 'ConsoleMcpController', versions: '>=3.1.0'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: Failed to import tools from MCP server'

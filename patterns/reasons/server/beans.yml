@@ -44,7 +44,7 @@ patterns:
       wraps: true
       title: {en: 'the external database of Nacos could not be set up', zh: 'Nacos 的外部数据库初始化失败'}
       cause: {en: 'Address, user, password or driver are wrong, the database does not answer, or it or its tables were never created. The last "Caused by" in the full log says which.', zh: '地址、用户、密码或驱动有误，数据库没有响应，或尚未建库建表。完整日志中最后一个 Caused by 会说明是哪一种。'}
-      remedy: {en: 'See logs/config-fatal.log. Try from this host: mysql -h HOST -P 3306 -u USER -p nacos -e ''SHOW TABLES''. For other databases set db.pool.config.driverClassName too. If you meant the embedded one, set spring.sql.init.platform=derby.', zh: '查看 logs/config-fatal.log，并在本机测试 mysql -h 主机 -P 3306 -u 用户 -p nacos -e ''SHOW TABLES''。其他数据库还需设置 db.pool.config.driverClassName。若本想使用内置数据库，请设置 spring.sql.init.platform=derby。'}
+      remedy: {en: 'See logs/config-fatal.log. Try from this host: mysql -h db.example -P 3306 -u USER -p nacos -e ''SHOW TABLES''. For other databases set db.pool.config.driverClassName too. If you meant the embedded one, set spring.sql.init.platform=derby.', zh: '查看 logs/config-fatal.log，并在本机测试 mysql -h 主机 -P 3306 -u 用户 -p nacos -e ''SHOW TABLES''。其他数据库还需设置 db.pool.config.driverClassName。若本想使用内置数据库，请设置 spring.sql.init.platform=derby。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'load jdbc.properties error'
@@ -162,7 +162,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos did not start, most often because it cannot reach its database', zh: 'Nacos 没有启动，最常见的原因是无法连接数据库'}
       cause: {en: 'One of the settings db.url.0, db.user and db.password is wrong, or the tables are missing. Without MySQL it is a damaged or locked data/derby-data.', zh: '数据库设置有误（db.url.0、db.user、db.password），或缺少数据表。未使用 MySQL 时，是 data/derby-data 损坏或被占用。'}
-      remedy: {en: 'Read logs/config-fatal.log (since 2.3 logs/nacos-persistence.log): it names the error of the database. Try it by hand: mysql -h HOST -u USER -p DATABASE -e "select count(*) from config_info"', zh: '查看 logs/config-fatal.log（2.3 起为 logs/nacos-persistence.log），其中写有数据库错误。手动测试：mysql -h HOST -u 用户 -p 数据库 -e "select count(*) from config_info"'}
+      remedy: {en: 'Read logs/config-fatal.log (since 2.3 logs/nacos-persistence.log): it names the error of the database. Try it by hand: mysql -h db.example -u USER -p DATABASE -e "select count(*) from config_info"', zh: '查看 logs/config-fatal.log（2.3 起为 logs/nacos-persistence.log），其中写有数据库错误。手动测试：mysql -h db.example -u 用户 -p 数据库 -e "select count(*) from config_info"'}
       see: https://github.com/alibaba/nacos/issues/8744
     source: {class: 'Nacos', versions: 'all'}
     samples:
@@ -315,7 +315,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos did not start: the part that reads the database failed', zh: 'Nacos 启动失败：读取数据库的模块出错'}
       cause: {en: 'The database does not answer at db.url.0, refuses the user, or lacks the tables.', zh: 'db.url.0 的数据库无响应、拒绝登录或缺少表。'}
-      remedy: {en: 'Try from this host: mysql -h HOST -P 3306 -u USER -p DATABASE -e "select count(*) from config_info". The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '在本机执行 mysql -h HOST -P 3306 -u USER -p 库名 -e "select count(*) from config_info" 测试。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
+      remedy: {en: 'Try from this host: mysql -h db.example -P 3306 -u USER -p DATABASE -e "select count(*) from config_info". The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '在本机执行 mysql -h db.example -P 3306 -u USER -p 库名 -e "select count(*) from config_info" 测试。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
       see: https://github.com/alibaba/nacos/issues/7868
     source: {class: 'DumpService', versions: 'all'}
     samples:
@@ -395,8 +395,8 @@ patterns:
       wraps: true
       title: {en: 'Nacos did not start: it failed while it set up the list of its nodes', zh: 'Nacos 未能启动：建立节点列表时失败'}
       cause: {en: 'conf/cluster.conf is missing or empty, so it looks for an address server. A single server may have been started without -m standalone.', zh: 'conf/cluster.conf 缺失或为空，因此去访问地址服务器。单机部署时多为没有指定单机模式。'}
-      remedy: {en: 'Single server: bash startup.sh -m standalone (Windows: startup.cmd -m standalone, containers: MODE=standalone, IDE: -Dnacos.standalone=true). Cluster: write one HOST:8848 per line into conf/cluster.conf. The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '单机：bash startup.sh -m standalone（Windows 为 startup.cmd -m standalone，容器为 MODE=standalone）。集群：在 conf/cluster.conf 中每行写一个 HOST:8848。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
-      in-cluster: {en: 'Cluster: write one HOST:8848 per line into conf/cluster.conf. The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '集群：在 conf/cluster.conf 中每行写一个 HOST:8848。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
+      remedy: {en: 'Single server: bash startup.sh -m standalone (Windows: startup.cmd -m standalone, containers: MODE=standalone, IDE: -Dnacos.standalone=true). Cluster: write one nacos.example:8848 per line into conf/cluster.conf. The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '单机：bash startup.sh -m standalone（Windows 为 startup.cmd -m standalone，容器为 MODE=standalone）。集群：在 conf/cluster.conf 中每行写一个 nacos.example:8848。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
+      in-cluster: {en: 'Cluster: write one nacos.example:8848 per line into conf/cluster.conf. The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '集群：在 conf/cluster.conf 中每行写一个 nacos.example:8848。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
       see: https://github.com/alibaba/nacos/issues/12428
     source: {class: 'ServerMemberManager', versions: '>=1.3.0'}
     samples:

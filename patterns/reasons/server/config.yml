@@ -234,7 +234,7 @@ patterns:
       severity: notice
       title: {en: 'a login by the directory (LDAP) failed', zh: '通过目录服务（LDAP）登录失败'}
       cause: {en: 'The lines below say why: mostly a wrong password, or a wrong nacos.core.auth.ldap.* setting if nobody can log in.', zh: '原因见下方各行：多为密码错误；若所有人都无法登录，则是 nacos.core.auth.ldap.* 配置有误。'}
-      remedy: {en: 'Test the same user: ldapsearch -x -H ldap://HOST:389 -D USER-DN -W -b BASE-DN', zh: '用同一用户测试：ldapsearch -x -H ldap://主机:389 -D 用户DN -W -b 根DN'}
+      remedy: {en: 'Test the same user: ldapsearch -x -H ldap://ldap.example:389 -D USER-DN -W -b BASE-DN', zh: '用同一用户测试：ldapsearch -x -H ldap://主机:389 -D 用户DN -W -b 根DN'}
       unless: [application]
       wraps: true
     source: {class: 'Nacos', versions: 'all'}

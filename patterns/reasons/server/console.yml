@@ -44,8 +44,8 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'there is no such page on this port', zh: '该端口没有此页面'}
-      cause: {en: 'In Nacos 3.x the console has its own port: http://HOST:8080 without /nacos. Port 8848 is only for clients. In 2.x the path /nacos is needed.', zh: 'Nacos 3.x 的控制台使用单独端口：http://主机:8080，路径不带 /nacos；8848 只供客户端使用。2.x 则必须带 /nacos。'}
-      remedy: {en: 'For the console of Nacos 3.x: open http://HOST:8080 (in containers publish it: -p 8080:8080). 2.x: open http://HOST:8848/nacos. If the page belongs to your own application, compare the path with its controllers and context path, and with the routes of the gateway.', zh: 'Nacos 控制台：3.x 访问 http://主机:8080（容器需发布端口：-p 8080:8080）；2.x 访问 http://主机:8848/nacos。若是自己应用的页面，请核对路径与 Controller、context-path 以及网关路由是否一致。'}
+      cause: {en: 'In Nacos 3.x the console has its own port: http://nacos.example:8080 without /nacos. Port 8848 is only for clients. In 2.x the path /nacos is needed.', zh: 'Nacos 3.x 的控制台使用单独端口：http://主机:8080，路径不带 /nacos；8848 只供客户端使用。2.x 则必须带 /nacos。'}
+      remedy: {en: 'For the console of Nacos 3.x: open http://nacos.example:8080 (in containers publish it: -p 8080:8080). 2.x: open http://nacos.example:8848/nacos. If the page belongs to your own application, compare the path with its controllers and context path, and with the routes of the gateway.', zh: 'Nacos 控制台：3.x 访问 http://主机:8080（容器需发布端口：-p 8080:8080）；2.x 访问 http://主机:8848/nacos。若是自己应用的页面，请核对路径与 Controller、context-path 以及网关路由是否一致。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/13324
     source: {class: 'Spring Boot', versions: 'all'}
@@ -175,7 +175,7 @@ patterns:
       severity: warning
       title: {en: 'the browser does not let a page call a server at another address (CORS)', zh: '浏览器不允许页面调用其他地址的服务（跨域）'}
       cause: {en: 'Page and server have different hosts or ports, and the answer does not allow it.', zh: '页面与服务端的主机或端口不同，而响应没有允许跨域。'}
-      remedy: {en: 'If the page calls your gateway or application, allow its origin there, in one place only, and let OPTIONS requests pass without a login. If it calls Nacos, let a proxy serve both under one address, e.g. location /nacos/ with proxy_pass http://HOST:8848. A web page should not hold a login for Nacos.', zh: '若页面调用的是自己的网关或应用，在那里允许该来源（只配置一处），并让 OPTIONS 请求免登录通过。若调用的是 Nacos，用代理使两者使用同一地址，例如 location /nacos/ 中写 proxy_pass http://主机:8848。网页中不应保存 Nacos 账号。'}
+      remedy: {en: 'If the page calls your gateway or application, allow its origin there, in one place only, and let OPTIONS requests pass without a login. If it calls Nacos, let a proxy serve both under one address, e.g. location /nacos/ with proxy_pass http://nacos.example:8848. A web page should not hold a login for Nacos.', zh: '若页面调用的是自己的网关或应用，在那里允许该来源（只配置一处），并让 OPTIONS 请求免登录通过。若调用的是 Nacos，用代理使两者使用同一地址，例如 location /nacos/ 中写 proxy_pass http://主机:8848。网页中不应保存 Nacos 账号。'}
     source: {class: 'browser', versions: 'all'}
     samples:
       - line: 'Access to XMLHttpRequest at ''http://10.0.0.1:8848/nacos/v1/cs/configs'' from origin ''http://localhost:3000'' has been blocked by CORS policy'
@@ -214,7 +214,7 @@ patterns:
       topics: [nacos]
       title: {en: 'proxy and Nacos send the browser back and forth', zh: '代理与 Nacos 之间循环跳转'}
       cause: {en: 'The proxy redirects to a path that Nacos redirects again, often because /nacos is added twice or a slash is missing.', zh: '代理跳转到的路径又被 Nacos 跳转，常因重复添加 /nacos 或缺少结尾斜杠。'}
-      remedy: {en: 'In nginx use the same path on both sides: location /nacos/ with proxy_pass http://HOST:8848/nacos/. For the console of 3.x: location / with proxy_pass http://HOST:8080', zh: 'nginx 两侧使用相同路径：location /nacos/ 中写 proxy_pass http://主机:8848/nacos/；3.x 控制台为 location / 中写 proxy_pass http://主机:8080'}
+      remedy: {en: 'In nginx use the same path on both sides: location /nacos/ with proxy_pass http://nacos.example:8848/nacos/. For the console of 3.x: location / with proxy_pass http://nacos.example:8080', zh: 'nginx 两侧使用相同路径：location /nacos/ 中写 proxy_pass http://主机:8848/nacos/；3.x 控制台为 location / 中写 proxy_pass http://主机:8080'}
       unless: [unattributed]
     source: {class: 'browser', versions: 'all'}
     samples:
@@ -226,7 +226,7 @@ patterns:
       severity: warning
       title: {en: 'the console stays empty: the proxy answers its scripts with a web page', zh: '控制台空白：代理对脚本请求返回了网页'}
       cause: {en: 'Paths like /js/main.js do not reach Nacos, because the proxy forwards only some of them.', zh: '/js/main.js 等路径没有转发到 Nacos，代理只转发了部分路径。'}
-      remedy: {en: 'Forward everything below the path of the console, with the slash at its end: location /nacos/ with proxy_pass http://HOST:8848/nacos/', zh: '转发控制台路径下的所有请求，并保留结尾斜杠：location /nacos/ 中写 proxy_pass http://主机:8848/nacos/'}
+      remedy: {en: 'Forward everything below the path of the console, with the slash at its end: location /nacos/ with proxy_pass http://nacos.example:8848/nacos/', zh: '转发控制台路径下的所有请求，并保留结尾斜杠：location /nacos/ 中写 proxy_pass http://主机:8848/nacos/'}
       unless: [unattributed]
     source: {class: 'browser', versions: 'all'}
     samples:
@@ -444,7 +444,7 @@ patterns:
       topics: [nacos]
       title: {en: 'in Nacos 3 the console has its own port: {port}', zh: 'Nacos 3 的控制台使用独立端口 {port}'}
       cause: {en: 'Port 8848 is only for clients and the API.', zh: '8848 端口仅供客户端和 API 使用。'}
-      remedy: {en: 'Open http://HOST:{port}/ in the browser. In Docker publish that port too (-p 8080:8080); in Kubernetes add it to the service.', zh: '在浏览器打开 http://HOST:{port}/。Docker 需同时映射该端口（-p 8080:8080），Kubernetes 需在 Service 中加上。'}
+      remedy: {en: 'Open http://nacos.example:{port}/ in the browser. In Docker publish that port too (-p 8080:8080); in Kubernetes add it to the service.', zh: '在浏览器打开 http://nacos.example:{port}/。Docker 需同时映射该端口（-p 8080:8080），Kubernetes 需在 Service 中加上。'}
     source: {class: 'NacosConsolePathTipFilter', versions: '>=3.0.0'}
     samples:
       - line: 'Nacos Console default port is 8080, and the path is /.'
@@ -487,7 +487,7 @@ patterns:
       wraps: true
       title: {en: 'a Spring application answered with its error page', zh: 'Spring 应用返回了默认错误页'}
       cause: {en: 'The line with "status=" on the same page shows the kind of error: 404 is a wrong path, 500 a fault in the server.', zh: '同一页面中带 “status=” 的行说明了错误类型：404 为路径错误，500 为服务端故障。'}
-      remedy: {en: 'For 404 check the address: the console of Nacos 3 is http://HOST:8080/, of older versions http://HOST:8848/nacos/. Otherwise look into the log of that application.', zh: '404 请检查地址：Nacos 3 的控制台为 http://HOST:8080/，旧版本为 http://HOST:8848/nacos/。其他情况查看该应用的日志。'}
+      remedy: {en: 'For 404 check the address: the console of Nacos 3 is http://nacos.example:8080/, of older versions http://nacos.example:8848/nacos/. Otherwise look into the log of that application.', zh: '404 请检查地址：Nacos 3 的控制台为 http://nacos.example:8080/，旧版本为 http://nacos.example:8848/nacos/。其他情况查看该应用的日志。'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: 'Whitelabel Error Page'
@@ -524,7 +524,7 @@ patterns:
       severity: warning
       title: {en: 'the browser got no usable answer, often because it uses the wrong protocol for this port', zh: '浏览器没有得到可用的响应，常因所用协议与端口不符'}
       cause: {en: '9848, 9849 and 7848 are ports for programs, not for browsers; or https:// was typed where only http:// is served.', zh: '9848、9849、7848 是程序间通信端口，不能用浏览器访问；也可能对仅支持 http 的端口使用了 https://。'}
-      remedy: {en: 'Open http://HOST:8848/nacos/, with Nacos 3 http://HOST:8080/.', zh: '打开 http://HOST:8848/nacos/，Nacos 3 为 http://HOST:8080/。'}
+      remedy: {en: 'Open http://nacos.example:8848/nacos/, with Nacos 3 http://nacos.example:8080/.', zh: '打开 http://nacos.example:8848/nacos/，Nacos 3 为 http://nacos.example:8080/。'}
       unless: [unattributed]
     source: {class: 'browsers', versions: 'all'}
     samples:

@@ -129,7 +129,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the place in the directory (LDAP) where Nacos looks does not exist', zh: 'Nacos 查询的目录（LDAP）节点不存在'}
       cause: {en: 'nacos.core.auth.ldap.basedc is misspelt or names another tree.', zh: 'nacos.core.auth.ldap.basedc 写错或指向其他目录树。'}
-      remedy: {en: 'Compare it with what the directory says: ldapsearch -x -H ldap://HOST:389 -s base namingContexts', zh: '与目录返回的根节点核对：ldapsearch -x -H ldap://主机:389 -s base namingContexts'}
+      remedy: {en: 'Compare it with what the directory says: ldapsearch -x -H ldap://ldap.example:389 -s base namingContexts', zh: '与目录返回的根节点核对：ldapsearch -x -H ldap://主机:389 -s base namingContexts'}
       unless: [unattributed]
     source: {class: 'LDAP', versions: 'all'}
     samples:
@@ -157,7 +157,7 @@ patterns:
       unless: [application]
       title: {en: 'the directory (LDAP) accepts encrypted logins only', zh: '目录服务（LDAP）只接受加密登录'}
       cause: {en: 'Nacos connects by ldap://. That would send the password in clear text.', zh: 'Nacos 使用 ldap:// 连接，密码会以明文传输。'}
-      remedy: {en: 'Set nacos.core.auth.ldap.url=ldaps://HOST:636 and restart. The Java of Nacos has to trust the certificate: keytool -importcert -cacerts -file ca.crt', zh: '设置 nacos.core.auth.ldap.url=ldaps://主机:636 并重启。Nacos 所用 Java 需信任其证书：keytool -importcert -cacerts -file ca.crt'}
+      remedy: {en: 'Set nacos.core.auth.ldap.url=ldaps://ldap.example:636 and restart. The Java of Nacos has to trust the certificate: keytool -importcert -cacerts -file ca.crt', zh: '设置 nacos.core.auth.ldap.url=ldaps://主机:636 并重启。Nacos 所用 Java 需信任其证书：keytool -importcert -cacerts -file ca.crt'}
     source: {class: 'LDAP', versions: 'all'}
     samples:
       - line: '[LDAP: error code 13 - confidentiality required]'
@@ -182,7 +182,7 @@ patterns:
       unless: [application]
       title: {en: 'the address of the directory cannot be read: {name}', zh: '目录服务的地址无法解析：{name}'}
       cause: {en: 'It lacks ldap:// in front, or it contains a space.', zh: '缺少前缀 ldap://，或混入了空格。'}
-      remedy: {en: 'Write nacos.core.auth.ldap.url=ldap://HOST:389 in conf/application.properties and restart.', zh: '在 conf/application.properties 中写成 nacos.core.auth.ldap.url=ldap://主机:389 并重启。'}
+      remedy: {en: 'Write nacos.core.auth.ldap.url=ldap://ldap.example:389 in conf/application.properties and restart.', zh: '在 conf/application.properties 中写成 nacos.core.auth.ldap.url=ldap://主机:389 并重启。'}
     source: {class: 'LDAP', versions: 'all'}
     samples:
       - line: 'javax.naming.NamingException: Cannot parse url: ldap.example.com:389'
@@ -513,7 +513,7 @@ patterns:
       wraps: true
       title: {en: 'a request to the directory (LDAP) failed', zh: '访问目录服务（LDAP）失败'}
       cause: {en: 'It does not answer, refuses the login, or a nacos.core.auth.ldap.* setting is wrong.', zh: '目录服务没有响应、拒绝登录，或 nacos.core.auth.ldap.* 配置有误。'}
-      remedy: {en: 'Look for "LDAP: error code" in the lines above: 49 is a wrong user or password, 32 a wrong base. Test by hand: ldapsearch -x -H ldap://HOST:389 -D USER-DN -W -b BASE-DN', zh: '在上方各行中查找 LDAP: error code：49 为用户名或密码错误，32 为根节点错误。手工测试：ldapsearch -x -H ldap://主机:389 -D 用户DN -W -b 根DN'}
+      remedy: {en: 'Look for "LDAP: error code" in the lines above: 49 is a wrong user or password, 32 a wrong base. Test by hand: ldapsearch -x -H ldap://ldap.example:389 -D USER-DN -W -b BASE-DN', zh: '在上方各行中查找 LDAP: error code：49 为用户名或密码错误，32 为根节点错误。手工测试：ldapsearch -x -H ldap://主机:389 -D 用户DN -W -b 根DN'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'at com.sun.jndi.ldap.LdapCtx.processReturnCode(LdapCtx.java:3154)'

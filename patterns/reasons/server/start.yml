@@ -456,7 +456,7 @@ patterns:
       severity: critical
       title: {en: 'the port is taken by another program', zh: '端口已被其他程序占用'}
       cause: {en: 'An older run of the same program is still running. Nacos 3.x also takes 8080 for its console.', zh: '同一程序的旧进程仍在运行。Nacos 3.x 的控制台还会占用 8080。'}
-      remedy: {en: 'ss -ltnp | grep PORT names it (Windows: netstat -ano | findstr PORT). End it or choose another port: server.port, for Nacos 3.x nacos.server.main.port and nacos.console.port. If Windows shows no process, it may have reserved the port: netsh int ipv4 show excludedportrange protocol=tcp', zh: '用 ss -ltnp | grep 端口 查看占用者（Windows 为 netstat -ano | findstr 端口），结束它或更换端口：server.port，Nacos 3.x 为 nacos.server.main.port 和 nacos.console.port。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp'}
+      remedy: {en: 'ss -ltnp | grep {port} names it (Windows: netstat -ano | findstr {port}). End it or choose another port: server.port, for Nacos 3.x nacos.server.main.port and nacos.console.port. If Windows shows no process, it may have reserved the port: netsh int ipv4 show excludedportrange protocol=tcp', zh: '用 ss -ltnp | grep 端口 查看占用者（Windows 为 netstat -ano | findstr 端口），结束它或更换端口：server.port，Nacos 3.x 为 nacos.server.main.port 和 nacos.console.port。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: 'org.springframework.boot.web.server.PortInUseException: Port 8848 is already in use'

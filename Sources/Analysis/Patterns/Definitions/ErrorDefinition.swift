@@ -67,7 +67,9 @@ package struct ErrorDefinition: Equatable, Sendable {
   package var words = ErrorTexts()
   package var title: BilingualText { words.title }
   package var cause: BilingualText { words.cause }
-  package var remedy: BilingualText { remedy(inCluster: false) }
+  package var remedy: BilingualText {
+    BilingualText(AdviceAddress().fill(remedy(inCluster: false).both))
+  }
   /// The minimum number of occurrences before the error is reported.
   package var count = 1
   /// The minimum time in seconds from first to last occurrence before the error is reported.
@@ -141,6 +143,9 @@ package struct ErrorDefinition: Equatable, Sendable {
     else { return self }
     return downgraded(to: mistaken.words)
   }
+
+  /// This definition as the versions see it that log the error spuriously; nil if there are none.
+  package var asMistaken: ErrorDefinition? { mistaken.map { downgraded(to: $0.words) } }
 
   /// Returns this definition as a notice with other texts.
   package func downgraded(to words: ErrorTexts) -> ErrorDefinition {

@@ -1,0 +1,58 @@
+package import Primitives
+
+/// Completes the commands in a remedy that test an address: `nc -vz HOST PORT`, `nc -vz HOST 9848` and `http://HOST:8848`.
+package struct AdviceAddress {
+  /// The field in which a pattern captures the address that its remedy tests, if no text shows it.
+  package static let field = "target"
+  /// The default Nacos ports, which the advice in patterns assumes.
+  package static let usualPorts = [7848, 8848, 9848, 9849]
+
+  /// Anybody can get text into a log, so only a plain host and port may enter a command.
+  private static let address = LineExpression(
+    known: #"(?:\w+://|[\w.-]*/)?(\w[\w.-]{0,120})(?::(\d{1,5}))?\z"#)
+  private static let command = LineExpression(
+    known: #"(?s).*?(nc -vz HOST (PORT|\d+)|(?<=//)HOST:(\d+))"#)
+  private static let exampleHost = "nacos.example"
+
+  private var host: String?
+  private var port: Int?
+
+  /// Takes the address from a line; any other text leaves it unknown.
+  package init(_ logged: String = "") {
+    let bytes = Array(logged.utf8)
+    guard let groups = Self.address.match(bytes[...]) else { return }
+    host = groups[1].map { String(decoding: bytes[$0], as: UTF8.self) }
+    port = groups[2].flatMap { Int(String(decoding: bytes[$0], as: UTF8.self)) }
+  }
+
+  /// The advice with the real address, or with words in place of each command that lacks one.
+  package func fill(_ advice: Bilingual) -> Bilingual {
+    (fill(advice.en, \.en), fill(advice.zh, \.zh))
+  }
+
+  private func fill(_ text: String, _ language: (Bilingual) -> String) -> String {
+    var bytes = Array(text.utf8)
+    while let groups = Self.command.match(bytes[...]), let range = groups[1] {
+      let asked = (groups[2] ?? groups[3]).flatMap {
+        Int(String(decoding: bytes[$0], as: UTF8.self))
+      }
+      let host = host(at: asked)
+      let filled =
+        if groups[2] == nil {
+          "\(host ?? Self.exampleHost):\(asked ?? 0)"
+        } else if let host, let port = asked ?? port {
+          "nc -vz \(host) \(port)"
+        } else {
+          language(asked.map { ErrorWords.probePort(port: "\($0)") } ?? ErrorWords.probe)
+        }
+      bytes.replaceSubrange(range, with: filled.utf8)
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+
+  /// The host, unless its port shows that it is another kind of server than the command means.
+  private func host(at asked: Int?) -> String? {
+    guard let asked, let port else { return host }
+    return asked == port || [asked, port].allSatisfy(Self.usualPorts.contains) ? host : nil
+  }
+}

@@ -1,0 +1,71 @@
+import Analysis
+import Explaining
+import Primitives
+import Reports
+
+/// The services, clients, members and list sizes in a few lines, so that the answer says more than their patterns do.
+///
+/// The lines are read again, because events are not stored.
+struct ExcerptValues {
+  private static let maxBytes: Int64 = 64 * 1024
+  private static let maxValues = 3
+  /// The events whose lines must not be silenced, even if they fill the log.
+  private static let changes: [EventKind] = [.push, .clientDisconnect, .clientRemove, .autoDelete]
+
+  /// The distinct values of each field, by pattern id.
+  private var values: [String: [String: [String]]] = [:]
+  private var showsChange = false
+
+  init(_ sources: [SourceProcessor], _ plan: ExtractionPlan, _ texts: some EvidenceLoader) {
+    for source in sources where source.kind.isServerLog && source.kind != .access {
+      let refs = source.coverage.files.filter { $0.counts.bytes <= Self.maxBytes }.map {
+        // The last line terminator may not be in the file.
+        RecordRef(
+          source: source.id, file: $0.file, offset: 0, length: UInt32(max(0, $0.counts.bytes - 1)),
+          line: 1)
+      }
+      var explainer = Explainer(plan, log: source.kind)
+      for case let bytes? in texts.texts(refs) {
+        explainer.consume(bytes) { record($0) }
+        explainer.finish { record($0) }
+      }
+    }
+  }
+
+  private mutating func record(_ explanation: Explanation) {
+    guard let line = explanation.interpretations.first,
+      let kind = line.pattern.event.flatMap(EventKind.init(rawValue:))
+    else { return }
+    showsChange = showsChange || Self.changes.contains(kind)
+    for field in line.fields where field.name != "size" || kind == .push {
+      let value = String(decoding: field.value, as: UTF8.self)
+      if !value.isEmpty, values[line.pattern.id]?[field.name]?.contains(value) != true {
+        values[line.pattern.id, default: [:]][field.name, default: []].append(value)
+      }
+    }
+  }
+
+  /// Appends the values to the meanings of the report.
+  func add(to report: inout Report) {
+    report.showsChange = showsChange
+    for (index, meaning) in report.meanings.enumerated() {
+      func names(_ field: String) -> String? {
+        values[meaning.pattern]?[field].map {
+          ($0.prefix(Self.maxValues) + ($0.count > Self.maxValues ? ["…"] : []))
+            .joined(separator: ", ")
+        }
+      }
+      let found: [Bilingual?] = [
+        names("service").map { ValueWords.service(names: $0) },
+        names("client").map { ValueWords.client(names: $0) },
+        names("peer").map { ValueWords.member(names: $0) },
+        names("size").map { $0 == "0" ? ValueWords.empty : ValueWords.size(sizes: $0) },
+      ]
+      let parts = found.compactMap(\.self)
+      guard !parts.isEmpty else { continue }
+      let all = (parts.map(\.en).joined(separator: ", "), parts.map(\.zh).joined(separator: "，"))
+      report.meanings[index].says = Report.Text(
+        ValueWords.line(says: (meaning.says.en, meaning.says.zh), values: all))
+    }
+  }
+}
