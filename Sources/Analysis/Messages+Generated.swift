@@ -78,8 +78,8 @@ package enum ErrorWords {
   package static var `untried`: Bilingual { ("No line shows whether it was mended. If it still fails:", "日志没有显示它是否已经修复。若仍然失败：") }
   package static var `momentary`: Bilingual { ("It was logged for less than a minute, so the connection may be back. If not:", "该错误出现不足一分钟，连接可能已经恢复。否则：") }
   package static var `endedStart`: Bilingual { ("That is the innermost exception; the \"at\" lines below it show whose code threw it. If a value is missing or null, check that its setting is there, and that the configuration came from Nacos.", "这是最内层的异常，其下的 at 行指出了抛出它的代码。若某个值缺失或为 null，请确认相应配置项存在，且已从 Nacos 读到配置。") }
-  package static var `probe`: Bilingual { ("nc -vz against that address", "nc -vz（对该地址）") }
-  package static func `probePort`(port: some CustomStringConvertible) -> Bilingual { ("nc -vz against port \(port)", "nc -vz（对 \(port) 端口）") }
+  package static var `probe`: Bilingual { ("nc -vz against that address", "nc -vz 测试该地址") }
+  package static func `probePort`(port: some CustomStringConvertible) -> Bilingual { ("nc -vz against port \(port)", "nc -vz 测试 \(port) 端口") }
   package static func `hostOf`(node: some CustomStringConvertible) -> Bilingual { ("the host of \(node)", "\(node) 所在主机") }
   package static func `likelyMistaken`(says: Bilingual) -> Bilingual { ("Probably a false alarm: \(says.en)", "很可能是误报：\(says.zh)") }
   package static var `mistakenPattern`: Bilingual { ("The logs name no version, but every node logs this all the time, and no related error.", "日志未注明版本，但每个节点都始终在记录它，且没有相关错误。") }

@@ -84,7 +84,11 @@ extension RuleDescriptor {
   static let operationFailed = RuleDescriptor(
     .operationFailed, about: .instance, severities: [.notice, .warning],
     detector: OperationRules.self, events: [.deregister, .update, .forwardFailed], role: .outcome,
-    consequence: .ofCluster, variants: [.main, .gone, .legacy, .unfinished, .failedAtOnce, .forwardTimedOut, .raftTimedOut, .done, .hidden])
+    consequence: .ofCluster,
+    variants: [
+      .main, .gone, .legacy, .unfinished, .failedAtOnce, .forwardTimedOut, .raftTimedOut, .done,
+      .hidden,
+    ])
 
   static let operationMissedTarget = RuleDescriptor(
     .operationMissedTarget, about: .instance, severities: [.notice, .warning],

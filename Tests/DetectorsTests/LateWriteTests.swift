@@ -39,7 +39,7 @@ struct LateWriteTests {
     var scene = Self.scene()
     scene.put(2, "orders", Self.a, enabled: false, at: 35.1, took: 5_000, status: 500)
     let verdicts = scene.judged(to: 150)
-    #expect(verdicts.findings(.operationFailed).map(\.grade) == ["warning proved 5xx"])
+    #expect(verdicts.findings(.operationFailed).map(\.grade) == ["warning proved 5xx-raft"])
     let open = UnresolvedIssues.of(
       UnfinishedRequests(verdicts.operationResults, verdicts.clusterState), [],
       verdicts.clusterState)

@@ -313,8 +313,19 @@ struct OfflineTests {
   }
 
   @Test(
+    "A failed request has its logged duration, and the explanation that fits it",
+    arguments: [(UInt32(9), "5xx-quick"), (1_400, "5xx"), (5_020, "5xx-raft")])
+  func failedAfter(_ took: UInt32, _ variant: String) throws {
+    var scene = Scenario()
+    scene.publish("orders", Self.client, owner: 2, at: 1)
+    scene.put(2, "orders", Self.a, enabled: false, at: 32.1, took: took, status: 500)
+    let finding = try #require(scene.judged(to: 100).findings(.operationFailed).first)
+    #expect(finding.variant.rawValue == variant && finding.measured["tookMs"] == Int64(took))
+  }
+
+  @Test(
     "A failed offline gives only operation-failed, with a variant per status",
-    arguments: [(UInt16(410), "410"), (500, "5xx"), (403, "")])
+    arguments: [(UInt16(410), "410"), (500, "5xx-forward"), (403, "")])
   func failed(_ status: UInt16, _ variant: String) {
     var scene = Scenario()
     scene.publish("orders", Self.client, owner: 2, at: 1)

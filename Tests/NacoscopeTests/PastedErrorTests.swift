@@ -253,6 +253,38 @@ struct PastedErrorTests {
       "java.net.ConnectException: Connection refused: shop-nacos/10.0.0.7:19848",
       "nc -vz 10.0.0.7 19848", "HOST"
     ),
+    (
+      "2024-05-01 12:00:00,100 ERROR stock failed, caused: Timeout connecting to [/10.0.4.8:7001];",
+      "nc -vz 10.0.4.8 7001", "HOST"
+    ),
+    // A gateway's upstream is a provider, unless it has a port or path of Nacos.
+    (
+      #"2024/05/01 12:00:00 [error] 8#8: *3 upstream timed out (110: Connection timed out) while connecting to upstream, client: 10.0.0.9, upstream: "http://10.0.4.8:7001/stock""#,
+      "to 10.0.4.8:7001 timed out", "proxy_read_timeout"
+    ),
+    (
+      "curl -X DELETE 'http://10.0.0.1:8848/nacos/v1/ns/instance?serviceName=stock&ip=10.0.4.8&port=7001'",
+      "its answer is missing", "not understood"
+    ),
+    (
+      #"{"name":"G@@stock","cacheMillis":10000,"hosts":[{"ip":"10.0.4.8","port":7001,"healthy":true}],"reachProtectionThreshold":true}"#,
+      "stock has reached its protection threshold", "not enough"
+    ),
+    // Lines without a fault are shown with their values.
+    (
+      "2024-05-01 12:00:00,100 INFO [PUSH-SUCC] 8ms, all delay time 534ms, SLA 535ms, Service{namespace='public', group='G', name='stock', ephemeral=true, revision=9}, originalSize=2, DataSize=2, target=10.0.0.6",
+      "service stock, list size 2", "raise the level"
+    ),
+    (
+      (1...5).map {
+        "2024-05-01 12:0\($0):00,100 INFO Client connection 10.0.4.8:7001#true disconnect, remove instances and subscribers"
+      }.joined(separator: "\n"), "10.0.4.8:7001 was removed 5 times", "UDP"
+    ),
+    // A timeout does not say why a start failed.
+    (
+      "2024-05-01 12:00:09,100 ERROR [serverlist] exception, error : caused: connect timed out;\n2024-05-01 12:00:09,400 ERROR Startup errors : \njava.net.SocketTimeoutException: connect timed out",
+      "without conf/cluster.conf", "firewall"
+    ),
     // A stack frame shows where something failed, not why.
     (
       "java.lang.NullPointerException\n\tat com.alibaba.nacos.common.utils.VersionUtils.<clinit>(VersionUtils.java:47)\n\tat com.alibaba.nacos.core.cluster.ServerMemberManager.init(ServerMemberManager.java:150)",

@@ -47,6 +47,26 @@ struct AdviceTests {
     #expect(advice.en == "PUT /switches?entry=DETAIL" && advice.zh == advice.en)
   }
 
+  @Test("No remedy leaves a host or port to the reader")
+  func placeholders() throws {
+    let placeholder = LineExpression(known: #"(?s).*?(?:\bHOST\b|\bPORT\b|[=<]IP\b)"#)
+    for (id, fault) in try Self.faults() {
+      let advice = AdviceAddress().fill(fault.remedy(inCluster: true).both)
+      let text = advice.en + " " + advice.zh + " " + fault.remedy.en + " " + fault.remedy.zh
+      #expect(placeholder.match(Array(text.utf8)[...]) == nil, "\(id)")
+    }
+  }
+
+  @Test(
+    "A command gets the logged address if it is safe and of the right kind",
+    arguments: [
+      ("10.0.0.2:8848", "nc -vz 10.0.0.2 9848"), ("10.0.0.2:6379", "nc -vz against port 9848"),
+      ("a;evil:8848", "nc -vz against port 9848"), ("-evil", "nc -vz against port 9848"),
+    ])
+  func address(_ logged: String, _ command: String) {
+    #expect(AdviceAddress(logged).fill(("nc -vz HOST 9848", "")).en == command)
+  }
+
   @Test("Safe values are unchanged")
   func ordinary() {
     for value in ["http://db-1.prod:8848", "[fe80::1]:7848", "/data/配置", "G@@orders"] {

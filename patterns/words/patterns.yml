@@ -148,8 +148,8 @@ ErrorWords:
   endedStart:
     en: 'That is the innermost exception; the "at" lines below it show whose code threw it. If a value is missing or null, check that its setting is there, and that the configuration came from Nacos.'
     zh: '这是最内层的异常，其下的 at 行指出了抛出它的代码。若某个值缺失或为 null，请确认相应配置项存在，且已从 Nacos 读到配置。'
-  probe: {en: 'nc -vz against that address', zh: 'nc -vz（对该地址）'}
-  probePort: {en: 'nc -vz against port {port}', zh: 'nc -vz（对 {port} 端口）'}
+  probe: {en: 'nc -vz against that address', zh: 'nc -vz 测试该地址'}
+  probePort: {en: 'nc -vz against port {port}', zh: 'nc -vz 测试 {port} 端口'}
   hostOf: {en: 'the host of {node}', zh: '{node} 所在主机'}
   likelyMistaken: {en: 'Probably a false alarm: {says.en}', zh: '很可能是误报：{says.zh}'}
   mistakenPattern:

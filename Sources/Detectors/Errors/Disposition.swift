@@ -29,7 +29,8 @@ package struct DispositionRule: Sendable {
 
   init(
     _ name: String, _ disposition: Disposition, omits: Bool = false, severity: Severity? = nil,
-    certainty: Certainty? = nil, context: LoggedError.Context? = nil, if applies: @escaping @Sendable (ErrorFacts) -> Bool
+    certainty: Certainty? = nil, context: LoggedError.Context? = nil,
+    if applies: @escaping @Sendable (ErrorFacts) -> Bool
   ) {
     self.name = name
     self.disposition = disposition
@@ -105,8 +106,13 @@ extension DispositionRule {
     .action: [
       Self("other-error", .explained, omits: true) { $0.logged.hasRootCause },
       Self("ended-with-node-problem", .explained) { $0.isConsequenceOfNodeProblem },
-      Self("likely-mistaken", .harmless, severity: .notice, certainty: .likely, context: .likelyMistaken) { $0.isLikelyMistaken },
-      Self("not-about-nacos", .harmless, severity: .notice, context: .notAboutNacos) { $0.isApplicationsOwn },
+      Self(
+        "likely-mistaken", .harmless, severity: .notice, certainty: .likely,
+        context: .likelyMistaken
+      ) { $0.isLikelyMistaken },
+      Self("not-about-nacos", .harmless, severity: .notice, context: .notAboutNacos) {
+        $0.isApplicationsOwn
+      },
       Self("floods-log", .toCheck, certainty: .likely) { $0.isMinorInLongLog && $0.floodsLog },
       Self("minor", .harmless, certainty: .proved) { $0.isMinorInLongLog },
       Self("recovered", .resolved) { $0.isOver && $0.error.disposition != .resolved },

@@ -30,7 +30,11 @@ extension ErrorFacts {
   ///
   /// With the servers' logs the question is whether Nacos works; without them, the application's errors are the question.
   var isApplicationsOwn: Bool {
-    isBesideServers && !isOver && state.ran(at: error.began) && !isAboutInstance
+    // A log that begins in the middle shows by its repetitions that the error did not end the process.
+    let isRunning =
+      state.ran(at: error.began)
+      || state.launches.began.isEmpty && state.stopping.isEmpty && logged.isRepeated
+    return isBesideServers && !isOver && isRunning && !isAboutInstance
       && logged.callTargets.allSatisfy(\.isNone)
       && (logged.isExplained ? !concernsNacos : logged.isApplicationLogic)
   }

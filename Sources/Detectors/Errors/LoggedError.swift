@@ -412,7 +412,9 @@ package struct LoggedError: Sendable {
     let zh = remedy.zh.replacing("本机", with: " " + host.zh).trimmingPrefix(" ")
     return (
       remedy.en.replacing("this host", with: host.en),
-      ["。", "，", "：", "；", " "].reduce(String(zh)) { $0.replacing($1 + " {node}", with: $1 + "{node}") }
+      ["。", "，", "：", "；", " "].reduce(String(zh)) {
+        $0.replacing($1 + " {node}", with: $1 + "{node}")
+      }
     )
   }
 
@@ -421,7 +423,8 @@ package struct LoggedError: Sendable {
     let fields = [LoggedErrorFields.reason + AdviceAddress.field, AdviceAddress.field]
     // A reason of its own may concern another server than the line does.
     let named = hasReason ? placeholders[LoggedErrorFields.reason + EventField.peer.rawValue] : peer
-    return AdviceAddress(fields.compactMap { placeholders[$0] }.first { !$0.isEmpty } ?? named ?? "")
+    return AdviceAddress(
+      fields.compactMap { placeholders[$0] }.first { !$0.isEmpty } ?? named ?? "")
   }
 
   /// The peer's port, unless it is a Nacos default or an ephemeral port (32768 and above).

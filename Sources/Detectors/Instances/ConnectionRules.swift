@@ -62,9 +62,12 @@ struct ConnectionRules: Detector {
         removals.open.count < Self.maxCount
       else { return leftBare(event) }
       // Each node logs the same removal.
-      guard removals.open[event.client]?.episode.opener.node ?? event.node == event.node else { return }
+      guard removals.open[event.client]?.episode.opener.node ?? event.node == event.node else {
+        return
+      }
       removals.extend(
-        event.client, Citation(event), maxGapMs: LoggedErrorRules.quietAfterSingleMs, or: names.text(address))
+        event.client, Citation(event), maxGapMs: LoggedErrorRules.quietAfterSingleMs,
+        or: names.text(address))
     default: break
     }
   }

@@ -58,7 +58,8 @@ struct FinalListings {
         default: step.state.isListed
         }
       return FinalListing(
-        node: replay.node, isShown: isShown, isOffline: step.state == .offline, reason: step.reason, isLogged: step.certainty == .logged,
+        node: replay.node, isShown: isShown, isOffline: step.state == .offline, reason: step.reason,
+        isLogged: step.certainty == .logged,
         logsOfflines: replay.state.delivered >= 0 || replay.isV1,
         evidence: list?.line ?? target.transitions[index].last?.evidence.last)
     }

@@ -219,7 +219,9 @@ package struct UnfinishedRequests {
     if reason == .undone, !isProved(reason, operationResult, back) {
       // What one node logged says nothing about the others if the cause is unknown.
       if shown.contains(where: \.isLogged) { open.nodes = shown.filter(\.isLogged).map(\.node) }
-      open.isGuess = !operationResult.findings.contains { $0.healed == false && $0.verdict >= .likely }
+      open.isGuess = !operationResult.findings.contains {
+        $0.healed == false && $0.verdict >= .likely
+      }
     }
     return open
   }

@@ -82,7 +82,9 @@ package struct HTTPTranscript: Sendable {
       found.allSatisfy { $0.exchange.responses.isEmpty && Self.isWrite($0.exchange) }
       && found.reduce(0) { $0 + $1.lines.count } == lines.count { $0.contains { $0 > 0x20 } }
     for (exchange, indices) in found
-    where isBareWrite || Self.isRelevant(exchange, acceptsErrors: acceptsErrors, besideList: hasList) {
+    where isBareWrite
+      || Self.isRelevant(exchange, acceptsErrors: acceptsErrors, besideList: hasList)
+    {
       exchanges.append(exchange)
       for index in indices { lines[index] = [] }
     }
@@ -121,7 +123,8 @@ package struct HTTPTranscript: Sendable {
   }
 
   private static func isWrite(_ exchange: Exchange) -> Bool {
-    instancePath.match(exchange.command[...]) != nil && writeOption.match(exchange.command[...]) != nil
+    instancePath.match(exchange.command[...]) != nil
+      && writeOption.match(exchange.command[...]) != nil
   }
 
   private static func isList(_ response: Response) -> Bool {

@@ -23,6 +23,10 @@ struct DispositionTests {
     "WARN Spring Cloud LoadBalancer is currently working with the default cache."
   private static let emptyList =
     "WARN [DUBBO] Received empty url address list and empty protection is disabled, will clear current available addresses"
+  private static let noLeader =
+    "ERROR Fail to refresh route configuration for group : naming_service_metadata, status is : Status[UNKNOWN<-1>: null]"
+  private static let column =
+    "ERROR query failed\njava.sql.SQLSyntaxErrorException: Unknown column 'shelf' in 'field list'"
   private static let launch = "INFO The following profiles are active: dev"
   private static let client = "INFO [RpcClientFactory] create a new rpc client of shelf_config-0"
   private static let stop = "WARN [NotifyCenter] Start destroying Publisher"
@@ -136,6 +140,9 @@ struct DispositionTests {
       return both(server([], life: restart), ["node2/nacos.log": peer]).mapValues {
         $0.replacing("stand alone", with: "cluster")
       }
+    case "after-node-problem": return cutOff(late: [(400, noLeader)])
+    case "likely-mistaken": return unversioned(from: 5)
+    case "not-about-nacos": return both(server([]), application(repeated(column, 900...1_000)))
     case "other-finding": return server(repeated(push, 500...1_000, every: 4), in: "naming-push")
     case "ghost-instance": return ghost
     case "other-error":
@@ -155,6 +162,42 @@ struct DispositionTests {
     case "unconfirmed": return server([(995, unknown)])
     default: return nil
     }
+  }
+
+  /// Three running nodes whose logs name no version, and which log a failed database check from `second` on.
+  private static func unversioned(from second: Int) -> [String: String] {
+    // Equal logs would count as copies.
+    (1...3).reduce([:]) { logs, node in
+      both(
+        logs,
+        [
+          "node\(node)/remote-digest.log": Server.log(
+            repeated("INFO Connection check task start", node...450, every: 3)),
+          "node\(node)/nacos-persistence.log": Server.log(
+            repeated(database, (second + node)...450)),
+        ])
+    }
+  }
+
+  /// Three nodes that run until second 450, of which the first is cut off from 200 to 300 and then logs `late`.
+  private static func cutOff(late: Lines) -> [String: String] {
+    var logs = unversioned(from: 0).filter { $0.key.hasSuffix("digest.log") }
+    for node in 1...3 {
+      let failures = (node == 1 ? [2, 3] : [1]).flatMap {
+        repeated(
+          "ERROR failed to report new info to target node : 10.0.0.\($0):8848, error : caused: timeout;",
+          200...300, every: 4)
+      }
+      let own = [
+        (0, "INFO The server IP list of Nacos is [10.0.0.1:8848, 10.0.0.2:8848, 10.0.0.3:8848]")
+      ]
+      logs["10.0.0.\(node)/remote-digest.log"] = logs.removeValue(
+        forKey: "node\(node)/remote-digest.log")
+      logs["10.0.0.\(node)/nacos.log"] = Server.log(own)
+      logs["10.0.0.\(node)/nacos-cluster.log"] = Server.log(failures.sorted { $0.0 < $1.0 })
+    }
+    logs["10.0.0.1/protocol-raft.log"] = Server.log(late)
+    return logs
   }
 
   /// An instance whose heartbeats stop, and which the server fails to remove.
@@ -206,6 +249,41 @@ struct DispositionTests {
     let dispositions = report.errorDecisions.map { $0.disposition }
     #expect(tasks.contains { $0.isCertain } == dispositions.contains(.toDo))
     #expect(tasks.contains { !$0.isCertain } == dispositions.contains(.toCheck))
+  }
+
+  @Test("A database alarm that begins within the logs is a task")
+  func realAlarm() throws {
+    #expect(try !Self.report(Self.unversioned(from: 200)).tasks.isEmpty)
+  }
+
+  @Test("An error that goes on after a cut is a task")
+  func lastingAfterCut() throws {
+    let report = try Self.report(Self.cutOff(late: Self.repeated(Self.noLeader, 360...450)))
+    #expect(report.errorDecisions.contains { $0.rule == "ongoing-fault" })
+  }
+
+  @Test("A possible return is a task for the node that logged it, without a command")
+  func possibleReturn() throws {
+    let service =
+      "Service{namespace='public', group='DEFAULT_GROUP', name='cart', ephemeral=true, revision=1}"
+    let change = "INFO Client change for service \(service), 1714536000000_10.0.0.5_50000"
+    var logs = [
+      "node1/access_log.2024-05-01.log":
+        "10.0.0.9 - - [01/May/2024:12:00:30 +0800] \"PUT /nacos/v1/ns/instance?serviceName=cart&ip=10.0.0.5&port=8080&enabled=false HTTP/1.1\" 200 2 9 curl/8 -\n"
+    ]
+    for node in 1...3 {
+      let later: [(Int, Int)] = node == 3 ? [(90, 1), (203, 1)] : [(200 + node, 0)]
+      let pushes: Lines = ([(node + 1, 1), (31, 0)] + later).map { second, size in
+        let sizes = "originalSize=1, DataSize=\(size), target=10.0.0.6"
+        return (
+          second, "INFO [PUSH-SUCC] 8ms, all delay time 534ms, SLA 535ms, \(service), \(sizes)"
+        )
+      }
+      logs["node\(node)/naming-server.log"] = Server.log([(node, change)])
+      logs["node\(node)/naming-push.log"] = Server.log(pushes)
+    }
+    let issue = try #require(Self.report(logs).unresolvedIssues.first { $0.reason == .undone })
+    #expect(issue.nodes == ["node3"] && issue.command == nil && issue.text.en.contains("possibly"))
   }
 
   @Test("-v prints the deciding rule, also for an error that the report omits")

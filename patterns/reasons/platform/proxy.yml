@@ -104,7 +104,7 @@ patterns:
   - id: reasons-others.nginx-provider-silent
     before: [reasons-others.nginx-silent]
     says: {en: 'a call through nginx or APISIX to an application timed out', zh: '经 nginx 或 APISIX 对应用的调用超时'}
-    reason: '^.*upstream timed out \(\d{2,5}: .{1,60}? while (?<name>connecting to|reading response header from) upstream.{1,2000}?upstream: \"(?:https?|grpcs?)://(?![^/\"]{1,120}:\d?(?:884[89]|984[89])\b)(?<peer>[\w.-]{1,120}:\d{1,5})(?=[/\"])(?!/nacos\b|/v[123]/(?:ns|cs|auth|console|core|admin|client)/)'
+    reason: '^.*upstream timed out \(\d{2,5}: .{1,60}? while (?<name>connecting to|reading response header from) upstream.{1,2000}?upstream: \"\w{4,5}://(?![^/\"]{1,120}:\d?[89]84[89]\b)(?<peer>[\w.-]{1,120}:\d{1,5})(?=[/\"])(?!/nacos\b|/v3/console/)'
     trouble:
       severity: warning
       about: peer
@@ -115,7 +115,10 @@ patterns:
     samples:
       - line: '2026/01/05 10:00:00 [error] 7#7: *9 upstream timed out (110: Connection timed out) while connecting to upstream, client: 10.0.0.9, server: _, request: "GET /cart HTTP/1.1", upstream: "http://10.0.3.4:9000/cart", host: "shop.example"'
         fields: {name: 'connecting to', peer: '10.0.3.4:9000'}
+      - line: 'upstream timed out (110: Connection timed out) while reading response header from upstream, client: 10.0.0.9, upstream: "grpc://10.0.3.4:9000"'
+        fields: {name: 'reading response header from', peer: '10.0.3.4:9000'}
     refuses:
+      - 'upstream timed out (110: Connection timed out) while connecting to upstream, client: 10.0.0.9, upstream: "http://10.0.3.4:8080/v3/console/server/state"'
       - '2026/01/05 10:00:00 [error] 7#7: *9 upstream timed out (110: Connection timed out) while connecting to upstream, client: 10.0.0.9, upstream: "grpc://10.0.3.4:9848"'
       - '2026/01/05 10:00:00 [error] 7#7: *9 upstream timed out (110: Connection timed out) while connecting to upstream, client: 10.0.0.9, upstream: "http://10.0.3.4:8080/nacos/v1/cs/configs"'
   - id: reasons-others.nginx-silent
