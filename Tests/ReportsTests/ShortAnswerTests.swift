@@ -206,6 +206,6 @@ struct ShortAnswerTests {
       separator: "\n", omittingEmptySubsequences: false)
     #expect(lines.count <= 15)
     #expect(lines.contains { $0.contains("slow-4") } && !lines.contains { $0.contains("slow-1") })
-    #expect(lines.contains { $0.contains("more, see the report") })
+    #expect(lines.contains { $0.contains("more, see -o report.html") })
   }
 }

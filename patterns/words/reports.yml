@@ -162,8 +162,8 @@ WordingAnswer:
     zh: '若确有故障，请在服务端和客户端日志中查找该时间前后的第一条错误。若只是这些日志刷屏，请调高对应 logger 的级别（服务端在 conf/nacos-logback.xml 中）。'
   errorsOver: {en: 'The errors are over: the last one was at {time}.', zh: '报错已停止：最后一次报错在 {time}。'}
   noTime: {en: 'no time given', zh: '时间未知'}
-  moreToCheck: {en: '… and {count} to check, see the report.', zh: '……另有 {count} 项待确认，见完整报告。'}
-  more: {en: '… and {count} more, see the report.', zh: '……另有 {count} 项，见完整报告。'}
+  moreToCheck: {en: '… and {count} to check, see `-o report.html`.', zh: '……另有 {count} 项待确认，见 `-o report.html`。'}
+  more: {en: '… and {count} more, see `-o report.html`.', zh: '……另有 {count} 项，见 `-o report.html`。'}
   restarts: {en: 'Nodes were restarted one by one', zh: '各节点依次重启'}
   again: {en: ' ({count} times, last {time})', zh: '（共 {count} 次，最近一次 {time}）'}
   operations: {en: 'Successful operations: {counts}.', zh: '执行成功的操作：{counts}。'}
@@ -178,17 +178,16 @@ WordingAnswer:
   appliedLate: {en: '{nodes} applied it {time} late', zh: '{nodes} 延迟 {time} 才生效'}
   keptListing: {en: '{nodes} kept listing it for {time}', zh: '{nodes} 继续显示它在线 {time}'}
   stillListing: {en: '{nodes} still listed it {time} later', zh: '{time} 后 {nodes} 仍显示它在线'}
-  because: {en: '{what}, because {cause}', zh: '{what}，原因：{cause}'}
   notApplied: {en: '{nodes} did not apply it', zh: '{nodes} 未生效'}
   notLogged: {en: 'the logs of {nodes} do not show the result', zh: '{nodes} 的日志未记录结果'}
   failed: {en: 'it failed ({status})', zh: '失败（{status}）'}
   unnamedFailureOf:
-    en: 'A change to an instance of {service} in the console of {node} failed ({status}). The log does not name the instance. Check whether it was applied.'
-    zh: '在 {node} 控制台提交的对 {service} 某个实例的修改失败（{status}）。日志没有说明是哪个实例：请确认该修改是否生效。'
+    en: 'A change to an instance of {service} in the console of {node} failed ({status}). The log does not name the instance.'
+    zh: '在 {node} 控制台提交的对 {service} 某个实例的修改失败（{status}）。日志没有说明是哪个实例。'
   lacking: {en: '{count} {count|instance|instances} from other nodes {count|is|are} missing on {nodes}: {names}.', zh: '{nodes} 缺少其他节点上的 {count} 个实例：{names}。'}
   unnamedFailure:
-    en: 'A change in the console of {node} failed ({status}). The log does not name the instance. Check whether it was applied.'
-    zh: '在 {node} 控制台提交的一次修改失败（{status}）。日志没有说明是哪个实例：请确认该修改是否生效。'
+    en: 'A change in the console of {node} failed ({status}). The log does not name the instance.'
+    zh: '在 {node} 控制台提交的一次修改失败（{status}）。日志没有说明是哪个实例。'
   failedAndDone: {en: 'it returned {status}, but took effect on {nodes}', zh: '返回 {status}，但已在 {nodes} 生效'}
 
 # The first line of the answer, and what only the answer on a terminal says.

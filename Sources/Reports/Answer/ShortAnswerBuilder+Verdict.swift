@@ -46,18 +46,17 @@ extension ShortAnswerBuilder {
       return isComplete ? words(WordingVerdict.noIncident) : RichText()
     }
     let open = all.filter { !$0.isOver }
-    let certain = open.count { $0.tasks.contains(where: \.isCertain) }
     let ends = all.compactMap(\.interval.to)
     var places: [String: RichText] = [
-      "count": "\(all.count)", "open": "\(certain > 0 ? certain : open.count)",
+      "count": "\(all.count)", "open": "\(open.count)",
     ]
     // Undated times cannot be compared with dated ones.
     places["time"] = Set(ends.map(SyntheticTime.holds)).count == 1 ? time(ends.max()) : nil
     let message: WordingVerdict =
       if open.isEmpty {
         places["time"] == nil ? .over : .overSince
-      } else if certain > 0 {
-        certain == all.count ? .notOver : .someNotOver
+      } else if open.flatMap(\.tasks).contains(where: \.isCertain) {
+        open.count == all.count ? .notOver : .someNotOver
       } else {
         open.count == all.count ? .mayNotBeOver : .someMayNotBeOver
       }

@@ -49,6 +49,13 @@ extension ReportSections {
     return words(WordingSummary.during, ["what": clause, "time": period(interval, isOver: isOver)])
   }
 
+  /// Joins a statement and its cause, with a word of doubt unless the cause is proved.
+  func because(_ what: RichText, _ cause: RichText, _ verdict: Report.Verdict) -> RichText {
+    words(
+      verdict == .proved ? WordingSummary.because : verdict == .likely ? .probablyBecause : .possiblyBecause,
+      ["what": what, "cause": cause])
+  }
+
   /// A range of times, or "since" and its start if it has no end yet.
   func period(_ interval: Report.Interval, isOver: Bool) -> RichText {
     guard !isOver, let from = interval.from else { return clock.span(interval) }

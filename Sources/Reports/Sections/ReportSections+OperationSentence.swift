@@ -110,7 +110,7 @@ extension ReportSections {
       else {
         return listed
       }
-      return words(WordingAnswer.because, ["what": listed, "cause": self.clause(cause.title)])
+      return because(listed, self.clause(cause.title), cause.verdict)
     }
     let servers = Set(report.nodes.filter { !$0.logs.isEmpty }.map(\.id))
     let unknown = others.filter { $0.state == .notEvaluable && servers.contains($0.node) }

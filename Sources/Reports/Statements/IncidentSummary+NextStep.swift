@@ -34,8 +34,15 @@ extension IncidentSummaryBuilder {
       known = faults.lazy.compactMap(step).first.map { [$0] } ?? []
     }
     guard let first = known.first else { return RichText() }
-    guard known.count == 1 else { return say(.nextTwo, ["step": first, "other": known[1]]) }
-    return say(incident.tasks.isEmpty && incident.isOver ? .againstRepeat : .next, ["step": first])
+    guard incident.tasks.isEmpty, incident.isOver else {
+      return known.count == 1
+        ? say(.next, ["step": first]) : say(.nextTwo, ["step": first, "other": known[1]])
+    }
+    // Calls that failed for a reason of their own would fail again after the node is fixed.
+    if incident.mainProblem != nil, let main = incident.mainCalls, main.calls?.has(.nodeBehind) == false {
+      known += step(for: main).map { [$0] } ?? []
+    }
+    return say(.againstRepeat, ["step": known.joined(separator: words.semicolon)])
   }
 
   private func step(for task: Report.Task) -> RichText? {

@@ -28,7 +28,7 @@ extension IncidentSummaryBuilder {
       // A misconfiguration's title is only a vaguer form of its finding.
       draft.statements =
         error.isLoggedError
-        ? [opening(because(first, clause(error.title) + others, error.verdict))]
+        ? [opening(sections.because(first, clause(error.title) + others, error.verdict))]
           + sections.sentences(.cause, of: error).prefix(effects.isEmpty ? 1 : 0)
         : [
           opening(dated(draft.title + others, main.interval, isOver: false)),

@@ -100,13 +100,13 @@ extension IncidentSummaryBuilder {
   {
     if let problem {
       let explainsAll = lagging.allSatisfy { $0.lag?.cause == problem.id }
-      return because(missed, cause(problem), min(problem.verdict, explainsAll ? .proved : .likely))
+      return sections.because(missed, cause(problem), min(problem.verdict, explainsAll ? .proved : .likely))
     }
     let nodes = lagging.map(\.node)
     let reason = incident.findings.first { one in
       one.isReason && nodes.contains { one.nodes.affected.contains($0) || one.nodes.to == $0 }
     }
-    if let reason { return because(missed, clause(reason.title), .likely) }
+    if let reason { return sections.because(missed, clause(reason.title), .likely) }
     // A filter may have removed the reason.
     return report.filters.isEmpty ? say(.noCause, ["what": missed]) : missed
   }
@@ -232,6 +232,6 @@ extension IncidentSummaryBuilder {
       (result, cause) = (dated(say(.registeredOffline), finding.interval.from), .byKeptState)
     default: return nil
     }
-    return because(result, say(cause), finding.verdict)
+    return sections.because(result, say(cause), finding.verdict)
   }
 }

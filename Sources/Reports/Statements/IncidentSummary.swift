@@ -211,7 +211,7 @@ struct IncidentSummaryBuilder {
         text.prefix(2)
         + [Statement(.state, sections.pauses(in: alike))]
     } else if let reason = incident.findings.first(where: main.mayFollow) {
-      first = because(first, clause(reason.title), .likely)
+      first = sections.because(first, clause(reason.title), .likely)
     }
     let doubt = main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText()
     return Draft(
@@ -237,12 +237,6 @@ struct IncidentSummaryBuilder {
     words(message, places)
   }
 
-  /// Joins a statement and its cause, with a word of doubt unless the cause is proved.
-  func because(_ what: RichText, _ cause: RichText, _ verdict: Report.Verdict) -> RichText {
-    say(
-      verdict == .proved ? .because : verdict == .likely ? .probablyBecause : .possiblyBecause,
-      ["what": what, "cause": cause])
-  }
 
   func clause(_ text: Report.Text) -> RichText { sections.clause(text) }
   func name(_ subject: Report.Subject) -> RichText { sections.subject(subject.short) }
