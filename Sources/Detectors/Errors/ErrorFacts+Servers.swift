@@ -26,6 +26,19 @@ extension ErrorFacts {
       || logged.placeholders["name"].map(affected.contains) == true
   }
 
+  /// True for an error of a running application about its own database, cache or code.
+  ///
+  /// With the servers' logs the question is whether Nacos works; without them, the application's errors are the question.
+  var isApplicationsOwn: Bool {
+    // A log that begins in the middle shows by its repetitions that the error did not end the process.
+    let isRunning =
+      state.ran(at: error.began)
+      || state.launches.began.isEmpty && state.stopping.isEmpty && logged.isRepeated
+    return isBesideServers && !isOver && isRunning && !isAboutInstance
+      && logged.callTargets.allSatisfy(\.isNone)
+      && (logged.isExplained ? !concernsNacos : logged.isApplicationLogic)
+  }
+
   var isBesideServers: Bool { !context.clusterState.isPrimary(state.node) }
 
   private var namesServer: Bool { context.clusterState.node(of: logged.peer) != nil }

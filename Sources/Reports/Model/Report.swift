@@ -46,6 +46,8 @@ package struct Report: Sendable {
   package var errorDecisions: [ErrorDecision] = []
   /// Explanations of the matched lines, filled only for short excerpts; not part of the JSON report.
   package var meanings: [PatternSummary] = []
+  /// True if one of `meanings` is a change of the registry.
+  package var showsChange = false
   /// True if the input is short enough to fit on a screen or two.
   package var isExcerpt: Bool {
     Excerpt.fitsOnScreen(records: nodes.flatMap(\.logs).reduce(0) { $0 + $1.records })
@@ -117,7 +119,7 @@ package struct Report: Sendable {
   package init() {}
 
   /// A text in English and Chinese.
-  package struct Text: Sendable, Equatable {
+  package struct Text: Sendable, Hashable {
     package var en: String
     package var zh: String
     package init(en: String = "", zh: String = "") {
@@ -329,12 +331,16 @@ package struct Report: Sendable {
     package var measured: [String: Int64] = [:]
     package var title = Text()
     package var text = Text()
+    /// The part of a logged error's text that explains it without quoting the log; not part of the JSON report.
+    package var usualCause: Text?
     package var advice: [Text] = []
     package var alternatives: [Cause] = []
     package var evidence: [String] = []
     package var references: [String] = []
     /// True for a logged error that may be a bug although its advice does not say so; not part of the JSON report.
     package var mayBeBug = false
+    /// True if the title names the node or application that logged the error; not part of the JSON report.
+    package var namesNode = false
     /// True if the logs do not show whether the problem has ended; not part of the JSON report.
     package var mayBeOver = false
     /// True for an error last logged long before the logs end (`LoggedError.isOld`); not part of the JSON report.

@@ -137,10 +137,7 @@ extension ReportSections {
   private func activity() -> [HTMLPage.Section] {
     let spans = incidents.enumerated().compactMap { index, incident -> TimelineChart.Bar? in
       guard let period = period(of: incident) else { return nil }
-      let time =
-        incident.isOver
-        ? clock.span(incident.interval, isOver: true)
-        : words(WordingNote.opened, ["time": clock.second(period.lowerBound)])
+      let time = self.period(incident.interval, isOver: incident.isOver)
       let number: RichText = incidents.count > 1 ? "\(index + 1). " : ""
       return TimelineChart.Bar(
         from: period.lowerBound, to: period.upperBound, shade: .disturbed, label: time,
@@ -161,7 +158,7 @@ extension ReportSections {
       incidents: spans.prefix(PostMortem.maxParts).map { ($0.tooltip, [$0]) },
       changesTitle: "\(name) (\(changes.count))",
       changes: bySlot.sorted { $0.key < $1.key }.map { slot, all in
-        let time = clock.span(Report.Interval(from: all.min(), to: all.max()), isOver: true)
+        let time = clock.span(Report.Interval(from: all.min(), to: all.max()))
         return (slot, all.count, "\(time) · \(name)\(words.colon)\(all.count)" as RichText)
       })
     let rest = spans.dropFirst(PostMortem.maxParts)
