@@ -73,7 +73,7 @@ struct CompletionTests {
 
   @Test("every text option except free-form ones has completions") func whole() {
     // Free-form values.
-    let free = ["WHAT", "NAME"]
+    let free = ["WHAT", "NAME", "ID"]
     for option in CommandTable.sample.options {
       guard case .text(let placeholder) = option.value, !free.contains(placeholder) else {
         continue

@@ -77,6 +77,8 @@ struct HelpTests {
                                       of SOURCE
               --zone [NODE=]ZONE      the time zone of the logs of one node, or of all: Asia/Shanghai, UTC,
                                       +08:00; may be repeated
+              --namespace ID          with nacos://, also ask for this namespace, which was never created in
+                                      the console; may be repeated
               --root DIR              look for the logs in this directory
 
         Filters:
@@ -101,6 +103,8 @@ struct HelpTests {
               --alert WHERE           send alerts to exec:COMMAND, https://…, or @FILE (YAML with the keys
                                       preset, address, secret); may be repeated
               --until-idle SECONDS    exit after SECONDS without new lines
+              --interval SECONDS      with nacos://, follow and --watch read the registry this often
+                                      (default: 15s)
               --watch                 show nodes, instances, tasks and operations on a live screen; q quits
               --timeout SECONDS       follow the logs until --expect holds, at most this long
 
@@ -183,10 +187,12 @@ struct HelpTests {
 
         SOURCE is [NODE=]LOCATION. LOCATION is a directory, a log file (plain or compressed), an archive
         (.tar.gz, .zip), or - for stdin. It can also be an address: ssh://HOST/PATH,
-        k8s://NAMESPACE/POD[/PATH] or docker://CONTAINER[/PATH]. POD can end in * or be a label. Without a
-        SOURCE, nacoscope reads what is piped in. In a directory, each subdirectory with the logs of a Nacos
-        server is one node. File names do not matter, and rotated files count as one log. If kubectl,
-        compose, stern or journald put the name of a pod or host before each line, each name is one node.
+        k8s://NAMESPACE/POD[/PATH] or docker://CONTAINER[/PATH]. POD can end in * or be a label.
+        nacos://HOST[:PORT][/CONTEXT] (or nacos+https://) asks every node what it lists, with the login in
+        NACOS_USERNAME and NACOS_PASSWORD; trace and events do not take it. Without a SOURCE, nacoscope
+        reads what is piped in. In a directory, each subdirectory with the logs of a Nacos server is one
+        node. File names do not matter, and rotated files count as one log. If kubectl, compose, stern or
+        journald put the name of a pod or host before each line, each name is one node.
 
         Output:
           -o, --output FILE           write to FILE instead of stdout; its extension selects the format; may
@@ -211,6 +217,8 @@ struct HelpTests {
                                       of SOURCE
               --zone [NODE=]ZONE      the time zone of the logs of one node, or of all: Asia/Shanghai, UTC,
                                       +08:00; may be repeated
+              --namespace ID          with nacos://, also ask for this namespace, which was never created in
+                                      the console; may be repeated
 
         Filters:
               --since TIME            start at TIME: '2026-05-20 21:24' or 21:24 (in the time of the logs),
@@ -229,6 +237,8 @@ struct HelpTests {
               --alert WHERE           send alerts to exec:COMMAND, https://…, or @FILE (YAML with the keys
                                       preset, address, secret); may be repeated
               --until-idle SECONDS    exit after SECONDS without new lines
+              --interval SECONDS      with nacos://, follow and --watch read the registry this often
+                                      (default: 15s)
 
         Messages:
               --progress auto|always|never

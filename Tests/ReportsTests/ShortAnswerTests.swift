@@ -75,7 +75,6 @@ struct ShortAnswerTests {
 
         Nodes were restarted one by one: node1 (06:09:39 – 06:09:59), node2 (06:10:39 – 06:10:59); the logs show no
         effect on instances.
-        Over since 06:10:59.
         No access log was read, so a lost offline request may not show. Look in logs and bin/logs.
 
         """)

@@ -248,8 +248,15 @@ package struct LoggedError: Sendable {
     return missesItself ? ErrorWords.itself(says: says) : says
   }
 
-  /// True if the title names the node or application that logged the error.
-  package var namesNode: Bool { ErrorDefinition.BilingualText(title).placeholders.contains("node") }
+  /// The values that the title names; an IP includes its port, and a node or subject is empty.
+  package var titleFields: [String: String] {
+    let names = ErrorDefinition.BilingualText(title).placeholders
+    var fields = Dictionary(names.map { ($0, placeholders[$0] ?? "") }) { first, _ in first }
+    if let ip = fields["ip"], let port = fields.removeValue(forKey: "port") {
+      fields["ip"] = "\(ip):\(port)"
+    }
+    return fields
+  }
 
   /// True if a standalone node cannot reach its only member, which is itself.
   private var missesItself: Bool {

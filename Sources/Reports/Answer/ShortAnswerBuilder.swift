@@ -187,7 +187,7 @@ struct ShortAnswerBuilder {
     // With several applications, name those that logged the error.
     let names = alike.flatMap(\.nodes.affected).distinct
     if report.hasOnlyApplications, report.nodes.count > 1, !names.isEmpty,
-      alike[0].isLoggedError && !alike[0].namesNode
+      alike[0].isLoggedError && alike[0].titleFields["node"] == nil
     {
       let isAlike = alike.allSatisfy { $0.title == alike[0].title }
       says = sections.abbreviatedList(names, Self.maxNames) + words.colon + (isAlike ? title : says)

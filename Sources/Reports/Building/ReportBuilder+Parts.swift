@@ -160,7 +160,7 @@ extension ReportBuilder {
       advice: words.advice.map { AdviceFormatter.fill(Report.Text($0), places, fields: fields) },
       alternatives: convertCauses(finding.alternatives), evidence: evidence.ids(finding.evidence),
       references: finding.logged?.references ?? card.texts.references,
-      mayBeBug: finding.logged?.mayBeBug == true, namesNode: logged?.namesNode == true,
+      mayBeBug: finding.logged?.mayBeBug == true, titleFields: logged?.titleFields ?? [:],
       mayBeOver: finding.logged?.doubt != nil,
       isOld: finding.logged?.isOld == true, isAboutNacos: logged?.isAboutNacos == true,
       lost: finding.logged?.lost)

@@ -1,6 +1,11 @@
 import Analysis
 import Detectors
 
+extension Report.UnresolvedIssue {
+  /// Tells the issue from the others of its report, like the id of a finding.
+  var id: String { "\(subject) \(reason) \(operation ?? "")" }
+}
+
 extension Incident {
   /// The findings of these rules that are more than a remark or a guess, worst first.
   func faults(_ rules: Rule...) -> [Report.Finding] {
@@ -47,7 +52,7 @@ extension Incident {
   var identity: [String?] {
     [
       nodeProblems.first?.id, findings.first?.id, operations.first?.id,
-      unresolvedIssues.first?.text.en, host,
+      unresolvedIssues.first?.id, host,
     ]
   }
 }

@@ -138,6 +138,7 @@ extension Report.Finding: Redactable {
     title.mapTexts(change)
     text.mapTexts(change)
     usualCause.mapTexts(change)
+    titleFields = titleFields.mapValues(change)
     advice.mapTexts(change)
     alternatives.mapTexts(change)
     subscriber.mapTexts(change)

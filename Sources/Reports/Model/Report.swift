@@ -339,8 +339,8 @@ package struct Report: Sendable {
     package var references: [String] = []
     /// True for a logged error that may be a bug although its advice does not say so; not part of the JSON report.
     package var mayBeBug = false
-    /// True if the title names the node or application that logged the error; not part of the JSON report.
-    package var namesNode = false
+    /// The values that the title of a logged error names, by field; not part of the JSON report.
+    package var titleFields: [String: String] = [:]
     /// True if the logs do not show whether the problem has ended; not part of the JSON report.
     package var mayBeOver = false
     /// True for an error last logged long before the logs end (`LoggedError.isOld`); not part of the JSON report.

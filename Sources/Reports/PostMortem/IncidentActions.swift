@@ -58,7 +58,9 @@ struct IncidentActions {
   /// One item for each group of similar tasks, with the advice of the short answer.
   private static func openTasks(_ incident: Incident, _ sections: ReportSections) -> [OpenTask] {
     guard !incident.tasks.isEmpty else { return [] }
-    let builder = ShortAnswerBuilder(sections)
+    let (builder, covered) = (
+      ShortAnswerBuilder(sections), IncidentSummary(incident, sections).coveredIDs
+    )
     // The step for an empty service does not depend on the nodes that noticed it.
     let tasks = incident.tasks.map { task -> Report.Task in
       guard case .open(var issue) = task.source, issue.kind == .empty else { return task }
@@ -71,7 +73,8 @@ struct IncidentActions {
         let reason = sections.words(WordingAction.reason, ["text": entry.gist ?? RichText()])
         let texts =
           entry.advice.isEmpty
-          ? [entry.lines[0]] : [entry.advice] + (incident.summarises(alike[0]) ? [] : [reason])
+          ? [entry.lines[0]]
+          : [entry.advice] + (alike[0].isCovered(by: covered, in: incident) ? [] : [reason])
         return OpenTask(
           text: ([label(of: alike, sections)] + texts).joined(separator: sections.words.gap),
           commands: entry.commands)
@@ -97,15 +100,15 @@ struct IncidentActions {
   }
 }
 
-extension Incident {
-  /// Whether the task is about the main event, which the summary describes in its own words.
-  fileprivate func summarises(_ task: Report.Task) -> Bool {
-    switch task.source {
+extension Report.Task {
+  /// Whether the summary, which covers these ids, already describes the problem.
+  fileprivate func isCovered(by ids: Set<String>, in incident: Incident) -> Bool {
+    switch source {
     case .open(let issue):
-      issue.operation == nil
-        ? host != nil : kind == .operation && issue.operation == operations.first?.id
-    case .finding(let finding): kind != .nodeProblem && finding.id == mainFinding?.id
-    case .disturbance(let problem): problem.id == mainProblem?.id
+      ids.contains(issue.id) || issue.operation.map(ids.contains) ?? (incident.host != nil)
+    case .finding(let finding):
+      ids.contains(finding.id) && !(finding.isLoggedError && finding.id != incident.mainFinding?.id)
+    case .disturbance(let problem): ids.contains(problem.id)
     }
   }
 }

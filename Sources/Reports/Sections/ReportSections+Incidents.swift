@@ -1,3 +1,5 @@
+import Analysis
+
 extension ReportSections {
 
   /// The histories of the instances that the incident's operations and findings are about, the main one first.

@@ -79,8 +79,11 @@ struct ReportSections {
     let kind = first.kind
     let others = findings.filter { $0.kind == kind && $0.id != first.id }
     let names = others.compactMap { other -> RichText? in
-      if let peer = other.subscriber ?? other.lost, peer != first.subscriber ?? first.lost {
-        return "\(peer)"
+      if let peer = other.subscriber, peer != first.subscriber { return "\(peer)" }
+      let values = other.titleFields.filter { first.titleFields[$0] != $1 }.map(\.value)
+      // A number or a whole message is not a name.
+      if values.count == 1, !values[0].isEmpty, Double(values[0]) == nil, !values[0].contains(" ") {
+        return "\(values[0])"
       }
       if other.subject.short != first.subject.short { return name(other.subject.short) }
       let nodes = roles(other).filter { !roles(first).contains($0) }

@@ -25,9 +25,10 @@ struct IncidentImpact {
     let listed = listedInstances(timelines)
     let kept = staleConsumers(timelines)
     let topics: [[RichText]] = [
-      failedCalls() + failedRequests(),
+      failedCalls(),
       listed.prefix(1).map { describe($0, withSubscribers: kept.isEmpty) } + kept
-        + otherInstances(listed.dropFirst()), emptyServices() + otherEmptyServices(),
+        + otherInstances(listed.dropFirst()),
+      emptyServices() + otherEmptyServices() + failedRequests(),
       missingInstances(),
     ]
     var items = topics.map { $0.filter { !$0.isEmpty }.map { Statement(.impact, $0) } }

@@ -10,11 +10,11 @@ extension IncidentSummaryBuilder {
       restartTimes(alike)
       ?? dated(what, Report.Interval(around: alike.map(\.interval)), isOver: main.isOver)
     let harm = harm()
-    let effects = leftOnline + harm.statements
+    let effects = [leftOnline?.statement].compactMap(\.self) + harm.statements
     let open = effects.count < 2 ? sections.missingInstances(.state, during: main).prefix(1) : []
     // After its effects, the problem is introduced as their cause.
     let asCause: WordingSummary =
-      main.verdict == .proved && leftOnline.isEmpty ? .causeIs : .probableCauseIs
+      main.verdict == .proved && leftOnline?.statement.role != .harm ? .causeIs : .probableCauseIs
     func opening(_ text: RichText) -> Statement {
       Statement(.cause, effects.contains { $0.role == .harm } ? say(asCause, ["what": text]) : text)
     }
@@ -45,6 +45,7 @@ extension IncidentSummaryBuilder {
       draft.statements.append(slowedLink)
     }
     draft.statements += effects + open
+    if let id = leftOnline?.id { draft.covers.append(id) }
     return draft
   }
 
@@ -149,12 +150,13 @@ extension IncidentSummaryBuilder {
   }
 
   /// The first instance that should be offline and is not, or that has lost its offline state.
-  private var leftOnline: [Statement] {
+  private var leftOnline: (statement: Statement, id: String)? {
     if let issue = incident.unresolvedIssues.first(where: { $0.operation != nil }) {
-      return [Statement(.harm, sections.localized(issue.text))]
+      // A failed click need not have hurt anybody.
+      return (Statement(issue.isUnnamed ? .state : .harm, sections.localized(issue.text)), issue.id)
     }
-    return incident.findings.filter { $0.matches(.offlineRecordExpired) }.prefix(1).map {
-      Statement(.harm, dated(sections.localized($0.title), $0.interval, isOver: false))
+    return incident.findings.first { $0.matches(.offlineRecordExpired) }.map {
+      (Statement(.harm, dated(sections.localized($0.title), $0.interval, isOver: false)), $0.id)
     }
   }
 }

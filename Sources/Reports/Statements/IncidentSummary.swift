@@ -13,7 +13,7 @@ struct IncidentSummary {
   let account: RichText
   /// Ids of the lines that support the summary, the most important first.
   let evidence: [String]
-  /// Ids of the node problems, findings and the operation that the summary describes or explains.
+  /// Ids of the node problems, findings, issues and the operation that the summary describes or explains.
   let coveredIDs: Set<String>
 
   init(_ incident: Incident, _ sections: ReportSections, isLive: Bool = false) {
@@ -166,7 +166,7 @@ struct IncidentSummaryBuilder {
     guard let last = issues.last else { return nil }
     var draft = issue(last)
     draft.title = say(.emptyTitle, serviceNames(issues.map(\.subject)))
-    draft.covers = ids(of: \.isEmptyService)
+    draft.covers += ids(of: \.isEmptyService)
     if incident.findings.contains(where: { $0.matches(.offlineInherited, .deploy) }) {
       draft.statements.append(Statement(.cause, say(.stayedOffline)))
     }
@@ -187,7 +187,7 @@ struct IncidentSummaryBuilder {
       statements: [
         Statement(.harm, text ?? sections.localized(one.text)),
         sameFor(others.map(\.subject), besides: one.subject),
-      ], evidence: one.evidence)
+      ], evidence: one.evidence, covers: [one.id])
   }
 
   private func finding(_ main: Report.Finding) -> Draft {

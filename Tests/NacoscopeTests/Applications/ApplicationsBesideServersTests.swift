@@ -131,7 +131,7 @@ struct ApplicationsBesideServersTests {
       report.consequenceIDs.contains(try error(of: $0, in: report).id)
     }
     #expect(explained == ["back"])
-    #expect(try error(of: "database", in: report).disposition == .toDo)
+    #expect(try error(of: "database", in: report).disposition == .harmless)
     #expect(try error(of: "lost", in: report).disposition?.isTask == true)
   }
 

@@ -1,3 +1,4 @@
+import Detectors
 import Foundation
 import Primitives
 import Reports
@@ -37,6 +38,7 @@ struct AssistantTests {
     let (long, first) = (Report.Text((text, text)), try #require(report.unresolvedIssues.first))
     report.unresolvedIssues = (0..<50).map { number in
       var open = first
+      open.reason = .failed
       (open.nodes, open.text, open.command) = (["\(number)"], long, long.en)
       return open
     }

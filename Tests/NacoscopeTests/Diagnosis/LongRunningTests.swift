@@ -18,7 +18,7 @@ struct LongRunningTests {
   func wrongListings() {
     let text = answer(Self.fixture.report)
     for part in [
-      "10.78.31.43:8009 (mail-rule)", "node1 caught up after 69 s", "port 7848", "report-core",
+      "10.78.31.43:8009 (mail-rule)", "node1 kept listing it for 69 s", "port 7848", "report-core",
       "34 s",
     ] {
       #expect(text.contains(part), "\(text)")

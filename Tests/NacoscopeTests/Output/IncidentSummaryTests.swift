@@ -46,7 +46,7 @@ struct IncidentSummaryTests {
       (
         "offline-one-node-behind",
         [
-          "10.0.4.1:8080", "because node3 was cut off", "got the offline state at 07:14:36",
+          "10.0.4.1:8080", "because node3 was cut off", "ended at 07:14:36",
           "network of node3", "on and off", "after the fault had ended",
         ]
       ),
@@ -68,7 +68,9 @@ struct IncidentSummaryTests {
         "delete-had-no-effect",
         ["10.77.0.102:8080", "because an HTTP DELETE cannot", "offline instead of deleting"]
       ),
-      ("failed-calls", ["to orders failed", "some because", "others because", "Next step"]),
+      (
+        "failed-calls", ["to orders failed", "some because", "others because", "To avoid a repeat"]
+      ),
     ])
   func mainSummary(name: String, phrases: [String]) throws {
     let sections = ReportSections(Redacted(Fixture(name).report, RenderOptions()))

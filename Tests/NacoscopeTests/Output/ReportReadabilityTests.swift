@@ -64,7 +64,8 @@ struct ReportReadabilityTests {
   private func repeats(in markdown: String) -> [String] {
     let prose = markdown.components(separatedBy: "\n```").enumerated().filter { $0.offset % 2 == 0 }
     let labels = /^- (\[ \] |Trigger|Evidence|Why|起因|依据|为何|调用为何).*?(: |：)|^- |Reason: |原因：/
-    let decorations = /\[\[\d+\]\]\(#line-\d+\)|[`\\]| \(since [\d:]+\)|(Next steps?: |下一步：).*/
+    let decorations =
+      /\[\[\d+\]\]\(#line-\d+\)|[`\\]| \(since [\d:]+\)|(Next steps?: |To avoid a repeat|下一步：|为避免再次).*/
     let lines: [String] = prose.flatMap { $0.element.components(separatedBy: "\n").dropFirst() }
     var sentences: [String] = []
     for line in lines where !line.hasPrefix("#") && !line.hasPrefix("|") {
