@@ -106,7 +106,7 @@ struct HelpTests {
               --interval SECONDS      with nacos://, follow and --watch read the registry this often
                                       (default: 15s)
               --watch                 show nodes, instances, tasks and operations on a live screen; q quits
-              --timeout SECONDS       follow the logs until --expect holds, at most this long
+              --timeout SECONDS       wait until --expect holds, at most this long
 
         Messages:
               --progress auto|always|never

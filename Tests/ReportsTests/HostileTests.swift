@@ -88,7 +88,7 @@ struct HostileTests {
     row.says = Report.Text(en: hostile, zh: hostile)
     let text = TraceReport.render([row, row], what: hostile)
     expectNoInvisible(text)
-    #expect(text.utf8.count { $0 == 0x0A } == 8)
+    #expect(text.utf8.count { $0 == 0x0A } == 9)
   }
 
   @Test("a name cannot break out of a Prometheus label")

@@ -159,7 +159,8 @@ struct ShortAnswerTests {
       let lines = ShortAnswerText.render(report, options).split(separator: "\n").map(String.init)
       let commands = lines.filter { $0.contains("curl ") }
       #expect(lines.count <= 14 && commands.count == (instances == 3 ? 3 : 0))
-      #expect(lines.contains { $0.contains("-o report.html") } == commands.isEmpty)
+      let text = lines.joined().filter { !$0.isWhitespace }
+      #expect(text.contains(language == .en ? "commands:add" : "条命令：加上") == commands.isEmpty)
       #expect(lines.allSatisfy { TextColumns.width($0) <= width || commands.contains($0) })
     }
   }

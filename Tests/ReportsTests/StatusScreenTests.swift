@@ -72,7 +72,8 @@ struct StatusScreenTests {
         "  SERVICE  INSTANCE       nacos-1  nacos-2  nacos-3",
         "  billing  10.4.0.1:9000  offline  offline  ONLINE",
         "OPEN TASKS", "> To do: It is empty.", "LATEST OPERATIONS",
-        "  14:12:59 offline 10.4.0.1:9000 (billing): nacos-1 ✓ nacos-2 ✓ nacos-3 waiting",
+        "  14:12:59 offline 10.4.0.1:9000 (billing): nacos-1 ✓ nacos-2 ✓ nacos-3",
+        "    waiting",
         "q: quit  ↑↓ j k PgUp PgDn: move  Tab: next list  Enter: open task",
       ])
   }

@@ -174,9 +174,9 @@ struct TraceTests {
     let place = try #require(offline)
     #expect(
       rows[place].says.en
-        == "offline, through the console, executed by node1, status 200 "
+        == "offline, through the console, executed by node1, status 200, sent by 10.77.0.101 "
         + "(the match with this instance is likely)")
-    #expect(rows[place].says.zh == "下线，来源：控制台，由 node1 执行，状态码 200（很可能是该实例）")
+    #expect(rows[place].says.zh == "下线，来源：控制台，由 node1 执行，状态码 200，请求来自 10.77.0.101（很可能是该实例）")
     #expect(rows[place].evidence == "node1/access/access_log.2026-11-23.log:27")
     let times = rows.compactMap(\.at)
     #expect(times == times.sorted())

@@ -43,7 +43,7 @@ extension LoggedErrorTests {
       "naming-event.log": StandaloneServerLogs.log(
         lists + (isRenamed ? [(110, Self.list("store", true))] : [])),
     ])
-    #expect(answer.contains("lost its last instance") != isRenamed)
+    #expect(answer.contains(/shop (has|had|lost)\b/) != isRenamed, "\(answer)")
   }
 
   @Test("naming-event.log shows removals after naming-server.log has ended")
