@@ -182,6 +182,29 @@ struct IncidentTests {
     #expect(try mainSummary().text.contains("probably because the client lost Nacos"))
   }
 
+  @Test(
+    "a provider that deregistered during a cut is not missing on the other nodes",
+    arguments: [true, false])
+  mutating func removedIsNotMissing(hasDeregistered: Bool) {
+    var cut = Self.problem(.cutOff, of: "node3", at: 0)
+    cut.missingInstances = [.init(nodes: ["node1", "node2"], subject: Self.instance("cart"))]
+    var request = Self.offline(.init(milliseconds: 2_000, isOver: false, isCertain: false))
+    request.kind = hasDeregistered ? .deregister : .online
+    (report.nodeProblems, report.operations) = ([cut], [request])
+    report.keepOnlyWantedMissingInstances()
+    #expect(report.nodeProblems[0].missingInstances.isEmpty == hasDeregistered)
+  }
+
+  @Test("similar findings are named by the field in which their titles differ")
+  func similarNames() {
+    let findings = (1...2).map { number in
+      var one = Self.finding(.memberFlapping, .init(), at: Int64(number))
+      one.titleFields = ["peer": "nacos-\(number):8848"]
+      return one
+    }
+    #expect(sections.similarSuffix(findings[0], in: findings).plainText == " (also nacos-2:8848)")
+  }
+
   @Test("without an incident, the title names the standing risk")
   mutating func riskTitle() {
     report.findings = [Self.finding(.writeNotForwarded, Self.instance("cart"), at: 5)]

@@ -65,3 +65,19 @@ extension ReportBuilder {
     ]
   }
 }
+
+extension Report {
+  /// An instance that was removed is not missing on the nodes that applied the removal.
+  mutating func keepOnlyWantedMissingInstances() {
+    for (index, problem) in nodeProblems.enumerated() where !problem.missingInstances.isEmpty {
+      let latest = operations.filter { $0.began ?? .min >= problem.interval.from ?? .min }
+        .grouped(by: \.subject.instanceOnly).compactMap(\.last)
+      let removed =
+        unresolvedIssues.filter(\.isLag).map(\.subject)
+        + latest.filter { $0.isAsked && [.deregister, .delete].contains($0.kind) }.map(\.subject)
+      nodeProblems[index].missingInstances.removeAll {
+        removed.contains(where: $0.subject.isSame)
+      }
+    }
+  }
+}

@@ -146,6 +146,9 @@ extension ReportBuilder {
     let places = placeholders(finding, subject, nodes)
     let fields = logged?.placeholders ?? [:]
     let title = Wording.fill(Report.Text(words.title), places)
+    let named = places.filter {
+      ["peer", "detail", "key"].contains($0.key) && words.title.en.contains("{\($0.key)}")
+    }
     return Report.Finding(
       id: Self.id("f-", key + identity(finding.opener)), rule: finding.rule.rawValue,
       variant: finding.logged?.pattern ?? finding.variant.rawValue,
@@ -160,7 +163,8 @@ extension ReportBuilder {
       advice: words.advice.map { AdviceFormatter.fill(Report.Text($0), places, fields: fields) },
       alternatives: convertCauses(finding.alternatives), evidence: evidence.ids(finding.evidence),
       references: finding.logged?.references ?? card.texts.references,
-      mayBeBug: finding.logged?.mayBeBug == true, titleFields: logged?.titleFields ?? [:],
+      mayBeBug: finding.logged?.mayBeBug == true,
+      titleFields: logged?.titleFields ?? named.mapValues(\.en),
       mayBeOver: finding.logged?.doubt != nil,
       isOld: finding.logged?.isOld == true, isAboutNacos: logged?.isAboutNacos == true,
       lost: finding.logged?.lost)

@@ -117,18 +117,7 @@ package struct ReportBuilder {
     report.nodeProblems = disturbances.map { nodeProblem($0, reportFindings) }
     report.operations = operations(listed, operationResults, disturbances)
     report.unresolvedIssues = open.map { unresolvedIssue($0, disturbances) }
-    // An instance that was removed is not missing on the nodes that applied the removal.
-    for (index, problem) in report.nodeProblems.enumerated() where !problem.missingInstances.isEmpty
-    {
-      let latest = report.operations.filter { $0.began ?? .min >= problem.interval.from ?? .min }
-        .grouped(by: \.subject.instanceOnly).compactMap(\.last)
-      let removed =
-        report.unresolvedIssues.filter(\.isLag).map(\.subject)
-        + latest.filter { $0.isAsked && [.deregister, .delete].contains($0.kind) }.map(\.subject)
-      report.nodeProblems[index].missingInstances.removeAll {
-        removed.contains(where: $0.subject.isSame)
-      }
-    }
+    report.keepOnlyWantedMissingInstances()
     report.timelines = timelines(strips, operationResults)
     if archive.leftOut > 0 { report.omittedCounts["timelines"] = archive.leftOut }
     if clusterState.consumers.omitted > 0 {

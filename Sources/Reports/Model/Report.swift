@@ -339,7 +339,7 @@ package struct Report: Sendable {
     package var references: [String] = []
     /// True for a logged error that may be a bug although its advice does not say so; not part of the JSON report.
     package var mayBeBug = false
-    /// The values that the title of a logged error names, by field; not part of the JSON report.
+    /// The values that the title names besides subject and nodes, by field; not part of the JSON report.
     package var titleFields: [String: String] = [:]
     /// True if the logs do not show whether the problem has ended; not part of the JSON report.
     package var mayBeOver = false
