@@ -1,8 +1,10 @@
 import Detectors
 
-/// A sentence about an incident. Every output selects from the incident's ranked list of them.
+/// A sentence about an incident.
+///
+/// Every output selects from the incident's ranked list of them.
 struct Statement {
-  /// What a statement answers, in the order of rank. The first four make up the summary.
+  /// What a statement answers, in the order of rank; the first four make up the summary.
   enum Role: Comparable {
     /// Who was hurt, and for how long.
     case harm

@@ -17,7 +17,9 @@ enum APIVersion {
   var firstPage: Int { self == .v1 ? 0 : 1 }
 }
 
-/// A request to a node. All but the login are GETs, and none changes anything.
+/// A request to a node.
+///
+/// All but the login are GETs, and none changes anything.
 enum APIQuestion: Equatable {
   case login
   case members
