@@ -145,9 +145,10 @@ extension ReportBuilder {
     let words = logged?.words ?? card.words(finding.variant.rawValue)
     let places = placeholders(finding, subject, nodes)
     let fields = logged?.placeholders ?? [:]
-    let title = Wording.fill(Report.Text(words.title), places)
-    let named = places.filter {
-      ["peer", "detail", "key"].contains($0.key) && words.title.en.contains("{\($0.key)}")
+    var named: [String: String] = [:]
+    let title = Wording.fill(Report.Text(words.title)) { name in
+      if ["peer", "detail", "key"].contains(name) { named[name] = places[name]?.en }
+      return places[name]
     }
     return Report.Finding(
       id: Self.id("f-", key + identity(finding.opener)), rule: finding.rule.rawValue,
@@ -164,7 +165,7 @@ extension ReportBuilder {
       alternatives: convertCauses(finding.alternatives), evidence: evidence.ids(finding.evidence),
       references: finding.logged?.references ?? card.texts.references,
       mayBeBug: finding.logged?.mayBeBug == true,
-      titleFields: logged?.titleFields ?? named.mapValues(\.en),
+      titleFields: logged?.titleFields ?? named,
       mayBeOver: finding.logged?.doubt != nil,
       isOld: finding.logged?.isOld == true, isAboutNacos: logged?.isAboutNacos == true,
       lost: finding.logged?.lost)

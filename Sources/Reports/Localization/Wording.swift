@@ -58,9 +58,15 @@ package enum Wording {
 
   /// Removes the parenthesised `{node}` placeholder from a message whose node is unknown.
   static func withoutNode(_ text: Report.Text) -> Report.Text {
-    Report.Text(
-      en: text.en.replacing(" ({node})", with: "", maxReplacements: 1),
-      zh: text.zh.replacing("（{node}）", with: "", maxReplacements: 1))
+    // `replacing` compares characters, which takes many times as long as comparing bytes.
+    func removing(_ part: String, from text: String) -> String {
+      let (bytes, first) = (text.utf8, part.utf8.first)
+      let start = bytes.indices.first { bytes[$0] == first && bytes[$0...].starts(with: part.utf8) }
+      guard let start else { return text }
+      return String(text[..<start] + Substring(bytes[start...].dropFirst(part.utf8.count)))
+    }
+    return Report.Text(
+      en: removing(" ({node})", from: text.en), zh: removing("（{node}）", from: text.zh))
   }
 }
 
