@@ -1,6 +1,6 @@
 package import Reports
 
-/// What every request through `curl` needs; the request itself is a configuration on standard input.
+/// The command line, quoting and error messages for `curl`, which reads each request from standard input.
 package enum Curl {
   /// The curl command line.
   ///

@@ -23,7 +23,7 @@ package struct DispositionRule: Sendable {
   /// Replacements for the severity and certainty that the report shows; nil keeps those of the pattern.
   let severity: Severity?
   let certainty: Certainty?
-  /// What the error's texts should say about the decision.
+  /// The context that the rule gives to the error's texts.
   let context: LoggedError.Context?
   let applies: @Sendable (ErrorFacts) -> Bool
 

@@ -80,7 +80,7 @@ package struct LoggedError: Sendable {
   package internal(set) var isOld = false
   /// The Nacos version of the server that logged the error, if known.
   var version: ServerVersion?
-  /// What the other logs say about the error, which changes its texts.
+  /// A conclusion from the other logs that changes the error's texts.
   var context: Context?
   private let definitions: Definitions
   private var definition: ErrorDefinition { definitions.error }

@@ -108,8 +108,6 @@ package enum FindingGrouping {
   }
 }
 
-// General collection helpers.
-
 extension Report {
   package struct FindingGroup: Sendable {
     package var id = ""

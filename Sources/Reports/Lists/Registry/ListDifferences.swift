@@ -12,7 +12,7 @@ struct ListDifferences: Sendable {
 
   /// How the members differ about one instance.
   struct Split: Hashable, Sendable {
-    /// What `affected` do, in contrast to `others`.
+    /// The way in which the `affected` members differ from the `others`.
     enum Kind: String, Sendable {
       /// They list an instance that the majority does not have.
       case extra

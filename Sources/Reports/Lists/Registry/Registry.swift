@@ -1,6 +1,6 @@
 package import Analysis
 
-/// What the members of a cluster have answered about their instances during a run.
+/// The instance lists that the members of a cluster have returned during a run.
 ///
 /// Times are milliseconds since the epoch on this machine's clock.
 package struct Registry: Sendable {

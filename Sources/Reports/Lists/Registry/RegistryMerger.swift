@@ -11,7 +11,7 @@ struct RegistryMerger {
   private let names: MemberNames
   /// The members without an answer, whose unknown states would make every instance need attention.
   private let silentNodes: [String]
-  /// What to add to a time in the logs so that their end becomes the time of the answers; nil without server logs.
+  /// The offset from the end of the logs to the time of the answers, in ms; nil without server logs.
   private let logShiftMs: Int64?
 
   /// How far the end of the logs may be from the answers for both to describe the same moment, in ms.
