@@ -30,7 +30,7 @@ package final class AlertDispatcher {
     var lastError: Report.Text?
 
     init(_ receiver: AlertReceiver) {
-      feed = receiver.resendsActiveAlerts ? ActiveAlerts(receiver) : AlertQueue(receiver)
+      feed = receiver.resendsActiveAlerts ? AlertmanagerOutbox(receiver) : AlertQueue(receiver)
     }
   }
 
@@ -90,21 +90,9 @@ package final class AlertDispatcher {
     }
   }
 
-  /// Updates active alerts from the latest report, which must exclude acknowledged findings.
-  /// - Complexity: O(findings) where there is an Alertmanager, else O(1)
-  package func reconcile(_ report: Report, now: Int64, wall: Int64) {
-    guard receiverStates.contains(where: \.receiver.resendsActiveAlerts),
-      report.omittedCounts["findings"] == nil
-    else { return }
-    let signs =
-      report.findings.flatMap {
-        AlertChange.identityKeys($0.id, $0.rule, $0.interval.from ?? $0.interval.to)
-      }
-      + report.nodeProblems.flatMap {
-        AlertChange.identityKeys($0.id, $0.kind?.rawValue ?? "", $0.interval.from ?? $0.interval.to)
-      }
-    let present = Set(signs)
-    for state in receiverStates { state.feed.reconcile(present, now: now, wall: wall) }
+  /// Tells the receivers that keep alerts active which ids are still open.
+  package func reconcile(_ open: Set<String>, now: Int64, wall: Int64) {
+    for state in receiverStates { state.feed.reconcile(open, now: now, wall: wall) }
   }
 
   /// Checks running deliveries and starts those that are due; `isLast` skips the batching delay before exit.
@@ -228,174 +216,5 @@ package final class AlertDispatcher {
 
   private static func section(_ receiver: AlertReceiver) -> String {
     "\(receiver.resendsActiveAlerts ? "active" : "queue")/1/\(receiver.key)"
-  }
-}
-
-/// A bounded queue of changes for a chat, command or webhook; when full, it drops and counts the least severe.
-struct AlertQueue: AlertOutbox {
-  var receiver: AlertReceiver {
-    didSet { pacing = AlertRateLimiter(receiver) }
-  }
-  private var changes: [AlertChange] = []
-  private var bytes = 0
-  private var leftOut = 0
-  private var pacing: AlertRateLimiter
-  /// The time at which the oldest waiting change was queued.
-  private var since: Int64 = 0
-  /// How many changes of findings the message being sent contains, and how many dropped ones it reports; nil if none is
-  /// being sent.
-  private var sending: (changes: Int, leftOut: Int)?
-
-  private let capacityBytes: Int
-  /// How long changes are batched before sending, in ms; findings with one cause appear within a few seconds.
-  static let batchDelayMs: Int64 = 2_000
-  /// The maximum number of attempts to deliver the same changes to a command.
-  private static let maxAttempts = 8
-
-  init(_ receiver: AlertReceiver, capacityBytes room: Int = 2 << 20) {
-    self.receiver = receiver
-    self.capacityBytes = room
-    pacing = AlertRateLimiter(receiver)
-  }
-
-  var waiting: Int { changes.count }
-
-  var due: Int64? {
-    changes.isEmpty || sending != nil ? nil : max(since + AlertQueue.batchDelayMs, pacing.next)
-  }
-
-  mutating func add(_ change: AlertChange, now: Int64, wall: Int64) {
-    if changes.count == sending?.changes ?? 0 { since = now }
-    changes.append(change)
-    bytes += change.size
-    if bytes > capacityBytes { dropLeastSevere() }
-  }
-
-  /// Drops queued changes, least severe and oldest first, until a tenth of the capacity is free.
-  ///
-  /// Changes that are being sent are kept.
-  private mutating func dropLeastSevere() {
-    let fixed = sending?.changes ?? 0
-    for severity in Report.Severity.allCases where bytes > capacityBytes / 10 * 9 {
-      var kept = Array(changes[..<fixed])
-      for change in changes[fixed...] {
-        guard change.severity == severity, bytes > capacityBytes / 10 * 9 else {
-          kept.append(change)
-          continue
-        }
-        bytes -= change.size
-        leftOut += 1
-      }
-      changes = kept
-    }
-  }
-
-  mutating func next(now: Int64, wall: Int64, isLast: Bool) -> [UInt8]? {
-    guard let due, isLast || now >= due, pacing.isOpen(now, isLast: isLast) else { return nil }
-    let message = AlertMessage(changes[...], leftOut: leftOut, to: receiver, wall: wall)
-    sending = (message.count, leftOut)
-    guard !message.body.isEmpty else {
-      // All findings were retracted before they were sent.
-      drop()
-      return nil
-    }
-    pacing.begin(now, since: since)
-    return message.body
-  }
-
-  mutating func recordOutcome(_ outcome: DeliveryOutcome, now: Int64) -> Int {
-    guard let sent = sending else { return 0 }
-    switch outcome {
-    case .delivered:
-      leftOut -= sent.leftOut
-      pacing.succeed()
-      drop()
-      return 0
-    case .later(_, let least):
-      pacing.fail(now, minDelayMs: least)
-      if receiver.needsCurl || pacing.attempts < AlertQueue.maxAttempts {
-        sending = nil
-        return 0
-      }
-    case .refused: break
-    }
-    leftOut += sent.changes
-    pacing.succeed()
-    drop()
-    return sent.changes
-  }
-
-  private mutating func drop() {
-    let count = sending?.changes ?? 0
-    for change in changes[..<count] { bytes -= change.size }
-    changes.removeFirst(count)
-    sending = nil
-  }
-
-  func encode(_ writer: inout StateWriter) {
-    writer.write(UInt64(leftOut))
-    writer.write(list: changes) { $1.encode(&$0) }
-    for change in changes { change.encodeSummary(&writer) }
-  }
-
-  mutating func decode(_ reader: inout StateReader) throws(CheckpointError) {
-    leftOut = Int(truncatingIfNeeded: try reader.read(UInt64.self) & 0xFFFF_FFFF)
-    changes = try reader.readList { reader throws(CheckpointError) in
-      try AlertChange(decoding: &reader)
-    }
-    for index in changes.indices { try changes[index].decodeSummary(&reader) }
-    bytes = changes.reduce(0) { $0 + $1.size }
-  }
-}
-
-/// Limits the message rate, with growing delays during alert storms and after failures.
-///
-/// Times are monotonic, in ms.
-struct AlertRateLimiter: Sendable {
-  private let perMinute: Int
-  /// Whether the delay between messages grows during an alert storm.
-  private let slowsDown: Bool
-  /// The earliest time at which the next message may be sent.
-  private(set) var next = Int64.min
-  /// The number of failed attempts to send the current message.
-  private(set) var attempts = 0
-
-  private var gap: Int64
-  private var sent: [Int64] = []
-
-  private static let longestGap: Int64 = 60_000
-  private static let firstRetry: Int64 = 5_000
-  private static let longestRetry: Int64 = 600_000
-
-  init(_ receiver: AlertReceiver) {
-    perMinute = receiver.perMinute
-    slowsDown = receiver.preset.isChat
-    gap = 60_000 / Int64(perMinute)
-  }
-
-  /// True if a message may be sent now; `isLast` marks the final chance before exit.
-  func isOpen(_ now: Int64, isLast: Bool) -> Bool {
-    if isLast, attempts == 0 { return sent.count { $0 > now - 60_000 } < perMinute }
-    return now >= next
-  }
-
-  /// Records that a message is being sent whose first change was queued at `since`.
-  ///
-  /// If that was soon after the previous message, a storm is under way and the delay doubles.
-  mutating func begin(_ now: Int64, since: Int64) {
-    let least = 60_000 / Int64(perMinute)
-    let isStorm = slowsDown && attempts == 0 && sent.last.map { since < $0 + 2 * gap } ?? false
-    gap = isStorm ? min(gap * 2, max(least, AlertRateLimiter.longestGap)) : least
-    next = now + gap
-    sent = sent.suffix(perMinute) + [now]
-  }
-
-  mutating func succeed() { attempts = 0 }
-
-  /// Records a failed delivery and delays the retry exponentially, by at least the given time in ms.
-  mutating func fail(_ now: Int64, minDelayMs least: Int64) {
-    let pause = min(AlertRateLimiter.firstRetry << min(attempts, 10), AlertRateLimiter.longestRetry)
-    attempts += 1
-    next = max(next, now + max(pause, least))
   }
 }

@@ -27,7 +27,7 @@ struct AlertMessage: Equatable {
       case .slack: Escaping.slack
       case .dingtalk, .alertmanager, .json: Escaping.dingtalk
       }
-    let text = ChatAlertSummary(Array(changes), leftOut: leftOut, receiver, escape: escape)
+    let text = ChatText(Array(changes), leftOut: leftOut, receiver, escape: escape)
     body = text.isEmpty ? [] : AlertMessage.body(text, receiver, wall)
     count = changes.count
   }
@@ -47,7 +47,7 @@ struct AlertMessage: Equatable {
     }
   }
 
-  private static func body(_ text: ChatAlertSummary, _ receiver: AlertReceiver, _ wall: Int64)
+  private static func body(_ text: ChatText, _ receiver: AlertReceiver, _ wall: Int64)
     -> [UInt8]
   {
     var writer = JsonWriter()
@@ -79,11 +79,11 @@ struct AlertMessage: Equatable {
   }
 
   /// Formats each line as a Markdown paragraph, which both DingTalk and WeCom show on its own line.
-  private static func markdown(_ text: ChatAlertSummary) -> String {
+  private static func markdown(_ text: ChatText) -> String {
     (["**\(text.head)**"] + text.lines).joined(separator: "\n\n")
   }
 
-  private static func plain(_ text: ChatAlertSummary) -> String {
+  private static func plain(_ text: ChatText) -> String {
     ([text.head] + text.lines).joined(separator: "\n")
   }
 }
@@ -140,13 +140,6 @@ package struct AlertChange: Sendable, Equatable {
   }
 
   var isAllClear: Bool { rule == FollowMessage.Alert.allClearRule }
-
-  /// Keys that identify the finding even if its id changes because a later line refines its subject.
-  var identityKeys: [String] { AlertChange.identityKeys(id, rule, at) }
-
-  static func identityKeys(_ id: String, _ rule: String, _ at: Int64?) -> [String] {
-    [id] + (at.map { ["\(rule) \($0)"] } ?? [])
-  }
 
   /// True if the finding is new or worse, false if it was resolved or retracted.
   var isFiring: Bool { kind == .new || kind == .worsened }
@@ -211,7 +204,7 @@ protocol AlertOutbox: Sendable {
   /// The destination; setting it resets any retry delay.
   var receiver: AlertReceiver { get set }
   mutating func add(_ change: AlertChange, now: Int64, wall: Int64)
-  /// Updates the feed with the findings in the latest report, identified by `AlertChange.identityKeys`.
+  /// Ends the alerts whose ids have been missing from the open ones for a while.
   mutating func reconcile(_ present: Set<String>, now: Int64, wall: Int64)
   /// The message that is due, if any; no other is returned until `recordOutcome` is called.
   mutating func next(now: Int64, wall: Int64, isLast: Bool) -> [UInt8]?

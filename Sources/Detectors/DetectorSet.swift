@@ -16,6 +16,8 @@ protocol Detector: Sendable {
   mutating func advance(to second: Instant, _ clusterState: ClusterState)
   /// Called at the end of the input.
   mutating func finish(_ clusterState: ClusterState)
+  /// Drops what a long live run no longer needs; state that cannot grow with the logs may stay.
+  mutating func forget(_ retention: Retention)
   /// The findings so far, including ongoing ones (`healed: false`, ending at `now`).
   func findings(at now: Instant) -> [Finding]
 }
@@ -25,6 +27,7 @@ extension Detector {
   mutating func prepare(nodeCount: Int) {}
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {}
   mutating func finish(_ clusterState: ClusterState) {}
+  mutating func forget(_ retention: Retention) {}
 }
 
 /// All detectors of a run: one instance of each type named by the rule descriptors.
@@ -130,6 +133,13 @@ package struct DetectorSet {
     gaps.finish(clusterState)
     nodes.finish(clusterState)
     for position in others.indices { others[position].finish(clusterState) }
+  }
+
+  package mutating func forget(_ retention: Retention) {
+    operations.forget(retention)
+    gaps.forget(retention)
+    nodes.forget(retention)
+    for position in others.indices { others[position].forget(retention) }
   }
 
   /// The current findings that do not belong to an operation.

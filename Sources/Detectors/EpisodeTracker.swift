@@ -125,6 +125,11 @@ struct EpisodeTracker<Key: Hashable & Sendable, Note: Sendable>: Sendable {
     }
   }
 
+  mutating func forget(_ retention: Retention) {
+    closed.removeAll { retention.drops($0.episode) }
+    open = open.filter { !retention.drops($0.value.episode) }
+  }
+
   /// The closed episodes, followed by the open ones that have enough records.
   func all(minCount least: Int64 = 1) -> [Entry] {
     closed + open.values.filter { $0.episode.count >= least }

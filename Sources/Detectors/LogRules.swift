@@ -184,6 +184,12 @@ package struct LogGapRules: Detector {
     gaps().filter { $0.node == node && $0.log == log }.map { ($0.from, $0.until ?? now) }
   }
 
+  mutating func forget(_ retention: Retention) {
+    done.removeAll { gap in
+      gap.after.map { retention.drops(from: gap.before ?? $0, to: $0) } == true
+    }
+  }
+
   package func findings(at now: Instant) -> [Finding] {
     gaps().map { gap in
       Finding(
@@ -251,6 +257,8 @@ struct LogLossRules: Detector {
       losses.open[event.node]?.note.clients.insert(event.client)
     }
   }
+
+  mutating func forget(_ retention: Retention) { losses.forget(retention) }
 
   func findings(at now: Instant) -> [Finding] {
     losses.all().map { node, episode, loss in

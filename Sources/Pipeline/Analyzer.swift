@@ -17,6 +17,7 @@ final class Analyzer {
   private var traceFilter = TraceSubjectFilter([])
   /// The visibility of removed and traced instances on each node over time.
   private var archive = HistoryArchive()
+  private(set) var retention = Retention()
   /// The number of operation results already added to the archive.
   private var archivedCount = 0
   /// Receives every event for the `events` command.
@@ -265,6 +266,18 @@ final class Analyzer {
       archivedCount = operationResults.count
     }
     archive.advance(to: second, clusterState, &traceFilter)
+  }
+
+  /// Drops what was over before `horizon`, which must be older than the window of an operation.
+  func forget(before horizon: Instant) {
+    let results = detectors.operations.results + detectors.operations.pending(clusterState)
+    retention = retention.advanced(to: horizon, results, standing: standing, clusterState)
+    let unarchivedCount = detectors.operations.results.count - archivedCount
+    detectors.forget(retention)
+    archivedCount = detectors.operations.results.count - unarchivedCount
+    archive.forget(before: horizon, except: retention.operations, clusterState)
+    clusterState.forget(before: retention.limit, except: retention.operations)
+    late.forget(before: horizon)
   }
 
   /// Returns the archive of histories, with the instances of the operations that are still pending.

@@ -32,6 +32,8 @@ package struct RunOptions: Sendable {
   package var leavesOutOlder = false
   /// How long before the newest line `follow` begins to read, in ms; nil reads all.
   package var lookback: Int64?
+  /// How long a live run keeps what is over, in ms.
+  package var retentionMs = CivilCalendar.day
   /// The local time in ms from which to read each node's logs, as saved by an earlier `follow`; overrides `lookback`.
   package var resumed: [String: Int64]?
   /// Whether a JSON report is written, which lists the causes that were ruled out.

@@ -685,7 +685,7 @@ package enum WordingMeasure: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingScope: String, CaseIterable, LocalizedMessage {
-  case `unread`, `unusable`, `moreUnread`, `unreadNode`, `othersOnly`, `filtered`, `older`, `ownOutputs`, `known`, `knownUntil`, `knownOver`, `knownUnused`, `rejectedInput`, `nothingInRest`, `skippedErrors`, `noAccessLog`, `onlyRequests`, `nothingLeft`, `tooFew`, `stopped`, `means`, `meansNoHarm`, `notUnderstood`
+  case `unread`, `unusable`, `moreUnread`, `unreadNode`, `othersOnly`, `filtered`, `rolling`, `older`, `ownOutputs`, `known`, `knownUntil`, `knownOver`, `knownUnused`, `rejectedInput`, `nothingInRest`, `skippedErrors`, `noAccessLog`, `onlyRequests`, `nothingLeft`, `tooFew`, `stopped`, `means`, `meansNoHarm`, `notUnderstood`
 
   package var text: Report.Text {
     switch self {
@@ -695,6 +695,7 @@ package enum WordingScope: String, CaseIterable, LocalizedMessage {
     case .`unreadNode`: return Report.Text(("No logs of {node} were read: {reason}", "节点 {node} 的日志全部未读取：{reason}"))
     case .`othersOnly`: return Report.Text(("This report covers only {nodes}.", "以下内容只涉及 {nodes}。"))
     case .`filtered`: return Report.Text(("Filtered by {options}: other results are not shown.", "生成时使用了 {options}：被其排除的内容不在此列。"))
+    case .`rolling`: return Report.Text(("This report covers the time since {time}. It has older problems only while they are open.", "本报告涵盖 {time} 以来的时间；更早的问题只保留尚未解决的。"))
     case .`older`: return Report.Text(("Older logs were skipped; use {options} to read them.", "另有更早的日志未纳入；使用 {options} 可查看。"))
     case .`ownOutputs`: return Report.Text(("Skipped, because nacoscope wrote it: {files}", "由 nacoscope 写出，已忽略：{files}"))
     case .`known`: return Report.Text(("known: {because}", "已知：{because}"))

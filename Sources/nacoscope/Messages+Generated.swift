@@ -35,6 +35,7 @@ enum RunWords {
   static func `watching`(count: some CustomStringConvertible) -> Bilingual { ("watching \(count) nodes; press Ctrl-C to stop", "正在跟踪 \(count) 个节点；按 Ctrl-C 结束") }
   static func `waitsLonger`(seconds: some CustomStringConvertible) -> Bilingual { ("log lines often arrive late, so findings now wait \(seconds) s for them (--wait)", "日志行多次迟到：从现在起等待 \(seconds) 秒再下结论（--wait）") }
   static func `problemsOver`(counts: Bilingual) -> Bilingual { ("Problems in the existing logs that are over: \(counts.en). Open and new problems follow.\n", "此前的日志中已结束的问题：\(counts.zh)；以下只报告仍在持续的和新出现的。\n") }
+  static var `shortRetention`: Bilingual { ("--retention must be at least 1h", "--retention 至少为 1h") }
   static func `noStateDirectory`(directory: some CustomStringConvertible) -> Bilingual { ("--state: \(directory) cannot be created or is not a directory", "--state：\(directory) 无法创建，或不是目录") }
   static func `stateInUse`(directory: some CustomStringConvertible) -> Bilingual { ("--state: another nacoscope is using \(directory); give each cluster its own directory", "--state：另一个 nacoscope 正在使用 \(directory)：请为每个集群指定单独的目录") }
   static var `findingsRepeated`: Bilingual { ("earlier findings may be reported again", "此前报告过的内容可能再次报告") }

@@ -220,7 +220,7 @@ struct FollowSession {
   /// Passes a new, worsened, healed or retracted finding to programs, with its evidence, best first.
   ///
   /// Returns false if it was not printed because the program that reads stdout is slow or gone.
-  var reportChange: (Report.Finding, FindingChange, [Report.Evidence]) -> Bool
+  var reportChange: (FindingFeed.Message) -> Bool
   /// Prints a message for people and sends it to the chats; returns false like `reportChange`.
   var announce: (FollowMessage) -> Bool = { _ in true }
   /// Rewrites the `-o` files with the current report.

@@ -322,6 +322,7 @@ class PipelineEngine: AnalysisEngine {
     plan.typed = options.rerunArguments + options.sources.map(\.typed).filter { !$0.isEmpty }
     plan.filters = options.filters
     plan.wait = options.waitMilliseconds
+    if let retentionMs = options.retentionMs { plan.retentionMs = retentionMs }
     plan.threads = options.threads
     plan.redacts = options.redacts
     plan.only = Set(options.only)

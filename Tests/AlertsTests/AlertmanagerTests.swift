@@ -7,14 +7,14 @@ import Testing
 struct AlertmanagerTests {
   private static let start: Int64 = 1_779_283_500_000
 
-  private func alerts(_ feed: inout ActiveAlerts, at now: Int64) throws -> [JsonValue]? {
+  private func alerts(_ feed: inout AlertmanagerOutbox, at now: Int64) throws -> [JsonValue]? {
     guard let body = feed.next(now: now, wall: Self.start + now, isLast: false) else { return nil }
     return try JsonValue(reading: body).elements
   }
 
   @Test("an alert is sent every minute, then once with its end time, and its labels never change")
   func active() throws {
-    var feed = ActiveAlerts(try AlertSamples.receiver(.alertmanager))
+    var feed = AlertmanagerOutbox(try AlertSamples.receiver(.alertmanager))
     feed.add(AlertSamples.change(1), now: 0, wall: Self.start)
     var labels: [JsonValue?] = []
     for now in [Int64(2_000), 62_000, 122_000] {
@@ -40,12 +40,11 @@ struct AlertmanagerTests {
 
   @Test("an alert that ended before it was sent stays active for a while")
   func changes() throws {
-    var feed = ActiveAlerts(try AlertSamples.receiver(.alertmanager))
+    var feed = AlertmanagerOutbox(try AlertSamples.receiver(.alertmanager))
     feed.add(AlertSamples.change(1), now: 0, wall: Self.start)
     feed.add(AlertSamples.change(1, .worsened, .critical), now: 0, wall: Self.start)
     feed.add(AlertSamples.change(2, isOver: true), now: 0, wall: Self.start)
-    // The id has changed because a later line refined the finding.
-    feed.add(AlertSamples.change(3, .takenBack, .critical), now: 1_000, wall: Self.start + 1_000)
+    feed.add(AlertSamples.change(1, .takenBack, .critical), now: 1_000, wall: Self.start + 1_000)
     let sent = try alerts(&feed, at: 2_000) ?? []
     let summaries = sent.map {
       "\($0["labels"]?["severity"]?.string ?? "") \($0["endsAt"]?.string ?? "goes on")"
@@ -56,15 +55,15 @@ struct AlertmanagerTests {
     #expect(feed.due == nil)
   }
 
-  @Test("an alert ends after a long absence from the reports, but survives a change of id")
+  @Test("an alert ends after a long absence from the reports")
   func missing() throws {
-    var feed = ActiveAlerts(try AlertSamples.receiver(.alertmanager))
+    var feed = AlertmanagerOutbox(try AlertSamples.receiver(.alertmanager))
     feed.add(AlertSamples.change(1), now: 0, wall: Self.start)
     _ = try alerts(&feed, at: 2_000)
     _ = feed.recordOutcome(.delivered, now: 2_000)
-    let renamed: Set = Set(AlertChange.identityKeys("f-7", "sync-delay", 1_779_283_440_000))
-    feed.reconcile(renamed, now: 10_000, wall: Self.start)
-    feed.reconcile(renamed, now: 900_000, wall: Self.start)
+    let open: Set = [AlertSamples.change(1).id]
+    feed.reconcile(open, now: 10_000, wall: Self.start)
+    feed.reconcile(open, now: 900_000, wall: Self.start)
     #expect(try alerts(&feed, at: 900_000)?.first?["endsAt"] == nil)
     _ = feed.recordOutcome(.delivered, now: 900_000)
     feed.reconcile([], now: 910_000, wall: Self.start)
@@ -76,7 +75,7 @@ struct AlertmanagerTests {
 
   @Test("only the most severe alerts are kept, and an extra alert counts the dropped ones")
   func bounded() throws {
-    var feed = ActiveAlerts(try AlertSamples.receiver(.alertmanager), maxCount: 10)
+    var feed = AlertmanagerOutbox(try AlertSamples.receiver(.alertmanager), maxCount: 10)
     feed.add(AlertSamples.change(0, .new, .critical), now: 0, wall: Self.start)
     for i in 1..<30 { feed.add(AlertSamples.change(i), now: 0, wall: Self.start) }
     let sent = try alerts(&feed, at: 2_000) ?? []

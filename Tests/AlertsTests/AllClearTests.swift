@@ -8,8 +8,8 @@ struct AllClearTests {
   private let allClear = AlertSamples.change(
     0, .healed, rule: FollowMessage.Alert.allClearRule, title: "All clear.", isOver: true)
 
-  private func summary(_ changes: [AlertChange]) throws -> ChatAlertSummary {
-    ChatAlertSummary(changes, leftOut: 0, try AlertSamples.receiver(.slack)) { $0 }
+  private func summary(_ changes: [AlertChange]) throws -> ChatText {
+    ChatText(changes, leftOut: 0, try AlertSamples.receiver(.slack)) { $0 }
   }
 
   @Test("the all-clear is the last line, and is not counted as a problem") func lastLine() throws {

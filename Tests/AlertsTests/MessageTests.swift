@@ -62,7 +62,8 @@ struct MessageTests {
     arguments: [AlertReceiverKind.slack, .alertmanager], [true, false])
   func storedSummary(_ preset: AlertReceiverKind, _ isStored: Bool) throws {
     let receiver = try AlertSamples.receiver(preset)
-    var before: any AlertOutbox = preset.isChat ? AlertQueue(receiver) : ActiveAlerts(receiver)
+    var before: any AlertOutbox =
+      preset.isChat ? AlertQueue(receiver) : AlertmanagerOutbox(receiver)
     var after = before
     var change = AlertSamples.change(1)
     change.summary = AlertSummary(incidentID: "d-1", text: Report.Text("A port is closed"))

@@ -26,7 +26,7 @@ struct LayerTests {
   /// The folders of `Reports`, each of which may use those before it and every earlier module.
   private static let reportLayers = """
     Escaping Model Localization Masking Document Writers JsonSyntax Building Lists Incidents Sections Chart
-    Statements Answer Appendix PostMortem Status Following Screen Json Output Review
+    Statements Answer Appendix PostMortem Status Changes Following Screen Json Output Review
     """.split(whereSeparator: \.isWhitespace).reduce(into: [(String, Set<String>)]()) {
       $0.append(("Reports/\($1)", Set($0.map(\.0) + earlyLayers.map(\.key))))
     }

@@ -20,7 +20,7 @@ struct ConnectionReporterTests {
     let process = FakeProcess()
     var alerts: [Report.Finding] = []
     let session = FollowSession(
-      reportChange: { _, _, _ in true }, publish: { _ in }, shouldStop: { false },
+      reportChange: { _ in true }, publish: { _ in }, shouldStop: { false },
       alertConnection: { alerts.append($0) }, processEnvironment: process.processEnvironment([]))
     var reporter = ConnectionReporter(session)
     let lost = NodeConnection(

@@ -185,7 +185,7 @@ struct FollowFeedTests {
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
     let whole = run.report
-    run.feed = FollowFeed(decoding: run.feed.encoded)
+    run.feed = FollowFeed(.current(run.feed.encoded))
     (run.report.nodeProblems, run.report.findings) = ([], [minor])
     (run.report.findings[0].healed, run.report.findings[0].disposition) = (true, .resolved)
     #expect((run.step(50, disconnected: ["b"]) + run.step(60, disconnected: ["b"])).isEmpty)
@@ -278,7 +278,7 @@ struct FollowFeedTests {
       Scenario.finding("f-\($0)", .operationFailed, at: $0 * 100, ip: "10.4.0.\($0)", healed: nil)
     }
     #expect(run.step(400, limit: 1).map { $0.suffix(3) } == ["f-1"])
-    if restarts { run.feed = FollowFeed(decoding: run.feed.encoded) }
+    if restarts { run.feed = FollowFeed(.current(run.feed.encoded)) }
     #expect(run.step(401).map { $0.suffix(3) } == ["f-2", "f-3"])
   }
 
@@ -287,7 +287,7 @@ struct FollowFeedTests {
     run.cut(at: 10)
     run.report.operations = [Scenario.offline(1, at: 15)]
     #expect(run.step(40).count == 2)
-    run.feed = FollowFeed(decoding: run.feed.encoded)
+    run.feed = FollowFeed(.current(run.feed.encoded))
     run.feed.adopt(run.report, at: FollowMoment(of: run.report))
     #expect(run.step(45).isEmpty)
     run.heal(at: 50)
@@ -302,7 +302,7 @@ struct FollowFeedTests {
     var run = Scenario()
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
-    run.feed = FollowFeed(decoding: run.feed.encoded)
+    run.feed = FollowFeed(.current(run.feed.encoded))
     run.heal(at: 35)
     run.feed.adopt(run.report, at: FollowMoment(of: run.report), lacksOldLogs: lacksOldLogs)
     #expect((run.step(45) + run.step(60)).isEmpty == lacksOldLogs)

@@ -338,6 +338,12 @@ options:
       says:
         en: 'send alerts to exec:COMMAND, https://…, or @FILE (YAML with the keys preset, address, secret)'
         zh: '把告警发送到 exec:COMMAND、https://…，或 @FILE（YAML，写明 preset、address、secret）'
+    retention:
+      takes: {duration: 'DURATION'}
+      commands: [follow]
+      says:
+        en: 'forget problems that are over and instances that are gone after this long (default: 24h, at least 1h)'
+        zh: '已结束的问题和已消失的实例在这么久之后被丢弃（默认 24h，至少 1h）'
     until-idle:
       takes: {duration: 'SECONDS'}
       commands: [follow]

@@ -56,6 +56,7 @@ RunWords:
   problemsOver:
     en: "Problems in the existing logs that are over: {counts.en}. Open and new problems follow.\n"
     zh: "此前的日志中已结束的问题：{counts.zh}；以下只报告仍在持续的和新出现的。\n"
+  shortRetention: {en: '--retention must be at least 1h', zh: '--retention 至少为 1h'}
   noStateDirectory: {en: '--state: {directory} cannot be created or is not a directory', zh: '--state：{directory} 无法创建，或不是目录'}
   stateInUse:
     en: '--state: another nacoscope is using {directory}; give each cluster its own directory'

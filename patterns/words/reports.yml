@@ -740,6 +740,9 @@ WordingScope:
   unreadNode: {en: 'No logs of {node} were read: {reason}', zh: '节点 {node} 的日志全部未读取：{reason}'}
   othersOnly: {en: 'This report covers only {nodes}.', zh: '以下内容只涉及 {nodes}。'}
   filtered: {en: 'Filtered by {options}: other results are not shown.', zh: '生成时使用了 {options}：被其排除的内容不在此列。'}
+  rolling:
+    en: 'This report covers the time since {time}. It has older problems only while they are open.'
+    zh: '本报告涵盖 {time} 以来的时间；更早的问题只保留尚未解决的。'
   older: {en: 'Older logs were skipped; use {options} to read them.', zh: '另有更早的日志未纳入；使用 {options} 可查看。'}
   ownOutputs: {en: 'Skipped, because nacoscope wrote it: {files}', zh: '由 nacoscope 写出，已忽略：{files}'}
   known: {en: 'known: {because}', zh: '已知：{because}'}

@@ -53,7 +53,7 @@ package final class ClusterState {
   var prior = PriorRegistrations()
   var massDepartures = MassDepartures()
   var twins = TwinInstances()
-  private(set) var disabledRegistrations = DisabledRegistrations()
+  var disabledRegistrations = DisabledRegistrations()
   private(set) var mutedLogs = MutedLogs()
   /// The time of each view's last change that was pushed to a subscriber of only some Nacos clusters.
   var lastPartialList: [Int: Instant] = [:]
@@ -61,9 +61,8 @@ package final class ClusterState {
   /// Instances whose `ip:port` was logged, by service.
   ///
   /// Needed because a gRPC client's id lacks the instance's port.
-  package private(set) var named: [ServiceID: [InstanceID]] = [:]
-  /// Whether each instance is in `named`, indexed by instance id.
-  private var isNamed: ContiguousArray<Bool> = []
+  package var named: [ServiceID: [InstanceID]] { namedInstances.byService }
+  var namedInstances = NamedInstances()
   /// Services with a newly logged instance address since the last call of `nameWrites`.
   var namedLately: Set<ServiceID> = []
   /// An index of services by name, ignoring namespace and group.
@@ -79,7 +78,7 @@ package final class ClusterState {
   var hasZone: Set<NodeID> = []
   /// The Nacos version of each node, if logged.
   private var versions: [ServerVersion?]
-  package private(set) var ports = InstancePorts()
+  package internal(set) var ports = InstancePorts()
   /// The time of the next attempt to identify write requests whose body was not logged.
   var nextResolve = Instant.distantPast
 
@@ -402,16 +401,8 @@ package final class ClusterState {
 
   /// Remembers that a line names this instance's ip:port.
   private func name(_ instance: InstanceID) {
-    guard !instance.isNone else { return }
-    let index = Int(instance.rawValue)
-    if index >= isNamed.count {
-      isNamed.append(contentsOf: repeatElement(false, count: index * 2 + 64 - isNamed.count))
-    }
-    guard !isNamed[index] else { return }
-    isNamed[index] = true
-    let service = names.service(instance)
-    named[service, default: []].append(instance)
-    namedLately.insert(service)
+    guard !instance.isNone, namedInstances.record(instance, at: now, names) else { return }
+    namedLately.insert(names.service(instance))
     names.trust(host: names.ip(instance))
   }
 

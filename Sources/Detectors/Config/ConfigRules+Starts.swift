@@ -56,6 +56,8 @@ extension ConfigRules {
       series.closeSilent(at: second, maxGapMs: Self.longestPause, minCount: Self.minCount)
     }
 
+    mutating func forget(_ retention: Retention) { series.forget(retention) }
+
     func findings(at now: Instant) -> [Finding] {
       series.all(minCount: Self.minCount).map { application, episode, series in
         var finding = Finding(

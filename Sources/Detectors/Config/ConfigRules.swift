@@ -52,6 +52,11 @@ struct ConfigRules: Detector {
     starts.advance(to: second)
   }
 
+  mutating func forget(_ retention: Retention) {
+    fetches.forget(retention)
+    starts.forget(retention)
+  }
+
   func findings(at now: Instant) -> [Finding] {
     (loops(at: now) + starts.findings(at: now)).inOrder()
   }

@@ -60,6 +60,11 @@ package struct FailedCallRules: Detector {
 
   package mutating func finish(_ clusterState: ClusterState) { review(clusterState) }
 
+  mutating func forget(_ retention: Retention) {
+    closed.removeAll(where: retention.drops)
+    for service in Array(histories.keys) { histories[service]?.forget(before: retention.limit) }
+  }
+
   package func findings(at now: Instant) -> [Finding] { (closed + open).inOrder() }
 
   private mutating func review(_ clusterState: ClusterState) {

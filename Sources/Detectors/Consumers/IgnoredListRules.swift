@@ -113,6 +113,8 @@ struct IgnoredListRules: Detector {
     return pushed
   }
 
+  mutating func forget(_ retention: Retention) { episodes.forget(retention) }
+
   func findings(at now: Instant) -> [Finding] {
     episodes.all().map {
       (subject: Finding.Subject, episode: LogEpisode, holders: Holders) -> Finding in

@@ -45,6 +45,11 @@ struct OfferChanges: Sendable {
     byHost[host] = changes.suffix(Self.maxChangesPerHost)
   }
 
+  /// Drops the hosts whose last change was before `limit`.
+  mutating func forget(before limit: Instant) {
+    byHost = byHost.filter { $0.value.last?.at ?? limit >= limit }
+  }
+
   /// Copies the changes that the instances' histories and the consumers' lists show now.
   mutating func update(_ service: ServiceID, _ clusterState: ClusterState) {
     let names = clusterState.names

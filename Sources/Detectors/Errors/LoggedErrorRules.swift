@@ -328,6 +328,14 @@ package struct LoggedErrorRules: Detector {
     open(on: node).filter { has(excuse, $0) }
   }
 
+  mutating func forget(_ retention: Retention) {
+    episodes.forget(retention)
+    flaps.forget(retention)
+    let keys = Set(episodes.all().map(\.key))
+    pauses = pauses.filter { keys.contains($0.key) }
+    keysByNode = keysByNode.mapValues { $0.intersection(keys) }
+  }
+
   package func findings(at now: Instant) -> [Finding] {
     let all = episodes.all() + flaps.all(minCount: Self.flapping.minCount)
     // The same line on several nodes at once counts as several.

@@ -129,6 +129,12 @@ struct ConnectionRules: Detector {
     chains.closeSilent(at: second, maxGapMs: short + next, minCount: minCount)
   }
 
+  mutating func forget(_ retention: Retention) {
+    chains.forget(retention)
+    pseudo.forget(retention)
+    removals.forget(retention)
+  }
+
   func findings(at now: Instant) -> [Finding] {
     let flapping = chains.all(minCount: minCount).map { _, episode, chain in
       var finding = Finding(
@@ -186,6 +192,8 @@ struct SnapshotRules: Detector {
       losses.close(key)
     }
   }
+
+  mutating func forget(_ retention: Retention) { losses.forget(retention) }
 
   func findings(at now: Instant) -> [Finding] {
     losses.all().map { key, episode, text in

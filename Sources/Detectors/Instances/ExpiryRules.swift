@@ -226,6 +226,15 @@ struct ExpiryRules: Detector {
       MassExpiry(evidence: moves.suffix(1).map(\.citation) + [citation], hasMoved: !moves.isEmpty))
   }
 
+  mutating func forget(_ retention: Retention) {
+    let kept = done.indices.filter { !retention.drops(done[$0]) }
+    let places = Dictionary(uniqueKeysWithValues: zip(kept, 0...))
+    done = kept.map { done[$0] }
+    findingIndices = findingIndices.compactMapValues { places[$0] }
+    lastReported = lastReported.filter { $0.value >= retention.limit }
+    sweeps.forget(retention)
+  }
+
   func findings(at now: Instant) -> [Finding] {
     done
       + sweeps.all(minCount: minMassExpiryCount).map { node, episode, sweep in

@@ -144,13 +144,13 @@ struct GhostRules: Detector {
       if watches[at].due > second || checkInstance(at, second, clusterState) {
         at += 1
       } else {
-        forget(at)
+        stopWatching(at)
       }
     }
   }
 
   /// Stops watching an instance, moving the last entry into its slot.
-  private mutating func forget(_ at: Int) {
+  private mutating func stopWatching(_ at: Int) {
     watchIndex[watches[at].instance] = nil
     watches.swapAt(at, watches.count - 1)
     watches.removeLast()
@@ -251,6 +251,11 @@ struct GhostRules: Detector {
       affected: [key.node], key: loop.text, variant: loop.variant)
     finding.healed = healed
     return finding
+  }
+
+  mutating func forget(_ retention: Retention) {
+    done.removeAll(where: retention.drops)
+    loops.forget(retention)
   }
 
   func findings(at now: Instant) -> [Finding] {

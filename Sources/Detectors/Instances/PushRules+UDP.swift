@@ -75,6 +75,11 @@ extension PushRules {
       answered(event, clusterState)
     }
 
+    mutating func forget(_ retention: Retention) {
+      hosts.forget(retention)
+      answers = answers.filter { $0.value >= retention.limit }
+    }
+
     func findings(at now: Instant, minCount least: Int64) -> [Finding] {
       hosts.all().filter { $0.note.isAlive && $0.episode.count >= least }.map {
         target, episode, host in

@@ -125,6 +125,13 @@ struct PushRules: Detector {
     failures.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount)
   }
 
+  mutating func forget(_ retention: Retention) {
+    failures.forget(retention)
+    delays.forget(retention)
+    overUDP.forget(retention)
+    unreached = unreached.filter { $0.value >= retention.limit }
+  }
+
   func findings(at now: Instant) -> [Finding] {
     let udp = overUDP.findings(at: now, minCount: minCount)
     // 2.x logs a push over UDP that fails in both ways.
@@ -309,6 +316,8 @@ struct EmptyListRules: Detector {
     cases.open[empty.node]?.note = one
     cases.open[empty.node]?.episode.healedAt = one.unhealed.isEmpty ? clusterState.now : nil
   }
+
+  mutating func forget(_ retention: Retention) { cases.forget(retention) }
 
   func findings(at now: Instant) -> [Finding] {
     cases.all().map { node, episode, one in

@@ -109,6 +109,11 @@ struct RefusalRules: Detector {
     refusals.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount)
   }
 
+  mutating func forget(_ retention: Retention) {
+    refusals.forget(retention)
+    failures.forget(retention)
+  }
+
   func findings(at now: Instant) -> [Finding] {
     (refusals.all(minCount: minCount) + failures.all(minCount: minCount)).map {
       key, episode, refused in
@@ -177,6 +182,8 @@ struct PeerRules: Detector {
     if isData { refusals.open[pair]?.note.isData = true }
   }
 
+  mutating func forget(_ retention: Retention) { refusals.forget(retention) }
+
   func findings(at now: Instant) -> [Finding] {
     refusals.all().map { pair, episode, refusal in
       Finding(
@@ -237,6 +244,8 @@ struct RegistrationRules: Detector {
     else { return }
     done = done.filter { $0.key.node != node }
   }
+
+  mutating func forget(_ retention: Retention) { done = done.filter { !retention.drops($0.value) } }
 
   func findings(at now: Instant) -> [Finding] {
     done.sorted {

@@ -125,6 +125,8 @@ struct MemberRules: Detector {
     }
   }
 
+  mutating func forget(_ retention: Retention) { losses.forget(retention) }
+
   func findings(at now: Instant) -> [Finding] {
     var going = losses.open.values.filter { isReportable($0.note) }
     for index in going.indices { going[index].note.peer = peers[going[index].key.peer] ?? .none }

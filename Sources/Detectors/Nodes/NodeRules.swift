@@ -240,6 +240,10 @@ package struct NodeRules: Detector {
     silences.filter { !$0.wasMissed }.map { ($0.onset.since, $0.until) }
   }
 
+  mutating func forget(_ retention: Retention) {
+    silences.removeAll { retention.drops(from: $0.onset.since, to: $0.until) }
+  }
+
   package func findings(at now: Instant) -> [Finding] {
     var all = lives.flatMap(\.restarts).sorted { $0.at < $1.at }.map(restart)
     for silence in silences where silence.wasMissed || silence.onset.hasRhythm {

@@ -141,6 +141,11 @@ struct RaftRules: Detector {
 
   // MARK: findings
 
+  mutating func forget(_ retention: Retention) {
+    prevotes.forget(retention)
+    silent.forget(retention)
+  }
+
   func findings(at now: Instant) -> [Finding] {
     let stuck = prevotes.all(minCount: minCount).map { finding($0, $1, $2, at: now) }
     let unheard =
@@ -293,6 +298,10 @@ struct LeaderRules: Detector {
       loss.episode.healedAt = loss.episode.last
       close(group, loss, clusterState)
     }
+  }
+
+  mutating func forget(_ retention: Retention) {
+    closed.removeAll { retention.drops($0.loss.episode) }
   }
 
   func findings(at now: Instant) -> [Finding] {

@@ -162,6 +162,10 @@ struct SlowNodeRules: Detector {
     }
   }
 
+  mutating func forget(_ retention: Retention) {
+    done.removeAll { retention.drops(from: $0.first, to: $0.last) }
+  }
+
   func findings(at now: Instant) -> [Finding] {
     // The log with the timer lines may end long before the others.
     done.compactMap { finding($0, until: nil) }

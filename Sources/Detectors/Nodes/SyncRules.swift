@@ -74,6 +74,8 @@ struct SyncRules: Detector {
     closed.append((pair, episode, peerNode(pair.to, clusterState) ?? .none))
   }
 
+  mutating func forget(_ retention: Retention) { closed.removeAll { retention.drops($0.1) } }
+
   func findings(at now: Instant) -> [Finding] {
     let all =
       closed
@@ -127,6 +129,8 @@ struct VerifyRules: Detector {
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     failures.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount, isHealthy: true)
   }
+
+  mutating func forget(_ retention: Retention) { failures.forget(retention) }
 
   func findings(at now: Instant) -> [Finding] {
     failures.all(minCount: minCount).map { key, episode, client in
@@ -273,6 +277,12 @@ struct ClientCopyRules: Detector {
     if !isSilent { cases.open[pair]?.note.isSilent = false }
   }
 
+  mutating func forget(_ retention: Retention) {
+    cases.forget(retention)
+    let clients = Set(cases.all().flatMap(\.note.clients))
+    released = released.filter { clients.contains($0.key) }
+  }
+
   func findings(at now: Instant) -> [Finding] {
     cases.all().map { pair, episode, one in
       let isSilent = one.isSilent && one.clients.count >= many
@@ -354,6 +364,8 @@ struct OwnerRules: Detector {
       claims.open[key]?.episode.healer = change?.citation
     }
   }
+
+  mutating func forget(_ retention: Retention) { claims.forget(retention) }
 
   func findings(at now: Instant) -> [Finding] {
     claims.all().map { key, episode, claim in

@@ -30,7 +30,7 @@ package struct OperationRules: Detector {
   package mutating func advance(to now: Instant, _ clusterState: ClusterState) {
     collect(now, clusterState)
     var known = HistoryCache()
-    while next < clusterState.operations.all.count {
+    while next < clusterState.operations.nextID {
       guard let span = clusterState.operations[next].span else {
         next += 1
         continue
@@ -56,7 +56,7 @@ package struct OperationRules: Detector {
     guard now >= nextCollect else { return }
     nextCollect = now + OperationRules.collecting
     let settled = now - HeartbeatCollector.settling
-    for id in next..<clusterState.operations.all.count {
+    for id in next..<clusterState.operations.nextID {
       guard let one = clusterState.operations.watched(id) else { continue }
       let end = min(one.closedAt.map { $0 + 1_001 } ?? settled, settled)
       guard now - end <= ClusterState.beatMemory else { continue }
@@ -70,7 +70,7 @@ package struct OperationRules: Detector {
     servicesByName.learn(clusterState.names)
     var known = HistoryCache()
     // Group by service, so that each is replayed once.
-    let left = (next..<clusterState.operations.all.count)
+    let left = (next..<clusterState.operations.nextID)
       .map { (id: $0, service: clusterState.operations[$0].service.rawValue) }
       .sorted { ($0.service, $0.id) < ($1.service, $1.id) }
     var judged: [(id: Int, operationResult: OperationResult)] = []
@@ -82,7 +82,14 @@ package struct OperationRules: Detector {
     }
     for (_, operationResult) in judged.sorted(by: { $0.id < $1.id }) { store(operationResult) }
     for (id, _) in left { watches[id] = nil }
-    next = clusterState.operations.all.count
+    next = clusterState.operations.nextID
+  }
+
+  mutating func forget(_ retention: Retention) {
+    results.removeAll {
+      $0.operation.span?.to ?? .distantPast < retention.limit && !retention.shows($0.operation)
+    }
+    lists = Set(results.flatMap { [$0.differential] + $0.findings.map(\.alternatives) })
   }
 
   /// Always empty, because findings about operations are stored in `results`.

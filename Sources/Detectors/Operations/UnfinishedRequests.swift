@@ -32,6 +32,8 @@ package struct UnfinishedRequests {
   private let hidden: [(span: Operation.ProcessingPeriod, service: ServiceID)]
   /// Ids of the operations whose instance no node lists any more.
   private var done: Set<Int> = []
+  /// Ids of the offlines whose instance a node still holds and hides, and which can therefore still be undone.
+  private(set) var offlinesInForce: Set<Int> = []
 
   /// Evaluates the requests against the cluster state at `clusterState.closing`.
   package init(_ operationResults: [OperationResult], _ clusterState: ClusterState) {
@@ -309,6 +311,9 @@ package struct UnfinishedRequests {
     if !unknown.isEmpty {
       return UnresolvedIssue(
         .unknown, of: operation, unknown, since: back.compactMap(\.back?.from).min())
+    }
+    if operation.kind == .offline, standings.contains(where: \.isOffline) {
+      offlinesInForce.insert(operation.id)
     }
     if standings.contains(where: { $0.isShown == false }) {
       done.insert(operation.id)

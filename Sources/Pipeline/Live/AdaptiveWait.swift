@@ -50,8 +50,10 @@ struct AdaptiveWait {
   mutating func increaseIfNeeded(records: Int, latest: Int64, wait present: Int64, now: Int64)
     -> Bool
   {
-    guard records > count else { return false }
+    let hasGrown = records > count
+    // The number falls when old records are forgotten.
     count = records
+    guard hasGrown else { return false }
     if now - last >= AdaptiveWait.occasion { times += 1 }
     last = now
     let wanted = present + latest + latest / 4
@@ -84,6 +86,10 @@ struct LateRecords: Sendable {
 
   private(set) var byFile: [FileKey: FileStatistics] = [:]
   private var newest: RecordRef?
+
+  mutating func forget(before horizon: Instant) {
+    byFile = byFile.filter { $0.value.last >= horizon }
+  }
 
   /// Counts a late event that arrived when the timeline had reached `now`; several events of one record count once.
   mutating func record(_ event: Event, now: Instant) {

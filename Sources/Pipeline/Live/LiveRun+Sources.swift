@@ -210,6 +210,7 @@ extension LiveRun {
     var report = facts.report(
       CachingEvidenceLoader(readBack: readBack, kept: textCache), detected: snapshot?.standing)
     hideMirrorPaths(in: &report)
+    removeOldLosses(from: &report)
     return report
   }
 

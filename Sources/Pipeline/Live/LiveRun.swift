@@ -54,6 +54,7 @@ package struct LiveRun: ~Copyable {
   /// The time (UTC, ms) that the analysis had reached before it began to wait for a slow clock.
   private var formerlyReached = Int64.min
   var mirrors = MirrorProgress()
+  var schedule = ForgetSchedule()
   /// The local time in ms from which each node's logs are read, or nil to read everything.
   package let begins: [String: Int64]?
   let textCache = CachingEvidenceLoader.TextCache()
@@ -199,12 +200,14 @@ package struct LiveRun: ~Copyable {
     let (marked, lateness, mirrors, reached) = (
       checkpointReport, lateness, mirrors, formerlyReached
     )
+    let schedule = schedule
     self = LiveRun(
       plan, newPatterns ?? patterns, mark: checkpoint, begins: begins,
       nodes: sources.filter { !$0.isDemultiplexed && isOfServer($0) }.map(\.node))
     self.checkpointReport = marked
     self.lateness = lateness
     self.mirrors = mirrors
+    self.schedule = schedule
     formerlyReached = reached
     markDisconnectedNodes()
   }
@@ -430,6 +433,7 @@ package struct LiveRun: ~Copyable {
       saveCheckpoint()
       analyzer.drain()
     }
+    forgetIfDue()
   }
 
   private mutating func saveCheckpoint() {

@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 package import Input
 package import Primitives
 import Reports
@@ -237,7 +238,24 @@ extension RecordRereader: EvidenceLoader {
 /// be read from the start to quote one record.
 struct CachingEvidenceLoader: EvidenceLoader {
   final class TextCache: Sendable {
-    fileprivate let held = Mutex<(texts: [RecordRef: [UInt8]], bytes: Int)>(([:], 0))
+    fileprivate struct Content {
+      /// Each text is dated by the next `forget`.
+      var texts: [RecordRef: (bytes: [UInt8], readAt: Instant)] = [:]
+      var byteCount = 0
+    }
+
+    fileprivate let held = Mutex(Content())
+
+    /// Drops the texts that were read before the data that is kept, unless that still cites them.
+    func forget(_ retention: Retention, at now: Instant) {
+      held.withLock { held in
+        held.texts = held.texts.filter {
+          $0.value.readAt >= retention.limit || retention.cites($0.key)
+        }
+        .mapValues { ($0.bytes, min($0.readAt, now)) }
+        held.byteCount = held.texts.values.reduce(0) { $0 + $1.bytes.count }
+      }
+    }
   }
 
   /// The cache limits: twice the size of a long report, beyond which most entries are no longer cited.
@@ -248,15 +266,15 @@ struct CachingEvidenceLoader: EvidenceLoader {
 
   func texts(_ refs: [RecordRef]) -> [[UInt8]?] {
     kept.held.withLock { held in
-      if held.texts.count > Self.cacheLimit.records || held.bytes > Self.cacheLimit.bytes {
-        held = ([:], 0)
+      if held.texts.count > Self.cacheLimit.records || held.byteCount > Self.cacheLimit.bytes {
+        (held.texts, held.byteCount) = ([:], 0)
       }
       let missing = refs.filter { held.texts[$0] == nil }
       for (ref, text) in zip(missing, readBack.read(missing)) {
-        held.texts[ref] = text
-        held.bytes += text?.count ?? 0
+        held.texts[ref] = text.map { ($0, .distantFuture) }
+        held.byteCount += text?.count ?? 0
       }
-      return refs.map { held.texts[$0] }
+      return refs.map { held.texts[$0]?.bytes }
     }
   }
 

@@ -54,7 +54,9 @@ struct ReportFacts {
     if let first = analyzer.firstAt, let last = analyzer.lastAt {
       let dated =
         SyntheticTime.holds(last.milliseconds) ? analyzer.clusterState.lastDated(of: primary) : nil
-      base.span = Report.Interval(first, dated ?? last)
+      let horizon = min(analyzer.retention.horizon, last)
+      base.span = Report.Interval(max(first, horizon), dated ?? last)
+      base.isRolling = first < horizon
     }
     base.nodes = primary.map(node)
     base.applications = Array(nodeNames[(primary.count + 1)...]).sorted()
@@ -88,6 +90,7 @@ struct ReportFacts {
       clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
     reportBuilder.faults = lines { $0.declaredError != nil }
     reportBuilder.examples = unmatched.examples
+    reportBuilder.retention = analyzer.retention
     reportBuilder.since = instant(plan.since)
     reportBuilder.until = instant(plan.until)
     reportBuilder.listsAllCauses = plan.listsAllCauses
@@ -257,7 +260,8 @@ struct ReportFacts {
       made.unfinished = row.unfinished
       made.usualMs = Int(row.usualMs)
       let skew = Int64(analyzer.timeline.latestClock(of: row.from)?.applied ?? 0)
-      made.degradations = row.degradations.map { period in
+      let horizon = analyzer.retention.horizon.milliseconds
+      made.degradations = row.degradations.filter { $0.to - skew >= horizon }.map { period in
         var corrected = period
         (corrected.from, corrected.to) = (period.from - skew, period.to - skew)
         return corrected
@@ -296,6 +300,7 @@ struct ReportFacts {
     var made = all.map { error in
       var problem = Report.InputProblem(error.source, Report.Text(error.words))
       if case .wholeNode = error.kind { problem.isUnreadNode = true }
+      if case .lostTail = error.kind { problem.isPastLoss = true }
       return problem
     }
     for source in sources {
@@ -303,11 +308,13 @@ struct ReportFacts {
       let total = run.coverage.total
       if total.cutRecords > 0 {
         made.append(.init(file, .cut, ["records": total.cutRecords, "bytes": total.cutBytes]))
+        made[made.count - 1].isPastLoss = true
       }
       let crowd = run.reader.crowdedOut.records
       if crowd > 0 {
         made.append(
           .init(file, .crowded, ["records": crowd, "most": SourceReader.maxRecordsPerSecond]))
+        made[made.count - 1].isPastLoss = true
       }
       let unknown = Int(run.tally.unmatched + run.tally.unread)
       if run.kind.isServerLog, unknown >= ReportFacts.minUnknownRecords,

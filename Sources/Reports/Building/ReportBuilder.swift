@@ -12,6 +12,8 @@ package struct ReportBuilder {
   /// The start of the time range to report (`--since`); nil is unbounded.
   package var since: Instant?
   package var until: Instant?
+  /// What a long live run still shows.
+  package var retention = Retention()
   /// The instances whose present state to report; nil for none.
   package var statusQuery: StatusQuery?
   package var only: Set<String> = []
@@ -59,10 +61,9 @@ package struct ReportBuilder {
   package mutating func build(
     operationResults: [OperationResult], standing: [Finding], texts: some EvidenceLoader
   ) -> Report {
-    let triage = ErrorTriage(
-      standing.map { $0.healedIfQuiet(clusterState) }, beside: operationResults.flatMap(\.findings),
-      clusterState)
-    let standing = triage.findings
+    let assessment = Assessment(operationResults, standing: standing, clusterState)
+    let (triage, requests, open) = (assessment.triage, assessment.requests, assessment.issues)
+    let standing = triage.findings.filter(retention.shows)
     report.listCommand = listCommand
     report.errorDecisions = errorDecisions(triage)
     report.harmless =
@@ -71,8 +72,6 @@ package struct ReportBuilder {
     var findings: [Finding] = []
     findings.reserveCapacity(operationResults.reduce(standing.count) { $0 + $1.findings.count })
     var listed: [Int] = []
-    let requests = UnfinishedRequests(operationResults, clusterState)
-    let open = UnresolvedIssues.of(requests, standing, clusterState)
     for operationResult in operationResults where isInSpan(operationResult) {
       let own = requests.findings(of: operationResult).filter(isWanted)
       if let opener = own.first?.opener {
@@ -82,8 +81,8 @@ package struct ReportBuilder {
     }
     findings += standing.lazy.filter(isWanted)
     truncate(&findings, "findings") { ($1.severity, $0.began) < ($0.severity, $1.began) }
-    let problems = NodeProblemFinder.of(standing, at: clusterState.now, clusterState)
-    let disturbances = nodeProblems(problems, findings)
+    let problems = assessment.problems
+    let disturbances = nodeProblems(problems.filter(retention.shows), findings)
     let cited = Set(findings.compactMap { $0.opener?.ref })
     for (place, operationResult) in operationResults.enumerated() where isInSpan(operationResult) {
       if isListed(operationResult.operation, cited) {
@@ -166,7 +165,8 @@ package struct ReportBuilder {
   }
 
   private func isInSpan(_ operationResult: OperationResult) -> Bool {
-    operationResult.operation.span.map { isInSpan($0.from, $0.to) } ?? false
+    retention.shows(operationResult.operation)
+      && operationResult.operation.span.map { isInSpan($0.from, $0.to) } ?? false
   }
 
   private func isWanted(_ finding: Finding) -> Bool {

@@ -1,53 +1,32 @@
-/// The point of a live run at which a report was made.
-package struct FollowMoment {
-  /// The log time up to which everything was analysed; it advances even if the logs are silent.
-  let now: Int64
-  /// The time of the newest analysed line.
-  let newest: Int64
-  /// Whether the run has ended, so that nothing is held back any more.
-  package let isLast: Bool
-  /// The nodes whose logs do not arrive.
-  let disconnected: [String]
-
-  package init(
-    of report: Report, reached: Int64? = nil, isLast: Bool = false, disconnected: [String] = []
-  ) {
-    let reached = reached.flatMap { $0 == .min || $0 == .max ? nil : $0 } ?? report.span.to ?? 0
-    now = isLast ? max(reached, report.span.to ?? reached) : reached
-    newest = min(now, report.span.to ?? now)
-    self.isLast = isLast
-    self.disconnected = disconnected
-  }
-
-  private static let silenceMs: Int64 = 15_000
-
-  /// Whether no log has had a line for a while, so that the end of a problem's lines proves nothing.
-  var isSilent: Bool { now - newest >= Self.silenceMs }
-
-  /// Whether something that has left the report may only have gone out of sight.
-  var isBlind: Bool { isSilent || !disconnected.isEmpty }
-}
-
 /// Turns the successive reports of a live run into messages for people.
 ///
 /// These are one entry per cause, a line per operation, and an all-clear. An incident counts as announced only after
 /// its message is delivered. All times are log times, which the caller passes in.
 package struct FollowFeed {
-  private struct Pending {
-    var message: FollowMessage
-    var updates: [ReportedIncidents.Update] = []
+  /// A change of the entries, to apply once its message is delivered.
+  private struct Update {
+    var replaced: [ChangeTracker.Entry]
+    var entry: ChangeTracker.Entry?
+    var change: IncidentChange?
   }
 
-  private var incidents: ReportedIncidents
-  private var operations = ReportedOperations()
+  private struct Pending {
+    var message: FollowMessage
+    var updates: [Update] = []
+  }
+
+  private var incidents: ChangeTracker
+  private var operations = OperationFeed()
   private var queue: ArraySlice<Pending> = []
   private var lastTime = Int64.min
   /// The highest severity that was open since the last all-clear; nil if no all-clear is owed.
   private var alarmLevel: Report.Severity?
   /// The time since which nothing has been wrong.
   private var clearSince: Int64?
-  /// The severities of the entries that this run has printed, by id.
+  /// The severities of the tracked entries that this run has printed, by id.
   private var printedEntries: [String: Report.Severity] = [:]
+  /// The number of printed entries that are no longer tracked, by severity.
+  private var formerCounts: [Report.Severity: Int] = [:]
   /// Whether time alone may bring a message, so that the feed needs reports even if no finding changes.
   package private(set) var needsUpdates = false
   /// Whether a recovery may be held back until the logs continue, so that the next line calls for a report.
@@ -61,7 +40,7 @@ package struct FollowFeed {
   private static let maxPastIncidents = 5
 
   /// Continues from the `encoded` state of a previous run, if any.
-  package init(decoding bytes: [UInt8] = []) { incidents = ReportedIncidents(decoding: bytes) }
+  package init(_ saved: SavedChanges? = nil) { incidents = ChangeTracker(saved) }
 
   package var encoded: [UInt8] { incidents.encoded }
 
@@ -75,24 +54,24 @@ package struct FollowFeed {
 
   /// Treats a report as already announced, and the operations before `horizon` too.
   ///
-  /// An incident that was saved as open stays open, so that its end is announced. If the report `lacksOldLogs`, it may
-  /// only seem to be over, and is closed without a message.
+  /// A saved incident keeps its phase, so that its end is announced exactly once. If the report `lacksOldLogs`, an open
+  /// one may only seem to be over, and is closed without a message.
   package mutating func adopt(
     _ report: Report, at moment: FollowMoment, horizon: Int64? = nil, lacksOldLogs: Bool = false
   ) {
-    for var update in updates(for: report, at: moment) where update.entry?.isMissing == false {
-      let saved = update.replaced.compactMap { incidents.entries[$0] }
+    for var update in updates(for: report, at: moment) {
+      let saved = update.replaced
       let seemsOver = lacksOldLogs && update.entry?.phase == .over
       update.entry?.wasPrinted = !saved.isEmpty
-      if moment.isLast, !saved.isEmpty {
-        // The previous run has seen the final report, which is more complete than this one.
+      if !saved.isEmpty {
+        // The previous run has seen a later or a final report, which is more complete than this one.
         update.entry?.members.merge(saved.flatMap(\.members), uniquingKeysWith: max)
         update.entry?.phase = .over
       }
       if !seemsOver, let open = saved.first(where: { $0.phase != .over }) {
         update.entry?.phase = open.phase
       }
-      incidents.apply(update)
+      incidents.replace(saved.map(\.id), with: update.entry)
     }
     operations.adopt(report, at: moment, includingWaiting: true)
     operations.horizon = horizon ?? operations.horizon
@@ -105,14 +84,33 @@ package struct FollowFeed {
     guard past.count > Self.maxPastIncidents else { return [] }
     for var update in past {
       update.entry?.wasPrinted = false
-      incidents.apply(update)
+      incidents.replace(update.replaced.map(\.id), with: update.entry)
     }
     return past.compactMap(\.entry?.severity)
   }
 
-  private func updates(for report: Report, at moment: FollowMoment) -> [ReportedIncidents.Update] {
-    incidents.updates(
-      for: LiveIncident.all(in: report, tasks: report.tasks), in: report, at: moment)
+  private func updates(for report: Report, at moment: FollowMoment) -> [Update] {
+    let present = LiveIncident.all(in: report, tasks: report.tasks)
+    return updates(for: present, after: incidents.match(present).earlier, at: moment)
+  }
+
+  private func updates(
+    for present: [LiveIncident], after earlier: [[ChangeTracker.Entry]], at moment: FollowMoment
+  ) -> [Update] {
+    let reported = incidents.reportedSeverities
+    var newIDs: Set<String> = []
+    return zip(present, earlier).compactMap { incident, earlier in
+      let announcement = IncidentAnnouncement(
+        incident, after: earlier, reported: reported, at: moment)
+      guard announcement.isNeeded else { return nil }
+      let change = announcement.change
+      let kept = change?.kind == .new ? nil : announcement.previous?.id
+      let id = kept ?? incidents.unusedID(like: (change?.lead ?? incident.lead).id, besides: newIDs)
+      newIDs.insert(id)
+      return Update(
+        replaced: earlier, entry: announcement.entry(id: id, isPrinted: change != nil),
+        change: change)
+    }
   }
 
   // MARK: messages
@@ -131,14 +129,24 @@ package struct FollowFeed {
   ) -> Bool {
     guard drain(deliver) else { return true }
     incidents.forget(known)
+    for (id, severity) in printedEntries where incidents.entries[id] == nil {
+      printedEntries[id] = nil
+      formerCounts[severity, default: 0] += 1
+    }
     raiseAlarmLevel()
     let tasks = report.tasks
     let present = LiveIncident.all(in: report, tasks: tasks)
-    var announced: [ReportedIncidents.Update] = []
-    for var update in incidents.updates(for: present, in: report, at: moment) {
-      let wasOpen = update.replaced.contains { incidents.entries[$0]?.phase == .ongoing }
+    var announced: [Update] = []
+    let (earlier, missing) = incidents.match(present)
+    let changed = updates(for: present, after: earlier, at: moment)
+    let disproved = incidents.disproved(
+      among: moment.isBlind ? [] : missing, in: report, at: moment
+    )
+    .map { Update(replaced: [$0], change: IncidentChange(disproved: $0, in: report, at: moment)) }
+    for var update in disproved + changed {
+      let wasOpen = update.replaced.contains { $0.phase == .ongoing }
       if let change = update.change, change.kind != .takenBack, change.kind != .healed, !wasOpen,
-        isHistory(change.lead)
+        isHistory(change.lead) || change.lead.isBeforeRetention(of: report)
       {
         update.change = nil
         update.entry?.wasPrinted = false
@@ -157,8 +165,7 @@ package struct FollowFeed {
       operations.hasDeferredLines || clearSince != nil
       || present.contains { mayChange($0, at: moment.now) }
     awaitsLines = moment.isBlind && (alarmLevel != nil || operations.isWaiting)
-    return !drain(deliver)
-      || !moment.isBlind && incidents.entries.values.contains(where: \.isMissing)
+    return !drain(deliver) || !moment.isBlind && incidents.awaitsConfirmation
   }
 
   /// Whether an incident may become due, get its cause or end without a change of its findings.
@@ -169,13 +176,14 @@ package struct FollowFeed {
   }
 
   /// One message per update, except that a storm of similar ones shares a message.
-  private func messages(for updates: [ReportedIncidents.Update], _ source: FollowMessage.Source)
+  private func messages(for updates: [Update], _ source: FollowMessage.Source)
     -> [Pending]
   {
     updates.grouped { $0.change.map { "\($0.kind) \($0.severity.rawValue) \($0.lead.kind)" } }
       .flatMap { $0.count > Self.maxSimilar ? [$0] : $0.map { [$0] } }
       .compactMap { alike in
-        guard var change = alike[0].change, let id = alike[0].entry?.id ?? alike[0].replaced.first
+        guard var change = alike[0].change,
+          let id = alike[0].entry?.id ?? alike[0].replaced.first?.id
         else { return nil }
         change.similarCount = alike.count - 1
         let content = FollowMessage.Content.incident(change, id: id)
@@ -185,8 +193,7 @@ package struct FollowFeed {
 
   /// Records the severity of the open incidents, and returns whether there are any.
   @discardableResult private mutating func raiseAlarmLevel() -> Bool {
-    let open = incidents.entries.values.lazy.filter { $0.phase != .over }.map(\.severity).max()
-    guard let open, open >= .warning else { return false }
+    guard let open = incidents.openSeverity, open >= .warning else { return false }
     alarmLevel = max(open, alarmLevel ?? open)
     return true
   }
@@ -224,10 +231,10 @@ package struct FollowFeed {
     return true
   }
 
-  private mutating func apply(_ update: ReportedIncidents.Update) {
-    incidents.apply(update)
+  private mutating func apply(_ update: Update) {
+    incidents.replace(update.replaced.map(\.id), with: update.entry)
     guard update.entry != nil || update.change?.kind == .takenBack else { return }
-    let wasPrinted = update.replaced.count { printedEntries.removeValue(forKey: $0) != nil } > 0
+    let wasPrinted = update.replaced.count { printedEntries.removeValue(forKey: $0.id) != nil } > 0
     if let entry = update.entry, wasPrinted || update.change != nil {
       printedEntries[entry.id] = entry.severity
     }
@@ -238,9 +245,11 @@ package struct FollowFeed {
 
   /// The closing message, with the counts of this run and the tasks of its final report.
   package func summary(of report: Report, at moment: FollowMoment) -> FollowMessage {
+    let counts = Array(formerCounts) + printedEntries.values.map { (key: $0, value: 1) }
     let totals = FollowMessage.Totals(
-      incidents: printedEntries.values.count { $0 >= .warning },
-      notices: printedEntries.values.count { $0 < .warning }, operations: operations.count,
+      incidents: counts.filter { $0.key >= .warning }.reduce(0) { $0 + $1.value },
+      notices: counts.filter { $0.key < .warning }.reduce(0) { $0 + $1.value },
+      operations: operations.count,
       isComplete: report.isFullyRead && moment.disconnected.isEmpty,
       endsInSilence: moment.isSilent && alarmLevel != nil)
     return FollowMessage(.summary(totals), at: moment.newest, FollowMessage.Source(report))

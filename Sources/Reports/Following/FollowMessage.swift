@@ -6,7 +6,7 @@ package struct FollowMessage {
     /// `id` is the same for all messages about one incident.
     case incident(IncidentChange, id: String)
     case operation(OperationProgress)
-    case foldedOperations(ReportedOperations.Folded)
+    case foldedOperations(OperationFeed.Folded)
     /// The severity is the highest of the incidents that have ended.
     case allClear(Report.Severity)
     case summary(Totals)
@@ -74,7 +74,7 @@ package struct FollowMessage {
     self.source = source
   }
 
-  init(_ line: ReportedOperations.Line, _ source: Source) {
+  init(_ line: OperationFeed.Line, _ source: Source) {
     switch line {
     case .single(let progress, let at): self.init(.operation(progress), at: at, source)
     case .folded(let all): self.init(.foldedOperations(all), at: all.interval.to ?? 0, source)

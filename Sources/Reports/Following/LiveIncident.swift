@@ -3,13 +3,10 @@ import Detectors
 import Primitives
 
 /// One cause with its consequences, or a finding that stands alone, as of one report of a live run.
-struct LiveIncident {
-  enum Phase: UInt8 {
-    case over
-    /// The node problems have ended, but something that they caused is still wrong.
-    case aftermath
-    case ongoing
-  }
+///
+/// It has no stable id, because it grows, merges with others and gets its cause late.
+struct LiveIncident: Trackable {
+  static let merges = true
 
   let base: Incident
   /// The node problems as findings, in order of start time.
@@ -89,6 +86,7 @@ struct LiveIncident {
     severity = max(worst.severity, base.tasks.contains(where: \.isCertain) ? .warning : .info)
   }
 
+  var memberIDs: [String] { members.map(\.id) }
   var start: Int64 { causes.first?.start ?? lead.start }
   var callCount: Int { base.findings.reduce(0) { $0 + ($1.calls?.count ?? 0) } }
 
@@ -110,7 +108,7 @@ struct LiveIncident {
   }
 
   /// The phase at the log time `now`; nil stands for the end of the run.
-  func phase(at now: Int64?) -> Phase {
+  func phase(at now: Int64?) -> ChangeTracker.Phase {
     guard !causes.isEmpty else {
       return base.isOver && lead.healed != false ? .over : .ongoing
     }

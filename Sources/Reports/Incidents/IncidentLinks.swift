@@ -59,7 +59,7 @@ struct IncidentLinks {
     linkDepartures()
     linkInstances()
     linkEmptyServices()
-    linkFailedCalls()
+    linkFailedCalls(toRecurrences: foldsRepeats)
     linkLostSubscribers()
     linkSymptomsOfNodes()
     linkAftereffects()
@@ -265,7 +265,9 @@ struct IncidentLinks {
   }
 
   /// Links failed calls to others of their service, to the service being empty, and to the errors that they come with.
-  private mutating func linkFailedCalls() {
+  ///
+  /// A service that was empty several times spans the outages between them, and would join them all.
+  private mutating func linkFailedCalls(toRecurrences: Bool) {
     guard findings.contains(where: { report.findings[$0].calls != nil }) else { return }
     let symptoms = report.disconnectionSymptoms(among: findings.map { report.findings[$0] })
     var byService: [String: (member: Member, end: Int64)] = [:]
@@ -279,9 +281,8 @@ struct IncidentLinks {
         for second in -2...2 as ClosedRange<Int64> { byStart[calls.first / 1_000 + second] = index }
         if calls.has(.consumerDisconnected) { disconnected.append(index) }
       }
-      guard let service = one.isEmptyService ? one.subject.service : one.calls?.service else {
-        continue
-      }
+      let isEmpty = one.isEmptyService && (toRecurrences || one.measured["count"] ?? 1 == 1)
+      guard let service = isEmpty ? one.subject.service : one.calls?.service else { continue }
       if let last = byService[service], one.interval.from ?? 0 <= last.end + Self.maxGapMs {
         join(.finding(index), last.member)
       }

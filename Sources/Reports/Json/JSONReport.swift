@@ -84,6 +84,7 @@ extension JsonWriter {
       json.member("reason", unread.reason)
     }
     member("older", report.older)
+    if report.isRolling { member("rolling", true) }
     objects("known", report.known) { $0.known($1) }
     objects("filters", report.filters) { json, filter in
       json.member("option", filter.option)

@@ -35,6 +35,7 @@ package enum ReportDecoder {
     report.cluster = document["cluster"]?.string
     report.includesNodeProblems = document["disturbances"] != nil && document["open"] != nil
     report.span = document["span"].interval
+    report.isRolling = document["rolling"]?.bool == true
     report.shutdown = document["shutdown"].time
     report.nodes = document["nodes"].list.map(node)
     report.findings = document["findings"].list.map(finding)

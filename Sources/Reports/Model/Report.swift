@@ -99,6 +99,8 @@ package struct Report: Sendable {
   ///
   /// Times are the logged ones read as UTC, in ms.
   package var older: Interval?
+  /// True if a live run has dropped what was over before `span`, so that only open problems are older.
+  package var isRolling = false
   /// Earlier nacoscope outputs that were found among the logs and skipped.
   ///
   /// No other part of the report may depend on them, or a second run would give a different result.
@@ -407,6 +409,8 @@ package struct Report: Sendable {
     package var message = Text()
     /// Whether the input was read, but nothing was concluded from it; not part of the JSON report.
     package var isRejection = false
+    /// True if some lines were lost and the log is read on; not part of the JSON report.
+    package var isPastLoss = false
     /// Whether `unreadNodes` has this problem too; not part of the JSON report.
     package var isUnreadNode = false
   }

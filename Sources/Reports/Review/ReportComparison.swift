@@ -99,31 +99,17 @@ package struct ReportComparison: Sendable {
   }
 
   private mutating func match(_ old: [ComparedItem], _ new: [ComparedItem]) {
-    var isTaken = [Bool](repeating: false, count: old.count)
-    var partners = [Int?](repeating: nil, count: new.count)
-    let ids = Dictionary(firstOf: old.enumerated().map { ($1.finding.id, $0) })
-    for (place, item) in new.enumerated() {
-      guard let other = ids[item.finding.id], !isTaken[other] else { continue }
-      partners[place] = other
-      isTaken[other] = true
+    func item(_ one: ComparedItem) -> Matching.Item {
+      Matching.Item(ids: [one.finding.id], group: MatchKey(one.finding))
     }
-    var alike: [MatchKey: [Int]] = [:]
-    for (place, item) in old.enumerated().reversed() where !isTaken[place] {
-      alike[MatchKey(item.finding), default: []].append(place)
-    }
-    for (place, item) in new.enumerated() where partners[place] == nil {
-      guard let other = alike[MatchKey(item.finding)]?.popLast() else { continue }
-      partners[place] = other
-      isTaken[other] = true
-    }
-    for (var item, partner) in zip(new, partners) {
-      item.before = partner.map { old[$0].finding }
+    let matching = Matching(old: old.map(item), new: new.map(item))
+    for (var item, earlier) in zip(new, matching.earlier) {
+      item.before = earlier.first.map { old[$0].finding }
       item.change = Change(item.finding, item.before)
       items.append(item)
     }
-    for (var item, isTaken) in zip(old, isTaken) where !isTaken {
-      item.before = item.finding
-      item.change = .gone
+    for var item in matching.missing.map({ old[$0] }) {
+      (item.before, item.change) = (item.finding, .gone)
       items.append(item)
     }
   }
@@ -221,66 +207,5 @@ extension ReportComparison: Redactable {
   package mutating func mapTexts(_ change: (String) -> String) {
     missingNodes.mapTexts(change)
     items.mapTexts(change, of: \.finding, \.before)
-  }
-}
-
-/// The result of checking a report's cited lines against the logs.
-package struct EvidenceVerification: Sendable, Equatable {
-  /// The result of checking one cited line.
-  package enum LineStatus: String, Sendable, CaseIterable {
-    /// The line is unchanged at the cited location.
-    case holds
-    /// The line is elsewhere because its file was rotated, compressed or renamed.
-    case moved
-    /// The file exists but no longer contains the line.
-    case changed
-    /// The file is missing or contains only later lines.
-    case gone
-    /// The line was read from a pipe, or the report has no hash of it.
-    case unchecked = "not-checked"
-  }
-
-  /// A cited line and the result of checking it.
-  package struct CheckedLine: Sendable, Equatable {
-    /// The line's evidence id, such as `e12`.
-    package var id: String
-    /// The file that the report names.
-    package var file: String
-    package var line: Int
-    package var state: LineStatus
-    /// The file that now contains the line, or nil if it was not found.
-    package var foundIn: String?
-    package var foundLine: Int?
-    /// The line's text as stored in the report.
-    package var text: String
-
-    package init(_ evidence: Report.Evidence, _ state: LineStatus) {
-      id = evidence.id
-      file = evidence.file
-      line = evidence.line
-      text = evidence.text
-      self.state = state
-    }
-  }
-
-  /// One result per cited line, in report order.
-  package var rows: [CheckedLine]
-  /// The paths that were searched for the logs.
-  package var places: [String]
-
-  package init(rows: [CheckedLine] = [], places: [String] = []) {
-    self.rows = rows
-    self.places = places
-  }
-
-  /// The number of cited lines in the given state.
-  /// - Complexity: O(lines)
-  package func count(_ state: LineStatus) -> Int { rows.count { $0.state == state } }
-}
-
-extension EvidenceVerification: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    places.mapTexts(change)
-    rows.mapTexts(change, of: \.file, \.foundIn, \.text)
   }
 }

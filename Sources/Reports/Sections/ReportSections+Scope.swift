@@ -23,7 +23,9 @@ extension ReportSections {
       let typed = codes(options, separator: words.listComma)
       sentences.append(words(WordingScope.filtered, ["options": typed]))
     }
-    if let from = report.older?.from, let to = report.older?.to {
+    if report.isRolling, let from = report.span.from {
+      sentences.append(words(WordingScope.rolling, ["time": clock.second(from)]))
+    } else if let from = report.older?.from, let to = report.older?.to {
       // The end must be after the last record, even if there is only one.
       let (from, to) = (TimeFormatter.dateAndTime(from), TimeFormatter.dateAndTime(to + 1_000))
       let typed = RichText.code("--since '\(from)' --until '\(to)'")

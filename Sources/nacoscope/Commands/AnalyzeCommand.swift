@@ -99,10 +99,12 @@ enum FollowCommand {
       return delivery == .delivered
     }
     let session = FollowSession(
-      reportChange: { finding, change, evidence in
-        guard !options.writesJSONLines || offer(writing.rendering.line(finding, change, evidence))
+      reportChange: { one in
+        guard
+          !options.writesJSONLines
+            || offer(writing.rendering.line(one.finding, one.change, one.evidence))
         else { return false }
-        alarm?.enqueue(finding, change, evidence, writing.rendering)
+        alarm?.enqueue(one, writing.rendering)
         return true
       },
       announce: { message in
@@ -115,7 +117,6 @@ enum FollowCommand {
         var report = report
         options.cluster?.complete(&report)
         knownWarnings.warn(report, isLast: false, processEnvironment)
-        alarm?.update(report)
         _ = writing.write(report, toStandardOutput: false, isKept: true)
       },
       shouldStop: {

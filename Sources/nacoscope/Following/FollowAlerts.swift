@@ -12,8 +12,8 @@ final class FollowAlerts {
   private let processEnvironment: ProcessEnvironment
   private var file: StateFile?
   private var isOpen = false
-  /// The open alerts about connections, which no report lists among its findings.
-  private var lostConnections: [Report.Finding] = []
+  /// The ids of the open alerts about connections, which no report lists among its findings.
+  private var lostConnections: Set<String> = []
 
   /// How long shutdown waits for pending deliveries, in ms.
   private static let shutdownTimeoutMs: Int64 = 5_000
@@ -70,16 +70,14 @@ final class FollowAlerts {
   }
 
   /// Queues a change of a finding for commands, webhooks and Alertmanager.
-  func enqueue(
-    _ finding: Report.Finding, _ change: FindingChange, _ evidence: [Report.Evidence],
-    _ rendering: OutputRenderer
-  ) {
+  func enqueue(_ message: FindingFeed.Message, _ rendering: OutputRenderer) {
     guard dispatcher.hasReceivers(.programs) else { return }
     open()
+    var change = rendering.alert(
+      message.finding, message.change, message.evidence, withLine: dispatcher.needsJSONLines)
+    change.id = message.id
     dispatcher.enqueue(
-      rendering.alert(finding, change, evidence, withLine: dispatcher.needsJSONLines),
-      to: .programs,
-      now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
+      change, to: .programs, now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
   }
 
   /// Queues a message about an incident for the chats.
@@ -95,18 +93,17 @@ final class FollowAlerts {
   func enqueue(connection finding: Report.Finding, _ rendering: OutputRenderer) {
     open()
     let change: FindingChange = finding.healed == true ? .healed : .new
-    lostConnections.removeAll { $0.id == finding.id }
-    if change == .new { lostConnections.append(finding) }
+    lostConnections.remove(finding.id)
+    if change == .new { lostConnections.insert(finding.id) }
     dispatcher.enqueue(
       rendering.alert(finding, change, [], withLine: dispatcher.needsJSONLines),
       now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
   }
 
-  /// Passes the latest report, without known issues, to the alert dispatcher.
-  func update(_ report: Report) {
-    var active = report.withoutKnown
-    if !lostConnections.isEmpty { active.findings += lostConnections }
-    dispatcher.reconcile(active, now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
+  /// Ends the active alerts whose findings are no longer among the `open` ones.
+  func update(open: Set<String>) {
+    dispatcher.reconcile(
+      open.union(lostConnections), now: MonotonicClock.milliseconds, wall: WallClock.milliseconds)
   }
 
   /// Sends the alerts that are due and checks the deliveries in progress.

@@ -19,6 +19,8 @@ struct FollowLoop: ~Copyable {
   /// The log time up to which all findings have been reported; nil if the state file has none.
   private var position: Int64?
   private var begins: LogStartTimes?
+  /// The age of the oldest open task at the last report, in ms.
+  private var openAgeMs: Int64 = 0
 
   private var notice: SystemdNotifier
   private var lastSave = MonotonicClock.milliseconds
@@ -180,7 +182,7 @@ struct FollowLoop: ~Copyable {
     let present = outline.time { live.run.snapshot() }
     let isNews = present.hash != reported || hasPendingChanges
     let isAwaited = reporter.needsUpdate(hasNewLines: analyzedEventCount != reportedEventCount)
-    guard isNews || isDirty && showsAll || isAwaited else {
+    guard isNews || isDirty && showsAll || isAwaited || live.run.isForgettingDue else {
       return save(now, isNews: false)
     }
     guard reports.isDue(now, urgent: isNews) else { return }
@@ -203,8 +205,13 @@ struct FollowLoop: ~Copyable {
     }
     if !lacksNode { begins = LogStartTimes(report) }
     awaitedReport = reporter.needsUpdate(hasNewLines: false) ? analyzed : nil
+    if state != nil, let end = report.span.to {
+      openAgeMs =
+        end - (report.tasks.compactMap { $0.asFinding(of: report).interval.from }.min() ?? end)
+    }
     save(now, isNews: reporter.isChanged)
     session.publish(whole)
+    if live.run.isPastCheckpoint, !hasPendingChanges { live.run.markReported(analyzed) }
     hasLeftovers = true
   }
 
@@ -240,7 +247,9 @@ struct FollowLoop: ~Copyable {
     sections[RegistryMonitor.stateSection] = live.monitor?.registry.lastingDifferences.json
     if let position {
       sections[FollowLoop.position] = Array(String(position).utf8)
-      let begins = live.run.begins(before: position, atMost: LiveSession.lookbackMs)
+      // The next run can know of an open task only from its first lines.
+      let lookback = max(openAgeMs + LiveRun.forgetIntervalMs, LiveSession.lookbackMs)
+      let begins = live.run.begins(before: position, atMost: lookback)
       sections[FollowLoop.resumed] = LogStartTimes(begins: begins).encoded
     }
     state?.file.write(sections)
@@ -256,7 +265,7 @@ struct FollowLoop: ~Copyable {
   private func moment(of report: Report, reached: Int64, isLast: Bool = false) -> FollowMoment {
     FollowMoment(
       of: report, reached: reached, isLast: isLast,
-      disconnected: live.disconnected.map(\.node))
+      disconnected: live.disconnected.map(\.node), retentionMs: live.run.plan.retentionMs)
   }
 
   private func waitForChanges() {

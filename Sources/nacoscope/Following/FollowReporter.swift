@@ -7,7 +7,7 @@ struct FollowReporter {
   private let options: Options
   private let session: FollowSession
   /// Nil if there is no program to inform and no state to keep for one.
-  private var findings: ReportedFindings?
+  private var findings: FindingFeed?
   /// Nil if neither stdout nor a chat is read by people.
   private var feed: FollowFeed?
   private let previous: PreviousRun?
@@ -17,7 +17,8 @@ struct FollowReporter {
   private var hasLegacyState: Bool
   private let hasSavedFeed: Bool
 
-  private static let feedSection = "reported-incidents/1"
+  private static let findingsSection = "reported-findings/2"
+  private static let feedSection = "reported-incidents/2"
 
   /// Continues from the sections of the state file; `position` is the log time up to which they are complete.
   init(
@@ -29,15 +30,20 @@ struct FollowReporter {
     previous = position.flatMap { end in begins.map { PreviousRun(end: end, begins: $0) } }
     isFirst = sections.isEmpty
     hasLegacyState = position == nil && !sections.isEmpty
+    let savedAt = position ?? WallClock.milliseconds
+    let savedFindings =
+      sections[Self.findingsSection].map(SavedChanges.current)
+      ?? sections["told-findings/1"].map { .findings($0, position: savedAt) }
+    let savedFeed =
+      sections[Self.feedSection].map(SavedChanges.current)
+      ?? sections["reported-incidents/1"].map { .undated($0, position: savedAt) }
     if options.writesJSONLines || session.alarm != nil || options.stateDirectory != nil {
-      findings = ReportedFindings(decoding: sections[ReportedFindings.section] ?? [])
-      findings?.reportsEveryID = options.writesJSONLines
-      findings?.former = previous
+      findings = FindingFeed(savedFindings, reportsEveryID: options.writesJSONLines)
     }
     if !options.writesJSONLines || session.alarm != nil {
-      feed = FollowFeed(decoding: sections[Self.feedSection] ?? [])
+      feed = FollowFeed(savedFeed)
     }
-    hasSavedFeed = sections[Self.feedSection] != nil
+    hasSavedFeed = savedFeed != nil
   }
 
   /// Whether the state has changed since `save`.
@@ -53,7 +59,7 @@ struct FollowReporter {
     findings?.isChanged = false
     feed?.isChanged = false
     var sections: [String: [UInt8]] = [:]
-    sections[ReportedFindings.section] = findings?.encoded
+    sections[Self.findingsSection] = findings?.encoded
     sections[Self.feedSection] = feed?.encoded
     return sections
   }
@@ -61,7 +67,7 @@ struct FollowReporter {
   /// Marks the previous run's findings as reported, since their ids may differ from those in the saved state.
   mutating func adopt(checkpoint: Report?, beside report: Report, disconnected: [String]) {
     if let checkpoint {
-      findings?.adopt(checkpoint)
+      findings?.adopt(checkpoint, wasComplete: previous?.begins.isFinal != false)
       // The operations of a node that is not connected are missing here, and would be repeated later.
       let horizon = disconnected.isEmpty ? previous?.settledUntil : previous?.end
       let moment = FollowMoment(
@@ -100,11 +106,14 @@ struct FollowReporter {
   /// Reports the changes since the last call, and returns whether some are still pending.
   mutating func reportChanges(_ report: Report, known: Set<String>, at moment: FollowMoment) -> Bool
   {
-    let areFindingsPending = findings?.reportChanges(
-      report, known: known, isLast: moment.isLast, session)
+    let isHistory = previous?.history(in: report) ?? { _ in false }
+    session.setReport(report)
+    let areFindingsPending = findings?.update(
+      report, at: moment, known: known, isHistory: isHistory, deliver: session.reportChange)
+    session.setReport(nil)
+    if let findings { session.alarm?.update(open: findings.openIDs) }
     let areMessagesPending = feed?.update(
-      report, at: moment, known: known, isHistory: previous?.history(in: report) ?? { _ in false },
-      deliver: session.announce)
+      report, at: moment, known: known, isHistory: isHistory, deliver: session.announce)
     return areFindingsPending == true || areMessagesPending == true
   }
 
@@ -112,32 +121,5 @@ struct FollowReporter {
   func printSummary(of report: Report, at moment: FollowMoment) {
     guard let feed, feed.hasDelivered || session.processEnvironment.signal() != 0 else { return }
     _ = session.announce(feed.summary(of: report, at: moment))
-  }
-}
-
-/// The extent of the run that wrote the state file.
-struct PreviousRun {
-  /// The time up to which it reported all findings, in ms since the epoch.
-  let end: Int64
-  let begins: LogStartTimes
-
-  /// How far times may shift between runs, in ms, since fewer lines give less accurate clock estimates.
-  private static let slackMs: Int64 = 60_000
-
-  /// The time before which that run had identified all operations.
-  var settledUntil: Int64 { begins.isFinal ? end : max(0, end) - Self.slackMs }
-
-  /// A test for findings that appear only because old logs were deleted; nil if none were deleted.
-  ///
-  /// The previous run did not report such a finding, and the lines that explained it are gone. If that run did not
-  /// complete, findings in the later half of its range may have been undecided.
-  func history(in report: Report) -> ((Report.Finding) -> Bool)? {
-    guard let begin = report.span.from, begin < end, LogStartTimes(report).isWithoutSome(of: begins)
-    else { return nil }
-    let middle = begins.isFinal ? .max : begin + (end - begin) / 2
-    return { finding in
-      guard let last = finding.interval.to ?? finding.interval.from else { return false }
-      return last <= end + Self.slackMs && finding.interval.from ?? last < middle
-    }
   }
 }

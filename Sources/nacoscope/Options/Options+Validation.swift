@@ -1,3 +1,4 @@
+import Pipeline
 import Arguments
 import Input
 import Primitives
@@ -26,6 +27,8 @@ extension Options {
     root = parsed.text("root")
     stateDirectory = parsed.text("state")
     untilIdleMilliseconds = parsed.milliseconds("until-idle")
+    retentionMs = parsed.milliseconds("retention")
+    if retentionMs ?? .max < LiveRun.forgetIntervalMs { throw UsageError(RunWords.shortRetention) }
     alerts = parsed.all("alert")
     followsFromNow = parsed.text("from") == "now"
     follows = parsed.command.name == "follow" || status?.follows == true

@@ -83,6 +83,7 @@ struct Options {
   var alerts: [String] = []
   /// The idle time after which `follow` exits; nil for never.
   var untilIdleMilliseconds: Int64?
+  var retentionMs: Int64?
   /// The number of threads for reading and analysis.
   var threads = 1
   /// The default thread limit: a second read-ahead thread would be idle, since reading is less than half of the work.
@@ -137,7 +138,7 @@ extension Options {
   /// Options that affect the presentation, destination or speed of a result, but not its content.
   private static let presentationOptions: Set = [
     "output", "format", "brief", "state", "until-idle", "from", "threads", "progress", "color",
-    "quiet", "verbose", "alert", "force", "interval",
+    "quiet", "verbose", "alert", "force", "interval", "retention",
   ]
   private static let filtering: Set = ["since", "until", "only", "skip", "limit", "known", "about"]
 

@@ -93,6 +93,7 @@ struct WatchLoop {
     reports.begin(MonotonicClock.milliseconds)
     var report = hasEnded ? live.finish() : live.report()
     options.cluster?.complete(&report)
+    live.run.markReported(report)
     defer { reports.end() }
     // While all logs are silent, the last state with its age says more than a screen of unknown states.
     let problems = report.inputProblems.map(\.message)

@@ -127,6 +127,18 @@ package final class ConsumerLists {
     consumer.naming.identifyNodes(findNode)
   }
 
+  /// Forgets the periods that ended before `horizon`.
+  func forget(before horizon: Instant) {
+    for consumer in byNode.values {
+      for (service, var list) in consumer.lists {
+        count -= list.periods.count
+        list.trim(through: horizon)
+        count += list.periods.count
+        consumer.lists[service] = list
+      }
+    }
+  }
+
   /// Files a list under another service, after its namespace has become known.
   func moveList(of node: NodeID, from old: ServiceID, to new: ServiceID) {
     guard let consumer = byNode[node], consumer.lists[new] == nil,

@@ -137,7 +137,11 @@ package struct HeldList: Sendable {
   /// Forgets the ended periods that ended first, keeping at most `count` of them.
   mutating func trim(keeping count: Int) {
     let ends = periods.compactMap { $0.until?.at }.sorted()
-    guard let limit = ends.dropLast(count).last else { return }
+    if let limit = ends.dropLast(count).last { trim(through: limit) }
+  }
+
+  /// Forgets the periods that ended at or before `limit`.
+  mutating func trim(through limit: Instant) {
     periods = periods.filter { $0.until?.at ?? .distantFuture > limit }
     reindex()
   }

@@ -1,3 +1,5 @@
+import Primitives
+
 /// The ports of instances, from applications or the API; server logs name a gRPC instance only by its IP address.
 package struct InstancePorts: Sendable {
   private struct Key: Hashable {
@@ -36,6 +38,15 @@ package struct InstancePorts: Sendable {
     // Two ports are enough to know that the address is ambiguous.
     guard ports[key].map({ $0.count < 2 }) ?? (ports.count < Self.maxCount) else { return }
     ports[key, default: []].insert(port)
+  }
+
+  mutating func forget(_ service: ServiceID, at host: NameID, _ names: SymbolTable) {
+    for group in [names.group(service), nil] {
+      let key = Key(
+        namespace: names.namespace(service), group: group, service: names.serviceName(service),
+        ip: names.text(host))
+      ports[key] = nil
+    }
   }
 
   /// The port of a service at an IP address, if exactly one is known.

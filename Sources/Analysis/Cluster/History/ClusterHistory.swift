@@ -38,13 +38,15 @@ package struct ClusterHistory {
       end ?? (cluster.nodeCount > 0 && cluster.shutdown != nil ? cluster.closing : cluster.now)
     (self.cluster, self.moment) = (cluster, moment)
     self.problems = problems.filter { $0.began <= moment }
-    for instance in cluster.names.allInstances {
+    for instance in cluster.names.allInstances where !cluster.namedInstances.isForgotten(instance) {
       let index = Int(cluster.names.service(instance).rawValue)
       while instances.count <= index { instances.append([]) }
       instances[index].append(instance)
     }
     let operations = cluster.operations
-    let ids = (0..<operations.nextID).sorted { operations.start(of: $0) < operations.start(of: $1) }
+    let ids = operations.all.map(\.id).sorted {
+      operations.start(of: $0) < operations.start(of: $1)
+    }
     for id in ids
     where operations.start(of: id) <= moment && !(400..<500).contains(operations[id].status) {
       let own = operations[id].service

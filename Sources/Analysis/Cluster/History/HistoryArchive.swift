@@ -21,6 +21,8 @@ package struct HistoryArchive: Sendable {
     package internal(set) var tracks: [ListingTrack] = []
     /// The time up to which the tracks are final.
     var recordedUntil = Instant.distantPast
+    /// The last time at which the instance was selected.
+    var selectedAt: Instant
     /// True if the instance was listed after its offline or removal, or the nodes disagreed.
     var isUnusual = false
     /// Index of the first matching trace filter, or nil; a matching instance is never evicted.
@@ -44,6 +46,8 @@ package struct HistoryArchive: Sendable {
   /// The services that consumers list, each with the time up to which it was searched for instances that left.
   private var consumed: [ServiceID: Instant] = [:]
   private var nextPoll = Instant.distantPast
+  /// The time of the last `advance`.
+  private var now = Instant.distantPast
 
   package init() {}
 
@@ -93,6 +97,7 @@ package struct HistoryArchive: Sendable {
   /// Starts archiving an instance; returns false if the limit prevents it.
   private mutating func add(_ key: InstanceKey, isUnusual: Bool, filterIndex: Int? = nil) -> Bool {
     if let position = indexByKey[key] {
+      all[position].selectedAt = now
       all[position].isUnusual = all[position].isUnusual || isUnusual
       all[position].filterIndex = [all[position].filterIndex, filterIndex].compactMap(\.self).min()
       return true
@@ -107,7 +112,7 @@ package struct HistoryArchive: Sendable {
       ofService[all[plain].key.service]?.removeAll { $0 == plain }
       position = plain
     }
-    let made = Entry(key: key, isUnusual: isUnusual, filterIndex: filterIndex)
+    let made = Entry(key: key, selectedAt: now, isUnusual: isUnusual, filterIndex: filterIndex)
     if position < all.count { all[position] = made } else { all.append(made) }
     indexByKey[key] = position
     ofService[key.service, default: []].append(position)
@@ -202,6 +207,7 @@ package struct HistoryArchive: Sendable {
   package mutating func advance(
     to second: Instant, _ cluster: ClusterState, _ traceFilter: inout some TraceFilter
   ) {
+    now = second
     guard second >= nextPoll else { return }
     nextPoll = second + 5_000
     let limit = second - Self.settling
@@ -222,6 +228,21 @@ package struct HistoryArchive: Sendable {
       followed[service] = limit
       store(history, until: limit)
     }
+  }
+
+  /// Drops the histories from before `horizon`, except those of the instances of the `kept` operations.
+  package mutating func forget(
+    before horizon: Instant, except kept: Set<Int>, _ cluster: ClusterState
+  ) {
+    let keys = Set(kept.compactMap { key(of: cluster.operations[$0], cluster) })
+    all = all.compactMap { entry in
+      if keys.contains(withPort(entry.key, cluster)) { return entry }
+      var entry = entry
+      for index in entry.tracks.indices { entry.tracks[index].forget(before: horizon) }
+      return entry.selectedAt < horizon ? nil : entry
+    }
+    indexByKey = Dictionary(uniqueKeysWithValues: all.indices.map { (all[$0].key, $0) })
+    ofService = Dictionary(grouping: all.indices) { all[$0].key.service }
   }
 
   /// Adds the instances that only the end of the input shows to be of interest.

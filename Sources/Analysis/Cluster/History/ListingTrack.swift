@@ -133,6 +133,12 @@ package struct ListingTrack: Sendable {
     }
   }
 
+  /// Drops the steps that ended before `moment`.
+  mutating func forget(before moment: Instant) {
+    let count = index(at: moment)
+    if count > 1 { steps.replaceSubrange(..<count, with: [ListingStep(reason: .beforeLogs)]) }
+  }
+
   /// Returns the index of the step that begins at `moment`, which is created if necessary.
   private mutating func split(at moment: Instant) -> Int {
     let index = index(at: moment)

@@ -11,7 +11,11 @@ package final class OperationStore {
   /// How long a request and its forwarded copy wait to be joined, in ms.
   static let joinWindowMs: Int64 = 15_000
 
+  /// The operations in id order, without those that `forget(before:)` has dropped.
   package private(set) var all: [Operation] = []
+  private var droppedCount = 0
+  /// The id from which no operation has been dropped.
+  private var firstOfComplete = 0
   /// The processing period of each operation, stored separately because it is read very often.
   private var times: [(from: Instant, to: Instant)?] = []
   /// Sorted ids of the operations that are still needed, indexed by service id.
@@ -28,16 +32,28 @@ package final class OperationStore {
 
   package subscript(_ id: Int) -> Operation {
     // Yields in place, so that reading one field does not copy the operation.
-    _read { yield all[id] }
-    _modify { yield &all[id] }
+    _read { yield all[position(id)] }
+    _modify { yield &all[position(id)] }
+  }
+
+  /// The index of an operation in `all` and `times`.
+  @inline(__always)
+  private func position(_ id: Int) -> Int {
+    id >= firstOfComplete ? id &- droppedCount : positionOfOld(id)
+  }
+
+  @inline(never)
+  private func positionOfOld(_ id: Int) -> Int {
+    min(all.partitioningIndex { $0.id >= id }, all.count - 1)
   }
 
   /// The fields needed to collect an operation's heartbeats, without copying it; nil if no rule needs them.
   package func watched(_ id: Int) -> (instance: InstanceID, from: Instant, closedAt: Instant?)? {
-    guard !all[id].instance.isNone, all[id].kind != .register, let span = times[id] else {
+    guard !self[id].instance.isNone, self[id].kind != .register, let span = times[position(id)]
+    else {
       return nil
     }
-    return (all[id].instance, span.from, all[id].closedAt)
+    return (self[id].instance, span.from, self[id].closedAt)
   }
 
   /// Ids of the operations on `service` that are still needed.
@@ -46,28 +62,28 @@ package final class OperationStore {
   }
 
   /// The time at which the processing of an operation began.
-  package func start(of id: Int) -> Instant { times[id]?.from ?? .distantFuture }
+  package func start(of id: Int) -> Instant { times[position(id)]?.from ?? .distantFuture }
 
   /// Every operation on `service`, oldest first.
-  package func of(_ service: ServiceID) -> [Operation] { ids(of: service).map { all[$0] } }
+  package func of(_ service: ServiceID) -> [Operation] { ids(of: service).map { self[$0] } }
 
   /// True if a successful offline or removal request explains why the instance left.
   ///
   /// Any request on the service explains a gRPC departure, because with NAT the connection has another IP address than the instance.
   package func explains(_ leaving: RecentEvents.InstanceDeparture) -> Bool {
     ids(of: leaving.service).contains { id in
-      guard all[id].kind.hides, all[id].status < 400, let span = all[id].span,
+      guard self[id].kind.hides, self[id].status < 400, let span = self[id].span,
         span.from <= leaving.at, span.to >= leaving.at - 5_000
       else { return false }
-      return all[id].instance.isNone || leaving.instance.isNone
-        || all[id].instance == leaving.instance
+      return self[id].instance.isNone || leaving.instance.isNone
+        || self[id].instance == leaving.instance
     }
   }
 
   /// Every offline and online on `service`, oldest first.
   package func switches(of service: ServiceID) -> [ServiceReplay.OpenOperation] {
-    ids(of: service).lazy.filter { self.all[$0].kind == .offline || self.all[$0].kind == .online }
-      .compactMap { self.all[$0].miss == nil ? ServiceReplay.OpenOperation(self[$0]) : nil }
+    ids(of: service).lazy.filter { self[$0].kind == .offline || self[$0].kind == .online }
+      .compactMap { self[$0].miss == nil ? ServiceReplay.OpenOperation(self[$0]) : nil }
   }
 
   /// Start of the oldest operation on `service` that was open at `moment`, or nil.
@@ -76,7 +92,9 @@ package final class OperationStore {
   func keepFrom(_ service: ServiceID, at moment: Instant) -> Instant? {
     var earliest: Instant?
     for id in ids(of: service) {
-      guard let span = times[id], moment - span.to <= OperationStore.window else { continue }
+      guard let span = times[position(id)], moment - span.to <= OperationStore.window else {
+        continue
+      }
       earliest = min(earliest ?? span.from, span.from)
     }
     return earliest
@@ -96,12 +114,24 @@ package final class OperationStore {
   func forget(foldedAt moment: Instant) {
     for service in services {
       let limit = foldLimit(service, at: moment)
-      byService[Int(service.rawValue)].removeAll { [times] id in
-        guard let span = times[id] else { return true }
+      func isDone(_ id: Int) -> Bool {
+        guard let span = times[position(id)] else { return true }
         return moment - span.to > OperationStore.window && span.to + 60_000 < limit
       }
+      byService[Int(service.rawValue)].removeAll(where: isDone)
       if ids(of: service).isEmpty { services.remove(service) }
     }
+  }
+
+  /// Drops the operations that ended before `horizon`, except those in `kept` and those that are still indexed.
+  func forget(before horizon: Instant, except kept: Set<Int>) {
+    let kept = kept.union(byService.joined()).union(unjoined + unnamed)
+    let isDropped = all.map { $0.span?.to ?? $0.opener.at < horizon && !kept.contains($0.id) }
+    guard let last = isDropped.lastIndex(of: true) else { return }
+    firstOfComplete = max(firstOfComplete, all[last].id + 1)
+    droppedCount += isDropped.count { $0 }
+    times = zip(times, isDropped).filter { !$1 }.map(\.0)
+    all = zip(all, isDropped).filter { !$1 }.map(\.0)
   }
 
   /// Number of operations that may still be queried, joined or identified.
@@ -119,9 +149,9 @@ package final class OperationStore {
     guard let span else { return }
     var best = -1
     var bestGap = Int64.max
-    for id in unjoined where (all[id].requested == nil) != isCopy {
-      guard fits(operation, all[id], isCopy: isCopy) else { continue }
-      let theirs = isCopy ? all[id].requested : all[id].executed
+    for id in unjoined where (self[id].requested == nil) != isCopy {
+      guard fits(operation, self[id], isCopy: isCopy) else { continue }
+      let theirs = isCopy ? self[id].requested : self[id].executed
       guard let theirs, theirs.node != span.node else { continue }
       // The copy must have begun within the request, which may have given up before the copy ended.
       let (outer, inner) = isCopy ? (theirs, span) : (span, theirs)
@@ -146,14 +176,14 @@ package final class OperationStore {
   /// Adds a new operation without trying to join it.
   func open(_ operation: Operation) {
     var operation = operation
-    operation.id = all.count
+    operation.id = nextID
     all.append(operation)
     times.append(operation.span.map { ($0.from, $0.to) })
     index(operation)
     updateWindows(operation.id)
   }
 
-  package var nextID: Int { all.count }
+  package var nextID: Int { all.count + droppedCount }
 
   private func index(_ operation: Operation) {
     if operation.service.isNone {
@@ -184,7 +214,7 @@ package final class OperationStore {
 
   private func join(_ id: Int, _ operation: Operation, isCopy: Bool) {
     unjoined.removeAll { $0 == id }
-    var merged = all[id]
+    var merged = self[id]
     if isCopy {
       merged.executed = operation.executed
       if merged.instance.isNone { merged.instance = operation.instance }
@@ -208,8 +238,8 @@ package final class OperationStore {
     merged.miss = merged.miss ?? operation.miss
     merged.evidence += operation.evidence
     merged.identified = .proved
-    all[id] = merged
-    times[id] = merged.span.map { ($0.from, $0.to) }
+    self[id] = merged
+    times[position(id)] = merged.span.map { ($0.from, $0.to) }
     updateWindows(id)
   }
 
@@ -219,8 +249,8 @@ package final class OperationStore {
   /// Sets the instance of an operation after a later line has named it.
   package func name(_ id: Int, _ instance: InstanceID, evidence: [Citation]) {
     unnamed.removeAll { $0 == id }
-    all[id].instance = instance
-    all[id].evidence += evidence
+    self[id].instance = instance
+    self[id].evidence += evidence
     updateWindows(id)
   }
 
@@ -228,18 +258,18 @@ package final class OperationStore {
   func setService(
     _ id: Int, _ mark: RecentEvents.LoggedNodeEvent, in span: Operation.ProcessingPeriod
   ) {
-    all[id].service = mark.service
-    all[id].requested = span
-    times[id] = all[id].span.map { ($0.from, $0.to) }
-    all[id].evidence.append(mark.citation)
+    self[id].service = mark.service
+    self[id].requested = span
+    times[position(id)] = self[id].span.map { ($0.from, $0.to) }
+    self[id].evidence.append(mark.citation)
     hidden.setService(id, mark.service, in: span)
   }
 
   /// Sets the service of an unidentified write when a changed list is the only evidence.
   func setService(_ id: Int, _ service: ServiceID) {
-    guard let span = all[id].requested else { return }
-    all[id].service = service
-    all[id].identified = .likely
+    guard let span = self[id].requested else { return }
+    self[id].service = service
+    self[id].identified = .likely
     hidden.setService(id, service, in: span)
   }
 
@@ -248,16 +278,16 @@ package final class OperationStore {
     _ id: Int, kind: Operation.Kind, service: ServiceID, instance: InstanceID, client: ClientID,
     identified: Certainty, evidence: [Citation]
   ) {
-    guard all[id].kind == .write else { return }
-    all[id].kind = kind
-    all[id].service = service
-    all[id].instance = instance
+    guard self[id].kind == .write else { return }
+    self[id].kind = kind
+    self[id].service = service
+    self[id].instance = instance
     if instance.isNone {
-      all[id].client = client
+      self[id].client = client
       unnamed.append(id)
     }
-    all[id].identified = identified
-    all[id].evidence += evidence
+    self[id].identified = identified
+    self[id].evidence += evidence
     hidden.remove(id)
     index(id, of: service)
     updateWindows(id)
@@ -267,34 +297,34 @@ package final class OperationStore {
   ///
   /// This also works for an operation that was identified late.
   private func updateWindows(_ id: Int) {
-    guard !all[id].instance.isNone else { return }
-    (all[id].closedAt, all[id].closedBy) = (nil, nil)
-    for other in ids(of: all[id].service) where all[other].instance == all[id].instance {
+    guard !self[id].instance.isNone else { return }
+    (self[id].closedAt, self[id].closedBy) = (nil, nil)
+    for other in ids(of: self[id].service) where self[other].instance == self[id].instance {
       close(other, by: id)
       close(id, by: other)
     }
   }
 
   private func close(_ id: Int, by later: Int) {
-    guard all[later].status < 400, all[later].kind != .update, all[later].miss != .cluster,
-      let own = all[id].span?.from,
-      let next = all[later].span?.from, own < next, next < all[id].closedAt ?? .distantFuture
+    guard self[later].status < 400, self[later].kind != .update, self[later].miss != .cluster,
+      let own = self[id].span?.from,
+      let next = self[later].span?.from, own < next, next < self[id].closedAt ?? .distantFuture
     else { return }
-    (all[id].closedAt, all[id].closedBy) = (next, all[later].kind)
+    (self[id].closedAt, self[id].closedBy) = (next, self[later].kind)
   }
 
   func advance(to now: Instant) {
     self.now = now
     unjoined.removeAll { id in
-      guard let span = all[id].span else { return true }
+      guard let span = self[id].span else { return true }
       // A request that got no answer may wait at a frozen node.
-      let mayWait = all[id].executed == nil && span.status >= 500
+      let mayWait = self[id].executed == nil && span.status >= 500
       return now - span.to
         > (mayWait
           ? OperationStore.window - OperationStore.joinWindowMs : OperationStore.joinWindowMs)
     }
     unnamed.removeAll { id in
-      guard let span = all[id].span else { return true }
+      guard let span = self[id].span else { return true }
       return now - span.to > OperationStore.window
     }
     hidden.expire(before: now - OperationStore.window)

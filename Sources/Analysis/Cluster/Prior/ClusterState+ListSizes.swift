@@ -149,7 +149,7 @@ extension ClusterState {
   {
     let instance = names.knownInstance(service, standIn.address)
     let last = operations.all.lastIndex { $0.instance == instance && $0.isSwitch }
-    return last.map { operations[$0].kind == .offline } ?? false
+    return last.map { operations.all[$0].kind == .offline } ?? false
   }
 
   /// Finds the providers that a node holds twice: their registration or removal does not change the size of the list.

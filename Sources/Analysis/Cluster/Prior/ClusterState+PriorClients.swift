@@ -47,7 +47,7 @@ extension ClusterState {
     let client = event.client
     return wouldShowCopy && !isLoggedWhole(event.node, at: event.at)
       && !operations.ids(of: event.service).contains {
-        operations.all[$0].client == client && operations.all[$0].via == .grpc
+        operations[$0].client == client && operations[$0].via == .grpc
       }
   }
 
@@ -55,7 +55,7 @@ extension ClusterState {
   private func isRequested(_ removal: inout Event) -> Bool {
     let host = names.ip(removal.client)
     return operations.ids(of: removal.service).contains {
-      !operations.all[$0].instance.isNone && names.ip(operations.all[$0].instance) == host
+      !operations[$0].instance.isNone && names.ip(operations[$0].instance) == host
     }
   }
 

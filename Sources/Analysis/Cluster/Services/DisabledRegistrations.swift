@@ -51,4 +51,8 @@ struct DisabledRegistrations {
     else { return nil }
     return found.at
   }
+
+  mutating func forget(_ service: ServiceID, at host: NameID, _ names: SymbolTable) {
+    registrations[Key(service, host, names)] = nil
+  }
 }

@@ -40,6 +40,8 @@ package struct InstanceMarks: Sendable {
     metadataExpiries[event.instance] = event.at
   }
 
+  mutating func forget(_ instance: InstanceID) { metadataExpiries[instance] = nil }
+
   /// Forgets the health and the 1.x weight, which do not outlast a registration.
   mutating func recordRemoval(of instance: InstanceID, on node: NodeID) {
     if !health.isEmpty { health[ClusterState.key(instance, node)] = nil }

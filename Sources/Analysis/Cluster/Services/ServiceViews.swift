@@ -316,4 +316,7 @@ package struct ServiceViews: Sendable {
   ) -> ServiceReplay {
     views[view].replay(observations(of: view, until: moment), operations, names: names)
   }
+
+  /// Forgets that a host was offline when it left.
+  mutating func forget(host: NameID, in view: Int) { views[view].base.remembered.remove(host) }
 }

@@ -1,3 +1,5 @@
+import Detectors
+
 /// The change of a finding's state that causes it to be reported.
 package enum FindingChange: String, Sendable, CaseIterable {
   case new
@@ -5,6 +7,11 @@ package enum FindingChange: String, Sendable, CaseIterable {
   case healed
   /// The finding was reported, but later lines disproved it.
   case takenBack = "taken back"
+
+  /// The change that a reader who has heard of neither needs; nil if a new finding was taken back.
+  package func followed(by later: FindingChange) -> FindingChange? {
+    self != .new ? later : later == .takenBack ? nil : .new
+  }
 
   /// Whether the message includes advice; the causes of failed calls are complete only when the calls have ended.
   package func hasAdvice(for finding: Report.Finding) -> Bool {
@@ -41,7 +48,7 @@ extension Report.Finding {
   }
 
   /// Whether the finding ended before the logs of one of its nodes now begin, so that its absence disproves nothing.
-  package func precedesLogs(of report: Report) -> Bool {
+  func precedesLogs(of report: Report) -> Bool {
     // Differences are forgotten a day after their end.
     if isFromAnswers { return healed == true }
     let own = report.nodes.filter { nodes.affected.contains($0.id) }
@@ -49,8 +56,14 @@ extension Report.Finding {
     return interval.to ?? interval.from ?? .max < begins.compactMap(\.self).max() ?? .min
   }
 
+  /// Whether the finding is over and so old that it is news only because the run has forgotten its context.
+  func isBeforeRetention(of report: Report) -> Bool {
+    guard report.isRolling, healed != false, let begin = report.span.from else { return false }
+    return interval.to ?? interval.from ?? .max < begin + Retention.marginMs
+  }
+
   /// A copy with only the parts that a retraction needs.
-  package var brief: Report.Finding {
+  var brief: Report.Finding {
     var brief = self
     brief.text = Report.Text()
     brief.advice = []

@@ -1,7 +1,7 @@
 import Analysis
 
 /// Decides which operations get a line: once when their result is known or overdue, and again when they complete.
-struct ReportedOperations {
+struct OperationFeed {
   /// Counts of the operations that got no line of their own during a storm.
   struct Folded {
     var interval: Report.Interval
@@ -15,14 +15,7 @@ struct ReportedOperations {
     case folded(Folded)
   }
 
-  private struct Printed {
-    var subject: Report.Subject
-    var began: Int64
-    var isWaiting: Bool
-    var isApplied: Bool
-  }
-
-  private var printed: [String: Printed] = [:]
+  private var tracker = ChangeTracker()
   /// Operations that began before this log time are no longer tracked, unless a node is waiting.
   var horizon = Int64.min
   /// The times of the latest lines; operations with trouble have an allowance of their own.
@@ -37,32 +30,32 @@ struct ReportedOperations {
 
   private static let maxLinesPerWindow = 10
   private static let windowMs: Int64 = 30_000
-  /// How far the time of an operation may shift when later lines identify it better, in ms.
-  private static let maxShiftMs: Int64 = 2_000
 
   /// Marks operations as printed, optionally except those for which a node is waiting.
   mutating func adopt(_ report: Report, at moment: FollowMoment, includingWaiting: Bool) {
-    for (progress, _) in changes(in: report, at: moment)
+    for (progress, before) in changes(in: report, at: moment)
     where includingWaiting || !progress.isWaiting {
-      record(progress)
+      record(progress, after: before)
     }
   }
 
   /// The lines that are due, which count as printed from now on.
   mutating func lines(for report: Report, at moment: FollowMoment) -> [Line] {
     var lines: [Line] = []
-    let due = changes(in: report, at: moment).map { progress, isFirst in
+    let due = changes(in: report, at: moment).map { progress, before in
+      let isFirst = before == nil
       let applied = progress.operation.effects.compactMap(\.interval?.from).max()
       let isComplete = progress.states.allSatisfy { $0 == .applied }
       let at = isFirst ? progress.operation.began : isComplete ? applied : nil
       if isFirst { count += 1 }
-      return (progress: progress, at: at ?? moment.newest, isFirst: isFirst)
+      return (progress: progress, at: at ?? moment.newest, before: before)
     }
-    for (progress, at, isFirst) in due.sorted(on: \.at, by: <) {
-      record(progress)
+    for (progress, at, before) in due.sorted(on: \.at, by: <) {
+      record(progress, after: before)
       lines += flush(at: at)
       let hasTrouble =
-        !isFirst || progress.isWaiting || progress.hasFailed || progress.states.contains(.missed)
+        before != nil || progress.isWaiting || progress.hasFailed
+        || progress.states.contains(.missed)
       let recent = recentLines[hasTrouble, default: []].filter { abs(at - $0) < Self.windowMs }
       if recent.count < Self.maxLinesPerWindow {
         recentLines[hasTrouble] = recent + [at]
@@ -75,54 +68,52 @@ struct ReportedOperations {
     hasDeferredLines = hasDeferredLines || folded != nil
     // The backlog of a disconnected node may have operations of any age.
     if moment.disconnected.isEmpty { horizon = max(horizon, moment.newest - OperationStore.window) }
-    printed = printed.filter { $0.value.isWaiting || $0.value.began + Self.maxShiftMs >= horizon }
+    let listed = Set(report.operations.map(\.id))
+    tracker.remove { [horizon] entry in
+      entry.changedAt + OperationProgress.maxShiftMs < horizon
+        && (entry.phase != .ongoing
+          || report.isRolling && listed.isDisjoint(with: entry.members.keys))
+    }
     return lines
   }
 
   private mutating func changes(in report: Report, at moment: FollowMoment) -> [(
-    progress: OperationProgress, isFirst: Bool
+    progress: OperationProgress, before: ChangeTracker.Entry?
   )] {
-    let tracked = report.operations.filter { $0.began ?? .min >= horizon || printed[$0.id] != nil }
-    let ids = Set(tracked.map(\.id))
-    var renamed = printed.filter { !ids.contains($0.key) }
+    let printed = tracker.reportedSeverities
+    let all = report.operations.filter { $0.began ?? .min >= horizon || printed[$0.id] != nil }
+      .compactMap {
+        $0.began == nil ? nil : OperationProgress($0, now: moment.isLast ? nil : moment.now)
+      }
     (hasDeferredLines, isWaiting) = (false, false)
-    return tracked.compactMap { operation in
-      guard let progress = OperationProgress(operation, now: moment.isLast ? nil : moment.now),
-        let began = operation.began
-      else { return nil }
-      if progress.isWaiting, began + OperationStore.window > moment.now { isWaiting = true }
-      if printed[operation.id] == nil {
-        let former = renamed.first {
-          abs($1.began - began) <= Self.maxShiftMs
-            && $1.subject.service == operation.subject.service
-            && ($1.subject.ip == nil || $1.subject.ip == operation.subject.ip)
-        }
-        if let former {
-          printed[operation.id] = printed.removeValue(forKey: former.key)
-          renamed[former.key] = nil
-        }
+    return zip(all, tracker.match(all).earlier.map(\.first)).compactMap { progress, before in
+      if progress.isWaiting, progress.began + OperationStore.window > moment.now {
+        isWaiting = true
       }
       if progress.isRecent, progress.isWaiting {
         hasDeferredLines = true
         return nil
       }
-      guard let before = printed[operation.id] else { return (progress, true) }
-      if before.isWaiting, moment.isBlind, progress.states.contains(.unknown) {
+      guard let before else { return (progress, nil) }
+      if before.phase == .ongoing, moment.isBlind, progress.states.contains(.unknown) {
         isWaiting = true
         return nil
       }
       let hasChanged =
-        before.isWaiting != progress.isWaiting
-        || !before.isApplied && progress.states.contains(.applied)
-      return hasChanged ? (progress, false) : nil
+        before.phase != progress.phase && (before.phase != .over || progress.isWaiting)
+      return hasChanged ? (progress, before) : nil
     }
   }
 
-  private mutating func record(_ progress: OperationProgress) {
+  private mutating func record(_ progress: OperationProgress, after before: ChangeTracker.Entry?) {
     let operation = progress.operation
-    printed[operation.id] = Printed(
-      subject: operation.subject, began: operation.began ?? 0, isWaiting: progress.isWaiting,
-      isApplied: progress.states.contains(.applied))
+    let lead = Report.Finding(
+      subject: operation.subject, interval: Report.Interval(from: progress.began))
+    tracker.replace(
+      [],
+      with: ChangeTracker.Entry(
+        id: before?.id ?? tracker.unusedID(like: operation.id), phase: progress.phase,
+        members: [operation.id: .info], changedAt: progress.began, lead: lead))
   }
 
   private mutating func fold(_ progress: OperationProgress, at time: Int64) {
@@ -140,5 +131,25 @@ struct ReportedOperations {
     }
     folded = nil
     return [.folded(counts)]
+  }
+}
+
+extension OperationProgress: Trackable {
+  static let merges = false
+  /// How far the time of an operation may shift when later lines identify it better, in ms.
+  fileprivate static let maxShiftMs: Int64 = 2_000
+
+  var memberIDs: [String] { [operation.id] }
+  fileprivate var began: Int64 { operation.began ?? 0 }
+
+  /// An operation for which no node waits any more, but which none has applied, is not over.
+  fileprivate var phase: ChangeTracker.Phase {
+    isWaiting ? .ongoing : states.contains(.applied) ? .over : .aftermath
+  }
+
+  func absorbs(_ former: Report.Finding) -> Bool {
+    abs(former.start - began) <= Self.maxShiftMs
+      && former.subject.service == operation.subject.service
+      && (former.subject.ip == nil || former.subject.ip == operation.subject.ip)
   }
 }

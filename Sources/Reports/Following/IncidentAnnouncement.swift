@@ -1,60 +1,25 @@
-/// A change of an incident that users should hear of.
-struct IncidentChange {
-  enum Kind {
-    case new
-    case worse
-    /// A node problem explains symptoms that were announced before.
-    case cause
-    /// The cause has ended and left something to do.
-    case remains
-    case healed
-    case takenBack
-  }
-
-  var kind: Kind
-  /// The finding whose title the message has.
-  var lead: Report.Finding
-  var severity: Report.Severity
-  /// The log time at which the change happened, or else was noticed.
-  var at: Int64
-  var began: Int64
-  var healedAt: Int64?
-  /// Nil if the incident has left the report.
-  var incident: LiveIncident?
-  /// The number of further incidents of the same kind that the message stands for.
-  var similarCount = 0
-
-  init(_ kind: Kind, _ lead: Report.Finding, _ severity: Report.Severity, at: Int64) {
-    self.kind = kind
-    self.lead = lead
-    self.severity = severity
-    self.at = at
-    began = lead.start
-  }
-}
-
-/// Compares an incident with the entries under which its members were announced.
-struct IncidentTransition {
+/// Decides what to say about an incident, given the entries under which its members were announced.
+struct IncidentAnnouncement {
   private let incident: LiveIncident
-  private let earlier: [ReportedIncidents.Entry]
+  private let earlier: [ChangeTracker.Entry]
   /// The members that are new or more severe.
   private let fresh: [Report.Finding]
   private let unseenCauses: [Report.Finding]
   private let moment: FollowMoment
-  private let phase: LiveIncident.Phase
+  private let phase: ChangeTracker.Phase
   /// Earlier members that may be missing only because a node is not connected.
   private let hidden: [(String, Report.Severity)]
   /// The earlier entries merged into one; nil if there are none.
-  let previous: ReportedIncidents.Entry?
+  let previous: ChangeTracker.Entry?
 
   init(
-    _ incident: LiveIncident, after earlier: [ReportedIncidents.Entry], fresh: [Report.Finding],
-    unseenCauses: [Report.Finding], at moment: FollowMoment
+    _ incident: LiveIncident, after earlier: [ChangeTracker.Entry],
+    reported: [String: Report.Severity], at moment: FollowMoment
   ) {
     self.incident = incident
     self.earlier = earlier
-    self.fresh = fresh
-    self.unseenCauses = unseenCauses
+    fresh = incident.members.filter { one in reported[one.id].map { $0 < one.severity } ?? true }
+    unseenCauses = incident.causes.filter { reported[$0.id] == nil }
     self.moment = moment
     var merged = earlier.max { $0.severity < $1.severity }
     if earlier.count > 1 {
@@ -108,16 +73,17 @@ struct IncidentTransition {
     incident.callCount > previous?.callCount ?? 0 && (moment.isLast || phase == .over)
   }
 
-  func entry(id: String, isPrinted: Bool) -> ReportedIncidents.Entry {
-    ReportedIncidents.Entry(
+  func entry(id: String, isPrinted: Bool) -> ChangeTracker.Entry {
+    ChangeTracker.Entry(
       id: id, severity: max(incident.severity, previous?.severity ?? .info), phase: phase,
       callCount: isPrinted ? incident.callCount : previous?.callCount ?? incident.callCount,
       members: Dictionary(firstOf: incident.members.map { ($0.id, $0.severity) } + hidden),
+      changedAt: previous?.phase == phase && !isPrinted ? previous?.changedAt ?? 0 : moment.newest,
       lead: incident.lead.brief, causes: incident.causes.map(\.brief),
       wasPrinted: isPrinted || previous?.wasPrinted == true)
   }
 
-  /// The message for this transition; nil if the incident has only grown.
+  /// The message to send; nil if the incident has only grown.
   var change: IncidentChange? {
     guard let previous else { return fresh.isEmpty ? nil : make(.new, incident.lead) }
     let cause = unseenCauses.last { one in !previous.causes.contains { one.isSame(as: $0) } }

@@ -10,7 +10,7 @@ internal import Reports
 /// Labels identify an alert, so they never change and contain no count or duration.
 ///
 /// Source: Prometheus, "Sending alerts" (alerts_api, clients).
-struct ActiveAlerts: AlertOutbox {
+struct AlertmanagerOutbox: AlertOutbox {
   var receiver: AlertReceiver {
     didSet { pacing = AlertRateLimiter(receiver) }
   }
@@ -65,14 +65,14 @@ struct ActiveAlerts: AlertOutbox {
     guard !alerts.isEmpty, sending == nil else { return nil }
     let isNews = alerts.contains { !$0.isSent }
     return max(
-      isNews ? since + AlertQueue.batchDelayMs : lastRound + ActiveAlerts.resendIntervalMs,
+      isNews ? since + AlertQueue.batchDelayMs : lastRound + AlertmanagerOutbox.resendIntervalMs,
       pacing.next)
   }
 
   mutating func add(_ change: AlertChange, now: Int64, wall: Int64) {
     if waiting == 0 { since = now }
     let isFormer = { (alert: Alert) in
-      alert.end == .none && ActiveAlerts.isSame(alert.change, change)
+      alert.end == .none && alert.change.id == change.id
     }
     if change.isFiring {
       // Replace an alert with the same labels, and an earlier version that was never delivered.
@@ -96,22 +96,17 @@ struct ActiveAlerts: AlertOutbox {
     if alerts.count > maxCount { dropLeastSevere() }
   }
 
-  /// True if both changes concern the same finding, whose id can change when a later line refines its subject.
-  private static func isSame(_ a: AlertChange, _ b: AlertChange) -> Bool {
-    a.id == b.id || b.kind != .new && a.rule == b.rule && a.at == b.at && a.node == b.node
-  }
-
   /// Ends alerts that have been absent from the reports for long, because their logs are gone or they were
   /// acknowledged.
   mutating func reconcile(_ present: Set<String>, now: Int64, wall: Int64) {
     for index in alerts.indices where alerts[index].end == .none {
-      guard !alerts[index].change.identityKeys.contains(where: present.contains) else {
+      guard !present.contains(alerts[index].change.id) else {
         alerts[index].missing = nil
         continue
       }
       let since = alerts[index].missing ?? now
       alerts[index].missing = since
-      guard now - since >= ActiveAlerts.gracePeriodMs else { continue }
+      guard now - since >= AlertmanagerOutbox.gracePeriodMs else { continue }
       if waiting == 0 { self.since = now }
       end(index, wall)
     }
@@ -135,7 +130,7 @@ struct ActiveAlerts: AlertOutbox {
     guard let due, now >= due || isLast && waiting > 0, pacing.isOpen(now, isLast: isLast) else {
       return nil
     }
-    if now - lastRound >= ActiveAlerts.resendIntervalMs {
+    if now - lastRound >= AlertmanagerOutbox.resendIntervalMs {
       lastRound = now
       for index in alerts.indices { alerts[index].isSent = false }
     }
@@ -197,7 +192,7 @@ struct ActiveAlerts: AlertOutbox {
     switch alert.end {
     case .none: break
     case .at(let end): writer.member("endsAt", RFC3339.text(max(end, alert.start + 1)))
-    case .shortly: writer.member("endsAt", RFC3339.text(wall + ActiveAlerts.gracePeriodMs))
+    case .shortly: writer.member("endsAt", RFC3339.text(wall + AlertmanagerOutbox.gracePeriodMs))
     }
     writer.endObject()
   }
@@ -213,7 +208,7 @@ struct ActiveAlerts: AlertOutbox {
       $0.member("summary", WordingAlert.leftOut(receiver.language, ["count": String(leftOut)]))
     }
     writer.member("startsAt", RFC3339.text(wall))
-    writer.member("endsAt", RFC3339.text(wall + ActiveAlerts.gracePeriodMs))
+    writer.member("endsAt", RFC3339.text(wall + AlertmanagerOutbox.gracePeriodMs))
     writer.endObject()
   }
 

@@ -7,7 +7,7 @@ internal import Reports
 ///     CRITICAL new 22:09:39: node3 was cut off from node1 and node2
 ///     Summary: 10.0.4.1:8080 was taken offline through node1 … Look at the network between them.
 ///     WARNING new 22:09:50: node3 came 11.2 s late with … (and 13 like it)
-struct ChatAlertSummary {
+struct ChatText {
   let head: String
   /// The example lines and the counts of omitted changes, escaped for the chat service.
   let lines: [String]
@@ -25,7 +25,7 @@ struct ChatAlertSummary {
     escape: (String) -> String
   ) {
     let language = receiver.language
-    let settled = ChatAlertSummary.latestChanges(changes.filter { !$0.isAllClear })
+    let settled = ChatText.latestChanges(changes.filter { !$0.isAllClear })
     // A later problem outdates an all-clear that is still in the queue.
     let allClear = changes.last { $0.isAllClear || $0.isFiring }.flatMap {
       $0.isAllClear ? $0 : nil
@@ -33,7 +33,7 @@ struct ChatAlertSummary {
     isEmpty = settled.isEmpty && leftOut == 0 && allClear == nil
     var head = receiver.title
     if let keyword = receiver.keyword, !head.contains(keyword) { head += " \(keyword)" }
-    let counts = ChatAlertSummary.counts(settled, language)
+    let counts = ChatText.counts(settled, language)
     let comma = language == .zh ? "，" : ", "
     let colon = language == .zh ? "：" : ": "
     self.head = counts.isEmpty ? head : head + colon + counts.joined(separator: comma)
@@ -44,7 +44,7 @@ struct ChatAlertSummary {
     var summaries = Dictionary(changes.compactMap(\.summary).map { ($0.incidentID, $0.text) }) {
       $1
     }
-    for group in ChatAlertSummary.groups(settled).prefix(ChatAlertSummary.examples) {
+    for group in ChatText.groups(settled).prefix(ChatText.examples) {
       let summary = group[0].summary.flatMap { summaries.removeValue(forKey: $0.incidentID) }
       let versions = [summary, nil].map { Self.lines(of: group, summary: $0, language, escape) }
       guard let example = versions.first(where: { Self.size($0) <= remainingBytes }) else { break }
@@ -76,14 +76,11 @@ struct ChatAlertSummary {
         result.append(change)
         continue
       }
-      let isNew = before.kind == .new
-      if isNew, change.kind == .takenBack {
-        result[place] = nil
-        continue
+      result[place] = before.kind.followed(by: change.kind).map { kind in
+        var latest = change
+        latest.kind = kind
+        return latest
       }
-      result[place] = change
-      // The receiver has not heard of this finding yet.
-      if isNew { result[place]?.kind = .new }
       if result[place]?.advice.en.isEmpty == true { result[place]?.advice = before.advice }
     }
     return result.compactMap(\.self)

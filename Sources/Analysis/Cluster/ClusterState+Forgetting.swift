@@ -1,0 +1,74 @@
+package import Primitives
+
+// Keeps a long live run from growing.
+extension ClusterState {
+  /// Drops the operations that ended before `horizon` and the instances that have been gone since then.
+  ///
+  /// The operations in `kept` stay, with their instances. So do the writes that decide the state of a registered instance.
+  /// - Complexity: One replay per service and node
+  package func forget(before horizon: Instant, except kept: Set<Int>) {
+    var inUse = Set(Set(viewsOfService.keys).union(consumers.allServices).flatMap(hostsInUse))
+    let deciding = decidingWrites(to: inUse, before: horizon)
+    inUse.formUnion(kept.map { Host(InstanceKey(operations[$0], names)) })
+    operations.forget(
+      before: horizon, except: kept.union(deciding).union(prior.unnamedOfflines.values.joined()))
+    consumers.forget(before: horizon)
+    for service in Array(named.keys) {
+      let gone = namedInstances.forget(of: service, before: horizon, now: now) {
+        inUse.contains(Host(service: service, ip: names.ip($0)))
+      }
+      for instance in gone {
+        marks.forget(instance)
+        let host = names.ip(instance)
+        guard named(service, at: host).isEmpty else { continue }
+        ports.forget(service, at: host, names)
+        disabledRegistrations.forget(service, at: host, names)
+        for view in viewsOfService[service] ?? [] { views.forget(host: host, in: Int(view)) }
+      }
+    }
+  }
+
+  /// True if a node holds an instance of the service on the instance's host, or a consumer lists one.
+  package func isInUse(_ instance: InstanceID) -> Bool {
+    hostsInUse(names.service(instance)).contains { $0.ip == names.ip(instance) }
+  }
+
+  /// A host of a service, which is all that the lines say about a gRPC instance.
+  private struct Host: Hashable {
+    var service: ServiceID
+    var ip: NameID
+
+    init(service: ServiceID, ip: NameID) { (self.service, self.ip) = (service, ip) }
+    init(_ key: InstanceKey) { self.init(service: key.service, ip: key.host) }
+  }
+
+  private func hostsInUse(_ service: ServiceID) -> [Host] {
+    var hosts: [NameID] = []
+    for replay in replays(service) {
+      hosts += replay.state.clients.keys.map { names.ip($0) }
+      hosts += replay.state.instances.keys.map { names.ip($0) }
+    }
+    for consumer in consumers.consumers(of: service) {
+      hosts += consumers.list(of: consumer, service)?.current.map { names.ip($0.instance) } ?? []
+    }
+    return hosts.map { Host(service: service, ip: $0) }
+  }
+
+  /// The last old write of each kind and outcome to each target that is in use or unknown.
+  private func decidingWrites(to inUse: Set<Host>, before horizon: Instant) -> [Int] {
+    struct Write: Hashable {
+      var target: InstanceKey
+      var kind: Operation.Kind
+      var hasFailed: Bool
+    }
+    var last: [Write: Int] = [:]
+    for operation in operations.all where operations.start(of: operation.id) < horizon {
+      var target = InstanceKey(operation, names)
+      target.client = .none
+      guard operation.kind == .write || inUse.contains(Host(target)) else { continue }
+      last[Write(target: target, kind: operation.kind, hasFailed: operation.status >= 400)] =
+        operation.id
+    }
+    return Array(last.values)
+  }
+}

@@ -1,0 +1,123 @@
+package import Analysis
+package import Primitives
+
+/// What a long live run keeps: everything since a horizon, and older things that are still open or explain one that is.
+///
+/// Old findings are identified by their records, and old operations by their ids. The default value keeps everything.
+package struct Retention: Sendable {
+  /// The time from which reports are complete.
+  package private(set) var horizon = Instant.distantPast
+  /// The old operations to keep.
+  package private(set) var operations: Set<Int> = []
+  /// The old records that the kept findings and node problems cite.
+  private var records: Set<RecordRef> = []
+  /// The first records of the old findings to show.
+  private var openers: Set<RecordRef> = []
+
+  /// How long data outlives the horizon, in ms, so that a finding near it keeps its explanation.
+  package static let marginMs: Int64 = 900_000
+
+  /// The time before which data is dropped.
+  package var limit: Instant { horizon - Self.marginMs }
+
+  package init() {}
+
+  /// Moves the horizon; what is hidden already stays hidden, even if it seems open now that its context is gone.
+  package func advanced(
+    to horizon: Instant, _ results: [OperationResult], standing: [Finding],
+    _ clusterState: ClusterState
+  ) -> Retention {
+    let assessment = Assessment(results, standing: standing, clusterState)
+    var next = Retention()
+    next.horizon = horizon
+    next.operations = Set(assessment.issues.map(\.operation).filter { $0 >= 0 })
+      .union(assessment.requests.offlinesInForce)
+    for issue in assessment.issues { next.keep(issue.evidence) }
+    // The times at which something that is still open began.
+    var starts = assessment.issues.map(\.since)
+    for result in results where shows(result.operation) {
+      let findings = assessment.requests.findings(of: result)
+      if findings.contains(where: { $0.isOpen(clusterState) || $0.ended >= horizon }) {
+        next.operations.insert(result.operation.id)
+      }
+      guard next.shows(result.operation) else { continue }
+      for finding in findings { next.keep(finding) }
+      next.keep(result.operation.evidence + [Citation(result.operation.opener)])
+    }
+    let findings = assessment.triage.findings.filter(shows)
+    for finding in findings {
+      let isOpen = finding.isOpen(clusterState)
+      if isOpen, finding.rule.card.topic == .instance { starts.append(finding.began) }
+      if isOpen || finding.ended >= horizon { next.keep(finding) }
+    }
+    let problems = assessment.problems.filter { problem in
+      problem.began < horizon && shows(problem)
+        && (next.shows(problem)
+          || starts.contains { problem.lasts(at: $0, before: 30_000, after: 60_000) })
+    }
+    for problem in problems {
+      next.keep(problem.evidence)
+      next.openers.formUnion(problem.evidence.map(\.ref))
+    }
+    // The first symptoms of a node problem decide its id, kind and start.
+    for finding in findings where finding.ended < horizon {
+      guard let cause = NodeProblemFinder.cause(of: finding, among: problems) else { continue }
+      if finding.began < problems[cause].began + Self.marginMs { next.keep(finding) }
+    }
+    return next
+  }
+
+  private mutating func keep(_ finding: Finding) {
+    guard finding.began < horizon else { return }
+    keep(finding.evidence + [finding.opener].compactMap(\.self))
+    if let opener = finding.opener { openers.insert(opener.ref) }
+  }
+
+  private mutating func keep(_ evidence: [Citation]) {
+    records.formUnion(evidence.lazy.filter { [horizon] in $0.at < horizon }.map(\.ref))
+  }
+
+  // MARK: reports
+
+  package func shows(_ finding: Finding) -> Bool {
+    finding.ended >= horizon || finding.opener.map { openers.contains($0.ref) } == true
+  }
+
+  package func shows(_ operation: borrowing Operation) -> Bool {
+    operation.span?.to ?? horizon >= horizon || operations.contains(operation.id)
+  }
+
+  package func shows(_ problem: NodeProblem) -> Bool {
+    !problem.isOver || problem.ended >= horizon
+      || problem.evidence.contains { openers.contains($0.ref) }
+  }
+
+  // MARK: data
+
+  package func cites(_ record: RecordRef) -> Bool { records.contains(record) }
+
+  /// True if data that spans these records is no longer needed.
+  func drops(from first: Citation, to last: Citation) -> Bool {
+    last.at < limit && !cites(first.ref) && !cites(last.ref)
+  }
+
+  func drops(_ episode: LogEpisode) -> Bool {
+    episode.healedAt ?? .distantPast < limit && drops(from: episode.opener, to: episode.latest)
+  }
+
+  func drops(_ finding: Finding) -> Bool {
+    finding.ended < limit && finding.opener.map { cites($0.ref) } != true
+  }
+}
+
+extension Finding {
+  /// True if the finding is ongoing, or may be a task.
+  fileprivate func isOpen(_ clusterState: ClusterState) -> Bool {
+    if let disposition { return disposition.isTask }
+    if let healed { return !healed }
+    guard severity >= .warning,
+      rule.card.isStanding || rule.card.topic == .nodes || rule.card.topic == .logs
+    else { return false }
+    return subject.instance.isNone || clusterState.isInUse(subject.instance)
+  }
+}

@@ -1,0 +1,207 @@
+import Analysis
+import Primitives
+
+/// Tracks the periods in which services have no instance.
+struct EmptyServiceTracker: Sendable {
+  private struct EmptyPeriod: Sendable {
+    /// The line at which the service first became empty.
+    var opener: Citation
+    var began: Instant
+    /// The line at which the service last became empty.
+    var latest: Citation
+    var since: Instant
+    var ended: Instant?
+    /// The value of `ClusterState.changes` at the last check, used to skip unchanged services.
+    var seen: Int
+    var count: Int64 = 1
+    /// The largest number of instances that the service had.
+    var peakCount: Int64
+    var hidden: Int64
+    var variant: RuleVariant
+    var detail: String
+    var operated: NodeID
+    var nodes: [NodeID]
+    var text: String
+    /// True if a log was read that would show an instance returning.
+    var isWitnessed = true
+    /// Address of the service's last instance, or `.none` if only its client is known.
+    var address: AddressID
+    /// True if another service has an instance at that address in the end, which means that the application was
+    /// renamed.
+    var isRenamed = false
+  }
+  /// The time at which each service's list became empty, pending confirmation.
+  ///
+  /// Most get an instance again at once.
+  private var suspects: [ServiceID: Instant] = [:]
+  /// The latest outage of each service, and those before it.
+  private var gaps: [ServiceID: EmptyPeriod] = [:]
+  private var earlier: [(key: ServiceID, value: EmptyPeriod)] = []
+  /// Services that a standalone node lost in a restart and that have not registered again yet.
+  ///
+  /// Nearly all do, and are not reported.
+  private var forgotten: [ServiceID: EmptyPeriod] = [:]
+  private var nextPoll = Instant.distantPast
+
+  /// The longest time with instances between two empty periods of one outage, in ms.
+  private static let maxPauseMs: Int64 = 360_000
+
+  /// Number of tracked services.
+  var count: Int { suspects.count + gaps.count + forgotten.count }
+
+  mutating func suspect(_ service: ServiceID, at moment: Instant) {
+    if suspects[service] == nil, gaps[service].map({ $0.ended != nil }) ?? true {
+      suspects[service] = moment
+    }
+  }
+
+  /// Evaluates the services that have been empty for `length` ms, and checks which have recovered.
+  mutating func poll(at second: Instant, after length: Int64, _ clusterState: ClusterState) {
+    for (service, moment) in suspects where second - moment >= length {
+      suspects[service] = nil
+      judge(service, at: second, after: length, clusterState)
+    }
+    guard second >= nextPoll else { return }
+    nextPoll = second + 5_000
+    close(at: second, clusterState)
+  }
+
+  /// Ends the empty period of each service that has an instance again.
+  mutating func close(at second: Instant, _ clusterState: ClusterState) {
+    for (service, gap) in gaps where gap.ended == nil {
+      let changes = clusterState.changes(of: service)
+      guard changes != gap.seen else { continue }
+      gaps[service]?.seen = changes
+      if clusterState.isOffered(service) { gaps[service]?.ended = second }
+    }
+    for (service, gap) in forgotten where clusterState.changes(of: service) != gap.seen {
+      forgotten[service]?.seen = clusterState.changes(of: service)
+      if clusterState.isOffered(service) { forgotten[service] = nil }
+    }
+  }
+
+  private mutating func judge(
+    _ service: ServiceID, at second: Instant, after length: Int64, _ clusterState: ClusterState
+  ) {
+    guard let emptied = clusterState.emptied(service, at: second),
+      !emptied.last.byRestart || clusterState.isStandalone,
+      let citation = emptied.last.evidence.first
+    else { return }
+    // The service had an instance in the meantime.
+    guard second - emptied.last.changedAt >= length else {
+      suspects[service] = emptied.last.changedAt
+      return
+    }
+    let asked = clusterState.operations.of(service).last {
+      guard let span = $0.span, $0.kind.hides, $0.status < 400 else { return false }
+      return span.from <= emptied.last.to && span.to >= emptied.last.from - 20_000
+    }
+    let names = clusterState.names
+    var detail = names.text(names.address(emptied.last.instance))
+    if emptied.last.instance.isNone { detail = names.text(emptied.last.client) }
+    var variant = emptied.last.byDisconnect ? RuleVariant.disconnected : .main
+    if clusterState.recent.hasExpired(service, around: emptied.last.changedAt) {
+      variant = .silent
+    }
+    if let asked {
+      variant = emptied.hidden > 0 ? .offline : .asked
+      detail = names.text(asked.remote)
+    }
+    if emptied.last.byRestart { variant = .starting }
+    let gap = EmptyPeriod(
+      opener: citation, began: emptied.last.changedAt, latest: citation,
+      since: emptied.last.changedAt, seen: clusterState.changes(of: service),
+      peakCount: Int64(emptied.peakCount),
+      hidden: Int64(emptied.hidden),
+      variant: variant, detail: detail, operated: asked?.requested?.node ?? .none,
+      nodes: Set(emptied.nodes).sorted(), text: names.serviceName(service),
+      address: emptied.last.instance.isNone ? .none : names.address(emptied.last.instance))
+    forgotten[service] = emptied.last.byRestart ? gap : nil
+    if !emptied.last.byRestart { store(gap, of: service) }
+  }
+
+  private mutating func store(_ gap: EmptyPeriod, of service: ServiceID) {
+    var gap = gap
+    if let before = gaps[service], before.peakCount > 1,
+      gap.since - (before.ended ?? gap.since) > Self.maxPauseMs
+    {
+      earlier.append((service, before))
+    } else if let before = gaps[service] {
+      // A single instance is missing after each restart, so all its periods share one finding.
+      gap.opener = before.opener
+      gap.began = before.began
+      gap.count = before.count + 1
+      gap.peakCount = max(gap.peakCount, before.peakCount)
+    }
+    gaps[service] = gap
+  }
+
+  /// Evaluates the services that became empty just before a standalone node's logs end.
+  ///
+  /// Clusters are skipped because their nodes may still disagree.
+  mutating func judgeLast(_ clusterState: ClusterState) {
+    guard clusterState.isStandalone else { return }
+    for (service, moment) in suspects where moment <= clusterState.closing {
+      judge(service, at: clusterState.now, after: .min, clusterState)
+    }
+    for (service, gap) in forgotten
+    where gaps[service].map({ $0.ended != nil }) ?? true
+      && gap.nodes.allSatisfy({
+        clusterState.state(of: $0).wouldShowReregistrations(until: clusterState.closing)
+      })
+    {
+      store(gap, of: service)
+    }
+  }
+
+  /// Drops the services that became empty during the cluster's shutdown.
+  mutating func forget(from closing: Instant) {
+    gaps = gaps.filter { $0.value.since <= closing }
+  }
+
+  /// Marks a service's state as unknown if its nodes restarted and no later naming log was read.
+  mutating func doubtUnwitnessed(_ clusterState: ClusterState) {
+    for (service, gap) in gaps where gap.ended == nil {
+      gaps[service]?.isWitnessed = gap.nodes.map(clusterState.state(of:)).contains {
+        $0.processStart < gap.since || $0.isRead(.namingServer) || $0.isRead(.namingEvent)
+      }
+    }
+  }
+
+  /// Marks empty services whose application still runs under another name.
+  mutating func markRenamed(_ clusterState: ClusterState) {
+    let open = gaps.filter { $1.ended == nil && $1.hidden == 0 && !$1.address.isNone }
+    guard clusterState.isStandalone, !open.isEmpty else { return }
+    let offered = clusterState.offeredAddresses()
+    for (service, gap) in open where clusterState.twin(of: service) == nil {
+      gaps[service]?.isRenamed = offered.contains(gap.address)
+    }
+  }
+
+  mutating func forget(_ retention: Retention) {
+    func isDropped(_ gap: EmptyPeriod) -> Bool {
+      gap.ended ?? .distantFuture < retention.limit && !retention.cites(gap.opener.ref)
+    }
+    earlier.removeAll { isDropped($0.value) }
+    gaps = gaps.filter { !isDropped($0.value) }
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    (earlier + gaps).map { service, gap in
+      let ended = max(gap.ended ?? (gap.isWitnessed ? now : gap.since), gap.since)
+      // A single instance is missing whenever somebody deploys or stops it.
+      return Finding(
+        rule: .serviceEmpty,
+        severity: gap.isRenamed ? .info : gap.peakCount > 1 ? .warning : .notice,
+        verdict: .likely,
+        began: gap.began, ended: ended, healed: gap.isWitnessed ? gap.ended != nil : nil,
+        subject: Finding.Subject(service: service), operated: gap.operated, affected: gap.nodes,
+        measured: [
+          "count": gap.count, "instances": gap.peakCount, "hidden": gap.hidden,
+          "emptyMs": ended - gap.since,
+        ], evidence: gap.count > 1 ? [gap.opener, gap.latest] : [gap.opener], opener: gap.opener,
+        key: gap.text, detail: gap.detail, variant: gap.count > 1 ? .again : gap.variant,
+        lastTime: gap.variant)
+    }
+  }
+}

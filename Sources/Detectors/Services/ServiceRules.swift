@@ -1,0 +1,83 @@
+import Analysis
+import Primitives
+
+/// Detects `service-empty`, `service-flapping` and `host-gone` from instances leaving their services.
+///
+/// Every second it reads the new departures, which the cluster state has normalised across Nacos versions.
+struct ServiceRules: Detector {
+  /// How long a service must be empty to be reported, in ms.
+  ///
+  /// A restarted single instance is back sooner.
+  var empty: Int64 = 30_000
+  /// Minimum number of departures of one instance to report as flapping.
+  var minCount: Int64 = 5
+  /// Longest gap between departures of a flapping instance, in ms.
+  ///
+  /// Crashed containers are restarted after up to 5 min.
+  var maxGapMs: Int64 = 360_000
+  /// Instances of one host that leave within this many ms count as leaving together.
+  var atOnce: Int64 = 2_000
+
+  /// Maximum number of empty or possibly empty services to track.
+  private static let maxCount = 4_096
+
+  private var gaps = EmptyServiceTracker()
+  private var departures = FlappingTracker()
+  private var hosts = HostLossTracker()
+  /// Queue positions of the next unread departure and empty list.
+  private var nextLeaving = 0
+  private var nextEmptied = 0
+
+  /// Does nothing, because all input comes from the cluster state.
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {}
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    readRecentEvents(clusterState)
+    hosts.settle(before: second - 2 * atOnce, clusterState)
+    gaps.poll(at: second, after: empty, clusterState)
+  }
+
+  /// Processes the departures and empty lists recorded since the last call.
+  private mutating func readRecentEvents(_ clusterState: ClusterState) {
+    let leavings =
+      max(nextLeaving, clusterState.recent.departures.first)..<clusterState.recent.departures.end
+    for number in leavings {
+      departures.prefetch(after: number, before: leavings.upperBound, clusterState)
+      let leaving = clusterState.recent.departures[number]
+      // A requested removal is not flapping.
+      guard !clusterState.operations.explains(leaving) else { continue }
+      departures.record(leaving, minCount: max(2, minCount), within: maxGapMs, clusterState)
+      if leaving.isV1 { hosts.record(leaving, atOnce: atOnce) }
+    }
+    let emptied =
+      max(nextEmptied, clusterState.recent.emptied.first)..<clusterState.recent.emptied.end
+    for number in emptied where gaps.count < ServiceRules.maxCount {
+      gaps.suspect(
+        clusterState.recent.emptied[number].service, at: clusterState.recent.emptied[number].at)
+    }
+    nextLeaving = leavings.upperBound
+    nextEmptied = emptied.upperBound
+  }
+
+  mutating func finish(_ clusterState: ClusterState) {
+    readRecentEvents(clusterState)
+    hosts.settle(before: .distantFuture, clusterState)
+    gaps.poll(at: clusterState.now, after: empty, clusterState)
+    gaps.close(at: clusterState.now, clusterState)
+    gaps.judgeLast(clusterState)
+    gaps.forget(from: clusterState.closing)
+    gaps.doubtUnwitnessed(clusterState)
+    gaps.markRenamed(clusterState)
+  }
+
+  mutating func forget(_ retention: Retention) {
+    gaps.forget(retention)
+    departures.forget(retention)
+    hosts.forget(retention)
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    (gaps.findings(at: now) + departures.findings(apart: maxGapMs, at: now) + hosts.done)
+      .sorted { ($0.began, $0.rule.rawValue, $0.key) < ($1.began, $1.rule.rawValue, $1.key) }
+  }
+}

@@ -1,0 +1,40 @@
+import Reports
+
+/// Separates known issues (`--known`) from the findings to report.
+///
+/// Suppressed findings are remembered, so that a later run reports them once their entry is removed.
+struct KnownIssueFilter {
+  var entries: [Report.KnownIssue]
+  /// The ids of the findings suppressed in the latest report.
+  private(set) var present: Set<String> = []
+  /// The ids that the previous run suppressed, kept until its findings are marked as reported.
+  private var former: Set<String> = []
+
+  static let section = "known-findings/1"
+
+  /// Restores the suppressed ids from a previous run's `encoded` bytes, if any.
+  init(_ entries: [Report.KnownIssue], decoding bytes: [UInt8]?) {
+    self.entries = entries
+    let ids = String(decoding: bytes ?? [], as: UTF8.self).split(separator: "\n")
+    former = Set(ids.map(String.init))
+  }
+
+  /// The suppressed ids, one per line; nil if there are none.
+  var encoded: [UInt8]? {
+    let ids = present.union(former)
+    return ids.isEmpty ? nil : Array(ids.sorted().joined(separator: "\n").utf8)
+  }
+
+  mutating func partition(_ report: Report) -> (whole: Report, told: Report) {
+    var whole = report
+    whole.match(entries)
+    present = Set(whole.known.flatMap(\.matches))
+    return (whole, whole.withoutKnown)
+  }
+
+  /// Returns the previous run's findings without those that it suppressed.
+  mutating func previouslyReported(of conclusions: Report) -> Report {
+    defer { former = [] }
+    return conclusions.without(former)
+  }
+}
