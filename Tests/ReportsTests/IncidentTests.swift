@@ -180,6 +180,26 @@ struct IncidentTests {
     report.findings = [push, error]
     #expect(sections.incidents.count == 1)
     #expect(try mainSummary().text.contains("probably because the client lost Nacos"))
+    report.consumers = [Report.Consumer(name: "web", host: "172.20.0.7")]
+    #expect(sections.incidents.count == 1)
+    report.consumers[0].host = "172.20.0.8"
+    #expect(sections.incidents.count == 2)
+  }
+
+  @Test("each of two incidents names its slow link once")
+  mutating func slowLinks() {
+    for (peer, start) in [("node2", Int64(0)), ("node3", 3_600)] {
+      var link = Report.SyncStatistics()
+      (link.from, link.to, link.usualMs) = ("node1", peer, 5)
+      link.degradations = [SyncDegradation(slowSendAt: Self.at(start + 5), delayMs: 900)]
+      report.sync.append(link)
+      report.nodeProblems.append(Self.problem(.link, of: peer, at: start))
+    }
+    let sections = sections
+    let sentences = sections.incidents.map { incident in
+      sections.statements(of: incident).map(\.text.plainText).filter { $0.contains(" slowed ") }
+    }
+    #expect(sentences.map(\.count) == [1, 1] && Set(sentences).count == 2)
   }
 
   @Test(

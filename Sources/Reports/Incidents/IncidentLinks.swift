@@ -319,8 +319,14 @@ struct IncidentLinks {
       let one = report.findings[index]
       guard let start = one.interval.from, !one.isOngoing else { continue }
       var push: Int?
-      if one.subscriber != nil || one.lost != nil && one.isAboutNacos {
+      if one.subscriber != nil {
         push = all.last(at: start, within: Self.marginMs)
+      } else if one.lost != nil, one.isAboutNacos {
+        // An application whose host is unknown may be any subscriber.
+        let host = one.nodes.affected.first.flatMap { report.consumers(named: $0).first?.host }
+        push = all.values(at: start, within: Self.marginMs).first {
+          host == nil || report.findings[$0].subscriber == host
+        }
       } else if one.isLoggedError {
         push = byNodes[one.nodes.affected]?.last(covering: one.interval, within: 1_000)
       }

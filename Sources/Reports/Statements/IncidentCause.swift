@@ -93,7 +93,7 @@ struct IncidentCause {
     var more = alike.count > 1 ? [] : [sections.statement(.explanation, textOf: problem)]
     if let unknown { more.append(Statement(.explanation, words(unknown, places))) }
     more += SyncDelay(sections).slowedLinks(in: incident).prefix(1).map {
-      Statement(.explanation, $0, topic: .slowedLink)
+      Statement(.explanation, $0, topic: .slowedLink(of: incident.mainProblem?.id))
     }
     return Item(
       label: .trigger, certainty: problem.verdict, text: name, then: more,

@@ -62,7 +62,8 @@ extension IncidentSummaryBuilder {
   var slowedLink: Statement {
     let links =
       incident.mainProblem?.kind == .link ? SyncDelay(sections).slowedLinks(in: incident) : []
-    return Statement(.cause, links.first ?? RichText(), topic: .slowedLink)
+    return Statement(
+      .cause, links.first ?? RichText(), topic: .slowedLink(of: incident.mainProblem?.id))
   }
 
   private func isRollingRestart(_ alike: [Report.NodeProblem]) -> Bool {

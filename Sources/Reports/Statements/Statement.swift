@@ -23,7 +23,8 @@ struct Statement {
     /// A sentence in the text of a node problem or finding; errors of one kind share their text.
     case sentence(of: String, Int)
     case missingInstances([String])
-    case slowedLink
+    /// The slowest link of the incident that has this main node problem.
+    case slowedLink(of: String?)
     case mechanism(FailedCalls.Cause)
     case advice(Report.Text)
   }
