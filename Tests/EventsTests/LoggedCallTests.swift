@@ -10,6 +10,15 @@ struct LoggedCallTests {
     }
   }
 
+  @Test("A long message or URL hides no call", arguments: [2_000, 4_050, 70_000])
+  func longLine(length: Int) {
+    let padding = String(repeating: "x", count: length)
+    for (message, path) in [(padding, ""), ("", padding)] {
+      let record = "Connection refused \(message) executing GET http://stock/\(path)"
+      #expect(parse(record) == "feign|refused|stock|")
+    }
+  }
+
   @Test(
     "The library, the failure and the target are read",
     arguments: [

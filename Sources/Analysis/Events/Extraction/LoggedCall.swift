@@ -15,7 +15,8 @@ package struct LoggedCall: Sendable {
   var usesRibbon: Bool
 
   private static let maxLines = 32
-  private static let maxLineBytes = 2_048
+  /// How much is read at each end of a long line; Feign names its request after the message of the cause.
+  private static let lineEndBytes = 2_048
 
   /// Compiles an expression that may match on any line.
   private static func anywhere(_ source: String) -> LineExpression {
@@ -136,8 +137,12 @@ package struct LoggedCall: Sendable {
       let end = ByteSearch.find(10, in: record, from: start) ?? record.count
       while start < end, record[start] <= 0x20 { start += 1 }
       if start < end, !ByteSearch.hasPrefix("at ", in: record, from: start) {
-        let line = record.extracting(start..<min(end, start + maxLineBytes))
-        unsafe line.withUnsafeBufferPointer { unsafe text.append(contentsOf: $0) }
+        unsafe record.extracting(start..<end).withUnsafeBufferPointer { line in
+          guard line.count > 2 * lineEndBytes else { return unsafe text.append(contentsOf: line) }
+          unsafe text.append(contentsOf: line.prefix(lineEndBytes))
+          text.append(0x20)
+          unsafe text.append(contentsOf: line.suffix(lineEndBytes))
+        }
         text.append(10)
         lines += 1
       }
