@@ -10,6 +10,7 @@ package enum YamlWords {
   package static func `missing`(key: some CustomStringConvertible) -> Bilingual { ("the key '\(key)' is missing", "缺少键 '\(key)'") }
   package static func `explained`(wrong: Bilingual, says: Bilingual) -> Bilingual { ("\(wrong.en): \(says.en)", "\(wrong.zh)：\(says.zh)") }
   package static var `fence`: Bilingual { ("the ``` of a chat or a page is no YAML; remove these lines", "``` 是聊天或网页的代码块标记，不是 YAML；请删除这些行") }
+  package static var `tab`: Bilingual { ("a tab is not allowed here; use spaces", "此处不能使用制表符；请改用空格") }
   package static var `wideBlank`: Bilingual { ("this blank is a no-break or wide one; type an ordinary space", "此处是不间断空格或全角空格；请改用普通空格") }
   package static var `wideColon`: Bilingual { ("this colon is a wide one; type ':' and a space", "此处是全角冒号；请改用 ':' 加空格") }
   package static func `validKeys`(unknown: Bilingual, allowed: Bilingual) -> Bilingual { ("\(unknown.en); valid keys: \(allowed.en)", "\(unknown.zh)；可用的键：\(allowed.zh)") }

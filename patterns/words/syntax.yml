@@ -10,6 +10,7 @@ YamlWords:
   missing: {en: 'the key ''{key}'' is missing', zh: '缺少键 ''{key}'''}
   explained: {en: '{wrong.en}: {says.en}', zh: '{wrong.zh}：{says.zh}'}
   fence: {en: 'the ``` of a chat or a page is no YAML; remove these lines', zh: '``` 是聊天或网页的代码块标记，不是 YAML；请删除这些行'}
+  tab: {en: 'a tab is not allowed here; use spaces', zh: '此处不能使用制表符；请改用空格'}
   wideBlank: {en: 'this blank is a no-break or wide one; type an ordinary space', zh: '此处是不间断空格或全角空格；请改用普通空格'}
   wideColon: {en: 'this colon is a wide one; type '':'' and a space', zh: '此处是全角冒号；请改用 '':'' 加空格'}
   validKeys: {en: '{unknown.en}; valid keys: {allowed.en}', zh: '{unknown.zh}；可用的键：{allowed.zh}'}

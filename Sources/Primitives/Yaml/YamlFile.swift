@@ -10,17 +10,19 @@ package struct YamlFile: Sendable {
   package init(name: String, text: String) throws(YamlFileError) {
     self.name = name
     do throws(YamlError) { root = try YamlReader.document(text) } catch {
-      throw YamlFile.pasteError(name, text, upTo: error.line)
+      throw YamlFile.pasteError(name, text, at: error)
         ?? YamlFileError(file: name, line: error.line, column: error.column, words: error.reason)
     }
   }
 
-  /// Looks for a code fence, non-ASCII space or full-width colon just before a parse error.
+  /// Looks for a tab, code fence, non-ASCII space or full-width colon at or just before a parse error.
   ///
   /// These come from pasting or a Chinese keyboard, and libyaml reports them later with a misleading message.
-  private static func pasteError(_ name: String, _ text: String, upTo last: Int) -> YamlFileError? {
+  private static func pasteError(_ name: String, _ text: String, at error: YamlError)
+    -> YamlFileError?
+  {
     let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
-    for (index, line) in lines.enumerated().prefix(last).suffix(2) {
+    for (index, line) in lines.enumerated().prefix(error.line).suffix(2) {
       // The key and the character after it.
       let key = line.prefix { $0 != ":" && $0 != "#" }
       let head = line.prefix(key.count + 2)
@@ -34,6 +36,9 @@ package struct YamlFile: Sendable {
       } else if let place = Array(key).firstIndex(of: "：") {
         words = YamlWords.wideColon
         column = place
+      } else if index + 1 == error.line, line.dropFirst(max(error.column - 1, 0)).first == "\t" {
+        words = YamlWords.tab
+        column = error.column - 1
       } else {
         continue
       }

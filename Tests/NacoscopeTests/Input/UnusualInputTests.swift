@@ -139,7 +139,9 @@ struct UnusualInputTests {
     "settings mangled by a chat program get a specific error",
     arguments: [
       ("```yaml\na: b\n```", "1:1: the ```"), ("- a: b\n  c:\u{A0}d\n  e: f", "2:5: this blank"),
-      ("a: b\nc：d\ne: f", "2:2: this colon"),
+      ("a: b\nc：d\ne: f", "2:2: this colon"), ("a:\n\tb: c", "2:1: a tab"),
+      ("a:\n  b:\n  \tc: d", "3:3: a tab"), ("a:\n-\tb", "2:2: a tab"),
+      ("a:\tb\nc: @d", "2:4: found character"),
     ])
   func settings(_ text: String, _ cause: String) {
     let error = #expect(throws: YamlFileError.self) { try YamlFile(name: "k.yml", text: text) }
