@@ -56,6 +56,19 @@ struct OutputFileTests {
   /// The first line of a Markdown report.
   let heading = "# Nacos cluster report\n"
 
+  @Test("only the temporary files of ended runs for this target are removed")
+  func abandoned() throws {
+    try inDirectory { directory in
+      // No process id exceeds 2^22, and process 1 always exists.
+      let kept = [".other.md.9000000.tmp", ".r.md.1.tmp", ".r.md.9000000.bak", ".r.md.old.tmp"]
+      for name in kept + [".r.md.9000000.tmp"] {
+        close(unsafe creat(directory + "/" + name, 0o600))
+      }
+      try OutputFile(directory + "/r.md", .report).replace(with: Array(heading.utf8))
+      #expect(names(directory) == kept + ["r.md"])
+    }
+  }
+
   @Test("a file is created, then replaced, and no temporary file remains") func replace() throws {
     try inDirectory { directory in
       let file = OutputFile(directory + "/r.md", .report)

@@ -75,10 +75,24 @@ struct OutputFile: Sendable {
   var isSpecial: Bool { mode.map { ![S_IFREG, S_IFDIR].contains($0 & S_IFMT) } ?? false }
 
   /// The path of the temporary file that is renamed over the target.
-  var temporary: String {
+  var temporary: String { temporary(of: getpid()) }
+
+  private func temporary(of process: pid_t) -> String {
     let target = target
     let name = target.split(separator: "/").last ?? "report"
-    return "\(Path(target).parent.text)/.\(name).\(getpid()).tmp"
+    return "\(Path(target).parent.text)/.\(name).\(process).tmp"
+  }
+
+  /// Removes the temporary files of this target that killed runs left behind.
+  fileprivate func removeAbandonedTemporaries() {
+    for name in SmallFile.names(in: Path(target).parent) ?? []
+    where name.bytes.first == UInt8(ascii: ".") {
+      guard let process = name.text.split(separator: ".").dropLast().last.flatMap({ pid_t($0) }),
+        process > 0, temporary(of: process).hasSuffix("/" + name.text),
+        kill(process, 0) != 0, errno == ESRCH
+      else { continue }
+      unsafe unlink(temporary(of: process))
+    }
   }
 
   /// Replaces the content with streamed chunks, so that large output need not fit in memory.
@@ -167,8 +181,9 @@ final class AtomicFileWriter {
     let isDatabase = file.kind == .eventDatabase
     isSpecial = file.isSpecial && !isDatabase
     temporary = isSpecial ? file.target : file.temporary
+    if !isSpecial { file.removeAbandonedTemporaries() }
     if isDatabase {
-      // Remove any leftover from a run that was killed.
+      // A run that was killed may have had the same process id.
       unsafe unlink(temporary)
       descriptor = -1
       return
