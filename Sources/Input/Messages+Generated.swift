@@ -33,6 +33,7 @@ enum InputErrorWords {
   static func `tooManyNodes`(count: some CustomStringConvertible, most: some CustomStringConvertible) -> Bilingual { ("\(count) directories in it hold logs; the first \(most) were read as nodes: name the nodes of one cluster", "其中有 \(count) 个目录含有日志，只读取了前 \(most) 个：请指定同一集群的节点") }
   static var `severalNodes`: Bilingual { ("it holds the logs of several nodes, one after the other; only the first was read: give each node its own file", "其中依次包含多个节点的日志，只读取了第一个：请按节点分成不同文件") }
   static func `listTooLarge`(megabytes: some CustomStringConvertible) -> Bilingual { ("a saved instance list may have up to \(megabytes) MiB; ask for one service at a time", "保存的实例列表不能超过 \(megabytes) MiB；请每次只查询一个服务") }
+  static var `listNotFollowed`: Bilingual { ("saved instance lists cannot be followed; use 'nacoscope status' without --watch and --timeout, or ask the nodes with nacos://HOST:8848", "无法跟踪保存的实例列表；请使用不带 --watch 和 --timeout 的 nacoscope status，或用 nacos://HOST:8848 直接查询各节点") }
   static func `newestFirst`(megabytes: some CustomStringConvertible) -> Bilingual { ("its newest record stands first, and it is longer than \(megabytes) MB; export it with the oldest first", "最新的记录在最前，且文件超过 \(megabytes) MB；请按时间升序重新导出") }
   static var `selection`: Bilingual { ("it holds only the lines that grep found, so a problem or its recovery may be missing; use the complete log files", "其中只有 grep 找到的行，可能缺少故障或其恢复的记录；请提供日志文件本身") }
   static func `notFetched`(reason: some CustomStringConvertible) -> Bilingual { ("fetching failed: \(reason)", "获取失败：\(reason)") }

@@ -223,6 +223,84 @@ struct FollowTests {
     #expect(drain(&follow).text == lines[7])
   }
 
+  @Test("lines are read from a copy that was compressed before the next poll")
+  func compressedCopy() {
+    let lines = (0..<3).map { serverLine($0 * 1000, "line \($0)") }
+    scratch.write("n/x.log", lines[0])
+    var follow = LogFollower([argument])
+    _ = drain(&follow)
+    scratch.write("n/x.log.1.gz", gzipStored(Array((lines[0] + lines[1]).utf8)))
+    scratch.truncate("n/x.log")
+    scratch.append("n/x.log", lines[2])
+    let reading = drain(&follow)
+    #expect(reading.text == lines[1] + lines[2] && reading.troubles == [])
+  }
+
+  @Test("each log that is rotated after a listing gets another listing")
+  func rotatedInTurn() {
+    for name in ["x", "y"] { scratch.write("n/\(name).log", serverLine(1, "old \(name)")) }
+    var follow = LogFollower([argument])
+    _ = follow.poll()
+    var relisted: Set<Int> = []
+    for name in ["x", "y"] {
+      let outdated = follow.list()
+      scratch.write("n/\(name).log.1", scratch.read("n/\(name).log"))
+      scratch.truncate("n/\(name).log")
+      scratch.append("n/\(name).log", serverLine(2, "new \(name)"))
+      let isComplete = follow.update(outdated, relisted: &relisted)
+      #expect(!isComplete)
+    }
+    let reading = drain(&follow, 1)
+    #expect(reading.text == serverLine(1, "old y") + serverLine(2, "new y"))
+    #expect(reading.troubles == [])
+  }
+
+  @Test(
+    "the same health checks in a rotated access log are no copy, unless the node is one",
+    arguments: [false, true])
+  func sameHealthChecks(isCopy: Bool) {
+    func checks(minute: Int, from host: String) -> String {
+      (10..<40).map {
+        "\(host) - - [23/Nov/2026:07:\(minute):\($0) +0800] \"GET /nacos/ HTTP/1.1\" 200 2 1 curl -\n"
+      }.joined()
+    }
+    for (node, host) in [("a", "10.0.0.1"), ("b", "10.0.0.2")] {
+      let writer = isCopy ? "a" : node
+      scratch.write("\(node)/naming-server.log", serverLine(1, writer) + serverLine(2, writer))
+      scratch.write("\(node)/access_log.log.1", checks(minute: 10, from: "10.0.0.9"))
+      scratch.write("\(node)/access_log.log", checks(minute: 11, from: host))
+    }
+    var builder = SourceTreeBuilder()
+    let tree = builder.build(["a", "b"].map { SourceArgument(path: scratch.path($0)) })
+    #expect(tree.nodes.count == (isCopy ? 1 : 2) && tree.duplicates.count == (isCopy ? 2 : 0))
+  }
+
+  @Test("a deleted file is cited by its last name, however many have followed it")
+  func formerNames() {
+    scratch.write("n/x.log", serverLine(0, "first"))
+    var follow = LogFollower([argument])
+    for day in 1...3 * TailedLog.rememberedCount {
+      _ = drain(&follow)
+      scratch.rename("n/x.log", "n/x.log.\(day)")
+      scratch.write("n/x.log", serverLine(day, "next"))
+      _ = drain(&follow)
+      scratch.delete("n/x.log.\(day)")
+    }
+    let ref = RecordRef(source: SourceID(0), file: 0, offset: 0, length: 9, line: 1)
+    let readBack = follow.readBack
+    #expect(readBack.displayName(ref) == "n/x.log.1" && readBack.read(ref) == nil)
+  }
+
+  @Test("a saved list is refused as such", arguments: ["n", "n/list.txt"])
+  func savedList(source: String) {
+    scratch.write("n/list.txt", #"{"name":"G@@pay","cacheMillis":3000,"hosts":[]}"#)
+    var follow = LogFollower([SourceArgument(path: scratch.path(source))])
+    var kinds: [InputError.Kind] = []
+    for case .trouble(let trouble) in follow.poll() { kinds.append(trouble.kind) }
+    kinds += follow.unrecognised.map(\.kind)
+    #expect(kinds == [.listNotFollowed])
+  }
+
   @Test("bytes that vanish before being read are reported")
   func lost() {
     scratch.write("n/x.log", (0..<40).map { serverLine($0, "a") }.joined())

@@ -63,6 +63,9 @@ InputErrorWords:
   listTooLarge:
     en: 'a saved instance list may have up to {megabytes} MiB; ask for one service at a time'
     zh: '保存的实例列表不能超过 {megabytes} MiB；请每次只查询一个服务'
+  listNotFollowed:
+    en: 'saved instance lists cannot be followed; use ''nacoscope status'' without --watch and --timeout, or ask the nodes with nacos://HOST:8848'
+    zh: '无法跟踪保存的实例列表；请使用不带 --watch 和 --timeout 的 nacoscope status，或用 nacos://HOST:8848 直接查询各节点'
   newestFirst:
     en: 'its newest record stands first, and it is longer than {megabytes} MB; export it with the oldest first'
     zh: '最新的记录在最前，且文件超过 {megabytes} MB；请按时间升序重新导出'

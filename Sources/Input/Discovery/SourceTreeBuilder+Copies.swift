@@ -21,8 +21,15 @@ extension SourceTreeBuilder {
       let node = tree.nodes[index]
       let files = node.groups.flatMap(\.files).filter(\.isLongEnough)
       var shared: [Int: Int] = [:]
+      var isDistinct: [Int: Bool] = [:]
       for file in files {
         for (other, original) in byHead[file.probe.head] ?? [] {
+          if !file.isPrecise {
+            isDistinct[other] =
+              isDistinct[other]
+              ?? (node.differs(from: tree.nodes[other]) && tree.nodes[other].differs(from: node))
+            if isDistinct[other] == true { continue }
+          }
           guard let copy = copy(original, file) else { continue }
           shared[other, default: 0] += 1
           doubled.insert(copy.path)
@@ -128,6 +135,18 @@ extension SourceTree.Node {
   /// Whether all the node's files are archive members.
   fileprivate var isArchived: Bool {
     groups.allSatisfy { $0.files.allSatisfy { $0.path.temporaryFile?.member != nil } }
+  }
+
+  /// Whether the node shares no log with milliseconds with `other`, and has both such a log and an access log of its own.
+  ///
+  /// If two nodes differ so, an access log that they have in common is no copy: between two rotations, both got only
+  /// the same health checks.
+  fileprivate func differs(from other: Self) -> Bool {
+    let heads = Set(other.groups.flatMap(\.files).map(\.probe.head))
+    let files = groups.flatMap(\.files).filter { $0.probe.content == .server }
+    let own = files.filter { !heads.contains($0.probe.head) }
+    return own.contains(where: \.isPrecise) && own.contains { !$0.isPrecise }
+      && !files.contains { $0.isPrecise && $0.isLongEnough && heads.contains($0.probe.head) }
   }
 
   mutating func removeFiles(_ paths: Set<Path>) {
@@ -272,14 +291,22 @@ extension SourceTreeBuilder {
     }
     let logs = files.filter(\.isNamedLog)
     if logs.isEmpty, hasTranscript(below: root) { return }
+    // Nothing can be said about the content of what could not be opened.
+    let unopened = tree.errors.filter {
+      if case .unreadable = $0.kind { $0.isAt(root) } else { false }
+    }
+    if unopened.contains(where: { $0.source == root.text }) { return }
     guard node != nil || !logs.isEmpty else {
+      guard unopened.isEmpty else { return }
       let sent = contents.first { if case .noText = $0 { true } else { false } }
       let isEmpty = SmallFile.names(in: root)?.isEmpty == true
       let other: InputError.Kind = isEmpty ? .emptyDirectory : .nothingRecognised
-      tree.errors.append(InputError(root.text, sent?.errorKind ?? other))
+      tree.errors.append(InputError(root.text, listError(files) ?? sent?.errorKind ?? other))
       return
     }
-    let reason = NodeDirectories.reason(logs.isEmpty ? files : logs, []) ?? .nothingRecognised
+    let reason =
+      unopened.first?.kind ?? listError(files)
+      ?? NodeDirectories.reason(logs.isEmpty ? files : logs, []) ?? .nothingRecognised
     tree.errors.append(InputError(root.text, .wholeNode(node ?? nodeName(root), reason)))
   }
 

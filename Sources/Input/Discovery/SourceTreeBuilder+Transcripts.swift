@@ -52,6 +52,13 @@ extension SourceTreeBuilder {
     }
   }
 
+  /// The error for a live run, which reads no saved instance lists, if one of `files` is such a list.
+  func listError(_ files: [DiscoveredFile]) -> InputError.Kind? {
+    let hasList =
+      normalizer == nil && files.contains { $0.probe.content == .text && $0.resemblesInstanceList }
+    return hasList ? .listNotFollowed : nil
+  }
+
   func hasTranscript(below directory: Path) -> Bool {
     (tree.transcripts.map(\.path) + tree.registries).contains { $0.relative(to: directory) != nil }
   }

@@ -256,7 +256,8 @@ struct SourceTreeBuilder: Sendable {
       return true
     case .client: tree.errors.append(InputError(told, .clientLogsOnly))
     case .text, .binary, .noText, .report, .otherCompression, .otherEncoding:
-      tree.errors.append(InputError(told, file.probe.content.errorKind ?? .nothingRecognised))
+      tree.errors.append(
+        InputError(told, listError([file]) ?? file.probe.content.errorKind ?? .nothingRecognised))
     }
     tree.skipped.append(SkippedFile(node: draft.isNamed ? draft.name : "", file: file))
     return false

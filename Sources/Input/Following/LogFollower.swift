@@ -67,10 +67,10 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
         set.key.label.isEmpty && set.attached.keys.contains(where: tree.demultiplexedFiles.contains)
       } || hasRenamedNode(tree)
     addSets(tree)
-    if !update(tree, isFinal: false) {
+    var relisted: Set<Int> = []
+    while !update(tree, relisted: &relisted) {
       tree = list()
       addSets(tree)
-      _ = update(tree, isFinal: true)
     }
 
     var events = sets[announced...].map {
@@ -147,6 +147,7 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   package var readBack: RecordRereader {
     var back = RecordRereader()
     for set in sets {
+      back.formerNames[set.source] = set.formerNames
       for file in set.files where !file.isOlder {
         guard let found = set.location(of: file) else { continue }
         back.add(set.source, file: file.number, found)
@@ -207,7 +208,7 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
     }
   }
 
-  private mutating func list() -> SourceTree {
+  mutating func list() -> SourceTree {
     var tree = builder.build(arguments, known: Set(index.keys))
     let outside = Dictionary(
       grouping: tree.skipped.filter { isFollowedOutsideNodes($0) }, by: \.node)
@@ -253,14 +254,18 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   }
 
   /// Updates every followed log from `tree`, and returns false if the sources must be listed again.
-  private mutating func update(_ tree: SourceTree, isFinal: Bool) -> Bool {
+  ///
+  /// Each log can ask for that once, which `relisted` records: logrotate takes the logs in turn, so the listing that
+  /// one log asked for may catch the next in the middle of its rotation.
+  mutating func update(_ tree: SourceTree, relisted: inout Set<Int>) -> Bool {
     var found: [SourceTree.FileGroup.Key: [DiscoveredFile]] = [:]
     for group in tree.nodes.flatMap(\.groups) { found[group.key, default: []] += group.files }
-    var isComplete = true
-    for i in sets.indices {
-      if sets[i].update(found[sets[i].key] ?? [], isFinal: isFinal) { isComplete = false }
+    let before = relisted
+    for i in sets.indices
+    where sets[i].update(found[sets[i].key] ?? [], isFinal: before.contains(i)) {
+      relisted.insert(i)
     }
-    return isComplete
+    return relisted == before
   }
 }
 

@@ -20,6 +20,8 @@ struct TailedLog {
   var files: [TailedFile] = []
   /// Maps each file on disk to the index of its content in `files`.
   var attached: [FileIdentity: Int] = [:]
+  /// The last display name of each file that is gone, by the file number of a `RecordRef`, for citing its records.
+  var formerNames: [UInt16: String] = [:]
   /// The latest modification time in the last listing, in epoch ms.
   ///
   /// Computing it on each read took a third of the time of following logs with 500 rotated files.
@@ -227,7 +229,19 @@ struct TailedLog {
   private mutating func attach(_ matches: [ContentMatch], present: Set<FileIdentity>) {
     attached = [:]
     lastWrite = matches.map { $0.carrier.file.status.modified / 1_000_000 }.max()
-    for i in files.indices { files[i].backingFiles = [] }
+    let held = Set(matches.filter { $0.carrier.role == .source }.map(\.index))
+    let plain = Set(
+      matches.filter { $0.carrier.role == .source && !$0.carrier.isEncoded }.map(\.index))
+    for i in files.indices {
+      if !held.contains(i), let name = location(of: files[i])?.shown {
+        formerNames[UInt16(truncatingIfNeeded: files[i].number)] = name
+      }
+      // The file may have grown before it was copied, truncated and compressed.
+      if !files[i].isFinished, !plain.contains(i), files[i].longest != nil {
+        files[i].plainEnded = false
+      }
+      files[i].backingFiles = []
+    }
     for match in matches {
       attached[match.carrier.identity] = match.index
       files[match.index].backingFiles.append(match.carrier)

@@ -46,6 +46,8 @@ package struct InputError: Error, Hashable, Sendable {
     case newestFirst(most: Int)
     /// A saved instance list exceeds the byte limit.
     case listTooLarge(most: Int)
+    /// A live run was given a saved instance list.
+    case listNotFollowed
     /// Lines that grep picked from logs.
     case selection
     case encrypted
@@ -128,6 +130,7 @@ package struct InputError: Error, Hashable, Sendable {
     case .severalNodes: InputErrorWords.severalNodes
     case .newestFirst(let most): InputErrorWords.newestFirst(megabytes: most >> 20)
     case .listTooLarge(let most): InputErrorWords.listTooLarge(megabytes: most >> 20)
+    case .listNotFollowed: InputErrorWords.listNotFollowed
     case .selection: InputErrorWords.selection
     case .encrypted: InputErrorWords.encrypted
     case .notFetched(let reason): InputErrorWords.notFetched(reason: reason)

@@ -6,6 +6,8 @@ package import Primitives
 package struct RecordRereader: Sendable {
   private var files: [SourceID: [Int: DiscoveredFile]] = [:]
   private var descriptors: [SourceID: [Int: OpenFile]] = [:]
+  /// The last display names of files that no longer exist, by file number.
+  var formerNames: [SourceID: [UInt16: String]] = [:]
 
   package init() {}
 
@@ -23,7 +25,12 @@ package struct RecordRereader: Sendable {
   }
 
   /// Returns the display name of the file that contains the record, or nil if unknown.
-  package func displayName(_ ref: RecordRef) -> String? { files[ref.source]?[Int(ref.file)]?.shown }
+  package func displayName(_ ref: RecordRef) -> String? {
+    files[ref.source]?[Int(ref.file)]?.shown ?? formerNames[ref.source]?[ref.file]
+  }
+
+  /// The files of a source that still exist, by file number.
+  package func numberedFiles(of source: SourceID) -> [Int: DiscoveredFile] { files[source] ?? [:] }
 
   /// The files of a source, oldest first.
   package func files(of source: SourceID) -> [DiscoveredFile] {

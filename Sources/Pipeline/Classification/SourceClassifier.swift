@@ -93,6 +93,10 @@ enum SourceClassifier {
       }
       let (name, logs) = (nodes[i].found.name, nodes[i].logs)
       nodes[i].logs = []
+      if !written.isEmpty, WriterAssignment.areBlank(logs) {
+        discovery.skip(logs.flatMap(\.stream.files), of: name, .noLog)
+        continue
+      }
       for (log, role) in zip(logs, WriterAssignment.roles(of: logs)) {
         if role == .server {
           nodes[i].logs.append(log)

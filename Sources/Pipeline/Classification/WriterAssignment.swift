@@ -11,6 +11,14 @@ enum WriterAssignment {
     return logs.map { isApplication || $0.kind == .client ? .application : .server }
   }
 
+  /// Whether there are logs, but all are empty and have no server's file name, so that nothing shows who writes them.
+  static func areBlank(_ logs: [ClassifiedLog]) -> Bool {
+    !logs.isEmpty
+      && logs.allSatisfy { log in
+        log.kind == .unknown && log.stream.files.allSatisfy { $0.size == 0 && !$0.isStandardInput }
+      }
+  }
+
   static func showsServer(_ log: ClassifiedLog) -> Bool {
     // An empty file, such as remote.log, does not show who will write it.
     log.stream.files.contains(where: \.isStandardInput)

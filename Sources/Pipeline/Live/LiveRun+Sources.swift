@@ -200,10 +200,10 @@ extension LiveRun {
       sources: sources.filter { !$0.isLeftOut }
         .map {
           ReportFacts.Source(
-            $0.run, files: readBack.files(of: $0.run.id),
+            $0.run, numberedFiles: readBack.numberedFiles(of: $0.run.id),
             role: analyzer.clusterState.role(of: $0.run.node))
         },
-      troubles: troubles + (isLast ? [] : emptyMirrors),
+      troubles: troubles + (isLast ? [] : emptyMirrors) + blankSources,
       skipped: follow.skipped + follow.older + leftOut,
       duplicates: follow.duplicates,
       analyzer: analyzer, countsSkipped: isLast)

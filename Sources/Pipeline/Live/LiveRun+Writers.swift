@@ -1,6 +1,7 @@
 import Analysis
 import Input
 import Primitives
+import Reports
 
 // Assigns the followed logs to servers and applications. The servers are fixed when a run begins; applications are
 // added as their logs appear.
@@ -22,6 +23,16 @@ extension LiveRun {
       return DiscoveredNode(
         name, role: .server, streams: own.map(\.stream), confFiles: confFiles[name] ?? [])
     }
+  }
+
+  /// For a deploy check, an error for each named source that is still empty: it may be a node's or a consumer's.
+  var blankSources: [InputError] {
+    guard plan.status?.scrutiny == .everything else { return [] }
+    return plan.sources.filter { given in
+      let own = sources.filter { $0.node == given.node }
+      return !own.isEmpty
+        && own.allSatisfy { $0.run.node.isNone && follow.byteCount($0.run.id) == 0 }
+    }.map { InputError($0.path, .emptyLogs) }
   }
 
   /// Returns the server to which a log found under `name` belongs, or none.

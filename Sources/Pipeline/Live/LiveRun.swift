@@ -97,6 +97,13 @@ package struct LiveRun: ~Copyable {
     for source in plan.sources where source.mirror.map(filled.contains) == true {
       if let node = source.node, logs[node] == nil { named.remove(node) }
     }
+    if logs.values.joined().contains(where: { $0.kind != .unknown }) {
+      for source in plan.sources where source.mirror == nil && !plan.streams.contains(source) {
+        if let node = source.node, WriterAssignment.areBlank(logs[node] ?? []) {
+          named.remove(node)
+        }
+      }
+    }
     let confFiles = follow.confFiles
     let setup = TimelineSetup(
       plan, LiveRun.servers(in: logs, named: named, confFiles: confFiles), isLive: true)

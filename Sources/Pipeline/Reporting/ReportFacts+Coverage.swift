@@ -148,7 +148,7 @@ extension ReportFacts {
   private func unread(_ source: Source) -> Int64 {
     guard !source.run.troubles.isEmpty else { return 0 }
     var missing: Int64 = 0
-    for (index, file) in source.files.enumerated() where !file.isEncoded && !file.isStandardInput {
+    for (index, file) in source.numberedFiles where !file.isEncoded && !file.isStandardInput {
       let counts = source.run.coverage.files.first { Int($0.file) == index }?.counts
       missing += max(0, file.size - (counts?.bytes ?? 0))
     }
@@ -177,13 +177,12 @@ extension ReportFacts {
     return !name.hasPrefix("nacos_gc") && LogKind.of(fileName: name) != .unknown
   }
 
-  func late() -> [Report.LateRecordSummary] {
+  func late(_ texts: some EvidenceLoader) -> [Report.LateRecordSummary] {
     analyzer.late.byFile.map { key, count in
       var row = Report.LateRecordSummary()
       row.node = nodeNames[Int(key.node.rawValue)]
-      let source = sources.first { $0.run.id == key.source }
-      let index = Int(key.file)
-      if let files = source?.files, index < files.count { row.file = files[index].shown }
+      row.file = texts.file(
+        RecordRef(source: key.source, file: key.file, offset: 0, length: 0, line: 0))
       row.count = count.records
       row.interval = Report.Interval(count.first, count.last)
       row.latestMs = count.latest

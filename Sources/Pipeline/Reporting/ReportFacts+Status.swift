@@ -22,7 +22,9 @@ extension ReportFacts {
     let isCheck = scrutiny == .everything
     var files: [DiscoveredFile] = []
     for one in skipped
-    where one.file.size > 0 && ![.older, .repeated, .ownOutput].contains(one.reason) {
+    where (one.file.size > 0 || isCheck && one.file.isExplicit)
+      && ![.older, .repeated, .ownOutput].contains(one.reason)
+    {
       if one.file.isExplicit || one.file.resemblesInstanceList || isCheck && mayShowListing(one) {
         files.append(one.file)
       }
@@ -39,7 +41,10 @@ extension ReportFacts {
     let unreported = files.filter {
       !reported.contains($0.shown) && !reported.contains($0.sourceName)
     }
-    return Set(unreported.map(\.shown)).map { Report.InputProblem($0, WordingNotice.unused.text) }
+    return Dictionary(grouping: unreported, by: \.shown).map { name, files in
+      let empty = Report.Text(InputError(name, .emptyLogs).words)
+      return Report.InputProblem(name, files[0].size == 0 ? empty : WordingNotice.unused.text)
+    }
   }
 
   /// Whether a file that was found in a directory and not read may be a consumer's log or a node's list.
@@ -64,7 +69,7 @@ extension ReportFacts {
       let isStrict =
         Self.decisiveLogs.contains(run.kind) || source.files.contains(where: \.isNamedClientLog)
       guard let damage = isStrict ? run.damage?.strict : run.damage?.certain else { return nil }
-      let file = source.files.dropFirst(Int(damage.ref.file)).first ?? source.files.last
+      let file = source.numberedFiles[Int(damage.ref.file)] ?? source.files.last
       let zone = Int64(analyzer.timeline.zones(of: run.node).last?.minutes ?? 0) * 60_000
       let skew = Int64(analyzer.timeline.latestClock(of: run.node)?.applied ?? 0)
       return ClusterStatus.DamagedLog(

@@ -27,14 +27,21 @@ struct ReportFacts {
   struct Source {
     let run: SourceProcessor
     let files: [DiscoveredFile]
+    /// The files by the number in a `RecordRef`; a followed log lacks those that were deleted or skipped.
+    let numberedFiles: [Int: DiscoveredFile]
     /// True for a recognised log of a server or an application.
     ///
     /// Other sources are listed as skipped.
     let isLog: Bool
 
     init(_ run: SourceProcessor, files: [DiscoveredFile], role: WriterRole) {
+      self.init(run, numberedFiles: .init(uniqueKeysWithValues: zip(0..., files)), role: role)
+    }
+
+    init(_ run: SourceProcessor, numberedFiles: [Int: DiscoveredFile], role: WriterRole) {
       self.run = run
-      self.files = files
+      self.numberedFiles = numberedFiles
+      files = numberedFiles.sorted { $0.key < $1.key }.map(\.value)
       isLog = role == .server ? run.kind.isServerLog : run.kind == .client
     }
   }
@@ -72,7 +79,7 @@ struct ReportFacts {
     let skipped = skippedFiles()
     base.skipped = skipped.map(\.row)
     base.coverage = totals(base.skipped)
-    base.late = late()
+    base.late = late(texts)
     base.ownOutputs = self.skipped.filter { $0.reason == .ownOutput }.map(\.file.shown).sorted()
     base.unreadNodes = unreadNodes()
     base.older = older()
@@ -345,7 +352,9 @@ struct ReportFacts {
 /// Checks whether the logs have any line in the requested time range.
 extension ReportFacts {
   /// The corrected time range of one file, and the offset in ms of its written timestamps from corrected time.
-  private typealias FileTimeRange = (file: DiscoveredFile, first: Int64, last: Int64, ahead: Int64)
+  ///
+  /// A followed file may be gone.
+  private typealias FileTimeRange = (file: DiscoveredFile?, first: Int64, last: Int64, ahead: Int64)
 
   /// Returns the time range of the logs if none has a line in the requested range, otherwise nil.
   /// - Complexity: O(files); a file that spans the whole range is read up to its first line in the range
@@ -364,9 +373,9 @@ extension ReportFacts {
       }
       for span in spans where span.first < since && span.last > until {
         let stamps = since + span.ahead...until + span.ahead
-        if span.file.isStandardInput || RawRecordReader.hasRecord(stamps, in: span.file) {
-          return nil
-        }
+        guard let file = span.file, !file.isStandardInput,
+          !RawRecordReader.hasRecord(stamps, in: file)
+        else { return nil }
       }
     }
     let zone = analyzer.timeline.zones(of: NodeID(1)).first
@@ -385,7 +394,7 @@ extension ReportFacts {
       return source.run.coverage.files.filter { $0.counts.firstTimestamp != Record.noTimestamp }.map
       {
         (
-          source.files[Int($0.file)], $0.counts.firstTimestamp - ahead,
+          source.numberedFiles[Int($0.file)], $0.counts.firstTimestamp - ahead,
           $0.counts.lastTimestamp - ahead,
           ahead
         )
