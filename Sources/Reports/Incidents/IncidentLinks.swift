@@ -266,11 +266,15 @@ struct IncidentLinks {
 
   /// Links failed calls to others of their service, to the service being empty, and to the errors that they come with.
   ///
-  /// A service that was empty several times spans the outages between them, and would join them all.
+  /// A service that was empty several times spans other outages, so it is linked only to calls that found no instance,
+  /// and only with `toRecurrences`.
   private mutating func linkFailedCalls(toRecurrences: Bool) {
     guard findings.contains(where: { report.findings[$0].calls != nil }) else { return }
     let symptoms = report.disconnectionSymptoms(among: findings.map { report.findings[$0] })
     var byService: [String: (member: Member, end: Int64)] = [:]
+    let recurrences = Dictionary(
+      grouping: findings.filter { toRecurrences && report.findings[$0].wasEmptyAgain }
+    ) { report.findings[$0].subject.service }.mapValues(indexed)
     var byConsumer: [String: [Int]] = [:]
     var byStart: [Int64: Int] = [:]
     var disconnected: [Int] = []
@@ -280,8 +284,12 @@ struct IncidentLinks {
         byConsumer[calls.consumer, default: []].append(index)
         for second in -2...2 as ClosedRange<Int64> { byStart[calls.first / 1_000 + second] = index }
         if calls.has(.consumerDisconnected) { disconnected.append(index) }
+        if calls.failure == .noInstance {
+          let empty = recurrences[calls.service]?.last(at: calls.first, within: Self.maxGapMs)
+          join(.finding(index), empty.map(Member.finding))
+        }
       }
-      let isEmpty = one.isEmptyService && (toRecurrences || one.measured["count"] ?? 1 == 1)
+      let isEmpty = one.isEmptyService && !one.wasEmptyAgain
       guard let service = isEmpty ? one.subject.service : one.calls?.service else { continue }
       if let last = byService[service], one.interval.from ?? 0 <= last.end + Self.maxGapMs {
         join(.finding(index), last.member)

@@ -170,6 +170,9 @@ extension Report.Finding {
   /// True if the finding reports a service that lost all its instances.
   var isEmptyService: Bool { matches(.serviceEmpty) }
 
+  /// True if the finding covers several periods in which a service had no instance.
+  var wasEmptyAgain: Bool { isEmptyService && measured["count"] ?? 1 > 1 }
+
   /// True if the finding reports a service that still has no instance when the logs end.
   var isStillEmpty: Bool { isEmptyService && isOngoing }
 

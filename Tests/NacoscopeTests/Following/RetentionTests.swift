@@ -12,7 +12,8 @@ struct RetentionTests {
   /// A live run with both feeds, as `follow` has them.
   private struct Follower: ~Copyable {
     var run: LiveRun
-    var (incidents, findings) = (FollowFeed(), FindingFeed(reportsEveryID: true))
+    var incidents = FollowFeed()
+    var findings = FindingFeed(reportsEveryID: true)
     var messages: [String] = []
     var report = Report()
 
@@ -23,7 +24,7 @@ struct RetentionTests {
       var new: [String] = []
       _ = incidents.update(report, at: moment) {
         // The date is shown only while the report covers several days.
-        new.append($0.text(RenderOptions()).replacing(/\d{4}-\d\d-\d\d /, with: ""))
+        new.append($0.text(RenderOptions()).replacing(#/\d{4}-\d\d-\d\d\s/#, with: ""))
         return true
       }
       _ = findings.update(report, at: moment) {
@@ -47,13 +48,16 @@ struct RetentionTests {
     let end = try #require(follower.report.nodes.flatMap(\.logs).compactMap(\.span.to).max())
     let minutes = follower.report.nodes[0].zone.first?.minutes ?? 0
     for elapsed in stride(from: Self.hour / 4, through: 4 * Self.hour, by: Int(Self.hour / 4)) {
-      let time = TimeFormatter.dateAndTime(end + elapsed, offsetMinutes: minutes)
-      let line = "\(time.replacing(".", with: ",")) INFO Client connection 1_10.9.9.9_1 disconnect, remove instances and subscribers\n\n"
+      // The first line is older than the wait, so that the logs do not count as silent.
+      let lines = [elapsed - 13_000, elapsed].map {
+        TimeFormatter.dateAndTime(end + $0, offsetMinutes: minutes).replacing(".", with: ",")
+          + " INFO Client connection 1_10.9.9.9_1 disconnect, remove instances and subscribers\n\n"
+      }
       for node in logs.nodes where node.hasPrefix("node") {
         let file = try FileHandle(
           forWritingTo: logs.plain.appendingPathComponent("\(node)/naming-server.log"))
         try file.seekToEnd()
-        try file.write(contentsOf: Data(line.utf8))
+        try file.write(contentsOf: Data(lines.joined().utf8))
         try file.close()
       }
       follower.step(at: elapsed)
@@ -99,11 +103,12 @@ struct RetentionTests {
 
   @Test("an instance that a node still lists stays a task, with its operation and evidence")
   func keepsWhatIsOpen() throws {
-    let report = try follow("clicked-node-behind", retentionMs: Self.hour).report
+    let report = try follow("offline-forgotten", retentionMs: Self.hour).report
     let issue = try #require(report.unresolvedIssues.first)
     #expect(issue.since ?? .max < report.span.from ?? .min)
     #expect(report.operations.contains { $0.id == issue.operation })
-    #expect(report.evidence.read(issue.evidence).contains { $0.text.contains("10.77.0.112") })
+    let ip = try #require(issue.subject.ip)
+    #expect(report.evidence.read(issue.evidence).contains { $0.text.contains(ip) })
     let scope = ReportSections(Redacted(report, RenderOptions())).scope().map(\.plainText)
     #expect(scope.contains { $0.hasPrefix("This report covers the time since ") })
   }
