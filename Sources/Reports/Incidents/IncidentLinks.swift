@@ -284,7 +284,7 @@ struct IncidentLinks {
         byConsumer[calls.consumer, default: []].append(index)
         for second in -2...2 as ClosedRange<Int64> { byStart[calls.first / 1_000 + second] = index }
         if calls.has(.consumerDisconnected) { disconnected.append(index) }
-        if calls.failure == .noInstance {
+        if calls.has(.noInstance) {
           let empty = recurrences[calls.service]?.last(at: calls.first, within: Self.maxGapMs)
           join(.finding(index), empty.map(Member.finding))
         }
