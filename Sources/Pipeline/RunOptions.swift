@@ -24,6 +24,8 @@ package struct RunOptions: Sendable {
   package var until: TimeBound?
   /// The instances whose present state the report includes; nil for none.
   package var status: StatusQuery?
+  /// Whether the report includes the number of instances of each service.
+  package var countsInstances = false
   /// Whether the caller merges the present answers of the nodes, so that stored ones are ignored.
   package var asksNodes = false
   /// Whether the analysis stops at `until`, so that the status is the one at that time.

@@ -300,6 +300,7 @@ class PipelineEngine: AnalysisEngine {
       plan.input.progress = { line.show(BatchRun.Progress(bytes: $0, share: nil)) }
     }
     plan.listsAllCauses = options.outputs.contains { $0.kind == .reportData }
+    plan.countsInstances = options.outputs.contains { $0.format == .metrics }
     plan.status = options.status?.query
     plan.stopsAtUntil = options.status != nil
     plan.version = Nacoscope.version

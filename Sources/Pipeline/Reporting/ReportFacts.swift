@@ -99,6 +99,7 @@ struct ReportFacts {
     let detected = detected ?? analyzer.standing
     if rejected.allowsComparingNodes {
       reportBuilder.statusQuery = plan.status
+      reportBuilder.countsInstances = plan.countsInstances
       reportBuilder.archive = analyzer.finishedArchive(
         pending, calls: detected.compactMap(\.calls))
     } else {
@@ -191,6 +192,10 @@ struct ReportFacts {
         highMs: Int(bound.high), pairs: Int(bound.pairs), appliedMs: Int(bound.applied))
     }
     made.logs = logs(id)
+    // The spans of the logs use the first zone, which is an hour off after a change to summer time.
+    let zones = analyzer.timeline.zones(of: id).map { Int64($0.minutes) * 60_000 }
+    let shiftMs = (zones.first ?? 0) - (zones.last ?? 0)
+    made.newest = made.logs.compactMap(\.span.to).max().map { $0 + shiftMs }
     return made
   }
 

@@ -14,6 +14,7 @@ package struct ReportBuilder {
   package var until: Instant?
   /// The instances whose present state to report; nil for none.
   package var statusQuery: StatusQuery?
+  package var countsInstances = false
   package var only: Set<String> = []
   package var skip: Set<String> = []
   /// An example record for each group of similar lines that matched no pattern, by index in `Report.unmatched`.
@@ -130,6 +131,7 @@ package struct ReportBuilder {
       report.timelines[index].consumers = histories ?? []
     }
     report.status = statusQuery.map { status($0, history) }
+    if countsInstances { report.instanceCounts = instanceCounts(history) }
     report.gaveUpStarting = clusterState.gaveUpStarting
     report.starting = clusterState.primaryNodes.compactMap { node in
       clusterState.state(of: node).unfinishedStart.map {

@@ -17,6 +17,10 @@ package struct RenderOptions: Sendable {
   package var width = TextColumns.lineWidth
   /// The local time of writing to show on an auto-refreshing page; nil for a static page.
   package var refreshedAt: String?
+  /// The time of writing in ms since the epoch, if the logs are followed.
+  package var now: Int64?
+  /// For how long the followed logs have had no newer line, in ms.
+  package var silenceMs: Int64 = 0
 
   /// Creates the defaults: English, redacted, unmasked and without colour.
   package init() {}

@@ -99,6 +99,10 @@ extension Report {
       return isNode && asked.isEmpty || named.contains(timeline.subject) || !own.isEmpty
         ? timeline : nil
     }
+    if !isNode {
+      let listed = Set(services.map(\.listedService))
+      copy.instanceCounts?.services.removeAll { !listed.contains($0.subject) }
+    }
     (copy.uncited, copy.askedName) = ([:], word)
     // Otherwise the answer would say that all nodes were healthy.
     if problems.isEmpty { copy.includesNodeProblems = false }

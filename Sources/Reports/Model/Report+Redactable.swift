@@ -63,7 +63,7 @@ extension Report: Redactable {
     mapTexts(change, of: \.cluster, \.nodes, \.operations, \.findings, \.nodeProblems)
     mapTexts(
       change, of: \.unresolvedIssues, \.timelines, \.consumers, \.askedName, \.ownOutputs,
-      \.arguments, \.status)
+      \.arguments, \.status, \.instanceCounts)
     sync.mapTexts(change, of: \.from, \.to)
     notEvaluable.mapTexts(change, of: \.node, \.reason, \.remedy)
     listCommand.contextPath.mapTexts(change)

@@ -233,6 +233,11 @@ extension Report {
       }
     }
 
+    /// The severity of the task's finding, and at least a warning if the task is certain.
+    func severity(in report: Report) -> Severity {
+      max(asFinding(of: report).severity, isCertain ? .warning : .info)
+    }
+
     /// The task's text, subject, time and evidence as a finding.
     package func asFinding(of report: Report) -> Finding {
       switch source {
@@ -298,11 +303,11 @@ extension Report {
   /// A task that is certain counts at least as a warning.
   package var severities: (all: Severity?, open: Severity?) {
     let tasks = tasks
-    let certain = tasks.filter(\.isCertain).map { max($0.asFinding(of: self).severity, .warning) }
+    let certain = tasks.filter(\.isCertain).map { $0.severity(in: self) }
     let all =
       findings.map(\.severity) + certain
       + unresolvedIssues.filter(\.isLag).map(\.asFinding.severity)
-    return (all.max(), (tasks.map { $0.asFinding(of: self).severity } + certain).max())
+    return (all.max(), tasks.map { $0.severity(in: self) }.max())
   }
 
   /// True if the logs confirm the finding well enough to make it a definite task.

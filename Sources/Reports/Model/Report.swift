@@ -37,6 +37,8 @@ package struct Report: Sendable {
   package var consumers: [Consumer] = []
   /// The present state of the instances, if it was asked for; not part of the JSON report.
   package var status: ClusterStatus?
+  /// The numbers of instances, if metrics are written; not part of the JSON report.
+  package var instanceCounts: InstanceCounts?
   /// The name that `about` narrowed the report to; not part of the JSON report.
   var askedName: String?
   package var sync: [SyncStatistics] = []
@@ -166,6 +168,8 @@ package struct Report: Sendable {
     package var zone: [Zone] = []
     package var clock: ClockOffset?
     package var logs: [LogCoverage] = []
+    /// The time of the newest line, on the node's own clock; not part of the JSON report.
+    package var newest: Int64?
     package init() {}
   }
 

@@ -1,63 +1,125 @@
-/// Renders a report as metrics for node_exporter's textfile collector: findings, read progress and late records.
-///
-/// Source: prometheus.io/docs/instrumenting/exposition_formats, "Text-based format"; the collector takes no timestamps.
+import Analysis
+
+/// Renders a report as metrics for node_exporter's textfile collector (docs/prometheus.md).
 package enum MetricsReport {
+  private typealias Row = MetricsFile.Row
+
+  /// How long after its last failed call an outage counts as recent, in ms.
+  private static let recentCallsMs: Int64 = 300_000
+  /// How long after its last slow or failed copy a link counts as degraded, in ms; longer than a usual scrape interval.
+  private static let recentSyncMs: Int64 = 60_000
+
   /// Renders the complete metrics file.
-  /// - Complexity: O(findings, logs)
+  /// - Complexity: O(findings + operations + services), plus sorting the series
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
     let whole = Redacted(report, options).value
     let report = whole.withoutKnown
-    var text = "# \(JSONReport.schema)\n"
-    func metric(_ name: String, _ help: String, _ rows: [(labels: [(String, String)], Int64)]) {
-      text += "# HELP nacoscope_\(name) \(help)\n# TYPE nacoscope_\(name) gauge\n"
-      for (labels, value) in rows {
-        // Clusters on one machine write separate files, which must not contain the same series.
-        let inside = (labels + (report.cluster.map { [("cluster", $0)] } ?? [])).map {
-          "\($0.0)=\"\(escaped($0.1))\""
-        }.joined(separator: ",")
-        text += "nacoscope_\(name)\(inside.isEmpty ? "" : "{\(inside)}") \(value)\n"
-      }
-    }
-    metric(
+    // Not the wall clock: with a wrong time zone, nothing would ever be recent.
+    let end = (report.span.to ?? 0) + options.silenceMs
+    var file = MetricsFile(cluster: report.cluster)
+    addProblems(of: report, to: &file)
+    file.add(
+      "known",
+      "Findings and node problems that --known lists; they count as neither findings nor tasks.",
+      Double(whole.known.reduce(0) { $0 + $1.matches.count }))
+    addInstances(of: report, to: &file)
+    addSync(of: report, since: end - recentSyncMs, to: &file)
+    addFailedCalls(of: report, since: end - recentCallsMs, to: &file)
+    addInput(of: report, now: options.now ?? end, to: &file)
+    file.add(
+      "updated_timestamp_seconds", "When follow wrote this file, since the epoch.",
+      options.now.map(seconds))
+    return "# \(JSONReport.schema)\n" + file.text
+  }
+
+  private static func seconds(_ milliseconds: Int64) -> Double { Double(milliseconds) / 1_000 }
+
+  private static func addProblems(of report: Report, to file: inout MetricsFile) {
+    file.add(
       "findings", "Findings in the report, by rule, severity, nodes and whether they are over.",
-      findings(report))
-    metric(
-      "known", "Findings and disturbances that somebody knows; they are in no other number.",
-      [([], Int64(whole.known.reduce(0) { $0 + $1.matches.count }))])
-    metric("open", "What is left to do.", [([], Int64(report.unresolvedIssues.count))])
+      ["rule", "severity", "nodes", "healed"],
+      report.findings.map { one -> Row in
+        let nodes = one.nodes.affected.joined(separator: ",")
+        return ([one.rule, one.severity.rawValue, nodes, one.healed.map(String.init) ?? ""], 1)
+      })
+    let tasks = report.tasks.map { $0.severity(in: report) }
+    file.add("open", "Tasks: what is left to do or to check.", Double(tasks.count))
+    file.add(
+      "tasks", "Open tasks by severity.", ["severity"],
+      Report.Severity.allCases.map { one in ([one.rawValue], Double(tasks.count { $0 == one })) })
+  }
+
+  private static func addInstances(of report: Report, to file: inout MetricsFile) {
+    var (listed, disputed): ([Row], [Row]) = ([], [])
+    for one in report.instanceCounts?.services ?? [] {
+      let name = [one.subject.namespace, one.subject.group, one.subject.service].map { $0 ?? "" }
+      listed += one.listed.map { (name + [$0.node], Double($0.count)) }
+      disputed.append((name, Double(one.disputed)))
+    }
+    let labels = ["namespace", "group", "service"]
+    file.add(
+      "instances", "Instances that a node lists to consumers.", labels + ["node"], listed,
+      merge: .lowest)
+    file.add(
+      "disagreeing_instances", "Instances that one node lists and another does not.", labels,
+      disputed)
+  }
+
+  private static func addSync(of report: Report, since: Int64, to file: inout MetricsFile) {
+    var (delays, failures): ([Row], [Row]) = ([], [])
+    for link in report.sync {
+      let recent = link.degradations.filter { $0.to >= since }
+      let delayMs = recent.map(\.slowestMs).reduce(Int64(link.usualMs), max)
+      if link.count > 0 { delays.append(([link.from, link.to], seconds(delayMs))) }
+      failures.append(([link.from, link.to], Double(recent.reduce(0) { $0 + $1.failed })))
+    }
+    file.add(
+      "sync_delay_seconds",
+      "Time that a Distro copy takes: the slowest of a current slowdown, else the median.",
+      ["from", "to"], delays, merge: .highest)
+    file.add(
+      "sync_failures", "Distro copies that failed in a current disruption.", ["from", "to"],
+      failures)
+    let lags = Dictionary(firstOf: report.visibilityDelays.map { ($0.node, $0.pending) })
+    file.add(
+      "sync_lag_seconds", "How long a node has lacked an offline or removal; 0 if it lacks none.",
+      ["node"], report.nodes.map { ([$0.id], seconds(lags[$0.id]??.milliseconds ?? 0)) },
+      merge: .highest)
+  }
+
+  private static func addFailedCalls(of report: Report, since: Int64, to file: inout MetricsFile) {
+    let outages = report.findings.compactMap(\.calls)
+    file.add(
+      "failed_calls", "Failed calls in the period of the report.", ["consumer", "service"],
+      outages.map { ([$0.consumer, $0.service ?? ""], Double($0.count)) })
+    file.add(
+      "recent_failed_calls", "Failed calls of the outages that had one in the last five minutes.",
+      ["consumer", "service"],
+      outages.map { ([$0.consumer, $0.service ?? ""], $0.last >= since ? Double($0.count) : 0) })
+  }
+
+  private static func addInput(of report: Report, now: Int64, to file: inout MetricsFile) {
     let logs = report.nodes.flatMap { node in
-      node.logs.map { (labels: [("node", node.id), ("log", $0.log)], log: $0) }
+      node.logs.map { (labels: [node.id, $0.log], log: $0) }
     }
-    metric("log_records", "Records read.", logs.map { ($0.labels, $0.log.records) })
-    metric(
-      "log_newest_seconds", "Newest stamp read, since the epoch.",
-      logs.compactMap { row in row.log.span.to.map { (row.labels, $0 / 1_000) } })
-    metric(
-      "late_records", "Records that came later than findings wait for.",
-      report.late.map { ([("node", $0.node), ("file", $0.file)], Int64($0.count)) })
-    metric(
-      "late_milliseconds", "How far behind the worst of them came.",
-      report.late.map { ([("node", $0.node), ("file", $0.file)], $0.latestMs) })
-    metric("troubles", "Inputs that could not be read.", [([], Int64(report.inputProblems.count))])
-    return text
-  }
-
-  private static func findings(_ report: Report) -> [(labels: [(String, String)], Int64)] {
-    var counts: [[String]: Int64] = [:]
-    for finding in report.findings {
-      let nodes = finding.nodes.affected.joined(separator: ",")
-      let healed = finding.healed.map { $0 ? "true" : "false" } ?? ""
-      counts[[finding.rule, finding.severity.rawValue, nodes, healed], default: 0] += 1
-    }
-    return counts.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map { key, count in
-      (Array(zip(["rule", "severity", "nodes", "healed"], key)), count)
-    }
-  }
-
-  /// Escapes quotes, backslashes and control characters in a label value.
-  private static func escaped(_ text: String) -> String {
-    // Compare scalars: the collector still sees a quote if a combining accent follows it.
-    Escaping.visible(text).unicodeScalars
-      .reduce(into: "") { $0 += $1 == "\\" || $1 == "\"" ? "\\\($1)" : "\($1)" }
+    file.add(
+      "log_records", "Records read.", ["node", "log"],
+      logs.map { ($0.labels, Double($0.log.records)) })
+    file.add(
+      "log_newest_seconds", "Newest stamp read, since the epoch.", ["node", "log"],
+      logs.compactMap { row in row.log.span.to.map { (row.labels, Double($0 / 1_000)) } },
+      merge: .lowest)
+    file.add(
+      "newest_line_age_seconds", "Age of a node's newest line when this file was written.",
+      ["node"],
+      report.nodes.compactMap { node in node.newest.map { ([node.id], seconds(now - $0)) } },
+      merge: .highest)
+    file.add(
+      "late_records", "Records that came later than findings wait for.", ["node", "file"],
+      report.late.map { ([$0.node, $0.file], Double($0.count)) })
+    file.add(
+      "late_milliseconds", "How far behind the worst of them came.", ["node", "file"],
+      report.late.map { ([$0.node, $0.file], Double($0.latestMs)) }, merge: .highest)
+    file.add("troubles", "Inputs that could not be read.", Double(report.inputProblems.count))
   }
 }

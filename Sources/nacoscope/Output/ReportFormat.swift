@@ -193,6 +193,8 @@ struct ReportWriter {
   private let processEnvironment: ProcessEnvironment
   /// The last write error of each path, so that repeated writes report it only once.
   private var failed: [String: String] = [:]
+  /// The end of the last report, and the monotonic time in ms since which reports have had that end.
+  private var end: (logTime: Int64?, since: Int64) = (nil, MonotonicClock.milliseconds)
   var rendering: OutputRenderer
 
   init(_ options: Options, _ processEnvironment: ProcessEnvironment) {
@@ -222,9 +224,12 @@ struct ReportWriter {
     _ report: Report, toStandardOutput: Bool = true, isKept: Bool = false
   ) -> Bool {
     let (rendering, keptAt) = (rendering, isKept ? WallClock.time : nil)
+    if report.span.to != end.logTime { end = (report.span.to, MonotonicClock.milliseconds) }
+    let now = options.follows ? WallClock.milliseconds : nil
+    let silenceMs = options.follows ? MonotonicClock.milliseconds - end.since : 0
     return writePieces(toStandardOutput: toStandardOutput, isKept: isKept) { output, write in
       var options = rendering.options(for: output.path)
-      options.refreshedAt = keptAt
+      (options.refreshedAt, options.now, options.silenceMs) = (keptAt, now, silenceMs)
       output.format.render(report, options, to: write)
     }
   }

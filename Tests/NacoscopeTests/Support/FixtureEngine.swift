@@ -16,7 +16,8 @@ final class FixtureEngine: PipelineEngine {
       options.sources.allSatisfy({ $0.location.hasPrefix(Fixture.root.path + "/") })
     else { return try analyze() }
     let listsAllCauses = options.outputs.contains { $0.kind == .reportData }
-    let key = "\(options.sources.map(\.typed)) \(options.status?.query as Any) \(listsAllCauses)"
+    let parts = [listsAllCauses, options.outputs.contains { $0.format == .metrics }]
+    let key = "\(options.sources.map(\.typed)) \(options.status?.query as Any) \(parts)"
     return try FixtureReports.report(key, analyze: analyze)
   }
 }

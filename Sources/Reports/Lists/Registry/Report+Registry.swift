@@ -33,6 +33,7 @@ extension Report {
     addNodes(of: answers, names)
     if !hasNoRecords { fillPorts(from: answers.ports) }
     if let logged = status { status = RegistryMerger(answers, names: names, into: logged).status }
+    instanceCounts?.merge(answers, names)
     if !answers.answering.isEmpty { shutdown = nil }
     let lasting = answers.differences.lasting
     let shown = lasting.prefix(ListDifferences.maxCount).map { Finding($0, names, at: span.to) }
@@ -89,6 +90,31 @@ extension Report {
       (issue.subject, issue.text, issue.isCertain) = (same.subject, same.title, true)
       if !logged.isCertain, logged.cause == nil { issue.advice = same.advice }
       return issue
+    }
+  }
+}
+
+extension InstanceCounts {
+  /// Replaces the numbers from the logs with those of the members that answered.
+  fileprivate mutating func merge(_ answers: Registry, _ names: MemberNames) {
+    let members = answers.members.filter { $0.answersSince != nil }
+    let disputes = answers.differences.lasting.filter { $0.split.kind != .attributes }
+    let disputed = Dictionary(disputes.map { ($0.instance.service, 1) }, uniquingKeysWith: +)
+    let unlogged = answers.services.subtracting(
+      services.compactMap { Registry.Service($0.subject) })
+    services += unlogged.map { Service(subject: $0.subject(at: nil)) }
+    for index in services.indices {
+      guard let service = Registry.Service(services[index].subject),
+        answers.namespaces[service.namespace] != nil
+      else { continue }
+      for member in members {
+        let node = names[member.address]
+        let count = member.lists[service]?.values.count { $0.state.isListed == true }
+        services[index].listed.removeAll { $0.node == node }
+        services[index].listed.append((node, count ?? 0))
+      }
+      let logged = answers.isComplete ? 0 : services[index].disputed
+      services[index].disputed = max(logged, disputed[service] ?? 0)
     }
   }
 }

@@ -1,0 +1,61 @@
+import Analysis
+import Detectors
+import Primitives
+
+// The numbers of instances, for the metrics.
+extension ReportBuilder {
+  /// How long nodes must differ before that counts, in ms; healthy ones need up to 6 s for a change.
+  private static let minDisputeMs: Int64 = 10_000
+
+  /// Counts the last states of the history that `status` shows.
+  /// - Complexity: One replay per service and node
+  func instanceCounts(_ history: ClusterHistory) -> InstanceCounts {
+    let down = report.nodeProblems.filter { $0.kind == .down && !$0.isOver }.flatMap(\.nodes)
+    let servers = clusterState.servers.enumerated().filter { _, id in
+      clusterState.disconnectedSince[id] == nil && node(id).map(down.contains) == false
+    }
+    // Without access logs a lag shows only in the sizes of lists, and its instance has no history of its own.
+    let lagging = report.unresolvedIssues.filter {
+      $0.isLag && $0.isCertain && $0.nodes.count < clusterState.nodeCount
+        && $0.since ?? .max <= history.moment.milliseconds - Self.minDisputeMs
+    }
+    let lags = Dictionary(lagging.map { ($0.subject.listedService, 1) }, uniquingKeysWith: +)
+    var counts = InstanceCounts()
+    for id in PresentStates(history).services {
+      let service = history.of(id)
+      var instances = service.histories(of: service.keys)
+      for index in instances.indices { service.addAvailability(to: &instances[index]) }
+      var row = InstanceCounts.Service(
+        subject: subject(id, .none, .none, persistent: nil).listedService)
+      row.disputed = max(
+        instances.count { Self.isDisputed($0.tracks, at: history.moment) }, lags[row.subject] ?? 0)
+      for (index, server) in servers {
+        let steps = instances.map { $0.tracks[index].last }
+        guard let count = listedCount(of: service, on: server, steps, at: history.moment) else {
+          continue
+        }
+        row.listed.append((node(server) ?? "", count))
+      }
+      counts.services.append(row)
+    }
+    return counts
+  }
+
+  /// The size of a node's list, given the last step of each known instance there; nil if the logs do not show it.
+  private func listedCount(
+    of service: ServiceHistory, on node: NodeID, _ steps: [ListingStep], at moment: Instant
+  ) -> Int? {
+    let replay = service.replays.first { $0.node == node }
+    // A pushed list also counts the instances that registered before the logs, which no line names.
+    if let replay, !replay.isV1, replay.state.delivered >= 0 { return Int(replay.state.delivered) }
+    guard replay?.isV1 == true || clusterState.isLoggedWhole(node, at: moment),
+      steps.allSatisfy({ $0.state != .unknown || $0.reason == .neverRegistered })
+    else { return nil }
+    return steps.count { $0.state.isListed == true }
+  }
+
+  private static func isDisputed(_ tracks: [ListingTrack], at moment: Instant) -> Bool {
+    let settled = tracks.filter { $0.since ?? .distantPast <= moment - minDisputeMs }
+    return Set(settled.compactMap(\.last.state.isListed)).count > 1
+  }
+}
