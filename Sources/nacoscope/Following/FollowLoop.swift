@@ -58,6 +58,8 @@ struct FollowLoop: ~Copyable {
   private static let maxIdleCheckMs: Int64 = 30_000
   /// How often the log time reached so far is saved to the state file when there is nothing to report, in ms.
   private static let saveIntervalMs: Int64 = 60_000
+  /// How often metrics are rewritten while the logs are silent, in ms; an old file then means that `follow` is stuck.
+  private static let metricsIntervalMs: Int64 = 15_000
 
   init(
     _ plan: RunOptions, _ patterns: ExtractionPlan, _ options: Options, _ session: FollowSession
@@ -172,6 +174,9 @@ struct FollowLoop: ~Copyable {
   }
 
   private mutating func reportChanges(_ now: Int64) {
+    if live.run.plan.countsInstances, now - reports.last >= Self.metricsIntervalMs {
+      isDirty = true
+    }
     let isQuiet = live.run.judgedCount == analyzedEventCount && !(isDirty && showsAll)
     let pause =
       isQuiet && reported != nil ? FollowLoop.idlePauseMs(afterSilenceMs: now - live.lastGrowth) : 0
