@@ -34,7 +34,8 @@ struct PackagingTests {
           "/share/bash-completion/completions/nacoscope", "/share/zsh/site-functions/_nacoscope",
           "/share/fish/vendor_completions.d/nacoscope.fish",
           "/share/nacoscope/nacoscope-spark.py",
-          "/share/nacoscope/kubernetes-many-clusters.yaml",
+          "/share/nacoscope/kubernetes-many-clusters.yaml", "/share/nacoscope/kubernetes.yaml",
+          "/share/nacoscope/prometheus-rules.yaml", "/share/nacoscope/grafana-dashboard.json",
         ])
       let program = place.appendingPathComponent("bin/nacoscope").path
       let sections = try ToolRunner.run("/usr/bin/readelf", ["--sections", program]).out
@@ -50,27 +51,26 @@ struct PackagingTests {
     }
   }
 
-  @Test("the sidecar's arguments are valid for follow") func sidecar() throws {
-    let reader = """
-      import json, re, sys
-      text = open(sys.argv[1]).read()
-      print("\\n".join(re.search(r"args: \\[(.*)\\]", text)[1].split(", ")))
-      """
-    let file = Fixture.package.appendingPathComponent("packaging/kubernetes.yaml").path
-    let words = try ToolRunner.run("/usr/bin/python3", ["-c", reader, file]).out.split(
-      separator: "\n")
-    #expect(words.first == "follow" && words.last == "/logs")
-    try Fixture("offline-one-node-behind").withCopy { logs in
-      let places = [
-        "/logs": logs.path, "/state": logs.deletingLastPathComponent().path + "/\(UUID())",
-      ]
-      defer { places["/state"].map { try? FileManager.default.removeItem(atPath: $0) } }
-      let answer = try ToolRunner.run(
-        words.map { places[String($0)] ?? String($0) } + [
-          "--until-idle", "1", "--fail-on", "never",
-        ])
-      #expect(answer.status == 0, "\(answer.err)")
+  // tools/check-prometheus runs the arguments of both containers.
+  @Test("the Role allows exec in the followed pods and nothing else, and every path is a volume")
+  func manifest() throws {
+    let file = Fixture.package.appendingPathComponent("packaging/kubernetes.yaml")
+    let items = try YamlReader.document(String(contentsOf: file, encoding: .utf8))["items"]?.items
+    let deployment = items?.first { $0["kind"]?.text == "Deployment" }
+    let pod = deployment?["spec"]?["template"]?["spec"]
+    let follow = try #require(pod?["containers"]?.items?.first)
+    let words: [String] = follow["args"]?.items?.compactMap(\.text) ?? []
+    let pods = words.compactMap { $0.wholeMatch(of: /k8s:..\$\(NAMESPACE\).(.+)/)?.1 }
+    let rules = items?.first { $0["kind"]?.text == "Role" }?["rules"]?.items ?? []
+    let granted = rules.map { rule -> [String] in
+      ["verbs", "resources", "resourceNames"].flatMap { rule[$0]?.items ?? [] }.compactMap(\.text)
     }
+    let names = pods.map(String.init)
+    #expect(names.count == 3)
+    #expect(granted == [["get", "pods"] + names, ["create", "pods/exec"] + names])
+    let written = words.compactMap { $0.firstMatch(of: /=(\/\w+)/)?.1 }.map(String.init)
+    let mounts = follow["volumeMounts"]?.items?.compactMap { $0["mountPath"]?.text }
+    #expect(mounts == written + ["/tmp"])
   }
 
   @Test("a pod for each of many clusters writes its report, and the last step reads them all")
