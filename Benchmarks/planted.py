@@ -82,9 +82,7 @@ def main():
                 operation({"deregister"}, dict(row, asked=row["through"]), row["stopped"])
     troubled = {row["instance"] for row in planted if row["kind"] not in ("deploy", "reconnect")}
     reported = {f["subject"]["service"] for f in report["findings"] if f["rule"] == "service-flapping"}
-    # The rule does not count a gRPC departure just after a requested removal in the same service.
-    operated = {row["service"] for row in planted if row["kind"] in ("offline", "delete", "deploy")}
-    wrong += [f"no service-flapping of {service}" for service in sorted(flapping - operated - reported)]
+    wrong += [f"no service-flapping of {service}" for service in sorted(flapping - reported)]
     for f in report["findings"]:
         if f["rule"] == "service-flapping" and f["subject"]["service"] in flapping:
             continue

@@ -119,6 +119,7 @@ struct EpisodeTracker<Key: Hashable & Sendable, Note: Sendable>: Sendable {
   mutating func closeSilent(
     at now: Instant, maxGapMs apart: Int64, minCount least: Int64 = 1, isHealthy: Bool = false
   ) {
+    guard !open.isEmpty else { return }
     for (key, entry) in open where now - entry.episode.last > apart {
       if isHealthy { open[key]?.episode.healedAt = entry.episode.last }
       close(key, minCount: least)

@@ -195,7 +195,7 @@ final class Analyzer {
     }
     guard eventLog == nil else { return }
     if isApplication {
-      updateClock(of: event.node)
+      clusterState.updateClock(of: event.node, from: &timeline)
       clusterState.observeApplication(&event)
       detectors.observeApplication(event, clusterState)
     } else {
@@ -219,13 +219,6 @@ final class Analyzer {
     }
   }
 
-  private func updateClock(of node: NodeID) {
-    clusterState.setClock(node, timeline.clock(of: node))
-    if let zone = timeline.zones(of: node).last {
-      clusterState.setZone(node, minutes: Int(zone.minutes), isKnown: zone.basis != .assumed)
-    }
-  }
-
   private func advance(to second: Instant) {
     guard eventLog == nil else {
       // The `events` command shows heartbeats as events, so the routine tables are not needed.
@@ -234,16 +227,16 @@ final class Analyzer {
       }
       return
     }
-    clusterState.nodeNames = timeline.names
+    let isAfterServerLogs = clusterState.updateAddresses(from: &timeline, at: second)
     freezeFindings(at: second)
     // Servers are judged only for the time that their own logs cover.
     if firstAt == nil { secondBeforeServers = second }
-    guard firstAt != nil, !timeline.isAfterServerLogs(second) else {
+    guard firstAt != nil, !isAfterServerLogs else {
       detectors.advanceApplications(to: second, clusterState)
       clusterState.advanceApplications(to: second)
       return
     }
-    for node in clusterState.servers { updateClock(of: node) }
+    for node in clusterState.servers { clusterState.updateClock(of: node, from: &timeline) }
     detectors.advance(to: second, clusterState)
     updateArchive(at: second)
     clusterState.advance(to: second)

@@ -13,6 +13,10 @@ extension ClusterState {
     operations.forget(
       before: horizon, except: kept.union(deciding).union(prior.unnamedOfflines.values.joined()))
     consumers.forget(before: horizon)
+    defer {
+      let named = named.values.joined().map { (names.service($0), names.ip($0)) }
+      consumerNamespaces.forgetProviders(except: named + inUse.map { ($0.service, $0.ip) })
+    }
     for service in Array(named.keys) {
       let gone = namedInstances.forget(of: service, before: horizon, now: now) {
         inUse.contains(Host(service: service, ip: names.ip($0)))

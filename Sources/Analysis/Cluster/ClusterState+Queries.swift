@@ -24,6 +24,21 @@ extension ClusterState {
     !servicesByClient[Int(node.rawValue)].isNew(client)
   }
 
+  /// True if a successful offline or removal request explains why an instance left.
+  package func isRequested(_ leaving: RecentEvents.InstanceDeparture) -> Bool {
+    operations.ids(of: leaving.service).contains { id in
+      guard operations[id].kind.hides, operations[id].status < 400, let span = operations[id].span,
+        span.from <= leaving.at, span.to >= leaving.at - 5_000
+      else { return false }
+      let target = operations[id].instance
+      if !target.isNone, !leaving.instance.isNone { return target == leaving.instance }
+      let host = target.isNone ? names.ip(operations[id].client) : names.ip(target)
+      // With NAT, the connection has another IP address than its instance.
+      return host == leaving.host || host.isNone || leaving.host.isNone
+        || !consumerNamespaces.wasServed(leaving.service, at: host)
+    }
+  }
+
   /// The node that an address text (`ip`, `ip:8848`, `ip:7848`) belongs to, as learned so far.
   package func node(of address: String) -> NodeID? { nodeNames.node(ofText: address) }
 
@@ -95,12 +110,28 @@ extension ClusterState {
     clocks[Int(node.rawValue)] = bound
   }
 
+  /// Copies what the timeline has learnt about a node's clock and zone.
+  ///
+  /// `inout` only to avoid copying the timeline, which took 4 % of a day's analysis.
+  package func updateClock(of node: NodeID, from timeline: inout Timeline) {
+    setClock(node, timeline.clock(of: node))
+    if let zone = timeline.zones(of: node).last {
+      setZone(node, minutes: Int(zone.minutes), isKnown: zone.basis != .assumed)
+    }
+  }
+
+  /// Copies the nodes' addresses from the timeline, and returns whether the servers' logs have ended before `second`.
+  package func updateAddresses(from timeline: inout Timeline, at second: Instant) -> Bool {
+    nodeNames = timeline.names
+    return timeline.isAfterServerLogs(second)
+  }
+
   /// Sets a node's time zone in minutes east of UTC.
   ///
   /// Heartbeat tables need it because they store timestamps as written.
   package func setZone(_ node: NodeID, minutes: Int, isKnown: Bool = true) {
     zoneMilliseconds[Int(node.rawValue)] = Int64(minutes) * 60_000
-    if isKnown { hasZone.insert(node) }
+    if isKnown, !hasZone.contains(node) { hasZone.append(node) }
   }
 
   /// A node's time zone in minutes east of UTC, or 0 if unknown.

@@ -75,7 +75,7 @@ package final class ClusterState {
   /// Services with at least one logged offline.
   var switched: Set<ServiceID> = []
   /// Nodes whose time zone is known from a log line or an option.
-  var hasZone: Set<NodeID> = []
+  var hasZone: [NodeID] = []
   /// The Nacos version of each node, if logged.
   private var versions: [ServerVersion?]
   package internal(set) var ports = InstancePorts()
@@ -408,7 +408,7 @@ package final class ClusterState {
 
   /// The logged instances of `service` at an IP address.
   package func named(_ service: ServiceID, at ip: NameID) -> [InstanceID] {
-    (named[service] ?? []).filter { names.ip(names.address($0)) == ip }
+    namedInstances.of(service, at: ip)
   }
 
   /// The logged instance of `service` at an IP address, if there is exactly one.

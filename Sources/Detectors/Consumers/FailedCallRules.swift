@@ -19,7 +19,9 @@ package struct FailedCallRules: Detector {
   private var histories: [ServiceID: OfferChanges] = [:]
   /// The findings whose calls are still stored.
   private var open: [Finding] = []
+  /// The findings whose outage has ended: those that may still heal, and those that have.
   private var closed: [Finding] = []
+  private var healed: [Finding] = []
   private var nextReview = Instant.distantFuture
 
   package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
@@ -41,7 +43,9 @@ package struct FailedCallRules: Detector {
     let key = CallSeries.Key(
       consumer: event.node, name: event.name, address: event.peer, failure: event.callFailure)
     if series[key] == nil {
-      guard series.count < Self.maxSeries, closed.count < Self.maxFindings else { return }
+      guard series.count < Self.maxSeries, closed.count + healed.count < Self.maxFindings else {
+        return
+      }
       nextReview = min(nextReview, event.at + Self.shortIntervalMs)
     }
     // Only some records of a call may have the address.
@@ -54,7 +58,7 @@ package struct FailedCallRules: Detector {
   package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     guard second >= nextReview else { return }
     review(clusterState)
-    let isIdle = series.isEmpty && closed.allSatisfy { $0.healed == true }
+    let isIdle = series.isEmpty && closed.isEmpty
     nextReview = isIdle ? .distantFuture : second + Self.longIntervalMs
   }
 
@@ -62,10 +66,11 @@ package struct FailedCallRules: Detector {
 
   mutating func forget(_ retention: Retention) {
     closed.removeAll(where: retention.drops)
+    healed.removeAll(where: retention.drops)
     for service in Array(histories.keys) { histories[service]?.forget(before: retention.limit) }
   }
 
-  package func findings(at now: Instant) -> [Finding] { (closed + open).inOrder() }
+  package func findings(at now: Instant) -> [Finding] { (healed + closed + open).inOrder() }
 
   private mutating func review(_ clusterState: ClusterState) {
     let finder = CalledServiceFinder(clusterState: clusterState)
@@ -107,6 +112,8 @@ package struct FailedCallRules: Detector {
     for index in closed.indices where closed[index].healed != true {
       closed[index].updateCallStatus(clusterState)
     }
+    healed += closed.filter { $0.healed == true }
+    closed.removeAll { $0.healed == true }
   }
 
   private func outages(
@@ -124,7 +131,9 @@ package struct FailedCallRules: Detector {
       }
     }
     return Dictionary(grouping: buckets, by: \.key.consumer).flatMap { consumer, own in
-      var listings = Listing.all(of: consumer, service, clusterState.consumers)
+      var listings = Listing.all(
+        in: clusterState.consumers.list(of: consumer, service), forCallsFrom: own[0].first.at,
+        named: Array(instances.values))
       let unlisted = Set(own.compactMap { instances[$0.key.address] })
         .subtracting(listings.map(\.instance))
       listings += unlisted.map { Listing(instance: $0, from: .distantPast) }

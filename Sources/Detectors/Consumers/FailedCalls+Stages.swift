@@ -150,7 +150,9 @@ extension FailedCalls {
 
   /// Whether the calls have stopped failing; nil if the consumer's log may only have ended.
   func isOver(_ clusterState: ClusterState) -> Bool? {
-    let listings = Listing.all(of: consumer, service, clusterState.consumers)
+    let listings = Listing.all(
+      in: clusterState.consumers.list(of: consumer, service), forCallsFrom: first, named: [instance]
+    )
     if failure == .noInstance {
       return listings.contains { $0.dropped?.at ?? $0.supersededAt > last + Listing.spreadMs }
     }

@@ -29,11 +29,13 @@ struct Listing: Sendable {
 
   func offers(at moment: Instant) -> Bool { from <= moment && moment < dropped?.at ?? supersededAt }
 
-  /// The listings of a service in a consumer's lists, oldest first.
-  static func all(of consumer: NodeID, _ service: ServiceID, _ lists: ConsumerLists) -> [Listing] {
+  /// The listings that may explain calls from `start` on, among them all of the `named` instances, oldest first.
+  static func all(in list: HeldList?, forCallsFrom start: Instant, named: [InstanceID]) -> [Listing]
+  {
+    let periods = list?.periods(since: start - CallRun.longestPauseMs, or: named) ?? []
     var listings: [Listing] = []
     var latest: [InstanceID: Int] = [:]
-    for period in lists.periods(of: consumer, service) where period.receivesCalls {
+    for period in periods where period.receivesCalls {
       let previous = latest[period.instance]
       // A change of weight ends one period and begins the next with the same record.
       if previous.flatMap({ listings[$0].dropped }) != period.from {
@@ -53,9 +55,4 @@ struct Listing: Sendable {
     }
     return listings
   }
-}
-
-extension HeldPeriod {
-  /// Whether `NamingService.selectInstances` returns the instance to a load balancer.
-  var receivesCalls: Bool { isHealthy && weight?.value != 0 }
 }

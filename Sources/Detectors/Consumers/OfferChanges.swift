@@ -55,7 +55,7 @@ struct OfferChanges: Sendable {
     let names = clusterState.names
     let history = ServiceHistory(service, clusterState)
     nodes.formUnion(history.replays.map(\.node))
-    for one in history.histories(of: history.keys) where !one.key.host.isNone {
+    for one in history.histories(of: history.changedKeys) where !one.key.host.isNone {
       for (track, transitions) in zip(one.tracks, one.transitions) {
         for transition in transitions where !transition.byRestart {
           let kind: Change.Kind =
@@ -78,8 +78,9 @@ struct OfferChanges: Sendable {
       }
     }
     for consumer in clusterState.consumers.consumers(of: service) {
-      for period in clusterState.consumers.periods(of: consumer, service) where period.receivesCalls
-      {
+      let list = clusterState.consumers.list(of: consumer, service)
+      let recent = list?.periods(since: clusterState.latest - CallRun.longestPauseMs, or: []) ?? []
+      for period in recent where period.receivesCalls {
         for (kind, line) in [(Change.Kind.offered, period.from), (.dropped, period.until)] {
           guard let line, clusterState.latest - line.at < CallRun.longestPauseMs,
             kind == .dropped ? period.end != .consumerStopped : !period.isFromBefore

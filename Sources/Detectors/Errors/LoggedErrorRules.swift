@@ -225,9 +225,7 @@ package struct LoggedErrorRules: Detector {
 
   private mutating func recordError(_ event: Event, _ clusterState: ClusterState) {
     let reason = event.reasonPattern
-    let isFault = reason.flatMap { patterns?[PatternIndex($0)].declaredError?.severity }.map {
-      $0 > .info
-    }
+    let isFault = reason.flatMap { patterns?.isFault(PatternIndex($0)) }
     var key = EpisodeKey(
       pattern: event.errorPattern, reason: isFault == true ? reason : nil, node: event.node,
       name: event.name, instance: event.name.isNone ? .none : event.instance)

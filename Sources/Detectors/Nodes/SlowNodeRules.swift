@@ -109,6 +109,8 @@ struct SlowNodeRules: Detector {
     rhythms[index].runs.removeAll { newest.line.at - $0.line.at > SlowNodeRules.windowMs }
     let runs = rhythms[index].runs
     let late = late + (rhythms[index].isCoarse ? SlowNodeRules.tick : 0)
+    guard rhythms[index].slow != nil || runs.count(where: { $0.lateBy >= late }) >= Self.minLateRuns
+    else { return }
     let isSaving = runs.count { SlowNodeRules.leeway.contains($0.lateBy) } * 3 > runs.count
     let lateOnes = runs.filter { $0.lateBy >= (isSaving ? SlowNodeRules.leeway.upperBound : late) }
     if var slow = rhythms[index].slow {

@@ -33,7 +33,7 @@ struct HostLossTracker: Sendable {
     _ group: [RecentEvents.InstanceDeparture], _ clusterState: ClusterState
   ) {
     let unexplained = group.filter { leaving in
-      !clusterState.operations.explains(leaving)
+      !clusterState.isRequested(leaving)
         && !clusterState.recent.expiries.contains {
           $0.instance == leaving.instance && abs($0.at - leaving.at) <= 15_000
         }

@@ -45,7 +45,7 @@ struct ServiceRules: Detector {
       departures.prefetch(after: number, before: leavings.upperBound, clusterState)
       let leaving = clusterState.recent.departures[number]
       // A requested removal is not flapping.
-      guard !clusterState.operations.explains(leaving) else { continue }
+      guard !clusterState.isRequested(leaving) else { continue }
       departures.record(leaving, minCount: max(2, minCount), within: maxGapMs, clusterState)
       if leaving.isV1 { hosts.record(leaving, atOnce: atOnce) }
     }

@@ -49,7 +49,9 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
   @inline(__always)
   package func keys(where body: (Key, Value) -> Bool) -> [Key] {
     var found: [Key] = []
-    for i in 0..<count where unsafe body(Key(ids[i]), storedValues[i]) {
+    let (ids, values) = unsafe (ids, storedValues)
+    for i in 0..<count where unsafe body(Key(ids[i]), values[i]) {
+      if found.count == 2 { found.reserveCapacity(count - i + 2) }
       unsafe found.append(Key(ids[i]))
     }
     return withExtendedLifetime(storage) { found }
@@ -97,6 +99,7 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
       size = 32
       while size < wanted * 2 { size *= 2 }
     }
+    let keepsTable = size == mask + 1
     let words = (wanted * (4 + MemoryLayout<Value>.stride) + size * 4) / 8 + 3
     let fresh = Memory.create(minimumCapacity: words) { _ in () }
     unsafe fresh.withUnsafeMutablePointerToElements {
@@ -109,13 +112,18 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
       unsafe kept.update(from: self.storedValues, count: count)
       unsafe self.ids = ids
       unsafe self.storedValues = kept
-      unsafe slots = table.bindMemory(to: UInt32.self, capacity: size)
-      unsafe slots.initialize(repeating: 0, count: size)
+      let slots = unsafe table.bindMemory(to: UInt32.self, capacity: size)
+      if keepsTable {
+        unsafe slots.initialize(from: self.slots, count: size)
+      } else {
+        unsafe slots.initialize(repeating: 0, count: size)
+      }
+      unsafe self.slots = slots
     }
     storage = fresh
     capacity = wanted
     mask = size - 1
-    if mask >= 0 { for i in 0..<count { unsafe slots[slot(ids[i])] = UInt32(i + 1) } }
+    if mask >= 0, !keepsTable { for i in 0..<count { unsafe slots[slot(ids[i])] = UInt32(i + 1) } }
   }
 
   /// The value for `id`; assigning nil removes the entry.

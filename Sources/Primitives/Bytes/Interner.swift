@@ -148,6 +148,15 @@ public struct Interner: Sendable {
     return body(arena.span.extracting(range(id)))
   }
 
+  /// Whether the bytes of one name sort before those of another; neither id may be 0.
+  public func precedes(_ one: UInt32, _ other: UInt32) -> Bool {
+    let (first, second) = (range(one), range(other))
+    for (left, right) in zip(first, second) where arena[left] != arena[right] {
+      return arena[left] < arena[right]
+    }
+    return first.count < second.count
+  }
+
   private func range(_ id: UInt32) -> Range<Int> {
     Int(ends[Int(id) - 1])..<Int(ends[Int(id)])
   }

@@ -15,6 +15,7 @@ struct ReportSections {
   let words: Localizer
   let clock: NodeTimeFormatter
   let options: RenderOptions
+  let statementCache = StatementCache()
   private let consequenceIndices: [String: Int]
 
   /// The maximum number of names or consequences listed before the rest is only counted.

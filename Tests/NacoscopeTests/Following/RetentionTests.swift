@@ -87,7 +87,8 @@ struct RetentionTests {
     #expect((Self.hour...2 * Self.hour).contains((kept.span.to ?? 0) - begin))
   }
 
-  @Test("failed calls that are over leave the report and the state, with their operations and charts")
+  @Test(
+    "failed calls that are over leave the report and the state, with their operations and charts")
   func dropsWhatIsOver() throws {
     let long = try follow("failed-calls", retentionMs: 24 * Self.hour)
     let whole = long.report
@@ -97,8 +98,12 @@ struct RetentionTests {
     let kept = short.report
     #expect(kept.findings.allSatisfy { $0.calls == nil })
     #expect(kept.operations.isEmpty && kept.timelines.isEmpty)
-    let states = [long.findings.encoded, long.incidents.encoded, short.findings.encoded, short.incidents.encoded]
-    #expect(states.map { String(decoding: $0, as: UTF8.self).contains(id) } == [true, true, false, false])
+    let states = [
+      long.findings.encoded, long.incidents.encoded, short.findings.encoded,
+      short.incidents.encoded,
+    ]
+    #expect(
+      states.map { String(decoding: $0, as: UTF8.self).contains(id) } == [true, true, false, false])
   }
 
   @Test("an instance that a node still lists stays a task, with its operation and evidence")

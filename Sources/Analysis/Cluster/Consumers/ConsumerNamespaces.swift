@@ -14,8 +14,6 @@ package struct ConsumerNamespaces {
   private var served = IDSet<ServiceID>()
   /// The pairs of service and provider IP address that servers logged.
   private var hosts = IDHashTable()
-  /// The newest pair, which is inserted with the next one so that its slot can be prefetched.
-  private var pendingHost: UInt64?
   private var servicesByName = ServicesByName()
   /// The namespace in which each application last registered.
   private var own: [NodeID: String] = [:]
@@ -29,18 +27,20 @@ package struct ConsumerNamespaces {
   mutating func recordServed(_ service: ServiceID, at host: NameID) {
     guard !service.isNone else { return }
     served.insert(service)
-    guard !host.isNone else { return }
-    if let key = pendingHost.take() { hosts.set(key, 1) }
-    guard hosts.count < Self.maxCount else { return }
-    let key = Self.key(service, host)
-    hosts.prefetch(key)
-    pendingHost = key
+    if !host.isNone, hosts.count < Self.maxCount { hosts.set(Self.key(service, host), 1) }
+  }
+
+  /// Makes room for new providers once the table is half full, by keeping only the `current` ones.
+  mutating func forgetProviders(except current: some Sequence<(ServiceID, NameID)>) {
+    guard hosts.count >= Self.maxCount / 2 else { return }
+    let kept = current.filter { wasServed($0, at: $1) }
+    hosts = IDHashTable()
+    for (service, host) in kept { recordServed(service, at: host) }
   }
 
   /// True if a server logged a provider of the service at `host`.
   package func wasServed(_ service: ServiceID, at host: NameID) -> Bool {
-    let key = Self.key(service, host)
-    return key == pendingHost || hosts.find(key) != 0
+    hosts.find(Self.key(service, host)) != 0
   }
 
   mutating func recordRegistration(_ event: Event, _ names: SymbolTable) {

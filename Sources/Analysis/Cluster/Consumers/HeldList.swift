@@ -23,6 +23,9 @@ package struct HeldPeriod: Sendable {
   /// Whether the period began at an unknown time before `from`, because the log starts after the subscription.
   package var isFromBefore = false
 
+  /// Whether `NamingService.selectInstances` returns the instance to a load balancer.
+  package var receivesCalls: Bool { isHealthy && weight?.value != 0 }
+
   package func contains(_ moment: Instant) -> Bool {
     (isFromBefore || from.at <= moment) && moment < until?.at ?? .distantFuture
   }
@@ -49,6 +52,9 @@ package struct HeldList: Sendable {
   /// Events are differences within one file, so these are in the next whole list unless an event drops them.
   private var suspended: [InstanceID: HeldPeriod] = [:]
 
+  /// The latest time at which a period began or ended.
+  private var latestChange = Instant.distantPast
+
   /// The longest time from a change of a list until a framework has handled it, in ms.
   private static let notificationMs: Int64 = 10_000
 
@@ -59,6 +65,35 @@ package struct HeldList: Sendable {
 
   /// The instances in the list now; empty after the consumer has stopped.
   package var current: [HeldPeriod] { periods.filter { $0.until == nil } }
+
+  func has(_ instance: InstanceID) -> Bool { open[instance] != nil }
+
+  /// The periods of one instance; the others are not copied, because a list may have hundreds.
+  func periods(of instance: InstanceID) -> [HeldPeriod] {
+    periods.indices.filter { periods[$0].instance == instance }.map { periods[$0] }
+  }
+
+  /// The number of instances in the list at a time.
+  func count(at moment: Instant) -> Int {
+    moment >= latestChange ? open.count : periods.indices.count { periods[$0].contains(moment) }
+  }
+
+  /// The periods that last beyond `limit` or are of one of the `instances`, and the last that ended before.
+  package func periods(since limit: Instant, or instances: [InstanceID]) -> [HeldPeriod] {
+    var (kept, lastDrop) = ([Int](), (at: Instant.distantPast, index: -1))
+    for index in periods.indices {
+      let end = periods[index].until?.at ?? .distantFuture
+      if end >= limit || instances.contains(periods[index].instance) {
+        kept.append(index)
+      } else if end >= lastDrop.at, periods[index].receivesCalls {
+        lastDrop = (end, index)
+      }
+    }
+    if lastDrop.index >= 0 {
+      kept.insert(lastDrop.index, at: kept.partitioningIndex { $0 > lastDrop.index })
+    }
+    return kept.map { periods[$0] }
+  }
 
   var endedCount: Int { periods.count - open.count }
 
@@ -180,6 +215,7 @@ package struct HeldList: Sendable {
   private mutating func begin(_ period: HeldPeriod) {
     open[period.instance] = periods.count
     periods.append(period)
+    latestChange = max(latestChange, period.from.at)
   }
 
   private mutating func close(_ instance: InstanceID, _ end: HeldPeriod.End, by citation: Citation)
@@ -187,5 +223,6 @@ package struct HeldList: Sendable {
     guard let index = open.removeValue(forKey: instance) else { return }
     periods[index].until = citation
     periods[index].end = end
+    latestChange = max(latestChange, citation.at)
   }
 }

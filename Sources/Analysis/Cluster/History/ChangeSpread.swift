@@ -110,7 +110,7 @@ struct ChangeSpread {
       let before = members.writes.last { operations[$0].isSwitch }.map { operations[$0].kind }
       if before ?? .online != operations[last].kind { add(operations[last].span, .failedWrite) }
     }
-    add(members.possibleWrites.last.flatMap { operations[$0].span }, .unidentifiedWrite)
+    add(members.lastPossibleWrite.flatMap { operations[$0].span }, .unidentifiedWrite)
     add(history.writes.lastUnidentified, .unidentifiedWrite)
     // A guess of the service is not good enough where only a request shows the state.
     let asked = last.map(operations.start(of:))

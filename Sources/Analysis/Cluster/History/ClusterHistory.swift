@@ -18,6 +18,7 @@ package struct ServiceWrites {
     named = operations.ids(of: service)
     unnamed = operations.hidden.ids(knownToBeOf: service)
     named.sort { operations.start(of: $0) < operations.start(of: $1) }
+    unnamed.sort { operations.start(of: $0) < operations.start(of: $1) }
   }
 }
 

@@ -193,6 +193,7 @@ package struct HistoryArchive: Sendable {
     _ operations: some Sequence<(operation: Operation, effects: [OperationEffect])>,
     at second: Instant?, _ cluster: ClusterState
   ) {
+    now = second ?? now
     var due: [ServiceID] = []
     for (operation, effects) in operations {
       guard let key = key(of: operation, cluster) else { continue }
@@ -293,7 +294,11 @@ package struct HistoryArchive: Sendable {
   }
 
   private mutating func store(_ history: ServiceHistory, until limit: Instant) {
-    let positions = ofService[history.service] ?? []
+    // An old entry without new lines catches up in `entries`.
+    let (hosts, recent) = (history.changedHosts, limit - OperationStore.window)
+    let positions = (ofService[history.service] ?? []).filter {
+      all[$0].selectedAt >= recent || all[$0].filterIndex != nil || hosts[all[$0].key.host] != nil
+    }
     let latest = history.histories(of: positions.map { withPort(all[$0].key, history.cluster) })
     for (position, one) in zip(positions, latest) {
       Self.extend(&all[position], with: one, history.cluster)

@@ -1,75 +1,17 @@
 import Primitives
 
-/// An entry of a service on a node: an instance on 1.x, a client on later versions.
-enum ServiceMember: Hashable {
-  case instance(InstanceID)
-  case client(ClientID)
-}
-
-/// What one node's replay has about the members of a service on one host.
-struct HostLines {
-  /// The members before the retained lines.
-  var base: [(member: ServiceMember, visibility: ServiceView.Visibility)] = []
-  var transitions: [VisibilityTransition] = []
-  var revisions: [ServiceReplay.Revision] = []
-
-  /// Sorts the lines of all nodes by host; each value has one element per server.
-  static func index(of history: ServiceHistory, only wanted: NameID? = nil)
-    -> [NameID: [HostLines]]
-  {
-    let (names, count) = (history.names, history.cluster.nodeCount)
-    var index: [NameID: [HostLines]] = [:]
-    for replay in history.replays {
-      let node = Int(replay.node.rawValue) - 1
-      func add(_ instance: InstanceID, _ client: ClientID, _ body: (inout HostLines) -> Void) {
-        let host = instance.isNone ? names.ip(client) : names.ip(instance)
-        guard wanted ?? host == host else { return }
-        body(&index[host, default: Array(repeating: HostLines(), count: count)][node])
-      }
-      for (instance, visibility) in replay.base.instances {
-        add(instance, .none) { $0.base.append((.instance(instance), visibility)) }
-      }
-      for (client, visibility) in replay.base.clients {
-        add(.none, client) { $0.base.append((.client(client), visibility)) }
-      }
-      for one in replay.transitions {
-        // A list that changed for a request's unlogged target names neither an instance nor a client.
-        let isUnlogged = one.client.isNone && one.instance.isNone && one.operation >= 0
-        let instance =
-          isUnlogged ? history.cluster.operations[one.operation].instance : one.instance
-        add(instance, one.client) { $0.transitions.append(one) }
-      }
-      for one in replay.revisions { add(one.instance, one.client) { $0.revisions.append(one) } }
-    }
-    return index
-  }
-
-  /// The members that the lines name; some may be repeated.
-  fileprivate var members: [ServiceMember] {
-    base.map(\.member) + transitions.map(\.member) + revisions.map(\.member)
-  }
-}
-
-extension VisibilityTransition {
-  var member: ServiceMember { instance.isNone ? .client(client) : .instance(instance) }
-}
-
-extension ServiceReplay.Revision {
-  var member: ServiceMember { instance.isNone ? .client(client) : .instance(instance) }
-}
-
 /// Decides which members and requests belong to an instance.
 ///
 /// The port that a gRPC connection publishes is not logged, so the connection counts for every instance on its host
 /// that is not registered over HTTP. Successive connections may publish the same instance.
-struct InstanceMembers {
+final class InstanceMembers {
   let key: InstanceKey
   /// `.none` if no line names the port.
   let instance: InstanceID
   /// The ids of the writes to the instance, oldest first.
   private(set) var writes: [Int] = []
-  /// The ids of the writes that may have been about the instance, oldest first.
-  private(set) var possibleWrites: [Int] = []
+  /// The id of the last write that may have been about the instance.
+  private(set) var lastPossibleWrite: Int?
   /// The other named instances that a connection from the host may publish.
   private(set) var neighbours: [InstanceID] = []
   /// True if some node logged a registration that can be this instance.
@@ -78,27 +20,27 @@ struct InstanceMembers {
   private(set) var isRetained = false
   /// True if all its members are connections that were made within the logs, so that each node logs its registration.
   private(set) var isNew = false
-  private var members: Set<ServiceMember> = []
+  private var members = IDMap<ServiceMember, Bool>()
 
   init(_ key: InstanceKey, _ lines: [HostLines], _ history: ServiceHistory) {
     let (cluster, names) = (history.cluster, history.names)
     self.key = key
     instance = names.knownInstance(key.service, key.address) ?? .none
-    let all = Set(lines.flatMap(\.members))
-    var heldByAddress: Set<AddressID> = []
+    let all = HostLines.members(of: lines)
+    var heldByAddress = IDMap<AddressID, Bool>()
     for member in all {
       switch member {
       case .instance(let other) where history.replays.contains { $0.state.instances[other] != nil }:
-        heldByAddress.insert(names.address(other))
+        heldByAddress[names.address(other)] = true
       case .client(let client)
       where !names.isConnection(client) && !names.isStandIn(client)
         && history.replays.contains { $0.state.clients[client] != nil }:
-        heldByAddress.insert(names.address(client))
+        heldByAddress[names.address(client)] = true
       default: break
       }
     }
     func isHeldByAddress(_ other: InstanceID) -> Bool {
-      heldByAddress.contains(names.address(other))
+      heldByAddress[names.address(other)] != nil
     }
     let atHost = key.host.isNone ? [] : cluster.named(key.service, at: key.host)
     let takesConnections = instance.isNone || !isHeldByAddress(instance)
@@ -108,7 +50,7 @@ struct InstanceMembers {
         case .instance(let other): other == instance
         case .client(let client): has(client, takesConnections, cluster)
         }
-      if isOwn { members.insert(member) }
+      if isOwn { members[member] = true }
     }
     if !instance.isNone, takesConnections {
       neighbours = atHost.filter { $0 != instance && !isHeldByAddress($0) }
@@ -116,7 +58,7 @@ struct InstanceMembers {
     isRetained = !members.isEmpty
     isNew =
       isRetained
-      && members.allSatisfy {
+      && members.keys.allSatisfy {
         if case .client(let client) = $0 { cluster.isNewProvider(client) } else { false }
       }
     wasRegistered =
@@ -134,11 +76,11 @@ struct InstanceMembers {
     (wasRegistered, isRetained) = (true, true)
   }
 
-  func contains(_ member: ServiceMember) -> Bool { members.contains(member) }
+  func contains(_ member: ServiceMember) -> Bool { members[member] != nil }
 
   /// True if a node has held one of the clients, whether or not it still does.
   func wasHeld(on index: Int, _ cluster: ClusterState) -> Bool {
-    members.contains {
+    members.keys.contains {
       if case .client(let client) = $0 {
         !cluster.servicesByClient[index + 1].isNew(client)
       } else {
@@ -149,7 +91,7 @@ struct InstanceMembers {
 
   /// True if the key is one connection, and an earlier one publishes the same instance.
   var hasEarlierConnection: Bool {
-    !key.client.isNone && members.contains { $0 != .client(key.client) }
+    !key.client.isNone && members.keys.contains { $0 != .client(key.client) }
   }
 
   private func has(_ client: ClientID, _ takesConnections: Bool, _ cluster: ClusterState) -> Bool {
@@ -166,22 +108,24 @@ struct InstanceMembers {
     return names.address(client) == key.address || key.address.isNone && names.isStandIn(client)
   }
 
-  private mutating func sortWrites(_ history: ServiceHistory) {
-    let (operations, names) = (history.cluster.operations, history.names)
-    for id in history.writes.named {
+  private func sortWrites(_ history: ServiceHistory) {
+    let operations = history.cluster.operations
+    for id in history.writes(to: key.host) {
       let (target, client) = (operations[id].instance, operations[id].client)
-      guard (target.isNone ? names.ip(client) : names.ip(target)) == key.host else { continue }
       if !target.isNone {
         if target == instance || key.address.isNone { writes.append(id) }
       } else if key.client.isNone || key.client == client || operations[id].via != .grpc {
         if neighbours.isEmpty, !key.host.isNone || key.client == client {
           writes.append(id)
         } else if !operations[id].kind.isRemoval {
-          possibleWrites.append(id)
+          lastPossibleWrite = id
         }
       }
     }
-    possibleWrites += history.writes.unnamed
-    possibleWrites.sort { operations.start(of: $0) < operations.start(of: $1) }
+    if let unnamed = history.writes.unnamed.last,
+      operations.start(of: unnamed) >= lastPossibleWrite.map(operations.start(of:)) ?? .distantPast
+    {
+      lastPossibleWrite = unnamed
+    }
   }
 }

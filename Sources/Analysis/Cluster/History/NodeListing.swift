@@ -2,6 +2,8 @@ import Primitives
 
 /// The track of an instance on one node, from that node's own lines.
 struct NodeListing {
+  private typealias Held = IDMap<ServiceMember, ServiceView.Visibility>
+
   private struct Change {
     var at: Instant
     var member: ServiceMember
@@ -43,14 +45,16 @@ struct NodeListing {
       return true
     }
     transitions = lines.transitions.filter { members.contains($0.member) }
-    var held: [ServiceMember: ServiceView.Visibility] = [:]
+    var held = Held()
     for (member, visibility) in lines.base where isOwn(member) { held[member] = visibility }
     let changes = changes(lines, where: isOwn)
-    let all = Array(held.keys) + changes.map(\.member)
     isDatum =
-      (isV1 || !hasV2Core) && all.contains { if case .instance = $0 { true } else { false } }
-    var seen: Set<ServiceMember> = []
-    for change in changes where seen.insert(change.member).inserted {
+      (isV1 || !hasV2Core)
+      && (held.keys + changes.map(\.member)).contains {
+        if case .instance = $0 { true } else { false }
+      }
+    var seen = IDMap<ServiceMember, Bool>()
+    for change in changes where seen.insert(true, forKey: change.member) {
       // A base state already has the members whose first list was still due.
       if change.isArrival || held[change.member] == nil { held[change.member] = change.before }
     }
@@ -60,7 +64,9 @@ struct NodeListing {
   }
 
   private func changes(_ lines: HostLines, where isOwn: (ServiceMember) -> Bool) -> [Change] {
-    var all = lines.transitions.filter { isOwn($0.member) }.map { one in
+    var all: [Change] = []
+    all.reserveCapacity(lines.transitions.count + lines.revisions.count)
+    for one in lines.transitions where isOwn(one.member) {
       let (before, after): (ServiceView.Visibility?, ServiceView.Visibility?) =
         switch one.kind {
         case .appeared: (nil, .shown)
@@ -70,18 +76,20 @@ struct NodeListing {
         case .gone: (one.wasShown ? .shown : .hidden, nil)
         }
       // A change in the last lines counts, although its push would follow the end of the logs.
-      return Change(
-        at: min(one.from, max(one.changedAt, history.moment - 1)), member: one.member,
-        visibility: after, evidence: one.evidence,
-        push: one.basis != .pushGap ? nil : one.isFirstSight ? .firstSight : .change,
-        isArrival: one.kind.isArrival, before: before,
-        mayBeHeldUntil: one.kind == .gone ? cluster.expiryOfEarlierConnection(of: one) : nil,
-        isRestart: one.byRestart)
+      all.append(
+        Change(
+          at: min(one.from, max(one.changedAt, history.moment - 1)), member: one.member,
+          visibility: after, evidence: one.evidence,
+          push: one.basis != .pushGap ? nil : one.isFirstSight ? .firstSight : .change,
+          isArrival: one.kind.isArrival, before: before,
+          mayBeHeldUntil: one.kind == .gone ? cluster.expiryOfEarlierConnection(of: one) : nil,
+          isRestart: one.byRestart))
     }
-    all += lines.revisions.filter { isOwn($0.member) }.map { one in
-      Change(
-        at: one.at, member: one.member, visibility: one.visibility, evidence: [one.line],
-        push: one.push, isArrival: one.isArrival, before: one.isArrival ? nil : .unknown)
+    for one in lines.revisions where isOwn(one.member) {
+      all.append(
+        Change(
+          at: one.at, member: one.member, visibility: one.visibility, evidence: [one.line],
+          push: one.push, isArrival: one.isArrival, before: one.isArrival ? nil : .unknown))
     }
     if all.indices.dropFirst().allSatisfy({ all[$0 - 1].at <= all[$0].at }) { return all }
     // Of a transition and a revision by the same list, the revision has the final state.
@@ -90,25 +98,22 @@ struct NodeListing {
 
   /// The most connections from the host that were open at once, not counting one that replaced another.
   private func simultaneousConnections(
-    _ initial: [ServiceMember: ServiceView.Visibility], _ changes: [Change]
+    _ initial: Held, _ changes: [Change]
   ) -> Int {
-    var held = Set(initial.keys)
+    guard members.key.client.isNone else { return 1 }
+    var held = initial
     var most = 1
     for position in -1..<changes.count {
-      if position >= 0, changes[position].visibility == nil {
-        held.remove(changes[position].member)
-      } else if position >= 0 {
-        held.insert(changes[position].member)
-      }
+      if position >= 0 { held[changes[position].member] = changes[position].visibility }
       let next = position + 1 < changes.count ? changes[position + 1].at : .distantFuture
       guard held.count > most, position < 0 || next - changes[position].at > Self.overlapMs else {
         continue
       }
-      let open = held.compactMap(connection)
+      let open = held.keys.compactMap(connection)
       most = max(
         most, open.count { new in !open.contains { cluster.isReconnect(new, replacing: $0) } })
     }
-    return members.key.client.isNone ? most : 1
+    return most
   }
 
   private func connection(_ member: ServiceMember) -> ClientID? {
@@ -119,7 +124,7 @@ struct NodeListing {
   }
 
   private mutating func sweep(
-    _ initial: [ServiceMember: ServiceView.Visibility], _ changes: [Change]
+    _ initial: Held, _ changes: [Change]
   ) {
     var held = initial
     track = ListingTrack(
@@ -169,7 +174,7 @@ struct NodeListing {
   }
 
   /// The time at which the first of the members in the base state registered, if that was logged for all.
-  private func arrival(of held: [ServiceMember: ServiceView.Visibility]) -> Instant? {
+  private func arrival(of held: Held) -> Instant? {
     guard !held.isEmpty, let base = history.replay(on: index)?.base else { return nil }
     let times = held.keys.map { member -> Instant? in
       if case .client(let client) = member { base.clients.since(client) } else { nil }
@@ -178,7 +183,7 @@ struct NodeListing {
   }
 
   /// The state while the node holds at least one member.
-  private func step(_ held: [ServiceMember: ServiceView.Visibility], at moment: Instant)
+  private func step(_ held: Held, at moment: Instant)
     -> ListingStep
   {
     var (shown, hidden, unknown, connections) = (0, 0, 0, 0)
@@ -219,7 +224,7 @@ struct NodeListing {
   private func requestedState(_ hiddenCount: Int, at moment: Instant) -> ListingState? {
     let operations = cluster.operations
     let limit = max(moment, baseTime)
-    guard members.neighbours.count + 1 == instanceCount, members.possibleWrites.isEmpty else {
+    guard members.neighbours.count + 1 == instanceCount, members.lastPossibleWrite == nil else {
       return nil
     }
     let offline = (members.neighbours + [members.instance]).filter { instance in
@@ -280,7 +285,7 @@ struct NodeListing {
   private var namesEveryInstance: Bool {
     if let replay = history.replay(on: index) {
       if replay.holdsUnloggedClients { return false }
-      if replay.state.clients.keys.contains(where: { history.names.ip($0).isNone }) { return false }
+      if replay.holdsHostlessClients(history.names) { return false }
       if replay.state.published >= 0 || replay.isV1 { return true }
     }
     return cluster.isLoggedWhole(NodeID(UInt16(index + 1)), at: history.moment)

@@ -11,7 +11,7 @@ extension ServiceHistory {
     let lists = cluster.consumers
     for consumer in lists.consumers(of: service) {
       guard let list = lists.list(of: consumer, service) else { continue }
-      let periods = list.periods.filter { $0.instance == instance }
+      let periods = list.periods(of: instance)
       func fill(_ from: Instant, _ to: Instant, isListed: Bool, _ line: Citation?) {
         guard let (index, period) = connection(of: consumer, list, from: from, to: to) else {
           return
@@ -72,9 +72,7 @@ extension ServiceHistory {
   /// True if a consumer's log has the last list that a node pushed; it logs only lists that differ from the previous one.
   private func isCurrent(_ list: HeldList, on index: Int) -> Bool {
     guard let replay = replay(on: index), list.isComplete,
-      list.periods.count(where: {
-        $0.contains(max(moment, min(list.last.at, moment + Self.pushSlackMs)))
-      })
+      list.count(at: max(moment, min(list.last.at, moment + Self.pushSlackMs)))
         == replay.state.delivered
     else { return false }
     let visible = replay.transitions.last {
@@ -89,7 +87,7 @@ extension ServiceHistory {
   func isListedBySubscriber(_ instance: InstanceID, of index: Int) -> Bool {
     cluster.consumers.consumers(of: service).contains { consumer in
       guard let list = cluster.consumers.list(of: consumer, service),
-        list.periods.contains(where: { $0.instance == instance && $0.until == nil }),
+        list.has(instance),
         let node = cluster.consumers.node(usedBy: consumer, at: moment)
       else { return false }
       return Int(node.rawValue) == index + 1

@@ -1,60 +1,11 @@
 package import Primitives
 
-/// An instance, as far as the lines identify it.
-package struct InstanceKey: Hashable, Sendable {
-  package var service: ServiceID
-  /// The instance's `ip:port`, or `.none` for a gRPC client whose port no line names.
-  package var address = AddressID.none
-  /// `.none` if the instance is known only by its connection through a proxy, or only by the size of a list.
-  package var host = NameID.none
-  /// Set to tell one connection from the others of its host.
-  package var client = ClientID.none
-
-  package init(_ instance: InstanceID, _ names: SymbolTable) {
-    service = names.service(instance)
-    address = names.address(instance)
-    host = names.ip(instance)
-  }
-
-  package init(_ service: ServiceID, client: ClientID, _ names: SymbolTable) {
-    self.service = service
-    address = names.address(client)
-    host = names.ip(client)
-    if host.isNone { self.client = client }
-  }
-
-  /// The target of an operation.
-  package init(_ operation: borrowing Operation, _ names: SymbolTable) {
-    if operation.instance.isNone {
-      self.init(operation.service, client: operation.client, names)
-      if operation.via == .grpc { client = operation.client }
-    } else {
-      self.init(operation.instance, names)
-    }
-  }
-}
-
-/// Whether each node listed one instance, over time.
-///
-/// This is the one source for lags, charts, `status`, tasks and the causes of failed calls.
-package struct InstanceHistory: Sendable {
-  package var key: InstanceKey
-  /// One track per server, in node order.
-  package internal(set) var tracks: [ListingTrack]
-  /// The same tracks without what requests and other nodes imply.
-  var ownTracks: [ListingTrack]
-  /// The changes that each server's own lines show.
-  package internal(set) var transitions: [[VisibilityTransition]]
-  /// The ids of the writes to the instance, oldest first.
-  package internal(set) var writes: [Int]
-}
-
 /// Builds the histories of a service's instances from the retained lines of all nodes.
 ///
 /// Each node's own lines come first (`NodeListing`), then the lists that consumers logged, and then what follows from
 /// requests and from other nodes (`ChangeSpread`). Steps before `OperationStore.foldLimit` show only their result;
 /// `HistoryArchive` stores them in time.
-package struct ServiceHistory {
+package final class ServiceHistory {
   let cluster: ClusterState
   package let service: ServiceID
   /// The time up to which lines were read.
@@ -67,6 +18,13 @@ package struct ServiceHistory {
   private let instances: [InstanceID]
   /// The index in `replays` for each server.
   private let replayIndices: [Int?]
+  /// The number of single histories built so far.
+  private var queryCount = 0
+  private lazy var linesByHost = HostLines.index(of: self) { _ in true }
+  private lazy var writesByHost = Dictionary(grouping: writes.named, by: host(ofWrite:))
+
+  /// The number of histories from which an index of all hosts is faster than a search for each.
+  private static let manyQueries = 16
 
   var names: SymbolTable { cluster.names }
 
@@ -125,14 +83,46 @@ package struct ServiceHistory {
 
   /// - Complexity: O(retained lines and clients of the service)
   package func history(of key: InstanceKey) -> InstanceHistory {
-    history(of: key, lines: HostLines.index(of: self, only: key.host)[key.host])
+    let index =
+      queryCount < Self.manyQueries ? HostLines.index(of: self) { $0 == key.host } : linesByHost
+    return history(of: key, lines: index[key.host])
   }
 
   /// The histories of `keys`.
   package func histories(of keys: [InstanceKey]) -> [InstanceHistory] {
     guard keys.count > 1 else { return keys.map(history) }
-    let index = HostLines.index(of: self)
+    var hosts = IDMap<NameID, Bool>()
+    for key in keys { hosts[key.host] = true }
+    let index = HostLines.index(of: self) { hosts[$0] != nil }
     return keys.map { history(of: $0, lines: index[$0.host]) }
+  }
+
+  /// The ids of the writes to known instances at a host, oldest first.
+  func writes(to host: NameID) -> [Int] {
+    guard queryCount < Self.manyQueries else { return writesByHost[host] ?? [] }
+    return writes.named.filter { self.host(ofWrite: $0) == host }
+  }
+
+  private func host(ofWrite id: Int) -> NameID {
+    let target = cluster.operations[id].instance
+    return target.isNone ? names.ip(cluster.operations[id].client) : names.ip(target)
+  }
+
+  /// The hosts of the instances that a retained line adds, removes, hides or shows.
+  package var changedHosts: IDMap<NameID, Bool> {
+    var hosts = IDMap<NameID, Bool>()
+    for replay in replays {
+      for one in replay.transitions { hosts[host(of: one)] = true }
+    }
+    return hosts
+  }
+
+  func host(of change: VisibilityTransition) -> NameID {
+    guard change.instance.isNone else { return names.ip(change.instance) }
+    // A list that changed for a request's unlogged target names neither an instance nor a client.
+    let isUnlogged = change.client.isNone && change.operation >= 0
+    return isUnlogged
+      ? names.ip(cluster.operations[change.operation].instance) : names.ip(change.client)
   }
 
   /// True if some node has held an instance of the service at `host` that was registered over HTTP.
@@ -141,11 +131,21 @@ package struct ServiceHistory {
   }
 
   /// The instances that any line names or a retained line shows, in no particular order.
-  package var keys: [InstanceKey] {
-    var keys = Set(instances.map { InstanceKey($0, names) })
+  package var keys: [InstanceKey] { keys(besides: instances) { _ in true } }
+
+  /// The part of `keys` that is at `changedHosts`.
+  package var changedKeys: [InstanceKey] {
+    let hosts = changedHosts
+    return keys(besides: hosts.keys.flatMap { cluster.named(service, at: $0) }) { hosts[$0] != nil }
+  }
+
+  @inline(__always)
+  private func keys(besides named: [InstanceID], isWanted: (NameID) -> Bool) -> [InstanceKey] {
+    var keys = Set(named.map { InstanceKey($0, names) })
     var connections: Set<ClientID> = []
     var heldByAddress: Set<AddressID> = []
     func add(_ instance: InstanceID, _ client: ClientID, isHeld: Bool) {
+      guard isWanted(instance.isNone ? names.ip(client) : names.ip(instance)) else { return }
       guard !names.isConnection(client) else { return _ = connections.insert(client) }
       let key =
         instance.isNone ? InstanceKey(service, client: client, names) : InstanceKey(instance, names)
@@ -168,6 +168,7 @@ package struct ServiceHistory {
   }
 
   private func history(of key: InstanceKey, lines: [HostLines]?) -> InstanceHistory {
+    queryCount += 1
     let lines = lines ?? Array(repeating: HostLines(), count: cluster.nodeCount)
     let members = InstanceMembers(key, lines, self)
     let listings = lines.indices.map { NodeListing(members, lines[$0], on: $0, self) }

@@ -200,21 +200,25 @@ extension ClusterState {
   struct ListSizeChange {
     var service: ServiceID
     var change: Int
-    var clients: Set<ClientID>
+    var clients: [ClientID]
     var hasUnloggedClients: Bool
     var evidence: [Citation]
 
     init(_ service: ServiceID, _ list: ServiceReplay.UnexplainedListChange) {
       self.service = service
       change = list.change
-      clients = Set(list.clients)
+      clients = list.clients
       hasUnloggedClients = list.hasUnloggedClients
       evidence = [list.event]
     }
 
     /// Merges another list that changed in the same direction.
     mutating func add(_ list: ServiceReplay.UnexplainedListChange) {
-      clients.formIntersection(list.clients)
+      if clients != list.clients {
+        var others = IDMap<ClientID, Bool>()
+        for client in list.clients { others[client] = true }
+        clients.removeAll { others[$0] == nil }
+      }
       hasUnloggedClients = hasUnloggedClients || list.hasUnloggedClients
       evidence.append(list.event)
     }
@@ -274,7 +278,7 @@ extension ClusterState {
     let hidden = clients[.online] ?? []
     clients[.offline]?.subtract(hidden)
     var all = [Operation.Kind.offline, .online].flatMap {
-      candidates(operation, $0, service, clients[$0] ?? [], evidence)
+      candidates(operation, $0, service, Array(clients[$0] ?? []), evidence)
     }
     for (instance, kind) in instances.sorted(by: {
       names.text(names.address($0.key)) < names.text(names.address($1.key))
@@ -290,12 +294,20 @@ extension ClusterState {
   ///
   /// Requests for other instances would have been forwarded (v1 path on 2.x and later: `DistroFilter`, tag `ip:port`).
   private func candidates(
-    _ operation: Operation, _ kind: Operation.Kind, _ service: ServiceID, _ clients: Set<ClientID>,
+    _ operation: Operation, _ kind: Operation.Kind, _ service: ServiceID, _ clients: [ClientID],
     _ evidence: [Citation]
   ) -> [Operation.WriteCandidate] {
     var all: [Operation.WriteCandidate] = []
-    let inOrder = clients.map { (text: names.text($0), client: $0) }.sorted { $0.text < $1.text }
-    for client in inOrder.lazy.map(\.client) {
+    // Each connection gives a candidate, so only the first few are needed.
+    var first: [ClientID] = []
+    for client in clients where names.isConnection(client) {
+      if first.count > Self.maxCandidates {
+        guard names.precedes(client, first[Self.maxCandidates]) else { continue }
+        first.removeLast()
+      }
+      first.insert(client, at: first.partitioningIndex { names.precedes(client, $0) })
+    }
+    for client in (first + clients.filter { !names.isConnection($0) }).sorted(by: names.precedes) {
       guard all.count <= ClusterState.maxCandidates else { break }
       var instances: [InstanceID] = []
       if names.isConnection(client) {

@@ -67,19 +67,6 @@ package final class OperationStore {
   /// Every operation on `service`, oldest first.
   package func of(_ service: ServiceID) -> [Operation] { ids(of: service).map { self[$0] } }
 
-  /// True if a successful offline or removal request explains why the instance left.
-  ///
-  /// Any request on the service explains a gRPC departure, because with NAT the connection has another IP address than the instance.
-  package func explains(_ leaving: RecentEvents.InstanceDeparture) -> Bool {
-    ids(of: leaving.service).contains { id in
-      guard self[id].kind.hides, self[id].status < 400, let span = self[id].span,
-        span.from <= leaving.at, span.to >= leaving.at - 5_000
-      else { return false }
-      return self[id].instance.isNone || leaving.instance.isNone
-        || self[id].instance == leaving.instance
-    }
-  }
-
   /// Every offline and online on `service`, oldest first.
   package func switches(of service: ServiceID) -> [ServiceReplay.OpenOperation] {
     ids(of: service).lazy.filter { self[$0].kind == .offline || self[$0].kind == .online }

@@ -199,10 +199,11 @@ extension ClusterState {
   /// Adds a stand-in for each unlogged instance whose offline this list is the node's first to show.
   private func findRequestedInstances(_ change: ListChange) {
     guard change.hidden > change.hiddenBefore ?? 0 else { return }
-    let offlines = operations.of(change.service).filter {
-      $0.kind == .offline && $0.miss == nil && !$0.instance.isNone && $0.closedAt == nil
-        && $0.span?.from ?? .distantFuture <= change.list.at
-    }
+    let offlines = operations.ids(of: change.service).filter {
+      operations[$0].kind == .offline && operations[$0].miss == nil
+        && !operations[$0].instance.isNone && operations[$0].closedAt == nil
+        && operations.start(of: $0) <= change.list.at
+    }.map { operations[$0] }
     guard !offlines.isEmpty else { return }
     let due = offlines.filter { change.list.at <= ($0.span?.to ?? now) + SyncDelays.usual }
     let lists = (viewsOfService[change.service] ?? []).flatMap { view in

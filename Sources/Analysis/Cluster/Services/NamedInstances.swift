@@ -6,6 +6,10 @@ struct NamedInstances {
   /// The last use in `ticks`, or one of the two marks below, indexed by instance id.
   private var lastUses: ContiguousArray<Int32> = []
 
+  /// The newest instance that was ever named for each service and host, and for each instance the one before it.
+  private var newestAtHost = IDHashTable()
+  private var previousAtHost: ContiguousArray<InstanceID> = []
+
   private static let unnamed = Int32.min
   private static let forgotten = Int32.min + 1
 
@@ -19,11 +23,32 @@ struct NamedInstances {
     let index = Int(instance.rawValue)
     if index >= lastUses.count {
       lastUses += repeatElement(Self.unnamed, count: index * 2 + 64 - lastUses.count)
+      previousAtHost += repeatElement(.none, count: lastUses.count - previousAtHost.count)
+    }
+    if lastUses[index] == Self.unnamed {
+      let key = Self.key(names.service(instance), names.ip(instance))
+      previousAtHost[index] = InstanceID(newestAtHost.find(key))
+      newestAtHost.set(key, instance.rawValue)
     }
     let isNew = lastUses[index] <= Self.forgotten
     lastUses[index] = Self.ticks(moment)
     if isNew { byService[names.service(instance), default: []].append(instance) }
     return isNew
+  }
+
+  /// The instances of a service at a host, in the order in which they were named.
+  func of(_ service: ServiceID, at host: NameID) -> [InstanceID] {
+    var found: [InstanceID] = []
+    var instance = host.isNone ? .none : InstanceID(newestAtHost.find(Self.key(service, host)))
+    while !instance.isNone {
+      if !isForgotten(instance) { found.append(instance) }
+      instance = previousAtHost[Int(instance.rawValue)]
+    }
+    return found.count > 1 ? found.reversed() : found
+  }
+
+  private static func key(_ service: ServiceID, _ host: NameID) -> UInt64 {
+    UInt64(service.rawValue) << 32 | UInt64(host.rawValue)
   }
 
   func isForgotten(_ instance: InstanceID) -> Bool {

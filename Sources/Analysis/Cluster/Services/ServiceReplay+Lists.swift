@@ -2,11 +2,11 @@ package import Primitives
 
 // Applies pushed lists, following the size equation documented on `ServiceReplay`.
 extension ServiceReplay {
-  mutating func push(_ observation: ServiceObservation, _ names: SymbolTable) {
+  func push(_ observation: ServiceObservation, _ names: SymbolTable) {
     confirmStale(before: observation.at, names)
     recordList(observation)
     let before = state.delivered
-    let revisionCount = revisions.count
+    let (revisionCount, sharedCount) = (revisions.count, sharedRevisions.count)
     let firstChange = before == -2 ? applyFirstList(observation) : 0
     let doubtful = state.removed.count { $0.shown == .unknown }
     let unsure = state.added.count { $0.shown == .unknown }
@@ -34,6 +34,10 @@ extension ServiceReplay {
     for index in revisionCount..<revisions.count where !revisions[index].client.isNone {
       revisions[index].visibility = state.clients[revisions[index].client] ?? .unknown
     }
+    for index in sharedCount..<sharedRevisions.count {
+      let client = sharedRevisions[index].clients[0]
+      sharedRevisions[index].revision.visibility = state.clients[client] ?? .unknown
+    }
   }
 
   /// The part of a list's size change caused by registrations and removals that were not logged since the previous
@@ -60,7 +64,7 @@ extension ServiceReplay {
   /// target rather than `newcomer`.
   ///
   /// Returns false if there is no such offline.
-  private mutating func doubtDueOffline(
+  private func doubtDueOffline(
     besides newcomer: ClientID, _ list: ServiceObservation, _ names: SymbolTable
   ) -> Bool {
     guard let offline = dueOffline(at: list.at), !offline.target.isPublished(by: newcomer, names)
@@ -70,19 +74,15 @@ extension ServiceReplay {
     return !targets.isEmpty
   }
 
-  /// Sorts clients by their logged ids, because numeric ids depend on the reading order.
   private func ordered(_ clients: [ClientID], _ names: SymbolTable) -> [ClientID] {
     // Nearly always there is one, or none.
-    guard clients.count > 1 else { return clients }
-    var texts: [(String, ClientID)] = []
-    for client in clients { texts.append((names.text(client), client)) }
-    return texts.sorted { $0.0 < $1.0 }.map(\.1)
+    clients.count > 1 ? clients.sorted(by: names.precedes) : clients
   }
 
   /// Uses a list's size change to resolve clients of unknown visibility, and records the resulting transitions.
   ///
   /// Such clients are rare.
-  private mutating func resolveUnknownStates(
+  private func resolveUnknownStates(
     _ change: inout Int, isFirst: Bool, _ observation: ServiceObservation, _ names: SymbolTable
   ) {
     // The size shows whether a client that left had been hidden.
@@ -132,7 +132,7 @@ extension ServiceReplay {
   }
 
   /// Records the pending additions and removals that this list confirms.
-  private mutating func confirm(_ observation: ServiceObservation, _ names: SymbolTable) {
+  private func confirm(_ observation: ServiceObservation, _ names: SymbolTable) {
     guard !state.added.isEmpty || !state.removed.isEmpty else { return }
     // There is nearly always exactly one.
     if state.added.count + state.removed.count == 1 {
@@ -164,7 +164,7 @@ extension ServiceReplay {
   /// Initialises visibility from the first pushed list, whose sizes show how many clients are hidden but not which.
   ///
   /// Returns the change in size since the logs began, if other nodes' lists show that.
-  private mutating func applyFirstList(_ observation: ServiceObservation) -> Int {
+  private func applyFirstList(_ observation: ServiceObservation) -> Int {
     guard observation.published >= 0 else { return 0 }
     let hidden = observation.published - observation.delivered
     if let before = state.hiddenAtStart, before < hidden {
@@ -184,7 +184,7 @@ extension ServiceReplay {
   }
 
   /// Attributes a size change to open operations and records the remainder as unexplained.
-  private mutating func attribute(
+  private func attribute(
     _ change: Int, _ observation: ServiceObservation, _ names: SymbolTable
   ) {
     var left = change
@@ -231,12 +231,13 @@ extension ServiceReplay {
         recordVisibility(client, isHidden: left < 0, by: observation)
       }
     } else {
-      for client in clients { revise(client, to: .unknown, by: observation) }
+      state.clients.doubt(from)
+      recordRevision(of: clients, to: .unknown, by: observation)
     }
   }
 
   /// Attributes one unit of a list's size change to an open operation, if its target fits.
-  private mutating func explain(
+  private func explain(
     _ change: inout Int, by index: Int, isDue: Bool, _ observation: ServiceObservation,
     _ names: SymbolTable
   ) {
@@ -267,7 +268,7 @@ extension ServiceReplay {
   }
 
   /// Records that a list hides a client or shows it again.
-  private mutating func recordVisibility(
+  private func recordVisibility(
     _ client: ClientID, isHidden: Bool, by list: ServiceObservation, operation: Int = -1
   ) {
     recordTransition(
@@ -285,30 +286,37 @@ extension ServiceReplay {
   }
 
   /// Resets every client's visibility if the sizes show that all or none are listed.
-  private mutating func resync(_ observation: ServiceObservation) {
-    if observation.published >= 0 {
-      if observation.published == observation.delivered {
-        reviseAll(to: .shown, by: observation)
-      } else if observation.delivered == 0 {
-        reviseAll(to: .hidden, by: observation)
-      }
+  private func resync(_ observation: ServiceObservation) {
+    let isAllShown = observation.published == observation.delivered
+    guard observation.published >= 0, isAllShown || observation.delivered == 0 else { return }
+    let visibility: ServiceView.Visibility = isAllShown ? .shown : .hidden
+    if recordsHistory, state.clients.count(of: visibility) < state.clients.count {
+      recordRevision(of: state.clients.keys { $1 != visibility }, to: visibility, by: observation)
     }
+    state.clients.setAll(visibility)
   }
 
   /// Sets a client's visibility as a list shows it, when the list does not show a change of that client.
-  private mutating func revise(
+  private func revise(
     _ client: ClientID, to visibility: ServiceView.Visibility, by list: ServiceObservation,
     isArrival: Bool = false
   ) {
     state.clients[client] = visibility
     guard recordsHistory else { return }
-    revisions.append(
-      Revision(
-        at: list.at - 60, client: client, visibility: visibility, line: list.event,
-        push: list.isForSubscriber ? .firstSight : .change, isArrival: isArrival))
+    var revision = Revision(visibility, by: list)
+    (revision.client, revision.isArrival) = (client, isArrival)
+    revisions.append(revision)
   }
 
-  private mutating func reviseAll(
+  /// Records a revision of clients that the rest of this list treats alike.
+  private func recordRevision(
+    of clients: [ClientID], to visibility: ServiceView.Visibility, by list: ServiceObservation
+  ) {
+    guard recordsHistory, !clients.isEmpty else { return }
+    sharedRevisions.append((Revision(visibility, by: list), clients))
+  }
+
+  private func reviseAll(
     to visibility: ServiceView.Visibility, by list: ServiceObservation
   ) {
     guard recordsHistory, state.clients.count(of: visibility) < state.clients.count else {
@@ -317,6 +325,14 @@ extension ServiceReplay {
     for client in state.clients.keys(where: { $1 != visibility }) {
       revise(client, to: visibility, by: list)
     }
+  }
+}
+
+extension ServiceReplay.Revision {
+  fileprivate init(_ visibility: ServiceView.Visibility, by list: ServiceObservation) {
+    self.init(
+      at: list.at - 60, visibility: visibility, line: list.event,
+      push: list.isForSubscriber ? .firstSight : .change)
   }
 }
 

@@ -5,7 +5,7 @@ package import Primitives
 /// The change in a pushed list's delivered size must equal visible additions − visible removals + onlines − offlines.
 /// Any difference left after additions and removals is attributed to the service's open operations in execution order.
 /// The remainder is reported as unexplained.
-package struct ServiceReplay: Sendable {
+package final class ServiceReplay {
   package internal(set) var state: ServiceView.State
   /// The replayed service, or `.none` if the replay only updates base states.
   package let service: ServiceID
@@ -20,10 +20,15 @@ package struct ServiceReplay: Sendable {
   /// The state before the replayed observations; empty unless history is recorded.
   package let base: ServiceView.State
   var revisions: [Revision] = []
+  /// Revisions that one list made to many clients; a record for each took 6 % of a day's analysis.
+  var sharedRevisions: [(revision: Revision, clients: [ClientID])] = []
   /// Lists that shrank or grew without a known cause.
   package internal(set) var unexplained: [UnexplainedListChange] = []
   /// The lists that were rebuilt, oldest first.
   package private(set) var lists: [ServiceObservation] = []
+
+  /// Caches `holdsHostlessClients` once the replay is complete.
+  private var holdsHostless: Bool?
 
   /// True if transitions and lists are recorded, rather than only the final state.
   let recordsHistory: Bool
@@ -114,7 +119,7 @@ package struct ServiceReplay: Sendable {
   }
 
   /// Moves `state` into the replay to update it in place; `swapOut` moves it out again.
-  mutating func swapIn(_ state: inout ServiceView.State, operations: [OpenOperation]) {
+  func swapIn(_ state: inout ServiceView.State, operations: [OpenOperation]) {
     swap(&self.state, &state)
     if !operations.isEmpty || !open.isEmpty {
       open = operations
@@ -123,20 +128,20 @@ package struct ServiceReplay: Sendable {
   }
 
   /// Reserves capacity for replaying the given number of observations.
-  mutating func reserveCapacity(_ observations: Int) {
+  func reserveCapacity(_ observations: Int) {
     lists.reserveCapacity(observations / 2)
     transitions.reserveCapacity(observations / 2)
   }
 
   /// Moves the updated state back to the caller.
-  mutating func swapOut(_ state: inout ServiceView.State) { swap(&self.state, &state) }
+  func swapOut(_ state: inout ServiceView.State) { swap(&self.state, &state) }
 
   /// Records a pushed list, if history is being recorded.
-  mutating func recordList(_ list: ServiceObservation) {
+  func recordList(_ list: ServiceObservation) {
     if recordsHistory { lists.append(list) }
   }
 
-  mutating func apply(_ observation: ServiceObservation, _ names: SymbolTable) {
+  func apply(_ observation: ServiceObservation, _ names: SymbolTable) {
     switch observation.kind {
     case .add: add(observation, names)
     case .remove: remove(observation, names)
@@ -150,7 +155,7 @@ package struct ServiceReplay: Sendable {
   ///
   /// Lists without a subscriber are not logged. The delay is that of `PushDelayTask`: 500 ms and a 100 ms tick
   /// (docs/nacos.md, Pushes).
-  mutating func settle(_ names: SymbolTable) {
+  func settle(_ names: SymbolTable) {
     let all =
       state.removed.map { ClientChange(client: $0.key, pending: $0.value, added: false) }
       + state.added.map { ClientChange(client: $0.key, pending: $0.value, added: true) }
@@ -162,6 +167,14 @@ package struct ServiceReplay: Sendable {
   /// Both are checked because no list follows once the last subscriber has left.
   var holdsUnloggedClients: Bool {
     state.unloggedCount > 0 && Int(state.published) > state.clients.count
+  }
+
+  /// True if the node holds a connection through a proxy whose host no line has shown.
+  func holdsHostlessClients(_ names: SymbolTable) -> Bool {
+    let holds =
+      holdsHostless ?? !state.clients.keys { client, _ in names.ip(client).isNone }.isEmpty
+    holdsHostless = holds
+    return holds
   }
 
   /// True if no line of this node names a publisher of the service.
@@ -179,23 +192,17 @@ package struct ServiceReplay: Sendable {
   package var isV1: Bool { !state.instances.isEmpty || transitions.contains { $0.basis == .datum } }
 
   /// Sorts changes by time, then by logged client id.
-  ///
-  /// Static, with names looked up before sorting, because a closure that captures a borrowed value copies it (Swift
-  /// 6.3). There is nearly always only one change.
   static func inOrder(_ all: [ClientChange], _ names: SymbolTable) -> [ClientChange] {
     guard all.count > 1 else { return all }
-    var texts: [(text: String, one: ClientChange)] = []
-    for one in all { texts.append((names.text(one.client), one)) }
-    texts.sort {
-      $0.one.pending.at != $1.one.pending.at
-        ? $0.one.pending.at < $1.one.pending.at : $0.text < $1.text
+    return all.sorted {
+      $0.pending.at != $1.pending.at
+        ? $0.pending.at < $1.pending.at : names.precedes($0.client, $1.client)
     }
-    return texts.map(\.one)
   }
 
   // MARK: 2.x and 3.x
 
-  private mutating func add(_ observation: ServiceObservation, _ names: SymbolTable) {
+  private func add(_ observation: ServiceObservation, _ names: SymbolTable) {
     confirmStale(before: observation.at, names)
     let client = observation.client
     if let gone = state.removed[client], observation.at - gone.at < 450 {
@@ -213,7 +220,7 @@ package struct ServiceReplay: Sendable {
       at: observation.at, event: observation.event, shown: shown, byDisconnect: false)
   }
 
-  private mutating func remove(_ observation: ServiceObservation, _ names: SymbolTable) {
+  private func remove(_ observation: ServiceObservation, _ names: SymbolTable) {
     confirmStale(before: observation.at, names)
     let client = observation.client
     if observation.isFromBefore, state.removed[client] != nil { return }
@@ -229,7 +236,7 @@ package struct ServiceReplay: Sendable {
       byDisconnect: observation.byDisconnect)
   }
 
-  private mutating func restart(_ observation: ServiceObservation, _ names: SymbolTable) {
+  private func restart(_ observation: ServiceObservation, _ names: SymbolTable) {
     settle(names)
     for client in state.clients.keys.sorted(by: { $0.rawValue < $1.rawValue }) {
       gone(client: client, instance: .none, state.clients[client], observation)
@@ -242,7 +249,7 @@ package struct ServiceReplay: Sendable {
     state.remembered = remembered
   }
 
-  private mutating func gone(
+  private func gone(
     client: ClientID, instance: InstanceID, _ shown: ServiceView.Visibility?,
     _ observation: ServiceObservation
   ) {
@@ -254,7 +261,7 @@ package struct ServiceReplay: Sendable {
   }
 
   /// Confirms changes that no pushed list followed within 3 s, which means that the service has no subscriber.
-  mutating func confirmStale(before now: Instant, _ names: SymbolTable) {
+  func confirmStale(before now: Instant, _ names: SymbolTable) {
     guard state.pendingSince < now - 3_000 else { return }
     var stale: [ClientChange] = []
     state.pendingSince = .distantFuture
@@ -274,7 +281,7 @@ package struct ServiceReplay: Sendable {
     state.delivered = max(0, state.delivered + Int32(growth))
   }
 
-  private mutating func collectIfStale(
+  private func collectIfStale(
     _ pending: ServiceView.PendingChange, of client: ClientID, added: Bool, _ now: Instant,
     _ stale: inout [ClientChange]
   ) {
@@ -285,7 +292,7 @@ package struct ServiceReplay: Sendable {
     }
   }
 
-  mutating func emit(_ one: ClientChange, rebuilt: ServiceObservation?, _ names: SymbolTable) {
+  func emit(_ one: ClientChange, rebuilt: ServiceObservation?, _ names: SymbolTable) {
     let pending = one.pending
     if one.added {
       if let rebuilt {
@@ -323,7 +330,7 @@ package struct ServiceReplay: Sendable {
     recordTransition(transition)
   }
 
-  mutating func record(
+  func record(
     _ kind: VisibilityTransition.Kind, _ client: ClientID, _ rebuilt: ServiceObservation,
     _ pending: ServiceView.PendingChange, _ names: SymbolTable
   ) {
@@ -334,14 +341,14 @@ package struct ServiceReplay: Sendable {
     recordTransition(transition)
   }
 
-  mutating func recordTransition(_ transition: VisibilityTransition) {
+  func recordTransition(_ transition: VisibilityTransition) {
     if recordsHistory { transitions.append(transition) }
   }
 
   // MARK: 1.x
 
   /// Records an instance of the first datum in a log that begins mid-run, which does not show what changed.
-  private mutating func recordFirstDatum(
+  private func recordFirstDatum(
     _ observation: ServiceObservation, _ visibility: ServiceView.Visibility
   ) {
     state.firstDatumAt = observation.at
@@ -352,7 +359,7 @@ package struct ServiceReplay: Sendable {
         line: observation.event, isArrival: true))
   }
 
-  private mutating func datum(_ observation: ServiceObservation) {
+  private func datum(_ observation: ServiceObservation) {
     let instance = observation.instance
     let before = state.instances[instance]
     var transition = VisibilityTransition(

@@ -59,12 +59,12 @@ package struct ServiceView: Sendable {
 
   /// Merges the observations that `body` replays into the base state, so that they can be discarded.
   mutating func fold(
-    _ replay: inout ServiceReplay, _ operations: [ServiceReplay.OpenOperation],
-    _ body: (inout ServiceReplay) -> Void
+    _ replay: ServiceReplay, _ operations: [ServiceReplay.OpenOperation],
+    _ body: (ServiceReplay) -> Void
   ) {
     // The base moves through the replay, so that its tables are changed in place.
     replay.swapIn(&base, operations: operations)
-    body(&replay)
+    body(replay)
     replay.swapOut(&base)
   }
 
@@ -74,7 +74,7 @@ package struct ServiceView: Sendable {
     _ observations: [ServiceObservation], _ operations: [ServiceReplay.OpenOperation],
     names: SymbolTable
   ) -> ServiceReplay {
-    var replay = ServiceReplay(state: base, service: service, node: node, operations: operations)
+    let replay = ServiceReplay(state: base, service: service, node: node, operations: operations)
     replay.reserveCapacity(observations.count)
     for observation in observations { replay.apply(observation, names) }
     replay.settle(names)
@@ -87,7 +87,7 @@ package struct ServiceView: Sendable {
     _ observations: [ServiceObservation], since: Instant,
     _ operations: [ServiceReplay.OpenOperation], names: SymbolTable
   ) -> [ServiceReplay.UnexplainedListChange] {
-    var replay = ServiceReplay(
+    let replay = ServiceReplay(
       state: base, service: service, node: node, operations: operations, oddSince: since)
     for observation in observations { replay.apply(observation, names) }
     return replay.unexplained

@@ -10,7 +10,7 @@ package import Primitives
 ///
 /// The views are split into ten partitions with one queue each. One partition is folded per second, because folding all
 /// at once would stall processing for several milliseconds.
-package struct ServiceViews: Sendable {
+package struct ServiceViews {
   /// How far beyond the fold limit the queued observations are scanned for lists that were pushed late, in ms.
   private static let latePushMarginMs: Int64 = 5_000
 
@@ -30,6 +30,8 @@ package struct ServiceViews: Sendable {
   /// Older observations of views whose service has open operations, by view, oldest first.
   private var held: [[ServiceObservation]] = []
   private var spare = ObservationsByServiceView()
+  /// The replay through which all base states are updated.
+  private let folder = ServiceReplay()
 
   package init() {}
 
@@ -207,10 +209,9 @@ package struct ServiceViews: Sendable {
     part: Int, at now: Instant, _ operations: OperationStore, _ names: SymbolTable
   ) {
     let limit = now - ServiceView.retentionMs
-    var replay = ServiceReplay()
     for view in stride(from: part, to: held.count, by: ServiceViews.parts) where !held[view].isEmpty
     {
-      release(view, &replay, at: now, operations, names)
+      release(view, at: now, operations, names)
     }
     let oldest = rows[part].first
     guard oldest < rows[part].end, rows[part][oldest].cited < limit + ServiceViews.latePushMarginMs
@@ -236,7 +237,7 @@ package struct ServiceViews: Sendable {
     due.order()
     for group in 0..<due.groups {
       let view = due.viewIndex(group) * ServiceViews.parts + part
-      fold(view, due, due.range(group), &replay, operations, names, at: now)
+      fold(view, due, due.range(group), operations, names, at: now)
     }
     rows[part].drop(before: leading)
   }
@@ -244,7 +245,6 @@ package struct ServiceViews: Sendable {
   /// Merges those observations of a view that are old enough into its base state.
   private mutating func fold(
     _ view: Int, _ due: borrowing ObservationsByServiceView, _ range: Range<Int>,
-    _ replay: inout ServiceReplay,
     _ operations: OperationStore, _ names: SymbolTable, at now: Instant
   ) {
     let limit = operations.foldLimit(views[view].service, at: now)
@@ -252,7 +252,7 @@ package struct ServiceViews: Sendable {
     var next = range.lowerBound
     if held[view].isEmpty {
       while next < range.upperBound, due[next].at < limit { next += 1 }
-      views[view].fold(&replay, operations.switches(of: views[view].service)) { replay in
+      views[view].fold(folder, operations.switches(of: views[view].service)) { replay in
         for i in range.lowerBound..<next {
           replay.apply(ServiceViews.unpack(rows[due[i].number]), names)
         }
@@ -267,14 +267,14 @@ package struct ServiceViews: Sendable {
 
   /// Merges the retained observations of a view into its base state once no operation needs them.
   private mutating func release(
-    _ view: Int, _ replay: inout ServiceReplay, at now: Instant, _ operations: OperationStore,
+    _ view: Int, at now: Instant, _ operations: OperationStore,
     _ names: SymbolTable
   ) {
     let kept = held[view]
     let limit = operations.foldLimit(views[view].service, at: now)
     let count = kept.firstIndex { $0.at >= limit } ?? kept.count
     guard count > 0 else { return }
-    views[view].fold(&replay, operations.switches(of: views[view].service)) { replay in
+    views[view].fold(folder, operations.switches(of: views[view].service)) { replay in
       for observation in kept[..<count] { replay.apply(observation, names) }
     }
     held[view] = Array(kept[count...])

@@ -254,6 +254,10 @@ package final class SymbolTable {
   }
 
   package func text(_ id: ClientID) -> String { clients.text(id.rawValue) }
+  /// Orders clients by their logged ids, because numeric ids depend on the reading order.
+  func precedes(_ one: ClientID, _ other: ClientID) -> Bool {
+    clients.precedes(one.rawValue, other.rawValue)
+  }
   /// The `ip:port` of an HTTP client; none for a connection.
   package func address(_ id: ClientID) -> AddressID { clientParts[Int(id.rawValue)].address }
   /// The IP address of a client's host; none for a connection through a proxy until a line shows it.

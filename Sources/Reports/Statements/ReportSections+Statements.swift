@@ -1,49 +1,5 @@
 import Detectors
 
-/// A sentence about an incident.
-///
-/// Every output selects from the incident's ranked list of them.
-struct Statement {
-  /// What a statement answers, in the order of rank; the first four make up the summary.
-  enum Role: Comparable {
-    /// Who was hurt, and for how long.
-    case harm
-    case cause
-    /// Whether it is over.
-    case state
-    /// The one thing to do.
-    case step
-    case impact
-    case explanation
-    case action
-  }
-
-  /// The id of something that several parts of a report could say, and only the first should.
-  enum Topic: Hashable {
-    /// A sentence in the text of a node problem or finding; errors of one kind share their text.
-    case sentence(of: String, Int)
-    case missingInstances([String])
-    /// The slowest link of the incident that has this main node problem.
-    case slowedLink(of: String?)
-    case mechanism(FailedCalls.Cause)
-    case advice(Report.Text)
-  }
-
-  var role: Role
-  var text: RichText
-  var topic: Topic?
-  /// The statements of a role that have the same number form one list item.
-  var item = 0
-  /// The words that open the item.
-  var label = RichText()
-  /// Ids of the lines that the item cites.
-  var evidence: [String] = []
-
-  init(_ role: Role, _ text: RichText, topic: Topic? = nil) {
-    (self.role, self.text, self.topic) = (role, text, topic)
-  }
-}
-
 extension [Statement] {
   /// The same statements as one list item.
   func asItem(_ number: Int, _ label: RichText = RichText(), citing evidence: [String] = [])
@@ -61,8 +17,12 @@ extension ReportSections {
   /// All statements about the incident by rank, without what a higher one or an earlier incident says.
   func statements(of incident: Incident) -> [Statement] {
     func all(_ incident: Incident) -> [Statement] {
-      IncidentSummary(incident, self).statements + IncidentImpact(incident, self).statements
+      if let known = statementCache.byIncident[incident.identity] { return known }
+      let made =
+        IncidentSummary(incident, self).statements + IncidentImpact(incident, self).statements
         + IncidentCause(incident, self).statements + FollowUpSteps(incident, self).statements
+      statementCache.byIncident[incident.identity] = made
+      return made
     }
     let earlier = incidents.prefix { $0.identity != incident.identity }
     var stated = Set(earlier.flatMap(all).compactMap(\.topic))

@@ -1,0 +1,50 @@
+package import Primitives
+
+/// An instance, as far as the lines identify it.
+package struct InstanceKey: Hashable, Sendable {
+  package var service: ServiceID
+  /// The instance's `ip:port`, or `.none` for a gRPC client whose port no line names.
+  package var address = AddressID.none
+  /// `.none` if the instance is known only by its connection through a proxy, or only by the size of a list.
+  package var host = NameID.none
+  /// Set to tell one connection from the others of its host.
+  package var client = ClientID.none
+
+  package init(_ instance: InstanceID, _ names: SymbolTable) {
+    service = names.service(instance)
+    address = names.address(instance)
+    host = names.ip(instance)
+  }
+
+  package init(_ service: ServiceID, client: ClientID, _ names: SymbolTable) {
+    self.service = service
+    address = names.address(client)
+    host = names.ip(client)
+    if host.isNone { self.client = client }
+  }
+
+  /// The target of an operation.
+  package init(_ operation: borrowing Operation, _ names: SymbolTable) {
+    if operation.instance.isNone {
+      self.init(operation.service, client: operation.client, names)
+      if operation.via == .grpc { client = operation.client }
+    } else {
+      self.init(operation.instance, names)
+    }
+  }
+}
+
+/// Whether each node listed one instance, over time.
+///
+/// This is the one source for lags, charts, `status`, tasks and the causes of failed calls.
+package struct InstanceHistory: Sendable {
+  package var key: InstanceKey
+  /// One track per server, in node order.
+  package internal(set) var tracks: [ListingTrack]
+  /// The same tracks without what requests and other nodes imply.
+  var ownTracks: [ListingTrack]
+  /// The changes that each server's own lines show.
+  package internal(set) var transitions: [[VisibilityTransition]]
+  /// The ids of the writes to the instance, oldest first.
+  package internal(set) var writes: [Int]
+}
