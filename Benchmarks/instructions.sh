@@ -4,7 +4,7 @@
 #   Benchmarks/instructions.sh           prints it
 #   Benchmarks/instructions.sh --gate    fails when it is over 5 % above Benchmarks/instructions.threshold
 #
-# Two corpora: half a minute of the usual 20 000 instances, 54 MB, in which nothing happens but heartbeats, reads and clients that
+# Three corpora: two hours of Benchmarks/day.py, 41 MB; half a minute of the usual 20 000 instances, 54 MB, in which nothing happens but heartbeats, reads and clients that
 # come and go; and a minute and a half of 5 000 with the operations of a busy cluster, 41 MB. Start-up
 # (patterns, discovery) is counted apart, on the corpus's first lines: it does not grow with the input. The count sees no
 # cache misses; Benchmarks/run.sh measures time. Needs valgrind, python3 and strip (binutils).
@@ -28,13 +28,16 @@ count() {
     sed -n 's/.*Collected : *\([0-9]*\).*/\1/p'
 }
 status=0
-for kind in quiet busy; do
-  if [ $kind = quiet ]; then population=(--size 10M --busy 0); else population=(--size 40M --instances 5000 --clients 20000); fi
-  Benchmarks/grow.py "${population[@]}" --seed 1 --out "$work/corpus" >/dev/null
+for kind in day quiet busy; do
+  case $kind in
+    day) Benchmarks/day.py --hours 2 --generate "$work/corpus" ;;
+    quiet) Benchmarks/grow.py --size 10M --busy 0 --seed 1 --out "$work/corpus" ;;
+    busy) Benchmarks/grow.py --size 40M --instances 5000 --clients 20000 --seed 1 --out "$work/corpus" ;;
+  esac >/dev/null
   rm -f "$work/corpus/planted.json"
   # The same files with five lines each.
   cp -r "$work/corpus" "$work/start"
-  find "$work/start" -type f | while read -r file; do
+  find "$work/start" -type f -not -name '*.conf' | while read -r file; do
     head -n 5 "$file" >"$work/cut" && mv "$work/cut" "$file"
   done
   start=$(count "$work/start")

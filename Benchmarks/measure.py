@@ -61,10 +61,10 @@ def table(say, taken, sizes, ours="nacoscope", missing=()):
     """One markdown table; ratios are of MB/s, as not every tool reads every file. CPU time suffers less from a busy machine."""
     speed = {name: sizes[name] / max(figures[0], 1e-4) for name, figures in taken.items()}
     effort = {name: figures[1] / sizes[name] for name, figures in taken.items()}
-    say("| | median s | best s | CPU s | MB/s | peak RSS MiB | nacoscope is | by CPU time |")
+    say("| | median s | best s | CPU s | MB/s | peak RSS MiB | time per byte, relative to the first row | the same by CPU time |")
     say("|---|---:|---:|---:|---:|---:|---:|---:|")
     for name, (median, cpu, rss, best) in taken.items():
-        ratio = " | " if name == ours else f"{speed[ours] / speed[name]:.2f}x as fast | {effort[name] / effort[ours]:.2f}x"
+        ratio = " | " if name == ours else f"{speed[ours] / speed[name]:.2f}x | {effort[name] / effort[ours]:.2f}x"
         say(f"| {name} | {median:.3f} | {best:.3f} | {cpu:.3f} | {speed[name]:.0f} | {rss:.1f} | {ratio} |")
     for name, package in missing:
         say(f"| {name} | not installed: {package} | | | | | | |")

@@ -12,7 +12,7 @@
 #   LIVE=7                  the rounds of following live logs; 0 skips them
 #   GROWTH=0, STORMS=0      skip growth.py and consumers.py, or storms.py
 #   REGISTRY=0              skips registry.py, which needs curl
-#   BASELINE=PROGRAM        another build for storms.py to compare with
+#   BASELINE=PROGRAM        another build for day.py and storms.py to compare with
 #   NOTE=TEXT               a sentence above the tables
 #
 # Needs python3, taskset and /usr/bin/time.
@@ -62,6 +62,7 @@ for each in "${sizes[@]}"; do memory+=("$(made "$each")"); done
 population=()
 for each in $instances; do population+=("$(made "${INSTANCES_SIZE:-256M}" "$each")"); done
 
+Benchmarks/day.py --rounds "$rounds" ${BASELINE:+--baseline "$BASELINE"} "${write[@]}"
 Benchmarks/measure.py --rounds "$rounds" --cut "${CUT:-16}" --note "${NOTE:-}" "$corpus" \
   ${memory[@]+--memory "${memory[@]}"} ${population[@]+--instances "${population[@]}"} "${write[@]}"
 Benchmarks/patterns.py --rounds "$rounds" "$corpus" "${write[@]}"
