@@ -9,7 +9,14 @@ permissions:
 
 jobs:
   build:
-    runs-on: ubuntu-24.04
+    name: build (${{ matrix.architecture }})
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {architecture: x86_64, runner: ubuntu-24.04}
+          - {architecture: arm64, runner: ubuntu-24.04-arm}
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 150
     # The container runs as root, which apt-get and the checks in a chroot need.
     container:
@@ -34,7 +41,7 @@ jobs:
           compat/check.py --tool /usr/bin/nacoscope
       - uses: actions/upload-artifact@v6
         with:
-          name: dist
+          name: dist-${{ matrix.architecture }}
           path: dist
           if-no-files-found: error
 
@@ -48,11 +55,19 @@ jobs:
     steps:
       - uses: actions/download-artifact@v7
         with:
-          name: dist
-      - run: sha256sum --check SHA256SUMS
+          pattern: dist-*
+          path: builds
+      - name: Check the files and merge the checksums
+        run: |
+          mkdir dist
+          for build in builds/*; do
+            (cd "$build" && sha256sum --check SHA256SUMS)
+            cat "$build/SHA256SUMS" >>dist/SHA256SUMS
+            mv "$build"/nacoscope* dist/
+          done
       - name: Create a draft release
         run: >-
-          gh release create "$GITHUB_REF_NAME" ./* --draft --verify-tag --title "nacoscope ${GITHUB_REF_NAME#v}"
+          gh release create "$GITHUB_REF_NAME" dist/* --draft --verify-tag --title "nacoscope ${GITHUB_REF_NAME#v}"
           --notes "See the [changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md)."
         env:
           GH_TOKEN: ${{ github.token }}
