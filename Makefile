@@ -18,7 +18,7 @@ tool := .build/release/nacoscope
 static := .build/static/release/nacoscope
 export PREFIX ?= /usr/local
 export DESTDIR
-example := fixtures/clicked-node-behind
+example := fixtures/long-running
 sources := Sources Tests Package.swift
 captures ?= ../shared/captures
 scorer ?= ../shared/score/score.py

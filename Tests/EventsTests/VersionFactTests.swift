@@ -19,7 +19,8 @@ struct VersionFactTests {
     let page = try String(
       contentsOf: ExtractionHarness.root.appending(path: "docs/nacos.md"), encoding: .utf8)
     let section = try #require(page.components(separatedBy: "\n## Bugs\n").last)
-    let rows = section.split(separator: "\n").filter { $0.contains("/issues/") }
+    let rows = section.split(separator: "\n").prefix { !$0.hasPrefix("## ") }
+      .filter { $0.contains("/issues/") }
     #expect(
       rows
         == KnownBug.allCases.map {

@@ -27,9 +27,9 @@ struct GoldenTests {
     #expect(causes[0] < causes[1])
   }
 
-  /// The READMEs link to the golden files of `clicked-node-behind`.
+  /// The READMEs link to the golden files of `long-running`.
   @Test(
-    "the Chinese report matches", arguments: ["offline-one-node-behind", "clicked-node-behind"])
+    "the Chinese report matches", arguments: ["offline-one-node-behind", "long-running"])
   func chinese(name: String) throws {
     let fixture = Fixture(name)
     var options = RenderOptions()

@@ -3,15 +3,19 @@ import Testing
 
 @Suite("The manual matches the program")
 struct ManualTests {
-  /// The pages for users, which exist in both languages.
-  private static let guide = [
+  /// The pages in both languages whose commands run against example files.
+  private static let runnable = [
     "README", "docs/collecting", "docs/answer", "docs/following", "docs/streams", "docs/reports",
-    "docs/installing",
-    "docs/failed-calls", "docs/status", "docs/deploy-check",
+    "docs/failed-calls", "docs/status", "docs/deploy-check", "docs/tasks", "docs/layouts",
+    "docs/many-clusters", "docs/assistants",
   ]
-  private static let pages =
-    guide.flatMap { ["\($0).md", "\($0).zh-CN.md"] }
-    + ["docs/events.md", "docs/layouts.md", "docs/many-clusters.md", "docs/assistants.md"]
+  /// All pages that exist in both languages.
+  private static let guide =
+    runnable + [
+      "docs/installing", "docs/sources", "docs/nacos", "docs/asking-nodes", "docs/instance-lists",
+      "docs/prometheus",
+    ]
+  private static let pages = guide.flatMap { ["\($0).md", "\($0).zh-CN.md"] } + ["docs/events.md"]
 
   private static func text(_ page: String) throws -> String {
     try String(contentsOf: Fixture.package.appendingPathComponent(page), encoding: .utf8)
@@ -113,7 +117,7 @@ struct ManualTests {
 
   @Test(
     "every command on a page works",
-    arguments: pages.filter { !$0.contains(".zh-CN") && !$0.contains("installing") })
+    arguments: runnable.map { "\($0).md" } + ["docs/events.md"])
   func commands(page: String) throws {
     let commands = try commands(of: page)
     #expect(!commands.isEmpty)
@@ -161,7 +165,7 @@ struct ManualTests {
   @Test(
     "sample answers match the program's output",
     arguments: [
-      ("README", "clicked-node-behind"), ("docs/answer", "heartbeat-after-offline"),
+      ("README", "long-running"), ("docs/answer", "heartbeat-after-offline"),
       ("docs/failed-calls", "failed-calls"),
     ])
   func sample(page: String, fixture: String) throws {
