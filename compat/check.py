@@ -8,6 +8,7 @@ Exit status: 1 if something is incompatible, 2 if the check could not run. See c
 """
 
 import argparse
+import io
 import json
 import os
 import re
@@ -15,6 +16,7 @@ import shutil
 import sqlite3
 import subprocess
 import sys
+import tarfile
 import tempfile
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
@@ -158,12 +160,29 @@ def release_problems(tool: Path, release: Path) -> Iterator[str]:
         yield from (f"stored state: {problem}" for problem in state_problems(workspace))
 
 
+def remove_local_paths(release: Path, root: Path) -> None:
+    """Makes the locations in the stored report and in the collection's manifest relative to `root`."""
+    prefix = f"{root.resolve()}/".encode()
+    report = release / "report.json"
+    report.write_bytes(report.read_bytes().replace(prefix, b""))
+    collection = release / "collection.tar.gz"
+    with tarfile.open(fileobj=io.BytesIO(collection.read_bytes())) as old, tarfile.open(collection, "w:gz") as new:
+        for member in old:
+            file = old.extractfile(member)
+            data = file.read() if file else b""
+            if Path(member.name).name == "manifest.json":
+                data = data.replace(prefix, b"")
+                member.size = len(data)
+            new.addfile(member, io.BytesIO(data))
+
+
 def record(tool: Path, release: Path) -> None:
     """Runs the calls of the template, and writes `release` only when all have finished."""
     with open_workspace(tool, HERE / "template") as workspace:
         workspace.run(["-q", "-o", "{R}/report.json", *NEVER_FAIL, "{B}"], must_succeed=True)
         workspace.run(["collect", "-q", "-o", "{R}/collection.tar.gz", "{B}"], must_succeed=True)
         workspace.run([*FOLLOW, "--state", "{R}/state"], must_succeed=True)
+        remove_local_paths(workspace.release, workspace.root)
         (workspace.release / "reports").mkdir()
         shutil.copy(workspace.release / "report.json", workspace.release / "reports/pay.json")
         file = workspace.release / "calls.json"
