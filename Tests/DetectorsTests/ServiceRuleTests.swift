@@ -44,6 +44,31 @@ struct ServiceRuleTests {
     #expect(scene.judged(to: 900).findings(.serviceEmpty).isEmpty)
   }
 
+  @Test("A later outage is a finding of its own", arguments: [(400.0, [2]), (1_000, [1, 1])])
+  func laterOutage(start: Double, counts: [Int64]) {
+    var scene = two()
+    for second in [100, start] {
+      for address in [Self.a, Self.b] { scene.datum(1, .datumRemoved, "orders", address, at: second) }
+      for address in [Self.a, Self.b] { scene.datum(1, .datumAdded, "orders", address, at: second + 60) }
+    }
+    #expect(scene.judged(to: 1_500).findings(.serviceEmpty).map { $0.measured["count"] } == counts)
+  }
+
+  @Test("The deregistration of one provider does not hide that another is flapping")
+  func flappingBesideDeploys() {
+    var scene = Scenario(nodes: 1)
+    for number in 0..<5 {
+      let second = 10 + Double(number) * 20
+      let (deployed, flapping) = ("10.0.1.\(30 + number):8080", "177927120000\(number)_10.0.1.21_4000")
+      scene.publish("orders", deployed + "#true", owner: 1, at: second)
+      scene.publish("orders", flapping, owner: 1, at: second)
+      scene.delete(1, "orders", deployed, by: .curl("10.0.9.9"), at: second + 8.3)
+      scene.withdraw("orders", deployed + "#true", owner: 1, at: second + 8.3)
+      scene.disconnect(1, flapping, at: second + 10)
+    }
+    #expect(scene.judged(to: 150).findings(.serviceFlapping).map(\.key) == ["10.0.1.21"])
+  }
+
   @Test("Losing a single instance is a notice that names the caller and heals")
   func single() throws {
     var scene = Scenario(nodes: 1)

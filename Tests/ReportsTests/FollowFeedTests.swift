@@ -164,6 +164,35 @@ struct FollowFeedTests {
     #expect(run.step(40).map { $0.hasSuffix("(and 2 similar)") } == [true, false])
   }
 
+  @Test("each outage has its own messages, although the service keeps becoming empty")
+  func laterOutage() {
+    var run = Scenario()
+    var empty = Scenario.finding("empty", .serviceEmpty, .notice, at: 10, healed: true)
+    (empty.subject.service, empty.measured["count"]) = ("pay", 9)
+    run.report.findings = [empty]
+    _ = run.step(40)
+    for start: Int64 in [1_000, 8_000] {
+      var calls = Scenario.finding("calls-\(start)", .failedCalls, at: start, ip: "10.0.0.1")
+      calls.calls = .init(consumer: "web", service: "pay", count: 5)
+      run.report.findings[0].interval.to = Scenario.time(start + 1)
+      run.report.findings.append(calls)
+      var messages = run.step(start + 10)
+      run.report.findings[run.report.findings.count - 1].healed = true
+      messages += run.step(start + 20)
+      #expect(messages.map { $0.contains(" healed ") } == [false, true])
+      #expect(messages.allSatisfy { $0.contains("title of calls-\(start)") })
+      _ = run.step(start + 60)
+    }
+  }
+
+  @Test("an instance that still flaps prevents the all-clear") func flapping() {
+    var run = Scenario()
+    run.report.findings = [Scenario.finding("f-1", .serviceFlapping, at: 10, ip: "10.0.0.1", healed: nil)]
+    #expect((run.step(40) + run.step(100)).count == 1)
+    run.report.findings[0].healed = true
+    #expect((run.step(400) + run.step(420)).map { $0.contains("All clear") } == [false, true])
+  }
+
   @Test("nothing heals because all logs fall silent") func silence() {
     var run = Scenario()
     run.cut(at: 10)

@@ -141,7 +141,7 @@ package enum SystemCalls {
     let capacity = Int(PATH_MAX)
     var buffer = [CChar](repeating: 0, count: capacity)
     let count = unsafe withCString(path) { unsafe readlink($0, &buffer, capacity) }
-    return count > 0 ? Path(buffer.prefix(count).map { UInt8(bitPattern: $0) }) : nil
+    return count > 0 ? Path(buffer.prefix(count).map { UInt8(truncatingIfNeeded: $0) }) : nil
   }
 
   /// Returns the strerror(3) message for an errno.
@@ -151,7 +151,7 @@ package enum SystemCalls {
   }
 
   static func withCString<R>(_ path: Path, _ body: (UnsafePointer<CChar>) -> R) -> R {
-    unsafe body(path.bytes.map { CChar(bitPattern: $0) } + [0])
+    unsafe body(path.bytes.map { CChar(truncatingIfNeeded: $0) } + [0])
   }
 
   private static let nameOffset = MemoryLayout<dirent>.offset(of: \.d_name) ?? 19
@@ -164,7 +164,7 @@ package enum SystemCalls {
 
   /// Creates an owner-only file in `directory` and unlinks it, so that it disappears when closed.
   static func createAnonymousFile(in directory: Path) throws(SystemError) -> Int32 {
-    var name = directory.appending(Path("nacoscope-XXXXXX")).bytes.map { CChar(bitPattern: $0) }
+    var name = directory.appending(Path("nacoscope-XXXXXX")).bytes.map { CChar(truncatingIfNeeded: $0) }
     name.append(0)
     let descriptor = try call { unsafe mkstemp(&name) }
     unsafe unlink(name)

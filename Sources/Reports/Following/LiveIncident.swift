@@ -110,7 +110,9 @@ struct LiveIncident: Trackable {
   /// The phase at the log time `now`; nil stands for the end of the run.
   func phase(at now: Int64?) -> ChangeTracker.Phase {
     guard !causes.isEmpty else {
-      return base.isOver && lead.healed != false ? .over : .ongoing
+      // An instance that is back for now may leave again, so flapping ends only after a quiet time.
+      let isFlapping = members.contains { $0.matches(.serviceFlapping) && $0.healed == nil }
+      return base.isOver && lead.healed != false && !isFlapping ? .over : .ongoing
     }
     guard base.nodeProblems.allSatisfy(\.isOver) else { return .ongoing }
     let isRecovering = now ?? .max < (base.nodeProblems.interval.to ?? start) + Self.recoveryMs

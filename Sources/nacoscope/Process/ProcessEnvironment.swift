@@ -295,7 +295,7 @@ enum WallClock {
     guard unsafe localtime_r(&now, &local) != nil else { return "" }
     var text = [CChar](repeating: 0, count: 40)
     let count = unsafe strftime(&text, text.count, "%Y-%m-%d %H:%M:%S %z", &local)
-    return String(decoding: text[..<count].map { UInt8(bitPattern: $0) }, as: UTF8.self)
+    return String(decoding: text[..<count].map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
   }
 }
 
