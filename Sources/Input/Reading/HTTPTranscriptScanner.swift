@@ -14,9 +14,7 @@ struct HTTPTranscriptScanner {
   /// The head of a loop whose command is on a later line.
   private var loop: ArraySlice<UInt8> = []
   /// The number of open brackets in the current JSON document.
-  private var depth = 0
-  private var isInString = false
-  private var isEscaped = false
+  private var nesting = JSONNesting()
 
   private static let command = LineExpression(
     known: #"(.{0,300}?)(?<![\w-])(?:curl|wget)(?:\.exe)?\s+(?=[-'"$\\\xE2]|\S+[:/])"#)
@@ -46,7 +44,8 @@ struct HTTPTranscriptScanner {
       return endExchange()
     }
     while case let text = rest.drop(while: { $0 <= 0x20 }), !text.isEmpty {
-      rest = depth > 0 || Self.jsonStart.match(text) != nil ? scanJSON(text) : scanText(text)
+      rest =
+        nesting.depth > 0 || Self.jsonStart.match(text) != nil ? scanJSON(text) : scanText(text)
     }
   }
 
@@ -105,7 +104,7 @@ struct HTTPTranscriptScanner {
 
   /// Consumes text up to the end of a JSON document, and returns the rest of the line.
   private mutating func scanJSON(_ text: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
-    if depth > 0, !"\"}]".utf8.contains(text.first ?? 0),
+    if nesting.depth > 0, !"\"}]".utf8.contains(text.first ?? 0),
       let prompt = Self.command.match(text)?[1], !text[prompt].contains(UInt8(ascii: "}"))
     {
       // The document was truncated.
@@ -114,17 +113,8 @@ struct HTTPTranscriptScanner {
     }
     current.lines.append(index)
     for position in text.indices {
-      let byte = text[position]
-      response.body.append(byte)
-      switch byte {
-      case _ where isEscaped: isEscaped = false
-      case UInt8(ascii: "\""): isInString.toggle()
-      case _ where isInString: isEscaped = byte == UInt8(ascii: "\\")
-      case UInt8(ascii: "{"), UInt8(ascii: "["): depth += 1
-      case UInt8(ascii: "}"), UInt8(ascii: "]"): depth -= 1
-      default: break
-      }
-      if depth == 0 {
+      response.body.append(text[position])
+      if nesting.scan(text[position]) {
         endResponse()
         return text[(position + 1)...]
       }
@@ -136,7 +126,7 @@ struct HTTPTranscriptScanner {
     guard !response.body.isEmpty || response.status != nil else { return }
     current.exchange.responses.append(response)
     response = HTTPTranscript.Response()
-    (depth, isInString, isEscaped) = (0, false, false)
+    nesting = JSONNesting()
     if current.exchange.command.isEmpty { endExchange() }
   }
 

@@ -1,3 +1,5 @@
+import Primitives
+
 /// A lazily parsed JSON value; parts that are skipped allocate nothing.
 ///
 ///     {"findings": [ … ], "evidence": { … }}
@@ -52,7 +54,7 @@ package struct LazyJsonValue: Sendable {
     var found = [LazyJsonValue?](repeating: nil, count: keys.count)
     try forEachMember { key, value in
       let name = key.lowerBound + 1..<key.upperBound - 1
-      let position = keys.firstIndex { LazyJsonValue.matchesKey(bytes.span, name, $0) }
+      let position = keys.firstIndex { ByteSearch.equals(bytes.span.extracting(name), $0) }
       if let position, found[position] == nil { found[position] = LazyJsonValue(bytes, value) }
     }
     return found
@@ -139,63 +141,17 @@ extension LazyJsonValue {
     return position
   }
 
-  /// True if the bytes in the range equal the key.
-  private static func matchesKey(
-    _ bytes: borrowing Span<UInt8>, _ range: Range<Int>, _ key: StaticString
-  ) -> Bool {
-    guard key.utf8CodeUnitCount == range.count else { return false }
-    let text = unsafe UnsafeBufferPointer(start: key.utf8Start, count: key.utf8CodeUnitCount)
-    for position in 0..<range.count
-    where unsafe bytes[range.lowerBound + position] != text[position] {
-      return false
-    }
-    return true
-  }
-
-  /// The offset just after the string that begins at `start`.
-  private static func endOfString(
-    _ bytes: borrowing Span<UInt8>, _ start: Int
-  ) throws(JsonError) -> Int {
-    var position = start + 1
-    while position < bytes.count {
-      let byte = bytes[position]
-      if byte == quote { return position + 1 }
-      position += byte == backslash ? 2 : 1
-    }
-    throw error(bytes.count, "the document ends inside a text")
-  }
-
   /// The offset just after the value that begins at `start`.
   private static func end(_ bytes: borrowing Span<UInt8>, _ start: Int) throws(JsonError) -> Int {
-    var position = start
-    var depth = 0
-    while position < bytes.count {
-      switch bytes[position] {
-      case quote:
-        position = try endOfString(bytes, position)
-        if depth == 0 { return position }
-      case 0x7B, 0x5B:
-        depth += 1
-        position += 1
-      case 0x7D, 0x5D:
-        // This bracket closes the container around a number or literal.
-        if depth == 0 { return try endOfLiteral(position, start) }
-        depth -= 1
-        position += 1
-        if depth == 0 { return position }
-      case 0x2C, 0...0x20:
-        if depth == 0 { return try endOfLiteral(position, start) }
-        position += 1
-      default: position += 1
+    do throws(JSONScanner.Failure) {
+      return try JSONScanner.valueEnd(in: bytes, at: start, limit: bytes.count)
+    } catch {
+      switch error {
+      case .missingValue: throw Self.error(start, "a value is missing")
+      case .endsInString: throw Self.error(bytes.count, "the document ends inside a text")
+      case .endsEarly: throw Self.error(bytes.count, "the document ends early")
       }
     }
-    if depth == 0, position > start { return position }
-    throw error(bytes.count, "the document ends early")
   }
 
-  /// Returns `end` after checking that the number or literal is not empty.
-  private static func endOfLiteral(_ end: Int, _ start: Int) throws(JsonError) -> Int {
-    guard end > start else { throw error(start, "a value is missing") }
-    return end
-  }
 }

@@ -167,20 +167,12 @@ struct InstanceJSONScanner {
 
   /// Consumes a string in double or single quotes and returns the range between its quotes.
   private mutating func string(_ bytes: Span<UInt8>) -> ByteRange? {
-    guard skipIfPresent("\"", bytes) || skipIfPresent("'", bytes) else { return nil }
-    let (start, quote) = (at, bytes[at &- 1])
-    while at < end {
-      if bytes[at] == UInt8(ascii: "\\") {
-        at &+= 2
-        continue
-      }
-      if bytes[at] == quote {
-        at &+= 1
-        return ByteRange(start, at &- 1)
-      }
-      at &+= 1
+    guard at < end, bytes[at] == UInt8(ascii: "\"") || bytes[at] == UInt8(ascii: "'") else {
+      return nil
     }
-    return nil
+    let (start, after) = (at, JSONScanner.stringEnd(in: bytes, at: at, limit: end))
+    at = after ?? end
+    return after.map { ByteRange(start &+ 1, $0 &- 1) }
   }
 
   /// Consumes a JSON value, including nested objects and arrays, and returns its range (without quotes for a string).
@@ -190,24 +182,9 @@ struct InstanceJSONScanner {
     switch bytes[at] {
     case UInt8(ascii: "\""), UInt8(ascii: "'"): return string(bytes)
     case UInt8(ascii: "{"), UInt8(ascii: "["):
-      var depth = 0
-      while at < end {
-        switch bytes[at] {
-        case UInt8(ascii: "\""), UInt8(ascii: "'"):
-          guard string(bytes) != nil else { return nil }
-          continue
-        case UInt8(ascii: "{"), UInt8(ascii: "["): depth &+= 1
-        case UInt8(ascii: "}"), UInt8(ascii: "]"):
-          depth &-= 1
-          if depth == 0 {
-            at &+= 1
-            return ByteRange(start, at)
-          }
-        default: break
-        }
-        at &+= 1
-      }
-      return nil
+      let after = try? JSONScanner.valueEnd(in: bytes, at: at, limit: end, .python)
+      at = after ?? end
+      return after.map { ByteRange(start, $0) }
     default:
       while at < end, bytes[at] != UInt8(ascii: ","), bytes[at] != UInt8(ascii: "}"),
         bytes[at] != UInt8(ascii: "]"), bytes[at] != UInt8(ascii: ")"), bytes[at] > 32

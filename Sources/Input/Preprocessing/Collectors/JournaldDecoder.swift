@@ -211,7 +211,7 @@ enum JSONScan {
     else { return nil }
     let digits = line[(at + 2)..<(at + 6)]
     guard digits.allSatisfy(\.isHexDigit) else { return nil }
-    return digits.reduce(0) { $0 << 4 | UInt16($1 & 15) + ($1.isLetter ? 9 : 0) }
+    return digits.reduce(0) { $0 << 4 | UInt16($1.hexValue ?? 0) }
   }
 
   /// Calls `body` with the name and value index of each member of a JSON object.
@@ -225,7 +225,7 @@ enum JSONScan {
     guard i < line.endIndex, line[i] == UInt8(ascii: "{") else { return false }
     i = skipWhitespace(line, from: i + 1)
     while i < line.endIndex {
-      guard let nameEnd = stringEnd(line, at: i) else { return false }
+      guard line[i] == UInt8(ascii: "\""), let nameEnd = valueEnd(line, at: i) else { return false }
       let colon = skipWhitespace(line, from: nameEnd)
       guard colon < line.endIndex, line[colon] == UInt8(ascii: ":") else { return false }
       let value = skipWhitespace(line, from: colon + 1)
@@ -240,38 +240,11 @@ enum JSONScan {
     return false
   }
 
-  private static func stringEnd(_ line: ArraySlice<UInt8>, at: Int) -> Int? {
-    guard at < line.endIndex, line[at] == UInt8(ascii: "\"") else { return nil }
-    var i = at + 1
-    while i < line.endIndex {
-      if line[i] == UInt8(ascii: "\"") { return i + 1 }
-      i += line[i] == UInt8(ascii: "\\") ? 2 : 1
-    }
-    return nil
-  }
-
   /// Returns the end index of the value at `at`, matching brackets without parsing nested values.
   static func valueEnd(_ line: ArraySlice<UInt8>, at: Int) -> Int? {
-    var depth = 0
-    var i = at
-    while i < line.endIndex {
-      switch line[i] {
-      case UInt8(ascii: "\""):
-        guard let end = stringEnd(line, at: i) else { return nil }
-        i = end
-        if depth == 0 { return i }
-        continue
-      case UInt8(ascii: "{"), UInt8(ascii: "["): depth += 1
-      case UInt8(ascii: "}"), UInt8(ascii: "]"):
-        if depth == 0 { return i > at ? i : nil }
-        depth -= 1
-        if depth == 0 { return i + 1 }
-      case UInt8(ascii: ","): if depth == 0 { return i > at ? i : nil }
-      default: break
-      }
-      i += 1
-    }
-    return nil
+    let rest = line[at...]
+    let count = try? JSONScanner.valueEnd(in: rest.span, at: 0, limit: rest.count, .lenient)
+    return count.map { at + $0 }
   }
 
   /// Returns the first non-whitespace index at or after `from`.

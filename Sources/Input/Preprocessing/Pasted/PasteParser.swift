@@ -239,9 +239,7 @@ struct PastedJSONBuffer {
   private(set) var lines: [Line] = []
   /// The concatenation of the lines so far.
   private(set) var text: [UInt8] = []
-  private var depth = 0
-  private var isInString = false
-  private var isEscaped = false
+  private var nesting = JSONNesting()
 
   /// The maximum document size, more than a web page shows.
   private static let maxBytes = 512 * 1024
@@ -268,13 +266,13 @@ struct PastedJSONBuffer {
   mutating func append(_ line: [UInt8], number: Int, _ beginsRecord: ([UInt8]) -> Bool)
     -> ParseState
   {
-    let isStrange = isOpen && !isInString && beginsRecord(line)
+    let isStrange = isOpen && !nesting.isInString && beginsRecord(line)
     lines.append((number, line))
     if isStrange { return .none }
     // JSON strings cannot contain newlines, so a break inside one came from a terminal.
-    if !isInString { text.append(0x20) }
+    if !nesting.isInString { text.append(0x20) }
     let content = line.last == 0x0D ? line.dropLast() : line[...]
-    for (index, byte) in content.enumerated() where scan(byte) {
+    for (index, byte) in content.enumerated() where nesting.scan(byte) {
       let rest = content.dropFirst(index + 1)
       guard rest.allSatisfy({ $0 == 0x20 || $0 == 0x2C || $0 == UInt8(ascii: ";") }) else {
         // More documents may stand on the same line.
@@ -286,31 +284,9 @@ struct PastedJSONBuffer {
     }
     text += content
     return lines.count < PastedJSONBuffer.maxLines && text.count < PastedJSONBuffer.maxBytes
-      && depth > 0 ? .open : .none
+      && nesting.depth > 0 ? .open : .none
   }
 
   mutating func clear() { self = PastedJSONBuffer() }
 
-  /// Consumes a byte and returns whether it closed the outermost value.
-  private mutating func scan(_ byte: UInt8) -> Bool {
-    if isInString {
-      if isEscaped {
-        isEscaped = false
-      } else if byte == UInt8(ascii: "\\") {
-        isEscaped = true
-      } else if byte == UInt8(ascii: "\"") {
-        isInString = false
-      }
-      return false
-    }
-    switch byte {
-    case UInt8(ascii: "\""): isInString = true
-    case UInt8(ascii: "{"), UInt8(ascii: "["): depth += 1
-    case UInt8(ascii: "}"), UInt8(ascii: "]"):
-      depth -= 1
-      return depth == 0
-    default: break
-    }
-    return false
-  }
 }
