@@ -325,7 +325,6 @@ WordingSummary:
   callsNoInstance: {en: 'the service had no usable instance', zh: '该服务没有可用实例'}
   # The next step.
   next: {en: 'Next step: {step}.', zh: '下一步：{step}。'}
-  againstRepeat: {en: 'To avoid a repeat, {step}.', zh: '为避免再次发生：{step}。'}
   nextTwo: {en: 'Next steps: {step}; then {other}.', zh: '下一步：{step}；然后，{other}。'}
   openPort: {en: 'open that port between all nodes', zh: '在所有节点之间放通该端口'}
   checkHost: {en: 'check {host}, and start what should run there', zh: '检查 {host}，并启动应在其上运行的服务'}

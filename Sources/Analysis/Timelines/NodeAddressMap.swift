@@ -273,3 +273,16 @@ package struct NodeConfiguration: Sendable {
     self.members = members
   }
 }
+
+extension Event {
+  /// The node that sent this forwarded copy, by `Request-Source` or else by the remote address.
+  ///
+  /// With `triesBoth`, the remote address is also used if `Request-Source` names no known node.
+  func forwarder(triesBoth: Bool = false, _ owner: (NameID) -> NodeID?)
+    -> (node: NodeID, address: NameID)?
+  {
+    let address = peer.isNone || triesBoth && owner(peer) == nil ? name : peer
+    // An address that resolves to the receiver belongs to a host with several nodes.
+    return owner(address).flatMap { $0 == node ? nil : ($0, address) }
+  }
+}

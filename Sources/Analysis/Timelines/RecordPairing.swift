@@ -345,18 +345,16 @@ struct RecordPairing: Sendable {
     let key = 1 << 63 | verb << 40 | UInt64(event.instance.rawValue)
     let isCopy = event.flags.contains(.forwarded)
     let now = event.written.milliseconds
-    // The copy identifies the forwarding node by Request-Source, or else by the remote address.
-    let asker = names.learntNode(of: event.peer) ?? names.learntNode(of: event.name)
-    if isCopy, asker == nil || asker == event.node { return }
-    var made = event
-    made.peer = isCopy && names.learntNode(of: event.peer) == nil ? event.name : event.peer
+    let asker = isCopy ? event.forwarder(triesBoth: true) { names.learntNode(of: $0) } : nil
+    if isCopy, asker == nil { return }
     let (number, _) = append(
-      key, at: now, made.node, made.peer, kind: isCopy ? .copy : .asked, type: 0)
+      key, at: now, event.node, asker?.address ?? event.peer, kind: isCopy ? .copy : .asked, type: 0
+    )
     rows[number].took = Int32(clamping: event.took)
     var candidates = 0
     var walk = PairingRecordCursor(key, table, since: now - RecordPairing.reach)
     while candidates < RecordPairing.maxCandidates, let row = next(&walk) {
-      if isCopy, row.kind == .asked, row.node == asker {
+      if isCopy, row.kind == .asked, row.node == asker?.node {
         requestCandidate(asked: walk.number, copy: number, now: now)
         candidates += 1
       } else if !isCopy, row.kind == .copy, row.node != event.node,

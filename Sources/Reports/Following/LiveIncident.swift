@@ -88,7 +88,7 @@ struct LiveIncident: Trackable {
 
   var memberIDs: [String] { members.map(\.id) }
   var start: Int64 { causes.first?.start ?? lead.start }
-  var callCount: Int { base.findings.reduce(0) { $0 + ($1.calls?.count ?? 0) } }
+  var callCount: Int { base.findings.callCount }
 
   /// The end of the causes, or of their effect on instances if that lasted clearly longer.
   var end: Int64? {

@@ -15,26 +15,19 @@ struct IncidentGrouping {
   private let knownIDs: Set<String>
   private let isApplicationHistory: Bool
   /// The index of each task in `Report.tasks`.
-  private let taskOrder: [TaskKey: [Int]]
-
-  private enum TaskKey: Hashable {
-    case id(String)
-    case issue(Report.Subject, reason: UnresolvedIssue.Reason, operation: String?)
-
-    init(_ source: Report.Task.TaskSource) {
-      switch source {
-      case .open(let one): self = .issue(one.subject, reason: one.reason, operation: one.operation)
-      case .disturbance(let one): self = .id(one.id)
-      case .finding(let one): self = .id(one.id)
-      }
-    }
-  }
+  private let taskOrder: [String: [Int]]
 
   private init(indexing report: Report, _ tasks: [Report.Task]) {
     self.report = report
     knownIDs = Set(report.known.flatMap(\.matches))
     isApplicationHistory = report.isApplicationHistory
-    taskOrder = Dictionary(grouping: tasks.indices) { TaskKey(tasks[$0].source) }
+    taskOrder = Dictionary(grouping: tasks.indices) { index in
+      switch tasks[index].source {
+      case .open(let one): one.id
+      case .disturbance(let one): one.id
+      case .finding(let one): one.id
+      }
+    }
   }
 
   /// One incident for each time that something happened, however minor, in no particular order.
@@ -149,7 +142,7 @@ struct IncidentGrouping {
       // The operator of a single server already knows about its orderly restarts.
       links.problemGroups[index].contains {
         report.nodes.count > 1 || $0.kind != .down || !$0.isOver || !$0.advice.isEmpty
-          || taskOrder[.id($0.id)] != nil
+          || taskOrder[$0.id] != nil
       }
     case .operation(let index):
       report.operations[index].effects.compactMap(\.lag).contains {
@@ -157,8 +150,8 @@ struct IncidentGrouping {
       }
     case .finding(let index):
       report.findings[index].severity >= .warning || report.findings[index].isHostLoss
-        || taskOrder[.id(report.findings[index].id)] != nil
-    case .issue(let index): taskOrder[TaskKey(.open(report.unresolvedIssues[index]))] != nil
+        || taskOrder[report.findings[index].id] != nil
+    case .issue(let index): taskOrder[report.unresolvedIssues[index].id] != nil
     }
   }
 
@@ -179,8 +172,7 @@ struct IncidentGrouping {
 
   private func taskIndices(of incident: Incident) -> [Int] {
     let ids = incident.nodeProblems.map(\.id) + incident.findings.map(\.id)
-    let keys = ids.map(TaskKey.id) + incident.unresolvedIssues.map { TaskKey(.open($0)) }
-    return Set(keys).flatMap { taskOrder[$0] ?? [] }.sorted()
+    return Set(ids + incident.unresolvedIssues.map(\.id)).flatMap { taskOrder[$0] ?? [] }.sorted()
   }
 
   private func isOver(_ incident: Incident) -> Bool {
@@ -227,7 +219,7 @@ struct IncidentGrouping {
     let isRecent = (report.span.to ?? end) - end < CivilCalendar.day
     let isFault =
       severity >= .warning || hasVictim || incident.nodeProblems.contains { !$0.isRestart }
-    let calls = incident.findings.compactMap(\.calls?.count).reduce(0, +)
+    let calls = incident.findings.callCount
     let wasListed =
       incident.operations.contains { $0.effects.contains { $0.lag?.isCertain == true } }
       || incident.findings.contains {

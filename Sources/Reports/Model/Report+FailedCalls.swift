@@ -54,3 +54,8 @@ extension Report.FailedCalls: Redactable {
     node.mapTexts(change)
   }
 }
+
+extension [Report.Finding] {
+  /// The number of failed calls in all findings.
+  var callCount: Int { reduce(0) { $0 + ($1.calls?.count ?? 0) } }
+}

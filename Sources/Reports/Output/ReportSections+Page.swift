@@ -97,7 +97,7 @@ extension ReportSections {
   /// The failed calls, duration, services and nodes of all incidents; time in which several overlap counts once.
   private func figures() -> [(value: RichText, label: RichText)] {
     let findings = incidents.flatMap(\.findings)
-    let calls = report.failedCalls.reduce(0) { $0 + ($1.calls?.count ?? 0) }
+    let calls = report.failedCalls.callCount
     let hasConsumers = calls > 0 || report.hasOnlyApplications || !report.applications.isEmpty
     var figures: [(value: RichText, label: RichText)] = [
       hasConsumers

@@ -44,7 +44,8 @@ extension IncidentSummaryBuilder {
     {
       known += step(for: main).map { [$0] } ?? []
     }
-    return say(.againstRepeat, ["step": known.joined(separator: words.semicolon)])
+    let all = known.joined(separator: words.semicolon)
+    return words(WordingVerdict.againstRepeat, ["step": all]) + words.stop
   }
 
   private func step(for task: Report.Task) -> RichText? {

@@ -13,7 +13,7 @@ extension ClusterState {
     let span = Operation.ProcessingPeriod(
       node: event.node, from: event.at - Int64(event.took) - slack.before,
       to: event.at + 1_000 + slack.after, evidence: Citation(event), status: event.status,
-      forwarder: isCopy ? forwarder(of: event) : nil)
+      forwarder: isCopy ? event.forwarder { node(of: $0) }?.node : nil)
     var operation = Operation(
       id: operations.nextID, kind: kind, via: via(event, agent: agent), service: event.service,
       instance: event.instance, client: .none, persistent: event.flags.contains(.persistent),
@@ -31,13 +31,6 @@ extension ClusterState {
     }
     let silence = isCopy ? nodes[Int(event.node.rawValue)].silence(before: event.at) : nil
     operations.add(operation, isCopy: isCopy, afterPause: silence)
-  }
-
-  /// The node that sent a forwarded copy, by `Request-Source` or else by the remote address.
-  private func forwarder(of copy: Event) -> NodeID? {
-    let sender = node(of: copy.peer.isNone ? copy.name : copy.peer)
-    // An address that resolves to the receiver belongs to a host with several nodes.
-    return sender == copy.node ? nil : sender
   }
 
   private func operationKind(_ event: Event, agent: String) -> Operation.Kind {
