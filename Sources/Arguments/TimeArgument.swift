@@ -1,4 +1,4 @@
-package import Primitives
+import Primitives
 
 /// A moment as typed for `--since` and `--until`.
 ///
@@ -105,13 +105,5 @@ package enum DurationArgument {
     let billionths = Int64(((parts[3] ?? "") + "000000000").prefix(9)) ?? 0
     let length = whole * unit + billionths * unit / 1_000_000_000
     return parts[1] == "-" ? -length : length
-  }
-}
-
-extension LineExpression {
-  /// The whole match and each capture group; nil if `word` does not match.
-  package func groups(of word: String) -> [String?]? {
-    let bytes = Array(word.utf8)[...]
-    return match(bytes)?.map { range in range.map { String(decoding: bytes[$0], as: UTF8.self) } }
   }
 }

@@ -157,10 +157,7 @@ private struct CitedLineLocator {
   private static func timestamp(_ written: String) -> Int64? {
     let numbers = written.split { !$0.isNumber }.compactMap { Int($0) }
     guard numbers.count >= 6, written.hasPrefix("2") else { return nil }
-    return CivilCalendar.milliseconds(
-      year: numbers[0], month: numbers[1], day: numbers[2], hour: numbers[3], minute: numbers[4],
-      second: numbers[5]
-    ).map { $0 + Int64(numbers.count > 6 ? numbers[6] : 0) }
+    return CivilCalendar.milliseconds(numbers)
   }
 
   /// Returns a file name without its directory and compression suffix.

@@ -249,13 +249,8 @@ struct LogFileName: Hashable, Sendable {
 
   /// Returns the date in a rotated file's name as midnight UTC in ms, or nil if there is none.
   static func day(of path: Path) -> Int64? {
-    let bytes = path.lastComponent.bytes[...]
-    let numbers = (date.match(bytes) ?? []).dropFirst().compactMap { place in
-      place.flatMap { Int(String(decoding: bytes[$0], as: UTF8.self)) }
-    }
-    guard numbers.count == 3 else { return nil }
-    return CivilCalendar.milliseconds(
-      year: numbers[0], month: numbers[1], day: numbers[2], hour: 0, minute: 0, second: 0)
+    let numbers = date.captures(in: path.lastComponent.bytes[...]).compactMap { Int($0) }
+    return numbers.count == 3 ? CivilCalendar.milliseconds(numbers) : nil
   }
 
   /// Parses the last component of `path`.

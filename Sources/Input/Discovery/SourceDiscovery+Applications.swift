@@ -111,8 +111,7 @@ extension SourceDiscovery {
 
   /// Returns the application name in the file's name, or nil if the name is generic.
   private static func applicationName(_ file: DiscoveredFile) -> String? {
-    let name = Array(file.name.baseName.utf8)
-    return fileName.match(name[...])?[1].map { String(decoding: name[$0], as: UTF8.self) }
+    fileName.groups(of: file.name.baseName)?[1]
   }
 
   /// Matches generic directory names, such as `logs` or `backup`, that do not identify an application.

@@ -29,9 +29,8 @@ package struct RemoteSource: Sendable {
 
   /// Parses an `ssh://`, `k8s://` or `docker://` address, or returns nil if it is invalid.
   package init?(_ address: String) {
-    let bytes = Array(address.utf8)
-    guard let groups = RemoteSource.addressExpression.match(bytes[...]) else { return nil }
-    let parts = groups.map { String(decoding: bytes[$0 ?? 0..<0], as: UTF8.self) }
+    guard let groups = RemoteSource.addressExpression.groups(of: address) else { return nil }
+    let parts = groups.map { $0 ?? "" }
     (self.address, scope, name, port) = (address, parts[1], parts[2], parts[3])
     path = parts[4].count > 1 ? parts[4] : RemoteSource.home
   }

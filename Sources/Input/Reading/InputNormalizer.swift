@@ -44,16 +44,12 @@ package final class InputNormalizer: @unchecked Sendable {
       forms.contains(where: \.namesWriters)
       ? .none : LineNormalizer.need(of: text, isWhole: isWhole, knowledge)
     if need == .none, forms.isEmpty { return nil }
-    do throws(SystemError) {
-      let kept = try TemporaryFile(in: spoolOptions.directories, member: path.temporaryFile?.member)
+    let copy = copy(of: path) { kept throws(SystemError) in
       if try writeNormalized(reader(descriptor, reading), forms, need, in: kept) {
         errors.append(InputError(path.displayName, .selection))
       }
-      return (Path(path, temporaryFile: kept), need == .mendingUndated)
-    } catch {
-      errors.append(InputError(path.displayName, .placeIsFull(errno: error.number, offset: 0)))
-      return nil
     }
+    return copy.map { ($0, need == .mendingUndated) }
   }
 
   /// Returns an oldest-first copy of a newest-first file, or nil if it is too large to reverse in memory.
@@ -71,9 +67,14 @@ package final class InputNormalizer: @unchecked Sendable {
         return nil
       }
     }
+    return copy(of: path) { kept throws(SystemError) in try kept.write(LineOrder.reversed(all)) }
+  }
+
+  /// Returns `path` backed by a temporary file that `write` fills; nil after recording a failure.
+  private func copy(of path: Path, _ write: (TemporaryFile) throws(SystemError) -> Void) -> Path? {
     do throws(SystemError) {
       let kept = try TemporaryFile(in: spoolOptions.directories, member: path.temporaryFile?.member)
-      try kept.write(LineOrder.reversed(all))
+      try write(kept)
       return Path(path, temporaryFile: kept)
     } catch {
       errors.append(InputError(path.displayName, .placeIsFull(errno: error.number, offset: 0)))

@@ -28,13 +28,10 @@ extension ApplicationClock {
             writtenZone = line.zoneMinutes
           }
           let message = batch.buffer[Int(line.message.start)..<Int(line.message.end)]
-          guard let groups = Self.connection.match(message) ?? Self.push.match(message),
-            let server = groups[1], let digits = groups[2],
-            let epoch = Int64(String(decoding: message[digits], as: UTF8.self))
+          guard let groups = Self.connection.groups(of: message) ?? Self.push.groups(of: message),
+            let server = groups[1], let epoch = groups[2].flatMap({ Int64($0) })
           else { continue }
-          record(
-            written: line.timestamp, epoch: epoch,
-            server: String(decoding: message[server], as: UTF8.self))
+          record(written: line.timestamp, epoch: epoch, server: server)
         }
         return read < Self.reach && sampleCount < Self.enoughSamples
       }

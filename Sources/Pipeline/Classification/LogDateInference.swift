@@ -139,8 +139,7 @@ enum LogDateInference {
 
   /// Returns the local date implied by an epoch time in a message, assuming a time zone between −10:00 and +14:00.
   private static func day(in message: ArraySlice<UInt8>, at time: Int64) -> Int64? {
-    guard let digits = epoch.match(message)?[1],
-      let moment = Int64(String(decoding: message[digits], as: UTF8.self)),
+    guard let moment = epoch.captures(in: message).first.flatMap({ Int64($0) }),
       (moment - time + maxSkewMs) % (hour / 2) <= 2 * maxSkewMs
     else { return nil }
     return (moment - time + 14 * hour) / CivilCalendar.day * CivilCalendar.day

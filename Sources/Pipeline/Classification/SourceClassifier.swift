@@ -172,8 +172,7 @@ struct ClassifiedNode {
     for log in logs
     where address == nil && [.alipayJraft, .protocolRaft, .protocolDistro].contains(log.kind) {
       log.readMessages(within: reach) { line in
-        let parts = own.match(line)?.map { $0.map { String(decoding: line[$0], as: UTF8.self) } }
-        guard let parts, let host = parts[1],
+        guard let parts = own.groups(of: line), let host = parts[1],
           let port = parts[2].flatMap({ UInt16($0) }).map({ "\(Int($0) + 1000)" }) ?? parts[3]
         else { return true }
         address = "\(host):\(port)"

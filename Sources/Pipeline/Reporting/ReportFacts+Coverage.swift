@@ -223,21 +223,13 @@ struct SkippedFileStatistics: Sendable {
         if shape == nil { shape = SkippedFileStatistics.shape(buffer[..<chunk.count], redacts) }
         errorLines.append(buffer[..<chunk.count])
         bytes += Int64(chunk.count - chunk.fillers)
-        lines += SkippedFileStatistics.lineEnds(buffer.span.extracting(0..<chunk.count))
-        lines -= Int64(chunk.fillers)
+        let ends = unsafe buffer[..<chunk.count].withUnsafeBytes {
+          unsafe ByteSearch.count(0x0A, in: $0)
+        }
+        lines += Int64(ends - chunk.fillers)
         last = buffer[chunk.count - 1]
       }
     }
-  }
-
-  private static func lineEnds(_ bytes: Span<UInt8>) -> Int64 {
-    var count: Int64 = 0
-    var from = 0
-    while let end = ByteSearch.find(UInt8(ascii: "\n"), in: bytes, from: from) {
-      count += 1
-      from = end + 1
-    }
-    return count
   }
 
   private static func shape(_ bytes: ArraySlice<UInt8>, _ redacts: Bool) -> String? {

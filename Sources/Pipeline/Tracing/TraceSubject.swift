@@ -22,9 +22,7 @@ package struct TraceSubject: Sendable {
       known: #"[ T]*(?:(\d{4}-\d\d-\d\d)[ T]+)?(\d\d?):(\d\d)(?::(\d\d))?[ T]*$"#)
 
     init?(_ text: String) {
-      let bytes = Array(text.utf8)[...]
-      guard let groups = SearchedTimeRange.form.match(bytes) else { return nil }
-      let parts = groups.map { $0.map { String(decoding: bytes[$0], as: UTF8.self) } }
+      guard let parts = SearchedTimeRange.form.groups(of: text) else { return nil }
       let numbers = parts[2...].compactMap { $0.flatMap { Int($0) } }
       guard numbers[0] < 24, numbers.dropFirst().allSatisfy({ $0 < 60 }) else { return nil }
       date = parts[1]

@@ -74,6 +74,14 @@ public enum CivilCalendar {
     let days = CivilCalendar.days(year: year, month: month, day: day)
     return Int64(((days * 24 + hour) * 60 + minute) * 60 + second) * 1000
   }
+
+  /// The same for the fields from year to millisecond, in that order; missing ones are 0.
+  package static func milliseconds(_ fields: [Int]) -> Int64? {
+    let all = fields + repeatElement(0, count: 7)
+    return milliseconds(
+      year: all[0], month: all[1], day: all[2], hour: all[3], minute: all[4], second: all[5]
+    ).map { $0 + Int64(all[6]) }
+  }
 }
 
 /// Formats times as RFC 3339 in UTC with milliseconds: `2026-11-23T07:30:48.931Z`.

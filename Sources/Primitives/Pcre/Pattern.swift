@@ -164,3 +164,19 @@ package final class LineExpression: Hashable, Sendable {
   package static func == (a: LineExpression, b: LineExpression) -> Bool { a.source == b.source }
   package func hash(into hasher: inout Hasher) { hasher.combine(source) }
 }
+
+extension LineExpression {
+  /// The text of the whole match and of each group; nil if `line` does not match.
+  package func groups(of line: ArraySlice<UInt8>) -> [String?]? {
+    match(line)?.map { range in range.map { String(decoding: line[$0], as: UTF8.self) } }
+  }
+
+  package func groups(of text: String) -> [String?]? { groups(of: Array(text.utf8)[...]) }
+
+  /// The texts of the groups that took part in the match; empty if `line` does not match.
+  package func captures(in line: ArraySlice<UInt8>) -> [String] {
+    (match(line) ?? []).dropFirst().compactMap { range in
+      range.map { String(decoding: line[$0], as: UTF8.self) }
+    }
+  }
+}

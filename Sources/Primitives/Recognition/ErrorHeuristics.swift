@@ -159,18 +159,14 @@ package enum ErrorHeuristics {
   package static func failureLocation(in text: ArraySlice<UInt8>, prefersOwn: Bool = false) -> (
     name: String, isInNacos: Bool
   )? {
-    func group(_ range: Range<Int>?) -> String {
-      range.map { String(decoding: text[$0], as: UTF8.self) } ?? ""
-    }
-    let own = prefersOwn && !text.holds("at com.alibaba.nacos.") ? ownFrame.match(text) : nil
-    if let found = own ?? frame.match(text) {
-      let package = group(found[1])
-      let method = "\(group(found[2])).\(group(found[3]))"
+    let own = prefersOwn && !text.holds("at com.alibaba.nacos.") ? ownFrame.captures(in: text) : []
+    if case let found = own.isEmpty ? frame.captures(in: text) : own, found.count == 3 {
+      let (package, method) = (found[0], "\(found[1]).\(found[2])")
       let owner = owners.first { $0.packages.contains(where: package.hasPrefix) }
       let name = owner.map { "\($0.name) (\(method))" } ?? package + method
       return (name, package.hasPrefix("com.alibaba.nacos."))
     }
-    guard let found = call.match(text) else { return nil }
-    return ("\(group(found[1])):\(group(found[2]))", false)
+    let place = call.captures(in: text)
+    return place.isEmpty ? nil : (place.joined(separator: ":"), false)
   }
 }

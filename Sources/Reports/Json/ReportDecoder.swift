@@ -280,10 +280,7 @@ extension JsonValue? {
     guard let text = self?.string else { return nil }
     let numbers = text.split { !$0.isNumber }.map { Int($0) ?? -1 }
     guard numbers.count == 7, 1...9_999 ~= numbers[0], 0...999 ~= numbers[6] else { return nil }
-    return CivilCalendar.milliseconds(
-      year: numbers[0], month: numbers[1], day: numbers[2], hour: numbers[3], minute: numbers[4],
-      second: numbers[5]
-    ).map { $0 + Int64(numbers[6]) }
+    return CivilCalendar.milliseconds(numbers)
   }
 }
 

@@ -83,9 +83,7 @@ struct InstanceList {
     let numbers = words.compactMap { UInt16($0).map(Int.init) }
     guard numbers.count == 5, words.last == "GMT", let month = months.firstIndex(of: words[2])
     else { return nil }
-    return CivilCalendar.milliseconds(
-      year: numbers[1], month: month + 1, day: numbers[0], hour: numbers[2], minute: numbers[3],
-      second: numbers[4])
+    return CivilCalendar.milliseconds([numbers[1], month + 1, numbers[0]] + numbers[2...])
   }
 }
 

@@ -4,19 +4,15 @@ import Primitives
 
 /// Decides which node gave each response of a transcript.
 struct InstanceListNodes {
-  private let nodes: [Report.Node]
-  private let membersWithoutLogs: [String]
-  private let paths: [Path]
+  let nodes: [Report.Node]
+  let membersWithoutLogs: [String]
+  let paths: [Path]
 
   private static let loop = LineExpression(known: #".*?\bfor (\w+) in ([^;]+);"#)
   /// Captures the machine in `ssh HOST`, `kubectl exec POD` or `docker exec NAME`, or else in a prompt.
   private static let machine = LineExpression(
     known:
       #"(?|.*\b(?:ssh|exec)(?: -[npcl] \S+| -\S+)* (?:\S+@)?([\w$][\w.{}$-]*)|.*?\w@([\w.-]+))"#)
-
-  init(nodes: [Report.Node], membersWithoutLogs: [String], paths: [Path]) {
-    (self.nodes, self.membersWithoutLogs, self.paths) = (nodes, membersWithoutLogs, paths)
-  }
 
   /// The node that gave a response, or nil if only the file can identify it.
   ///
@@ -29,7 +25,7 @@ struct InstanceListNodes {
     if let known = host.flatMap(knownNode) ?? owner { return known }
     // Several nodes on one machine, or forwarded ports.
     let port = host.flatMap(MemberList.urlHost)?.split(separator: ":").last ?? "8848"
-    let machine = Self.captures(Self.machine, exchange.prompt).first
+    let machine = Self.machine.captures(in: exchange.prompt[...]).first
       .flatMap { Self.expand($0, forResponse: index, in: exchange) }
     let heading = exchange.responses.dropFirst(index).first?.heading
     if let heading { return knownNode(heading) ?? heading }
@@ -80,7 +76,7 @@ struct InstanceListNodes {
     _ host: String, forResponse index: Int, in exchange: HTTPTranscript.Exchange
   ) -> String? {
     var result = host
-    let loop = captures(loop, exchange.prompt)
+    let loop = loop.captures(in: exchange.prompt[...])
     if let variable = loop.first, let values = loop.last?.split(separator: " "),
       values.count == exchange.responses.count, index < values.count
     {
@@ -91,9 +87,4 @@ struct InstanceListNodes {
     return isUnique && MemberList.urlHost(result) != nil ? result : nil
   }
 
-  private static func captures(_ expression: LineExpression, _ text: [UInt8]) -> [String] {
-    (expression.match(text[...]) ?? []).dropFirst().compactMap { range in
-      range.map { String(decoding: text[$0], as: UTF8.self) }
-    }
-  }
 }

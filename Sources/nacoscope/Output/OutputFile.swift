@@ -133,9 +133,7 @@ struct OutputFile: Sendable {
 
   /// Resolves symbolic links; returns the path unchanged if it does not exist.
   private static func resolved(_ path: String) -> String {
-    guard let real = unsafe realpath(path, nil) else { return path }
-    defer { unsafe free(real) }
-    return unsafe String(cString: real)
+    SystemCalls.resolved(Path(path))?.text ?? path
   }
 
   /// The canonical path of a file that does not exist yet, found by resolving its directory.

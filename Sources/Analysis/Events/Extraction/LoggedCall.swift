@@ -89,9 +89,7 @@ package struct LoggedCall: Sendable {
   /// The provider's address in Dubbo's warning about one failed or slow attempt, whose call may still have succeeded.
   package static func attemptedAddress(in record: Span<UInt8>) -> String? {
     guard ByteSearch.find("[DUBBO]", in: record) != nil else { return nil }
-    let text = withoutFrames(record)
-    return dubboAttempt.match(text[...])?.dropFirst().compactMap { $0 }.first
-      .map { String(decoding: text[$0], as: UTF8.self) }
+    return dubboAttempt.captures(in: withoutFrames(record)[...]).first
   }
 
   /// Parses a record from its message on; nil unless it reports a failed call and names the target.
@@ -102,8 +100,7 @@ package struct LoggedCall: Sendable {
       Self.otherError.match(text[...]) == nil
     else { return nil }
     func capture(_ expression: LineExpression) -> String? {
-      expression.match(text[...])?.dropFirst().compactMap { $0 }.first
-        .map { String(decoding: text[$0], as: UTF8.self) }
+      expression.captures(in: text[...]).first
     }
     let feignHost = capture(Self.feignRequest)
     let marked = Self.clients.first {

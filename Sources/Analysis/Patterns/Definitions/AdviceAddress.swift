@@ -19,10 +19,8 @@ package struct AdviceAddress {
 
   /// Takes the address from a line; any other text leaves it unknown.
   package init(_ logged: String = "") {
-    let bytes = Array(logged.utf8)
-    guard let groups = Self.address.match(bytes[...]) else { return }
-    host = groups[1].map { String(decoding: bytes[$0], as: UTF8.self) }
-    port = groups[2].flatMap { Int(String(decoding: bytes[$0], as: UTF8.self)) }
+    guard let groups = Self.address.groups(of: logged) else { return }
+    (host, port) = (groups[1], groups[2].flatMap { Int($0) })
   }
 
   /// The advice with the real address, or with words in place of each command that lacks one.

@@ -90,11 +90,9 @@ package struct SimilarPatternFinder: ~Copyable {
   private static func words(_ message: Span<UInt8>) -> [String] {
     var shape: [UInt8] = []
     LineTemplateBuilder.fold(message, into: &shape)
-    return shape.split { !isLetter($0) }.filter { $0.count > 1 }
+    return shape.split { !$0.isLetter && $0 < 0x80 }.filter { $0.count > 1 }
       .map { String(decoding: $0, as: UTF8.self).lowercased() }.sorted()
   }
-
-  private static func isLetter(_ byte: UInt8) -> Bool { (byte | 0x20) &- 97 < 26 || byte >= 0x80 }
 
   /// Returns the similarity (0…1) of two sorted word lists.
   ///

@@ -102,9 +102,7 @@ struct ConversionPattern {
 
   private mutating func readWord() throws(LayoutPatternError) {
     let from = at
-    let parts = (ConversionPattern.word.match(text[at...]) ?? []).map { part in
-      part.map { String(decoding: text[$0], as: UTF8.self) }
-    }
+    let parts = ConversionPattern.word.groups(of: text[at...]) ?? []
     guard parts.count == 6 else { throw LayoutPatternError(LayoutWords.noWord, byte: from) }
     at += parts[0]?.utf8.count ?? 1
     let isFilled = parts[2] != nil
