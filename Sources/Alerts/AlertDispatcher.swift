@@ -1,4 +1,3 @@
-import Analysis
 package import Input
 package import Reports
 

@@ -173,13 +173,12 @@ struct NumberTests {
     ] as [(Int64, String)])
   func text(ms: Int64, expected: String) {
     #expect(RFC3339.text(ms) == expected)
-    #expect(RFC3339.text(Instant(ms)) == expected)
   }
 
   @Test("extreme instants can be formatted")
   func ends() {
-    #expect(RFC3339.text(.distantFuture).hasPrefix("+"))
-    #expect(RFC3339.text(.distantPast).hasPrefix("-"))
+    #expect(RFC3339.text(Instant.distantFuture.milliseconds).hasPrefix("+"))
+    #expect(RFC3339.text(Instant.distantPast.milliseconds).hasPrefix("-"))
   }
 
   @Test("zone offsets", arguments: [(480, "+08:00"), (0, "+00:00"), (-210, "-03:30")])

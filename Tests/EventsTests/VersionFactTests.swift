@@ -45,3 +45,46 @@ struct VersionFactTests {
     for text in ["", "v", "3", "latest", ".2.1"] { #expect(ServerVersion(text) == nil, "\(text)") }
   }
 }
+
+extension VersionFact {
+  /// The description of the behaviour, as in docs/nacos.md.
+  fileprivate var summary: String {
+    switch self {
+    case .patchForwarded: "PATCH requests are forwarded to the responsible node"
+    case .instancesApart: "each instance is stored by itself, not with the list of its service"
+    case .offlineOutlives:
+      "the offline state is kept for 60 s after the instance goes away (also on 2.0.x after it logs `Upgrade to 2.0.X`)"
+    case .upgradeOptional:
+      "nodes work with 1.x nodes only if `nacos.core.support.upgrade.from.1x=true` is set, and from 2.2 not at all"
+    case .publishedSize: "pushes say how many instances the whole service has"
+    case .microseconds: "durations in access logs are in microseconds, for every path"
+    case .operatorAPIsOff:
+      "the v1 and v2 APIs for operators return 410, unless they are switched on"
+    case .legacyAPIsGone:
+      "the v1 and v2 APIs are gone: v1 paths return 501, v2 paths return 404"
+    case .writesForwarded:
+      "v3 registrations and removals over HTTP are forwarded to the responsible node"
+    }
+  }
+}
+
+extension KnownBug {
+  /// The description of the bug, as in docs/nacos.md.
+  fileprivate var summary: String {
+    switch self {
+    case .neverRemoved: "an instance that has no heartbeat check is never removed"
+    case .deadHTTPClient: "a node's HTTP client dies, and it syncs nothing until it is restarted"
+    case .removedByOthers: "nodes that are not responsible remove instances"
+    case .offlineLostByReconnect:
+      "an offline state is deleted 60 s after its client reconnected to another node"
+    case .offlineLostByRestart:
+      "an offline state is deleted 4 min after a restart of the node that its client was connected to"
+    case .verificationFails:
+      "copies fail every verification, are dropped after 3 min and come back"
+    case .cutClientStays: "a client whose network was cut is never dropped"
+    case .writesStay: "v3 writes are not forwarded"
+    case .snapshotOverwrites:
+      "when several nodes restart together, a peer's snapshot deletes what clients have just registered"
+    }
+  }
+}

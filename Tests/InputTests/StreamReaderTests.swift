@@ -30,7 +30,6 @@ struct StreamReaderTests {
         if chunk.endsFile { ended.append(file) }
       case .failed(let trouble): troubles.append(trouble)
       case .end:
-        #expect(reader.byteCounts == bytes.map { Int64($0.count) })
         return (bytes, ended, troubles)
       }
     }

@@ -34,7 +34,7 @@ struct ErrorDefinitionTests {
     #expect(
       trouble.about == "peer" && trouble.suppressionConditions == [.starting]
         && trouble.fixed == "1.2.4")
-    #expect(trouble.placeholders == ["peer", "node"])
+    #expect(trouble.hasPlaceholder("peer") && trouble.hasPlaceholder("node"))
     for version in ["1.2.3", "v1.2.3", "1.2.3-OEM"] {
       let there = trouble.adjusted(forVersion: version)
       #expect(there.severity == .notice && there.title.en == "m")

@@ -10,11 +10,6 @@ extension ClusterState {
     Int(node.rawValue) > nodeCount ? .application : .server
   }
 
-  /// The writers that have the same role as `node`, including it.
-  package func peers(of node: NodeID) -> [NodeID] {
-    role(of: node) == .server ? servers : applications
-  }
-
   /// The writers that the report lists as nodes: the servers, or the applications if there is no server.
   package var primaryNodes: [NodeID] { nodeCount > 0 ? servers : applications }
 

@@ -9,8 +9,6 @@ package struct StreamReader: ~Copyable, @unchecked Sendable {
   package let source: SourceID
   /// The stream's files, oldest first, indexed by a chunk's `file`.
   package let files: [DiscoveredFile]
-  /// The number of decoded bytes read from each file.
-  package private(set) var byteCounts: [Int64]
   /// Files left open for `RecordRereader`, by index.
   ///
   /// Only plain files stay open, and only while descriptors are not scarce.
@@ -42,7 +40,6 @@ package struct StreamReader: ~Copyable, @unchecked Sendable {
     self.source = source
     self.files = stream.files
     self.limits = limits
-    byteCounts = [Int64](repeating: 0, count: stream.files.count)
   }
 
   /// Fills the buffer from the current file and describes the chunk that was read.
@@ -70,7 +67,6 @@ package struct StreamReader: ~Copyable, @unchecked Sendable {
     let offset = reader.offset
     let fillers = reader.fillers
     let (count, outcome) = unsafe reader.read(into: buffer)
-    byteCounts[index] += Int64(count)
     let endsFile = outcome != .more
     let chunk = FileChunk(
       source: source, file: UInt16(truncatingIfNeeded: index), offset: offset, count: count,

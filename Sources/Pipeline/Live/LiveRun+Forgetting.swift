@@ -1,6 +1,4 @@
-import Analysis
 import Detectors
-import Input
 import Primitives
 package import Reports
 

@@ -96,9 +96,6 @@ public enum RFC3339 {
     return String(decoding: out, as: UTF8.self)
   }
 
-  /// The text of an instant.
-  public static func text(_ instant: Instant) -> String { text(instant.milliseconds) }
-
   /// Appends the text of a number of milliseconds since the epoch.
   public static func append(_ milliseconds: Int64, to out: inout [UInt8]) {
     var days = milliseconds / CivilCalendar.day

@@ -1,5 +1,4 @@
 import Analysis
-import Detectors
 
 /// The summary that opens the short answer on a terminal.
 struct AnswerLead {

@@ -95,5 +95,4 @@ struct StandingRisks {
   /// Worst first, including the findings of `tasks`.
   var findings: [Report.Finding] = []
 
-  var isEmpty: Bool { tasks.isEmpty && findings.isEmpty }
 }

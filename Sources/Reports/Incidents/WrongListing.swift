@@ -1,5 +1,3 @@
-import Analysis
-
 /// The time for which one node listed an instance that had been taken offline or removed.
 ///
 /// Sentences and the chart's `!` both come from these periods, so they cannot disagree.

@@ -1,4 +1,3 @@
-import Detectors
 import Primitives
 
 /// Groups findings that are close in time and share a subject or node; the JSON report calls the groups `incidents`.

@@ -1,5 +1,3 @@
-import Detectors
-
 extension [Statement] {
   /// The same statements as one list item.
   func asItem(_ number: Int, _ label: RichText = RichText(), citing evidence: [String] = [])

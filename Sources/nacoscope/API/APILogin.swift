@@ -1,4 +1,3 @@
-import Input
 import Primitives
 import Reports
 import Synchronization

@@ -1,5 +1,4 @@
 import Arguments
-import Reports
 
 /// The validated `nacos://` sources and the options that belong to them.
 struct APIOptions: Sendable {

@@ -1,6 +1,5 @@
 import Alerts
 import Input
-import Primitives
 import Reports
 
 /// One HTTP request to a node, made by `curl`; nothing blocks.

@@ -1,5 +1,4 @@
 import Input
-import Primitives
 import Reports
 
 /// Reads the registry of every member in parallel, one read at a time; nothing blocks.

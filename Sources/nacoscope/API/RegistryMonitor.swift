@@ -1,6 +1,4 @@
 import Analysis
-import Input
-import Primitives
 import Reports
 
 /// Decides when the members are asked, and for what.

@@ -1,4 +1,3 @@
-import Arguments
 import Input
 import Primitives
 import Reports

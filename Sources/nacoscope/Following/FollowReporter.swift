@@ -1,4 +1,3 @@
-import Arguments
 import Primitives
 import Reports
 

@@ -1,5 +1,4 @@
 import Analysis
-import Arguments
 import Input
 import Pipeline
 import Reports

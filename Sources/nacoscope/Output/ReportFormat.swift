@@ -1,7 +1,6 @@
 import Alerts
 import Arguments
 import Explaining
-import Export
 import Input
 import Reports
 

@@ -83,9 +83,6 @@ package struct NodeState: Sendable {
   /// True if the node's access log was read.
   package private(set) var hasAccess = false
   package private(set) var hasPushes = false
-  /// True if push lines give the number of registered instances as well as the number sent to the subscriber (2.1.1 and
-  /// later).
-  package private(set) var pushesSizes = false
 
   /// The clients connected directly to this node, recognised by a `connect` line with no sync from a peer before it.
   private var native = IDSet<ClientID>()
@@ -293,7 +290,6 @@ package struct NodeState: Sendable {
       isBeingUpgraded = datumSince.map { event.at - $0 > 15_000 } ?? false
     case .push:
       hasPushes = true
-      if event.publishedSize >= 0 { pushesSizes = true }
     default: break
     }
   }

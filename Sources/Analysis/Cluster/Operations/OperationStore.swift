@@ -26,7 +26,6 @@ package final class OperationStore {
   package internal(set) var hidden = UnidentifiedWrites()
   /// Ids of recent requests and forwarded copies that have not been joined yet.
   private var unjoined: [Int] = []
-  private var now = Instant.distantPast
 
   package init() {}
 
@@ -301,7 +300,6 @@ package final class OperationStore {
   }
 
   func advance(to now: Instant) {
-    self.now = now
     unjoined.removeAll { id in
       guard let span = self[id].span else { return true }
       // A request that got no answer may wait at a frozen node.

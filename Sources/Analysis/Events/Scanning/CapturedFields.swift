@@ -92,7 +92,6 @@ struct CapturedFields {
   var json: ByteRange { self[.json] }
   var client: ByteRange { self[.client] }
   var madeAt: ByteRange { self[.madeAt] }
-  var knownSince: ByteRange { self[.knownSince] }
   var key: ByteRange { self[.key] }
   var keys: ByteRange { self[.keys] }
   var removed: ByteRange { self[.removed] }

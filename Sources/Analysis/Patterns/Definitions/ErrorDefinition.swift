@@ -162,15 +162,6 @@ package struct ErrorDefinition: Equatable, Sendable {
     return made
   }
 
-  /// The distinct `{placeholder}` names in the texts: captured fields, and `node` for the node that logged the line.
-  package var placeholders: [String] {
-    var names: [String] = []
-    for text in words.texts + (mistaken?.words.texts ?? []) {
-      for name in text.placeholders where !names.contains(name) { names.append(name) }
-    }
-    return names
-  }
-
   /// Whether any text contains the placeholder `name`; fast enough to call for each record.
   package func hasPlaceholder(_ name: String) -> Bool {
     let place = Array("\(name)}".utf8)

@@ -1,6 +1,5 @@
 import Analysis
 import Input
-import Primitives
 
 // The format `nacoscope.registry/1`, in which `collect` stores answers and `follow` its open differences.
 extension Registry {
