@@ -91,7 +91,7 @@ let package = Package(
     // These two compile side by side: neither may import the other.
     module("Input", ["Primitives", "CIsal", "CArchive"], flags: profileFlags),
     module("Analysis", ["Primitives"], flags: profileFlags),
-    module("Detectors", ["Primitives", "Analysis"], flags: profileFlags),
+    module("Detectors", ["Primitives", "Analysis"], flags: perFile + profileFlags),
 
     // The built-in patterns. The modules above do not depend on them, so a pattern edit does not recompile those.
     .target(name: "CPatterns", exclude: ["tables.txt"]),

@@ -134,6 +134,12 @@ package struct CandidateCause: Sendable, Hashable {
     self.number = number
     self.evidence = evidence
   }
+
+  /// Hashes only what varies most, because every operation's list of causes is looked up twice.
+  package func hash(into hasher: inout Hasher) {
+    hasher.combine(because)
+    hasher.combine(number &+ (evidence.first?.ref.offset ?? 0))
+  }
 }
 
 /// How bad a finding is.

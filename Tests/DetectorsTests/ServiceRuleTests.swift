@@ -48,8 +48,12 @@ struct ServiceRuleTests {
   func laterOutage(start: Double, counts: [Int64]) {
     var scene = two()
     for second in [100, start] {
-      for address in [Self.a, Self.b] { scene.datum(1, .datumRemoved, "orders", address, at: second) }
-      for address in [Self.a, Self.b] { scene.datum(1, .datumAdded, "orders", address, at: second + 60) }
+      for address in [Self.a, Self.b] {
+        scene.datum(1, .datumRemoved, "orders", address, at: second)
+      }
+      for address in [Self.a, Self.b] {
+        scene.datum(1, .datumAdded, "orders", address, at: second + 60)
+      }
     }
     #expect(scene.judged(to: 1_500).findings(.serviceEmpty).map { $0.measured["count"] } == counts)
   }
@@ -59,7 +63,9 @@ struct ServiceRuleTests {
     var scene = Scenario(nodes: 1)
     for number in 0..<5 {
       let second = 10 + Double(number) * 20
-      let (deployed, flapping) = ("10.0.1.\(30 + number):8080", "177927120000\(number)_10.0.1.21_4000")
+      let (deployed, flapping) = (
+        "10.0.1.\(30 + number):8080", "177927120000\(number)_10.0.1.21_4000"
+      )
       scene.publish("orders", deployed + "#true", owner: 1, at: second)
       scene.publish("orders", flapping, owner: 1, at: second)
       scene.delete(1, "orders", deployed, by: .curl("10.0.9.9"), at: second + 8.3)

@@ -187,7 +187,9 @@ struct FollowFeedTests {
 
   @Test("an instance that still flaps prevents the all-clear") func flapping() {
     var run = Scenario()
-    run.report.findings = [Scenario.finding("f-1", .serviceFlapping, at: 10, ip: "10.0.0.1", healed: nil)]
+    run.report.findings = [
+      Scenario.finding("f-1", .serviceFlapping, at: 10, ip: "10.0.0.1", healed: nil)
+    ]
     #expect((run.step(40) + run.step(100)).count == 1)
     run.report.findings[0].healed = true
     #expect((run.step(400) + run.step(420)).map { $0.contains("All clear") } == [false, true])

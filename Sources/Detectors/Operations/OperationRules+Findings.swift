@@ -232,15 +232,15 @@ extension OperationRules {
     func isMine(_ one: VisibilityTransition) -> Bool {
       facts.operation.isAbout(one, clusterState.names)
     }
-    func isPublisher(_ client: ClientID) -> Bool {
-      facts.operation.isAbout(client, clusterState.names)
+    func publishers(on replay: ServiceReplay) -> [ClientID] {
+      replay.state.clients.publishers(of: facts.operation.target, clusterState.names)
     }
     for mark in facts.forgotten {
       let holders = facts.replays.filter { replay in
         // Held when the record went: held now without having been added since, or removed since.
         let next = replay.transitions.first { $0.changedAt > mark.at && isMine($0) }
         return next.map { !$0.kind.isArrival }
-          ?? replay.state.clients.keys.contains(where: isPublisher)
+          ?? !publishers(on: replay).isEmpty
       }
       guard !holders.isEmpty else { continue }
       // A node that was cut off still holds a provider that has deregistered.
@@ -249,7 +249,7 @@ extension OperationRules {
           && clusterState.names.isConnection($0.client)
       }.map(\.client)
       let held = holders.flatMap { replay in
-        replay.state.clients.keys.filter(isPublisher)
+        publishers(on: replay)
           + replay.transitions.filter { $0.changedAt > mark.at && $0.kind == .gone && isMine($0) }
           .map(\.client)
       }
@@ -258,7 +258,7 @@ extension OperationRules {
       let address = clusterState.names.address(facts.operation.instance)
       let neighbours = clusterState.named(
         facts.operation.service, at: clusterState.names.ip(address))
-      let byAddress = holders.flatMap(\.state.clients.keys).filter(isPublisher)
+      let byAddress = holders.flatMap(publishers)
         .allSatisfy { clusterState.names.isConnection($0) }
       let unsure = byAddress && neighbours.count > 1
       var finding = facts.finding(

@@ -164,7 +164,9 @@ package enum SystemCalls {
 
   /// Creates an owner-only file in `directory` and unlinks it, so that it disappears when closed.
   static func createAnonymousFile(in directory: Path) throws(SystemError) -> Int32 {
-    var name = directory.appending(Path("nacoscope-XXXXXX")).bytes.map { CChar(truncatingIfNeeded: $0) }
+    var name = directory.appending(Path("nacoscope-XXXXXX")).bytes.map {
+      CChar(truncatingIfNeeded: $0)
+    }
     name.append(0)
     let descriptor = try call { unsafe mkstemp(&name) }
     unsafe unlink(name)

@@ -98,8 +98,8 @@ extension ServiceHistory {
   /// The number of separate gRPC providers that a node now holds on the host of an instance.
   func connectionCount(of key: InstanceKey, on index: Int) -> Int {
     guard !key.host.isNone, let replay = replay(on: index) else { return 0 }
-    let open = replay.state.clients.keys { client, _ in
-      names.isConnection(client) && names.ip(client) == key.host && !names.isStandIn(client)
+    let open = replay.state.clients.keys(at: key.host, names).filter {
+      names.isConnection($0) && !names.isStandIn($0)
     }
     return open.count { new in !open.contains { cluster.isReconnect(new, replacing: $0) } }
   }

@@ -112,7 +112,7 @@ package struct Operation: Sendable {
     }
   }
 
-  var target: Target {
+  package var target: Target {
     Target(instance: instance, client: client, isFromConnection: via == .grpc)
   }
 

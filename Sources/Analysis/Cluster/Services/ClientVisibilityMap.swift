@@ -46,6 +46,17 @@ package struct ClientVisibilityMap: Sendable {
     map.keys { body($0, $1.shown) }
   }
 
+  @inline(never)
+  func keys(at host: NameID, _ names: SymbolTable) -> [ClientID] {
+    names.clients(in: map, at: host)
+  }
+
+  /// The clients that publish the target of an operation.
+  package func publishers(of target: Operation.Target, _ names: SymbolTable) -> [ClientID] {
+    let host = target.instance.isNone ? names.ip(target.client) : names.ip(target.instance)
+    return keys(at: host, names).filter { target.isPublished(by: $0, names) }
+  }
+
   /// Number of clients with the given visibility.
   package func count(of shown: ServiceView.Visibility) -> Int {
     switch shown {

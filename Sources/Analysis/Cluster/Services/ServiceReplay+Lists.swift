@@ -69,7 +69,9 @@ extension ServiceReplay {
   ) -> Bool {
     guard let offline = dueOffline(at: list.at), !offline.target.isPublished(by: newcomer, names)
     else { return false }
-    let targets = state.clients.keys { $1 == .shown && offline.target.isPublished(by: $0, names) }
+    let targets = state.clients.publishers(of: offline.target, names).filter {
+      state.clients[$0] == .shown
+    }
     for client in targets { revise(client, to: .unknown, by: list) }
     return !targets.isEmpty
   }
@@ -101,7 +103,7 @@ extension ServiceReplay {
       if !isFirst, wasShown { change += 1 }
       if !isMissing { shownAgain -= 1 }
       state.removed[client]?.shown = wasShown ? .shown : .hidden
-      if !wasShown { state.remembered.insert(names.ip(client)) }
+      if !wasShown { state.remembered[names.ip(client)] = true }
     }
     var suspects = ordered(state.added.keys { $1.shown == .unknown }, names)
     // A client that registered after its offline and is missing from its first list was hidden from the start.
@@ -120,7 +122,7 @@ extension ServiceReplay {
       if change > 0 {
         change -= 1
         state.clients[client] = .shown
-        state.remembered.remove(names.ip(client))
+        state.remembered[names.ip(client)] = nil
         record(.appeared, client, observation, pending, names)
       } else if change == 0, doubtDueOffline(besides: client, observation, names) {
         revise(client, to: .unknown, by: observation, isArrival: true)
@@ -227,7 +229,7 @@ extension ServiceReplay {
     if areIdentified {
       for client in clients {
         state.clients[client] = left < 0 ? .hidden : .shown
-        if left < 0 { state.remembered.insert(names.ip(client)) }
+        if left < 0 { state.remembered[names.ip(client)] = true }
         recordVisibility(client, isHidden: left < 0, by: observation)
       }
     } else {
@@ -243,8 +245,8 @@ extension ServiceReplay {
   ) {
     let one = open[index]
     let from: ServiceView.Visibility = one.hides ? .shown : .hidden
-    let clients = state.clients.keys {
-      ($1 == from || $1 == .unknown) && one.target.isPublished(by: $0, names)
+    let clients = state.clients.publishers(of: one.target, names).filter {
+      state.clients[$0] == from || state.clients[$0] == .unknown
     }
     let client = ordered(clients, names).first
     // A client registered before the log begins is assumed to be the target only within the usual delay.
@@ -254,9 +256,9 @@ extension ServiceReplay {
     if let client {
       state.clients[client] = one.hides ? .hidden : .shown
       if one.hides {
-        state.remembered.insert(names.ip(client))
+        state.remembered[names.ip(client)] = true
       } else {
-        state.remembered.remove(names.ip(client))
+        state.remembered[names.ip(client)] = nil
       }
     }
     recordVisibility(client ?? .none, isHidden: one.hides, by: observation, operation: one.id)
@@ -353,7 +355,7 @@ extension ServiceReplay {
     if let next = mine.first(where: { $0.changedAt >= moment }) { return !next.kind.isArrival }
     if let last = mine.last { return last.kind != .gone }
     return state.instances[operation.instance] != nil
-      || state.clients.keys.contains { operation.isAbout($0, names) }
+      || !state.clients.publishers(of: operation.target, names).isEmpty
   }
 
   /// The time at which a possible target of `operation` registered, if no list has been rebuilt since; otherwise nil.

@@ -172,7 +172,7 @@ package final class ServiceReplay {
   /// True if the node holds a connection through a proxy whose host no line has shown.
   func holdsHostlessClients(_ names: SymbolTable) -> Bool {
     let holds =
-      holdsHostless ?? !state.clients.keys { client, _ in names.ip(client).isNone }.isEmpty
+      holdsHostless ?? !state.clients.keys(at: .none, names).isEmpty
     holdsHostless = holds
     return holds
   }
@@ -212,7 +212,7 @@ package final class ServiceReplay {
       return
     }
     // The set is nearly always empty, and looking up the IP address is a cache miss.
-    let remembered = !state.remembered.isEmpty && state.remembered.contains(names.ip(client))
+    let remembered = !state.remembered.isEmpty && state.remembered[names.ip(client)] != nil
     let shown = remembered ? ServiceView.Visibility.unknown : .shown
     guard state.clients.add(client, shown, at: observation.at) else { return }
     state.pendingSince = min(state.pendingSince, observation.at)
@@ -226,7 +226,7 @@ package final class ServiceReplay {
     if observation.isFromBefore, state.removed[client] != nil { return }
     let held = state.clients.remove(client)
     guard let shown = held ?? (observation.isFromBefore ? .unknown : nil) else { return }
-    if shown == .hidden { state.remembered.insert(names.ip(client)) }
+    if shown == .hidden { state.remembered[names.ip(client)] = true }
     if let added = state.added.removeValue(forKey: client), observation.at - added.at < 450 {
       return
     }

@@ -42,7 +42,7 @@ package struct ServiceView: Sendable {
     /// A time no later than any entry in `added` and `removed`, used to skip the search for stale entries.
     var pendingSince = Instant.distantFuture
     /// IP addresses that were hidden when they left, so that a new registration from them may start hidden.
-    package var remembered: Set<NameID> = []
+    package var remembered = IDMap<NameID, Bool>()
 
     /// The number of instances that the last list left out.
     var hiddenCount: Int32 { published >= 0 ? published - delivered : 0 }

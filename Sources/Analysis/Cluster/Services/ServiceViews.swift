@@ -270,10 +270,10 @@ package struct ServiceViews {
     _ view: Int, at now: Instant, _ operations: OperationStore,
     _ names: SymbolTable
   ) {
-    let kept = held[view]
     let limit = operations.foldLimit(views[view].service, at: now)
+    guard held[view][0].at < limit else { return }
+    let kept = held[view]
     let count = kept.firstIndex { $0.at >= limit } ?? kept.count
-    guard count > 0 else { return }
     views[view].fold(folder, operations.switches(of: views[view].service)) { replay in
       for observation in kept[..<count] { replay.apply(observation, names) }
     }
@@ -318,5 +318,5 @@ package struct ServiceViews {
   }
 
   /// Forgets that a host was offline when it left.
-  mutating func forget(host: NameID, in view: Int) { views[view].base.remembered.remove(host) }
+  mutating func forget(host: NameID, in view: Int) { views[view].base.remembered[host] = nil }
 }

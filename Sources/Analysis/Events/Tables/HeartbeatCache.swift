@@ -170,7 +170,7 @@ package struct Heartbeat: Sendable {
 /// The hashes of the last four user agent and sender pairs, which cover most forwarded requests because a node has few
 /// peers.
 ///
-/// Without this cache, analysing a busy cluster took 2 % longer.
+/// Without this cache, a busy cluster whose requests have no Request-Source, as on 1.x, takes 4 % more instructions.
 struct RecentUserAgents {
   private var keys = InlineArray<4, UInt64>(repeating: 0)
   private var next = 0

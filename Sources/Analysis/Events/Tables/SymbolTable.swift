@@ -262,6 +262,12 @@ package final class SymbolTable {
   package func address(_ id: ClientID) -> AddressID { clientParts[Int(id.rawValue)].address }
   /// The IP address of a client's host; none for a connection through a proxy until a line shows it.
   package func ip(_ id: ClientID) -> NameID { clientParts[Int(id.rawValue)].ip }
+  /// The keys of a map that are at `host`; with a call of `ip` for each, this took 9 % of a day's analysis.
+  @inline(__always)
+  func clients<Value>(in map: IDMap<ClientID, Value>, at host: NameID) -> [ClientID] {
+    let parts = clientParts
+    return map.keys { client, _ in parts[Int(client.rawValue)].ip == host }
+  }
   /// Whether a client is a connection (gRPC), not an HTTP client.
   @inline(__always)
   package func isConnection(_ id: ClientID) -> Bool { connections[Int(id.rawValue)] }

@@ -5,6 +5,8 @@ import Primitives
 ///
 /// `BacktrackFreeRegex` decides which expressions qualify. A test compares both engines on every sample, intact and
 /// corrupted.
+///
+/// With PCRE2 alone, the analysis of a busy cluster takes 20 % more instructions, and that of a day of deployments 6 %.
 struct FieldPrograms: Equatable, Sendable {
   /// The operation that a step performs after matching its literal.
   enum Opcode: UInt8, Sendable {
