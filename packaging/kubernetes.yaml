@@ -106,7 +106,7 @@ items:
                 - {name: tmp, mountPath: /tmp}
             # nacoscope opens no port, so node_exporter serves its file.
             - name: exporter
-              image: quay.io/prometheus/node-exporter:v1.9.1
+              image: prom/node-exporter:v1.9.1
               args:
                 - --collector.disable-defaults
                 - --collector.textfile

@@ -177,7 +177,7 @@ struct ReplayTests {
     let replay = scene.replay(1)
     #expect(replay.transitions.last?.wasShown == false)
     #expect(replay.unexplained.isEmpty)
-    #expect(replay.state.remembered == [scene.names.ip(scene.names.address("10.0.1.22:8080"))])
+    #expect(replay.state.remembered.keys == [scene.names.ip(scene.names.address("10.0.1.22:8080"))])
   }
 
   @Test(

@@ -44,8 +44,9 @@ struct ServiceRuleTests {
     #expect(scene.judged(to: 900).findings(.serviceEmpty).isEmpty)
   }
 
-  @Test("A later outage is a finding of its own", arguments: [(400.0, [2]), (1_000, [1, 1])])
-  func laterOutage(start: Double, counts: [Int64]) {
+  @Test("A later outage is a finding of its own", arguments: [400.0, 1_000])
+  func laterOutage(start: Double) {
+    let counts: [Int64] = start < 500 ? [2] : [1, 1]
     var scene = two()
     for second in [100, start] {
       for address in [Self.a, Self.b] {

@@ -185,6 +185,20 @@ struct FollowFeedTests {
     }
   }
 
+  @Test("a task that is older than the report's period is announced as healed") func oldTask() {
+    var run = Scenario()
+    run.report.unresolvedIssues = [
+      Report.UnresolvedIssue(
+        kind: .empty, isCertain: true, subject: Report.Subject(service: "pay"),
+        since: Scenario.time(10))
+    ]
+    #expect(run.step(60).count == 1)
+    (run.report.isRolling, run.report.span.from) = (true, Scenario.time(3_600))
+    #expect(run.step(90_000).isEmpty)
+    run.report.unresolvedIssues = []
+    #expect((run.step(90_010) + run.step(90_012)).map { $0.contains(" healed ") } == [true])
+  }
+
   @Test("an instance that still flaps prevents the all-clear") func flapping() {
     var run = Scenario()
     run.report.findings = [

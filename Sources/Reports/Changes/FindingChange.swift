@@ -52,7 +52,9 @@ extension Report.Finding {
     // Differences are forgotten a day after their end.
     if isFromAnswers { return healed == true }
     let own = report.nodes.filter { nodes.affected.contains($0.id) }
-    let begins = own.map { $0.logs.compactMap(\.span.from).min() } + [report.span.from]
+    // A report that covers only the last day still has what is open.
+    let begin = report.isRolling && healed == false ? nil : report.span.from
+    let begins = own.map { $0.logs.compactMap(\.span.from).min() } + [begin]
     return interval.to ?? interval.from ?? .max < begins.compactMap(\.self).max() ?? .min
   }
 

@@ -100,7 +100,9 @@ package struct FindingFeed {
     let cited = Dictionary(firstOf: lines.map { ($0.id, $0) })
     for ((finding, before), change) in zip(zip(findings, earlier), changes) {
       guard let change else {
-        if var entry = before, entry.isMissing || entry.lead?.id != finding.id {
+        if var entry = before,
+          entry.isMissing || entry.lead?.id != finding.id || entry.lead?.healed != finding.healed
+        {
           (entry.lead, entry.isMissing) = (finding.brief, false)
           entry.members = [finding.id: entry.severity]
           tracker.replace([], with: entry)
@@ -127,7 +129,8 @@ package struct FindingFeed {
       }
       tracker.replace([entry.id], with: nil)
     }
-    return tracker.awaitsConfirmation && report.omittedCounts["findings"] == nil
+    return report.omittedCounts["findings"] == nil
+      && absent.contains { tracker.entries[$0.id]?.isMissing == true }
   }
 
   private func entry(
