@@ -102,6 +102,8 @@ struct HelpTests {
                                       existing logs)
               --alert WHERE           send alerts to exec:COMMAND, https://…, or @FILE (YAML with the keys
                                       preset, address, secret); may be repeated
+              --retention DURATION    forget problems that are over and instances that are gone after this
+                                      long (default: 24h, at least 1h)
               --until-idle SECONDS    exit after SECONDS without new lines
               --interval SECONDS      with nacos://, follow and --watch read the registry this often
                                       (default: 15s)
@@ -236,6 +238,8 @@ struct HelpTests {
                                       existing logs)
               --alert WHERE           send alerts to exec:COMMAND, https://…, or @FILE (YAML with the keys
                                       preset, address, secret); may be repeated
+              --retention DURATION    forget problems that are over and instances that are gone after this
+                                      long (default: 24h, at least 1h)
               --until-idle SECONDS    exit after SECONDS without new lines
               --interval SECONDS      with nacos://, follow and --watch read the registry this often
                                       (default: 15s)

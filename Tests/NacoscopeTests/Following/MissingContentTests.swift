@@ -69,7 +69,7 @@ struct MissingContentTests {
 
   @Test("A lack of file descriptors is not blamed on the layout")
   func descriptors() throws {
-    let script = #"ulimit -n 6; exec timeout 2 "$0" follow "$1""#
+    let script = #"ulimit -n 6; exec "$0" follow "$1" --until-idle 1"#
     let answer = try ToolRunner.run("/bin/sh", ["-c", script, ToolRunner.path, Self.cluster.path])
     #expect(answer.err.contains("Too many open files") && !answer.err.contains("--layout"))
   }
