@@ -79,11 +79,12 @@ def main():
                 if turn:
                     taken[count].append((whole[0], start[0], whole[1] - start[1]))
     lines = [f"{total:.0f} MB, one core, medians of {args.rounds} interleaved rounds.\n",
-             "| patterns | total s | start-up s | MB/s without start-up | CPU s without start-up |", "|---:|---:|---:|---:|---:|"]
+             "| patterns | start-up s | CPU time without start-up, relative to all patterns |", "|---:|---:|---:|"]
+    usual = max(statistics.median(row[2] for row in taken[len(ids)]), 1e-3)
     for count, rows in taken.items():
-        whole, start, cpu = (statistics.median(row[i] for row in rows) for i in range(3))
+        start, cpu = (statistics.median(row[i] for row in rows) for i in (1, 2))
         name = f"{count} (all)" if count == len(ids) else str(count)
-        lines.append(f"| {name} | {whole:.3f} | {start:.3f} | {total / max(whole - start, 1e-3):.0f} | {cpu:.3f} |")
+        lines.append(f"| {name} | {start:.3f} | {cpu / usual:.2f} |")
     print("\n".join(lines))
     if args.write:
         put(args.write, "patterns", lines)

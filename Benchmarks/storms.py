@@ -182,7 +182,7 @@ def main() -> None:
     parser.add_argument("--baseline", metavar="PROGRAM", help="another build, measured in pairs with --tool")
     parser.add_argument("--megabytes", type=int, default=200, help="the approximate size of each corpus")
     parser.add_argument("--rounds", type=int, default=5)
-    parser.add_argument("--write", type=Path, metavar="FILE", help="put the table between this file's `storms` markers (--corpus: `folders`)")
+    parser.add_argument("--write", type=Path, metavar="FILE", help="put the table between this file's `storms` markers")
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--corpus", type=Path, action="append", default=[], metavar="DIR", help="measure this folder; may be repeated")
     mode.add_argument("--generate", type=Path, metavar="DIR", help="only write the corpora, into subfolders of DIR")
@@ -212,7 +212,7 @@ def main() -> None:
     lines += [f"| {' | '.join(row.values())} |" for row in rows]
     print("\n".join(lines))
     if args.write:
-        put(args.write, "folders" if args.corpus else "storms", lines)
+        put(args.write, "storms", lines)
     sys.exit("\n".join(failures) or None)
 
 

@@ -13,7 +13,7 @@ struct Matching {
   /// The indices of the old items that nothing continues.
   private(set) var missing: [Int] = []
 
-  /// If an old item has split, its first part continues it. With `merges`, a new item can continue several old ones.
+  /// A split item is continued by its first part, and with `merges` a new item can continue several old ones.
   init(
     old: [Item], new: [Item], merges: Bool = false,
     isAlike: (_ old: Int, _ new: Int) -> Bool = { _, _ in true }
