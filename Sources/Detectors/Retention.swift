@@ -1,7 +1,7 @@
 package import Analysis
 package import Primitives
 
-/// What a long live run keeps: everything since a horizon, and older things that are still open or explain one that is.
+/// The data that a long live run keeps: everything since a horizon, and older open problems with their causes.
 ///
 /// Old findings are identified by their records, and old operations by their ids. The default value keeps everything.
 package struct Retention: Sendable {

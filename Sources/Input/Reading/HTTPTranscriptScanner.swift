@@ -13,7 +13,7 @@ struct HTTPTranscriptScanner {
   private var commandContinues = false
   /// The head of a loop whose command is on a later line.
   private var loop: ArraySlice<UInt8> = []
-  /// The number of open brackets in the current JSON document.
+  /// The open strings and brackets of the current JSON document.
   private var nesting = JSONNesting()
 
   private static let command = LineExpression(

@@ -2,7 +2,7 @@
 ///
 /// Instance lists, the lines of collectors and lazily read documents all skip most of their bytes this way.
 public enum JSONScanner {
-  /// What is accepted besides RFC 8259.
+  /// The accepted extensions of RFC 8259.
   public enum Dialect: Sendable {
     case standard
     /// Values without quotes may contain blanks.

@@ -12,7 +12,7 @@ package struct ReportBuilder {
   /// The start of the time range to report (`--since`); nil is unbounded.
   package var since: Instant?
   package var until: Instant?
-  /// What a long live run still shows.
+  /// Selects the findings, operations and node problems that a long live run still reports.
   package var retention = Retention()
   /// The instances whose present state to report; nil for none.
   package var statusQuery: StatusQuery?

@@ -4,9 +4,9 @@ import Detectors
 ///
 /// Every output selects from the incident's ranked list of them.
 struct Statement {
-  /// What a statement answers, in the order of rank; the first four make up the summary.
+  /// The purpose of a statement, in order of rank; the first four make up the summary.
   enum Role: Comparable {
-    /// Who was hurt, and for how long.
+    /// The affected consumers and the duration of the harm.
     case harm
     case cause
     /// Whether it is over.

@@ -18,7 +18,7 @@ enum ServiceMember: DenseID {
   }
 }
 
-/// What one node's replay has about the members of a service on one host.
+/// The base state, transitions and revisions of a service's members on one host, from one node's replay.
 struct HostLines {
   /// The members before the retained lines.
   var base: [(member: ServiceMember, visibility: ServiceView.Visibility)] = []
