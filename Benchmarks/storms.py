@@ -2,7 +2,7 @@
 """Measures the short answer on an error storm, an application's log and many operations, beside ripgrep.
 
     storms.py [--tool .build/release/nacoscope] [--baseline OTHER_BUILD] [--megabytes 200] [--write docs/benchmarks.md]
-    storms.py --corpus DIR [--corpus DIR …] [--baseline OTHER_BUILD] [--write docs/benchmarks.md]
+    storms.py --corpus DIR [--corpus DIR …] [--baseline OTHER_BUILD]
     storms.py --generate DIR [--megabytes 200]
 
 The storm repeats a cluster with a closed Raft port, with each warning and error logged many times. Durations and object ids
@@ -189,6 +189,8 @@ def main() -> None:
     args = parser.parse_args()
     if args.megabytes < 1 or args.rounds < 1:
         parser.error("--megabytes and --rounds must be at least 1")
+    if args.corpus and args.write:
+        parser.error("--write cannot be used with --corpus: the page has no table of your own folders")
     if args.generate:
         for name, generate in CORPORA.items():
             generate(args.generate / name, units_for(generate, args.megabytes))
