@@ -27,49 +27,49 @@ scorer ?= ../shared/score/score.py
 # Build progress goes to stderr, so that stdout has only the report.
 report: dependencies
 	@[ -x $(tool) ] && [ -z "$$(find Sources patterns Package.swift -newer $(tool) -print -quit)" ] \
-	  || { tools/swift-debug build --product nacoscope >&2 && install -D .build/debug/nacoscope $(tool); }
+	  || { tools/build/swift-debug build --product nacoscope >&2 && install -D .build/debug/nacoscope $(tool); }
 	@$(tool) $(example) --fail-on never
 
 build: dependencies
-	@tools/build-release >&2
+	@tools/build/build-release >&2
 
 install: build
-	@tools/install $(tool)
+	@tools/build/install $(tool)
 
 uninstall:
-	@tools/install $(tool) --remove
+	@tools/build/install $(tool) --remove
 
 static:
-	@tools/install-dependencies packaging/dependencies.txt
-	@NACOSCOPE_STATIC=1 tools/build-release >&2
+	@tools/build/install-dependencies packaging/dependencies.txt
+	@NACOSCOPE_STATIC=1 tools/build/build-release >&2
 
 deb: static
 	@mkdir -p dist
-	@tools/list-parts .build/static/archives $(static) .build/static/parts.json .build/static/notices
-	@tools/make-deb $(static) .build/static/notices dist
+	@tools/release/list-parts .build/static/archives $(static) .build/static/parts.json .build/static/notices
+	@tools/release/make-deb $(static) .build/static/notices dist
 
 release: test static
-	@tools/check-static $(static) .build/debug/nacoscope
-	@tools/make-release
+	@tools/release/check-static $(static) .build/debug/nacoscope
+	@tools/release/make-release
 
 dependencies:
-	@tools/install-dependencies
+	@tools/build/install-dependencies
 
 test: dependencies
-	@tools/run-tests
+	@tools/check/run-tests
 
 test-fast: dependencies
-	@tools/run-tests --skip 'NacoscopeTests|ProcessTests'
+	@tools/check/run-tests --skip 'NacoscopeTests|ProcessTests'
 
 patterns: dependencies
-	@tools/swift-debug run generate-patterns
+	@tools/build/swift-debug run generate-patterns
 
 format:
 	@swift format --in-place --recursive $(sources)
 
 lint:
 	@swift format lint --strict --recursive $(sources)
-	@tools/lint-python
+	@tools/check/lint-python
 
 compat: build
 	@compat/check.py --tool $(tool)

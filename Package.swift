@@ -6,7 +6,7 @@ import PackageDescription
 // Linking the Swift runtime statically halves the start-up time and makes calls into it direct.
 var runtimeFlags = ["-static-stdlib"]
 
-// NACOSCOPE_STATIC=1 builds a fully static executable (tools/build-release). It uses zlib, because Debian has no static ISA-L.
+// NACOSCOPE_STATIC=1 builds a fully static executable (tools/build/build-release). It uses zlib, because Debian has no static ISA-L.
 var isalTarget = Target.systemLibrary(
   name: "CIsal", pkgConfig: "libisal", providers: [.apt(["libisal-dev"])])
 var linkerFlags: [String] = []
@@ -169,7 +169,7 @@ let package = Package(
   ]
 )
 
-// SwiftPM builds every target before any test. tools/run-tests names the test targets that its filter selects, and all
+// SwiftPM builds every target before any test. tools/check/run-tests names the test targets that its filter selects, and all
 // targets that those do not need are left out.
 if let selected = Context.environment["NACOSCOPE_ONLY_TESTS"]?.split(whereSeparator: \.isWhitespace)
 {

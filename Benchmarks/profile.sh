@@ -8,7 +8,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-toolchain=$(tools/toolchain)
+toolchain=$(tools/build/toolchain)
 runtime=$(ls "$toolchain"/lib/clang/*/lib/linux/libclang_rt.profile-"$(uname -m)".a | tail -1)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -19,7 +19,7 @@ trap 'rm -rf "$work"' EXIT
   Benchmarks/day.py --generate "$work/day"
   Benchmarks/storms.py --generate "$work" --megabytes 100
 } &
-NACOSCOPE_COUNTING_RUNTIME=$runtime tools/build-release --scratch-path .build/profile >&2
+NACOSCOPE_COUNTING_RUNTIME=$runtime tools/build/build-release --scratch-path .build/profile >&2
 wait $!
 train() {
   LLVM_PROFILE_FILE="$work/%p.profraw" .build/profile/release/nacoscope "$@" --threads 1 --quiet --fail-on never >/dev/null

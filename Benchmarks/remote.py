@@ -22,7 +22,7 @@ sys.path.append(str(ROOT))
 from live import Cluster  # noqa: E402
 from measure import put  # noqa: E402
 
-from tools.local_sshd import Server, descendants, serve  # noqa: E402
+from tools.check.local_sshd import Server, descendants, serve  # noqa: E402
 
 NODES = (1, 2, 3)
 FILES_PER_NODE = 50

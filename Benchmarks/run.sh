@@ -54,7 +54,7 @@ made() {
   echo "$at"
 }
 
-tools/build-release >&2
+tools/build/build-release >&2
 corpus=${CORPUS:-$(made "$size")}
 small=${CORPUS:-$(made "${SIZE:-256M}")}
 memory=()

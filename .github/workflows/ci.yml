@@ -39,6 +39,6 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: tools/install-dependencies
+      - run: tools/build/install-dependencies
       - run: make static
       - run: compat/check.py --tool .build/static/release/nacoscope

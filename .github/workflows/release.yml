@@ -29,8 +29,8 @@ jobs:
           persist-credentials: false
       - name: Let root use the runner's checkout
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: tools/check-tag "$GITHUB_REF_NAME"
-      - run: tools/install-dependencies
+      - run: tools/release/check-tag "$GITHUB_REF_NAME"
+      - run: tools/build/install-dependencies
       - name: Test, and build the static program and the package
         run: make release
         env:

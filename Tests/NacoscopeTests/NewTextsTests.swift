@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("tools/new-texts lists new Nacos log statements that no pattern matches")
+@Suite("tools/generate/new-texts lists new Nacos log statements that no pattern matches")
 struct NewTextsTests {
   /// Files of two made-up versions, by their path.
   private static let old = [
@@ -72,7 +72,8 @@ struct NewTextsTests {
 
   private static func run(_ words: [String]) throws -> ToolRunner.ProcessResult {
     let tool = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-      .deletingLastPathComponent().deletingLastPathComponent().appending(path: "tools/new-texts")
+      .deletingLastPathComponent().deletingLastPathComponent().appending(
+        path: "tools/generate/new-texts")
     return try ToolRunner.run(
       "/usr/bin/python3", [tool.path] + words + ["--tool", ToolRunner.path])
   }

@@ -1,4 +1,4 @@
-// Made by tools/list-chinese.py. Do not edit.
+// Made by tools/generate/list-chinese.py. Do not edit.
 // swift-format-ignore-file
 
 extension ChineseText {

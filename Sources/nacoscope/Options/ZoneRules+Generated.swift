@@ -1,4 +1,4 @@
-// Made by tools/list-zones.py of the tz database. Do not edit.
+// Made by tools/generate/list-zones.py of the tz database. Do not edit.
 
 extension ZoneArgument {
   /// Rules (`ZoneRule`), each with the zones that follow nothing else since 2018; lines that begin with a blank go on.

@@ -7,7 +7,7 @@ struct PackagingTests {
   private func script(_ name: String, _ words: [String], prefix: String, root: URL) throws
     -> ToolRunner.ProcessResult
   {
-    let path = Fixture.package.appendingPathComponent("tools/\(name)").path
+    let path = Fixture.package.appendingPathComponent("tools/build/\(name)").path
     return try ToolRunner.run(
       "/usr/bin/env", ["PREFIX=\(prefix)", "DESTDIR=\(root.path)", path] + words)
   }
@@ -51,7 +51,7 @@ struct PackagingTests {
     }
   }
 
-  // tools/check-prometheus runs the arguments of both containers.
+  // tools/check/check-prometheus runs the arguments of both containers.
   @Test("the Role allows exec in the followed pods and nothing else, and every path is a volume")
   func manifest() throws {
     let file = Fixture.package.appendingPathComponent("packaging/kubernetes.yaml")

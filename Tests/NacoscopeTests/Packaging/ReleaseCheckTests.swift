@@ -9,9 +9,9 @@ struct ReleaseCheckTests {
   func tag() throws {
     let words = try ToolRunner.run(["--version"]).out.split(whereSeparator: \.isWhitespace)
     let version = try #require(words.dropFirst().first)
-    #expect(try ToolRunner.run(path("tools/check-tag"), ["v\(version)"]).status == 0)
+    #expect(try ToolRunner.run(path("tools/release/check-tag"), ["v\(version)"]).status == 0)
     for tag in ["\(version)", "v\(version)1", "v0.0.1"] {
-      let result = try ToolRunner.run(path("tools/check-tag"), [tag])
+      let result = try ToolRunner.run(path("tools/release/check-tag"), [tag])
       #expect(result.status == 1 && result.err.contains("Use the tag v\(version),"))
     }
   }

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Holds fixtures/catalogue-ids.txt against the log catalogue: every message the catalogue lists has a line there.
 
-    tools/check-catalogue.py CATALOGUE
+    tools/check/check-catalogue.py CATALOGUE
 
 A message is known by the number of its table row (V1-04, L-03, C-12), or by the log and the source that appendix A names
 (`naming-server AbstractClient:82@3.0.3`). A test proves that each line of the file is the pattern it says.
@@ -10,7 +10,7 @@ import pathlib
 import re
 import sys
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 ROW = re.compile(r"\| ((?:S|V1-|L-|D1-|D2-|M-|C-|P-)\d+\w?) \|")
 SOURCE = re.compile(r"\w+:\d+@[\w.]+")
 

@@ -10,7 +10,7 @@ import io
 import pathlib
 import zoneinfo
 
-root = pathlib.Path(__file__).resolve().parent.parent
+root = pathlib.Path(__file__).resolve().parents[2]
 file = root / "Sources/nacoscope/Options/ZoneRules+Generated.swift"
 data = pathlib.Path("/usr/share/zoneinfo")
 # Nacos 0.1 is of July 2018; what changes after the last day is no news to anybody by then.
@@ -44,7 +44,7 @@ def main():
             lines[-1] += " " + name
     text = "".join(f"    {line}\n" for line in lines)
     file.write_text(
-        "// Made by tools/list-zones.py of the tz database. Do not edit.\n\n"
+        "// Made by tools/generate/list-zones.py of the tz database. Do not edit.\n\n"
         "extension ZoneWord {\n"
         "  /// Rules (`ZoneRule`), each with the zones that follow nothing else since 2018; lines that begin with a blank go on.\n"
         f'  static let rules = """\n{text}    """\n}}\n')

@@ -7,7 +7,7 @@ Writes Sources/Input/Reading/ChineseText+Generated.swift. Codes for characters t
 import pathlib
 import subprocess
 
-root = pathlib.Path(__file__).resolve().parent.parent
+root = pathlib.Path(__file__).resolve().parents[2]
 file = root / "Sources/Input/Reading/ChineseText+Generated.swift"
 # Codes of four bytes for the first plane of Unicode.
 FOUR = 39420
@@ -36,7 +36,7 @@ def main():
         "    " + " ".join(f"({place}, {code})," for place, code in spans[start:start + 7])
         for start in range(0, len(spans), 7))
     file.write_text(
-        "// Made by tools/list-chinese.py. Do not edit.\n// swift-format-ignore-file\n\n"
+        "// Made by tools/generate/list-chinese.py. Do not edit.\n// swift-format-ignore-file\n\n"
         "extension ChineseText {\n"
         "  /// The characters of two bytes: a line for each first byte from 0x81 on, `.` where there is none.\n"
         f'  static let pairs = """\n{text}\n"""\n\n'
