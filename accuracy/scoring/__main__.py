@@ -1,0 +1,77 @@
+"""Scores nacoscope against the recorded truth, and fails below a threshold."""
+
+import argparse
+import os
+import sys
+import tempfile
+from pathlib import Path
+
+from . import archives, runner, thresholds
+from .registry import SCORERS
+from .suite import Context
+
+ROOT = Path(__file__).resolve().parents[2]
+
+
+def make_parser() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(prog="python3 -m accuracy.scoring", description=__doc__)
+    parser.add_argument("--tool", type=Path, metavar="PROGRAM", help="the nacoscope to score")
+    parser.add_argument(
+        "-v", "--verbose", action="store_true", help="print every wrong answer and every measure"
+    )
+    parser.add_argument(
+        "--jobs", type=int, metavar="N", default=os.cpu_count() or 1, help="default: one per core"
+    )
+    parser.add_argument(
+        "--unpack",
+        action="store_true",
+        help=f"unpack all captures into {archives.UNPACKED}; without --tool, do nothing else",
+    )
+    parser.add_argument(
+        "suites", nargs="*", metavar="SUITE", help=f"sections of {thresholds.FILE}; default: all"
+    )
+    return parser
+
+
+def select_suites(parser: argparse.ArgumentParser, names: list[str]) -> list[thresholds.Suite]:
+    try:
+        suites = thresholds.load(ROOT)
+    except ValueError as error:
+        parser.error(f"{thresholds.FILE}: {error}")
+    for name in names:
+        if name not in suites:
+            parser.error(f"unknown suite {name}; choose from {', '.join(suites)}")
+    for suite in suites.values():
+        if suite.scorer not in SCORERS:
+            parser.error(f"{thresholds.FILE}: [{suite.name}] has the unknown scorer {suite.scorer}")
+    return [suite for suite in suites.values() if not names or suite.name in names]
+
+
+def main() -> int:
+    parser = make_parser()
+    arguments = parser.parse_intermixed_args()
+    tool: Path | None = arguments.tool
+    if arguments.jobs < 1:
+        parser.error("--jobs must be at least 1")
+    if tool is None and (arguments.suites or not arguments.unpack):
+        parser.error("--tool is required")
+    if tool is not None and not (tool.is_file() and os.access(tool, os.X_OK)):
+        parser.error(f"{tool} is not a program; build it with `make`")
+    suites = select_suites(parser, arguments.suites)
+
+    if arguments.unpack:
+        names = [name for one in archives.sets(ROOT) for name in archives.names(ROOT, one)]
+        for name in names:
+            archives.unpack(ROOT, name)
+        print(f"{len(names)} captures are in {archives.UNPACKED}")
+    if tool is None:
+        return 0
+
+    with tempfile.TemporaryDirectory(prefix="nacoscope-score-") as cache:
+        outcomes = runner.run(Context(tool.absolute(), ROOT, arguments.jobs, Path(cache)), suites)
+    runner.print_report(outcomes, arguments.verbose)
+    return 1 if not outcomes or any(outcome.has_failed for outcome in outcomes) else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,49 @@
+"""Reads thresholds.toml, and compares figures with it."""
+
+import tomllib
+from dataclasses import dataclass
+from pathlib import Path
+
+from .suite import Options
+
+FILE = Path("accuracy/thresholds.toml")
+
+
+@dataclass(frozen=True)
+class Limit:
+    measure: str
+    value: float
+    is_maximum: bool
+
+    def holds(self, figure: float | None) -> bool:
+        if figure is None:
+            return False
+        return figure <= self.value if self.is_maximum else figure >= self.value
+
+    def __str__(self) -> str:
+        return f"{'<=' if self.is_maximum else '>='} {self.value:g}"
+
+
+@dataclass(frozen=True)
+class Suite:
+    name: str
+    scorer: str
+    limits: list[Limit]
+    is_timing_sensitive: bool
+    options: Options
+
+
+def load(root: Path) -> dict[str, Suite]:
+    """The suites by name, in the order of the file. Raises ValueError for a wrong section."""
+    suites = {}
+    for name, section in tomllib.loads((root / FILE).read_text(encoding="utf-8")).items():
+        limits = [
+            Limit(measure, float(value), is_maximum=key == "maximum")
+            for key in ("minimum", "maximum")
+            for measure, value in section.get(key, {}).items()
+        ]
+        if "scorer" not in section or not limits:
+            raise ValueError(f"[{name}] needs a scorer, and a minimum or maximum")
+        is_timing_sensitive = section.get("timing-sensitive", False)
+        suites[name] = Suite(name, section["scorer"], limits, is_timing_sensitive, section)
+    return suites
