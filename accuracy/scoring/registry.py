@@ -1,6 +1,13 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
+from . import failed_calls, present_state, replay, report, same_answer, short_answer
 from .suite import Scorer
 
 SCORERS: dict[str, Scorer] = {
+    "report": report.score,
+    "failed-calls": failed_calls.score,
+    "short-answer": short_answer.score,
+    "present-state": present_state.score,
+    "same-answer": same_answer.score,
+    "replay": replay.score,
 }
