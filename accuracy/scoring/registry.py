@@ -1,6 +1,8 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
-from . import failed_calls, present_state, replay, report, same_answer, short_answer
+from . import (
+    api, failed_calls, field, outside, present_state, replay, report, same_answer, short_answer,
+)
 from .suite import Scorer
 
 SCORERS: dict[str, Scorer] = {
@@ -10,4 +12,7 @@ SCORERS: dict[str, Scorer] = {
     "present-state": present_state.score,
     "same-answer": same_answer.score,
     "replay": replay.score,
+    "field": field.score,
+    "outside": outside.score,
+    "api": api.score,
 }

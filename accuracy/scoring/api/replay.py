@@ -1,0 +1,143 @@
+"""Replays what the three nodes of a real cluster answered."""
+
+import json
+import re
+from functools import partial
+from pathlib import Path
+from typing import NamedTuple
+
+from ..tool import Json
+from .server import BALANCER, Network, Request, Response
+
+RECORDINGS = Path("accuracy/api")
+STATES = ("agree", "behind", "offline", "node-down")
+USERNAME = "nacos"
+# The recordings have this in place of the real token.
+TOKEN = "recorded.access.token"
+RECORDED_PREFIX = "10.77.0."
+# In the state `node-down`.
+STOPPED_NODE = 2
+
+
+class ReceivedRequest(NamedTuple):
+    node: int
+    method: str
+    target: str
+
+
+def versions(root: Path) -> list[str]:
+    return sorted(path.parent.name for path in (root / RECORDINGS).glob("*/agree.jsonl"))
+
+
+def _selection(path: str, parameters: dict[str, str]) -> tuple[str, ...]:
+    """What chooses an answer, with the defaults and spellings that Nacos accepts."""
+    group, service = parameters.get("groupName", ""), parameters.get("serviceName", "")
+    if "@@" in service:
+        group, service = service.split("@@", 1)
+    return (
+        path,
+        parameters.get("namespaceId") or "public",
+        group or "DEFAULT_GROUP",
+        service,
+        parameters.get("clusterName", ""),
+        parameters.get("withInstances") or "false",
+    )
+
+
+class Cluster:
+    """Three nodes and a load balancer. The settings may be changed while they run."""
+
+    def __init__(self, network: Network, root: Path, version: str, state: str = "agree") -> None:
+        self.network = network
+        self.version = version
+        self._rows: dict[str, list[Json]] = {}
+        for name in STATES:
+            lines = (root / RECORDINGS / version / f"{name}.jsonl").read_bytes().splitlines()
+            self._rows[name] = [json.loads(line) for line in lines]
+        self.has_login = any(row.get("token") for row in self._rows["agree"])
+        # Nacos has had no default password since 2.4.
+        self.password = "nacos" if tuple(map(int, version.split("."))) < (2, 4) else "lab"
+
+        self.state = state
+        # Nodes that accept a request and never answer.
+        self.hanging: set[int] = set()
+        # Each namespace repeats its last service this often under other names.
+        self.extra_services = 0
+        # The addresses that the nodes give for each other.
+        self.member_prefix = network.prefix
+
+        self.requests: list[ReceivedRequest] = []
+        self.unrecorded: list[str] = []
+        for number in (1, 2, 3, BALANCER):
+            network.serve(number, partial(self._respond, number))
+
+    def _respond(self, node: int, request: Request) -> Response:
+        stopped = STOPPED_NODE if self.state == "node-down" else None
+        if node == BALANCER:
+            running = [number for number in (1, 2, 3) if number != stopped]
+            node = running[len(self.requests) % len(running)]
+        self.requests.append(ReceivedRequest(node, request.method, request.target))
+        if node in self.hanging:
+            self.network.closed.wait()
+            return None
+        if node == stopped:
+            return None
+        row = self._login_row(request) if request.method == "POST" else self._row(node, request)
+        if row is None:
+            self.unrecorded.append(f"{request.method} {request.target}")
+            return 501, "no such request was recorded"
+        body = row["body"]
+        if row["status"] == 200 and "pageNo" in row["query"]:
+            body = self._page(body, request.parameters)
+        member = re.escape(RECORDED_PREFIX) + r"(?=[123]\b)"
+        return row["status"], re.sub(member, self.member_prefix, body)
+
+    def _login_row(self, request: Request) -> Json | None:
+        given = request.parameters.get("username"), request.parameters.get("password")
+        password = "right" if given == (USERNAME, self.password) else "wrong"
+        path = request.path.replace("/users/login", "/login")
+        rows = self._rows["agree"]
+        return next((r for r in rows if r["path"] == path and r.get("password") == password), None)
+
+    def _row(self, node: int, request: Request) -> Json | None:
+        if self.has_login and request.token != TOKEN:
+            anonymous = (row for row in self._rows["agree"] if row.get("token") == "none")
+            refusal = next((row for row in anonymous if row["path"] == request.path), None)
+            if refusal and refusal["status"] in (401, 403):
+                return refusal
+        wanted = f"{RECORDED_PREFIX}{node}", request.method
+        selection = _selection(request.path, request.parameters)
+        for row in self._rows[self.state]:
+            if (row["node"], row["method"]) == wanted and "token" not in row:
+                if _selection(row["path"], row["query"]) == selection:
+                    return row
+        return None
+
+    def _page(self, body: str, parameters: dict[str, str]) -> str:
+        """Cuts a page from a list that was recorded whole, as this version of Nacos does."""
+        number, size = int(parameters.get("pageNo", 1)), int(parameters.get("pageSize", 20))
+        whole = json.loads(body)
+        holder: Json = {"list": whole} if isinstance(whole, list) else whole.get("data", whole)
+        key = next(k for k in ("pageItems", "serviceList", "list", "subscribers") if k in holder)
+        items = holder[key]
+        if items and "clusterMap" in items[-1]:
+            names = (f"copy-{index}" for index in range(self.extra_services))
+            items = items + [{**items[-1], "serviceName": name} for name in names]
+        if isinstance(whole, list):
+            return json.dumps(bare_page(items, number, size, self.version.startswith("1.")))
+        if key == "pageItems":
+            page_count = (len(items) + size - 1) // size
+            holder.update(totalCount=len(items), pageNumber=number, pagesAvailable=page_count)
+        holder[key] = items[(number - 1) * size :][:size]
+        return json.dumps(whole)
+
+
+def bare_page(items: list[Json], number: int, size: int, is_version_1: bool) -> list[Json]:
+    """A page of `catalog/services?withInstances=true`, which has no total.
+
+    A short list is returned for every page number. 1.x numbers its pages from 0.
+    """
+    if len(items) < size or (is_version_1 and len(items) == size):
+        return items
+    index = number if is_version_1 else number - 1
+    return items[max(index, 0) * size :][:size]
