@@ -24,6 +24,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+sys.path.append(str(Path(__file__).resolve().parent.parent))
+
+from accuracy.scoring import archives
+
 HERE = Path(__file__).resolve().parent
 TIMEOUT_SECONDS = 120
 NEVER_FAIL = ["--fail-on", "never"]
@@ -33,12 +37,13 @@ TYPE_NAMES = {dict: "object", list: "list", str: "text", bool: "truth", int: "nu
 # The keys of these objects are data, not part of the format.
 MAPS = (".evidence", ".fields", ".measured")
 # The paths that the placeholders in recorded commands stand for, relative to the workspace.
-PLACEHOLDERS = {
+CAPTURES = {
     "{A}": "captures/2.3.2/sync-delay",
     "{B}": "captures/1.4.1/console-offline-beats",
-    "{R}": "releases/current",
-    "{T}": "output",
+    "{C}": "apps/2.5.1/consumer-cut",
+    "{D}": "production/2.5.1/clicked-node-behind",
 }
+PLACEHOLDERS = {**CAPTURES, "{R}": "releases/current", "{T}": "output"}
 
 
 @dataclass
@@ -78,7 +83,8 @@ class Workspace:
 def open_workspace(tool: Path, release: Path) -> Iterator[Workspace]:
     with tempfile.TemporaryDirectory(prefix="nacoscope-compat.") as directory:
         workspace = Workspace(tool, Path(directory))
-        shutil.unpack_archive(HERE / "captures.tar.gz", workspace.root / "captures")
+        for capture in CAPTURES.values():
+            shutil.copytree(archives.unpack(HERE.parent, capture), workspace.root / capture)
         shutil.copytree(release, workspace.release)
         workspace.output.mkdir()
         yield workspace
@@ -203,7 +209,6 @@ def main() -> int:
     parser.add_argument("--tool", required=True, type=Path, metavar="PROGRAM", help="the build of nacoscope")
     parser.add_argument("--record", metavar="COMMIT", help="record the build under this name")
     parser.add_argument("--releases", type=Path, default=HERE / "releases", metavar="DIR", help="default: compat/releases")
-    parser.add_argument("--skip-recorded-in", type=Path, metavar="DIR", help="skip the releases that DIR also has")
     options = parser.parse_args()
     tool = options.tool.resolve()
     if options.record:
@@ -218,9 +223,7 @@ def main() -> int:
         parser.error(f"no release is recorded in {options.releases}")
     status = 0
     for release in releases:
-        if options.skip_recorded_in and (options.skip_recorded_in / release.name / "calls.json").exists():
-            print(f"{release.name}: skipped, also recorded in {options.skip_recorded_in}")
-        elif problems := list(release_problems(tool, release)):
+        if problems := list(release_problems(tool, release)):
             print(f"{release.name}: INCOMPATIBLE", *problems, sep="\n  ")
             status = 1
         else:
@@ -231,6 +234,6 @@ def main() -> int:
 if __name__ == "__main__":
     try:
         sys.exit(main())
-    except (OSError, ValueError, sqlite3.Error, subprocess.SubprocessError) as failure:
+    except (OSError, ValueError, archives.CaptureError, sqlite3.Error, subprocess.SubprocessError) as failure:
         print(f"compat/check.py: {failure}", file=sys.stderr)
         sys.exit(2)
