@@ -45,6 +45,9 @@ CAPTURES = {
 }
 PLACEHOLDERS = {**CAPTURES, "{R}": "releases/current", "{T}": "output"}
 
+# The exit status and stdout of calls, by their arguments.
+Results = dict[tuple[str, ...], tuple[int, str]]
+
 
 @dataclass
 class Workspace:
@@ -52,6 +55,8 @@ class Workspace:
 
     tool: Path
     root: Path
+    # Results of the calls that use no file of a release. Most are recorded for several releases, and run once.
+    results: Results
 
     @property
     def release(self) -> Path:
@@ -71,6 +76,14 @@ class Workspace:
         )
         return result.returncode, result.stdout.decode("utf-8", "replace")
 
+    def run_once(self, arguments: list[str]) -> tuple[int, str]:
+        if any("{R}" in argument or "{T}" in argument for argument in arguments):
+            return self.run(arguments)
+        key = tuple(arguments)
+        if key not in self.results:
+            self.results[key] = self.run(arguments)
+        return self.results[key]
+
     def database_columns(self) -> list[str]:
         """Exports events to SQLite and returns every TABLE.COLUMN."""
         self.run(["events", "-q", "-o", "{T}/events.db", "--kind", "register", "{B}"])
@@ -80,9 +93,9 @@ class Workspace:
 
 
 @contextmanager
-def open_workspace(tool: Path, release: Path) -> Iterator[Workspace]:
+def open_workspace(tool: Path, release: Path, results: Results) -> Iterator[Workspace]:
     with tempfile.TemporaryDirectory(prefix="nacoscope-compat.") as directory:
-        workspace = Workspace(tool, Path(directory))
+        workspace = Workspace(tool, Path(directory), results)
         for capture in CAPTURES.values():
             shutil.copytree(archives.unpack(HERE.parent, capture), workspace.root / capture)
         shutil.copytree(release, workspace.release)
@@ -129,7 +142,7 @@ def shape_problems(kind: str, old: Any, new: Any) -> Iterator[str]:
 
 
 def call_problems(workspace: Workspace, call: dict[str, Any]) -> Iterator[str]:
-    status, output = workspace.run(call["words"])
+    status, output = workspace.run_once(call["words"])
     if status != call["exit"]:
         yield f"exit status {status}, was {call['exit']}"
     try:
@@ -156,9 +169,9 @@ def state_problems(workspace: Workspace) -> Iterator[str]:
                     yield f"finding {change['id']} is reported again"
 
 
-def release_problems(tool: Path, release: Path) -> Iterator[str]:
+def release_problems(tool: Path, release: Path, results: Results) -> Iterator[str]:
     recording = json.loads((release / "calls.json").read_bytes())
-    with open_workspace(tool, release) as workspace:
+    with open_workspace(tool, release, results) as workspace:
         for call in recording["calls"]:
             yield from (f"{call['name']}: {problem}" for problem in call_problems(workspace, call))
         columns = workspace.database_columns()
@@ -184,7 +197,7 @@ def remove_local_paths(release: Path, root: Path) -> None:
 
 def record(tool: Path, release: Path) -> None:
     """Runs the calls of the template, and writes `release` only when all have finished."""
-    with open_workspace(tool, HERE / "template") as workspace:
+    with open_workspace(tool, HERE / "template", {}) as workspace:
         workspace.run(["-q", "-o", "{R}/report.json", *NEVER_FAIL, "{B}"], must_succeed=True)
         workspace.run(["collect", "-q", "-o", "{R}/collection.tar.gz", "{B}"], must_succeed=True)
         workspace.run([*FOLLOW, "--state", "{R}/state"], must_succeed=True)
@@ -222,8 +235,9 @@ def main() -> int:
     if not releases:
         parser.error(f"no release is recorded in {options.releases}")
     status = 0
+    results: Results = {}
     for release in releases:
-        if problems := list(release_problems(tool, release)):
+        if problems := list(release_problems(tool, release, results)):
             print(f"{release.name}: INCOMPATIBLE", *problems, sep="\n  ")
             status = 1
         else:
