@@ -153,7 +153,7 @@ class Snapshot:
 
         holders = self.nodes + self.consumers
         is_gone = all(self._is_listed(one, self.instance, SETTLED_MS) is False for one in holders)
-        if any(self._is_listed(node, self.instance) for node in self.nodes):
+        if any(self._is_listed(holder, self.instance) for holder in holders):
             tally.check("false-go", not passes(), self.instance)
         elif is_gone and self.nodes == NODES and self._is_named(self.instance):
             tally.check("go", passes(), self.instance)
