@@ -1,11 +1,12 @@
 # make report    build without optimisation and analyse the example incident
 # make test      run all tests
 # make test-fast run all tests except the slow end-to-end ones
+# make score     compare the answers of the optimised program with what real clusters did
 # make install   build the optimised program and install it, stripped, under PREFIX (/usr/local); undo with make uninstall
 # make static    build a program that needs no libraries: .build/static/release/nacoscope
 # make deb       package the static program for Debian, in dist/
 # make release   run the tests and write all release files to dist/
-# make patterns format lint build compat bench score clean   see CONTRIBUTING.md
+# make patterns format lint build compat bench clean   see CONTRIBUTING.md
 #
 # Targets that build first install the missing packages of dependencies.txt.
 
@@ -20,8 +21,6 @@ export PREFIX ?= /usr/local
 export DESTDIR
 example := fixtures/long-running
 sources := Sources Tests Package.swift
-captures ?= ../shared/captures
-scorer ?= ../shared/score/score.py
 
 # `make build` replaces the copy of the debug build with the optimised program.
 # Build progress goes to stderr, so that stdout has only the report.
@@ -78,10 +77,9 @@ compat: build
 bench: build
 	@Benchmarks/run.sh
 
-score:
-	@[ -f $(scorer) ] || { echo "$(scorer) is missing. The scorer and its captures are not in this repository: set scorer= and captures=." >&2; exit 1; }
-	@$(MAKE) --no-print-directory build
-	@python3 $(scorer) --tool $(tool) $(wildcard $(captures)/*/*)
+# SUITES selects sections of accuracy/thresholds.toml.
+score: build
+	@python3 -m accuracy.scoring --tool $(tool) $(SUITES)
 
 clean:
 	@rm -rf .build dist

@@ -2,7 +2,7 @@
 """Grows a corpus of any size in the shape of a three-node Nacos 2.3.2 cluster at work, and says what it planted.
 
     grow.py --size 1G --out /tmp/corpus                    from the cut in Benchmarks/cut
-    grow.py --size 256M --out D --from ../shared/captures/2.3.2/healthy-load --seed 7
+    grow.py --size 256M --out D --from .build/accuracy/captures/2.3.2/healthy-load --seed 7
 
 Written: OUT/node1 … node3 with access, naming-server, protocol-distro, naming-distro, naming-event, naming-push and the small
 logs of the cut, and OUT/planted.json. About ten minutes of cluster time per GB at the default population: instances that
