@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Every message that Nacos is known to write has its pattern")
 struct CatalogueTests {
-  /// A line of fixtures/catalogue-ids.txt.
+  /// A line of Tests/Inputs/catalogue-ids.txt.
   struct Message {
     var id: String
     var pattern: String
@@ -14,7 +14,7 @@ struct CatalogueTests {
   }
 
   static func messages() throws -> [Message] {
-    let file = ExtractionHarness.root.appending(path: "fixtures/catalogue-ids.txt")
+    let file = ExtractionHarness.root.appending(path: "Tests/Inputs/catalogue-ids.txt")
     var messages: [Message] = []
     for line in try String(contentsOf: file, encoding: .utf8).split(separator: "\n") {
       if line.hasPrefix("#") { continue }
@@ -27,6 +27,11 @@ struct CatalogueTests {
           line: Array(columns[3].utf8)))
     }
     return messages
+  }
+
+  @Test("No message has been removed from the catalogue")
+  func complete() throws {
+    #expect(Set(try Self.messages().map(\.id)).count >= 1_041)
   }
 
   @Test("Each catalogued line matches its listed pattern")

@@ -6,9 +6,9 @@ import Testing
 @Suite(
   "Real lines from five Nacos versions match at the first try, regardless of file name")
 struct FixtureTests {
-  /// The logs under fixtures/patterns, each with the kind that its name indicates.
+  /// The logs under Tests/Inputs/patterns, each with the kind that its name indicates.
   static let files: [(path: String, kind: LogKind)] = {
-    let root = ExtractionHarness.root.appending(path: "fixtures/patterns").path
+    let root = ExtractionHarness.root.appending(path: "Tests/Inputs/patterns").path
     let walker = FileManager.default.enumerator(atPath: root)
     var result: [(String, LogKind)] = []
     while let path = walker?.nextObject() as? String {
@@ -20,7 +20,7 @@ struct FixtureTests {
   }()
 
   static func bytes(_ path: String) throws -> [UInt8] {
-    let root = ExtractionHarness.root.appending(path: "fixtures/patterns")
+    let root = ExtractionHarness.root.appending(path: "Tests/Inputs/patterns")
     return [UInt8](try Data(contentsOf: root.appending(path: path)))
   }
 

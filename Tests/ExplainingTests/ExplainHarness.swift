@@ -46,6 +46,6 @@ enum ExplainHarness {
     explain(Array(text.utf8), log: log)
   }
 
-  static let fixtures = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-    .deletingLastPathComponent().deletingLastPathComponent().appending(path: "fixtures")
+  static let inputs = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+    .deletingLastPathComponent().appending(path: "Inputs")
 }

@@ -119,7 +119,7 @@ struct MessyPasteTests {
 
   @Test("The result does not depend on how the input is split")
   func anyCut() throws {
-    let file = ExplainHarness.fixtures.appending(path: "explain/pasted.txt")
+    let file = ExplainHarness.inputs.appending(path: "explain/pasted.txt")
     let bytes = [UInt8](try Data(contentsOf: file))
     let whole = ExplainHarness.explain(bytes).map { "\($0)" }
     #expect(whole.count == 7)

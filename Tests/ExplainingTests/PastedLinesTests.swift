@@ -8,7 +8,7 @@ import Testing
 struct PastedLinesTests {
   /// The fixture's `pattern<TAB>line` rows; a `*` after the pattern marks a truncated line.
   static let lines: [(pattern: String, isCut: Bool, text: String)] = {
-    let file = ExplainHarness.fixtures.appending(path: "explain/pasted-lines.tsv")
+    let file = ExplainHarness.inputs.appending(path: "explain/pasted-lines.tsv")
     guard let text = try? String(contentsOf: file, encoding: .utf8) else { return [] }
     return text.split(separator: "\n").map { row in
       let parts = row.split(separator: "\t", maxSplits: 1)
@@ -30,7 +30,7 @@ struct PastedLinesTests {
 
   /// Commands, settings, tables, markup and prose from the pages that the log lines came from.
   static let others: [String] = {
-    let file = ExplainHarness.fixtures.appending(path: "explain/no-log-lines.txt")
+    let file = ExplainHarness.inputs.appending(path: "explain/no-log-lines.txt")
     let text = try? String(contentsOf: file, encoding: .utf8)
     return (text ?? "").split(separator: "\n").map(String.init)
   }()

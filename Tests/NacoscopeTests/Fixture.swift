@@ -13,6 +13,8 @@ struct Fixture: Sendable, CustomStringConvertible {
   static let package = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
     .deletingLastPathComponent().deletingLastPathComponent()
   static let root = package.appendingPathComponent("fixtures")
+  /// The inputs for tests of single layers.
+  static let inputs = package.appendingPathComponent("Tests/Inputs")
 
   /// All fixtures: the directories that contain a truth.jsonl.
   static let all: [Fixture] = names(in: root).filter {

@@ -5,9 +5,7 @@ import Testing
 @Suite("A Nacos cause needs Nacos evidence")
 struct NacosEvidenceTests {
   /// Made-up errors of other programs, one per line.
-  private static let file = URL(
-    filePath: #filePath + "/../../../fixtures/explain/unrelated-errors.txt"
-  ).standardized
+  private static let file = Fixture.inputs.appending(path: "explain/unrelated-errors.txt")
 
   private static func unrelated() throws -> [String] {
     try String(contentsOf: file, encoding: .utf8).split(separator: "\n").map(String.init)

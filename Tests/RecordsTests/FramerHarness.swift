@@ -104,7 +104,7 @@ struct FramerHarness: ~Copyable {
   static func records(of text: String) -> [CollectedRecord] { records(of: Array(text.utf8)).seen }
 }
 
-/// The excerpts of real logs under `fixtures/framing`.
+/// The excerpts of real logs under `Tests/Inputs/framing`.
 enum Fixture {
   static let names = [
     "access-2.3.2.log", "alipay-jraft-2.3.2.log", "naming-server-1.4.1.log",
@@ -114,7 +114,7 @@ enum Fixture {
   static func bytes(_ name: String) throws -> [UInt8] {
     let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
       .deletingLastPathComponent()
-    return Array(try Data(contentsOf: root.appending(path: "fixtures/framing/\(name)")))
+    return Array(try Data(contentsOf: root.appending(path: "Tests/Inputs/framing/\(name)")))
   }
 }
 

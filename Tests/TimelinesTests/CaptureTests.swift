@@ -3,7 +3,7 @@ import Foundation
 import Primitives
 import Testing
 
-/// Uses the DISTRO lines of real three-node Nacos 2.3.2 clusters with deliberately skewed clocks (fixtures/timelines).
+/// Uses the DISTRO lines of real three-node Nacos 2.3.2 clusters with deliberately skewed clocks (Tests/Inputs/timelines).
 @Suite("Clock offsets of real clusters")
 struct CaptureTests {
   struct Case: Sendable, CustomTestStringConvertible {
@@ -50,7 +50,7 @@ struct CaptureTests {
 
   private static func scene(_ scenario: String) throws -> TimelineScenario {
     let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
-      .deletingLastPathComponent().appending(path: "fixtures/timelines/\(scenario)")
+      .deletingLastPathComponent().appending(path: "Tests/Inputs/timelines/\(scenario)")
     var scene = TimelineScenario(nodes: 3, zone: [480, 480, 480])
     scene.fixZones()
     for node in 1...3 {

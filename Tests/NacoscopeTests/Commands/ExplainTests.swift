@@ -3,7 +3,7 @@ import Testing
 
 @Suite("nacoscope explain")
 struct ExplainTests {
-  static let pasted = Fixture.root.appendingPathComponent("explain/pasted.txt").path
+  static let pasted = Fixture.inputs.appendingPathComponent("explain/pasted.txt").path
 
   private func run(_ words: [String]) throws -> ToolRunner.ProcessResult {
     try ToolRunner.run(
@@ -17,7 +17,7 @@ struct ExplainTests {
     let answer = try run(["--lang", lang, "--format", format])
     #expect(answer.status == 0 && answer.err.isEmpty, "\(answer.err)")
     let name = format == "jsonl" ? "expected.jsonl" : "expected.\(lang).txt"
-    try Golden.expect(answer.out, is: Fixture.root.appendingPathComponent("explain/\(name)"))
+    try Golden.expect(answer.out, is: Fixture.inputs.appendingPathComponent("explain/\(name)"))
   }
 
   @Test("cause and remedy wrap with a hanging indent on a terminal")

@@ -326,7 +326,15 @@ struct SavedLogsTests {
 
   @Test("single servers beside many clusters do not make one cluster of them all")
   func clustersAndSingles() throws {
-    let report = Analysis().report(words: [Fixture.package.path + "/fixtures"])
+    let report = try ScratchDirectory.with { folder in
+      for parent in [Fixture.root, Fixture.inputs] {
+        for name in Fixture.names(in: parent) where name != "README.md" {
+          try FileManager.default.copyItem(
+            at: parent.appending(path: name), to: folder.appending(path: name))
+        }
+      }
+      return Analysis().report(words: [folder.path])
+    }
     let names = Set(report.nodes.map { $0.id.dropLast("node1".count) })
     #expect(names.count == 1 && report.clusters.count > 10, "\(report.nodes.map(\.id))")
     #expect(report.nodes.allSatisfy { $0.formerVersions.isEmpty })
