@@ -142,7 +142,8 @@ struct RuleTests {
   @Test("every rule is covered by a fixture or a scenario")
   func complete() throws {
     let scenes = Fixture.package.appendingPathComponent("Tests/DetectorsTests")
-    let text = try FileManager.default.contentsOfDirectory(atPath: scenes.path)
+    let text = try FileManager.default.subpathsOfDirectory(atPath: scenes.path)
+      .filter { $0.hasSuffix(".swift") }
       .map { try String(contentsOf: scenes.appendingPathComponent($0), encoding: .utf8) }.joined()
     // Logged errors are defined by patterns and covered by `LoggedErrorTests`; `APISourceTests` covers differing lists.
     for rule in Rule.allCases

@@ -214,7 +214,7 @@ struct CommandTests {
   @Test("follow writes no partial report if stopped before the logs are read")
   func stoppedEarly() throws {
     let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-      .deletingLastPathComponent().deletingLastPathComponent()
+      .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
     let logs = root.appendingPathComponent("fixtures/offline-one-node-behind").path
     let report = FileManager.default.temporaryDirectory
       .appendingPathComponent("nacoscope-\(UUID().uuidString).md")

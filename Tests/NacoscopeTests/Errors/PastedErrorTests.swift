@@ -548,7 +548,7 @@ struct PastedErrorTests {
 
   @Test("No cause begins with the words that the answer puts in front of it")
   func causes() throws {
-    let folder = URL(filePath: #filePath + "/../../../patterns").standardized
+    let folder = Fixture.package.appending(path: "patterns")
     let opening = /cause: \{(?:en: '(?:Usually|Most often|Often) |.*zh: '(?:通常是|最常见|常见原因))/
     for name in try FileManager.default.contentsOfDirectory(atPath: folder.path)
     where name.hasSuffix(".yml") {

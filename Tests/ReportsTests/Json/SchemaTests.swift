@@ -109,7 +109,8 @@ struct SchemaTests {
 
   private func schemaPath(_ here: String = #filePath) -> String {
     URL(fileURLWithPath: here).deletingLastPathComponent().deletingLastPathComponent()
-      .deletingLastPathComponent().appendingPathComponent("schema/nacoscope.report-1.schema.json")
+      .deletingLastPathComponent().deletingLastPathComponent()
+      .appendingPathComponent("schema/nacoscope.report-1.schema.json")
       .path
   }
 }

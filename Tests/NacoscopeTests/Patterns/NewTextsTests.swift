@@ -71,9 +71,7 @@ struct NewTextsTests {
   }
 
   private static func run(_ words: [String]) throws -> ToolRunner.ProcessResult {
-    let tool = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-      .deletingLastPathComponent().deletingLastPathComponent().appending(
-        path: "tools/generate/new-texts")
+    let tool = Fixture.package.appending(path: "tools/generate/new-texts")
     return try ToolRunner.run(
       "/usr/bin/python3", [tool.path] + words + ["--tool", ToolRunner.path])
   }
