@@ -129,19 +129,20 @@ let package = Package(
       name: "Scenarios", dependencies: ["Primitives", "Analysis"],
       path: "Tests/Scenarios", swiftSettings: settings),
     .target(name: "ProcessSupport", path: "Tests/ProcessSupport", swiftSettings: settings),
+    .target(name: "Sweeps", path: "Tests/Sweeps", swiftSettings: settings),
 
     tests("ArchitectureTests", []),
     tests("BytesTests", ["Primitives"]),
     tests("PcreTests", ["Primitives"]),
     tests("SecretsTests", ["ProcessSupport", "Primitives", "Input"]),
     tests("PreprocessingTests", ["ProcessSupport", "Primitives", "Input"]),
-    tests("InputTests", ["Primitives", "Input"]),
-    tests("RecordsTests", ["Primitives", "Analysis"]),
-    tests("PatternsTests", ["Primitives", "Analysis", "EmbeddedPatterns"]),
+    tests("InputTests", ["Sweeps", "Primitives", "Input"]),
+    tests("RecordsTests", ["Sweeps", "Primitives", "Analysis"]),
+    tests("PatternsTests", ["Sweeps", "Primitives", "Analysis", "EmbeddedPatterns"]),
     tests(
       "EventsTests",
       ["Scenarios", "Primitives", "Analysis", "EmbeddedPatterns", "generate-patterns"]),
-    tests("TimelinesTests", ["Primitives", "Analysis"]),
+    tests("TimelinesTests", ["Sweeps", "Primitives", "Analysis"]),
     tests("ClusterTests", ["Scenarios", "Primitives", "Analysis"]),
     tests("DetectorsTests", ["Scenarios", "Primitives", "Analysis", "Detectors"]),
     tests(
@@ -151,7 +152,8 @@ let package = Package(
     tests(
       "ReportsTests",
       [
-        "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "EmbeddedPatterns",
+        "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors",
+        "EmbeddedPatterns",
         "Reports",
       ]),
     tests(
@@ -163,7 +165,8 @@ let package = Package(
     tests(
       "NacoscopeTests",
       [
-        "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Reports", "Export",
+        "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Reports",
+        "Export",
         "Pipeline", "Arguments", "nacoscope",
       ]),
   ]

@@ -1,4 +1,5 @@
 import Primitives
+import Sweeps
 import Testing
 
 @testable import Input
@@ -101,7 +102,9 @@ struct CollectorFormatTests {
     }
   }
 
-  @Test("output does not depend on chunk boundaries", arguments: UInt64(1)...4)
+  @Test(
+    "output does not depend on chunk boundaries",
+    arguments: Sweep.cases(UInt64(1)...4, keeping: [2]))
   func anyCut(seed: UInt64) {
     var random = SeededGenerator(seed)
     for (kind, wrap) in CollectorFormatTests.wrappers + [(.logstash, CollectorFormatTests.logstash)]

@@ -1,6 +1,7 @@
 import Foundation
 import Input
 import Primitives
+import Sweeps
 import Testing
 
 /// A model of one rotating log, with the bytes written to it and the bytes delivered.
@@ -220,7 +221,7 @@ struct RotationSimulation: ~Copyable {
 
 @Suite("Following delivers every line once, in order, whatever happens to the files")
 struct FollowModelTests {
-  @Test(arguments: 0..<30)
+  @Test(arguments: Sweep.cases(UInt64(0)..<30, every: 6))
   func anything(seed: UInt64) {
     var run = RotationSimulation(seed: seed)
     for _ in 0..<80 { run.step() }

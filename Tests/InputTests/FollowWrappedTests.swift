@@ -1,4 +1,5 @@
 import Primitives
+import Sweeps
 import Testing
 
 @testable import Input
@@ -141,7 +142,7 @@ struct FollowWrappedTests {
     #expect([before, after] == [false, true] && parted == ["east"])
   }
 
-  @Test("writers beyond the limit are skipped and their lines counted")
+  @Test("writers beyond the limit are skipped and their lines counted", .fullRunOnly)
   func tooMany() {
     let scratch = tests.scratch
     let text = (0..<300).map { "p\($0) | \(log) a\n" }.joined()

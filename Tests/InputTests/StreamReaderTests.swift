@@ -1,5 +1,6 @@
 import Foundation
 import Primitives
+import Sweeps
 import Testing
 
 @testable import Input
@@ -67,7 +68,7 @@ struct StreamReaderTests {
 
   @Test(
     "a truncated gzip file yields the data before the cut, then one error",
-    arguments: [1, 64, 65_536])
+    arguments: Sweep.cases([1, 64, 65_536], keeping: [64]))
   func truncated(size: Int) {
     let scratch = ScratchDirectory()
     let whole = CompressedSample.gzip

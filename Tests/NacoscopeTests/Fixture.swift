@@ -4,7 +4,7 @@ import Reports
 @testable import Pipeline
 
 /// An excerpt of a real cluster's logs with its ground truth, in `fixtures/NAME` (see fixtures/README.md).
-struct Fixture: Sendable, CustomStringConvertible {
+struct Fixture: Sendable, Equatable, CustomStringConvertible {
   let name: String
   var description: String { name }
 

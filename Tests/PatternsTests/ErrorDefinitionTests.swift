@@ -1,5 +1,6 @@
 import Analysis
 import Primitives
+import Sweeps
 import Testing
 
 @Suite("Error definitions in pattern files are parsed, validated and matched")
@@ -145,7 +146,7 @@ struct ErrorDefinitionTests {
       guard case .expression(let source) = set[reason].shape else { return false }
       return source.hasPrefix(#"^.*\bat "#)
     }
-    for definition in set.definitions where definition.isReason {
+    for definition in Sweep.cases(set.definitions.filter(\.isReason), every: 10) {
       for line in definition.samples.map(\.line) + definition.refuses.map(\.line) {
         let bytes = Array(line.utf8)
         let whole = ByteRange(0, bytes.count)

@@ -1,4 +1,5 @@
 import Primitives
+import Sweeps
 import Testing
 
 @Suite("Records do not depend on how the input is split into reads")
@@ -17,7 +18,8 @@ struct ReadBoundaryTests {
   }
 
   @Test(
-    "Splitting at any one position gives the same records", arguments: ["mixture"] + Fixture.names)
+    "Splitting at any one position gives the same records",
+    arguments: Sweep.cases(["mixture"] + Fixture.names, keeping: ["mixture"]))
   func single(name: String) throws {
     // Each split reframes the whole input, so use only the start of real logs, which covers their layouts.
     let bytes =
@@ -80,7 +82,9 @@ struct ReadBoundaryTests {
     }
   }
 
-  @Test("Random lines are framed like the reference implementation", arguments: 0..<150)
+  @Test(
+    "Random lines are framed like the reference implementation",
+    arguments: Sweep.cases(UInt64(0)..<150, every: 5))
   func model(seed: UInt64) {
     var random = Seeded(seed: seed)
     let lines = [

@@ -1,5 +1,6 @@
 import Analysis
 import Primitives
+import Sweeps
 import Testing
 
 @Suite("Unmatched lines are grouped by template and counted")
@@ -59,7 +60,7 @@ struct UnmatchedLineCounterTests {
 
   @Test(
     "A frequent line is found however late it starts, with its count within the error bound",
-    arguments: [0, 5_000, 20_000, 39_000])
+    arguments: Sweep.cases([0, 5_000, 20_000, 39_000], keeping: [20_000]))
   func frequent(begins: Int) {
     var shapes = UnmatchedLineCounter(capacity: 64)
     // All lines are unique, except that from `begins` on every eighth is the frequent one.

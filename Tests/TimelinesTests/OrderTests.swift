@@ -1,5 +1,6 @@
 import Analysis
 import Primitives
+import Sweeps
 import Testing
 
 private let start: Int64 = 1_795_385_000_000
@@ -174,7 +175,7 @@ struct OrderTests {
     #expect(scene.batch().seconds.last == start + 30_000)
   }
 
-  @Test("live equals batch", arguments: 1...12)
+  @Test("live equals batch", arguments: Sweep.cases(1...12, every: 6))
   func liveIsBatch(seed: Int) {
     let scene = OrderTests.busy(UInt64(seed))
     let batch = scene.batch(slice: 50)

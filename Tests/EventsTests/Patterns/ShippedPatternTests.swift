@@ -5,10 +5,11 @@ import Testing
 
 @Suite("The shipped pattern files are valid")
 struct ShippedPatternTests {
-  @Test("Samples match their own patterns and cover every branch, and stress lines stay cheap")
+  /// `PatternCheckTests` adds the thorough check, which is too slow without optimisation.
+  @Test("Samples match their own patterns and no others")
   func samples() throws {
     let set = try ExtractionHarness.parsedSet.get()
-    let check = PatternSampleChecker(set, thorough: true)
+    let check = PatternSampleChecker(set)
     let messages = check.errors.map(\.message.en)
     #expect(messages == [])
     #expect(check.samples > 2_000)

@@ -1,8 +1,9 @@
 import Foundation
 import Reports
+import Sweeps
 import Testing
 
-@Suite("follow alerts on a lasting disagreement between the nodes")
+@Suite("follow alerts on a lasting disagreement between the nodes", .waits)
 struct APIFollowTests {
   private func changes(_ file: URL) throws -> [String] {
     let text = (try? String(contentsOf: file, encoding: .utf8)) ?? ""
@@ -22,7 +23,7 @@ struct APIFollowTests {
     try tool.wait { reads() >= goal }
   }
 
-  @Test("once when it begins and once when it ends, also across a restart")
+  @Test("once when it begins and once when it ends, also across a restart", .fullRunOnly)
   func lasting() throws {
     try ScratchDirectory.with { folder in
       let alerts = folder.appendingPathComponent("alerts")

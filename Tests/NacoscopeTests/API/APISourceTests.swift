@@ -1,14 +1,17 @@
 import Foundation
 import Reports
+import Sweeps
 import Synchronization
 import Testing
 
-@Suite("A nacos:// source asks every node what it lists")
+@Suite("A nacos:// source asks every node what it lists", .waits)
 struct APISourceTests {
   private typealias Instance = MockCluster.Instance
   private static let check = "10.6.1.2:80 --expect offline"
 
-  @Test("no page and no namespace is missed", arguments: ["1.4.7", "2.5.1", "3.0.3"], [200, 450])
+  @Test(
+    "no page and no namespace is missed", arguments: ["1.4.7", "2.5.1", "3.0.3"],
+    Sweep.cases([200, 450], keeping: [450]))
   func pages(version: String, count: Int) throws {
     let instances =
       (0..<count).map { Instance(ip: "10.6.1.1", service: "s\($0)") }
@@ -21,7 +24,9 @@ struct APISourceTests {
     }
   }
 
-  @Test("a lasting difference names the instance and the node", arguments: ["1.4.7", "3.0.3"])
+  @Test(
+    "a lasting difference names the instance and the node",
+    arguments: Sweep.cases(["1.4.7", "3.0.3"], every: 2))
   func difference(version: String) throws {
     try MockCluster.with(version) { cluster in
       cluster.change {
@@ -77,12 +82,13 @@ struct APISourceTests {
 
   @Test(
     "an answer that is no complete list never passes a check",
-    arguments: [
-      (0, "", "cannot connect"), (302, "", "redirect"), (503, "[]", "HTTP 503"),
-      (200, "<html>", "not understood"), (200, #"{"code":500,"data":[]}"#, "not understood"),
-      (200, #"[{"serviceName":"pay","groupName":"G"}]"#, "not understood"),
-      (200, #"[{"serviceName":"pay","groupName":"G","clusterMap":{"A":{"ho"#, "not understood"),
-    ])
+    arguments: Sweep.cases(
+      [
+        (0, "", "cannot connect"), (302, "", "redirect"), (503, "[]", "HTTP 503"),
+        (200, "<html>", "not understood"), (200, #"{"code":500,"data":[]}"#, "not understood"),
+        (200, #"[{"serviceName":"pay","groupName":"G"}]"#, "not understood"),
+        (200, #"[{"serviceName":"pay","groupName":"G","clusterMap":{"A":{"ho"#, "not understood"),
+      ], every: 3))
   func badAnswer(status: Int, body: String, reason: String) throws {
     try MockCluster.with { cluster in
       cluster.change {
@@ -96,7 +102,9 @@ struct APISourceTests {
     }
   }
 
-  @Test("an instance that has gone passes only if this run saw it", arguments: ["2.5.1", "3.0.3"])
+  @Test(
+    "an instance that has gone passes only if this run saw it",
+    arguments: Sweep.cases(["2.5.1", "3.0.3"], every: 2))
   func departure(version: String) throws {
     let instances = [Instance(ip: "10.6.1.2"), Instance(ip: "10.6.1.3", service: "other")]
     try MockCluster.with(version, instances) { cluster in
@@ -136,7 +144,9 @@ struct APISourceTests {
     }
   }
 
-  @Test("the login is sent once, renewed in time and never shown", arguments: ["2.2.3", "3.0.3"])
+  @Test(
+    "the login is sent once, renewed in time and never shown",
+    arguments: Sweep.cases(["2.2.3", "3.0.3"], every: 2))
   func login(version: String) throws {
     let password = #"p&ss "wörd"#
     try MockCluster.with(version) { cluster in

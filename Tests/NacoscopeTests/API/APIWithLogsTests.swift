@@ -1,4 +1,5 @@
 import Foundation
+import Sweeps
 import Testing
 
 @testable import Reports
@@ -104,7 +105,7 @@ struct APIWithLogsTests {
     #expect(try events("nacoscope", [write]) == none + 1)
   }
 
-  @Test("an archive gives the same result later", arguments: [true, false])
+  @Test("an archive gives the same result later", arguments: Sweep.cases([true, false], every: 2))
   func archive(withLogs: Bool) throws {
     let logs = ClusterLogs.departure(seenBy: .java, isDropped: true)
     try ScratchDirectory.with { folder in

@@ -1,4 +1,5 @@
 import Foundation
+import Sweeps
 import Testing
 
 @Suite("Directories of applications")
@@ -70,19 +71,20 @@ struct ApplicationDirectoryTests {
 
   @Test(
     "In every usual layout a later start ends an error",
-    arguments: [
-      usual, "%t:123  %l 4711 --- [main] %c : %m", "05-03 %t:123  %l 4711 --- [main] %c : %m",
-      "%t.123-[desk][sys]-- %l 4711 --- [main] %c : %m", "%t [main] %l %c - %m",
-      "24-05-03.%t.123 [main] %l %c - %m", "2024-05-03 %t:123 [main] %l %c - %m",
-      "[03/05/24 %t:123 CST] main %l %c: %m", "2024/05/03-%t [main] %l %c - %m",
-      "%t.123 [main] %l%c - [run,61] - %m",
-      "[2024-05-03 %t,123] [id] [%l] [%c] Shop[61] - %m",
-      "[2024-05-03 %t,123][%l] [7] - %c  [  79]: %m", "%t.123 [main] %l %c - [trace] %m",
-      "2024-五月-03 %t.123 %l [main] %c - %m", "2024-05-03 %t,123 %l (Shop.java:61)- %m",
-      "%t.123 %l [main] %c - [run:61] - %m", "2024-05-03 %t.123 [main] %l \n    %c - %m",
-      "2024-05-03 %t.123 [main] %l %c - <shop> run(61) - %m",
-      "2024-05-03 %t.123  %l [shop,,,] 7 --- [main] %c : %m",
-    ])
+    arguments: Sweep.cases(
+      [
+        usual, "%t:123  %l 4711 --- [main] %c : %m", "05-03 %t:123  %l 4711 --- [main] %c : %m",
+        "%t.123-[desk][sys]-- %l 4711 --- [main] %c : %m", "%t [main] %l %c - %m",
+        "24-05-03.%t.123 [main] %l %c - %m", "2024-05-03 %t:123 [main] %l %c - %m",
+        "[03/05/24 %t:123 CST] main %l %c: %m", "2024/05/03-%t [main] %l %c - %m",
+        "%t.123 [main] %l%c - [run,61] - %m",
+        "[2024-05-03 %t,123] [id] [%l] [%c] Shop[61] - %m",
+        "[2024-05-03 %t,123][%l] [7] - %c  [  79]: %m", "%t.123 [main] %l %c - [trace] %m",
+        "2024-五月-03 %t.123 %l [main] %c - %m", "2024-05-03 %t,123 %l (Shop.java:61)- %m",
+        "%t.123 %l [main] %c - [run:61] - %m", "2024-05-03 %t.123 [main] %l \n    %c - %m",
+        "2024-05-03 %t.123 [main] %l %c - <shop> run(61) - %m",
+        "2024-05-03 %t.123  %l [shop,,,] 7 --- [main] %c : %m",
+      ], every: 3))
   func layouts(_ layout: String) throws {
     let answer = try Logs.answer(["logs/shop.log": Self.recoveredLog(in: layout)])
     #expect(answer.contains("Nothing to do now") && answer.contains("1 application"))

@@ -1,20 +1,24 @@
+import Sweeps
 import Testing
 
 @Suite("The answer for an application is the same in every layout")
 struct ApplicationLayoutTests {
   @Test(
     "Starts and errors are recognised",
-    arguments: [
-      "-------> DAY TIME [main] LEVEL LOGGER - ", "shop- DAY TIME [main] LEVEL LOGGER - ",
-      "[shop] [dev] DAY TIME.123 LEVEL [main] LOGGER : ", "[LEVEL] [main] 05-20 TIME,123 LOGGER - ",
-      "[LEVEL] [TIME] LOGGER - ", "LEVEL TIME.123 [main] LOGGER - ", "DAY TIME|LEVEL|main|LOGGER|",
-      "2024年05月20日 TIME [main] LEVEL LOGGER - ", "DAY TIME [LOGGER]-[LEVEL] ",
-      "DAY TIME.123 [main] LEVEL LOGGER-", "DAY TIME,123 LEVEL [main] LOGGER: ",
-      "DAY TIME,123 LEVEL LOGGER [main] ", "DAY TIME.123 LEVEL main LOGGER ",
-      "DAY TIME.123 LEVEL [LOGGER] (main) ", "DAY TIME [main] LEVEL [LOGGER] >>> ",
-      "DAY TIME\tLEVEL\tLOGGER - ", "DAY TIME,123 [main] LEVEL LOGGER 57 - ",
-      "DAY TIME.123 LEVEL [main] LOGGER.run/57 - ",
-    ])
+    arguments: Sweep.cases(
+      [
+        "-------> DAY TIME [main] LEVEL LOGGER - ", "shop- DAY TIME [main] LEVEL LOGGER - ",
+        "[shop] [dev] DAY TIME.123 LEVEL [main] LOGGER : ",
+        "[LEVEL] [main] 05-20 TIME,123 LOGGER - ",
+        "[LEVEL] [TIME] LOGGER - ", "LEVEL TIME.123 [main] LOGGER - ",
+        "DAY TIME|LEVEL|main|LOGGER|",
+        "2024年05月20日 TIME [main] LEVEL LOGGER - ", "DAY TIME [LOGGER]-[LEVEL] ",
+        "DAY TIME.123 [main] LEVEL LOGGER-", "DAY TIME,123 LEVEL [main] LOGGER: ",
+        "DAY TIME,123 LEVEL LOGGER [main] ", "DAY TIME.123 LEVEL main LOGGER ",
+        "DAY TIME.123 LEVEL [LOGGER] (main) ", "DAY TIME [main] LEVEL [LOGGER] >>> ",
+        "DAY TIME\tLEVEL\tLOGGER - ", "DAY TIME,123 [main] LEVEL LOGGER 57 - ",
+        "DAY TIME.123 LEVEL [main] LOGGER.run/57 - ",
+      ], every: 3))
   func story(_ layout: String) throws {
     func line(_ time: String, _ level: String, _ text: String, by logger: String = "com.shop.Shelf")
       -> String

@@ -1,5 +1,6 @@
 import Foundation
 import Reports
+import Sweeps
 import Testing
 
 @Suite("nacoscope events exports the merged timeline")
@@ -50,7 +51,7 @@ struct EventsTests {
     #expect(beats.allSatisfy { !text($0, "instance").isEmpty && !text($0, "service").isEmpty })
   }
 
-  @Test("filters select the matching events, and complementary filters cover all")
+  @Test("filters select the matching events, and complementary filters cover all", .fullRunOnly)
   func filters() throws {
     let all = try rows([])
     var sum = 0
@@ -117,7 +118,7 @@ struct EventsTests {
 
   @Test(
     "hostile names are escaped in every format",
-    arguments: HostileNameTests.names.indices)
+    arguments: Sweep.cases(HostileNameTests.names.indices, every: 3))
   func hostile(_ index: Int) throws {
     try Fixture("delete-had-no-effect").withCopy { copy in
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {

@@ -1,4 +1,5 @@
 import Foundation
+import Sweeps
 import Testing
 
 @Suite("Warnings name the missing node, event or file")
@@ -8,15 +9,19 @@ struct NotFoundWarningTests {
 
   @Test(
     "an unknown node is reported with a suggestion",
-    arguments: [
-      (["--zone", "noed2=UTC"], "'--zone' has no effect: no node is called 'noed2'"),
-      (["--clock", "noed2=+1s"], "'--clock' has no effect: no node is called 'noed2'"),
-      (
-        ["follow", "--until-idle", "0", "--clock", "noed2=+1s"], "'--clock' has no effect: no node"
-      ),
-      (["trace", "x", "--zone", "noed2=UTC"], "'--zone' has no effect: no node is called 'noed2'"),
-      (["events", "--node", "noed2"], "'--node' finds nothing: no node is called 'noed2'"),
-    ])
+    arguments: Sweep.cases(
+      [
+        (["--zone", "noed2=UTC"], "'--zone' has no effect: no node is called 'noed2'"),
+        (["--clock", "noed2=+1s"], "'--clock' has no effect: no node is called 'noed2'"),
+        (
+          ["follow", "--until-idle", "0", "--clock", "noed2=+1s"],
+          "'--clock' has no effect: no node"
+        ),
+        (
+          ["trace", "x", "--zone", "noed2=UTC"], "'--zone' has no effect: no node is called 'noed2'"
+        ),
+        (["events", "--node", "noed2"], "'--node' finds nothing: no node is called 'noed2'"),
+      ], every: 4))
   func node(_ words: [String], _ remark: String) throws {
     let answer = try ToolRunner.run(words + [Self.logs])
     #expect(answer.status < 2)
@@ -30,7 +35,7 @@ struct NotFoundWarningTests {
     #expect(answer.err.hasPrefix("no event matches '--about no-such --kind push'\n"))
   }
 
-  @Test("an empty file, path or pattern directory is reported") func files() throws {
+  @Test("an empty file, path or pattern directory is reported", .fullRunOnly) func files() throws {
     try ScratchDirectory.with { folder in
       let empty = folder.path + "/empty.log"
       try Data().write(to: URL(fileURLWithPath: empty))

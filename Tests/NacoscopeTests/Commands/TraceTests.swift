@@ -1,6 +1,7 @@
 import Foundation
 import Input
 import Reports
+import Sweeps
 import Testing
 
 @testable import Pipeline
@@ -17,7 +18,7 @@ struct TraceTests {
 
   @Test(
     "a minute in log time can be traced with or without its date",
-    arguments: ["07:12", "7:12", "2026-11-23 07:12", "2026-11-23T7:12"])
+    arguments: Sweep.cases(["07:12", "7:12", "2026-11-23 07:12", "2026-11-23T7:12"], every: 2))
   func minute(_ what: String) throws {
     let rows = try rows(what, "offline-one-node-behind")
     #expect(rows.count > 10)
@@ -32,7 +33,8 @@ struct TraceTests {
 
   @Test(
     "clients, servers, groups and qualified service names can be traced",
-    arguments: ["10.77.0.104", "10.77.0.2", "DEFAULT_GROUP", "DEFAULT_GROUP@@cut-0", "public"])
+    arguments: Sweep.cases(
+      ["10.77.0.104", "10.77.0.2", "DEFAULT_GROUP", "DEFAULT_GROUP@@cut-0", "public"], every: 3))
   func anyName(_ what: String) throws {
     #expect(try rows(what, "offline-one-node-behind").count > 3)
   }

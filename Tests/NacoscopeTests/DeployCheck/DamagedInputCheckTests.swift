@@ -1,4 +1,5 @@
 import Foundation
+import Sweeps
 import Testing
 
 @Suite("Input that is not understood never lets the deploy check pass")
@@ -33,7 +34,7 @@ struct DamagedInputCheckTests {
     "$ curl 10.6.0.3:8848/nacos/v1/ns/instance/list?serviceName=pay\n" + list + "\n"
 
   /// Damages a random file of a captured cluster in which node3 still lists the instance.
-  @Test("in captured logs", arguments: 0..<10)
+  @Test("in captured logs", arguments: Sweep.cases(0..<10, every: 3))
   func captured(seed: Int) throws {
     var random = SeededRandomGenerator(UInt64(seed))
     try Fixture("clicked-node-behind-1.4.7").withCopy { folder in
@@ -49,7 +50,8 @@ struct DamagedInputCheckTests {
   }
 
   @Test(
-    "in the log of the only consumer that lists the instance", arguments: ClientLibrary.allCases,
+    "in the log of the only consumer that lists the instance",
+    arguments: Sweep.cases(ClientLibrary.allCases, every: 3),
     Damage.allCases)
   func consumer(library: ClientLibrary, damage: Damage) throws {
     var random = SeededRandomGenerator(7)
@@ -62,7 +64,8 @@ struct DamagedInputCheckTests {
   }
 
   @Test(
-    "in the log of the only node that has the instance again", arguments: Damage.allCases, 0..<3)
+    "in the log of the only node that has the instance again", arguments: Damage.allCases,
+    Sweep.cases(0..<3, keeping: [0]))
   func node(damage: Damage, seed: Int) throws {
     var random = SeededRandomGenerator(UInt64(seed))
     var logs = ClusterLogs.departure(seenBy: .java, isDropped: true)

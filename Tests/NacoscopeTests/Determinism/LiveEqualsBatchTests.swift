@@ -4,18 +4,22 @@ import Input
 import Pipeline
 import Primitives
 import Reports
+import Sweeps
 import Testing
 
 /// Checks that logs appended in time-ordered slices give the same result as the complete files.
 @Suite("Following logs while they grow ends with the findings of a batch run")
 struct LiveEqualsBatchTests {
+  /// The test drives the clock of the live run, so it analyses in this process, also in a full run.
   @Test(
-    "for every fixture, in slices of two and of five seconds", arguments: FixtureReplayer.fixtures)
+    "for every fixture, in slices of two and of five seconds",
+    arguments: Sweep.cases(
+      FixtureReplayer.fixtures, keeping: ["heartbeat-after-offline", "stalled-node", "zone-mixed"]))
   func everyFixture(_ name: String) throws {
     let patterns = Analysis.patterns
     let growth = try FixtureReplayer(name)
     defer { growth.remove() }
-    for slice in [2_000, 5_000] as [Int64] {
+    for slice in Sweep.cases([Int64(2_000), 5_000], keeping: [5_000]) {
       let target = try growth.target()
       let plan = plan(growth, in: target)
       var run = LiveRun(plan, patterns)

@@ -2,36 +2,41 @@ import Foundation
 import Input
 import Pipeline
 import Reports
+import Sweeps
 import Testing
 
 @Suite("The same logs give the same report, however they are given")
 struct SameResultTests {
-  static let some = [
-    "heartbeat-after-offline", "offline-one-node-behind", "undone-by-peer", "healthy-3.1.0",
-    "clock-skew", "zone-mixed",
-  ].map(Fixture.init)
+  static let some = Sweep.cases(
+    [
+      "heartbeat-after-offline", "offline-one-node-behind", "undone-by-peer", "healthy-3.1.0",
+      "clock-skew", "zone-mixed",
+    ], keeping: ["clock-skew"]
+  ).map(Fixture.init)
 
   @Test("any order of arguments: the same bytes", arguments: some)
-  func order(_ fixture: Fixture) {
+  func order(_ fixture: Fixture) throws {
     let words = fixture.nodes.map { "\($0)=\(fixture.directory.path)/\($0)" }
-    let first = bytes(words)
-    for seed in UInt64(1)...4 {
+    let first = try lines(words)
+    for seed in Sweep.cases(UInt64(1)...4, keeping: [1]) {
       var random = SeededRandomGenerator(seed)
-      #expect(bytes(words.shuffled(using: &random)) == first, "seed \(seed)")
+      let shuffled = try lines(words.shuffled(using: &random))
+      #expect(CommandReport.difference(shuffled, first) == nil, "seed \(seed)")
     }
-    #expect(bytes(words.reversed()) == first)
+    #expect(CommandReport.difference(try lines(words.reversed()), first) == nil)
   }
 
   @Test("any order of single files: the same bytes")
-  func files() {
+  func files() throws {
     let fixture = Fixture("offline-forgotten")
     let words = fixture.nodes.flatMap { node in
       Fixture.logs(in: fixture.directory.appendingPathComponent(node)).map { "\(node)=\($0.path)" }
     }
-    let first = bytes(words)
-    for seed in UInt64(1)...6 {
+    let first = try lines(words)
+    for seed in Sweep.cases(UInt64(1)...6, keeping: [1]) {
       var random = SeededRandomGenerator(seed)
-      #expect(bytes(words.shuffled(using: &random)) == first, "seed \(seed)")
+      let shuffled = try lines(words.shuffled(using: &random))
+      #expect(CommandReport.difference(shuffled, first) == nil, "seed \(seed)")
     }
   }
 
@@ -39,13 +44,15 @@ struct SameResultTests {
   func twice() {
     let fixture = Fixture("delete-had-no-effect")
     let words = fixture.nodes.map { "\($0)=\(fixture.directory.path)/\($0)" }
-    #expect(bytes(words + words) == bytes(words))
+    let reports = [words + words, words].map { JSONReport.bytes(Analysis().report(words: $0)) }
+    #expect(reports[0] == reports[1])
   }
 
+  // No option sets the read size, so the tests that vary it analyse in this process, also in a full run.
   @Test("any read size: the same bytes", arguments: some)
   func readSize(_ fixture: Fixture) {
     let whole = JSONReport.bytes(fixture.report)
-    for size in [64, 997, 4_096, 65_536, 1 << 18] {
+    for size in Sweep.cases([64, 997, 4_096, 65_536, 1 << 18], keeping: [64, 4_096]) {
       var analysis = Analysis()
       analysis.readSize = size
       #expect(JSONReport.bytes(analysis.report([fixture.directory])) == whole, "\(size) bytes")
@@ -55,7 +62,7 @@ struct SameResultTests {
   @Test("any number of threads: the same bytes", arguments: some)
   func threads(_ fixture: Fixture) {
     let whole = JSONReport.bytes(fixture.report)
-    for (threads, size) in [(2, 4_096), (2, 65_536), (3, 997), (9, 997)] {
+    for (threads, size) in Sweep.cases([(2, 4_096), (2, 65_536), (3, 997), (9, 997)], every: 3) {
       var analysis = Analysis()
       analysis.threads = threads
       analysis.readSize = size
@@ -88,7 +95,7 @@ struct SameResultTests {
       let late = alone.late.reduce(0) { $0 + $1.count }
       #expect(late > 0)
       let whole = JSONReport.bytes(alone)
-      for round in 0..<16 {
+      for round in Sweep.cases(0..<16, keeping: [1, 3]) {
         let isSame = JSONReport.bytes(plan(1 + round % 4)) == whole
         #expect(isSame, "\(1 + round % 4) threads, run \(round)")
       }
@@ -115,24 +122,20 @@ struct SameResultTests {
 
   @Test("rotated logs give the same report, except for file positions", arguments: some)
   func rotated(_ fixture: Fixture) throws {
-    for seed in UInt64(1)...3 {
+    for seed in Sweep.cases(UInt64(1)...3, keeping: [1]) {
       try fixture.withCopy { copy in
         var random = SeededRandomGenerator(seed)
         for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
           try rotate(log, &random)
         }
-        let report = Analysis().report([copy])
-        let (cut, whole) = (comparableLines(report), comparableLines(fixture.report))
-        let first = zip(cut, whole).first { $0 != $1 }
-        let difference = first.map { "\($0)" } ?? "\(cut.count) lines, \(whole.count) of the whole"
-        #expect(cut.count == whole.count && first == nil, "seed \(seed): \(difference)")
+        let cut = comparableLines(try CommandReport(copy))
+        let whole = comparableLines(try CommandReport.original(fixture))
+        #expect(CommandReport.difference(cut, whole) == nil, "seed \(seed)")
       }
     }
   }
 
-  private func bytes(_ words: [String]) -> [UInt8] {
-    JSONReport.bytes(Analysis().report(words: words))
-  }
+  private func lines(_ words: [String]) throws -> [String] { try CommandReport(words).lines() }
 
   /// Splits a log at up to two record boundaries into `x.log.1` and so on, as size-based rotation does.
   private func rotate(_ log: URL, _ random: inout SeededRandomGenerator) throws {
@@ -155,16 +158,9 @@ struct SameResultTests {
   }
 
   /// The lines of the JSON report, without the parts that depend on file names and positions.
-  private func comparableLines(_ report: Report) -> [String] {
-    var report = report
-    report.evidence = []
-    report.arguments = []
-    // The truth and the scenario beside the nodes are not in the copy.
-    report.skipped = []
-    report.coverage = Report.ByteTotals()
-    for node in report.nodes.indices {
-      for log in report.nodes[node].logs.indices { report.nodes[node].logs[log].files = 1 }
+  private func comparableLines(_ report: CommandReport) -> [String] {
+    report.lines(without: ["evidence", "skipped", "coverage"]).map {
+      $0.hasPrefix("    {\"id\":\"node") ? $0.replacing(/"files":\d+/, with: "") : $0
     }
-    return JSONReport.render(report).split(separator: "\n").map(String.init)
   }
 }

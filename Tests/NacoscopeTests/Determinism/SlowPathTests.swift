@@ -2,23 +2,29 @@ import Analysis
 import Foundation
 import Primitives
 import Reports
+import Sweeps
 import Testing
 
 @Suite("Optimised and unoptimised analysis give identical reports")
 struct SlowPathTests {
-  @Test("PCRE2 alone, every pattern of a log, 64 KiB at a time", arguments: Fixture.all)
+  /// One fixture of each major version of Nacos. The program has no slow path, so all run in this process.
+  private static let fixtures = Sweep.cases(
+    Fixture.all,
+    keeping: ["heartbeat-after-offline", "delete-had-no-effect", "healthy-3.1.0"].map(Fixture.init))
+
+  @Test("PCRE2 alone, every pattern of a log, 64 KiB at a time", arguments: fixtures)
   func patterns(_ fixture: Fixture) {
     expectSame(fixture, readSize: 65_536, forgets: false)
   }
 
-  @Test("without caches, reading less than a record at a time", arguments: Fixture.all)
+  @Test("without caches, reading less than a record at a time", arguments: fixtures)
   func records(_ fixture: Fixture) {
     expectSame(fixture, readSize: 64, forgets: true)
   }
 
   @Test(
     "without caches, reading one byte at a time",
-    arguments: ["offline-inherited", "raft-no-leader"])
+    arguments: Sweep.cases(["offline-inherited", "raft-no-leader"], keeping: ["offline-inherited"]))
   func bytes(_ name: String) {
     expectSame(Fixture(name), readSize: 1, forgets: true)
   }

@@ -1,5 +1,6 @@
 import Foundation
 import Input
+import Sweeps
 import Testing
 
 @testable import Pipeline
@@ -56,7 +57,9 @@ struct LongRunningTests {
       result.out.contains("report-core") && !result.out.contains("mail-rule"), "\(result.out)")
   }
 
-  @Test("The chart and status agree at the end of every fixture", arguments: Fixture.all)
+  @Test(
+    "The chart and status agree at the end of every fixture",
+    arguments: Sweep.cases(Fixture.all, every: 9))
   func chartAndStatus(fixture: Fixture) throws {
     var plan = RunOptions()
     plan.sources = [SourceArgument(path: fixture.directory.path)]

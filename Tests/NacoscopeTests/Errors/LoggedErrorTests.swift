@@ -1,8 +1,9 @@
 import Foundation
 import Reports
+import Sweeps
 import Testing
 
-@Suite("Logged errors are reported unless the logs explain them")
+@Suite("Logged errors are reported unless the logs explain them", .notRepeated)
 struct LoggedErrorTests {
   /// A line of a log; `second` counts from noon.
   static func line(_ second: Int, _ text: String) -> String {

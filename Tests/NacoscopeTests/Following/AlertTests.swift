@@ -1,9 +1,10 @@
 import Foundation
 import ProcessSupport
 import Reports
+import Sweeps
 import Testing
 
-@Suite("follow --alert sends reported findings to receivers")
+@Suite("follow --alert sends reported findings to receivers", .waits)
 struct AlertTests {
   private static let fixture = Fixture("offline-one-node-behind").directory.path
   private static let words = ["follow", "--until-idle", "0", "--fail-on", "never", fixture]
@@ -149,7 +150,8 @@ struct AlertTests {
   }
 
   @Test(
-    "with --state, the next run delivers the alerts that an unreachable receiver missed")
+    "with --state, the next run delivers the alerts that an unreachable receiver missed",
+    .fullRunOnly)
   func state() throws {
     try withReceiver { folder, ports, sent in
       let file = folder.appendingPathComponent("hook.yml")

@@ -2,9 +2,10 @@ import Foundation
 import Input
 import Pipeline
 import Reports
+import Sweeps
 import Testing
 
-@Suite("The messages of follow while real logs grow")
+@Suite("The messages of follow while real logs grow", .notRepeated)
 struct FollowMessagesTests {
   /// Replays a fixture and returns each message with the log time that the analysis had reached.
   private func messages(_ name: String) throws -> [(reached: Int64, text: String)] {

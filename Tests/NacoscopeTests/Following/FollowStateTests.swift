@@ -1,8 +1,9 @@
 import Foundation
 import ProcessSupport
+import Sweeps
 import Testing
 
-@Suite("follow --state remembers reported findings")
+@Suite("follow --state remembers reported findings", .waits)
 struct FollowStateTests {
   private static let fixture = Fixture("offline-one-node-behind").directory.path
   private static let words = ["follow", "--until-idle", "0", "--fail-on", "never", fixture]
@@ -21,7 +22,9 @@ struct FollowStateTests {
     answer.out.split(separator: "\n").filter { $0.first?.isNumber == true }
   }
 
-  @Test("a second run repeats nothing; a damaged state is reported, set aside and rebuilt")
+  @Test(
+    "a second run repeats nothing; a damaged state is reported, set aside and rebuilt", .fullRunOnly
+  )
   func damaged() throws {
     try ScratchDirectory.with { folder in
       let words = Self.words + ["--state", folder.path]
@@ -83,7 +86,8 @@ struct FollowStateTests {
   }
 
   @Test(
-    "findings whose explanation was in deleted lines are not reported", arguments: [0.5, 0.7, 0.9])
+    "findings whose explanation was in deleted lines are not reported",
+    arguments: Sweep.cases([0.5, 0.7, 0.9], every: 3))
   func shortened(gone: Double) throws {
     try expectNothing { logs in
       for node in ["node1", "node2", "node3"] {
@@ -112,7 +116,7 @@ struct FollowStateTests {
     }
   }
 
-  @Test("startup reads the last hours, and older rotated files only with --since")
+  @Test("startup reads the last hours, and older rotated files only with --since", .fullRunOnly)
   func lastHours() throws {
     try ScratchDirectory.with { folder in
       let logs = folder.appendingPathComponent("logs")

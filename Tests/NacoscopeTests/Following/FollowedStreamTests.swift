@@ -2,6 +2,7 @@ import Analysis
 import Foundation
 import Primitives
 import Reports
+import Sweeps
 import Testing
 
 @testable import Input
@@ -182,7 +183,7 @@ struct FollowedStreamTests {
 
   @Test(
     "an endless stream stays within its disk limit and loses no line",
-    arguments: ["", "[pod/a/nacos] "])
+    arguments: Sweep.cases(["", "[pod/a/nacos] "], every: 2))
   func boundedSpool(prefix: String) {
     let follower = Follower(maxBytes: 32_000)
     for second in stride(from: 0, to: 900, by: 30) {
@@ -196,10 +197,11 @@ struct FollowedStreamTests {
 
   @Test(
     "follow reports the same findings from tail as from the files",
-    arguments: [
-      #"tail -n +1 $(logs node?) | run -"#,
-      #"run node1=<(tail -n +1 $(logs node1)) node2=<(tail -n +1 $(logs node2)) node3=<(tail -n +1 $(logs node3))"#,
-    ])
+    arguments: Sweep.cases(
+      [
+        #"tail -n +1 $(logs node?) | run -"#,
+        #"run node1=<(tail -n +1 $(logs node1)) node2=<(tail -n +1 $(logs node2)) node3=<(tail -n +1 $(logs node3))"#,
+      ], every: 2))
   func commandLine(command: String) throws {
     try Fixture("undone-by-peer").withCopy { logs in
       func findings(_ command: String) throws -> Set<Substring> {

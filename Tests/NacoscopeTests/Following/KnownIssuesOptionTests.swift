@@ -1,5 +1,6 @@
 import Foundation
 import Reports
+import Sweeps
 import Testing
 
 @Suite("--known issues are listed separately and raise no alerts")
@@ -65,7 +66,7 @@ struct KnownIssuesOptionTests {
     }
   }
 
-  @Test("a restarted follow reports an issue that is no longer known")
+  @Test("a restarted follow reports an issue that is no longer known", .fullRunOnly)
   func over() throws {
     try withFile("- {rule: cut-off, because: x}\n") { file in
       let state = URL(fileURLWithPath: file).deletingLastPathComponent().appendingPathComponent("s")

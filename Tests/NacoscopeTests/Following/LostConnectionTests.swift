@@ -3,6 +3,7 @@ import Foundation
 import Input
 import Pipeline
 import Reports
+import Sweeps
 import Testing
 
 /// Replays a fixture as three remote sources, one of which is not connected for a while.
@@ -55,10 +56,11 @@ private struct InterruptedReplay {
 struct LostConnectionTests {
   @Test(
     "after a reconnect the run ends with the findings of a batch run, and no line was late",
-    arguments: [
-      ("node2", 30_000..<35_000, false), ("node3", 20_000..<70_000, true),
-      ("node1", 0..<50_000, true),
-    ] as [(String, Range<Int64>, Bool)])
+    arguments: Sweep.cases(
+      [
+        ("node2", 30_000..<35_000, false), ("node3", 20_000..<70_000, true),
+        ("node1", 0..<50_000, true),
+      ] as [(String, Range<Int64>, Bool)], every: 3))
   func reconnect(node: String, outage: Range<Int64>, goesOnWithout: Bool) throws {
     let replay = try InterruptedReplay("stalled-node", losing: node, during: outage)
     let expected = Fixture("stalled-node").report
@@ -70,10 +72,11 @@ struct LostConnectionTests {
 
   @Test(
     "the silence of a disconnected node is no finding, and its state is unknown",
-    arguments: [
-      ("healthy-2.3.2", "node3", 25_000), ("healthy-1.4.1", "node1", 30_000),
-      ("healthy-2.3.2", "node1", 0), ("healthy-3.1.0", "node1", 25_000),
-    ] as [(String, String, Int64)])
+    arguments: Sweep.cases(
+      [
+        ("healthy-2.3.2", "node3", 25_000), ("healthy-1.4.1", "node1", 30_000),
+        ("healthy-2.3.2", "node1", 0), ("healthy-3.1.0", "node1", 25_000),
+      ] as [(String, String, Int64)], every: 3))
   func silence(fixture: String, node: String, from: Int64) throws {
     let replay = try InterruptedReplay(fixture, losing: node, during: from..<Int64.max)
     let expected = Fixture(fixture).report.findings.map(\.rule)

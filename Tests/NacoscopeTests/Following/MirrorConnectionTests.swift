@@ -4,7 +4,7 @@ import Testing
 
 @testable import nacoscope
 
-@Suite("Connections to remote nodes")
+@Suite("Connections to remote nodes", .waits)
 struct MirrorConnectionTests {
   private let environment = ProcessEnvironment(
     words: [], environment: { _ in nil }, out: { _ in true }, err: { _ in })

@@ -2,6 +2,7 @@ import Foundation
 import Input
 import Pipeline
 import Reports
+import Sweeps
 import Testing
 
 @Suite("Logs that are empty, deleted or cannot be opened")
@@ -29,7 +30,8 @@ struct MissingContentTests {
     }
   }
 
-  @Test("An empty log is no node, but a deploy check does not pass without its content")
+  @Test(
+    "An empty log is no node, but a deploy check does not pass without its content", .fullRunOnly)
   func empty() throws {
     try ScratchDirectory.with { folder in
       let log = folder.appendingPathComponent("app.log")

@@ -1,5 +1,6 @@
 import Foundation
 import Reports
+import Sweeps
 import Testing
 
 /// Three containers with the logs of a fixture, behind stand-ins for `docker` and `kubectl`.
@@ -47,7 +48,7 @@ private struct FakeContainers {
   }
 }
 
-@Suite("Following remote sources")
+@Suite("Following remote sources", .waits)
 struct RemoteFollowingTests {
   private static let pods = "k8s://prod/node*"
   private static let check = ["status", pods, "10.77.0.112", "--expect", "offline", "--timeout"]
@@ -81,7 +82,9 @@ struct RemoteFollowingTests {
     }
   }
 
-  @Test("overlapping addresses of a node are read once", arguments: ["logs", "logs/access"])
+  @Test(
+    "overlapping addresses of a node are read once",
+    arguments: Sweep.cases(["logs", "logs/access"], every: 2))
   func overlap(directory: String) throws {
     try FakeContainers.with { containers in
       let file = containers.path("report.json")
@@ -159,7 +162,7 @@ struct RemoteFollowingTests {
     }
   }
 
-  @Test("a pod that appears later joins the analysis")
+  @Test("a pod that appears later joins the analysis", .fullRunOnly)
   func newPod() throws {
     try FakeContainers.with { containers in
       try containers.shell("sed -i /node3/d pods")
@@ -178,7 +181,9 @@ struct RemoteFollowingTests {
     }
   }
 
-  @Test("with --state, the findings of a node that was not connected come in the next run, once")
+  @Test(
+    "with --state, the findings of a node that was not connected come in the next run, once",
+    .fullRunOnly)
   func state() throws {
     try FakeContainers.with { containers in
       let words = [
@@ -195,7 +200,9 @@ struct RemoteFollowingTests {
     }
   }
 
-  @Test("with --state, a run without a connection does not make the next one repeat lines")
+  @Test(
+    "with --state, a run without a connection does not make the next one repeat lines", .fullRunOnly
+  )
   func stateAfterOutage() throws {
     try FakeContainers.with { containers in
       let words = [
@@ -209,7 +216,7 @@ struct RemoteFollowingTests {
     }
   }
 
-  @Test("--expect passes only once every node is connected")
+  @Test("--expect passes only once every node is connected", .fullRunOnly)
   func expectation() throws {
     try FakeContainers.with { containers in
       try containers.shell("touch node2.down")
@@ -225,7 +232,7 @@ struct RemoteFollowingTests {
 
   @Test(
     "a signal does not let a waiting check pass, and leaves no copies",
-    arguments: [SIGTERM, SIGHUP])
+    arguments: Sweep.cases([SIGTERM, SIGHUP], every: 2))
   func interruption(signal: Int32) throws {
     try FakeContainers.with { containers in
       try containers.shell("touch node1.down")

@@ -1,6 +1,7 @@
 import Foundation
 import Input
 import Pipeline
+import Sweeps
 import Testing
 
 @testable import Reports
@@ -71,10 +72,11 @@ struct RetentionTests {
 
   @Test(
     "the tasks and messages are those of a run that keeps everything",
-    arguments: [
-      "clicked-node-behind", "failed-calls", "long-running", "offline-forgotten", "stalled-node",
-      "heartbeat-after-offline", "delete-had-no-effect", "rolling-deploy",
-    ])
+    arguments: Sweep.cases(
+      [
+        "clicked-node-behind", "failed-calls", "long-running", "offline-forgotten", "stalled-node",
+        "heartbeat-after-offline", "delete-had-no-effect", "rolling-deploy",
+      ], keeping: ["delete-had-no-effect"]))
   func sameOutcome(name: String) throws {
     let short = try follow(name, retentionMs: Self.hour)
     let long = try follow(name, retentionMs: 24 * Self.hour)

@@ -1,5 +1,6 @@
 import Foundation
 import Reports
+import Sweeps
 import Testing
 
 /// Simulates remote hosts as directories, with stubs for `ssh`, `kubectl` and `docker` that run commands there.
@@ -81,17 +82,18 @@ extension JsonValue {
   }
 }
 
-@Suite("Fetching logs from remote sources")
+@Suite("Fetching logs from remote sources", .waits)
 struct RemoteTests {
   private let findings = FakeHosts.fixture.report.findings.map(\.id)
 
   @Test(
     "every kind of address gives the findings of the copied logs",
-    arguments: [
-      ["ssh://node1", "ssh://admin@node2:22/home/nacos/logs/", "docker://node3"],
-      ["k8s://prod/node*"], ["k8s://prod/app.kubernetes.io/name=nacos/home/nacos/logs"],
-      ["--cluster", "cluster.yml"], ["ssh://all"],
-    ])
+    arguments: Sweep.cases(
+      [
+        ["ssh://node1", "ssh://admin@node2:22/home/nacos/logs/", "docker://node3"],
+        ["k8s://prod/node*"], ["k8s://prod/app.kubernetes.io/name=nacos/home/nacos/logs"],
+        ["--cluster", "cluster.yml"], ["ssh://all"],
+      ], every: 3))
   func addresses(_ words: [String]) throws {
     try FakeHosts.with { hosts in
       try hosts.shell(

@@ -1,4 +1,5 @@
 import Foundation
+import Sweeps
 import Testing
 
 @Suite("No all-clear is given for input that was not analysed")
@@ -44,7 +45,8 @@ struct ScopeTests {
   @Test(
     "a time range without log lines is rejected, and the available range is shown",
     arguments: ["analyze", "events", "trace 10.0.1.21:8080", "follow --until-idle 1"],
-    ["--since 2030-01-01", "--until 2000-01-01", "--since 2030-01-01T00:00:00Z"])
+    Sweep.cases(
+      ["--since 2030-01-01", "--until 2000-01-01", "--since 2030-01-01T00:00:00Z"], every: 3))
   func noLine(command: String, time: String) throws {
     let words = (command + " " + time).split(separator: " ").map(String.init)
     let answer = try ToolRunner.run(words + [Self.cluster.directory.path])
@@ -248,11 +250,12 @@ struct ScopeTests {
 
   @Test(
     "nacoscope's own output is never read as a log",
-    arguments: [
-      "analyze", "analyze --format json", "analyze --lang zh", "trace 10.0.1.21:8080",
-      "trace --lang zh 10.0.1.21:8080", "events", "events --format csv", "explain",
-      "explain --lang zh", "explain --format jsonl",
-    ])
+    arguments: Sweep.cases(
+      [
+        "analyze", "analyze --format json", "analyze --lang zh", "trace 10.0.1.21:8080",
+        "trace --lang zh 10.0.1.21:8080", "events", "events --format csv", "explain",
+        "explain --lang zh", "explain --format jsonl",
+      ], every: 5))
   func ownOutputs(command: String) throws {
     try Self.withCluster { folder in
       let before = try Self.conclusions(folder)

@@ -1,9 +1,10 @@
 import Foundation
 import Primitives
 import Reports
+import Sweeps
 import Testing
 
-@Suite("Fixture reports match their golden files")
+@Suite("Fixture reports match their golden files", .notRepeated)
 struct GoldenTests {
   @Test("JSON and Markdown reports match", arguments: Fixture.all)
   func golden(_ fixture: Fixture) throws {

@@ -1,5 +1,6 @@
 import Foundation
 import Reports
+import Sweeps
 import Testing
 
 @Suite("Hostile names in logs are escaped in reports")
@@ -22,7 +23,7 @@ struct HostileNameTests {
     ("broken UTF-8", [0x6F, 0xFF, 0xC0, 0xAF, 0x78]),
   ]
 
-  @Test("service and user agent names are escaped", arguments: names.indices)
+  @Test("service and user agent names are escaped", arguments: Sweep.cases(names.indices, every: 3))
   func harmless(_ index: Int) throws {
     let (what, name) = Self.names[index]
     try Fixture("delete-had-no-effect").withCopy { copy in

@@ -1,11 +1,12 @@
 import Analysis
 import Detectors
 import Foundation
+import Sweeps
 import Testing
 
 @testable import Reports
 
-@Suite("The impact, cause, timeline and actions of real incidents")
+@Suite("The impact, cause, timeline and actions of real incidents", .notRepeated)
 struct IncidentPartsTests {
   private func parts(of report: Report) throws -> String {
     let sections = ReportSections(Redacted(report, RenderOptions()))

@@ -70,7 +70,7 @@ struct MetricsTests {
     }
   }
 
-  @Test("follow rewrites the file while the logs are silent") func silence() throws {
+  @Test("follow rewrites the file while the logs are silent", .waits) func silence() throws {
     try ScratchDirectory.with { folder in
       let file = folder.appendingPathComponent("n.prom")
       func time() -> Double? {

@@ -1,5 +1,6 @@
 import Foundation
 import ProcessSupport
+import Sweeps
 import Testing
 
 @Suite("Long terminal output goes through a pager")
@@ -43,8 +44,7 @@ struct PagerTests {
   }
 
   @Test(
-    "PAGER receives only long output and does not change the exit status"
-  )
+    "PAGER receives only long output and does not change the exit status", .fullRunOnly)
   func chosen() throws {
     let fixture = Fixture("offline-one-node-behind").directory.path
     let words = [fixture, "--progress", "never", "--color", "never", "--fail-on", "warning"]

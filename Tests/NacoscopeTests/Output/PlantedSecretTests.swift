@@ -1,4 +1,5 @@
 import Foundation
+import Sweeps
 import Testing
 
 /// Plants secrets in real logs wherever Nacos, proxies or users might write them, and checks that no output leaks one.
@@ -87,11 +88,12 @@ struct PlantedSecretTests {
 
   @Test(
     "no secret appears on stdout or stderr",
-    arguments: [
-      ["-v"], ["--format", "json"], ["--brief"], ["--lang", "zh"], ["trace", "06:54"],
-      ["trace", "10.0.9.1"], ["events", "--routine"], ["events", "--routine", "--format", "csv"],
-      ["follow", "--until-idle", "1"],
-    ])
+    arguments: Sweep.cases(
+      [
+        ["-v"], ["--format", "json"], ["--brief"], ["--lang", "zh"], ["trace", "06:54"],
+        ["trace", "10.0.9.1"], ["events", "--routine"], ["events", "--routine", "--format", "csv"],
+        ["follow", "--until-idle", "1"],
+      ], every: 3))
   func outputs(_ words: [String]) throws {
     try Fixture("delete-had-no-effect").withCopy { folder in
       let planted = try Self.plant(folder)
@@ -103,7 +105,7 @@ struct PlantedSecretTests {
     }
   }
 
-  @Test("SQLite exports and explain are redacted, unless --no-redact is given")
+  @Test("SQLite exports and explain are redacted, unless --no-redact is given", .fullRunOnly)
   func others() throws {
     try Fixture("delete-had-no-effect").withCopy { folder in
       let planted = try Self.plant(folder)

@@ -1,4 +1,5 @@
 import Foundation
+import Sweeps
 import Testing
 
 @Suite("--mask addresses gives an address the same pseudonym in every command")
@@ -20,12 +21,13 @@ struct PseudonymTests {
 
   @Test(
     "pseudonyms do not depend on the format or filters",
-    arguments: [
-      ["--brief"], ["--format", "json"], ["--format", "json", "--threads", "1"],
-      ["--format", "md", "--since", "2026-11-23 07:13"], ["trace", "10.0.4.1"],
-      ["events", "--format", "csv", "--about", "10.0.4.1"], ["events", "--node", "node3"],
-      ["follow", "--until-idle", "0"], ["follow", "--until-idle", "0", "-o", "-"],
-    ])
+    arguments: Sweep.cases(
+      [
+        ["--brief"], ["--format", "json"], ["--format", "json", "--threads", "1"],
+        ["--format", "md", "--since", "2026-11-23 07:13"], ["trace", "10.0.4.1"],
+        ["events", "--format", "csv", "--about", "10.0.4.1"], ["events", "--node", "node3"],
+        ["follow", "--until-idle", "0"], ["follow", "--until-idle", "0", "-o", "-"],
+      ], every: 7))
   func everywhere(_ words: [String]) throws {
     let names = try Self.names.get()
     let name = try #require(names["10.0.4.1"])
@@ -34,16 +36,11 @@ struct PseudonymTests {
     let masked = try ToolRunner.run(words + ["--mask", "addresses", Self.logs]).out
     #expect(plain.contains("10.0.4.1:8080") && !masked.contains("10.0.4.1"))
     #expect(masked.contains("\(name):8080"))
-    let counts = (plain.split(separator: "\n").count, masked.split(separator: "\n").count)
-    // The amount of output may differ: a live run's reference clock depends on the reading order, and longer names
-    // leave less space in the short answer.
-    let mayDiffer = words.first == "follow" || words == ["--brief"]
-    guard !mayDiffer || counts.0 == counts.1 else { return }
     // Every occurrence of the instance uses that pseudonym.
     #expect(plain.ranges(of: "10.0.4.1:8080").count == masked.ranges(of: "\(name):8080").count)
   }
 
-  @Test("pseudonyms can be used in queries", arguments: ["", ":8080"])
+  @Test("pseudonyms can be used in queries", arguments: Sweep.cases(["", ":8080"], every: 2))
   func asked(_ port: String) throws {
     let name = try #require(try Self.names.get()["10.0.4.1"])
     let mask = ["--mask", "addresses", Self.logs]

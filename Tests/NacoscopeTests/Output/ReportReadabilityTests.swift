@@ -3,9 +3,10 @@ import Detectors
 import Foundation
 import Primitives
 import Reports
+import Sweeps
 import Testing
 
-@Suite("Reports are easy to read for an on-call engineer")
+@Suite("Reports are easy to read for an on-call engineer", .notRepeated)
 struct ReportReadabilityTests {
   /// The Markdown report before its appendix.
   private func body(_ fixture: Fixture, _ language: Language = .en) throws -> String {

@@ -1,4 +1,5 @@
 import Foundation
+import Sweeps
 import Testing
 
 @Suite("An output may overwrite only an earlier result of the same kind")
@@ -35,7 +36,9 @@ struct ResultFileTests {
     OutputCommand(words: ["--brief"], ending: "json", kind: 0),
   ]
 
-  @Test("each command overwrites only its own kind of result", arguments: writers)
+  @Test(
+    "each command overwrites only its own kind of result", arguments: Sweep.cases(writers, every: 7)
+  )
   func overResults(_ writer: OutputCommand) throws {
     try ScratchDirectory.with { folder in
       let file = folder.appendingPathComponent("result." + writer.ending)
@@ -128,7 +131,8 @@ struct ResultFileTests {
   }
 
   @Test(
-    "results among the logs change no report", arguments: ["md", "json", "jsonl", "csv", "txt"])
+    "results among the logs change no report",
+    arguments: Sweep.cases(["md", "json", "jsonl", "csv", "txt"], every: 3))
   func amongLogs(_ ending: String) throws {
     try ScratchDirectory.with { folder in
       let logs = folder.path + "/logs"

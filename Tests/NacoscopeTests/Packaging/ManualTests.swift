@@ -1,4 +1,5 @@
 import Foundation
+import Sweeps
 import Testing
 
 @Suite("The manual matches the program")
@@ -117,7 +118,8 @@ struct ManualTests {
 
   @Test(
     "every command on a page works",
-    arguments: runnable.map { "\($0).md" } + ["docs/events.md"])
+    arguments: Sweep.cases(runnable.map { "\($0).md" } + ["docs/events.md"], keeping: ["README.md"])
+  )
   func commands(page: String) throws {
     let commands = try commands(of: page)
     #expect(!commands.isEmpty)
@@ -164,10 +166,11 @@ struct ManualTests {
 
   @Test(
     "sample answers match the program's output",
-    arguments: [
-      ("README", "long-running"), ("docs/answer", "heartbeat-after-offline"),
-      ("docs/failed-calls", "failed-calls"),
-    ])
+    arguments: Sweep.cases(
+      [
+        ("README", "long-running"), ("docs/answer", "heartbeat-after-offline"),
+        ("docs/failed-calls", "failed-calls"),
+      ], every: 3))
   func sample(page: String, fixture: String) throws {
     for (language, ending) in [("en", ".md"), ("zh", ".zh-CN.md")] {
       let said = try ToolRunner.run([

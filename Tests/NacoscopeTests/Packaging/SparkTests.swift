@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("packaging/nacoscope-spark.py analyses each cluster separately")
+@Suite("packaging/nacoscope-spark.py analyses each cluster separately", .waits)
 struct SparkTests {
   /// Python code that loads the script and defines a Spark substitute that runs tasks locally in sequence.
   private static let here = """

@@ -1,21 +1,20 @@
 import Foundation
 import Glibc
 import ProcessSupport
+import Sweeps
 import Synchronization
 
 @testable import nacoscope
 
 /// Runs a nacoscope command in the test process, or a program as a subprocess.
 enum ToolRunner {
-  /// Another build to test, such as the optimised one; every command then starts it.
-  private static let otherBuild = ProcessInfo.processInfo.environment["NACOSCOPE_TEST_TOOL"]
   private static let variables = [
     "LC_ALL": "C.UTF-8", "PATH": "/usr/bin:/bin", "TZ": "UTC", "PAGER": "",
   ]
 
   /// The executable, for tests of signals, pipes, terminals and packaging.
   static let path =
-    otherBuild
+    Sweep.tool
     ?? URL(fileURLWithPath: "/proc/self/exe").resolvingSymlinksInPath()
     .deletingLastPathComponent().appendingPathComponent("nacoscope").path
 
@@ -30,7 +29,7 @@ enum ToolRunner {
   ///
   /// The command has no standard input, and the output of the programs that it starts is not captured.
   static func run(_ words: [String]) throws -> ProcessResult {
-    if let otherBuild { return try run(otherBuild, words) }
+    if let tool = Sweep.tool { return try run(tool, words) }
     _ = ignoresClosedPipes
     let out = Mutex<[UInt8]>([])
     let err = Mutex<[UInt8]>([])

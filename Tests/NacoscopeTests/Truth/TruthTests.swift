@@ -1,8 +1,9 @@
 import Analysis
 import Reports
+import Sweeps
 import Testing
 
-@Suite("Reports agree with what the clusters really did")
+@Suite("Reports agree with what the clusters really did", .notRepeated)
 struct TruthTests {
   typealias Check = TruthComparison.Check
 

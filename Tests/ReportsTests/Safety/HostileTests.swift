@@ -1,4 +1,5 @@
 import Primitives
+import Sweeps
 import Testing
 
 @testable import Reports
@@ -7,7 +8,9 @@ import Testing
 struct HostileTests {
   static let benign = ParsedMarkdown(MarkdownReport.render(HostileTexts.everything("x"))).skeleton
 
-  @Test("markdown keeps its structure and links only to evidence", arguments: HostileTexts.all)
+  @Test(
+    "markdown keeps its structure and links only to evidence",
+    arguments: Sweep.cases(HostileTexts.all, every: 3))
   func markdown(_ hostile: String) {
     for language in HostileTexts.attacks.contains(hostile) ? [Language.en, .zh] : [.en] {
       var options = RenderOptions()
@@ -24,7 +27,7 @@ struct HostileTests {
     }
   }
 
-  @Test("a page keeps its tags and attributes", arguments: HostileTexts.all)
+  @Test("a page keeps its tags and attributes", arguments: Sweep.cases(HostileTexts.all, every: 3))
   func page(_ hostile: String) {
     let text = HTMLReport.render(HostileTexts.everything(hostile))
     expectNoInvisible(text)
@@ -58,7 +61,9 @@ struct HostileTests {
     return tags
   }
 
-  @Test("the short answer contains no control characters", arguments: HostileTexts.all)
+  @Test(
+    "the short answer contains no control characters",
+    arguments: Sweep.cases(HostileTexts.all, every: 9))
   func brief(_ hostile: String) {
     let isLong = HostileTexts.attacks.contains(hostile)
     for text in isLong ? [hostile, String(repeating: hostile, count: 100)] : [hostile] {

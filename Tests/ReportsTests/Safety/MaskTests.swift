@@ -1,3 +1,4 @@
+import Sweeps
 import Testing
 
 @testable import Reports
@@ -48,7 +49,9 @@ struct MaskTests {
     #expect(names[0] == names[1] + ":8848")
     #expect(try #/ip-[0-7][0-9a-v]{25}/#.wholeMatch(in: names[2]) != nil)
     #expect(names[2] == names[3] && names[4] == "127.0.0.1")
-    let all = (0..<100_000).map { "10.\($0 >> 16).\($0 >> 8 & 255).\($0 & 255)" }
+    let all = Sweep.cases(0..<100_000, every: 10).map {
+      "10.\($0 >> 16).\($0 >> 8 & 255).\($0 & 255)"
+    }
     #expect(Set(all.map(MaskTests.mask.apply)).count == all.count)
   }
 

@@ -1,5 +1,5 @@
 import Foundation
-import Reports
+import Sweeps
 import Testing
 
 @Suite("Logs wrapped by collectors give the same report as the originals")
@@ -61,41 +61,21 @@ struct CollectorReportTests {
     try Data(wrapped + (hasEnd ? [0x0A] : [])).write(to: log)
   }
 
-  private static let fixtures = ["offline-forgotten-3.1.0", "undone-by-peer"]
-
-  /// The JSON report of an unchanged copy of each fixture.
-  private static let originals = Result {
-    Dictionary(
-      uniqueKeysWithValues: try fixtures.map { ($0, try Fixture($0).withCopy(reportBytes)) })
-  }
-
-  private static func reportBytes(of copy: URL) -> [UInt8] {
-    JSONReport.bytes(Analysis(typed: ["copy"]).report([copy]))
-  }
+  private static let fixtures = Sweep.cases(
+    ["offline-forgotten-3.1.0", "undone-by-peer"], keeping: ["offline-forgotten-3.1.0"])
 
   @Test(
     "every wrapper: the same bytes of report",
-    arguments: wrappings.indices, fixtures)
+    arguments: Sweep.cases(wrappings.indices, every: 4), fixtures)
   func same(_ index: Int, _ name: String) throws {
+    let wrapping = Self.wrappings[index]
     try Fixture(name).withCopy { copy in
-      let whole = try #require(Self.originals.get()[name])
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
-        try CollectorReportTests.wrap(log, CollectorReportTests.wrappings[index].wrap)
+        try Self.wrap(log, wrapping.wrap)
       }
-      let got = Self.reportBytes(of: copy)
-      let isSame = got == whole
-      #expect(
-        isSame,
-        "\(CollectorReportTests.wrappings[index].name): \(CollectorReportTests.difference(got, whole))"
-      )
+      let (got, whole) = (try CommandReport(copy), try CommandReport.original(Fixture(name)))
+      #expect(CommandReport.difference(got.lines(), whole.lines()) == nil, "\(wrapping.name)")
     }
-  }
-
-  /// The first lines that differ.
-  private static func difference(_ got: [UInt8], _ whole: [UInt8]) -> String {
-    let lines = zip(got.split(separator: 0x0A), whole.split(separator: 0x0A))
-    guard let (a, b) = lines.first(where: { $0 != $1 }) else { return "the length" }
-    return "\(String(decoding: a, as: UTF8.self)) | \(String(decoding: b, as: UTF8.self))"
   }
 
   /// Common custom layouts, as functions of the date, time with milliseconds, level and message.
@@ -118,10 +98,10 @@ struct CollectorReportTests {
 
   @Test(
     "layouts as people configure them: the same findings",
-    arguments: layouts.indices, fixtures)
+    arguments: Sweep.cases(layouts.indices, every: 5), fixtures)
   func configured(_ index: Int, _ name: String) throws {
     try Fixture(name).withCopy { copy in
-      let whole = Fixture(name).report
+      let whole = try CommandReport.original(Fixture(name))
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
         try CollectorReportTests.wrap(log) { line in
           let words = String(decoding: line, as: UTF8.self)
@@ -133,21 +113,10 @@ struct CollectorReportTests {
             CollectorReportTests.layouts[index](words[0], words[1], words[2], words[3]).utf8)
         }
       }
-      let report = Analysis().report([copy])
-      let (got, expected) = (
-        CollectorReportTests.findingSummaries(report), CollectorReportTests.findingSummaries(whole)
-      )
-      #expect(got == expected, "layout \(index)")
-      let records = [report, whole].map { $0.nodes.flatMap(\.logs).reduce(0) { $0 + $1.records } }
-      #expect(records[0] == records[1])
+      let report = try CommandReport(copy)
+      #expect(report.findings == whole.findings, "layout \(index)")
+      #expect(report.records == whole.records)
     }
-  }
-
-  /// A sorted summary of each finding.
-  ///
-  /// The report orders equal ranks by cited text, which differs between layouts.
-  private static func findingSummaries(_ report: Report) -> [String] {
-    report.findings.map { "\($0.rule) \($0.verdict) \($0.severity) \($0.text.en)" }.sorted()
   }
 
   @Test("standard input, wrapped and not: the same findings")
@@ -167,7 +136,9 @@ struct CollectorReportTests {
     }
   }
 
-  @Test("corrupt wrappers are accounted for without a crash", arguments: UInt64(1)...6)
+  @Test(
+    "corrupt wrappers are accounted for without a crash",
+    arguments: Sweep.cases(UInt64(1)...6, keeping: [6]))
   func corruptWrappers(_ seed: UInt64) throws {
     var random = SeededRandomGenerator(seed)
     try Fixture("undone-by-peer").withCopy { copy in
@@ -180,9 +151,8 @@ struct CollectorReportTests {
         }
         try Data(bytes).write(to: log)
       }
-      let report = Analysis().report([copy])
-      #expect(report.coverage.isBalanced, "seed \(seed): \(report.coverage)")
-      #expect(report.coverage.bytes > 0 && !JSONReport.bytes(report).isEmpty)
+      let report = try CommandReport(copy)
+      #expect(report.isBalanced && report.bytes > 0, "seed \(seed)")
     }
   }
 }

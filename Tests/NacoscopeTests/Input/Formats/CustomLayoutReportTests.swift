@@ -1,6 +1,5 @@
 import Foundation
-import Input
-import Reports
+import Sweeps
 import Testing
 
 @Suite("Custom log layouts give the same findings as the default layout")
@@ -39,20 +38,10 @@ struct CustomLayoutReportTests {
     try Data(made.joined(separator: [0x0A])).write(to: log)
   }
 
-  private static func findingSummaries(_ report: Report) -> [String] {
-    report.findings.map { "\($0.rule) \($0.verdict) \($0.severity) \($0.text.en)" }.sorted()
-  }
-
-  private static func records(_ report: Report) -> Int64 {
-    report.nodes.flatMap(\.logs).reduce(0) { $0 + Int64($1.records) }
-  }
-
-  private static func expectSame(_ got: Report, _ whole: Report, _ name: String) {
-    #expect(findingSummaries(got) == findingSummaries(whole), "\(name)")
-    #expect(records(got) == records(whole), "\(name)")
-    #expect(
-      got.coverage.isBalanced
-        && got.inputProblems.map(\.message.en) == whole.inputProblems.map(\.message.en))
+  private static func expectSame(_ got: CommandReport, _ whole: CommandReport, _ name: String) {
+    #expect(got.findings == whole.findings, "\(name)")
+    #expect(got.records == whole.records, "\(name)")
+    #expect(got.isBalanced && got.inputProblems == whole.inputProblems, "\(name)")
   }
 
   static let odd: [(name: String, make: @Sendable (LogLineFields) -> String)] = [
@@ -94,7 +83,7 @@ struct CustomLayoutReportTests {
   @Test("Access logs that somebody quoted, and logs with the newest record first")
   func exported() throws {
     try Fixture("offline-one-node-behind").withCopy { copy in
-      let whole = Analysis().report([copy])
+      let whole = try CommandReport(copy)
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
         let text = String(decoding: try Data(contentsOf: log), as: UTF8.self)
         let made: String
@@ -107,29 +96,31 @@ struct CustomLayoutReportTests {
         }
         try Data(made.utf8).write(to: log)
       }
-      let got = Analysis().report([copy])
-      #expect(Self.findingSummaries(got) == Self.findingSummaries(whole))
+      let got = try CommandReport(copy)
+      #expect(got.findings == whole.findings)
     }
   }
 
   @Test(
-    "the layout is inferred from the lines", arguments: odd.indices,
-    ["offline-forgotten-3.1.0", "undone-by-peer", "offline-one-node-behind"])
+    "the layout is inferred from the lines", arguments: Sweep.cases(odd.indices, every: 3),
+    Sweep.cases(["offline-forgotten-3.1.0", "undone-by-peer", "offline-one-node-behind"], every: 3))
   func inferred(_ index: Int, _ name: String) throws {
     let layout = CustomLayoutReportTests.odd[index]
     try Fixture(name).withCopy { copy in
-      let whole = Fixture(name).report
+      let whole = try CommandReport.original(Fixture(name))
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
         try CustomLayoutReportTests.write(log, layout.make)
       }
-      CustomLayoutReportTests.expectSame(Analysis().report([copy]), whole, layout.name)
+      CustomLayoutReportTests.expectSame(try CommandReport(copy), whole, layout.name)
     }
   }
 
-  @Test("milliseconds since the epoch", arguments: ["undone-by-peer", "offline-forgotten-3.1.0"])
+  @Test(
+    "milliseconds since the epoch",
+    arguments: Sweep.cases(["offline-forgotten-3.1.0", "undone-by-peer"], every: 2))
   func epoch(_ name: String) throws {
     try Fixture(name).withCopy { copy in
-      let whole = Fixture(name).report
+      let whole = try CommandReport.original(Fixture(name))
       let format = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
         try CustomLayoutReportTests.write(log) { line in
@@ -138,20 +129,20 @@ struct CustomLayoutReportTests {
           return "\(milliseconds) [main] \(line.level) \(line.message)"
         }
       }
-      CustomLayoutReportTests.expectSame(Analysis().report([copy]), whole, "epoch")
+      CustomLayoutReportTests.expectSame(try CommandReport(copy), whole, "epoch")
     }
   }
 
   @Test("timestamps without milliseconds trigger the same rules")
   func seconds() throws {
     try Fixture("undone-by-peer").withCopy { copy in
-      let whole = Analysis().report([copy])
+      let whole = try CommandReport(copy)
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
         try CustomLayoutReportTests.write(log) { "\($0.date) \($0.time) \($0.level) \($0.message)" }
       }
-      let got = Analysis().report([copy])
-      #expect(Set(got.findings.map(\.rule)) == Set(whole.findings.map(\.rule)))
-      #expect(CustomLayoutReportTests.records(got) == CustomLayoutReportTests.records(whole))
+      let got = try CommandReport(copy)
+      #expect(Set(got.rules.keys) == Set(whole.rules.keys))
+      #expect(got.records == whole.records)
     }
   }
 
@@ -165,11 +156,11 @@ struct CustomLayoutReportTests {
 
   @Test(
     "a layout file describes server and access logs",
-    arguments: ["offline-forgotten-3.1.0", "undone-by-peer", "healthy-2.3.2"])
+    arguments: Sweep.cases(
+      ["offline-forgotten-3.1.0", "undone-by-peer", "healthy-2.3.2"], keeping: ["healthy-2.3.2"]))
   func layoutFile(_ name: String) throws {
-    let layouts = try LayoutFile(name: "l.yml", text: CustomLayoutReportTests.file) { _ in nil }
     try Fixture(name).withCopy { copy in
-      let whole = Fixture(name).report
+      let whole = try CommandReport.original(Fixture(name))
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {
         if log.lastPathComponent.hasPrefix("access_log") {
           try CustomLayoutReportTests.writeAccess(log)
@@ -181,14 +172,16 @@ struct CustomLayoutReportTests {
           }
         }
       }
-      var analysis = Analysis()
-      analysis.layouts = layouts
-      let report = analysis.report([copy])
-      CustomLayoutReportTests.expectSame(report, whole, "layout file")
-      let without = Analysis().report([copy])
-      let isSame =
-        CustomLayoutReportTests.records(without) == CustomLayoutReportTests.records(whole)
-      #expect(!isSame || without.span.from != whole.span.from, "nothing else tells the layout")
+      let without = try CommandReport(copy)
+      #expect(
+        without.records != whole.records || without.start != whole.start,
+        "nothing else tells the layout")
+      try ScratchDirectory.with { folder in
+        let file = folder.appendingPathComponent("l.yml")
+        try Data(Self.file.utf8).write(to: file)
+        Self.expectSame(
+          try CommandReport(["--layout", file.path, copy.path]), whole, "layout file")
+      }
     }
   }
 
@@ -210,7 +203,8 @@ struct CustomLayoutReportTests {
     try Data(lines.joined(separator: "\n").utf8).write(to: log)
   }
 
-  @Test("a layout entry that is invalid or matches no line is reported with its location")
+  @Test(
+    "a layout entry that is invalid or matches no line is reported with its location", .fullRunOnly)
   func tool() throws {
     try Fixture("delete-had-no-effect").withCopy { copy in
       for log in Fixture.logs(in: copy) where log.pathExtension == "log" {

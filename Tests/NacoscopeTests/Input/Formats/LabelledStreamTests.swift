@@ -2,6 +2,7 @@ import Foundation
 import Glibc
 import Input
 import Reports
+import Sweeps
 import Testing
 
 @testable import Pipeline
@@ -55,7 +56,8 @@ struct LabelledStreamTests {
   ]
 
   @Test(
-    "standard input gives the same report as a file", arguments: SeveralNodesTests.prefixes.indices)
+    "standard input gives the same report as a file",
+    arguments: Sweep.cases(SeveralNodesTests.prefixes.indices, every: 4))
   func standardInput(_ prefix: Int) throws {
     let (name, log) = LabelledStreamTests.cases[prefix % LabelledStreamTests.cases.count]
     let lines = try LabelledStreamTests.stream(
@@ -167,7 +169,7 @@ struct LabelledStreamTests {
 
   @Test(
     "following a pipe handles pods that start late and writes that split lines",
-    arguments: cases.indices)
+    arguments: Sweep.cases(cases.indices, every: 3))
   func followed(_ index: Int) throws {
     let (name, log) = LabelledStreamTests.cases[index]
     // kubectl prints existing logs pod by pod, so each node starts far back in time.
@@ -403,7 +405,7 @@ struct LabelledStreamTests {
 
   @Test(
     "corrupt lines are counted equally in live and batch runs, without a crash",
-    arguments: UInt64(1)...5)
+    arguments: Sweep.cases(UInt64(1)...5, every: 5))
   func corruptLines(_ seed: UInt64) throws {
     var random = SeededRandomGenerator(seed)
     let prefix = SeveralNodesTests.prefixes[Int(seed) % SeveralNodesTests.prefixes.count].prefix

@@ -1,6 +1,7 @@
 import Analysis
 import Foundation
 import Reports
+import Sweeps
 import Testing
 
 /// Writes modified copies of the logs of a three-node fixture in which one node was cut off.
@@ -209,15 +210,16 @@ struct SavedLogsTests {
     },
   ]
 
-  @Test("the same nodes and findings", arguments: files + exports)
+  @Test("the same nodes and findings", arguments: Sweep.cases(files + exports, every: 16))
   func same(_ way: SaveMethod) throws {
     try SavedLogs.with { saved in
       try way.save(saved)
-      let (report, whole) = (saved.report, SavedLogs.fixture.report)
+      let report = try CommandReport(saved.folder)
+      let whole = try CommandReport.original(SavedLogs.fixture)
       #expect(report.nodes.count == 3)
-      #expect(SavedLogs.rules(report) == SavedLogs.rules(whole))
-      #expect(report.nodeProblems.map(\.kind) == whole.nodeProblems.map(\.kind))
-      #expect(report.inputProblems.isEmpty && report.coverage.isBalanced)
+      #expect(report.rules == whole.rules)
+      #expect(report.nodeProblems == whole.nodeProblems)
+      #expect(report.inputProblems.isEmpty && report.isBalanced)
     }
   }
 
@@ -284,7 +286,8 @@ struct SavedLogsTests {
   }
 
   @Test(
-    "adjacent clusters are detected, and fleet analyses each", arguments: ["10.77.0.", "10.99.0."])
+    "adjacent clusters are detected, and fleet analyses each",
+    arguments: Sweep.cases(["10.77.0.", "10.99.0."], every: 2))
   func clusters(_ network: String) throws {
     try SavedLogs.with { saved in
       try saved.put(at: { "prod/" + $0 })
@@ -324,7 +327,7 @@ struct SavedLogsTests {
     }
   }
 
-  @Test("single servers beside many clusters do not make one cluster of them all")
+  @Test("single servers beside many clusters do not make one cluster of them all", .fullRunOnly)
   func clustersAndSingles() throws {
     let report = try ScratchDirectory.with { folder in
       for parent in [Fixture.root, Fixture.inputs] {

@@ -1,5 +1,6 @@
 import Foundation
 import Reports
+import Sweeps
 import Testing
 
 @Suite("A file with lines of several nodes is demultiplexed")
@@ -47,13 +48,11 @@ struct SeveralNodesTests {
     return bytes
   }
 
-  private static func findingSummaries(_ report: Report) -> [String] {
-    report.findings.map { "\($0.rule) \($0.verdict) \($0.severity) \($0.text.en)" }.sorted()
-  }
-
   @Test(
-    "merged files give the same findings as separate ones", arguments: prefixes.indices,
-    ["undone-by-peer", "offline-forgotten-3.1.0"])
+    "merged files give the same findings as separate ones",
+    arguments: Sweep.cases(prefixes.indices, every: 3),
+    Sweep.cases(
+      ["undone-by-peer", "offline-forgotten-3.1.0"], keeping: ["offline-forgotten-3.1.0"]))
   func same(_ index: Int, _ name: String) throws {
     let collector = SeveralNodesTests.prefixes[index]
     try Fixture(name).withCopy { copy in
@@ -64,18 +63,16 @@ struct SeveralNodesTests {
       for node in Fixture.names(in: copy) {
         try? FileManager.default.removeItem(at: copy.appendingPathComponent("\(node)/conf"))
       }
-      let whole = Analysis().report([copy])
+      let whole = try CommandReport(copy)
       try ScratchDirectory.with { folder in
         let bytes = try SeveralNodesTests.merge(copy, into: folder, collector.prefix)
-        let report = Analysis().report([folder])
-        #expect(report.nodes.map(\.id) == whole.nodes.map(\.id), "\(collector.name)")
-        #expect(
-          SeveralNodesTests.findingSummaries(report) == SeveralNodesTests.findingSummaries(whole))
-        #expect(report.inputProblems.map(\.message.en) == [])
-        #expect(report.coverage.isBalanced && report.coverage.bytes >= Int64(bytes))
-        #expect(report.coverage.bytes - Int64(bytes) <= 40, "ends of last lines")
-        let records = [report, whole].map { $0.nodes.flatMap(\.logs).reduce(0) { $0 + $1.records } }
-        #expect(records[0] == records[1])
+        let report = try CommandReport(folder)
+        #expect(report.nodes == whole.nodes, "\(collector.name)")
+        #expect(report.findings == whole.findings)
+        #expect(report.inputProblems == [])
+        #expect(report.isBalanced && report.bytes >= bytes)
+        #expect(report.bytes - bytes <= 40, "ends of last lines")
+        #expect(report.records == whole.records)
       }
     }
   }
@@ -86,7 +83,7 @@ struct SeveralNodesTests {
     "\(linePrefix) Client connection 10.0.1.\(number):8080#true connect"
   }
 
-  @Test("a node is found after thousands of lines, and other programs are ignored")
+  @Test("a node is found after thousands of lines, and other programs are ignored", .fullRunOnly)
   func late() throws {
     try ScratchDirectory.with { folder in
       var text =

@@ -1,12 +1,15 @@
 import Foundation
 import Reports
+import Sweeps
 import Testing
 
 @testable import Pipeline
 
 @Suite("Corrupt input causes no crash, and every byte is accounted for")
 struct CorruptInputTests {
-  @Test("flipped, cut, doubled and inserted bytes", arguments: UInt64(1)...5)
+  @Test(
+    "flipped, cut, doubled and inserted bytes",
+    arguments: Sweep.cases(UInt64(1)...5, keeping: [1, 4]))
   func fuzz(_ seed: UInt64) throws {
     let fixtures = [
       "delete-had-no-effect", "heartbeat-after-offline", "healthy-3.1.0", "raft-no-leader",

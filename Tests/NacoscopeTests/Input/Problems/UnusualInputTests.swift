@@ -2,6 +2,7 @@ import Foundation
 import Input
 import Primitives
 import Reports
+import Sweeps
 import Testing
 
 @Suite("Unsupported and oversized input is reported with the reason")
@@ -102,25 +103,28 @@ struct UnusualInputTests {
     }
   }
 
-  @Test("too many node directories are reported")
+  @Test("too many node directories are reported", .fullRunOnly)
   func manyNodes() throws {
     try SavedLogs.with { saved in
       for node in 1...300 {
         try saved.write(
           Self.line.replacing("8080", with: "\(node)"), to: "n\(node)/naming-server.log")
       }
-      let report = saved.report
-      #expect(report.nodes.count == 256 && report.coverage.isBalanced)
-      #expect(report.inputProblems.map { $0.message.en.hasPrefix("300 directories") } == [true])
+      let report = try CommandReport(saved.folder)
+      #expect(report.nodes.count == 256 && report.isBalanced)
+      #expect(report.inputProblems.map { $0.hasPrefix("300 directories") } == [true])
     }
   }
 
-  @Test("too many records in one second are reported")
+  @Test("too many records in one second are reported", .fullRunOnly)
   func oneMoment() throws {
     let line = "2026-11-23 07:30:48,931 INFO x\n"
-    let report = try report(Data((Self.line + String(repeating: line, count: 510_000)).utf8))
-    #expect(report.inputProblems.contains { $0.message.en.contains("the same second") })
-    #expect(report.coverage.isBalanced)
+    try SavedLogs.with { saved in
+      try saved.write(Self.line + String(repeating: line, count: 510_000), to: "sent")
+      let report = try CommandReport([saved.folder.path + "/sent"])
+      #expect(report.inputProblems.contains { $0.contains("the same second") })
+      #expect(report.isBalanced)
+    }
   }
 
   @Test(
