@@ -96,6 +96,22 @@ extension TruthComparison {
     }
   }
 
+  /// Tasks and summaries use the lag of an effect, which has another limit than the findings.
+  mutating func checkLags() {
+    for change in requests where change.hides && change.succeeded {
+      let late = truth.lateNodes(of: change)
+      // No node lags if the request had no effect anywhere.
+      guard late != truth.nodes else { continue }
+      for stated in operation(for: change)?.effects ?? []
+      where truth.effect(of: change, on: stated.node) != nil {
+        let isLate = late.contains(stated.node)
+        judge(
+          (stated.lag != nil) == isLate,
+          "\(change) on \(stated.node): the lag is \(isLate ? "missing" : "invented")")
+      }
+    }
+  }
+
   mutating func checkLateChangesFound() {
     let rules: [Rule] = [.syncDelay, .syncMissing, .deleteHadNoEffect, .writeNotForwarded]
     for change in truth.changes {

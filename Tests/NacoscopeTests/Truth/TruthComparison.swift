@@ -6,7 +6,7 @@ import Reports
 struct TruthComparison {
   enum Check: CaseIterable {
     case requestsListed, noRequestInvented, effects
-    case lateChangesFound, undoneChangesFound, noReturnInvented, failuresFound
+    case lags, lateChangesFound, undoneChangesFound, noReturnInvented, failuresFound
     case noFalseWarning, faultsFound, noFaultInvented, openIssuesReal, openIssuesFound, clocks
   }
 
@@ -24,6 +24,7 @@ struct TruthComparison {
     case .requestsListed: checkRequestsListed()
     case .noRequestInvented: checkNoRequestInvented()
     case .effects: checkEffects()
+    case .lags: checkLags()
     case .lateChangesFound: checkLateChangesFound()
     case .undoneChangesFound: checkUndoneChangesFound()
     case .noReturnInvented: checkNoReturnInvented()
