@@ -30,6 +30,26 @@ struct NodeFactsTests {
     #expect(read.events[1].a == 480)
   }
 
+  /// The zones that `connect` lines reveal, given the minute of each after 06:00 +08:00 and its connection's age in minutes.
+  private func zones(_ connections: [(minute: Int, age: Int)]) -> [Int64] {
+    let lines = connections.map { minute, age in
+      let epoch = 1_795_384_800_000 + (minute - age) * 60_000
+      return "2026-11-23 06:\(minute):00,100 INFO Client connection \(epoch)_10.0.0.1_1 connect\n"
+    }
+    return ExtractionHarness(lines.joined(), .namingServer).events
+      .filter { $0.kind == .zoneSeen }.map(\.a)
+  }
+
+  @Test("Old connections that a node loads from its peers do not change its time zone")
+  func loadedConnections() {
+    #expect(zones([(10, 0), (10, 0), (40, 15), (40, 15), (41, 0), (41, 0)]) == [480])
+  }
+
+  @Test("Connections that are older than one logged before do not give the first time zone")
+  func loadedConnectionsFirst() {
+    #expect(zones([(40, 3), (40, 30), (40, 30), (41, 0), (41, 0)]) == [480])
+  }
+
   @Test("An offset more than two seconds from a quarter hour is not a time zone")
   func far() {
     let text = "2026-11-23 06:50:21,012 INFO Connection transportReady,connectionId = \(made) \n\n"

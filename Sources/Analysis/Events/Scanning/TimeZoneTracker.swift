@@ -6,12 +6,16 @@ struct TimeZoneTracker {
   private(set) var minutes: Int16?
   /// A time zone suggested once by weak evidence, awaiting confirmation.
   private var suspected: Int16?
+  /// The latest epoch time seen, in ms. The present is no earlier, whatever the zone.
+  private var newestEpoch: Int64 = 0
 
   /// The maximum deviation in ms of an inferred UTC offset from a multiple of 15 minutes.
   static let tolerance: Int64 = 2_000
   private static let quarter: Int64 = 15 * 60_000
   /// The largest valid UTC offset in minutes (zones range from UTC−12 to UTC+14).
   private static let maxOffsetMinutes: Int64 = 14 * 60
+  /// How far the id of a new connection may be behind `newestEpoch`, in ms, because the nodes' clocks differ.
+  private static let maxSkewMs: Int64 = 60_000
 
   /// Records a time zone and returns whether it differs from the previous one.
   @inline(__always)
@@ -23,10 +27,14 @@ struct TimeZoneTracker {
 
   /// Infers the time zone from a local timestamp and an epoch time of the same clock; returns whether the zone is new.
   ///
-  /// Weak evidence, where the epoch may predate the record, counts only when the next observation agrees.
+  /// Weak evidence, where the epoch may predate the record, counts only when the next observation agrees. A node that
+  /// starts logs the old connections of its peers, and an age of 15 minutes looks like a zone 15 minutes further east.
+  /// So an epoch that is known to be old is no evidence, and weak evidence never moves a known zone east.
   mutating func infer(stamp: Int64, epoch: Int64, isWeak: Bool) -> Bool {
     let differenceMs = stamp - epoch
     guard abs(differenceMs) < (Self.maxOffsetMinutes + 15) * 60_000 else { return false }
+    if isWeak, epoch < newestEpoch - Self.maxSkewMs { return false }
+    newestEpoch = max(newestEpoch, epoch)
     let quarters = (Double(differenceMs) / Double(Self.quarter)).rounded()
     let whole = Int64(quarters) * Self.quarter
     guard abs(differenceMs - whole) <= Self.tolerance, abs(whole / 60_000) <= Self.maxOffsetMinutes
@@ -34,6 +42,7 @@ struct TimeZoneTracker {
       return false
     }
     let zone = Int16(whole / 60_000)
+    if isWeak, zone > minutes ?? zone { return false }
     if isWeak, zone != suspected {
       suspected = zone
       return false
