@@ -202,13 +202,18 @@ struct LeaderRules: Detector {
     var isFelt = false
     /// True if a line reported the group's own state, not just one node's failed search.
     var isGroupWide = false
-    /// The nodes that cannot find a leader.
-    var seekers: Set<NodeID> = []
+    /// The nodes that failed to find a leader, with the times of their first and last failure.
+    var seekers: [NodeID: (first: Instant, last: Instant)] = [:]
     /// Addresses of the peers that refused to vote, and their response status.
     var refusers: Set<String> = []
     var status: Int64 = 0
     /// True for the raft implementation of 1.x, which has a single unnamed group.
     var isOld = false
+
+    mutating func recordSearch(_ event: Event) {
+      let known = seekers[event.node] ?? (event.at, event.at)
+      seekers[event.node] = (known.first, max(known.last, event.at))
+    }
   }
 
   /// The nodes whose raft lines were read.
@@ -262,9 +267,9 @@ struct LeaderRules: Detector {
     if event.kind == .voteRefused {
       loss.refusers.insert(clusterState.names.text(event.peer))
       loss.status = event.a
-      loss.seekers.insert(event.node)
+      loss.recordSearch(event)
     } else if event.kind == .raftNoLeader, event.isRepeated {
-      loss.seekers.insert(event.node)
+      loss.recordSearch(event)
     } else {
       loss.isGroupWide = true
     }
@@ -280,8 +285,13 @@ struct LeaderRules: Detector {
   }
 
   /// True if the whole group lacks a leader, rather than a minority of nodes that cannot find it.
+  ///
+  /// A node that still has no leader keeps logging it. One that fails only around an election has found the new one.
   private func isReportable(_ loss: LeaderLoss) -> Bool {
-    loss.isFelt && (loss.isGroupWide || loss.seekers.count * 2 > witnesses.count)
+    let searching = loss.seekers.values.count {
+      $0.last > $0.first && $0.last - loss.episode.began >= leaderless
+    }
+    return loss.isFelt && (loss.isGroupWide || searching * 2 > witnesses.count)
   }
 
   private func judges(_ clusterState: ClusterState) -> Bool {
@@ -305,15 +315,14 @@ struct LeaderRules: Detector {
   }
 
   func findings(at now: Instant) -> [Finding] {
-    // A node that still has no leader keeps logging it.
-    let open = lost.filter {
-      isJudged && isReportable($0.value)
-        && ($0.value.isGroupWide || $0.value.episode.last - $0.value.episode.began >= leaderless)
-    }
-    .map {
-      (groupText[$0.key] ?? "", $0.value, idlePeriods.awake(from: $0.value.episode.began, to: now))
-    }
-    .filter { $0.2 >= leaderless }
+    let open = lost.filter { isJudged && isReportable($0.value) }
+      .map {
+        (
+          groupText[$0.key] ?? "", $0.value,
+          idlePeriods.awake(from: $0.value.episode.began, to: now)
+        )
+      }
+      .filter { $0.2 >= leaderless }
     return (closed + open).map { group, loss, leaderless in
       var finding = Finding(
         .raftNoLeader, .critical, .likely, loss.episode, at: now,
@@ -346,35 +355,52 @@ struct ElectionRules: Detector {
   /// Time without an election after which the leadership counts as stable, in ms.
   var quiet: Int64 = 120_000
 
-  private struct GroupElections: Sendable {
-    var text: String
-    /// At most 32 elections, oldest first.
-    var elections: [Citation] = []
-    /// The elections of the currently reported episode; empty until the threshold is reached.
-    var open: [Citation] = []
+  /// The elections of one group that are reported together.
+  private struct ElectionSeries: Sendable {
+    let group: String
+    var episode: LogEpisode
+    var leaders: Set<NodeID>
+    /// The first three and the last three elections.
+    var evidence: [Citation]
+
+    init(_ group: String, _ first: Citation) {
+      self.group = group
+      (episode, leaders, evidence) = (LogEpisode(first), [first.node], [first])
+    }
+
+    mutating func append(_ election: Citation) {
+      episode.append(election)
+      leaders.insert(election.node)
+      evidence.append(election)
+      if evidence.count > 6 { evidence.remove(at: 3) }
+    }
   }
-  private var groups: [NameID: GroupElections] = [:]
-  private var closed: [(String, [Citation])] = []
+  /// The elections within the time window of each group that has too few to report, oldest first.
+  private var recent: [NameID: [Citation]] = [:]
+  private var open: [NameID: ElectionSeries] = [:]
+  private var closed: [ElectionSeries] = []
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     // Starts and stops move leaders, and a rolling restart moves them all. A standalone node elects itself.
     guard event.kind == .raftBecameLeader, !event.name.isNone, event.groupSize != 1,
       !clusterState.servers.contains(where: { isUnsettled(clusterState.state(of: $0), event.at) })
     else { return }
-    var group = groups[event.name] ?? GroupElections(text: clusterState.names.text(event.name))
-    let citation = Citation(event)
-    group.elections.removeAll { citation.at - $0.at > within }
-    if group.elections.count < 32 { group.elections.append(citation) }
-    if let last = group.open.last, citation.at - last.at > within {
-      closed.append((group.text, group.open))
-      group.open = []
+    let election = Citation(event)
+    if var series = open.removeValue(forKey: event.name) {
+      guard election.at - series.episode.last > within else {
+        series.append(election)
+        open[event.name] = series
+        return
+      }
+      closed.append(series)
     }
-    if !group.open.isEmpty {
-      if group.open.count < 32 { group.open.append(citation) } else { group.open[31] = citation }
-    } else if group.elections.count >= minCount {
-      group.open = group.elections
-    }
-    groups[event.name] = group
+    let elections =
+      recent[event.name, default: []].filter { election.at - $0.at <= within } + [election]
+    recent[event.name] = elections.count < minCount ? elections : nil
+    guard elections.count >= minCount else { return }
+    var series = ElectionSeries(clusterState.names.text(event.name), elections[0])
+    for later in elections.dropFirst() { series.append(later) }
+    open[event.name] = series
   }
 
   /// True if a node is starting or stopping.
@@ -386,18 +412,19 @@ struct ElectionRules: Detector {
     return moment < first + NodeState.longestStart
   }
 
+  mutating func forget(_ retention: Retention) {
+    closed.removeAll { retention.drops($0.episode) }
+    open = open.filter { !retention.drops($0.value.episode) }
+  }
+
   func findings(at now: Instant) -> [Finding] {
-    let going = groups.values.filter { !$0.open.isEmpty }.map { ($0.text, $0.open) }
-    return (closed + going).compactMap { text, elections in
-      guard let first = elections.first, let last = elections.last else { return nil }
+    (closed + open.values).map { series in
+      let episode = series.episode
       return Finding(
-        rule: .raftElections, severity: .warning, verdict: .proved, began: first.at,
-        ended: max(first.at, last.at), healed: now - last.at > quiet,
-        affected: Set(elections.map(\.node)).sorted(),
-        measured: ["count": Int64(elections.count), "withinMs": max(0, last.at - first.at)],
-        evidence: elections.count <= 6
-          ? elections : Array(elections.prefix(3)) + elections.suffix(3), opener: first, key: text,
-        detail: text)
+        rule: .raftElections, severity: .warning, verdict: .proved, began: episode.began,
+        ended: episode.last, healed: now - episode.last > quiet, affected: series.leaders.sorted(),
+        measured: ["count": episode.count, "withinMs": episode.last - episode.began],
+        evidence: series.evidence, opener: episode.opener, key: series.group, detail: series.group)
     }.sorted { ($0.began, $0.key) < ($1.began, $1.key) }
   }
 }

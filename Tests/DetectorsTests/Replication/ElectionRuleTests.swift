@@ -1,8 +1,9 @@
 import Analysis
-import Detectors
 import Primitives
 import Scenarios
 import Testing
+
+@testable import Detectors
 
 @Suite("raft-elections: the leadership of a group moves repeatedly")
 struct ElectionRuleTests {
@@ -65,5 +66,29 @@ struct ElectionRuleTests {
         node % 3 + 1, .raftBecameLeader, "naming_instance_metadata", at: at + 6, peer: node % 3 + 1)
     }
     #expect(scene.judged(to: 400).findings(.raftElections).isEmpty)
+  }
+
+  @Test("Every election of a long series is counted, and the first and last three are cited")
+  func many() throws {
+    var scene = Scenario()
+    for number in 0..<50 {
+      scene.raft(1 + number % 2, .raftBecameLeader, "group", at: 100 + Double(number) * 6)
+    }
+    let one = try #require(scene.judged(to: 400).findings(.raftElections).first)
+    #expect(one.measured["count"] == 50)
+    #expect(one.evidence.map { Scenario.seconds($0.at) } == [100, 106, 112, 382, 388, 394])
+  }
+
+  @Test("A long live run forgets old series")
+  func forgets() {
+    var scene = Scenario()
+    for at in [100.0, 110, 120, 1_100, 1_110, 1_120] {
+      scene.raft(1, .raftBecameLeader, "group", at: at)
+    }
+    var rules = ElectionRules()
+    let state = scene.play(observe: { rules.observe($0, $1) })
+    #expect(rules.findings(at: state.now).count == 2)
+    rules.forget(Retention().advanced(to: Scenario.at(1_100), [], standing: [], state))
+    #expect(rules.findings(at: state.now).map(\.began) == [Scenario.at(1_100)])
   }
 }

@@ -50,6 +50,18 @@ struct LeaderRuleTests {
     #expect(scene.judged(to: 302).findings(.raftNoLeader).count == 1)
   }
 
+  @Test("Nodes that fail to find the leader only around its election do not make a majority")
+  func aroundElection() {
+    var scene = Scenario()
+    for node in [1, 2] {
+      scene.raft(node, .raftLeader, Self.metadata, at: 99, peer: 1)
+      Self.seek(&scene, node, Self.metadata, from: 100, to: 105)
+    }
+    Self.seek(&scene, 3, Self.metadata, from: 100, to: 200)
+    scene.raft(3, .raftLeader, Self.metadata, at: 203, peer: 1)
+    for end in [150.0, 300] { #expect(scene.judged(to: end).findings(.raftNoLeader).isEmpty) }
+  }
+
   @Test("Look-ups before the first election of a start are ignored")
   func starting() {
     var scene = Scenario(nodes: 1)
