@@ -277,6 +277,8 @@ package struct LogQualityRules {
   let nodes: [NodeLogSummary]
   let began: Instant
   let ended: Instant
+  /// The nodes whose logs include a finished start.
+  let started: Set<NodeID>
   /// Smallest clock skew to report, in ms, beyond the uncertainty of the estimate.
   private let minSkewMs: Int64 = 200
   /// Clock skew that is large enough to mislead readers of the logs and gets a warning, in ms.
@@ -291,10 +293,10 @@ package struct LogQualityRules {
   )
 
   /// The findings about the logs of these nodes, which span `began` to `ended`.
-  package static func findings(_ nodes: [NodeLogSummary], began: Instant, ended: Instant)
-    -> [Finding]
-  {
-    let rules = LogQualityRules(nodes: nodes, began: began, ended: ended)
+  package static func findings(
+    _ nodes: [NodeLogSummary], began: Instant, ended: Instant, started: Set<NodeID> = []
+  ) -> [Finding] {
+    let rules = LogQualityRules(nodes: nodes, began: began, ended: ended, started: started)
     return rules.clocks() + rules.zones() + rules.logs() + rules.cuts()
   }
 
@@ -374,7 +376,9 @@ package struct LogQualityRules {
       // A log that no node has is reported only if it is essential.
       let isVital = kind == .access || kind == .namingServer || kind == .namingPush
       guard !missing.isEmpty, missing.count < nodes.count || isVital else { continue }
-      found += missing.map { node in
+      // These get lines at a start, and then perhaps none for hours.
+      let isQuiet = kind == .alipayJraft || kind == .nacosCluster
+      found += missing.filter { !isQuiet || started.contains($0.node) }.map { node in
         Finding(
           rule: .logMissing, severity: .notice, verdict: .proved, began: began, ended: ended,
           affected: [node.node], key: kind.name, detail: kind.name)

@@ -149,8 +149,10 @@ struct ReportFacts {
         logKinds(of: node), cut
       )
     }
+    let started = Set(servers.filter { analyzer.clusterState.state(of: $0).hasComeUp })
+    let findings = LogQualityRules.findings(nodes, began: first, ended: last, started: started)
     // A disconnected node may have created the log in the meantime.
-    return LogQualityRules.findings(nodes, began: first, ended: last).filter { finding in
+    return findings.filter { finding in
       finding.rule != .logMissing
         || finding.affected.allSatisfy { analyzer.clusterState.disconnectedSince[$0] == nil }
     }
@@ -176,8 +178,11 @@ struct ReportFacts {
   /// Returns the kinds of a node's logs; empty files are classified by name.
   private func logKinds(of node: NodeID) -> Set<LogKind> {
     let empty = sources.filter { $0.run.node == node && $0.run.coverage.total.records == 0 }
-      .flatMap(\.files).map { LogKind.of(fileName: $0.path.lastComponent.text) }
-    return Set(sources(of: node).map(\.run.kind) + empty.filter(\.isServerLog))
+    // A followed log has no file until its first byte is written.
+    let named =
+      empty.flatMap(\.files).map { LogKind.of(fileName: $0.path.lastComponent.text) }
+      + empty.filter(\.files.isEmpty).map(\.run.kind)
+    return Set(sources(of: node).map(\.run.kind) + named.filter(\.isServerLog))
   }
 
   // MARK: nodes

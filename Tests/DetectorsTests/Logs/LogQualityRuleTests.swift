@@ -72,4 +72,17 @@ struct LogQualityRuleTests {
       found.map { "\($0.affected[0].rawValue) \($0.detail)" }
         == ["1 access", "2 access", "2 naming-distro"])
   }
+
+  @Test("A log that a calm node does not write is missing only if the node started")
+  func quietLogs() {
+    let quiet = Set(LogKind.allCases).subtracting([.alipayJraft, .nacosCluster])
+    let nodes = [
+      Self.node(1, low: 0, high: 0), Self.node(2, low: 0, high: 0, logs: quiet),
+      Self.node(3, low: 0, high: 0, logs: quiet),
+    ]
+    let found = LogQualityRules.findings(
+      nodes, began: Scenario.at(0), ended: Scenario.at(100), started: [NodeID(3)])
+    #expect(found.map(\.affected) == [[NodeID(3)], [NodeID(3)]])
+    #expect(found.map(\.detail) == ["alipay-jraft", "nacos-cluster"])
+  }
 }

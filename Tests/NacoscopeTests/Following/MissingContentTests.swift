@@ -49,6 +49,21 @@ struct MissingContentTests {
     }
   }
 
+  @Test("A followed log that is still empty is not reported as missing")
+  func emptyIsNotMissing() throws {
+    try ScratchDirectory.with { folder in
+      try Self.line(1).write(to: folder.appendingPathComponent("nacos.log"))
+      try Self.line(2).write(to: folder.appendingPathComponent("naming-server.log"))
+      try Data().write(to: folder.appendingPathComponent("naming-push.log"))
+      var plan = RunOptions()
+      plan.sources = [SourceArgument("node1=\(folder.path)")]
+      var run = LiveRun(plan, Analysis.patterns)
+      _ = run.poll(now: 300)
+      let missing = run.finish(now: 1_200).findings.filter { $0.rule == "log-missing" }
+      #expect(missing.map(\.title.en) == ["No access log of node1 was read"])
+    }
+  }
+
   @Test("A followed empty log becomes a node once a server writes it")
   func filledLater() throws {
     try ScratchDirectory.with { folder in
