@@ -112,7 +112,7 @@ package struct Retention: Sendable {
 
 extension Finding {
   /// True if the finding is ongoing, or may be a task.
-  fileprivate func isOpen(_ clusterState: ClusterState) -> Bool {
+  package func isOpen(_ clusterState: ClusterState) -> Bool {
     if let disposition { return disposition.isTask }
     if let healed { return !healed }
     guard severity >= .warning,

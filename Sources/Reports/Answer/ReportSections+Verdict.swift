@@ -19,7 +19,11 @@ extension ReportSections {
       ]
       return unknown(words(WordingScope.notUnderstood, counts))
     }
-    if !otherFilters.isEmpty { return unknown(words(WordingScope.nothingLeft)) }
+    let hidesOnlyThePast =
+      report.showsAllOpenFindings && otherFilters.allSatisfy { $0.option == "--since" }
+    guard otherFilters.isEmpty || hidesOnlyThePast else {
+      return unknown(words(WordingScope.nothingLeft))
+    }
     if report.hasOnlyRequests { return unknown(words(WordingScope.onlyRequests)) }
     guard report.unreadNodes.isEmpty, report.inputProblems.isEmpty else {
       return unknown(words(WordingScope.nothingInRest))
@@ -31,7 +35,7 @@ extension ReportSections {
       let isMissed = report.findings.contains {
         $0.isEmptyService && $0.severity > .info && !asked.contains($0.subject.serviceOnly)
       }
-      let isAll = narrowedTo == nil && !isMissed
+      let isAll = report.filters.isEmpty && !isMissed
       guard skippedErrors().isEmpty else {
         return unknown(isAll ? words(WordingScope.nothingInRest) : words(WordingVerdict.incomplete))
       }

@@ -144,6 +144,7 @@ package struct ReportBuilder {
     report.findings = reportFindings
     report.fillPorts(from: clusterState.ports)
     report.setFindings(report.findings)
+    applyTimeRange(operationResults, assessment)
     return report
   }
 

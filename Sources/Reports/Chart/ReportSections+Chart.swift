@@ -67,14 +67,17 @@ extension ReportSections {
   /// The end of the logs, or the last moment before the cluster was shut down.
   var lastMoment: Int64? { report.lastMoment }
 
-  /// The chart's time range: from the first to the last change in `window` plus a margin, limited to the logs.
+  /// The chart's time range: from the first to the last change in `window` plus a margin.
+  ///
+  /// It is limited to the logs, and to what `--since` and `--until` select.
   func time(
     of timelines: [Report.Timeline], covering others: [Int64] = [],
     within window: ClosedRange<Int64> = Int64.min...Int64.max
   ) -> ClosedRange<Int64>? {
-    guard let begin = report.span.from, let last = lastMoment, begin < report.span.to ?? begin
+    guard let start = report.span.from, let last = lastMoment, start < report.span.to ?? start
     else { return nil }
-    let end = max(begin + 1, last)
+    let begin = max(start, report.selectedSpan.from ?? .min)
+    let end = max(begin + 1, min(last, report.selectedSpan.to ?? .max))
     var moments = timelines.flatMap { $0.nodes.flatMap { $0.periods.compactMap(\.from) } }
     for consumer in timelines.flatMap(\.consumers) {
       moments += consumer.drops.compactMap(\.from) + consumer.failedCalls
@@ -105,7 +108,9 @@ extension ReportSections {
     let wrong = wronglyListedPeriods(of: timeline)
     return ChartSelection.RankedTimeline(
       timeline: timeline,
-      wrong: wrong.reduce(0) { $0 + max(0, min($1.to, time.upperBound) - $1.from) },
+      wrong: wrong.reduce(0) {
+        $0 + max(0, min($1.to, time.upperBound) - max($1.from, time.lowerBound))
+      },
       isOpen: wrong.contains { $0.to >= time.upperBound },
       since: timeline.removalPeriods.compactMap(\.from).min() ?? .max,
       hasFailedCalls: hasFailedCalls(timeline))

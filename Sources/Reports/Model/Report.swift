@@ -111,6 +111,10 @@ package struct Report: Sendable {
   package var known: [KnownIssue] = []
   /// Command-line options that exclude something from the report.
   package var filters: [Filter] = []
+  /// The time that `--since` and `--until` select, with the problems that reach beyond it; not part of the JSON report.
+  var selectedSpan = Interval()
+  /// True if a time range was given, and all that it leaves out is over; not part of the JSON report.
+  var showsAllOpenFindings = false
   /// The actual time range of the logs if no line lies between `--since` and `--until`.
   ///
   /// When this is set, the rest of the report is not meaningful.

@@ -125,6 +125,23 @@ struct ScopeTests {
     }
   }
 
+  @Test("--since gives an all-clear for the present if it hides nothing that is open")
+  func sinceOfHealthyCluster() throws {
+    func answer(_ words: String...) throws -> String {
+      try ToolRunner.run([Fixture("healthy-2.3.2").directory.path, "--brief"] + words).out
+    }
+    #expect(try answer("--since", "2h") == answer())
+    let recent = try answer("--since", "20s")
+    #expect(recent.contains("Nothing to do now") && recent.contains("Filtered by"), "\(recent)")
+  }
+
+  @Test("--until draws no lag that began later")
+  func untilBeforeLag() throws {
+    let folder = Fixture("clicked-node-behind").directory.path
+    let text = try ToolRunner.run([folder, "--brief", "--until", "05:03:35"]).out
+    #expect(!text.contains("!!!"), "\(text)")
+  }
+
   @Test("a report lists its filters and the command to reproduce it")
   func filters() throws {
     let folder = Self.cluster.directory.path

@@ -1,0 +1,42 @@
+import Analysis
+import Detectors
+import Primitives
+
+// What `--since` and `--until` leave out of a report.
+extension ReportBuilder {
+  /// Records the effect of the requested time range on the finished report.
+  mutating func applyTimeRange(_ results: [OperationResult], _ assessment: Assessment) {
+    guard since != nil || until != nil else { return }
+    let all = assessment.triage.findings + results.flatMap { assessment.requests.findings(of: $0) }
+    let hidden = all.filter { !isInSpan($0.began, $0.ended) }
+    report.showsAllOpenFindings =
+      !hidden.contains { $0.isOpen(clusterState) }
+      && assessment.problems.allSatisfy { $0.isOver || isInSpan($0.began, $0.ended) }
+    // A bound outside the logs is no filter.
+    if let since, since.milliseconds <= report.span.from ?? .min,
+      !hidden.contains(where: { $0.ended < since })
+    {
+      report.filters.removeAll { $0.option == "--since" }
+    }
+    if let until, until.milliseconds >= report.span.to ?? .max,
+      !hidden.contains(where: { $0.began > until })
+    {
+      report.filters.removeAll { $0.option == "--until" }
+    }
+    report.selectedSpan = selectedSpan
+  }
+
+  /// The requested range, widened to the whole of each reported problem.
+  ///
+  /// Logged errors and findings about the logs are not drawn, and often span all of the logs.
+  private var selectedSpan: Report.Interval {
+    let intervals =
+      report.findings.filter { !$0.isLoggedError && $0.knownRule?.card.topic != .logs }
+      .map(\.interval)
+      + report.nodeProblems.map(\.interval)
+      + report.unresolvedIssues.map { Report.Interval(from: $0.since, to: report.span.to) }
+    return Report.Interval(
+      from: since.map { intervals.compactMap(\.from).reduce($0.milliseconds, min) },
+      to: until.map { intervals.compactMap(\.to).reduce($0.milliseconds, max) })
+  }
+}
