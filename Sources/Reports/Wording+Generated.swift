@@ -822,6 +822,7 @@ extension TimeZoneBasis: LocalizedMessage {
     case .`accessLog`: return Report.Text(("access log", "访问日志"))
     case .`clientID`: return Report.Text(("client id", "客户端 id"))
     case .`option`: return Report.Text(("given by option", "由选项指定"))
+    case .`fileTime`: return Report.Text(("modification time of the logs", "日志文件的修改时间"))
     case .`agreement`: return Report.Text(("agreement with other nodes", "与其他节点吻合"))
     case .`assumed`: return Report.Text(("assumed", "假定"))
     case .`machine`: return Report.Text(("this machine", "本机时区"))

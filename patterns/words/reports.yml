@@ -849,6 +849,7 @@ TimeZoneBasis:
   accessLog: {en: 'access log', zh: '访问日志'}
   clientID: {en: 'client id', zh: '客户端 id'}
   option: {en: 'given by option', zh: '由选项指定'}
+  fileTime: {en: 'modification time of the logs', zh: '日志文件的修改时间'}
   agreement: {en: 'agreement with other nodes', zh: '与其他节点吻合'}
   assumed: {en: 'assumed', zh: '假定'}
   machine: {en: 'this machine', zh: '本机时区'}

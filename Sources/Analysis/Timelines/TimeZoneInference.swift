@@ -9,6 +9,8 @@ struct TimeZoneInference: Sendable {
 
   /// A fallback time zone in minutes, suggested by numbers in the log lines or by a collector's timestamps.
   var likely: Int16?
+  /// The time zone in which the newest record was written when its file was last modified; only live runs set it.
+  var fromFileTime: Int16?
 
   private let option: Int16?
   private var fromAccess: Int16?
@@ -60,7 +62,7 @@ struct TimeZoneInference: Sendable {
   ///
   /// Logs that were cut together start at about the same time, so it first compares start times with the other nodes.
   /// The fallbacks are `likely`, the zone that all other nodes share, and this machine's zone. Applications start at
-  /// arbitrary times, so their start times are not compared.
+  /// arbitrary times, so their start times are not compared. `fromFileTime` corrects all of these except `likely`.
   mutating func guess(
     others: [(zone: Int16, firstUTC: Int64)], machine: Int16, isApplication: Bool = false
   ) -> Int16 {
@@ -76,6 +78,9 @@ struct TimeZoneInference: Sendable {
     } else if let likely {
       minutes = likely
       basis = .clientID
+    }
+    if let fromFileTime, fromFileTime != minutes, basis != .clientID {
+      (minutes, basis) = (fromFileTime, .fileTime)
     }
     intervals = [TimeZonePeriod(minutes: minutes, basis: basis, from: nil)]
     return minutes
@@ -104,6 +109,18 @@ struct TimeZoneInference: Sendable {
     return found.map { Int16($0 / 60_000) }
   }
 
+  /// Returns the time zone in which a record with the local timestamp `raw` was written just before `modified` (UTC, ms).
+  static func zone(ofRecordAt raw: Int64, inFileModifiedAt modified: Int64) -> Int16? {
+    let quarter: Int64 = 15 * 60_000
+    // Tomcat buffers its lines for 10 s, and the clocks of a node and its file server differ a little.
+    let delaysMs: ClosedRange<Int64> = -5_000...15_000
+    let offset = Timeline.floor(raw - modified + delaysMs.upperBound, to: quarter)
+    guard delaysMs.contains(modified - (raw - offset)), offset >= -12 * 3_600_000,
+      offset <= 14 * 3_600_000
+    else { return nil }
+    return Int16(offset / 60_000)
+  }
+
   mutating func begin(with zone: TimeZonePeriod) { intervals = [zone] }
 
   /// Starts a new time zone interval at `from`, leaving earlier intervals unchanged.
@@ -120,6 +137,8 @@ package enum TimeZoneBasis: String, Sendable {
   case accessLog = "access-log"
   /// An epoch time inside a record, compared with the record's timestamp.
   case clientID = "client-id"
+  /// The modification time of a followed log, compared with its newest timestamp.
+  case fileTime = "file-time"
   /// The only time zone in which the node's timestamps align with those of the other nodes.
   case agreement
   /// No evidence: the time zone that the other nodes share, or else this machine's.

@@ -355,12 +355,37 @@ extension Timeline {
     if !nodes.isEmpty { decideApplicationZones() }
   }
 
-  private mutating func decideZones(of slots: Range<Int>) {
+  /// The servers that have records but no time zone yet, each with the local timestamp of its first record.
+  ///
+  /// No event is delivered while there is one.
+  package var serversWithoutZone: [(node: NodeID, firstRecord: Int64)] {
+    nodes.compactMap { node in
+      let zone = zones[Int(node.id.rawValue)]
+      return zone.current == nil ? zone.firstRaw.map { (node.id, $0) } : nil
+    }
+  }
+
+  /// Records a node's newest local timestamp and the time (UTC) at which its logs were last modified, in case its zone
+  /// has to be guessed. Returns whether the two fit a time zone.
+  @discardableResult
+  package mutating func suggestZone(of node: NodeID, newest: Int64, modified: Int64) -> Bool {
+    let minutes = TimeZoneInference.zone(ofRecordAt: newest, inFileModifiedAt: modified)
+    zones[Int(node.rawValue)].fromFileTime = minutes
+    return minutes != nil
+  }
+
+  /// Gives each of `serversWithoutZone` its most likely time zone, without waiting for more evidence.
+  package mutating func guessZones() {
+    decideZones(of: 0..<serverSlots, mayWait: false)
+    isStale = true
+  }
+
+  private mutating func decideZones(of slots: Range<Int>, mayWait: Bool = true) {
     var open: [Int] = []
     for node in slots where zones[node].current == nil && zones[node].firstRaw != nil {
       // An epoch time is sufficient once no access log can provide better evidence.
       let canWait =
-        node < serverSlots
+        mayWait && node < serverSlots
         && queues.contains {
           Int($0.node.rawValue) == node && $0.log == .access && !$0.hasEnded
         }
@@ -372,10 +397,16 @@ extension Timeline {
     }
     // Followed applications may stay quiet for hours, so further evidence is not awaited.
     guard !open.isEmpty,
-      options.isLive && nodes.isEmpty
+      !mayWait || options.isLive && nodes.isEmpty
         || (limit != nil || queues.allSatisfy { $0.hasBegun || $0.hasEnded })
           && open.allSatisfy({ holdIsOver($0) })
     else { return }
+    // A node that has stopped writing gets the zone of those that still write.
+    guessZones(of: open.filter { zones[$0].fromFileTime != nil }, among: slots)
+    guessZones(of: open.filter { zones[$0].fromFileTime == nil }, among: slots)
+  }
+
+  private mutating func guessZones(of open: [Int], among slots: Range<Int>) {
     let others = zones[slots].compactMap { zone in
       zone.firstUTC.flatMap { utc in zone.current.map { (zone: $0.minutes, firstUTC: utc) } }
     }

@@ -135,6 +135,14 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
   /// Returns the stream's latest modification time at the last poll, in epoch ms, or nil if it has no files.
   package func lastWrite(_ source: SourceID) -> Int64? { sets[Int(source.rawValue)].lastWrite }
 
+  /// Asks the file system when the stream's newest file was modified, in epoch ms.
+  ///
+  /// `lastWrite` is cheaper, but a poll of only the written files does not update it.
+  package func modificationTime(_ source: SourceID) -> Int64? {
+    stream(source).files.last.flatMap { try? SystemCalls.status(of: $0.path) }
+      .map { $0.modified / 1_000_000 }
+  }
+
   package func stream(_ source: SourceID) -> DiscoveredStream { sets[Int(source.rawValue)].stream }
 
   /// Reads a stream's lines as having only a time of day; files without a date in their names begin on `day`.

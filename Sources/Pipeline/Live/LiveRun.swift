@@ -43,6 +43,8 @@ package struct LiveRun: ~Copyable {
   /// Whether the content that existed at startup has been read.
   package var hasCaughtUp: Bool { caughtUpAt != nil }
   private var caughtUpAt: Int64?
+  /// The monotonic time in ms since which a server has had records but no time zone.
+  var zoneWaitBegan: Int64?
   /// The time (UTC, ms) at which to save a checkpoint report, which covers only earlier records.
   var checkpoint: Int64?
   /// The report that covers only the records before the time in `checkpoint`.
@@ -114,6 +116,10 @@ package struct LiveRun: ~Copyable {
       setup, limits: plan.limits, patterns: patterns.patterns)
     handle(events, now: 0)
     _ = assignWriters(isLast: false)
+    // The zones of long logs are guessed while they are still being read.
+    for server in setup.nodes[..<setup.serverCount] where server.zoneMinutes == nil {
+      if let newest = server.loggedRange?.upperBound { suggestZone(of: server.id, newest: newest) }
+    }
     self.checkpoint = mark
     analyzer.timeline.hold(at: mark)
   }
@@ -256,8 +262,10 @@ package struct LiveRun: ~Copyable {
     if hasCaughtUp, hasWork { saveCheckpoint() }
     readAll(moment, isPressed)
     completeIdleRecords(moment)
-    if unread.isEmpty, !hasCaughtUp {
-      caughtUpAt = moment.now
+    if unread.isEmpty { guessZonesIfDue(now: moment.now) }
+    // The clock cannot begin before a zone is known.
+    if unread.isEmpty, !hasCaughtUp || clock.time(now: moment.now) == nil {
+      caughtUpAt = caughtUpAt ?? moment.now
       clock.begin(
         sources.indices.filter { setsTime($0) }.map { utc($0) }.filter { $0 != Int64.min },
         now: moment.now,
