@@ -142,6 +142,15 @@ manyAdvice: Report.Text(("Check their GC logs, CPU limits and hosts.", "请检�
 advice: [
 Report.Text(("Check the GC log, the CPU limit and the host of {nodes}.", "请检查 {nodes} 的 GC 日志、CPU 限制和主机。")),])
   }
+  static var silent: Self {
+    Self(
+title: Report.Text(("{nodes} was silent", "{nodes} 曾无响应")),
+text: Report.Text(("The logs of {nodes} stopped, and for {time} the other nodes could not reach it. Only its later lines can show whether it was paused or down.", "{nodes} 的日志中断，其他节点在 {time} 内无法访问它。是停顿还是已终止，要看它之后的日志。")),
+many: Report.Text(("{count} nodes fell silent", "{count} 个节点无响应")),
+manyAdvice: Report.Text(("Check their processes and hosts.", "请检查这些节点的进程和主机。")),
+advice: [
+Report.Text(("Check the process and the host of {nodes}.", "请检查 {nodes} 的进程和主机。")),])
+  }
   static var stillDown: Self {
     Self(
 title: Report.Text(("{nodes} is down", "{nodes} 已停止")),
@@ -150,6 +159,15 @@ many: Report.Text(("{count} nodes are down", "{count} 个节点已停止")),
 manyAdvice: Report.Text(("Start them.", "请启动这些节点。")),
 advice: [
 Report.Text(("Start {nodes}.", "请启动 {nodes}。")),])
+  }
+  static var stillStarting: Self {
+    Self(
+title: Report.Text(("{nodes} is down", "{nodes} 已停止")),
+text: Report.Text(("{nodes} has been down for {time}. It is starting again, but was not up at the end of its logs.", "{nodes} 已停止 {time}。它正在重新启动，到日志结束时尚未就绪。")),
+many: Report.Text(("{count} nodes are down", "{count} 个节点已停止")),
+manyAdvice: Report.Text(("Wait for their starts. If those take more than three minutes, see their nacos.log and start.out.", "请等待启动完成。若超过三分钟，请查看这些节点的 nacos.log 和 start.out。")),
+advice: [
+Report.Text(("Wait for its start. If that takes more than three minutes, see nacos.log and start.out of {nodes}.", "请等待启动完成。若超过三分钟，请查看 {nodes} 的 nacos.log 和 start.out。")),])
   }
   static var restarted: Self {
     Self(

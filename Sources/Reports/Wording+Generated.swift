@@ -567,7 +567,7 @@ extension ListingState: LocalizedMessage {
 }
 
 package enum WordingTask: String, CaseIterable, LocalizedMessage {
-  case `allNodes`, `portIsClosed`, `openPort`, `isCutOff`, `isUnreachable`, `awaitNode`, `awaitRaft`, `fixFirst`, `retryElsewhere`, `onlineOne`, `weightUnknown`, `tryEachNode`
+  case `allNodes`, `portIsClosed`, `openPort`, `isCutOff`, `isSilent`, `isUnreachable`, `awaitNode`, `awaitRaft`, `fixFirst`, `retryElsewhere`, `onlineOne`, `weightUnknown`, `tryEachNode`
 
   package var text: Report.Text {
     switch self {
@@ -575,6 +575,7 @@ package enum WordingTask: String, CaseIterable, LocalizedMessage {
     case .`portIsClosed`: return Report.Text(("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"))
     case .`openPort`: return Report.Text(("Open port {port} between all nodes.", "请在所有节点之间放通 {port} 端口。"))
     case .`isCutOff`: return Report.Text(("{nodes} is cut off from {others}", "{nodes} 与 {others} 的网络中断"))
+    case .`isSilent`: return Report.Text(("{nodes} is silent", "{nodes} 无响应"))
     case .`isUnreachable`: return Report.Text(("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"))
     case .`awaitNode`: return Report.Text(("It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.", "它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。"))
     case .`awaitRaft`: return Report.Text(("Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. The change then arrives by itself.", "请暂勿停止它。{blocked} 已与 Raft Leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动同步。"))
@@ -968,6 +969,7 @@ extension NodeProblem.Kind: LocalizedMessage {
     case .`link`: return Report.Text(("link broken", "链路中断"))
     case .`portClosed`: return Report.Text(("port blocked", "端口不通"))
     case .`paused`: return Report.Text(("paused", "停顿"))
+    case .`silent`: return Report.Text(("silent", "无响应"))
     case .`down`: return Report.Text(("down", "宕机"))
     case .`logHole`: return Report.Text(("no logs", "日志缺失"))
     case .`misconfigured`: return Report.Text(("misconfigured", "配置有误"))
@@ -1323,7 +1325,7 @@ package enum WordingFleet: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingEvent: String, CaseIterable, LocalizedMessage {
-  case `cut-off`, `link`, `slow`, `port-closed`, `paused`, `down`, `log-hole`
+  case `cut-off`, `link`, `slow`, `port-closed`, `paused`, `silent`, `down`, `log-hole`
 
   package var text: Report.Text {
     switch self {
@@ -1332,6 +1334,7 @@ package enum WordingEvent: String, CaseIterable, LocalizedMessage {
     case .`slow`: return Report.Text(("a node was slow", "有节点响应缓慢"))
     case .`port-closed`: return Report.Text(("a port was closed", "端口不通"))
     case .`paused`: return Report.Text(("a node was paused", "有节点停顿"))
+    case .`silent`: return Report.Text(("a node was silent", "有节点无响应"))
     case .`down`: return Report.Text(("a node was down", "有节点停机"))
     case .`log-hole`: return Report.Text(("a node could not write its logs", "有节点无法写日志"))
     }

@@ -135,6 +135,15 @@ pausedRepeatedly:
     - {en: 'Check the GC log, the CPU limit and the host of {nodes}.', zh: '请检查 {nodes} 的 GC 日志、CPU 限制和主机。'}
   many: paused
   manyAdvice: paused
+silent:
+  title: {en: '{nodes} was silent', zh: '{nodes} 曾无响应'}
+  text:
+    en: 'The logs of {nodes} stopped, and for {time} the other nodes could not reach it. Only its later lines can show whether it was paused or down.'
+    zh: '{nodes} 的日志中断，其他节点在 {time} 内无法访问它。是停顿还是已终止，要看它之后的日志。'
+  advice:
+    - {en: 'Check the process and the host of {nodes}.', zh: '请检查 {nodes} 的进程和主机。'}
+  many: {en: '{count} nodes fell silent', zh: '{count} 个节点无响应'}
+  manyAdvice: {en: 'Check their processes and hosts.', zh: '请检查这些节点的进程和主机。'}
 stillDown:
   title: {en: '{nodes} is down', zh: '{nodes} 已停止'}
   text: {en: '{nodes} was shut down and had not started again at the end of its logs.', zh: '{nodes} 被关闭，到日志结束时仍未恢复。'}
@@ -142,6 +151,13 @@ stillDown:
     - {en: 'Start {nodes}.', zh: '请启动 {nodes}。'}
   many: {en: '{count} nodes are down', zh: '{count} 个节点已停止'}
   manyAdvice: {en: 'Start them.', zh: '请启动这些节点。'}
+stillStarting:
+  title: {en: '{nodes} is down', zh: '{nodes} 已停止'}
+  text: {en: '{nodes} has been down for {time}. It is starting again, but was not up at the end of its logs.', zh: '{nodes} 已停止 {time}。它正在重新启动，到日志结束时尚未就绪。'}
+  advice:
+    - {en: 'Wait for its start. If that takes more than three minutes, see nacos.log and start.out of {nodes}.', zh: '请等待启动完成。若超过三分钟，请查看 {nodes} 的 nacos.log 和 start.out。'}
+  many: stillDown
+  manyAdvice: {en: 'Wait for their starts. If those take more than three minutes, see their nacos.log and start.out.', zh: '请等待启动完成。若超过三分钟，请查看这些节点的 nacos.log 和 start.out。'}
 restarted:
   title: {en: '{nodes} was restarted', zh: '{nodes} 重启'}
   text: {en: '{nodes} was shut down normally and was up again {time} later.', zh: '{nodes} 正常关闭，{time} 后重新启动完成。'}

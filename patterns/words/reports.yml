@@ -634,6 +634,7 @@ WordingTask:
   portIsClosed: {en: 'Port {port} is closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
   openPort: {en: 'Open port {port} between all nodes.', zh: '请在所有节点之间放通 {port} 端口。'}
   isCutOff: {en: '{nodes} is cut off from {others}', zh: '{nodes} 与 {others} 的网络中断'}
+  isSilent: {en: '{nodes} is silent', zh: '{nodes} 无响应'}
   isUnreachable: {en: '{others} cannot reach {nodes}', zh: '{others} 无法访问 {nodes}'}
   awaitNode:
     en: 'It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.'
@@ -963,6 +964,7 @@ NodeProblem.Kind:
   link: {en: 'link broken', zh: '链路中断'}
   portClosed: {en: 'port blocked', zh: '端口不通'}
   paused: {en: 'paused', zh: '停顿'}
+  silent: {en: 'silent', zh: '无响应'}
   down: {en: 'down', zh: '宕机'}
   logHole: {en: 'no logs', zh: '日志缺失'}
   misconfigured: {en: 'misconfigured', zh: '配置有误'}
@@ -1273,6 +1275,7 @@ WordingEvent:
   slow: {en: 'a node was slow', zh: '有节点响应缓慢'}
   port-closed: {en: 'a port was closed', zh: '端口不通'}
   paused: {en: 'a node was paused', zh: '有节点停顿'}
+  silent: {en: 'a node was silent', zh: '有节点无响应'}
   down: {en: 'a node was down', zh: '有节点停机'}
   log-hole: {en: 'a node could not write its logs', zh: '有节点无法写日志'}
 

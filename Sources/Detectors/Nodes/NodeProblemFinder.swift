@@ -47,8 +47,8 @@ package struct NodeProblemFinder {
     }
     all.addMisconfigured(findings)
     all.addRestarts(absences, clusterState)
-    all.addStops(at: now, clusterState)
-    all.addSilences(absences, clusterState)
+    all.addStops(absences, at: now, clusterState)
+    all.addSilences(absences, at: now, clusterState)
     all.addMemberLosses(absences, clusterState)
     all.addLogHoles(findings)
     all.addSlowNodes(findings)
@@ -133,7 +133,9 @@ package struct NodeProblemFinder {
   }
 
   /// Adds a problem for each node that shut down for good while another kept running.
-  private mutating func addStops(at now: Instant, _ clusterState: ClusterState) {
+  private mutating func addStops(
+    _ findings: [Finding], at now: Instant, _ clusterState: ClusterState
+  ) {
     let shutdown = clusterState.shutdown
     for node in clusterState.servers {
       // Applications may be stopped at any time.
@@ -141,25 +143,44 @@ package struct NodeProblemFinder {
         shutdown == nil || stop.at < shutdown ?? stop.at
       else { continue }
       let goesOn = clusterState.servers.contains { other in
-        other != node
-          && (clusterState.lastStop(of: other)?.at ?? clusterState.state(of: other).lastSeen
-            ?? .distantPast)
-            > stop.at + NodeProblemFinder.settling
+        guard other != node else { return false }
+        if let later = clusterState.lastStop(of: other) {
+          return later.at > stop.at + NodeProblemFinder.settling
+        }
+        let seen = clusterState.state(of: other).lastSeen ?? .distantPast
+        return seen > stop.at + NodeProblemFinder.stopping
       }
-      guard goesOn || clusterState.failedToStart(node) else { continue }
-      found.append(
-        NodeProblem(
-          kind: .down, nodes: [node], began: stop.at, ended: max(now, stop.at), isOver: false,
-          verdict: .proved, evidence: [stop], isOrderly: true))
+      guard
+        goesOn || clusterState.failedToStart(node) || isMissed(node, since: now, at: now, findings)
+      else { continue }
+      var down = NodeProblem(
+        kind: .down, nodes: [node], began: stop.at, ended: max(now, stop.at), isOver: false,
+        verdict: .proved, evidence: [stop], isOrderly: true)
+      down.isStarting = clusterState.state(of: node).isStarting(at: now)
+      found.append(down)
     }
   }
 
-  // MARK: paused
+  /// True if a peer lost `node` at or before `moment`, and at `now` still does not list it or keeps failing to reach it.
+  private func isMissed(
+    _ node: NodeID, since moment: Instant, at now: Instant, _ findings: [Finding]
+  ) -> Bool {
+    findings.contains { loss in
+      guard loss.rule == .memberFlapping, loss.to == node, loss.healed != true, loss.began <= moment
+      else { return false }
+      return loss.variant == .list
+        || loss.evidence.contains { now - $0.at <= NodeProblemFinder.firstFailure }
+    }
+  }
+
+  // MARK: silent, paused
 
   /// Adds a problem for each node that stopped logging, unless known downtime explains it.
   ///
   /// No other earlier problem can explain a node's own silence.
-  private mutating func addSilences(_ findings: [Finding], _ clusterState: ClusterState) {
+  private mutating func addSilences(
+    _ findings: [Finding], at now: Instant, _ clusterState: ClusterState
+  ) {
     for silence in findings where silence.rule == .nodeSilent && silence.variant == .main {
       guard let node = silence.affected.first, !has(.down, during: silence) else { continue }
       // The logs may end before the process that ended the silence is up.
@@ -170,9 +191,19 @@ package struct NodeProblemFinder {
         && !state.stopping.contains { $0.at > silence.began && $0.at < state.processStart }
       var one = NodeProblem(isNew ? .down : .paused, silence)
       if isNew { one.ended = max(one.ended, state.processStart) }
-      // Without a log that records starts, a restart cannot be ruled out.
-      if !isNew, one.isOver, !state.wouldShowStart(at: silence.ended) {
+      let isMissed = isMissed(node, since: one.ended, at: now, findings)
+      // The first lines of a new process need not say that it is one, but peers reach a resumed node at once.
+      let isUndecided = isMissed && now - one.ended < NodeProblemFinder.detectionDelayMs
+      if isNew {
+        one.isStarting = state.isStarting(at: now) && (isMissed || state.unfinishedStart != nil)
+      } else if !one.isOver || isUndecided {
+        (one.kind, one.verdict) = (.silent, min(one.verdict, .likely))
+      } else if !state.wouldShowStart(at: silence.ended) {
+        // Without a log that records starts, a restart cannot be ruled out.
         one.verdict = min(one.verdict, .likely)
+      }
+      if one.isStarting || one.kind == .silent {
+        (one.isOver, one.ended) = (false, max(now, one.ended))
       }
       found.append(one)
     }
@@ -183,12 +214,12 @@ package struct NodeProblemFinder {
     found.contains { $0.kind == kind && $0.nodes == finding.affected && $0.overlaps(finding) }
   }
 
-  /// The part of a finding that no down, paused or misconfigured node explains; nil if it is fully explained.
+  /// The part of a finding that no down, silent, paused or misconfigured node explains; nil if it is fully explained.
   ///
   /// A finding that outlasts such a problem has its own cause from then on.
   private func unexplained(_ finding: Finding) -> Finding? {
     let causes = found.filter { one in
-      (one.kind == .down || one.kind == .paused || one.kind == .misconfigured)
+      (one.isUnresponsive || one.kind == .misconfigured)
         && one.nodes.contains { finding.affected.contains($0) || $0 == finding.from }
     }
     guard let first = causes.last(where: { $0.mayBegin(finding) }) else { return finding }
@@ -349,6 +380,7 @@ package struct NodeProblemFinder {
       {
         (one.kind, one.isInboundOnly) = (.cutOff, true)
       }
+      if !isCut { check(&one, against: clusterState.state(of: node), at: clusterState.now) }
       one.isIntermittent = one.kind == .paused && group.count > pairs.count
       // Unless raft failed too, one closed port would look the same.
       if isCut, hasDataPort(node, clusterState), !hasRaftFailed(node, during: one) {
@@ -369,6 +401,17 @@ package struct NodeProblemFinder {
         link.verdict = min(link.verdict, .likely)
       }
       return link
+    }
+  }
+
+  /// Corrects a problem that only the peers reported with what the node itself has logged since.
+  private func check(_ one: inout NodeProblem, against state: NodeState, at now: Instant) {
+    if !one.isOver, state.processStart > one.began, state.isStarting(at: now) {
+      (one.kind, one.isStarting, one.isInboundOnly) = (.down, true, false)
+    } else if one.kind == .paused, state.lastSeen ?? .distantPast <= one.began {
+      (one.kind, one.verdict) = (.silent, min(one.verdict, .likely))
+    } else if one.kind == .paused, !one.isOver {
+      one.verdict = min(one.verdict, .likely)
     }
   }
 

@@ -151,6 +151,8 @@ extension Wording {
     case .portClosed where one.isPartlyRecovered: .portPartlyRecovered
     case .portClosed: one.isDataPort ? .dataPortClosed : .portClosed
     case .paused: one.isIntermittent ? .pausedRepeatedly : .paused
+    case .silent: .silent
+    case .down where one.isStarting: .stillStarting
     case .down where !one.isOver: .stillDown
     case .down where one.isOrderly: .restarted
     case .down where one.ended > one.began: .down
@@ -158,12 +160,13 @@ extension Wording {
     }
   }
 
-  /// The title in the present tense, for a network problem that continues when the logs end.
+  /// The title in the present tense, for a network problem or silence that continues when the logs end.
   static func ongoingTitle(_ one: NodeProblem) -> Report.Text? {
     switch one.kind {
     case _ where one.isOver || one.isPartlyRecovered || !one.reporter.isNone: nil
     case .portClosed: WordingTask.portIsClosed.text
     case .cutOff: (one.isInboundOnly ? WordingTask.isUnreachable : .isCutOff).text
+    case .silent: WordingTask.isSilent.text
     default: nil
     }
   }

@@ -106,7 +106,7 @@ struct IncidentTimeline {
     case .cutOff: (.cutOff, .cutOffEnds)
     case .link: problem.nodes.count > 1 ? (.link, .linkEnds) : (.peerLost, .cutOffEnds)
     case .portClosed: (.portClosed, .portClosedEnds)
-    case .paused: (.paused, .pausedEnds)
+    case .paused, .silent: (.paused, .pausedEnds)
     case .down: (.down, .downEnds)
     case .slow: (.slow, .slowEnds)
     case .logHole: (.logHole, .logHoleEnds)

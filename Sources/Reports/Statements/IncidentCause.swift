@@ -107,7 +107,7 @@ struct IncidentCause {
     case .slow: .slowdown
     case .cutOff, .link: .lostContact
     case .portClosed: .blockedPort
-    case .logHole, .misconfigured, nil: nil
+    case .silent, .logHole, .misconfigured, nil: nil
     }
   }
 

@@ -271,7 +271,7 @@ struct IncidentImpact {
       one.interval.from.map { (one.interval.to ?? $0) - $0 } ?? 0
     }
     let outages = incident.nodeProblems.filter {
-      [.down, .paused].contains($0.kind) && (!$0.isOver || length($0) >= 1_000)
+      [.down, .paused, .silent].contains($0.kind) && (!$0.isOver || length($0) >= 1_000)
     }
     return outages.grouped(by: \.isOver).map { alike in
       let places = [

@@ -78,6 +78,43 @@ struct NodeProblemTests {
     #expect(problems(scene.judged(to: 220)).map(\.kind) == [.down])
   }
 
+  @Test("A killed node is silent, then down until it is up, and never paused")
+  func killed() {
+    var scene = Scenario()
+    scene.pauses = [(node: 2, from: 100, to: 150)]
+    miss(&scene, from: 104, to: 228)
+    scene.life(2, .nodeStarting, at: 155)
+    scene.life(2, .nodeStarted, at: 230)
+    func state(at second: Double) -> [String] {
+      problems(scene.judged(to: second)).map {
+        "\($0.kind.rawValue) \($0.isStarting ? "starting" : $0.isOver ? "over" : "open")"
+      }
+    }
+    for second in [109.0, 140, 153] { #expect(state(at: second) == ["silent open"], "\(second)") }
+    for second in [160.0, 225] { #expect(state(at: second) == ["down starting"], "\(second)") }
+    #expect(state(at: 300) == ["down over"])
+  }
+
+  @Test("A node that is back before it counts as silent is down while it starts")
+  func killedBriefly() {
+    var scene = Scenario()
+    miss(&scene, from: 100, to: 130)
+    scene.life(2, .nodeStarting, at: 106)
+    #expect(problems(scene.judged(to: 130)).map(\.kind) == [.down])
+  }
+
+  @Test(
+    "A node that has just been shut down is down while its peers go on", arguments: [115.0, 140])
+  func justStopped(end: Double) {
+    var scene = Scenario()
+    scene.pauses = [(node: 2, from: 101, to: 1_000)]
+    scene.life(2, .nodeStopping, at: 100)
+    miss(&scene, from: 104, to: 140)
+    let found = problems(scene.judged(to: end))
+    #expect(found.map(\.kind) == [.down] && found.map(\.began) == [Scenario.at(100)])
+    #expect(found.map(\.isStarting) == [false])
+  }
+
   @Test("Without a silence, the downtime before a restart begins when peers lose the node")
   func missedUntilStart() {
     var scene = Scenario()

@@ -33,6 +33,7 @@ extension ServiceHistory {
       switch problem.kind {
       case .down: add(.down, from: problem.began, to: end)
       case .paused: add(.paused, from: problem.began, to: end)
+      case .silent: add(.logsEnd, from: problem.began, to: end)
       case .logHole:
         // Lost lines may be the reason why the node differs from one that changed during the hole.
         let own = tracks[index]

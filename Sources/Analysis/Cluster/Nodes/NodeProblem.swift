@@ -12,6 +12,8 @@ package struct NodeProblem: Sendable {
     case portClosed = "port-closed"
     /// A node's logs stop and resume without a restart.
     case paused
+    /// A node's logs stop and its peers cannot reach it; no later line shows whether it was paused or down.
+    case silent
     /// A node's process ended; it is over when the next one is up.
     case down
     /// A node gets hardly any CPU: it answers, but late.
@@ -35,6 +37,8 @@ package struct NodeProblem: Sendable {
   package var isOrderly: Bool
   /// True if a node that was down failed to start before it came up.
   package var hadFailed: Bool
+  /// True if a node that is down has begun to start again.
+  package var isStarting = false
   /// The only node that reported a broken link or port, in which case the other end may just have been paused.
   package var reporter = NodeID.none
   /// Addresses of the peers involved whose logs were not read.
@@ -73,6 +77,9 @@ package struct NodeProblem: Sendable {
     default: false
     }
   }
+
+  /// True if the node's process did not run, so that it answered nobody.
+  package var isUnresponsive: Bool { kind == .down || kind == .paused || kind == .silent }
 
   /// True if the affected nodes cannot reliably make or receive changes to instances.
   package var blocksChanges: Bool { kind != .slow && kind != .logHole }

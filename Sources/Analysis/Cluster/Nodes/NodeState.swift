@@ -99,6 +99,12 @@ package struct NodeState: Sendable {
   /// True if the latest process finished starting.
   package var hasComeUp: Bool { started.last.map { $0.at >= processStart } ?? false }
 
+  /// True if the latest process has neither come up nor given up at `now`, and may still be starting.
+  package func isStarting(at now: Instant) -> Bool {
+    !hasComeUp && stopping.last?.at ?? .distantPast < processStart
+      && (now - processStart <= NodeState.longestStart || unfinishedStart != nil)
+  }
+
   /// Whether `client` is connected to this node, not copied from a peer.
   ///
   /// Copies are logged in naming-distro.log, so without that log the result is false.
