@@ -366,7 +366,8 @@ extension Timeline {
   }
 
   /// Records a node's newest local timestamp and the time (UTC) at which its logs were last modified, in case its zone
-  /// has to be guessed. Returns whether the two fit a time zone.
+  /// has to be guessed.
+  /// - Returns: Whether the two fit a time zone.
   @discardableResult
   package mutating func suggestZone(of node: NodeID, newest: Int64, modified: Int64) -> Bool {
     let minutes = TimeZoneInference.zone(ofRecordAt: newest, inFileModifiedAt: modified)

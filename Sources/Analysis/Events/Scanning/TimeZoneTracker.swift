@@ -6,7 +6,7 @@ struct TimeZoneTracker {
   private(set) var minutes: Int16?
   /// A time zone suggested once by weak evidence, awaiting confirmation.
   private var suspected: Int16?
-  /// The latest epoch time seen, in ms. The present is no earlier, whatever the zone.
+  /// The latest epoch time seen, in ms; the present is no earlier, whatever the zone.
   private var newestEpoch: Int64 = 0
 
   /// The maximum deviation in ms of an inferred UTC offset from a multiple of 15 minutes.
