@@ -63,7 +63,9 @@ extension Report: Redactable {
     mapTexts(change, of: \.cluster, \.nodes, \.operations, \.findings, \.nodeProblems)
     mapTexts(
       change, of: \.unresolvedIssues, \.timelines, \.consumers, \.askedName, \.ownOutputs,
-      \.arguments, \.status, \.instanceCounts)
+      \.arguments, \.status, \.instanceCounts, \.applications, \.clusters)
+    starting.mapTexts(change, of: \.node)
+    lastStarts = Dictionary(firstOf: lastStarts.sorted { $0.key < $1.key }.map { (change($0), $1) })
     sync.mapTexts(change, of: \.from, \.to)
     notEvaluable.mapTexts(change, of: \.node, \.reason, \.remedy)
     listCommand.contextPath.mapTexts(change)
@@ -141,6 +143,7 @@ extension Report.Finding: Redactable {
     titleFields = titleFields.mapValues(change)
     advice.mapTexts(change)
     alternatives.mapTexts(change)
+    lost.mapTexts(change)
     subscriber.mapTexts(change)
     command.mapTexts(change)
     calls.mapTexts(change)
@@ -150,6 +153,7 @@ extension Report.Finding: Redactable {
 extension Report.NodeProblem: Redactable {
   package mutating func mapTexts(_ change: (String) -> String) {
     mapTexts(change, of: \.nodes, \.title, \.text, \.advice)
+    mapTexts(change, of: \.groupTexts.title, \.groupTexts.advice)
     missingInstances.mapTexts(change, of: \.nodes, \.subject)
   }
 }

@@ -101,4 +101,18 @@ struct MaskTests {
     #expect(json.contains("\"addresses\":[\"\(mask.apply("10.77.0.1:8848"))\"]"))
     #expect(json.contains("\"ip\":\"\(mask.apply("10.0.3.5"))\",\"port\":8080"))
   }
+
+  @Test("nodes and applications that are named by their address are masked everywhere")
+  func namedByAddress() {
+    var report = Report()
+    report.starting = [("10.9.8.5", 0)]
+    report.lastStarts = ["10.9.8.7": true]
+    report.applications = ["10.9.8.7"]
+    var options = RenderOptions()
+    options.mask = Self.mask
+    let masked = Redacted(report, options).value
+    let application = Self.mask.apply("10.9.8.7")
+    #expect(masked.starting.map(\.node) == [Self.mask.apply("10.9.8.5")])
+    #expect(masked.lastStarts == [application: true] && masked.applications == [application])
+  }
 }
