@@ -38,12 +38,15 @@ extension ReportBuilder {
   }
 
   /// Describes a subject, with a fallback text if no log line names it.
-  ///
-  /// Operation ids hash the English text, so rewording it changes ids that users have stored.
   func describe(_ subject: Report.Subject) -> Report.Text {
+    describe(subject, address: subject.address)
+  }
+
+  /// Operation ids hash the English text, so rewording it changes ids that users have stored.
+  private func describe(_ subject: Report.Subject, address: String?) -> Report.Text {
     var words: [String] = []
-    if let ip = subject.ip {
-      words.append(subject.port.map { "\(ip):\($0)" } ?? ip)
+    if let address {
+      words.append(address)
     } else if let client = subject.client, subject.service == nil {
       words.append(client)
     }
@@ -89,7 +92,10 @@ extension ReportBuilder {
 
   /// The stable id of an operation on the given subject.
   func id(of operation: Operation, _ subject: Report.Subject) -> String {
-    Self.id("op-", ["operation"] + identity(Citation(operation.opener)) + [describe(subject).en])
+    // Released ids have an IPv6 address without brackets.
+    let address = subject.ip.map { ip in subject.port.map { "\(ip):\($0)" } ?? ip }
+    let text = describe(subject, address: address).en
+    return Self.id("op-", ["operation"] + identity(Citation(operation.opener)) + [text])
   }
 
   private func moment(_ span: Operation.ProcessingPeriod) -> Report.NodeInterval {
