@@ -15,11 +15,20 @@ enum StandardOutput {
       try SystemCalls.write(STDOUT_FILENO, bytes)
       return true
     } catch {
-      if [EPIPE, EIO, EBADF].contains(error.number) { return false }
+      if meansClosed(error.number, on: STDOUT_FILENO) { return false }
       let message = "error: stdout cannot be written: \(SystemCalls.message(error.number))\n"
       try? SystemCalls.write(STDERR_FILENO, Array(message.utf8))
       exitProcess(.incomplete)
     }
+  }
+
+  /// True if a write failed with this `errno` because nobody reads any more.
+  ///
+  /// `EIO` means that on a terminal that has hung up, but a failing disk on a file.
+  static func meansClosed(_ number: Int32, on descriptor: Int32) -> Bool {
+    guard number == EIO else { return number == EPIPE || number == EBADF }
+    var facts = stat()
+    return unsafe fstat(descriptor, &facts) == 0 && facts.st_mode & S_IFMT == S_IFCHR
   }
 
   /// The number of bytes that a writable pipe accepts without blocking.

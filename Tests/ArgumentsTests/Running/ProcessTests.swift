@@ -3,6 +3,8 @@ import ProcessSupport
 import Glibc
 import Testing
 
+@testable import nacoscope
+
 @Suite("The built tool behaves as a process should")
 struct ProcessTests {
   /// The built executable, next to the test runner.
@@ -47,6 +49,13 @@ struct ProcessTests {
     try pipe.fileHandleForReading.close()
     let (status, err) = try run(["--help"], out: pipe.fileHandleForWriting)
     #expect(status == 0 && err.isEmpty)
+  }
+
+  @Test("EIO means a closed terminal, but is an error on a file") func failingDisk() throws {
+    let file = try #require(FileHandle(forReadingAtPath: #filePath))
+    let device = try #require(FileHandle(forWritingAtPath: "/dev/null"))
+    #expect(!StandardOutput.meansClosed(EIO, on: file.fileDescriptor))
+    #expect(StandardOutput.meansClosed(EIO, on: device.fileDescriptor))
   }
 
   @Test("a full disk is reported and exits with 2") func fullDisk() throws {
