@@ -18,6 +18,8 @@ protocol Detector: Sendable {
   mutating func finish(_ clusterState: ClusterState)
   /// Drops what a long live run no longer needs; state that cannot grow with the logs may stay.
   mutating func forget(_ retention: Retention)
+  /// Calls `body` with the capacity of each bounded table, so that the report can declare what they refused.
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void)
   /// The findings so far, including ongoing ones (`healed: false`, ending at `now`).
   func findings(at now: Instant) -> [Finding]
 }
@@ -27,7 +29,7 @@ extension Detector {
   mutating func prepare(nodeCount: Int) {}
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {}
   mutating func finish(_ clusterState: ClusterState) {}
-  mutating func forget(_ retention: Retention) {}
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {}
 }
 
 /// All detectors of a run: one instance of each type named by the rule descriptors.
@@ -141,6 +143,31 @@ package struct DetectorSet {
     nodes.forget(retention)
     for position in others.indices { others[position].forget(retention) }
   }
+
+  /// Calls `body` with the capacity of each bounded table of the detectors and the cluster state, and with the rules
+  /// that depend on it.
+  package mutating func forEachTable(
+    with clusterState: ClusterState, _ body: (inout TableCapacity, [Rule]) -> Void
+  ) {
+    func visit<One: Detector>(_ detector: inout One) {
+      detector.forEachTable { body(&$0, Self.rules[ObjectIdentifier(One.self)] ?? []) }
+    }
+    visit(&operations)
+    visit(&gaps)
+    visit(&nodes)
+    for position in others.indices { visit(&others[position]) }
+    let readers = Self.instanceReaders.flatMap { Self.rules[ObjectIdentifier($0)] ?? [] }
+    clusterState.forEachTable { body(&$0, readers) }
+  }
+
+  /// The rules of each type of detector.
+  private static let rules = Dictionary(grouping: Rule.allCases) { rule in
+    rule.card.detector.map { ObjectIdentifier($0) }
+  }
+  /// The detectors that read what the cluster state's tables hold about instances and consumers.
+  private static let instanceReaders: [any Detector.Type] = [
+    OperationRules.self, ServiceRules.self, FailedCallRules.self, IgnoredListRules.self,
+  ]
 
   /// The current findings that do not belong to an operation.
   ///

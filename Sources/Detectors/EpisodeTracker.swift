@@ -55,11 +55,22 @@ extension LogEpisode? {
 struct EpisodeTracker<Key: Hashable & Sendable, Note: Sendable>: Sendable {
   typealias Entry = (key: Key, episode: LogEpisode, note: Note)
 
-  var open: [Key: Entry] = [:]
+  var open: BoundedTable<Key, Entry>
   /// The closed episodes, in the order in which they were closed.
   private(set) var closed: [Entry] = []
 
-  /// Opens an episode, replacing any open one with the same key.
+  /// Creates a tracker whose table of open episodes has the given name and size limit.
+  init(_ name: String, maxCount: Int = TableCapacity.defaultCount) {
+    open = BoundedTable(name, maxCount: maxCount)
+  }
+
+  /// The capacity of the table of open episodes.
+  var capacity: TableCapacity {
+    get { open.capacity }
+    set { open.capacity = newValue }
+  }
+
+  /// Opens an episode, replacing any open one with the same key; a full table refuses a new key.
   mutating func begin(_ key: Key, _ record: Citation, _ note: Note) {
     open[key] = (key, LogEpisode(record), note)
   }
@@ -79,10 +90,9 @@ struct EpisodeTracker<Key: Hashable & Sendable, Note: Sendable>: Sendable {
       update(&entry.note, gapMs)
       return true
     }
-    guard let index = open.index(forKey: key) else { return false }
-    if append(to: &open.values[index]) { return true }
-    close(key, minCount: least)
-    return false
+    guard let isAppended = open.update(key, append(to:)) else { return false }
+    if !isAppended { close(key, minCount: least) }
+    return isAppended
   }
 
   /// Adds a record to the open episode as `append` does, or opens one.
@@ -90,16 +100,6 @@ struct EpisodeTracker<Key: Hashable & Sendable, Note: Sendable>: Sendable {
     _ key: Key, _ record: Citation, maxGapMs apart: Int64 = .max, or note: @autoclosure () -> Note
   ) {
     if !append(record, to: key, maxGapMs: apart) { begin(key, record, note()) }
-  }
-
-  /// Changes the notes of all episodes of a key so far.
-  /// - Complexity: O(closed episodes)
-  mutating func changeNotes(of key: Key, _ change: (inout Note) -> Void) {
-    for index in closed.indices where closed[index].key == key { change(&closed[index].note) }
-    if var entry = open[key] {
-      change(&entry.note)
-      open[key] = entry
-    }
   }
 
   /// Closes an episode as healed by `record`.
@@ -128,7 +128,7 @@ struct EpisodeTracker<Key: Hashable & Sendable, Note: Sendable>: Sendable {
 
   mutating func forget(_ retention: Retention) {
     closed.removeAll { retention.drops($0.episode) }
-    open = open.filter { !retention.drops($0.value.episode) }
+    open.forget { retention.drops($0.episode) }
   }
 
   /// The closed episodes, followed by the open ones that have enough records.

@@ -220,7 +220,7 @@ struct LogLossRules: Detector {
     var clients: Set<ClientID>
     var text: String
   }
-  private var losses = EpisodeTracker<NodeID, UnloggedConnections>()
+  private var losses = EpisodeTracker<NodeID, UnloggedConnections>("log-losses")
 
   /// A cache of connections made up to `begin`, which are too old to be expected in the log.
   ///
@@ -253,9 +253,11 @@ struct LogLossRules: Detector {
     losses.extend(
       event.node, Citation(event),
       or: UnloggedConnections(clients: [], text: clusterState.names.text(event.client)))
-    if losses.open[event.node]?.note.clients.count ?? 0 < 4_096 {
-      losses.open[event.node]?.note.clients.insert(event.client)
-    }
+    losses.open[event.node]?.note.clients.insert(event.client)
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&losses.capacity)
   }
 
   mutating func forget(_ retention: Retention) { losses.forget(retention) }

@@ -138,7 +138,7 @@ extension RuleDescriptor {
 
   static let writeNotForwarded = RuleDescriptor(
     .writeNotForwarded, about: .instance, severities: [.warning], detector: RegistrationRules.self,
-    events: [.register, .deregister, .removeUnknownClient], isStanding: true,
+    events: [.register, .deregister, .removeUnknownClient, .healthyListChanged], isStanding: true,
     variants: [.register, .delete])
 }
 
@@ -192,7 +192,7 @@ extension RuleDescriptor {
 
   static let pushFailed = RuleDescriptor(
     .pushFailed, about: .view, severities: [.warning], detector: PushRules.self,
-    events: [.pushFailed, .pushAnswered, .push], consequence: .ofNodes,
+    events: [.pushFailed, .pushAnswered, .push, .clientDisconnect], consequence: .ofNodes,
     variants: [.main, .udp, .loopback],
     limits: [
       RuleLimit("least", \PushRules.minCount), RuleLimit("apart", \PushRules.maxGapMs),

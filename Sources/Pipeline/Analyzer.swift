@@ -271,6 +271,19 @@ final class Analyzer {
     archive.forget(before: horizon, except: retention.operations, clusterState)
     clusterState.forget(before: retention.limit, except: retention.operations)
     late.forget(before: horizon)
+    let now = clusterState.latest
+    detectors.forEachTable(with: clusterState) { capacity, _ in
+      capacity.forgetRefusals(before: horizon, now: now)
+    }
+  }
+
+  /// The tables that have refused entries, each with the rules that may have missed something for that reason.
+  var fullTables: [(capacity: TableCapacity, rules: [Rule])] {
+    var full: [(capacity: TableCapacity, rules: [Rule])] = []
+    detectors.forEachTable(with: clusterState) { capacity, rules in
+      if capacity.refusedCount > 0 { full.append((capacity, rules)) }
+    }
+    return full
   }
 
   /// Returns the archive of histories, with the instances of the operations that are still pending.

@@ -433,7 +433,7 @@ package enum WordingRegistry: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
-  case `agree`, `agreed`, `noDisagreement`, `someUnknown`, `nodesDisagree`, `consumersDisagree`, `noMatch`, `noInstances`, `isOffline`, `isOfflineIn`, `otherServices`, `otherPorts`, `damaged`, `notConfirmed`, `isOnline`, `stillListed`, `notOnline`, `notSettled`, `maybeOffline`, `maybeOnline`, `missingMembers`, `shutDown`, `neverNamed`, `portNotLogged`, `noServers`, `membersUnknown`, `unreadInput`, `unknownOn`, `sinceUnknown`
+  case `agree`, `agreed`, `noDisagreement`, `someUnknown`, `nodesDisagree`, `mayDisagree`, `consumersDisagree`, `noMatch`, `noInstances`, `isOffline`, `isOfflineIn`, `otherServices`, `otherPorts`, `damaged`, `notConfirmed`, `isOnline`, `stillListed`, `notOnline`, `notSettled`, `maybeOffline`, `maybeOnline`, `missingMembers`, `shutDown`, `neverNamed`, `portNotLogged`, `noServers`, `membersUnknown`, `unreadInput`, `unknownOn`, `sinceUnknown`
 
   package var text: Report.Text {
     switch self {
@@ -442,6 +442,7 @@ package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
     case .`noDisagreement`: return Report.Text(("No disagreement in what was read.", "已读取的内容中没有不一致。"))
     case .`someUnknown`: return Report.Text(("The state of {count} {count|instance|instances} is not known everywhere; the known states do not differ.", "有 {count} 个实例的状态不完全清楚；已知的状态没有不一致。"))
     case .`nodesDisagree`: return Report.Text(("The nodes disagree about {count} {count|instance|instances}.", "各节点对 {count} 个实例的状态不一致。"))
+    case .`mayDisagree`: return Report.Text(("The nodes may disagree.", "各节点可能不一致。"))
     case .`consumersDisagree`: return Report.Text(("Nodes or consumers disagree about {count} {count|instance|instances}.", "节点或消费者对 {count} 个实例的状态不一致。"))
     case .`noMatch`: return Report.Text(("No instance in the input matches {names}.", "输入中没有与 {names} 匹配的实例。"))
     case .`noInstances`: return Report.Text(("The input shows no registered instance.", "输入中看不到已注册的实例。"))
@@ -685,11 +686,12 @@ package enum WordingMeasure: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingScope: String, CaseIterable, LocalizedMessage {
-  case `unread`, `unusable`, `moreUnread`, `unreadNode`, `othersOnly`, `filtered`, `rolling`, `older`, `ownOutputs`, `known`, `knownUntil`, `knownOver`, `knownUnused`, `rejectedInput`, `nothingInRest`, `skippedErrors`, `noAccessLog`, `onlyRequests`, `nothingLeft`, `tooFew`, `stopped`, `means`, `meansNoHarm`, `notUnderstood`
+  case `unread`, `notAnalysed`, `unusable`, `moreUnread`, `unreadNode`, `othersOnly`, `filtered`, `rolling`, `older`, `ownOutputs`, `known`, `knownUntil`, `knownOver`, `knownUnused`, `rejectedInput`, `nothingInRest`, `skippedErrors`, `noAccessLog`, `onlyRequests`, `nothingLeft`, `tooFew`, `stopped`, `means`, `meansNoHarm`, `notUnderstood`
 
   package var text: Report.Text {
     switch self {
     case .`unread`: return Report.Text(("Not read in full: {source}: {reason}", "未完整读取：{source}：{reason}"))
+    case .`notAnalysed`: return Report.Text(("Not analysed in full: {reason}", "未完整分析：{reason}"))
     case .`unusable`: return Report.Text(("{source}: {reason}", "{source}：{reason}"))
     case .`moreUnread`: return Report.Text(("{count} more inputs were not read in full; the report names them.", "另有 {count} 个输入未完整读取，详见报告。"))
     case .`unreadNode`: return Report.Text(("No logs of {node} were read: {reason}", "节点 {node} 的日志全部未读取：{reason}"))

@@ -164,7 +164,7 @@ package enum WordingListing: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingNotice: String, CaseIterable, LocalizedMessage {
-  case `unused`, `cut`, `binary`, `unrecognised`, `crowded`, `notUnderstood`, `mixedNodes`, `unreadTimestamps`, `firstLine`, `noAccessLog`, `accessLog`, `noDate`, `wholeLines`, `noPushes`, `pushLog`
+  case `unused`, `cut`, `binary`, `unrecognised`, `crowded`, `tableFull`, `shorterLogs`, `notUnderstood`, `mixedNodes`, `unreadTimestamps`, `firstLine`, `noAccessLog`, `accessLog`, `noDate`, `wholeLines`, `noPushes`, `pushLog`
 
   package var text: Report.Text {
     switch self {
@@ -173,6 +173,8 @@ package enum WordingNotice: String, CaseIterable, LocalizedMessage {
     case .`binary`: return Report.Text(("the name is that of a Nacos log, but the file is not text: it is compressed, encrypted or damaged ({bytes} bytes)", "文件名像 Nacos 日志，但不是文本：可能经过压缩、加密或已损坏（{bytes} 字节）"))
     case .`unrecognised`: return Report.Text(("no line recognised as a Nacos log ({bytes} bytes, lines: {lines}); if it is a Nacos log, describe its format with --layout{first}", "没有一行可识别为 Nacos 日志（{bytes} 字节，{lines} 行）；若确是，请用 --layout 说明其行格式{first}"))
     case .`crowded`: return Report.Text(("more than {most} records have the same second; {records} of them were counted and not judged", "同一秒内的记录超过 {most} 条；其中 {records} 条只计数，未分析"))
+    case .`tableFull`: return Report.Text(("the table {table} was full at {most} entries and refused another {count} {count|time|times}, so findings may be missing", "内部表 {table} 已满（{most} 项），有 {count} 次未能加入新项，可能遗漏问题"))
+    case .`shorterLogs`: return Report.Text(("give the logs of a shorter period", "请提供时间范围更短的日志"))
     case .`notUnderstood`: return Report.Text(("{unknown} of the {records} records in the files of this log were not understood; if Nacos wrote them in a layout of your own, describe it with --layout", "该日志各文件共 {records} 条记录，其中 {unknown} 条未能识别；若它们是 Nacos 按自定义格式写出的，请用 --layout 说明"))
     case .`mixedNodes`: return Report.Text(("the lines of several nodes are mixed in it, so they were not analysed; give each node its own log directory or file, or export the logs with a host or pod column", "其中混有多个节点的日志，因此未作分析；请让每个节点使用各自的日志目录或文件，或在导出时带上主机或 Pod 列"))
     case .`unreadTimestamps`: return Report.Text(("most of its timestamps could not be read, so it was not analysed; remove the text around the log lines and give each node its own file, or describe the layout with --layout", "其中大部分时间戳无法读取，因此未作分析；请去掉日志行前后附加的内容并按节点分成不同文件，或用 --layout 说明格式"))

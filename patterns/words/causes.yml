@@ -265,6 +265,10 @@ WordingNotice:
     en: 'no line recognised as a Nacos log ({bytes} bytes, lines: {lines}); if it is a Nacos log, describe its format with --layout{first}'
     zh: '没有一行可识别为 Nacos 日志（{bytes} 字节，{lines} 行）；若确是，请用 --layout 说明其行格式{first}'
   crowded: {en: 'more than {most} records have the same second; {records} of them were counted and not judged', zh: '同一秒内的记录超过 {most} 条；其中 {records} 条只计数，未分析'}
+  tableFull:
+    en: 'the table {table} was full at {most} entries and refused another {count} {count|time|times}, so findings may be missing'
+    zh: '内部表 {table} 已满（{most} 项），有 {count} 次未能加入新项，可能遗漏问题'
+  shorterLogs: {en: 'give the logs of a shorter period', zh: '请提供时间范围更短的日志'}
   notUnderstood:
     en: '{unknown} of the {records} records in the files of this log were not understood; if Nacos wrote them in a layout of your own, describe it with --layout'
     zh: '该日志各文件共 {records} 条记录，其中 {unknown} 条未能识别；若它们是 Nacos 按自定义格式写出的，请用 --layout 说明'

@@ -497,6 +497,7 @@ WordingStatusVerdict:
     en: 'The state of {count} {count|instance|instances} is not known everywhere; the known states do not differ.'
     zh: '有 {count} 个实例的状态不完全清楚；已知的状态没有不一致。'
   nodesDisagree: {en: 'The nodes disagree about {count} {count|instance|instances}.', zh: '各节点对 {count} 个实例的状态不一致。'}
+  mayDisagree: {en: 'The nodes may disagree.', zh: '各节点可能不一致。'}
   consumersDisagree: {en: 'Nodes or consumers disagree about {count} {count|instance|instances}.', zh: '节点或消费者对 {count} 个实例的状态不一致。'}
   noMatch: {en: 'No instance in the input matches {names}.', zh: '输入中没有与 {names} 匹配的实例。'}
   noInstances: {en: 'The input shows no registered instance.', zh: '输入中看不到已注册的实例。'}
@@ -735,6 +736,7 @@ WordingMeasure:
 # What a report speaks of, and what not.
 WordingScope:
   unread: {en: 'Not read in full: {source}: {reason}', zh: '未完整读取：{source}：{reason}'}
+  notAnalysed: {en: 'Not analysed in full: {reason}', zh: '未完整分析：{reason}'}
   unusable: {en: '{source}: {reason}', zh: '{source}：{reason}'}
   moreUnread: {en: '{count} more inputs were not read in full; the report names them.', zh: '另有 {count} 个输入未完整读取，详见报告。'}
   unreadNode: {en: 'No logs of {node} were read: {reason}', zh: '节点 {node} 的日志全部未读取：{reason}'}

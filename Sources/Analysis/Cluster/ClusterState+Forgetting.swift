@@ -2,6 +2,15 @@ package import Primitives
 
 // Keeps a long live run from growing.
 extension ClusterState {
+  /// Calls `body` with the capacity of each table that refuses entries when it is full.
+  package func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    marks.forEachTable(body)
+    disabledRegistrations.forEachTable(body)
+    ports.forEachTable(body)
+    body(&consumerNamespaces.hostCapacity)
+    body(&consumers.capacity)
+  }
+
   /// Drops the operations that ended before `horizon` and the instances that have been gone since then.
   ///
   /// The operations in `kept` stay, with their instances. So do the writes that decide the state of a registered instance.

@@ -87,8 +87,10 @@ extension ClusterState {
   }
 
   /// Calls `body` for each heartbeat of `instance` in a period, with its node and its time on the reference clock.
+  ///
+  /// With `onlyLast`, each access log contributes only its last such heartbeat.
   package func eachBeat(
-    of instance: InstanceID, from: Instant, to: Instant,
+    of instance: InstanceID, from: Instant, to: Instant, onlyLast: Bool = false,
     _ body: (NodeID, Heartbeat, Instant) -> Void
   ) {
     // Iterate by index over an array that `body` cannot change; otherwise each table is copied.
@@ -98,7 +100,7 @@ extension ClusterState {
       let skew = ahead(node)
       routines[index].each(of: instance, from: from + skew, to: to + skew) { beat in
         body(node, beat, beat.written - skew)
-        return true
+        return !onlyLast
       }
     }
   }

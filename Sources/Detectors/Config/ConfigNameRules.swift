@@ -8,8 +8,6 @@ import Primitives
 struct ConfigNameRules: Detector {
   /// Time in which a starting client requests all of its configuration names, in ms.
   private static let requestWindowMs: Int64 = 2_000
-  /// Maximum number of tracked configurations.
-  private static let maxCount = 4_096
 
   private struct UnfetchedConfig: Sendable {
     var config: FetchedConfig
@@ -20,7 +18,7 @@ struct ConfigNameRules: Detector {
   /// Published configurations that were not fetched yet, by name without extension.
   ///
   /// The latest one wins.
-  private var unfetched: [String: UnfetchedConfig] = [:]
+  private var unfetched = BoundedTable<String, UnfetchedConfig>("unfetched-configs")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     let isChange = event.kind == .configChanged
@@ -29,7 +27,7 @@ struct ConfigNameRules: Detector {
     let stem = config.stem
     if isChange {
       unfetched[stem] = nil
-      guard !config.checksum.isEmpty, unfetched.count < Self.maxCount else { return }
+      guard !config.checksum.isEmpty else { return }
       unfetched[stem] = UnfetchedConfig(config: config, published: Citation(event))
     } else if !config.checksum.isEmpty || config.namespace == "public" {
       // The client found its own or its profile's configuration. For "public" a node answers without logging a
@@ -43,6 +41,14 @@ struct ConfigNameRules: Detector {
       guard !isSameStart || config.name.count > stem.count else { return }
       unfetched[stem]?.miss = (config, Citation(event))
     }
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&unfetched.capacity)
+  }
+
+  mutating func forget(_ retention: Retention) {
+    unfetched.forget { retention.drops(from: $0.published, to: $0.miss?.line ?? $0.published) }
   }
 
   func findings(at now: Instant) -> [Finding] {

@@ -17,8 +17,8 @@ extension ConfigRules {
       var pause: Int64 = 0
     }
     /// Recent requests for a configuration name without an extension.
-    private var asked: [Application: Instant] = [:]
-    private var series = EpisodeTracker<Application, StartSeries>()
+    private var asked = BoundedTable<Application, Instant>("bare-config-requests")
+    private var series = EpisodeTracker<Application, StartSeries>("application-starts")
 
     /// Longest gap between the requests without and with an extension, in ms.
     private static let requestWindowMs: Int64 = 2_000
@@ -30,7 +30,7 @@ extension ConfigRules {
     mutating func observe(_ event: Event, _ config: FetchedConfig, _ clusterState: ClusterState) {
       let application = Application(node: event.node, client: event.peer, name: config.stem)
       guard config.name.count > application.name.count else {
-        if asked.count < ConfigRules.maxCount { asked[application] = event.at }
+        asked[application] = event.at
         return
       }
       guard let at = asked.removeValue(forKey: application), event.at - at <= Self.requestWindowMs
@@ -46,14 +46,18 @@ extension ConfigRules {
         }
         series.close(application, minCount: Self.minCount)
       }
-      guard series.open.count < ConfigRules.maxCount else { return }
       series.begin(
         application, Citation(event), StartSeries(client: clusterState.names.text(event.peer)))
     }
 
     mutating func advance(to second: Instant) {
-      asked = asked.filter { second - $0.value <= Self.requestWindowMs }
+      asked.forget { second - $0 > Self.requestWindowMs }
       series.closeSilent(at: second, maxGapMs: Self.longestPause, minCount: Self.minCount)
+    }
+
+    mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+      body(&asked.capacity)
+      body(&series.capacity)
     }
 
     mutating func forget(_ retention: Retention) { series.forget(retention) }

@@ -15,8 +15,6 @@ struct ConfigRules: Detector {
   private static let minDurationMs: Int64 = 60_000
   /// Longest gap between fetches of one episode, in ms.
   private static let maxGapMs: Int64 = 15_000
-  /// Maximum number of entries tracked at a time.
-  static let maxCount = 4_096
 
   private struct FetchKey: Hashable {
     var node: NodeID
@@ -28,7 +26,7 @@ struct ConfigRules: Detector {
     var config: FetchedConfig
     var status: Int64
   }
-  private var fetches = EpisodeTracker<FetchKey, ConfigFetch>()
+  private var fetches = EpisodeTracker<FetchKey, ConfigFetch>("config-fetches")
   private var starts = CrashLoopTracker()
   private var minCount: Int64 { min(loop, missing) }
 
@@ -40,7 +38,6 @@ struct ConfigRules: Detector {
     }
     let config = FetchedConfig(clusterState.names.text(event.name))
     starts.observe(event, config, clusterState)
-    guard fetches.open.count < Self.maxCount else { return }
     fetches.begin(
       key, Citation(event),
       ConfigFetch(client: clusterState.names.text(event.peer), config: config, status: event.a))
@@ -50,6 +47,11 @@ struct ConfigRules: Detector {
     guard second.milliseconds % Self.maxGapMs == 0 else { return }
     fetches.closeSilent(at: second, maxGapMs: Self.maxGapMs, minCount: minCount)
     starts.advance(to: second)
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&fetches.capacity)
+    starts.forEachTable(body)
   }
 
   mutating func forget(_ retention: Retention) {

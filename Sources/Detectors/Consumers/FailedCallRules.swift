@@ -7,14 +7,14 @@ package import Primitives
 /// intervals until their outage has ended. Calls that get no finding remain logged errors.
 package struct FailedCallRules: Detector {
   static let observesApplications = true
-  private static let maxSeries = 5_000
-  private static let maxFindings = 20_000
   /// The time between reviews while new series begin, in ms.
   private static let shortIntervalMs: Int64 = 5_000
   /// The time between other reviews, in ms; shorter than `ServiceView.retentionMs`.
   private static let longIntervalMs: Int64 = 20_000
 
-  private var series: [CallSeries.Key: CallSeries] = [:]
+  /// Each review goes through all series and unhealed findings, so both have lower limits than other tables.
+  private var series = BoundedTable<CallSeries.Key, CallSeries>("call-series", maxCount: 100_000)
+  private var findingCapacity = TableCapacity("call-outages", maxCount: 100_000)
   private var counters: [CallSeries.Key: CallSeries.RecordCounter] = [:]
   private var histories: [ServiceID: OfferChanges] = [:]
   /// The findings whose calls are still stored.
@@ -43,16 +43,16 @@ package struct FailedCallRules: Detector {
     let key = CallSeries.Key(
       consumer: event.node, name: event.name, address: event.peer, failure: event.callFailure)
     if series[key] == nil {
-      guard series.count < Self.maxSeries, closed.count + healed.count < Self.maxFindings else {
-        return
-      }
+      guard findingCapacity.admits(count: closed.count + healed.count),
+        series.insert(CallSeries(), forKey: key)
+      else { return }
       nextReview = min(nextReview, event.at + Self.shortIntervalMs)
     }
     // Only some records of a call may have the address.
     var target = key
     if !key.name.isNone { target.address = .none }
     let isNewCall = counters[target, default: .init()].isNewCall(event)
-    series[key, default: CallSeries()].append(event, key: key, isNewCall: isNewCall)
+    series[key]?.append(event, key: key, isNewCall: isNewCall)
   }
 
   package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
@@ -63,6 +63,11 @@ package struct FailedCallRules: Detector {
   }
 
   package mutating func finish(_ clusterState: ClusterState) { review(clusterState) }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&series.capacity)
+    body(&findingCapacity)
+  }
 
   mutating func forget(_ retention: Retention) {
     closed.removeAll(where: retention.drops)

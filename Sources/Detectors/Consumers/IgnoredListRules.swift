@@ -22,8 +22,6 @@ struct IgnoredListRules: Detector {
   static let observesApplications = true
   var minDurationMs: Int64 = 15_000
 
-  private static let maxCount = 10_000
-
   private struct Holders: Sendable {
     /// The address that is kept, or else the name of the service.
     var key: String
@@ -33,7 +31,7 @@ struct IgnoredListRules: Detector {
     var settings: Set<String> = []
   }
 
-  private var episodes = EpisodeTracker<Finding.Subject, Holders>()
+  private var episodes = EpisodeTracker<Finding.Subject, Holders>("ignored-lists")
   private var hasServers = false
 
   mutating func prepare(nodeCount: Int) { hasServers = nodeCount > 0 }
@@ -50,7 +48,7 @@ struct IgnoredListRules: Detector {
     for subject in subjects.isEmpty ? [Finding.Subject(service: event.service)] : subjects {
       if episodes.open[subject] != nil {
         episodes.open[subject]?.episode.append(Citation(event))
-      } else if episodes.open.count + episodes.closed.count < Self.maxCount {
+      } else {
         let names = clusterState.names
         let key =
           subject.instance.isNone
@@ -111,6 +109,10 @@ struct IgnoredListRules: Detector {
       let pushed = clusterState.lastList(of: service, on: node), pushed.at > since + 1_000
     else { return nil }
     return pushed
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&episodes.capacity)
   }
 
   mutating func forget(_ retention: Retention) { episodes.forget(retention) }

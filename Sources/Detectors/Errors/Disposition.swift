@@ -68,6 +68,8 @@ extension DispositionRule {
   static let all: [Stage: [DispositionRule]] = [
     .ending: [
       Self("subscriber-exited", .resolved) { $0.status.isFromEndedSubscriber },
+      Self("pushes-ended", .resolved) { $0.isOfEndedPushFailures },
+      Self("worked-since", .resolved) { $0.hasWorkedSince },
       Self("provider-dropped", .resolved) { $0.isAboutDroppedProviders },
       Self("too-new", .toCheck, severity: .notice, certainty: .likely) { $0.status.isTooNew },
       Self("restarted", .resolved) { $0.status.isRestarted },

@@ -17,6 +17,8 @@ struct ErrorContext {
   let hasSeveralApplications: Bool
   /// The errors that can explain a failed start, by application.
   private(set) var startFailures: [[NodeID]: [Finding]] = [:]
+  /// The start of the last successful update of an instance that each node executed; filled only if an error needs it.
+  private(set) var lastUpdates: [NodeID: Instant] = [:]
   /// The servers' merged errors; set before the last stage.
   var serverErrors: [Finding] = []
 
@@ -32,6 +34,13 @@ struct ErrorContext {
     hasSeveralApplications = clusterState.applications.count > 1
     lastDated[.server] = clusterState.lastDated(of: clusterState.servers)
     lastDated[.application] = clusterState.lastDated(of: clusterState.applications)
+    guard errors.contains(where: { $0.logged?.suppressionConditions.contains(.updated) == true })
+    else { return }
+    for operation in clusterState.operations.all
+    where operation.opener.kind == .update && operation.status == 200 {
+      guard let period = operation.executed ?? operation.requested else { continue }
+      lastUpdates[period.node] = max(period.from, lastUpdates[period.node] ?? .distantPast)
+    }
   }
 
   /// Fills `startFailures` from errors whose final status is known.
@@ -54,9 +63,6 @@ struct ErrorFacts {
 
   /// Number of errors of one kind that count as flooding an application's log.
   private static let floodCount: Int64 = 200
-
-  /// Number of failed pushes in one episode that is no longer routine.
-  private static let manyFailedPushes: Int64 = 10
 
   /// How long after a network failure its requests may still fail, in ms.
   ///
@@ -99,6 +105,12 @@ struct ErrorFacts {
     }
     return drops.count == logged.callTargets.count
       && drops.contains { error.ended <= $0 + Listing.spreadMs }
+  }
+
+  /// True if the error says that updates fail, and the node has executed one since.
+  var hasWorkedSince: Bool {
+    logged.suppressionConditions.contains(.updated)
+      && context.lastUpdates[state.node] ?? .distantPast > error.ended
   }
 
   // MARK: starts and stops
@@ -210,37 +222,36 @@ struct ErrorFacts {
   var isLikelyMistaken: Bool {
     let cluster = context.clusterState
     guard logged.mayBeMistaken, cluster.servers.count > 1 else { return false }
-    let (own, margin) = (logged.pattern, LoggedErrorRules.settling)
+    let own = logged.pattern
     let isThroughout = cluster.servers.allSatisfy { node in
-      let state = cluster.state(of: node)
-      guard let first = state.firstSeen, let last = state.lastSeen, last - first > 2 * margin
-      else { return false }
-      return context.serverErrors.contains {
-        $0.affected == [node] && $0.logged?.pattern == own && $0.measured["episodes"] == nil
-          && $0.began - first <= margin && last - $0.ended <= margin
+      context.serverErrors.contains {
+        $0.affected == [node] && $0.logged?.pattern == own && spansLogs($0, of: node)
       }
     }
     return isThroughout
       && !context.serverErrors.contains { other in
         guard let details = other.logged, details.pattern != own else { return false }
         return logged.follows(details) || details.family == .database
-          || details.isSevere && !details.isTypicalOfNodeProblem
+          || details.isSevere && !details.isTypicalOfNodeProblem && other.healed != true
       }
   }
 
-  var isCoveredByOtherFinding: Bool { context.others.includeReport(of: error, logged) }
-
-  /// True for a few failed pushes of a node whose other pushes succeed.
-  ///
-  /// The subscriber had just exited, or answered too early and gets the list again. `push-failed` reports one that
-  /// keeps failing.
-  var isRoutinePushFailure: Bool {
-    let isPush = logged.event == .pushFailed || logged.pattern == "reasons-core-naming.push-timeout"
-    guard isPush, !logged.isPasted, error.measured["count"] ?? 1 < Self.manyFailedPushes,
-      state.hasPushes, NodeState.connectionCheckLogs.contains(where: state.isSteady)
-    else { return false }
-    return !context.others.hasFailingSubscriber(on: state.node, around: error)
+  /// True if a node repeats an error from its first line to its last, except while it is down or paused.
+  private func spansLogs(_ error: Finding, of node: NodeID) -> Bool {
+    let (state, count) = (context.clusterState.state(of: node), error.measured["count"] ?? 1)
+    guard let first = state.firstSeen, let last = state.lastSeen, count > 1 else { return false }
+    // Short logs leave no room for more than the error's own rhythm.
+    let settling = LoggedErrorRules.settling
+    let margin =
+      last - first > 2 * settling ? settling : 2 * (error.ended - error.began) / (count - 1)
+    let absences = context.nodeProblems.count {
+      [.down, .paused].contains($0.kind) && $0.nodes.contains(node)
+    }
+    return error.began - first <= margin && last - error.ended <= margin
+      && error.measured["episodes"] ?? 1 <= 1 + Int64(absences)
   }
+
+  var isCoveredByOtherFinding: Bool { context.others.includeReport(of: error, logged) }
 
   var isAboutGhostInstance: Bool {
     !error.subject.instance.isNone && context.ghosts.contains(error.subject.instance)

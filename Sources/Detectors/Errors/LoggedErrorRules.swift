@@ -60,9 +60,10 @@ package struct LoggedErrorRules: Detector {
   }
   /// The versions that each node ran, with the first line that names each.
   private var versions: [NodeID: [(since: Instant, text: String)]] = [:]
-  private var episodes = EpisodeTracker<EpisodeKey, ErrorEpisode>()
+  /// Once the table is half full, errors about further subjects share one episode per pattern and node.
+  private var episodes = EpisodeTracker<EpisodeKey, ErrorEpisode>("logged-errors", maxCount: 20_000)
   /// Series of empty lists that were each too short to report.
-  private var flaps = EpisodeTracker<EpisodeKey, ErrorEpisode>()
+  private var flaps = EpisodeTracker<EpisodeKey, ErrorEpisode>("briefly-empty-lists")
   /// The length of a reported series and its longest gap, which a few restarts of the only provider do not reach.
   private static let flapping: (minCount: Int64, maxGapMs: Int64) = (5, 180_000)
   /// The keys of the episodes that each node began; closed ones are removed when they are looked up.
@@ -87,10 +88,6 @@ package struct LoggedErrorRules: Detector {
   static let near: Int64 = 30_000
   /// An application error this long before the end of the other logs may have been fixed, in ms.
   package static let longBefore: Int64 = 3_600_000
-  /// Maximum number of open episodes with distinct subjects.
-  ///
-  /// Further errors share one episode per pattern and node.
-  private static let maxCount = 10_000
   private static let flappingWords = ErrorDefinition.ErrorTexts(
     title: ErrorDefinition.BilingualText(ErrorWords.flappingTitle(name: "{name}")),
     cause: ErrorDefinition.BilingualText(ErrorWords.flappingCause),
@@ -197,7 +194,7 @@ package struct LoggedErrorRules: Detector {
     let pause = flaps.open[key].map { max(episode.began - $0.episode.last, $0.note.longestPause) }
     if flaps.append(episode.opener, to: key, maxGapMs: maxGapMs, minCount: minCount) {
       flaps.open[key]?.note.longestPause = pause ?? 0
-    } else if flaps.open.count < Self.maxCount {
+    } else {
       details.isFlapping = true
       flaps.begin(key, episode.opener, details)
     }
@@ -236,7 +233,7 @@ package struct LoggedErrorRules: Detector {
     {
       return
     }
-    if episodes.open.count >= LoggedErrorRules.maxCount, episodes.open[key] == nil {
+    if episodes.open.isCrowded, episodes.open[key] == nil {
       key.name = .none
       key.instance = .none
     }
@@ -326,6 +323,11 @@ package struct LoggedErrorRules: Detector {
     open(on: node).filter { has(excuse, $0) }
   }
 
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&episodes.capacity)
+    body(&flaps.capacity)
+  }
+
   mutating func forget(_ retention: Retention) {
     episodes.forget(retention)
     flaps.forget(retention)
@@ -402,9 +404,9 @@ package struct LoggedErrorRules: Detector {
       isBrief || isHarmless
       ? Severity.notice : Severity(rawValue: highestSeverity.rawValue) ?? .info
     // Uncertain cases: too few lines, an unknown error, or one that some versions log by mistake while the version is
-    // unknown.
+    // unknown. A line that is known to be harmless needs no repetition.
     let isUnsettled =
-      isBrief || definition?.declaredError == nil
+      isBrief && !errorDefinition.isDowngraded || definition?.declaredError == nil
       || isPasted && highestSeverity == .notice && errorDefinition.count > 1
       || errorDefinition.mistaken != nil && version.isEmpty && reason == nil
     var finding = Finding(

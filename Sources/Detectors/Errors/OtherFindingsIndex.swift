@@ -19,12 +19,14 @@ struct OtherFindingsIndex {
     }
   }
 
-  /// True if `push-failed` reports a subscriber of the node at the time of an error.
-  func hasFailingSubscriber(on node: NodeID, around error: Finding) -> Bool {
-    byNode[node]?.contains {
-      $0.rule == .pushFailed && $0.began - LoggedErrorRules.near <= error.ended
+  /// The `push-failed` findings of the node at the time of an error, about the subscriber that it names, if any.
+  func pushFailures(on node: NodeID, around error: Finding) -> [Finding] {
+    let host = error.key.prefix { $0 != "," }
+    return byNode[node, default: []].filter {
+      $0.rule == .pushFailed && (host.isEmpty || host == $0.key)
+        && $0.began - LoggedErrorRules.near <= error.ended
         && error.began - LoggedErrorRules.near <= $0.ended
-    } ?? false
+    }
   }
 
   /// True if another finding covers the error: it cites the line, or its rule handles such lines for the same node

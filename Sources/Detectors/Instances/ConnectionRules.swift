@@ -16,9 +16,6 @@ struct ConnectionRules: Detector {
   /// Minimum number of consecutive short connections to report.
   var minCount: Int64 = 5
 
-  /// Maximum number of tracked recent connections, reconnect chains or UDP pseudo-clients.
-  private static let maxCount = 4_096
-
   private struct RecentConnection: Sendable {
     var ip: NameID
     var citation: Citation
@@ -30,16 +27,16 @@ struct ConnectionRules: Detector {
     /// The client's IP address as logged.
     var text: String
   }
-  private var young: [ClientID: RecentConnection] = [:]
+  private var young = BoundedTable<ClientID, RecentConnection>("recent-connections")
   /// Number of recent connections per IP address.
   private var youngOf: [NameID: Int] = [:]
-  private var chains = EpisodeTracker<NameID, ReconnectChain>()
-  /// Number of disconnects of each client that never published a service.
-  private var bare: [ClientID: Int64] = [:]
+  private var chains = EpisodeTracker<NameID, ReconnectChain>("reconnect-chains")
+  /// Number of disconnects of each client that never published a service, and the time of the last.
+  private var bare = BoundedTable<ClientID, (count: Int64, last: Instant)>("bare-clients")
   /// Disconnect episodes of UDP pseudo-clients per node, with the number of clients.
-  private var pseudo = EpisodeTracker<NodeID, Int64>()
+  private var pseudo = EpisodeTracker<NodeID, Int64>("udp-clients")
   /// Removals of HTTP clients while no line has shown a client connecting, as in the output of grep.
-  private var removals = EpisodeTracker<ClientID, String>()
+  private var removals = EpisodeTracker<ClientID, String>("client-removals")
   private var showsConnects = false
   /// The lowest port that systems give to a UDP subscriber by default.
   private static let firstEphemeralPort = 32_768
@@ -58,8 +55,7 @@ struct ConnectionRules: Detector {
       guard !clusterState.hasPublished(event.client, on: event.node) else { return }
       let (names, address) = (clusterState.names, clusterState.names.address(event.client))
       // Such lines cannot show that the client published nothing.
-      guard !showsConnects, !address.isNone, 1..<Self.firstEphemeralPort ~= names.port(address),
-        removals.open.count < Self.maxCount
+      guard !showsConnects, !address.isNone, 1..<Self.firstEphemeralPort ~= names.port(address)
       else { return leftBare(event) }
       // Each node logs the same removal.
       guard removals.open[event.client]?.episode.opener.node ?? event.node == event.node else {
@@ -73,14 +69,16 @@ struct ConnectionRules: Detector {
   }
 
   private mutating func connected(_ event: Event, _ clusterState: ClusterState) {
-    guard young.count < ConnectionRules.maxCount,
-      clusterState.isNative(event.client, on: event.node)
-    else { return }
+    guard clusterState.isNative(event.client, on: event.node) else { return }
     let ip = clusterState.names.ip(event.client)
     // Two simultaneous connections are two clients on one host.
     if youngOf[ip] != nil { chains.close(ip, minCount: minCount) }
     let one = RecentConnection(ip: ip, citation: Citation(event))
-    if young.updateValue(one, forKey: event.client) == nil { youngOf[ip, default: 0] += 1 }
+    if young.insert(one, forKey: event.client) {
+      youngOf[ip, default: 0] += 1
+    } else {
+      young.update(event.client) { $0 = one }
+    }
   }
 
   private mutating func lost(_ event: Event, _ clusterState: ClusterState) {
@@ -99,7 +97,6 @@ struct ConnectionRules: Detector {
       chains.open[one.ip]?.note.nodes.insert(event.node)
       return
     }
-    guard chains.open.count < ConnectionRules.maxCount else { return }
     chains.begin(
       one.ip, one.citation,
       ReconnectChain(
@@ -116,9 +113,8 @@ struct ConnectionRules: Detector {
 
   /// Records the disconnect of a client that published nothing.
   private mutating func leftBare(_ event: Event) {
-    guard bare.count < ConnectionRules.maxCount || bare[event.client] != nil else { return }
-    let times = bare[event.client, default: 0] + 1
-    bare[event.client] = times
+    let times = (bare[event.client]?.count ?? 0) + 1
+    bare[event.client] = (times, event.at)
     guard times >= 2 else { return }
     pseudo.extend(event.node, Citation(event), or: 0)
     if times == 2 { pseudo.open[event.node]?.note += 1 }
@@ -129,10 +125,19 @@ struct ConnectionRules: Detector {
     chains.closeSilent(at: second, maxGapMs: short + next, minCount: minCount)
   }
 
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&young.capacity)
+    body(&chains.capacity)
+    body(&bare.capacity)
+    body(&pseudo.capacity)
+    body(&removals.capacity)
+  }
+
   mutating func forget(_ retention: Retention) {
     chains.forget(retention)
     pseudo.forget(retention)
     removals.forget(retention)
+    bare.forget { $0.last < retention.limit }
   }
 
   func findings(at now: Instant) -> [Finding] {
@@ -172,7 +177,7 @@ struct SnapshotRules: Detector {
     var service: ServiceID
   }
   /// Lost registrations, each with its client id and service name as text.
-  private var losses = EpisodeTracker<RegistrationKey, String>()
+  private var losses = EpisodeTracker<RegistrationKey, String>("overwritten-clients")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     guard event.kind == .clientRemove, clusterState.isOverwritten(event) else { return }
@@ -191,6 +196,10 @@ struct SnapshotRules: Detector {
       losses.open[key]?.episode.healedAt = second
       losses.close(key)
     }
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&losses.capacity)
   }
 
   mutating func forget(_ retention: Retention) { losses.forget(retention) }

@@ -33,7 +33,7 @@ struct ExpiryRules: Detector {
     /// The host's IP address as text.
     var address: String
   }
-  private var sweeps = EpisodeTracker<NodeID, MassExpiry>()
+  private var sweeps = EpisodeTracker<NodeID, MassExpiry>("mass-expiries")
   /// A series of live instances that one node removed in quick succession.
   private struct MassExpiry: Sendable {
     /// The preceding member list change, if any, and the first few removals.
@@ -224,6 +224,10 @@ struct ExpiryRules: Detector {
     sweeps.begin(
       event.node, citation,
       MassExpiry(evidence: moves.suffix(1).map(\.citation) + [citation], hasMoved: !moves.isEmpty))
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&sweeps.capacity)
   }
 
   mutating func forget(_ retention: Retention) {

@@ -29,10 +29,6 @@ struct GhostRules: Detector {
   private static let checkIntervalMs: Int64 = 50_000
   /// Silence after which an instance that cannot be evaluated is no longer watched, in ms.
   private static let patience: Int64 = 600_000
-  /// Maximum number of watched instances.
-  ///
-  /// Each check costs a look-up in every access log.
-  private static let maxCount = 1_024
 
   private struct WatchedInstance: Sendable {
     var instance: InstanceID
@@ -60,12 +56,12 @@ struct GhostRules: Detector {
     var variant = RuleVariant.loop
   }
   private var watches: [WatchedInstance] = []
-  private var watchIndex: [InstanceID: Int] = [:]
+  private var watchIndex = BoundedTable<InstanceID, Int>("watched-instances")
   private var nextPoll = Instant.distantPast
   /// True if an operator disabled health checks, so that nothing expires (`switch-changed`).
   private var checksAreOff = false
   private var done: [Finding] = []
-  private var loops = EpisodeTracker<InstanceOnNode, RemovalLoop>()
+  private var loops = EpisodeTracker<InstanceOnNode, RemovalLoop>("removal-loops")
   /// Number of tracked removal loops at which ended ones with too few removals are dropped.
   ///
   /// It is then set to twice the remaining count, so that pruning stays rare.
@@ -74,7 +70,7 @@ struct GhostRules: Detector {
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     switch event.kind {
     case .clientChange:
-      guard hasCapacity, !event.client.isNone,
+      guard !event.client.isNone,
         !clusterState.names.isConnection(event.client),
         !clusterState.names.isPersistent(event.client),
         let instance = clusterState.names.knownInstance(
@@ -102,9 +98,6 @@ struct GhostRules: Detector {
     }
   }
 
-  /// Whether another instance can be watched.
-  var hasCapacity: Bool { watches.count < GhostRules.maxCount }
-
   /// Records that a node marked the instance unhealthy or removed it.
   private mutating func notice(_ event: Event) {
     guard let at = watchIndex[event.instance] else { return }
@@ -112,8 +105,7 @@ struct GhostRules: Detector {
   }
 
   private mutating func watch(_ instance: InstanceID, _ event: Event) {
-    guard !instance.isNone, hasCapacity, watchIndex[instance] == nil else { return }
-    watchIndex[instance] = watches.count
+    guard !instance.isNone, watchIndex.insert(watches.count, forKey: instance) else { return }
     watches.append(
       WatchedInstance(
         instance: instance, service: event.service, due: event.at + GhostRules.checkIntervalMs,
@@ -127,8 +119,8 @@ struct GhostRules: Detector {
     if let last = loops.open[key]?.episode.last, event.at - last < oneRound { return }
     if loops.append(Citation(event), to: key, maxGapMs: maxGapMs, minCount: removals) { return }
     if loops.open.count >= pruneThreshold {
-      loops.open = loops.open.filter {
-        event.at - $0.value.episode.last <= maxGapMs || $0.value.episode.count >= removals
+      loops.open.forget { [maxGapMs, removals] in
+        event.at - $0.episode.last > maxGapMs && $0.episode.count < removals
       }
       pruneThreshold = max(4_096, 2 * loops.open.count)
     }
@@ -164,7 +156,8 @@ struct GhostRules: Detector {
     watches[at].due = second + GhostRules.checkIntervalMs
     let instance = watches[at].instance
     var last = watches[at].beat
-    clusterState.eachBeat(of: instance, from: second - ClusterState.beatMemory, to: second) {
+    let since = second - ClusterState.beatMemory
+    clusterState.eachBeat(of: instance, from: since, to: second, onlyLast: true) {
       node, beat, moment in
       last.keepLater(beat, of: node, at: moment)
     }
@@ -251,6 +244,11 @@ struct GhostRules: Detector {
       affected: [key.node], key: loop.text, variant: loop.variant)
     finding.healed = healed
     return finding
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&watchIndex.capacity)
+    body(&loops.capacity)
   }
 
   mutating func forget(_ retention: Retention) {

@@ -10,8 +10,6 @@ struct HealthCheckRules: Detector {
   /// An instance that fails for less than this may only be restarting, in ms.
   var minDurationMs: Int64 = 60_000
 
-  /// Maximum number of tracked addresses.
-  private static let maxCount = 4_096
   /// Longest delay until a node stores a check result as a client change (2.0 and later), in ms.
   private static let storing: Int64 = 5_000
   /// Longest time until an unhealthy ephemeral instance is removed, in ms.
@@ -27,11 +25,11 @@ struct HealthCheckRules: Detector {
     var lasted: Int64? = 0
   }
   /// Failing instances by address and service name, because check lines have no namespace.
-  private var failing: [AddressID: [String: FailingInstance]] = [:]
+  private var failing = BoundedTable<AddressID, [String: FailingInstance]>("failing-checks")
   /// Instances on a standalone node that recently missed their heartbeats.
   ///
   /// Clusters are excluded because their nodes may disagree.
-  private var silent: [AddressID: Finding] = [:]
+  private var silent = BoundedTable<AddressID, Finding>("missed-heartbeats")
   /// Findings for unhealthy instances that still await removal when the logs end.
   private var lastSilent: [Finding] = []
 
@@ -42,9 +40,7 @@ struct HealthCheckRules: Detector {
     let isPersistentClient = !event.client.isNone && names.isPersistent(event.client)
     guard isPersistentClient || !event.instance.isNone else { return }
     let address = isPersistentClient ? names.address(event.client) : names.address(event.instance)
-    guard failing[address] != nil || event.isFailedCheck && failing.count < Self.maxCount else {
-      return
-    }
+    guard failing[address] != nil || event.isFailedCheck else { return }
     let service = names.serviceName(event.service)
     var one = failing[address]?[service]
     let isStored = event.flags.contains(.persistent)
@@ -74,7 +70,7 @@ struct HealthCheckRules: Detector {
     guard !event.instance.isNone else { return }
     let address = clusterState.names.address(event.instance)
     switch event.kind {
-    case .unhealthy where !event.isFailedCheck && silent.count < Self.maxCount:
+    case .unhealthy where !event.isFailedCheck:
       guard clusterState.standalone(event.node) != nil else { return }
       silent[address] = Finding(
         .healthCheckFailing, .warning, .proved, LogEpisode(Citation(event)), at: event.at,
@@ -89,9 +85,7 @@ struct HealthCheckRules: Detector {
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     guard second.milliseconds % 10_000 == 0 else { return }
     measure(until: second, clusterState)
-    if !silent.isEmpty {
-      silent = silent.filter { second - $0.value.began <= NodeState.longestStart }
-    }
+    silent.forget { second - $0.began > NodeState.longestStart }
   }
 
   mutating func finish(_ clusterState: ClusterState) {
@@ -108,6 +102,20 @@ struct HealthCheckRules: Detector {
         failing[address]?[service]?.lasted =
           one.episode.last + NodeState.longestStart < born
           ? nil : max(0, clusterState.idlePeriods.awake(from: one.episode.began, to: end))
+      }
+    }
+  }
+
+  /// Drops the instances that no finding shows: those added again, and those not logged since their node restarted.
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&failing.capacity)
+    body(&silent.capacity)
+  }
+
+  mutating func forget(_ retention: Retention) {
+    failing.forget { services in
+      services.values.allSatisfy {
+        (!$0.isUnhealthy || $0.lasted == nil) && retention.drops($0.episode)
       }
     }
   }

@@ -16,8 +16,8 @@ extension PushRules {
       /// True if the host has answered the current server process, which proves that it is reachable.
       var hasAnswered: Bool
     }
-    private var hosts = EpisodeTracker<PushTarget, SubscriberHost>()
-    private var answers: [PushTarget: Instant] = [:]
+    private var hosts = EpisodeTracker<PushTarget, SubscriberHost>("udp-failures")
+    private var answers = BoundedTable<PushTarget, Instant>("udp-answers")
     /// The time at which Nacos last rejected an answer from each port as late.
     ///
     /// It also does so if the answer comes from another address, as with NAT, and then logs a delivered push as failed.
@@ -38,8 +38,6 @@ extension PushRules {
       if let answer, event.at - answer <= lasting { return }
       let text = String(address.first ?? "")
       let target = PushTarget(node: event.node, name: clusterState.names.name(text))
-      if hosts.open.count >= PushRules.maxCount { hosts.closeSilent(at: event.at, maxGapMs: apart) }
-      guard hosts.open[target] != nil || hosts.open.count < PushRules.maxCount else { return }
       let hasAnswered =
         answers[target].map { $0 >= clusterState.state(of: event.node).processStart } == true
       hosts.extend(
@@ -63,7 +61,7 @@ extension PushRules {
         return
       }
       let target = PushTarget(node: event.node, name: event.name)
-      if answers.count < PushRules.maxCount || answers[target] != nil { answers[target] = event.at }
+      answers[target] = event.at
       guard let host = hosts.open[target]?.note else { return }
       hosts.heal(target, by: Citation(event), minCount: host.isAlive ? 1 : .max)
     }
@@ -75,9 +73,14 @@ extension PushRules {
       answered(event, clusterState)
     }
 
+    mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+      body(&hosts.capacity)
+      body(&answers.capacity)
+    }
+
     mutating func forget(_ retention: Retention) {
       hosts.forget(retention)
-      answers = answers.filter { $0.value >= retention.limit }
+      answers.forget { $0 < retention.limit }
     }
 
     func findings(at now: Instant, minCount least: Int64) -> [Finding] {

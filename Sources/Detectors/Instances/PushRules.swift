@@ -4,12 +4,12 @@ import Primitives
 /// Detects `push-failed` and `push-slow`: subscribers were notified of a change late or not at all.
 ///
 /// 2.x logs `[PUSH-FAIL]` and retries after 1 s while the connection is open (`PushExecuteTask`,
-/// `PushConfig.pushTaskRetryDelay`). A dead subscriber is dropped with its connection, so only several consecutive
-/// failures are significant.
+/// `PushConfig.pushTaskRetryDelay`). The pushes that are under way when a subscriber exits fail too, one for each of its
+/// services, so they begin no episode. Its failures end when its connection closes.
 struct PushRules: Detector {
   /// Minimum number of consecutive failed pushes to one subscriber to report.
   ///
-  /// A dying subscriber causes one or two before its connection closes.
+  /// A subscriber that pauses for a moment causes one or two.
   var minCount: Int64 = 3
   /// Failures of one target further apart than this are two episodes, in ms.
   var maxGapMs: Int64 = 60_000
@@ -29,25 +29,23 @@ struct PushRules: Detector {
   /// Minimum number of slow pushes for a warning rather than a notice.
   var many: Int64 = 3
 
-  /// Maximum number of subscribers with open failures to track.
-  static let maxCount = 4_096
   /// Time without a retry after which the subscriber is assumed gone, in ms.
   ///
   /// Nacos retries as long as it exists.
   private static let givenUp: Int64 = 300_000
+  /// How long a closed connection is remembered, in ms: several times `pushTaskTimeout`.
+  private static let disconnectMemoryMs: Int64 = 30_000
 
   struct PushTarget: Hashable {
     var node: NodeID
     var name: NameID
   }
   private struct FailedPushes: Sendable {
-    /// Up to eight of the services whose pushes failed.
+    /// The services whose pushes failed.
     ///
     /// A failure usually affects all of a subscriber's services.
     var services: Set<ServiceID>
     var text: String
-    /// True if other lists reached the subscriber well after the last failure.
-    var isReached = false
   }
   private struct SlowPushes: Sendable {
     var longest: Int64
@@ -55,15 +53,21 @@ struct PushRules: Detector {
     /// Time of the earliest change that was pushed late.
     var began: Instant
   }
-  private var failures = EpisodeTracker<PushTarget, FailedPushes>()
-  /// The last failure of each subscriber with enough failures to report, until a much later push succeeds.
-  private var unreached: [PushTarget: Instant] = [:]
+  private var failures = EpisodeTracker<PushTarget, FailedPushes>("push-failures")
+  /// The last failure of each subscriber with enough failures to report, until it disconnects or a much later push
+  /// succeeds.
+  private var unreached = BoundedTable<PushTarget, Instant>("unreached-subscribers")
+  /// The time at which each subscriber last left `unreached`, which ends all its earlier failures.
+  private var ends = BoundedTable<PushTarget, Instant>("recovered-subscribers")
+  /// The time at which a gRPC connection of each host recently closed.
+  private var disconnects = BoundedTable<PushTarget, Instant>("closed-connections")
   private var overUDP = UDPPushTracker()
-  private var delays = EpisodeTracker<NodeID, SlowPushes>()
+  private var delays = EpisodeTracker<NodeID, SlowPushes>("slow-pushes")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     switch event.kind {
     case .pushFailed: failed(event, clusterState)
+    case .clientDisconnect: disconnected(event, clusterState)
     case .pushAnswered: overUDP.answered(event, clusterState)
     case .push:
       if event.pushDelay >= slow, !event.flags.contains(.forSubscriber) { late(event) }
@@ -81,20 +85,25 @@ struct PushRules: Detector {
       return overUDP.failed(event, maxGapMs: maxUDPGapMs, lasting: minUDPDurationMs, clusterState)
     }
     let target = PushTarget(node: event.node, name: event.name)
+    let hasLeft = disconnects[target].map { $0 >= event.at - event.pushDuration } == true
     if failures.append(Citation(event), to: target, maxGapMs: maxGapMs, minCount: minCount) {
-      if failures.open[target]?.note.services.count ?? 8 < 8 {
-        failures.open[target]?.note.services.insert(event.service)
-      }
-      let isKept = unreached[target] != nil || unreached.count < PushRules.maxCount
-      if isKept, failures.open[target]?.episode.count ?? 0 >= minCount {
-        unreached[target] = event.at
-      }
+      failures.open[target]?.note.services.insert(event.service)
+      guard failures.open[target]?.episode.count ?? 0 >= minCount else { return }
+      if hasLeft { ends[target] = event.at } else { unreached[target] = event.at }
       return
     }
-    guard failures.open.count < PushRules.maxCount else { return }
+    guard !hasLeft else { return }
     failures.begin(
       target, Citation(event),
       FailedPushes(services: [event.service], text: clusterState.names.text(event.name)))
+  }
+
+  /// Ends the failures of the host; they resume with the next one if the connection was that of another subscriber.
+  private mutating func disconnected(_ event: Event, _ clusterState: ClusterState) {
+    guard !event.client.isNone, clusterState.names.isConnection(event.client) else { return }
+    let target = PushTarget(node: event.node, name: clusterState.names.ip(event.client))
+    disconnects[target] = event.at
+    if unreached.removeValue(forKey: target) != nil { ends[target] = event.at }
   }
 
   /// Records a successful push, which ends the subscriber's failures at once if it is for an affected service.
@@ -102,7 +111,7 @@ struct PushRules: Detector {
     let target = PushTarget(node: event.node, name: event.name)
     if let last = unreached[target], event.at - last > maxGapMs {
       unreached[target] = nil
-      failures.changeNotes(of: target) { $0.isReached = true }
+      ends[target] = event.at
     }
     guard !event.flags.contains(.late), let failing = failures.open[target],
       failing.note.services.contains(event.service), event.at > failing.episode.last
@@ -123,22 +132,34 @@ struct PushRules: Detector {
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     failures.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount)
+    guard second.milliseconds % Self.disconnectMemoryMs == 0 else { return }
+    disconnects.forget { second - $0 > Self.disconnectMemoryMs }
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&failures.capacity)
+    body(&unreached.capacity)
+    body(&ends.capacity)
+    body(&disconnects.capacity)
+    body(&delays.capacity)
+    overUDP.forEachTable(body)
   }
 
   mutating func forget(_ retention: Retention) {
     failures.forget(retention)
     delays.forget(retention)
     overUDP.forget(retention)
-    unreached = unreached.filter { $0.value >= retention.limit }
+    unreached.forget { $0 < retention.limit }
+    ends.forget { $0 < retention.limit }
   }
 
   func findings(at now: Instant) -> [Finding] {
     let udp = overUDP.findings(at: now, minCount: minCount)
     // 2.x logs a push over UDP that fails in both ways.
+    let udpByHost = Dictionary(grouping: udp, by: \.key)
     let others = failures.all(minCount: minCount).filter { target, episode, failing in
-      !udp.contains {
-        $0.affected == [target.node] && $0.key == failing.text && $0.began <= episode.last
-          && episode.began <= $0.ended
+      !udpByHost[failing.text, default: []].contains {
+        $0.affected == [target.node] && $0.began <= episode.last && episode.began <= $0.ended
       }
     }
     return (udp + others.map { failure($0, $1, $2, at: now) } + delays.all().map(delay))
@@ -160,8 +181,8 @@ struct PushRules: Detector {
     if failing.services.count == 1, let only = failing.services.first {
       finding.subject.service = only
     }
-    // The subscriber gets other lists, and the failed push is no longer retried.
-    if failing.isReached { finding.healed = true }
+    // The subscriber has gone or gets other lists, and the failed push is no longer retried.
+    if ends[target] ?? .distantPast >= episode.last { finding.healed = true }
     // Without a successful push the outcome is unknown: the connection is gone or nothing more was pushed.
     if finding.healed == false, now - episode.last > PushRules.givenUp { finding.healed = nil }
     return finding
@@ -176,6 +197,11 @@ struct PushRules: Detector {
     finding.healed = true
     return finding
   }
+}
+
+extension Event {
+  /// How long a push was under way, in ms.
+  fileprivate var pushDuration: Int64 { max(0, a) }
 }
 
 /// Detects `empty-list-pushed`: subscribers received an empty list although providers are alive.
@@ -193,9 +219,6 @@ struct EmptyListRules: Detector {
 
   /// Maximum number of services checked for recovery per node and second.
   private static let asked = 64
-
-  /// Maximum number of empty lists that await evaluation; further ones are dropped.
-  private static let maxCount = 4_096
 
   private struct EmptyPush: Sendable {
     /// The time at which the list was rebuilt.
@@ -217,8 +240,8 @@ struct EmptyListRules: Detector {
     var shown: Citation?
   }
   private var waiting: [EmptyPush] = []
-  private var isWaiting: Set<ServiceOnNode> = []
-  private var cases = EpisodeTracker<NodeID, EmptyListDetails>()
+  private var isWaiting = BoundedTable<ServiceOnNode, Void>("empty-pushes")
+  private var cases = EpisodeTracker<NodeID, EmptyListDetails>("empty-push-episodes")
 
   /// True if a pushed list has no instances at all, not even offline ones.
   static func isEmpty(_ push: Event) -> Bool { push.listSize == 0 && push.publishedSize <= 0 }
@@ -227,8 +250,7 @@ struct EmptyListRules: Detector {
     // Persistent instances have a separate list with the same name.
     guard event.kind == .push, EmptyListRules.isEmpty(event), !event.service.isNone,
       !event.flags.contains(.persistent),
-      waiting.count < EmptyListRules.maxCount,
-      isWaiting.insert(ServiceOnNode(service: event.service, node: event.node)).inserted
+      isWaiting.insert((), forKey: ServiceOnNode(service: event.service, node: event.node))
     else { return }
     waiting.append(
       EmptyPush(
@@ -251,7 +273,7 @@ struct EmptyListRules: Detector {
     let due = waiting.prefix { second - $0.at >= settled }
     waiting.removeFirst(due.count)
     for empty in due {
-      isWaiting.remove(ServiceOnNode(service: empty.service, node: empty.node))
+      isWaiting[ServiceOnNode(service: empty.service, node: empty.node)] = nil
       judge(empty, clusterState)
     }
   }
@@ -310,11 +332,16 @@ struct EmptyListRules: Detector {
       empty.node, empty.citation,
       or: EmptyListDetails(
         holder: holder, services: [], unhealed: [], publishers: publishers, shown: shown))
-    guard var one = cases.open[empty.node]?.note else { return }
-    if one.services.count < 64 { one.services.insert(empty.service) }
-    if !isHealed { one.unhealed.append(empty.service) }
-    cases.open[empty.node]?.note = one
-    cases.open[empty.node]?.episode.healedAt = one.unhealed.isEmpty ? clusterState.now : nil
+    cases.open.update(empty.node) { entry in
+      entry.note.services.insert(empty.service)
+      if !isHealed { entry.note.unhealed.append(empty.service) }
+      entry.episode.healedAt = entry.note.unhealed.isEmpty ? clusterState.now : nil
+    }
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&isWaiting.capacity)
+    body(&cases.capacity)
   }
 
   mutating func forget(_ retention: Retention) { cases.forget(retention) }

@@ -13,9 +13,6 @@ struct RefusalRules: Detector {
   /// A client beats every 5 s and requests a new token in between.
   var maxGapMs: Int64 = 60_000
 
-  /// Maximum number of instances with open refusals to track.
-  private static let maxCount = 4_096
-
   private struct CallerKey: Hashable {
     var instance: InstanceID
     /// The caller's address, used if the line names no instance.
@@ -30,9 +27,9 @@ struct RefusalRules: Detector {
     var remote: String
     var text: String
   }
-  private var refusals = EpisodeTracker<CallerKey, RefusedRequest>()
+  private var refusals = EpisodeTracker<CallerKey, RefusedRequest>("refused-requests")
   /// Registrations that failed with a server error, until one succeeds.
-  private var failures = EpisodeTracker<CallerKey, RefusedRequest>()
+  private var failures = EpisodeTracker<CallerKey, RefusedRequest>("failed-registrations")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     guard event.kind == .beatRefused || event.kind == .register else { return }
@@ -55,17 +52,13 @@ struct RefusalRules: Detector {
       if refusals.append(Citation(event), to: key, maxGapMs: maxGapMs, minCount: minCount) {
         return
       }
-      if refusals.open.count < RefusalRules.maxCount {
-        refusals.begin(key, Citation(event), refused)
-      }
+      refusals.begin(key, Citation(event), refused)
     // The client asks the next node when one starts or stops.
     case 500... where !clusterState.state(of: event.node).isStartingOrStopping(event.at):
       guard !event.flags.contains(.forwarded), !failures.append(Citation(event), to: key) else {
         return
       }
-      if failures.open.count < RefusalRules.maxCount {
-        failures.begin(key, Citation(event), refused)
-      }
+      failures.begin(key, Citation(event), refused)
     default: break
     }
   }
@@ -109,6 +102,11 @@ struct RefusalRules: Detector {
     refusals.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount)
   }
 
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&refusals.capacity)
+    body(&failures.capacity)
+  }
+
   mutating func forget(_ retention: Retention) {
     refusals.forget(retention)
     failures.forget(retention)
@@ -148,7 +146,7 @@ struct PeerRules: Detector {
     /// event.
     var isData: Bool
   }
-  private var refusals = EpisodeTracker<SenderAndReceiver, PeerRefusal>()
+  private var refusals = EpisodeTracker<SenderAndReceiver, PeerRefusal>("refused-peers")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     // A node says itself that a peer showed the wrong identity (`AuthFilter`, 1.4.1–2.4.3).
@@ -182,6 +180,10 @@ struct PeerRules: Detector {
     if isData { refusals.open[pair]?.note.isData = true }
   }
 
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&refusals.capacity)
+  }
+
   mutating func forget(_ retention: Retention) { refusals.forget(retention) }
 
   func findings(at now: Instant) -> [Finding] {
@@ -205,6 +207,7 @@ struct RegistrationRules: Detector {
   private var forwarding: Set<NodeID> = []
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    if event.kind == .healthyListChanged { return healOwned(event, clusterState) }
     guard event.kind == .register, event.status == 200, !event.instance.isNone,
       event.flags.contains(.v2) || event.flags.contains(.v3), !event.flags.contains(.persistent)
     else { return }
@@ -216,16 +219,15 @@ struct RegistrationRules: Detector {
       clusterState.version(of: event.node)?.has(.writesForwarded) != true
     else { return }
     let key = InstanceOnNode(instance: event.instance, node: event.node)
+    let tag = clusterState.names.text(clusterState.names.address(event.instance))
+    guard let node = Self.owner(of: tag, seenBy: event.node, clusterState), node != event.node
+    else { return }
     if var known = done[key] {
       known.measured["count", default: 1] += 1
-      known.ended = max(event.at, known.began)
+      (known.ended, known.healed) = (max(event.at, known.began), nil)
       done[key] = known
       return
     }
-    let tag = clusterState.names.text(clusterState.names.address(event.instance))
-    guard let owner = clusterState.membership.owner(of: tag, seenBy: event.node),
-      let node = clusterState.node(of: owner), node != event.node
-    else { return }
     done[key] = Finding(
       rule: .writeNotForwarded, severity: .warning, verdict: .likely,
       began: event.at - Int64(event.took), ended: event.at,
@@ -234,6 +236,26 @@ struct RegistrationRules: Detector {
       affected: clusterState.servers.filter { $0 != event.node },
       measured: ["count": 1], evidence: [Citation(event)], opener: Citation(event), key: tag,
       variant: .register)
+  }
+
+  private static func owner(of tag: String, seenBy node: NodeID, _ clusterState: ClusterState)
+    -> NodeID?
+  {
+    clusterState.membership.owner(of: tag, seenBy: node).flatMap { clusterState.node(of: $0) }
+  }
+
+  /// Heals the registrations that a new member list has made the node responsible for, since it now syncs them.
+  ///
+  /// A client that sends its writes to the usual owner misses the owner for as long as some member is away.
+  private mutating func healOwned(_ event: Event, _ clusterState: ClusterState) {
+    for (key, finding) in done
+    where key.node == event.node && finding.healed != true
+      && Self.owner(of: finding.key, seenBy: key.node, clusterState) == key.node
+    {
+      done[key]?.healed = true
+      done[key]?.ended = max(event.at, finding.ended)
+      done[key]?.evidence = [finding.evidence[0], Citation(event)]
+    }
   }
 
   /// Records that a node forwards registrations and withdraws its findings, since it then forwards all of them.

@@ -178,6 +178,13 @@ struct ClusterConfRules: Detector {
 
   // MARK: findings
 
+  mutating func forget(_ retention: Retention) {
+    corrected.removeAll { retention.drops($0.2.episode) }
+    for index in confs.indices {
+      confs[index].strangers = confs[index].strangers.filter { !retention.drops($0.value) }
+    }
+  }
+
   func findings(at now: Instant) -> [Finding] {
     var all = corrected.map { finding([$0], $1, $2, at: now) }
     for index in confs.indices {
@@ -310,6 +317,10 @@ struct SwitchRules: Detector {
     guard !event.flags.contains(.late), var change = open.removeValue(forKey: entry) else { return }
     change.healer = Citation(event)
     closed.append(change)
+  }
+
+  mutating func forget(_ retention: Retention) {
+    closed.removeAll { retention.drops(from: $0.opener, to: $0.healer ?? $0.opener) }
   }
 
   func findings(at now: Instant) -> [Finding] {

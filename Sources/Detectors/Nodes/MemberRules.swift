@@ -29,7 +29,7 @@ struct MemberRules: Detector {
     /// True if the peer was removed at the beginning of the log, with no logged start to explain it.
     var isAtBeginning = false
   }
-  private var losses = EpisodeTracker<NodeAndPeer, MemberLoss>()
+  private var losses = EpisodeTracker<NodeAndPeer, MemberLoss>("lost-members")
   private var peers: [String: NodeID] = [:]
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
@@ -123,6 +123,10 @@ struct MemberRules: Detector {
     for (pair, _, lost) in losses.open.values where lost.isAtBeginning {
       losses.open[pair]?.note.wasDroppedFromList = true
     }
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&losses.capacity)
   }
 
   mutating func forget(_ retention: Retention) { losses.forget(retention) }

@@ -23,7 +23,7 @@ struct RaftRules: Detector {
     var group: NameID
   }
   /// Pre-vote episodes, each with the last line in which a peer ignored a pre-vote.
-  private var prevotes = EpisodeTracker<GroupOnNode, Citation?>()
+  private var prevotes = EpisodeTracker<GroupOnNode, Citation?>("pre-votes")
   private var ignored: [GroupOnNode: Citation] = [:]
   private var groupText: [NameID: String] = [:]
   /// The port that a node's raft listens at, as its lines say.
@@ -35,7 +35,7 @@ struct RaftRules: Detector {
     var peer: String
   }
   /// Episodes of unanswered raft requests, each flagged if the peer was also unreachable on other ports.
-  private var silent = EpisodeTracker<LeaderAndPeer, Bool>()
+  private var silent = EpisodeTracker<LeaderAndPeer, Bool>("silent-raft-peers")
   /// Longest gap between a leader's replication errors, in ms.
   ///
   /// `Replicator` logs only every tenth.
@@ -140,6 +140,11 @@ struct RaftRules: Detector {
   }
 
   // MARK: findings
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&prevotes.capacity)
+    body(&silent.capacity)
+  }
 
   mutating func forget(_ retention: Retention) {
     prevotes.forget(retention)

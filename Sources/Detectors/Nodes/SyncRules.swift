@@ -110,7 +110,7 @@ struct VerifyRules: Detector {
     var client: ClientID
   }
   /// Episodes of failed verifications, each with the logged client id.
-  private var failures = EpisodeTracker<ClientOnNode, String>()
+  private var failures = EpisodeTracker<ClientOnNode, String>("failed-verifications")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     // `[DISTRO-VERIFY-FAILED]` is the first line of every failure; the next one names the peer.
@@ -128,6 +128,10 @@ struct VerifyRules: Detector {
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     failures.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount, isHealthy: true)
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&failures.capacity)
   }
 
   mutating func forget(_ retention: Retention) { failures.forget(retention) }
@@ -163,8 +167,6 @@ struct ClientCopyRules: Detector {
   /// Copies expire after 3 min.
   var silent: Int64 = 180_000
 
-  private static let maxCount = 4_096
-
   private struct DroppedClientCopy: Sendable {
     var client: ClientID
     var holder: NodeID
@@ -180,9 +182,10 @@ struct ClientCopyRules: Detector {
     var isSilent: Bool
   }
   private var waiting: [DroppedClientCopy] = []
-  private var cases = EpisodeTracker<OwnerAndPeer, DroppedClients>()
+  private var waitingCapacity = TableCapacity("dropped-copies")
+  private var cases = EpisodeTracker<OwnerAndPeer, DroppedClients>("dropped-copy-episodes")
   /// The dropped clients that their owner still holds, and when it released each of the others.
-  private var held: [ClientID: DroppedClientCopy] = [:]
+  private var held = BoundedTable<ClientID, DroppedClientCopy>("held-clients")
   private var released: [ClientID: Instant] = [:]
   /// The time at which each node last logged a sync attempt, successful or not.
   private var sent: ContiguousArray<Instant> = []
@@ -207,11 +210,11 @@ struct ClientCopyRules: Detector {
 
   private mutating func dropped(_ event: Event, _ clusterState: ClusterState) {
     guard !event.client.isNone, clusterState.names.isConnection(event.client),
-      waiting.count < ClientCopyRules.maxCount,
       !clusterState.isStartingOrStopping(event.node, at: event.at)
     else { return }
     for node in clusterState.servers where node != event.node {
       guard clusterState.isNative(event.client, on: node) else { continue }
+      guard waitingCapacity.admits(count: waiting.count) else { return }
       waiting.append(
         DroppedClientCopy(client: event.client, holder: node, citation: Citation(event)))
       return
@@ -273,8 +276,14 @@ struct ClientCopyRules: Detector {
       clients: [], text: clusterState.names.text(one.client), isSilent: true)
     cases.extend(pair, one.citation, maxGapMs: maxGapMs, or: first)
     cases.open[pair]?.note.clients.insert(one.client)
-    if held.count < ClientCopyRules.maxCount { held[one.client] = one }
+    held[one.client] = one
     if !isSilent { cases.open[pair]?.note.isSilent = false }
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&waitingCapacity)
+    body(&cases.capacity)
+    body(&held.capacity)
   }
 
   mutating func forget(_ retention: Retention) {
@@ -328,7 +337,7 @@ struct OwnerRules: Detector {
     /// The disputed service, or `.none` if there are several or it is unknown.
     var service: ServiceID
   }
-  private var claims = EpisodeTracker<OwnershipDisputeKey, OwnershipDispute>()
+  private var claims = EpisodeTracker<OwnershipDisputeKey, OwnershipDispute>("owner-disputes")
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     let rule: Rule
@@ -363,6 +372,10 @@ struct OwnerRules: Detector {
       claims.open[key]?.episode.healedAt = max(change?.at ?? episode.last, episode.last)
       claims.open[key]?.episode.healer = change?.citation
     }
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&claims.capacity)
   }
 
   mutating func forget(_ retention: Retention) { claims.forget(retention) }

@@ -23,8 +23,6 @@ struct UpgradeRules: Detector {
   ///
   /// Without one, only nodes that stop or leave change the result.
   private static let compareIntervalMs = (news: Int64(30_000), quiet: Int64(300_000))
-  /// Maximum number of peer addresses whose version is tracked.
-  private static let maxCount = 256
 
   private struct LoggedVersion: Sendable {
     var version: NameID
@@ -33,7 +31,7 @@ struct UpgradeRules: Detector {
   /// The version that each node logged for itself.
   private var own: [NodeID: LoggedVersion] = [:]
   /// The versions that nodes logged for their peers, by peer address.
-  private var ofPeers: [NameID: LoggedVersion] = [:]
+  private var ofPeers = BoundedTable<NameID, LoggedVersion>("peer-versions", maxCount: 10_000)
   /// The nodes that are still in 1.x mode.
   private var pending: [NodeID: LogEpisode] = [:]
   /// The releases known to be running, oldest first.
@@ -53,10 +51,7 @@ struct UpgradeRules: Detector {
     if event.kind == .version { hasNewVersion = true }
     switch event.kind {
     case .version where event.peer.isNone: own[event.node] = told
-    case .version:
-      if ofPeers.count < UpgradeRules.maxCount || ofPeers[event.peer] != nil {
-        ofPeers[event.peer] = told
-      }
+    case .version: ofPeers[event.peer] = told
     case .upgradePending: pending[event.node].extend(told.line)
     case .upgradedToV2: pending[event.node] = nil
     default: break
@@ -134,6 +129,11 @@ struct UpgradeRules: Detector {
     // A line may use the IP address of a member that is listed by host name.
     return onHost.isEmpty && !members.contains { $0.first?.isLetter == true } ? nil : peer
   }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) { body(&ofPeers.capacity) }
+
+  /// Keeps everything, because a version holds until another one is logged.
+  mutating func forget(_ retention: Retention) {}
 
   func findings(at now: Instant) -> [Finding] {
     // Once one node has waited too long, all waiting nodes belong to the finding.

@@ -33,21 +33,18 @@ struct EmptyServiceTracker: Sendable {
   /// The time at which each service's list became empty, pending confirmation.
   ///
   /// Most get an instance again at once.
-  private var suspects: [ServiceID: Instant] = [:]
+  private var suspects = BoundedTable<ServiceID, Instant>("emptied-lists")
   /// The latest outage of each service, and those before it.
-  private var gaps: [ServiceID: EmptyPeriod] = [:]
+  private var gaps = BoundedTable<ServiceID, EmptyPeriod>("empty-services")
   private var earlier: [(key: ServiceID, value: EmptyPeriod)] = []
   /// Services that a standalone node lost in a restart and that have not registered again yet.
   ///
   /// Nearly all do, and are not reported.
-  private var forgotten: [ServiceID: EmptyPeriod] = [:]
+  private var forgotten = BoundedTable<ServiceID, EmptyPeriod>("services-lost-in-restart")
   private var nextPoll = Instant.distantPast
 
   /// The longest time with instances between two empty periods of one outage, in ms.
   private static let maxPauseMs: Int64 = 360_000
-
-  /// Number of tracked services.
-  var count: Int { suspects.count + gaps.count + forgotten.count }
 
   mutating func suspect(_ service: ServiceID, at moment: Instant) {
     if suspects[service] == nil, gaps[service].map({ $0.ended != nil }) ?? true {
@@ -156,7 +153,7 @@ struct EmptyServiceTracker: Sendable {
 
   /// Drops the services that became empty during the cluster's shutdown.
   mutating func forget(from closing: Instant) {
-    gaps = gaps.filter { $0.value.since <= closing }
+    gaps.forget { $0.since > closing }
   }
 
   /// Marks a service's state as unknown if its nodes restarted and no later naming log was read.
@@ -178,12 +175,18 @@ struct EmptyServiceTracker: Sendable {
     }
   }
 
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&suspects.capacity)
+    body(&gaps.capacity)
+    body(&forgotten.capacity)
+  }
+
   mutating func forget(_ retention: Retention) {
     func isDropped(_ gap: EmptyPeriod) -> Bool {
       gap.ended ?? .distantFuture < retention.limit && !retention.cites(gap.opener.ref)
     }
     earlier.removeAll { isDropped($0.value) }
-    gaps = gaps.filter { !isDropped($0.value) }
+    gaps.forget(where: isDropped)
   }
 
   func findings(at now: Instant) -> [Finding] {

@@ -18,9 +18,6 @@ struct ServiceRules: Detector {
   /// Instances of one host that leave within this many ms count as leaving together.
   var atOnce: Int64 = 2_000
 
-  /// Maximum number of empty or possibly empty services to track.
-  private static let maxCount = 4_096
-
   private var gaps = EmptyServiceTracker()
   private var departures = FlappingTracker()
   private var hosts = HostLossTracker()
@@ -46,12 +43,14 @@ struct ServiceRules: Detector {
       let leaving = clusterState.recent.departures[number]
       // A requested removal is not flapping.
       guard !clusterState.isRequested(leaving) else { continue }
+      // Behind a proxy, nothing shows that two departures were of the same instance.
+      guard !leaving.instance.isNone || !leaving.host.isNone else { continue }
       departures.record(leaving, minCount: max(2, minCount), within: maxGapMs, clusterState)
       if leaving.isV1 { hosts.record(leaving, atOnce: atOnce) }
     }
     let emptied =
       max(nextEmptied, clusterState.recent.emptied.first)..<clusterState.recent.emptied.end
-    for number in emptied where gaps.count < ServiceRules.maxCount {
+    for number in emptied {
       gaps.suspect(
         clusterState.recent.emptied[number].service, at: clusterState.recent.emptied[number].at)
     }
@@ -68,6 +67,10 @@ struct ServiceRules: Detector {
     gaps.forget(from: clusterState.closing)
     gaps.doubtUnwitnessed(clusterState)
     gaps.markRenamed(clusterState)
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    gaps.forEachTable(body)
   }
 
   mutating func forget(_ retention: Retention) {

@@ -92,6 +92,7 @@ struct ReportFacts {
     base.inputProblems += unusedFiles(besides: base.inputProblems)
     base.inputProblems.sort { ($0.source, $0.message.en) < ($1.source, $1.message.en) }
     base.notEvaluable = notEvaluable()
+    for (capacity, rules) in analyzer.fullTables { base.declareFullTable(capacity, of: rules) }
     base.actualLogRange = otherTime()
     var reportBuilder = ReportBuilder(
       clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)

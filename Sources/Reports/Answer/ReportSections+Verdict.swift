@@ -25,6 +25,9 @@ extension ReportSections {
       return unknown(words(WordingScope.nothingLeft))
     }
     if report.hasOnlyRequests { return unknown(words(WordingScope.onlyRequests)) }
+    if report.inputProblems.contains(where: \.isFullTable) {
+      return unknown(words(WordingVerdict.incomplete))
+    }
     guard report.unreadNodes.isEmpty, report.inputProblems.isEmpty else {
       return unknown(words(WordingScope.nothingInRest))
     }

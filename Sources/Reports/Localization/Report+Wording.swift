@@ -1,4 +1,5 @@
 package import Detectors
+package import Primitives
 
 extension Report.InputProblem {
   /// Creates a notice about a file, filling its placeholders with numbers.
@@ -38,6 +39,18 @@ extension Report.Finding {
 }
 
 extension Report {
+  /// Declares that a table refused entries: its rules could not be evaluated in full, and the answer is incomplete.
+  package mutating func declareFullTable(_ capacity: TableCapacity, of rules: [Rule]) {
+    let places = [
+      "table": capacity.name, "most": "\(capacity.maxCount)", "count": "\(capacity.refusedCount)",
+    ].mapValues { Text($0) }
+    let (reason, remedy) = (
+      Wording.fill(WordingNotice.tableFull.text, places), WordingNotice.shorterLogs.text
+    )
+    notEvaluable += rules.map { UnevaluatedRule(rule: $0.rawValue, reason: reason, remedy: remedy) }
+    inputProblems.append(InputProblem(source: "nacoscope", message: reason, isFullTable: true))
+  }
+
   /// Why the answers to a `nacos://` source do not cover every member.
   var missingAnswers: Text? {
     guard let answers = registry else { return nil }

@@ -421,6 +421,8 @@ package struct Report: Sendable {
     package var isPastLoss = false
     /// Whether `unreadNodes` has this problem too; not part of the JSON report.
     package var isUnreadNode = false
+    /// True if the input was read, but a table of the analysis was full; not part of the JSON report.
+    package var isFullTable = false
   }
 
   package struct Evidence: Sendable {

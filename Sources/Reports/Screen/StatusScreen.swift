@@ -151,7 +151,7 @@ package struct StatusScreen {
       sentences.append(words(WordingScreen.taskCount, ["count": "\(tasks.count)"]))
     }
     let isClear = sentences.isEmpty && document.isClear
-    let isDisputed = instances.first?.hasDisagreement == true
+    let isDisputed = document.verdict.hasDisagreement
     sentences.insert(
       sections.localized(document.verdict.headline), at: isDisputed ? 0 : sentences.count)
     let isCritical = isDisputed || sections.tasks.contains(where: \.isCertain)

@@ -39,8 +39,11 @@ extension ReportSections {
     let hasOnlyLists = report.hasOnlyResponses || report.hasOnlyAnswers
     guard !report.nodes.isEmpty || hasOnlyLists else { return [] }
     let troubles = report.inputProblems.filter { !$0.isUnreadNode }
-    let named = troubles.prefix(ReportSections.maxNames).map { trouble in
-      asSentence(
+    let named = troubles.prefix(ReportSections.maxNames).map { trouble -> RichText in
+      if trouble.isFullTable {
+        return asSentence(words(WordingScope.notAnalysed, ["reason": localized(trouble.message)]))
+      }
+      return asSentence(
         words(
           hasOnlyLists ? WordingScope.unusable : .unread,
           ["source": .code(trouble.source), "reason": localized(trouble.message)]))

@@ -18,7 +18,9 @@ package struct StatusVerdict: Sendable {
   package private(set) var outcome = Outcome.unknown
   private(set) var expectation: StatusExpectation?
   package private(set) var headline = Report.Text()
-  /// Sentences about what is missing for an answer.
+  /// True if nodes or consumers disagree about an instance, which may be one without a row.
+  private(set) var hasDisagreement = false
+  /// Sentences about what is missing for an answer, or from the table.
   private(set) var doubts: [Report.Text] = []
   /// The nodes and consumers that contradict the expectation.
   private(set) var waitingFor: [String] = []
@@ -52,15 +54,24 @@ package struct StatusVerdict: Sendable {
     let disputed = rows.filter(\.hasDisagreement)
     let unknown = status.unknownCount + rows.count { !$0.names { $0 == .unknown }.isEmpty }
     let filters = [query.what, query.service].compactMap(\.self)
-    if !disputed.isEmpty {
+    let lags = Self.lags(report, besides: disputed).filter {
+      query.concerns($0.subject, in: status)
+    }
+    doubts += lags.prefix(Self.maxNames).map(\.text)
+    // The instance at an address that was asked for need not be the one that no line names.
+    let provedCount = lags.count { $0.isCertain && query.selects($0.subject, in: status) }
+    hasDisagreement = disputed.count + provedCount > 0
+    if hasDisagreement {
       let amongNodes = disputed.allSatisfy {
         $0.comparison == .differs || Set($0.nodes.values.compactMap(\.state.isListed)).count > 1
       }
       conclude(
         .no, amongNodes ? .nodesDisagree : .consumersDisagree,
-        ["count": Report.Text("\(disputed.count)")])
+        ["count": Report.Text("\(disputed.count + provedCount)")])
     } else if let text = report.missingAnswers {
       headline = text
+    } else if !lags.isEmpty {
+      conclude(.yes, .mayDisagree)
     } else if rows.isEmpty, report.hasOnlyResponses, report.registry == nil,
       !report.responses.areComparable
     {
@@ -79,6 +90,22 @@ package struct StatusVerdict: Sendable {
       conclude(.yes, !isComplete ? .noDisagreement : report.shutdown == nil ? .agree : .agreed)
     }
     if !report.inputProblems.isEmpty { outcome = .unknown }
+  }
+
+  /// The tasks about a change that some nodes have not applied, and that no disputed row shows.
+  ///
+  /// An instance that no line names has no row. Answers of the members name every instance, and are newer than the logs.
+  private static func lags(_ report: Report, besides disputed: [ClusterStatus.Row])
+    -> [Report.UnresolvedIssue]
+  {
+    guard report.registry == nil || report.missingAnswers != nil else { return [] }
+    let hosts = Dictionary(grouping: disputed, by: \.subject.listedService)
+      .mapValues { Set($0.map(\.subject.ip)) }
+    return report.unresolvedIssues.filter { issue in
+      guard issue.isLag else { return false }
+      guard let shown = hosts[issue.subject.listedService] else { return true }
+      return issue.subject.ip != nil && !shown.contains(issue.subject.ip)
+    }
   }
 
   private mutating func judge(_ check: DeployCheck) {
@@ -121,6 +148,23 @@ package struct StatusVerdict: Sendable {
 
   static func list(_ names: [String]) -> Report.Text {
     Report.Text(Language.list(names.prefix(maxNames) + (names.count > maxNames ? ["…"] : [])))
+  }
+}
+
+extension StatusQuery {
+  /// True if the query asks for the subject, by its address, its service or a node.
+  fileprivate func selects(_ subject: Report.Subject, in status: ClusterStatus) -> Bool {
+    guard service.map(subject.serviceOnly.names.contains) ?? true else { return false }
+    guard let what else { return true }
+    return subject.mayHave(address: what) || subject.names.contains(what)
+      || status.nodes.contains(what)
+  }
+
+  /// True if the query selects the subject, or an instance that it may be.
+  fileprivate func concerns(_ subject: Report.Subject, in status: ClusterStatus) -> Bool {
+    selects(subject, in: status)
+      || subject.ip == nil
+        && status.instances.contains { $0.subject.listedService == subject.listedService }
   }
 }
 

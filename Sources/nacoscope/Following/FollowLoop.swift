@@ -223,7 +223,7 @@ struct FollowLoop: ~Copyable {
   /// Warns once about each rejected input and incomplete copy, whose lack of findings would look like a healthy cluster.
   private mutating func warnOfRejectedInput(in report: Report) {
     for trouble in report.inputProblems
-    where (trouble.isRejection || RemoteSource.isAddress(trouble.source))
+    where (trouble.isRejection || trouble.isFullTable || RemoteSource.isAddress(trouble.source))
       && rejectedInputs.insert(trouble.source).inserted
     {
       let reason = (en: trouble.message.en, zh: trouble.message.zh)

@@ -193,4 +193,47 @@ struct PushRuleTests {
     #expect(healed(answeredAt: 50) == [nil])
     #expect(healed(answeredAt: 1_500).isEmpty)
   }
+
+  private static let connection = "1779271200000_10.0.9.1_40001"
+
+  @Test("Pushes that are under way when a subscriber exits do not count")
+  func exited() {
+    var scene = Scenario()
+    scene.disconnect(1, Self.connection, at: 98)
+    for number in 0..<12 {
+      let service = scene.service("service-\(number)")
+      scene.add(1, .pushFailed, .namingPush, at: 101) {
+        ($0.name, $0.service, $0.a) = ($1.name("10.0.9.1"), service, 5_001)
+      }
+    }
+    #expect(scene.judged(to: 120).findings(.pushFailed).isEmpty)
+  }
+
+  @Test("The push that is under way when the node drops an unreachable subscriber counts")
+  func dropped() {
+    var scene = Scenario()
+    let service = scene.service("orders")
+    for second in [100.0, 106, 112] {
+      scene.add(1, .pushFailed, .namingPush, at: second) {
+        ($0.name, $0.service, $0.a) = ($1.name("10.0.9.1"), service, 5_001)
+      }
+    }
+    scene.disconnect(1, Self.connection, at: 108)
+    #expect(scene.judged(to: 120).findings(.pushFailed).map(\.healed) == [true])
+  }
+
+  @Test("Failures end when the subscriber disconnects, unless they go on afterwards")
+  func gone() {
+    func healed(_ client: String, on node: Int = 1, at second: Double) -> [Bool?] {
+      var scene = Scenario()
+      for second in [100.0, 106, 112, 118] { Self.pushed(&scene, at: second, to: "10.0.9.1") }
+      scene.disconnect(node, client, at: second)
+      return scene.judged(to: 250).findings(.pushFailed).map(\.healed)
+    }
+    #expect(healed(Self.connection, at: 120) == [true])
+    #expect(healed(Self.connection, at: 200) == [true])
+    #expect(healed(Self.connection, at: 114) == [false])
+    #expect(healed(Self.connection, on: 2, at: 120) == [false])
+    #expect(healed("1779271200000_10.0.9.2_40001", at: 120) == [false])
+  }
 }

@@ -110,4 +110,15 @@ struct GhostRuleTests {
     }
     #expect(round.judged(to: 200).findings(.ghostInstance).isEmpty)
   }
+
+  @Test("A thousand instances do not crowd out a ghost that registers after them")
+  func crowd() {
+    var scene = Scenario(nodes: 1)
+    scene.hasAccessLogs = true
+    let others = (0..<1_100).map { ("s\($0)", "10.1.\($0 / 200).\($0 % 200 + 1):8080") }
+    for (service, address) in others { scene.datum(1, .datumAdded, service, address, at: 1) }
+    scene.datum(1, .datumAdded, "orders", Self.a, at: 2)
+    scene.beats(1, "orders", Self.a, from: 5, to: 30)
+    #expect(scene.judged(to: 220).findings(.ghostInstance).map(\.key) == [Self.a])
+  }
 }

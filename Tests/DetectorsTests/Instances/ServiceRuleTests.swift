@@ -168,4 +168,21 @@ struct ServiceRuleTests {
     }
     #expect(scene.judged(to: 300).findings(.hostGone).isEmpty)
   }
+
+  @Test("Clients behind a proxy that leave together are not one flapping instance")
+  func behindProxy() {
+    var scene = Scenario(nodes: 1)
+    let clients = (0..<8).map { "177927120000\($0)_10.0.9.9_4000\($0)" }
+    for (number, client) in clients.enumerated() {
+      // Only the newest connections say where they come from.
+      if number < 2 {
+        scene.add(1, .clientProxied, .pluginControlConnection, at: 5) {
+          ($0.client, $0.name) = ($1.client(client), $1.name("10.0.1.\(21 + number)"))
+        }
+      }
+      scene.publish("orders", client, owner: 1, at: 10)
+      scene.disconnect(1, client, at: 50)
+    }
+    #expect(scene.judged(to: 100).findings(.serviceFlapping).isEmpty)
+  }
 }

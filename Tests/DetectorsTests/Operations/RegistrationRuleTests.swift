@@ -51,4 +51,23 @@ struct RegistrationRuleTests {
     newer.post(1, "orders", Self.a, by: .client("10.0.1.21"), at: 100, api: 3)
     #expect(newer.judged().findings.isEmpty)
   }
+
+  @Test("A registration on the usual owner while a member is away heals when that member returns")
+  func ownerReturns() {
+    // With two members, some of these instances belong to another node than with three.
+    let addresses = (21...40).map { "10.0.1.\($0):8080" }
+    func unowned(_ list: [Int], thenAll: Bool = false) -> Set<String> {
+      var scene = Scenario()
+      scene.list(1, list, from: [1, 2, 3], at: 90)
+      for address in addresses {
+        scene.post(1, "orders", address, by: .client("10.0.1.9"), at: 100, api: 3)
+      }
+      if thenAll { scene.list(1, [1, 2, 3], from: list, at: 150) }
+      let found = scene.judged(to: 200).findings(.writeNotForwarded)
+      return Set(found.filter { $0.healed != true }.map(\.key))
+    }
+    let (usually, meanwhile) = (unowned([1, 2, 3]), unowned([1, 2]))
+    #expect(!meanwhile.isSubset(of: usually))
+    #expect(unowned([1, 2], thenAll: true) == meanwhile.intersection(usually))
+  }
 }

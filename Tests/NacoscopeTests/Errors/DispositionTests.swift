@@ -14,6 +14,10 @@ struct DispositionTests {
   private static let forward =
     "WARN Exception while request: http://10.0.0.3:8848/nacos/v1/ns/instance, caused: {}"
   private static let push = "WARN max re-push times reached, retry times 2, key: 10.0.0.5,50000,7"
+  private static let pushFailure =
+    "ERROR [PUSH-FAIL] 5009ms, Service{namespace='public', group='DEFAULT_GROUP', name='cart', ephemeral=true, revision=9}, reason=Timeout After 5000 milliseconds,requestId =3476, target=10.0.0.5"
+  private static let pushTimeout =
+    "ERROR Reason detail: \njava.util.concurrent.TimeoutException: Timeout After 5000 milliseconds,requestId =3476"
   private static let redis = "WARN Cannot reconnect to [cache:6379]: Connection refused"
   private static let disconnected =
     "ERROR Server check fail, please check server 10.0.0.7 ,port 9848 is available , error ={}"
@@ -123,6 +127,14 @@ struct DispositionTests {
       ]
       let checks = repeated("INFO Connection check task start", 30...1_000, every: 3)
       return server(pushes, in: "naming-push").merging(server(checks, in: "remote-digest")) { $1 }
+    case "pushes-ended":
+      let failures: Lines = repeated(pushFailure, 940...980, every: 6)
+      let timeouts = repeated(pushTimeout, 940...980, every: 6)
+      let exit =
+        "INFO Client connection 1714536000000_10.0.0.5_50000 disconnect, remove instances and subscribers"
+      return server(failures + timeouts, in: "naming-push")
+        .merging(server([(985, exit)], in: "naming-server")) { $1 }
+    case "worked-since": return failedCleanup(updateStatus: 200)
     case "provider-dropped":
       let drop =
         #"INFO removed ips(1) service: DEFAULT_GROUP@@cart -> [{"ip":"10.0.0.5","port":20880,"healthy":true,"enabled":true,"weight":1.0}]"#
@@ -164,17 +176,28 @@ struct DispositionTests {
     }
   }
 
+  /// A server whose raft fails until second 980, and that answers an offline at second 990.
+  private static func failedCleanup(updateStatus status: Int) -> [String: String] {
+    let failure =
+      "ERROR Clean expiredMetadata fail.\ncom.alibaba.nacos.api.exception.runtime.NacosRuntimeException: errCode: 500, errMsg: do metadata operation failed "
+    let request =
+      "10.0.0.9 - - [01/May/2024:12:16:30 +0800] \"PUT /nacos/v1/ns/instance?serviceName=cart&ip=10.0.0.5&port=8080&enabled=false HTTP/1.1\" \(status) 2 9 curl/8 -\n"
+    return both(
+      server(repeated(failure, 900...980), in: "naming-server"),
+      ["node1/access_log.2024-05-01.log": request])
+  }
+
   /// Three running nodes whose logs name no version, and which log a failed database check from `second` on.
-  private static func unversioned(from second: Int) -> [String: String] {
+  private static func unversioned(from second: Int, until end: Int = 450) -> [String: String] {
     // Equal logs would count as copies.
     (1...3).reduce([:]) { logs, node in
       both(
         logs,
         [
           "node\(node)/remote-digest.log": Server.log(
-            repeated("INFO Connection check task start", node...450, every: 3)),
+            repeated("INFO Connection check task start", node...end, every: 3)),
           "node\(node)/nacos-persistence.log": Server.log(
-            repeated(database, (second + node)...450)),
+            repeated(database, (second + node)...end)),
         ])
     }
   }
@@ -254,6 +277,41 @@ struct DispositionTests {
   @Test("A database alarm that begins within the logs is a task")
   func realAlarm() throws {
     #expect(try !Self.report(Self.unversioned(from: 200)).tasks.isEmpty)
+  }
+
+  @Test("In short logs, a database alarm is a note only if it is there from the beginning")
+  func shortAlarm() throws {
+    #expect(try Self.report(Self.unversioned(from: 5, until: 55)).tasks.isEmpty)
+    #expect(try !Self.report(Self.unversioned(from: 35, until: 80)).tasks.isEmpty)
+  }
+
+  @Test("The first database alarm of a version that logs it by mistake is no task")
+  func firstMistakenAlarm() throws {
+    let logs = Self.server([(995, Self.database)], in: "nacos-persistence")
+    #expect(try Self.report(logs).tasks.count == 1)
+    let mistaken = logs.mapValues { $0.replacing("v1.1.4", with: "v2.5.1") }
+    #expect(try Self.report(mistaken).tasks.isEmpty)
+  }
+
+  @Test("A raft failure stays a task if the next offline failed too")
+  func stillFailing() throws {
+    let report = try Self.report(Self.failedCleanup(updateStatus: 500))
+    #expect(report.tasks.contains { $0.asFinding(of: report).isLoggedError })
+  }
+
+  @Test(
+    "Unanswered UDP pushes to a pod that exits are routine if other subscribers answer",
+    arguments: [false, true])
+  func exitedOverUDP(_ othersAnswer: Bool) throws {
+    let answer =
+      #"INFO received ack: {"type": "push-ack", "lastRefTime":"5174083536881", "data":""} from: 10.0.0.6:41703, cost: 5 ms, unacked: 3, total push: 5"#
+    let pushes: Lines =
+      Self.repeated(Self.push, 180...192, every: 1) + (othersAnswer ? [(150, answer)] : [])
+    let life = Server.run(until: 200)
+    let logs = Self.server(pushes, in: "naming-push", life: life).merging(
+      Self.server([(100, "INFO received beat")], in: "naming-server", life: life)
+    ) { $1 }
+    #expect(try Self.report(logs).tasks.isEmpty == othersAnswer)
   }
 
   @Test("An error that goes on after a cut is a task")

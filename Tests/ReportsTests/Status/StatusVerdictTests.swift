@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 import Input
 import Primitives
 import Testing
@@ -135,5 +136,32 @@ struct StatusVerdictTests {
     let text = StatusDocument(report(changed), verdict(report(changed)), options).text
     #expect(text.contains("offline  ONLINE\n") && text.contains("by 10.4.5.5 through east"))
     #expect(text.split(separator: "\n").allSatisfy { $0.count <= 64 })
+  }
+
+  @Test("a change that a node has not applied counts although no line names the instance")
+  func unnamedLag() {
+    func verdict(
+      _ query: StatusQuery, isCertain: Bool = true, states: [ListingState] = [.online, .online]
+    ) -> StatusVerdict {
+      var report = report(row(states))
+      report.unresolvedIssues = [
+        .init(
+          reason: .neverArrived, isCertain: isCertain, subject: .init(service: "billing"),
+          nodes: ["west"], text: Report.Text("An instance of billing is still online on west."))
+      ]
+      return StatusVerdict(report, query, expecting: nil)
+    }
+    let all = verdict(StatusQuery())
+    #expect(all.outcome == .no && all.headline.en == "The nodes disagree about 1 instance.")
+    #expect(all.doubts.map(\.en) == ["An instance of billing is still online on west."])
+    #expect(verdict(StatusQuery(service: "billing")).outcome == .no)
+    for doubtful in [
+      verdict(StatusQuery(), isCertain: false), verdict(StatusQuery(what: "10.4.0.7")),
+    ] {
+      #expect(doubtful.outcome == .yes && doubtful.headline.en == "The nodes may disagree.")
+    }
+    // The row that differs is that instance.
+    let named = verdict(StatusQuery(), states: [.offline, .online])
+    #expect(named.headline.en == "The nodes disagree about 1 instance." && named.doubts.isEmpty)
   }
 }

@@ -499,7 +499,7 @@ patterns:
     event: raft-apply-failed
     trouble:
       severity: notice
-      unless: [starting, disturbed]
+      unless: [starting, disturbed, updated]
       title: {en: '{node} could not send a metadata change (such as offline or online) to raft', zh: '{node} 未能将上下线或其他元数据变更提交到 Raft'}
       cause: {en: 'The leader of the raft group naming_instance_metadata did not answer in time, or the group had no leader. The sender got an error; the change may still be applied later.', zh: 'Raft 组 naming_instance_metadata 的 Leader 未及时应答，或当时没有 Leader。请求方收到了错误，但变更之后仍可能生效。'}
       remedy: {en: 'Before you repeat the change, check whether it was applied. Also check that port 7848 is open between all nodes.', zh: '重复操作前请先确认变更是否已经生效，并确认所有节点之间的 7848 端口畅通。'}

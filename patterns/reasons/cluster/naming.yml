@@ -661,12 +661,12 @@ patterns:
     samples:
       - line: 'org.springframework.beans.factory.NoSuchBeanDefinitionException: No qualifying bean of type ''com.alibaba.nacos.naming.core.v2.upgrade.doublewrite.execute.InstanceUpgradeHelper'' available'
   - id: reasons-server.metadata-operation
-    says: {en: 'raft did not take a change that was made in the console', zh: '控制台的操作未能通过 Raft 提交'}
+    says: {en: 'raft did not take a change to an instance or a service', zh: '对实例或服务的变更未能通过 Raft 提交'}
     reason: '^.*[Dd]o metadata operation failed[ ;]{0,4}$'
     trouble:
       severity: warning
-      unless: [starting]
-      title: {en: 'raft did not accept a change that was made in the console', zh: '控制台的操作未能通过 Raft 提交'}
+      unless: [starting, disturbed, updated]
+      title: {en: 'raft did not accept a change to an instance or a service', zh: '对实例或服务的变更未能通过 Raft 提交'}
       cause: {en: 'Taking an instance offline or editing a service needs a leader in the raft groups naming_instance_metadata and naming_service_metadata.', zh: '下线实例或编辑服务需要 Raft 组 naming_instance_metadata 和 naming_service_metadata 有 Leader。'}
       remedy: {en: 'Check that most nodes run and reach each other at port 7848.', zh: '确认多数节点在运行，且彼此能访问 7848 端口。'}
       last-resort: {risk: raft-standalone, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}

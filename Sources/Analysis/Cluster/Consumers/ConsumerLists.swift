@@ -24,10 +24,10 @@ package final class ConsumerLists {
   /// The limit on lists and periods together.
   ///
   /// From half of it on, lists keep a shorter history. At the limit they stop growing and are marked as incomplete.
-  private let capacity = 500_000
+  var capacity = TableCapacity("consumer-lists")
   private var count = 0
   /// The number of additions to lists that were ignored at the limit.
-  package private(set) var omitted = 0
+  package var omitted: Int { capacity.refusedCount }
   private var byNode: [NodeID: Consumer] = [:]
   private var byService: [ServiceID: [NodeID]] = [:]
   var now = Instant.distantPast
@@ -199,7 +199,7 @@ package final class ConsumerLists {
   }
 
   private func addList(for event: Event, to consumer: Consumer) {
-    guard consumer.lists[event.service] == nil, count < capacity else { return }
+    guard consumer.lists[event.service] == nil, capacity.admits(count: count) else { return }
     add(HeldList(first: Citation(event)), of: event.service, to: consumer)
     count += 1
   }
@@ -217,8 +217,8 @@ package final class ConsumerLists {
   }
 
   private func apply(_ event: Event, to consumer: Consumer) {
-    let canGrow = count < capacity
-    if !canGrow, event.kind == .consumerAdded { omitted += 1 }
+    let canGrow = capacity.hasRoom(count: count)
+    if !canGrow, event.kind == .consumerAdded { capacity.recordRefusal() }
     addList(for: event, to: consumer)
     if consumer.stopped != nil, event.kind == .consumerAdded, event.listEntryOrigin == .subscription
     {
@@ -228,7 +228,7 @@ package final class ConsumerLists {
     guard var list = consumer.lists.removeValue(forKey: event.service) else { return }
     let before = list.periods.count
     list.apply(event, canGrow: canGrow, names)
-    let kept = count < capacity / 2 ? Self.endedPerList : 4
+    let kept = capacity.isCrowded(count: count) ? 4 : Self.endedPerList
     if list.endedCount > 2 * kept { list.trim(keeping: kept) }
     count += list.periods.count - before
     consumer.lists[event.service] = list

@@ -8,12 +8,11 @@ package struct ConsumerNamespaces {
     var isFinal: Bool
   }
 
-  private static let maxCount = 1 << 17
-
   /// The services that servers logged.
   private var served = IDSet<ServiceID>()
   /// The pairs of service and provider IP address that servers logged.
   private var hosts = IDHashTable()
+  var hostCapacity = TableCapacity("provider-hosts")
   private var servicesByName = ServicesByName()
   /// The namespace in which each application last registered.
   private var own: [NodeID: String] = [:]
@@ -27,12 +26,17 @@ package struct ConsumerNamespaces {
   mutating func recordServed(_ service: ServiceID, at host: NameID) {
     guard !service.isNone else { return }
     served.insert(service)
-    if !host.isNone, hosts.count < Self.maxCount { hosts.set(Self.key(service, host), 1) }
+    guard !host.isNone else { return }
+    if hostCapacity.hasRoom(count: hosts.count) {
+      hosts.set(Self.key(service, host), 1)
+    } else if !wasServed(service, at: host) {
+      hostCapacity.recordRefusal()
+    }
   }
 
   /// Makes room for new providers once the table is half full, by keeping only the `current` ones.
   mutating func forgetProviders(except current: some Sequence<(ServiceID, NameID)>) {
-    guard hosts.count >= Self.maxCount / 2 else { return }
+    guard hostCapacity.isCrowded(count: hosts.count) else { return }
     let kept = current.filter { wasServed($0, at: $1) }
     hosts = IDHashTable()
     for (service, host) in kept { recordServed(service, at: host) }

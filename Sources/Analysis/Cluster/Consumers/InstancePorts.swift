@@ -10,9 +10,7 @@ package struct InstancePorts: Sendable {
     var ip: String
   }
 
-  private static let maxCount = 100_000
-
-  private var ports: [Key: Set<Int>] = [:]
+  private var ports = BoundedTable<Key, Set<Int>>("instance-ports")
 
   package init() {}
 
@@ -36,9 +34,11 @@ package struct InstancePorts: Sendable {
 
   private mutating func record(_ port: Int, for key: Key) {
     // Two ports are enough to know that the address is ambiguous.
-    guard ports[key].map({ $0.count < 2 }) ?? (ports.count < Self.maxCount) else { return }
+    guard ports[key]?.count ?? 0 < 2 else { return }
     ports[key, default: []].insert(port)
   }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) { body(&ports.capacity) }
 
   mutating func forget(_ service: ServiceID, at host: NameID, _ names: SymbolTable) {
     for group in [names.group(service), nil] {

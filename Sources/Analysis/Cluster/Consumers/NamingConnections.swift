@@ -14,6 +14,7 @@ struct NamingConnections: Sendable {
     var until = Instant.distantFuture
   }
 
+  /// The number of connections and of outages that are kept; the oldest give way to new ones.
   private static let maxCount = 256
   /// The longest pause between failed polls of a 1.x client: 60 s of back-off (`HostReactor.UpdateTask`) plus timeouts.
   private static let maxPollGapMs: Int64 = 90_000
@@ -76,7 +77,7 @@ struct NamingConnections: Sendable {
       lost.insert(own.owner)
     } else {
       failedPoll = nil
-      if lost.count < Self.maxCount { lost.insert(event.name) }
+      lost.insert(event.name)
     }
     if let last = outages.last, last.until == nil { return }
     if outages.count == Self.maxCount { outages.removeFirst() }

@@ -83,6 +83,8 @@ package struct NodeState: Sendable {
   /// True if the node's access log was read.
   package private(set) var hasAccess = false
   package private(set) var hasPushes = false
+  /// True if a subscriber answered a push over UDP.
+  package private(set) var hasPushAnswers = false
 
   /// The clients connected directly to this node, recognised by a `connect` line with no sync from a peer before it.
   private var native = IDSet<ClientID>()
@@ -296,6 +298,7 @@ package struct NodeState: Sendable {
       isBeingUpgraded = datumSince.map { event.at - $0 > 15_000 } ?? false
     case .push:
       hasPushes = true
+    case .pushAnswered: hasPushAnswers = true
     default: break
     }
   }

@@ -19,9 +19,7 @@ struct DisabledRegistrations {
     var at: Instant
   }
 
-  private static let maxCount = 100_000
-
-  private var registrations: [Key: Registration] = [:]
+  private var registrations = BoundedTable<Key, Registration>("disabled-registrations")
 
   /// Applies a successful registration request, or a provider's line about its registration.
   @inline(__always)
@@ -34,7 +32,7 @@ struct DisabledRegistrations {
     guard !event.instance.isNone else { return }
     let key = Key(event.service, names.ip(event.instance), names)
     let address = names.address(event.instance)
-    if event.flags.contains(.disabled), registrations.count < Self.maxCount {
+    if event.flags.contains(.disabled) {
       let group = event.kind == .register ? names.group(event.service) : nil
       registrations[key] = Registration(group: group, address: address, at: event.at)
     } else if registrations[key]?.address == address {
@@ -50,6 +48,10 @@ struct DisabledRegistrations {
       instance.address.isNone || instance.address == found.address
     else { return nil }
     return found.at
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&registrations.capacity)
   }
 
   mutating func forget(_ service: ServiceID, at host: NameID, _ names: SymbolTable) {

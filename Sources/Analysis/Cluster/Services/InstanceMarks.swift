@@ -8,15 +8,13 @@ package struct InstanceMarks: Sendable {
     var since: Instant
   }
 
-  private static let maxCount = 200_000
-
   /// The instances that some node has held under their `ip:port`, which excludes those of gRPC clients.
   var everHeld = IDSet<InstanceID>()
   /// The time at which Nacos last discarded the offline state and weight of each instance.
-  private(set) var metadataExpiries: [InstanceID: Instant] = [:]
+  private(set) var metadataExpiries = BoundedTable<InstanceID, Instant>("metadata-expiries")
   /// The last change of each instance's weight in a 1.x datum.
-  package private(set) var weights: [InstanceID: InstanceWeight] = [:]
-  private var health: [UInt64: Health] = [:]
+  package private(set) var weights = BoundedTable<InstanceID, InstanceWeight>("instance-weights")
+  private var health = BoundedTable<UInt64, Health>("instance-health")
 
   /// The last change of health that `node` logged.
   func health(of instance: InstanceID, on node: NodeID) -> Health? {
@@ -25,19 +23,22 @@ package struct InstanceMarks: Sendable {
 
   mutating func recordHealth(_ event: Event, isHealthy: Bool) {
     let key = ClusterState.key(event.instance, event.node)
-    guard !event.instance.isNone, health.count < Self.maxCount || health[key] != nil else { return }
+    guard !event.instance.isNone else { return }
     health[key] = Health(node: event.node, isHealthy: isHealthy, since: event.at)
   }
 
   mutating func recordWeight(_ event: Event) {
-    if weights.count < Self.maxCount { weights[event.instance] = event.weight }
+    weights[event.instance] = event.weight
   }
 
   mutating func recordMetadataExpiry(_ event: Event) {
-    guard metadataExpiries.count < Self.maxCount || metadataExpiries[event.instance] != nil else {
-      return
-    }
     metadataExpiries[event.instance] = event.at
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&metadataExpiries.capacity)
+    body(&weights.capacity)
+    body(&health.capacity)
   }
 
   mutating func forget(_ instance: InstanceID) { metadataExpiries[instance] = nil }

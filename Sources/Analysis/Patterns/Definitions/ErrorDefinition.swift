@@ -27,6 +27,8 @@ package struct ErrorDefinition: Equatable, Sendable {
     /// The error is resolved only when an instance of the named service registers, not when it merely stops being
     /// logged.
     case offered
+    /// The error is resolved once the node executes an offline, an online or another update of an instance.
+    case updated
     /// The error was logged by an application outside its Nacos client, so advice about servers does not apply.
     case application
     /// Any program can log this error, and there is no evidence that Nacos did.

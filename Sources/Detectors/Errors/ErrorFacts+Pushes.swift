@@ -1,0 +1,39 @@
+import Analysis
+import Primitives
+
+// The conditions under which a logged push failure needs no action.
+extension ErrorFacts {
+  /// Number of failed pushes in one lasting episode that is no longer routine.
+  private static let manyFailedPushes: Int64 = 10
+
+  private var isPushTimeout: Bool { logged.pattern == "reasons-core-naming.push-timeout" }
+
+  private var isPushFailure: Bool { logged.event == .pushFailed || isPushTimeout }
+
+  /// True for failed pushes of a node whose other pushes succeed, unless `push-failed` reports their subscriber.
+  ///
+  /// The subscriber had just exited, or answered too early and gets the list again.
+  var isRoutinePushFailure: Bool {
+    guard isPushFailure, !logged.isPasted, showsWorkingPushes else { return false }
+    // An exit fails one push for each service. In the push log a timeout only gives the reason of the line before it,
+    // and those of all subscribers form one episode.
+    let isPassing =
+      logged.isBrief || error.measured["count"] ?? 1 < Self.manyFailedPushes
+      || isPushTimeout && error.opener?.log == .namingPush
+    return isPassing && context.others.pushFailures(on: state.node, around: error).isEmpty
+  }
+
+  /// True if `push-failed` reports the subscribers of an error up to its last line, and all their failures have ended.
+  var isOfEndedPushFailures: Bool {
+    guard isPushFailure else { return false }
+    let failures = context.others.pushFailures(on: state.node, around: error)
+    return failures.allSatisfy { $0.healed == true }
+      && failures.contains { error.ended <= $0.ended + LoggedErrorRules.near }
+  }
+
+  /// True if some pushes of the node arrived, and its logs are more than an excerpt that was chosen for the failures.
+  private var showsWorkingPushes: Bool {
+    state.hasPushes && NodeState.connectionCheckLogs.contains(where: state.isSteady)
+      || state.hasPushAnswers && (state.hasAccess || state.isRead(.namingServer))
+  }
+}
