@@ -203,6 +203,9 @@ struct PeerRules: Detector {
 /// if the version is unknown, a forwarded copy shows that.
 struct RegistrationRules: Detector {
   private var done: [InstanceOnNode: Finding] = [:]
+  /// The findings whose instance has reached all nodes or has left.
+  private var healed: [Finding] = []
+  private var nextPoll = Instant.distantPast
   /// The nodes that were seen to forward a registration.
   private var forwarding: Set<NodeID> = []
 
@@ -265,14 +268,36 @@ struct RegistrationRules: Detector {
       forwarding.insert(node).inserted
     else { return }
     done = done.filter { $0.key.node != node }
+    healed.removeAll { $0.operated == node }
   }
 
-  mutating func forget(_ retention: Retention) { done = done.filter { !retention.drops($0.value) } }
+  /// Ends the findings on which the nodes agree again, as they do once the instance's node becomes responsible for it.
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    guard !done.isEmpty, second >= nextPoll else { return }
+    nextPoll = second + 5_000
+    for (key, var finding) in done where second - finding.ended > SyncDelays.usual {
+      let (client, service) = (finding.key + "#true", finding.subject.service)
+      let id = clusterState.names.client(client)
+      let holders = clusterState.servers.count { clusterState.publishes(id, service, on: $0) }
+      // Without naming-server.log no node is seen to hold it.
+      guard clusterState.hasPublished(id, on: key.node),
+        holders == 0 || holders == clusterState.nodeCount && holders > 1
+      else { continue }
+      (finding.healed, finding.ended) = (true, second)
+      healed.append(finding)
+      done[key] = nil
+    }
+  }
+
+  mutating func forget(_ retention: Retention) {
+    done = done.filter { !retention.drops($0.value) }
+    healed.removeAll(where: retention.drops)
+  }
 
   func findings(at now: Instant) -> [Finding] {
-    done.sorted {
-      ($0.value.began, $0.key.instance.rawValue, $0.key.node)
-        < ($1.value.began, $1.key.instance.rawValue, $1.key.node)
-    }.map(\.value)
+    (healed + done.values).sorted {
+      ($0.began, $0.subject.instance.rawValue, $0.operated)
+        < ($1.began, $1.subject.instance.rawValue, $1.operated)
+    }
   }
 }

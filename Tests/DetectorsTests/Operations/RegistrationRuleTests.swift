@@ -22,6 +22,20 @@ struct RegistrationRuleTests {
     #expect(one.affected == [NodeID(2), NodeID(3)] && one.measured["count"] == 2)
   }
 
+  @Test("The finding ends when all nodes have the instance, or none", arguments: [true, false])
+  func ends(isSynced: Bool) {
+    var scene = Scenario()
+    scene.post(1, "orders", Self.a, by: .client("10.0.1.21"), at: 100, api: 3)
+    scene.change(1, "orders", Self.a + "#true", at: 100)
+    if isSynced {
+      for node in [2, 3] { scene.change(node, "orders", Self.a + "#true", at: 150) }
+    } else {
+      scene.remove(1, "orders", Self.a + "#true", at: 150)
+    }
+    #expect(scene.judged(to: 140).findings(.writeNotForwarded).map(\.healed) == [nil])
+    #expect(scene.judged(to: 160).findings(.writeNotForwarded).map(\.healed) == [true])
+  }
+
   @Test("Owned, v1, forwarded, refused and persistent registrations are not reported")
   func quiet() {
     var scene = Scenario()
