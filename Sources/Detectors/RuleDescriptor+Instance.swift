@@ -79,7 +79,8 @@ extension RuleDescriptor {
 
   static let offlineRecordExpired = RuleDescriptor(
     .offlineRecordExpired, about: .instance, severities: [.notice, .critical],
-    detector: OperationRules.self, events: [.metadataExpired, .push], dependsOnIntent: true)
+    detector: OperationRules.self, events: [.metadataExpired, .push], dependsOnIntent: true,
+    variants: [.main, .reconnect])
 
   static let operationFailed = RuleDescriptor(
     .operationFailed, about: .instance, severities: [.notice, .warning],
@@ -186,8 +187,9 @@ extension RuleDescriptor {
     limits: [RuleLimit("short", \IgnoredListRules.minDurationMs)])
 
   static let halfOpenConnection = RuleDescriptor(
-    .halfOpenConnection, about: .view, severities: [.warning], detector: ClientCopyRules.self,
-    events: [.clientDisconnect, .clientConnect], consequence: .ofNodes,
+    .halfOpenConnection, about: .view, severities: [.notice, .warning],
+    detector: ClientCopyRules.self,
+    events: [.clientDisconnect, .clientConnect], consequence: .ofNodes, variants: [.main, .again],
     limits: [RuleLimit("settled", \ClientCopyRules.settled)])
 
   static let pushFailed = RuleDescriptor(

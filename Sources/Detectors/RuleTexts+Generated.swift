@@ -276,7 +276,12 @@ words: [
 title: ("{to} dropped {clients} {clients|client|clients} that {from} still has", "{to} 丢弃了 {from} 仍保持连接的 {clients} 个客户端"),
 text: ("{clients} {clients|client is|clients are} connected to {from} ({detail}). {to} removed its {clients|copy|copies}, although {from} did not log that the {clients|connection|connections} ended. A node does this after 3 min without a verification. {from} shows the instances, but {to} does not.", "{clients} 个客户端连接在 {from} 上（如 {detail}）。{to} 移除了它们的副本：节点在 3 分钟内没有收到校验时会这样做，而 {from} 并未记录连接断开。这些实例在 {from} 上可见，在 {to} 上缺失。"),
 advice: [
-("Check the link from {from} to {to} (port 9849) and the host of the client. 2.2.0 to 2.2.4 do not notice when a client's network is cut (#10773).", "检查 {from} 到 {to} 的链路（9849 端口）以及客户端主机。2.2.0 至 2.2.4 无法察觉客户端断网（#10773）。"),]),],
+("Check the link from {from} to {to} (port 9849) and the host of the client. 2.2.0 to 2.2.4 do not notice when a client's network is cut (#10773).", "检查 {from} 到 {to} 的链路（9849 端口）以及客户端主机。2.2.0 至 2.2.4 无法察觉客户端断网（#10773）。"),]),
+"again": RuleWords(
+title: ("{to} dropped the client {detail} for a few seconds", "{to} 曾短暂丢弃客户端 {detail}"),
+text: ("{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not show {clients|its|their} instances.", "{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间不显示它们的实例。"),
+advice: [
+("2.1.2 to 2.2.4 do this although the link is fine (#10056). Upgrade to 2.3.0 or later.", "2.1.2 至 2.2.4 即使链路正常也会如此（#10056）。请升级到 2.3.0 或更高版本。"),]),],
 falsePositives: [
 ("2.1.2 to 2.2.4 drop copies every 3 min although the link is fine, and get them back within seconds (#10056, #10693; fixed in 2.3.0).", "2.1.2 至 2.2.4 即使链路正常也会每 3 分钟丢弃一次副本，数秒后恢复（#10056、#10693，2.3.0 修复）。"),],
 limits: [
@@ -680,7 +685,12 @@ title: ("The offline state of {subject} was deleted although the instance is ali
 text: ("A node deleted the metadata that keeps {subject} offline, although the instance is registered on {affected}. The nodes still show it offline until the next change of the service. Then it goes online, although nobody clicked Online.", "某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍显示下线，之后无人操作也会恢复上线。"),
 advice: [
 ("Take {subject} offline again now, or it will go online by itself.", "请立即再次下线 {subject}，否则它会自动上线。"),
-("This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after nacos.naming.clean.expired-metadata.expired-time, 60 s by default). Nacos 2.3.0 fixed it for reconnects (#10975). After a restart of a node it happens up to 3.2.4 (#11890).", "客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 nacos.naming.clean.expired-metadata.expired-time 之后，默认 60 秒）。重连场景在 2.3.0 修复（#10975）；节点重启场景直到 3.2.4 仍存在（#11890）。"),]),],
+("This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after nacos.naming.clean.expired-metadata.expired-time, 60 s by default). Nacos 2.3.0 fixed it for reconnects (#10975). After a restart of a node it happens up to 3.2.4 (#11890).", "客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 nacos.naming.clean.expired-metadata.expired-time 之后，默认 60 秒）。重连场景在 2.3.0 修复（#10975）；节点重启场景直到 3.2.4 仍存在（#11890）。"),]),
+"reconnect": RuleWords(
+title: ("The offline state of {subject} was deleted while its earlier connection was still held", "{subject} 的旧连接尚未清除，其下线状态已被删除"),
+text: ("{subject} had reconnected when a node failed, and has deregistered since. Its offline state was then deleted while {affected} still held the earlier connection. The stopped instance can be listed again until that connection is dropped.", "{subject} 在节点故障时重连过，之后已注销。随后其下线状态被删除，而 {affected} 仍保留着它的旧连接：在旧连接被清除之前，这个已停止的实例可能再次出现在列表中。"),
+advice: [
+("Nacos drops the earlier connection by itself, within about three minutes.", "Nacos 会在约 3 分钟内自行清除旧连接。"),]),],
 falsePositives: [
 ("The lines of a gRPC client do not name its port. If the service has several instances at one IP, the deleted state may belong to another one that is gone. Then the finding is marked as only possible.", "gRPC 客户端的日志不含端口。若同一 IP 上有该服务的多个实例，被删除的状态可能属于已离开的相邻实例；此时仅以“可能”给出。"),],
 limits: [:],

@@ -369,6 +369,14 @@ offline-record-expired:
         - {en: 'Take {subject} offline again now, or it will go online by itself.', zh: '请立即再次下线 {subject}，否则它会自动上线。'}
         - en: 'This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after nacos.naming.clean.expired-metadata.expired-time, 60 s by default). Nacos {fixed:offlineLostByReconnect} fixed it for reconnects (#10975). After a restart of a node it happens up to {last:offlineLostByRestart} (#11890).'
           zh: '客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 nacos.naming.clean.expired-metadata.expired-time 之后，默认 60 秒）。重连场景在 {fixed:offlineLostByReconnect} 修复（#10975）；节点重启场景直到 {last:offlineLostByRestart} 仍存在（#11890）。'
+    # The provider has deregistered; only the connection that it had to a failed node is left.
+    reconnect:
+      title: {en: 'The offline state of {subject} was deleted while its earlier connection was still held', zh: '{subject} 的旧连接尚未清除，其下线状态已被删除'}
+      text:
+        en: '{subject} had reconnected when a node failed, and has deregistered since. Its offline state was then deleted while {affected} still held the earlier connection. The stopped instance can be listed again until that connection is dropped.'
+        zh: '{subject} 在节点故障时重连过，之后已注销。随后其下线状态被删除，而 {affected} 仍保留着它的旧连接：在旧连接被清除之前，这个已停止的实例可能再次出现在列表中。'
+      advice:
+        - {en: 'Nacos drops the earlier connection by itself, within about three minutes.', zh: 'Nacos 会在约 3 分钟内自行清除旧连接。'}
   false-positives:
     - en: 'The lines of a gRPC client do not name its port. If the service has several instances at one IP, the deleted state may belong to another one that is gone. Then the finding is marked as only possible.'
       zh: 'gRPC 客户端的日志不含端口。若同一 IP 上有该服务的多个实例，被删除的状态可能属于已离开的相邻实例；此时仅以“可能”给出。'

@@ -101,6 +101,15 @@ half-open-connection:
       advice:
         - en: 'Check the link from {from} to {to} (port 9849) and the host of the client. {releases:cutClientStays} do not notice when a client''s network is cut (#10773).'
           zh: '检查 {from} 到 {to} 的链路（9849 端口）以及客户端主机。{releases:cutClientStays} 无法察觉客户端断网（#10773）。'
+    # The copy was back with the next verification.
+    again:
+      title: {en: '{to} dropped the client {detail} for a few seconds', zh: '{to} 曾短暂丢弃客户端 {detail}'}
+      text:
+        en: '{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not show {clients|its|their} instances.'
+        zh: '{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间不显示它们的实例。'
+      advice:
+        - en: '{releases:verificationFails} do this although the link is fine (#10056). Upgrade to {fixed:verificationFails} or later.'
+          zh: '{releases:verificationFails} 即使链路正常也会如此（#10056）。请升级到 {fixed:verificationFails} 或更高版本。'
   false-positives:
     - en: '{releases:verificationFails} drop copies every 3 min although the link is fine, and get them back within seconds (#10056, #10693; fixed in {fixed:verificationFails}).'
       zh: '{releases:verificationFails} 即使链路正常也会每 3 分钟丢弃一次副本，数秒后恢复（#10056、#10693，{fixed:verificationFails} 修复）。'

@@ -184,6 +184,8 @@ struct ClientCopyRules: Detector {
   private var waiting: [DroppedClientCopy] = []
   private var waitingCapacity = TableCapacity("dropped-copies")
   private var cases = EpisodeTracker<OwnerAndPeer, DroppedClients>("dropped-copy-episodes")
+  /// The copies that a node got back with the next verification.
+  private var blips = EpisodeTracker<OwnerAndPeer, DroppedClients>("briefly-dropped-copies")
   /// The dropped clients that their owner still holds, and when it released each of the others.
   private var held = BoundedTable<ClientID, DroppedClientCopy>("held-clients")
   private var released: [ClientID: Instant] = [:]
@@ -200,6 +202,7 @@ struct ClientCopyRules: Detector {
       sent[Int(event.node.rawValue)] = event.at
     case .clientDisconnect: dropped(event, clusterState)
     case .clientConnect:
+      if !waiting.isEmpty { returned(event, clusterState) }
       for (pair, _, one) in cases.open.values
       where pair.node == event.node && one.clients.contains(event.client) {
         cases.open[pair]?.episode.heal(by: Citation(event))
@@ -219,6 +222,20 @@ struct ClientCopyRules: Detector {
         DroppedClientCopy(client: event.client, holder: node, citation: Citation(event)))
       return
     }
+  }
+
+  /// Settles a dropped copy that its node got back, which proves that the owner still held the client.
+  private mutating func returned(_ event: Event, _ clusterState: ClusterState) {
+    let place = waiting.firstIndex { $0.client == event.client && $0.citation.node == event.node }
+    guard let place else { return }
+    let one = waiting.remove(at: place)
+    guard event.at - one.citation.at < settled else { return record(one, clusterState) }
+    let pair = OwnerAndPeer(holder: one.holder, node: event.node)
+    let first = DroppedClients(
+      clients: [], text: clusterState.names.text(one.client), isSilent: false)
+    blips.extend(pair, one.citation, maxGapMs: patience, or: first)
+    blips.open[pair]?.note.clients.insert(one.client)
+    blips.open[pair]?.episode.heal(by: Citation(event))
   }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
@@ -283,17 +300,28 @@ struct ClientCopyRules: Detector {
   mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
     body(&waitingCapacity)
     body(&cases.capacity)
+    body(&blips.capacity)
     body(&held.capacity)
   }
 
   mutating func forget(_ retention: Retention) {
     cases.forget(retention)
+    blips.forget(retention)
     let clients = Set(cases.all().flatMap(\.note.clients))
     released = released.filter { clients.contains($0.key) }
   }
 
   func findings(at now: Instant) -> [Finding] {
-    cases.all().map { pair, episode, one in
+    let brief = blips.all().map { pair, episode, one in
+      Finding(
+        .halfOpenConnection, .notice, .proved, episode, at: now,
+        subject: Finding.Subject(
+          client: one.clients.count == 1 ? one.clients.first ?? .none : .none),
+        from: pair.holder, to: pair.node, affected: [pair.node],
+        measured: ["clients": Int64(one.clients.count)], key: one.text, detail: one.text,
+        variant: .again)
+    }
+    let lasting = cases.all().map { pair, episode, one in
       let isSilent = one.isSilent && one.clients.count >= many
       var episode = episode
       let ends = one.clients.compactMap { released[$0] }
@@ -308,7 +336,8 @@ struct ClientCopyRules: Detector {
       if one.clients.count == 1, let only = one.clients.first { finding.subject.client = only }
       finding.measured = ["clients": Int64(one.clients.count)]
       return finding
-    }.sorted { ($0.began, $0.from, $0.to) < ($1.began, $1.from, $1.to) }
+    }
+    return (lasting + brief).sorted { ($0.began, $0.from, $0.to) < ($1.began, $1.from, $1.to) }
   }
 }
 

@@ -8,6 +8,8 @@ struct FinalListing {
   var isShown: Bool?
   /// Whether the node holds the instance and leaves it out of its list.
   var isOffline: Bool
+  /// False if the instance has left the node, or none of its lines shows it any more.
+  var isHeld: Bool
   var reason: ListingReason?
   /// True if the node's own lines show the state.
   var isLogged: Bool
@@ -19,6 +21,10 @@ struct FinalListing {
 
 /// Reads the last step of the histories of operations' targets.
 struct FinalListings {
+  private static let absenceReasons: [ListingReason?] = [
+    .beforeLogs, .neverRegistered, .noNamingLog, .unnamedDeparture,
+  ]
+
   private let cluster: ClusterState
   private let history: ClusterHistory
   /// Callers go service by service.
@@ -58,7 +64,9 @@ struct FinalListings {
         default: step.state.isListed
         }
       return FinalListing(
-        node: replay.node, isShown: isShown, isOffline: step.state == .offline, reason: step.reason,
+        node: replay.node, isShown: isShown, isOffline: step.state == .offline,
+        isHeld: step.state != .gone && !Self.absenceReasons.contains(step.reason),
+        reason: step.reason,
         isLogged: step.certainty == .logged,
         logsOfflines: replay.state.delivered >= 0 || replay.isV1,
         evidence: list?.line ?? target.transitions[index].last?.evidence.last)

@@ -244,16 +244,19 @@ extension OperationRules {
       }
       guard !holders.isEmpty else { continue }
       // A node that was cut off still holds a provider that has deregistered.
-      let deregistered = facts.replays.flatMap(\.transitions).filter {
-        $0.kind == .gone && !$0.byDisconnect && $0.changedAt < mark.at && isMine($0)
-          && clusterState.names.isConnection($0.client)
-      }.map(\.client)
+      let deregistered = deregistrations(facts, before: mark.at, clusterState)
       let held = holders.flatMap { replay in
         publishers(on: replay)
           + replay.transitions.filter { $0.changedAt > mark.at && $0.kind == .gone && isMine($0) }
           .map(\.client)
       }
-      if !held.isEmpty, held.allSatisfy(deregistered.contains) { continue }
+      if !held.isEmpty, held.allSatisfy(deregistered.map(\.client).contains) { continue }
+      // After a node has failed, its peers hold the provider's earlier connection for three minutes.
+      let hasStopped =
+        !held.isEmpty
+        && held.allSatisfy { old in
+          deregistered.contains { $0.replaces(old, expiredAt: mark.at, clusterState) }
+        }
       // A gRPC client's port is not in its lines: with several instances at the address it may have been another's.
       let address = clusterState.names.address(facts.operation.instance)
       let neighbours = clusterState.named(
@@ -262,14 +265,51 @@ extension OperationRules {
         .allSatisfy { clusterState.names.isConnection($0) }
       let unsure = byAddress && neighbours.count > 1
       var finding = facts.finding(
-        .offlineRecordExpired, unsure ? .notice : .critical,
-        unsure ? .possible : byAddress ? .likely : .proved, until: mark.at, healed: false,
+        .offlineRecordExpired, unsure || hasStopped ? .notice : .critical,
+        unsure ? .possible : byAddress ? .likely : .proved, until: mark.at,
+        healed: hasStopped ? nil : false,
         affected: holders.map(\.node), measured: ["offlineForMs": mark.at - facts.span.to],
-        evidence: [mark.citation])
+        evidence: [mark.citation], variant: hasStopped ? .reconnect : .main)
       finding.began = mark.at - 1
       return finding
     }
     return nil
+  }
+
+  /// A gRPC provider's own removal of its instance.
+  private struct Deregistration {
+    var client: ClientID
+    var at: Instant
+
+    /// True if `old` is this connection, or one that its provider had before.
+    func replaces(_ old: ClientID, expiredAt expiry: Instant, _ clusterState: ClusterState) -> Bool
+    {
+      let names = clusterState.names
+      if old == client || names.isStandIn(old) || clusterState.isReconnect(client, replacing: old) {
+        return true
+      }
+      // The removal that made the record expire was one of this instance. The cleaner runs every 5 s.
+      let kept = CauseAnalysis.recordKept
+      return names.isConnection(old)
+        && names.epochMilliseconds(old) < names.epochMilliseconds(client)
+        && (kept - SyncDelays.usual...kept + 5_000 + SyncDelays.usual).contains(expiry - at)
+    }
+  }
+
+  /// The deregistrations from the host of an operation's instance before `moment`.
+  private func deregistrations(
+    _ facts: OperationFacts, before moment: Instant, _ clusterState: ClusterState
+  ) -> [Deregistration] {
+    let names = clusterState.names
+    let removed = facts.replays.flatMap(\.transitions)
+      .filter { $0.kind == .gone && !$0.byDisconnect }
+      .map { Deregistration(client: $0.client, at: $0.changedAt) }
+    // A connection that registers and deregisters between two lists leaves no transition.
+    let asked = clusterState.operations.of(facts.operation.service).filter { $0.via == .grpc }
+      .map { Deregistration(client: $0.client, at: $0.opener.at) }
+    return (removed + asked).filter {
+      $0.at < moment && names.isConnection($0.client) && facts.operation.isAbout($0.client, names)
+    }
   }
 
   /// The finding for a new instance that inherited the offline state of its address.
@@ -402,18 +442,18 @@ extension OperationRules {
       if effect.state == .applied, let from = effect.from, from - first > limit {
         behind.append(effect)
         until = max(until, from)
-      } else if effect.isBehind, facts.end - first > limit {
+      } else if effect.isBehind || effect.reason == .left,
+        let last = effect.lag?.until ?? (effect.isBehind ? facts.end : nil), last - first > limit
+      {
         behind.append(effect)
-        until = max(until, facts.end)
-      } else if effect.reason == .left, let left = effect.lag?.until, left - first > limit {
-        behind.append(effect)
-        until = max(until, left)
+        until = max(until, last)
       }
     }
     guard !behind.isEmpty else { return nil }
     var finding = facts.finding(
       .splitView, .critical, .likely, until: until,
-      healed: !behind.contains(where: \.isBehind), affected: behind.map(\.node),
+      healed: !behind.contains { $0.isBehind && $0.lag?.until == nil },
+      affected: behind.map(\.node),
       measured: ["differedMs": until - first],
       evidence: behind.flatMap(\.evidence) + applied.flatMap(\.evidence).prefix(2))
     finding.began = first

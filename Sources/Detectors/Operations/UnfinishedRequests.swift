@@ -5,8 +5,6 @@ import Primitives
 package struct UnfinishedRequests {
   /// Maximum number of candidate instances to name for a failed console click.
   private static let maxCandidates = 3
-  /// Time after a failed click in which another from the same browser counts as a retry, in ms.
-  private static let retry: Int64 = 300_000
 
   /// Requests that failed without a retry, were undone, or have an unknown outcome.
   package private(set) var open: [UnresolvedIssue] = []
@@ -32,6 +30,8 @@ package struct UnfinishedRequests {
   private let hidden: [(span: Operation.ProcessingPeriod, service: ServiceID)]
   /// Ids of the operations whose instance no node lists any more.
   private var done: Set<Int> = []
+  /// Ids of the operations whose provider has left all nodes, or was replaced by another at its address.
+  private var departed: Set<Int> = []
   /// Ids of the offlines whose instance a node still holds and hides, and which can therefore still be undone.
   private(set) var offlinesInForce: Set<Int> = []
 
@@ -64,11 +64,12 @@ package struct UnfinishedRequests {
       }
     }
     explainReturns()
-    for index in operationResults.indices
-    where operationResults[index].operation.kind == .write
-      && operationResults[index].operation.status >= 400
-    {
-      open += failedClick(index)
+    let clicks = operationResults.indices.filter {
+      operationResults[$0].operation.kind == .write && operationResults[$0].operation.status >= 400
+    }
+    if !clicks.isEmpty {
+      let successes = LastSuccesses(operationResults)
+      for index in clicks { open += failedClick(index, successes) }
     }
     for result in operationResults where result.operation.isUnnamedOffline {
       if let one = laggingClick(result) {
@@ -108,10 +109,16 @@ package struct UnfinishedRequests {
       {
         return over
       }
-      // These are about an instance that is hidden, or about another one than the request named.
-      let others: [Rule] = [.offlineInherited, .offlineRecordExpired, .operationMissedTarget]
-      return done.contains(operationResult.operation.id) && !others.contains(finding.rule)
-        ? over : finding
+      let id = operationResult.operation.id
+      let isOver =
+        switch finding.rule {
+        // These are about an instance that is hidden.
+        case .offlineInherited, .offlineRecordExpired: departed.contains(id)
+        // This is about another instance than the request named.
+        case .operationMissedTarget: false
+        default: done.contains(id)
+        }
+      return isOver ? over : finding
     }
   }
 
@@ -190,6 +197,7 @@ package struct UnfinishedRequests {
     guard !shown.isEmpty else { return unknown(operationResult, back, all) }
     let (reason, since) = reason(operationResult, back, shown)
     if reason == .registeredAgain, operation.kind == .offline, isReplaced(operation, at: since) {
+      departed.insert(operation.id)
       return nil
     }
     var open = UnresolvedIssue(reason, of: operation, shown, since: since)
@@ -207,6 +215,10 @@ package struct UnfinishedRequests {
       guard operation.kind == .offline, end - span.to > OperationStore.window,
         open.nodes.allSatisfy(applied.contains), !isClicked(operation.service, after: span.to)
       else { return nil }
+      guard !isReplaced(operation, at: end) else {
+        departed.insert(operation.id)
+        return nil
+      }
       open.reason = .registeredAgain
       return open
     }
@@ -304,11 +316,14 @@ package struct UnfinishedRequests {
     _ standings: [FinalListing]
   ) -> UnresolvedIssue? {
     let operation = operationResult.operation
-    let wrong = (back + operationResult.effects.filter(\.isBehind)).map(\.node)
+    // A node drops the copy of a closed connection by itself, so only lines that still show it make a task.
+    let behind = operation.via == .grpc ? [] : operationResult.effects.filter(\.isBehind)
+    let wrong = (back + behind).map(\.node)
+    if !standings.isEmpty, !standings.contains(where: \.isHeld) { departed.insert(operation.id) }
     let unknown = standings.filter {
       $0.isShown == nil && $0.reason != .tooRecent && wrong.contains($0.node)
     }
-    if !unknown.isEmpty {
+    if !unknown.isEmpty, operation.kind != .offline || !isReplaced(operation, at: end) {
       return UnresolvedIssue(
         .unknown, of: operation, unknown, since: back.compactMap(\.back?.from).min())
     }
@@ -320,7 +335,8 @@ package struct UnfinishedRequests {
     } else if operationResult.findings.contains(where: { $0.rule == .deleteHadNoEffect }) {
       return UnresolvedIssue(.nothingRemoved, of: operation, standings, since: nil)
     } else if operation.status >= 400, operation.kind != .deregister,
-      !operationResult.effects.contains(where: { $0.state == .applied })
+      !operationResult.effects.contains(where: { $0.state == .applied }),
+      !isReplaced(operation, at: end)
     {
       return UnresolvedIssue(.unknown, of: operation, standings, since: nil)
     }
@@ -410,17 +426,13 @@ package struct UnfinishedRequests {
 
   // MARK: clicks that failed
 
-  /// One issue per possible target of a failed, unidentified console click, unless a list shows that it was done.
-  private mutating func failedClick(_ index: Int) -> [UnresolvedIssue] {
+  /// One issue per possible target of a failed, unidentified console click, until one of them is offline or has left.
+  private mutating func failedClick(_ index: Int, _ successes: LastSuccesses) -> [UnresolvedIssue] {
     let click = results[index].operation
     guard let span = click.span else { return [] }
     var unnamed = UnresolvedIssue(.unnamed, of: click, [], since: nil)
     guard let service = click.candidates.first?.service else {
-      let limit = span.to + UnfinishedRequests.retry
-      let later = results[(index + 1)...].lazy.map(\.operation)
-      let isRepeated = later.prefix { ($0.span?.from ?? span.to) <= limit }
-        .contains { $0.remote == click.remote && $0.via == click.via && $0.status < 400 }
-      return isRepeated ? [] : [unnamed]
+      return successes.follow(click) ? [] : [unnamed]
     }
     var left: [UnresolvedIssue] = []
     for candidate in click.candidates where candidate.kind == .offline {
@@ -429,15 +441,12 @@ package struct UnfinishedRequests {
       meant.client = candidate.instance.isNone ? candidate.client : .none
       // A later request for this instance is judged by itself.
       if let later = last[TargetKey(meant)], began(later) > span.from {
-        if results[later].operation.kind == .offline { return [] }
+        if results[later].operation.kind.hides { return [] }
         continue
       }
-      let standings = listings.of(meant)
-      let shown = standings.filter { $0.isShown == true }
-      if shown.isEmpty, standings.contains(where: { $0.isOffline || $0.isShown == nil }) {
-        return []
-      }
-      if !shown.isEmpty { left.append(UnresolvedIssue(.unnamed, of: meant, shown, since: nil)) }
+      let shown = listings.of(meant).filter { $0.isShown == true }
+      guard !shown.isEmpty else { return [] }
+      left.append(UnresolvedIssue(.unnamed, of: meant, shown, since: nil))
     }
     guard left.count <= UnfinishedRequests.maxCandidates else {
       unnamed.subject.service = service

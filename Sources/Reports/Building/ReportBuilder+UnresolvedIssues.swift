@@ -30,7 +30,9 @@ extension ReportBuilder {
         if one.reason == .failed, one.status >= 500, blocked.contains(one.operated) {
           words.advice = [WordingTask.retryElsewhere.text]
         }
-        if one.asked == .offline || one.asked == .delete, one.reason != .twin, !one.isGuess {
+        if one.asked == .offline || one.asked == .delete, one.reason != .twin,
+          one.reason != .unnamed, !one.isGuess
+        {
           made.command = command(for: one.subject, through: target, advice: &words.advice)
         }
       } else if !blocked.isEmpty {

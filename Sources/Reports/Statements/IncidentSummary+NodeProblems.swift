@@ -157,7 +157,10 @@ extension IncidentSummaryBuilder {
       return (Statement(issue.isUnnamed ? .state : .harm, sections.localized(issue.text)), issue.id)
     }
     return incident.findings.first { $0.matches(.offlineRecordExpired) }.map {
-      (Statement(.harm, dated(sections.localized($0.title), $0.interval, isOver: false)), $0.id)
+      (
+        Statement(.harm, dated(sections.localized($0.title), $0.interval, isOver: !$0.isOngoing)),
+        $0.id
+      )
     }
   }
 }

@@ -46,6 +46,9 @@ extension IncidentSummaryBuilder {
       Statement(.state, appliedInTime(operation)), Statement(.state, outcome?.end ?? RichText()),
       Statement(.state, otherOpenInstance(than: operation)),
     ]
+    if !certain.isEmpty, !isOver, case let nodes = stillListing(operation), !nodes.isEmpty {
+      places["nodes"] = list(nodes)
+    }
     return Draft(
       title: say(
         certain.isEmpty
@@ -54,6 +57,13 @@ extension IncidentSummaryBuilder {
       evidence: Array(operation.evidence.prefix(1)) + (cause?.evidence.prefix(1) ?? [])
         + lagging.flatMap(\.evidence),
       covers: [cause?.id, incident.mainProblem?.id].compactMap(\.self) + ids(about: operation))
+  }
+
+  /// The nodes that list the instance of an operation when the logs end.
+  private func stillListing(_ operation: Report.Operation) -> [String] {
+    incident.unresolvedIssues.first { $0.operation == operation.id && $0.isCertain }?.nodes
+      ?? operation.effects.filter { $0.lag?.isCertain == true && $0.lag?.isOver == false }.map(
+        \.node)
   }
 
   /// The ids of the operation and of the findings on its instance.

@@ -110,6 +110,19 @@ struct CopyRuleTests {
     #expect(scene.judged(to: 700).findings(.halfOpenConnection).map(\.healed) == [true])
   }
 
+  @Test(
+    "A copy that is back within seconds is a notice that names the client",
+    arguments: [(402.5, "notice proved again"), (430, "warning likely")])
+  func back(second: Double, grade: String) {
+    var scene = Self.dropped(1)
+    let client = "1795384820000_10.0.1.21_50001"
+    scene.synced(2, client, at: second)
+    scene.connect(2, client, at: second)
+    let found = scene.judged(to: 500).findings(.halfOpenConnection)
+    #expect(found.map(\.grade) == [grade] && found.first?.healed == true)
+    #expect(found.first?.subject.client == scene.client(client))
+  }
+
   @Test("A client whose connection ended is dropped by all")
   func ended() {
     var scene = Self.dropped(1)

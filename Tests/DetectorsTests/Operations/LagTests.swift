@@ -50,13 +50,48 @@ struct LagTests {
     #expect(tasks(scene, at: 33).isEmpty)
     #expect(tasks(scene, at: 90) == ["never-arrived [3] possible"])
     scene.disconnect(3, "1795384700000_10.3.0.9_40000", at: 12)
-    #expect(tasks(scene, at: 40) == ["never-arrived [3] possible"])
+    #expect(tasks(scene, at: 40).isEmpty)
     #expect(tasks(scene, at: 90).isEmpty)
   }
 
   @Test("A healthy node without a subscriber is no task")
   func noSubscriber() {
     #expect(tasks(offline(hasSubscriberOnThird: false), at: 40).isEmpty)
+  }
+
+  @Test("A node that pushed nothing for a registration owes no list for the offline after it")
+  func mergedSubscriber() {
+    var scene = offline()
+    for node in 1...3 { scene.change(node, "stock", "10.3.0.8:9000#true", at: 24) }
+    #expect(tasks(scene, at: 45).isEmpty)
+    // The first list of its next subscriber is merged with that of the removal.
+    for node in 1...3 { scene.remove(node, "stock", Self.client, at: 50) }
+    scene.pushAll("stock", 1, of: 1, at: 50.6)
+    #expect(scene.judged(to: 90).findings(.syncMissing).isEmpty)
+  }
+
+  @Test("A first list after the offline state has expired does not show a missed offline")
+  func listAfterExpiry() {
+    var scene = offline(hasSubscriberOnThird: false)
+    scene.forget(1, "stock", Self.address, at: 95)
+    scene.push(3, "stock", 1, of: 1, at: 120)
+    scene.change(scene.events.count - 1) { $0.flags.insert(.forSubscriber) }
+    let results = scene.judged(to: 150)
+    #expect(results.findings(.syncMissing).isEmpty && results.findings(.splitView).isEmpty)
+    #expect(results.findings(.offlineRecordExpired).count == 1)
+  }
+
+  @Test("A later subscriber's list does not make a removal late")
+  func laterSubscriber() throws {
+    var scene = Scenario()
+    let client = "1795384801000_10.3.0.7_40000"
+    scene.publish("stock", client, owner: 2, at: 1)
+    scene.remove(2, "stock", client, at: 30)
+    for node in [1, 3] { scene.disconnect(node, client, at: 31.1) }
+    scene.push(1, "stock", 0, of: 0, at: 33.6)
+    scene.change(scene.events.count - 1) { $0.flags.insert(.forSubscriber) }
+    let result = try #require(scene.judged(to: 90).operationResults.first)
+    #expect(result.findings.isEmpty && result.effects[0].delayLow ?? .max < 2_000)
   }
 
   @Test("The task ends when the node has a leader again", arguments: [60.0, 800])

@@ -60,6 +60,13 @@ struct LastRequestTests {
     #expect(open(scene).isEmpty)
   }
 
+  @Test("A failed click is over when one of its possible targets has left")
+  func targetLeft() {
+    var scene = clicked(among: 3)
+    scene.withdraw("orders", Self.a + "#true", owner: 2, at: 80, list: 2)
+    #expect(open(scene, to: 70).count == 3 && open(scene).isEmpty)
+  }
+
   @Test("A click is judged by the instances that were there when it began")
   func thereThen() {
     var scene = clicked(among: 1)

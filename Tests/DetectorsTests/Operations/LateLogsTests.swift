@@ -150,6 +150,65 @@ struct LateLogsTests {
     #expect(offline.effects.allSatisfy { $0.state == .applied })
   }
 
+  @Test(
+    "A click that is taken back keeps its effects after its lines are old",
+    arguments: [100.0, 200, 900])
+  func takenBack(end: Double) {
+    var cluster = Cluster()
+    for (second, shown) in [(40.0, Int32(3)), (86, 4)] {
+      cluster.scene.hiddenPut(1, at: second + 0.2, api: 3)
+      cluster.push(shown, of: 4, on: [1, 2, 3], at: second + 0.8)
+    }
+    let results = cluster.scene.judged(to: end)
+    #expect(results.operationResults.first?.effects.map(\.state) == [.applied, .applied, .applied])
+    #expect(
+      results.findings.allSatisfy { $0.severity < .warning } && cluster.tasks(at: end).isEmpty)
+  }
+
+  @Test(
+    "A node's first list shows whether it has applied a click", arguments: [Int32(3), 4],
+    [70.0, 300])
+  func comparedWithPeers(shown: Int32, end: Double) {
+    var cluster = Cluster(hasEarlierList: false)
+    cluster.push(4, of: 4, on: [2, 3], at: 2)
+    cluster.scene.hiddenPut(2, at: 40.2, api: 3)
+    cluster.push(3, of: 4, on: [2, 3], at: 40.8)
+    cluster.push(shown, of: 4, on: [1], at: 60)
+    cluster.scene.change(cluster.scene.events.count - 1) { $0.flags.insert(.forSubscriber) }
+    #expect(cluster.tasks(at: end) == (shown == 4 ? ["never-arrived [1]"] : []))
+  }
+
+  @Test("A failed click names no instance if its page had some from before the logs")
+  func failedClick() throws {
+    var cluster = Cluster()
+    for node in 1...3 {
+      cluster.scene.change(node, "stock", Cluster.client("10.4.0.8", madeAt: 10), at: 11)
+    }
+    cluster.scene.pushAll("stock", 5, of: 5, at: 11.6)
+    cluster.scene.page(1, "stock", size: 900, at: 28)
+    cluster.scene.hiddenPut(1, at: 35.3, took: 2_000, status: 500)
+    let click = try #require(cluster.scene.judged(to: 60).operationResults.first?.operation)
+    #expect(click.kind == .write && click.candidates.isEmpty)
+    #expect(click.service == cluster.scene.service("stock"))
+    cluster.exit(Cluster.client(), at: 70, leaving: 4)
+    #expect(cluster.tasks(at: 60) == ["unnamed []"] && cluster.tasks(at: 90).isEmpty)
+  }
+
+  @Test("Departures through a proxy are not those of one flapping provider")
+  func proxiedDepartures() {
+    var cluster = Cluster()
+    let known = cluster.scene.client(Cluster.client("10.0.0.2", madeAt: 5))
+    cluster.scene.add(1, .clientProxied, .pluginControlConnection, at: 5) {
+      ($0.client, $0.name) = (known, $1.name("10.4.0.8"))
+    }
+    for second in 10...16 {
+      let client = Cluster.client("10.0.0.2", madeAt: Double(second))
+      cluster.scene.change(1, "stock", client, at: Double(second))
+      cluster.scene.disconnect(1, client, at: 40)
+    }
+    #expect(cluster.scene.judged(to: 60).findings(.serviceFlapping).isEmpty)
+  }
+
   @Test("A new subscriber's list does not date an offline")
   func firstSight() {
     var cluster = Cluster()
@@ -225,6 +284,17 @@ struct LateLogsTests {
     #expect(cluster.tasks(at: 60) == ["held-twice [1, 2, 3]"])
     #expect(cluster.cells(at: 220) == everywhere("gone") && cluster.tasks(at: 220).isEmpty)
     #expect(cluster.lags(at: 220) == [161, 161, 161])
+  }
+
+  @Test("The task for an old connection that no line names ends when that must have expired")
+  func unloggedExpiry() {
+    var cluster = Cluster()
+    let new = Cluster.client(madeAt: 20)
+    cluster.scene.connect(2, new, at: 20)
+    for node in 1...3 { cluster.scene.change(node, "stock", new, at: 21) }
+    cluster.scene.pushAll("stock", 4, of: 4, at: 21.6)
+    cluster.exit(new, at: 40, leaving: 4)
+    #expect(cluster.tasks(at: 200) == ["held-twice [1, 2, 3]"] && cluster.tasks(at: 240).isEmpty)
   }
 
   @Test("Without lists, such a removal is unknown until the old connection must have expired")

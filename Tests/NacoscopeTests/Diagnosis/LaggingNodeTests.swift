@@ -38,6 +38,7 @@ struct LaggingNodeTests {
   func failedClick() {
     let report = Fixture("offline-one-node-behind").report.about("10.0.4.1:8080")
     #expect(report.unresolvedIssues.map(\.reason) == [.unnamed])
+    #expect(report.unresolvedIssues.allSatisfy { $0.command == nil })
   }
 
   @Test(

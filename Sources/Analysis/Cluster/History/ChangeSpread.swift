@@ -25,11 +25,13 @@ struct ChangeSpread {
   private var cluster: ClusterState { history.cluster }
   private var moment: Instant { history.moment }
 
-  init(_ members: InstanceMembers, own: [ListingTrack], isDatum: [Bool], _ history: ServiceHistory)
-  {
+  init(
+    _ members: InstanceMembers, own: [ListingTrack], bases: [NodeListing.Basis],
+    _ history: ServiceHistory
+  ) {
     (self.members, self.own, self.history) = (members, own, history)
     tracks = own
-    let raftNodes = own.indices.filter { !isDatum[$0] }
+    let raftNodes = own.indices.filter { !bases[$0].isDatum }
     if own.contains(where: { $0.steps.contains(where: \.isRegistered) }), !raftNodes.isEmpty {
       let switches = switches(on: raftNodes)
       for index in raftNodes {
@@ -41,8 +43,8 @@ struct ChangeSpread {
       }
     }
     for id in members.writes where cluster.operations[id].status < 400 {
-      for index in own.indices where isDatum[index] || cluster.operations[id].kind.isRemoval {
-        markMissing(id, on: index)
+      for index in own.indices where bases[index].isDatum || cluster.operations[id].kind.isRemoval {
+        markMissing(id, on: index, heldTwiceUntil: bases[index].earlierConnectionEnd)
       }
     }
     for index in own.indices { doubtUnloggedRemoval(on: index) }
@@ -206,9 +208,10 @@ struct ChangeSpread {
       let due = max(change.due, step.from)
       let list = due <= to ? history.lastList(on: index, in: due...to) : nil
       let next = position + 1 < track.steps.count ? track.steps[position + 1] : nil
-      // A list for all subscribers at the end of the step shows that the node had one, and owed it any change.
+      // A list for all subscribers at the end of the step shows that the node owed one any change, unless that is new.
       let wasWatched =
         next?.push == .change && cluster.begin(of: .namingPush, on: node(index)) <= change.due
+        && !history.lackedSubscriber(on: index, at: max(from, change.due))
       let confirmed = wasWatched ? to : list.map { min($0.at, to) }
       if step.state == change.state {
         let before = tracks[index].step(at: from - 1)
@@ -233,6 +236,15 @@ struct ChangeSpread {
         }
         tracks[index].change(from: from, to: to) {
           $0.assume(.unknown, because: change.reason, since: change.at)
+        }
+      } else if change.state == .offline, step.state == .online, !wasWatched,
+        let expiry = cluster.marks.metadataExpiries[members.instance], (from..<to).contains(expiry),
+        let first = history.firstList(on: index, from: due), (expiry...to).contains(first)
+      {
+        // The node's first list comes after the offline state was deleted, so it does not show that the node missed it.
+        infer(change, from: from, to: expiry, was: step.state, on: index)
+        tracks[index].change(from: expiry, to: first - 60) {
+          $0.assume(.unknown, because: .offlineMayHaveExpired, since: expiry)
         }
       } else {
         if let confirmed, step.state != .unknown {
@@ -373,7 +385,7 @@ struct ChangeSpread {
   }
 
   /// Marks the time for which a node kept its state after a request that Distro spreads.
-  private mutating func markMissing(_ id: Int, on index: Int) {
+  private mutating func markMissing(_ id: Int, on index: Int, heldTwiceUntil: Instant) {
     let kind = cluster.operations[id].kind
     guard kind.hides || kind == .online, cluster.operations[id].miss == nil,
       let span = cluster.operations[id].span
@@ -382,14 +394,15 @@ struct ChangeSpread {
     let isV1 = cluster.nodes[index + 1].isV1(at: span.from)
     let due = span.to + SyncDelays.lagLimit(isV1: isV1)
     let first = track.index(at: span.from)
-    let isHeldTwice = members.hasEarlierConnection
+    let isHeldTwice = heldTwiceUntil > due
     let end =
       track.steps[first...].first {
-        guard !isHeldTwice else { return false }
-        return kind.isRemoval
-          ? !$0.isRegistered : $0.state != (kind == .online ? .offline : .online)
+        kind.isRemoval ? !$0.isRegistered : $0.state != (kind == .online ? .offline : .online)
       }?.from ?? .distantFuture
-    let to = min(end, cluster.operations[id].closedAt ?? .distantFuture)
+    // A node that restarts after the removal loads the earlier connection again.
+    let to = min(
+      isHeldTwice ? max(end, heldTwiceUntil) : end,
+      cluster.operations[id].closedAt ?? .distantFuture)
     guard to > span.to + SyncDelays.usual else { return }
     // A missing line counts only if the log continues, or if the node was cut off and so had nothing to log.
     let now = cluster.observedTime(of: node(index), at: moment)

@@ -49,7 +49,7 @@ extension EffectQuery {
     else { return }
     guard isListed, step.isBehind, step.reason != .changeNotLogged else {
       let isPossible =
-        step.reason == .changeNotLogged || until == nil && mayHaveMissedPush(step, on: index, now)
+        step.reason == .changeNotLogged || until == nil && mayHaveMissedPush(step, on: index)
       if isPossible, isDoneSomewhere { effect.lag = .init(until: until, isCertain: false) }
       return
     }
@@ -66,18 +66,9 @@ extension EffectQuery {
     effect.evidence += outage.map { [$0.first] } ?? []
   }
 
-  /// True if a node that had a subscriber or lost its leader has not shown the change.
-  private func mayHaveMissedPush(_ step: ListingStep, on index: Int, _ now: Instant) -> Bool {
-    guard step.state == .unknown, service.firstList(on: index, from: span.from) == nil else {
-      return false
-    }
-    switch step.reason {
-    case .missedPush, .noLeader: return true
-    // If the subscriber may have left, the missing push counts only until raft trouble would have been logged.
-    case .tooRecent, .noRaftLog:
-      return now - span.to < SyncDelays.raftNotice
-        && service.lastList(on: index, in: .distantPast...span.from) != nil
-    default: return false
-    }
+  /// True if a node that has a subscriber or lost its leader has not shown the change.
+  private func mayHaveMissedPush(_ step: ListingStep, on index: Int) -> Bool {
+    step.state == .unknown && (step.reason == .missedPush || step.reason == .noLeader)
+      && service.firstList(on: index, from: span.from) == nil
   }
 }

@@ -75,13 +75,14 @@ struct EffectQuery {
   }
 
   private func unnamedEffect(on index: Int, _ node: NodeID) -> OperationEffect {
-    guard let list = service.shrunkList(by: operation, on: index),
-      !list.isForSubscriber || list.at <= span.to + SyncDelays.usual,
-      cluster.isOrdered(node, span.node)
+    guard let step = history.ownTracks[index].steps.first(where: { $0.state == .offline }),
+      let push = step.push, cluster.isOrdered(node, span.node),
+      step.from <= span.to + SyncDelays.usual
+        || push == .change && !service.lackedSubscriber(on: index, at: step.from)
     else { return unseen(on: index, node) }
     var effect = OperationEffect(node, .applied)
-    cluster.setTime(&effect, from: list.at - 60, to: list.at + 20, after: span)
-    (effect.basis, effect.evidence) = (.pushGap, [list.event])
+    cluster.setTime(&effect, from: step.from, to: step.from + 80, after: span)
+    (effect.basis, effect.evidence) = (.pushGap, step.evidence)
     return effect
   }
 
@@ -100,7 +101,12 @@ struct EffectQuery {
         && !mayBeNewcomer($0, replay)
     }
     let start = span.from - cluster.uncertainty(node).before
-    let before = own.last { $0.changedAt < start && $0.operation != operation.id }
+    // The end of a provider's earlier connection does not end its instance.
+    let isHeld = operation.via == .grpc && history.ownTracks[index].step(at: start).isRegistered
+    let before = own.last {
+      $0.changedAt < start && $0.operation != operation.id
+        && !(isHeld && $0.kind == .gone && $0.client != operation.client)
+    }
     let after = own.filter { $0.changedAt >= start || $0.operation == operation.id }
     let wasShown = before.map { $0.kind == .appeared || $0.kind == .shownAgain }
     var effect =
@@ -114,7 +120,10 @@ struct EffectQuery {
     guard let transition = effect.transition else { return effect }
     // A new subscriber's list shows that the node had applied the change, but not when.
     let isUndated = transition.isFirstSight && transition.kind != .gone
-    if isUndated, transition.from > span.to + SyncDelays.usual {
+    if transition.kind != .gone, transition.from > span.to + SyncDelays.usual,
+      isUndated
+        || transition.basis == .pushGap && service.lackedSubscriber(on: index, at: transition.from)
+    {
       var effect = unseen(on: index, node)
       if operation.kind.hides { setReappearance(&effect, after, transition.changedAt) }
       return effect
@@ -226,9 +235,8 @@ struct EffectQuery {
     _ after: [VisibilityTransition], _ wasShown: Bool?, on index: Int, _ node: NodeID
   ) -> OperationEffect {
     let track = history.tracks[index]
-    if case let step = track.step(at: span.to + 1_000), step.reason == .heldTwice,
-      step.state == .online
-    {
+    let due = span.to + SyncDelays.lagLimit(isV1: service.replay(on: index)?.isV1 == true)
+    if case let step = track.step(at: due), step.reason == .heldTwice, step.state == .online {
       return OperationEffect(node, .notApplied, .stillShown)
     }
     let gone = after.first { $0.kind == .gone }
@@ -255,7 +263,6 @@ struct EffectQuery {
     guard wasRegistered(on: index) else { return OperationEffect(node, .unchanged, .absent) }
     guard operation.status < 400 else { return OperationEffect(node, .notEvaluable, .failed) }
     // A missing line counts only if the log continues.
-    let due = span.to + SyncDelays.lagLimit(isV1: service.replay(on: index)?.isV1 == true)
     return cluster.nodes[index + 1].covers(.namingServer, from: due, to: due)
       ? OperationEffect(node, .notApplied, .silent) : OperationEffect(node, .notEvaluable, .noLog)
   }

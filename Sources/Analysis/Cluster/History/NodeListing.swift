@@ -19,13 +19,20 @@ struct NodeListing {
     var isRestart = false
   }
 
+  /// What the lines show besides the track.
+  struct Basis {
+    /// True if the lines are 1.x datums, which give the offline state with every change.
+    var isDatum = false
+    /// The time until which the node held a connection that the key's own replaced; the distant future if it still does.
+    var earlierConnectionEnd = Instant.distantPast
+  }
+
   /// Longest overlap of an instance's old and new connection when no node has failed, in ms.
   private static let overlapMs: Int64 = 5_000
 
   private(set) var track = ListingTrack(unknown: .noNamingLog)
   private(set) var transitions: [VisibilityTransition] = []
-  /// True if the lines are 1.x datums, which give the offline state with every change.
-  private(set) var isDatum = false
+  private(set) var basis = Basis()
   private let members: InstanceMembers
   private let history: ServiceHistory
   private let index: Int
@@ -33,6 +40,7 @@ struct NodeListing {
   private var instanceCount = 1
 
   private var cluster: ClusterState { history.cluster }
+  private var isDatum: Bool { basis.isDatum }
 
   init(_ members: InstanceMembers, _ lines: HostLines, on index: Int, _ history: ServiceHistory) {
     (self.members, self.history, self.index) = (members, history, index)
@@ -48,7 +56,7 @@ struct NodeListing {
     var held = Held()
     for (member, visibility) in lines.base where isOwn(member) { held[member] = visibility }
     let changes = changes(lines, where: isOwn)
-    isDatum =
+    basis.isDatum =
       (isV1 || !hasV2Core)
       && (held.keys + changes.map(\.member)).contains {
         if case .instance = $0 { true } else { false }
@@ -153,6 +161,12 @@ struct NodeListing {
       (step.from, step.evidence, step.push) = (change.at, evidence, change.push)
       track.append(step)
       evidence = []
+    }
+    if members.hasEarlierConnection {
+      let own = ServiceMember.client(members.key.client)
+      basis.earlierConnectionEnd =
+        held.keys.contains { $0 != own }
+        ? .distantFuture : changes.last { $0.member != own }?.at ?? .distantPast
     }
     if let expiry = changes.last?.mayBeHeldUntil, expiry <= history.moment,
       track.last.reason == .heldTwice

@@ -63,7 +63,7 @@ package final class ServiceHistory {
     return next < replays[place].lists.count ? replays[place].lists[next].at : nil
   }
 
-  /// True if the node pushed a list of the service and no client has left it since.
+  /// True if the node pushed a list of the service for its last change, and no client has left it since.
   func hasSubscriber(on index: Int) -> Bool {
     guard let place = replayIndices[index] else { return false }
     let listedAt = replays[place].state.listedAt
@@ -73,6 +73,18 @@ package final class ServiceHistory {
     }
     return cluster.nodes[index + 1].lastDisconnect < listedAt
       && (partial.map { $0 - ServiceViews.oneChange <= listedAt } ?? true)
+      && !lackedSubscriber(on: index, at: moment)
+  }
+
+  /// True if the node pushed nothing for a change between its lists before and after `time`, and so had no subscriber.
+  ///
+  /// The next list does not show that by itself: a new subscriber's is merged with that of a change (`PushDelayTask.merge`).
+  func lackedSubscriber(on index: Int, at time: Instant) -> Bool {
+    guard let transitions = replay(on: index)?.transitions else { return false }
+    let before = lastList(on: index, in: .distantPast...time)?.at ?? .distantPast
+    let next = transitions.partitioningIndex { $0.changedAt > before }
+    return next < transitions.count
+      && transitions[next].changedAt + SyncDelays.usual < firstList(on: index, from: time) ?? moment
   }
 
   /// The history of an operation's target.
@@ -174,64 +186,9 @@ package final class ServiceHistory {
     let listings = lines.indices.map { NodeListing(members, lines[$0], on: $0, self) }
     var tracks = listings.map(\.track)
     addConsumerLists(of: members.instance, to: &tracks, hasWrites: !members.writes.isEmpty)
-    let spread = ChangeSpread(members, own: tracks, isDatum: listings.map(\.isDatum), self)
+    let spread = ChangeSpread(members, own: tracks, bases: listings.map(\.basis), self)
     return InstanceHistory(
       key: key, tracks: spread.tracks, ownTracks: tracks, transitions: listings.map(\.transitions),
       writes: members.writes)
-  }
-
-  /// The history of the instance that a write took offline, when only the sizes of lists show it.
-  private func history(ofUnnamedOffline operation: Operation) -> InstanceHistory {
-    let members = InstanceMembers(unnamed: operation, self)
-    let end = operation.closedAt ?? .distantFuture
-    let own = replayIndices.indices.map { index in
-      var track = ListingTrack(ListingStep(state: .online, certainty: .inferred))
-      if let list = shrunkList(by: operation, on: index) {
-        track.append(
-          ListingStep(
-            from: list.at - 60, state: .offline, evidence: [list.event],
-            push: list.isForSubscriber ? .firstSight : .change))
-      } else if hasCaughtUp(on: index, since: operation) {
-        track.append(
-          ListingStep(from: operation.span?.to ?? moment, state: .offline, certainty: .inferred))
-      }
-      if end < .distantFuture {
-        let isPushed = lastList(on: index, in: (end - 1_500)...(end + SyncDelays.usual)) != nil
-        track.change(from: end) { $0 = ListingStep(from: $0.from, state: .gone) }
-        if isPushed { track.change(from: end) { $0.push = .change } }
-      }
-      return track
-    }
-    let spread = ChangeSpread(members, own: own, isDatum: own.map { _ in false }, self)
-    return InstanceHistory(
-      key: members.key, tracks: spread.tracks, ownTracks: own, transitions: own.map { _ in [] },
-      writes: members.writes)
-  }
-
-  /// The list of a node that first left out the target of an unnamed offline.
-  ///
-  /// A node applies offlines in the order in which they were made.
-  func shrunkList(by operation: Operation, on index: Int) -> ServiceReplay.UnexplainedListChange? {
-    var lists = replay(on: index)?.unexplained.filter { $0.change < 0 } ?? []
-    for id in writes.unnamed where cluster.operations[id].isUnnamedOffline {
-      guard let from = cluster.operations[id].span?.from else { continue }
-      let period = from...max(from, cluster.operations[id].closedAt ?? .distantFuture)
-      let place = lists.firstIndex { $0.change < 0 && period.contains($0.at) }
-      if id == operation.id { return place.map { lists[$0] } }
-      if let place { lists[place].change += 1 }
-    }
-    return nil
-  }
-
-  /// True if a list of the node since an unnamed offline leaves out as many instances as the newest list of any node.
-  ///
-  /// The list that shrank may no longer be retained, or may have been the node's first.
-  private func hasCaughtUp(on index: Int, since operation: Operation) -> Bool {
-    guard let own = replay(on: index)?.state, own.listedAt > operation.span?.from ?? moment,
-      own.hiddenCount > 0
-    else { return false }
-    return replays.allSatisfy {
-      $0.state.hiddenCount <= own.hiddenCount || $0.state.listedAt < own.listedAt - SyncDelays.usual
-    }
   }
 }

@@ -241,6 +241,12 @@ extension ClusterState {
   private func identifyByPage(_ operation: Operation, _ span: Operation.ProcessingPeriod) {
     let read = pageBefore(operation, span)
     let all = pageCandidates(operation, read, span)
+    // The real target may be among the instances that no line names.
+    if let service = all.first?.service, !namesPage(of: service, at: span) {
+      if operation.service.isNone { operations.setService(operation.id, service) }
+      operations[operation.id].candidates = []
+      return
+    }
     // A browser sends its clicks to the node that served the page.
     guard all.count == 1, let only = all.first, let read, read.node == span.node else {
       operations[operation.id].candidates = all
@@ -249,6 +255,25 @@ extension ClusterState {
     operations.identify(
       operation.id, kind: only.kind, service: read.service, instance: only.instance,
       client: only.client, identified: .likely, evidence: [read.citation])
+  }
+
+  /// The replays that show a service's console page when a write began.
+  private func pageReplays(of service: ServiceID, at span: Operation.ProcessingPeriod)
+    -> [ServiceReplay]
+  {
+    let all = replays(service, until: span.from)
+    // The receiving node served the page, so prefer its lines.
+    let own = all.filter { $0.node == span.node && !$0.namesNoPublisher }
+    return own.isEmpty ? all : own
+  }
+
+  /// True if lines name every instance on a service's console page, including those from before the logs.
+  private func namesPage(of service: ServiceID, at span: Operation.ProcessingPeriod) -> Bool {
+    pageReplays(of: service, at: span).contains { replay in
+      guard !replay.holdsUnloggedClients, !replay.holdsHostlessClients(names) else { return false }
+      return replay.isV1 || replay.state.published >= 0 || isLoggedWhole(replay.node, at: span.from)
+        || (0...replay.state.clients.count).contains(Int(replay.state.delivered))
+    }
   }
 
   /// The possible targets of a click: the instances on the console page at that time.
@@ -262,12 +287,9 @@ extension ClusterState {
       return operation.candidates
     }
     let evidence = read.map { $0.service == service ? [$0.citation] : [] } ?? []
-    let before = replays(service, until: span.from)
-    // The receiving node served the page, so prefer its lines.
-    let own = before.filter { $0.node == span.node && !$0.namesNoPublisher }
     var clients: [Operation.Kind: Set<ClientID>] = [:]
     var instances: [InstanceID: Operation.Kind] = [:]
-    for replay in own.isEmpty ? before : own {
+    for replay in pageReplays(of: service, at: span) {
       for (client, shown) in replay.state.clients {
         clients[shown == .hidden ? .online : .offline, default: []].insert(client)
       }

@@ -77,12 +77,14 @@ package final class OperationStore {
   /// The service's views must retain their observations from then on.
   func keepFrom(_ service: ServiceID, at moment: Instant) -> Instant? {
     var earliest: Instant?
-    for id in ids(of: service) {
+    func include(_ id: Int) {
       guard let span = times[position(id)], moment - span.to <= OperationStore.window else {
-        continue
+        return
       }
       earliest = min(earliest ?? span.from, span.from)
     }
+    for id in ids(of: service) { include(id) }
+    for id in hidden.ids(knownToBeOf: service) { include(id) }
     return earliest
   }
 

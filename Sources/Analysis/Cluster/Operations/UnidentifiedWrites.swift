@@ -46,6 +46,8 @@ package struct UnidentifiedWrites: Sendable {
   private var writes: [PendingWrite] = []
   /// Index of the first write that still needs a check.
   private var firstDue = 0
+  /// The ids of the successful writes whose service is known.
+  private var byService: [ServiceID: [Int]] = [:]
 
   package var count: Int { writes.count }
   package var isEmpty: Bool { writes.isEmpty }
@@ -64,14 +66,20 @@ package struct UnidentifiedWrites: Sendable {
   mutating func remove(_ id: Int) {
     let position = writes.partitioningIndex { $0.id >= id }
     guard position < writes.count, writes[position].id == id else { return }
-    writes.remove(at: position)
+    unindex(writes.remove(at: position))
     if position < firstDue { firstDue -= 1 }
+  }
+
+  private mutating func unindex(_ write: PendingWrite) {
+    byService[write.service]?.removeAll { $0 == write.id }
+    if byService[write.service]?.isEmpty == true { byService[write.service] = nil }
   }
 
   /// Removes the writes that ended before `limit`.
   mutating func expire(before limit: Instant) {
     let count = writes.firstIndex { $0.to >= limit } ?? writes.count
     guard count > 0 else { return }
+    for position in 0..<count { unindex(writes[position]) }
     writes.removeFirst(count)
     firstDue = max(0, firstDue - count)
   }
@@ -100,6 +108,8 @@ package struct UnidentifiedWrites: Sendable {
   mutating func setService(_ id: Int, _ service: ServiceID, in span: Operation.ProcessingPeriod) {
     let position = writes.partitioningIndex { $0.id >= id }
     guard position < writes.count, writes[position].id == id else { return }
+    unindex(writes[position])
+    if !writes[position].hasFailed { byService[service, default: []].append(id) }
     writes[position].service = service
     writes[position].from = span.from
     writes[position].to = span.to
@@ -123,9 +133,7 @@ package struct UnidentifiedWrites: Sendable {
   }
 
   /// Ids of the successful writes that are known to concern `service`.
-  func ids(knownToBeOf service: ServiceID) -> [Int] {
-    writes.filter { $0.service == service && !$0.hasFailed }.map(\.id)
-  }
+  func ids(knownToBeOf service: ServiceID) -> [Int] { byService[service] ?? [] }
 
   private func around(_ range: ClosedRange<Instant>) -> ArraySlice<PendingWrite> {
     // Writes are sorted by end time, up to clock uncertainty.

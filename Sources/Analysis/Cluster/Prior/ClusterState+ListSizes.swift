@@ -174,11 +174,15 @@ extension ClusterState {
     } else if change.surplus == -change.added.count {
       for client in clients { names.markAsSecondConnection(client) }
     } else if change.surplus == change.removed.count {
-      let held = replays(change.service).filter { $0.node == change.node }.flatMap(
-        \.state.clients.keys)
+      // The earlier connection may have been dropped just before the list, which does not show that yet.
+      let held = replays(change.service).filter { $0.node == change.node }.flatMap { replay in
+        replay.state.clients.keys
+          + replay.transitions.filter { $0.changedAt >= change.list.at - SyncDelays.usual }
+          .map(\.client)
+      }
       for client in clients where !prior.soleConnections.contains(client) {
         names.markAsSecondConnection(client)
-        if !held.contains(where: { names.ip($0) == names.ip(client) }) {
+        if !held.contains(where: { $0 != client && names.ip($0) == names.ip(client) }) {
           addStandIn(forEarlierConnectionOf: client, of: change.service)
         }
       }

@@ -201,7 +201,9 @@ extension ClusterState {
       return
     }
     add(
-      .init(client: .none, address: .none, host: host, isProved: true, hasSuccessor: true),
+      .init(
+        client: .none, address: .none, host: host, isProved: true, hasSuccessor: true,
+        expiry: Instant(names.epochMilliseconds(client)) + Self.deadConnectionMs),
       of: service)
   }
 

@@ -15,6 +15,8 @@ struct PriorRegistrations: Sendable {
     var hasSuccessor = false
     /// The time at which an instance left that may have been this one.
     var doubtedSince: Instant?
+    /// For the earlier connection of a provider, the time by which the nodes drop it.
+    var expiry = Instant.distantFuture
   }
 
   /// The longest time from a disconnect to the line that shows which service its client published, in ms.
@@ -60,6 +62,11 @@ struct PriorRegistrations: Sendable {
 
   mutating func expire(at now: Instant) {
     disconnects.removeAll { now - $0.at > Self.disconnectMemoryMs }
+    for (service, all) in standIns {
+      for index in all.indices where all[index].expiry <= now && all[index].doubtedSince == nil {
+        standIns[service]?[index].doubtedSince = all[index].expiry
+      }
+    }
     hostlessDepartures.removeAll { now - $0.at > 2 * SyncDelays.metadataLifetime }
   }
 }
@@ -67,7 +74,7 @@ struct PriorRegistrations: Sendable {
 // What the beginning of the logs leaves open.
 extension ClusterState {
   /// How long the peers of a failed node keep its connections, in ms: `clientExpiredTime`, plus a check round.
-  private static let deadConnectionMs: Int64 = 200_000
+  static let deadConnectionMs: Int64 = 200_000
 
   /// True if naming-server.log covers the process that runs at `moment` from its start.
   package func isLoggedWhole(_ node: NodeID, at moment: Instant) -> Bool {
@@ -97,7 +104,7 @@ extension ClusterState {
       && connectivity.hasLostNode(in: (made - 90_000)...(made + 15_000))
   }
 
-  func isReconnect(_ new: ClientID, replacing old: ClientID) -> Bool {
+  package func isReconnect(_ new: ClientID, replacing old: ClientID) -> Bool {
     let (before, after) = (
       Instant(names.epochMilliseconds(old)), Instant(names.epochMilliseconds(new))
     )

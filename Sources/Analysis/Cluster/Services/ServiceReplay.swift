@@ -319,7 +319,8 @@ package final class ServiceReplay {
       to: pending.at + 750, basis: .clientLine,
       cause: pending.event, list: rebuilt?.event,
       changedAt: pending.at)
-    if let rebuilt {
+    // A subscriber that came later does not date the removal; its line does.
+    if let rebuilt, !rebuilt.isForSubscriber || rebuilt.at <= transition.to {
       transition.from = rebuilt.at - 60
       transition.to = rebuilt.at + 20
       transition.basis = .pushGap
