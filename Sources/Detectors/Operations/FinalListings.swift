@@ -10,6 +10,8 @@ struct FinalListing {
   var isOffline: Bool
   /// False if the instance has left the node, or none of its lines shows it any more.
   var isHeld: Bool
+  /// The time at which the state began; nil if that is not known.
+  var since: Instant?
   var reason: ListingReason?
   /// True if the node's own lines show the state.
   var isLogged: Bool
@@ -66,6 +68,7 @@ struct FinalListings {
       return FinalListing(
         node: replay.node, isShown: isShown, isOffline: step.state == .offline,
         isHeld: step.state != .gone && !Self.absenceReasons.contains(step.reason),
+        since: target.tracks[index].since,
         reason: step.reason,
         isLogged: step.certainty == .logged,
         logsOfflines: replay.state.delivered >= 0 || replay.isV1,

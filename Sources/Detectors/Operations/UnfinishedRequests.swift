@@ -30,8 +30,8 @@ package struct UnfinishedRequests {
   private let hidden: [(span: Operation.ProcessingPeriod, service: ServiceID)]
   /// Ids of the operations whose instance no node lists any more.
   private var done: Set<Int> = []
-  /// Ids of the operations whose provider has left all nodes, or was replaced by another at its address.
-  private var departed: Set<Int> = []
+  /// When the provider of an operation left all nodes or was replaced at its address; the distant past if not known.
+  private var departures: [Int: Instant] = [:]
   /// Ids of the offlines whose instance a node still holds and hides, and which can therefore still be undone.
   private(set) var offlinesInForce: Set<Int> = []
 
@@ -110,15 +110,16 @@ package struct UnfinishedRequests {
         return over
       }
       let id = operationResult.operation.id
-      let isOver =
-        switch finding.rule {
-        // These are about an instance that is hidden.
-        case .offlineInherited, .offlineRecordExpired: departed.contains(id)
-        // This is about another instance than the request named.
-        case .operationMissedTarget: false
-        default: done.contains(id)
-        }
-      return isOver ? over : finding
+      switch finding.rule {
+      // These are about an instance that is hidden.
+      case .offlineInherited, .offlineRecordExpired:
+        guard let left = departures[id] else { return finding }
+        over.ended = max(finding.ended, left)
+        return over
+      // This is about another instance than the request named.
+      case .operationMissedTarget: return finding
+      default: return done.contains(id) ? over : finding
+      }
     }
   }
 
@@ -197,7 +198,7 @@ package struct UnfinishedRequests {
     guard !shown.isEmpty else { return unknown(operationResult, back, all) }
     let (reason, since) = reason(operationResult, back, shown)
     if reason == .registeredAgain, operation.kind == .offline, isReplaced(operation, at: since) {
-      departed.insert(operation.id)
+      departures[operation.id] = since
       return nil
     }
     var open = UnresolvedIssue(reason, of: operation, shown, since: since)
@@ -216,7 +217,7 @@ package struct UnfinishedRequests {
         open.nodes.allSatisfy(applied.contains), !isClicked(operation.service, after: span.to)
       else { return nil }
       guard !isReplaced(operation, at: end) else {
-        departed.insert(operation.id)
+        departures[operation.id] = .distantPast
         return nil
       }
       open.reason = .registeredAgain
@@ -319,7 +320,9 @@ package struct UnfinishedRequests {
     // A node drops the copy of a closed connection by itself, so only lines that still show it make a task.
     let behind = operation.via == .grpc ? [] : operationResult.effects.filter(\.isBehind)
     let wrong = (back + behind).map(\.node)
-    if !standings.isEmpty, !standings.contains(where: \.isHeld) { departed.insert(operation.id) }
+    if !standings.isEmpty, !standings.contains(where: \.isHeld) {
+      departures[operation.id] = min(end, standings.compactMap(\.since).max() ?? .distantPast)
+    }
     let unknown = standings.filter {
       $0.isShown == nil && $0.reason != .tooRecent && wrong.contains($0.node)
     }
