@@ -53,6 +53,7 @@ package final class ClusterState {
   var prior = PriorRegistrations()
   var massDepartures = MassDepartures()
   var twins = TwinInstances()
+  private var loadedClients = LoadedClients()
   var disabledRegistrations = DisabledRegistrations()
   private(set) var mutedLogs = MutedLogs()
   /// The time of each view's last change that was pushed to a subscriber of only some Nacos clusters.
@@ -172,6 +173,9 @@ package final class ClusterState {
       request(event)
     case .clientChange:
       massDepartures.confirm(event.client, on: event.node)
+      if let resumed = nodes[node].resumption(before: event.at) {
+        loadedClients.append(event, since: resumed)
+      }
       if !names.isConnection(event.client) {
         let instance = names.instance(event.service, names.address(event.client))
         recordPersistence(instance, names.isPersistent(event.client))
@@ -373,7 +377,10 @@ package final class ClusterState {
     else {
       return
     }
-    servicesByClient[Int(event.node.rawValue)].clear()
+    let resumed = event.kind == .nodeStarted ? nodes[node].resumption(before: event.at) : nil
+    let loaded = loadedClients.remove(of: event.node, since: resumed ?? .distantFuture)
+      .filter { !$0.service.isNone && servicesByClient[node].contains($0.client, $0.service) }
+    servicesByClient[node].clear()
     twins.removeAll(on: event.node)
     mutedLogs.endAll(on: event.node, at: event.at)
     var lent = event
@@ -383,6 +390,10 @@ package final class ClusterState {
         recent.emptied.append(.init(at: event.at, service: views.views[index].service))
       }
       views.append(&lent, .restart, view: index)
+    }
+    for var one in loaded where servicesByClient[node].add(one.client, one.service) {
+      let (slot, lag) = (viewSlot(one.service, one.node), one.at - event.at)
+      views.append(&one, .add, lag: lag, view: slot)
     }
   }
 

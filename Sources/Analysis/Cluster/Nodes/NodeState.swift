@@ -129,6 +129,14 @@ package struct NodeState: Sendable {
     lastSilence.flatMap { moment - $0.upperBound <= NodeState.maxLogGapMs ? $0 : nil }
   }
 
+  /// The end of the node's last silence, if a start that began then may still be under way at `moment`.
+  func resumption(before moment: Instant) -> Instant? {
+    guard let end = lastSilence?.upperBound, moment - end <= NodeState.longestStart else {
+      return nil
+    }
+    return end
+  }
+
   /// True if the node logged a connection or a synced copy of `client`, and no disconnect.
   package func knowsClient(_ client: ClientID) -> Bool {
     native.contains(client) || synced.contains(client)
