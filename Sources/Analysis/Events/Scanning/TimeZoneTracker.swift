@@ -29,7 +29,8 @@ struct TimeZoneTracker {
   ///
   /// Weak evidence, where the epoch may predate the record, counts only when the next observation agrees. A node that
   /// starts logs the old connections of its peers, and an age of 15 minutes looks like a zone 15 minutes further east.
-  /// So an epoch that is known to be old is no evidence, and weak evidence never moves a known zone east.
+  /// So an epoch that is known to be old is no evidence, and weak evidence moves a known zone east only by the
+  /// hour of daylight saving time.
   mutating func infer(stamp: Int64, epoch: Int64, isWeak: Bool) -> Bool {
     let differenceMs = stamp - epoch
     guard abs(differenceMs) < (Self.maxOffsetMinutes + 15) * 60_000 else { return false }
@@ -42,7 +43,7 @@ struct TimeZoneTracker {
       return false
     }
     let zone = Int16(whole / 60_000)
-    if isWeak, zone > minutes ?? zone { return false }
+    if isWeak, let minutes, zone > minutes, zone != minutes + 60 { return false }
     if isWeak, zone != suspected {
       suspected = zone
       return false
