@@ -84,7 +84,10 @@ class PipelineEngine: AnalysisEngine {
     var loop = try FollowLoop(plan, patterns.plan, options, session)
     while !loop.isOver {
       loop.step()
-      if session.shouldReload() { reload(&loop, options, session) }
+      if session.shouldReload() {
+        reload(&loop, options, session)
+        loop.requestReport()
+      }
     }
     return loop.finish()
   }

@@ -26,6 +26,9 @@ struct AdaptiveThrottle {
   /// Whether the task is due and at least `pause` ms have passed since its last run.
   func isDue(_ now: Int64, after pause: Int64) -> Bool { now - last >= pause && isDue(now) }
 
+  /// Makes the task due, whatever it costs.
+  mutating func reset() { last = Int64.min / 2 }
+
   mutating func begin(_ now: Int64) { last = now }
 
   mutating func end() { cost = MonotonicClock.milliseconds - last }

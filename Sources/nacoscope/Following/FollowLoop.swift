@@ -101,9 +101,13 @@ struct FollowLoop: ~Copyable {
   }
 
   /// Replaces the list of known issues to suppress.
-  mutating func setKnownIssues(_ entries: [Report.KnownIssue]) {
-    known.entries = entries
+  mutating func setKnownIssues(_ entries: [Report.KnownIssue]) { known.entries = entries }
+
+  /// Makes the next step report, however recently the last one did.
+  mutating func requestReport() {
     reported = nil
+    outline.reset()
+    reports.reset()
   }
 
   /// Rereads all logs if the patterns have changed.

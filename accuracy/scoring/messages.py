@@ -1,0 +1,141 @@
+"""Feeds a capture to `follow` as it grew, and counts the messages for people.
+
+The replay does not run against the clock: each step waits until `follow` has reported on the lines
+of the step before. So the result is the same on a slow or busy machine.
+"""
+
+import os
+import re
+import signal
+import subprocess
+import time
+from collections.abc import Iterable
+from itertools import groupby
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from .replay import EXIT_TIMEOUT_SECONDS, Record, _prepare
+from .suite import Context, Options, Result
+from .tool import ToolError
+from .truth.capture import Capture
+
+# The first line of a message: its time, severity and label.
+HEADLINE = re.compile(r"^\S+ +(INFO|NOTICE|WARNING|CRITICAL) +(taken back|\w+).*", re.M)
+NEWEST_LINE = re.compile(rb"^nacoscope_log_newest_seconds\{.*\} (\S+)$", re.M)
+# The first report needs some lines of each node.
+HEAD_START_SECONDS = 30
+POLL_SECONDS = 0.01
+REPEAT_REQUEST_SECONDS = 3
+STEP_TIMEOUT_SECONDS = 120
+
+
+def score(context: Context, options: Options) -> Result:
+    """Options: `capture`, and `step`, the seconds of log time between two reports.
+
+    pages       messages of severity warning or critical, including those that announce an end
+    taken-back  messages of any severity that retract an earlier one
+    notices     messages of a lower severity
+    """
+    capture = Capture(context.capture(options["capture"]))
+    headlines = list(HEADLINE.finditer(play(context, capture, options["step"])))
+    pages = [one for one in headlines if one[1] in ("WARNING", "CRITICAL")]
+    retractions = [one for one in headlines if one[2] == "taken back"]
+    return Result(
+        {
+            "pages": len(pages),
+            "taken-back": len(retractions),
+            "notices": len(headlines) - len(pages),
+        },
+        [f"pages: {one[0]}" for one in pages] + [f"taken-back: {one[0]}" for one in retractions],
+    )
+
+
+def play(context: Context, capture: Capture, step_seconds: int) -> str:
+    """What `follow` prints while the logs of the capture grow."""
+    with TemporaryDirectory(prefix="nacoscope-messages-") as temporary:
+        work = Path(temporary)
+        records = _prepare(capture, work)
+        start = capture.start / 1000 + HEAD_START_SECONDS
+        steps = groupby(records, lambda one: max(-1, (one.seconds - start) // step_seconds))
+        newest = _append(next(steps)[1])
+        follower = SteppedFollower(context, work)
+        try:
+            follower.await_report(newest)
+            for _, due in steps:
+                follower.feed(due)
+            return follower.finish()
+        finally:
+            follower.kill()
+
+
+class SteppedFollower:
+    """A run of `follow` on the node folders in `work`, whose metrics show how far it has read."""
+
+    def __init__(self, context: Context, work: Path):
+        self._output, self._errors = work / "follow.out", work / "follow.err"
+        self._metrics = work / "live.prom"
+        command = [
+            *(str(context.tool), "follow"),
+            *(f"{node.name}={node}" for node in sorted(work.glob("node*"))),
+            *("-o", str(self._metrics), "--lang", "en", "--fail-on", "never"),
+        ]
+        with self._output.open("wb") as output, self._errors.open("wb") as errors:
+            self._process = subprocess.Popen(
+                command, stdin=subprocess.DEVNULL, stdout=output, stderr=errors
+            )
+
+    def feed(self, records: Iterable[Record]) -> None:
+        """Appends the records while the program is stopped, so that it finds them all at once."""
+        self._process.send_signal(signal.SIGSTOP)
+        os.waitid(os.P_PID, self._process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+        newest = _append(records)
+        # SIGHUP asks for a report now; otherwise their rate depends on the time that they take.
+        self._process.send_signal(signal.SIGHUP)
+        self._process.send_signal(signal.SIGCONT)
+        self.await_report(newest)
+
+    def await_report(self, newest: int) -> None:
+        began = requested = time.monotonic()
+        while self._newest_read() < newest:
+            now = time.monotonic()
+            if self._process.poll() is not None or now - began > STEP_TIMEOUT_SECONDS:
+                raise self._failure(f"did not report on the lines up to {newest}")
+            # A request can be answered just before the new lines are noticed.
+            if now - requested > REPEAT_REQUEST_SECONDS and self._metrics.exists():
+                self._process.send_signal(signal.SIGHUP)
+                requested = now
+            time.sleep(POLL_SECONDS)
+
+    def finish(self) -> str:
+        self._process.terminate()
+        if self._process.wait(EXIT_TIMEOUT_SECONDS) != 0:
+            raise self._failure("failed")
+        return self._output.read_text(encoding="utf-8")
+
+    def kill(self) -> None:
+        self._process.kill()
+        self._process.wait()
+
+    def _newest_read(self) -> float:
+        text = self._metrics.read_bytes() if self._metrics.exists() else b""
+        return max(map(float, NEWEST_LINE.findall(text)), default=0)
+
+    def _failure(self, problem: str) -> ToolError:
+        errors = self._errors.read_text(encoding="utf-8", errors="replace")[-500:]
+        return ToolError(f"follow {problem} (exit status {self._process.returncode}): {errors}")
+
+
+def _append(records: Iterable[Record]) -> int:
+    """Appends records, which are in time order, and returns the second of the last."""
+    parts: dict[Path, list[bytes]] = {}
+    newest = 0.0
+    for record in records:
+        parts.setdefault(record.file, []).append(record.text)
+        newest = record.seconds
+    # `follow` takes the last record of a file as complete once the file has been idle for a moment.
+    idle_since = time.time() - 1
+    for file, texts in parts.items():
+        with file.open("ab") as output:
+            output.writelines(texts)
+        os.utime(file, (idle_since, idle_since))
+    return int(newest)
