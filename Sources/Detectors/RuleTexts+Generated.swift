@@ -404,7 +404,7 @@ words: [
 title: ("{subject} is listed only by {affected}, not by {others}", "{subject} 仅出现在 {affected} 的列表中，{others} 没有列出"),
 text: ("Consumers that use {affected} call it, and the others do not.", "连接 {affected} 的消费者会调用它，其他消费者不会。"),
 advice: [
-("Check the connections between {affected} and the other nodes (by default ports 8848, 7848 and, from 2.0 on, 9849). If the instance has stopped, restarting {affected} removes it.", "请检查 {affected} 与其他节点之间的连接（默认端口 8848、7848，2.0 起还有 9849）。若该实例已停止，重启 {affected} 可将其清除。"),]),
+("Check the connections between {affected} and the other nodes (by default ports 8848, 7848 and, from 2.0 on, 9849). If a node was just down, wait: the copies of its old clients go by themselves within three minutes.", "请检查 {affected} 与其他节点之间的连接（默认端口 8848、7848，2.0 起还有 9849）。若有节点刚停过，请等待：其旧客户端的副本会在三分钟内自行消失。"),]),
 "missing": RuleWords(
 title: ("{subject} is listed by {others}, but not by {affected}", "{others} 列出了 {subject}，{affected} 却没有"),
 text: ("Consumers that use {affected} do not call it, and the others do.", "连接 {affected} 的消费者不会调用它，其他消费者会。"),

@@ -231,7 +231,7 @@ package enum WordingVerdict: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingSummary: String, CaseIterable, LocalizedMessage {
-  case `at`, `during`, `but`, `atTime`, `sinceTime`, `because`, `causeIs`, `probableCauseIs`, `partlyBecause`, `twoCauses`, `andMore`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `logged`, `loggedOften`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `missedFor`, `atLeast`, `onAndOff`, `mayHaveMissed`, `stillListed`, `listedSoFar`, `listedAgainNow`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `afterRecovery`, `raftPort`, `otherFailed`, `notHeartbeats`, `backTitle`, `removedBackTitle`, `keptOfflineTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `repeated`, `droppedRunning`, `emptied`, `allReturned`, `someReturned`, `noneReturned`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `inOutages`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkRaftPort`, `checkIfOver`, `checkFailover`, `checkRequest`
+  case `at`, `during`, `but`, `atTime`, `sinceTime`, `because`, `causeIs`, `probableCauseIs`, `partlyBecause`, `twoCauses`, `andMore`, `probablyBecause`, `possiblyBecause`, `noCause`, `andAlso`, `logged`, `loggedOften`, `learnedLate`, `gotItLate`, `keptShowing`, `stillShows`, `mayShow`, `lateTitle`, `instanceOf`, `wasTakenOffline`, `deregistered`, `wasRemoved`, `applied`, `appliedWithin`, `alsoInferred`, `missed`, `missedFor`, `atLeast`, `onAndOff`, `mayHaveMissed`, `stillListed`, `listedSoFar`, `listedAgainNow`, `listedAgain`, `caughtUp`, `listedUntil`, `listedUntilGone`, `afterRecovery`, `raftPort`, `otherFailed`, `notHeartbeats`, `backTitle`, `removedBackTitle`, `keptOfflineTitle`, `clickTitle`, `onlineTitle`, `maybeOnlineTitle`, `back`, `backAfter`, `notRemoved`, `registeredOffline`, `byHeartbeat`, `byLongAbsence`, `byForgetting`, `byRegistration`, `byOldCopy`, `byMissingState`, `byParallelChange`, `byGrpcClient`, `byKeptState`, `stillOnline`, `stayedUntil`, `affected`, `listsDiffer`, `listsDifferOn`, `repeated`, `droppedRunning`, `emptied`, `allReturned`, `someReturned`, `noneReturned`, `noHarm`, `meanwhile`, `hostTitle`, `hostLeft`, `hostDisconnected`, `hostSilent`, `hostVanished`, `hostBack`, `hostNotBack`, `stillEmpty`, `emptyTitle`, `stayedOffline`, `inOutages`, `callsNotNoticed`, `callsNodeBehind`, `callsDisconnected`, `callsCached`, `callsRegistered`, `callsNoInstance`, `next`, `nextTwo`, `openPort`, `checkHost`, `findOutHost`, `keepRunning`, `offlineInstead`, `repeatOffline`, `offlineAgain`, `startService`, `checkNodes`, `checkRaftPort`, `checkIfOver`, `checkFailover`, `checkRequest`
 
   package var text: Report.Text {
     switch self {
@@ -302,6 +302,9 @@ package enum WordingSummary: String, CaseIterable, LocalizedMessage {
     case .`byKeptState`: return Report.Text(("Nacos keeps the offline state across a short restart", "Nacos 在短暂重启期间会保留下线状态"))
     case .`stillOnline`: return Report.Text(("It is still online on {nodes}", "它在 {nodes} 上仍然在线"))
     case .`stayedUntil`: return Report.Text(("It stayed listed until {time}", "它在列表中一直保留到 {time}"))
+    case .`affected`: return Report.Text(("{what}; {count} {count|instance|instances} affected", "{what}，影响 {count} 个实例"))
+    case .`listsDiffer`: return Report.Text(("The nodes have different instance lists", "各节点的实例列表不一致"))
+    case .`listsDifferOn`: return Report.Text(("The instance lists of {nodes} differ from those of the other nodes", "{nodes} 的实例列表与其他节点不一致"))
     case .`repeated`: return Report.Text(("{what}, {count} times", "{what}，共 {count} 次"))
     case .`droppedRunning`: return Report.Text(("{count} running {count|instance|instances} of {names} {count|was|were} dropped", "{names} 的 {count} 个仍在运行的实例被移除"))
     case .`emptied`: return Report.Text(("{names} lost {count|its|their} last instance", "{names} 失去了最后一个实例"))
@@ -408,7 +411,7 @@ package enum WordingList: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingRegistry: String, CaseIterable, LocalizedMessage {
-  case `header`, `nothingRead`, `firstAnswer`, `agree`, `single`, `noMembers`, `noAnswer`, `neverSeen`, `needsTimeout`, `noMember`, `notAsked`, `changing`, `addLogs`, `suggestion`, `unreadable`, `outdated`
+  case `header`, `nothingRead`, `firstAnswer`, `agree`, `single`, `restartRemoves`, `noMembers`, `noAnswer`, `neverSeen`, `needsTimeout`, `noMember`, `notAsked`, `changing`, `addLogs`, `suggestion`, `unreadable`, `outdated`
 
   package var text: Report.Text {
     switch self {
@@ -417,6 +420,7 @@ package enum WordingRegistry: String, CaseIterable, LocalizedMessage {
     case .`firstAnswer`: return Report.Text(("the nodes answer: {what}", "节点应答：{what}"))
     case .`agree`: return Report.Text(("The {nodes} nodes agree about {count} {count|instance|instances}.", "{nodes} 个节点对 {count} 个实例的状态一致。"))
     case .`single`: return Report.Text(("The server has {count} {count|instance|instances}.", "该服务端有 {count} 个实例。"))
+    case .`restartRemoves`: return Report.Text(("It has been listed for longer than such a copy stays. If the instance has stopped, restarting {affected} removes it.", "它在列表中的时间已超过此类副本的保留时间。若该实例已停止，重启 {affected} 可将其清除。"))
     case .`noMembers`: return Report.Text(("The members of the cluster could not be found.", "无法获取集群成员。"))
     case .`noAnswer`: return Report.Text(("No usable answer from {names}.", "未从 {names} 得到可用的应答。"))
     case .`neverSeen`: return Report.Text(("No node has an instance {address}, and neither this run nor a log shows that one had. Check the address, the service and the namespace. To wait for a deregistration, start the check before it.", "没有节点存有实例 {address}，本次运行和日志也都没有见过它。请核对地址、服务名和命名空间。若要等待注销，请在注销之前开始检查。"))
@@ -866,7 +870,7 @@ extension FindingChange: LocalizedMessage {
 }
 
 package enum WordingFollow: String, CaseIterable, LocalizedMessage {
-  case `zeroWeight`, `failed`, `appliedLate`, `waiting`, `requestedAt`, `moreOperations`, `cause`, `remains`, `began`, `healed`, `lasted`, `allClear`, `totals`, `incomplete`, `silent`, `nothingOpen`, `stillOpen`, `toDo`, `toCheck`, `moreTasks`
+  case `zeroWeight`, `failed`, `appliedLate`, `waiting`, `requestedAt`, `moreOperations`, `routine`, `instances`, `cause`, `remains`, `began`, `healed`, `lasted`, `allClear`, `totals`, `incomplete`, `silent`, `nothingOpen`, `stillOpen`, `toDo`, `toCheck`, `moreTasks`
 
   package var text: Report.Text {
     switch self {
@@ -876,6 +880,8 @@ package enum WordingFollow: String, CaseIterable, LocalizedMessage {
     case .`waiting`: return Report.Text(("waiting", "等待中"))
     case .`requestedAt`: return Report.Text((" (requested at {time})", "（请求于 {time}）"))
     case .`moreOperations`: return Report.Text(("{count} more {count|operation|operations} since {time}: {waiting} waiting, {failed} failed", "{time} 以来另有 {count} 次操作：{waiting} 次等待中，{failed} 次失败"))
+    case .`routine`: return Report.Text(("{count} routine {count|notice|notices} since {time}: {rules}", "{time} 以来有 {count} 条常规提示：{rules}"))
+    case .`instances`: return Report.Text(("Affected: {names}.", "受影响的实例：{names}。"))
     case .`cause`: return Report.Text(("cause", "原因"))
     case .`remains`: return Report.Text(("remains", "遗留"))
     case .`began`: return Report.Text((" (began at {time})", "（始于 {time}）"))

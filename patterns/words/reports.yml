@@ -294,6 +294,9 @@ WordingSummary:
   stillOnline: {en: 'It is still online on {nodes}', zh: '它在 {nodes} 上仍然在线'}
   stayedUntil: {en: 'It stayed listed until {time}', zh: '它在列表中一直保留到 {time}'}
   # Node problems.
+  affected: {en: '{what}; {count} {count|instance|instances} affected', zh: '{what}，影响 {count} 个实例'}
+  listsDiffer: {en: 'The nodes have different instance lists', zh: '各节点的实例列表不一致'}
+  listsDifferOn: {en: 'The instance lists of {nodes} differ from those of the other nodes', zh: '{nodes} 的实例列表与其他节点不一致'}
   repeated: {en: '{what}, {count} times', zh: '{what}，共 {count} 次'}
   droppedRunning: {en: '{count} running {count|instance|instances} of {names} {count|was|were} dropped', zh: '{names} 的 {count} 个仍在运行的实例被移除'}
   emptied: {en: '{names} lost {count|its|their} last instance', zh: '{names} 失去了最后一个实例'}
@@ -462,6 +465,9 @@ WordingRegistry:
     en: 'The {nodes} nodes agree about {count} {count|instance|instances}.'
     zh: '{nodes} 个节点对 {count} 个实例的状态一致。'
   single: {en: 'The server has {count} {count|instance|instances}.', zh: '该服务端有 {count} 个实例。'}
+  restartRemoves:
+    en: 'It has been listed for longer than such a copy stays. If the instance has stopped, restarting {affected} removes it.'
+    zh: '它在列表中的时间已超过此类副本的保留时间。若该实例已停止，重启 {affected} 可将其清除。'
   noMembers: {en: 'The members of the cluster could not be found.', zh: '无法获取集群成员。'}
   noAnswer: {en: 'No usable answer from {names}.', zh: '未从 {names} 得到可用的应答。'}
   neverSeen:
@@ -891,6 +897,10 @@ WordingFollow:
   moreOperations:
     en: '{count} more {count|operation|operations} since {time}: {waiting} waiting, {failed} failed'
     zh: '{time} 以来另有 {count} 次操作：{waiting} 次等待中，{failed} 次失败'
+  routine:
+    en: '{count} routine {count|notice|notices} since {time}: {rules}'
+    zh: '{time} 以来有 {count} 条常规提示：{rules}'
+  instances: {en: 'Affected: {names}.', zh: '受影响的实例：{names}。'}
   cause: {en: 'cause', zh: '原因'}
   remains: {en: 'remains', zh: '遗留'}
   began: {en: ' (began at {time})', zh: '（始于 {time}）'}

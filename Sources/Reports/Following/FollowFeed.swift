@@ -17,6 +17,7 @@ package struct FollowFeed {
 
   private var incidents: ChangeTracker
   private var operations = OperationFeed()
+  private var routine = RoutineNotices()
   private var queue: ArraySlice<Pending> = []
   private var lastTime = Int64.min
   /// The highest severity that was open since the last all-clear; nil if no all-clear is owed.
@@ -151,11 +152,19 @@ package struct FollowFeed {
         update.change = nil
         update.entry?.wasPrinted = false
       }
+      if let change = update.change, routine.count(change) {
+        update.change = nil
+        update.entry?.wasPrinted = false
+        formerCounts[change.severity, default: 0] += 1
+      }
       if update.change == nil { apply(update) } else { announced.append(update) }
     }
     let source = FollowMessage.Source(report)
-    let lines = operations.lines(for: report, at: moment).map {
+    var lines = operations.lines(for: report, at: moment).map {
       Pending(message: FollowMessage($0, source))
+    }
+    if let counts = routine.takeCounts(at: moment) {
+      lines.append(Pending(message: FollowMessage(.routine(counts), at: moment.newest, source)))
     }
     queue = (lines + messages(for: announced, source)).sorted(on: \.message.at, by: <)[...]
     source.citedIDs = queue.compactMap { $0.updates.first?.change?.lead.evidence.first }
@@ -170,7 +179,8 @@ package struct FollowFeed {
 
   /// Whether an incident may become due, get its cause or end without a change of its findings.
   private func mayChange(_ incident: LiveIncident, at now: Int64) -> Bool {
-    incident.causes.isEmpty
+    if now < incident.settlesAt || incident.isUnfolding(at: now) { return true }
+    return incident.causes.isEmpty
       ? !incident.lead.isStandingRisk && now < incident.start + 2 * LiveIncident.causeDelayMs
       : incident.phase(at: now) == .ongoing
   }

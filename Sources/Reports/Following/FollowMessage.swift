@@ -7,6 +7,7 @@ package struct FollowMessage {
     case incident(IncidentChange, id: String)
     case operation(OperationProgress)
     case foldedOperations(OperationFeed.Folded)
+    case routine(RoutineNotices.Counts)
     /// The severity is the highest of the incidents that have ended.
     case allClear(Report.Severity)
     case summary(Totals)
@@ -86,7 +87,7 @@ package struct FollowMessage {
     FollowMessageText(self, options).lines.map { $0 + "\n" }.joined()
   }
 
-  /// The message for a chat; nil for operations and the summary, which are only printed.
+  /// The message for a chat; nil for operations, counts and the summary, which are only printed.
   package func alert(_ options: RenderOptions) -> Alert? {
     func both(_ word: (FollowMessageText) -> RichText) -> Report.Text {
       let texts = [Language.en, .zh].map { language in
@@ -98,7 +99,7 @@ package struct FollowMessage {
     }
     let time = TimeFormatter.second(at, of: source.report)
     switch content {
-    case .operation, .foldedOperations, .summary: return nil
+    case .operation, .foldedOperations, .routine, .summary: return nil
     case .allClear(let severity):
       let finding = Report.Finding(
         id: Alert.allClearRule, rule: Alert.allClearRule, severity: severity,

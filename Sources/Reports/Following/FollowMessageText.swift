@@ -31,6 +31,13 @@ struct FollowMessageText {
         "time": sections.clock.second(all.interval.from ?? message.at),
       ]
       return entry(words(WordingFollow.moreOperations, places))
+    case .routine(let counts):
+      let rules = counts.byRule.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
+      let places: [String: RichText] = [
+        "count": "\(counts.byRule.values.reduce(0, +))", "rules": sections.list(rules),
+        "time": sections.clock.second(counts.since),
+      ]
+      return entry(words(WordingFollow.routine, places))
     case .allClear: return entry(.toned(words(WordingFollow.allClear), .shown))
     case .summary(let totals): return closing(totals)
     }
@@ -99,6 +106,11 @@ struct FollowMessageText {
       }
     }
     title += sections.similarSuffix(similar)
+    if let incident = change.incident, incident.lead.id == change.lead.id,
+      change.lead.calls == nil, let count = incident.base.countForTitle
+    {
+      title = words(WordingSummary.affected, ["what": title, "count": "\(count)"])
+    }
     let healing = healing(of: change)
     if change.kind == .healed { return [healing, title].joined(separator: words.colon) }
     return [title + earlier(.began, change.began), healing].joined(separator: words.semicolon)
@@ -136,7 +148,12 @@ struct FollowMessageText {
     let own = message.source.sections(options, of: incident.base)
     guard let incident = own.incidents.first else { return RichText() }
     let summary = IncidentSummary(incident, own, isLive: true)
-    return change.kind == .healed ? summary.account : summary.text
+    let text = change.kind == .healed ? summary.account : summary.text
+    let hurt = incident.hurtInstances
+    // The summary of a single finding or operation already names those like it.
+    guard hurt.count > 1, incident.kind == .nodeProblem else { return text }
+    let names = IncidentSummaryBuilder(incident: incident, sections: own).names(hurt)
+    return text + words.gap + words(WordingFollow.instances, ["names": names])
   }
 
   // MARK: summary

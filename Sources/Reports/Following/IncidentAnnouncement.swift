@@ -48,7 +48,13 @@ struct IncidentAnnouncement {
     } else {
       // The time to recover never reopens an incident.
       let mayRecover = !moment.isLast && (merged?.phase ?? .ongoing) == .ongoing
-      phase = incident.phase(at: mayRecover ? moment.now : nil)
+      let present = incident.phase(at: mayRecover ? moment.now : nil)
+      let hasEnded = merged.map { $0.phase == .over && $0.severity >= .warning } ?? false
+      if present == .over, !hasEnded, !moment.isLast, moment.now < incident.settlesAt {
+        phase = merged?.phase == .aftermath ? .aftermath : .ongoing
+      } else {
+        phase = present
+      }
     }
   }
 
@@ -56,6 +62,9 @@ struct IncidentAnnouncement {
   var isNeeded: Bool {
     guard let previous else {
       return fresh.isEmpty || moment.isLast || incident.isReady(at: moment.now)
+    }
+    if previous.severity < .warning, !moment.isLast, incident.isUnfolding(at: moment.now) {
+      return false
     }
     return earlier.count > 1 || !fresh.isEmpty || previous.phase != phase || previous.isMissing
       || previous.lead?.id != incident.lead.id
@@ -99,7 +108,9 @@ struct IncidentAnnouncement {
     if phase == .aftermath, previous.phase != .aftermath {
       return make(previous.phase == .over ? .new : .remains, incident.leftover ?? incident.lead)
     }
-    if incident.severity > previous.severity { return make(.worse, incident.lead) }
+    if incident.severity > previous.severity {
+      return make(previous.wasPrinted ? .worse : .new, incident.lead)
+    }
     if let fault = fresh.first(where: isNewsworthy) {
       return make(previous.phase == .over && incident.causes.isEmpty ? .new : .worse, fault)
     }
@@ -112,7 +123,7 @@ struct IncidentAnnouncement {
 
   /// Whether a finding that joins the incident says more than the messages so far.
   private func isNewsworthy(_ finding: Report.Finding) -> Bool {
-    guard finding.severity >= .warning,
+    guard finding.severity >= .warning, !finding.isStandingRisk,
       !earlier.contains(where: { $0.lead.map { finding.isSame(as: $0) } == true })
     else { return false }
     if previous?.phase == .over, incident.causes.isEmpty {

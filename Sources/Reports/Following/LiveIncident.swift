@@ -16,9 +16,15 @@ struct LiveIncident: Trackable {
   /// The member that names the incident.
   let lead: Report.Finding
   let severity: Report.Severity
+  /// The log time until which further consequences are to be expected, so that the end is not announced yet.
+  private(set) var settlesAt = Int64.min
 
   /// How long a cause may take to show in the logs after its first symptom, in ms.
   static let causeDelayMs: Int64 = 60_000
+  /// How long a warning waits for the cause and the worse consequences that usually follow it, in ms.
+  static let onsetMs: Int64 = 15_000
+  /// How long an incident that keeps hurting further instances must have stopped doing so, in ms.
+  private static let quietMs: Int64 = 60_000
   /// How long consequences usually outlast their cause, in ms.
   private static let recoveryMs: Int64 = 30_000
   /// How long raft errors must continue to be more than one election, in ms.
@@ -30,15 +36,20 @@ struct LiveIncident: Trackable {
     var incidents = IncidentGrouping.occurrences(in: report, tasks: tasks)
     let grouped = Set(incidents.lazy.flatMap(\.findings).map(\.id))
     // The line of an operation says all that a remark about its instance would.
-    for one in report.findings
-    where !grouped.contains(one.id) && (one.severity > .info || !one.isAboutInstance) {
-      incidents.append(Incident(kind: .other, interval: one.interval, findings: [one]))
+    let others = report.findings.filter {
+      !grouped.contains($0.id) && ($0.severity > .info || !$0.isAboutInstance)
+    }
+    // A standing risk is the same for every instance that shows it.
+    incidents += others.grouped { $0.isAboutInstance ? $0.kind : $0.id }.map {
+      Incident(kind: .other, interval: Report.Interval(around: $0.map(\.interval)), findings: $0)
     }
     let errors = incidents.filter(\.hasOnlyMinorErrors).flatMap(\.findings)
     let emptied = incidents.filter { $0.kind == .emptyService }
     incidents.removeAll { $0.hasOnlyMinorErrors || $0.kind == .emptyService }
+    let keepsDeadCopies = report.keepsDeadCopies
     return (incidents + bursts(of: errors) + joinedBySameLine(emptied))
-      .compactMap(LiveIncident.init).sorted(on: \.severity, by: >)
+      .compactMap { LiveIncident($0, keepsDeadCopies: keepsDeadCopies) }
+      .sorted(on: \.severity, by: >)
   }
 
   /// Joins the services that one line emptied, such as the disconnect of their only client.
@@ -69,7 +80,7 @@ struct LiveIncident: Trackable {
     }
   }
 
-  private init?(_ base: Incident) {
+  private init?(_ base: Incident, keepsDeadCopies: Bool) {
     var own = Report()
     own.findings = base.findings
     let causes = base.nodeProblems.map { $0.asFinding(of: own) }
@@ -81,9 +92,20 @@ struct LiveIncident: Trackable {
     self.base = base
     self.causes = causes
     self.members = members
-    lead = causes.first { $0.id == mainID } ?? main ?? worst
+    var lead = causes.first { $0.id == mainID } ?? main ?? worst
+    lead.title = base.titleOfDifferences ?? lead.title
+    self.lead = lead
     // As for `--fail-on`, something that has to be done is at least a warning.
     severity = max(worst.severity, base.tasks.contains(where: \.isCertain) ? .warning : .info)
+    let starts = harm.filter { $0.calls == nil && !$0.isEmptyService }.map(\.start)
+    guard let first = starts.min(), let last = starts.max() else { return }
+    let isSpreading =
+      base.nodeProblems.interval.to.map { last > $0 + Self.recoveryMs }
+      ?? (last > first + Self.onsetMs)
+    if isSpreading { settlesAt = last + Self.quietMs }
+    if keepsDeadCopies, let up = base.nodeProblems.filter({ $0.kind == .down }).interval.to {
+      settlesAt = max(settlesAt, up + Report.deadCopyMs)
+    }
   }
 
   var memberIDs: [String] { members.map(\.id) }
@@ -123,9 +145,21 @@ struct LiveIncident: Trackable {
   /// Whether to announce the incident now, rather than wait for a cause that may explain it.
   func isReady(at now: Int64) -> Bool {
     if lead.isUnresolvedIssue { return now >= start + Self.recoveryMs }
-    guard base.hasOnlyMinorErrors else { return true }
+    guard base.hasOnlyMinorErrors else { return !isUnfolding(at: now) }
     return isEarlyWarning
       || now >= start + Self.causeDelayMs && !members.allSatisfy(\.isUnsettledError)
+  }
+
+  /// Whether the incident is a warning that may be only the first seconds of a node problem.
+  func isUnfolding(at now: Int64) -> Bool {
+    severity == .warning && now < start + Self.onsetMs && callCount == 0
+      && (!causes.isEmpty || lead.isReason || lead.mayFollowNodeProblem)
+  }
+
+  /// Whether it is a notice about an instance that leaves nothing to do, as deployments bring them all the time.
+  var isRoutine: Bool {
+    severity < .warning && base.kind == .other && base.tasks.isEmpty && lead.isAboutInstance
+      && !lead.isHostLoss
   }
 
   /// Whether several nodes keep logging raft errors, which is the first sign of a cut or a closed port.
@@ -142,11 +176,14 @@ struct LiveIncident: Trackable {
       if one.isSame(as: former) { return true }
       guard former.isAboutInstance || former.isUnresolvedIssue else { return false }
       return one.subject.isSame(as: former.subject) && one.isNear(former)
-    } || !former.isAboutInstance && !former.isUnresolvedIssue && explains(symptom: former)
+    } || !former.isUnresolvedIssue && explains(symptom: former)
   }
 
   private func explains(symptom: Report.Finding) -> Bool {
-    (causes + base.findings.filter(\.isReason)).contains { cause in
+    if symptom.isAboutInstance {
+      return symptom.mayFollowNodeProblem && causes.contains { $0.isNear(symptom) }
+    }
+    return (causes + base.findings.filter(\.isReason)).contains { cause in
       // An error does not say which peer it is about, and a node whose logs were missing had only an address.
       cause.isNear(symptom, withinMs: Self.recoveryMs)
         && (symptom.isLoggedError || symptom.rule == cause.rule
@@ -178,6 +215,5 @@ extension Report.UnresolvedIssue {
 }
 
 extension Report.Finding {
-  var start: Int64 { interval.from ?? interval.to ?? 0 }
   var isUnresolvedIssue: Bool { id.hasPrefix(Report.UnresolvedIssue.idPrefix) }
 }

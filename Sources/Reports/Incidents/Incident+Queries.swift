@@ -44,6 +44,12 @@ extension Incident {
     ).first { $0.subject.isSame(as: subject) && $0.measured["backAfterMs"] != nil }
   }
 
+  /// Whether a node fell behind, and no node problem explains that.
+  var isLag: Bool {
+    nodeProblems.isEmpty
+      && (operations.first?.hasLag == true || findings.first?.isStaleListing == true)
+  }
+
   /// Whether the period shares some time with the incident.
   func overlaps(from: Int64?, to: Int64?) -> Bool {
     to ?? .max >= interval.from ?? .min && (!isOver || from ?? .min <= interval.to ?? .max)

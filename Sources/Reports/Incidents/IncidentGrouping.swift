@@ -50,9 +50,16 @@ struct IncidentGrouping {
       .map { (members: $0, incident: incident(of: $0, links)) }
     var assigned: Set<Int> = []
     let groups = sets.indices.grouped { similarityKey(sets[$0].incident) ?? "\($0)" }.flatMap {
+      alike -> [[Int]] in
       // Failed calls stay with the fault that caused them, unless it keeps recurring.
-      $0.count < IncidentLinks.manyOutages && $0.contains { sets[$0].incident.mainCalls != nil }
-        ? $0.map { [$0] } : [$0]
+      if alike.contains(where: { sets[$0].incident.mainCalls != nil }) {
+        return alike.count < IncidentLinks.manyOutages ? alike.map { [$0] } : [alike]
+      }
+      // A mistake can be repeated for hours, but a node that falls behind again has another fault.
+      guard sets[alike[0]].incident.isLag else { return [alike] }
+      return alike.runs(within: IncidentLinks.sameFaultGapMs) {
+        interval(of: sets[$0].incident).from ?? 0
+      }
     }
     incidents = groups.map { alike in
       var made =
@@ -181,7 +188,9 @@ struct IncidentGrouping {
         // Asking what a failed click was for, or checking a stray error, does not keep the incident open.
         switch task.source {
         case .open(let issue): issue.isUnnamed
-        case .finding(let one): one.isUnsettledError && incident.kind == .nodeProblem
+        case .finding(let one):
+          (one.isUnsettledError || one.isRaftSymptom && !task.isCertain)
+            && incident.kind == .nodeProblem
         case .disturbance: false
         }
       }

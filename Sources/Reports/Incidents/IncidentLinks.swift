@@ -24,9 +24,9 @@ struct IncidentLinks {
 
   let problemGroups: [[Report.NodeProblem]]
   private(set) var departures: [HostDeparture] = []
-  private let report: Report
+  let report: Report
   /// Indices of the findings that can be part of an incident, in order of start time.
-  private let findings: [Int]
+  let findings: [Int]
   private let consequenceIndices: [String: Int]
   private var parents: [Member: Member] = [:]
   private var problemsByNode: [String: IntervalIndex<Period>] = [:]
@@ -38,10 +38,12 @@ struct IncidentLinks {
   /// The maximum gap between events that count as simultaneous, in ms.
   private static let marginMs: Int64 = 10_000
   /// The maximum gap between related findings on one instance or service, in ms.
-  private static let maxGapMs: Int64 = 60_000
+  static let maxGapMs: Int64 = 60_000
   /// How long after a reconnect Nacos may delete an offline state, in ms: 3 min for the old client, then its metadata.
-  private static let recordExpiryMs: Int64 = 330_000
+  static let recordExpiryMs: Int64 = 330_000
 
+  /// The longest pause within one fault, in ms; what begins later is another.
+  static let sameFaultGapMs: Int64 = 120_000
   /// The number of outages with failed calls from which similar ones are reported as one incident.
   static let manyOutages = 3
 
@@ -63,6 +65,8 @@ struct IncidentLinks {
     linkLostSubscribers()
     linkSymptomsOfNodes()
     linkAftereffects()
+    linkConsequences()
+    linkSimultaneousFaults()
   }
 
   /// The sets of related members; an operation that went well and is related to nothing is left out.
@@ -85,7 +89,7 @@ struct IncidentLinks {
   private static func groups(of report: Report, foldsRepeats: Bool) -> [[Report.NodeProblem]] {
     let hasCalls = report.findings.contains { $0.calls != nil }
     let runs = NodeProblemGroup.of(report.nodeProblems).flatMap {
-      $0.isFolded ? [$0.all] : $0.times
+      $0.isFolded ? [$0.all] : NodeProblemGroup.times($0.all, maxGapMs: sameFaultGapMs)
     }
     let alike = runs.flatMap { run in
       // Failed calls belong to the occurrence that caused them.
@@ -101,8 +105,13 @@ struct IncidentLinks {
           return !one.isOver && !next.isOver
             || one.interval.isNear(next.interval.from, within: FindingUnionFind.incidentGapMs)
         }
-        return one.nodes.contains(where: next.nodes.contains)
-          && one.interval.isNear(next.interval.from, within: marginMs)
+        // What begins in the middle of a long problem is another fault.
+        let start = next.interval.from ?? 0
+        let isEarly = start - (one.interval.from ?? start) <= sameFaultGapMs
+        let end = one.isOver && one.kind != .logHole ? one.interval.to : nil
+        let isAtEnd = end.map { start + marginMs >= $0 } ?? false
+        return (isEarly || isAtEnd) && one.nodes.contains(where: next.nodes.contains)
+          && one.interval.isNear(start, within: marginMs)
       }
       if continues == true { groups[groups.count - 1] += group } else { groups.append(group) }
     }
@@ -355,6 +364,8 @@ struct IncidentLinks {
       var one = report.findings[index]
       // A broken link concerns both of its ends, whichever peer the finding has as its subject.
       if one.isReason { one.subject = Report.Subject() }
+      // An instance that stays wrong does not explain what begins later.
+      if !one.isReason { one.interval.to = min(one.interval.to ?? 0, one.start + Self.maxGapMs) }
       one.nodes.affected += [one.nodes.from, one.nodes.to].compactMap(\.self)
       ties.add(one)
     }
@@ -364,7 +375,7 @@ struct IncidentLinks {
     linkErrors(to: symptoms.filter { report.findings[$0].isReason })
   }
 
-  /// Links the errors that begin together with a fault: those of its node, and any node's raft errors to a raft fault.
+  /// Links the errors that begin together with a fault: those of its node, and any that raft caused to a raft fault.
   private mutating func linkErrors(to faults: [Int]) {
     guard !faults.isEmpty else { return }
     let gap = FindingUnionFind.incidentGapMs
@@ -373,10 +384,13 @@ struct IncidentLinks {
     let outages = indexedByStart(faults.filter { report.findings[$0].isRaftOutage })
     for index in findings {
       let error = report.findings[index]
+      if error.matches(.operationFailed), error.severity >= .warning {
+        join(.finding(index), outages.last(at: error.start, within: gap).map(Member.finding))
+      }
       guard error.disposition?.isTask == true, error.severity < .critical,
         let start = error.interval.from
       else { continue }
-      let outage = error.isRaftError ? outages.last(at: start, within: gap) : nil
+      let outage = error.isRaftSymptom ? outages.last(at: start, within: gap) : nil
       let fault = outage ?? byNodes[error.nodes.affected]?.last(at: start, within: gap)
       join(.finding(index), fault.map(Member.finding))
     }
@@ -428,7 +442,7 @@ struct IncidentLinks {
 
   // MARK: union-find
 
-  private mutating func join(_ one: Member, _ other: Member?) {
+  mutating func join(_ one: Member, _ other: Member?) {
     guard let other else { return }
     let (first, second) = (root(one), root(other))
     guard !first.isCause || !second.isCause else { return }
@@ -437,7 +451,7 @@ struct IncidentLinks {
     parents[second] = parent
   }
 
-  private mutating func root(_ member: Member) -> Member {
+  mutating func root(_ member: Member) -> Member {
     var member = member
     while let parent = parents[member], parent != member {
       let next = parents[parent] ?? parent

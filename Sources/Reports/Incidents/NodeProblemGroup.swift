@@ -27,7 +27,7 @@ struct NodeProblemGroup {
     self.all = all
     self.isFolded = isFolded
     names = NodeProblemGroup.names(all)
-    times = NodeProblemGroup.times(all)
+    times = NodeProblemGroup.times(all, maxGapMs: Self.maxGapMs)
   }
 
   /// Groups node problems by their description, in order of start time.
@@ -57,7 +57,7 @@ struct NodeProblemGroup {
         NodeProblemGroup($0, isFolded: canFold && $0.count >= manyTimes)
       }
     }
-    let times = times(alike)
+    let times = times(alike, maxGapMs: maxGapMs)
     guard times.count <= maxSeparateRuns else {
       return [NodeProblemGroup(alike, isFolded: true)]
     }
@@ -75,7 +75,8 @@ struct NodeProblemGroup {
     }.filter { seen.insert($0).inserted }
   }
 
-  private static func times(_ all: [Report.NodeProblem]) -> [[Report.NodeProblem]] {
+  /// Splits problems, which must be sorted by start time, wherever more than `maxGapMs` lie between them.
+  static func times(_ all: [Report.NodeProblem], maxGapMs: Int64) -> [[Report.NodeProblem]] {
     var times: [[Report.NodeProblem]] = []
     var end = Int64.min
     for one in all {

@@ -1,22 +1,17 @@
 import Primitives
 
-/// Groups findings that are close in time and share a subject or node; the JSON report calls the groups `incidents`.
+/// Gives each incident as a group of findings, for the `incidents` of the JSON report.
 package enum FindingGrouping {
-  private static let maxGapMs = FindingUnionFind.incidentGapMs
+  /// How long after its cause a consequence may end and still extend the incident, in ms.
+  private static let recoveryMs: Int64 = 60_000
 
-  /// Groups the findings into incidents, the most important first.
+  /// The incidents that have findings, the most important first.
   ///
-  /// A finding below `notice` is included only if it is related to a more severe one.
-  package static func incidents(of findings: [Report.Finding]) -> [Report.FindingGroup] {
-    // Findings are large, so groups hold their indices.
-    let order = Array(findings.indices).sorted(
-      on: { (findings[$0].interval.from ?? 0, findings[$0].id) }, by: <)
-    var ties = FindingUnionFind(near: maxGapMs)
-    for index in order { ties.add(findings[index]) }
-    let groups = zip(order, ties.groups()).grouped(by: \.1).map { $0.map(\.0) }
-      .filter { $0.contains { findings[$0].severity >= .notice } }
-    return mergeSimilar(groups, of: findings).map { group in
-      let (main, made) = incident(group.map { findings[$0] })
+  /// Unlike the report for people, this lists each recurrence of a fault, and notices too.
+  package static func incidents(of report: Report) -> [Report.FindingGroup] {
+    let all = IncidentGrouping.occurrences(in: report, tasks: []).filter { !$0.findings.isEmpty }
+    return mergeSimilar(all).map { incident in
+      let (main, made) = group(incident)
       let key = (importance(main), -made.severity.rank, made.interval.from ?? 0, made.id)
       return (key: key, made)
     }.sorted { $0.key < $1.key }.map(\.1)
@@ -32,30 +27,18 @@ package enum FindingGrouping {
     return isAsked ? 2 : 3
   }
 
-  /// Merges nearby groups whose findings differ only in their subject.
-  ///
-  /// Groups arrive by start time and have only short internal gaps, so only the latest group of a kind can be near the
-  /// next.
-  private static func mergeSimilar(_ groups: [[Int]], of findings: [Report.Finding]) -> [[Int]] {
-    var made: [[Int]] = []
-    var last: [SimilarityKey: (place: Int, end: Int64)] = [:]
-    for group in groups {
-      guard let kind = kind(group, of: findings) else {
-        made.append(group)
-        continue
-      }
-      let began = group.map { findings[$0].interval.from ?? 0 }.min() ?? 0
-      let end = group.map { findings[$0].interval.to ?? 0 }.max() ?? 0
-      // A permanent limitation of the Nacos version is one incident, whenever it shows.
-      if let held = last[kind], began - held.end <= maxGapMs || findings[group[0]].isStanding {
-        made[held.place] += group
-        last[kind] = (held.place, max(held.end, end))
-      } else {
-        last[kind] = (made.count, end)
-        made.append(group)
-      }
+  /// Merges the incidents without a node problem that begin close together and differ only in their subject.
+  private static func mergeSimilar(_ incidents: [Incident]) -> [Incident] {
+    let alike = incidents.indices.grouped { index -> AnyHashable in
+      kind(of: incidents[index]).map(AnyHashable.init) ?? AnyHashable(index)
     }
-    return made
+    return alike.flatMap {
+      $0.runs(within: FindingUnionFind.incidentGapMs) { incidents[$0].findings[0].start }
+    }.map { run in
+      run.count == 1
+        ? incidents[run[0]]
+        : Incident(kind: .other, findings: run.flatMap { incidents[$0].findings })
+    }
   }
 
   /// The grouping key of findings that differ only in their subject.
@@ -65,30 +48,43 @@ package enum FindingGrouping {
     var severity: Report.Severity
   }
 
-  /// The kind shared by all findings of at least `notice` severity, or nil if they differ.
-  private static func kind(_ group: [Int], of findings: [Report.Finding]) -> SimilarityKey? {
-    let kinds = group.map {
-      SimilarityKey(
-        rule: findings[$0].rule, variant: findings[$0].variant, severity: findings[$0].severity)
-    }.filter { $0.severity >= .notice }
+  /// The kind shared by all findings of at least `notice` severity; nil if they differ, or have a node problem.
+  private static func kind(of incident: Incident) -> SimilarityKey? {
+    guard incident.nodeProblems.isEmpty else { return nil }
+    let kinds = incident.findings.filter { $0.severity >= .notice }.map {
+      SimilarityKey(rule: $0.rule, variant: $0.variant, severity: $0.severity)
+    }
     return kinds.allSatisfy { $0 == kinds[0] } ? kinds.first : nil
   }
 
-  /// Builds the incident for a group and returns it with its main finding.
-  private static func incident(
-    _ findings: [Report.Finding]
-  ) -> (main: Report.Finding, Report.FindingGroup) {
+  /// Builds the group for an incident and returns it with its main finding.
+  private static func group(_ incident: Incident) -> (main: Report.Finding, Report.FindingGroup) {
     func key(_ one: Report.Finding) -> (Int, Int, Int64, String, String) {
       (-one.severity.rank, one.topic, one.interval.from ?? 0, name(one.subject), one.id)
     }
-    let sorted = findings.sorted(on: key, by: <)
-    let ids = sorted.map(\.id)
-    let text = Array(ids.sorted().joined(separator: ",").utf8)
+    let sorted = incident.findings.sorted(on: key, by: <)
+    // The first finding gives the id, so that it stays the same while the incident grows.
+    let first = sorted.lazy.map { ($0.start, $0.id) }.min { $0 < $1 }
+    let text = Array((first?.1 ?? "").utf8)
+    var title = incident.mainProblem?.title ?? incident.titleOfDifferences ?? sorted[0].title
+    if let count = incident.countForTitle {
+      title = Wording.fill(
+        WordingSummary.affected.text, ["what": title, "count": Report.Text("\(count)")])
+    }
     let made = Report.FindingGroup(
       id: "i-" + String(SHA256.hexadecimal(text.span).prefix(16)), severity: sorted[0].severity,
-      interval: Report.Interval(around: findings.map(\.interval)), title: sorted[0].title,
-      subjects: subjects(sorted), findings: ids)
+      interval: interval(of: incident), title: title, subjects: subjects(sorted),
+      findings: sorted.map(\.id))
     return (sorted[0], made)
+  }
+
+  /// The time of the fault; of a consequence that long outlasts its cause, only the start counts.
+  private static func interval(of incident: Incident) -> Report.Interval {
+    let limit = incident.nodeProblems.interval.to.map { $0 + recoveryMs } ?? .max
+    let consequences = incident.findings.map {
+      $0.interval.to ?? .min > limit ? Report.Interval(from: $0.start, to: $0.start) : $0.interval
+    }
+    return Report.Interval(around: incident.nodeProblems.map(\.interval) + consequences)
   }
 
   /// The distinct subjects of the findings; of those that differ only in `ephemeral`, the first is kept.

@@ -53,7 +53,7 @@ extension JsonWriter {
       streamArray(
         "findings", whole.findings, options, write, { $0.finding($1, known: reasons[$1.id]) }),
       streamArray(
-        "incidents", FindingGrouping.incidents(of: whole.findings), options, write,
+        "incidents", FindingGrouping.incidents(of: whole), options, write,
         { $0.incident($1) }),
       streamArray("failedCalls", whole.failedCalls, options, write, { $0.failedCalls(of: $1) })
     else { return }

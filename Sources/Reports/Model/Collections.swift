@@ -5,6 +5,18 @@ extension Array {
     let keys = map(key)
     return indices.sorted { isBefore(keys[$0], keys[$1]) }.map { self[$0] }
   }
+
+  /// Sorts the elements by time, and splits them wherever one is more than `gapMs` later than the one before.
+  func runs(within gapMs: Int64, by time: (Element) -> Int64) -> [[Element]] {
+    var runs: [[Element]] = []
+    var last: Int64?
+    for (at, element) in map({ (time($0), $0) }).sorted(by: { $0.0 < $1.0 }) {
+      if last.map({ at - $0 > gapMs }) ?? true { runs.append([]) }
+      runs[runs.count - 1].append(element)
+      last = at
+    }
+    return runs
+  }
 }
 
 extension Sequence {

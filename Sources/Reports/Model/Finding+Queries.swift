@@ -6,6 +6,8 @@ extension Report.Finding {
     self.rule == rule.rawValue && (variant == nil || self.variant == variant?.rawValue)
   }
 
+  var start: Int64 { interval.from ?? interval.to ?? 0 }
+
   /// True for a setting or limitation that holds all the time, as opposed to something that happened.
   var isStandingRisk: Bool {
     isStanding && !matches(.writeNotForwarded, .delete) || isAboutLogs
@@ -17,6 +19,28 @@ extension Report.Finding {
 
   var isRaftError: Bool {
     variant.hasPrefix("alipay-jraft.") || variant.hasPrefix("protocol-raft.")
+  }
+
+  /// True for an error of raft itself, or of a change that raft did not take.
+  var isRaftSymptom: Bool {
+    isRaftError || variant == "naming-server.metadata-failed"
+      || reason == "reasons-server.metadata-operation"
+  }
+
+  /// True if a node kept an old state of an instance.
+  var isStaleListing: Bool {
+    matches(.syncMissing) || matches(.syncDelay) || matches(.splitView) || isFromAnswers
+  }
+
+  /// True for a fault that a problem of any node can bring about.
+  var mayFollowNodeProblem: Bool {
+    switch knownRule {
+    case .offlineForgotten, .offlineInherited, .offlineRecordExpired, .lostInRestart, .massExpiry,
+      .pushFailed, .pushSlow, .serviceFlapping:
+      true
+    case .loggedError: isRaftSymptom
+    default: mayHaveReason && calls == nil
+    }
   }
 
   var isRaftOutage: Bool { matches(.raftGroupStuck) || matches(.raftNoLeader) }

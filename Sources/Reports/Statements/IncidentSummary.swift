@@ -19,7 +19,7 @@ struct IncidentSummary {
   init(_ incident: Incident, _ sections: ReportSections, isLive: Bool = false) {
     let builder = IncidentSummaryBuilder(incident: incident, sections: sections, isLive: isLive)
     let draft = builder.draft()
-    title = draft.title
+    title = builder.titleByCause ?? draft.title
     statements = (builder.failedCalls() + draft.statements + [.init(.step, builder.nextStep())])
       .filter { !$0.text.isEmpty }.sorted(on: \.role, by: <)
     text = sections.paragraph(statements)
@@ -59,6 +59,15 @@ struct IncidentSummaryBuilder {
       }
     return draft ?? incident.mainFinding.map(finding) ?? incident.unresolvedIssues.first.map(issue)
       ?? incident.findings.first.map(finding) ?? unknownOperation()
+  }
+
+  /// The cause and the number of instances that it hurt; nil unless there are several, so that none can stand for all.
+  var titleByCause: RichText? {
+    guard case let count = incident.hurtInstances.count, count > 1,
+      let cause = incident.mainProblem.map({ nodeProblem($0).title })
+        ?? incident.titleOfDifferences.map(sections.localized)
+    else { return nil }
+    return say(.affected, ["what": cause, "count": "\(count)"])
   }
 
   /// The log messages and notices that are symptoms of the incident, and so need no mention of their own.

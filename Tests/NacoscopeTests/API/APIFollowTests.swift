@@ -59,6 +59,39 @@ struct APIFollowTests {
     }
   }
 
+  @Test("40 instances that differ for one reason are one message, and 40 findings for programs")
+  func manyInstances() throws {
+    let instances = (1...40).map { MockCluster.Instance(ip: "10.6.1.\($0)", service: "s\($0 % 4)") }
+    try ScratchDirectory.with { folder in
+      let alerts = folder.appendingPathComponent("alerts")
+      try MockCluster.with("2.5.1", instances) { cluster in
+        let words = [
+          "follow", cluster.source, "--interval", "1s", "--alert", "exec:cat >> \(alerts.path)",
+        ]
+        try RunningTool.with(words) { tool in
+          func messages() throws -> [Substring] {
+            try tool.lines().filter { $0.contains("CRITICAL") || $0.contains("WARNING") }
+          }
+          try awaitReads(1, cluster, tool)
+          // The last node misses 30 deregistrations, and a moment later 10 registrations.
+          cluster.change { for node in 0...1 { $0.nodes[node].removeFirst(30) } }
+          try awaitReads(2, cluster, tool)
+          cluster.change { $0.nodes[2].removeLast(10) }
+          try tool.wait { try changes(alerts).count == 40 }
+          #expect(try changes(alerts).count == 40)
+          #expect(try messages().count == 1)
+          #expect(try !tool.lines().contains { $0.contains("restarting") })
+          cluster.change { $0.nodes[2] = $0.nodes[0] }
+          try tool.wait { try messages().count > 1 }
+          let all = try messages()
+          let title = "The instance lists of \(cluster.addresses[2]) differ"
+          #expect(all.count == 2 && all.allSatisfy { $0.contains(title) }, "\(all)")
+          #expect(all.last?.contains(/healed .* 40 instances affected/) == true)
+        }
+      }
+    }
+  }
+
   @Test("not for a difference of 2 s")
   func brief() throws {
     try MockCluster.with { cluster in

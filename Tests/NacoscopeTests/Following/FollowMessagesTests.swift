@@ -41,7 +41,7 @@ struct FollowMessagesTests {
     let all = try messages("clicked-node-behind").filter { !$0.text.contains("[log-missing") }
     let texts = all.map(\.text)
     let labels = texts.compactMap { $0.prefixMatch(of: /\S+ +[A-Z]+ +(\w+)/)?.1 }
-    #expect(labels == ["new", "worse", "cause"], "\(texts)")
+    #expect(labels == ["new", "cause"], "\(texts)")
     #expect(texts.contains { $0.contains("cause   Port 7848 is closed between node3") })
     #expect(!texts.contains { $0.contains("data/protocol") || $0.contains("All clear") })
     let times = texts.map { $0.prefix(12) }

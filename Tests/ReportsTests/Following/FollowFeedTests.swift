@@ -105,9 +105,10 @@ struct FollowFeedTests {
     #expect(run.step(18) == ["10:00:10 NOTICE new title of e-1 (and 1 similar)"])
     #expect(run.alerts.first?.finding.advice.isEmpty == true)
     run.report.findings.append(Scenario.finding("f-1", .raftGroupStuck, at: 14))
-    #expect(run.step(25) == ["10:00:25 WARNING worse title of f-1 (began at 10:00:14)"])
+    #expect(run.step(25).isEmpty && run.feed.needsUpdates)
+    #expect(run.step(29) == ["10:00:29 WARNING worse title of f-1 (began at 10:00:14)"])
     run.report.findings.append(Scenario.finding("f-2", .raftGroupStuck, at: 16))
-    #expect(run.step(28).isEmpty)
+    #expect(run.step(32).isEmpty)
     run.report.findings.removeFirst(2)
     run.cut(at: 12)
     #expect(run.step(50) == ["10:00:50 CRITICAL cause b cut off (began at 10:00:12)"])
@@ -141,7 +142,7 @@ struct FollowFeedTests {
     run.report.findings = [
       Scenario.finding("f-1", .operationFailed, at: 10, ip: "10.3.0.1", healed: nil)
     ]
-    #expect(run.step(15).count == 1)
+    #expect(run.step(25).count == 1)
     (run.report.findings, run.report.span.from) = ([], Scenario.time(100))
     #expect((run.step(200) + run.step(201)).isEmpty)
   }
@@ -238,6 +239,84 @@ struct FollowFeedTests {
     #expect((run.step(70) + run.step(71)).isEmpty)
   }
 
+  @Test("a warning that becomes critical within seconds is one message") func onset() {
+    var run = Scenario()
+    run.report.findings = [Scenario.finding("f-1", .memberFlapping, at: 10)]
+    #expect(run.step(15).isEmpty)
+    run.cut(at: 10)
+    #expect(run.step(20) == ["10:00:10 CRITICAL new b cut off"])
+  }
+
+  @Test("a restart ends once, after its dead copies are gone") func deadCopies() {
+    var run = Scenario()
+    run.cut(at: 10)
+    (run.report.nodeProblems[0].kind, run.report.nodeProblems[0].title) = (.down, .init("b down"))
+    run.report.findings.append(Scenario.finding("f-1", .syncDelay, at: 20, ip: "10.0.0.1"))
+    var lines = run.step(40)
+    run.heal(at: 50)
+    lines += run.step(60) + run.step(100)
+    for (host, start): (Int, Int64) in [(2, 110), (3, 180)] {
+      run.report.findings.append(
+        Scenario.finding("f-\(host)", .syncMissing, .critical, at: start, ip: "10.0.0.\(host)"))
+      lines += run.step(start + 10)
+      run.heal(at: start + 2)
+      lines += run.step(start + 20)
+    }
+    #expect(run.feed.needsUpdates)
+    lines += run.step(250)
+    #expect(
+      lines.map { $0.split(separator: " ")[2] } == ["new", "remains", "healed"], "\(lines)")
+    #expect(lines.last?.hasSuffix("b down; 3 instances affected") == true)
+    #expect(Set(run.alerts.map(\.finding.id)).count == 1)
+    #expect(run.alerts.last?.summary?.text.en.contains("10.0.0.3") == true)
+  }
+
+  @Test("differences that come and go are one entry, which ends when they have stopped")
+  func differences() {
+    var run = Scenario()
+    var lines: [String] = []
+    for (host, start): (Int, Int64) in [(1, 10), (2, 40), (3, 90)] {
+      run.report.findings.append(
+        Scenario.finding("f-\(host)", .listsDiffer, .critical, at: start, ip: "10.0.0.\(host)"))
+      lines += run.step(start + 5)
+      guard host > 1 else { continue }
+      run.heal(at: start + 10)
+      lines += run.step(start + 15)
+    }
+    #expect(lines == ["10:00:10 CRITICAL new title of f-1"])
+    let title = "The instance lists of b differ from those of the other nodes; 3 instances affected"
+    #expect(run.step(150) == ["10:01:32 CRITICAL healed at 10:01:32 after 82 s: " + title])
+  }
+
+  @Test("routine notices are counted every ten minutes") func routine() {
+    var run = Scenario()
+    var lines: [String] = []
+    for number in 1...20 as ClosedRange<Int64> {
+      let rule: Rule = number % 2 == 0 ? .staleRead : .instanceExpired
+      run.report.findings.append(
+        Scenario.finding(
+          "f-\(number)", rule, .notice, at: number * 10, ip: "10.0.0.\(number)", healed: nil))
+      lines += run.step(number * 10 + 5)
+    }
+    #expect(lines == ["10:00:10 NOTICE new title of f-1"])
+    #expect(
+      run.step(620) == [
+        "10:10:20 19 routine notices since 10:00:20: instance-expired 9, stale-read 10"
+      ])
+  }
+
+  @Test("a standing risk that many instances show is one entry") func standingRisk() {
+    var run = Scenario()
+    var lines: [String] = []
+    for number in 1...3 as ClosedRange<Int64> {
+      run.report.findings.append(
+        Scenario.finding(
+          "f-\(number)", .writeNotForwarded, at: number * 300, ip: "10.0.0.\(number)", healed: nil))
+      lines += run.step(number * 300 + 5)
+    }
+    #expect(lines == ["10:05:00 WARNING new title of f-1"])
+  }
+
   @Test("each recurrence is a new entry") func recurrence() {
     var run = Scenario()
     for start: Int64 in [100, 400, 700, 1_000, 1_300] {
@@ -313,7 +392,7 @@ struct FollowFeedTests {
     run.report.findings = (1...40).map {
       Scenario.finding("f-\($0)", .operationFailed, at: 50, ip: "10.4.0.\($0)", healed: nil)
     }
-    #expect(run.step(55).count == 1)
+    #expect(run.step(65).count == 1)
   }
 
   @Test("undelivered messages are neither lost nor repeated", arguments: [true, false])

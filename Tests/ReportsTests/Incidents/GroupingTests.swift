@@ -31,7 +31,9 @@ struct GroupingTests {
 
   private static func rules(_ findings: [Report.Finding]) -> [[String]] {
     let names = Dictionary(uniqueKeysWithValues: findings.map { ($0.id, $0.rule) })
-    return FindingGrouping.incidents(of: findings).map { $0.findings.compactMap { names[$0] } }
+    var report = Report()
+    report.findings = findings
+    return FindingGrouping.incidents(of: report).map { $0.findings.compactMap { names[$0] } }
   }
 
   @Test("incidents that differ only in the instance are merged")
@@ -40,51 +42,42 @@ struct GroupingTests {
       Self.finding("instance-expired", .notice, at: Int64($0 - 8_080) * 20, port: $0)
     }
     #expect(Self.rules(findings).map(\.count) == [3])
-    // Half an hour later it is a new incident, unless it is a permanent limitation of the version.
+    // Half an hour later it is a new incident, and a permanent limitation of the version is none.
     let late = Self.finding("instance-expired", .notice, at: 1_800, port: 8_083)
     #expect(Self.rules(findings + [late]).map(\.count) == [3, 1])
     let always = [0, 1_800].map {
       Self.finding("write-not-forwarded", .warning, at: $0, port: 9_000 + Int($0), asked: "node1")
     }
-    #expect(Self.rules(always).map(\.count) == [2])
+    #expect(Self.rules(always).isEmpty)
   }
 
   @Test("an incident with findings of other kinds is not merged")
   func unlike() {
     var findings = [8_080, 8_081].map {
-      Self.finding("expired-while-beating", .critical, at: 10, port: $0)
+      Self.finding("instance-expired", .notice, at: 10, port: $0)
     }
     findings.append(Self.finding("stale-read", .notice, at: 11, port: 8_081))
-    #expect(Self.rules(findings).map(\.count) == [1, 2])
+    #expect(Self.rules(findings).map(\.count).sorted() == [1, 2])
   }
 
-  @Test("mutual loss of contact is one incident, and so are a node's silence and restart")
+  @Test("mutual loss of contact is one incident")
   func nodes() {
     let cut = [("node1", "node3"), ("node3", "node1")].map { from, to in
       Self.finding("member-flapping", .warning, at: 10, affected: [to], from: from, to: to)
     }
     #expect(Self.rules(cut).map(\.count) == [2])
-    let down = [
-      Self.finding("node-silent", .warning, at: 10),
-      Self.finding("node-restarted", .notice, at: 30),
-    ]
-    #expect(Self.rules(down) == [["node-silent", "node-restarted"]])
   }
 
   @Test(
     "results of operations come before all other incidents except critical ones")
   func order() {
     let findings = [
-      Self.finding("write-not-forwarded", .warning, at: 1, port: 1, asked: "node1"),
       Self.finding("node-silent", .warning, at: 500),
       Self.finding("offline-forgotten", .notice, at: 1_000, port: 2, asked: "node1"),
       Self.finding("expired-while-beating", .critical, at: 1_500, port: 3),
       Self.finding("undone-by-peer", .critical, at: 2_000, port: 4, asked: "node2"),
     ]
-    let order = [
-      "undone-by-peer", "expired-while-beating", "offline-forgotten", "write-not-forwarded",
-      "node-silent",
-    ]
+    let order = ["undone-by-peer", "expired-while-beating", "offline-forgotten", "node-silent"]
     #expect(Self.rules(findings).flatMap { $0 } == order)
   }
 

@@ -177,6 +177,8 @@ extension Report.Finding {
       healed: difference.ended != nil, title: Wording.fill(Report.Text(words.title), places),
       text: Wording.fill(Report.Text(words.text), places),
       advice: words.advice.map { AdviceFormatter.fill(Report.Text($0), places) })
+    if split.kind == .extra, healed == false, (interval.to ?? start) - start > Report.deadCopyMs {
+      advice.append(AdviceFormatter.fill(WordingRegistry.restartRemoves.text, places))
+    }
   }
-
 }

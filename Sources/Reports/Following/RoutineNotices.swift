@@ -1,0 +1,44 @@
+import Analysis
+import Detectors
+
+/// Counts routine notices, of which a busy cluster has several a minute, instead of printing each.
+struct RoutineNotices {
+  /// The notices that got no line of their own.
+  struct Counts {
+    var since: Int64
+    var byRule: [String: Int] = [:]
+  }
+
+  /// The log time at which a notice of each rule was last printed.
+  private var lastPrinted: [String: Int64] = [:]
+  private var counts: Counts?
+
+  /// The time between two notices of one rule, and between two lines with counts, in ms.
+  private static let windowMs: Int64 = 600_000
+
+  /// Counts the change if it is routine and gets no line, and returns whether it did.
+  ///
+  /// A guess never gets one, and neither does a stale read: clients that poll cause one with every change.
+  mutating func count(_ change: IncidentChange) -> Bool {
+    guard change.kind == .new, change.incident?.isRoutine == true else { return false }
+    let lead = change.lead
+    if lead.verdict > .possible, !lead.matches(.staleRead),
+      lastPrinted[lead.rule].map({ change.at - $0 >= Self.windowMs }) ?? true
+    {
+      lastPrinted[lead.rule] = change.at
+      return false
+    }
+    counts = counts ?? Counts(since: change.at)
+    counts?.byRule[lead.rule, default: 0] += 1
+    return true
+  }
+
+  /// Returns and resets the counts if their line is due.
+  mutating func takeCounts(at moment: FollowMoment) -> Counts? {
+    guard let due = counts, moment.isLast || moment.now >= due.since + Self.windowMs else {
+      return nil
+    }
+    counts = nil
+    return due
+  }
+}

@@ -1,0 +1,9 @@
+extension Report {
+  /// How long the clients of a node that went down stay on the nodes, in ms: 3 min, and the check for their expiry.
+  static let deadCopyMs: Int64 = 200_000
+
+  /// Whether nodes copy each other's clients, as they do from 2.0 on.
+  var keepsDeadCopies: Bool {
+    nodes.count > 1 && !nodes.contains { $0.version?.value.hasPrefix("1.") == true }
+  }
+}

@@ -1,0 +1,95 @@
+import Analysis
+import Detectors
+import Testing
+
+@testable import Reports
+
+@Suite("Faults that are minutes apart are separate incidents, titled by their cause")
+struct SeparateFaultsTests {
+  private var report = Report()
+
+  init() {
+    report.span = Self.during(-60, 7_200)
+    report.nodes = (1...3).map { SampleReports.node($0) }
+    for index in report.nodes.indices { report.nodes[index].version = ("2.5.1", "banner") }
+  }
+
+  private static func during(_ from: Int64, _ to: Int64) -> Report.Interval {
+    Report.Interval(from: SampleReports.start + from * 1_000, to: SampleReports.start + to * 1_000)
+  }
+
+  /// Adds a problem of node2, with one finding of its own.
+  private mutating func add(_ kind: NodeProblem.Kind, _ from: Int64, _ to: Int64) {
+    let id = add(.memberFlapping, host: nil, from, to)
+    report.nodeProblems.append(
+      Report.NodeProblem(
+        id: "d-\(from)", kind: kind, nodes: ["node2"], interval: Self.during(from, to),
+        isOver: true, verdict: .proved, title: Report.Text("node2 was \(kind.rawValue)"),
+        findings: [id]))
+  }
+
+  @discardableResult
+  private mutating func add(_ rule: Rule, host: Int?, _ from: Int64, _ to: Int64) -> String {
+    let subject = host.map { Report.Subject(service: "pay", ip: "10.0.0.\($0)") }
+    let id = "f-\(report.findings.count)"
+    report.findings.append(
+      Report.Finding(
+        id: id, rule: rule.rawValue, severity: .critical, verdict: .proved,
+        subject: subject ?? Report.Subject(), nodes: Report.NodeRoles(affected: ["node2"]),
+        interval: Self.during(from, to), healed: true, title: Report.Text(rule.rawValue)))
+    return id
+  }
+
+  private var groups: [Report.FindingGroup] { FindingGrouping.incidents(of: report) }
+
+  private var titles: [String] {
+    let sections = ReportSections(Redacted(report, RenderOptions()))
+    return sections.incidents.map { IncidentSummary($0, sections).title.plainText }.sorted()
+  }
+
+  @Test("a finding that lasts into the next fault does not join the two")
+  mutating func longFinding() {
+    add(.cutOff, 0, 50)
+    add(.cutOff, 350, 400)
+    add(.syncMissing, host: 1, 10, 610)
+    add(.syncDelay, host: 2, 20, 55)
+    for host in 3...5 { add(.expiredWhileBeating, host: host, 370, 371) }
+    let expected = [2, 3].map { "node2 was cut-off; \($0) instances affected" }
+    #expect(groups.map(\.title.en) == expected && titles == expected)
+    #expect(groups.map(\.interval) == [Self.during(0, 55), Self.during(350, 400)])
+  }
+
+  @Test("a long problem does not absorb one that begins in its middle")
+  mutating func longProblem() {
+    add(.slow, 0, 900)
+    add(.paused, 400, 430)
+    #expect(groups.count == 2 && titles.count == 2)
+  }
+
+  @Test("without a cause, lags are one incident only if they begin together")
+  mutating func lags() {
+    add(.syncMissing, host: 1, 0, 900)
+    add(.syncDelay, host: 2, 20, 30)
+    add(.syncMissing, host: 3, 400, 420)
+    #expect(groups.map(\.findings.count) == [2, 1] && titles.count == 2)
+  }
+
+  @Test(
+    "what the dead copies cause belongs to the restart, where there are such copies",
+    arguments: [("2.5.1", 1), ("1.4.7", 2)])
+  mutating func deadCopies(version: String, count: Int) {
+    for index in report.nodes.indices { report.nodes[index].version = (version, "banner") }
+    add(.down, 0, 50)
+    add(.syncMissing, host: 1, 150, 230)
+    #expect(groups.count == count)
+  }
+
+  @Test("an incident keeps its id while it grows and gets its cause")
+  mutating func stableID() {
+    add(.syncMissing, host: 1, 0, 30)
+    let before = groups.map(\.id)
+    add(.cutOff, 5, 50)
+    add(.syncMissing, host: 2, 20, 50)
+    #expect(groups.map(\.id) == before)
+  }
+}
