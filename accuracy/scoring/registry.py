@@ -1,7 +1,8 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
 from . import (
-    api, failed_calls, field, outside, present_state, replay, report, same_answer, short_answer,
+    api, failed_calls, field, guesses, outside, pager, present_state, replay, report, same_answer,
+    short_answer,
 )
 from .suite import Scorer
 
@@ -11,6 +12,8 @@ SCORERS: dict[str, Scorer] = {
     "short-answer": short_answer.score,
     "present-state": present_state.score,
     "same-answer": same_answer.score,
+    "pager": pager.score,
+    "guesses": guesses.score,
     "replay": replay.score,
     "field": field.score,
     "outside": outside.score,
