@@ -50,7 +50,8 @@ let settings: [SwiftSetting] = [
   .unsafeFlags(runtimeFlags + ["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
 ]
 // Per-file optimisation uses all cores. Whole-module optimisation uses one, but inlines across files.
-let perFile = ["-no-whole-module-optimization"]
+// A later build then recompiles only the files that a change affects.
+let perFile = ["-no-whole-module-optimization", "-enable-batch-mode", "-incremental"]
 // While a profile is recorded, optimising the modules that have none would only take time.
 let unprofiledFlags = perFile + (profilingRuntime == nil ? [] : ["-Onone"])
 
