@@ -14,7 +14,7 @@ from itertools import groupby
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from .replay import EXIT_TIMEOUT_SECONDS, Record, _prepare
+from .replay import EXIT_TIMEOUT_SECONDS, Record, prepare
 from .suite import Context, Options, Result
 from .tool import ToolError
 from .truth.capture import Capture
@@ -54,7 +54,7 @@ def play(context: Context, capture: Capture, step_seconds: int) -> str:
     """What `follow` prints while the logs of the capture grow."""
     with TemporaryDirectory(prefix="nacoscope-messages-") as temporary:
         work = Path(temporary)
-        records = _prepare(capture, work)
+        records = prepare(capture, work)
         start = capture.start / 1000 + HEAD_START_SECONDS
         steps = groupby(records, lambda one: max(-1, (one.seconds - start) // step_seconds))
         newest = _append(next(steps)[1])

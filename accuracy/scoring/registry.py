@@ -1,8 +1,8 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
 from . import (
-    api, failed_calls, field, guesses, outside, pager, present_state, replay, report, same_answer,
-    short_answer,
+    api, failed_calls, field, guesses, messages, outside, pager, present_state, replay, report,
+    same_answer, short_answer,
 )
 from .suite import Scorer
 
@@ -13,6 +13,7 @@ SCORERS: dict[str, Scorer] = {
     "present-state": present_state.score,
     "same-answer": same_answer.score,
     "pager": pager.score,
+    "messages": messages.score,
     "guesses": guesses.score,
     "replay": replay.score,
     "field": field.score,

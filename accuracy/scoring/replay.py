@@ -114,7 +114,7 @@ class Follower:
 
 
 def _play(context: Context, options: Options, capture: Capture, work: Path) -> Json:
-    generator, records = random.Random(options["seed"]), _prepare(capture, work)
+    generator, records = random.Random(options["seed"]), prepare(capture, work)
     first, duration = records[0].seconds, records[-1].seconds - records[0].seconds
     actions = ["rotate"] * options.get("rotations", 0) + ["kill"] * options.get("kills", 0)
     pending = sorted((first + generator.random() * duration, action) for action in actions)
@@ -139,7 +139,7 @@ def _play(context: Context, options: Options, capture: Capture, work: Path) -> J
         follower.kill()
 
 
-def _prepare(capture: Capture, work: Path) -> list[Record]:
+def prepare(capture: Capture, work: Path) -> list[Record]:
     """Creates the folders and configuration of the nodes, and returns their records by time."""
     records = []
     for node in capture.sources(servers_only=True):
