@@ -128,8 +128,10 @@ extension TruthComparison {
   }
 
   mutating func checkUndoneChangesFound() {
+    // An expired record only predicts the return, so `checkNoReturnInvented` does not judge it.
+    let rules = Self.returnRules + [Rule.offlineRecordExpired.rawValue]
     for change in truth.changes where !truth.undoingNodes(of: change).isEmpty {
-      let named = Set(findings(Self.returnRules, about: change).flatMap(\.nodes.affected))
+      let named = Set(findings(rules, about: change).flatMap(\.nodes.affected))
       judge(
         !named.isDisjoint(with: truth.undoingNodes(of: change)),
         "no finding says that \(change) was undone")

@@ -60,7 +60,7 @@ struct TruthTests {
     case .lags: 100
     case .lateChangesFound: 40
     case .undoneChangesFound: 8
-    case .noReturnInvented: 19
+    case .noReturnInvented: 18
     case .failuresFound: 8
     case .noFalseWarning: 4
     case .faultsFound: 11
