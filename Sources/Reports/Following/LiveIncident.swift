@@ -152,7 +152,9 @@ struct LiveIncident: Trackable {
 
   /// Whether the incident is a warning that may be only the first seconds of a node problem.
   func isUnfolding(at now: Int64) -> Bool {
-    severity == .warning && now < start + Self.onsetMs && callCount == 0
+    // An error that has stopped is not urgent, so it can wait as long as a cause may take to show.
+    let waitMs = lead.isLoggedError && lead.healed == true ? Self.causeDelayMs : Self.onsetMs
+    return severity == .warning && now < start + waitMs && callCount == 0
       && (!causes.isEmpty || lead.isReason || lead.mayFollowNodeProblem)
   }
 

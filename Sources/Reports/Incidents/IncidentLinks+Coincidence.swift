@@ -54,13 +54,17 @@ extension IncidentLinks {
     }
   }
 
-  /// The findings of at least `warning` severity that are linked to no cause and no failed calls, in order of start.
+  /// The faults that are linked to no cause and no failed calls, in order of start.
   private mutating func unexplainedFaults() -> [Int] {
     let explained = Set(
       findings.filter { report.findings[$0].hasOwnCause || report.findings[$0].calls != nil }
         .map { root(.finding($0)) })
     return findings.filter { index in
-      guard report.findings[index].severity >= .warning else { return false }
+      let one = report.findings[index]
+      // This notice is about the dead connection of a node that failed, which can then be listed again.
+      guard one.severity >= .warning || one.matches(.offlineRecordExpired, .reconnect) else {
+        return false
+      }
       let set = root(.finding(index))
       return !set.isCause && !explained.contains(set)
     }

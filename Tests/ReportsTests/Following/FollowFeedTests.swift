@@ -247,6 +247,18 @@ struct FollowFeedTests {
     #expect(run.step(20) == ["10:00:10 CRITICAL new b cut off"])
   }
 
+  @Test("a raft error that has stopped waits a minute for its cause", arguments: [true, false])
+  func stoppedError(isExplained: Bool) {
+    var run = Scenario()
+    var error = Scenario.raftError("e-1", on: "b", at: 10)
+    (error.severity, error.healed, error.disposition) = (.warning, true, nil)
+    run.report.findings = [error]
+    #expect(run.step(30).isEmpty && run.feed.needsUpdates)
+    if isExplained { run.cut(at: 10) }
+    let lines = run.step(70)
+    #expect(lines.count == 1 && lines[0].contains(isExplained ? "b cut off" : "title of e-1"))
+  }
+
   @Test("a restart ends once, after its dead copies are gone") func deadCopies() {
     var run = Scenario()
     run.cut(at: 10)

@@ -84,6 +84,14 @@ struct SeparateFaultsTests {
     #expect(groups.count == count)
   }
 
+  @Test("the notice about a dead connection's expired offline state belongs to the restart")
+  mutating func expiredRecord() {
+    add(.down, 0, 50)
+    add(.offlineRecordExpired, host: 1, 170, 171)
+    (report.findings[1].severity, report.findings[1].variant) = (.notice, "reconnect")
+    #expect(groups.map(\.findings.count) == [2])
+  }
+
   @Test("an incident keeps its id while it grows and gets its cause")
   mutating func stableID() {
     add(.syncMissing, host: 1, 0, 30)
