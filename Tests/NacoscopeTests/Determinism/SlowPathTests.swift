@@ -7,7 +7,9 @@ import Testing
 
 @Suite("Optimised and unoptimised analysis give identical reports")
 struct SlowPathTests {
-  /// One fixture of each major version of Nacos. The program has no slow path, so all run in this process.
+  /// One fixture of each major version of Nacos.
+  ///
+  /// The program has no slow path, so all run in this process.
   private static let fixtures = Sweep.cases(
     Fixture.all,
     keeping: ["heartbeat-after-offline", "delete-had-no-effect", "healthy-3.1.0"].map(Fixture.init))

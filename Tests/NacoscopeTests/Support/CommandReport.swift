@@ -2,7 +2,9 @@ import Foundation
 import Synchronization
 import Testing
 
-/// The JSON report of a command. Unlike `Analysis`, it comes from the optimised program in a full run.
+/// The JSON report of a command.
+///
+/// Unlike `Analysis`, it comes from the optimised program in a full run.
 struct CommandReport: Sendable {
   private struct Content: Decodable {
     struct Text: Decodable { var en: String }

@@ -44,7 +44,9 @@ struct Truth {
   /// The nodes whose logs are in the fixture.
   let nodes: [String]
   let isV1: Bool
-  /// The end of the logs. The rows are cut at the same time.
+  /// The end of the logs.
+  ///
+  /// The rows are cut at the same time.
   let end: Int64
   let faults: [InjectedFault]
   /// How far the clock of a node is ahead, in ms.

@@ -7,7 +7,9 @@ import Testing
 struct TruthTests {
   typealias Check = TruthComparison.Check
 
-  /// The mismatches that are known, by fixture. A test fails if one of them disappears.
+  /// The mismatches that are known, by fixture.
+  ///
+  /// A test fails if one of them disappears.
   private static let knownMismatches: [String: [String]] = [
     // A gRPC client registers a second port, which the logs do not name, and the report takes it for the offline
     // instance. Only the restarted node3 really listed that instance again.
