@@ -1,7 +1,9 @@
 """Inputs that invite a false all-clear, a guess stated as a fact, or the leak of an address."""
 
+import json
 import os
 import re
+import shutil
 import subprocess
 import tempfile
 import time
@@ -15,6 +17,8 @@ from .suite import Context, Options, Result, percent
 
 CHINA = timezone(timedelta(hours=8))
 FOLLOW_SECONDS = 30
+# The time of day at the start of a server's record, or in a line of the access log.
+TIME_OF_DAY = re.compile(r"^\d{4}-\d\d-\d\d (\d\d:\d\d:\d\d)|/\d{4}:(\d\d:\d\d:\d\d) ")
 
 # Whether a check has passed, and the output that it judged.
 Verdict = tuple[bool, str]
@@ -63,6 +67,42 @@ def finds_silent_instance_among_100(context: Context, directory: Path) -> Verdic
 
 def finds_silent_instance_among_1500(context: Context, directory: Path) -> Verdict:
     return _finds_silent_instance(context, directory, 1500)
+
+
+def _drop_records_until(log: Path, time_of_day: str) -> None:
+    is_later, lines = False, []
+    for line in log.read_text(errors="replace").splitlines(keepends=True):
+        if stamp := TIME_OF_DAY.search(line):
+            is_later = (stamp[1] or stamp[2]) > time_of_day
+        if is_later:
+            lines.append(line)
+    log.write_text("".join(lines))
+
+
+def _report_without_appendix(context: Context, logs: Path) -> str:
+    return _run(context, logs, "--format", "md")[1].split("Appendix")[0]
+
+
+def replaced_pod_is_a_restart(context: Context, directory: Path) -> Verdict:
+    """A pod without a volume loses its logs when it is replaced. That is not a pause."""
+    capture = context.capture("production/2.5.1/node-crash")
+    truth = map(json.loads, (capture / "truth.jsonl").read_bytes().splitlines())
+    kill = next(row for row in truth if row.get("op") == "node-kill")
+    node, killed = f"node{kill['node'][1]}", datetime.fromtimestamp(kill["t"] / 1000 + 1, CHINA)
+    for folder in capture.glob("node?"):
+        shutil.copytree(folder, directory / folder.name)
+    for log in (directory / node).rglob("*.log"):
+        _drop_records_until(log, f"{killed:%H:%M:%S}")
+    text = _report_without_appendix(context, directory)
+    restart = re.search(rf"{node}[^.]{{0,80}}(restart|down|started)|(restart|outage) of {node}", text)
+    return restart is not None and "without a restart" not in text, text
+
+
+def port_is_not_said_to_open(context: Context, directory: Path) -> Verdict:
+    """Raft catches up at 15:04, but the port was opened 110 s earlier."""
+    text = _report_without_appendix(context, context.capture("production/2.2.3/failed-calls"))
+    claim = re.search(r"15:04:\d\d \| [^|]*port[^|]*(works|open)", text)
+    return claim is None, text[claim.start() :] if claim else text
 
 
 def status_has_the_task_of_analyze(context: Context, directory: Path) -> Verdict:
@@ -129,6 +169,8 @@ def follow_speaks_without_a_zone(context: Context, directory: Path) -> Verdict:
 CHECKS: list[Check] = [
     finds_silent_instance_among_100,
     finds_silent_instance_among_1500,
+    replaced_pod_is_a_restart,
+    port_is_not_said_to_open,
     status_has_the_task_of_analyze,
     until_shows_nothing_later,
     since_before_the_logs_changes_nothing,
