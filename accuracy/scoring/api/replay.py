@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ..tool import Json
+from . import derived
 from .server import BALANCER, Network, Request, Response
 
 RECORDINGS = Path("accuracy/api")
@@ -61,6 +62,8 @@ class Cluster:
         self.state = state
         # Nodes that accept a request and never answer.
         self.hanging: set[int] = set()
+        # Nodes that close every connection, as `STOPPED_NODE` does in `node-down`.
+        self.stopped: set[int] = set()
         # Each namespace repeats its last service this often under other names.
         self.extra_services = 0
         # The addresses that the nodes give for each other.
@@ -71,16 +74,20 @@ class Cluster:
         for number in (1, 2, 3, BALANCER):
             network.serve(number, partial(self._respond, number))
 
+    def add_state(self, name: str, rows: list[Json]) -> None:
+        """Adds another recording of this version. Logins and refusals still come from `agree`."""
+        self._rows[name] = rows
+
     def _respond(self, node: int, request: Request) -> Response:
-        stopped = STOPPED_NODE if self.state == "node-down" else None
+        stopped = {STOPPED_NODE} if self.state == "node-down" else self.stopped
         if node == BALANCER:
-            running = [number for number in (1, 2, 3) if number != stopped]
+            running = [number for number in (1, 2, 3) if number not in stopped]
             node = running[len(self.requests) % len(running)]
         self.requests.append(ReceivedRequest(node, request.method, request.target))
         if node in self.hanging:
             self.network.closed.wait()
             return None
-        if node == stopped:
+        if node in stopped:
             return None
         row = self._login_row(request) if request.method == "POST" else self._row(node, request)
         if row is None:
@@ -102,16 +109,23 @@ class Cluster:
     def _row(self, node: int, request: Request) -> Json | None:
         if self.has_login and request.token != TOKEN:
             anonymous = (row for row in self._rows["agree"] if row.get("token") == "none")
-            refusal = next((row for row in anonymous if row["path"] == request.path), None)
+            path = derived.SAME_LOGIN.get(request.path, request.path)
+            refusal = next((row for row in anonymous if row["path"] == path), None)
             if refusal and refusal["status"] in (401, 403):
                 return refusal
         wanted = f"{RECORDED_PREFIX}{node}", request.method
         selection = _selection(request.path, request.parameters)
-        for row in self._rows[self.state]:
-            if (row["node"], row["method"]) == wanted and "token" not in row:
+        rows = [
+            row
+            for row in self._rows[self.state]
+            if (row["node"], row["method"]) == wanted and "token" not in row
+        ]
+        # No list of publishers was recorded with an address.
+        if not (request.path in derived.PUBLISHERS and "ip" in request.parameters):
+            for row in rows:
                 if _selection(row["path"], row["query"]) == selection:
                     return row
-        return None
+        return derived.row(self.version, rows, request)
 
     def _page(self, body: str, parameters: dict[str, str]) -> str:
         """Cuts a page from a list that was recorded whole, as this version of Nacos does."""
