@@ -4,6 +4,7 @@ import argparse
 import os
 import sys
 import tempfile
+from dataclasses import replace
 from pathlib import Path
 
 from . import archives, runner, thresholds
@@ -28,6 +29,12 @@ def make_parser() -> argparse.ArgumentParser:
         help=f"unpack all captures into {archives.UNPACKED}; without --tool, do nothing else",
     )
     parser.add_argument(
+        "--case",
+        action="append",
+        metavar="TEXT",
+        help="in `unhealthy`, only the cases with TEXT in their name; may be repeated",
+    )
+    parser.add_argument(
         "suites", nargs="*", metavar="SUITE", help=f"sections of {thresholds.FILE}; default: all"
     )
     return parser
@@ -47,6 +54,12 @@ def select_suites(parser: argparse.ArgumentParser, names: list[str]) -> list[thr
     return [suite for suite in suites.values() if not names or suite.name in names]
 
 
+def with_cases(suite: thresholds.Suite, texts: list[str]) -> thresholds.Suite:
+    """The suite with a choice of its cases, whose number then has no minimum."""
+    limits = [limit for limit in suite.limits if limit.measure != "cases"]
+    return replace(suite, limits=limits, options={**suite.options, "only": texts})
+
+
 def main() -> int:
     parser = make_parser()
     arguments = parser.parse_intermixed_args()
@@ -58,6 +71,8 @@ def main() -> int:
     if tool is not None and not (tool.is_file() and os.access(tool, os.X_OK)):
         parser.error(f"{tool} is not a program; build it with `make`")
     suites = select_suites(parser, arguments.suites)
+    if arguments.case:
+        suites = [with_cases(suite, arguments.case) for suite in suites]
 
     if arguments.unpack:
         names = [name for one in archives.sets(ROOT) for name in archives.names(ROOT, one)]

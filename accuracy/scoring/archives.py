@@ -84,6 +84,21 @@ def _extract(archive: Path, target: Path) -> None:
                 shutil.copyfileobj(source, output)
 
 
+def extract_all(archive: Path, directory: Path) -> None:
+    """Unpacks an archive that holds several `VERSION/NAME/`."""
+    with tarfile.open(archive) as tar:
+        for member in tar:
+            if member.isdir():
+                continue
+            name = PurePosixPath(member.name)
+            source = tar.extractfile(member) if member.isfile() else None
+            if source is None or name.is_absolute() or ".." in name.parts:
+                raise CaptureError(f"{archive}: unexpected entry {member.name}")
+            (directory / name).parent.mkdir(parents=True, exist_ok=True)
+            with (directory / name).open("wb") as output:
+                shutil.copyfileobj(source, output)
+
+
 def pack(root: Path, set_name: str, directory: Path) -> Path:
     """Stores the directory `…/VERSION/NAME`. The same files always give the same bytes."""
     for required in ("scenario.json", "truth.jsonl"):

@@ -2,7 +2,7 @@
 
 from . import (
     api, failed_calls, field, guesses, messages, outside, pager, present_state, replay, report,
-    same_answer, short_answer,
+    same_answer, short_answer, unhealthy,
 )
 from .suite import Scorer
 
@@ -19,4 +19,5 @@ SCORERS: dict[str, Scorer] = {
     "field": field.score,
     "outside": outside.score,
     "api": api.score,
+    "unhealthy": unhealthy.score,
 }
