@@ -9,12 +9,12 @@ from functools import partial
 from pathlib import Path
 
 from .. import archives, cases
-from ..api import client, replay
+from ..api import client, derived, replay
 from ..cases import Case, Failure, require, text_problems
 from ..suite import Context, Options, Result
 from ..tool import Json
 from . import recording
-from .expected import STATES, Expected
+from .expected import CALM, STATES, Expected
 
 ARCHIVES = Path("accuracy/unhealthy")
 # A run through nacos:// that finds a difference waits for seconds before it reports it.
@@ -90,6 +90,29 @@ def _one_leader(context: Context, state: Path) -> None:
     require(roles.count("leader") == 1, f"has the roles {roles}")
 
 
+def _all_instances(context: Context, state: Path) -> None:
+    """Nobody created `prod`, so it is missing from the list of namespaces."""
+    first = [row for row in recording.load(state) if row["node"] == f"{replay.RECORDED_PREFIX}1"]
+    recorded = {
+        (service.namespace, service.name, f"{one['ip']}:{one['port']}")
+        for service in derived.services(first)
+        for one in service.instances
+    }
+    with recording.serve(context.root, state) as cluster:
+        rows = _json(_status(context, cluster, "--all", "--format", "json"))["instances"]
+    listed = {(row["namespace"], row["service"], row["address"]) for row in rows}
+    require(listed == recorded, f"differs from the recording in {sorted(listed ^ recorded)}")
+
+
+def _unlisted_namespace(context: Context, state: Path) -> None:
+    """3.x has no request that names `prod`. Only the number of services shows that it exists."""
+    with recording.serve(context.root, state) as cluster:
+        run = _status(context, cluster)
+        _judge(context, CALM, recording.source(cluster), variables=recording.login(cluster))
+    require(run.status == 2, f"status {run.status}, not 2", run.output)
+    require(not text_problems(run.output, ["namespace"]), "lacks /namespace/", run.output)
+
+
 def _wait_for_reads(follow: client.Follower, cluster: replay.Cluster, seconds: int) -> None:
     """Waits that long, and until a whole read lies within this state: until a second one begins."""
     end, earlier = time.monotonic() + seconds, len(cluster.requests)
@@ -131,6 +154,8 @@ def _cases(context: Context, state: Path) -> Iterator[tuple[str, Case]]:
         yield "members", partial(_third_is_outside, context, state)
     if state.name == "healthy":
         yield "members", partial(_one_leader, context, state)
+        check = _unlisted_namespace if version.startswith("3.") else _all_instances
+        yield "namespaces", partial(check, context, state)
 
 
 def score(context: Context, options: Options) -> Result:
