@@ -2,7 +2,7 @@
 
 from . import (
     api, failed_calls, field, guesses, messages, outside, pager, present_state, replay, report,
-    same_answer, short_answer, unhealthy,
+    same_answer, short_answer, traps, unhealthy,
 )
 from .suite import Scorer
 
@@ -19,5 +19,6 @@ SCORERS: dict[str, Scorer] = {
     "field": field.score,
     "outside": outside.score,
     "api": api.score,
+    "traps": traps.score,
     "unhealthy": unhealthy.score,
 }

@@ -77,7 +77,7 @@ def _metrics(listed: list[Service], request: Request) -> Json:
     return {"status": "UP", "serviceCount": len(listed), "instanceCount": instance_count}
 
 
-def _publishers(listed: list[Service], parameters: dict[str, str]) -> list[Json]:
+def publishers(listed: list[Service], parameters: dict[str, str]) -> list[Json]:
     """One client for each instance: the lists cannot show a second copy."""
     group, _, name = parameters.get("serviceName", "").rpartition("@@")
     group = group or parameters.get("groupName") or "DEFAULT_GROUP"
@@ -115,6 +115,6 @@ def row(version: str, rows: list[Json], request: Request) -> Json | None:
     if path in METRICS:
         data = _metrics(list(services(rows)), request)
     elif path in PUBLISHERS:
-        data = _publishers(list(services(rows)), request.parameters)
+        data = publishers(list(services(rows)), request.parameters)
     is_wrapped = is_v3 or path in PUBLISHERS
     return _row(200, {"code": 0, "message": "success", "data": data} if is_wrapped else data)

@@ -14,11 +14,14 @@ from itertools import count
 from typing import Any, NamedTuple
 
 from ..tool import Json
+from . import derived
 from .replay import bare_page
 from .server import BALANCER, PORT, Network, Request, Response
 
 DEFAULT_GROUP = "DEFAULT_GROUP"
 EXAMPLE_IP = "10.78.1.12"
+# By default every node and every client has run since then.
+LONG_AGO_EPOCH_SECONDS = time.time() - 3600
 
 # A status, and a body: text, or a value to send as JSON.
 Answer = tuple[int, Any]
@@ -61,6 +64,10 @@ class Node:
     is_standalone: bool = False
     # It closes every connection without an answer.
     is_down: bool = False
+    started_epoch_seconds: float = LONG_AGO_EPOCH_SECONDS
+    # By IP, when a provider connected again. Its instances are held under both connections.
+    reconnected_epoch_seconds: dict[str, float] = field(default_factory=dict)
+    switches: Json = field(default_factory=derived.DEFAULT_SWITCHES.copy)
     requires_login: bool = False
     # The resources that the user may read, as Nacos stores them. None is ROLE_ADMIN.
     grants: list[str] | None = None
@@ -96,6 +103,7 @@ class Node:
             return status, {"status": status}
         return (
             self._answer_without_login(path)
+            or self._answer_about_naming(path, request)
             or self._answer_about_cluster(path, request.token)
             or self._answer_about_services(path, request)
         )
@@ -138,29 +146,57 @@ class Node:
             return self._wrapped_on_v3(state)
         if path.endswith("readiness"):
             return self._wrapped_on_v3("ok" if self._is_v3 else "OK")
+        return None
+
+    def _answer_about_naming(self, path: str, request: Request) -> Answer | None:
+        if path.endswith(("/metrics", "/switches")):
+            if self._is_v3 and not self._allows(request.token, "/v3/admin/ns/ops"):
+                return DENIED
         if path.endswith("/metrics"):
             sizes = [len(hosts) for one in self.registry.values() for hosts in one.values()]
             counts = {"status": "UP", "serviceCount": len(sizes), "instanceCount": sum(sizes)}
             return self._wrapped_on_v3(counts)
         if path.endswith("/switches"):
-            return self._wrapped_on_v3({
-                "pushEnabled": True, "healthCheckEnabled": True, "distroEnabled": True,
-                "overriddenServerStatus": None,
-            })
+            return self._wrapped_on_v3(self.switches)
         if path == "/v1/ns/service/names":
-            names = {
-                namespace: [f"{group}@@{name}" for group, name in services]
-                for namespace, services in self.registry.items()
-            }
-            key = "META-INF/services" if self._release >= (2, 2, 1) else "services"
-            return 200, {key: names, "count": len(names)}
+            if not self._allows(request.token, ":*:naming/*"):
+                return DENIED
+            return 200, derived.names(self._release, self._services)
+        if path.endswith("/publisher/list"):
+            return self._publishers(request)
         return None
 
-    def _as_member(self, version: str) -> Json:
+    @property
+    def _services(self) -> list[derived.Service]:
+        return [
+            derived.Service(namespace, group, name, instances)
+            for namespace, services in self.registry.items()
+            for (group, name), instances in services.items()
+        ]
+
+    def _publishers(self, request: Request) -> Answer:
+        """As `ClientInfoControllerV2`, which came with 2.2.0."""
+        if self._release < (2, 2):
+            return 404, {"status": 404}
+        namespace = request.parameters.get("namespaceId") or "public"
+        resource = f"{namespace}:*:naming/*" if self._is_v3 else "nacos/admin"
+        if not self._allows(request.token, resource):
+            return DENIED
+        clients = []
+        for one in derived.publishers(self._services, request.parameters):
+            times = LONG_AGO_EPOCH_SECONDS, self.reconnected_epoch_seconds.get(one["ip"])
+            for port, connected in enumerate(filter(None, times), 50000):
+                clients.append({**one, "clientId": f"{int(connected * 1000)}_{one['ip']}_{port}"})
+        return 200, {"code": 0, "message": "success", "data": clients}
+
+    def _as_member(self, asked: "Node", version: str) -> Json:
+        # A node sets its own time when it starts, and that of a peer with each of its reports.
+        refreshed = self.started_epoch_seconds if self is asked else time.time()
+        info = {"version": version, "lastRefreshTime": int(refreshed * 1000)}
         return {
             "ip": self.host, "port": PORT, "address": self.address,
             "state": "DOWN" if self.is_down else "UP",
-            "extendInfo": {"version": version} if version else {},
+            "extendInfo": info if version else {},
         }
 
     def _answer_about_cluster(self, path: str, token: str) -> Answer | None:
@@ -170,8 +206,9 @@ class Node:
             if self._release >= (2, 3) and not self._allows(token, resource):
                 return DENIED
             if asks_for_self:
-                return self._wrapped(self._as_member(self.version))
-            return self._wrapped([node._as_member(node.announced_version) for node in self.members])
+                return self._wrapped(self._as_member(self, self.version))
+            members = [node._as_member(self, node.announced_version) for node in self.members]
+            return self._wrapped(members)
         if path.endswith(("console/namespaces", "namespace/list")):
             if self._is_v3 and not self._allows(token, "/v3/admin/core/namespace"):
                 return DENIED
@@ -277,6 +314,11 @@ class Cluster:
         for number, node in enumerate(self.nodes, 1):
             example = instance(EXAMPLE_IP, enabled=number == stale_node)
             node.put("orders", instance("10.78.1.11"), example)
+
+    def add_alias(self, node: Node, number: int) -> Node:
+        """Lets a node answer at a second address. Returns the entry for member lists."""
+        self.network.serve(number, partial(self._respond, node))
+        return Node(self.network.host(number), node.version)
 
     def _balance(self, request: Request) -> Response:
         return self._respond(self.backends[next(self._turns) % len(self.backends)], request)
