@@ -29,6 +29,11 @@ def make_parser() -> argparse.ArgumentParser:
         help=f"unpack all captures into {archives.UNPACKED}; without --tool, do nothing else",
     )
     parser.add_argument(
+        "--timing-sensitive",
+        choices=("only", "skip"),
+        help="run only the suites that have deadlines, or only the others",
+    )
+    parser.add_argument(
         "--case",
         action="append",
         metavar="TEXT",
@@ -71,6 +76,9 @@ def main() -> int:
     if tool is not None and not (tool.is_file() and os.access(tool, os.X_OK)):
         parser.error(f"{tool} is not a program; build it with `make`")
     suites = select_suites(parser, arguments.suites)
+    if arguments.timing_sensitive:
+        is_wanted = arguments.timing_sensitive == "only"
+        suites = [suite for suite in suites if suite.is_timing_sensitive == is_wanted]
     if arguments.case:
         suites = [with_cases(suite, arguments.case) for suite in suites]
 

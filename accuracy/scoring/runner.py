@@ -6,6 +6,7 @@ import time
 import traceback
 from concurrent.futures import ProcessPoolExecutor
 from dataclasses import dataclass, replace
+from multiprocessing import get_context
 from typing import NamedTuple
 
 from .archives import CaptureError
@@ -85,10 +86,21 @@ def run(context: Context, suites: list[Suite]) -> list[Outcome]:
     """The outcomes, in the order of `suites`."""
     # These use all cores, so they run one after the other.
     outcomes = {s.name: _run_suite(context, s) for s in suites if not s.is_timing_sensitive}
-    # These mostly wait, and have deadlines. They run last, with a core each.
-    with ProcessPoolExecutor(context.jobs) as pool:
+    # These have deadlines, and run last. Those that mostly wait all start at once, and the others
+    # get a core each.
+    timed = [suite for suite in suites if suite.is_timing_sensitive]
+    waiting_count = sum(suite.mostly_waits for suite in timed)
+    # Not `fork`, which is unsafe once the other pool has started its threads.
+    spawn = get_context("spawn")
+    with (
+        ProcessPoolExecutor(context.jobs, spawn) as cores,
+        ProcessPoolExecutor(max(waiting_count, 1), spawn) as waiting,
+    ):
         one_core = replace(context, jobs=1)
-        futures = [pool.submit(_run_suite, one_core, s) for s in suites if s.is_timing_sensitive]
+        futures = [
+            (waiting if suite.mostly_waits else cores).submit(_run_suite, one_core, suite)
+            for suite in timed
+        ]
         outcomes |= {future.result().suite.name: future.result() for future in futures}
     return [outcomes[suite.name] for suite in suites]
 

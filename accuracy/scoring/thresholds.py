@@ -30,6 +30,7 @@ class Suite:
     scorer: str
     limits: list[Limit]
     is_timing_sensitive: bool
+    mostly_waits: bool
     options: Options
 
 
@@ -45,5 +46,10 @@ def load(root: Path) -> dict[str, Suite]:
         if "scorer" not in section or not limits:
             raise ValueError(f"[{name}] needs a scorer, and a minimum or maximum")
         is_timing_sensitive = section.get("timing-sensitive", False)
-        suites[name] = Suite(name, section["scorer"], limits, is_timing_sensitive, section)
+        mostly_waits = section.get("mostly-waits", False)
+        if mostly_waits and not is_timing_sensitive:
+            raise ValueError(f"[{name}] has mostly-waits, which needs timing-sensitive")
+        suites[name] = Suite(
+            name, section["scorer"], limits, is_timing_sensitive, mostly_waits, section
+        )
     return suites
