@@ -160,6 +160,11 @@ package struct DetectorSet {
     clusterState.forEachTable { body(&$0, readers) }
   }
 
+  /// Each server's view of the cluster, in node order; `names` has the node names by number.
+  package func memberViews(_ clusterState: ClusterState, names: [String]) -> [MemberView] {
+    others.lazy.compactMap { $0 as? RaftMemberRules }.first?.views(clusterState, names: names) ?? []
+  }
+
   /// The rules of each type of detector.
   private static let rules = Dictionary(grouping: Rule.allCases) { rule in
     rule.card.detector.map { ObjectIdentifier($0) }

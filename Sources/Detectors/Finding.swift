@@ -40,6 +40,8 @@ package struct Finding: Sendable {
   package var calls: FailedCalls?
   /// The Nacos versions in use and their nodes, oldest version first.
   package var releases: [Release] = []
+  /// The raft groups that a `raft-member-missing` finding is about.
+  var raftGroups: [String] = []
 
   /// A hash that changes when the finding worsens, heals or affects other nodes.
   ///

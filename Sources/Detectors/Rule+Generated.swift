@@ -5,6 +5,7 @@
 package enum Rule: String, CaseIterable, Sendable {
   case clockSkew = "clock-skew"
   case clusterMisconfigured = "cluster-misconfigured"
+  case clusterRisk = "cluster-risk"
   case configFetchedRepeatedly = "config-fetched-repeatedly"
   case configNameDiffers = "config-name-differs"
   case connectionFlapping = "connection-flapping"
@@ -41,8 +42,10 @@ package enum Rule: String, CaseIterable, Sendable {
   case peersRefuse = "peers-refuse"
   case pushFailed = "push-failed"
   case pushSlow = "push-slow"
+  case raftDataEmpty = "raft-data-empty"
   case raftElections = "raft-elections"
   case raftGroupStuck = "raft-group-stuck"
+  case raftMemberMissing = "raft-member-missing"
   case raftNoLeader = "raft-no-leader"
   case redirectRefused = "redirect-refused"
   case requestsRefused = "requests-refused"
@@ -67,6 +70,7 @@ package enum Rule: String, CaseIterable, Sendable {
     switch self {
     case .clockSkew: .clockSkew
     case .clusterMisconfigured: .clusterMisconfigured
+    case .clusterRisk: .clusterRisk
     case .configFetchedRepeatedly: .configFetchedRepeatedly
     case .configNameDiffers: .configNameDiffers
     case .connectionFlapping: .connectionFlapping
@@ -103,8 +107,10 @@ package enum Rule: String, CaseIterable, Sendable {
     case .peersRefuse: .peersRefuse
     case .pushFailed: .pushFailed
     case .pushSlow: .pushSlow
+    case .raftDataEmpty: .raftDataEmpty
     case .raftElections: .raftElections
     case .raftGroupStuck: .raftGroupStuck
+    case .raftMemberMissing: .raftMemberMissing
     case .raftNoLeader: .raftNoLeader
     case .redirectRefused: .redirectRefused
     case .requestsRefused: .requestsRefused

@@ -12,6 +12,10 @@ extension RuleDescriptor {
     variants: [.main, .unreadable, .alone, .differing, .stranger, .standalone, .starting],
     limits: [RuleLimit("settling", \ClusterConfRules.settling)])
 
+  static let clusterRisk = RuleDescriptor(
+    .clusterRisk, about: .nodes, severities: [.notice, .warning], detector: nil, events: [],
+    variants: [.size, .pushEnabled, .check, .distro, .status, .unhealthy, .version])
+
   static let connectionFlapping = RuleDescriptor(
     .connectionFlapping, about: .nodes, severities: [.info, .warning],
     detector: ConnectionRules.self, events: [.clientConnect, .clientDisconnect],
@@ -74,6 +78,10 @@ extension RuleDescriptor {
     .peersRefuse, about: .nodes, severities: [.warning, .critical], detector: PeerRules.self,
     events: [.peerRequest, .identityRefused])
 
+  static let raftDataEmpty = RuleDescriptor(
+    .raftDataEmpty, about: .nodes, severities: [.notice], detector: RaftMemberRules.self,
+    events: [.raftInitialized, .raftLogEmpty], consequence: .ofNodes)
+
   static let raftElections = RuleDescriptor(
     .raftElections, about: .nodes, severities: [.warning], detector: ElectionRules.self,
     events: [.raftBecameLeader], consequence: .ofCluster,
@@ -91,11 +99,18 @@ extension RuleDescriptor {
       RuleLimit("least", \RaftRules.minCount), RuleLimit("unanswered", \RaftRules.unanswered),
     ])
 
+  static let raftMemberMissing = RuleDescriptor(
+    .raftMemberMissing, about: .nodes, severities: [.warning, .critical],
+    detector: RaftMemberRules.self,
+    events: [.raftExcluded, .raftMembers, .raftLeader, .raftBecameLeader], role: .reason,
+    consequence: .ofNodes, variants: [.main, .address, .list, .unseen],
+    limits: [RuleLimit("joining", \RaftMemberRules.joining)])
+
   static let raftNoLeader = RuleDescriptor(
     .raftNoLeader, about: .nodes, severities: [.critical], detector: LeaderRules.self,
     events: [
       .raftNoLeader, .raftStepDown, .raftLeader, .raftBecameLeader, .raftPreVote,
-      .raftPreVoteIgnored, .voteRefused,
+      .raftPreVoteIgnored, .voteRefused, .raftInitialized, .raftLogEmpty,
     ], role: .reason, consequence: .ofCluster, variants: [.main, .alone, .joining, .old, .refused],
     limits: [RuleLimit("leaderless", \LeaderRules.leaderless)])
 

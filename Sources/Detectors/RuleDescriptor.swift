@@ -115,7 +115,7 @@ package enum RuleVariant: String, Sendable {
   case reconnect, record, refused, register, same, set, several, silent, standalone, starting, stays
   case stranger, told, twin, udp, unanswered, unfelt, unheard, unmoved, unnamed, unnoticed,
     unreadable
-  case unseen, v1
+  case size, status, unhealthy, unseen, v1, version
 }
 
 /// A threshold of a rule that `--limit RULE.KEY=VALUE` overrides; patterns/rules describes it.

@@ -46,7 +46,7 @@ advice: [
 title: ("The nodes have different members in cluster.conf: {detail} ({affected})", "各节点 cluster.conf 中的成员不一致：{detail}（{affected}）"),
 text: ("Nodes with different lists disagree about which node is responsible for an instance. They refuse each other's requests, and some changes never arrive.", "列表不同的节点对实例的责任归属判断不同：它们会拒绝彼此的请求，部分变更始终无法同步。"),
 advice: [
-("Write the same lines into cluster.conf on every node: names or addresses, but not both.", "让每个节点的 cluster.conf 内容一致，统一用主机名或 IP。"),]),
+("Write the same lines into cluster.conf on every node: names or addresses, but not both. Then restart a node that the others did not list: it has left its raft groups.", "让每个节点的 cluster.conf 内容一致，统一用主机名或 IP。之后请重启此前不在其他节点列表中的节点：它已离开 Raft 组。"),]),
 "stranger": RuleWords(
 title: ("{detail} reports to {affected} as a member, but is not in its cluster.conf", "{detail} 以成员身份向 {affected} 上报，但不在其 cluster.conf 中"),
 text: ("The line is missing or mistyped in that cluster.conf, or the node at {detail} uses a wrong address. The requests that it forwards are refused.", "要么该处缺少或写错了这一行，要么 {detail} 背后的节点使用了错误的地址。它转发的请求会被拒绝。"),
@@ -68,6 +68,49 @@ limits: [
 "settling": ("how long the lists may differ, ms", "列表允许不一致的时间，毫秒"),],
 references: [
 "https://github.com/alibaba/nacos/issues/12718",])
+    case "cluster-risk":
+      return RuleTexts(
+summary: ("Nothing is broken yet, but something can break (needs nacos://)", "目前尚无故障，但存在风险（需要 nacos://）"),
+words: [
+"size": RuleWords(
+title: ("The registry has {detail}, so a node may not get its copy at the next restart", "注册表已达 {detail}，节点下次重启时可能取不到副本"),
+text: ("A starting node fetches all instances in one gRPC message, which may have 10 MiB. Without it the node lacks instances, and its consumers do not call them.", "节点启动时用一条 gRPC 消息获取全部实例，该消息上限为 10 MiB。取不到时节点会缺少实例，它的消费者不会调用这些实例。"),
+advice: [
+("Before a restart, make the metadata smaller, or start the servers with a higher -Dnacos.remote.client.grpc.maxinbound.message.size. 2.5.1 ignores that setting (#13913); 3.0.3 loaded 12 MB without it.", "重启之前请减小元数据，或以更大的 -Dnacos.remote.client.grpc.maxinbound.message.size 启动服务端。2.5.1 不读取该配置（#13913）；3.0.3 无需设置即可加载 12 MB。"),]),
+"pushEnabled": RuleWords(
+title: ("Pushes are switched off on {affected}", "{affected} 已关闭推送"),
+text: ("Consumers are not sent changes, so they keep calling instances that are offline or gone.", "消费者收不到变更，会继续调用已下线或已注销的实例。"),
+advice: [
+("Unless that is intended, set the switch pushEnabled to true (PUT ns/operator/switches; 3.x: admin/ns/ops/switches).", "若非有意为之，请把开关 pushEnabled 设为 true（PUT ns/operator/switches；3.x：admin/ns/ops/switches）。"),]),
+"check": RuleWords(
+title: ("Health checks are switched off on {affected}", "{affected} 已关闭健康检查"),
+text: ("An instance that dies without deregistering can stay listed.", "未注销即终止的实例可能一直留在列表中。"),
+advice: [
+("Unless that is intended, set the switch check to true (PUT ns/operator/switches; 3.x: admin/ns/ops/switches).", "若非有意为之，请把开关 check 设为 true（PUT ns/operator/switches；3.x：admin/ns/ops/switches）。"),]),
+"distro": RuleWords(
+title: ("Distro is switched off on {affected}", "{affected} 已关闭 Distro"),
+text: ("Each node takes itself for the responsible one, so the nodes can overwrite or expire each other's instances.", "每个节点都认为自己是责任节点，可能互相覆盖或剔除对方的实例。"),
+advice: [
+("Unless that is intended, set the switch distro to true (PUT ns/operator/switches; 3.x: admin/ns/ops/switches).", "若非有意为之，请把开关 distro 设为 true（PUT ns/operator/switches；3.x：admin/ns/ops/switches）。"),]),
+"status": RuleWords(
+title: ("The status of {affected} is overridden with {detail}", "{affected} 的状态被强制设为 {detail}"),
+text: ("The node accepts or refuses HTTP requests by that status, whatever its real state is.", "无论实际状态如何，该节点都按这个状态接受或拒绝 HTTP 请求。"),
+advice: [
+("Unless that is intended, set the switch overriddenServerStatus to null.", "若非有意为之，请把开关 overriddenServerStatus 设为 null。"),]),
+"unhealthy": RuleWords(
+title: ("Every instance of {detail} is unhealthy", "{detail} 的所有实例都不健康"),
+text: ("Consumers that ask for healthy instances get none, unless the protection threshold returns all.", "只查询健康实例的消费者将得不到任何实例，除非保护阈值使其返回全部实例。"),
+advice: [
+("Check that the instances run and that the nodes can reach their ports. Deregister those that are retired.", "请确认这些实例在运行，且节点能访问其端口。已废弃的实例请注销。"),]),
+"version": RuleWords(
+title: ("Nacos {detail} has a known bug that can keep an instance listed (#{key})", "Nacos {detail} 有已知缺陷，可能使实例一直留在列表中（#{key}）"),
+text: ("It affects {affected}. The manual describes it under \"How Nacos behaves\".", "涉及 {affected}。详见手册“Nacos 的行为”。"),
+advice: [
+("Upgrade to {fixed} or later.", "请升级到 {fixed} 或更高版本。"),]),],
+falsePositives: [
+("The size is that of the answers to nacoscope, which is near that of the copy but not the same. A raised limit is not visible in the answers.", "该大小取自节点对 nacoscope 的应答，与副本大小接近但不相同。应答中也看不出上限是否已调大。"),],
+limits: [:],
+references: [])
     case "config-fetched-repeatedly":
       return RuleTexts(
 summary: ("A client fetches the same configuration without end", "客户端不停地获取同一份配置"),
@@ -546,12 +589,12 @@ words: [
 title: ("{from} lost contact with {peer}", "{from} 与 {peer} 失联"),
 text: ("{count} {count|report or verification|reports or verifications} from {from} to {peer} failed.", "{from} 对 {peer} 的 {count} 次上报或校验失败。"),
 advice: [
-("Check the network between the two, and whether {peer} was paused.", "检查两节点之间的网络，以及 {peer} 是否停顿。"),]),
+("Check that {peer} runs and is not paused, and that {from} reaches its port {port}. Its logs show which of these failed.", "请确认 {peer} 在运行且没有停顿，并且 {from} 能访问它的 {port} 端口。它的日志能说明是哪一项出了问题。"),]),
 "list": RuleWords(
 title: ("{from} lost contact with {peer}", "{from} 与 {peer} 失联"),
 text: ("{from} removed {peer} from its list of healthy members. During that time many instances had a different responsible node.", "{from} 将 {peer} 移出健康成员列表，期间许多实例的责任节点发生变化。"),
 advice: [
-("Check the network between the two, and whether {peer} was paused.", "检查两节点之间的网络，以及 {peer} 是否停顿。"),]),],
+("Check that {peer} runs and is not paused, and that {from} reaches its port {port}. Its logs show which of these failed.", "请确认 {peer} 在运行且没有停顿，并且 {from} 能访问它的 {port} 端口。它的日志能说明是哪一项出了问题。"),]),],
 falsePositives: [
 ("It looks the same when somebody stops a member on purpose.", "有意停止的成员也会以同样方式失联。"),],
 limits: [
@@ -868,6 +911,19 @@ limits: [
 "many": ("with fewer slow pushes the finding is only a notice", "少于此数量的缓慢推送仅作提示"),
 "slow": ("a push is slow after this delay, ms", "推送滞后超过此值视为缓慢，毫秒"),],
 references: [])
+    case "raft-data-empty":
+      return RuleTexts(
+summary: ("A node started without its raft data", "节点启动时没有 Raft 数据"),
+words: [
+"": RuleWords(
+title: ("{affected} started with empty raft data, while the leader had {entries} entries", "{affected} 启动时 Raft 数据为空，而 Leader 已有 {entries} 条记录"),
+text: ("The group had a leader all the time, and that sends the data again. It is lost only if most nodes start empty together.", "该组一直有 Leader，它会重新发送数据。只有多数节点同时以空数据启动时才会丢失。"),
+advice: [
+("Unless the node is new, keep its folder data/ on a persistent volume.", "若这不是新节点，请把它的 data/ 目录放到持久卷上。"),]),],
+falsePositives: [
+("A node that joins the cluster for the first time has no data either.", "首次加入集群的节点同样没有数据。"),],
+limits: [:],
+references: [])
     case "raft-elections":
       return RuleTexts(
 summary: ("A raft group elected a leader again and again", "Raft 组反复选主"),
@@ -909,6 +965,36 @@ limits: [
 "unanswered": ("shortest time in which a node does not answer the leader, ms", "对等节点不应答 Leader 的最短时间，毫秒"),],
 references: [
 "https://github.com/alibaba/nacos/issues/10259",])
+    case "raft-member-missing":
+      return RuleTexts(
+summary: ("A node is not a member of its raft groups", "节点不是其 Raft 组的成员"),
+words: [
+"": RuleWords(
+title: ("{affected} is not in its raft groups, which consist of {detail}", "{affected} 不在自己的 Raft 组中，该组由 {detail} 组成"),
+text: ("These addresses belong to other members, so no address has changed. A node leaves its groups when its peers drop it from cluster.conf, and joins only when it starts.", "这些地址属于其他成员，因此并非地址变更。节点被其他成员从 cluster.conf 中删除时会离开 Raft 组，且只在启动时才会加入。"),
+advice: [
+("Restart {affected}.", "请重启 {affected}。"),]),
+"address": RuleWords(
+title: ("The raft groups of {affected} consist of {detail}, but it now has the address {key}", "{affected} 的 Raft 组由 {detail} 组成，而它现在的地址是 {key}"),
+text: ("Raft stores the addresses of its members. Too few of them still belong to a member to elect a leader.", "Raft 会保存成员的地址。其中仍属于现有成员的地址太少，无法选出 Leader。"),
+advice: [
+("Give the nodes their old addresses back or, in a cluster, send resetPeers to every node.", "请恢复各节点原来的地址；集群中也可以向每个节点发送 resetPeers。"),]),
+"list": RuleWords(
+title: ("{affected} was removed from its raft groups, which now consist of {detail}", "{affected} 已被移出 Raft 组，该组现由 {detail} 组成"),
+text: ("The other nodes removed it because their member lists lack it. Putting it back into cluster.conf does not put it back into the groups.", "其他节点的成员列表中没有它，因此将它移出。把它重新写入 cluster.conf 并不会使它回到 Raft 组。"),
+advice: [
+("Write it into cluster.conf on every node, then restart {affected}.", "请在每个节点的 cluster.conf 中写入它，然后重启 {affected}。"),]),
+"unseen": RuleWords(
+title: ("{detail} is a member of the cluster, but not of the raft groups that {from} leads", "{detail} 是集群成员，却不在 {from} 担任 Leader 的 Raft 组中"),
+text: ("If that node runs, it gets no offline states. Its alipay-jraft.log would show that with \"not in conf\".", "若该节点在运行，它收不到下线状态。它的 alipay-jraft.log 中会出现 \"not in conf\"。"),
+advice: [
+("Start or restart {detail}: it adds itself to the groups at its start.", "请启动或重启 {detail}：它会在启动时加入各组。"),]),],
+falsePositives: [
+("A node that was retired on purpose and still runs reports the same.", "被有意移除但仍在运行的节点也会如此。"),],
+limits: [
+"joining": ("how long a group may lack a member whose logs were not read, ms", "Raft 组允许缺少未读取日志的成员的时间，毫秒"),],
+references: [
+"https://github.com/alibaba/nacos/issues/9700",])
     case "raft-no-leader":
       return RuleTexts(
 summary: ("A raft group had no leader", "Raft 组没有 Leader"),
@@ -919,7 +1005,7 @@ text: ("For {leaderlessMs} nothing could be written to {detail}. On 2.x and late
 advice: [
 ("Start a majority of the nodes. A node that is listed as UP may not have started its raft groups yet.", "请恢复多数节点。列表中显示为 UP 的节点，其 Raft 组可能尚未启动。"),
 ("On 3.2.4 and later raft also needs the same nacos.core.auth.server.identity.key and .value on all nodes, even with logins off.", "3.2.4 起，即使未开启鉴权，Raft 也要求所有节点的 nacos.core.auth.server.identity.key 和 .value 一致。"),
-("Raft stores its members in data/protocol/raft. If their addresses have changed, the last resort loses persistent instances and weights (in a cluster with the embedded database also the configurations), and offline instances come back online: stop all nodes, move that folder away and start them.", "Raft 会把成员地址保存在 data/protocol/raft。若地址已改变，最后的办法会丢失持久化实例和权重（使用内置数据库的集群还会丢失配置），已下线的实例会重新上线：停止所有节点，移走该目录后再启动。"),]),
+("If the addresses of the nodes have changed, alipay-jraft.log says that they are \"not in conf\". Then send resetPeers with the new addresses to every node; it needs no restart and deletes nothing.", "若节点地址已变更，alipay-jraft.log 中会出现 \"not in conf\"。此时请向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。"),]),
 "alone": RuleWords(
 title: ("{affected} knew no leader of the raft group {detail}", "{affected} 不知道 Raft 组 {detail} 的 Leader"),
 text: ("For {leaderlessMs} {affected} knew no leader of {detail}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work. Too few logs of the other members were read to know whether they had a leader.", "{affected} 有 {leaderlessMs} 不知道 {detail} 的 Leader。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。其他成员当时是否有 Leader 不得而知：读取到的成员日志太少。"),
@@ -930,7 +1016,7 @@ title: ("{affected} could not join its raft groups: they had no leader", "{affec
 text: ("{affected} tried for {leaderlessMs}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work.", "{affected} 尝试了 {leaderlessMs}。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。"),
 advice: [
 ("Start a majority of the nodes, and check port 7848 (the main port minus 1000) between them.", "启动多数节点，并检查节点之间的 7848 端口（主端口减 1000）。"),
-("Raft stores its members in data/protocol/raft. If their addresses have changed, the last resort loses persistent instances and weights (in a cluster with the embedded database also the configurations), and offline instances come back online: stop all nodes, move that folder away and start them.", "Raft 会把成员地址保存在 data/protocol/raft。若地址已改变，最后的办法会丢失持久化实例和权重（使用内置数据库的集群还会丢失配置），已下线的实例会重新上线：停止所有节点，移走该目录后再启动。"),]),
+("If the addresses of the nodes have changed, alipay-jraft.log says that they are \"not in conf\". Then send resetPeers with the new addresses to every node; it needs no restart and deletes nothing.", "若节点地址已变更，alipay-jraft.log 中会出现 \"not in conf\"。此时请向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。"),]),
 "old": RuleWords(
 title: ("{affected} found no raft leader", "{affected} 找不到 Raft Leader"),
 text: ("There was no leader for {leaderlessMs}. During that time nobody can change persistent instances, services or switches. Ephemeral instances still work, including offline and online.", "持续 {leaderlessMs}。在此期间无法修改持久化实例、服务和开关；临时实例及其上下线不受影响。"),

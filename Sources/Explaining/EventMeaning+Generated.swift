@@ -387,6 +387,22 @@ not: ("that data was lost", "不能证明数据丢失"))
       return EventMeaning(
 ("raft on this node could not reach the named node", "本节点的 Raft 无法访问对方"),
 not: ("that the other node is down", "不能证明对方宕机"))
+    case .raftMembers:
+      return EventMeaning(
+("this node applied a list of the members of the group", "本节点应用了该组的一份成员列表"),
+not: ("that the group has no leader, or that the list is current: a follower also replays old ones", "不能证明该组没有 Leader，也不能证明列表是最新的：Follower 也会回放旧列表"))
+    case .raftExcluded:
+      return EventMeaning(
+("the group, as this node knows it, does not include its address", "据本节点所知，该组不包含它的地址"),
+not: ("that its address changed: it may have been removed from the group", "不能证明它的地址变了：它也可能被移出了该组"))
+    case .raftInitialized:
+      return EventMeaning(
+("this node was starting", "本节点当时正在启动"),
+not: ("that it found the leader of the group", "不能证明它找到了该组的 Leader"))
+    case .raftLogEmpty:
+      return EventMeaning(
+("the group had a leader, and this node had no raft data", "该组当时有 Leader，而本节点没有 Raft 数据"),
+not: ("that the cluster lost data: the leader sends it again", "不能证明集群丢失了数据：Leader 会重新发送"))
     case .raftApplyFailed:
       return EventMeaning(
 ("this node could not apply a change that the group had committed: its offline states and metadata may be different", "该组已提交的内容未能在本节点生效：下线状态与元数据可能与他处不同"),

@@ -127,7 +127,7 @@ package enum WordingRemoval: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
-  case `keptMany`, `alsoInServices`, `keptFor`, `keptSoFar`, `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `stillOnline`, `standingRisk`, `alsoTrue`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `changeShown`, `noErrorShown`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `appliedLate`, `keptListing`, `stillListing`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`
+  case `keptMany`, `alsoInServices`, `keptFor`, `keptSoFar`, `nodes`, `pasted`, `applications`, `laterDay`, `applicationsAlone`, `leftToDo`, `toCheck`, `happened`, `stillOnline`, `standingRisk`, `alsoTrue`, `stillEmpty`, `cameBack`, `mayBeBack`, `endsInStart`, `notUp`, `lastStartWorked`, `lastStartOpen`, `commonCause`, `lastLine`, `onlyLine`, `earlierErrors`, `everyApplication`, `mayBeOver`, `noFaultShown`, `cameAndWent`, `harmlessLines`, `startFailed`, `shutDown`, `noTrouble`, `quoted`, `tooShort`, `unproved`, `suspectVersion`, `changeShown`, `noErrorShown`, `errorsOver`, `noTime`, `moreToCheck`, `more`, `restarts`, `again`, `operations`, `anotherNode`, `followed`, `offlineBy`, `offlineInConsole`, `accountUnknown`, `followedWithin`, `likelyFollowed`, `someFollowed`, `appliedLate`, `keptListing`, `stillListing`, `notApplied`, `notLogged`, `failed`, `unnamedFailureOf`, `lacking`, `unnamedFailure`, `failedAndDone`, `risks`
 
   package var text: Report.Text {
     switch self {
@@ -196,6 +196,7 @@ package enum WordingAnswer: String, CaseIterable, LocalizedMessage {
     case .`lacking`: return Report.Text(("{count} {count|instance|instances} from other nodes {count|is|are} missing on {nodes}: {names}.", "{nodes} 缺少其他节点上的 {count} 个实例：{names}。"))
     case .`unnamedFailure`: return Report.Text(("A change in the console of {node} failed ({status}). The log does not name the instance.", "在 {node} 控制台提交的一次修改失败（{status}）。日志没有说明是哪个实例。"))
     case .`failedAndDone`: return Report.Text(("it returned {status}, but took effect on {nodes}", "返回 {status}，但已在 {nodes} 生效"))
+    case .`risks`: return Report.Text(("RISKS", "风险"))
     }
   }
 }
@@ -370,7 +371,7 @@ package enum WordingDone: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingList: String, CaseIterable, LocalizedMessage {
-  case `header`, `agree`, `notComparable`, `askAgain`, `refused`, `apiRemoved`, `singleInstance`, `truncated`, `noResponse`, `notAList`, `noService`, `tooManyNodes`, `noList`, `partial`, `undated`, `tooEarly`, `newerThanLogs`, `listedBySome`, `offlineOnSome`, `healthDiffers`, `weightDiffers`, `findCause`, `askTogether`, `deleteAccepted`, `answeredOK`, `answerMissing`, `protected`, `checkRealHealth`, `stopOrDisable`, `writeAccepted`, `compareLists`, `someInstance`
+  case `header`, `agree`, `notComparable`, `askAgain`, `refused`, `apiRemoved`, `singleInstance`, `truncated`, `noResponse`, `notAList`, `noService`, `tooManyNodes`, `noList`, `partial`, `undated`, `tooEarly`, `newerThanLogs`, `listedBySome`, `offlineOnSome`, `healthDiffers`, `weightDiffers`, `findCause`, `askTogether`, `deleteAccepted`, `answeredOK`, `answerMissing`, `protected`, `checkRealHealth`, `stopOrDisable`, `writeAccepted`, `compareLists`, `someInstance`, `membersHeader`, `membersAgree`
 
   package var text: Report.Text {
     switch self {
@@ -406,12 +407,14 @@ package enum WordingList: String, CaseIterable, LocalizedMessage {
     case .`writeAccepted`: return Report.Text(("The request for {subject} {answer}, but nothing shows that every node has applied it.", "针对 {subject} 的请求{answer}，但没有迹象表明每个节点都已生效。"))
     case .`compareLists`: return Report.Text(("Ask each node for its list, and give the commands with their output to nacoscope.", "请查询每个节点的列表，并把命令和输出一起交给 nacoscope。"))
     case .`someInstance`: return Report.Text(("an instance", "某个实例"))
+    case .`membersHeader`: return Report.Text(("{count} member {count|list|lists}", "{count} 份成员列表"))
+    case .`membersAgree`: return Report.Text(("The member lists show no fault.", "成员列表没有显示故障。"))
     }
   }
 }
 
 package enum WordingRegistry: String, CaseIterable, LocalizedMessage {
-  case `header`, `nothingRead`, `firstAnswer`, `agree`, `single`, `restartRemoves`, `noMembers`, `noAnswer`, `neverSeen`, `needsTimeout`, `noMember`, `notAsked`, `changing`, `addLogs`, `suggestion`, `unreadable`, `outdated`
+  case `header`, `nothingRead`, `firstAnswer`, `agree`, `single`, `restartRemoves`, `noMembers`, `noAnswer`, `neverSeen`, `needsTimeout`, `noMember`, `notAsked`, `changing`, `addLogs`, `suggestion`, `unreadable`, `outdated`, `raftUnproved`, `deadCopy`
 
   package var text: Report.Text {
     switch self {
@@ -432,12 +435,14 @@ package enum WordingRegistry: String, CaseIterable, LocalizedMessage {
     case .`suggestion`: return Report.Text(("The nodes can answer what the logs do not show: add the source {source}.", "日志看不出的状态可以直接询问节点：请加上来源 {source}。"))
     case .`unreadable`: return Report.Text(("is not a complete file of stored answers", "不是完整的节点应答文件"))
     case .`outdated`: return Report.Text(("has answers that are older than the logs, so they were not used", "其中的节点应答早于日志，未被使用"))
+    case .`raftUnproved`: return Report.Text(("The answers cannot show that raft works: a follower whose raft port is blocked looks healthy. Its logs show it.", "应答无法证明 Raft 正常：Raft 端口不通的 Follower 看起来也是健康的。它的日志才能说明。"))
+    case .`deadCopy`: return Report.Text(("The members reach each other. If a node was just down, wait: the copies of its old clients go by themselves within three minutes.", "各成员之间可以互相访问。若有节点刚刚宕机，请等待：它原有客户端的副本会在三分钟内自动消失。"))
     }
   }
 }
 
 package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
-  case `agree`, `agreed`, `noDisagreement`, `someUnknown`, `nodesDisagree`, `mayDisagree`, `consumersDisagree`, `noMatch`, `noInstances`, `isOffline`, `isOfflineIn`, `otherServices`, `otherPorts`, `damaged`, `notConfirmed`, `isOnline`, `stillListed`, `notOnline`, `notSettled`, `maybeOffline`, `maybeOnline`, `missingMembers`, `shutDown`, `neverNamed`, `portNotLogged`, `noServers`, `membersUnknown`, `unreadInput`, `unknownOn`, `sinceUnknown`
+  case `agree`, `agreed`, `noDisagreement`, `someUnknown`, `nodesDisagree`, `mayDisagree`, `consumersDisagree`, `noMatch`, `noInstances`, `isOffline`, `isOfflineIn`, `otherServices`, `otherPorts`, `damaged`, `notConfirmed`, `isOnline`, `stillListed`, `notOnline`, `notSettled`, `maybeOffline`, `maybeOnline`, `missingMembers`, `shutDown`, `neverNamed`, `portNotLogged`, `noServers`, `membersUnknown`, `unreadInput`, `unknownOn`, `sinceUnknown`, `hasNoWeight`, `heldTwice`, `mayBeIncomplete`, `lastInstance`, `offlineInReply`
 
   package var text: Report.Text {
     switch self {
@@ -457,8 +462,8 @@ package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
     case .`damaged`: return Report.Text(("{place} was not understood, and may hide a change.", "无法理解 {place}，其中可能隐藏着变更。"))
     case .`notConfirmed`: return Report.Text(("Not yet: only requests show the state of {address}, and the access logs can be 12 s late.", "尚未完成：{address} 的状态仅由请求推断，而访问日志最多会晚 12 秒写入。"))
     case .`isOnline`: return Report.Text(("{address} is online on every node.", "{address} 已在所有节点上线。"))
-    case .`stillListed`: return Report.Text(("Not yet: {names} still {count|lists|list} {address}.", "尚未完成：{names} 仍列出 {address}。"))
-    case .`notOnline`: return Report.Text(("Not yet: {address} is not online on {names}.", "尚未完成：{address} 在 {names} 上不是在线状态。"))
+    case .`stillListed`: return Report.Text(("Not yet: {names} still {count|lists|list} {address} in {service}.", "尚未完成：{names} 仍在 {service} 中列出 {address}。"))
+    case .`notOnline`: return Report.Text(("Not yet: {address} is not online in {service} on {names}.", "尚未完成：{service} 的 {address} 在 {names} 上不是在线状态。"))
     case .`notSettled`: return Report.Text(("Not yet: {address} has had the expected state for only {held} of {settle}.", "尚未完成：{address} 处于预期状态仅 {held}，要求 {settle}。"))
     case .`maybeOffline`: return Report.Text(("Cannot tell whether {address} is offline everywhere.", "无法判断 {address} 是否已处处下线。"))
     case .`maybeOnline`: return Report.Text(("Cannot tell whether {address} is online everywhere.", "无法判断 {address} 是否已处处上线。"))
@@ -471,6 +476,11 @@ package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
     case .`unreadInput`: return Report.Text(("Some input could not be used.", "部分输入无法使用。"))
     case .`unknownOn`: return Report.Text(("Its state on {names} is unknown.", "它在 {names} 上的状态未知。"))
     case .`sinceUnknown`: return Report.Text(("The logs do not show since when it has had this state.", "日志看不出该状态从何时开始。"))
+    case .`hasNoWeight`: return Report.Text(("Not yet: {address} has the weight 0 in {service}, so it gets no calls.", "尚未完成：{address} 在 {service} 中的权重为 0，不会收到调用。"))
+    case .`heldTwice`: return Report.Text(("Not yet: after a restart of a node, {address} may be held twice. If it stops now, the old copy is listed again. It is safe from {time}.", "尚未完成：节点重启后，{address} 可能存有两份。若现在停止它，旧的副本会重新出现在列表中。{time} 起才安全。"))
+    case .`mayBeIncomplete`: return Report.Text(("{names} has just started or lacks most services, so its lists prove nothing until {time}.", "{names} 刚刚启动或缺少大部分服务，{time} 之前它的列表不能作为依据。"))
+    case .`lastInstance`: return Report.Text(("{service} has no instance left. Consumers that ignore an empty list keep calling the last one.", "{service} 已没有可用实例。忽略空列表的消费者会继续调用最后一个实例。"))
+    case .`offlineInReply`: return Report.Text(("Nacos {version} includes offline instances in its first reply to a new subscriber; the push after it does not.", "Nacos {version} 给新订阅者的第一次应答中包含已下线的实例；随后的推送不包含。"))
     }
   }
 }
@@ -572,7 +582,7 @@ extension ListingState: LocalizedMessage {
 }
 
 package enum WordingTask: String, CaseIterable, LocalizedMessage {
-  case `allNodes`, `portIsClosed`, `openPort`, `isCutOff`, `isSilent`, `isUnreachable`, `awaitNode`, `awaitRaft`, `fixFirst`, `retryElsewhere`, `onlineOne`, `weightUnknown`, `tryEachNode`
+  case `allNodes`, `portIsClosed`, `openPort`, `isCutOff`, `isSilent`, `isUnreachable`, `awaitNode`, `awaitRaft`, `fixFirst`, `retryElsewhere`, `onlineOne`, `weightUnknown`, `tryEachNode`, `isCutOffOrPort`, `cannotReach`, `isOutsideRaft`, `isBehind`, `hasNewAddress`, `hasNoLeader`, `listDiffers`, `lacksCopy`, `awaitRepair`
 
   package var text: Report.Text {
     switch self {
@@ -583,12 +593,21 @@ package enum WordingTask: String, CaseIterable, LocalizedMessage {
     case .`isSilent`: return Report.Text(("{nodes} is silent", "{nodes} 无响应"))
     case .`isUnreachable`: return Report.Text(("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"))
     case .`awaitNode`: return Report.Text(("It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.", "它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。"))
-    case .`awaitRaft`: return Report.Text(("Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. The change then arrives by itself.", "请暂勿停止它。{blocked} 已与 Raft Leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动同步。"))
+    case .`awaitRaft`: return Report.Text(("Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. If that was closed, the change then arrives by itself.", "暂时不要停止它。{blocked} 已失去 Raft Leader：请检查节点之间的 Raft 端口（默认 7848）。若是端口不通，放通后变更会自动到达。"))
     case .`fixFirst`: return Report.Text(("Fix {blocked} first: until then a new request can fail.", "请先恢复 {blocked}：在此之前新的请求可能失败。"))
     case .`retryElsewhere`: return Report.Text(("Try again through {through}.", "请经 {through} 重试。"))
     case .`onlineOne`: return Report.Text(("The command does that for {instance}, if that is still registered.", "该命令上线的是 {instance}（前提是它仍处于注册状态）。"))
     case .`weightUnknown`: return Report.Text(("The command also sets its weight: edit that if it has another.", "该命令也会设置权重：若实际权重不同，请先修改。"))
     case .`tryEachNode`: return Report.Text(("This version accepts the command only on the responsible node: try each node.", "该版本只有负责该实例的节点接受此命令：请逐个节点尝试。"))
+    case .`isCutOffOrPort`: return Report.Text(("{nodes} is cut off from {others}, or only its port {port} is closed", "{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通"))
+    case .`cannotReach`: return Report.Text(("{nodes} cannot reach {peers}", "{nodes} 无法访问 {peers}"))
+    case .`isOutsideRaft`: return Report.Text(("{nodes} is not in its raft groups", "{nodes} 不在自己的 Raft 组中"))
+    case .`isBehind`: return Report.Text(("{nodes} does not follow the present raft leader", "{nodes} 没有跟随当前的 Raft Leader"))
+    case .`hasNewAddress`: return Report.Text(("The {nodes|address|addresses} of {nodes} changed, so raft has no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"))
+    case .`hasNoLeader`: return Report.Text(("No node has a raft leader", "所有节点都没有 Raft Leader"))
+    case .`listDiffers`: return Report.Text(("The member list of {nodes} differs from that of {others}, by {detail}", "{nodes} 的成员列表与 {others} 不同，差异为 {detail}"))
+    case .`lacksCopy`: return Report.Text(("{nodes} lacks {detail} instances that the other nodes list", "{nodes} 缺少其他节点都有的 {detail} 个实例"))
+    case .`awaitRepair`: return Report.Text(("It may still get calls, so keep it running if you can. Waiting does not help: repair {blocked} first, then check again.", "它可能仍被调用，请尽量保持其运行。等待无济于事：请先修复 {blocked}，再重新检查。"))
     }
   }
 }
@@ -982,6 +1001,11 @@ extension NodeProblem.Kind: LocalizedMessage {
     case .`logHole`: return Report.Text(("no logs", "日志缺失"))
     case .`misconfigured`: return Report.Text(("misconfigured", "配置有误"))
     case .`slow`: return Report.Text(("slow", "缓慢"))
+    case .`unreachable`: return Report.Text(("unreachable", "无法连接"))
+    case .`outsideRaft`: return Report.Text(("outside raft", "不在 Raft 组中"))
+    case .`addressChanged`: return Report.Text(("address changed", "地址已变"))
+    case .`leaderless`: return Report.Text(("no leader", "没有 Leader"))
+    case .`missingCopy`: return Report.Text(("copy missing", "副本缺失"))
     }
   }
 }
@@ -1206,7 +1230,7 @@ package enum WordingRootCause: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingMilestone: String, CaseIterable, LocalizedMessage {
-  case `cutOff`, `cutOffEnds`, `link`, `linkEnds`, `peerLost`, `portClosed`, `portClosedEnds`, `paused`, `pausedEnds`, `down`, `downEnds`, `slow`, `slowEnds`, `logHole`, `logHoleEnds`, `misconfigured`, `misconfiguredEnds`, `offline`, `online`, `delete`, `deregister`, `register`, `change`, `expire`, `beatStop`, `failedOffline`, `failedRemoval`, `failedChange`, `somebody`, `someInstance`, `inConsole`, `through`, `throughUnknown`, `stopsListing`, `applies`, `keepsListing`, `getsOffline`, `dropsWithoutBeats`, `listsAgain`, `backByHeartbeat`, `backByClient`, `backWithoutState`, `backByOldCopy`, `flaps`, `allAgree`, `drops`, `noEffect`, `providerStops`, `callsFail`, `callFails`, `lastCall`, `consumerDrops`, `consumerDisconnects`, `consumerReconnects`, `hostLeaves`, `emptied`, `refilled`, `firstSign`, `lastSign`, `logsEnd`, `moreUntil`, `moreSince`, `hostReturns`, `inferred`, `dropsDeregistered`
+  case `cutOff`, `cutOffEnds`, `link`, `linkEnds`, `peerLost`, `portClosed`, `portClosedEnds`, `paused`, `pausedEnds`, `down`, `downEnds`, `slow`, `slowEnds`, `logHole`, `logHoleEnds`, `misconfigured`, `misconfiguredEnds`, `offline`, `online`, `delete`, `deregister`, `register`, `change`, `expire`, `beatStop`, `failedOffline`, `failedRemoval`, `failedChange`, `somebody`, `someInstance`, `inConsole`, `through`, `throughUnknown`, `stopsListing`, `applies`, `keepsListing`, `getsOffline`, `dropsWithoutBeats`, `listsAgain`, `backByHeartbeat`, `backByClient`, `backWithoutState`, `backByOldCopy`, `flaps`, `allAgree`, `drops`, `noEffect`, `providerStops`, `callsFail`, `callFails`, `lastCall`, `consumerDrops`, `consumerDisconnects`, `consumerReconnects`, `hostLeaves`, `emptied`, `refilled`, `firstSign`, `lastSign`, `logsEnd`, `moreUntil`, `moreSince`, `hostReturns`, `inferred`, `dropsDeregistered`, `raftLost`, `copyMissing`
 
   package var text: Report.Text {
     switch self {
@@ -1216,7 +1240,7 @@ package enum WordingMilestone: String, CaseIterable, LocalizedMessage {
     case .`linkEnds`: return Report.Text(("requests between {nodes} work again", "{nodes} 之间的请求恢复正常"))
     case .`peerLost`: return Report.Text(("requests between {nodes} and another node begin to fail", "{nodes} 与另一个节点之间的请求开始失败"))
     case .`portClosed`: return Report.Text(("{nodes} {nodes|stops|stop} getting changes through the blocked port", "端口不通，{nodes} 开始收不到变更"))
-    case .`portClosedEnds`: return Report.Text(("the port of {nodes} works again", "{nodes} 的端口恢复"))
+    case .`portClosedEnds`: return Report.Text(("{nodes} {nodes|has|have} caught up", "{nodes} 已追上进度"))
     case .`paused`: return Report.Text(("{nodes} stops responding", "{nodes} 停止响应"))
     case .`pausedEnds`: return Report.Text(("{nodes} responds again", "{nodes} 恢复响应"))
     case .`down`: return Report.Text(("{nodes} stops", "{nodes} 停止运行"))
@@ -1275,6 +1299,8 @@ package enum WordingMilestone: String, CaseIterable, LocalizedMessage {
     case .`hostReturns`: return Report.Text(("{count} {count|instance|instances} on {host} {count|is|are} back", "{host} 上的 {count} 个实例已恢复"))
     case .`inferred`: return Report.Text(("very likely {nodes} too", "{nodes} 很可能也是如此"))
     case .`dropsDeregistered`: return Report.Text(("{nodes} {nodes|drops|drop} {instance}, because it has deregistered", "{instance} 已注销，{nodes} 将其移除"))
+    case .`raftLost`: return Report.Text(("{nodes} {nodes|stops|stop} getting changes through raft", "{nodes} 开始收不到经 Raft 同步的变更"))
+    case .`copyMissing`: return Report.Text(("{nodes} {nodes|lacks|lack} many instances", "{nodes} 缺少大量实例"))
     }
   }
 }
@@ -1474,6 +1500,45 @@ extension LogLineLayout: LocalizedMessage {
     case .`access`: return Report.Text(("Tomcat access log", "Tomcat 访问日志"))
     case .`plain`: return Report.Text(("message only, without a date", "仅有消息，没有日期"))
     case .`unknown`: return Report.Text(("message only, without a date", "仅有消息，没有日期"))
+    }
+  }
+}
+
+package enum WordingMembers: String, CaseIterable, LocalizedMessage {
+  case `title`, `node`, `version`, `seenAs`, `raft`, `instances`, `connections`, `unlisted`, `notMissed`, `noAnswer`, `withTerm`, `allUp`, `noneMissed`, `single`, `leaderIs`, `connectionCount`, `lacking`
+
+  package var text: Report.Text {
+    switch self {
+    case .`title`: return Report.Text(("Members", "成员"))
+    case .`node`: return Report.Text(("Node", "节点"))
+    case .`version`: return Report.Text(("Version", "版本"))
+    case .`seenAs`: return Report.Text(("Seen by peers as", "其他节点看到的状态"))
+    case .`raft`: return Report.Text(("Raft", "Raft"))
+    case .`instances`: return Report.Text(("Instances", "实例数"))
+    case .`connections`: return Report.Text(("Connections", "连接数"))
+    case .`unlisted`: return Report.Text(("not listed", "不在列表中"))
+    case .`notMissed`: return Report.Text(("not missed", "未失联"))
+    case .`noAnswer`: return Report.Text(("no answer", "无应答"))
+    case .`withTerm`: return Report.Text(("{role}, term {term}", "{role}，任期 {term}"))
+    case .`allUp`: return Report.Text(("{count} members, all UP", "{count} 个成员，均为 UP"))
+    case .`noneMissed`: return Report.Text(("{count} members, none missed by its peers", "{count} 个成员，均未与其他节点失联"))
+    case .`single`: return Report.Text(("1 member", "1 个成员"))
+    case .`leaderIs`: return Report.Text(("raft leader {node}, term {term}", "Raft Leader 为 {node}，任期 {term}"))
+    case .`connectionCount`: return Report.Text(("{count} {count|connection|connections}", "{count} 个连接"))
+    case .`lacking`: return Report.Text(("{count} more {count|instance is|instances are} missing on that node only; `--all` lists them.", "另有 {count} 个实例仅在该节点上缺失；可用 `--all` 列出。"))
+    }
+  }
+}
+
+extension Report.Member.Role: LocalizedMessage {
+  package var text: Report.Text {
+    switch self {
+    case .`leader`: return Report.Text(("leader", "Leader"))
+    case .`follower`: return Report.Text(("follower", "Follower"))
+    case .`behind`: return Report.Text(("behind", "落后"))
+    case .`outside`: return Report.Text(("NOT IN GROUP", "不在组中"))
+    case .`failed`: return Report.Text(("FAILED", "已失效"))
+    case .`noLeader`: return Report.Text(("no leader", "无 Leader"))
     }
   }
 }

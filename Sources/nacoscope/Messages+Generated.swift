@@ -100,9 +100,9 @@ enum APIWords {
   static var `noNamespace`: Bilingual { ("is not the id of a namespace", "不是命名空间的 ID") }
   static var `noCurl`: Bilingual { ("nacos:// needs curl, which is not in PATH; install it", "nacos:// 需要 curl，而 PATH 中没有：请先安装") }
   static func `unreachableMember`(reason: Bilingual) -> Bilingual { ("\(reason.en); each member must be reachable at its own address, so in Kubernetes run this in a pod", "\(reason.zh)；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行") }
-  static var `needsLogin`: Bilingual { ("it needs a login; set NACOS_USERNAME and NACOS_PASSWORD", "需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD") }
+  static var `needsLogin`: Bilingual { ("it needs a login; set NACOS_USERNAME and NACOS_PASSWORD, or NACOS_ACCESS_TOKEN", "需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD，或 NACOS_ACCESS_TOKEN") }
   static func `wrongLogin`(status: some CustomStringConvertible) -> Bilingual { ("the login was refused (HTTP \(status)) and is not tried again; check NACOS_USERNAME and NACOS_PASSWORD", "登录被拒绝（HTTP \(status)），不会重试；请核对 NACOS_USERNAME 和 NACOS_PASSWORD") }
-  static func `forbidden`(path: some CustomStringConvertible) -> Bilingual { ("it refuses \(path) to this account, which needs to read the members and every namespace", "该账号无权访问 \(path)；它需要有读取集群成员和所有命名空间的权限") }
+  static func `forbidden`(path: some CustomStringConvertible) -> Bilingual { ("it refuses \(path) to this account. Name the members with --member, or let an administrator grant read access: curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN' (on 3.x /v3/auth/permission)", "该账号无权访问 \(path)。请用 --member 给出成员，或请管理员授予只读权限：curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'（3.x 为 /v3/auth/permission）") }
   static func `redirect`(status: some CustomStringConvertible) -> Bilingual { ("it answers with a redirect (HTTP \(status)), which is not followed; give the target address", "返回了重定向（HTTP \(status)），不会跟随；请给出目标地址") }
   static func `noAPI`(path: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { ("it has no Nacos API at \(path) (HTTP \(status)); check the port (usually 8848) and the context path", "\(path) 处没有 Nacos 接口（HTTP \(status)）；请核对端口（通常为 8848）和上下文路径") }
   static func `failed`(path: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { ("it answers \(path) with HTTP \(status)", "对 \(path) 返回 HTTP \(status)") }
@@ -114,6 +114,25 @@ enum APIWords {
   static var `memberLeft`: Bilingual { ("it is no longer a member of the cluster", "它已不再是集群成员") }
   static func `watching`(seconds: some CustomStringConvertible) -> Bilingual { ("asking the nodes every \(seconds) s; press Ctrl-C to stop", "每 \(seconds) 秒询问一次节点；按 Ctrl-C 结束") }
   static func `collected`(file: some CustomStringConvertible) -> Bilingual { ("the answers of the nodes are in \(file)", "各节点的应答保存在 \(file) 中") }
+  static func `forbiddenNamespace`(namespace: some CustomStringConvertible) -> Bilingual { ("this account may not read the namespace \(namespace). Use --only-namespace, or let an administrator grant read access: curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN' (on 3.x /v3/auth/permission)", "该账号无权读取命名空间 \(namespace)。请使用 --only-namespace，或请管理员授予只读权限：curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'（3.x 为 /v3/auth/permission）") }
+  static var `wrongToken`: Bilingual { ("it refuses NACOS_ACCESS_TOKEN, which has expired or lacks the permission resource=*&action=r", "NACOS_ACCESS_TOKEN 被拒绝：已过期，或缺少 resource=*&action=r 权限") }
+  static var `badToken`: Bilingual { ("NACOS_ACCESS_TOKEN has a space or a character that no token has", "NACOS_ACCESS_TOKEN 含有空格或令牌中不会出现的字符") }
+  static var `noToken`: Bilingual { ("the login gave no token and is not tried again; if the server has no password login, set NACOS_ACCESS_TOKEN", "登录没有返回令牌，不会重试；若服务端不支持密码登录，请设置 NACOS_ACCESS_TOKEN") }
+  static func `failedRenewal`(status: some CustomStringConvertible) -> Bilingual { ("a new login was refused (HTTP \(status)); it is tried again after a pause", "重新登录被拒绝（HTTP \(status)）；稍后会重试") }
+  static func `failedWith`(path: some CustomStringConvertible, status: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { ("it answers \(path) with HTTP \(status): \(reason)", "对 \(path) 返回 HTTP \(status)：\(reason)") }
+  static func `badNamespace`(namespace: some CustomStringConvertible) -> Bilingual { ("it rejects the id of the namespace \(namespace) (HTTP 400); name the others with --only-namespace", "它不接受命名空间 \(namespace) 的 ID（HTTP 400）；请用 --only-namespace 给出其余的命名空间") }
+  static func `unsupported`(version: some CustomStringConvertible) -> Bilingual { ("Nacos \(version) is not supported, because it does not list its instances; use its logs", "不支持 Nacos \(version)，因为它不返回实例列表；请使用其日志") }
+  static func `noTLS`(host: some CustomStringConvertible) -> Bilingual { ("it does not speak TLS; if TLS ends at a load balancer, use nacos://\(host)", "它不支持 TLS；若 TLS 终止于负载均衡器，请使用 nacos://\(host)") }
+  static func `downMember`(reason: Bilingual, address: some CustomStringConvertible) -> Bilingual { ("\(reason.en); the cluster calls it DOWN. If it is retired, add --exclude-member \(address)", "\(reason.zh)；集群认为它处于 DOWN 状态。若它已退役，请加上 --exclude-member \(address)") }
+  static func `unlistedMember`(address: some CustomStringConvertible) -> Bilingual { ("it runs and raft groups name it, but no member list does, so it gets no login; add --member \(address) or --exclude-member \(address)", "它在运行且 Raft 组中有它，但成员列表中没有，因此不会向它发送登录信息；请加上 --member \(address) 或 --exclude-member \(address)") }
+  static var `knowsOnlyItself`: Bilingual { ("it knows only itself and does not say that it runs standalone; name every member with --member", "它只知道自己，且没有表明是单机模式；请用 --member 给出每个成员") }
+  static var `separateServers`: Bilingual { ("it leads to several servers that each know only themselves; name every one with --member", "它指向多台各自只知道自己的服务端；请用 --member 给出每一台") }
+  static var `noMemberAddress`: Bilingual { ("is not HOST[:PORT]", "不是 HOST[:PORT]") }
+  static func `excluded`(address: some CustomStringConvertible) -> Bilingual { ("The member \(address) was not asked.", "未询问成员 \(address)。") }
+  static func `onlyNamespaces`(names: some CustomStringConvertible) -> Bilingual { ("Only these namespaces were read: \(names).", "只读取了以下命名空间：\(names)。") }
+  static func `createdNamespaces`(names: some CustomStringConvertible) -> Bilingual { ("These namespaces were read: \(names). The nodes do not say whether clients use others.", "已读取以下命名空间：\(names)。节点没有说明客户端是否还使用其他命名空间。") }
+  static func `unlistedNamespace`(count: some CustomStringConvertible, names: some CustomStringConvertible) -> Bilingual { ("\(count) of its services may be in a namespace that it could not list, because nobody created it; \(names) were read. Add --namespace ID", "有 \(count) 个服务可能位于无法列出的命名空间中（没有人创建过它）；已读取 \(names)。请加上 --namespace ID") }
+  static func `noNamespaces`(names: some CustomStringConvertible) -> Bilingual { ("it does not say which namespaces it has; \(names) were read. Name them with --only-namespace", "它没有给出命名空间列表；已读取 \(names)。请用 --only-namespace 给出命名空间") }
 }
 
 enum StatusWords {

@@ -50,8 +50,8 @@ cluster-misconfigured:
         en: 'Nodes with different lists disagree about which node is responsible for an instance. They refuse each other''s requests, and some changes never arrive.'
         zh: '列表不同的节点对实例的责任归属判断不同：它们会拒绝彼此的请求，部分变更始终无法同步。'
       advice:
-        - en: 'Write the same lines into cluster.conf on every node: names or addresses, but not both.'
-          zh: '让每个节点的 cluster.conf 内容一致，统一用主机名或 IP。'
+        - en: 'Write the same lines into cluster.conf on every node: names or addresses, but not both. Then restart a node that the others did not list: it has left its raft groups.'
+          zh: '让每个节点的 cluster.conf 内容一致，统一用主机名或 IP。之后请重启此前不在其他节点列表中的节点：它已离开 Raft 组。'
     # Several nodes run at one time, each by itself.
     standalone:
       title:
@@ -81,6 +81,56 @@ cluster-misconfigured:
     settling: {en: 'how long the lists may differ, ms', zh: '列表允许不一致的时间，毫秒'}
   see:
     - https://github.com/alibaba/nacos/issues/12718
+
+cluster-risk:
+  summary: {en: 'Nothing is broken yet, but something can break (needs nacos://)', zh: '目前尚无故障，但存在风险（需要 nacos://）'}
+  says:
+    # The registry does not fit into one gRPC message.
+    size:
+      title: {en: 'The registry has {detail}, so a node may not get its copy at the next restart', zh: '注册表已达 {detail}，节点下次重启时可能取不到副本'}
+      text:
+        en: 'A starting node fetches all instances in one gRPC message, which may have 10 MiB. Without it the node lacks instances, and its consumers do not call them.'
+        zh: '节点启动时用一条 gRPC 消息获取全部实例，该消息上限为 10 MiB。取不到时节点会缺少实例，它的消费者不会调用这些实例。'
+      advice:
+        - en: 'Before a restart, make the metadata smaller, or start the servers with a higher -Dnacos.remote.client.grpc.maxinbound.message.size. 2.5.1 ignores that setting (#13913); 3.0.3 loaded 12 MB without it.'
+          zh: '重启之前请减小元数据，或以更大的 -Dnacos.remote.client.grpc.maxinbound.message.size 启动服务端。2.5.1 不读取该配置（#13913）；3.0.3 无需设置即可加载 12 MB。'
+    pushEnabled:
+      title: {en: 'Pushes are switched off on {affected}', zh: '{affected} 已关闭推送'}
+      text: {en: 'Consumers are not sent changes, so they keep calling instances that are offline or gone.', zh: '消费者收不到变更，会继续调用已下线或已注销的实例。'}
+      advice:
+        - {en: 'Unless that is intended, set the switch pushEnabled to true (PUT ns/operator/switches; 3.x: admin/ns/ops/switches).', zh: '若非有意为之，请把开关 pushEnabled 设为 true（PUT ns/operator/switches；3.x：admin/ns/ops/switches）。'}
+    check:
+      title: {en: 'Health checks are switched off on {affected}', zh: '{affected} 已关闭健康检查'}
+      text: {en: 'An instance that dies without deregistering can stay listed.', zh: '未注销即终止的实例可能一直留在列表中。'}
+      advice:
+        - {en: 'Unless that is intended, set the switch check to true (PUT ns/operator/switches; 3.x: admin/ns/ops/switches).', zh: '若非有意为之，请把开关 check 设为 true（PUT ns/operator/switches；3.x：admin/ns/ops/switches）。'}
+    distro:
+      title: {en: 'Distro is switched off on {affected}', zh: '{affected} 已关闭 Distro'}
+      text: {en: 'Each node takes itself for the responsible one, so the nodes can overwrite or expire each other''s instances.', zh: '每个节点都认为自己是责任节点，可能互相覆盖或剔除对方的实例。'}
+      advice:
+        - {en: 'Unless that is intended, set the switch distro to true (PUT ns/operator/switches; 3.x: admin/ns/ops/switches).', zh: '若非有意为之，请把开关 distro 设为 true（PUT ns/operator/switches；3.x：admin/ns/ops/switches）。'}
+    status:
+      title: {en: 'The status of {affected} is overridden with {detail}', zh: '{affected} 的状态被强制设为 {detail}'}
+      text: {en: 'The node accepts or refuses HTTP requests by that status, whatever its real state is.', zh: '无论实际状态如何，该节点都按这个状态接受或拒绝 HTTP 请求。'}
+      advice:
+        - {en: 'Unless that is intended, set the switch overriddenServerStatus to null.', zh: '若非有意为之，请把开关 overriddenServerStatus 设为 null。'}
+    # Every instance of a service fails its health check.
+    unhealthy:
+      title: {en: 'Every instance of {detail} is unhealthy', zh: '{detail} 的所有实例都不健康'}
+      text:
+        en: 'Consumers that ask for healthy instances get none, unless the protection threshold returns all.'
+        zh: '只查询健康实例的消费者将得不到任何实例，除非保护阈值使其返回全部实例。'
+      advice:
+        - {en: 'Check that the instances run and that the nodes can reach their ports. Deregister those that are retired.', zh: '请确认这些实例在运行，且节点能访问其端口。已废弃的实例请注销。'}
+    # The release has a bug that keeps instances listed, and a later one has the fix.
+    version:
+      title: {en: 'Nacos {detail} has a known bug that can keep an instance listed (#{key})', zh: 'Nacos {detail} 有已知缺陷，可能使实例一直留在列表中（#{key}）'}
+      text: {en: 'It affects {affected}. The manual describes it under "How Nacos behaves".', zh: '涉及 {affected}。详见手册“Nacos 的行为”。'}
+      advice:
+        - {en: 'Upgrade to {fixed} or later.', zh: '请升级到 {fixed} 或更高版本。'}
+  false-positives:
+    - en: 'The size is that of the answers to nacoscope, which is near that of the copy but not the same. A raised limit is not visible in the answers.'
+      zh: '该大小取自节点对 nacoscope 的应答，与副本大小接近但不相同。应答中也看不出上限是否已调大。'
 
 connection-flapping:
   summary: {en: 'A client loses its connection again and again', zh: '客户端反复连接又断开'}
@@ -145,7 +195,8 @@ member-flapping:
         en: '{count} {count|report or verification|reports or verifications} from {from} to {peer} failed.'
         zh: '{from} 对 {peer} 的 {count} 次上报或校验失败。'
       advice:
-        - {en: 'Check the network between the two, and whether {peer} was paused.', zh: '检查两节点之间的网络，以及 {peer} 是否停顿。'}
+        - en: 'Check that {peer} runs and is not paused, and that {from} reaches its port {port}. Its logs show which of these failed.'
+          zh: '请确认 {peer} 在运行且没有停顿，并且 {from} 能访问它的 {port} 端口。它的日志能说明是哪一项出了问题。'
     # It was taken off the list of healthy members.
     list:
       title: main
@@ -283,6 +334,19 @@ peers-refuse:
   see:
     - https://github.com/alibaba/nacos/issues/5253
 
+raft-data-empty:
+  summary: {en: 'A node started without its raft data', zh: '节点启动时没有 Raft 数据'}
+  says:
+    main:
+      title: {en: '{affected} started with empty raft data, while the leader had {entries} entries', zh: '{affected} 启动时 Raft 数据为空，而 Leader 已有 {entries} 条记录'}
+      text:
+        en: 'The group had a leader all the time, and that sends the data again. It is lost only if most nodes start empty together.'
+        zh: '该组一直有 Leader，它会重新发送数据。只有多数节点同时以空数据启动时才会丢失。'
+      advice:
+        - {en: 'Unless the node is new, keep its folder data/ on a persistent volume.', zh: '若这不是新节点，请把它的 data/ 目录放到持久卷上。'}
+  false-positives:
+    - {en: 'A node that joins the cluster for the first time has no data either.', zh: '首次加入集群的节点同样没有数据。'}
+
 raft-elections:
   summary: {en: 'A raft group elected a leader again and again', zh: 'Raft 组反复选主'}
   says:
@@ -337,6 +401,48 @@ raft-group-stuck:
   see:
     - https://github.com/alibaba/nacos/issues/10259
 
+raft-member-missing:
+  summary: {en: 'A node is not a member of its raft groups', zh: '节点不是其 Raft 组的成员'}
+  says:
+    # The group consists of the other members.
+    main:
+      title: {en: '{affected} is not in its raft groups, which consist of {detail}', zh: '{affected} 不在自己的 Raft 组中，该组由 {detail} 组成'}
+      text:
+        en: 'These addresses belong to other members, so no address has changed. A node leaves its groups when its peers drop it from cluster.conf, and joins only when it starts.'
+        zh: '这些地址属于其他成员，因此并非地址变更。节点被其他成员从 cluster.conf 中删除时会离开 Raft 组，且只在启动时才会加入。'
+      advice:
+        - {en: 'Restart {affected}.', zh: '请重启 {affected}。'}
+    # Its addresses belong to no member.
+    address:
+      title: {en: 'The raft groups of {affected} consist of {detail}, but it now has the address {key}', zh: '{affected} 的 Raft 组由 {detail} 组成，而它现在的地址是 {key}'}
+      text:
+        en: 'Raft stores the addresses of its members. Too few of them still belong to a member to elect a leader.'
+        zh: 'Raft 会保存成员的地址。其中仍属于现有成员的地址太少，无法选出 Leader。'
+      advice:
+        - {en: 'Give the nodes their old addresses back or, in a cluster, send resetPeers to every node.', zh: '请恢复各节点原来的地址；集群中也可以向每个节点发送 resetPeers。'}
+    # The peers do not list it either.
+    list:
+      title: {en: '{affected} was removed from its raft groups, which now consist of {detail}', zh: '{affected} 已被移出 Raft 组，该组现由 {detail} 组成'}
+      text:
+        en: 'The other nodes removed it because their member lists lack it. Putting it back into cluster.conf does not put it back into the groups.'
+        zh: '其他节点的成员列表中没有它，因此将它移出。把它重新写入 cluster.conf 并不会使它回到 Raft 组。'
+      advice:
+        - {en: 'Write it into cluster.conf on every node, then restart {affected}.', zh: '请在每个节点的 cluster.conf 中写入它，然后重启 {affected}。'}
+    # Only the leader's logs were read.
+    unseen:
+      title: {en: '{detail} is a member of the cluster, but not of the raft groups that {from} leads', zh: '{detail} 是集群成员，却不在 {from} 担任 Leader 的 Raft 组中'}
+      text:
+        en: 'If that node runs, it gets no offline states. Its alipay-jraft.log would show that with "not in conf".'
+        zh: '若该节点在运行，它收不到下线状态。它的 alipay-jraft.log 中会出现 "not in conf"。'
+      advice:
+        - {en: 'Start or restart {detail}: it adds itself to the groups at its start.', zh: '请启动或重启 {detail}：它会在启动时加入各组。'}
+  false-positives:
+    - {en: 'A node that was retired on purpose and still runs reports the same.', zh: '被有意移除但仍在运行的节点也会如此。'}
+  limits:
+    joining: {en: 'how long a group may lack a member whose logs were not read, ms', zh: 'Raft 组允许缺少未读取日志的成员的时间，毫秒'}
+  see:
+    - https://github.com/alibaba/nacos/issues/9700
+
 raft-no-leader:
   summary: {en: 'A raft group had no leader', zh: 'Raft 组没有 Leader'}
   parts:
@@ -347,8 +453,8 @@ raft-no-leader:
       en: 'During that time nobody can change persistent instances, services or switches. Ephemeral instances still work, including offline and online.'
       zh: '在此期间无法修改持久化实例、服务和开关；临时实例及其上下线不受影响。'
     stored:
-      en: 'Raft stores its members in data/protocol/raft. If their addresses have changed, the last resort loses persistent instances and weights (in a cluster with the embedded database also the configurations), and offline instances come back online: stop all nodes, move that folder away and start them.'
-      zh: 'Raft 会把成员地址保存在 data/protocol/raft。若地址已改变，最后的办法会丢失持久化实例和权重（使用内置数据库的集群还会丢失配置），已下线的实例会重新上线：停止所有节点，移走该目录后再启动。'
+      en: 'If the addresses of the nodes have changed, alipay-jraft.log says that they are "not in conf". Then send resetPeers with the new addresses to every node; it needs no restart and deletes nothing.'
+      zh: '若节点地址已变更，alipay-jraft.log 中会出现 "not in conf"。此时请向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。'
   says:
     # Most members say so.
     main:

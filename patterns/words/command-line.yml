@@ -271,6 +271,21 @@ options:
       says:
         en: 'with nacos://, also ask for this namespace, which was never created in the console'
         zh: '使用 nacos:// 时，另外查询这个未在控制台创建的命名空间'
+    only-namespace:
+      takes: {text: 'ID'}
+      repeats: true
+      commands: [analyze, status, follow, collect]
+      says: {en: 'with nacos://, ask only for this namespace', zh: '使用 nacos:// 时，只查询这个命名空间'}
+    member:
+      takes: {text: 'HOST:PORT'}
+      repeats: true
+      commands: [analyze, status, follow, collect]
+      says: {en: 'with nacos://, ask this member even if the cluster does not name it', zh: '使用 nacos:// 时，即使集群没有给出该成员也询问它'}
+    exclude-member:
+      takes: {text: 'HOST:PORT'}
+      repeats: true
+      commands: [analyze, status, follow, collect]
+      says: {en: 'with nacos://, do not ask this member, which is retired', zh: '使用 nacos:// 时，不询问这个已退役的成员'}
     root:
       takes: {text: 'DIR'}
       commands: [verify]

@@ -149,13 +149,15 @@ APIWords:
   unreachableMember:
     en: '{reason.en}; each member must be reachable at its own address, so in Kubernetes run this in a pod'
     zh: '{reason.zh}；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行'
-  needsLogin: {en: 'it needs a login; set NACOS_USERNAME and NACOS_PASSWORD', zh: '需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD'}
+  needsLogin:
+    en: 'it needs a login; set NACOS_USERNAME and NACOS_PASSWORD, or NACOS_ACCESS_TOKEN'
+    zh: '需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD，或 NACOS_ACCESS_TOKEN'
   wrongLogin:
     en: 'the login was refused (HTTP {status}) and is not tried again; check NACOS_USERNAME and NACOS_PASSWORD'
     zh: '登录被拒绝（HTTP {status}），不会重试；请核对 NACOS_USERNAME 和 NACOS_PASSWORD'
   forbidden:
-    en: 'it refuses {path} to this account, which needs to read the members and every namespace'
-    zh: '该账号无权访问 {path}；它需要有读取集群成员和所有命名空间的权限'
+    en: 'it refuses {path} to this account. Name the members with --member, or let an administrator grant read access: curl -X POST ''http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'' (on 3.x /v3/auth/permission)'
+    zh: '该账号无权访问 {path}。请用 --member 给出成员，或请管理员授予只读权限：curl -X POST ''http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN''（3.x 为 /v3/auth/permission）'
   redirect: {en: 'it answers with a redirect (HTTP {status}), which is not followed; give the target address', zh: '返回了重定向（HTTP {status}），不会跟随；请给出目标地址'}
   noAPI:
     en: 'it has no Nacos API at {path} (HTTP {status}); check the port (usually 8848) and the context path'
@@ -169,6 +171,55 @@ APIWords:
   memberLeft: {en: 'it is no longer a member of the cluster', zh: '它已不再是集群成员'}
   watching: {en: 'asking the nodes every {seconds} s; press Ctrl-C to stop', zh: '每 {seconds} 秒询问一次节点；按 Ctrl-C 结束'}
   collected: {en: 'the answers of the nodes are in {file}', zh: '各节点的应答保存在 {file} 中'}
+  forbiddenNamespace:
+    en: 'this account may not read the namespace {namespace}. Use --only-namespace, or let an administrator grant read access: curl -X POST ''http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'' (on 3.x /v3/auth/permission)'
+    zh: '该账号无权读取命名空间 {namespace}。请使用 --only-namespace，或请管理员授予只读权限：curl -X POST ''http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN''（3.x 为 /v3/auth/permission）'
+  wrongToken:
+    en: 'it refuses NACOS_ACCESS_TOKEN, which has expired or lacks the permission resource=*&action=r'
+    zh: 'NACOS_ACCESS_TOKEN 被拒绝：已过期，或缺少 resource=*&action=r 权限'
+  badToken:
+    en: 'NACOS_ACCESS_TOKEN has a space or a character that no token has'
+    zh: 'NACOS_ACCESS_TOKEN 含有空格或令牌中不会出现的字符'
+  noToken:
+    en: 'the login gave no token and is not tried again; if the server has no password login, set NACOS_ACCESS_TOKEN'
+    zh: '登录没有返回令牌，不会重试；若服务端不支持密码登录，请设置 NACOS_ACCESS_TOKEN'
+  failedRenewal:
+    en: 'a new login was refused (HTTP {status}); it is tried again after a pause'
+    zh: '重新登录被拒绝（HTTP {status}）；稍后会重试'
+  failedWith: {en: 'it answers {path} with HTTP {status}: {reason}', zh: '对 {path} 返回 HTTP {status}：{reason}'}
+  badNamespace:
+    en: 'it rejects the id of the namespace {namespace} (HTTP 400); name the others with --only-namespace'
+    zh: '它不接受命名空间 {namespace} 的 ID（HTTP 400）；请用 --only-namespace 给出其余的命名空间'
+  unsupported:
+    en: 'Nacos {version} is not supported, because it does not list its instances; use its logs'
+    zh: '不支持 Nacos {version}，因为它不返回实例列表；请使用其日志'
+  noTLS:
+    en: 'it does not speak TLS; if TLS ends at a load balancer, use nacos://{host}'
+    zh: '它不支持 TLS；若 TLS 终止于负载均衡器，请使用 nacos://{host}'
+  downMember:
+    en: '{reason.en}; the cluster calls it DOWN. If it is retired, add --exclude-member {address}'
+    zh: '{reason.zh}；集群认为它处于 DOWN 状态。若它已退役，请加上 --exclude-member {address}'
+  unlistedMember:
+    en: 'it runs and raft groups name it, but no member list does, so it gets no login; add --member {address} or --exclude-member {address}'
+    zh: '它在运行且 Raft 组中有它，但成员列表中没有，因此不会向它发送登录信息；请加上 --member {address} 或 --exclude-member {address}'
+  knowsOnlyItself:
+    en: 'it knows only itself and does not say that it runs standalone; name every member with --member'
+    zh: '它只知道自己，且没有表明是单机模式；请用 --member 给出每个成员'
+  separateServers:
+    en: 'it leads to several servers that each know only themselves; name every one with --member'
+    zh: '它指向多台各自只知道自己的服务端；请用 --member 给出每一台'
+  noMemberAddress: {en: 'is not HOST[:PORT]', zh: '不是 HOST[:PORT]'}
+  excluded: {en: 'The member {address} was not asked.', zh: '未询问成员 {address}。'}
+  onlyNamespaces: {en: 'Only these namespaces were read: {names}.', zh: '只读取了以下命名空间：{names}。'}
+  createdNamespaces:
+    en: 'These namespaces were read: {names}. The nodes do not say whether clients use others.'
+    zh: '已读取以下命名空间：{names}。节点没有说明客户端是否还使用其他命名空间。'
+  unlistedNamespace:
+    en: '{count} of its services may be in a namespace that it could not list, because nobody created it; {names} were read. Add --namespace ID'
+    zh: '有 {count} 个服务可能位于无法列出的命名空间中（没有人创建过它）；已读取 {names}。请加上 --namespace ID'
+  noNamespaces:
+    en: 'it does not say which namespaces it has; {names} were read. Name them with --only-namespace'
+    zh: '它没有给出命名空间列表；已读取 {names}。请用 --only-namespace 给出命名空间'
 
 # Remarks and errors of `status`.
 StatusWords:

@@ -11,8 +11,8 @@ cutOff:
 inboundBlocked:
   title: {en: '{others} could not reach {nodes}', zh: '{others} 无法访问 {nodes}'}
   text:
-    en: 'For {time} requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.'
-    zh: '{time} 内其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。'
+    en: 'Requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.'
+    zh: '其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。'
   advice:
     - {en: 'Check the firewall and the network for connections to {nodes}.', zh: '请检查通往 {nodes} 的防火墙规则和网络。'}
   many: cutOff
@@ -179,6 +179,174 @@ down:
     - {en: 'Find out why {nodes} died.', zh: '请查明 {nodes} 终止的原因。'}
   many: {en: '{count} nodes were down', zh: '{count} 个节点宕机'}
   manyAdvice: {en: 'Find out why they died.', zh: '请查明它们终止的原因。'}
+cutOffOrPort:
+  title:
+    en: '{nodes} was cut off from {others}, or only its port {port} was closed'
+    zh: '{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通'
+  text:
+    en: 'The member reports between them failed while {nodes} kept running. Its alipay-jraft.log decides: in a cut, it also loses its raft leader within half a minute.'
+    zh: '{nodes} 仍在运行，但双方的成员上报失败。可由它的 alipay-jraft.log 判定：若是网络中断，它还会在半分钟内失去 Raft Leader。'
+  advice:
+    - en: 'Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.'
+      zh: '请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通它；若两者都不通，请查明网络中断的原因。'
+  many: cutOff
+  manyAdvice: cutOff
+missedByPeers:
+  title:
+    en: '{others} could not reach {nodes}'
+    zh: '{others} 无法访问 {nodes}'
+  text:
+    en: 'Their member reports to it failed. It was down, paused or cut off, or one port was closed. Only its own logs show which.'
+    zh: '发往它的成员上报失败。它可能已停止、停顿、网络中断，或某个端口不通。只有它自己的日志能说明是哪一种。'
+  advice:
+    - en: 'Check that {nodes} runs and that the other nodes reach it, and add its logs.'
+      zh: '请确认 {nodes} 在运行且其他节点能访问它，并加入它的日志。'
+  many: cutOff
+  manyAdvice: cutOff
+unreachable:
+  title:
+    en: '{nodes} could not reach {peers}'
+    zh: '{nodes} 无法访问 {peers}'
+  text:
+    en: 'For {time} its member reports to them failed. They were down or overloaded, their port {port} was blocked, or {nodes} was cut off. Only their logs show which.'
+    zh: '{time} 内它发往这些节点的成员上报失败。可能是它们已停止或过载、它们的 {port} 端口不通，或 {nodes} 的网络中断。只有它们的日志能说明是哪一种。'
+  advice:
+    - en: 'Check that they run, and test their port {port} from {nodes}. Add their logs: these show which side is at fault.'
+      zh: '请确认它们在运行，并在 {nodes} 上测试它们的 {port} 端口。请加入它们的日志，以判断问题在哪一侧。'
+pausedOrRestarted:
+  title:
+    en: '{nodes} was paused or restarted'
+    zh: '{nodes} 曾停顿或重启'
+  text:
+    en: '{nodes} wrote no logs for {time} and then continued. Its nacos.log would show whether it started again.'
+    zh: '{nodes} 在 {time} 内没有写日志，之后恢复。它是否重新启动过，要看它的 nacos.log。'
+  advice:
+    - en: 'Look for a start in nacos.log of {nodes}. Without one, check its GC log, CPU limit and host.'
+      zh: '请在 {nodes} 的 nacos.log 中查找启动记录。若没有，请检查它的 GC 日志、CPU 限制和主机。'
+  many: paused
+  manyAdvice: paused
+replaced:
+  title:
+    en: '{nodes} was down'
+    zh: '{nodes} 宕机'
+  text:
+    en: '{nodes} was restarted: its peers missed it for {time}, and its logs begin with that start. Its earlier logs are gone, as when a pod without a volume is replaced.'
+    zh: '{nodes} 发生过重启：其他节点有 {time} 无法访问它，而它的日志从这次启动开始。更早的日志已丢失，没有持久卷的 Pod 被替换时就会如此。'
+  advice:
+    - en: 'Find out why {nodes} stopped (kubectl get events), and keep its logs on a volume.'
+      zh: '请查明 {nodes} 停止的原因（kubectl get events），并把它的日志放到持久卷上。'
+  many: down
+  manyAdvice: down
+outsideRaft:
+  title:
+    en: '{nodes} was not in its raft groups'
+    zh: '{nodes} 曾不在自己的 Raft 组中'
+  text:
+    en: 'It is a member of the cluster, but the groups consist of the other nodes only, as after it was dropped from cluster.conf and put back. Such a node gets no offline state, so it keeps listing instances that are offline elsewhere.'
+    zh: '它是集群成员，但各 Raft 组只包含其他节点；把它从 cluster.conf 中删除再加回就会如此。这样的节点收不到下线状态，会继续列出在其他节点上已下线的实例。'
+  advice:
+    - en: 'Restart {nodes}: it joins the groups only when it starts. For three minutes after that its pods are held twice: do not deploy then, and check that offline instances stay offline.'
+      zh: '请重启 {nodes}：它只在启动时才会加入各组。此后三分钟内它的 Pod 会被保留两份：期间不要发布，并请确认已下线的实例仍处于下线状态。'
+outsidePersistentRaft:
+  title: outsideRaft
+  text:
+    en: 'It is a member of the cluster, but not of the group {groups}, so it gets no changes of persistent instances. An offline of an ephemeral instance still works.'
+    zh: '它是集群成员，却不在 {groups} 组中，因此收不到持久化实例的变更。临时实例的下线不受影响。'
+  advice:
+    - en: 'Restart {nodes}: it joins the group only when it starts. Until then its persistent instances are out of date.'
+      zh: '请重启 {nodes}：它只在启动时才会加入该组。在此之前，它的持久化实例不会更新。'
+groupFailed:
+  title:
+    en: 'The raft group {groups} has failed on {nodes}'
+    zh: 'Raft 组 {groups} 在 {nodes} 上已失效'
+  text:
+    en: 'The node reports this error: {detail}. It applies no further change of that group.'
+    zh: '该节点报告的错误：{detail}。它不会再应用该组的任何变更。'
+  advice:
+    - en: 'Fix the cause, which alipay-jraft.log of {nodes} shows, then restart it. For three minutes after that its pods are held twice: do not deploy then, and check that offline instances stay offline.'
+      zh: '请先排除原因（见 {nodes} 的 alipay-jraft.log），再重启它。此后三分钟内它的 Pod 会被保留两份：期间不要发布，并请确认已下线的实例仍处于下线状态。'
+raftBehind:
+  title:
+    en: '{nodes} did not follow the present raft leader'
+    zh: '{nodes} 曾未跟随当前的 Raft Leader'
+  text:
+    en: 'It answers and its peers see it, but it knows an older raft term than the leader, or none. It gets no offline state. Its raft port {port} is the likely cause; its alipay-jraft.log would prove it.'
+    zh: '它有应答，其他节点也能看到它，但它所知的 Raft 任期比 Leader 旧，或没有任期。它收不到下线状态。原因很可能是它的 Raft 端口 {port}；可由它的 alipay-jraft.log 证实。'
+  advice:
+    - en: 'Test the raft port {port} between {nodes} and the other nodes (nc -vz), and open it. Raft can need two minutes to catch up.'
+      zh: '请测试 {nodes} 与其他节点之间的 Raft 端口 {port}（nc -vz）并放通它。Raft 追上进度可能需要两分钟。'
+addressChanged:
+  title:
+    en: 'The {nodes|address|addresses} of {nodes} changed, so raft had no leader'
+    zh: '{nodes} 的地址已变更，Raft 因此没有 Leader'
+  text:
+    en: 'The raft groups still consist of the old addresses, so nobody can be elected. An offline, an online and a change of weight fail; registrations still work.'
+    zh: '各 Raft 组仍由旧地址组成，无法选出 Leader。下线、上线和修改权重都会失败；注册不受影响。'
+  advice:
+    - en: 'Send resetPeers with the same full list to every node. It needs no restart and deletes nothing, but overrides the safety of raft: use it only while there is no leader. Then check that offline instances are still offline.'
+      zh: '请向每个节点发送 resetPeers，并使用同一份完整列表。它无需重启，也不删除数据，但会绕过 Raft 的安全保护：只能在没有 Leader 时使用。之后请确认已下线的实例仍处于下线状态。'
+singleAddressChanged:
+  title: addressChanged
+  text:
+    en: 'Its raft groups still consist of its old address, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.'
+    zh: '它的各 Raft 组仍由旧地址组成，它无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。'
+  advice:
+    - en: 'Give it back the old address (nacos.server.ip) and port. If that is not possible, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.'
+      zh: '请恢复它原来的地址（nacos.server.ip）和端口。若无法做到，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。'
+persistentAddressChanged:
+  title: addressChanged
+  text:
+    en: 'The raft group still consists of the old addresses. On this release only persistent instances depend on it; an offline of an ephemeral instance still works.'
+    zh: 'Raft 组仍由旧地址组成。在该版本上只有持久化实例依赖它；临时实例的下线不受影响。'
+  advice:
+    - en: 'If you use persistent instances, give the nodes their old addresses back. resetPeers repairs this from 2.0 on, and was not tried on 1.x.'
+      zh: '若使用了持久化实例，请恢复各节点原来的地址。resetPeers 在 2.0 及以上版本可修复此问题，但未在 1.x 上验证。'
+leaderless:
+  title:
+    en: 'No node had a raft leader'
+    zh: '所有节点都曾没有 Raft Leader'
+  text:
+    en: 'An offline, an online and a change of weight fail; registrations still work. Either the addresses of the nodes have changed, or they do not reach each other''s port {port}, or they have only just started.'
+    zh: '下线、上线和修改权重都会失败；注册不受影响。可能是节点地址已变更、彼此的 {port} 端口不通，或它们刚刚启动。'
+  advice:
+    - en: 'Add the logs, or look for "not in conf" in alipay-jraft.log. With that line the addresses changed, and resetPeers repairs it; without it, test port {port} between the nodes.'
+      zh: '请加入日志，或在 alipay-jraft.log 中查找 "not in conf"。有这一行说明地址已变更，可用 resetPeers 修复；没有则请测试节点之间的 {port} 端口。'
+singleLeaderless:
+  title: leaderless
+  text:
+    en: 'An offline, an online and a change of weight fail; registrations still work. Its address has probably changed, unless it has only just started.'
+    zh: '下线、上线和修改权重都会失败；注册不受影响。除非它刚刚启动，否则很可能是它的地址变了。'
+  advice:
+    - en: 'Add its logs, or look for "not in conf" in alipay-jraft.log: that line has its old address.'
+      zh: '请加入它的日志，或在 alipay-jraft.log 中查找 "not in conf"：该行含有它原来的地址。'
+persistentLeaderless:
+  title: leaderless
+  text:
+    en: 'On this release only persistent instances depend on raft; an offline of an ephemeral instance still works. The addresses of the nodes may have changed.'
+    zh: '在该版本上只有持久化实例依赖 Raft；临时实例的下线不受影响。节点地址可能已变更。'
+  advice:
+    - en: 'If you use persistent instances, add the logs, or look for "not in conf" in alipay-jraft.log: that line has the old addresses.'
+      zh: '若使用了持久化实例，请加入日志，或在 alipay-jraft.log 中查找 "not in conf"：该行含有原来的地址。'
+memberListsDiffer:
+  title:
+    en: 'The member list of {nodes} differed from that of {others}, by {detail}'
+    zh: '{nodes} 的成员列表曾与 {others} 不同，差异为 {detail}'
+  text:
+    en: 'A node sends registrations and offline states only to the members that it lists, and removes the others from its raft groups.'
+    zh: '节点只向自己列表中的成员发送注册数据和下线状态，并会把其余节点移出 Raft 组。'
+  advice:
+    - en: 'Write the same lines into cluster.conf on every node. Then restart a node that the others did not list: it has left its raft groups.'
+      zh: '请在每个节点的 cluster.conf 中写入相同的内容。之后重启此前不在其他节点列表中的节点：它已离开 Raft 组。'
+missingCopy:
+  title:
+    en: '{nodes} lacked {detail} instances that the other nodes list'
+    zh: '{nodes} 曾缺少其他节点都有的 {detail} 个实例'
+  text:
+    en: 'Its consumers do not call them. It has just started, or could not load its copy of the registry.'
+    zh: '它的消费者不会调用这些实例。它可能刚刚启动，或未能加载注册表副本。'
+  advice:
+    - en: 'If it has just started, wait a minute. Otherwise look for "load snapshot" in its protocol-distro.log: the registry may be too large for one message.'
+      zh: '若它刚刚启动，请等待一分钟。否则请在它的 protocol-distro.log 中查找 "load snapshot"：注册表可能超过了单条消息的上限。'
 
 apiGone:
   text:

@@ -334,6 +334,18 @@ raft-pre-vote-ignored:
 raft-step-down:
   proves: {en: 'this node stopped leading the group, or stopped following its leader', zh: '本节点不再担任该组 Leader，或不再跟随原 Leader'}
   not: {en: 'that data was lost', zh: '不能证明数据丢失'}
+raft-members:
+  proves: {en: 'this node applied a list of the members of the group', zh: '本节点应用了该组的一份成员列表'}
+  not: {en: 'that the group has no leader, or that the list is current: a follower also replays old ones', zh: '不能证明该组没有 Leader，也不能证明列表是最新的：Follower 也会回放旧列表'}
+raft-excluded:
+  proves: {en: 'the group, as this node knows it, does not include its address', zh: '据本节点所知，该组不包含它的地址'}
+  not: {en: 'that its address changed: it may have been removed from the group', zh: '不能证明它的地址变了：它也可能被移出了该组'}
+raft-initialized:
+  proves: {en: 'this node was starting', zh: '本节点当时正在启动'}
+  not: {en: 'that it found the leader of the group', zh: '不能证明它找到了该组的 Leader'}
+raft-log-empty:
+  proves: {en: 'the group had a leader, and this node had no raft data', zh: '该组当时有 Leader，而本节点没有 Raft 数据'}
+  not: {en: 'that the cluster lost data: the leader sends it again', zh: '不能证明集群丢失了数据：Leader 会重新发送'}
 raft-rpc-failed:
   proves: {en: 'raft on this node could not reach the named node', zh: '本节点的 Raft 无法访问对方'}
   not: {en: 'that the other node is down', zh: '不能证明对方宕机'}

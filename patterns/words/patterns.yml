@@ -208,6 +208,9 @@ RiskWords:
   raftStandalone:
     en: '{condition.en}, a single server can reset raft. It {loss.en}. {reset.en}'
     zh: '{condition.zh}，单机可重置 Raft。这{loss.zh}。{reset.zh}'
+  raftPeers:
+    en: '{condition.en} and the group has no leader, POST the command resetPeers with the same full list A:7848,B:7848,C:7848 to /nacos/v1/core/ops/raft (3.x: /nacos/v3/admin/core/ops/raft) on every node. That overrides the safety of raft, but needs no restart and deletes nothing.'
+    zh: '{condition.zh}且该组没有 Leader，请向每个节点的 /nacos/v1/core/ops/raft（3.x：/nacos/v3/admin/core/ops/raft）POST 命令 resetPeers，取值均为同一份完整列表 A:7848,B:7848,C:7848。这会绕过 Raft 自身的安全保护，但无需重启，也不删除数据。'
 
 # What to do about an error that no pattern explains, by the family that its words put it in.
 extension ErrorHeuristics.Family:

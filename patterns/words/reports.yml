@@ -189,6 +189,7 @@ WordingAnswer:
     en: 'A change in the console of {node} failed ({status}). The log does not name the instance.'
     zh: '在 {node} 控制台提交的一次修改失败（{status}）。日志没有说明是哪个实例。'
   failedAndDone: {en: 'it returned {status}, but took effect on {nodes}', zh: '返回 {status}，但已在 {nodes} 生效'}
+  risks: {en: 'RISKS', zh: '风险'}
 
 # The first line of the answer, and what only the answer on a terminal says.
 WordingVerdict:
@@ -455,6 +456,8 @@ WordingList:
   someInstance:
     en: 'an instance'
     zh: '某个实例'
+  membersHeader: {en: '{count} member {count|list|lists}', zh: '{count} 份成员列表'}
+  membersAgree: {en: 'The member lists show no fault.', zh: '成员列表没有显示故障。'}
 
 # The answers of the nodes to a `nacos://` source.
 WordingRegistry:
@@ -493,6 +496,12 @@ WordingRegistry:
     zh: '日志看不出的状态可以直接询问节点：请加上来源 {source}。'
   unreadable: {en: 'is not a complete file of stored answers', zh: '不是完整的节点应答文件'}
   outdated: {en: 'has answers that are older than the logs, so they were not used', zh: '其中的节点应答早于日志，未被使用'}
+  raftUnproved:
+    en: 'The answers cannot show that raft works: a follower whose raft port is blocked looks healthy. Its logs show it.'
+    zh: '应答无法证明 Raft 正常：Raft 端口不通的 Follower 看起来也是健康的。它的日志才能说明。'
+  deadCopy:
+    en: 'The members reach each other. If a node was just down, wait: the copies of its old clients go by themselves within three minutes.'
+    zh: '各成员之间可以互相访问。若有节点刚刚宕机，请等待：它原有客户端的副本会在三分钟内自动消失。'
 
 # The verdict of `status`, and why it may be in doubt.
 WordingStatusVerdict:
@@ -522,8 +531,10 @@ WordingStatusVerdict:
     en: 'Not yet: only requests show the state of {address}, and the access logs can be 12 s late.'
     zh: '尚未完成：{address} 的状态仅由请求推断，而访问日志最多会晚 12 秒写入。'
   isOnline: {en: '{address} is online on every node.', zh: '{address} 已在所有节点上线。'}
-  stillListed: {en: 'Not yet: {names} still {count|lists|list} {address}.', zh: '尚未完成：{names} 仍列出 {address}。'}
-  notOnline: {en: 'Not yet: {address} is not online on {names}.', zh: '尚未完成：{address} 在 {names} 上不是在线状态。'}
+  stillListed:
+    en: 'Not yet: {names} still {count|lists|list} {address} in {service}.'
+    zh: '尚未完成：{names} 仍在 {service} 中列出 {address}。'
+  notOnline: {en: 'Not yet: {address} is not online in {service} on {names}.', zh: '尚未完成：{service} 的 {address} 在 {names} 上不是在线状态。'}
   notSettled:
     en: 'Not yet: {address} has had the expected state for only {held} of {settle}.'
     zh: '尚未完成：{address} 处于预期状态仅 {held}，要求 {settle}。'
@@ -542,6 +553,21 @@ WordingStatusVerdict:
   unreadInput: {en: 'Some input could not be used.', zh: '部分输入无法使用。'}
   unknownOn: {en: 'Its state on {names} is unknown.', zh: '它在 {names} 上的状态未知。'}
   sinceUnknown: {en: 'The logs do not show since when it has had this state.', zh: '日志看不出该状态从何时开始。'}
+  hasNoWeight:
+    en: 'Not yet: {address} has the weight 0 in {service}, so it gets no calls.'
+    zh: '尚未完成：{address} 在 {service} 中的权重为 0，不会收到调用。'
+  heldTwice:
+    en: 'Not yet: after a restart of a node, {address} may be held twice. If it stops now, the old copy is listed again. It is safe from {time}.'
+    zh: '尚未完成：节点重启后，{address} 可能存有两份。若现在停止它，旧的副本会重新出现在列表中。{time} 起才安全。'
+  mayBeIncomplete:
+    en: '{names} has just started or lacks most services, so its lists prove nothing until {time}.'
+    zh: '{names} 刚刚启动或缺少大部分服务，{time} 之前它的列表不能作为依据。'
+  lastInstance:
+    en: '{service} has no instance left. Consumers that ignore an empty list keep calling the last one.'
+    zh: '{service} 已没有可用实例。忽略空列表的消费者会继续调用最后一个实例。'
+  offlineInReply:
+    en: 'Nacos {version} includes offline instances in its first reply to a new subscriber; the push after it does not.'
+    zh: 'Nacos {version} 给新订阅者的第一次应答中包含已下线的实例；随后的推送不包含。'
 
 # The screen of `status --watch`.
 WordingScreen:
@@ -647,13 +673,30 @@ WordingTask:
     en: 'It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.'
     zh: '它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。'
   awaitRaft:
-    en: 'Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. The change then arrives by itself.'
-    zh: '请暂勿停止它。{blocked} 已与 Raft Leader 失联：请检查节点之间的 Raft 端口（默认 7848），恢复后变更会自动同步。'
+    en: 'Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. If that was closed, the change then arrives by itself.'
+    zh: '暂时不要停止它。{blocked} 已失去 Raft Leader：请检查节点之间的 Raft 端口（默认 7848）。若是端口不通，放通后变更会自动到达。'
   fixFirst: {en: 'Fix {blocked} first: until then a new request can fail.', zh: '请先恢复 {blocked}：在此之前新的请求可能失败。'}
   retryElsewhere: {en: 'Try again through {through}.', zh: '请经 {through} 重试。'}
   onlineOne: {en: 'The command does that for {instance}, if that is still registered.', zh: '该命令上线的是 {instance}（前提是它仍处于注册状态）。'}
   weightUnknown: {en: 'The command also sets its weight: edit that if it has another.', zh: '该命令也会设置权重：若实际权重不同，请先修改。'}
   tryEachNode: {en: 'This version accepts the command only on the responsible node: try each node.', zh: '该版本只有负责该实例的节点接受此命令：请逐个节点尝试。'}
+  isCutOffOrPort:
+    en: '{nodes} is cut off from {others}, or only its port {port} is closed'
+    zh: '{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通'
+  cannotReach: {en: '{nodes} cannot reach {peers}', zh: '{nodes} 无法访问 {peers}'}
+  isOutsideRaft: {en: '{nodes} is not in its raft groups', zh: '{nodes} 不在自己的 Raft 组中'}
+  isBehind: {en: '{nodes} does not follow the present raft leader', zh: '{nodes} 没有跟随当前的 Raft Leader'}
+  hasNewAddress:
+    en: 'The {nodes|address|addresses} of {nodes} changed, so raft has no leader'
+    zh: '{nodes} 的地址已变更，Raft 因此没有 Leader'
+  hasNoLeader: {en: 'No node has a raft leader', zh: '所有节点都没有 Raft Leader'}
+  listDiffers:
+    en: 'The member list of {nodes} differs from that of {others}, by {detail}'
+    zh: '{nodes} 的成员列表与 {others} 不同，差异为 {detail}'
+  lacksCopy: {en: '{nodes} lacks {detail} instances that the other nodes list', zh: '{nodes} 缺少其他节点都有的 {detail} 个实例'}
+  awaitRepair:
+    en: 'It may still get calls, so keep it running if you can. Waiting does not help: repair {blocked} first, then check again.'
+    zh: '它可能仍被调用，请尽量保持其运行。等待无济于事：请先修复 {blocked}，再重新检查。'
 
 # Sentences of the reports.
 WordingNote:
@@ -981,6 +1024,11 @@ NodeProblem.Kind:
   logHole: {en: 'no logs', zh: '日志缺失'}
   misconfigured: {en: 'misconfigured', zh: '配置有误'}
   slow: {en: 'slow', zh: '缓慢'}
+  unreachable: {en: 'unreachable', zh: '无法连接'}
+  outsideRaft: {en: 'outside raft', zh: '不在 Raft 组中'}
+  addressChanged: {en: 'address changed', zh: '地址已变'}
+  leaderless: {en: 'no leader', zh: '没有 Leader'}
+  missingCopy: {en: 'copy missing', zh: '副本缺失'}
 
 # What else stands beside the picture.
 WordingPicture:
@@ -1179,7 +1227,7 @@ WordingMilestone:
   linkEnds: {en: 'requests between {nodes} work again', zh: '{nodes} 之间的请求恢复正常'}
   peerLost: {en: 'requests between {nodes} and another node begin to fail', zh: '{nodes} 与另一个节点之间的请求开始失败'}
   portClosed: {en: '{nodes} {nodes|stops|stop} getting changes through the blocked port', zh: '端口不通，{nodes} 开始收不到变更'}
-  portClosedEnds: {en: 'the port of {nodes} works again', zh: '{nodes} 的端口恢复'}
+  portClosedEnds: {en: '{nodes} {nodes|has|have} caught up', zh: '{nodes} 已追上进度'}
   paused: {en: '{nodes} stops responding', zh: '{nodes} 停止响应'}
   pausedEnds: {en: '{nodes} responds again', zh: '{nodes} 恢复响应'}
   down: {en: '{nodes} stops', zh: '{nodes} 停止运行'}
@@ -1238,6 +1286,8 @@ WordingMilestone:
   hostReturns: {en: '{count} {count|instance|instances} on {host} {count|is|are} back', zh: '{host} 上的 {count} 个实例已恢复'}
   inferred: {en: 'very likely {nodes} too', zh: '{nodes} 很可能也是如此'}
   dropsDeregistered: {en: '{nodes} {nodes|drops|drop} {instance}, because it has deregistered', zh: '{instance} 已注销，{nodes} 将其移除'}
+  raftLost: {en: '{nodes} {nodes|stops|stop} getting changes through raft', zh: '{nodes} 开始收不到经 Raft 同步的变更'}
+  copyMissing: {en: '{nodes} {nodes|lacks|lack} many instances', zh: '{nodes} 缺少大量实例'}
 
 # The Actions part of an incident.
 WordingAction:
@@ -1397,3 +1447,32 @@ LogLineLayout:
   access: {en: 'Tomcat access log', zh: 'Tomcat 访问日志'}
   plain: {en: 'message only, without a date', zh: '仅有消息，没有日期'}
   unknown: plain
+
+WordingMembers:
+  title: {en: 'Members', zh: '成员'}
+  node: {en: 'Node', zh: '节点'}
+  version: {en: 'Version', zh: '版本'}
+  seenAs: {en: 'Seen by peers as', zh: '其他节点看到的状态'}
+  raft: {en: 'Raft', zh: 'Raft'}
+  instances: {en: 'Instances', zh: '实例数'}
+  connections: {en: 'Connections', zh: '连接数'}
+  unlisted: {en: 'not listed', zh: '不在列表中'}
+  notMissed: {en: 'not missed', zh: '未失联'}
+  noAnswer: {en: 'no answer', zh: '无应答'}
+  withTerm: {en: '{role}, term {term}', zh: '{role}，任期 {term}'}
+  allUp: {en: '{count} members, all UP', zh: '{count} 个成员，均为 UP'}
+  noneMissed: {en: '{count} members, none missed by its peers', zh: '{count} 个成员，均未与其他节点失联'}
+  single: {en: '1 member', zh: '1 个成员'}
+  leaderIs: {en: 'raft leader {node}, term {term}', zh: 'Raft Leader 为 {node}，任期 {term}'}
+  connectionCount: {en: '{count} {count|connection|connections}', zh: '{count} 个连接'}
+  lacking:
+    en: '{count} more {count|instance is|instances are} missing on that node only; `--all` lists them.'
+    zh: '另有 {count} 个实例仅在该节点上缺失；可用 `--all` 列出。'
+
+Report.Member.Role:
+  leader: {en: 'leader', zh: 'Leader'}
+  follower: {en: 'follower', zh: 'Follower'}
+  behind: {en: 'behind', zh: '落后'}
+  outside: {en: 'NOT IN GROUP', zh: '不在组中'}
+  failed: {en: 'FAILED', zh: '已失效'}
+  noLeader: {en: 'no leader', zh: '无 Leader'}

@@ -217,7 +217,8 @@ extension EventKind {
       .registered:
       2
     case .raftLeader, .raftBecameLeader, .raftNoLeader, .raftPreVote, .raftPreVoteIgnored,
-      .raftStepDown, .raftRpcFailed, .raftApplyFailed, .voteRefused:
+      .raftStepDown, .raftRpcFailed, .raftApplyFailed, .voteRefused, .raftMembers, .raftExcluded,
+      .raftInitialized, .raftLogEmpty:
       3
     case .distroStart: 4
     case .distroReceive: 5
@@ -248,7 +249,8 @@ extension EventKind {
     switch self {
     case .zoneSeen, .selfAddress, .distroStart, .distroEnd, .distroReceive, .raftPreVote,
       .raftBecameLeader, .peerRequest, .register, .deregister, .update, .datumAdded, .datumRemoved,
-      .datumEnabled, .datumDisabled, .datumHealthy, .datumUnhealthy, .datumSame:
+      .datumEnabled, .datumDisabled, .datumHealthy, .datumUnhealthy, .datumSame,
+      .memberReportFailed, .memberUnhealthy:
       true
     default: false
     }

@@ -176,9 +176,9 @@ package struct NodeAddressMap: Sendable {
     claimLast()
   }
 
-  /// Records that the member at address `name` called `node` over HTTP.
+  /// Records that the member at address `name` is a peer of `node`: it called the node, or missed its report.
   ///
-  /// Once all members but one have called, the remaining one must be the node itself.
+  /// Once all members but one are peers, the remaining one must be the node itself.
   mutating func called(_ node: NodeID, by name: NameID) {
     let slot = Int(node.rawValue)
     guard slot < members.count, !claimed[slot], let host = address(of: name)?.host else { return }

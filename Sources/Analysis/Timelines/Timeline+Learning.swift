@@ -163,6 +163,7 @@ extension Timeline {
     case .selfAddress: names.claim(event.node, event.peer)
     case .raftPreVote, .raftBecameLeader: names.claim(event.node, event.peer, raft: true)
     case .peerRequest: names.called(event.node, by: event.name)
+    case .memberReportFailed, .memberUnhealthy: names.called(event.node, by: event.peer)
     case .register, .deregister, .update:
       if event.flags.contains(.forwarded) { names.called(event.node, by: event.name) }
       pairing.request(event, names)

@@ -403,8 +403,11 @@ extension Timeline {
           && open.allSatisfy({ holdIsOver($0) })
     else { return }
     // A node that has stopped writing gets the zone of those that still write.
+    // One whose lines give no hint at all is aligned with those whose lines do.
+    let others = open.filter { zones[$0].fromFileTime == nil }
     guessZones(of: open.filter { zones[$0].fromFileTime != nil }, among: slots)
-    guessZones(of: open.filter { zones[$0].fromFileTime == nil }, among: slots)
+    guessZones(of: others.filter { zones[$0].likely != nil }, among: slots)
+    guessZones(of: others.filter { zones[$0].likely == nil }, among: slots)
   }
 
   private mutating func guessZones(of open: [Int], among slots: Range<Int>) {

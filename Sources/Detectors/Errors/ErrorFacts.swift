@@ -210,7 +210,7 @@ struct ErrorFacts {
       logged.isBrief || status.isOverdue
     else { return false }
     return context.nodeProblems.contains { one in
-      [.cutOff, .link, .portClosed].contains(one.kind) && isNear(one)
+      [.cutOff, .link, .portClosed, .unreachable].contains(one.kind) && isNear(one)
         && [error.began, error.ended].allSatisfy {
           one.lasts(at: $0, before: LoggedErrorRules.near, after: Self.aftermathMs)
         }
@@ -239,7 +239,8 @@ struct ErrorFacts {
   /// True if a node repeats an error from its first line to its last, except while it is down or paused.
   private func spansLogs(_ error: Finding, of node: NodeID) -> Bool {
     let (state, count) = (context.clusterState.state(of: node), error.measured["count"] ?? 1)
-    guard let first = state.firstSeen, let last = state.lastSeen, count > 1 else { return false }
+    guard let first = state.firstSeen, let last = state.lastSeen else { return false }
+    guard count > 1 else { return last - first <= LoggedErrorRules.near / 2 }
     // Short logs leave no room for more than the error's own rhythm.
     let settling = LoggedErrorRules.settling
     let margin =

@@ -425,8 +425,11 @@ package struct LoggedError: Sendable {
     let fields = [LoggedErrorFields.reason + AdviceAddress.field, AdviceAddress.field]
     // A reason of its own may concern another server than the line does.
     let named = hasReason ? placeholders[LoggedErrorFields.reason + EventField.peer.rawValue] : peer
-    return AdviceAddress(
-      fields.compactMap { placeholders[$0] }.first { !$0.isEmpty } ?? named ?? "")
+    let target = fields.compactMap { placeholders[$0] }.first { !$0.isEmpty } ?? named ?? ""
+    let usesSyncPort =
+      event == .memberReportFailed && target == peer
+      && placeholders.contains { AdviceAddress.isGRPC(($0.key, $0.value)) }
+    return AdviceAddress(usesSyncPort ? MemberPort.sync.address(of: target) : target)
   }
 
   /// The peer's port, unless it is a Nacos default or an ephemeral port (32768 and above).

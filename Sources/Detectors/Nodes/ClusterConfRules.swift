@@ -27,6 +27,12 @@ struct ClusterConfRules: Detector {
     /// The node's member list, and the line that shows it.
     var members: Set<String> = []
     var source: Citation?
+    /// The members in its cluster.conf, which count if no line shows the list.
+    var fileMembers: [String] = []
+
+    var knownMembers: Set<String> {
+      members.isEmpty ? Set(fileMembers.map(MemberPort.main.address)) : members
+    }
     /// An unfinished start with an empty member list; an address server may still supply members.
     var emptyStart: LogEpisode?
   }
@@ -157,6 +163,10 @@ struct ClusterConfRules: Detector {
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     for index in confs.indices {
+      if confs[index].members.isEmpty, index > 0 {
+        let file = clusterState.membership.configuredList(of: NodeID(UInt16(index)))
+        if !file.isEmpty { confs[index].fileMembers = file }
+      }
       guard let alone = confs[index].problems[.alone], alone.episode.count > 1,
         second - alone.episode.last > ClusterConfRules.waiting
       else { continue }
@@ -229,27 +239,32 @@ struct ClusterConfRules: Detector {
   /// Reports nodes whose member list differs from the majority; without a majority, all are reported.
   private func differing(except known: Set<NodeID>, at now: Instant) -> [Finding] {
     let comparable = confs.indices.filter {
-      !confs[$0].members.isEmpty && !known.contains(NodeID(UInt16($0)))
+      !confs[$0].knownMembers.isEmpty && !known.contains(NodeID(UInt16($0)))
     }
     var counts: [Set<String>: Int] = [:]
-    for index in comparable { counts[confs[index].members, default: 0] += 1 }
+    for index in comparable { counts[confs[index].knownMembers, default: 0] += 1 }
     guard counts.count > 1 else { return [] }
     let usual = counts.filter { $0.value > 1 }.max {
       ($0.value, $1.key.sorted().joined()) < ($1.value, $0.key.sorted().joined())
     }?.key
     let common =
       usual
-      ?? comparable.reduce(confs[comparable[0]].members) { $0.intersection(confs[$1].members) }
+      ?? comparable.reduce(confs[comparable[0]].knownMembers) {
+        $0.intersection(confs[$1].knownMembers)
+      }
     // Nodes without a common member are two clusters.
     let odd = comparable.filter {
-      (usual == nil || confs[$0].members != usual) && !confs[$0].members.isDisjoint(with: common)
+      (usual == nil || confs[$0].knownMembers != usual)
+        && !confs[$0].knownMembers.isDisjoint(with: common)
     }
-    let sources = odd.compactMap { confs[$0].source }.sorted { $0.at < $1.at }
-    guard let first = sources.first, let last = sources.last,
+    // The odd node may have kept its list while the others changed theirs.
+    let witnesses = odd.contains { confs[$0].source != nil } ? odd : comparable
+    let sources = witnesses.compactMap { confs[$0].source }.sorted { $0.at < $1.at }
+    guard let first = sources.first, !odd.isEmpty, let last = sources.last,
       isFinished || now - last.at >= settling
     else { return [] }
     let differences = odd.reduce(into: Set<String>()) {
-      $0.formUnion(confs[$1].members.symmetricDifference(common))
+      $0.formUnion(confs[$1].knownMembers.symmetricDifference(common))
     }
     var episode = LogEpisode(first)
     for source in sources.dropFirst() { episode.append(source) }

@@ -28,6 +28,8 @@ struct MemberRules: Detector {
     var size = 0
     /// True if the peer was removed at the beginning of the log, with no logged start to explain it.
     var isAtBeginning = false
+    /// The channel of the failed reports; a change of the list does not show it.
+    var port: MemberPort?
   }
   private var losses = EpisodeTracker<NodeAndPeer, MemberLoss>("lost-members")
   private var peers: [String: NodeID] = [:]
@@ -41,6 +43,13 @@ struct MemberRules: Detector {
       failed(
         NodeAndPeer(node: event.node, peer: peer), event,
         isNoise: isNoise(event, clusterState, peer, owner: clusterState.node(of: event.peer)))
+      // The other two lines come from releases that use gRPC for what failed.
+      let isHTTP = event.kind == .memberReportFailed && event.name.isNone
+      if event.kind == .memberReportFailed
+        || losses.open[NodeAndPeer(node: event.node, peer: peer)]?.note.port == nil
+      {
+        losses.open[NodeAndPeer(node: event.node, peer: peer)]?.note.port = isHTTP ? .main : .sync
+      }
     default: break
     }
   }
@@ -143,6 +152,7 @@ struct MemberRules: Detector {
         from: pair.node, to: lost.peer, affected: [lost.peer.isNone ? pair.node : lost.peer],
         key: pair.peer,
         detail: pair.peer, variant: lost.byList ? .list : .main)
+      finding.measured["port"] = Int64((lost.port ?? .main).number(of: pair.peer))
       if lost.byList { finding.measured["listChanges"] = lost.listChanges }
       return finding
     }

@@ -24,6 +24,24 @@ extension NodeProblem {
     return finding.ended >= began - NodeProblemFinder.firstFailure && (!isOver || last <= settled)
   }
 
+  /// Sets the kind from the causes that remain; with several it is `likeliest`, and no more than likely.
+  mutating func conclude(_ causes: [NodeCause], likeliest: Kind) {
+    guard causes.count == 1 else {
+      (kind, verdict, candidates) = (likeliest, min(verdict, .likely), causes)
+      return
+    }
+    switch causes[0] {
+    case .restart: kind = .down
+    case .pause: kind = .paused
+    case .cut: kind = .cutOff
+    case .syncPort: (kind, isDataPort) = (.portClosed, true)
+    case .raftPort: kind = .portClosed
+    case .outsideGroup: kind = .outsideRaft
+    case .changedAddress: kind = .addressChanged
+    case .memberList: kind = .misconfigured
+    }
+  }
+
   /// Creates a problem with the duration, nodes and evidence of one finding.
   init(_ kind: Kind, _ finding: Finding) {
     self.init(
@@ -51,11 +69,10 @@ extension NodeProblemFinder {
     if lag.isHeldTwice { return all.lastIndex { $0.blocksChanges && $0.began <= span.to } }
     let fitting = all.indices.filter { index in
       let problem = all[index]
-      let isRaftOnly = problem.kind == .portClosed && !problem.isDataPort
       return problem.kind != .logHole
         && problem.lasts(at: span.to, before: detectionDelayMs, after: 0)
         && problem.began <= end + firstFailure
-        && !(isRaftOnly && operation.kind.isRemoval && !operation.persistent)
+        && !(problem.isRaftOnly && operation.kind.isRemoval && !operation.persistent)
     }
     return fitting.first { all[$0].nodes.contains(node) }
       ?? fitting.first { all[$0].nodes.contains(span.node) && all[$0].blocksSync }
@@ -84,7 +101,7 @@ extension NodeProblemFinder {
       let isLost = finding.variant == .silent && finding.rule == .serviceEmpty
       let isOfGroup = (finding.rule == .raftGroupStuck || isLost) && one.kind == .down
       return (!nodes.isDisjoint(with: one.nodes) || isOfCluster || isOfGroup)
-        && (one.kind != .portClosed || one.isDataPort || finding.goesThroughRaft)
+        && (!one.isRaftOnly || finding.goesThroughRaft)
     }
     guard finding.rule.card.topic != .nodes || all.contains(where: { $0.mayEnd(finding) }) else {
       return nil
@@ -97,12 +114,13 @@ extension NodeProblemFinder {
 }
 
 extension Finding {
-  /// True if a closed raft port can cause this finding.
+  /// True if a fault of raft can cause this finding.
   ///
   /// Registrations, heartbeats and pushes use other ports.
   fileprivate var goesThroughRaft: Bool {
     switch rule {
-    case .raftElections, .raftGroupStuck, .raftNoLeader, .operationFailed, .splitView, .staleRead:
+    case .raftElections, .raftGroupStuck, .raftNoLeader, .raftMemberMissing, .operationFailed,
+      .splitView, .staleRead:
       true
     default: variant == .raft
     }

@@ -15,6 +15,8 @@ package struct InstanceStatus: Sendable {
   package var lastOperation: Int?
   /// True if a node lists instances that no line names, which may be other ports of this provider.
   package var mayHaveOtherPorts = false
+  /// The time until which a node may hold a dead connection of this provider, if the instance is offline.
+  package var secondCopyUntil: Instant?
 
   /// True if the instance is or may be offline, is unhealthy or has weight 0, or if nodes or consumers disagree.
   package var needsAttention: Bool {

@@ -38,6 +38,9 @@ package struct PresentStates {
         ?? cluster.requestSettings.weight(of: instance)?.value
       status.lastOperation = lastOperation(on: one)
       status.mayHaveOtherPorts = histories.mayListOtherPorts(at: one.key.host)
+      if status.nodes.contains(where: { $0.state == .offline || $0.state == .hidden }) {
+        status.secondCopyUntil = histories.secondCopyExpiry(at: one.key.host)
+      }
       return status
     }
   }

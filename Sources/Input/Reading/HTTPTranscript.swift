@@ -1,6 +1,6 @@
 import Primitives
 
-/// Requests to the instance API of Nacos and their responses, as pasted from a terminal or saved in a file.
+/// Requests to Nacos for instances or members, and their responses, as pasted from a terminal or saved in a file.
 ///
 ///     [ops@node1 ~]$ curl -i 'http://localhost:8848/nacos/v1/ns/instance/list?serviceName=orders'
 ///     HTTP/1.1 200
@@ -56,7 +56,12 @@ package struct HTTPTranscript: Sendable {
   static func isCandidate(_ head: [UInt8]) -> Bool {
     head.first == UInt8(ascii: "{") && head.count < FileProbe.byteCount
       || head.starts(with: "HTTP/".utf8) || head[...].holds("curl") || head[...].holds("wget")
-      || mentionsList(head)
+      || mentionsList(head) || mentionsMembers(head[...])
+  }
+
+  /// Whether a text has keys that only the list of a cluster's members has.
+  package static func mentionsMembers(_ text: ArraySlice<UInt8>) -> Bool {
+    text.holds("\"extendInfo\"") && text.holds("\"state\"")
   }
 
   /// Whether a text has a key of an instance list, in straight or curly quotes.
@@ -130,5 +135,6 @@ package struct HTTPTranscript: Sendable {
   private static func isList(_ response: Response) -> Bool {
     let head = response.body.prefix(8192)
     return listStart.match(head) != nil || emptyList.match(head) != nil
+      || mentionsMembers(head) && head.holds("\"ip\"")
   }
 }

@@ -98,6 +98,10 @@ struct ReportFacts {
       clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
     reportBuilder.faults = lines { $0.declaredError != nil }
     reportBuilder.examples = unmatched.examples
+    if !base.hasNoRecords, rejected.allowsComparingNodes {
+      reportBuilder.memberViews = analyzer.detectors.memberViews(
+        analyzer.clusterState, names: nodeNames)
+    }
     reportBuilder.retention = analyzer.retention
     reportBuilder.since = instant(plan.since)
     reportBuilder.until = instant(plan.until)

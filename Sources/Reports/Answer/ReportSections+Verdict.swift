@@ -72,6 +72,9 @@ extension ReportSections {
 
   /// The verdict on instance lists that gave no task.
   func verdictOnLists() -> ShortAnswer.Verdict {
+    if report.responses.nodes == 0, report.responses.memberLists > 0, report.inputProblems.isEmpty {
+      return .init(state: .well, headline: words(WordingList.membersAgree))
+    }
     guard report.responses.areComparable, report.inputProblems.isEmpty else {
       return .init(state: .unknown, headline: words(WordingList.notComparable))
     }

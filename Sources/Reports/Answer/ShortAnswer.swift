@@ -102,10 +102,11 @@ struct ShortAnswer {
     scope =
       sections.scope() + contents.unfinishedStarts() + contents.lastStarts()
       + contents.commonCause() + contents.presentStates() + contents.leadingConsumerLines()
-    caveats = contents.missingAccessLogs(verdict) + sections.skippedErrors()
+    caveats = contents.unshown(verdict) + sections.skippedErrors()
     parts = [
       AnswerSection(title: .leftToDo, entries: toDo),
       AnswerSection(title: .toCheck, entries: toCheck),
+      AnswerSection(title: .risks, entries: contents.risks()),
       AnswerSection(title: .happened, entries: contents.happened()),
     ].filter { !$0.entries.isEmpty }
     wrongListings = contents.wrongListings()

@@ -37,6 +37,7 @@ extension ShortAnswerBuilder {
       // The operator of a single server already knows about its restarts.
       let isRoutine = report.nodes.count == 1 && group.first.kind == .down && entry.lines.count == 1
       entry.weight = !areOver ? .fault : isRoutine ? .context : .outage
+      entry.commands = group.all.compactMap(\.command)
       (entry.at, entry.evidence) = (group.first.interval.from ?? 0, group.first.evidence)
       return entry
     }

@@ -36,6 +36,9 @@ struct ShortAnswerBuilder {
       let cluster = report.cluster.map { RichText.strong("\($0)") }
       return [header, cluster, time(report.span.to)].compactMap(\.self).joined(separator: " · ")
     }
+    if report.hasOnlyResponses, report.responses.lists == 0, report.responses.memberLists > 0 {
+      return words(WordingList.membersHeader, ["count": "\(report.responses.memberLists)"])
+    }
     if report.hasOnlyResponses, report.responses.lists > 0 {
       return words(WordingList.header, ["count": "\(report.responses.lists)"])
     }
@@ -95,8 +98,26 @@ struct ShortAnswerBuilder {
     }
   }
 
-  /// A caveat to add if no task was found but no access log was read: only that log shows a request that had no effect.
-  func missingAccessLogs(_ verdict: ShortAnswer.Verdict) -> [RichText] {
+  /// An entry for each risk; a notice is dropped when space is short.
+  func risks() -> [Entry] {
+    report.risks.map { risk in
+      var entry = Entry(
+        since: nil, problem: sections.asSentence(sections.localized(risk.title)),
+        advice: risk.advice,
+        sections)
+      entry.weight = risk.severity >= .warning ? .fault : .context
+      return entry
+    }
+  }
+
+  /// A caveat about a fault that the input cannot show, to add if no task was found.
+  ///
+  /// Only an access log shows a request that had no effect, and only logs show that raft works.
+  func unshown(_ verdict: ShortAnswer.Verdict) -> [RichText] {
+    if report.hasNoRecords, !report.members.isEmpty {
+      return sections.tasks.isEmpty && report.leavesRaftUnproved
+        ? [words(WordingRegistry.raftUnproved)] : []
+    }
     let isLimited = verdict.state == .unknown && !sections.skippedErrors().isEmpty
     let isClear = [.well, .over].contains(verdict.state) || isLimited && !report.hasNoRecords
     guard isClear, !report.hasOnlyApplications else { return [] }

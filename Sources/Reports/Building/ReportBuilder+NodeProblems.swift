@@ -19,11 +19,8 @@ extension ReportBuilder {
 
   /// Converts a node problem for the report, resolving its finding indices to ids.
   func nodeProblem(_ one: NodeProblem, _ reportedFindings: [Report.Finding]) -> Report.NodeProblem {
-    // Use the peer's address if its logs were not read.
-    let names = nodes(one.nodes) + (one.kind == .portClosed ? one.peers : [])
     // The id must stay the same if a broken link later turns out to be an isolated node.
     let first = one.evidence.min { ($0.at, $0.digest) < ($1.at, $1.digest) }
-    let (words, places) = (Wording.words(one), placeholders(one, names))
     let lacking =
       (!one.isOver && one.blocksSync ? clusterState.missingInstances(at: clusterState.closing) : [])
       .map {
@@ -31,38 +28,75 @@ extension ReportBuilder {
           nodes: nodes($0.nodes),
           subject: subject($0.service, $0.instance, $0.client, persistent: nil))
       }
-    let isPortStillClosed = one.kind == .portClosed && !one.isOver && !one.isPartlyRecovered
-    let advice = isPortStillClosed ? [WordingTask.openPort.text] : words.advice
-    return Report.NodeProblem(
-      id: Self.id("d-", identity(first)), kind: one.kind, nodes: names,
-      interval: Report.Interval(one.began, one.ended), isOver: one.isOver, verdict: one.verdict,
-      title: Wording.fill(Wording.ongoingTitle(one) ?? words.title, places),
-      text: Wording.fill(words.text, places),
-      advice: advice.map { AdviceFormatter.fill($0, places) },
-      groupTexts: (Wording.fill(words.many, places), words.manyAdvice),
-      isRestart: one.kind == .down && one.isOver && one.isOrderly,
-      isPortStillClosed: isPortStillClosed, isIntermittent: one.isIntermittent,
-      evidence: evidence.ids(one.evidence), missingInstances: lacking,
-      findings: one.findings.map { reportedFindings[$0].id })
+    var made = wording(one).worded
+    (made.id, made.interval) = (
+      Self.id("d-", identity(first)), Report.Interval(one.began, one.ended)
+    )
+    (made.evidence, made.missingInstances) = (evidence.ids(one.evidence), lacking)
+    made.findings = one.findings.map { reportedFindings[$0].id }
+    made.command = resetPeers(for: one)
+    return made
   }
 
-  private func placeholders(_ one: NodeProblem, _ names: [String]) -> [String: Report.Text] {
-    let others = nodes(clusterState.servers.filter { !one.nodes.contains($0) })
+  private func wording(_ one: NodeProblem) -> NodeProblemWording {
+    // A peer that does not answer its leader has no logs, so it goes by its address.
+    let names = nodes(one.nodes) + (one.kind == .portClosed && !one.isDataPort ? one.peers : [])
     let peer =
       one.nodes.first { $0 != one.reporter }.flatMap { node($0) }
       ?? one.peers.first.map { String($0.prefix { $0 != ":" }) }
     // Lines without a date may follow the last one that has one.
     let end = min(one.ended.milliseconds, report.span.to ?? .max)
-    return [
-      "nodes": Wording.list(names),
-      "others": others.isEmpty && one.peers.isEmpty
-        ? Report.Text(en: "the other nodes", zh: "其他节点")
-        : Wording.list(others.isEmpty ? one.peers : others),
-      "port": Report.Text(String(one.port)),
-      "longest": Report.Text(Wording.duration(one.longest)),
-      "time": Report.Text(Wording.duration(max(0, end - one.began.milliseconds))),
-      "teller": Report.Text(node(one.reporter) ?? "–"), "peer": Report.Text(peer ?? "–"),
-    ]
+    let address = one.nodes.first.flatMap { clusterState.nodeNames.addresses(of: $0).first }
+    return NodeProblemWording(
+      problem: one, nodes: names,
+      others: nodes(clusterState.servers.filter { !one.nodes.contains($0) }),
+      raftPort: MemberPort.raft.number(of: address),
+      isSingleServer: clusterState.nodeCount == 1 && ClusterMembers(memberViews).listed.count < 2,
+      places: [
+        "longest": Report.Text(Wording.duration(one.longest)),
+        "time": Report.Text(Wording.duration(max(0, end - one.began.milliseconds))),
+        "teller": Report.Text(node(one.reporter) ?? "–"), "peer": Report.Text(peer ?? "–"),
+      ])
+  }
+
+  /// The command that repairs changed addresses, if all nodes agree on the list that it sends.
+  private func resetPeers(for one: NodeProblem) -> String? {
+    let lists = Set(memberViews.compactMap { $0.members?.keys.sorted() })
+    guard one.kind == .addressChanged, !one.isOver, !one.sparesOfflines, lists.count == 1 else {
+      return nil
+    }
+    var api = listCommand
+    // Only 3.x has this group.
+    if one.groups.contains("lock_acquire_service_v2") { api.isV3 = true }
+    return lists.first.flatMap { ResetPeersRequest(members: $0, api: api).command }
+  }
+
+  /// The rows of the member table; logs show which peers miss a node only by the failures that still go on.
+  func members(_ findings: [Finding]) -> [Report.Member] {
+    let ongoing = findings.filter { $0.healed == false }
+    var views = memberViews
+    let addresses = Dictionary(firstOf: zip(clusterState.servers, views.map(\.address)))
+    for loss in ongoing where loss.rule == .memberFlapping && !loss.from.isNone {
+      let (index, peer) = (Int(loss.from.rawValue) - 1, addresses[loss.to] ?? loss.key)
+      guard views.indices.contains(index), views[index].members?[peer] != nil else { continue }
+      views[index].members?[peer] = .down
+    }
+    for index in views.indices where index < report.nodes.count {
+      views[index].version = report.nodes[index].version?.value
+    }
+    let names = Dictionary(firstOf: zip(views.map(\.address), nodeNames.dropFirst()))
+    let members = ClusterMembers(views)
+    var rows = Report.Member.all(in: members) { names[$0] ?? $0 }
+    let stuck = ongoing.filter { $0.rule == .raftGroupStuck && $0.key == members.mainGroup }
+    let leaderless = Set(stuck.flatMap { nodes($0.affected) })
+    for index in rows.indices where leaderless.contains(rows[index].node) {
+      if rows[index].role != .outside { rows[index].role = .noLeader }
+    }
+    // Logs need not show which of the listed addresses is whose.
+    let unidentified = rows.count { $0.address == nil }
+    let unread = rows.filter { !nodeNames.contains($0.node) }
+    return unidentified > 0 && unread.count <= unidentified
+      ? rows.filter { nodeNames.contains($0.node) } : rows
   }
 }
 

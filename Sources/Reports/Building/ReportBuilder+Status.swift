@@ -78,6 +78,7 @@ extension ReportBuilder {
     row.subject = subject(of: one)
     row.needsAttention = one.needsAttention
     row.mayHaveOtherPorts = one.mayHaveOtherPorts
+    row.secondCopyUntil = one.secondCopyUntil?.milliseconds
     row.weight = one.weight?.value
     for listing in one.nodes { row.nodes[node(listing.writer) ?? ""] = cell(listing, at: moment) }
     for listing in one.consumers {

@@ -45,7 +45,13 @@ extension ReportBuilder {
         if waiting.isEmpty {
           words.advice = words.advice.map { WordingTask.fixFirst.text.followed(by: $0) }
         } else {
-          words.advice = [(cause == nil ? WordingTask.awaitRaft : .awaitNode).text]
+          let advice: WordingTask =
+            switch cause.map({ problems[$0].kind }) {
+            case nil: .awaitRaft
+            case .outsideRaft, .addressChanged, .misconfigured: .awaitRepair
+            default: .awaitNode
+            }
+          words.advice = [advice.text]
         }
       }
     }

@@ -30,6 +30,8 @@ package struct ReportBuilder {
   package var listsAllCauses = true
   /// The instances to draw.
   package var archive = HistoryArchive()
+  /// Each server's view of the cluster, in node order.
+  package var memberViews: [MemberView] = []
   /// The kinds of the operations that have findings, by their first record.
   private(set) var requestKinds: [RecordRef: Operation.Kind] = [:]
   /// Cache of converted cause lists; most operations have equal lists, which then share memory.
@@ -116,6 +118,7 @@ package struct ReportBuilder {
     let reportFindings = numbered(findings, disturbances)
     report.nodeProblems = disturbances.map { nodeProblem($0, reportFindings) }
     report.operations = operations(listed, operationResults, disturbances)
+    report.members = members(standing)
     report.unresolvedIssues = open.map { unresolvedIssue($0, disturbances) }
     report.keepOnlyWantedMissingInstances()
     report.timelines = timelines(strips, operationResults)

@@ -40,7 +40,7 @@ struct IncidentAnnouncement {
       incident.members.contains { $0.nodes.affected.contains(node) }
     }
     // A single server or an application may have nothing more to log once its error is over.
-    let needsLines = !incident.lead.isLoggedError && !incident.lead.isFromAnswers
+    let needsLines = !incident.lead.isLoggedError && !incident.lead.restsOnAnswers
     if isUnobserved || !hidden.isEmpty || moment.isSilent && needsLines, let merged,
       merged.phase != .over
     {

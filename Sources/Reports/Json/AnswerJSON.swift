@@ -78,6 +78,9 @@ package enum AnswerJSON {
         write($1, to: &$0)
       }
       json.objects("failedCalls", shownCalls) { $0.summary(of: $1) }
+      if case let risks = entries(.risks).prefix(limits.others), !risks.isEmpty {
+        json.member("risks", risks.map { text($0.lines.joined(separator: sections.words.gap)) })
+      }
       json.member("notRead", unread.prefix(limits.others + 1).map(text))
       json.member("closing", answer.closing.isEmpty ? nil : text(answer.closing))
       let more = [

@@ -148,6 +148,7 @@ extension JsonWriter {
     member("interval", one.interval)
     member("over", one.isOver)
     member("verdict", one.verdict)
+    if !one.candidates.isEmpty { member("candidates", one.candidates.map(\.rawValue)) }
     member("title", one.title)
     member("text", one.text)
     member(advice: one.advice)

@@ -44,6 +44,7 @@ extension JsonWriter {
     }
     member("span", report.span)
     objects("nodes", report.nodes) { $0.node($1) }
+    objects("members", report.members) { $0.member($1) }
     let reasons = report.knownReasons
     guard streamArray("operations", whole.operations, options, write, { $0.operation($1) }) else {
       return

@@ -8,6 +8,7 @@ struct InstanceListReader {
   private(set) var nodes: [String] = []
   /// The list command that fits the logs and the requests read so far.
   private(set) var command: InstanceListCommand
+  let naming: InstanceListNodes
   private var failures: [(node: String, service: Report.Subject, problem: Report.InputProblem)] = []
 
   /// The maximum number of nodes to compare; each adds a cell to every row.
@@ -21,14 +22,14 @@ struct InstanceListReader {
 
   init(_ transcripts: [HTTPTranscript], report: Report, status: ClusterStatus) {
     command = report.listCommand
-    let naming = InstanceListNodes(
+    naming = InstanceListNodes(
       nodes: report.nodes.filter { status.nodes.contains($0.id) },
       membersWithoutLogs: status.membersWithoutLogs, paths: transcripts.map(\.path))
-    for transcript in transcripts { read(transcript, naming) }
+    for transcript in transcripts { read(transcript) }
     resolveServices(logged: Set(status.instances.map(\.subject.listedService)))
   }
 
-  private mutating func read(_ transcript: HTTPTranscript, _ naming: InstanceListNodes) {
+  private mutating func read(_ transcript: HTTPTranscript) {
     let requests = transcript.exchanges.map { InstanceRequest($0.command) }
     let count = transcript.exchanges.reduce(0) { $0 + max(1, $1.responses.count) }
     let isOfOneNode =
@@ -45,6 +46,7 @@ struct InstanceListReader {
         command.isV3 = command.isV3 || request.path.contains("/v3/")
         command.needsLogin = command.needsLogin || exchange.command.contains("accessToken".utf8)
       }
+      if exchange.responses.contains(where: { MemberListAnswer($0) != nil }) { continue }
       if var request, request.method != "GET" {
         request.isAnswered = !exchange.responses.isEmpty
         writes.append(request)

@@ -29,6 +29,8 @@ extension Report {
       areComparable: reader.nodes.count > 1 && !merger.observations.isEmpty
         && reader.lists.allSatisfy { complete.contains($0.service) }
         && merger.observations.values.allSatisfy { $0.count == reader.nodes.count })
+    let memberLists = addMemberLists(transcripts, reader.naming)
+    responses.memberLists = memberLists
     for transcript in transcripts {
       // The rest of a file with log lines is already counted as a log.
       let bytes = Int64(transcript.byteCount - (transcript.remainder?.count ?? 0))

@@ -138,39 +138,6 @@ extension Wording {
     var advice: [Report.Text] = []
   }
 
-  /// The message templates for a node problem.
-  static func words(_ one: NodeProblem) -> ProblemTexts {
-    switch one.kind {
-    case .cutOff: one.isInboundOnly ? .inboundBlocked : .cutOff
-    case .link where one.nodes.count > 2: .allLinks
-    case .link: one.reporter.isNone ? .link : .unreached
-    case .slow: one.longest > 0 ? .slowAndFelt : .slow
-    case .logHole: .logHole
-    case .misconfigured: one.isIdentityMismatch ? .identity : .misconfigured
-    case .portClosed where !one.reporter.isNone: .portUnanswered
-    case .portClosed where one.isPartlyRecovered: .portPartlyRecovered
-    case .portClosed: one.isDataPort ? .dataPortClosed : .portClosed
-    case .paused: one.isIntermittent ? .pausedRepeatedly : .paused
-    case .silent: .silent
-    case .down where one.isStarting: .stillStarting
-    case .down where !one.isOver: .stillDown
-    case .down where one.isOrderly: .restarted
-    case .down where one.ended > one.began: .down
-    case .down: one.hadFailed ? .cameUp : .startedAgain
-    }
-  }
-
-  /// The title in the present tense, for a network problem or silence that continues when the logs end.
-  static func ongoingTitle(_ one: NodeProblem) -> Report.Text? {
-    switch one.kind {
-    case _ where one.isOver || one.isPartlyRecovered || !one.reporter.isNone: nil
-    case .portClosed: WordingTask.portIsClosed.text
-    case .cutOff: (one.isInboundOnly ? WordingTask.isUnreachable : .isCutOff).text
-    case .silent: WordingTask.isSilent.text
-    default: nil
-    }
-  }
-
   /// The message templates for an unresolved issue.
   static func words(_ one: UnresolvedIssue, hasHost: Bool = true) -> ProblemTexts {
     switch one.reason {

@@ -11,8 +11,11 @@ extension Report.Finding {
   /// True for a setting or limitation that holds all the time, as opposed to something that happened.
   var isStandingRisk: Bool {
     isStanding && !matches(.writeNotForwarded, .delete) || isAboutLogs
-      || matches(.upgradeUnfinished) || matches(.switchChanged)
+      || matches(.upgradeUnfinished) || matches(.switchChanged) || isRisk
   }
+
+  /// True for a warning about what can break later, which is no task and changes no exit status.
+  var isRisk: Bool { matches(.clusterRisk) }
 
   /// True if the finding reports that several instances of one host left together.
   var isHostLoss: Bool { matches(.hostGone) || matches(.instanceExpired, .host) }
@@ -43,7 +46,9 @@ extension Report.Finding {
     }
   }
 
-  var isRaftOutage: Bool { matches(.raftGroupStuck) || matches(.raftNoLeader) }
+  var isRaftOutage: Bool {
+    matches(.raftGroupStuck) || matches(.raftNoLeader) || matches(.raftMemberMissing)
+  }
 
   /// True for a bad result of an operation that would be the same in a healthy cluster.
   var hasOwnCause: Bool {

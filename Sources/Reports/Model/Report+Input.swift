@@ -134,6 +134,7 @@ extension Report {
     package var files = 0
     package var lists = 0
     package var writes = 0
+    package var memberLists = 0
     /// The number of nodes that were asked for a list.
     package var nodes = 0
     /// True if several nodes were asked, and their lists show the state of every instance.
@@ -148,6 +149,8 @@ extension Report {
     /// The node name of each member, with the time since which it has not answered.
     var members: [(node: String, silentSince: Int64?)] = []
     var instanceCount = 0
+    /// Sentences about what was left out of the read.
+    var notes: [Text] = []
 
     var silentNodes: [String] { members.filter { $0.silentSince != nil }.map(\.node) }
   }

@@ -60,7 +60,7 @@ extension Array {
 extension Report: Redactable {
   /// Transforms all strings except those of the cited records, which are loaded later.
   package mutating func mapTexts(_ change: (String) -> String) {
-    mapTexts(change, of: \.cluster, \.nodes, \.operations, \.findings, \.nodeProblems)
+    mapTexts(change, of: \.cluster, \.nodes, \.operations, \.findings, \.nodeProblems, \.members)
     mapTexts(
       change, of: \.unresolvedIssues, \.timelines, \.consumers, \.askedName, \.ownOutputs,
       \.arguments, \.status, \.instanceCounts, \.applications, \.clusters)
@@ -70,6 +70,7 @@ extension Report: Redactable {
     notEvaluable.mapTexts(change, of: \.node, \.reason, \.remedy)
     listCommand.contextPath.mapTexts(change)
     registry?.members.mapTexts(change, of: \.node)
+    registry?.notes.mapTexts(change)
     harmless.mapTexts(change, of: \.says)
     errorDecisions.mapTexts(change, of: \.node)
     meanings.mapTexts(change, of: \.says)
@@ -152,7 +153,7 @@ extension Report.Finding: Redactable {
 
 extension Report.NodeProblem: Redactable {
   package mutating func mapTexts(_ change: (String) -> String) {
-    mapTexts(change, of: \.nodes, \.title, \.text, \.advice)
+    mapTexts(change, of: \.nodes, \.title, \.text, \.advice, \.command)
     mapTexts(change, of: \.groupTexts.title, \.groupTexts.advice)
     missingInstances.mapTexts(change, of: \.nodes, \.subject)
   }

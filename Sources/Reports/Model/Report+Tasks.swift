@@ -30,6 +30,14 @@ extension Report {
     package var missingInstances: [MissingInstance] = []
     /// Ids of the findings that this problem caused.
     package var findings: [String] = []
+    /// The causes that nothing excludes, if there are several.
+    package var candidates: [NodeCause] = []
+    /// A shell command that repairs the problem; the JSON report has it under `tasks`.
+    package var command: String?
+    /// True if answers of the members show the problem, and no log does; not part of the JSON report.
+    package var isFromAnswers = false
+    /// The severity without any consequence; not part of the JSON report.
+    package var minSeverity = Severity.notice
 
     /// True if the finding is the fatal error that keeps the node down, or explains its misconfiguration.
     package func isExplained(by finding: Finding) -> Bool {
@@ -96,9 +104,11 @@ extension Report.NodeProblem {
     let caused = Set(findings)
     return Report.Finding(
       id: id, rule: kind?.rawValue ?? "",
-      severity: report.findings.lazy.filter { caused.contains($0.id) }.map(\.severity).max()
-        ?? .notice, verdict: verdict, nodes: Report.NodeRoles(affected: nodes), interval: interval,
-      healed: isOver, title: title, text: text, advice: advice, evidence: evidence)
+      severity: report.findings.lazy.filter { caused.contains($0.id) }.map(\.severity)
+        .reduce(minSeverity, max), verdict: verdict, nodes: Report.NodeRoles(affected: nodes),
+      interval: interval,
+      healed: isOver, title: title, text: text, advice: advice, evidence: evidence,
+      restsOnAnswers: isFromAnswers)
   }
 }
 
@@ -197,7 +207,7 @@ extension Report {
     let covered = Set(unresolvedIssues.map { place($0.subject) })
     return findings.filter {
       $0.calls != nil || $0.isIgnoredList
-        || $0.severity >= .notice && !caused.contains($0.id)
+        || $0.severity >= .notice && !$0.isRisk && !caused.contains($0.id)
           && ($0.subject == Subject() || !covered.contains(place($0.subject)))
     }
   }
@@ -232,7 +242,7 @@ extension Report {
       switch source {
       case .open(let one): one.command
       case .finding(let one): one.command
-      case .disturbance: nil
+      case .disturbance(let one): one.command
       }
     }
 
@@ -308,7 +318,8 @@ extension Report {
     let tasks = tasks
     let certain = tasks.filter(\.isCertain).map { $0.severity(in: self) }
     let all =
-      findings.map(\.severity) + certain
+      findings.filter { !$0.isRisk }.map(\.severity) + certain
+      + nodeProblems.filter(\.isFromAnswers).map(\.minSeverity)
       + unresolvedIssues.filter(\.isLag).map(\.asFinding.severity)
     return (all.max(), tasks.map { $0.severity(in: self) }.max())
   }
@@ -329,7 +340,10 @@ extension Report {
 
   /// True if the node problem is confirmed to persist; a "slow" node without a slow request may be healthy.
   private func isConfirmed(_ one: NodeProblem) -> Bool {
-    hasLasted(since: one.interval.from) && (one.kind != .slow || one.verdict == .proved)
+    if one.isFromAnswers { return one.verdict == .proved || !one.findings.isEmpty }
+    // Raft logs these only while they last, and neither ends by itself.
+    if one.kind == .outsideRaft || one.kind == .addressChanged { return true }
+    return hasLasted(since: one.interval.from) && (one.kind != .slow || one.verdict == .proved)
   }
 
   /// True if a problem began long enough before the logs end that it is not transient.

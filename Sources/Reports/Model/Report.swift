@@ -12,6 +12,8 @@ package struct Report: Sendable {
   package var cluster: String?
   package var span = Interval()
   package var nodes: [Node] = []
+  /// The members of the cluster when the logs end, or as they answered.
+  package var members: [Member] = []
   package var operations: [Operation] = []
   /// Counts by kind of the routine operations, such as registrations, that `operations` omits because no finding cites
   /// them.
@@ -365,6 +367,8 @@ package struct Report: Sendable {
     package var calls: FailedCalls?
     /// The request that the advice asks for, as a shell command; the JSON report has it under `tasks`.
     package var command: String?
+    /// True if answers of the members show it, so that it can end without a log line; not part of the JSON report.
+    package var restsOnAnswers = false
   }
 
   package struct NodeRoles: Sendable {

@@ -23,6 +23,7 @@ package enum MetricsReport {
       "Findings and node problems that --known lists; they count as neither findings nor tasks.",
       Double(whole.known.reduce(0) { $0 + $1.matches.count }))
     addInstances(of: report, to: &file)
+    addMembers(of: report, to: &file)
     addSync(of: report, since: end - recentSyncMs, to: &file)
     addFailedCalls(of: report, since: end - recentCallsMs, to: &file)
     addInput(of: report, now: options.now ?? end, to: &file)
@@ -63,6 +64,26 @@ package enum MetricsReport {
     file.add(
       "disagreeing_instances", "Instances that one node lists and another does not.", labels,
       disputed)
+  }
+
+  private static func addMembers(of report: Report, to file: inout MetricsFile) {
+    func rows(_ value: (Report.Member) -> Int?) -> [Row] {
+      report.members.compactMap { member in value(member).map { ([member.node], Double($0)) } }
+    }
+    let troubled = Set(report.memberProblems.flatMap(\.nodes))
+    file.add(
+      "member_faulty",
+      "1 if a member does not answer, its peers miss it, or it does not follow its raft leader.",
+      ["node"], rows { !$0.isWell || troubled.contains($0.node) ? 1 : 0 }, merge: .highest)
+    file.add(
+      "member_leader", "1 if the member leads the raft group of offline states, else 0.", ["node"],
+      rows { $0.role.map { $0 == .leader ? 1 : 0 } }, merge: .highest)
+    file.add(
+      "member_term", "The term of that group, as the member knows it.", ["node"],
+      rows { $0.term.map(Int.init) }, merge: .lowest)
+    file.add(
+      "member_connections", "Clients that the member is responsible for.", ["node"],
+      rows(\.connectionCount))
   }
 
   private static func addSync(of report: Report, since: Int64, to file: inout MetricsFile) {

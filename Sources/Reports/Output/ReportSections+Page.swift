@@ -28,6 +28,12 @@ extension ReportSections {
     ] where !cards.isEmpty {
       page.sections.append(HTMLPage.Section(title: words(title), content: .cards(cards, tone)))
     }
+    if let table = memberTable {
+      page.sections.append(
+        HTMLPage.Section(
+          title: words(WordingMembers.title), content: .blocks([.table(table)]),
+          isOpen: !areMembersWell))
+    }
     let (chart, parts) = (activity(), incidents(postMortem))
     page.sections +=
       report.timelines.count > Self.maxLeadingChartRows ? parts + chart : chart + parts
@@ -69,7 +75,7 @@ extension ReportSections {
   private func cards(_ tasks: [Report.Task]) -> [HTMLPage.TaskCard] {
     tasks.grouped(by: \.group).flatMap { alike in
       let items = alike.compactMap { task -> HTMLPage.CardItem? in
-        if case .disturbance = task.source { return nil }
+        if case .disturbance = task.source, task.command == nil { return nil }
         guard alike.count > 1 || task.command != nil else { return nil }
         let one = task.asFinding(of: report)
         let name = task.command == nil ? nil : name(one.subject)

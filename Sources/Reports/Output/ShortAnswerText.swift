@@ -117,7 +117,9 @@ package enum ShortAnswerText {
       }
       let barest = candidates[candidates.count - 1].commands
       for fewer in hasToDo ? [2, 1, 0] : [2, 1] { cut { $0.advised[.toCheck] = fewer } }
+      cut { $0.advised[.risks] = 0 }
       cut { $0.hasShortAdvice = false }
+      shorten(.risks, to: 1)
       shorten(.toCheck, to: 1)
       guard hasToDo else {
         // An answer names at least one task, if need be with only the start of its advice.
@@ -137,7 +139,9 @@ package enum ShortAnswerText {
   private static func head(_ answer: ShortAnswer, _ sections: ReportSections, _ writer: TextWriter)
     -> [String]
   {
-    let isClear = [.over, .well].contains(answer.verdict.state) && sections.incidents.isEmpty
+    let isClear =
+      [.over, .well].contains(answer.verdict.state) && sections.incidents.isEmpty
+      && sections.report.risks.allSatisfy { $0.severity < .warning }
     let text = [answer.verdict.headline, answer.incidents].joined(separator: sections.words.gap)
     let verdict = RichText.toned((isClear ? "✓ " : "● ") + .strong(text), answer.verdict.tone)
     let both = writer.line(verdict + "  " + .toned(answer.header, .faint))
@@ -161,7 +165,8 @@ package enum ShortAnswerText {
         ["count": "\(part.entries.count { $0.weight >= limits.minWeight })"])
       return part.title == .toCheck ? writer.wrapped(omitted) : []
     }
-    let tone: SemanticColor? = [.leftToDo: .trouble, .toCheck: .warning][part.title]
+    let tone: SemanticColor? = [.leftToDo: .trouble, .toCheck: .warning, .risks: .warning][
+      part.title]
     var lines =
       (limits.hasGaps ? [""] : []) + [writer.line(.toned(.strong(words(part.title)), tone))]
     let times = shown.map { $0.time.map { writer.line(.toned($0, .faint)) + "  " } ?? "" }

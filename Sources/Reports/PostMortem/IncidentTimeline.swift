@@ -105,7 +105,10 @@ struct IncidentTimeline {
     switch problem.kind {
     case .cutOff: (.cutOff, .cutOffEnds)
     case .link: problem.nodes.count > 1 ? (.link, .linkEnds) : (.peerLost, .cutOffEnds)
+    case .unreachable: (.peerLost, .cutOffEnds)
     case .portClosed: (.portClosed, .portClosedEnds)
+    case .outsideRaft, .addressChanged, .leaderless: (.raftLost, .portClosedEnds)
+    case .missingCopy: (.copyMissing, .portClosedEnds)
     case .paused, .silent: (.paused, .pausedEnds)
     case .down: (.down, .downEnds)
     case .slow: (.slow, .slowEnds)

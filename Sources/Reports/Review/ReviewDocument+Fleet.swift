@@ -170,7 +170,7 @@ private struct FleetFormatter {
         "kinds": kinds.joined(separator: words.comma),
       ])
     let isOfNetwork = event.kinds.contains {
-      [.cutOff, .link, .portClosed].contains(NodeProblem.Kind(rawValue: $0.kind))
+      [.cutOff, .link, .portClosed, .unreachable].contains(NodeProblem.Kind(rawValue: $0.kind))
     }
     let time = RichText.strong(sections.clock.span(event.interval))
     return "\(time) \(says)\(words.gap)\(words(isOfNetwork ? WordingFleet.network : .shared))"

@@ -51,9 +51,19 @@ extension StatusScreen {
     let connections = connections(context)
     let rows = nodeNames(context).map { nodeRow($0, connections[$0], context, width: writer.width) }
     let titles: [WordingScreen] = [.node, .connection, .lastLine, .syncDelay, .copyTime]
-    let cells = [titles.map { words($0) }] + rows.map(\.cells)
+    let members = Dictionary(firstOf: sections.report.members.map { ($0.node, $0) })
+    let columns = sections.memberTable == nil ? [] : sections.memberColumns
+    let ofMembers =
+      [columns.map { words($0.title) }]
+      + nodeNames(context).map { name in columns.map { members[name].flatMap($0.cell) ?? "–" } }
+    // The last columns are dropped first, and answers have no lines or delays.
+    let place = sections.areMembersWell && !sections.report.hasOnlyAnswers ? titles.count : 2
+    let cells = zip([titles.map { words($0) }] + rows.map(\.cells), ofMembers).map {
+      Array($0.prefix(place)) + $1 + $0.dropFirst(place)
+    }
     var section = firstFitting(
-      (0...3).lazy.map { count in cells.map { $0.dropLast(count) } }, of: rows.count, writer)
+      (0...3 + columns.count).lazy.map { count in cells.map { $0.dropLast(count) } },
+      of: rows.count, writer)
     section.focus = rows.indices.max { rows[$0].urgency < rows[$1].urgency } ?? 0
     return section
   }

@@ -85,9 +85,9 @@ struct IncidentCause {
     let hasCrashed = incident.findings.contains { $0.isLoggedError && $0.severity == .critical }
     let unknown: WordingRootCause? =
       switch problem.kind {
-      case .cutOff: .networkUnknown
+      case .cutOff: problem.candidates.isEmpty ? .networkUnknown : nil
       case .down: hasCrashed ? nil : .stopUnknown
-      case .paused, .slow: .stallUnknown
+      case .paused, .slow: problem.candidates.isEmpty ? .stallUnknown : nil
       default: nil
       }
     var more = alike.count > 1 ? [] : [sections.statement(.explanation, textOf: problem)]
@@ -103,11 +103,14 @@ struct IncidentCause {
   private static func name(of problem: Report.NodeProblem) -> WordingRootCause? {
     switch problem.kind {
     case .down: problem.isRestart ? .restart : .outage
-    case .paused: .pause
+    case .paused: problem.candidates.isEmpty ? .pause : nil
     case .slow: .slowdown
-    case .cutOff, .link: .lostContact
-    case .portClosed: .blockedPort
-    case .silent, .logHole, .misconfigured, nil: nil
+    case .cutOff, .link, .unreachable: .lostContact
+    case .portClosed: problem.isFromAnswers ? nil : .blockedPort
+    case .silent, .logHole, .misconfigured, .outsideRaft, .addressChanged, .leaderless,
+      .missingCopy,
+      nil:
+      nil
     }
   }
 

@@ -39,7 +39,9 @@ extension IncidentSummaryBuilder {
       let isHarmless = incident.isOver && incident.subjects.isEmpty && !isHurt
       draft.statements = [opening(isHarmless ? say(.noHarm, ["what": first]) : first)]
       // The text of a cut only restates its title.
-      if alike.count == 1, !isHurt || ![.cutOff, .link].contains(main.kind) {
+      if alike.count == 1,
+        !isHurt || ![.cutOff, .link].contains(main.kind) || !main.candidates.isEmpty
+      {
         draft.statements.append(sections.statement(.cause, textOf: main))
       }
       draft.statements.append(slowedLink)

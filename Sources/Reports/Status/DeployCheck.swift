@@ -39,6 +39,10 @@ struct DeployCheck {
     case linesAreUnderstood
     /// The state on each node and in each consumer is logged or safely inferred.
     case statesAreKnown
+    /// No node lacks the instance only because it has just started or is nearly empty.
+    case absenceIsProved
+    /// No dead connection holds a copy that would be listed after the provider stops.
+    case instanceIsHeldOnce
     /// A bare IP has no listed port that the logs do not name.
     case portsAreKnown
     /// With `--settle`, the logs show when the state began.
@@ -108,11 +112,7 @@ struct DeployCheck {
   private func objection(to condition: Condition) -> Objection? {
     switch condition {
     case .nobodyContradicts:
-      let places = [
-        "names": StatusVerdict.list(waitingFor), "count": Report.Text("\(waitingFor.count)"),
-      ]
-      return waitingFor.isEmpty
-        ? nil : .contradiction(text(isOffline ? .stillListed : .notOnline, places))
+      return contradiction.map(Objection.contradiction)
     case .membersAreKnown where report.registry != nil:
       return report.missingAnswers.map(Objection.doubt)
     case .membersAreKnown:
@@ -137,6 +137,17 @@ struct DeployCheck {
     case .statesAreKnown:
       return unknown.allSatisfy(silentMembers.contains)
         ? nil : .doubt(text(.unknownOn, ["names": StatusVerdict.list(unknown)]))
+    case .absenceIsProved:
+      let cells = rows.flatMap(\.cells).filter { $0.cell.doubtfulUntil ?? .min > status.at ?? .max }
+      guard isOffline, let until = cells.compactMap(\.cell.doubtfulUntil).max() else { return nil }
+      let names = StatusVerdict.list(Set(cells.map(\.name)).sorted())
+      return .doubt(text(.mayBeIncomplete, ["names": names, "time": time(until)]))
+    case .instanceIsHeldOnce:
+      let held = rows.filter { !$0.nodes.values.allSatisfy { $0.state == .gone } }
+      guard isOffline, let until = held.compactMap(\.secondCopyUntil).max(),
+        until > status.at ?? .max
+      else { return nil }
+      return .tooEarly(text(.heldTwice, ["time": time(until)]))
     case .portsAreKnown:
       let isOpen =
         isOffline && rows.contains { $0.mayHaveOtherPorts && $0.subject.ip == expectation.address }
@@ -163,14 +174,46 @@ struct DeployCheck {
     }
   }
 
+  /// Names who has another state, and in which services.
+  private var contradiction: Report.Text? {
+    let open = rows.filter { !$0.names(where: contradicts).isEmpty }
+    let reasons = open.isEmpty && !isOffline ? rows.filter { $0.weight == 0 } : open
+    guard !reasons.isEmpty else { return nil }
+    let places = [
+      "names": StatusVerdict.list(waitingFor), "count": Report.Text("\(waitingFor.count)"),
+      "service": StatusVerdict.list(Set(reasons.compactMap(\.subject.service)).sorted()),
+    ]
+    return text(open.isEmpty ? .hasNoWeight : isOffline ? .stillListed : .notOnline, places)
+  }
+
+  /// Sentences about consumers that may call the instance although no node lists it.
+  var caveats: [Report.Text] {
+    guard isOffline, waitingFor.isEmpty, !rows.isEmpty else { return [] }
+    let emptied = Set(rows.filter(\.wasLastInstance).compactMap(\.subject.service)).sorted()
+    let versions = report.members.compactMap(\.version).filter { text in
+      ServerVersion(text).map { $0 >= ServerVersion(2, 0) && $0 < ServerVersion(2, 1, 1) } == true
+    }
+    let isStillRegistered = rows.contains { !$0.names { $0 == .offline }.isEmpty }
+    return (emptied.isEmpty ? [] : [text(.lastInstance, ["service": StatusVerdict.list(emptied)])])
+      + versions.prefix(isStillRegistered ? 1 : 0).map {
+        text(.offlineInReply, ["version": Report.Text($0)])
+      }
+  }
+
+  private func time(_ milliseconds: Int64) -> Report.Text {
+    Report.Text(NodeTimeFormatter(report).second(milliseconds + 999).plainText)
+  }
+
   /// The members without an answer, for which `membersAreKnown` has already failed.
   private var silentMembers: [String] { report.registry?.silentNodes ?? [] }
 
   private var isOffline: Bool { expectation.goal == .offline }
 
   /// The nodes and consumers that contradict the expectation.
-  var waitingFor: [String] {
-    names { isOffline ? $0.isListed == true : $0 != .online && $0 != .unknown }
+  var waitingFor: [String] { names(where: contradicts) }
+
+  private func contradicts(_ state: ClusterStatus.State) -> Bool {
+    isOffline ? state.isListed == true : state != .online && state != .unknown
   }
 
   private var unknown: [String] { names { $0 == .unknown } }

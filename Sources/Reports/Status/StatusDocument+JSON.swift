@@ -18,8 +18,11 @@ extension StatusDocument {
       }
       json.member("nodes", status.nodes)
       json.member("membersWithoutLogs", status.membersWithoutLogs)
+      json.objects("members", sections.report.members) { $0.member($1) }
+      json.member("warnings", warnings.map(\.plainText))
       json.objects("instances", status.instances) { write($1, to: &$0) }
       json.member("others", status.otherCount)
+      json.member("othersMissingOnOneNode", status.lackingCount)
       json.member("othersUnknown", status.unknownCount)
       json.member("commands", commands)
     }

@@ -26,7 +26,7 @@ package struct StatusDocument {
       .toned((isClear ? "✓ " : "● ") + headline, tone), .toned(header, .faint),
     ]
     let parts = [
-      (head + caveats).flatMap { writer.wrapped($0) }, tableLines(writer),
+      (head + caveats).flatMap { writer.wrapped($0) }, memberLines(writer), tableLines(writer),
       notes.flatMap { writer.wrapped($0) },
     ]
     let texts = parts.map { $0.map { $0 + "\n" }.joined() } + [writer.text(commandBlocks)]
@@ -36,6 +36,10 @@ package struct StatusDocument {
   package var markdown: String {
     var blocks: [DocumentBlock] = [.heading(words(WordingStatusTable.title), level: 1)]
     blocks += ([headline, header] + caveats).map { .paragraph($0) }
+    if let table = memberTable {
+      blocks.append(sections.areMembersWell ? .paragraph(sections.memberLine) : .table(table))
+    }
+    blocks += warnings.map { .paragraph($0) } + repairs.map { .command($0) }
     if !status.instances.isEmpty { blocks.append(.table(table)) }
     if case let notes = notes, !notes.isEmpty { blocks.append(.list(notes)) }
     return MarkdownReport.render(blocks + commandBlocks)
@@ -46,6 +50,8 @@ package struct StatusDocument {
   /// Whether the answer is yes, with no doubt and no unknown state.
   var isClear: Bool {
     verdict.outcome == .yes && verdict.doubts.isEmpty && status.unknownCount == 0
+      && (verdict.expectation != nil
+        || sections.areMembersWell && sections.report.risks.allSatisfy { $0.severity < .warning })
       && status.instances.allSatisfy { $0.names { $0 == .unknown }.isEmpty }
   }
 
@@ -91,6 +97,36 @@ package struct StatusDocument {
       caveats.append(words(WordingStatusTable.noConsumers))
     }
     return caveats + (verdict.outcome == .yes ? sections.skippedErrors() : [])
+  }
+
+  // MARK: members
+
+  /// A deploy check that passes is about one instance, so it shows the members only if something is wrong with them.
+  private var memberTable: Table? {
+    verdict.expectation != nil && sections.areMembersWell ? nil : sections.memberTable
+  }
+
+  private var ongoingProblems: [Report.NodeProblem] {
+    sections.report.nodeProblems.filter { !$0.isOver && $0.kind != .logHole }
+  }
+
+  /// The node problems that continue and the risks, each with what to do.
+  var warnings: [RichText] {
+    limited(
+      ongoingProblems.map { sections.warning($0.title, $0.advice) }
+        + sections.report.risks.map { sections.warning($0.title, $0.advice) })
+  }
+
+  private var repairs: [String] { ongoingProblems.compactMap(\.command) }
+
+  private func memberLines(_ writer: TextWriter) -> [String] {
+    let table = memberTable.map { table in
+      sections.areMembersWell
+        ? writer.wrapped(sections.memberLine)
+        : TextColumns.table(([table.head] + table.rows).map { $0.map { writer.line($0) } })
+    }
+    return (table ?? []) + warnings.flatMap { writer.wrapped($0) }
+      + repairs.map { "  " + writer.line("\($0)") }
   }
 
   // MARK: the table
@@ -201,7 +237,9 @@ package struct StatusDocument {
     {
       return notes + countNotes + [words(WordingRegistry.addLogs)]
     }
+    let isRaftUnproved = verdict.expectation == nil && sections.report.leavesRaftUnproved
     return notes + countNotes + suggestion
+      + (isRaftUnproved ? [words(WordingRegistry.raftUnproved)] : [])
   }
 
   /// The advice to ask the nodes, if the logs leave a state or an address unknown.
@@ -223,6 +261,9 @@ package struct StatusDocument {
     if status.otherCount > 0 {
       let message: WordingStatusTable = status.instances.isEmpty ? .allOnline : .othersOnline
       notes.append(words(message, ["count": "\(status.otherCount)"]))
+    }
+    if status.lackingCount > 0 {
+      notes.append(words(WordingMembers.lacking, ["count": "\(status.lackingCount)"]))
     }
     if status.unknownCount > 0 {
       notes.append(words(WordingStatusTable.othersUnknown, ["count": "\(status.unknownCount)"]))

@@ -45,6 +45,7 @@ package struct StatusVerdict: Sendable {
       doubts = [Self.missingMembers(status), Self.shutdown(report)].compactMap(\.self)
       judgeAgreement(query, status, report)
     }
+    doubts += report.registry?.notes ?? []
   }
 
   private mutating func judgeAgreement(
@@ -63,11 +64,13 @@ package struct StatusVerdict: Sendable {
     hasDisagreement = disputed.count + provedCount > 0
     if hasDisagreement {
       let amongNodes = disputed.allSatisfy {
-        $0.comparison == .differs || Set($0.nodes.values.compactMap(\.state.isListed)).count > 1
+        $0.comparison != nil || Set($0.nodes.values.compactMap(\.state.isListed)).count > 1
       }
       conclude(
         .no, amongNodes ? .nodesDisagree : .consumersDisagree,
         ["count": Report.Text("\(disputed.count + provedCount)")])
+    } else if filters.isEmpty, let problem = report.withoutKnown.memberProblems.first {
+      (outcome, headline) = (.no, Wording.fill(WordingCalls.withStop.text, ["what": problem.title]))
     } else if let text = report.missingAnswers {
       headline = text
     } else if !lags.isEmpty {
@@ -120,6 +123,7 @@ package struct StatusVerdict: Sendable {
       ]
       doubts.append(Self.text(.otherServices, places))
     }
+    doubts += check.caveats
   }
 
   private mutating func conclude(
@@ -146,7 +150,7 @@ package struct StatusVerdict: Sendable {
     Wording.fill(message.text, places)
   }
 
-  static func list(_ names: [String]) -> Report.Text {
+  package static func list(_ names: [String]) -> Report.Text {
     Report.Text(Language.list(names.prefix(maxNames) + (names.count > maxNames ? ["…"] : [])))
   }
 }

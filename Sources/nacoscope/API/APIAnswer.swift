@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 import Primitives
 import Reports
 
@@ -32,22 +33,69 @@ struct APIAnswer {
       && (text.contains(" is not found") || text.contains("\"code\":21008"))
   }
 
+  /// The reason that an error gives, on one line; empty if it has none.
+  static func reason(_ response: APIRequest.Response) -> String {
+    let text = String(decoding: response.body.prefix(4_096), as: UTF8.self)
+    let reason =
+      text.hasPrefix("{") ? (try? JsonValue(reading: text))?["message"]?.string ?? "" : text
+    guard !reason.hasPrefix("<"), !reason.hasPrefix("[") else { return "" }
+    return reason.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
   func token() throws -> (text: String, lifeSeconds: Int64) {
     let fields = try data.members(["accessToken", "tokenTtl"])
     let text = try Self.need(fields[0]?.string)
-    guard !text.isEmpty, text.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else { throw Invalid() }
+    guard APILogin.isToken(text) else { throw Invalid() }
     return (text, try Self.need(fields[1]?.value().integer))
   }
 
-  func members() throws -> [Registry.Member] {
-    let members = try data.elements().map { member in
-      let fields = try member.members(["address", "extendInfo"])
-      let version = try? fields[1]?.members(["version"])[0]?.string
-      return Registry.Member(
-        address: try Self.need(fields[0]?.string.flatMap(MemberList.urlHost)),
-        version: version?.clipped(to: 40))
+  func members() throws -> MemberListAnswer { try Self.need(MemberListAnswer(data.value())) }
+
+  func ownAddress() throws -> String {
+    try Self.need(MemberListAnswer.Entry(data.value())).view.address
+  }
+
+  /// The key is `standalone_mode` up to 2.2.
+  func isStandalone() throws -> Bool {
+    let fields = try data.members(["startup_mode", "standalone_mode"])
+    return try Self.need((fields[0] ?? fields[1])?.string) == "standalone"
+  }
+
+  /// The number of services in each namespace that has some; the key is `META-INF/services` from 2.2.1 on.
+  func serviceCounts() throws -> [String: Int] {
+    let fields = try data.members(["services", "META-INF/services"])
+    let counts = try Self.need(fields[0] ?? fields[1]).entries().map {
+      (try Self.need($0.key.string), try $0.value.elements().count)
     }
-    return try Self.need(members.isEmpty ? nil : members)
+    return Dictionary(firstOf: counts.filter { $0.1 > 0 })
+  }
+
+  func metrics() throws -> (services: Int?, clients: Int?, connections: Int?) {
+    let counts = try data.members(["serviceCount", "clientCount", "responsibleClientCount"]).map {
+      try $0?.value().integer.flatMap { 0...1 << 40 ~= $0 ? Int($0) : nil }
+    }
+    return (counts[0], counts[1], counts[2])
+  }
+
+  func switches() throws -> Registry.Switches {
+    let document = try data.value()
+    var switches = Registry.Switches()
+    switches.pushes = document["pushEnabled"]?.bool ?? true
+    switches.checksHealth = document["healthCheckEnabled"]?.bool ?? true
+    switches.usesDistro = document["distroEnabled"]?.bool ?? true
+    switches.overriddenStatus = document["overriddenServerStatus"]?.string.flatMap {
+      ["", "null"].contains($0) ? nil : $0.clipped(to: 40)
+    }
+    return switches
+  }
+
+  /// The ids of the clients that have registered this address.
+  func publishers(of address: Registry.Address) throws -> [String] {
+    let own = try data.value().elements.filter {
+      $0["ip"]?.string.map { IPAddress.canonical($0) } == address.ip
+        && $0["port"]?.integer == Int64(address.port)
+    }
+    return Set(try own.map { try Self.need($0["clientId"]?.string) }).sorted()
   }
 
   func namespaces() throws -> [String] {

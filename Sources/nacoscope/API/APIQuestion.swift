@@ -23,28 +23,56 @@ enum APIVersion {
 enum APIQuestion: Equatable {
   case login
   case members
+  /// The address under which the node knows itself.
+  case ownAddress
+  /// Whether the node runs standalone.
+  case mode
+  /// The namespaces that were created, from the database.
   case namespaces
+  /// The names of the services in all namespaces, from memory; 3.x has no such request.
+  case serviceNames
+  case metrics
+  case switches
   /// A page of the services of a namespace, with all their instances.
-  case page(namespace: String, number: Int)
+  case page(namespace: String, number: Int, size: Int)
   /// The Nacos clusters of a service.
   case clusters(Registry.Service)
   /// The instances in one Nacos cluster of a service, also those that are offline.
   case instances(Registry.Service, cluster: String)
+  /// The clients that have registered an instance, from 2.2 on.
+  case publishers(Registry.Service, Registry.Address)
 
-  /// The number of services on a page.
-  static let pageSize = 200
+  /// A page size that takes everything, because an item can move between two pages unseen.
+  static let wholePage = 1_000_000
+  /// The number of services on a page if the whole one is too large.
+  static let smallPage = 200
+
+  /// False if a read can do without the answer.
+  var isRequired: Bool {
+    switch self {
+    case .login, .members, .page, .clusters, .instances: true
+    case .ownAddress, .mode, .namespaces, .serviceNames, .metrics, .switches, .publishers: false
+    }
+  }
 
   func path(_ api: APIVersion) -> String {
     let paths: (v1: String, v3: String) =
       switch self {
-      case .login: ("auth/login", "auth/user/login")
-      case .members: ("core/cluster/nodes", "admin/core/cluster/node/list")
-      case .namespaces: ("console/namespaces", "admin/core/namespace/list")
-      case .page: ("ns/catalog/services", "admin/ns/service/list")
-      case .clusters: ("ns/catalog/service", "admin/ns/service")
-      case .instances: ("ns/catalog/instances", "admin/ns/instance/list")
+      case .login: ("v1/auth/login", "auth/user/login")
+      case .members: ("v1/core/cluster/nodes", "admin/core/cluster/node/list")
+      case .ownAddress: ("v1/core/cluster/self", "admin/core/cluster/node/self")
+      case .mode: ("v1/console/server/state", "admin/core/state")
+      case .namespaces: ("v1/console/namespaces", "admin/core/namespace/list")
+      case .serviceNames: ("v1/ns/service/names", "admin/core/namespace/list")
+      case .metrics: ("v1/ns/operator/metrics", "admin/ns/ops/metrics")
+      case .switches: ("v1/ns/operator/switches", "admin/ns/ops/switches")
+      case .page: ("v1/ns/catalog/services", "admin/ns/service/list")
+      case .clusters: ("v1/ns/catalog/service", "admin/ns/service")
+      case .instances: ("v1/ns/catalog/instances", "admin/ns/instance/list")
+      case .publishers:
+        ("v2/ns/client/service/publisher/list", "admin/ns/client/service/publisher/list")
       }
-    return api == .v1 ? "/v1/" + paths.v1 : "/v3/" + paths.v3
+    return api == .v1 ? "/" + paths.v1 : "/v3/" + paths.v3
   }
 
   /// The query with its question mark; empty if there are no parameters.
@@ -57,16 +85,27 @@ enum APIQuestion: Equatable {
     }
     var all: [(String, String)]
     switch self {
-    case .login, .members, .namespaces: return ""
-    case .page(let namespace, let number):
+    case .login, .members, .ownAddress, .mode, .namespaces, .serviceNames, .switches: return ""
+    case .metrics: all = [("onlyStatus", "false")]
+    case .page(let namespace, let number, let size):
       all = [("namespaceId", namespace), ("withInstances", "true")]
-      all += [("pageNo", "\(number)"), ("pageSize", "\(Self.pageSize)")]
+      all += [("pageNo", "\(number)"), ("pageSize", "\(size)")]
     case .clusters(let service): all = fields(of: service)
     case .instances(let service, let cluster):
       all = fields(of: service) + [("clusterName", cluster)]
-      // One page, because an instance could move between two.
-      if api == .v1 { all += [("pageNo", "1"), ("pageSize", "1000000")] }
+      if api == .v1 { all += [("pageNo", "1"), ("pageSize", "\(Self.wholePage)")] }
+    case .publishers(let service, let address):
+      all = fields(of: service) + [("ip", address.ip), ("port", "\(address.port)")]
     }
     return "?" + all.map { "\($0)=\(Escaping.urlComponent($1))" }.joined(separator: "&")
+  }
+}
+
+extension Registry.Service {
+  /// Whether a request can name the service: 1.4 and 2.x trim the name and split it at `@@`, but gRPC registers any.
+  var canBeAskedFor: Bool {
+    [group, name].allSatisfy {
+      !$0.contains("@@") && $0.utf8.first ?? 0 > 0x20 && $0.utf8.last ?? 0 > 0x20
+    }
   }
 }

@@ -14,6 +14,9 @@ final class APIRequest {
   enum Outcome {
     case answered(Response)
     case unreachable(Report.Text)
+    case timedOut
+    /// The TLS handshake failed before any certificate was shown.
+    case noTLS
     case tooLarge
   }
 
@@ -57,12 +60,14 @@ final class APIRequest {
       status = child.pollStatus()
     }
     guard let status else {
-      return MonotonicClock.milliseconds < deadline ? nil : .unreachable(WordingAlert.noAnswer.text)
+      return MonotonicClock.milliseconds < deadline ? nil : .timedOut
     }
     guard child.replyDescriptor == nil else { return nil }
     guard status == 0, let end = output.lastIndex(of: 0x0A),
       let code = Int(String(decoding: output[(end + 1)...], as: UTF8.self))
-    else { return .unreachable(Curl.failure(status)) }
+    else {
+      return status == 28 ? .timedOut : status == 35 ? .noTLS : .unreachable(Curl.failure(status))
+    }
     output.removeSubrange(end...)
     return .answered(Response(status: code, body: output))
   }

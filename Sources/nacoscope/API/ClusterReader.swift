@@ -3,177 +3,205 @@ import Reports
 
 /// Reads the registry of every member in parallel, one read at a time; nothing blocks.
 ///
-/// A full read asks each given address for the members, one of them for the namespaces, and then each member for its
-/// services. A load balancer reaches any node, so nothing else is asked through a given address.
+/// A full read finds the members, asks each for its namespaces and counters, and then for its services.
 final class ClusterReader {
   private enum Phase {
-    case idle, members, namespaces, lists
+    case idle, members, overview, lists
   }
 
   private(set) var registry: Registry
   let login: APILogin
-  /// Whether the last read needed several pages for a namespace.
-  private(set) var wasPaged = false
-  /// The most requests that a member got in the last read.
-  private(set) var requestCount = 0
+  /// The most requests that a member got for its lists in the last read, and how long those took, in ms.
+  private(set) var cost: (requests: Int, milliseconds: Int64) = (0, 0)
+  /// Whether a member has not found a service since the last full read.
+  private(set) var missedService = false
 
   private let options: APIOptions
   /// The node names from the `--cluster` file, by address.
   private let names: [String: String]
   private let watched: String?
-  private let lastingMs: Int64
+  private let patience: Registry.Patience
+  private let search: MemberSearch
   private var hasReachedMember = false
-  private var apis: [String: APIVersion] = [:]
-  /// The only member, if it is asked through the given address: its own is often that of a container.
-  private var standalone: (address: String, host: String)?
 
   private var phase = Phase.idle
-  private var readers: [(source: String, reader: NodeReader)] = []
+  private var readers: [(member: String, reader: NodeReader)] = []
+  private var overviews: [String: NodeAnswers] = [:]
   private var failures: [String: Report.Text] = [:]
-  private var began: Int64 = 0
+  /// The start of the read and of its requests for lists, in ms since the epoch.
+  private var (began, listsBegan): (Int64, Int64) = (0, 0)
   private var namespaces: Set<String> = []
   /// The services of the current read; nil for all.
   private var services: Set<Registry.Service>?
 
-  private static let maxMembers = 64
   private static let maxNamespaces = 1_000
 
   var isReading: Bool { phase != .idle }
-  var descriptors: [Int32] { readers.compactMap(\.reader.descriptor) }
+  var descriptors: [Int32] { search.descriptors + readers.compactMap(\.reader.descriptor) }
+  private var source: String { options.entries[0].typed }
 
-  /// `watched` and `lastingMs` are passed on to the `Registry`.
+  /// `watched` is the IP or ip:port of a deploy check.
   init(
     _ options: APIOptions, continuing registry: Registry, names: [String: String], watched: String?,
-    lastingMs: Int64, _ environment: (String) -> String?
+    _ patience: Registry.Patience, _ environment: (String) -> String?
   ) {
     (self.options, self.registry, self.names) = (options, registry, names)
-    (self.watched, self.lastingMs) = (watched, lastingMs)
+    (self.watched, self.patience) = (watched, patience)
     login = APILogin(for: options.entries[0], environment)
+    search = MemberSearch(options, login: login)
   }
 
   /// Starts to read everything, also in the namespaces that the logs name.
   func beginFullRead(loggedNamespaces: Set<String>) {
     (phase, began, failures, services) = (.members, WallClock.milliseconds, [:], nil)
-    namespaces = registry.usedNamespaces.union(options.namespaces + ["public"])
-      .union(loggedNamespaces.filter(APIOptions.isNamespace))
-    readers = options.entries.map { ($0.typed, reader(of: $0.host, asking: [.members])) }
+    namespaces =
+      options.limitsNamespaces
+      ? Set(options.namespaces)
+      : registry.usedNamespaces.union(options.namespaces + ["public"])
+        .union(loggedNamespaces.filter(APIOptions.isUsualNamespace))
+    // A member that leaves the lists during a check may still have consumers.
+    search.begin(after: registry.members, keeping: watched != nil)
   }
 
   /// Starts to read these services from the members that answered last time.
   func beginRead(of services: Set<Registry.Service>) {
     (began, self.services) = (WallClock.milliseconds, services)
     failures = Dictionary(firstOf: registry.failures.map { ($0.source, $0.reason) })
-    askMembers(registry.members.filter { $0.answersSince != nil }) { _ in
-      services.map(APIQuestion.clusters)
-    }
+    askMembers(.lists) { _ in services.map(APIQuestion.clusters) }
   }
 
   /// Advances the read, and returns true if that has completed it.
   func poll() -> Bool {
+    if phase == .members {
+      guard search.poll() else { return false }
+      recordMembers()
+    }
     while isReading {
       for (_, reader) in readers { reader.poll() }
       guard readers.allSatisfy(\.reader.isDone) else { return false }
-      switch phase {
-      case .members: recordMembers()
-      case .namespaces: recordNamespaces()
-      case .lists, .idle:
+      for (member, reader) in readers { reader.failure.map { fail(member, $0) } }
+      guard phase == .overview else {
         recordLists()
         return true
       }
+      recordOverviews()
     }
     return false
   }
 
-  private func reader(of host: String, asking questions: [APIQuestion]) -> NodeReader {
-    // Asking for a removed path would leave a warning in the logs of 3.x, so its paths come first.
-    NodeReader(
-      host, like: options.entries[0], api: apis[host] ?? .v3, login: login, asking: questions)
-  }
-
   private func recordMembers() {
-    let answered = readers.filter { $0.reader.failure == nil }
-    var members: [Registry.Member] = []
-    for (_, reader) in answered {
-      apis[reader.host] = reader.api
-      for member in reader.members.prefix(Self.maxMembers + 1) {
-        apis[member.address] = APIVersion(release: member.version) ?? reader.api
-        members.append(member)
-      }
-    }
-    // Earlier members are still worth asking when the load balancer is down.
-    if answered.isEmpty { members = registry.members }
-    let addresses = Set(members.map(\.address))
-    if let reader = answered.first?.reader {
-      standalone = addresses.count == 1 ? (members[0].address, reader.host) : nil
-    }
-    for (source, reader) in readers where answered.isEmpty || !addresses.contains(reader.host) {
-      failures[source] = reader.failure
-    }
-    if addresses.count > Self.maxMembers {
-      failures[readers[0].source] = Report.Text(APIWords.tooManyMembers(count: Self.maxMembers))
-      members = []
-    }
+    var members = search.members
     for index in members.indices {
-      let host = host(of: members[index].address)
+      let host = search.node(of: members[index].address).host
       members[index].name = options.entries.first { $0.host == host }?.node ?? names[host]
     }
     registry.setMembers(members)
-    apis = apis.filter { host, _ in
-      addresses.contains(host) || readers.contains { $0.reader.host == host }
+    if members.contains(where: { search.failures[$0.address]?.cause != .unreachable }) {
+      hasReachedMember = true
     }
-    phase = .namespaces
-    readers = answered.prefix(1).map {
-      ($0.source, reader(of: $0.reader.host, asking: [.namespaces]))
+    for (source, failure) in search.failures { fail(source, failure) }
+    // Every node of 3.x would get the same list from the database.
+    var needsList = !options.limitsNamespaces
+    askMembers(.overview) { node in
+      let counters: [APIQuestion] = watched == nil ? [.metrics, .switches] : [.metrics]
+      if node.api == .v1 { return options.limitsNamespaces ? counters : [.serviceNames] + counters }
+      defer { needsList = false }
+      return needsList ? [.namespaces] + counters : counters
     }
   }
 
-  private func recordNamespaces() {
-    for (source, reader) in readers {
-      namespaces.formUnion(reader.namespaces)
-      if let failure = reader.failure { failures[source] = failure }
+  private func recordOverviews() {
+    overviews = Dictionary(firstOf: readers.map { ($0.member, $0.reader.answers) })
+    for answers in overviews.values {
+      // No request can name the empty id, under which gRPC clients can register.
+      namespaces.formUnion(
+        (answers.namespaces ?? []) + (answers.serviceCounts ?? [:]).keys.filter { !$0.isEmpty })
     }
     if namespaces.count > Self.maxNamespaces {
-      let reason = APIWords.tooManyNamespaces(count: Self.maxNamespaces)
-      failures[options.entries[0].typed] = Report.Text(reason)
+      failures[source] = Report.Text(APIWords.tooManyNamespaces(count: Self.maxNamespaces))
       registry.setMembers([])
     }
-    askMembers(registry.members) { api in
-      namespaces.sorted().map { .page(namespace: $0, number: api.firstPage) }
+    askMembers(.lists) { node in
+      namespaces.sorted().flatMap { node.pages(of: $0, isCheck: watched != nil) }
     }
   }
 
-  private func host(of address: String) -> String {
-    standalone.flatMap { $0.address == address ? $0.host : nil } ?? address
+  /// Asks each member that has not failed.
+  private func askMembers(_ next: Phase, _ questions: (APINode) -> [APIQuestion]) {
+    (phase, listsBegan) = (next, WallClock.milliseconds)
+    readers = registry.members.filter { failures[$0.address] == nil }.map { member in
+      let node = search.node(of: member.address)
+      return (member.address, NodeReader(node, asking: questions(node), watched: watched))
+    }
   }
 
-  private func askMembers(_ members: [Registry.Member], _ questions: (APIVersion) -> [APIQuestion])
-  {
-    phase = .lists
-    readers = members.map { member in
-      let host = host(of: member.address)
-      return (member.address, reader(of: host, asking: questions(apis[host] ?? .v3)))
+  private func fail(_ source: String, _ failure: (reason: Report.Text, cause: NodeReader.Cause)) {
+    let reason = (failure.reason.en, failure.reason.zh)
+    guard failure.cause == .unreachable, registry.members.contains(where: { $0.address == source })
+    else {
+      return failures[source] = failure.reason
     }
+    failures[source] = Report.Text(
+      search.isCalledDown(source)
+        ? APIWords.downMember(reason: reason, address: source)
+        : hasReachedMember ? reason : APIWords.unreachableMember(reason: reason))
   }
 
   private func recordLists() {
-    if !readers.allSatisfy(\.reader.isUnreachable) { hasReachedMember = true }
-    for (address, reader) in readers {
-      if let failure = reader.failure {
-        for entry in options.entries where entry.host == reader.host { failures[entry.typed] = nil }
-        failures[address] =
-          hasReachedMember
-          ? failure : Report.Text(APIWords.unreachableMember(reason: (failure.en, failure.zh)))
-      } else {
-        registry.record(
-          reader.lists, of: address, about: services, at: reader.answeredAt, watched: watched)
-      }
+    let answered = readers.filter { $0.reader.failure == nil }
+    for (address, reader) in answered {
+      registry.record(
+        reader.answers.lists, of: address, about: services, at: reader.answeredAt, watched: watched)
     }
     let ended = max(began, WallClock.milliseconds)
     registry.setFailures(failures, at: began)
-    if services == nil { registry.setNamespaces(Array(namespaces), at: ended) }
-    registry.finishRead(of: services, during: began...ended, lastingMs: lastingMs)
-    wasPaged = readers.contains(where: \.reader.wasPaged)
-    requestCount = readers.map(\.reader.requestCount).max() ?? 0
+    if services == nil {
+      registry.setNamespaces(Array(namespaces), at: ended)
+      recordCoverage(Dictionary(firstOf: answered.map { ($0.member, $0.reader.answers) }))
+    }
+    registry.finishRead(of: services, during: began...ended, patience)
+    missedService =
+      services != nil && (missedService || answered.contains(where: \.reader.missedService))
+    cost = (
+      answered.map(\.reader.requestCount).max() ?? 0,
+      answered.isEmpty ? 0 : max(0, (answered.map(\.reader.answeredAt).max() ?? 0) - listsBegan)
+    )
     (phase, readers) = (.idle, [])
+  }
+
+  /// Records the counters of the members, and what the read may have missed.
+  private func recordCoverage(_ lists: [String: NodeAnswers]) {
+    var members = registry.members
+    var unread: [Int] = []
+    for index in members.indices {
+      guard let read = lists[members[index].address],
+        let overview = overviews[members[index].address]
+      else { continue }
+      members[index].facts.listBytes = read.listBytes
+      members[index].facts.switches = overview.switches ?? Registry.Switches()
+      members[index].facts.clientCount = overview.metrics?.clients
+      members[index].facts.connectionCount = overview.metrics?.connections
+      let count =
+        overview.serviceCounts.map { $0[""] ?? 0 }
+        ?? overview.metrics?.services.map { max(0, $0 - read.lists.count) }
+      unread += count.map { [$0] } ?? []
+    }
+    registry.setMembers(members)
+    var doubts = [search.doubt].compactMap(\.self)
+    var notes = options.excludedMembers.sorted().map { APIWords.excluded(address: $0) }
+    let listed = StatusVerdict.list(namespaces.sorted()).en
+    // A count can be 15 s old, so only a check doubts on the word of one member.
+    let count = (watched == nil ? unread.min() : unread.max()) ?? 0
+    if options.limitsNamespaces {
+      notes.append(APIWords.onlyNamespaces(names: listed))
+    } else if count > 0 {
+      doubts.append(Report.Text(APIWords.unlistedNamespace(count: count, names: listed)))
+    } else if unread.isEmpty, overviews.values.contains(where: { $0.namespaces != nil }) {
+      notes.append(APIWords.createdNamespaces(names: listed))
+    } else if unread.isEmpty, !lists.isEmpty {
+      doubts.append(Report.Text(APIWords.noNamespaces(names: listed)))
+    }
+    registry.doubts = doubts.map { Registry.Failure(source: source, reason: $0, since: began) }
+    registry.notes = notes.map { Report.Text($0) }
   }
 }

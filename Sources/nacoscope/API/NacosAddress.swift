@@ -18,6 +18,23 @@ struct NacosAddress: Sendable {
   /// Whether `location` has one of the schemes, even if the rest is invalid.
   static func hasScheme(_ location: String) -> Bool { schemes.contains(where: location.hasPrefix) }
 
+  /// The source that a URL of the console or `HOST:PORT` stands for; nil for other text.
+  ///
+  /// `HOST:PORT` alone can also name an instance, so it counts only with `isServer`.
+  static func source(spelled text: String, isServer: Bool) -> String? {
+    let isSecure = text.hasPrefix("https://")
+    let isURL = isSecure || text.hasPrefix("http://")
+    let rest = text.dropFirst(isURL ? isSecure ? 8 : 7 : 0).prefix { $0 != "#" }
+    let host = String(rest.prefix { $0 != "/" })
+    let parts = rest.dropFirst(host.count).split(separator: "/").filter { $0 != "index.html" }
+    let hasPort = MemberList.urlHost(host) == host
+    guard isURL || hasPort && (parts == ["nacos"] || isServer && host.count == text.count) else {
+      return nil
+    }
+    return schemes[isSecure ? 1 : 0] + host + (hasPort ? "" : isSecure ? ":443" : ":80")
+      + parts.map { "/" + $0 }.joined()
+  }
+
   /// - Throws: `UsageError` that does not quote the address, because an invalid one may hold a password.
   init(_ location: String, node: String? = nil) throws(UsageError) {
     (typed, self.node, isSecure) = (location, node, location.hasPrefix(Self.schemes[1]))

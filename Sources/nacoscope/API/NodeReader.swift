@@ -1,46 +1,49 @@
+import Analysis
+import Alerts
 import Input
 import Primitives
 import Reports
 
 /// Asks one node a list of questions, one after the other, with those that follow from the answers.
 final class NodeReader {
-  let host: String
-  private(set) var api: APIVersion
-  private(set) var members: [Registry.Member] = []
-  private(set) var namespaces: [String] = []
-  private(set) var lists: Registry.Lists = [:]
-  /// Whether a namespace had several pages, so that a service may have moved between them unseen.
-  private(set) var wasPaged = false
+  /// The kind of a failure, where the caller adds to its reason.
+  enum Cause {
+    /// No HTTP response arrived.
+    case unreachable
+    /// The login is missing, or lacks a permission.
+    case denied
+    case other
+  }
+
+  let node: APINode
+  private(set) var answers = NodeAnswers()
+  private(set) var failure: (reason: Report.Text, cause: Cause)?
   private(set) var requestCount = 0
-  private(set) var failure: Report.Text?
-  /// Whether the failure is that no HTTP response arrived.
-  private(set) var isUnreachable = false
+  /// Whether the node did not find a service that it was asked for.
+  private(set) var missedService = false
   /// The time of the last answer, in ms since the epoch.
   private(set) var answeredAt = WallClock.milliseconds
 
-  private let base: String
-  private let login: APILogin
+  /// The next question is the last element.
   private var pending: [APIQuestion]
   private var running: (question: APIQuestion, token: String?, request: APIRequest)?
-  private var mayTryOtherAPI: Bool
-  private var itemCount = 0
+  /// The IP or ip:port that a deploy check is about.
+  private let watched: String?
+  private var hasAskedPublishers = false
   /// The refusals since the last answer; a node that refuses every new token must not cause endless logins.
   private var refusalCount = 0
+  /// The statuses of the requests since the last answer that found no such path.
+  private var wrongPaths: [Int] = []
 
   /// The maximum number of services and instances on a node.
   private static let maxItems = 500_000
 
   var isDone: Bool { pending.isEmpty }
   var descriptor: Int32? { running?.request.descriptor }
+  private var login: APILogin { node.login }
 
-  init(
-    _ host: String, like entry: NacosAddress, api: APIVersion, login: APILogin,
-    asking questions: [APIQuestion]
-  ) {
-    (self.host, base, self.api, self.login) = (host, entry.baseURL(of: host), api, login)
-    // The next question is the last element.
-    pending = questions.reversed()
-    mayTryOtherAPI = questions == [.members]
+  init(_ node: APINode, asking questions: [APIQuestion], watched: String? = nil) {
+    (self.node, self.watched, pending) = (node, watched, questions.reversed())
   }
 
   deinit { if running?.question == .login { login.isPending = false } }
@@ -51,83 +54,158 @@ final class NodeReader {
       guard let outcome = request.poll() else { return }
       running = nil
       if question == .login { login.isPending = false }
-      switch outcome {
-      case .answered(let response): handle(response, to: question, token: token)
-      case .tooLarge: fail(APIWords.tooLarge(size: APIRequest.maxBytes >> 20))
-      case .unreachable(let reason):
-        isUnreachable = true
-        fail((reason.en, reason.zh))
-      }
+      handle(outcome, of: question, token: token)
     }
+    if pending.isEmpty, failure == nil, !hasAskedPublishers { askPublishers() }
+    while let next = pending.last, node.refusedPaths.contains(next.path(node.api)) { skip(next) }
     guard var question = pending.last else { return }
-    if let refusal = login.refusal { return fail((refusal.en, refusal.zh)) }
-    if login.isDue {
+    if let refusal = login.refusal(for: node.host) {
+      return fail((refusal.en, refusal.zh), .denied)
+    }
+    if login.isDue(for: node.host) {
       guard !login.isPending else { return }
       (question, login.isPending) = (.login, true)
     }
-    let token = question == .login ? nil : login.token
+    let token = question == .login ? nil : login.token(for: node.host)
     let request = APIRequest(
-      url: base + question.path(api) + question.query(api), token: token,
+      url: node.baseURL + question.path(node.api) + question.query(node.api), token: token,
       form: question == .login ? login.form : nil)
     running = (question, token, request)
     requestCount += 1
   }
 
-  private func fail(_ reason: Bilingual) {
-    (failure, pending, lists) = (Report.Text(reason), [], [:])
+  /// Asks who holds each offline instance at the watched address.
+  private func askPublishers() {
+    hasAskedPublishers = true
+    guard let watched, node.version?.hasPrefix("1.") != true else { return }
+    for (service, instances) in answers.lists where service.canBeAskedFor {
+      for (address, listing) in instances
+      where listing.state == .offline && address.matches(watched) {
+        pending.append(.publishers(service, address))
+      }
+    }
+  }
+
+  private func fail(_ reason: Bilingual, _ cause: Cause = .other) {
+    (failure, pending, answers.lists) = ((Report.Text(reason), cause), [], [:])
+  }
+
+  /// Gives up an optional question.
+  private func skip(_ question: APIQuestion) {
+    pending.removeLast()
+    refusalCount = 0
+    if question == .serviceNames { pending.append(.namespaces) }
+  }
+
+  private func handle(_ outcome: APIRequest.Outcome, of question: APIQuestion, token: String?) {
+    switch (outcome, question) {
+    case (.answered(let response), .login): handleLogin(response)
+    case (.answered(let response), _): handle(response, to: question, token: token)
+    // The list of namespaces needs the database, and the registry does not.
+    case (_, .namespaces): skip(question)
+    case (.tooLarge, .page(let namespace, _, APIQuestion.wholePage)),
+      (.timedOut, .page(let namespace, _, APIQuestion.wholePage)):
+      node.pageSize = APIQuestion.smallPage
+      pending.removeLast()
+      pending += node.pages(of: namespace, isCheck: watched != nil)
+    case (.tooLarge, _): fail(APIWords.tooLarge(size: APIRequest.maxBytes >> 20))
+    case (.noTLS, _): fail(APIWords.noTLS(host: node.host))
+    case (.timedOut, _):
+      fail((WordingAlert.noAnswer.text.en, WordingAlert.noAnswer.text.zh), .unreachable)
+    case (.unreachable(let reason), _): fail((reason.en, reason.zh), .unreachable)
+    }
+  }
+
+  private func handleLogin(_ response: APIRequest.Response) {
+    switch response.status {
+    case 200:
+      guard let token = try? APIAnswer(response.body).token() else {
+        return login.refuse(status: 200)
+      }
+      login.accept(token.text, lifeSeconds: token.lifeSeconds, from: node.host)
+    // 3.0 answers a wrong password with 500.
+    case 400, 401, 403, 500: login.refuse(status: response.status)
+    default: handleError(response, of: .login)
+    }
   }
 
   private func handle(_ response: APIRequest.Response, to question: APIQuestion, token: String?) {
-    let (status, path) = (response.status, question.path(api))
+    let path = question.path(node.api)
     answeredAt = WallClock.milliseconds
-    switch (question, status) {
+    switch (question, response.status) {
     case (_, 200):
-      if question != .login { (_, refusalCount) = (pending.removeLast(), 0) }
-      do { try read(APIAnswer(response.body), to: question) } catch {
-        return fail(APIWords.notUnderstood(path: path))
+      guard let next = try? answers.add(response.body, to: question, node.api) else {
+        guard question.isRequired else { return skip(question) }
+        // 2.0.0 and 2.0.1 answer a page with instances with nothing (`pageListServiceDetail`).
+        let release = node.version.flatMap {
+          $0.hasPrefix("2.0.") && response.body.isEmpty ? $0 : nil
+        }
+        return fail(
+          release.map(APIWords.unsupported(version:)) ?? APIWords.notUnderstood(path: path))
       }
-      if itemCount > Self.maxItems { fail(APIWords.tooManyInstances(count: Self.maxItems)) }
+      pending.removeLast()
+      pending += next
+      (refusalCount, wrongPaths) = (0, [])
+      if answers.itemCount > Self.maxItems { fail(APIWords.tooManyInstances(count: Self.maxItems)) }
     case (.clusters, _) where APIAnswer.meansNotFound(response),
       (.instances, _) where APIAnswer.meansNotFound(response):
       pending.removeLast()
-    // 3.0 answers a wrong password with 500.
-    case (.login, 401), (.login, 403), (.login, 500):
-      login.refusal = Report.Text(APIWords.wrongLogin(status: status))
+      missedService = true
     case (_, 401), (_, 403):
       refusalCount += 1
-      guard refusalCount > 2 || !login.shouldRetry(refused: token) else { return }
-      fail(login.form == nil ? APIWords.needsLogin : APIWords.forbidden(path: path))
-    case (_, 404), (_, 410):
-      guard mayTryOtherAPI else { return fail(APIWords.noAPI(path: base + path, status: status)) }
-      (api, mayTryOtherAPI) = (api == .v1 ? .v3 : .v1, false)
-    case (_, 300..<400): fail(APIWords.redirect(status: status))
-    default: fail(APIWords.failed(path: path, status: status))
+      guard refusalCount > 3 || !login.shouldRetry(refused: token, by: node.host) else { return }
+      guard question.isRequired else { return refuse(question) }
+      fail(denial(of: question), .denied)
+    case (_, 404), (_, 405), (_, 410), (_, 501):
+      if question.isRequired { handleError(response, of: question) } else { refuse(question) }
+    default:
+      if question.isRequired { handleError(response, of: question) } else { skip(question) }
     }
   }
 
-  private func read(_ answer: APIAnswer, to question: APIQuestion) throws {
-    switch question {
-    case .login:
-      let token = try answer.token()
-      login.accept(token.text, lifeSeconds: token.lifeSeconds)
-    case .members: members = try answer.members()
-    case .namespaces: namespaces = try answer.namespaces()
-    case .page(let namespace, let number):
-      let page = try answer.page(of: namespace, api)
-      var hasNew = false
-      for (service, instances) in page where lists.updateValue(instances, forKey: service) == nil {
-        itemCount += 1 + instances.count
-        hasNew = true
-      }
-      // A list that fits one page is returned for every number, and 2.x repeats page 0 as page 1.
-      guard page.count >= APIQuestion.pageSize, hasNew || number == 1 else { return }
-      wasPaged = true
-      pending.append(.page(namespace: namespace, number: number + 1))
-    case .clusters(let service):
-      let clusters = try answer.clusters(api)
-      guard clusters.count <= APIQuestion.pageSize else { throw APIAnswer.Invalid() }
-      pending += clusters.map { .instances(service, cluster: $0) }
-    case .instances(let service, _): try answer.addInstances(api, to: &lists[service, default: [:]])
+  /// Gives up an optional question for as long as the node runs this version.
+  private func refuse(_ question: APIQuestion) {
+    node.refusedPaths.insert(question.path(node.api))
+    skip(question)
+  }
+
+  private func denial(of question: APIQuestion) -> Bilingual {
+    guard login.hasCredentials else { return APIWords.needsLogin }
+    if case .page(let namespace, _, _) = question {
+      return APIWords.forbiddenNamespace(namespace: namespace)
     }
+    return login.form == nil
+      ? APIWords.wrongToken : APIWords.forbidden(path: question.path(node.api))
+  }
+
+  private func handleError(_ response: APIRequest.Response, of question: APIQuestion) {
+    let (status, path) = (response.status, question.path(node.api))
+    switch (question, status) {
+    case (_, 404), (_, 410):
+      wrongPaths.append(status)
+      // Behind a load balancer each request may reach another release, and only 3.x answers with 410.
+      let limit = ![.members, .login].contains(question) ? 1 : wrongPaths.contains(410) ? 8 : 2
+      guard wrongPaths.count < limit else {
+        return fail(APIWords.noAPI(path: node.baseURL + path, status: status))
+      }
+      if !wrongPaths.count.isMultiple(of: 2) { node.api = node.api == .v1 ? .v3 : .v1 }
+    case (_, 300..<400): fail(APIWords.redirect(status: status))
+    case (.page(let namespace, _, _), 400): fail(APIWords.badNamespace(namespace: namespace))
+    default:
+      let reason = question == .login ? "" : login.withoutSecrets(APIAnswer.reason(response))
+      fail(
+        reason.isEmpty
+          ? APIWords.failed(path: path, status: status)
+          : APIWords.failedWith(path: path, status: status, reason: reason.clipped(to: 200)))
+    }
+  }
+}
+
+extension APINode {
+  /// The questions that read a namespace; a check reads small pages twice, because a service can move between them.
+  func pages(of namespace: String, isCheck: Bool) -> [APIQuestion] {
+    Array(
+      repeating: .page(namespace: namespace, number: api.firstPage, size: pageSize),
+      count: isCheck && pageSize == APIQuestion.smallPage ? 2 : 1)
   }
 }

@@ -14,13 +14,15 @@ final class RegistryMonitor {
 
   private let reader: ClusterReader
   private let intervalMs: Int64
-  private let lastingMs: Int64
+  private let patience: Registry.Patience
+  private let follows: Bool
   private let check: (expectation: StatusExpectation, service: String?)?
   private let isCancelled: () -> Bool
   /// The monotonic time of the next read in ms, and its services; nil stands for all.
   private var next: (at: Int64, services: Set<Registry.Service>?) = (.min, nil)
   /// The monotonic times in ms at which the last full read began, and the last read ended.
   private var (lastFullRead, lastEnd): (Int64, Int64) = (0, 0)
+  private var nextFullRead: Int64 = 0
   /// Whether the last read only looked again at a part of the full read before it.
   private var isSecondLook = false
   private var isFull = false
@@ -28,6 +30,10 @@ final class RegistryMonitor {
   static let stateSection = "registry-differences/1"
   /// More services than this cost a node less in a full read.
   private static let maxSingleServices = 10
+  /// With more instances, a waiting check does not read everything again before it passes.
+  private static let largeRegistry = 10_000
+  /// How long a live command waits before it reports a fault of the members, which a restart also shows, in ms.
+  private static let restartMs: Int64 = 30_000
   /// The time between two reads of a waiting check that has to read everything, in ms.
   private static let searchIntervalMs: Int64 = 5_000
 
@@ -50,7 +56,10 @@ final class RegistryMonitor {
     check = options.status?.expectation.map { ($0, options.status?.query.service) }
     isCancelled = { processEnvironment.signal() != 0 }
     // Nodes apply a change up to 2 s apart. An alert waits longer than a person does, and a check fails at once.
-    lastingMs = check != nil ? 0 : options.follows ? 5_000 : 3_000
+    let lastingMs: Int64 = check != nil ? 0 : options.follows ? 5_000 : 3_000
+    follows = check == nil && options.follows && options.untilIdleMilliseconds == nil
+    patience = Registry.Patience(
+      differenceMs: lastingMs, faultMs: follows ? Self.restartMs : lastingMs)
     let names = (options.cluster?.nodes ?? []).flatMap { node in
       node.addresses.compactMap(MemberList.urlHost).map { ($0, node.name) }
     }
@@ -59,7 +68,7 @@ final class RegistryMonitor {
       options.zones.last { $0.node == nil }?.minutesEast ?? options.machineZoneMinutes)
     reader = ClusterReader(
       api, continuing: registry, names: Dictionary(firstOf: names),
-      watched: check?.expectation.address, lastingMs: lastingMs, processEnvironment.environment)
+      watched: check?.expectation.address, patience, processEnvironment.environment)
   }
 
   /// Starts a read if one is due, and advances it.
@@ -82,10 +91,15 @@ final class RegistryMonitor {
 
   /// Reads the whole registry, and looks again at whatever that leaves in doubt.
   ///
-  /// Does nothing if that has just happened.
+  /// Does nothing if that has just happened, or if the registry is large and every member found the services asked for.
   func readOnce() {
     while reader.isReading, step() {}
-    if readCount > 0, !(isFull || isSecondLook) || MonotonicClock.milliseconds - lastEnd > 1_000 {
+    let isSpared =
+      registry.instanceCount > Self.largeRegistry && !reader.missedService
+      && registry.doubts.isEmpty
+    if readCount > 0, !isSpared,
+      !(isFull || isSecondLook) || MonotonicClock.milliseconds - lastEnd > 1_000
+    {
       (next, hasSettled, isFull) = ((lastEnd + 1_000, nil), false, false)
     }
     finishFirstRead()
@@ -110,8 +124,11 @@ final class RegistryMonitor {
   }
 
   private var needsSecondLook: Bool {
-    check == nil ? !registry.unconfirmedServices.isEmpty : reader.wasPaged && !inQuestion.isEmpty
+    check == nil && (!registry.unconfirmedServices.isEmpty || awaitsMembers)
   }
+
+  /// A live command confirms a fault of the members with its next regular reads.
+  private var awaitsMembers: Bool { !follows && registry.hasUnconfirmedFault }
 
   /// The services of the instance that a check waits for or, while none has it, the one that the user named.
   private var inQuestion: Set<Registry.Service> {
@@ -122,24 +139,31 @@ final class RegistryMonitor {
   }
 
   private func schedule() {
+    // Reading takes at most a tenth of the time.
+    let restMs = isFull ? 9 * reader.cost.milliseconds : 0
+    if isFull { nextFullRead = max(lastFullRead + intervalMs, lastEnd + restMs) }
     if isFull, !isSecondLook, needsSecondLook {
-      let unconfirmed = registry.unconfirmedServices
+      let services = registry.unconfirmedServices
+      let isFew =
+        services.count <= Self.maxSingleServices && services.allSatisfy(\.canBeAskedFor)
+        && !awaitsMembers
       // The margin covers the difference between the two clocks.
-      next =
-        check != nil
-        ? (lastEnd + 1_000, inQuestion)
-        : (lastEnd + lastingMs + 20, unconfirmed.count > Self.maxSingleServices ? nil : unconfirmed)
+      let waitMs = max(registry.confirmationMs(patience) + 20, follows && !isFew ? restMs : 0)
+      next = (lastEnd + waitMs, isFew ? services : nil)
       return
     }
     hasSettled = true
     if check == nil {
-      next = (max(lastFullRead + intervalMs, lastEnd + 500), nil)
-    } else if case let services = inQuestion, !services.isEmpty, registry.isComplete {
+      next = (max(nextFullRead, lastEnd + 500), nil)
+    } else if case let services = inQuestion, !services.isEmpty,
+      services.allSatisfy(\.canBeAskedFor),
+      registry.isComplete, registry.doubts.isEmpty
+    {
       // On average a member gets one request a second, unless the address has many services.
-      let requests = isFull ? 1 : Int64(reader.requestCount)
+      let requests = isFull ? 1 : Int64(reader.cost.requests)
       next = (lastEnd + min(max(requests, 1) * 1_000, Self.searchIntervalMs), services)
     } else {
-      next = (lastEnd + Self.searchIntervalMs, nil)
+      next = (lastEnd + max(Self.searchIntervalMs, restMs), nil)
     }
   }
 }

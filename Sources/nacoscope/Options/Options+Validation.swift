@@ -38,6 +38,9 @@ extension Options {
     _ parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment
   ) {
     var operands = parsed.operands[...]
+    if ["analyze", "status", "follow", "collect"].contains(parsed.command.words.first) {
+      operands = Options.withNacosAddresses(parsed, exists: processEnvironment.exists)[...]
+    }
     switch parsed.command.words.first {
     case "analyze", "status":
       about = parsed.text("about").map { IPAddress.canonical($0) }
@@ -67,6 +70,21 @@ extension Options {
     default: return
     }
     sources = operands.map { Source($0, exists: processEnvironment.exists) }
+  }
+
+  /// The operands, with other spellings of a server's address as `nacos://`.
+  ///
+  /// Without another source, `HOST:PORT` is a server if it is the only operand or has the usual port.
+  private static func withNacosAddresses(_ parsed: ParsedArguments, exists: (String) -> Bool)
+    -> [String]
+  {
+    let hasSource =
+      parsed.text("cluster") != nil
+      || parsed.operands.contains { $0 == "-" || $0.contains { "=/".contains($0) } || exists($0) }
+    return parsed.operands.map { word in
+      let isServer = !hasSource && (parsed.operands.count == 1 || word.hasSuffix(":8848"))
+      return exists(word) ? word : NacosAddress.source(spelled: word, isServer: isServer) ?? word
+    }
   }
 
   private mutating func readResult(

@@ -163,16 +163,39 @@ patterns:
       - line: 'Node <naming_service_metadata/10.77.0.3:7848> start vote and grant vote self, term=0.'
       - line: 'Node <lock_acquire_service_v2/10.77.0.2:7848> start vote and grant vote self, term=0.'
   - id: alipay-jraft.node-init
+    says: {en: 'a raft group begins on this node, from the data that it has stored', zh: 'Raft 组按本节点保存的数据启动'}
+    level: INFO
+    match: '^Node <(?<raftGroup>[^/>]+)/[^>]+> init, term=(?<term>\d+), .*$'
+    event: raft-initialized
+    source: {class: 'NodeImpl', versions: 'all'}
+    samples:
+      - line: 'Node <lock_acquire_service_v2/10.77.0.1:7848> init, term=0, lastLogId=LogId [index=0, term=0], conf=10.77.0.2:7848,10.77.0.3:7848,10.77.0.1:7848, oldConf=.'
+        fields: {raftGroup: 'lock_acquire_service_v2', term: '0'}
+  - id: alipay-jraft.node-lifecycle
     says: {en: 'a raft group begins or ends on this node', zh: 'Raft 组在本节点启动或关闭'}
     level: INFO
-    match: '^Node <[^/>]+/[^>]+> (?:init, term=\d+, .*|init ballot box''s lastCommittedIndex=\d+\.|shutdown, currTerm=\d+ state=\w+\.|is not in active state, currTerm=\d+\.)$'
+    match: '^Node <[^/>]+/[^>]+> (?:init ballot box''s lastCommittedIndex=\d+\.|shutdown, currTerm=\d+ state=\w+\.)$'
     source: {class: 'NodeImpl', versions: 'all'}
     samples:
       - line: 'Node <nacos_config/10.77.0.1:7848> init ballot box''s lastCommittedIndex=0.'
       - line: 'Node <nacos_config/10.77.0.3:7848> shutdown, currTerm=1 state=STATE_LEADER.'
+  - id: alipay-jraft.group-inactive
+    says: {en: 'a raft group of this node is not active: normal while it starts or stops, a fault if it goes on', zh: '本节点的 Raft 组未处于活动状态：启动或停止时属正常，持续出现则是故障'}
+    level: WARN
+    match: '^Node <(?<raftGroup>[^/>]+)/[^>]+> is not in active state, currTerm=\d+\.$'
+    trouble:
+      severity: critical
+      after: {count: 3, seconds: 30}
+      about: raftGroup
+      unless: [starting]
+      title: {en: 'the raft group {raftGroup} is not active on {node}', zh: 'Raft 组 {raftGroup} 在 {node} 上未处于活动状态'}
+      cause: {en: 'The group stopped on this node after an error, and refuses what its leader sends. The node gets none of its changes; for naming_instance_metadata these are the offline states and weights.', zh: '该组在本节点上因错误而停止，不再接受 Leader 发来的内容。本节点收不到该组的任何变更；对 naming_instance_metadata 而言即下线状态和权重。'}
+      remedy: {en: 'Find the first error before these lines in alipay-jraft.log and protocol-raft.log, fix its cause, and restart {node}.', zh: '请在 alipay-jraft.log 和 protocol-raft.log 中找到这些行之前的第一条错误，排除其原因后重启 {node}。'}
+      see: https://github.com/alibaba/nacos/issues/11178
+    source: {class: 'NodeImpl', versions: 'all'}
+    samples:
       - line: 'Node <naming_persistent_service/10.77.0.1:7848> is not in active state, currTerm=1.'
-      - line: 'Node <lock_acquire_service_v2/10.77.0.1:7848> init ballot box''s lastCommittedIndex=0.'
-      - line: 'Node <lock_acquire_service_v2/10.77.0.1:7848> init, term=0, lastLogId=LogId [index=0, term=0], conf=10.77.0.2:7848,10.77.0.3:7848,10.77.0.1:7848, oldConf=.'
+        fields: {raftGroup: 'naming_persistent_service'}
   - id: alipay-jraft.vote-unreachable
     says: {en: 'another node could not be asked for its vote', zh: '无法向其它节点请求投票'}
     level: WARN
@@ -221,7 +244,8 @@ patterns:
         fields: {peer: '10.77.0.3:7848'}
   - id: alipay-jraft.log-empty
     says: {en: 'the raft log of this node is empty and the leader fills it; that is normal for a new node, but after a restart it means that data/ was lost and belongs on a persistent volume', zh: '本节点的 Raft 日志为空，Leader 正在补齐；新节点属于正常现象，若发生在重启后，说明 data/ 已丢失，应放到持久卷上'}
-    match: '^Node <[^/>]+/[^>]+> reject term_unmatched AppendEntriesRequest from [^,]+, .*lastLogIndex=0,.*$'
+    match: '^Node <(?<raftGroup>[^/>]+)/[^>]+> reject term_unmatched AppendEntriesRequest from [^,]+, (?:term=(?<term>\d+), prevLogIndex=(?<size>\d+), )?.*lastLogIndex=0,.*$'
+    event: raft-log-empty
     level: WARN
     trouble:
       severity: notice
@@ -233,6 +257,7 @@ patterns:
     source: {class: 'NodeImpl', versions: 'all'}
     samples:
       - line: 'Node <naming_instance_metadata/10.77.0.3:7848> reject term_unmatched AppendEntriesRequest from 10.77.0.1:7848, term=2, prevLogIndex=9, prevLogTerm=2, localPrevLogTerm=0, lastLogIndex=0, entriesSize=0.'
+        fields: {raftGroup: 'naming_instance_metadata', term: '2', size: '9'}
   - id: alipay-jraft.append-rejected
     says: {en: 'a follower is catching up, or an old leader still sends', zh: 'Follower 追赶中，或旧 Leader 仍在发送'}
     level: WARN
@@ -378,21 +403,25 @@ patterns:
       - line: 'A timeout read-index response finally returned: Status[OK].'
       - line: 'Run timer failed: JRaft-ElectionTimer'
   - id: alipay-jraft.not-a-member
-    says: {en: 'this node may not vote: its raft group knows other addresses', zh: '本节点不能投票：Raft 组记录的是其他地址'}
+    says: {en: 'this node may not vote: its raft group consists of other addresses', zh: '本节点不能投票：Raft 组由其他地址组成'}
     level: WARN
-    match: '^Node <(?<raftGroup>[^/>]+)/(?<address>[^>]+)> can''t do preVote as it is not in conf <ConfigurationEntry \[id=LogId \[index=\d{1,20}, term=\d{1,20}\], conf=(?<name>[^\],>]++).*$'
+    match: '^Node <(?<raftGroup>[^/>]+)/(?<address>[^>]+)> can''t do preVote as it is not in conf <ConfigurationEntry \[id=LogId \[index=\d{1,20}, term=\d{1,20}\], conf=(?<members>[^\]> ]*[^\]> ,]).*$'
+    event: raft-excluded
     trouble:
       severity: critical
       lasting: true
-      title: {en: 'the address of {node} changed: its raft groups know {name}, and it now calls itself {address}', zh: '{node} 的地址变了：Raft 组中记录的是 {name}，而它现在自称 {address}'}
-      cause: {en: 'With the new address the node cannot vote, so there is no leader. Nobody can take an instance offline or online, or change its weight; ephemeral instances still register.', zh: '因此它不能投票，也就没有 Leader：无法对实例上下线或修改权重；临时实例仍可注册。'}
-      remedy: {en: 'Until this is mended, raft has no leader. Give it back the old address (nacos.server.ip) and the old port (server.port, which is the raft port + 1000).', zh: '修复之前 Raft 选不出 Leader。请恢复原来的地址（nacos.server.ip）和端口（server.port，即 Raft 端口 + 1000）。'}
+      unless: [disturbed]
+      title: {en: '{node} is not in its raft group: that consists of {members}, and the node calls itself {address}', zh: '{node} 不在自己的 Raft 组中：该组由 {members} 组成，而它自称 {address}'}
+      cause: {en: 'Either its address changed, or it was removed from the group. It gets no offline state or weight; if most addresses changed, there is no leader and nobody can set them. Ephemeral instances still register.', zh: '要么它的地址变了，要么它被移出了该组。它收不到下线状态和权重；若多数地址都变了，则没有 Leader，这些内容都无法修改。临时实例仍可注册。'}
+      remedy: {en: 'Compare those addresses with conf/cluster.conf. If they belong to the other nodes, restart {node}: it then joins again. If they are old, give back the old address (nacos.server.ip) and port (server.port, the raft port + 1000); in a cluster, resetPeers on every node also works.', zh: '请将这些地址与 conf/cluster.conf 对照。若它们属于其他节点，重启 {node} 即可重新加入。若是旧地址，请恢复原来的地址（nacos.server.ip）和端口（server.port，即 Raft 端口 + 1000）；集群中也可以在每个节点上执行 resetPeers。'}
       last-resort: {risk: raft-standalone, en: 'If that is not possible', zh: '若无法做到'}
       see: https://github.com/alibaba/nacos/issues/9700
     source: {class: 'NodeImpl', versions: '>=1.3.0'}
     samples:
       - line: 'Node <naming_instance_metadata/10.0.0.1:7848> can''t do preVote as it is not in conf <ConfigurationEntry [id=LogId [index=9, term=3], conf=10.0.9.1:7848, oldConf=]>.'
-        fields: {raftGroup: 'naming_instance_metadata', address: '10.0.0.1:7848', name: '10.0.9.1:7848'}
+        fields: {raftGroup: 'naming_instance_metadata', address: '10.0.0.1:7848', members: '10.0.9.1:7848'}
+      - line: 'Node <naming_service_metadata/10.77.0.3:7848> can''t do preVote as it is not in conf <ConfigurationEntry [id=LogId [index=3, term=1], conf=10.77.0.2:7848,10.77.0.1:7848, oldConf=]>.'
+        fields: {raftGroup: 'naming_service_metadata', address: '10.77.0.3:7848', members: '10.77.0.2:7848,10.77.0.1:7848'}
   - id: alipay-jraft.node-other
     says: {en: 'a raft node reports about itself; what it means for naming is not resolved', zh: 'Raft 节点自身的消息，含义未细分'}
     match: '^Node <[^>]+> (?!can''t do preVote as it is not in conf <|become leader of group|term \d+ start preVote|ignore PreVoteRequest from [^,]+, term=\d+, currTerm=\d+, because|steps down when alive|received (?:invalid )?(?:PreVote|RequestVote|TimeoutNow)|start vote and|init, term|init ballot box|shutdown, currTerm|is not in active|PreVote to |RequestVote to |channel init failed|reject term_unmatched|ignore stale AppendEntries|target priority).+$'

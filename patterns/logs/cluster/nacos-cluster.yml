@@ -4,7 +4,7 @@ patterns:
   - id: nacos-cluster.report-failed
     says: {en: 'another node did not take this node''s report; it becomes suspicious', zh: '向其它节点上报失败，对方将被标为可疑'}
     level: ERROR
-    match: '^failed to report new info to target node(?: by (?:grpc|http))? : (?<peer>[^,]+), (?:error|result) :(?!.*I/O reactor ).*$'
+    match: '^failed to report new info to target node(?: by (?:(?<name>grpc)|http))? : (?<peer>[^,]+), (?:error|result) :(?!.*I/O reactor ).*$'
     event: member-report-failed
     trouble:
       severity: warning
@@ -20,7 +20,7 @@ patterns:
       - line: 'failed to report new info to target node : 10.77.0.3:8848, error : '
         fields: {peer: '10.77.0.3:8848'}
       - line: 'failed to report new info to target node by grpc : 10.77.0.3:8848, error : caused: Client not connected, current status:UNHEALTHY;'
-        fields: {peer: '10.77.0.3:8848'}
+        fields: {name: 'grpc', peer: '10.77.0.3:8848'}
       - line: 'failed to report new info to target node : 10.77.0.1:8848, error : '
         fields: {peer: '10.77.0.1:8848'}
       - line: 'failed to report new info to target node by http : 10.0.0.2:8848, error : java.net.ConnectException: Connection refused'

@@ -4,20 +4,20 @@ patterns:
   - id: protocol-raft.leader
     says: {en: 'a raft group has a new leader or members as this node sees it', zh: '本节点看到 Raft 组的 Leader 或成员变化'}
     level: INFO
-    match: '^This Raft event changes : RaftEvent\{groupId=''(?<raftGroup>[^'']*)'', leader=''(?<leader>[^'']*)'', term=(?<term>\d+|null), raftClusterInfo=\[.*\]\}$'
+    match: '^This Raft event changes : RaftEvent\{groupId=''(?<raftGroup>[^'']*)'', leader=''(?<leader>[^'']*)'', term=(?<term>\d+|null), raftClusterInfo=\[(?<members>.*)\]\}$'
     event: raft-leader
     source: {class: 'JRaftProtocol', versions: '>=1.3.0'}
     samples:
       - line: 'This Raft event changes : RaftEvent{groupId=''nacos_config'', leader=''10.77.0.3:7848'', term=1, raftClusterInfo=[10.77.0.2:7848, 10.77.0.3:7848, 10.77.0.1:7848]}'
-        fields: {raftGroup: 'nacos_config', leader: '10.77.0.3:7848', term: '1'}
+        fields: {raftGroup: 'nacos_config', leader: '10.77.0.3:7848', term: '1', members: '10.77.0.2:7848, 10.77.0.3:7848, 10.77.0.1:7848'}
       - line: 'This Raft event changes : RaftEvent{groupId=''naming_service_metadata'', leader=''10.77.0.3:7848'', term=1, raftClusterInfo=[10.77.0.2:7848, 10.77.0.3:7848, 10.77.0.1:7848]}'
-        fields: {raftGroup: 'naming_service_metadata', leader: '10.77.0.3:7848', term: '1'}
+        fields: {raftGroup: 'naming_service_metadata', leader: '10.77.0.3:7848', term: '1', members: '10.77.0.2:7848, 10.77.0.3:7848, 10.77.0.1:7848'}
       - line: 'This Raft event changes : RaftEvent{groupId=''lock_acquire_service_v2'', leader=''10.77.0.2:7848'', term=1, raftClusterInfo=[10.77.0.2:7848, 10.77.0.3:7848, 10.77.0.1:7848]}'
-        fields: {raftGroup: 'lock_acquire_service_v2', leader: '10.77.0.2:7848', term: '1'}
+        fields: {raftGroup: 'lock_acquire_service_v2', leader: '10.77.0.2:7848', term: '1', members: '10.77.0.2:7848, 10.77.0.3:7848, 10.77.0.1:7848'}
       - line: 'This Raft event changes : RaftEvent{groupId=''naming_instance_metadata'', leader=''10.77.0.3:7848'', term=1, raftClusterInfo=[10.77.0.2:7848, 10.77.0.3:7848, 10.77.0.1:7848]}'
-        fields: {raftGroup: 'naming_instance_metadata', leader: '10.77.0.3:7848', term: '1'}
+        fields: {raftGroup: 'naming_instance_metadata', leader: '10.77.0.3:7848', term: '1', members: '10.77.0.2:7848, 10.77.0.3:7848, 10.77.0.1:7848'}
       - line: 'This Raft event changes : RaftEvent{groupId=''nacos_config'', leader=''10.77.0.3:7848'', term=null, raftClusterInfo=[10.77.0.2:7848, 10.77.0.3:7848, 10.77.0.1:7848]}'
-        fields: {raftGroup: 'nacos_config', leader: '10.77.0.3:7848', term: 'null'}
+        fields: {raftGroup: 'nacos_config', leader: '10.77.0.3:7848', term: 'null', members: '10.77.0.2:7848, 10.77.0.3:7848, 10.77.0.1:7848'}
   - id: protocol-raft.self-address
     says: {en: 'this node names its own raft address', zh: '本节点报告自己的 Raft 地址'}
     level: INFO
@@ -83,7 +83,7 @@ patterns:
       title: {en: '{node} cannot join a raft group', zh: '{node} 无法加入 Raft 组'}
       cause: {en: 'The group has no leader, or this node is not a member of it. The node tries again every second. Until it joins, it cannot change the offline state, weight or metadata of an instance.', zh: '该节点每秒重试。在该组没有 Leader 或本节点未加入期间，无法经本节点修改实例的上下线状态、权重或元数据。'}
       remedy: {en: 'Check that most members run, that each reaches port 7848 of the others (8848 - 1000), and that cluster.conf is the same on all.', zh: '确认多数成员在运行，彼此能访问 7848 端口（8848 - 1000），且各节点 cluster.conf 一致。'}
-      last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
+      last-resort: {risk: raft-peers, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'JRaftServer', versions: '>=1.3.0'}
     samples:
       - line: 'Failed to join the cluster, retry...'

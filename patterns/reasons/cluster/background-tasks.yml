@@ -258,7 +258,7 @@ patterns:
       title: {en: 'the address of a node has a dot at its end, so the cluster may count that node twice', zh: '节点地址末尾多了一个点，集群可能把它当作两个节点'}
       cause: {en: 'The domain of the Kubernetes cluster was given with a dot at the end. To Nacos "…local.:{port}" and "…local:{port}" are two nodes, and votes fail.', zh: 'Kubernetes 集群域名末尾带了点。对 Nacos 来说“…local.:{port}”与“…local:{port}”是两个节点，选举会失败。'}
       remedy: {en: 'Look at the list of nodes in the console. If one is there with and without the dot, take the dot out of DOMAIN_NAME in the StatefulSet and out of NACOS_SERVERS, delete conf/cluster.conf in the pods, and restart all.', zh: '查看控制台的节点列表。若同一节点带点和不带点各出现一次，去掉 StatefulSet 中 DOMAIN_NAME 以及 NACOS_SERVERS 里末尾的点，删除各 Pod 中的 conf/cluster.conf，然后全部重启。'}
-      last-resort: {risk: raft-all, en: 'Only if raft then finds no leader', zh: '仅当之后 Raft 仍选不出 Leader 时'}
+      last-resort: {risk: raft-peers, en: 'If raft still has the old names', zh: '若 Raft 中仍是旧名称'}
       see: https://github.com/nacos-group/nacos-k8s/issues/320
     source: {class: 'Kubernetes', versions: 'all'}
     samples:

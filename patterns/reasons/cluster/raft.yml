@@ -24,7 +24,7 @@ patterns:
       title: {en: 'the raft group {name} of Nacos has no leader, so nothing can be taken offline or changed', zh: 'Nacos 的 Raft 组 {name} 没有 Leader，无法执行下线或修改'}
       cause: {en: 'During a start the election may simply not be over. Later on, in a cluster, most nodes are down or do not reach port 7848. On a single server its address has usually changed (another network, a new container), and raft still waits for the old one.', zh: '启动期间可能只是选主尚未完成。若持续出现，集群中多为多数节点未运行或 7848 端口不通；单机多为 IP 变化（换了网络、重建了容器），而 Raft 仍在等待旧地址。'}
       remedy: {en: 'Just after a start, wait a minute. In a cluster check that most nodes run and reach each other: nc -vz NODE 7848. Give each node a fixed address with nacos.inetutils.ip-address.', zh: '刚启动时请等待一分钟。集群请确认多数节点在运行且互通：nc -vz 节点 7848。用 nacos.inetutils.ip-address 固定各节点的地址。'}
-      last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
+      last-resort: {risk: raft-peers, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/JavaLionLi/plus-doc
     source: {class: 'JRaftServer', versions: '>=1.4.0'}
     samples:
@@ -648,7 +648,7 @@ patterns:
       title: {en: 'a raft group of the servers has no leader', zh: '服务端的一个 Raft 组没有 Leader'}
       cause: {en: 'Most of its members do not run or do not reach each other, or the group still uses old addresses of the nodes.', zh: '多数成员未运行或彼此不通，或该组仍记录着节点以前的地址。'}
       remedy: {en: 'Just after a start, wait a minute for the election. Then check that most nodes run and reach each other at port 7848 (8848 - 1000).', zh: '刚启动时请等待一分钟完成选主，再确认多数节点在运行且 7848 端口（8848 - 1000）互通。'}
-      last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
+      last-resort: {risk: raft-peers, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/alibaba/nacos/issues/10514
     source: {class: 'AbstractProcessor, ServerStatusManager', versions: '>=1.3.0', basis: log}
     samples:
@@ -757,7 +757,7 @@ patterns:
       title: {en: 'raft cannot reach one of its members', zh: 'Raft 无法访问某个成员'}
       cause: {en: 'That node is down, or its raft port (main port minus 1000, by default 7848) is closed. Raft also remembers its members in data/protocol, so it keeps calling a node that was removed or has a new address.', zh: '该节点未运行，或其 Raft 端口（主端口 -1000，默认 7848）不通。Raft 还会把成员记在 data/protocol 中，因此会一直访问已下线或已换地址的节点。'}
       remedy: {en: 'If that node belongs to the cluster, start it and test its raft port with nc -vz. If not, take it out of every cluster.conf, and out of raft: POST the command removePeer with the value IP:7848 as JSON to /nacos/v1/core/ops/raft (3.x: /nacos/v3/admin/core/ops/raft).', zh: '若该节点属于集群，请启动它并用 nc -vz 测试其 Raft 端口。若不属于，请从所有 cluster.conf 中删除，并从 Raft 中移除：向 /nacos/v1/core/ops/raft（3.x：/nacos/v3/admin/core/ops/raft）POST 一个 JSON，command 为 removePeer，value 为 IP:7848。'}
-      last-resort: {risk: raft-all, en: 'If that is not possible', zh: '若无法做到'}
+      last-resort: {risk: raft-peers, en: 'If that is not possible', zh: '若无法做到'}
       see: https://github.com/sofastack/sofa-jraft/issues/1146
     source: {class: 'jraft ReplicatorGroupImpl, GrpcClient', versions: 'all', basis: log}
     samples:
@@ -851,7 +851,7 @@ patterns:
       title: {en: 'the raft group {raftGroup} has no leader', zh: 'Raft 组 {raftGroup} 没有 Leader'}
       cause: {en: 'None of the members that were asked knew a leader.', zh: '被询问的成员都不知道 Leader。'}
       remedy: {en: 'Check that most members run and reach each other at port 7848, and start once without any -javaagent (SkyWalking).', zh: '确认多数成员在运行且彼此能访问 7848 端口，并去掉 -javaagent（SkyWalking）启动一次。'}
-      last-resort: {risk: raft-all, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
+      last-resort: {risk: raft-peers, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
     source: {class: 'CliServiceImpl, JRaftServer', versions: '>=1.3.0', basis: log}
     samples:
       - line: 'java.lang.IllegalStateException: Fail to get leader of group naming_instance_metadata, Unknown leader, Unknown leader, Unknown leader'

@@ -74,6 +74,9 @@ package struct Membership: Sendable {
   /// The cluster members that `node` currently knows, sorted; empty if unknown.
   package func list(of node: NodeID) -> [String] { lists[Int(node.rawValue)] }
 
+  /// The members that `node` was last configured with, healthy or not; empty if unknown.
+  package func configuredList(of node: NodeID) -> [String] { configured[Int(node.rawValue)] }
+
   /// The largest size of any node's member list, now or in a retained change.
   package var maxMemberCount: Int {
     changes.reduce(lists.reduce(0) { max($0, $1.count) }) { max($0, $1.before, $1.after) }

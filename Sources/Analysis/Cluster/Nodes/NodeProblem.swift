@@ -22,6 +22,16 @@ package struct NodeProblem: Sendable {
     case logHole = "log-hole"
     /// A node does not match its peers' member lists, or announces an address that none of them knows.
     case misconfigured
+    /// A node cannot reach several peers, and without their logs nothing shows which side is at fault.
+    case unreachable
+    /// A node runs and is a member of the cluster, but not of its raft groups.
+    case outsideRaft = "outside-raft"
+    /// The raft groups consist of addresses that the nodes no longer have.
+    case addressChanged = "address-changed"
+    /// No node knows a raft leader, and nothing shows why.
+    case leaderless
+    /// A node lacks many of the instances that all others list.
+    case missingCopy = "missing-copy"
   }
 
   package var kind: Kind
@@ -55,6 +65,12 @@ package struct NodeProblem: Sendable {
   package var isIntermittent = false
   /// True if the misconfigured nodes reject each other's server identity.
   package var isIdentityMismatch = false
+  /// The causes that nothing excludes, if there are several; `kind` is then the likeliest.
+  package var candidates: [NodeCause] = []
+  /// True if the logs of a node that was down begin with its start, as those of a replaced pod do.
+  package var lacksEarlierLogs = false
+  /// The raft groups that the nodes are not in.
+  package var groups: [String] = []
   /// The longest time that a request waited for a slow node, in ms; 0 if unknown.
   package var longest: Int64 = 0
   /// Indices of the findings that this problem caused.
@@ -72,17 +88,31 @@ package struct NodeProblem: Sendable {
   /// True if the problem stops registrations from being synchronised between nodes.
   package var blocksSync: Bool {
     switch kind {
-    case .cutOff, .link: true
+    case .cutOff, .link, .unreachable: true
     case .portClosed: isDataPort
     default: false
     }
+  }
+
+  /// True if the problem stops only what goes through raft.
+  package var isRaftOnly: Bool {
+    switch kind {
+    case .outsideRaft, .addressChanged, .leaderless: true
+    case .portClosed: !isDataPort
+    default: false
+    }
+  }
+
+  /// True if only the groups of persistent instances are affected, as on 1.4, so that an offline still works.
+  package var sparesOfflines: Bool {
+    !groups.isEmpty && groups.allSatisfy { $0 == Connectivity.persistentGroup }
   }
 
   /// True if the node's process did not run, so that it answered nobody.
   package var isUnresponsive: Bool { kind == .down || kind == .paused || kind == .silent }
 
   /// True if the affected nodes cannot reliably make or receive changes to instances.
-  package var blocksChanges: Bool { kind != .slow && kind != .logHole }
+  package var blocksChanges: Bool { kind != .slow && kind != .logHole && !sparesOfflines }
 
   /// True if `moment` lies within the problem's duration, extended by the given margins in ms.
   package func lasts(at moment: Instant, before: Int64, after behind: Int64) -> Bool {

@@ -338,6 +338,7 @@ package struct NodeState: Sendable {
       } else {
         min(versionLoggedAt, line.at) - (firstSeen ?? line.at) > NodeState.longestStart
           || !failedStartStops.isEmpty || hadEarlierProcess
+          || stopping.first?.at ?? .distantFuture < min(firstOfProcess, line.at)
       }
     if isAgain { restarts.append(line) }
     started.append(line)

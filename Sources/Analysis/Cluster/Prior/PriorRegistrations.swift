@@ -74,7 +74,7 @@ struct PriorRegistrations: Sendable {
 // What the beginning of the logs leaves open.
 extension ClusterState {
   /// How long the peers of a failed node keep its connections, in ms: `clientExpiredTime`, plus a check round.
-  static let deadConnectionMs: Int64 = 200_000
+  package static let deadConnectionMs: Int64 = 200_000
 
   /// True if naming-server.log covers the process that runs at `moment` from its start.
   package func isLoggedWhole(_ node: NodeID, at moment: Instant) -> Bool {

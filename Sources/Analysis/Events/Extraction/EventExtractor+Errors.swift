@@ -341,7 +341,9 @@ extension EventExtractor {
   private func text(
     _ fields: [(name: String, value: String)], in trouble: ErrorDefinition, _ prefix: String
   ) -> String {
-    fields.filter { trouble.hasPlaceholder($0.name) || $0.name == AdviceAddress.field }
-      .map { "\(prefix)\($0.name)=\($0.value)\n" }.joined()
+    fields.filter {
+      trouble.hasPlaceholder($0.name) || $0.name == AdviceAddress.field || AdviceAddress.isGRPC($0)
+    }
+    .map { "\(prefix)\($0.name)=\($0.value)\n" }.joined()
   }
 }

@@ -80,6 +80,9 @@ extension EventExtractor {
   private mutating func fill(_ event: inout Event, in buffer: Span<UInt8>, names: SymbolTable) {
     switch event.kind {
     case .raftLeader, .raftBecameLeader: fillLeader(&event, in: buffer, names: names)
+    case .raftMembers, .raftExcluded:
+      event.peer = EventExtractor.name(captured.address, in: buffer, names)
+      event.other = EventExtractor.name(captured.members, in: buffer, names)
     case .healthyListChanged, .memberList, .nodeStarting:
       fillMembers(&event, in: buffer, names: names)
     case .memberState, .selfUnlisted, .strangerReported, .portUnanswered:
@@ -96,8 +99,10 @@ extension EventExtractor {
     let isNone =
       range.isEmpty
       || ByteSearch.equals(buffer.extracting(Int(range.start)..<Int(range.end)), "null")
+    event.other = EventExtractor.name(captured.members, in: buffer, names)
     if isNone {
-      event.kind = .raftNoLeader
+      // `NacosStateMachine.onConfigurationCommitted` publishes the members without a leader.
+      event.kind = captured.members.exists ? .raftMembers : .raftNoLeader
     } else {
       event.peer = EventExtractor.name(range, in: buffer, names)
       if event.kind == .raftBecameLeader {

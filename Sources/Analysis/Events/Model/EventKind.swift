@@ -223,7 +223,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case healthyListChanged = "healthy-list-changed"
   /// A status report to another member failed (`failed to report new info to target node`).
   ///
-  /// Fields: peer.
+  /// Fields: peer, name = `grpc` if the report used that channel.
   case memberReportFailed = "member-report-failed"
   /// The node considers a member unhealthy (`report the metadata to the unhealthy node`).
   ///
@@ -337,7 +337,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case raftLeader = "raft-leader"
   /// The node became the leader of a raft group.
   ///
-  /// Fields: peer = the node itself, a = term, b = group size.
+  /// Fields: peer = the node itself, a = term, b = group size, other = the members.
   case raftBecameLeader = "raft-became-leader"
   /// The node sees no leader for a raft group.
   ///
@@ -363,6 +363,22 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: peer, a = consecutive errors.
   case raftRpcFailed = "raft-rpc-failed"
+  /// The node applied a list of members of a raft group; only the leader's latest one is current.
+  ///
+  /// Fields: other = the list. Pattern files name it `raft-leader`, with a leader of `null` and a member list.
+  case raftMembers = "raft-members"
+  /// The node may not vote, because the members of its raft group do not include its address.
+  ///
+  /// Fields: peer = the node itself, other = the members.
+  case raftExcluded = "raft-excluded"
+  /// The node started a raft group from its stored data.
+  ///
+  /// Fields: a = term.
+  case raftInitialized = "raft-initialized"
+  /// The node's raft log is empty, so it refused what the leader sent.
+  ///
+  /// Fields: a = the leader's term, c = the number of its entries.
+  case raftLogEmpty = "raft-log-empty"
   /// A raft entry could not be applied, because of a critical state machine error or a failed metadata operation.
   case raftApplyFailed = "raft-apply-failed"
 

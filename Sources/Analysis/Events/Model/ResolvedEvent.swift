@@ -92,7 +92,8 @@ extension Event {
     case .healthyListChanged, .memberList, .memberState, .nodeStarting:
       addMembers(&parts, names)
     case .raftLeader, .raftBecameLeader, .raftNoLeader, .raftPreVote, .raftPreVoteIgnored,
-      .raftStepDown, .raftRpcFailed, .raftApplyFailed, .voteRefused:
+      .raftStepDown, .raftRpcFailed, .raftApplyFailed, .voteRefused, .raftMembers, .raftExcluded,
+      .raftInitialized, .raftLogEmpty:
       addRaft(&parts, names)
     case .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled, .datumHealthy,
       .datumUnhealthy, .datumSame:
@@ -178,7 +179,9 @@ extension Event {
     parts.add("raftGroup", name, names)
     parts.add(kind == .raftLeader ? "leader" : "peer", peer, names)
     switch kind {
-    case .raftLeader, .raftBecameLeader, .raftPreVote: if a > 0 { parts.add("term", a) }
+    case .raftLeader, .raftBecameLeader, .raftPreVote, .raftInitialized, .raftLogEmpty:
+      if a > 0 { parts.add("term", a) }
+    case .raftMembers, .raftExcluded: parts.add("members", other, names)
     case .raftRpcFailed: parts.add("errors", a)
     case .voteRefused: parts.add("status", a)
     case .raftStepDown: if b == 1 { parts.add("lostMajority", true) }

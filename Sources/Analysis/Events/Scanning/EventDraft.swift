@@ -48,7 +48,7 @@ struct EventDraft: BitwiseCopyable, Sendable {
     case .none, .datum, .checksumRepair, .version, .raftLeader, .raftBecameLeader, .raftNoLeader,
       .healthyListChanged, .memberList, .nodeStarting, .memberState, .metadataExpired, .autoDelete,
       .autoDeleteFailed, .instanceList, .unlisted, .datumWeight, .changeChecked, .requestChecked,
-      .clientStarted:
+      .clientStarted, .raftMembers, .raftExcluded:
       false
     default: true
     }

@@ -7,6 +7,11 @@ package struct AdviceAddress {
   /// The default Nacos ports, which the advice in patterns assumes.
   package static let usualPorts = [7848, 8848, 9848, 9849]
 
+  /// Whether a captured field says that a request used gRPC, although the line names the main port of its target.
+  package static func isGRPC(_ field: (name: String, value: String)) -> Bool {
+    field == ("name", "grpc")
+  }
+
   /// Anybody can get text into a log, so only a plain host and port may enter a command.
   private static let address = LineExpression(
     known: #"(?:\w+://|[\w.-]*/)?(\w[\w.-]{0,120})(?::(\d{1,5}))?\z"#)

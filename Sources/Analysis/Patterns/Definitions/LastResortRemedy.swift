@@ -6,6 +6,7 @@ package struct LastResortRemedy: Equatable, Sendable {
     case data, security, derby
     case raftNode = "raft-node"
     case raftAll = "raft-all"
+    case raftPeers = "raft-peers"
     case raftStandalone = "raft-standalone"
   }
 
@@ -27,6 +28,7 @@ package struct LastResortRemedy: Equatable, Sendable {
     case .derby: RiskWords.derby(condition: text)
     case .raftNode: RiskWords.raftNode(condition: text, loss: loss, reset: reset)
     case .raftAll: RiskWords.raftAll(condition: text, loss: loss, reset: reset)
+    case .raftPeers: RiskWords.raftPeers(condition: text)
     case .raftStandalone: RiskWords.raftStandalone(condition: text, loss: loss, reset: reset)
     }
   }

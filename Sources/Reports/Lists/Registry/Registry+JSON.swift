@@ -18,11 +18,20 @@ extension Registry {
         json.member("address", member.address)
         json.member("name", member.name)
         json.member("version", member.version)
+        json.object("facts") { $0.facts(member.facts) }
       }
-      json.objects("failures", failures) { json, failure in
-        json.member("source", failure.source)
-        json.member("reason", failure.reason)
-        json.member("sinceMs", failure.since)
+      for (key, all) in [("failures", failures), ("doubts", doubts)] {
+        json.objects(key, all) { json, failure in
+          json.member("source", failure.source)
+          json.member("reason", failure.reason)
+          json.member("sinceMs", failure.since)
+        }
+      }
+      json.objects("notes", notes) { $0.member("text", $1) }
+      let starts = conditions.starts.merging(conditions.resumed, uniquingKeysWith: min)
+      json.objects("conditions", starts.sorted { $0.key < $1.key }) { json, one in
+        json.member("key", one.key)
+        json.member("sinceMs", one.value)
       }
       let all = Array(differences.open.values).sorted(
         on: \.instance.subject.order, by: <)
@@ -51,10 +60,11 @@ extension Registry {
     }
   }
 
-  /// A copy with only the lasting differences, which a restarted `follow` must not report again.
+  /// A copy with only the lasting differences and conditions, which a restarted `follow` must not report again.
   package var lastingDifferences: Registry {
     var copy = Registry()
     for one in differences.lasting { copy.differences.open[one.instance] = one }
+    copy.conditions.resumed = conditions.starts.merging(conditions.resumed, uniquingKeysWith: min)
     return copy
   }
 
@@ -72,7 +82,7 @@ extension Registry {
   private init(_ document: LazyJsonValue) throws(JsonError) {
     let parts = try document.members([
       "schema", "fromMs", "toMs", "zoneMinutes", "namespaces", "members", "failures", "differences",
-      "instances",
+      "instances", "doubts", "notes", "conditions",
     ])
     func part(_ index: Int) throws(JsonError) -> JsonValue { try need(parts[index]).value() }
     try check(try part(0).string == Self.schema)
@@ -84,14 +94,15 @@ extension Registry {
     for one in try part(5).elements {
       var member = Member(
         address: try need(one["address"]?.string), version: one["version"]?.string)
-      member.name = one["name"]?.string
+      (member.name, member.facts) = (one["name"]?.string, MemberFacts(one["facts"]))
       members.append(member)
     }
-    for one in try part(6).elements {
-      let reason = Report.Text(
-        en: try need(one["reason"]?["en"]?.string), zh: try need(one["reason"]?["zh"]?.string))
-      let (source, since) = (try need(one["source"]?.string), try need(one["sinceMs"]).time())
-      failures.append(Failure(source: source, reason: reason, since: since))
+    for one in try part(6).elements { failures.append(try one.failure()) }
+    // Files of earlier releases lack the keys after `instances`.
+    for one in try parts[9]?.value().elements ?? [] { doubts.append(try one.failure()) }
+    for one in try parts[10]?.value().elements ?? [] { notes.append(try need(one["text"]).text()) }
+    for one in try parts[11]?.value().elements ?? [] {
+      conditions.resumed[try need(one["key"]?.string)] = try need(one["sinceMs"]).time()
     }
     for index in members.indices
     where !failures.contains(where: { $0.source == members[index].address }) {
@@ -107,6 +118,10 @@ extension Registry {
         isLasting: try need(one["lasting"]?.bool))
     }
     for element in try need(parts[8]).elements() { try add(element.value()) }
+    if !members.isEmpty {
+      conditions.update(presentConditions, during: time...time, isComplete: isComplete) { _ in .max
+      }
+    }
   }
 
   private mutating func add(_ row: JsonValue) throws(JsonError) {
@@ -136,6 +151,16 @@ private func need(_ value: Int64?, in range: ClosedRange<Int64>) throws(JsonErro
 
 extension JsonValue {
   fileprivate func time() throws(JsonError) -> Int64 { try need(integer, in: 0...1 << 43) }
+
+  fileprivate func text() throws(JsonError) -> Report.Text {
+    Report.Text(en: try need(self["en"]?.string), zh: try need(self["zh"]?.string))
+  }
+
+  fileprivate func failure() throws(JsonError) -> Registry.Failure {
+    Registry.Failure(
+      source: try need(self["source"]?.string), reason: try need(self["reason"]).text(),
+      since: try need(self["sinceMs"]).time())
+  }
 
   fileprivate func strings() throws(JsonError) -> [String] {
     try elements.map { one throws(JsonError) in try need(one.string) }

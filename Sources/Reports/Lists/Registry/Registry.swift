@@ -1,3 +1,4 @@
+import Detectors
 package import Analysis
 
 /// The instance lists that the members of a cluster have returned during a run.
@@ -13,8 +14,8 @@ package struct Registry: Sendable {
   }
 
   package struct Address: Hashable, Sendable {
-    var ip: String
-    var port: Int
+    package let ip: String
+    package let port: Int
 
     package init(ip: String, port: Int) { (self.ip, self.port) = (ip, port) }
   }
@@ -25,6 +26,8 @@ package struct Registry: Sendable {
     package let weight: Double?
     /// The time of the first answer with this state, if an earlier answer had another.
     var changedAt: Int64?
+    /// The ids of the clients that have registered it; nil unless the member was asked and named some.
+    package var holders: [String]?
 
     package init(state: ListingState, weight: Double?) {
       (self.state, self.weight) = (state, weight)
@@ -35,26 +38,15 @@ package struct Registry: Sendable {
 
   package typealias Lists = [Service: [Address: Listing]]
 
-  package struct Member: Sendable {
-    /// The host and port, as the cluster names the member.
-    package let address: String
-    package var version: String?
-    /// The node name that the user gave.
-    package var name: String?
-    /// The time of the first answer since the last failure; nil while `lists` is not current.
-    package internal(set) var answersSince: Int64?
-    var lists: Lists = [:]
-
-    package init(address: String, version: String?) {
-      (self.address, self.version) = (address, version)
-    }
-  }
-
   package struct Failure: Sendable, Equatable {
     /// The address of a member, or a source as it was given.
     package let source: String
     package let reason: Report.Text
     package let since: Int64
+
+    package init(source: String, reason: Report.Text, since: Int64) {
+      (self.source, self.reason, self.since) = (source, reason, since)
+    }
   }
 
   /// The members, sorted by address.
@@ -63,6 +55,11 @@ package struct Registry: Sendable {
   /// The namespaces that were read, each with the time of its first answer.
   var namespaces: [String: Int64] = [:]
   var differences = ListDifferences()
+  var conditions = MemberConditions()
+  /// The reasons why instances may have been missed although every member answered, by source.
+  package var doubts: [Failure] = []
+  /// Sentences about what the user or the cluster has left out of the read.
+  package var notes: [Report.Text] = []
   /// The start of the first read and of the last one.
   package internal(set) var span = Report.Interval()
   /// This machine's time zone in minutes east of UTC, for reports without logs.
@@ -77,6 +74,7 @@ package struct Registry: Sendable {
     members = all.grouped(by: \.address).map { same in
       var member = members.first { $0.address == same[0].address } ?? same[0]
       (member.version, member.name) = (same[0].version, same.compactMap(\.name).first)
+      member.facts = same[0].facts
       return member
     }.sorted(on: { ($0.address.utf8.count, $0.address) }, by: <)
   }
@@ -88,7 +86,7 @@ package struct Registry: Sendable {
       return Failure(source: source, reason: reason, since: since ?? time)
     }
     for index in members.indices where reasons[members[index].address] != nil {
-      members[index].answersSince = nil
+      (members[index].answersSince, members[index].wasSilent) = (nil, true)
     }
   }
 
@@ -102,6 +100,9 @@ package struct Registry: Sendable {
     guard let index = members.firstIndex(where: { $0.address == address }) else { return }
     let hasAnswered = members[index].answersSince != nil
     members[index].answersSince = members[index].answersSince ?? time
+    if !hasAnswered, members[index].wasSilent || members[index].facts.view?.hasJustStarted == true {
+      members[index].doubtfulSince = time
+    }
     for service in services ?? Set(lists.keys).union(members[index].lists.keys) {
       let old = members[index].lists[service] ?? [:]
       var new = lists[service] ?? [:]
@@ -126,16 +127,42 @@ package struct Registry: Sendable {
     namespaces = Dictionary(firstOf: ids.map { ($0, namespaces[$0] ?? time) })
   }
 
+  /// How long after its first sighting a read must still show something for it to count, in ms.
+  package struct Patience: Sendable {
+    let differenceMs: Int64
+    package let faultMs: Int64
+
+    package init(differenceMs: Int64, faultMs: Int64) {
+      (self.differenceMs, self.faultMs) = (differenceMs, faultMs)
+    }
+  }
+
   /// Compares the members after a read of `services` or, if that is nil, of all.
-  ///
-  /// A difference counts once a read that began `lastingMs` after its first sighting still shows it.
   package mutating func finishRead(
-    of services: Set<Service>?, during read: ClosedRange<Int64>, lastingMs: Int64
+    of services: Set<Service>?, during read: ClosedRange<Int64>, _ patience: Patience
   ) {
     span = Report.Interval(from: span.from ?? read.lowerBound, to: read.lowerBound)
+    let waits = waits(patience)
     differences.update(
       members, services: services ?? self.services.union(differences.services), during: read,
-      lastingMs: lastingMs)
+      lastingMs: waits)
+    if services == nil { markNearlyEmptyMembers(at: read.upperBound) }
+    conditions.update(presentConditions, during: read, isComplete: isComplete) {
+      $0.needsConfirmation ? patience.faultMs : 0
+    }
+  }
+
+  /// The time after which a second read can confirm all that is unconfirmed, in ms.
+  package func confirmationMs(_ patience: Patience) -> Int64 {
+    differences.open.values.filter { !$0.isLasting }.map(\.split.kind).map(waits(patience)).max()
+      ?? patience.differenceMs
+  }
+
+  /// 1.x spreads a change of health only with its checksums, every 5 s (`ServiceReporter`).
+  private func waits(_ patience: Patience) -> (ListDifferences.Split.Kind) -> Int64 {
+    let isSlow =
+      patience.differenceMs > 0 && members.contains { $0.version?.hasPrefix("1.") == true }
+    return { isSlow && $0 == .attributes ? 12_000 : patience.differenceMs }
   }
 
   // MARK: queries
@@ -155,11 +182,15 @@ package struct Registry: Sendable {
     Set(differences.open.values.filter { !$0.isLasting }.map(\.instance.service))
   }
 
-  /// A hash that changes when a lasting difference or a failure begins, changes or ends.
+  /// True if the members show a fault that has not lasted long enough to count.
+  package var hasUnconfirmedFault: Bool { conditions.hasUnconfirmed }
+  /// The instances on the member that has the most.
+  package var instanceCount: Int { members.map(\.instanceCount).max() ?? 0 }
+
+  /// A hash that changes when a lasting difference, a condition or a failure begins, changes or ends.
   package var fingerprint: Int {
-    (differences.lasting + differences.ended).reduce(failures.map(\.source).hashValue) {
-      $0 &+ $1.hashValue
-    }
+    let keys = failures.map(\.source) + conditions.starts.keys.sorted()
+    return (differences.lasting + differences.ended).reduce(keys.hashValue) { $0 &+ $1.hashValue }
   }
 
   /// The services with this name, or with an instance at this IP or ip:port; nil matches any.
@@ -180,7 +211,7 @@ package struct Registry: Sendable {
 
 extension Registry.Address {
   /// Whether `text` is this IP or ip:port.
-  func matches(_ text: String) -> Bool {
+  package func matches(_ text: String) -> Bool {
     text == ip || text == Report.Subject(ip: ip, port: port).address
   }
 }

@@ -1,3 +1,4 @@
+import Detectors
 import Analysis
 
 /// Merges the answers of the members into the state that the logs show.
@@ -11,6 +12,9 @@ struct RegistryMerger {
   private let names: MemberNames
   /// The members without an answer, whose unknown states would make every instance need attention.
   private let silentNodes: [String]
+  /// The member that lacks many instances, if there is one.
+  private let incomplete: [String]?
+  private let restartExpiry: Int64?
   /// The offset from the end of the logs to the time of the answers, in ms; nil without server logs.
   private let logShiftMs: Int64?
 
@@ -23,6 +27,8 @@ struct RegistryMerger {
     let (logsEnd, now) = (logged.nodes.isEmpty ? nil : logged.at, registry.span.to)
     logShiftMs = logsEnd.flatMap { end in now.map { $0 - end } }
     silentNodes = registry.failures.map { names[$0.source] }
+    incomplete = registry.conditions.faults.first { $0.problem.kind == .missingCopy }?.members
+    restartExpiry = registry.restartExpiry
     let nodes = registry.members.map { names[$0.address] }
     status.nodes += nodes.filter { !logged.nodes.contains($0) }
     status.membersWithoutLogs.removeAll { one in registry.members.contains { $0.address == one } }
@@ -85,6 +91,9 @@ struct RegistryMerger {
       let listing = address.flatMap { member.lists[service]?[$0] } ?? .absent
       let firstAnswer = max(answersSince, registry.namespaces[service.namespace] ?? .min)
       row.nodes[node] = cell(listing, firstAnswer: firstAnswer, logged: logged.nodes[node])
+      if listing.state == .gone {
+        row.nodes[node]?.doubtfulUntil = registry.provesAbsence(from: member)
+      }
       row.weight = listing.weight ?? row.weight
       if let was = logged.nodes[node]?.state.isListed, was != listing.state.isListed {
         isNewerThanLogs = true
@@ -99,15 +108,36 @@ struct RegistryMerger {
     if let difference = address.flatMap({
       registry.differences.open[Instance(service: service, address: $0)]
     }) {
-      row.comparison = difference.isLasting ? .differs : .changing
+      let isLack = difference.split.kind == .missing && difference.split.affected == incomplete
+      row.comparison = !difference.isLasting ? .changing : isLack ? .lacking : .differs
     } else if isNewerThanLogs, row.hasDisagreement, registry.isComplete {
       // The logs of the consumers were read before the change too.
       row.comparison = .changing
     }
+    if let address, row.nodes.values.contains(where: { $0.state == .offline }) {
+      row.secondCopyUntil = secondCopyExpiry(of: address, in: service, logged: row.secondCopyUntil)
+    }
+    row.wasLastInstance =
+      registry.isComplete && !row.nodes.values.contains { $0.state == .online }
+      && !registry.members.contains {
+        $0.lists[service]?.values.contains { $0.state == .online } == true
+      }
     if registry.isComplete { row.mayHaveOtherPorts = false }
     row.updateAttention(
       nodes: status.nodes.filter { !silentNodes.contains($0) }, hasZeroWeight: row.weight == 0)
     status.instances.append(row)
+  }
+
+  /// The lists of publishers decide; without them, the logs or a recent start do.
+  private func secondCopyExpiry(
+    of address: Registry.Address, in service: Registry.Service, logged: Int64?
+  )
+    -> Int64?
+  {
+    if let copy = registry.secondCopy(of: address, in: service) {
+      return copy.exists ? copy.expiry : nil
+    }
+    return [logged, restartExpiry].compactMap(\.self).max()
   }
 
   private func cell(_ listing: Registry.Listing, firstAnswer: Int64, logged: ClusterStatus.Cell?)

@@ -38,11 +38,26 @@ extension Report {
     let lasting = answers.differences.lasting
     let shown = lasting.prefix(ListDifferences.maxCount).map { Finding($0, names, at: span.to) }
     if answers.isComplete { settleIssues(answers, differences: shown) }
-    guard withFindings else { return }
-    setFindings(
-      findings + shown + answers.differences.ended.map { Finding($0, names, at: span.to) })
-    if lasting.count > shown.count {
-      omittedCounts["findings", default: 0] += lasting.count - shown.count
+    if withFindings {
+      let ended = answers.differences.ended.map { Finding($0, names, at: span.to) }
+      setFindings(findings + withDeadCopyAdvice(shown, answers) + ended)
+      if lasting.count > shown.count {
+        omittedCounts["findings", default: 0] += lasting.count - shown.count
+      }
+      explainDifferences()
+    }
+    add(answers.conditions.lasting, of: answers.clusterMembers) { names[$0] }
+  }
+
+  /// Advises to wait for an extra instance, if a member has just restarted and the members reach each other.
+  private func withDeadCopyAdvice(_ differences: [Finding], _ answers: Registry) -> [Finding] {
+    guard answers.isComplete, members.allSatisfy(\.isWell),
+      answers.restartExpiry ?? .min > answers.span.to ?? 0
+    else { return differences }
+    return differences.map { one in
+      var one = one
+      if one.matches(.listsDiffer, .main) { one.advice = [WordingRegistry.deadCopy.text] }
+      return one
     }
   }
 
@@ -65,7 +80,10 @@ extension Report {
       if nodes[index].addresses.isEmpty { nodes[index].addresses = [member.address] }
       nodes[index].version = nodes[index].version ?? member.version.map { ($0, "api") }
     }
+    summary.notes = answers.notes
     registry = summary
+    if !answers.members.isEmpty { members = answers.memberRows(names) }
+    inputProblems += answers.doubts.map { InputProblem($0.source, $0.reason) }
     inputProblems += answers.failures.map { InputProblem(names[$0.source], $0.reason) }
     guard !answers.members.isEmpty else { return }
     inputProblems += names.unmatched.map { InputProblem($0.id, WordingRegistry.noMember.text) }
@@ -176,7 +194,8 @@ extension Report.Finding {
         from: difference.began, to: difference.ended ?? max(difference.began, end ?? 0)),
       healed: difference.ended != nil, title: Wording.fill(Report.Text(words.title), places),
       text: Wording.fill(Report.Text(words.text), places),
-      advice: words.advice.map { AdviceFormatter.fill(Report.Text($0), places) })
+      advice: words.advice.map { AdviceFormatter.fill(Report.Text($0), places) },
+      restsOnAnswers: true)
     if split.kind == .extra, healed == false, (interval.to ?? start) - start > Report.deadCopyMs {
       advice.append(AdviceFormatter.fill(WordingRegistry.restartRemoves.text, places))
     }

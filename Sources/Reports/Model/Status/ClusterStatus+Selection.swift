@@ -9,7 +9,9 @@ extension ClusterStatus {
     selected.instances = []
     for row in instances where row.matches(query) {
       let states = row.nodes.values.map(\.state)
-      if query.listsEveryMatch || row.needsAttention {
+      if !query.listsEveryMatch, row.comparison == .lacking {
+        selected.lackingCount += 1
+      } else if query.listsEveryMatch || row.needsAttention {
         selected.instances.append(row)
       } else if states.contains(.unknown) {
         selected.unknownCount += 1

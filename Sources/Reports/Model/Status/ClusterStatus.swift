@@ -55,6 +55,8 @@ package struct ClusterStatus: Sendable {
   package var otherCount = 0
   /// The number of instances without a row whose state is unknown on some node, with no sign of a change.
   package var unknownCount = 0
+  /// The number of instances without a row that only a member with an incomplete copy lacks.
+  package var lackingCount = 0
 
   /// The other services that list the address, or may, if the query names both an address and a service.
   package var otherServices: [String] = []
@@ -94,6 +96,10 @@ package struct ClusterStatus: Sendable {
     var needsAttention = false
     /// True if a list has instances that no line names, which may be other ports of this provider.
     var mayHaveOtherPorts = false
+    /// The time until which a dead connection of the provider holds a second copy of the instance, or may.
+    var secondCopyUntil: Int64?
+    /// True if the members answer that the service has no instance left to call.
+    var wasLastInstance = false
     /// What repeated answers of the members say about a difference; nil if they show none or were not asked.
     var comparison: Comparison?
 
@@ -102,13 +108,15 @@ package struct ClusterStatus: Sendable {
       case changing
       /// The members differ for good, if only in health or weight.
       case differs
+      /// Only a member lacks it that lacks many.
+      case lacking
     }
 
     package init() {}
 
     /// True if one node or consumer lists the instance and another does not.
     package var hasDisagreement: Bool {
-      comparison.map { $0 == .differs }
+      comparison.map { $0 != .changing }
         ?? (Set((Array(nodes.values) + consumers.values).compactMap(\.state.isListed)).count > 1)
     }
 
@@ -128,6 +136,8 @@ package struct ClusterStatus: Sendable {
     package var since: Int64?
     /// The time from which `--settle` counts, on the clock of the members' answers; nil without those.
     var provenSince: Int64?
+    /// The time until which the node may lack the instance only because its lists are incomplete.
+    var doubtfulUntil: Int64?
     /// True if the node logged nothing about the last change and is assumed to have applied it.
     package var isInferred = false
     /// True if the state is only the likely one: an exception would have left no line.

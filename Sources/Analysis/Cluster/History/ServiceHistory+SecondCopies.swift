@@ -1,0 +1,32 @@
+package import Primitives
+
+extension ServiceHistory {
+  /// The time until which a node holds, or may hold, the dead connection of a provider that has reconnected.
+  ///
+  /// An offline hides both copies, but the dead one is listed again once the provider has stopped and its offline
+  /// record has expired. Nil if no such connection is left.
+  package func secondCopyExpiry(at host: NameID) -> Instant? {
+    let names = cluster.names
+    let reconnects = cluster.servers.enumerated().compactMap { index, node -> Int64? in
+      let clients = replay(on: index)?.state.clients.keys.filter { names.ip($0) == host } ?? []
+      let connections = clients.filter { names.isConnection($0) && !names.isStandIn($0) }
+      guard
+        let newest = connections.max(by: {
+          names.epochMilliseconds($0) < names.epochMilliseconds($1)
+        }),
+        cluster.isReconnect(newest)
+      else { return nil }
+      let isAlone =
+        clients.count == 1
+        && (cluster.prior.soleConnections.contains(newest)
+          || cluster.isLoggedWhole(node, at: moment))
+      return isAlone ? nil : names.epochMilliseconds(newest)
+    }
+    guard let reconnect = reconnects.max().map({ Instant($0) }) else { return nil }
+    // A node that starts while its peers still hold the copy loads it, and begins to count again.
+    let loads = cluster.servers.compactMap { cluster.state(of: $0).started.last?.at }
+      .filter { $0 <= reconnect + ClusterState.deadConnectionMs }
+    let expiry = loads.reduce(reconnect, max) + ClusterState.deadConnectionMs
+    return expiry > moment ? expiry : nil
+  }
+}

@@ -1,0 +1,109 @@
+import Analysis
+package import Detectors
+
+/// A node's answer to a request for the members of its cluster.
+///
+/// Each entry has the raft groups as that member last reported them, so only the node's own entry is first-hand.
+package struct MemberListAnswer: Sendable {
+  package struct Entry: Sendable {
+    /// The member's view without its own list of members.
+    package var view: MemberView
+    package var state = MemberView.State.unknown
+    /// When the entry last changed, in ms since the epoch on the clock of the node that answers.
+    var refreshedAt: Int64?
+  }
+
+  package private(set) var entries: [Entry]
+
+  /// Reads the list, with or without the envelope of the API; nil unless every element is a member.
+  package init?(_ document: JsonValue) {
+    let items = (document["data"] ?? document).elements
+    entries = items.compactMap(Entry.init)
+    guard !entries.isEmpty, entries.count == items.count else { return nil }
+  }
+
+  package var addresses: Set<String> { Set(entries.map(\.view.address)) }
+
+  /// The members that any raft group names.
+  package var raftMembers: Set<String> {
+    Set(entries.compactMap(\.view.groups).flatMap(\.values).flatMap { $0.members ?? [] })
+  }
+
+  /// The list with each node under one address, and without the `excluded` members.
+  package func renamed(_ aliases: [String: String], without excluded: Set<String>) -> Self {
+    var copy = self
+    // Of two entries for one node, only that under its own address has its raft groups.
+    let ranked = entries.filter { $0.view.groups?.isEmpty == false } + entries
+    copy.entries = ranked.map { entry in
+      var entry = entry
+      entry.view.address = aliases[entry.view.address] ?? entry.view.address
+      entry.view.groups = entry.view.groups?.mapValues { group in
+        var group = group
+        group.leader = group.leader.map { aliases[$0] ?? $0 }
+        group.members = group.members?.map { aliases[$0] ?? $0 }
+        return group
+      }
+      return entry
+    }.grouped(by: \.view.address).map { $0[0] }.filter { !excluded.contains($0.view.address) }
+    return copy
+  }
+
+  /// The view of the node that answered, which has this address.
+  package func view(of address: String) -> MemberView {
+    var view = entries.first { $0.view.address == address }?.view ?? MemberView(address: address)
+    view.members = Dictionary(firstOf: entries.map { ($0.view.address, $0.state) })
+    let peers = entries.filter { $0.view.address != address }
+    // A node lists its peers as UP from its start, and gets their data with their first report.
+    view.hasJustStarted =
+      !peers.isEmpty && entries.contains { $0.refreshedAt != nil }
+      && peers.allSatisfy { $0.refreshedAt == nil && $0.state == .up }
+    return view
+  }
+
+  /// How long ago the node's own entry changed, in ms; that happens at its start and with each raft event.
+  ///
+  /// The entries of its peers change every few seconds, so they show its clock.
+  package func ageOfOwnEntry(_ address: String) -> Int64? {
+    guard let own = entries.first(where: { $0.view.address == address })?.refreshedAt else {
+      return nil
+    }
+    let peers = entries.filter { $0.view.address != address && $0.state == .up }
+    if peers.isEmpty { return nil }
+    return max(0, (peers.compactMap(\.refreshedAt).max() ?? own) - own)
+  }
+}
+
+extension MemberListAnswer.Entry {
+  /// Reads one member; nil if it has no valid address.
+  package init?(_ member: JsonValue) {
+    let fromParts = member["ip"]?.string.flatMap { ip in
+      member["port"]?.integer.map { "\(ip):\($0)" }
+    }
+    guard let address = (member["address"]?.string ?? fromParts).flatMap(MemberList.urlHost) else {
+      return nil
+    }
+    let info = member["extendInfo"]
+    view = MemberView(address: address, version: info?["version"]?.string?.clipped(to: 40))
+    state = member["state"]?.string.flatMap(MemberView.State.init) ?? .unknown
+    refreshedAt = info?["lastRefreshTime"]?.integer.flatMap { 0...1 << 43 ~= $0 ? $0 : nil }
+    let ability = member["abilities"]?["remoteAbility"]?["grpcReportEnabled"]
+    view.reportsByGRPC = (member["grpcReportEnabled"] ?? ability)?.bool ?? false
+    if let groups = info?["raftMetaData"]?["metaDataMap"] {
+      view.groups = Dictionary(firstOf: groups.members.map { ($0.key, Self.group($0.value)) })
+    } else if info?["raftPort"] != nil,
+      view.version.flatMap({ ServerVersion($0) }).map({ $0 >= ServerVersion(1, 4) }) == true
+    {
+      // From 1.4 on every node has raft groups, and publishes them with their first leader.
+      view.groups = [:]
+    }
+  }
+
+  private static func group(_ value: JsonValue) -> MemberView.RaftGroup {
+    MemberView.RaftGroup(
+      leader: value["leader"]?.string.map(MemberPort.raft.member), term: value["term"]?.integer,
+      members: value["raftGroupMember"].map {
+        $0.elements.compactMap(\.string).map(MemberPort.raft.member).sorted()
+      },
+      error: value["errMsg"]?.string.flatMap { $0.isEmpty ? nil : $0.clipped(to: 200) })
+  }
+}

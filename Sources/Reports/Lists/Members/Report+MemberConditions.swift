@@ -1,0 +1,126 @@
+import Analysis
+import Detectors
+import Input
+
+extension Report {
+  /// Adds the faults and risks that answers show, unless the logs already do; `name` gives the node name of an address.
+  mutating func add(
+    _ periods: [MemberConditions.Period], of members: ClusterMembers, name: (String) -> String
+  ) {
+    let logged = nodeProblems.filter { !$0.isOver && $0.kind != .logHole && $0.kind != .slow }
+    let hasLoggedSwitch = findings.contains { $0.matches(.switchChanged) && $0.isOngoing }
+    var risks: [Finding] = []
+    for period in periods {
+      let end = period.began.map { period.ended ?? max($0, span.to ?? 0) }
+      let interval = Interval(from: period.began, to: end)
+      switch period.condition {
+      case .risk(let risk):
+        guard !hasLoggedSwitch || ![.pushEnabled, .check, .distro].contains(risk.variant) else {
+          continue
+        }
+        risks.append(risk.finding(during: interval, isOver: period.ended != nil, name: name))
+      case .fault(var fault):
+        let nodes = fault.members.map(name)
+        // Logs show more signs, so their cause is the better one.
+        guard !logged.contains(where: { $0.nodes.contains(where: nodes.contains) }) else {
+          continue
+        }
+        fault.problem.isOver = period.ended != nil
+        let others =
+          fault.observers.isEmpty
+          ? members.listed.subtracting(fault.members).sorted() : fault.observers
+        var problem = NodeProblemWording(
+          problem: fault.problem, nodes: nodes, others: others.map(name),
+          raftPort: MemberPort.raft.number(of: fault.members.first),
+          detail: fault.details.joined(separator: ", "), isFromAnswers: true,
+          isSingleServer: members.listed.count == 1
+        ).worded
+        problem.id = ReportBuilder.id("d-", [period.condition.key, String(period.began ?? 0)])
+        problem.interval = interval
+        let stopsOfflines = fault.problem.isRaftOnly && !fault.problem.sparesOfflines
+        problem.minSeverity = stopsOfflines ? .critical : .warning
+        problem.findings = consequences(of: problem, fault.problem).map(\.id)
+        nodeProblems.append(problem)
+      }
+    }
+    nodeProblems = nodeProblems.sorted(on: { $0.interval.from ?? .max }, by: <)
+    if !risks.isEmpty { setFindings(findings + risks) }
+  }
+
+  /// Attributes the differences between the lists to the problems that the logs show.
+  mutating func explainDifferences() {
+    for (index, problem) in nodeProblems.enumerated()
+    where !problem.isOver && !problem.isFromAnswers {
+      guard problem.kind == .outsideRaft else { continue }
+      let details = ClusterMembers.Fault(.outsideRaft, problem.verdict, members: []).problem
+      nodeProblems[index].findings += consequences(of: problem, details).map(\.id)
+    }
+  }
+
+  /// The differences between the lists that a problem explains, and no other has.
+  private func consequences(of problem: NodeProblem, _ details: Analysis.NodeProblem) -> [Finding] {
+    let explained = consequenceIDs
+    return findings.filter { one in
+      guard one.isFromAnswers, !explained.contains(one.id), !details.sparesOfflines,
+        one.interval.to ?? .max >= problem.interval.from ?? .min,
+        !problem.isOver || one.healed == true && one.start <= problem.interval.to ?? .max
+      else { return false }
+      // Offline states and weights travel through raft, and registrations do not.
+      let isOfRaft = one.matches(.listsDiffer, .offline) || one.matches(.listsDiffer, .differing)
+      let isOnNodes = one.nodes.affected.allSatisfy(problem.nodes.contains)
+      if details.kind == .missingCopy { return isOnNodes && one.matches(.listsDiffer, .missing) }
+      if details.isRaftOnly { return isOfRaft && isOnNodes }
+      return details.kind == .misconfigured || !isOfRaft || !problem.candidates.contains(.syncPort)
+    }
+  }
+
+  /// Adds the member lists among the responses of transcripts, and returns their number.
+  mutating func addMemberLists(_ transcripts: [HTTPTranscript], _ naming: InstanceListNodes) -> Int
+  {
+    var views: [MemberView] = []
+    var reported: [MemberView] = []
+    for transcript in transcripts {
+      let owner = transcript.exchanges.count == 1 ? naming.owner(of: transcript) : nil
+      for exchange in transcript.exchanges {
+        for (index, response) in exchange.responses.enumerated() {
+          guard let answer = MemberListAnswer(response) else { continue }
+          let host = InstanceRequest(exchange.command)?.host
+          let node = naming.name(ofResponse: index, in: exchange, host: host, owner: owner)
+          let candidates =
+            (nodes.first { $0.id == node }?.addresses ?? []) + [node, host].compactMap(\.self)
+          let own = candidates.compactMap(MemberList.urlHost).first { address in
+            answer.entries.contains { $0.view.address == address }
+          }
+          let view = answer.view(of: own ?? node ?? "#\(views.count + 1)")
+          views.removeAll { $0.address == view.address }
+          views.append(view)
+          reported += answer.entries.filter { $0.state == .up && !view.hasJustStarted }.map(\.view)
+        }
+      }
+    }
+    let count = views.count
+    guard count > 0 else { return 0 }
+    // A member that was not asked has reported its groups to the one that was.
+    for view in reported where !views.contains(where: { $0.address == view.address }) {
+      views.append(view)
+    }
+    let members = ClusterMembers(views)
+    let names = Dictionary(firstOf: nodes.flatMap { node in node.addresses.map { ($0, node.id) } })
+    self.members = Member.all(in: members) { names[$0] ?? $0 }
+    let conditions =
+      (members.faults + members.unheardFaults).map(MemberConditions.Condition.fault)
+      + MemberRisk.ofVersions(views).map(MemberConditions.Condition.risk)
+    add(conditions.map { MemberConditions.Period(condition: $0) }, of: members) { names[$0] ?? $0 }
+    return count
+  }
+}
+
+extension MemberListAnswer {
+  /// Nil unless the response is a whole member list.
+  init?(_ response: HTTPTranscript.Response) {
+    guard HTTPTranscript.mentionsMembers(response.body[...]),
+      let document = try? JsonValue(reading: String(decoding: response.body, as: UTF8.self))
+    else { return nil }
+    self.init(document)
+  }
+}

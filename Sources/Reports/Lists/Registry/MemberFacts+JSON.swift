@@ -1,0 +1,77 @@
+import Detectors
+
+// The optional key `facts` of a member in `nacoscope.registry/1`.
+extension Registry.MemberFacts {
+  /// Missing values keep their defaults, because files of earlier releases have none.
+  init(_ json: JsonValue?) {
+    self.init()
+    func count(_ key: String) -> Int? {
+      json?[key]?.integer.flatMap { 0...1 << 40 ~= $0 ? Int($0) : nil }
+    }
+    isUnlisted = json?["unlisted"]?.bool ?? false
+    changedAt = json?["changedMs"]?.integer.flatMap { 0...1 << 43 ~= $0 ? $0 : nil }
+    (clientCount, connectionCount) = (count("clients"), count("connections"))
+    listBytes = count("listBytes") ?? 0
+    switches.pushes = json?["pushEnabled"]?.bool ?? true
+    switches.checksHealth = json?["healthCheckEnabled"]?.bool ?? true
+    switches.usesDistro = json?["distroEnabled"]?.bool ?? true
+    switches.overriddenStatus = json?["overriddenServerStatus"]?.string
+    view = json?["view"].flatMap(Self.view)
+  }
+
+  private static func view(_ json: JsonValue) -> MemberView? {
+    guard let address = json["address"]?.string else { return nil }
+    var view = MemberView(address: address, version: json["version"]?.string)
+    view.reportsByGRPC = json["grpcReports"]?.bool ?? true
+    view.hasJustStarted = json["justStarted"]?.bool ?? false
+    let members = (json["members"]?.elements ?? []).compactMap { one in
+      one["address"]?.string.map {
+        ($0, one["state"]?.string.flatMap(MemberView.State.init) ?? .unknown)
+      }
+    }
+    view.members = Dictionary(firstOf: members)
+    view.groups = json["groups"].map { all in
+      Dictionary(
+        firstOf: all.elements.map { one in
+          let group = MemberView.RaftGroup(
+            leader: one["leader"]?.string, term: one["term"]?.integer,
+            members: one["members"]?.elements.compactMap(\.string), error: one["error"]?.string)
+          return (one["name"]?.string ?? "", group)
+        })
+    }
+    return view
+  }
+}
+
+extension JsonWriter {
+  mutating func facts(_ facts: Registry.MemberFacts) {
+    member("unlisted", facts.isUnlisted)
+    member("changedMs", facts.changedAt)
+    member("clients", facts.clientCount)
+    member("connections", facts.connectionCount)
+    member("listBytes", facts.listBytes)
+    member("pushEnabled", facts.switches.pushes)
+    member("healthCheckEnabled", facts.switches.checksHealth)
+    member("distroEnabled", facts.switches.usesDistro)
+    member("overriddenServerStatus", facts.switches.overriddenStatus)
+    guard let view = facts.view else { return }
+    object("view") { json in
+      json.member("address", view.address)
+      json.member("version", view.version)
+      json.member("grpcReports", view.reportsByGRPC)
+      json.member("justStarted", view.hasJustStarted)
+      json.objects("members", (view.members ?? [:]).sorted { $0.key < $1.key }) { json, one in
+        json.member("address", one.key)
+        json.member("state", one.value.rawValue)
+      }
+      guard let groups = view.groups else { return }
+      json.objects("groups", groups.sorted { $0.key < $1.key }) { json, one in
+        json.member("name", one.key)
+        json.member("leader", one.value.leader)
+        json.member("term", one.value.term)
+        json.member("error", one.value.error)
+        if let members = one.value.members { json.member("members", members) }
+      }
+    }
+  }
+}

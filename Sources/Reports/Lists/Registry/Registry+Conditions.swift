@@ -1,0 +1,98 @@
+import Analysis
+import Detectors
+
+// What the answers show about the members themselves.
+extension Registry {
+  /// A member that lacks this many instances has one fault, not one for each.
+  private static let manyInstances = 10
+
+  var clusterMembers: ClusterMembers { ClusterMembers(answering.compactMap(\.facts.view)) }
+
+  var presentConditions: [MemberConditions.Condition] {
+    faults.map(MemberConditions.Condition.fault) + risks.map(MemberConditions.Condition.risk)
+  }
+
+  private var faults: [ClusterMembers.Fault] {
+    let silent = members.filter { $0.answersSince == nil && !$0.facts.isUnlisted }
+    // While a member is down, the others hold elections, and their terms differ.
+    var faults = clusterMembers.faults.filter { silent.isEmpty || !$0.problem.isRaftOnly }
+    let unlisted = members.filter(\.facts.isUnlisted).map(\.address)
+    if !unlisted.isEmpty, !faults.contains(where: { $0.problem.kind == .misconfigured }) {
+      var fault = ClusterMembers.Fault(.misconfigured, .likely, members: unlisted)
+      fault.details = unlisted
+      faults.append(fault)
+    }
+    guard faults.allSatisfy(\.problem.isRaftOnly), let incomplete else { return faults }
+    return faults + [ClusterMembers.Fault(.missingCopy, .likely, members: [incomplete])]
+  }
+
+  /// The member that lacks many instances which all others list.
+  private var incomplete: String? {
+    let lacks = differences.open.values.filter {
+      $0.isLasting && $0.split.kind == .missing && $0.split.affected.count == 1
+    }
+    let counts = Dictionary(lacks.map { ($0.split.affected[0], 1) }, uniquingKeysWith: +)
+    guard let worst = counts.max(by: { ($0.value, $0.key) < ($1.value, $1.key) }) else {
+      return nil
+    }
+    let isMost = worst.value > 2 && 2 * worst.value > instanceCount
+    return worst.value >= Self.manyInstances || isMost ? worst.key : nil
+  }
+
+  private var risks: [MemberRisk] {
+    let all = answering
+    func risk(_ variant: RuleVariant, detail: String = "", where applies: (Member) -> Bool)
+      -> MemberRisk?
+    {
+      let members = all.filter(applies).map(\.address)
+      return members.isEmpty ? nil : MemberRisk(variant: variant, members: members, detail: detail)
+    }
+    let bytes = all.map(\.facts.listBytes).max() ?? 0
+    let status = all.compactMap(\.facts.switches.overriddenStatus).first
+    let unhealthy = unhealthyServices
+    let found = [
+      risk(.size, detail: "\((bytes + 500_000) / 1_000_000) MB") {
+        bytes >= MemberRisk.largeBytes && members.count > 1 && $0.version?.hasPrefix("2.") == true
+      },
+      risk(.pushEnabled) { !$0.facts.switches.pushes },
+      risk(.check) { !$0.facts.switches.checksHealth },
+      risk(.distro) { !$0.facts.switches.usesDistro },
+      risk(.status, detail: status ?? "") { $0.facts.switches.overriddenStatus != nil },
+      risk(.unhealthy, detail: StatusVerdict.list(unhealthy).en) { _ in !unhealthy.isEmpty },
+    ]
+    return found.compactMap(\.self)
+      + MemberRisk.ofVersions(all.map { MemberView(address: $0.address, version: $0.version) })
+  }
+
+  /// The names of the services that have an unhealthy instance, and a healthy one on no member.
+  private var unhealthyServices: [String] {
+    let all = answering
+    return (all.first?.lists ?? [:]).compactMap { service, own in
+      let isUnhealthy =
+        own.values.contains { $0.state == .unhealthy }
+        && !all.contains { $0.lists[service]?.values.contains { $0.state == .online } == true }
+      return isUnhealthy ? service.name : nil
+    }.sorted()
+  }
+
+  /// The rows of the member table.
+  func memberRows(_ names: MemberNames) -> [Report.Member] {
+    let views = members.map { member in
+      var view =
+        (member.answersSince == nil ? nil : member.facts.view)
+        ?? MemberView(address: member.address)
+      view.version = member.version
+      return view
+    }
+    return Report.Member.all(in: ClusterMembers(views)) { names[$0] }.map { row in
+      guard let member = members.first(where: { $0.address == row.address }) else { return row }
+      var row = row
+      row.isSilent = member.answersSince == nil
+      guard !row.isSilent else { return row }
+      (row.instanceCount, row.connectionCount) = (
+        member.instanceCount, member.facts.connectionCount
+      )
+      return row
+    }
+  }
+}

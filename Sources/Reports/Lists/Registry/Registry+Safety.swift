@@ -1,0 +1,60 @@
+import Detectors
+import Analysis
+
+// When an answer that looks safe is not: a member with incomplete lists, and an instance that is held twice.
+extension Registry {
+  /// How long a member that may have incomplete lists must lack an instance to prove that it has gone, in ms.
+  ///
+  /// A node answers before it has its copy of the registry, and retries a failed load after 30 s.
+  private static let reloadMs: Int64 = 60_000
+  /// Raft events change the entries of all members within this time, and a process opens its connections within it.
+  private static let togetherMs: Int64 = 10_000
+
+  mutating func markNearlyEmptyMembers(at time: Int64) {
+    let most = answering.map(\.lists.count).max() ?? 0
+    for index in members.indices where members[index].answersSince != nil {
+      let lacksMost = 2 * members[index].lists.count < most
+      if lacksMost, !members[index].lacksMost { members[index].doubtfulSince = time }
+      members[index].lacksMost = lacksMost
+    }
+  }
+
+  /// The time from which the absence of an instance on this member means that it has gone; nil if it always has.
+  func provesAbsence(from member: Member) -> Int64? {
+    member.doubtfulSince.map { $0 + Self.reloadMs }
+  }
+
+  /// What the lists of publishers say about a second copy of an instance; nil unless every member gave one.
+  func secondCopy(of address: Address, in service: Service) -> (exists: Bool, expiry: Int64)? {
+    let holders = answering.compactMap { $0.lists[service]?[address] }
+      .filter { $0.state != .gone }.map(\.holders)
+    let now = span.to ?? 0
+    for ids in holders.compactMap(\.self) where ids.count > 1 {
+      // The id of a connection begins with the time at which it was opened.
+      let times = ids.compactMap { Int64($0.prefix { $0 != "_" }) }.filter { 0...1 << 43 ~= $0 }
+        .sorted()
+      if times.count == ids.count, times[times.count - 1] - times[0] < Self.togetherMs { continue }
+      let expiry = (times.last ?? 0) + Report.deadCopyMs
+      return (true, expiry > now ? min(expiry, now + Report.deadCopyMs) : now + Report.deadCopyMs)
+    }
+    return holders.isEmpty || holders.contains(nil) ? nil : (false, now)
+  }
+
+  /// The time until which the providers of a member that has just restarted may be held twice.
+  ///
+  /// An election changes the entries of all members. A start changes one, or leaves clients without a responsible node.
+  var restartExpiry: Int64? {
+    let all = answering.filter { $0.version?.hasPrefix("1.") != true }
+    guard all.count > 1 else { return nil }
+    let changes = all.compactMap(\.facts.changedAt)
+    let counts = all.compactMap(\.facts.connectionCount)
+    let hasOrphans =
+      counts.count == members.count
+      && counts.reduce(0, +) < all.compactMap(\.facts.clientCount).min() ?? 0
+    let starts =
+      changes.filter { hasOrphans || $0 - (changes.min() ?? $0) > Self.togetherMs }
+      + all.filter { $0.wasSilent || $0.facts.view?.hasJustStarted == true }.compactMap(
+        \.answersSince)
+    return starts.max().map { $0 + Report.deadCopyMs }
+  }
+}

@@ -1,0 +1,79 @@
+import Analysis
+import Detectors
+
+// The table of members, and the line that stands for it while all is well.
+extension ReportSections {
+  typealias MemberColumn = (title: WordingMembers, cell: (Report.Member) -> RichText?)
+
+  var areMembersWell: Bool {
+    report.members.allSatisfy(\.isWell)
+      && report.nodeProblems.allSatisfy { $0.isOver || $0.kind == .logHole }
+  }
+
+  /// The columns after the node's name that have a value for some member.
+  var memberColumns: [MemberColumn] {
+    let all: [MemberColumn] = [
+      (.version, { $0.version.map { "\($0)" } }), (.seenAs, seenAs), (.raft, role),
+      (.instances, { $0.instanceCount.map { "\($0)" } }),
+      (.connections, { $0.connectionCount.map { "\($0)" } }),
+    ]
+    return all.filter { column in report.members.contains { column.cell($0) != nil } }
+  }
+
+  /// Nil if the input shows nothing about members beyond the name of one node.
+  var memberTable: Table? {
+    let columns = memberColumns
+    guard !columns.isEmpty, report.members.count > 1 || report.registry != nil else { return nil }
+    return Table(
+      head: [words(WordingMembers.node)] + columns.map { words($0.title) },
+      rows: report.members.map { member in
+        ["\(member.node)"] + columns.map { $0.cell(member) ?? "–" }
+      })
+  }
+
+  /// A line such as "3 members, all UP · raft leader node1, term 2 · 14 connections".
+  var memberLine: RichText {
+    let members = report.members
+    let areUp = members.allSatisfy {
+      !$0.seenAs.isEmpty && $0.seenAs.allSatisfy { $0.state == .up }
+    }
+    let count: WordingMembers = members.count == 1 ? .single : areUp ? .allUp : .noneMissed
+    var parts = [words(count, ["count": "\(members.count)"])]
+    if let leader = members.first(where: { $0.role == .leader }), let term = leader.term {
+      parts.append(words(WordingMembers.leaderIs, ["node": "\(leader.node)", "term": "\(term)"]))
+    }
+    if case let counts = members.compactMap(\.connectionCount), counts.count == members.count {
+      parts.append(words(WordingMembers.connectionCount, ["count": "\(counts.reduce(0, +))"]))
+    }
+    return parts.joined(separator: " · ")
+  }
+
+  /// The title and the first advice of a risk or a node problem.
+  func warning(_ title: Report.Text, _ advice: [Report.Text]) -> RichText {
+    ([title] + advice.prefix(1)).map { asSentence(localized($0)) }.joined(separator: words.gap)
+  }
+
+  private func seenAs(_ member: Report.Member) -> RichText? {
+    let groups = member.seenAs.grouped(by: \.state)
+    var parts = groups.map { group -> RichText in
+      let state = group[0].state
+      let name: RichText =
+        switch state {
+        case nil: words(WordingMembers.unlisted)
+        case .unknown: words(WordingMembers.notMissed)
+        case let state?: RichText(own: state.rawValue)
+        }
+      let text = groups.count == 1 ? name : name + words.colon + list(group.map(\.observer))
+      return .toned(text, state?.isMissed == false ? nil : .critical)
+    }
+    if member.isSilent { parts.append(.toned(words(WordingMembers.noAnswer), .critical)) }
+    return parts.isEmpty ? nil : parts.joined(separator: " · ")
+  }
+
+  private func role(_ member: Report.Member) -> RichText? {
+    guard let role = member.role else { return nil }
+    let name = RichText.toned(words(role), role == .leader || role == .follower ? nil : .critical)
+    return member.term.map { words(WordingMembers.withTerm, ["role": name, "term": "\($0)"]) }
+      ?? name
+  }
+}

@@ -1,0 +1,22 @@
+/// An address that requests go to, and what earlier requests have shown about it.
+final class APINode {
+  let host: String
+  let baseURL: String
+  let login: APILogin
+  /// Asking for a removed path would leave a warning in the logs of 3.x, so its paths come first.
+  var api = APIVersion.v3
+  /// The paths of optional questions that it has refused.
+  var refusedPaths: Set<String> = []
+  /// The number of services on a page.
+  var pageSize = APIQuestion.wholePage
+  var version: String? {
+    didSet {
+      guard version != oldValue else { return }
+      (api, refusedPaths) = (APIVersion(release: version) ?? api, [])
+    }
+  }
+
+  init(_ host: String, like entry: NacosAddress, login: APILogin) {
+    (self.host, baseURL, self.login) = (host, entry.baseURL(of: host), login)
+  }
+}

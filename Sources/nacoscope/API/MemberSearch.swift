@@ -1,0 +1,272 @@
+import Detectors
+import Primitives
+import Reports
+
+/// Finds the members of a cluster at the start of each full read; nothing blocks.
+///
+/// A node's list is only its own `cluster.conf`, so every member is asked for its list, and the union counts. A load
+/// balancer reaches any node, so nothing else is asked through a given address.
+final class MemberSearch {
+  private enum Step {
+    case entries, singleServer, members, ownAddresses, formerMembers, done
+  }
+
+  /// The reasons why members and given addresses did not answer.
+  private(set) var failures: [String: (reason: Report.Text, cause: NodeReader.Cause)] = [:]
+  /// Why the members found may not be all.
+  private(set) var doubt: Report.Text?
+
+  private let options: APIOptions
+  private let login: APILogin
+  private var nodes: [String: APINode] = [:]
+  /// The other addresses of nodes that are listed under two.
+  private var aliases: [String: String] = [:]
+  /// The only member, if it is asked through the given address: its own is often that of a container.
+  private var single: (address: String, host: String, isStandalone: Bool)?
+  /// The addresses that raft groups still name, and at which no member was found.
+  private var retired: Set<String> = []
+
+  private var step = Step.done
+  private var readers: [NodeReader] = []
+  private var earlier: [Registry.Member] = []
+  private var keepsEarlier = false
+  /// The answers through the given addresses, and those of each member.
+  private var entryLists: [MemberListAnswer] = []
+  private var lists: [String: (answer: MemberListAnswer, at: Int64)] = [:]
+  private var asked: Set<String> = []
+  private var unlisted: Set<String> = []
+
+  static let maxMembers = 64
+
+  var descriptors: [Int32] { readers.compactMap(\.descriptor) }
+
+  init(_ options: APIOptions, login: APILogin) { (self.options, self.login) = (options, login) }
+
+  /// Starts a search; the `earlier` members are asked if they are kept, or if no given address answers.
+  func begin(after earlier: [Registry.Member], keeping keepsEarlier: Bool) {
+    (self.earlier, self.keepsEarlier, step) = (earlier, keepsEarlier, .entries)
+    (failures, doubt, entryLists, lists, asked, unlisted) = ([:], nil, [], [:], [], [])
+    readers = options.entries.map { NodeReader(node(at: $0.host), asking: [.members]) }
+  }
+
+  /// Advances the search, and returns true once it is complete.
+  func poll() -> Bool {
+    while step != .done {
+      for reader in readers { reader.poll() }
+      guard readers.allSatisfy(\.isDone) else { return false }
+      let finished = readers
+      readers = []
+      switch step {
+      case .entries: recordEntries(finished)
+      case .singleServer: recordSingleServer(finished[0])
+      case .members: recordMembers(finished)
+      case .ownAddresses: recordAliases(finished)
+      case .formerMembers, .done: recordFormerMembers(finished)
+      }
+    }
+    return true
+  }
+
+  /// The node that answers for a member.
+  func node(of address: String) -> APINode {
+    node(at: single.flatMap { $0.address == address ? $0.host : nil } ?? address)
+  }
+
+  /// The members that were found, with their views.
+  var members: [Registry.Member] {
+    addresses.union(unlisted).sorted().map { address in
+      var member = Registry.Member(address: address, version: node(of: address).version)
+      member.facts.isUnlisted = unlisted.contains(address)
+      guard let (raw, at) = lists[address] else { return member }
+      let list = renamed(raw)
+      member.facts.view = list.view(of: address)
+      member.facts.changedAt = list.ageOfOwnEntry(address).map { at - $0 }
+      return member
+    }
+  }
+
+  /// Whether a member that answered calls this one DOWN.
+  func isCalledDown(_ address: String) -> Bool {
+    allLists.contains { $0.entries.contains { $0.view.address == address && $0.state == .down } }
+  }
+
+  // MARK: steps
+
+  private func recordEntries(_ finished: [NodeReader]) {
+    for (entry, reader) in zip(options.entries, finished) {
+      if let failure = reader.failure {
+        // An account that may not read the members is enough if the user has named them.
+        if failure.cause != .denied || options.members.isEmpty { failures[entry.typed] = failure }
+      }
+      guard let list = reader.answers.memberLists.first else { continue }
+      entryLists.append(list)
+      if list.addresses.contains(entry.host) { record(list, from: reader, as: entry.host) }
+    }
+    guard let reader = finished.first(where: { $0.failure == nil }) else { return askMembers() }
+    let listed = Set(entryLists.flatMap(\.addresses))
+    if listed != [single?.address ?? ""] { single = nil }
+    guard listed.count == 1, options.members.isEmpty, single == nil else { return askMembers() }
+    // Several servers behind a load balancer show themselves only in turn.
+    step = .singleServer
+    readers = [NodeReader(reader.node, asking: [.members, .members, .members, .members, .mode])]
+  }
+
+  private func recordSingleServer(_ reader: NodeReader) {
+    entryLists += reader.answers.memberLists
+    let listed = Set(entryLists.flatMap(\.addresses))
+    if let failure = reader.failure {
+      failures[options.entries[0].typed] = failure
+    } else if let address = listed.first, listed.count == 1 {
+      single = (address, reader.node.host, reader.answers.isStandalone == true)
+    }
+    askMembers()
+  }
+
+  /// Asks the members that have not been asked, and goes on once there are none.
+  private func askMembers() {
+    if let single, let list = entryLists.first, asked.insert(single.address).inserted {
+      lists[single.address] = (list, WallClock.milliseconds)
+    }
+    for entry in allLists.flatMap(\.entries) where addresses.contains(entry.view.address) {
+      if let version = entry.view.version { node(of: entry.view.address).version = version }
+    }
+    guard addresses.count <= Self.maxMembers else { return finish() }
+    let open = addresses.subtracting(asked)
+    guard open.isEmpty else {
+      step = .members
+      asked.formUnion(open)
+      for address in open {
+        if let entry = options.entries.first(where: { $0.host == node(of: address).host }),
+          let failure = failures.removeValue(forKey: entry.typed)
+        {
+          failures[address] = failure
+        } else {
+          readers.append(NodeReader(node(of: address), asking: [.members]))
+        }
+      }
+      return
+    }
+    step = .ownAddresses
+    let isAgreed = Set(lists.values.map { renamed($0.answer).addresses }).count < 2
+    guard !isAgreed || addresses.contains(where: { failures[$0] != nil }) else { return }
+    readers = lists.keys.map { NodeReader(node(of: $0), asking: [.ownAddress]) }
+  }
+
+  private func recordMembers(_ finished: [NodeReader]) {
+    for reader in finished {
+      let host = reader.node.host
+      let address = single.flatMap { $0.host == host ? $0.address : nil } ?? host
+      if let list = reader.answers.memberLists.first {
+        record(list, from: reader, as: address)
+      } else if reader.failure?.cause != .denied || options.members.isEmpty {
+        failures[address] = reader.failure
+      }
+    }
+    askMembers()
+  }
+
+  /// Keeps one address of each node that has two: the one that answers and that more lists have.
+  private func recordAliases(_ finished: [NodeReader]) {
+    func listCount(_ address: String) -> Int {
+      lists.values.count { $0.answer.addresses.contains(address) }
+    }
+    for reader in finished where single == nil {
+      let host = reader.node.host
+      guard let own = reader.answers.ownAddress, own != host, aliases[own] == nil else { continue }
+      if lists[own] != nil, listCount(own) > listCount(host) {
+        aliases[host] = own
+      } else {
+        aliases[own] = host
+      }
+    }
+    for alias in aliases.keys { (lists[alias], failures[alias]) = (nil, nil) }
+    // A node that was removed from cluster.conf keeps running, and only old lists of raft groups name it. Its address
+    // may also belong to a stranger by now, so it gets no login.
+    let named = Set(allLists.flatMap(\.raftMembers))
+    retired.formIntersection(named)
+    let former =
+      single != nil ? [] : named.subtracting(addresses).subtracting(options.excludedMembers)
+    step = .formerMembers
+    readers = former.subtracting(retired).sorted().prefix(Self.maxMembers).map { address in
+      let anonymous = APILogin(for: options.entries[0]) { _ in nil }
+      nodes[address] = APINode(address, like: options.entries[0], login: anonymous)
+      return NodeReader(node(at: address), asking: [.members])
+    }
+  }
+
+  private func recordFormerMembers(_ finished: [NodeReader]) {
+    let members = addresses
+    for reader in finished {
+      let address = reader.node.host
+      if let list = reader.answers.memberLists.first, !list.addresses.isDisjoint(with: members) {
+        unlisted.insert(address)
+        record(list, from: reader, as: address)
+      } else if reader.failure?.cause == .denied {
+        unlisted.insert(address)
+        failures[address] = (Report.Text(APIWords.unlistedMember(address: address)), .other)
+      } else {
+        retired.insert(address)
+      }
+    }
+    finish()
+  }
+
+  private func finish() {
+    step = .done
+    let all = addresses.union(unlisted)
+    if all.count > Self.maxMembers {
+      let reason = APIWords.tooManyMembers(count: Self.maxMembers)
+      failures = [options.entries[0].typed: (Report.Text(reason), .other)]
+      (entryLists, lists, earlier) = ([], [:], [])
+    }
+    let lists = entryLists + lists.values.map(\.answer)
+    if options.members.isEmpty, !lists.isEmpty, lists.allSatisfy({ $0.entries.count == 1 }),
+      single?.isStandalone != true
+    {
+      doubt = Report.Text(all.count > 1 ? APIWords.separateServers : APIWords.knowsOnlyItself)
+    }
+    if !lists.isEmpty {
+      aliases = aliases.filter { alias, _ in lists.contains { $0.addresses.contains(alias) } }
+    }
+    nodes = nodes.filter { host, _ in
+      all.contains(host) || options.entries.contains { $0.host == host }
+    }
+  }
+
+  // MARK: state
+
+  private var allLists: [MemberListAnswer] {
+    (entryLists + lists.filter { !unlisted.contains($0.key) }.values.map(\.answer)).map(renamed)
+  }
+
+  /// The members that a list or the user names.
+  private var addresses: Set<String> {
+    let kept = keepsEarlier || entryLists.isEmpty ? earlier.filter { !$0.facts.isUnlisted } : []
+    let named = options.members + kept.map(\.address)
+    return Set(allLists.flatMap(\.addresses) + named.map { aliases[$0] ?? $0 })
+      .subtracting(options.excludedMembers)
+  }
+
+  private func renamed(_ list: MemberListAnswer) -> MemberListAnswer {
+    list.renamed(aliases, without: options.excludedMembers)
+  }
+
+  private func record(_ list: MemberListAnswer, from reader: NodeReader, as address: String) {
+    asked.insert(address)
+    lists[address] = (list, reader.answeredAt)
+    if let version = list.view(of: address).version { reader.node.version = version }
+  }
+
+  private func node(at host: String) -> APINode {
+    // A former member that is listed again gets the login again.
+    if let node = nodes[host],
+      node.login === login || step == .formerMembers || unlisted.contains(host)
+    {
+      return node
+    }
+    let node = APINode(host, like: options.entries[0], login: login)
+    node.api = options.entries.lazy.compactMap { self.nodes[$0.host]?.api }.first ?? node.api
+    nodes[host] = node
+    return node
+  }
+}
