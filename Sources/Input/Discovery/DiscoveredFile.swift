@@ -13,6 +13,8 @@ package struct DiscoveredFile: Hashable, Sendable {
   package var readOptions = ReadOptions()
   /// Whether the user named this file explicitly or pasted it.
   package internal(set) var isExplicit = false
+  /// The name that the captions of a paste give its only node.
+  var captionedNode: String?
   /// Whether the user named or pasted this file and it is short.
   var isUserExcerpt: Bool { Excerpt.isHandPicked(isNamedByUser: isExplicit, bytes: size) }
 

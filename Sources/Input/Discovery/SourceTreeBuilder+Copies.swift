@@ -373,7 +373,8 @@ extension SourceTreeBuilder {
     switch file.probe.content {
     // Lines labelled by a collector are otherwise unchanged.
     case .server, .client:
-      guard file.probe.looksAltered, file.probe.labels.isEmpty || file.probe.order == .newestFirst
+      guard file.probe.looksAltered || hasMarkdown(file),
+        file.probe.labels.isEmpty || file.probe.order == .newestFirst
       else {
         return
       }
@@ -393,6 +394,7 @@ extension SourceTreeBuilder {
       let normalized = normalizer.normalizedCopy(path, reading)
     {
       replace(&file, by: normalized.path)
+      file.captionedNode = normalized.node
       if normalized.isUndated {
         file.probe.content = .server
         (file.probe.isUndated, file.readOptions.isUndated) = (true, true)
@@ -401,6 +403,17 @@ extension SourceTreeBuilder {
     if file.probe.order == .newestFirst, let turned = normalizer.reversedCopy(file.path, reading) {
       replace(&file, by: turned)
     }
+  }
+
+  /// The size above which a file is taken for a log that nobody edited, because normalising it would be slow.
+  private static let maxPasteBytes: Int64 = 4 << 20
+
+  /// Whether a file that may be a paste has captions, fences or links; the logs in a directory are not searched.
+  private func hasMarkdown(_ file: DiscoveredFile) -> Bool {
+    guard file.isExplicit || !file.isNamedLog, !file.isEncoded, file.size <= Self.maxPasteBytes,
+      let head = try? TextFileReader.bytes(of: file.path, FileProbe.byteCount)
+    else { return false }
+    return MarkdownText.occurs(in: head)
   }
 
   private mutating func replace(_ file: inout DiscoveredFile, by path: Path) {

@@ -152,15 +152,22 @@ struct SourceTreeBuilder: Sendable {
       addArchive(path, named: Path(SpooledInput.displayName), argument.node)
       return
     }
-    normalize(&file, isWanted: true)
-    file.isExplicit = true
+    normalizeExplicit(&file)
     file.shown = SpooledInput.displayName
     file.name = LogFileName(Path("stdin"))
     file.readOptions = readOptions(of: Path("-"), file.probe)
     _ = addExplicitFile(
       file, sourceName: SpooledInput.displayName,
       argument.node.map(NodeKey.named) ?? .root(Path("-")),
-      CollectedNodeFiles(name: name(argument), isNamed: argument.node != nil))
+      CollectedNodeFiles(
+        name: argument.node ?? file.captionedNode ?? name(argument), isNamed: argument.node != nil))
+  }
+
+  /// Normalises a file that the user named or pasted, and marks the result as such.
+  private mutating func normalizeExplicit(_ file: inout DiscoveredFile) {
+    file.isExplicit = true
+    normalize(&file, isWanted: true)
+    file.isExplicit = true
   }
 
   // MARK: arguments
@@ -228,8 +235,7 @@ struct SourceTreeBuilder: Sendable {
       addArchive(path, named: path, node)
       return
     }
-    normalize(&file, isWanted: true)
-    file.isExplicit = true
+    normalizeExplicit(&file)
     let root = path.parent.normalized
     let base = directoryName(root)
     // A lone `error.log` is often in a folder like "Downloads", which is not a node name.
@@ -238,7 +244,7 @@ struct SourceTreeBuilder: Sendable {
     let isTaken = addExplicitFile(
       file.shown(as: "\(base)/\(path.lastComponent.text)"), sourceName: path.text,
       node.map(NodeKey.named) ?? .root(SystemCalls.resolved(root) ?? root),
-      CollectedNodeFiles(name: node ?? name, isNamed: node != nil))
+      CollectedNodeFiles(name: node ?? file.captionedNode ?? name, isNamed: node != nil))
     if isTaken { tree.directories.insert(root) }
   }
 

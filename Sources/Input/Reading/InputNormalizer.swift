@@ -24,8 +24,12 @@ package final class InputNormalizer: @unchecked Sendable {
   }
 
   /// Returns a normalised temporary copy of the file, or nil if the original should be read.
+  ///
+  /// `node` is the name that captions give the only node of a paste.
   /// - Complexity: O(lines sampled); O(bytes) if the file needs normalising
-  func normalizedCopy(_ path: Path, _ reading: ReadOptions) -> (path: Path, isUndated: Bool)? {
+  func normalizedCopy(_ path: Path, _ reading: ReadOptions) -> (
+    path: Path, isUndated: Bool, node: String?
+  )? {
     guard let descriptor = try? OpenFile(path) else { return nil }
     let (head, outcome) = reader(descriptor, reading).read(FileProbe.byteCount)
     let isWhole = outcome != .more
@@ -44,12 +48,17 @@ package final class InputNormalizer: @unchecked Sendable {
       forms.contains(where: \.namesWriters)
       ? .none : LineNormalizer.need(of: text, isWhole: isWhole, knowledge)
     if need == .none, forms.isEmpty { return nil }
+    var node: String?
     let copy = copy(of: path) { kept throws(SystemError) in
-      if try writeNormalized(reader(descriptor, reading), forms, need, in: kept) {
+      var mending: LineNormalizer?
+      if need != .none { mending = LineNormalizer(knowledge, isUndated: need == .mendingUndated) }
+      node = mending?.findNodes(in: text, isWhole: isWhole)
+      try writeNormalized(reader(descriptor, reading), forms, &mending, in: kept)
+      if mending?.isSelection == true {
         errors.append(InputError(path.displayName, .selection))
       }
     }
-    return copy.map { ($0, need == .mendingUndated) }
+    return copy.map { ($0, need == .mendingUndated, node) }
   }
 
   /// Returns an oldest-first copy of a newest-first file, or nil if it is too large to reverse in memory.
@@ -112,7 +121,9 @@ package final class InputNormalizer: @unchecked Sendable {
     if let form = FileProbe.form(of: head[...]), form != .report { return true }
     if HTTPTranscript.isCandidate(head), HTTPTranscript(head) != nil { return true }
     let peek = FileProbe(bytes: head[...])
-    guard peek.content == .text || peek.looksAltered else { return holdsSeveralLogs(head) }
+    guard peek.content == .text || peek.looksAltered || MarkdownText.occurs(in: head) else {
+      return holdsSeveralLogs(head)
+    }
     return LineNormalizer.need(of: head, isWhole: isWhole, knowledge) != .none
   }
 
@@ -131,14 +142,12 @@ package final class InputNormalizer: @unchecked Sendable {
     return reader.hasLabels ? FileReader(descriptor, limits: limits, isPlain: true) : reader
   }
 
-  /// Writes the normalised text to a temporary file, and returns whether the input was grep output.
+  /// Writes the normalised text to a temporary file.
   private func writeNormalized(
-    _ reader: FileReader, _ forms: [TextEncoding], _ need: LineNormalizer.RequiredNormalization,
+    _ reader: FileReader, _ forms: [TextEncoding], _ mending: inout LineNormalizer?,
     in kept: TemporaryFile
-  ) throws(SystemError) -> Bool {
+  ) throws(SystemError) {
     let decoders = forms.map { TextDecoder($0) }
-    var mending: LineNormalizer?
-    if need != .none { mending = LineNormalizer(knowledge, isUndated: need == .mendingUndated) }
     var isOver = false
     while !isOver {
       let (bytes, outcome) = reader.read(InputNormalizer.readSize)
@@ -146,6 +155,5 @@ package final class InputNormalizer: @unchecked Sendable {
       let text = decoders.reduce(bytes) { $1.decode($0[...], isLast: isOver) }
       try kept.write(mending?.normalize(text, isLast: isOver) ?? text)
     }
-    return mending?.isSelection == true
   }
 }

@@ -35,6 +35,9 @@ package struct LineNormalizer: ~Copyable {
   private var label: [UInt8]? = []
   /// Whether lines are prefixed with a file name, as in grep output.
   private(set) var isSelection = false
+  private var captioned = CaptionedNodes()
+  /// The node for the lines above the first caption, if captions divide the lines among nodes.
+  private var firstNode: String?
 
   /// The number of leading lines sampled; sampling stops after `hopelessLines` if none has a date.
   private static let sampleLineCount = 64
@@ -50,6 +53,19 @@ package struct LineNormalizer: ~Copyable {
     self.knowledge = isUndated ? LevelPrefixRecognizer(knowledge) : knowledge
     self.isUndated = isUndated
     pasted = PasteParser(self.knowledge)
+  }
+
+  /// Reads the captions in the start of a dated paste, and returns the name of its node if they name only one.
+  ///
+  /// If they name several, or the rest of the input may, each output line gets the prefix `node | `.
+  package mutating func findNodes(in head: [UInt8], isWhole: Bool) -> String? {
+    guard !isUndated, MarkdownText.occurs(in: head) else { return nil }
+    var trial = LineNormalizer(knowledge, isUndated: false)
+    _ = trial.normalize(head, isLast: true)
+    let names = trial.captioned.names
+    guard !names.isSubset(of: [CaptionedNodes.nameless]) else { return nil }
+    if names.count > 1 || !isWhole { firstNode = trial.captioned.firstDated }
+    return names.count == 1 ? names.first : nil
   }
 
   // MARK: detection
@@ -71,6 +87,9 @@ package struct LineNormalizer: ~Copyable {
       var normalizer = LineNormalizer(knowledge, isUndated: isUndated)
       normalizer.label = nil
       return normalizer.normalize(text, isLast: true)
+    }
+    if lines.contains(where: LogLineKind.hasTimestamp), MarkdownText.occurs(in: head) {
+      return .mending
     }
     let first = text(asked.prefix(hopelessLines))
     if normalized(first, isUndated: false).split(separator: 0x0A).contains(
@@ -116,7 +135,7 @@ package struct LineNormalizer: ~Copyable {
   /// Consumes a line without its newline, and appends any finished lines to `out`.
   package mutating func append(_ line: ArraySlice<UInt8>, into out: inout [UInt8]) {
     consumed += 1
-    var content = line.last == 0x0D ? line.dropLast() : line
+    var content = MarkdownText.withoutLinks(line.last == 0x0D ? line.dropLast() : line)
     // Clean up first: an exception matches by class alone, so odd spaces in its message would survive.
     if isUndated {
       let own = Array(content)
@@ -152,7 +171,7 @@ package struct LineNormalizer: ~Copyable {
       return cleaned(Array(line))
     }
     guard isUndated ? StackTrace.continues(line) : isBare, SeparatorLine(Array(line)) == nil,
-      LineNormalizer.date.match(line) == nil
+      LineNormalizer.date.match(line) == nil, !Caption.hasForm(line)
     else { return nil }
     return Array(line)
   }
@@ -189,6 +208,7 @@ package struct LineNormalizer: ~Copyable {
     for made in pasted.drain() {
       let own = waiting.removeValue(forKey: made.number)
       let line = made.line
+      if let caption = line.caption { captioned.observe(caption) }
       if !line.file.isEmpty, !isUndated, label != nil {
         label = LineNormalizer.label(of: line.file)
       }
@@ -235,7 +255,13 @@ package struct LineNormalizer: ~Copyable {
     let blanks = max(0, number - 1 - written)
     out += repeatElement(0x0A, count: blanks)
     if label == [], LogLineKind.hasTimestamp(text[...]) { label = nil }
-    out += text.isEmpty ? text : (label ?? []) + text
+    captioned.observe(line: text)
+    if let firstNode, label?.isEmpty != false, !text.isEmpty {
+      let node = captioned.isIntroduction ? firstNode : captioned.current
+      out += PastedLine(text: text, writer: Array(node.utf8)).labelled
+    } else {
+      out += text.isEmpty ? text : (label ?? []) + text
+    }
     out.append(0x0A)
     written += blanks + 1 + text.count { $0 == 0x0A }
   }
@@ -340,9 +366,9 @@ enum SeparatorLine: Equatable {
 
   /// Matches horizontal rules, code fences and omission markers.
   private static let marks = LineExpression(
-    known: #"(?i)(?:([-=*_~])\1+|(?:```|~~~)[a-z\d]{0,12}|\.{3,6}|(?:…){1,2}|⋮"#
+    known: #"(?i)(?:([-=*_~])\1+|(?:`{3,6}|~~~) ?[a-z\d-]{0,16}|\.{3,6}|(?:…){1,2}|⋮"#
       + #"|\[(?:\.{3}|…|snip|omitted)\]|\((?:\.{3}|…|省略)\)|<(?:\.{3}|snip)>|\{\.{3}\}"#
-      + #"|省略|（省略）)$"#)
+      + #"|\{(?:code|noformat)(?::\w{1,20})?\}|</?(?:details|pre)>|省略|（省略）)$"#)
 }
 
 /// Lets preprocessing ask the later layers whether text is a known log line.

@@ -149,7 +149,8 @@ package struct PasteParser: ~Copyable {
   }
 
   /// Processes a line that is not part of a JSON document.
-  private mutating func read(_ line: [UInt8], _ number: Int) {
+  private mutating func read(_ pasted: [UInt8], _ number: Int) {
+    let line = isWhole ? pasted : Array(MarkdownText.withoutLinks(pasted[...]))
     // Any line may have quote marks in front.
     let bare = Array(line.drop { $0 == UInt8(ascii: ">") || $0 == 0x20 })
     if hasDividers, let divider = SeparatorLine(line) ?? SeparatorLine(bare) {
@@ -159,7 +160,13 @@ package struct PasteParser: ~Copyable {
       emit(PastedLine(text: []), number)
       return
     }
-    let made = search.find(line, previousPrefix: front)
+    var made = search.find(line, previousPrefix: front)
+    if line != pasted { made.isNormalized = true }
+    if hasDividers, !isWhole, !made.isKnown, let caption = Caption(line[...], knowledge) {
+      emitWaiting()
+      emit(PastedLine(text: [], caption: caption), number)
+      return
+    }
     if knowledge.beginsRecord(made.text) { front = made.front }
     guard !isWhole, LineFragmentJoiner.isPart(made.text, isKnown: made.isKnown) else {
       emitWaiting()

@@ -17,6 +17,8 @@ package struct PastedLine: Sendable, Equatable {
   package var isKnown = false
   /// Whether the line had the same prefix as the previous record.
   var repeatsPrefix = false
+  /// The caption that the line was; its text is then empty.
+  var caption: Caption?
 
   /// Whether the extracted text differs from the pasted line.
   package var isChanged: Bool { isNormalized || !front.isEmpty || !trailing.isEmpty }
