@@ -164,8 +164,9 @@ package enum LogLocator {
   }
 
   private static func source(_ path: Path, named name: Path?) -> SourceArgument? {
-    switch try? SystemCalls.status(of: path).kind {
-    case .directory: SourceArgument(node: name?.text, path: path.text)
+    let node = name.flatMap { NodeDirectories.isForLogs($0.text) ? nil : $0.text }
+    return switch try? SystemCalls.status(of: path).kind {
+    case .directory: SourceArgument(node: node, path: path.text)
     case .regular: SourceArgument(path: path.text)
     default: nil
     }

@@ -62,6 +62,9 @@ struct NodeDirectories {
   /// Standard subdirectories of an installation, which are never separate nodes.
   private static let installation: Set<String> = ["logs", "log", "bin", "access", "conf"]
 
+  /// Whether a name says only that a directory holds logs, and not whose they are.
+  static func isForLogs(_ name: String) -> Bool { ["logs", "log"].contains(name.lowercased()) }
+
   let root: Path
   /// The nodes' names in the directory; none when the directory itself is the node.
   private(set) var names: Set<String> = []

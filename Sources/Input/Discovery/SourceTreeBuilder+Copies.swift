@@ -422,9 +422,21 @@ extension SourceTreeBuilder {
   }
 
   /// Returns the node name derived from a directory or archive path.
+  ///
+  /// A directory called `logs` is named after its parent. An archive's parent is only where it was saved.
   func nodeName(_ directory: Path) -> String {
     if directory == Path(SpooledInput.displayName) { return DiscoveredNode.nameless }
-    let name = directoryName(directory)
-    return archives.contains(directory) ? NodeDirectories.unpacked(name) : name
+    let own = directoryName(directory)
+    if archives.contains(directory) {
+      let name = NodeDirectories.unpacked(own)
+      return NodeDirectories.isForLogs(name) ? DiscoveredNode.nameless : name
+    }
+    guard NodeDirectories.isForLogs(own) else { return own }
+    let isDots = own != directory.lastComponent.text
+    var above = (isDots ? SystemCalls.resolved(directory) ?? directory : directory).parent
+    // Tomcat writes its access log to `bin/logs` if the server was started in `bin`.
+    if directoryName(above) == "bin" { above = (SystemCalls.resolved(above) ?? above).parent }
+    let name = nodeName(above)
+    return name.isEmpty ? DiscoveredNode.nameless : name
   }
 }

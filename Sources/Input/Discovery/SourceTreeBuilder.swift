@@ -240,7 +240,7 @@ struct SourceTreeBuilder: Sendable {
     let base = directoryName(root)
     // A lone `error.log` is often in a folder like "Downloads", which is not a node name.
     let isSaved = isAlone && normalizer != nil && LogKind.of(fileName: path.text) == .unknown
-    let name = file.isNamedLog && !isSaved ? base : DiscoveredNode.nameless
+    let name = file.isNamedLog && !isSaved ? nodeName(root) : DiscoveredNode.nameless
     let isTaken = addExplicitFile(
       file.shown(as: "\(base)/\(path.lastComponent.text)"), sourceName: path.text,
       node.map(NodeKey.named) ?? .root(SystemCalls.resolved(root) ?? root),

@@ -6,7 +6,7 @@ extension SourceTreeBuilder {
     let isPipe = stream.source.path != "-"
     let key = given.map(NodeKey.named) ?? .root(isPipe ? source.parent : source)
     let fallback =
-      DiscoveredFile.isNamedLog(source) ? directoryName(source.parent) : DiscoveredNode.nameless
+      DiscoveredFile.isNamedLog(source) ? nodeName(source.parent) : DiscoveredNode.nameless
     let whole = CollectedNodeFiles(name: given ?? fallback, isNamed: given != nil)
 
     let parts = stream.spool.parts.map {
