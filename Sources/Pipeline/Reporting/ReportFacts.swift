@@ -312,9 +312,6 @@ struct ReportFacts {
     .sorted { $0.node < $1.node }
   }
 
-  /// The minimum number of unknown records for a log to be reported as not understood.
-  private static let minUnknownRecords = 10
-
   private func inputProblems(_ others: [InputError], isExcerpt: Bool) -> [Report.InputProblem] {
     var all = troubles + others + sources.flatMap(\.run.troubles)
     // A few lines from grep count as a paste, and the answer already says that they are too few.
@@ -339,10 +336,7 @@ struct ReportFacts {
         made[made.count - 1].isPastLoss = true
       }
       let unknown = Int(run.tally.unmatched + run.tally.unread)
-      if run.kind.isServerLog, unknown >= ReportFacts.minUnknownRecords,
-        2 * unknown > run.tally.records,
-        !run.timestamps.isMostlyUnread
-      {
+      if run.isMostlyUnknown, !run.timestamps.isMostlyUnread {
         made.append(
           .init(file, .notUnderstood, ["unknown": unknown, "records": run.tally.records]))
       }

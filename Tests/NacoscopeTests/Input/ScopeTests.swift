@@ -354,6 +354,25 @@ struct ScopeTests {
     }
   }
 
+  @Test(
+    "one repeated unknown message is no foreign layout",
+    arguments: [
+      ("Received data on closed stream", false),
+      ("<main> ~ Client connection 10.0.1.21:8080#true connect", true),
+    ])
+  func repeatedMessage(_ message: String, _ isForeign: Bool) throws {
+    try ScratchDirectory.with { folder in
+      let known = (10..<20).map {
+        "2026-11-23 07:00:\($0),000 INFO Client connection 10.0.1.\($0):8080#true connect\n"
+      }
+      let unknown = (10..<50).map { "2026-11-23 07:01:\($0),000 INFO \(message)\n" }
+      try Data((known + unknown).joined().utf8).write(
+        to: folder.appendingPathComponent("naming-server.log"))
+      let answer = try ToolRunner.run(["--brief", folder.path]).out
+      #expect(answer.contains("--layout") == isForeign, "\(answer)")
+    }
+  }
+
   @Test("mostly unrecognised logs get no all-clear")
   func notUnderstood() throws {
     try ScratchDirectory.with { folder in
