@@ -19,6 +19,8 @@ struct DirectoryWalk: Sendable {
   private(set) var isUnsettled = false
   private var followsLinks = true
   private var visited: Set<FileIdentity> = []
+  /// The directories that may be the home of a Nacos server.
+  private var homes: Set<Path> = []
 
   /// The maximum recursion depth; real installations have four levels.
   private static let maximumDepth = 32
@@ -28,6 +30,7 @@ struct DirectoryWalk: Sendable {
   init(_ root: Path, followsLinks: Bool = true) {
     self.followsLinks = followsLinks
     list(root, above: DirectoryWalk.ancestors(root), depth: 0)
+    removeFilesOfNacos()
     files.sort { $0.path < $1.path }
     confFiles.sort()
     directories.sort()
@@ -36,6 +39,7 @@ struct DirectoryWalk: Sendable {
   /// The files of an archive, as if it were a directory that had been listed.
   init(members: [FileEntry]) {
     for member in members { add(member) }
+    removeFilesOfNacos()
     files.sort { $0.path < $1.path }
     confFiles.sort()
   }
@@ -53,11 +57,18 @@ struct DirectoryWalk: Sendable {
   /// Adds a regular file as a `cluster.conf` or a candidate log, ignoring other configuration files.
   private mutating func add(_ file: FileEntry) {
     let name = file.path.lastComponent.text
+    let directory = file.path.parent
+    if NacosHome.marks.contains(directory.lastComponent) { homes.insert(directory.parent) }
     if name == "cluster.conf" {
       confFiles.append(file.path)
-    } else if name != "application.properties", file.path.parent.lastComponent != Path("conf") {
+    } else if name != "application.properties", directory.lastComponent != Path("conf") {
       files.append(file)
     }
+  }
+
+  private mutating func removeFilesOfNacos() {
+    guard !homes.isEmpty else { return }
+    files.removeAll { [homes] in NacosHome.owns($0.path, homes: homes) }
   }
 
   /// Returns the ancestor directories of `root`, used to detect symbolic link loops.
