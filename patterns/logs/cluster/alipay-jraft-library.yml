@@ -48,15 +48,12 @@ patterns:
       - line: 'logIndex=12 was compacted'
   - id: alipay-jraft-library.replication-failed
     says: {en: 'entries of a raft group are sent, agreed on and applied (a warning or an error)', zh: 'Raft 组日志的复制、提交与应用（告警或错误）'}
-    match: '^(?:A response: [^\s]*+ sent repeatedly!|Closed connection to peer .*|Empty conf entry for lastAppliedIndex=.*|FSMCaller already in error status, ignore new error\.|FSMCaller already in error status, ignore new error: .*|FSMCaller is stopped, can not apply new task\.|Fail to add timer|Fail to add timer for replicator .*|Fail to appendingTask, pendingIndex=.*|Fail to check install snapshot connection to peer=.*|Fail to check replicator connection to peer=.*|Fail to init ballot\.|Fail to notify ReplicatorStatusListener, listener=.*|Fail to run ReadIndexClosure with status: .*|Fail to schedule heartbeat timer|Fail to unlock with .*|Fail to unlockAndDestroy with .*|Fail, response term .*|Invalid endIndex=.*|Iterator is still valid, did you return before iterator reached the end\?|Peer=[^\s]*+ declares that log at index=0 doesn''t match, which is not supposed to happen|Peer=[^\s]*+ declares that log at index=0 doesn''t match, which is not supposed to happen, groupId=.*|Previous wait_for_caught_up is not over|Previous wait_for_caught_up is not over, peer: .*|ThreadId: [^\s]*+ already destroyed, ignore error code: .*|Too many pending responses .*|\[Timeout\] fail to run ReadIndexClosure with status: .*|resetPendingIndex fail, newPendingIndex=.*|resetPendingIndex fail, pendingIndex=.*|waiter or closure queue is null\.)$'
+    match: '^(?:A response: [^\s]*+ sent repeatedly!|Closed connection to peer .*|Empty conf entry for lastAppliedIndex=.*|Fail to add timer|Fail to add timer for replicator .*|Fail to appendingTask, pendingIndex=.*|Fail to check install snapshot connection to peer=.*|Fail to check replicator connection to peer=.*|Fail to init ballot\.|Fail to notify ReplicatorStatusListener, listener=.*|Fail to run ReadIndexClosure with status: .*|Fail to schedule heartbeat timer|Fail to unlock with .*|Fail to unlockAndDestroy with .*|Fail, response term .*|Invalid endIndex=.*|Iterator is still valid, did you return before iterator reached the end\?|Peer=[^\s]*+ declares that log at index=0 doesn''t match, which is not supposed to happen|Peer=[^\s]*+ declares that log at index=0 doesn''t match, which is not supposed to happen, groupId=.*|Previous wait_for_caught_up is not over|Previous wait_for_caught_up is not over, peer: .*|ThreadId: [^\s]*+ already destroyed, ignore error code: .*|Too many pending responses .*|\[Timeout\] fail to run ReadIndexClosure with status: .*|resetPendingIndex fail, newPendingIndex=.*|resetPendingIndex fail, pendingIndex=.*|waiter or closure queue is null\.)$'
     source: {class: 'Replicator, ClosureQueueImpl, BallotBox, ThreadId, AppendEntriesRequestProcessor, RpcRequestClosure', versions: '>=1.3.0'}
     samples:
       - line: 'A response: value sent repeatedly!'
       - line: 'Closed connection to peer 10.0.0.2:7848/value, because of too many pending responses, queued=12, max=12'
       - line: 'Empty conf entry for lastAppliedIndex=12'
-      - line: 'FSMCaller already in error status, ignore new error.'
-      - line: 'FSMCaller already in error status, ignore new error: java.net.ConnectException: Connection refused'
-      - line: 'FSMCaller is stopped, can not apply new task.'
       - line: 'Fail to add timer'
       - line: 'Fail to add timer for replicator value'
       - line: 'Fail to appendingTask, pendingIndex=12.'
@@ -81,6 +78,24 @@ patterns:
       - line: 'resetPendingIndex fail, newPendingIndex=12, lastCommittedIndex=12.'
       - line: 'resetPendingIndex fail, pendingIndex=12, pendingMetaQueueSize=12.'
       - line: 'waiter or closure queue is null.'
+
+  - id: alipay-jraft-library.not-applying
+    says: {en: 'a raft group has stopped or failed, and applies no changes', zh: 'Raft 组已停止或出错，不再应用变更'}
+    level: WARN
+    match: '^FSMCaller (?:is stopped, can not apply new task\.|already in error status, ignore new error(?:\.|: .*))$'
+    trouble:
+      severity: warning
+      after: {count: 3, seconds: 60}
+      unless: [starting]
+      title: {en: 'a raft group of {node} no longer applies changes', zh: '{node} 的一个 Raft 组不再应用变更'}
+      cause: {en: 'The group stopped, or met an error, while the node kept running. Changes of that group, such as an offline, do not take effect on this node.', zh: '节点仍在运行，而该组已停止或出错。该组的变更（如下线）在本节点上不会生效。'}
+      remedy: {en: 'Read the first error in logs/alipay-jraft.log, remove its cause, and restart {node}.', zh: '查看 logs/alipay-jraft.log 中的第一条错误，排除原因后重启 {node}。'}
+    source: {class: 'FSMCallerImpl', versions: '>=1.3.0'}
+    samples:
+      - line: 'FSMCaller is stopped, can not apply new task.'
+      - line: 'FSMCaller already in error status, ignore new error.'
+      - line: 'FSMCaller already in error status, ignore new error: {}.'
+
   - id: alipay-jraft-library.storage
     says: {en: 'the log of a raft group on disk', zh: 'Raft 组的磁盘日志'}
     match: '^(?:Commit segment file .*|Create a new segment file .*|Created a new segment file .*|Deleted segment file .*|Destroyed segments and checkpoint in path .*|Loaded checkpoint: .*|Loaded segment file .*|Recover segment file .*|Resetting storage to nextLogIndex=.*|Segment file [^\s]*+ cleared data in \[.*|Segment file [^\s]*+ is blank, truncate it from .*|Segment file [^\s]*+ truncate suffix from pos=.*|SegmentAllocator exit\.|SegmentAllocator is started\.|Start to recover segment file .*|Swapped in segment file .*|Swapped out segment file .*|Swapped out [^\s]*+ segment files, cost .*|Truncate prefix, firstIndexKept is :.*|Truncate suffix :.*|Truncated prefix logs in data path: .*|Truncating all segments in .*|Truncating storage to firstIndexKept=.*|Unloaded segment file .*|madvise\(MADV_DONTNEED\) .*|madvise\(MADV_WILLNEED\) .*|set snapshot: .*)$'

@@ -424,7 +424,7 @@ patterns:
         fields: {raftGroup: 'naming_service_metadata', address: '10.77.0.3:7848', members: '10.77.0.2:7848,10.77.0.1:7848'}
   - id: alipay-jraft.node-other
     says: {en: 'a raft node reports about itself; what it means for naming is not resolved', zh: 'Raft 节点自身的消息，含义未细分'}
-    match: '^Node <[^>]+> (?!can''t do preVote as it is not in conf <|become leader of group|term \d+ start preVote|ignore PreVoteRequest from [^,]+, term=\d+, currTerm=\d+, because|steps down when alive|received (?:invalid )?(?:PreVote|RequestVote|TimeoutNow)|start vote and|init, term|init ballot box|shutdown, currTerm|is not in active|PreVote to |RequestVote to |channel init failed|reject term_unmatched|ignore stale AppendEntries|target priority).+$'
+    match: '^Node <[^>]+> (?!can''t do preVote as it is not in conf <|become leader of group|term \d+ start preVote|ignore PreVoteRequest from [^,]+, term=\d+, currTerm=\d+, because|steps down when alive|received (?:invalid )?(?:PreVote|RequestVote|TimeoutNow)|start vote and|init, term|init ballot box|shutdown, currTerm|is not in active|PreVote to |RequestVote to |channel init failed|reject term_unmatched|ignore stale AppendEntries|target priority|ignore PreVoteRequest from \S+ as it is not in conf|fail to catch up peer |caughtUp failed).+$'
     source: {class: 'NodeImpl', versions: '>=1.3.0'}
     samples:
       - line: 'Node <naming_service_metadata/10.0.0.1:7848> can''t do preVote as it is not in conf ConfigurationEntry [id=LogId [index=0, term=0]].'
@@ -434,6 +434,9 @@ patterns:
       - line: 'Node <naming_service_metadata/10.0.0.1:7848> ignore stale InstallSnapshotRequest from 10.0.0.2:7848, term=3, currTerm=4.'
       - line: 'Node <naming_service_metadata/10.0.0.1:7848> init ballotBox failed.'
     refuses:
+      - 'Node <naming_service_metadata/10.0.0.1:7848> ignore PreVoteRequest from 10.0.0.3:7848 as it is not in conf <x>.'
+      - 'Node <naming_service_metadata/10.0.0.1:7848> fail to catch up peer 10.0.0.3:7848 when trying to change peers from [a] to [a, b].'
+      - 'Node <naming_service_metadata/10.0.0.1:7848> caughtUp failed, status=Status[ETIMEDOUT<1010>: ETIMEDOUT], peer=10.0.0.3:7848.'
       - 'Node <naming_service_metadata/10.0.0.1:7848> can''t do preVote as it is not in conf <ConfigurationEntry [id=LogId [index=9, term=3], conf=10.0.9.1:7848, oldConf=]>.'
       - 'Node <naming_service_metadata/10.0.0.1:7848> become leader of group, term=1, conf=a, oldConf=.'
       - 'Node <naming_service_metadata/10.0.0.1:7848> term 3 start preVote.'
@@ -454,6 +457,43 @@ patterns:
       - 'Node <naming_service_metadata/10.0.0.1:7848> reject term_unmatched AppendEntriesRequest from 10.0.0.2:7848, term=1'
       - 'Node <naming_service_metadata/10.0.0.1:7848> ignore stale AppendEntriesRequest from 10.0.0.2:7848, term=1'
       - 'Node <naming_service_metadata/10.0.0.1:7848> target priority value has changed from: 1, to: 2.'
+
+  - id: alipay-jraft.outsider-ignored
+    says: {en: 'a node that is not in the raft group asked for a vote', zh: '不在该 Raft 组中的节点请求投票'}
+    level: WARN
+    match: '^Node <[^>]+> ignore PreVoteRequest from (?<peer>\S+) as it is not in conf .*$'
+    trouble:
+      severity: warning
+      after: {count: 6, seconds: 120}
+      about: peer
+      unless: [starting, disturbed]
+      title: {en: '{node} ignores the votes of {peer}, which is not in its raft group', zh: '{node} 忽略 {peer} 的投票：它不在其 Raft 组中'}
+      cause: {en: '{peer} was removed from the group, has not joined it, or has another address than the group knows. It gets no offline states or other metadata.', zh: '{peer} 已被移出该组、尚未加入，或其地址与组内记录的不同。它收不到下线状态等元数据。'}
+      remedy: {en: 'Compare cluster.conf on all nodes with the address that {peer} announces. If it no longer belongs to the cluster, stop it.', zh: '核对各节点的 cluster.conf 与 {peer} 对外公布的地址。若它已不属于集群，请将其停止。'}
+    source: {class: 'NodeImpl', versions: '>=1.3.0'}
+    samples:
+      - line: 'Node <naming_service_metadata/10.0.0.1:7848> ignore PreVoteRequest from 10.0.0.3:7848 as it is not in conf <ConfigurationEntry [id=LogId [index=9, term=3], conf=10.0.0.1:7848,10.0.0.2:7848, oldConf=]>.'
+        fields: {peer: '10.0.0.3:7848'}
+
+  - id: alipay-jraft.catch-up-failed
+    says: {en: 'the leader could not copy its raft log to a node that is to join the group', zh: 'Leader 未能把 Raft 日志复制给要加入该组的节点'}
+    level: WARN
+    match: '^Node <[^>]+> (?:fail to catch up peer |caughtUp failed, status=.*, peer=)(?<peer>\S+:\d+)(?: when trying to change peers .*|\.)$'
+    trouble:
+      severity: warning
+      after: {count: 6, seconds: 120}
+      about: peer
+      unless: [starting, disturbed]
+      title: {en: '{node} cannot add {peer} to a raft group', zh: '{node} 无法把 {peer} 加入 Raft 组'}
+      cause: {en: '{peer} does not take the raft log in time. Until it has joined, it gets no offline states or other metadata.', zh: '{peer} 未能及时接收 Raft 日志。加入之前，它收不到下线状态等元数据。'}
+      remedy: {en: 'Check that {peer} runs, that {node} reaches it, and that it announces the address that cluster.conf lists for it.', zh: '确认 {peer} 在运行、{node} 能访问它，且它对外公布的地址与 cluster.conf 中的一致。'}
+    source: {class: 'NodeImpl', versions: '>=1.3.0'}
+    samples:
+      - line: 'Node <naming_service_metadata/10.0.0.1:7848> fail to catch up peer 10.0.0.3:7848 when trying to change peers from [10.0.0.1:7848, 10.0.0.2:7848] to [10.0.0.1:7848, 10.0.0.2:7848, 10.0.0.3:7848].'
+        fields: {peer: '10.0.0.3:7848'}
+      - line: 'Node <naming_service_metadata/10.0.0.1:7848> caughtUp failed, status=Status[ETIMEDOUT<1010>: ETIMEDOUT], peer=10.0.0.3:7848.'
+        fields: {peer: '10.0.0.3:7848'}
+
   - id: alipay-jraft.snapshot
     says: {en: 'a raft snapshot is written, read or cleaned up', zh: 'Raft 快照写入、读取或清理'}
     match: '^(?:Loading snapshot, meta=.*|Renam(?:ed|ing) .*|Deleting (?:snapshot|dir) .*|onSnapshotLoadDone,? .*|onSnapshotSave.*|SnapshotExecutor .*|Snapshot .*)$'

@@ -242,6 +242,13 @@ patterns:
   - id: nacos-cluster.report-refused
     says: {en: 'a report of a member was malformed', zh: '成员报告格式错误'}
     match: '^(?:node information is illegal, ignore node: .*|node state update failed, node: .*|Receive invalid report result from target .*)$'
+    trouble:
+      severity: warning
+      after: {count: 10, seconds: 120}
+      unless: [starting, disturbed]
+      title: {en: '{node} cannot use the reports of another member', zh: '{node} 无法使用其他成员的报告'}
+      cause: {en: 'The reports are malformed, or name a node that is not in its member list. Its view of that member is out of date.', zh: '报告格式错误，或其中的节点不在成员列表中。本节点对该成员状态的了解已过时。'}
+      remedy: {en: 'Check that all nodes have the same cluster.conf and run the same version.', zh: '确认各节点的 cluster.conf 和版本相同。'}
     source: {class: 'NacosClusterOperationService, NacosClusterV2Controller, ServerMemberManager', versions: '>=2.0.4'}
     samples:
       - line: 'node information is illegal, ignore node: Member{ip=''10.0.0.2'', port=8848, state=UP, extendInfo={raftPort=7848, version=2.1.2}}'

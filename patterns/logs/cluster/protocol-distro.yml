@@ -231,6 +231,13 @@ patterns:
   - id: protocol-distro.task-dropped
     says: {en: 'a change was dropped', zh: '变更被丢弃'}
     match: '^(?:\[DISTRO\] Can''t find failed task for type .*|No found transport agent for type .*)$'
+    trouble:
+      severity: warning
+      after: {count: 10, seconds: 120}
+      unless: [starting, disturbed]
+      title: {en: '{node} drops changes instead of sending them to other nodes', zh: '{node} 丢弃了本应同步给其他节点的变更'}
+      cause: {en: 'The part that sends this type of data has not started. The nodes may list different instances.', zh: '发送该类数据的组件没有启动。各节点的实例列表可能不同。'}
+      remedy: {en: 'Look for the first error of the last start in logs/nacos.log, and check that all nodes run the same version and modules.', zh: '在 logs/nacos.log 中查找上次启动的第一条错误，并确认各节点的版本和启用的模块相同。'}
     source: {class: 'AbstractDistroExecuteTask', versions: '>=2.0.0'}
     samples:
       - line: '[DISTRO] Can''t find failed task for type Nacos:Naming:v2:ClientData, so discarded'
@@ -239,6 +246,13 @@ patterns:
     says: {en: 'a background task took more than a second', zh: '后台任务耗时超过一秒'}
     level: WARN
     match: '^(?:distro )?task (?!DistroSync).* takes \d+ms$'
+    trouble:
+      severity: notice
+      after: {count: 10, seconds: 120}
+      unless: [starting, disturbed]
+      title: {en: 'tasks of {node} that compare instances with other nodes are slow', zh: '{node} 与其他节点核对实例的任务很慢'}
+      cause: {en: 'This node, another one or the network is slow. Differences between the nodes are repaired late.', zh: '本节点、其他节点或网络较慢，节点间的差异会较晚修复。'}
+      remedy: {en: 'Check the load and the garbage collection of the nodes, and the network between them.', zh: '检查各节点的负载和 GC，以及它们之间的网络。'}
     source: {class: 'TaskExecuteWorker', versions: '>=1.4.0'}
     samples:
       - line: 'distro task PushDelayTask takes 1421ms'
@@ -254,6 +268,13 @@ patterns:
     says: {en: 'data or a request of an unknown type was dropped', zh: '未知类型的数据或请求被丢弃'}
     level: WARN
     match: '^(?:\[DISTRO\] Can''t find data process for received data .*|\[DISTRO\] Can''t find data storage for received key .*|\[DISTRO\] Can''t find transport agent for key .*|\[DISTRO\] Can''t find verify data process for received data .*|\[DISTRO\] Can''t query data from empty server)$'
+    trouble:
+      severity: warning
+      after: {count: 10, seconds: 120}
+      unless: [starting, disturbed]
+      title: {en: '{node} drops the instances that other nodes send or ask for', zh: '{node} 丢弃其他节点发来或请求的实例数据'}
+      cause: {en: 'The part that handles this type of data has not started, or this version lacks it. The nodes may list different instances.', zh: '处理该类数据的组件没有启动，或本版本没有该组件。各节点的实例列表可能不同。'}
+      remedy: {en: 'Look for the first error of the last start in logs/nacos.log, and check that all nodes run the same version and modules.', zh: '在 logs/nacos.log 中查找上次启动的第一条错误，并确认各节点的版本和启用的模块相同。'}
     source: {class: 'DistroProtocol', versions: '>=1.4.0'}
     samples:
       - line: '[DISTRO] Can''t find data process for received data Nacos:Naming:v2:ClientData'

@@ -118,7 +118,14 @@ patterns:
     says: {en: 'what this node reports to others about a raft group could not be brought up to date', zh: '本节点对外公布的 Raft 组信息未能更新'}
     level: ERROR
     match: '^Fail to refresh raft metadata info for group : [^,]+, error is : .*$'
-    harmless: true
+    trouble:
+      severity: warning
+      after: {count: 5, seconds: 120}
+      unless: [starting, disturbed]
+      follows: [alipay-jraft.heartbeat-failed, alipay-jraft.vote-unreachable, alipay-jraft.channel-init-failed, alipay-jraft.connect-failed, protocol-raft.refresh-failed, alipay-jraft.not-a-member]
+      title: {en: '{node} cannot find out who leads a raft group', zh: '{node} 无法获知 Raft 组的 Leader'}
+      cause: {en: 'Its regular request to the members of the group fails. It may send changes, such as an offline, to a former leader, where they fail.', zh: '它对该组成员的定期查询失败，可能把下线等变更发给原来的 Leader 而导致失败。'}
+      remedy: {en: 'Check that most members run and that each reaches port 7848 of the others.', zh: '确认多数成员在运行且彼此能访问 7848 端口。'}
     source: {class: 'JRaftServer', versions: '>=1.4.0'}
     samples:
       - line: 'Fail to refresh raft metadata info for group : naming_service_metadata, error is : {}'

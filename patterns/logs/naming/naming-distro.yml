@@ -294,6 +294,13 @@ patterns:
     says: {en: 'a request between nodes failed; which one is in the trace', zh: '节点间请求失败，目标见堆栈'}
     level: WARN
     match: '^NamingProxy.*$'
+    trouble:
+      severity: warning
+      after: {count: 10, seconds: 120}
+      unless: [starting, disturbed]
+      title: {en: 'requests of {node} to another node keep failing', zh: '{node} 对其他节点的请求持续失败'}
+      cause: {en: 'Another node does not answer, or answers with an error. The nodes may list different instances.', zh: '某个节点没有响应或返回错误。各节点的实例列表可能不同。'}
+      remedy: {en: 'Check that all nodes run and that {node} can reach their port 8848.', zh: '确认所有节点在运行，且 {node} 能访问它们的 8848 端口。'}
     source: {class: 'NamingProxy', versions: '1.1.3–2.1.2'}
     samples:
       - line: 'NamingProxy'

@@ -157,6 +157,13 @@ patterns:
     says: {en: 'results of health checks could not be passed to another node (1.x)', zh: '健康检查结果未能传给其它节点（1.x）'}
     level: WARN
     match: '^(?:\[HEALTH-CHECK-SYNC\] failed to add check result to queue, queue size: .*|\[HEALTH-CHECK-SYNC\] failed to send result to .*)$'
+    trouble:
+      severity: warning
+      after: {count: 10, seconds: 120}
+      unless: [starting, disturbed]
+      title: {en: '{node} cannot send the results of health checks to other nodes', zh: '{node} 无法把健康检查结果发给其他节点'}
+      cause: {en: 'Another node does not answer, or the queue of results is full. The nodes may disagree about the health of instances.', zh: '某个节点没有响应，或结果队列已满。各节点对实例健康状态的判断可能不同。'}
+      remedy: {en: 'Check that all nodes run and that {node} can reach their port 8848.', zh: '确认所有节点在运行，且 {node} 能访问它们的 8848 端口。'}
     source: {class: 'HealthCheckCommon', versions: '<=1.4.8'}
     samples:
       - line: '[HEALTH-CHECK-SYNC] failed to add check result to queue, queue size: 12'
@@ -207,6 +214,13 @@ patterns:
     says: {en: 'a queue of events is full; the event is handled on the spot', zh: '事件队列已满，改为同步处理'}
     level: WARN
     match: '^Unable to plug in due to interruption, synchronize sending time, event : .*$'
+    trouble:
+      severity: warning
+      after: {count: 10, seconds: 60}
+      unless: [starting, disturbed]
+      title: {en: '{node} cannot keep up with the changes of instances', zh: '{node} 来不及处理实例变更'}
+      cause: {en: 'Its queue of events is full, so requests handle their events themselves. Registrations and pushes are late.', zh: '事件队列已满，事件改由请求线程自行处理，注册和推送会延迟。'}
+      remedy: {en: 'Check the load and the garbage collection of {node}, and look for a client that registers again and again.', zh: '检查 {node} 的负载和 GC，并排查是否有客户端在反复注册。'}
     source: {class: 'NamingEventPublisher', versions: '>=2.0.2'}
     samples:
       - line: 'Unable to plug in due to interruption, synchronize sending time, event : ServiceChangedEvent{}'

@@ -265,6 +265,13 @@ patterns:
   - id: naming-server.distro-filter-failed
     says: {en: 'a forwarded request failed', zh: '转发的请求失败'}
     match: '^\[DISTRO-FILTER\] request failed: .*$'
+    trouble:
+      severity: warning
+      after: {count: 10, seconds: 120}
+      unless: [starting, disturbed]
+      title: {en: '{node} cannot forward requests to the responsible node', zh: '{node} 无法把请求转发给负责的节点'}
+      cause: {en: 'That node does not answer. Registrations and heartbeats over HTTP that reach {node} fail.', zh: '该节点没有响应。经 HTTP 到达 {node} 的注册和心跳会失败。'}
+      remedy: {en: 'Check that all nodes run and that {node} can reach their port 8848.', zh: '确认所有节点在运行，且 {node} 能访问它们的 8848 端口。'}
     source: {class: 'DistroFilter', versions: '<2.0.0'}
     samples:
       - line: '[DISTRO-FILTER] request failed: /nacos/v1/ns/instance'
@@ -803,6 +810,13 @@ patterns:
     says: {en: 'a batch change of instance metadata was ignored or failed', zh: '批量修改实例元数据被忽略或失败'}
     level: WARN
     match: '^UPDATE-METADATA: (?:Param \''instances\'' is illegal, ignore this operation|updateMetadata failed|services\.all value is illegal|update metadata failed, ignore the service).*$'
+    trouble:
+      severity: notice
+      after: {count: 3, seconds: 60}
+      unless: [starting, disturbed]
+      title: {en: '{node} ignores requests to change the metadata of several instances', zh: '{node} 忽略了批量修改实例元数据的请求'}
+      cause: {en: 'Their parameters are invalid, or the change failed. The caller may still get a success.', zh: '请求参数不合法，或修改失败。调用方仍可能收到成功的响应。'}
+      remedy: {en: 'Find the callers of /instance/metadata/batch in the access log, and check their parameters.', zh: '在访问日志中查找 /instance/metadata/batch 的调用方，并检查其参数。'}
     source: {class: 'InstanceController, InstanceControllerV2, InstanceControllerV3, InstanceOperatorServiceImpl', versions: '>=1.4.0'}
     samples:
       - line: 'UPDATE-METADATA: Param ''instances'' is illegal, ignore this operation'
@@ -1028,6 +1042,13 @@ patterns:
     says: {en: 'the health of a service could not be fetched from the node responsible', zh: '未能从责任节点取得服务健康状态'}
     level: WARN
     match: '^\[STATUS-SYNCHRONIZE\] Failed to get service status from .*$'
+    trouble:
+      severity: warning
+      after: {count: 10, seconds: 120}
+      unless: [starting, disturbed]
+      title: {en: '{node} cannot get the health state of instances from another node', zh: '{node} 无法从其他节点获取实例的健康状态'}
+      cause: {en: 'That node does not answer. The nodes may disagree about the health of instances.', zh: '该节点没有响应。各节点对实例健康状态的判断可能不同。'}
+      remedy: {en: 'Check that all nodes run and that {node} can reach their port 8848.', zh: '确认所有节点在运行，且 {node} 能访问它们的 8848 端口。'}
     source: {class: 'ServiceStatusSynchronizer', versions: '<=2.1.2'}
     samples:
       - line: '[STATUS-SYNCHRONIZE] Failed to get service status from 10.0.0.2:8848'

@@ -40,6 +40,13 @@ patterns:
     says: {en: 'counting a request against its limit failed', zh: '请求限流检查失败'}
     level: WARN
     match: '^(?:Tps check exception , request: .*|Tps check fail , request: .*|Tps monitor fail , request: .*)$'
+    trouble:
+      severity: notice
+      after: {count: 10, seconds: 60}
+      unless: [starting]
+      title: {en: 'requests to {node} keep exceeding a rate limit', zh: '对 {node} 的请求持续超出限流阈值'}
+      cause: {en: 'A rule of the control plugin limits them. Unless the rule only monitors, they are refused.', zh: '控制插件的规则对其限流。除非该规则仅用于监控，否则这些请求会被拒绝。'}
+      remedy: {en: 'Find the client that sends so many requests, or raise the limit of the rule in data/tps.', zh: '找出发送大量请求的客户端，或调高 data/tps 中该规则的阈值。'}
     source: {class: 'TpsControlRequestFilter', versions: '>=2.0.0'}
     samples:
       - line: 'Tps check exception , request: com.alibaba.nacos.core.Handler,exception:{}'

@@ -62,6 +62,13 @@ patterns:
     says: {en: 'a request could not be read, or nobody handles it', zh: '请求无法解析或无处理者'}
     level: WARN
     match: '^(?:\[[^\]]*+\]Grpc request bi stream,payload parse error=.*|\[[^\]]*+\]Grpc request bi stream,payload parse null ,body=.*|\[[^\]]*+\]Grpc request bi stream,unknown payload receive ,parseObj=.*|\[[^\]]*+\] Invalid request receive  ,parse request is null|\[[^\]]*+\] Invalid request receive  ,parsed payload is not a request,parseObj=.*|\[[^\]]*+\] Invalid request receive from connection \[.*|\[[^\]]*+\] No handler for request type : .*)$'
+    trouble:
+      severity: notice
+      after: {count: 10, seconds: 120}
+      unless: [starting, disturbed]
+      title: {en: '{node} keeps getting gRPC requests that it cannot handle', zh: '{node} 持续收到无法处理的 gRPC 请求'}
+      cause: {en: 'A client or another node is newer than this one, or uses a module that is off.', zh: '某个客户端或节点的版本比本节点新，或使用了已关闭的模块。'}
+      remedy: {en: 'The line names the connection or the type of request. Compare the version of that client with the version of {node}.', zh: '日志行中有连接或请求类型。请核对该客户端与 {node} 的版本。'}
     source: {class: 'GrpcBiStreamRequestAcceptor, GrpcRequestAcceptor', versions: '>=2.0.0'}
     samples:
       - line: '[1695112233445_10.1.1.5_54321]Grpc request bi stream,payload parse error={}'
@@ -89,6 +96,13 @@ patterns:
     says: {en: 'a client acknowledged a push too late, or over a closed connection', zh: '客户端确认推送过迟，或连接已关闭'}
     level: WARN
     match: '^(?:Ack receive on a outdated connection ,connection id=.*|Ack receive on a outdated request ,connection id=.*)$'
+    trouble:
+      severity: notice
+      after: {count: 30, seconds: 180}
+      unless: [starting, disturbed]
+      title: {en: 'clients keep answering {node} too late', zh: '客户端对 {node} 的应答持续超时'}
+      cause: {en: 'The answers to pushes arrive after the node has stopped waiting. The clients, the node or the network are slow.', zh: '推送的应答在节点停止等待之后才到达。客户端、节点或网络较慢。'}
+      remedy: {en: 'Check the load and the garbage collection of the clients whose addresses are in the connection ids, and of {node}.', zh: '检查连接 ID 中地址对应的客户端以及 {node} 的负载和 GC。'}
     source: {class: 'RpcAckCallbackSynchronizer', versions: '>=2.0.0'}
     samples:
       - line: 'Ack receive on a outdated connection ,connection id=1695112233445_10.1.1.5_54321,requestId=17 '

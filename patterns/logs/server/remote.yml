@@ -161,6 +161,13 @@ patterns:
     says: {en: 'a request came over an unknown connection', zh: '请求来自未知连接'}
     log: [remote-digest]
     match: '^\[\w+\] Invalid connection Id ,connection \[[^\]]+\] is un registered ,$'
+    trouble:
+      severity: notice
+      after: {count: 30, seconds: 180}
+      unless: [starting, disturbed]
+      title: {en: '{node} keeps refusing requests over connections that it does not know', zh: '{node} 持续拒绝来自未知连接的请求'}
+      cause: {en: 'Clients use connections that the node has dropped or never registered. They connect again, and their instances are missing meanwhile.', zh: '客户端使用的连接已被节点断开或从未注册。客户端会重连，期间其实例不在列表中。'}
+      remedy: {en: 'Check the garbage collection of {node}. A proxy before port 9848 must forward TCP, not single gRPC requests.', zh: '检查 {node} 的 GC。9848 端口前的代理必须转发 TCP，而不是逐个转发 gRPC 请求。'}
     source: {class: 'GrpcRequestAcceptor', versions: '>=2.0.0'}
     samples:
       - line: '[grpc] Invalid connection Id ,connection [1695112233445_10.1.1.5_54321] is un registered ,'
