@@ -38,6 +38,20 @@ tests:
               description: Consumers get different lists. nacoscope status shows the instances and the nodes.
       - {alertname: NacosNodesDisagree, eval_time: 2m}
 
+  - name: a member fires while it stays faulty, not during a restart
+    interval: 1m
+    input_series:
+      - {series: nacoscope_open, values: 0x7}
+      - {series: 'nacoscope_member_faulty{node="a"}', values: 0 1x4 0x2}
+      - {series: 'nacoscope_member_faulty{node="b"}', values: 0 0 1x2 0x3}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 3m}
+      - expr: *firing
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="NacosMemberFaulty", node="a", severity="warning"}', value: 1}
+      - {expr: *firing, eval_time: 6m}
+
   - name: failed calls fire while they are recent, not while they are in the report or when they leave it
     interval: 1m
     input_series:

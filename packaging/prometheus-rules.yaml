@@ -22,6 +22,14 @@ groups:
         annotations:
           summary: "Instances of {{ $labels.service }} that only some Nacos nodes list: {{ $value }}"
           description: Consumers get different lists. nacoscope status shows the instances and the nodes.
+      # After a restart or a cut, Raft can need two minutes to catch up.
+      - alert: NacosMemberFaulty
+        expr: nacoscope_member_faulty > 0
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "The Nacos member {{ $labels.node }} does not work with its peers"
+          description: It may miss offlines or registrations. nacoscope status shows the members, the cause and the repair.
       - alert: NacosCallsFailing
         expr: nacoscope_recent_failed_calls > 0
         labels: {severity: warning}
