@@ -978,7 +978,7 @@ advice: [
 title: ("The raft groups of {affected} consist of {detail}, but it now has the address {key}", "{affected} 的 Raft 组由 {detail} 组成，而它现在的地址是 {key}"),
 text: ("Raft stores the addresses of its members. Too few of them still belong to a member to elect a leader.", "Raft 会保存成员的地址。其中仍属于现有成员的地址太少，无法选出 Leader。"),
 advice: [
-("Give the nodes their old addresses back or, in a cluster, send resetPeers to every node.", "请恢复各节点原来的地址；集群中也可以向每个节点发送 resetPeers。"),]),
+("Give the nodes their old addresses back or, in a cluster of 2.2 or later, send resetPeers to every node.", "请恢复各节点原来的地址；2.2 及以上的集群也可以向每个节点发送 resetPeers。"),]),
 "list": RuleWords(
 title: ("{affected} was removed from its raft groups, which now consist of {detail}", "{affected} 已被移出 Raft 组，该组现由 {detail} 组成"),
 text: ("The other nodes removed it because their member lists lack it. Putting it back into cluster.conf does not put it back into the groups.", "其他节点的成员列表中没有它，因此将它移出。把它重新写入 cluster.conf 并不会使它回到 Raft 组。"),
@@ -1005,7 +1005,7 @@ text: ("For {leaderlessMs} nothing could be written to {detail}. On 2.x and late
 advice: [
 ("Start a majority of the nodes. A node that is listed as UP may not have started its raft groups yet.", "请恢复多数节点。列表中显示为 UP 的节点，其 Raft 组可能尚未启动。"),
 ("On 3.2.4 and later raft also needs the same nacos.core.auth.server.identity.key and .value on all nodes, even with logins off.", "3.2.4 起，即使未开启鉴权，Raft 也要求所有节点的 nacos.core.auth.server.identity.key 和 .value 一致。"),
-("If the addresses of the nodes have changed, alipay-jraft.log says that they are \"not in conf\". Then send resetPeers with the new addresses to every node; it needs no restart and deletes nothing.", "若节点地址已变更，alipay-jraft.log 中会出现 \"not in conf\"。此时请向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。"),]),
+("If the addresses of the nodes have changed, alipay-jraft.log says that they are \"not in conf\". Then give the old addresses back or, in a cluster of 2.2 or later, send resetPeers with the new ones to every node; it needs no restart and deletes nothing.", "若节点地址已变更，alipay-jraft.log 中会出现 \"not in conf\"。此时请恢复原来的地址；2.2 及以上的集群也可以向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。"),]),
 "alone": RuleWords(
 title: ("{affected} knew no leader of the raft group {detail}", "{affected} 不知道 Raft 组 {detail} 的 Leader"),
 text: ("For {leaderlessMs} {affected} knew no leader of {detail}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work. Too few logs of the other members were read to know whether they had a leader.", "{affected} 有 {leaderlessMs} 不知道 {detail} 的 Leader。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。其他成员当时是否有 Leader 不得而知：读取到的成员日志太少。"),
@@ -1016,7 +1016,7 @@ title: ("{affected} could not join its raft groups: they had no leader", "{affec
 text: ("{affected} tried for {leaderlessMs}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work.", "{affected} 尝试了 {leaderlessMs}。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。"),
 advice: [
 ("Start a majority of the nodes, and check port 7848 (the main port minus 1000) between them.", "启动多数节点，并检查节点之间的 7848 端口（主端口减 1000）。"),
-("If the addresses of the nodes have changed, alipay-jraft.log says that they are \"not in conf\". Then send resetPeers with the new addresses to every node; it needs no restart and deletes nothing.", "若节点地址已变更，alipay-jraft.log 中会出现 \"not in conf\"。此时请向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。"),]),
+("If the addresses of the nodes have changed, alipay-jraft.log says that they are \"not in conf\". Then give the old addresses back or, in a cluster of 2.2 or later, send resetPeers with the new ones to every node; it needs no restart and deletes nothing.", "若节点地址已变更，alipay-jraft.log 中会出现 \"not in conf\"。此时请恢复原来的地址；2.2 及以上的集群也可以向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。"),]),
 "old": RuleWords(
 title: ("{affected} found no raft leader", "{affected} 找不到 Raft Leader"),
 text: ("There was no leader for {leaderlessMs}. During that time nobody can change persistent instances, services or switches. Ephemeral instances still work, including offline and online.", "持续 {leaderlessMs}。在此期间无法修改持久化实例、服务和开关；临时实例及其上下线不受影响。"),

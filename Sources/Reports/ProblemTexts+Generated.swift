@@ -115,6 +115,15 @@ manyAdvice: Report.Text(("Keep that port open between all nodes.", "请保持该
 advice: [
 Report.Text(("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。")),])
   }
+  static var raftPortOrCut: Self {
+    Self(
+title: Report.Text(("{nodes} gets no raft messages: its port {port} is closed, or it is cut off", "{nodes} 收不到 Raft 消息：其 {port} 端口不通，或与其他节点的网络中断")),
+text: Report.Text(("For {time} {nodes} followed no raft leader, so it got no offline state. Its nacos-cluster.log decides: in a cut, its reports to the other members fail too.", "{time} 内 {nodes} 没有跟随任何 Raft Leader，因此收不到下线状态。其 nacos-cluster.log 可以区分：网络中断时，它向其他成员的上报也会失败。")),
+many: Report.Text(("{count} nodes got no raft messages", "{count} 个节点收不到 Raft 消息")),
+manyAdvice: Report.Text(("Test the ports between the nodes.", "请测试各节点之间的端口。")),
+advice: [
+Report.Text(("Test the ports of {nodes} from another node (nc -vz). If only {port} fails, open it; if all do, find out why the network failed.", "请从其他节点测试 {nodes} 的各端口（nc -vz）。若只有 {port} 不通，请放通它；若都不通，请排查网络。")),])
+  }
   static var portPartlyRecovered: Self {
     Self(
 title: Report.Text(("Raft port {port} of {nodes} was closed, and {nodes} has only partly recovered", "{nodes} 的 Raft 端口 {port} 曾经不通，目前仅部分恢复")),
@@ -275,7 +284,7 @@ Report.Text(("Test the raft port {port} between {nodes} and the other nodes (nc 
 title: Report.Text(("The {nodes|address|addresses} of {nodes} changed, so raft had no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader")),
 text: Report.Text(("The raft groups still consist of the old addresses, so nobody can be elected. An offline, an online and a change of weight fail; registrations still work.", "各 Raft 组仍由旧地址组成，无法选出 Leader。下线、上线和修改权重都会失败；注册不受影响。")),
 advice: [
-Report.Text(("Send resetPeers with the same full list to every node. It needs no restart and deletes nothing, but overrides the safety of raft: use it only while there is no leader. Then check that offline instances are still offline.", "请向每个节点发送 resetPeers，并使用同一份完整列表。它无需重启，也不删除数据，但会绕过 Raft 的安全保护：只能在没有 Leader 时使用。之后请确认已下线的实例仍处于下线状态。")),])
+Report.Text(("Send resetPeers with the same full list to every node. It needs no restart and deletes nothing, but overrides the safety of raft: use it only while there is no leader. Then check that offline instances are still offline. Nacos 2.0 lacks it: there, give the nodes their old addresses back.", "请向每个节点发送 resetPeers，并使用同一份完整列表。它无需重启，也不删除数据，但会绕过 Raft 的安全保护：只能在没有 Leader 时使用。之后请确认已下线的实例仍处于下线状态。Nacos 2.0 没有此命令：请恢复各节点原来的地址。")),])
   }
   static var singleAddressChanged: Self {
     Self(
@@ -289,7 +298,7 @@ Report.Text(("Give it back the old address (nacos.server.ip) and port. If that i
 title: Report.Text(("The {nodes|address|addresses} of {nodes} changed, so raft had no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader")),
 text: Report.Text(("The raft group still consists of the old addresses. On this release only persistent instances depend on it; an offline of an ephemeral instance still works.", "Raft 组仍由旧地址组成。在该版本上只有持久化实例依赖它；临时实例的下线不受影响。")),
 advice: [
-Report.Text(("If you use persistent instances, give the nodes their old addresses back. resetPeers repairs this from 2.0 on, and was not tried on 1.x.", "若使用了持久化实例，请恢复各节点原来的地址。resetPeers 在 2.0 及以上版本可修复此问题，但未在 1.x 上验证。")),])
+Report.Text(("If you use persistent instances, give the nodes their old addresses back. resetPeers was not tried on 1.x.", "若使用了持久化实例，请恢复各节点原来的地址。resetPeers 未在 1.x 上验证。")),])
   }
   static var leaderless: Self {
     Self(

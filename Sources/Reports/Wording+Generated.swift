@@ -479,7 +479,7 @@ package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
     case .`hasNoWeight`: return Report.Text(("Not yet: {address} has the weight 0 in {service}, so it gets no calls.", "尚未完成：{address} 在 {service} 中的权重为 0，不会收到调用。"))
     case .`heldTwice`: return Report.Text(("Not yet: after a restart of a node, {address} may be held twice. If it stops now, the old copy is listed again. It is safe from {time}.", "尚未完成：节点重启后，{address} 可能存有两份。若现在停止它，旧的副本会重新出现在列表中。{time} 起才安全。"))
     case .`mayBeIncomplete`: return Report.Text(("{names} has just started or lacks most services, so its lists prove nothing until {time}.", "{names} 刚刚启动或缺少大部分服务，{time} 之前它的列表不能作为依据。"))
-    case .`lastInstance`: return Report.Text(("{service} has no instance left. Consumers that ignore an empty list keep calling the last one.", "{service} 已没有可用实例。忽略空列表的消费者会继续调用最后一个实例。"))
+    case .`lastInstance`: return Report.Text(("It was the last instance of {service}. Consumers that ignore an empty list keep calling it.", "它是 {service} 的最后一个实例。忽略空列表的消费者会继续调用它。"))
     case .`offlineInReply`: return Report.Text(("Nacos {version} includes offline instances in its first reply to a new subscriber; the push after it does not.", "Nacos {version} 给新订阅者的第一次应答中包含已下线的实例；随后的推送不包含。"))
     }
   }
@@ -605,7 +605,7 @@ package enum WordingTask: String, CaseIterable, LocalizedMessage {
     case .`isBehind`: return Report.Text(("{nodes} does not follow the present raft leader", "{nodes} 没有跟随当前的 Raft Leader"))
     case .`hasNewAddress`: return Report.Text(("The {nodes|address|addresses} of {nodes} changed, so raft has no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"))
     case .`hasNoLeader`: return Report.Text(("No node has a raft leader", "所有节点都没有 Raft Leader"))
-    case .`listDiffers`: return Report.Text(("The member list of {nodes} differs from that of {others}, by {detail}", "{nodes} 的成员列表与 {others} 不同，差异为 {detail}"))
+    case .`listDiffers`: return Report.Text(("The member lists of {nodes} and of {others} differ: only some have {detail}", "{nodes} 与 {others} 的成员列表不同：只有部分列表含有 {detail}"))
     case .`lacksCopy`: return Report.Text(("{nodes} lacks {detail} instances that the other nodes list", "{nodes} 缺少其他节点都有的 {detail} 个实例"))
     case .`awaitRepair`: return Report.Text(("It may still get calls, so keep it running if you can. Waiting does not help: repair {blocked} first, then check again.", "它可能仍被调用，请尽量保持其运行。等待无济于事：请先修复 {blocked}，再重新检查。"))
     }

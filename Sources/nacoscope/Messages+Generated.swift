@@ -131,8 +131,9 @@ enum APIWords {
   static func `excluded`(address: some CustomStringConvertible) -> Bilingual { ("The member \(address) was not asked.", "未询问成员 \(address)。") }
   static func `onlyNamespaces`(names: some CustomStringConvertible) -> Bilingual { ("Only these namespaces were read: \(names).", "只读取了以下命名空间：\(names)。") }
   static func `createdNamespaces`(names: some CustomStringConvertible) -> Bilingual { ("These namespaces were read: \(names). The nodes do not say whether clients use others.", "已读取以下命名空间：\(names)。节点没有说明客户端是否还使用其他命名空间。") }
-  static func `unlistedNamespace`(count: some CustomStringConvertible, names: some CustomStringConvertible) -> Bilingual { ("\(count) of its services may be in a namespace that it could not list, because nobody created it; \(names) were read. Add --namespace ID", "有 \(count) 个服务可能位于无法列出的命名空间中（没有人创建过它）；已读取 \(names)。请加上 --namespace ID") }
+  static func `unlistedNamespace`(count: some CustomStringConvertible, names: some CustomStringConvertible) -> Bilingual { ("\(count) of its services may be in a namespace that it could not list, because nobody created it. Add --namespace ID (read so far: \(names))", "有 \(count) 个服务可能位于无法列出的命名空间中（没有人创建过它）。请加上 --namespace ID（目前已读取：\(names)）") }
   static func `noNamespaces`(names: some CustomStringConvertible) -> Bilingual { ("it does not say which namespaces it has; \(names) were read. Name them with --only-namespace", "它没有给出命名空间列表；已读取 \(names)。请用 --only-namespace 给出命名空间") }
+  static var `noMemberLists`: Bilingual { ("This account may not read the members, so a node that restarted in the last three minutes, and holds the instance twice, may not show.", "该账号无权读取成员列表，因此可能看不出某个节点在最近三分钟内重启过、使实例存有两份。") }
 }
 
 enum StatusWords {

@@ -419,7 +419,7 @@ raft-member-missing:
         en: 'Raft stores the addresses of its members. Too few of them still belong to a member to elect a leader.'
         zh: 'Raft 会保存成员的地址。其中仍属于现有成员的地址太少，无法选出 Leader。'
       advice:
-        - {en: 'Give the nodes their old addresses back or, in a cluster, send resetPeers to every node.', zh: '请恢复各节点原来的地址；集群中也可以向每个节点发送 resetPeers。'}
+        - {en: 'Give the nodes their old addresses back or, in a cluster of 2.2 or later, send resetPeers to every node.', zh: '请恢复各节点原来的地址；2.2 及以上的集群也可以向每个节点发送 resetPeers。'}
     # The peers do not list it either.
     list:
       title: {en: '{affected} was removed from its raft groups, which now consist of {detail}', zh: '{affected} 已被移出 Raft 组，该组现由 {detail} 组成'}
@@ -453,8 +453,8 @@ raft-no-leader:
       en: 'During that time nobody can change persistent instances, services or switches. Ephemeral instances still work, including offline and online.'
       zh: '在此期间无法修改持久化实例、服务和开关；临时实例及其上下线不受影响。'
     stored:
-      en: 'If the addresses of the nodes have changed, alipay-jraft.log says that they are "not in conf". Then send resetPeers with the new addresses to every node; it needs no restart and deletes nothing.'
-      zh: '若节点地址已变更，alipay-jraft.log 中会出现 "not in conf"。此时请向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。'
+      en: 'If the addresses of the nodes have changed, alipay-jraft.log says that they are "not in conf". Then give the old addresses back or, in a cluster of 2.2 or later, send resetPeers with the new ones to every node; it needs no restart and deletes nothing.'
+      zh: '若节点地址已变更，alipay-jraft.log 中会出现 "not in conf"。此时请恢复原来的地址；2.2 及以上的集群也可以向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。'
   says:
     # Most members say so.
     main:

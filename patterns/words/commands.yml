@@ -215,11 +215,14 @@ APIWords:
     en: 'These namespaces were read: {names}. The nodes do not say whether clients use others.'
     zh: '已读取以下命名空间：{names}。节点没有说明客户端是否还使用其他命名空间。'
   unlistedNamespace:
-    en: '{count} of its services may be in a namespace that it could not list, because nobody created it; {names} were read. Add --namespace ID'
-    zh: '有 {count} 个服务可能位于无法列出的命名空间中（没有人创建过它）；已读取 {names}。请加上 --namespace ID'
+    en: '{count} of its services may be in a namespace that it could not list, because nobody created it. Add --namespace ID (read so far: {names})'
+    zh: '有 {count} 个服务可能位于无法列出的命名空间中（没有人创建过它）。请加上 --namespace ID（目前已读取：{names}）'
   noNamespaces:
     en: 'it does not say which namespaces it has; {names} were read. Name them with --only-namespace'
     zh: '它没有给出命名空间列表；已读取 {names}。请用 --only-namespace 给出命名空间'
+  noMemberLists:
+    en: 'This account may not read the members, so a node that restarted in the last three minutes, and holds the instance twice, may not show.'
+    zh: '该账号无权读取成员列表，因此可能看不出某个节点在最近三分钟内重启过、使实例存有两份。'
 
 # Remarks and errors of `status`.
 StatusWords:

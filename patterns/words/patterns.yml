@@ -209,8 +209,8 @@ RiskWords:
     en: '{condition.en}, a single server can reset raft. It {loss.en}. {reset.en}'
     zh: '{condition.zh}，单机可重置 Raft。这{loss.zh}。{reset.zh}'
   raftPeers:
-    en: '{condition.en} and the group has no leader, POST the command resetPeers with the same full list A:7848,B:7848,C:7848 to /nacos/v1/core/ops/raft (3.x: /nacos/v3/admin/core/ops/raft) on every node. That overrides the safety of raft, but needs no restart and deletes nothing.'
-    zh: '{condition.zh}且该组没有 Leader，请向每个节点的 /nacos/v1/core/ops/raft（3.x：/nacos/v3/admin/core/ops/raft）POST 命令 resetPeers，取值均为同一份完整列表 A:7848,B:7848,C:7848。这会绕过 Raft 自身的安全保护，但无需重启，也不删除数据。'
+    en: '{condition.en} and the group has no leader, POST the command resetPeers with the same full list A:7848,B:7848,C:7848 to /nacos/v1/core/ops/raft (3.x: /nacos/v3/admin/core/ops/raft) on every node. That overrides the safety of raft, but needs no restart and deletes nothing. It was tried on clusters of 2.2 and later; elsewhere, give the nodes their old addresses back.'
+    zh: '{condition.zh}且该组没有 Leader，请向每个节点的 /nacos/v1/core/ops/raft（3.x：/nacos/v3/admin/core/ops/raft）POST 命令 resetPeers，取值均为同一份完整列表 A:7848,B:7848,C:7848。这会绕过 Raft 自身的安全保护，但无需重启，也不删除数据。该方法已在 2.2 及以上的集群中验证；其他情况请恢复各节点原来的地址。'
 
 # What to do about an error that no pattern explains, by the family that its words put it in.
 extension ErrorHeuristics.Family:

@@ -563,8 +563,8 @@ WordingStatusVerdict:
     en: '{names} has just started or lacks most services, so its lists prove nothing until {time}.'
     zh: '{names} 刚刚启动或缺少大部分服务，{time} 之前它的列表不能作为依据。'
   lastInstance:
-    en: '{service} has no instance left. Consumers that ignore an empty list keep calling the last one.'
-    zh: '{service} 已没有可用实例。忽略空列表的消费者会继续调用最后一个实例。'
+    en: 'It was the last instance of {service}. Consumers that ignore an empty list keep calling it.'
+    zh: '它是 {service} 的最后一个实例。忽略空列表的消费者会继续调用它。'
   offlineInReply:
     en: 'Nacos {version} includes offline instances in its first reply to a new subscriber; the push after it does not.'
     zh: 'Nacos {version} 给新订阅者的第一次应答中包含已下线的实例；随后的推送不包含。'
@@ -691,8 +691,8 @@ WordingTask:
     zh: '{nodes} 的地址已变更，Raft 因此没有 Leader'
   hasNoLeader: {en: 'No node has a raft leader', zh: '所有节点都没有 Raft Leader'}
   listDiffers:
-    en: 'The member list of {nodes} differs from that of {others}, by {detail}'
-    zh: '{nodes} 的成员列表与 {others} 不同，差异为 {detail}'
+    en: 'The member lists of {nodes} and of {others} differ: only some have {detail}'
+    zh: '{nodes} 与 {others} 的成员列表不同：只有部分列表含有 {detail}'
   lacksCopy: {en: '{nodes} lacks {detail} instances that the other nodes list', zh: '{nodes} 缺少其他节点都有的 {detail} 个实例'}
   awaitRepair:
     en: 'It may still get calls, so keep it running if you can. Waiting does not help: repair {blocked} first, then check again.'

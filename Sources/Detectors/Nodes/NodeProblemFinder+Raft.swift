@@ -49,9 +49,11 @@ extension NodeProblemFinder {
         closed.port = Int(time[0].measured["port"] ?? 0)
         closed.isPartlyRecovered = !closed.isOver && Self.hasRecoveredGroup(time)
         let signs = signs(of: node, during: closed, findings, clusterState)
+        let causes = NodeCause.remaining(given: signs)
         guard closed.ended - closed.began >= NodeProblemFinder.stuck,
-          NodeCause.remaining(given: signs) == [.raftPort]
+          causes == [.raftPort] || causes == [.cut, .raftPort]
         else { continue }
+        if causes.count > 1 { (closed.candidates, closed.verdict) = (causes, .possible) }
         found.append(closed)
       }
     }
@@ -68,9 +70,11 @@ extension NodeProblemFinder {
     signs[.isOutsideGroup] = own.contains {
       $0.rule == .raftMemberMissing && $0.variant != .unseen || $0.logged?.event == .raftExcluded
     }
+    // In a cut every report fails, so a log that covers the last of them is enough.
+    let lastReport = max(problem.began, problem.ended - NodeProblemFinder.firstFailure)
     if own.contains(where: { $0.rule == .memberFlapping }) {
       signs[.isMissed] = true
-    } else if isWitness(.nacosCluster, of: node, from: problem.began, clusterState)
+    } else if isWitness(.nacosCluster, of: node, from: lastReport, clusterState)
       || keptSyncing(node, during: problem, findings, clusterState)
     {
       signs[.isMissed] = false

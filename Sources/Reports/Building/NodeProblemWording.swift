@@ -32,6 +32,7 @@ struct NodeProblemWording {
       kind: problem.kind, nodes: nodes, isOver: problem.isOver, verdict: problem.verdict)
     made.isPortStillClosed =
       problem.kind == .portClosed && !problem.isOver && !problem.isPartlyRecovered && !isFromAnswers
+      && problem.candidates.isEmpty
     made.title = Wording.fill(ongoingTitle?.text ?? words.title, places)
     made.text = Wording.fill(words.text, places)
     made.advice = (made.isPortStillClosed ? [WordingTask.openPort.text] : words.advice)
@@ -59,6 +60,7 @@ struct NodeProblemWording {
     case .misconfigured where isFromAnswers: .memberListsDiffer
     case .misconfigured: one.isIdentityMismatch ? .identity : .misconfigured
     case .portClosed where isFromAnswers: .raftBehind
+    case .portClosed where !one.candidates.isEmpty: .raftPortOrCut
     case .portClosed where !one.reporter.isNone: .portUnanswered
     case .portClosed where one.isPartlyRecovered: .portPartlyRecovered
     case .portClosed: one.isDataPort ? .dataPortClosed : .portClosed
@@ -86,7 +88,7 @@ struct NodeProblemWording {
     let one = problem
     return switch one.kind {
     case _ where one.isOver || one.isPartlyRecovered || !one.reporter.isNone: nil
-    case .portClosed: isFromAnswers ? .isBehind : .portIsClosed
+    case .portClosed: isFromAnswers ? .isBehind : one.candidates.isEmpty ? .portIsClosed : nil
     case .cutOff where one.isInboundOnly: .isUnreachable
     case .cutOff:
       one.candidates.isEmpty ? .isCutOff : isCutOrPort ? .isCutOffOrPort : .isUnreachable

@@ -62,7 +62,10 @@ extension ReportBuilder {
   /// The command that repairs changed addresses, if all nodes agree on the list that it sends.
   private func resetPeers(for one: NodeProblem) -> String? {
     let lists = Set(memberViews.compactMap { $0.members?.keys.sorted() })
-    guard one.kind == .addressChanged, !one.isOver, !one.sparesOfflines, lists.count == 1 else {
+    // 2.0.4 does not know the command.
+    let isTooOld = memberViews.contains { $0.version?.hasPrefix("2.0.") == true }
+    guard one.kind == .addressChanged, !one.isOver, !one.sparesOfflines, !isTooOld, lists.count == 1
+    else {
       return nil
     }
     var api = listCommand

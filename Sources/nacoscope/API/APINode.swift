@@ -5,14 +5,14 @@ final class APINode {
   let login: APILogin
   /// Asking for a removed path would leave a warning in the logs of 3.x, so its paths come first.
   var api = APIVersion.v3
-  /// The paths of optional questions that it has refused.
-  var refusedPaths: Set<String> = []
+  /// The paths of optional questions that it has refused, with the monotonic time in ms to ask again.
+  var refusedPaths: [String: Int64] = [:]
   /// The number of services on a page.
   var pageSize = APIQuestion.wholePage
   var version: String? {
     didSet {
       guard version != oldValue else { return }
-      (api, refusedPaths) = (APIVersion(release: version) ?? api, [])
+      (api, refusedPaths) = (APIVersion(release: version) ?? api, [:])
     }
   }
 

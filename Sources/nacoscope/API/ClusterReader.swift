@@ -189,6 +189,10 @@ final class ClusterReader {
     registry.setMembers(members)
     var doubts = [search.doubt].compactMap(\.self)
     var notes = options.excludedMembers.sorted().map { APIWords.excluded(address: $0) }
+    if watched != nil, members.contains(where: { lists[$0.address] != nil && $0.facts.view == nil })
+    {
+      notes.append(APIWords.noMemberLists)
+    }
     let listed = StatusVerdict.list(namespaces.sorted()).en
     // A count can be 15 s old, so only a check doubts on the word of one member.
     let count = (watched == nil ? unread.min() : unread.max()) ?? 0

@@ -1,4 +1,5 @@
 import Detectors
+import Input
 import Primitives
 import Reports
 
@@ -23,8 +24,8 @@ final class MemberSearch {
   private var aliases: [String: String] = [:]
   /// The only member, if it is asked through the given address: its own is often that of a container.
   private var single: (address: String, host: String, isStandalone: Bool)?
-  /// The addresses that raft groups still name, and at which no member was found.
-  private var retired: Set<String> = []
+  /// The addresses that raft groups still name and at which no member was found, with the time to ask again.
+  private var retired: [String: Int64] = [:]
 
   private var step = Step.done
   private var readers: [NodeReader] = []
@@ -36,7 +37,9 @@ final class MemberSearch {
   private var asked: Set<String> = []
   private var unlisted: Set<String> = []
 
-  static let maxMembers = 64
+  private static let maxMembers = 64
+  /// How long an address at which no member was found is left alone, in ms.
+  private static let retiredMs: Int64 = 300_000
 
   var descriptors: [Int32] { readers.compactMap(\.descriptor) }
 
@@ -80,6 +83,7 @@ final class MemberSearch {
       guard let (raw, at) = lists[address] else { return member }
       let list = renamed(raw)
       member.facts.view = list.view(of: address)
+      member.facts.view?.version = member.version
       member.facts.changedAt = list.ageOfOwnEntry(address).map { at - $0 }
       return member
     }
@@ -183,11 +187,11 @@ final class MemberSearch {
     // A node that was removed from cluster.conf keeps running, and only old lists of raft groups name it. Its address
     // may also belong to a stranger by now, so it gets no login.
     let named = Set(allLists.flatMap(\.raftMembers))
-    retired.formIntersection(named)
+    retired = retired.filter { named.contains($0.key) && $0.value > MonotonicClock.milliseconds }
     let former =
       single != nil ? [] : named.subtracting(addresses).subtracting(options.excludedMembers)
     step = .formerMembers
-    readers = former.subtracting(retired).sorted().prefix(Self.maxMembers).map { address in
+    readers = former.subtracting(retired.keys).sorted().prefix(Self.maxMembers).map { address in
       let anonymous = APILogin(for: options.entries[0]) { _ in nil }
       nodes[address] = APINode(address, like: options.entries[0], login: anonymous)
       return NodeReader(node(at: address), asking: [.members])
@@ -204,8 +208,13 @@ final class MemberSearch {
       } else if reader.failure?.cause == .denied {
         unlisted.insert(address)
         failures[address] = (Report.Text(APIWords.unlistedMember(address: address)), .other)
+      } else if keepsEarlier, earlier.contains(where: { $0.address == address }),
+        let failure = reader.failure
+      {
+        unlisted.insert(address)
+        failures[address] = failure
       } else {
-        retired.insert(address)
+        retired[address] = MonotonicClock.milliseconds + Self.retiredMs
       }
     }
     finish()

@@ -37,6 +37,7 @@ final class NodeReader {
 
   /// The maximum number of services and instances on a node.
   private static let maxItems = 500_000
+  private static let refusedMs: Int64 = 600_000
 
   var isDone: Bool { pending.isEmpty }
   var descriptor: Int32? { running?.request.descriptor }
@@ -57,7 +58,9 @@ final class NodeReader {
       handle(outcome, of: question, token: token)
     }
     if pending.isEmpty, failure == nil, !hasAskedPublishers { askPublishers() }
-    while let next = pending.last, node.refusedPaths.contains(next.path(node.api)) { skip(next) }
+    while let next = pending.last,
+      node.refusedPaths[next.path(node.api)] ?? .min > MonotonicClock.milliseconds
+    { skip(next) }
     guard var question = pending.last else { return }
     if let refusal = login.refusal(for: node.host) {
       return fail((refusal.en, refusal.zh), .denied)
@@ -163,9 +166,9 @@ final class NodeReader {
     }
   }
 
-  /// Gives up an optional question for as long as the node runs this version.
+  /// Gives up an optional question for a while, because each refusal leaves a line in the node's logs.
   private func refuse(_ question: APIQuestion) {
-    node.refusedPaths.insert(question.path(node.api))
+    node.refusedPaths[question.path(node.api)] = MonotonicClock.milliseconds + Self.refusedMs
     skip(question)
   }
 

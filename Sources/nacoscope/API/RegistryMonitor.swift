@@ -59,7 +59,8 @@ final class RegistryMonitor {
     let lastingMs: Int64 = check != nil ? 0 : options.follows ? 5_000 : 3_000
     follows = check == nil && options.follows && options.untilIdleMilliseconds == nil
     patience = Registry.Patience(
-      differenceMs: lastingMs, faultMs: follows ? Self.restartMs : lastingMs)
+      differenceMs: lastingMs, faultMs: follows ? Self.restartMs : lastingMs,
+      healthMs: follows ? Self.restartMs : 0)
     let names = (options.cluster?.nodes ?? []).flatMap { node in
       node.addresses.compactMap(MemberList.urlHost).map { ($0, node.name) }
     }

@@ -17,7 +17,7 @@ struct APIFollowTests {
   /// Waits until the last node has answered this many more full reads.
   private func awaitReads(_ count: Int, _ cluster: MockCluster, _ tool: RunningTool) throws {
     func reads() -> Int {
-      cluster.requests.count { $0.node == 2 && $0.query["namespaceId"] == "test" }
+      cluster.requests.count { $0.node == 2 && $0.query["withInstances"] != nil }
     }
     let goal = reads() + count
     try tool.wait { reads() >= goal }
@@ -55,6 +55,25 @@ struct APIFollowTests {
           #expect(lines.count { $0.contains("healed") } == 1, "\(lines)")
         }
         #expect(try changes(alerts) == ["new", "healed"].map { $0 + " lists-differ 10.6.1.2" })
+      }
+    }
+  }
+
+  @Test("a slow read lengthens the interval")
+  func slowRead() throws {
+    try MockCluster.with(nodes: 1) { cluster in
+      cluster.change {
+        $0.intercept = { request, _ in
+          if request.query["withInstances"] != nil { Thread.sleep(forTimeInterval: 0.4) }
+          return nil
+        }
+      }
+      try RunningTool.with(["follow", cluster.source, "--interval", "1s"]) { tool in
+        func reads() -> [Date] {
+          cluster.requests.filter { $0.query["withInstances"] != nil }.map(\.at)
+        }
+        try tool.wait { reads().count > 1 }
+        #expect(reads()[1].timeIntervalSince(reads()[0]) >= 3.9)
       }
     }
   }

@@ -47,6 +47,36 @@ struct APISourceTests {
     }
   }
 
+  @Test(
+    "a page that does not arrive whole is read in small pages, and twice for a check", .fullRunOnly)
+  func smallPages() throws {
+    let instances =
+      (0..<450).map { Instance(ip: "10.6.1.1", service: "s\($0)") } + [
+        Instance(ip: "10.6.1.2", service: "z")
+      ]
+    try MockCluster.with(nodes: 1, instances) { cluster in
+      cluster.change {
+        $0.intercept = { request, _ in
+          request.query["pageSize"] == "1000000"
+            ? (200, String(repeating: " ", count: 65 << 20)) : nil
+        }
+      }
+      let result = try cluster.run("status", Self.check)
+      #expect(result.status == 1 && result.out.contains("10.6.1.2:80 in z"), "\(result.out)")
+      #expect(cluster.requests.count { $0.query["pageNo"] == "3" } == 2)
+    }
+  }
+
+  @Test(
+    "a pass on 2.0 says that new subscribers get offline instances", arguments: ["2.0.4", "2.1.1"])
+  func firstReply(version: String) throws {
+    try MockCluster.with(version) { cluster in
+      cluster.change { $0.disable("10.6.1.2") }
+      let result = try cluster.run("status", Self.check)
+      #expect(result.status == 0 && result.out.contains("new subscriber") == (version == "2.0.4"))
+    }
+  }
+
   @Test("a change that is under way is no disagreement")
   func transient() throws {
     try MockCluster.with { cluster in

@@ -175,6 +175,21 @@ final class MockCluster: Sendable {
       return json(members, isWrapped: true)
     case "console/namespaces", "namespace/list":
       return json([["namespace": isV3 ? "public" : ""], ["namespace": "test"]], isWrapped: true)
+    case "server/state", "core/state":
+      return json(
+        ["startup_mode": addresses.count == 1 ? "standalone" : "cluster"], isWrapped: isV3)
+    case "service/names":
+      let names = Dictionary(grouping: all, by: \.namespace).mapValues {
+        Array(Set($0.map(\.service)))
+      }
+      return json(["services": names], isWrapped: false)
+    case "operator/metrics", "ops/metrics":
+      return json(
+        ["serviceCount": Set(all.map { [$0.namespace, $0.service] }).count], isWrapped: isV3)
+    case "operator/switches", "ops/switches": return json(["pushEnabled": true], isWrapped: isV3)
+    case "cluster/self", "node/self":
+      return json(["address": addresses[request.node]], isWrapped: true)
+    case "publisher/list": return (404, "{}")
     case "catalog/services", "service/list":
       let page = page(of: inNamespace, request)
       return json(isV3 ? ["pageItems": page] : page, isWrapped: isV3)

@@ -14,7 +14,7 @@ struct ManualTests {
   private static let guide =
     runnable + [
       "docs/installing", "docs/sources", "docs/nacos", "docs/asking-nodes", "docs/instance-lists",
-      "docs/prometheus",
+      "docs/prometheus", "docs/members",
     ]
   private static let pages = guide.flatMap { ["\($0).md", "\($0).zh-CN.md"] } + ["docs/events.md"]
 

@@ -55,7 +55,11 @@ def _judge(
 
 def _answers(context: Context, state: Path, expected: Expected) -> None:
     with recording.serve(context.root, state) as cluster:
-        _judge(context, expected, recording.source(cluster), variables=recording.login(cluster))
+        sources = [recording.source(cluster)]
+        if (state.parent.name, state.name) == ("1.4.7", "member-lists-differ"):
+            # No answer of node1 or node2 names node3, so only its own address leads to it.
+            sources.append(recording.source(cluster, 3))
+        _judge(context, expected, *sources, variables=recording.login(cluster))
 
 
 def _logs(context: Context, directory: Path, expected: Expected) -> None:
@@ -70,7 +74,7 @@ def _status(context: Context, cluster: replay.Cluster, *words: str) -> client.Ru
 def _roles(context: Context, state: Path) -> tuple[int, list[str]]:
     """The exit status of `status`, and the Raft roles of the three nodes."""
     with recording.serve(context.root, state) as cluster:
-        run = _status(context, cluster, "--format", "json")
+        run = _status(context, cluster, "--namespace", "prod", "--format", "json")
     members: list[Json] = _json(run).get("members", [])
     require(len(members) == 3, f"has {len(members)} members")
     for member in members:

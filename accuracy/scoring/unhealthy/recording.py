@@ -60,8 +60,8 @@ def serve(root: Path, first: Path, *others: Path) -> Iterator[replay.Cluster]:
         yield cluster
 
 
-def source(cluster: replay.Cluster) -> str:
-    return f"nacos://{cluster.network.host(1)}:{PORT}"
+def source(cluster: replay.Cluster, node: int = 1) -> str:
+    return f"nacos://{cluster.network.host(node)}:{PORT}"
 
 
 def login(cluster: replay.Cluster) -> dict[str, str]:

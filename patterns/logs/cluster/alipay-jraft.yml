@@ -413,7 +413,7 @@ patterns:
       unless: [disturbed]
       title: {en: '{node} is not in its raft group: that consists of {members}, and the node calls itself {address}', zh: '{node} 不在自己的 Raft 组中：该组由 {members} 组成，而它自称 {address}'}
       cause: {en: 'Either its address changed, or it was removed from the group. It gets no offline state or weight; if most addresses changed, there is no leader and nobody can set them. Ephemeral instances still register.', zh: '要么它的地址变了，要么它被移出了该组。它收不到下线状态和权重；若多数地址都变了，则没有 Leader，这些内容都无法修改。临时实例仍可注册。'}
-      remedy: {en: 'Compare those addresses with conf/cluster.conf. If they belong to the other nodes, restart {node}: it then joins again. If they are old, give back the old address (nacos.server.ip) and port (server.port, the raft port + 1000); in a cluster, resetPeers on every node also works.', zh: '请将这些地址与 conf/cluster.conf 对照。若它们属于其他节点，重启 {node} 即可重新加入。若是旧地址，请恢复原来的地址（nacos.server.ip）和端口（server.port，即 Raft 端口 + 1000）；集群中也可以在每个节点上执行 resetPeers。'}
+      remedy: {en: 'Compare those addresses with conf/cluster.conf. If they belong to the other nodes, restart {node}: it then joins again. If they are old, give back the old address (nacos.server.ip) and port (server.port, the raft port + 1000); in a cluster of 2.2 or later, resetPeers on every node also works.', zh: '请将这些地址与 conf/cluster.conf 对照。若它们属于其他节点，重启 {node} 即可重新加入。若是旧地址，请恢复原来的地址（nacos.server.ip）和端口（server.port，即 Raft 端口 + 1000）；2.2 及以上的集群也可以在每个节点上执行 resetPeers。'}
       last-resort: {risk: raft-standalone, en: 'If that is not possible', zh: '若无法做到'}
       see: https://github.com/alibaba/nacos/issues/9700
     source: {class: 'NodeImpl', versions: '>=1.3.0'}

@@ -188,6 +188,7 @@ patterns:
       topics: [nacos]
       after: {count: 3, seconds: 60}
       unless: [starting, disturbed, filled]
+      follows: [protocol-distro.snapshot-failed]
       title: {en: '{node} still has no copy of the registered instances', zh: '{node} 仍未加载已注册实例'}
       cause: {en: 'It started without the data of its peers and answers clients with incomplete lists.', zh: '它启动后没有得到对端数据，返回给客户端的列表不完整。'}
       remedy: {en: 'Check that a peer runs and is reachable at its ports 8848 and 9849. A single server without peers can be started with -m standalone.', zh: '确认有对端在运行且其 8848 与 9849 端口可达。没有对端的单机可以 -m standalone 启动。'}

@@ -10,11 +10,12 @@ struct MemberConditions: Sendable {
     case fault(ClusterMembers.Fault)
     case risk(MemberRisk)
 
-    /// False if it cannot be a moment of a restart, or rests on differences that have lasted already.
-    var needsConfirmation: Bool {
+    /// How long it must last to count, in ms.
+    func waitMs(_ patience: Registry.Patience) -> Int64 {
       switch self {
-      case .fault(let fault): fault.problem.kind != .missingCopy
-      case .risk(let risk): risk.variant == .unhealthy
+      // A missing copy consists of differences, which have lasted already.
+      case .fault(let fault): fault.problem.kind == .missingCopy ? 0 : patience.faultMs
+      case .risk(let risk): risk.variant == .unhealthy ? patience.healthMs : 0
       }
     }
 

@@ -53,6 +53,12 @@ package struct MemberListAnswer: Sendable {
     var view = entries.first { $0.view.address == address }?.view ?? MemberView(address: address)
     view.members = Dictionary(firstOf: entries.map { ($0.view.address, $0.state) })
     let peers = entries.filter { $0.view.address != address }
+    // 1.4 completes its own entry only with the first raft event.
+    if view.version == nil, view.groups == nil, !peers.isEmpty,
+      peers.allSatisfy({ $0.view.groups?.isEmpty == true })
+    {
+      view.groups = [:]
+    }
     // A node lists its peers as UP from its start, and gets their data with their first report.
     view.hasJustStarted =
       !peers.isEmpty && entries.contains { $0.refreshedAt != nil }

@@ -62,7 +62,7 @@ extension Report {
     let explained = consequenceIDs
     return findings.filter { one in
       guard one.isFromAnswers, !explained.contains(one.id), !details.sparesOfflines,
-        one.interval.to ?? .max >= problem.interval.from ?? .min,
+        one.healed != true || one.interval.to ?? .max >= problem.interval.from ?? .min,
         !problem.isOver || one.healed == true && one.start <= problem.interval.to ?? .max
       else { return false }
       // Offline states and weights travel through raft, and registrations do not.

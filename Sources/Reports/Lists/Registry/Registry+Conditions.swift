@@ -23,11 +23,13 @@ extension Registry {
       faults.append(fault)
     }
     guard faults.allSatisfy(\.problem.isRaftOnly), let incomplete else { return faults }
-    return faults + [ClusterMembers.Fault(.missingCopy, .likely, members: [incomplete])]
+    var fault = ClusterMembers.Fault(.missingCopy, .likely, members: [incomplete.member])
+    fault.details = [String(incomplete.count)]
+    return faults + [fault]
   }
 
   /// The member that lacks many instances which all others list.
-  private var incomplete: String? {
+  private var incomplete: (member: String, count: Int)? {
     let lacks = differences.open.values.filter {
       $0.isLasting && $0.split.kind == .missing && $0.split.affected.count == 1
     }
@@ -36,7 +38,7 @@ extension Registry {
       return nil
     }
     let isMost = worst.value > 2 && 2 * worst.value > instanceCount
-    return worst.value >= Self.manyInstances || isMost ? worst.key : nil
+    return worst.value >= Self.manyInstances || isMost ? (worst.key, worst.value) : nil
   }
 
   private var risks: [MemberRisk] {

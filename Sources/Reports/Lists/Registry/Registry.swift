@@ -130,10 +130,13 @@ package struct Registry: Sendable {
   /// How long after its first sighting a read must still show something for it to count, in ms.
   package struct Patience: Sendable {
     let differenceMs: Int64
-    package let faultMs: Int64
+    /// For a fault of the members.
+    let faultMs: Int64
+    /// For a service without a healthy instance.
+    let healthMs: Int64
 
-    package init(differenceMs: Int64, faultMs: Int64) {
-      (self.differenceMs, self.faultMs) = (differenceMs, faultMs)
+    package init(differenceMs: Int64, faultMs: Int64, healthMs: Int64) {
+      (self.differenceMs, self.faultMs, self.healthMs) = (differenceMs, faultMs, healthMs)
     }
   }
 
@@ -148,7 +151,7 @@ package struct Registry: Sendable {
       lastingMs: waits)
     if services == nil { markNearlyEmptyMembers(at: read.upperBound) }
     conditions.update(presentConditions, during: read, isComplete: isComplete) {
-      $0.needsConfirmation ? patience.faultMs : 0
+      $0.waitMs(patience)
     }
   }
 
