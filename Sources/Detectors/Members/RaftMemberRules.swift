@@ -127,6 +127,11 @@ struct RaftMemberRules: Detector {
     for (node, entry) in exclusions.open
     where clusterState.state(of: node).lastSeen ?? second > entry.episode.last + Self.quietMs {
       exclusions.open[node]?.episode.healedAt = entry.episode.last
+      // A raft log that ends with the line may be cut short, which the triage of logged errors judges.
+      let last = entry.episode.last
+      if !clusterState.state(of: node).covers(.alipayJraft, from: last, to: last + 1) {
+        exclusions.open[node]?.note.causes = []
+      }
       exclusions.close(node)
       for name in entry.note.groups.keys { groups[node]?[name]?.excludesNode = false }
     }

@@ -25,7 +25,7 @@ enum ExitStatus: Int32, Sendable {
     // A logged error counts as recognised even if no line pattern matched.
     let recognised =
       report.findings.contains { $0.isLoggedError || $0.isIgnoredList }
-      || report.responses.lists + report.responses.writes > 0
+      || report.responses.lists + report.responses.writes + report.responses.memberLists > 0
       || report.registry != nil && report.hasNoRecords
       || report.nodes.contains { $0.logs.contains { $0.matched > 0 || $0.known > 0 } }
     if !report.inputProblems.isEmpty || !recognised {

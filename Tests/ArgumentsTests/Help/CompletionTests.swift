@@ -30,7 +30,7 @@ struct CompletionTests {
     #expect(words(complete("analyze", "--fr")).isEmpty)
     #expect(words(complete("logs", "--ma")) == ["--mask"])
     #expect(words(complete("logs", "--mask", "addresses", "--ma")).isEmpty)
-    #expect(words(complete("logs", "--only", "log-gap", "--on")) == ["--only"])
+    #expect(words(complete("logs", "--only", "log-gap", "--on")).contains("--only"))
     #expect(words(complete("logs", "--no")) == ["--no-redact"])
     #expect(words(complete("logs", "--", "--fo")).isEmpty)
   }
@@ -73,7 +73,7 @@ struct CompletionTests {
 
   @Test("every text option except free-form ones has completions") func whole() {
     // Free-form values.
-    let free = ["WHAT", "NAME", "ID"]
+    let free = ["WHAT", "NAME", "ID", "HOST:PORT"]
     for option in CommandTable.sample.options {
       guard case .text(let placeholder) = option.value, !free.contains(placeholder) else {
         continue

@@ -79,6 +79,12 @@ struct HelpTests {
                                       +08:00; may be repeated
               --namespace ID          with nacos://, also ask for this namespace, which was never created in
                                       the console; may be repeated
+              --only-namespace ID     with nacos://, ask only for this namespace; may be repeated
+              --member HOST:PORT      with nacos://, ask this member even if the cluster does not name it;
+                                      may be repeated
+              --exclude-member HOST:PORT
+                                      with nacos://, do not ask this member, which is retired; may be
+                                      repeated
               --root DIR              look for the logs in this directory
 
         Filters:
@@ -221,6 +227,12 @@ struct HelpTests {
                                       +08:00; may be repeated
               --namespace ID          with nacos://, also ask for this namespace, which was never created in
                                       the console; may be repeated
+              --only-namespace ID     with nacos://, ask only for this namespace; may be repeated
+              --member HOST:PORT      with nacos://, ask this member even if the cluster does not name it;
+                                      may be repeated
+              --exclude-member HOST:PORT
+                                      with nacos://, do not ask this member, which is retired; may be
+                                      repeated
 
         Filters:
               --since TIME            start at TIME: '2026-05-20 21:24' or 21:24 (in the time of the logs),

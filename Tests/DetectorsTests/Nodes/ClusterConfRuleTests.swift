@@ -120,7 +120,7 @@ struct ClusterConfRuleTests {
     Self.addEvent(&two, 3, .memberList, "10.99.0.1:8848, 10.99.0.2:8848", at: 6)
     #expect(Self.found(two, to: 100).isEmpty)
     // The port of a member may be left out.
-    var short = Scenario()
+    var short = Scenario(nodes: 2)
     Self.addEvent(&short, 1, .nodeStarting, "10.77.0.1, 10.77.0.2", at: 5)
     Self.addEvent(&short, 2, .memberList, "10.77.0.1:8848, 10.77.0.2:8848", at: 5)
     #expect(Self.found(short, to: 100).isEmpty)

@@ -327,7 +327,8 @@ struct NodeProblemTests {
     #expect(one.port == 9849 && one.isDataPort)
   }
 
-  @Test("A node's own logs reveal a closed sync port; 1.x has none and counts as cut off")
+  @Test(
+    "A node's own logs reveal a closed sync port; 1.x has none, and one side cannot show the cause")
   func dataPortAlone() throws {
     for version in ["2.5.1", "1.4.7"] {
       var scene = Scenario(nodes: 1)
@@ -339,7 +340,7 @@ struct NodeProblemTests {
       }
       scene.list(1, [1], from: [1, 2, 3], at: 60)
       let one = try #require(problems(scene.judged(to: 112)).first { $0.kind != .down })
-      #expect(one.kind == (version == "2.5.1" ? .portClosed : .cutOff))
+      #expect(one.kind == (version == "2.5.1" ? .portClosed : .unreachable))
       #expect(one.peers.count == 2)
     }
   }

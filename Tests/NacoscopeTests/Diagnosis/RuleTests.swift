@@ -145,9 +145,10 @@ struct RuleTests {
     let text = try FileManager.default.subpathsOfDirectory(atPath: scenes.path)
       .filter { $0.hasSuffix(".swift") }
       .map { try String(contentsOf: scenes.appendingPathComponent($0), encoding: .utf8) }.joined()
-    // Logged errors are defined by patterns and covered by `LoggedErrorTests`; `APISourceTests` covers differing lists.
+    // Logged errors are defined by patterns and covered by `LoggedErrorTests`; `APISourceTests` covers differing lists,
+    // and `RegistryTests` risks.
     for rule in Rule.allCases
-    where !Self.hasFixture(rule) && ![.loggedError, .listsDiffer].contains(rule) {
+    where !Self.hasFixture(rule) && ![.loggedError, .listsDiffer, .clusterRisk].contains(rule) {
       #expect(
         Self.rows.contains { $0.rule == rule.rawValue } || text.contains("findings(.\(rule))"),
         "\(rule)")

@@ -355,8 +355,10 @@ struct PastedErrorTests {
       "tls.compatibility", "port 9848"
     ),
     // The size distinguishes a large message from a garbled one.
-    ("gRPC message exceeds maximum size 10485760: 1819043176", "3.1.2", "Raise the limit"),
-    ("gRPC message exceeds maximum size 10485760: 12000000", "Raise the limit", "3.1.2"),
+    (
+      "gRPC message exceeds maximum size 10485760: 1819043176", "3.1.2", "Make the metadata smaller"
+    ),
+    ("gRPC message exceeds maximum size 10485760: 12000000", "Make the metadata smaller", "3.1.2"),
     // A line without its exception gets the step for the work that failed.
     ("shop - save snapshot error", "JM.SNAPSHOT.PATH", "No pattern knows"),
     ("Fail to check replicator connection to peer=10.0.0.9:7848", "removePeer", "Kind of line"),
@@ -423,11 +425,11 @@ struct PastedErrorTests {
     // A server in an IDE uses the application layout; later application lines must not hide its errors.
     (
       "2025-01-02 10:00:01.123  WARN 9 --- [ElectionTimer1] com.alipay.sofa.jraft.core.NodeImpl : Node <g1/10.0.0.7:7848> can't do preVote as it is not in conf <ConfigurationEntry [id=LogId [index=6, term=6], conf=10.0.0.2:7848, oldConf=]>.\nCaused by: ErrCode:-401, ErrMsg:Client not connected, current status:STARTING\n\tat com.alibaba.cloud.nacos.registry.NacosServiceRegistry.register(NacosServiceRegistry.java:75)",
-      "it now calls itself 10.0.0.7:7848", "1 application"
+      "the node calls itself 10.0.0.7:7848", "1 application"
     ),
     (
       "2025-01-02 10:00:01.123  WARN 9 --- [ElectionTimer1] com.alipay.sofa.jraft.core.NodeImpl : Node <g1/10.0.0.7:7848> can't do preVote as it is not in conf <ConfigurationEntry [id=LogId [index=6, term=6], conf=10.0.0.2:7848, oldConf=]>.\n2025-01-02 10:00:05.123 ERROR 3 --- [main] c.a.c.n.registry.NacosServiceRegistry : the shelf is upside down",
-      "it now calls itself 10.0.0.7:7848", "Nothing went wrong"
+      "the node calls itself 10.0.0.7:7848", "Nothing went wrong"
     ),
     // A programming error is not a database failure, whatever the message suggests.
     (

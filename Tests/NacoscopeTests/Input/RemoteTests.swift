@@ -255,7 +255,7 @@ struct RemoteTests {
         let names = manifest["leftOut"]?.elements.compactMap {
           $0.string?.split(separator: "/").last
         }
-        #expect(names == (source == "ssh://home" ? ["todo.txt"] : ["db.yml", "todo.txt"]))
+        #expect(names == ["todo.txt"])
       }
     }
   }

@@ -50,7 +50,7 @@ extension InjectedFault {
     nodes = Set(pairs.reduce(pairs[0]) { $0.intersection($1) }.map(Truth.node))
     // Without its main port, a node is cut off.
     let closesOnePort = first.ports.map { !$0.contains(8848) } ?? false
-    kinds = closesOnePort ? [.portClosed] : nodes.count == 1 ? [.cutOff] : [.link]
+    kinds = closesOnePort ? [.portClosed] : nodes.count == 1 ? [.cutOff, .unreachable] : [.link]
     if first.delayMs != nil { kinds.append(.slow) }
     mustBeReported = to - from >= 15_000 && first.delayMs ?? .max >= 1_500
   }

@@ -94,8 +94,8 @@ struct AdviceTests {
       }
       guard let last = fault.words.lastResort?.words else { continue }
       #expect(fault.remedy.en.hasSuffix(last.en) && fault.remedy.zh.hasSuffix(last.zh), "\(id)")
-      #expect(last.en.contains("loses") || last.en.contains("weakens security"), "\(id)")
-      #expect(last.zh.contains("丢失") || last.zh.contains("降低安全性"), "\(id)")
+      #expect(last.en.contains(/loses|weakens security|overrides the safety/), "\(id)")
+      #expect(last.zh.contains(/丢失|降低安全性|安全保护/), "\(id)")
     }
   }
 

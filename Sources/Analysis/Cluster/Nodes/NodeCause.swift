@@ -32,10 +32,17 @@ package enum NodeCause: String, CaseIterable, Sendable {
     switch self {
     case .restart: [.isMissed: true, .keepsRunning: false, .hasNewProcess: true]
     case .pause: [.isMissed: true, .keepsRunning: false, .hasNewProcess: false]
-    case .cut: [.isMissed: true, .keepsRunning: true, .lacksLeader: true, .isUnlisted: false]
+    case .cut:
+      [
+        .isMissed: true, .keepsRunning: true, .lacksLeader: true, .isOutsideGroup: false,
+        .isUnlisted: false,
+      ]
     case .syncPort: [.isMissed: true, .keepsRunning: true, .lacksLeader: false, .isUnlisted: false]
     case .raftPort:
-      [.isMissed: false, .keepsRunning: true, .lacksLeader: true, .isOutsideGroup: false]
+      [
+        .isMissed: false, .keepsRunning: true, .lacksLeader: true, .isOutsideGroup: false,
+        .isUnlisted: false,
+      ]
     case .outsideGroup:
       [
         .keepsRunning: true, .lacksLeader: true, .isOutsideGroup: true, .hasLostAddresses: false,

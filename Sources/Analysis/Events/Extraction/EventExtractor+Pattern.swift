@@ -102,7 +102,7 @@ extension EventExtractor {
     event.other = EventExtractor.name(captured.members, in: buffer, names)
     if isNone {
       // `NacosStateMachine.onConfigurationCommitted` publishes the members without a leader.
-      event.kind = captured.members.exists ? .raftMembers : .raftNoLeader
+      event.kind = event.other.isNone ? .raftNoLeader : .raftMembers
     } else {
       event.peer = EventExtractor.name(range, in: buffer, names)
       if event.kind == .raftBecameLeader {

@@ -38,7 +38,10 @@ extension Registry {
       return nil
     }
     let isMost = worst.value > 2 && 2 * worst.value > instanceCount
-    return worst.value >= Self.manyInstances || isMost ? (worst.key, worst.value) : nil
+    // A member that also keeps what the others have dropped gets no changes, which is another fault.
+    let all = differences.open.values.count { $0.split.affected == [worst.key] }
+    return (worst.value >= Self.manyInstances || isMost) && 2 * worst.value > all
+      ? (worst.key, worst.value) : nil
   }
 
   private var risks: [MemberRisk] {
@@ -60,7 +63,10 @@ extension Registry {
       risk(.check) { !$0.facts.switches.checksHealth },
       risk(.distro) { !$0.facts.switches.usesDistro },
       risk(.status, detail: status ?? "") { $0.facts.switches.overriddenStatus != nil },
-      risk(.unhealthy, detail: StatusVerdict.list(unhealthy).en) { _ in !unhealthy.isEmpty },
+      risk(
+        .unhealthy,
+        detail: (unhealthy.prefix(3) + (unhealthy.count > 3 ? ["…"] : [])).joined(separator: ", ")
+      ) { _ in !unhealthy.isEmpty },
     ]
     return found.compactMap(\.self)
       + MemberRisk.ofVersions(all.map { MemberView(address: $0.address, version: $0.version) })
