@@ -178,9 +178,19 @@ package struct DetectorSet {
   ///
   /// `now` is the end of the servers' logs, and `latest` that of all logs.
   package func standing(at now: Instant, latest: Instant = .distantPast) -> [Finding] {
-    ([gaps, nodes] + others).flatMap {
+    let all = ([gaps, nodes] + others).flatMap {
       $0.findings(at: type(of: $0).observesApplications ? max(now, latest) : now)
-    }.filter { finding in
+    }
+    let strangers = all.filter { $0.rule == .clusterMisconfigured && $0.variant == .stranger }
+    return all.filter { finding in
+      // A peer that keeps reporting was not lost, but removed from the list.
+      if finding.rule == .memberFlapping, finding.variant == .list, finding.to.isNone,
+        strangers.contains(where: {
+          $0.detail == finding.detail && $0.ended >= finding.began && $0.began <= finding.ended
+        })
+      {
+        return false
+      }
       guard Self.startSymptoms.contains(finding.rule),
         let start = firstStarts[finding.opener?.node ?? .none]
       else { return true }

@@ -258,6 +258,20 @@ text: Report.Text(("It is a member of the cluster, but the groups consist of the
 advice: [
 Report.Text(("Restart {nodes}: it joins the groups only when it starts. For three minutes after that its pods are held twice: do not deploy then, and check that offline instances stay offline.", "请重启 {nodes}：它只在启动时才会加入各组。此后三分钟内它的 Pod 会被保留两份：期间不要发布，并请确认已下线的实例仍处于下线状态。")),])
   }
+  static var wasOutsideRaft: Self {
+    Self(
+title: Report.Text(("{nodes} was not in its raft groups", "{nodes} 曾不在自己的 Raft 组中")),
+text: Report.Text(("The groups consisted of the other nodes only, so it got none of their changes until it joined them again.", "当时各组只由其他节点组成，因此在重新加入之前，它收不到这些组的任何变更。")),
+advice: [
+Report.Text(("Keep every running node in cluster.conf on all nodes.", "请在所有节点的 cluster.conf 中保留每个运行中的节点。")),])
+  }
+  static var addressHadChanged: Self {
+    Self(
+title: Report.Text(("The {nodes|address|addresses} of {nodes} changed, so raft had no leader", "{nodes} 的地址变了，Raft 曾没有 Leader")),
+text: Report.Text(("The raft groups consisted of the old addresses, so nobody could be elected, and changes that need raft failed.", "当时 Raft 组仍由旧地址组成，无法选出 Leader，依赖 Raft 的变更都会失败。")),
+advice: [
+Report.Text(("Give each node an address or host name that survives a restart.", "请给每个节点一个重启后不变的地址或主机名。")),])
+  }
   static var outsidePersistentRaft: Self {
     Self(
 title: Report.Text(("{nodes} was not in its raft groups", "{nodes} 曾不在自己的 Raft 组中")),

@@ -442,7 +442,7 @@ package enum WordingRegistry: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
-  case `agree`, `agreed`, `noDisagreement`, `someUnknown`, `nodesDisagree`, `mayDisagree`, `consumersDisagree`, `noMatch`, `noInstances`, `isOffline`, `isOfflineIn`, `otherServices`, `otherPorts`, `damaged`, `notConfirmed`, `isOnline`, `stillListed`, `notOnline`, `notSettled`, `maybeOffline`, `maybeOnline`, `missingMembers`, `shutDown`, `neverNamed`, `portNotLogged`, `noServers`, `membersUnknown`, `unreadInput`, `unknownOn`, `sinceUnknown`, `hasNoWeight`, `heldTwice`, `mayBeIncomplete`, `lastInstance`, `offlineInReply`
+  case `agree`, `agreed`, `noDisagreement`, `someUnknown`, `nodesDisagree`, `mayDisagree`, `consumersDisagree`, `noMatch`, `noInstances`, `isOffline`, `isOfflineIn`, `otherServices`, `otherPorts`, `damaged`, `notConfirmed`, `isOnline`, `stillListed`, `notOnline`, `notSettled`, `maybeOffline`, `maybeOnline`, `missingMembers`, `shutDown`, `neverNamed`, `portNotLogged`, `noServers`, `membersUnknown`, `unreadInput`, `unknownOn`, `sinceUnknown`, `hasNoWeight`, `heldTwice`, `mayBeIncomplete`, `lastInstance`, `offlineInReply`, `heldByTwo`
 
   package var text: Report.Text {
     switch self {
@@ -481,6 +481,7 @@ package enum WordingStatusVerdict: String, CaseIterable, LocalizedMessage {
     case .`mayBeIncomplete`: return Report.Text(("{names} has just started or lacks most services, so its lists prove nothing until {time}.", "{names} 刚刚启动或缺少大部分服务，{time} 之前它的列表不能作为依据。"))
     case .`lastInstance`: return Report.Text(("It was the last instance of {service}. Consumers that ignore an empty list keep calling it.", "它是 {service} 的最后一个实例。忽略空列表的消费者会继续调用它。"))
     case .`offlineInReply`: return Report.Text(("Nacos {version} includes offline instances in its first reply to a new subscriber; the push after it does not.", "Nacos {version} 给新订阅者的第一次应答中包含已下线的实例；随后的推送不包含。"))
+    case .`heldByTwo`: return Report.Text(("Not yet: {address} is held twice, by two old connections. If one of them outlives the provider, the address is listed again. Look for the second client in the list of publishers.", "尚未完成：{address} 被两个较早的连接各持有一份。若其中之一在提供者停止后仍然存在，该地址会重新出现在列表中。请在发布者列表中查找第二个客户端。"))
     }
   }
 }
@@ -709,7 +710,7 @@ package enum WordingMeasure: String, CaseIterable, LocalizedMessage {
 }
 
 package enum WordingScope: String, CaseIterable, LocalizedMessage {
-  case `unread`, `notAnalysed`, `unusable`, `moreUnread`, `unreadNode`, `othersOnly`, `filtered`, `rolling`, `older`, `ownOutputs`, `known`, `knownUntil`, `knownOver`, `knownUnused`, `rejectedInput`, `nothingInRest`, `skippedErrors`, `noAccessLog`, `onlyRequests`, `nothingLeft`, `tooFew`, `stopped`, `means`, `meansNoHarm`, `notUnderstood`
+  case `unread`, `notAnalysed`, `unusable`, `moreUnread`, `unreadNode`, `othersOnly`, `filtered`, `rolling`, `older`, `ownOutputs`, `known`, `knownUntil`, `knownOver`, `knownUnused`, `rejectedInput`, `nothingInRest`, `skippedErrors`, `noAccessLog`, `onlyRequests`, `nothingLeft`, `tooFew`, `stopped`, `means`, `meansNoHarm`, `notUnderstood`, `unreadMembers`
 
   package var text: Report.Text {
     switch self {
@@ -738,6 +739,7 @@ package enum WordingScope: String, CaseIterable, LocalizedMessage {
     case .`means`: return Report.Text(("{says} ({count}×)", "{says}（{count} 次）"))
     case .`meansNoHarm`: return Report.Text(("{says} ({count}×, harmless)", "{says}（{count} 次，无害）"))
     case .`notUnderstood`: return Report.Text(("The result is not certain: {unknown} of {records} records were not understood. The full report lists them under “Lines no pattern knows”.", "无法判断是否有异常：{records} 条记录中有 {unknown} 条未能识别，见完整报告中的“未识别的日志”。"))
+    case .`unreadMembers`: return Report.Text(("The logs of {count} more {count|member|members} of the cluster were not read, so a fault there may not show.", "未读取集群中另外 {count} 个成员的日志，可能看不出它们的故障。"))
     }
   }
 }

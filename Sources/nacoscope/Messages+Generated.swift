@@ -124,7 +124,7 @@ enum APIWords {
   static func `unsupported`(version: some CustomStringConvertible) -> Bilingual { ("Nacos \(version) is not supported, because it does not list its instances; use its logs", "不支持 Nacos \(version)，因为它不返回实例列表；请使用其日志") }
   static func `noTLS`(host: some CustomStringConvertible) -> Bilingual { ("it does not speak TLS; if TLS ends at a load balancer, use nacos://\(host)", "它不支持 TLS；若 TLS 终止于负载均衡器，请使用 nacos://\(host)") }
   static func `downMember`(reason: Bilingual, address: some CustomStringConvertible) -> Bilingual { ("\(reason.en); the cluster calls it DOWN. If it is retired, add --exclude-member \(address)", "\(reason.zh)；集群认为它处于 DOWN 状态。若它已退役，请加上 --exclude-member \(address)") }
-  static func `unlistedMember`(address: some CustomStringConvertible) -> Bilingual { ("it runs and raft groups name it, but no member list does, so it gets no login; add --member \(address) or --exclude-member \(address)", "它在运行且 Raft 组中有它，但成员列表中没有，因此不会向它发送登录信息；请加上 --member \(address) 或 --exclude-member \(address)") }
+  static func `unlistedMember`(address: some CustomStringConvertible) -> Bilingual { ("a Nacos runs there and raft groups name it, but no member list does, so it gets no login; add --exclude-member \(address) or, if it is yours, --member \(address)", "该地址上运行着 Nacos 且 Raft 组中有它，但成员列表中没有，因此不会向它发送登录信息；请加上 --exclude-member \(address)，若它确属本集群则加上 --member \(address)") }
   static var `knowsOnlyItself`: Bilingual { ("it knows only itself and does not say that it runs standalone; name every member with --member", "它只知道自己，且没有表明是单机模式；请用 --member 给出每个成员") }
   static var `separateServers`: Bilingual { ("it leads to several servers that each know only themselves; name every one with --member", "它指向多台各自只知道自己的服务端；请用 --member 给出每一台") }
   static var `noMemberAddress`: Bilingual { ("is not HOST[:PORT]", "不是 HOST[:PORT]") }
@@ -134,6 +134,7 @@ enum APIWords {
   static func `unlistedNamespace`(count: some CustomStringConvertible, names: some CustomStringConvertible) -> Bilingual { ("\(count) of its services may be in a namespace that it could not list, because nobody created it. Add --namespace ID (read so far: \(names))", "有 \(count) 个服务可能位于无法列出的命名空间中（没有人创建过它）。请加上 --namespace ID（目前已读取：\(names)）") }
   static func `noNamespaces`(names: some CustomStringConvertible) -> Bilingual { ("it does not say which namespaces it has; \(names) were read. Name them with --only-namespace", "它没有给出命名空间列表；已读取 \(names)。请用 --only-namespace 给出命名空间") }
   static var `noMemberLists`: Bilingual { ("This account may not read the members, so a node that restarted in the last three minutes, and holds the instance twice, may not show.", "该账号无权读取成员列表，因此可能看不出某个节点在最近三分钟内重启过、使实例存有两份。") }
+  static var `readOnlyOnce`: Bilingual { ("The registry is large, so only the services of the address were read again; a service that it joined meanwhile does not show.", "注册表很大，因此只重新读取了该地址所属的服务；它在此期间新加入的服务不会显示。") }
 }
 
 enum StatusWords {

@@ -200,8 +200,8 @@ APIWords:
     en: '{reason.en}; the cluster calls it DOWN. If it is retired, add --exclude-member {address}'
     zh: '{reason.zh}；集群认为它处于 DOWN 状态。若它已退役，请加上 --exclude-member {address}'
   unlistedMember:
-    en: 'it runs and raft groups name it, but no member list does, so it gets no login; add --member {address} or --exclude-member {address}'
-    zh: '它在运行且 Raft 组中有它，但成员列表中没有，因此不会向它发送登录信息；请加上 --member {address} 或 --exclude-member {address}'
+    en: 'a Nacos runs there and raft groups name it, but no member list does, so it gets no login; add --exclude-member {address} or, if it is yours, --member {address}'
+    zh: '该地址上运行着 Nacos 且 Raft 组中有它，但成员列表中没有，因此不会向它发送登录信息；请加上 --exclude-member {address}，若它确属本集群则加上 --member {address}'
   knowsOnlyItself:
     en: 'it knows only itself and does not say that it runs standalone; name every member with --member'
     zh: '它只知道自己，且没有表明是单机模式；请用 --member 给出每个成员'
@@ -223,6 +223,9 @@ APIWords:
   noMemberLists:
     en: 'This account may not read the members, so a node that restarted in the last three minutes, and holds the instance twice, may not show.'
     zh: '该账号无权读取成员列表，因此可能看不出某个节点在最近三分钟内重启过、使实例存有两份。'
+  readOnlyOnce:
+    en: 'The registry is large, so only the services of the address were read again; a service that it joined meanwhile does not show.'
+    zh: '注册表很大，因此只重新读取了该地址所属的服务；它在此期间新加入的服务不会显示。'
 
 # Remarks and errors of `status`.
 StatusWords:

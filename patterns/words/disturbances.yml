@@ -256,6 +256,20 @@ outsideRaft:
   advice:
     - en: 'Restart {nodes}: it joins the groups only when it starts. For three minutes after that its pods are held twice: do not deploy then, and check that offline instances stay offline.'
       zh: '请重启 {nodes}：它只在启动时才会加入各组。此后三分钟内它的 Pod 会被保留两份：期间不要发布，并请确认已下线的实例仍处于下线状态。'
+wasOutsideRaft:
+  title: {en: '{nodes} was not in its raft groups', zh: '{nodes} 曾不在自己的 Raft 组中'}
+  text:
+    en: 'The groups consisted of the other nodes only, so it got none of their changes until it joined them again.'
+    zh: '当时各组只由其他节点组成，因此在重新加入之前，它收不到这些组的任何变更。'
+  advice:
+    - {en: 'Keep every running node in cluster.conf on all nodes.', zh: '请在所有节点的 cluster.conf 中保留每个运行中的节点。'}
+addressHadChanged:
+  title: {en: 'The {nodes|address|addresses} of {nodes} changed, so raft had no leader', zh: '{nodes} 的地址变了，Raft 曾没有 Leader'}
+  text:
+    en: 'The raft groups consisted of the old addresses, so nobody could be elected, and changes that need raft failed.'
+    zh: '当时 Raft 组仍由旧地址组成，无法选出 Leader，依赖 Raft 的变更都会失败。'
+  advice:
+    - {en: 'Give each node an address or host name that survives a restart.', zh: '请给每个节点一个重启后不变的地址或主机名。'}
 outsidePersistentRaft:
   title: outsideRaft
   text:

@@ -568,6 +568,9 @@ WordingStatusVerdict:
   offlineInReply:
     en: 'Nacos {version} includes offline instances in its first reply to a new subscriber; the push after it does not.'
     zh: 'Nacos {version} 给新订阅者的第一次应答中包含已下线的实例；随后的推送不包含。'
+  heldByTwo:
+    en: 'Not yet: {address} is held twice, by two old connections. If one of them outlives the provider, the address is listed again. Look for the second client in the list of publishers.'
+    zh: '尚未完成：{address} 被两个较早的连接各持有一份。若其中之一在提供者停止后仍然存在，该地址会重新出现在列表中。请在发布者列表中查找第二个客户端。'
 
 # The screen of `status --watch`.
 WordingScreen:
@@ -821,6 +824,9 @@ WordingScope:
   notUnderstood:
     en: 'The result is not certain: {unknown} of {records} records were not understood. The full report lists them under “Lines no pattern knows”.'
     zh: '无法判断是否有异常：{records} 条记录中有 {unknown} 条未能识别，见完整报告中的“未识别的日志”。'
+  unreadMembers:
+    en: 'The logs of {count} more {count|member|members} of the cluster were not read, so a fault there may not show.'
+    zh: '未读取集群中另外 {count} 个成员的日志，可能看不出它们的故障。'
 
 # Where the bytes of the input went.
 WordingCoverage:

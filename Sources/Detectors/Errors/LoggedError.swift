@@ -188,6 +188,11 @@ package struct LoggedError: Sendable {
       && faults.allSatisfy { $0?.suppressionConditions.contains(.reconnected) == true }
   }
 
+  /// True if a report to a member failed for a reason that is worded for the clients of Nacos.
+  var isMemberReportWithClientReason: Bool {
+    event == .memberReportFailed && reason?.suppressionConditions.contains(.reconnected) == true
+  }
+
   /// An identifier of the dependency that the application cannot reach, equal in all errors about it; nil for other
   /// errors.
   package var lost: String? {

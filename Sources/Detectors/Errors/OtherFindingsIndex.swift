@@ -32,8 +32,8 @@ struct OtherFindingsIndex {
   /// True if another finding covers the error: it cites the line, or its rule handles such lines for the same node
   /// and peer.
   func includeReport(of error: Finding, _ logged: LoggedError) -> Bool {
-    // Other findings would omit the reason.
-    guard !logged.hasReason else { return false }
+    // Other findings would omit the reason, but that of a member report would be advice for applications.
+    guard !logged.hasReason || logged.isMemberReportWithClientReason else { return false }
     if error.evidence.contains(where: { citing[$0.ref] ?? .info >= error.severity }) {
       return true
     }

@@ -25,21 +25,31 @@ extension NodeProblemFinder {
       }
       let unread = findings.filter { $0.rule == .memberFlapping && $0.to.isNone }
       for one in problems(of: group, unread: unread, clusterState) {
-        join(widened(one, by: unread))
+        join(widened(one, by: unread, clusterState))
       }
     }
     addUnreadPeers(findings, clusterState)
   }
 
-  /// Turns a broken link into a partition of one node if that node also lost a peer whose logs were not read.
-  private func widened(_ link: NodeProblem, by unread: [Finding]) -> NodeProblem {
+  /// Turns a broken link into a problem of one node if that node also lost a peer whose logs were not read.
+  private func widened(_ link: NodeProblem, by unread: [Finding], _ clusterState: ClusterState)
+    -> NodeProblem
+  {
     let others = unread.filter {
       link.nodes.contains($0.from) && abs($0.began - link.began) <= NodeProblemFinder.together
     }
     guard link.kind == .link, let node = others.first?.from, others.allSatisfy({ $0.from == node })
     else { return link }
     var cut = link
-    (cut.kind, cut.nodes, cut.verdict, cut.reporter) = (.cutOff, [node], .likely, .none)
+    (cut.nodes, cut.reporter) = ([node], .none)
+    var signs: [NodeSign: Bool] = [.isMissed: true, .keepsRunning: true]
+    signs[.lacksLeader] = lacksLeader(node, during: cut, clusterState)
+    let causes = NodeCause.remaining(given: signs).filter {
+      $0 != .syncPort || hasDataPort(node, clusterState)
+    }
+    cut.conclude(causes, likeliest: .cutOff)
+    cut.verdict = .likely
+    if causes.contains(.syncPort) { cut.port = syncPort(of: node, clusterState) }
     cut.evidence += others.flatMap(\.evidence)
     return cut
   }

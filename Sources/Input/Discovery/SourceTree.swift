@@ -63,7 +63,10 @@ struct NodeDirectories {
   private static let installation: Set<String> = ["logs", "log", "bin", "access", "conf"]
 
   /// Whether a name says only that a directory holds logs, and not whose they are.
-  static func isForLogs(_ name: String) -> Bool { ["logs", "log"].contains(name.lowercased()) }
+  static func isForLogs(_ name: String) -> Bool {
+    ["logs", "log", "nacos-logs", "nacos_logs", "nacos-log", "nacos_log", "日志"].contains(
+      name.lowercased())
+  }
 
   let root: Path
   /// The nodes' names in the directory; none when the directory itself is the node.

@@ -123,7 +123,9 @@ struct ShortAnswerBuilder {
     guard isClear, !report.hasOnlyApplications else { return [] }
     let logs = report.nodes.flatMap(\.logs)
     let hasRequests = logs.contains { $0.log == LogKind.access.name && $0.records > 0 }
-    return hasRequests ? [] : [words(WordingScope.noAccessLog)]
+    let count = report.registry == nil ? report.unreadMemberCount : 0
+    return (count == 0 ? [] : [words(WordingScope.unreadMembers, ["count": "\(count)"])])
+      + (hasRequests ? [] : [words(WordingScope.noAccessLog)])
   }
 
   /// Converts tasks to entries, merging similar ones.

@@ -65,7 +65,9 @@ struct NodeProblemWording {
     case .portClosed where one.isPartlyRecovered: .portPartlyRecovered
     case .portClosed: one.isDataPort ? .dataPortClosed : .portClosed
     case .outsideRaft where !detail.isEmpty: .groupFailed
+    case .outsideRaft where one.isOver: .wasOutsideRaft
     case .outsideRaft: one.sparesOfflines ? .outsidePersistentRaft : .outsideRaft
+    case .addressChanged where one.isOver: .addressHadChanged
     case .addressChanged where one.sparesOfflines: .persistentAddressChanged
     case .addressChanged: isSingleServer ? .singleAddressChanged : .addressChanged
     case .leaderless where one.sparesOfflines: .persistentLeaderless

@@ -95,11 +95,9 @@ extension ReportBuilder {
     for index in rows.indices where leaderless.contains(rows[index].node) {
       if rows[index].role != .outside { rows[index].role = .noLeader }
     }
-    // Logs need not show which of the listed addresses is whose.
-    let unidentified = rows.count { $0.address == nil }
-    let unread = rows.filter { !nodeNames.contains($0.node) }
-    return unidentified > 0 && unread.count <= unidentified
-      ? rows.filter { nodeNames.contains($0.node) } : rows
+    // Logs need not show which of the listed addresses is whose, and a node must not get two rows.
+    return rows.contains { $0.address == nil }
+      ? rows.filter { nodeNames.contains($0.node) || !$0.isWell } : rows
   }
 }
 

@@ -119,6 +119,8 @@ package struct ReportBuilder {
     report.nodeProblems = disturbances.map { nodeProblem($0, reportFindings) }
     report.operations = operations(listed, operationResults, disturbances)
     report.members = members(standing)
+    report.unreadMemberCount = max(
+      0, (memberViews.compactMap(\.members?.count).min() ?? 0) - memberViews.count)
     report.unresolvedIssues = open.map { unresolvedIssue($0, disturbances) }
     report.keepOnlyWantedMissingInstances()
     report.timelines = timelines(strips, operationResults)

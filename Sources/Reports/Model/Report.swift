@@ -14,6 +14,8 @@ package struct Report: Sendable {
   package var nodes: [Node] = []
   /// The members of the cluster when the logs end, or as they answered.
   package var members: [Member] = []
+  /// The number of members whose logs were not given; not part of the JSON report.
+  var unreadMemberCount = 0
   package var operations: [Operation] = []
   /// Counts by kind of the routine operations, such as registrations, that `operations` omits because no finding cites
   /// them.

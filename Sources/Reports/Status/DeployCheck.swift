@@ -147,7 +147,7 @@ struct DeployCheck {
       guard isOffline, let until = held.compactMap(\.secondCopyUntil).max(),
         until > status.at ?? .max
       else { return nil }
-      return .tooEarly(text(.heldTwice, ["time": time(until)]))
+      return .tooEarly(until == .max ? text(.heldByTwo) : text(.heldTwice, ["time": time(until)]))
     case .portsAreKnown:
       let isOpen =
         isOffline && rows.contains { $0.mayHaveOtherPorts && $0.subject.ip == expectation.address }

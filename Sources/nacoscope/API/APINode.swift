@@ -7,12 +7,14 @@ final class APINode {
   var api = APIVersion.v3
   /// The paths of optional questions that it has refused, with the monotonic time in ms to ask again.
   var refusedPaths: [String: Int64] = [:]
+  /// The paths of optional questions that it does not have at all.
+  var absentPaths: Set<String> = []
   /// The number of services on a page.
   var pageSize = APIQuestion.wholePage
   var version: String? {
     didSet {
       guard version != oldValue else { return }
-      (api, refusedPaths) = (APIVersion(release: version) ?? api, [:])
+      (api, refusedPaths, absentPaths) = (APIVersion(release: version) ?? api, [:], [])
     }
   }
 

@@ -36,6 +36,8 @@ final class ClusterReader {
 
   private static let maxNamespaces = 1_000
 
+  /// True if a waiting check does not read everything again before it passes.
+  var isLarge: Bool { registry.instanceCount > 10_000 }
   var isReading: Bool { phase != .idle }
   var descriptors: [Int32] { search.descriptors + readers.compactMap(\.reader.descriptor) }
   private var source: String { options.entries[0].typed }
@@ -159,6 +161,11 @@ final class ClusterReader {
       registry.setNamespaces(Array(namespaces), at: ended)
       recordCoverage(Dictionary(firstOf: answered.map { ($0.member, $0.reader.answers) }))
     }
+    if services != nil, watched != nil, isLarge, case let note = Report.Text(APIWords.readOnlyOnce),
+      !registry.notes.contains(note)
+    {
+      registry.notes.append(note)
+    }
     registry.finishRead(of: services, during: began...ended, patience)
     missedService =
       services != nil && (missedService || answered.contains(where: \.reader.missedService))
@@ -167,6 +174,12 @@ final class ClusterReader {
       answered.isEmpty ? 0 : max(0, (answered.map(\.reader.answeredAt).max() ?? 0) - listsBegan)
     )
     (phase, readers) = (.idle, [])
+  }
+
+  /// True if a member has no request for its counters, as opposed to one that failed or was denied.
+  private func hasNoCounters(_ address: String) -> Bool {
+    let node = search.node(of: address)
+    return node.absentPaths.contains(APIQuestion.metrics.path(node.api))
   }
 
   /// Records the counters of the members, and what the read may have missed.
@@ -200,7 +213,9 @@ final class ClusterReader {
       notes.append(APIWords.onlyNamespaces(names: listed))
     } else if count > 0 {
       doubts.append(Report.Text(APIWords.unlistedNamespace(count: count, names: listed)))
-    } else if unread.isEmpty, overviews.values.contains(where: { $0.namespaces != nil }) {
+    } else if unread.isEmpty, overviews.values.contains(where: { $0.namespaces != nil }),
+      watched == nil || lists.keys.allSatisfy(hasNoCounters)
+    {
       notes.append(APIWords.createdNamespaces(names: listed))
     } else if unread.isEmpty, !lists.isEmpty {
       doubts.append(Report.Text(APIWords.noNamespaces(names: listed)))

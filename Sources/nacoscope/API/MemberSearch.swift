@@ -35,6 +35,8 @@ final class MemberSearch {
   private var entryLists: [MemberListAnswer] = []
   private var lists: [String: (answer: MemberListAnswer, at: Int64)] = [:]
   private var asked: Set<String> = []
+  /// The given addresses that a check reads like members.
+  private var unknownEntries: [String] = []
   private var unlisted: Set<String> = []
 
   private static let maxMembers = 64
@@ -49,6 +51,7 @@ final class MemberSearch {
   func begin(after earlier: [Registry.Member], keeping keepsEarlier: Bool) {
     (self.earlier, self.keepsEarlier, step) = (earlier, keepsEarlier, .entries)
     (failures, doubt, entryLists, lists, asked, unlisted) = ([:], nil, [], [:], [], [])
+    unknownEntries = []
     readers = options.entries.map { NodeReader(node(at: $0.host), asking: [.members]) }
   }
 
@@ -100,7 +103,12 @@ final class MemberSearch {
     for (entry, reader) in zip(options.entries, finished) {
       if let failure = reader.failure {
         // An account that may not read the members is enough if the user has named them.
-        if failure.cause != .denied || options.members.isEmpty { failures[entry.typed] = failure }
+        if failure.cause != .denied || options.members.isEmpty {
+          failures[entry.typed] = failure
+        } else if keepsEarlier {
+          // Nothing shows whether it is a load balancer or a further member.
+          unknownEntries.append(entry.host)
+        }
       }
       guard let list = reader.answers.memberLists.first else { continue }
       entryLists.append(list)
@@ -131,8 +139,11 @@ final class MemberSearch {
     if let single, let list = entryLists.first, asked.insert(single.address).inserted {
       lists[single.address] = (list, WallClock.milliseconds)
     }
-    for entry in allLists.flatMap(\.entries) where addresses.contains(entry.view.address) {
-      if let version = entry.view.version { node(of: entry.view.address).version = version }
+    let members = addresses
+    for view in allLists.flatMap(\.entries).map(\.view) where members.contains(view.address) {
+      // Peers report the old version for a while after an upgrade.
+      let own = lists[view.address]?.answer.view(of: view.address).version
+      if let version = own ?? view.version { node(of: view.address).version = version }
     }
     guard addresses.count <= Self.maxMembers else { return finish() }
     let open = addresses.subtracting(asked)
@@ -194,7 +205,7 @@ final class MemberSearch {
     readers = former.subtracting(retired.keys).sorted().prefix(Self.maxMembers).map { address in
       let anonymous = APILogin(for: options.entries[0]) { _ in nil }
       nodes[address] = APINode(address, like: options.entries[0], login: anonymous)
-      return NodeReader(node(at: address), asking: [.members])
+      return NodeReader(node(at: address), asking: [.mode, .members])
     }
   }
 
@@ -205,7 +216,7 @@ final class MemberSearch {
       if let list = reader.answers.memberLists.first, !list.addresses.isDisjoint(with: members) {
         unlisted.insert(address)
         record(list, from: reader, as: address)
-      } else if reader.failure?.cause == .denied {
+      } else if reader.failure?.cause == .denied, reader.answers.isStandalone == false {
         unlisted.insert(address)
         failures[address] = (Report.Text(APIWords.unlistedMember(address: address)), .other)
       } else if keepsEarlier, earlier.contains(where: { $0.address == address }),
@@ -229,10 +240,13 @@ final class MemberSearch {
       (entryLists, lists, earlier) = ([], [:], [])
     }
     let lists = entryLists + lists.values.map(\.answer)
+    // Servers in containers on different hosts can have the same address of their own.
+    let hosts = Set(options.entries.map(\.host))
     if options.members.isEmpty, !lists.isEmpty, lists.allSatisfy({ $0.entries.count == 1 }),
-      single?.isStandalone != true
+      single?.isStandalone != true || hosts.count > 1
     {
-      doubt = Report.Text(all.count > 1 ? APIWords.separateServers : APIWords.knowsOnlyItself)
+      doubt = Report.Text(
+        max(all.count, hosts.count) > 1 ? APIWords.separateServers : APIWords.knowsOnlyItself)
     }
     if !lists.isEmpty {
       aliases = aliases.filter { alias, _ in lists.contains { $0.addresses.contains(alias) } }
@@ -251,7 +265,7 @@ final class MemberSearch {
   /// The members that a list or the user names.
   private var addresses: Set<String> {
     let kept = keepsEarlier || entryLists.isEmpty ? earlier.filter { !$0.facts.isUnlisted } : []
-    let named = options.members + kept.map(\.address)
+    let named = options.members + unknownEntries + kept.map(\.address)
     return Set(allLists.flatMap(\.addresses) + named.map { aliases[$0] ?? $0 })
       .subtracting(options.excludedMembers)
   }

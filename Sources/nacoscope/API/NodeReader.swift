@@ -155,12 +155,15 @@ final class NodeReader {
       pending.removeLast()
       missedService = true
     case (_, 401), (_, 403):
+      guard question.isRequired || login.hasCredentials else { return refuse(question) }
       refusalCount += 1
       guard refusalCount > 3 || !login.shouldRetry(refused: token, by: node.host) else { return }
       guard question.isRequired else { return refuse(question) }
       fail(denial(of: question), .denied)
     case (_, 404), (_, 405), (_, 410), (_, 501):
-      if question.isRequired { handleError(response, of: question) } else { refuse(question) }
+      guard !question.isRequired else { return handleError(response, of: question) }
+      node.absentPaths.insert(path)
+      refuse(question)
     default:
       if question.isRequired { handleError(response, of: question) } else { skip(question) }
     }

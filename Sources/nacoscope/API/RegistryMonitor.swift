@@ -30,8 +30,6 @@ final class RegistryMonitor {
   static let stateSection = "registry-differences/1"
   /// More services than this cost a node less in a full read.
   private static let maxSingleServices = 10
-  /// With more instances, a waiting check does not read everything again before it passes.
-  private static let largeRegistry = 10_000
   /// How long a live command waits before it reports a fault of the members, which a restart also shows, in ms.
   private static let restartMs: Int64 = 30_000
   /// The time between two reads of a waiting check that has to read everything, in ms.
@@ -96,7 +94,7 @@ final class RegistryMonitor {
   func readOnce() {
     while reader.isReading, step() {}
     let isSpared =
-      registry.instanceCount > Self.largeRegistry && !reader.missedService
+      reader.isLarge && !reader.missedService
       && registry.doubts.isEmpty
     if readCount > 0, !isSpared,
       !(isFull || isSecondLook) || MonotonicClock.milliseconds - lastEnd > 1_000

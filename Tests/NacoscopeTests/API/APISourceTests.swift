@@ -77,6 +77,36 @@ struct APISourceTests {
     }
   }
 
+  @Test("a check on 3.x needs the count of services, and a denied counter does not end its wait")
+  func counters() throws {
+    try MockCluster.with("3.0.3") { cluster in
+      cluster.change {
+        $0.disable("10.6.1.2")
+        $0.intercept = { request, _ in request.path.hasSuffix("/metrics") ? (403, "") : nil }
+      }
+      let result = try cluster.run("status", Self.check)
+      #expect(result.status == 2 && result.out.contains("--only-namespace"), "\(result.out)")
+      #expect(
+        try cluster.run("status", Self.check + " --only-namespace public --settle 1s").status == 0)
+    }
+  }
+
+  @Test("two given servers with the same address of their own give no pass")
+  func twins() throws {
+    try MockCluster.with(nodes: 2) { cluster in
+      cluster.change {
+        $0.disable("10.6.1.2", on: [0])
+        $0.intercept = { request, _ in
+          request.path.hasSuffix("/nodes")
+            ? (200, #"{"code":200,"data":[{"address":"127.0.0.1:1"}]}"#)
+            : request.path.hasSuffix("/state") ? (200, #"{"startup_mode":"standalone"}"#) : nil
+        }
+      }
+      let result = try cluster.run("status", "nacos://\(cluster.addresses[1]) " + Self.check)
+      #expect(result.status == 2 && result.out.contains("several servers"), "\(result.out)")
+    }
+  }
+
   @Test("a change that is under way is no disagreement")
   func transient() throws {
     try MockCluster.with { cluster in

@@ -173,7 +173,9 @@ extension LoggedErrorTests {
       logs["nacos-cluster.log"] = Self.line(1, Self.alone)
       let report = try Self.report(logs)
       let titles = report.tasks.map { $0.asFinding(of: report).title.en }
-      #expect(titles.map { $0.contains(/address of \S+ changed/) } == [true], "\(titles)")
+      #expect(
+        titles.map { $0.contains(/calls itself 10.0.0.2|address of \S+ changed/) } == [true],
+        "\(titles)")
     }
   }
 

@@ -68,6 +68,38 @@ struct RegistryTests {
     #expect(report(registry).nodeProblems.map(\.isOver) == [true])
   }
 
+  @Test("weight 0 on any member is not online")
+  func weight() {
+    var registry = Registry()
+    read(&registry, atSecond: 0)
+    for (address, weight) in zip(Self.addresses, [0.0, 1, 1]) {
+      let lists = [Self.service: [Self.pod: Registry.Listing(state: .online, weight: weight)]]
+      registry.record(lists, of: address, about: nil, at: Self.start, watched: nil)
+    }
+    let expectation = StatusExpectation(.online, of: "10.6.1.1:80")
+    #expect(StatusVerdict(report(registry), StatusQuery(), expecting: expectation).outcome == .no)
+  }
+
+  @Test("a member that is back has half a minute to load its copy")
+  func loading() {
+    var registry = Registry()
+    read(&registry, atSecond: 0, silent: Self.addresses[2])
+    func differences(atSecond second: Int64) -> Int {
+      let time = Self.start + second * 1_000
+      let lists = [Self.service: [Self.pod: Registry.Listing(state: .online, weight: 1)]]
+      for address in Self.addresses {
+        registry.record(
+          address == Self.addresses[2] ? [:] : lists, of: address, about: nil, at: time,
+          watched: nil)
+      }
+      registry.setFailures([:], at: time)
+      registry.finishRead(
+        of: nil, during: time...time, .init(differenceMs: 5_000, faultMs: 30_000, healthMs: 0))
+      return registry.differences.lasting.count
+    }
+    #expect([10, 20, 40].map(differences) == [0, 0, 1])
+  }
+
   @Test("stored answers and the state of follow keep a fault with its id")
   func stored() throws {
     var registry = Registry()

@@ -91,7 +91,7 @@ extension Report {
           let own = candidates.compactMap(MemberList.urlHost).first { address in
             answer.entries.contains { $0.view.address == address }
           }
-          let view = answer.view(of: own ?? node ?? "#\(views.count + 1)")
+          let view = answer.view(of: own ?? node ?? "list \(views.count + 1)")
           views.removeAll { $0.address == view.address }
           views.append(view)
           reported += answer.entries.filter { $0.state == .up && !view.hasJustStarted }.map(\.view)

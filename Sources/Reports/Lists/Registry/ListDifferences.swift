@@ -51,7 +51,7 @@ struct ListDifferences: Sendable {
 
   mutating func update(
     _ members: [Registry.Member], services: Set<Registry.Service>, during read: ClosedRange<Int64>,
-    lastingMs: (Split.Kind) -> Int64
+    lastingMs: (Split) -> Int64
   ) {
     let answering = members.filter { $0.answersSince != nil }
     var splits: [Instance: Split] = [:]
@@ -84,7 +84,7 @@ struct ListDifferences: Sendable {
         open[instance].flatMap { $0.isLasting || $0.split == split ? $0 : nil }
         ?? Difference(instance: instance, split: split, began: read.upperBound)
       one.split = split
-      one.isLasting = one.isLasting || max(0, read.lowerBound - one.began) >= lastingMs(split.kind)
+      one.isLasting = one.isLasting || max(0, read.lowerBound - one.began) >= lastingMs(split)
       open[instance] = one
     }
   }

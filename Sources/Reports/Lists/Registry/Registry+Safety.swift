@@ -34,8 +34,10 @@ extension Registry {
       let times = ids.compactMap { Int64($0.prefix { $0 != "_" }) }.filter { 0...1 << 43 ~= $0 }
         .sorted()
       if times.count == ids.count, times[times.count - 1] - times[0] < Self.togetherMs { continue }
-      let expiry = (times.last ?? 0) + Report.deadCopyMs
-      return (true, expiry > now ? min(expiry, now + Report.deadCopyMs) : now + Report.deadCopyMs)
+      let expiry = (times.last ?? now) + Report.deadCopyMs
+      // A node that starts meanwhile loads the copy and counts again; one that outlasts that has no known end.
+      let known = [expiry, expiry + Report.deadCopyMs].first { $0 > now }
+      return (true, known ?? .max)
     }
     return holders.isEmpty || holders.contains(nil) ? nil : (false, now)
   }

@@ -145,11 +145,18 @@ package struct Registry: Sendable {
     of services: Set<Service>?, during read: ClosedRange<Int64>, _ patience: Patience
   ) {
     span = Report.Interval(from: span.from ?? read.lowerBound, to: read.lowerBound)
-    let waits = waits(patience)
-    differences.update(
-      members, services: services ?? self.services.union(differences.services), during: read,
-      lastingMs: waits)
     if services == nil { markNearlyEmptyMembers(at: read.upperBound) }
+    let waits = waits(patience)
+    // A member that has just started lacks instances until it has loaded its copy.
+    let loading = members.filter {
+      $0.wasSilent && provesAbsence(from: $0) ?? .min > read.lowerBound
+    }.map(\.address)
+    differences.update(
+      members, services: services ?? self.services.union(differences.services), during: read
+    ) {
+      $0.kind == .missing && $0.affected.contains(where: loading.contains)
+        ? patience.faultMs : waits($0.kind)
+    }
     conditions.update(presentConditions, during: read, isComplete: isComplete) {
       $0.waitMs(patience)
     }

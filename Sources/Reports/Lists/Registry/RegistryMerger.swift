@@ -85,6 +85,7 @@ struct RegistryMerger {
   ) {
     var row = logged
     var isNewerThanLogs = false
+    var weights: [Double] = []
     for member in registry.members {
       guard let answersSince = member.answersSince else { continue }
       let node = names[member.address]
@@ -94,11 +95,12 @@ struct RegistryMerger {
       if listing.state == .gone {
         row.nodes[node]?.doubtfulUntil = registry.provesAbsence(from: member)
       }
-      row.weight = listing.weight ?? row.weight
+      if let weight = listing.weight { weights.append(weight) }
       if let was = logged.nodes[node]?.state.isListed, was != listing.state.isListed {
         isNewerThanLogs = true
       }
     }
+    row.weight = weights.min() ?? row.weight
     for node in status.nodes where row.nodes[node] == nil {
       row.nodes[node] = .init(state: .unknown)
     }

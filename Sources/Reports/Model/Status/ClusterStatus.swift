@@ -96,7 +96,8 @@ package struct ClusterStatus: Sendable {
     var needsAttention = false
     /// True if a list has instances that no line names, which may be other ports of this provider.
     var mayHaveOtherPorts = false
-    /// The time until which a dead connection of the provider holds a second copy of the instance, or may.
+    /// The time until which a dead connection of the provider holds a second copy of the instance, or may; `.max`
+    /// if no end is known.
     var secondCopyUntil: Int64?
     /// True if the members answer that the service has no instance left to call.
     var wasLastInstance = false
