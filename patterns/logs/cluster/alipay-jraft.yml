@@ -405,7 +405,7 @@ patterns:
   - id: alipay-jraft.not-a-member
     says: {en: 'this node may not vote: its raft group consists of other addresses', zh: '本节点不能投票：Raft 组由其他地址组成'}
     level: WARN
-    match: '^Node <(?<raftGroup>[^/>]+)/(?<address>[^>]+)> can''t do preVote as it is not in conf <ConfigurationEntry \[id=LogId \[index=\d{1,20}, term=\d{1,20}\], conf=(?<members>[^\]> ]*[^\]> ,]).*$'
+    match: '^Node <(?<raftGroup>[^/>]+)/(?<address>[^>]+)> can''t do preVote as it is not in conf <ConfigurationEntry \[id=LogId \[index=\d{1,20}, term=\d{1,20}\], conf=(?<members>[^\]> ,]++(?:,[^\]> ,]++)*+).*$'
     event: raft-excluded
     trouble:
       severity: critical
