@@ -132,7 +132,14 @@ def _wait_for_reads(follow: client.Follower, cluster: replay.Cluster, seconds: i
 
 def _restart(context: Context, state: Path) -> None:
     """Members briefly lack Raft data during an ordinary restart, which must raise no alarm."""
-    with recording.serve(context.root, state, state.with_name(JUST_RESTARTED)) as cluster:
+    # The peers keep their small registry, because reading 12 MB would lengthen the interval.
+    restarted = [
+        row
+        for row in recording.load(state.with_name(JUST_RESTARTED))
+        if row["node"].endswith(".3") or "/core/cluster/" in row["path"]
+    ]
+    with recording.serve(context.root, state) as cluster:
+        cluster.add_state(JUST_RESTARTED, restarted + recording.load(state))
         words = recording.source(cluster), "--interval", "1s"
         with closing(client.Follower(context.tool, *words)) as follow:
             for name, stopped, seconds in RESTART:

@@ -50,13 +50,11 @@ def load(state: Path) -> list[Json]:
 
 
 @contextmanager
-def serve(root: Path, first: Path, *others: Path) -> Iterator[replay.Cluster]:
-    """A cluster in the first state, which can change to the others by their names."""
+def serve(root: Path, state: Path) -> Iterator[replay.Cluster]:
     with closing(Network()) as network:
-        cluster = replay.Cluster(network, root, first.parent.name)
-        for state in (first, *others):
-            cluster.add_state(state.name, load(state))
-        cluster.state = first.name
+        cluster = replay.Cluster(network, root, state.parent.name)
+        cluster.add_state(state.name, load(state))
+        cluster.state = state.name
         yield cluster
 
 
