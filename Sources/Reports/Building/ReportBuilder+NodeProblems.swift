@@ -63,7 +63,7 @@ extension ReportBuilder {
   private func resetPeers(for one: NodeProblem) -> String? {
     let lists = Set(memberViews.compactMap { $0.members?.keys.sorted() })
     // 2.0.4 does not know the command.
-    let isTooOld = memberViews.contains { $0.version?.hasPrefix("2.0.") == true }
+    let isTooOld = report.nodes.contains { $0.version?.value.hasPrefix("2.0.") == true }
     guard one.kind == .addressChanged, !one.isOver, !one.sparesOfflines, !isTooOld, lists.count == 1
     else {
       return nil
