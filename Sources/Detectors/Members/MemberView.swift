@@ -1,6 +1,6 @@
 import Analysis
 
-/// What one node believes about its cluster, as its logs, its answers or a pasted member list show it.
+/// One node's view of its cluster, taken from its logs, its answers or a pasted member list.
 ///
 /// Members are named by `host:port` of their main port, also in raft groups.
 package struct MemberView: Sendable, Equatable {

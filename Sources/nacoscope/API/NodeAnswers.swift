@@ -1,6 +1,6 @@
 import Reports
 
-/// What one `NodeReader` has learned; nil where a question was not asked or not answered.
+/// The parsed answers of one `NodeReader`; a field is nil if its request was not sent or failed.
 struct NodeAnswers {
   /// One list for each time that it was asked.
   var memberLists: [MemberListAnswer] = []

@@ -55,6 +55,8 @@ struct MemberConditions: Sendable {
 
   /// The start of each lasting condition that continues, by key.
   var starts: [String: Int64] { open.filter(\.value.isLasting).compactMapValues(\.began) }
+  /// `starts`, with those of an earlier run that no complete read has checked yet.
+  var storedStarts: [String: Int64] { starts.merging(resumed, uniquingKeysWith: min) }
 
   /// Records what a read shows; without `isComplete`, a condition may only be hidden by a member's silence.
   mutating func update(

@@ -78,7 +78,7 @@ extension Registry {
     return (all.first?.lists ?? [:]).compactMap { service, own in
       let isUnhealthy =
         own.values.contains { $0.state == .unhealthy }
-        && !all.contains { $0.lists[service]?.values.contains { $0.state == .online } == true }
+        && !all.contains { $0.hasOnlineInstance(of: service) }
       return isUnhealthy ? service.name : nil
     }.sorted()
   }

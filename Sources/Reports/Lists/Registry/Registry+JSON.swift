@@ -28,8 +28,7 @@ extension Registry {
         }
       }
       json.objects("notes", notes) { $0.member("text", $1) }
-      let starts = conditions.starts.merging(conditions.resumed, uniquingKeysWith: min)
-      json.objects("conditions", starts.sorted { $0.key < $1.key }) { json, one in
+      json.objects("conditions", conditions.storedStarts.sorted { $0.key < $1.key }) { json, one in
         json.member("key", one.key)
         json.member("sinceMs", one.value)
       }
@@ -64,7 +63,7 @@ extension Registry {
   package var lastingDifferences: Registry {
     var copy = Registry()
     for one in differences.lasting { copy.differences.open[one.instance] = one }
-    copy.conditions.resumed = conditions.starts.merging(conditions.resumed, uniquingKeysWith: min)
+    copy.conditions.resumed = conditions.storedStarts
     return copy
   }
 

@@ -22,10 +22,14 @@ extension Registry {
       (self.address, self.version) = (address, version)
     }
 
+    func hasOnlineInstance(of service: Service) -> Bool {
+      lists[service]?.values.contains { $0.state == .online } == true
+    }
+
     var instanceCount: Int { lists.values.reduce(0) { $0 + $1.values.count { $0.state != .gone } } }
   }
 
-  /// What a member said about itself in the last full read; nil where it did not answer the question.
+  /// A member's own state in the last full read; a field is nil if the member did not return it.
   package struct MemberFacts: Sendable {
     package var view: MemberView?
     /// True if raft groups name the node and no member list does.

@@ -24,7 +24,7 @@ extension Registry {
     member.doubtfulSince.map { $0 + Self.reloadMs }
   }
 
-  /// What the lists of publishers say about a second copy of an instance; nil unless every member gave one.
+  /// Whether the publisher lists show a second copy of an instance; nil if none does and a member gave no list.
   func secondCopy(of address: Address, in service: Service) -> (exists: Bool, expiry: Int64)? {
     let holders = answering.compactMap { $0.lists[service]?[address] }
       .filter { $0.state != .gone }.map(\.holders)

@@ -121,9 +121,7 @@ struct RegistryMerger {
     }
     row.wasLastInstance =
       registry.isComplete && !row.nodes.values.contains { $0.state == .online }
-      && !registry.members.contains {
-        $0.lists[service]?.values.contains { $0.state == .online } == true
-      }
+      && !registry.members.contains { $0.hasOnlineInstance(of: service) }
     if registry.isComplete { row.mayHaveOtherPorts = false }
     row.updateAttention(
       nodes: status.nodes.filter { !silentNodes.contains($0) }, hasZeroWeight: row.weight == 0)
