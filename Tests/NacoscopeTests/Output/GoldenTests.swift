@@ -28,6 +28,16 @@ struct GoldenTests {
     #expect(causes[0] < causes[1])
   }
 
+  @Test("The short answer matches in both languages", arguments: Fixture.all, Language.allCases)
+  func shortAnswer(_ fixture: Fixture, language: Language) throws {
+    var options = RenderOptions()
+    options.language = language
+    let name = language == .zh ? "answer.zh.txt" : "answer.txt"
+    try Golden.expect(
+      ShortAnswerText.render(fixture.report, options),
+      is: fixture.directory.appendingPathComponent("expected/\(name)"))
+  }
+
   /// The READMEs link to the golden files of `long-running`.
   @Test(
     "the Chinese report matches", arguments: ["offline-one-node-behind", "long-running"])
