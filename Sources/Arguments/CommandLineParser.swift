@@ -324,8 +324,10 @@ package struct UsageError: Error, Sendable {
   static func list(_ words: [String]) -> Bilingual {
     let quoted = words.map { "'\($0)'" }
     let chinese = quoted.joined(separator: "、")
-    guard let last = quoted.last, quoted.count > 1 else { return (quoted.first ?? "none", chinese) }
-    return (quoted.dropLast().joined(separator: ", ") + " and " + last, chinese)
+    guard let last = quoted.last, quoted.count > 1 else {
+      return Bilingual(quoted.first ?? "none", chinese)
+    }
+    return Bilingual(quoted.dropLast().joined(separator: ", ") + " and " + last, chinese)
   }
 }
 

@@ -45,9 +45,9 @@ package struct CommandSpec: Sendable {
   package var operands = ""
   package var count = 0...0
   /// One line for the list of commands, without a full stop.
-  package var says: Bilingual = ("", "")
+  package var says = Bilingual("")
   /// The paragraphs that the command's help shows below the usage line.
-  package var details: Bilingual = ("", "")
+  package var details = Bilingual("")
   /// The `--format` values that the command accepts.
   package var formats: [String] = []
   /// Example command lines for the help text, without the name of the program.

@@ -105,7 +105,7 @@ struct HelpFormatter {
 
   /// Formats a section title, followed by a colon.
   func heading(_ title: Bilingual) -> String {
-    language.pick((title.en + ":\n", title.zh + "：\n"))
+    language.pick(title + Bilingual(":\n", "：\n"))
   }
 
   /// Names and remarks in two columns, under a title.
@@ -142,7 +142,7 @@ struct HelpFormatter {
   static func sentence(_ remark: Bilingual, _ language: Language) -> String {
     let stop = remark.en.hasSuffix("?") ? "" : "."
     return language.pick(
-      (remark.en.prefix(1).uppercased() + remark.en.dropFirst() + stop, remark.zh + "。"))
+      Bilingual(remark.en.prefix(1).uppercased() + remark.en.dropFirst() + stop, remark.zh + "。"))
   }
 }
 

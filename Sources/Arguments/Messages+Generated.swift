@@ -4,60 +4,60 @@
 import Primitives
 
 enum HelpWords {
-  static var `says`: Bilingual { ("reads Nacos logs and explains what happened to an instance, and why", "读取 Nacos 集群的日志，说明某个实例发生了什么，以及为什么") }
-  static var `summary`: Bilingual { ("  nacoscope DIR                     analyse logs (one subdirectory per node)\n  nacoscope DIR orders              only one service, instance, IP or node\n  nacoscope DIR -o report.html      write a page to share (or .md .json .txt)\n  kubectl logs POD | nacoscope      read a pipe; .zip and .tar.gz work too\n  nacoscope ssh://HOST/PATH …       fetch the logs; also k8s:// and docker://\n  nacoscope status DIR              which node lists which instance now\n  nacoscope status nacos://HOST     ask the nodes; needs no logs\n  nacoscope trace 10.0.4.1 DIR      show its log lines from all nodes\n  nacoscope follow DIR              watch the logs and send alerts\n  nacoscope explain 'LOG LINE'      explain one line, and what to do\n  nacoscope diff old.json new.json  check whether the problem is over\n\n  --since TIME, --until TIME        '2026-05-20 21:24', 21:24, 15m, yesterday\n  --lang en|zh                      the language\n  --fail-on LEVEL                   the severity that makes the exit status 1\n\nMore: nacoscope --help, nacoscope help COMMAND, man nacoscope", "  nacoscope DIR                     分析日志（每个子目录是一个节点）\n  nacoscope DIR orders              只看某个服务、实例、IP 或节点\n  nacoscope DIR -o report.html      生成可转发的网页（或 .md .json .txt）\n  kubectl logs POD | nacoscope      读取管道；也支持 .zip 和 .tar.gz\n  nacoscope ssh://HOST/PATH …       远程获取日志；也支持 k8s:// 和 docker://\n  nacoscope status DIR              各节点当前列出了哪些实例\n  nacoscope status nacos://HOST     直接询问各节点，无需日志\n  nacoscope trace 10.0.4.1 DIR      列出它在所有节点上的日志\n  nacoscope follow DIR              持续跟踪日志并发送告警\n  nacoscope explain '一行日志'      解释这行日志，并给出建议\n  nacoscope diff old.json new.json  确认问题是否已恢复\n\n  --since TIME, --until TIME        '2026-05-20 21:24'、21:24、15m、yesterday\n  --lang en|zh                      语言\n  --fail-on LEVEL                   达到该级别时退出状态为 1\n\n更多：nacoscope --help、nacoscope help COMMAND、man nacoscope") }
-  static var `epilogue`: Bilingual { ("Severities:\n  critical  something is wrong and stays wrong\n  warning   services were affected, or can be\n  notice    something happened, but did no harm\n  info      background information\n\nExit status:\n  0    nothing at or above --fail-on\n  1    something is left to do, or a finding is at or above --fail-on\n  2    some input could not be read or recognised; the rest was analysed\n  64   wrong usage\n  70   a bug in nacoscope\n  130  interrupted", "级别：\n  critical  严重：存在问题，且没有恢复\n  warning   警告：服务受到了或可能受到影响\n  notice    提示：发生了一些事，但没有造成影响\n  info      信息：背景信息\n\n退出状态：\n  0    没有达到或高于 --fail-on 级别的问题\n  1    有待处理事项，或有达到或高于 --fail-on 级别的发现\n  2    部分输入无法读取或无法识别；其余已分析\n  64   用法错误\n  70   nacoscope 自身的缺陷\n  130  被中断") }
-  static func `seeFormats`(says: Bilingual) -> Bilingual { ("\(says.en); 'help COMMAND' lists the formats", "\(says.zh)；可用的格式见 'help COMMAND'") }
-  static func `repeats`(says: Bilingual) -> Bilingual { ("\(says.en); may be repeated", "\(says.zh)；可重复") }
-  static var `more`: Bilingual { ("More: ", "更多：") }
-  static var `usage`: Bilingual { ("Usage", "用法") }
-  static var `commands`: Bilingual { ("Commands", "命令") }
-  static var `examples`: Bilingual { ("Examples", "示例") }
-  static var `manName`: Bilingual { ("NAME", "名称") }
-  static var `manSynopsis`: Bilingual { ("SYNOPSIS", "概要") }
-  static var `manDescription`: Bilingual { ("DESCRIPTION", "描述") }
-  static var `manCommands`: Bilingual { ("COMMANDS", "命令") }
-  static func `formats`(formats: Bilingual) -> Bilingual { ("Formats: \(formats.en).", "格式：\(formats.zh)。") }
-  static var `manOptions`: Bilingual { ("OPTIONS", "选项") }
-  static var `userCommands`: Bilingual { ("User Commands", "用户命令") }
+  static var `says`: Bilingual { Bilingual("reads Nacos logs and explains what happened to an instance, and why", "读取 Nacos 集群的日志，说明某个实例发生了什么，以及为什么") }
+  static var `summary`: Bilingual { Bilingual("  nacoscope DIR                     analyse logs (one subdirectory per node)\n  nacoscope DIR orders              only one service, instance, IP or node\n  nacoscope DIR -o report.html      write a page to share (or .md .json .txt)\n  kubectl logs POD | nacoscope      read a pipe; .zip and .tar.gz work too\n  nacoscope ssh://HOST/PATH …       fetch the logs; also k8s:// and docker://\n  nacoscope status DIR              which node lists which instance now\n  nacoscope status nacos://HOST     ask the nodes; needs no logs\n  nacoscope trace 10.0.4.1 DIR      show its log lines from all nodes\n  nacoscope follow DIR              watch the logs and send alerts\n  nacoscope explain 'LOG LINE'      explain one line, and what to do\n  nacoscope diff old.json new.json  check whether the problem is over\n\n  --since TIME, --until TIME        '2026-05-20 21:24', 21:24, 15m, yesterday\n  --lang en|zh                      the language\n  --fail-on LEVEL                   the severity that makes the exit status 1\n\nMore: nacoscope --help, nacoscope help COMMAND, man nacoscope", "  nacoscope DIR                     分析日志（每个子目录是一个节点）\n  nacoscope DIR orders              只看某个服务、实例、IP 或节点\n  nacoscope DIR -o report.html      生成可转发的网页（或 .md .json .txt）\n  kubectl logs POD | nacoscope      读取管道；也支持 .zip 和 .tar.gz\n  nacoscope ssh://HOST/PATH …       远程获取日志；也支持 k8s:// 和 docker://\n  nacoscope status DIR              各节点当前列出了哪些实例\n  nacoscope status nacos://HOST     直接询问各节点，无需日志\n  nacoscope trace 10.0.4.1 DIR      列出它在所有节点上的日志\n  nacoscope follow DIR              持续跟踪日志并发送告警\n  nacoscope explain '一行日志'      解释这行日志，并给出建议\n  nacoscope diff old.json new.json  确认问题是否已恢复\n\n  --since TIME, --until TIME        '2026-05-20 21:24'、21:24、15m、yesterday\n  --lang en|zh                      语言\n  --fail-on LEVEL                   达到该级别时退出状态为 1\n\n更多：nacoscope --help、nacoscope help COMMAND、man nacoscope") }
+  static var `epilogue`: Bilingual { Bilingual("Severities:\n  critical  something is wrong and stays wrong\n  warning   services were affected, or can be\n  notice    something happened, but did no harm\n  info      background information\n\nExit status:\n  0    nothing at or above --fail-on\n  1    something is left to do, or a finding is at or above --fail-on\n  2    some input could not be read or recognised; the rest was analysed\n  64   wrong usage\n  70   a bug in nacoscope\n  130  interrupted", "级别：\n  critical  严重：存在问题，且没有恢复\n  warning   警告：服务受到了或可能受到影响\n  notice    提示：发生了一些事，但没有造成影响\n  info      信息：背景信息\n\n退出状态：\n  0    没有达到或高于 --fail-on 级别的问题\n  1    有待处理事项，或有达到或高于 --fail-on 级别的发现\n  2    部分输入无法读取或无法识别；其余已分析\n  64   用法错误\n  70   nacoscope 自身的缺陷\n  130  被中断") }
+  static func `seeFormats`(says: Bilingual) -> Bilingual { Bilingual("\(says.en); 'help COMMAND' lists the formats", "\(says.zh)；可用的格式见 'help COMMAND'") }
+  static func `repeats`(says: Bilingual) -> Bilingual { Bilingual("\(says.en); may be repeated", "\(says.zh)；可重复") }
+  static var `more`: Bilingual { Bilingual("More: ", "更多：") }
+  static var `usage`: Bilingual { Bilingual("Usage", "用法") }
+  static var `commands`: Bilingual { Bilingual("Commands", "命令") }
+  static var `examples`: Bilingual { Bilingual("Examples", "示例") }
+  static var `manName`: Bilingual { Bilingual("NAME", "名称") }
+  static var `manSynopsis`: Bilingual { Bilingual("SYNOPSIS", "概要") }
+  static var `manDescription`: Bilingual { Bilingual("DESCRIPTION", "描述") }
+  static var `manCommands`: Bilingual { Bilingual("COMMANDS", "命令") }
+  static func `formats`(formats: Bilingual) -> Bilingual { Bilingual("Formats: \(formats.en).", "格式：\(formats.zh)。") }
+  static var `manOptions`: Bilingual { Bilingual("OPTIONS", "选项") }
+  static var `userCommands`: Bilingual { Bilingual("User Commands", "用户命令") }
 }
 
 enum UsageWords {
-  static func `optionOrFile`(name: some CustomStringConvertible) -> Bilingual { ("unknown option '\(name)'; for a file or directory with that name, write './\(name)'", "未知选项 '\(name)'；若是文件或目录，请写 './\(name)'") }
-  static func `unknownOption`(name: some CustomStringConvertible) -> Bilingual { ("unknown option '\(name)'", "未知选项 '\(name)'") }
-  static func `foreignOption`(name: some CustomStringConvertible, commands: Bilingual) -> Bilingual { ("option '\(name)' works only with \(commands.en)", "选项 '\(name)' 只适用于 \(commands.zh)") }
-  static func `missingValue`(option: some CustomStringConvertible, placeholder: some CustomStringConvertible) -> Bilingual { ("option '\(option)' needs a value: \(option) \(placeholder)", "选项 '\(option)' 缺少值：\(option) \(placeholder)") }
-  static func `unexpectedValue`(option: some CustomStringConvertible, value: some CustomStringConvertible) -> Bilingual { ("option '\(option)' takes no value, but '\(value)' was given", "选项 '\(option)' 不带值，却给出了 '\(value)'") }
-  static func `badValue`(option: some CustomStringConvertible, value: some CustomStringConvertible, expected: Bilingual) -> Bilingual { ("option '\(option)': '\(value)' is not \(expected.en)", "选项 '\(option)'：'\(value)' 无效，应为\(expected.zh)") }
-  static func `refusedValue`(option: some CustomStringConvertible, value: some CustomStringConvertible, reason: Bilingual) -> Bilingual { ("option '\(option)': '\(value)' \(reason.en)", "选项 '\(option)'：'\(value)' \(reason.zh)") }
-  static func `repeated`(option: some CustomStringConvertible) -> Bilingual { ("option '\(option)' was given twice; it takes one value", "选项 '\(option)' 给出了两次，但只能有一个值") }
-  static func `unknownCommand`(word: some CustomStringConvertible) -> Bilingual { ("'\(word)' is neither a command nor a file or directory", "'\(word)' 既不是命令，也不是文件或目录") }
-  static func `missingVerb`(command: some CustomStringConvertible, verbs: Bilingual) -> Bilingual { ("'\(command)' needs one of \(verbs.en) after it", "'\(command)' 之后要写明 \(verbs.zh) 之一") }
-  static func `unknownVerb`(command: some CustomStringConvertible, verb: some CustomStringConvertible, verbs: Bilingual) -> Bilingual { ("'\(command) \(verb)' does not exist; the choices are \(verbs.en)", "没有 '\(command) \(verb)'，只有 \(verbs.zh)") }
-  static func `missingOperand`(command: some CustomStringConvertible, operands: some CustomStringConvertible) -> Bilingual { ("missing argument; usage: nacoscope \(command) \(operands)", "缺少参数；用法：nacoscope \(command) \(operands)") }
-  static func `emptyOperand`(command: some CustomStringConvertible, operands: some CustomStringConvertible) -> Bilingual { ("'\(command)' got an empty argument, perhaps from an unset variable; usage: nacoscope \(command) \(operands)", "'\(command)' 的参数是空字符串，可能是变量未设置：\(command) \(operands)") }
-  static func `extraOperand`(command: some CustomStringConvertible, operand: some CustomStringConvertible) -> Bilingual { ("'\(command)' does not take '\(operand)'", "'\(command)' 不接受参数 '\(operand)'") }
-  static func `conflict`(first: some CustomStringConvertible, second: some CustomStringConvertible, reason: Bilingual) -> Bilingual { ("'\(first)' and '\(second)' cannot be used together: \(reason.en)", "'\(first)' 与 '\(second)' 不能同时使用：\(reason.zh)") }
-  static var `flag`: Bilingual { ("expected", "空") }
-  static var `text`: Bilingual { ("a text", "文本") }
-  static func `oneOf`(words: Bilingual) -> Bilingual { ("one of \(words.en)", " \(words.zh) 之一") }
-  static func `numberFrom`(least: some CustomStringConvertible) -> Bilingual { ("a whole number from \(least)", "不小于 \(least) 的整数") }
-  static func `numberBetween`(least: some CustomStringConvertible, most: some CustomStringConvertible) -> Bilingual { ("a whole number from \(least) to \(most)", " \(least) 到 \(most) 之间的整数") }
-  static var `duration`: Bilingual { ("a duration such as 3, 0.5, 250ms, 15m", "时长，例如 3、0.5、250ms、15m") }
-  static var `time`: Bilingual { ("a time such as '2026-05-20 21:24', 21:24, 15m, yesterday", "时间，例如 '2026-05-20 21:24'、21:24、15m、yesterday") }
-  static func `pair`(shape: some CustomStringConvertible) -> Bilingual { ("of the form \(shape)", " \(shape) 的形式") }
+  static func `optionOrFile`(name: some CustomStringConvertible) -> Bilingual { Bilingual("unknown option '\(name)'; for a file or directory with that name, write './\(name)'", "未知选项 '\(name)'；若是文件或目录，请写 './\(name)'") }
+  static func `unknownOption`(name: some CustomStringConvertible) -> Bilingual { Bilingual("unknown option '\(name)'", "未知选项 '\(name)'") }
+  static func `foreignOption`(name: some CustomStringConvertible, commands: Bilingual) -> Bilingual { Bilingual("option '\(name)' works only with \(commands.en)", "选项 '\(name)' 只适用于 \(commands.zh)") }
+  static func `missingValue`(option: some CustomStringConvertible, placeholder: some CustomStringConvertible) -> Bilingual { Bilingual("option '\(option)' needs a value: \(option) \(placeholder)", "选项 '\(option)' 缺少值：\(option) \(placeholder)") }
+  static func `unexpectedValue`(option: some CustomStringConvertible, value: some CustomStringConvertible) -> Bilingual { Bilingual("option '\(option)' takes no value, but '\(value)' was given", "选项 '\(option)' 不带值，却给出了 '\(value)'") }
+  static func `badValue`(option: some CustomStringConvertible, value: some CustomStringConvertible, expected: Bilingual) -> Bilingual { Bilingual("option '\(option)': '\(value)' is not \(expected.en)", "选项 '\(option)'：'\(value)' 无效，应为\(expected.zh)") }
+  static func `refusedValue`(option: some CustomStringConvertible, value: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("option '\(option)': '\(value)' \(reason.en)", "选项 '\(option)'：'\(value)' \(reason.zh)") }
+  static func `repeated`(option: some CustomStringConvertible) -> Bilingual { Bilingual("option '\(option)' was given twice; it takes one value", "选项 '\(option)' 给出了两次，但只能有一个值") }
+  static func `unknownCommand`(word: some CustomStringConvertible) -> Bilingual { Bilingual("'\(word)' is neither a command nor a file or directory", "'\(word)' 既不是命令，也不是文件或目录") }
+  static func `missingVerb`(command: some CustomStringConvertible, verbs: Bilingual) -> Bilingual { Bilingual("'\(command)' needs one of \(verbs.en) after it", "'\(command)' 之后要写明 \(verbs.zh) 之一") }
+  static func `unknownVerb`(command: some CustomStringConvertible, verb: some CustomStringConvertible, verbs: Bilingual) -> Bilingual { Bilingual("'\(command) \(verb)' does not exist; the choices are \(verbs.en)", "没有 '\(command) \(verb)'，只有 \(verbs.zh)") }
+  static func `missingOperand`(command: some CustomStringConvertible, operands: some CustomStringConvertible) -> Bilingual { Bilingual("missing argument; usage: nacoscope \(command) \(operands)", "缺少参数；用法：nacoscope \(command) \(operands)") }
+  static func `emptyOperand`(command: some CustomStringConvertible, operands: some CustomStringConvertible) -> Bilingual { Bilingual("'\(command)' got an empty argument, perhaps from an unset variable; usage: nacoscope \(command) \(operands)", "'\(command)' 的参数是空字符串，可能是变量未设置：\(command) \(operands)") }
+  static func `extraOperand`(command: some CustomStringConvertible, operand: some CustomStringConvertible) -> Bilingual { Bilingual("'\(command)' does not take '\(operand)'", "'\(command)' 不接受参数 '\(operand)'") }
+  static func `conflict`(first: some CustomStringConvertible, second: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("'\(first)' and '\(second)' cannot be used together: \(reason.en)", "'\(first)' 与 '\(second)' 不能同时使用：\(reason.zh)") }
+  static var `flag`: Bilingual { Bilingual("expected", "空") }
+  static var `text`: Bilingual { Bilingual("a text", "文本") }
+  static func `oneOf`(words: Bilingual) -> Bilingual { Bilingual("one of \(words.en)", " \(words.zh) 之一") }
+  static func `numberFrom`(least: some CustomStringConvertible) -> Bilingual { Bilingual("a whole number from \(least)", "不小于 \(least) 的整数") }
+  static func `numberBetween`(least: some CustomStringConvertible, most: some CustomStringConvertible) -> Bilingual { Bilingual("a whole number from \(least) to \(most)", " \(least) 到 \(most) 之间的整数") }
+  static var `duration`: Bilingual { Bilingual("a duration such as 3, 0.5, 250ms, 15m", "时长，例如 3、0.5、250ms、15m") }
+  static var `time`: Bilingual { Bilingual("a time such as '2026-05-20 21:24', 21:24, 15m, yesterday", "时间，例如 '2026-05-20 21:24'、21:24、15m、yesterday") }
+  static func `pair`(shape: some CustomStringConvertible) -> Bilingual { Bilingual("of the form \(shape)", " \(shape) 的形式") }
 }
 
 extension OptionGroup {
   var words: Bilingual {
     switch self {
-    case .output: ("Output", "输出")
-    case .input: ("Input", "输入")
-    case .filters: ("Filters", "筛选")
-    case .following: ("Following", "持续跟踪")
-    case .messages: ("Messages", "提示")
-    case .setup: ("Setup", "安装")
-    case .advanced: ("Advanced", "高级")
+    case .output: Bilingual("Output", "输出")
+    case .input: Bilingual("Input", "输入")
+    case .filters: Bilingual("Filters", "筛选")
+    case .following: Bilingual("Following", "持续跟踪")
+    case .messages: Bilingual("Messages", "提示")
+    case .setup: Bilingual("Setup", "安装")
+    case .advanced: Bilingual("Advanced", "高级")
     }
   }
 }

@@ -62,7 +62,7 @@ package struct DetectorSet {
     nodeCount: Int, limits: [(rule: String, key: String, value: Int64)] = [],
     patterns: PatternSet? = nil
   ) {
-    let descriptors = Rule.allCases.map(\.card)
+    let descriptors = Rule.allCases.map(\.descriptor)
     var made: [any Detector] = []
     for type in DetectorSet.first + descriptors.compactMap(\.detector)
     where !made.contains(where: { Swift.type(of: $0) == type }) {
@@ -71,7 +71,8 @@ package struct DetectorSet {
       made.append(one)
     }
     for (rule, key, value) in limits {
-      guard let limit = Rule(rawValue: rule)?.card.limits.first(where: { $0.key == key }) else {
+      guard let limit = Rule(rawValue: rule)?.descriptor.limits.first(where: { $0.key == key })
+      else {
         continue
       }
       for position in made.indices { limit.set(&made[position], value) }
@@ -89,11 +90,11 @@ package struct DetectorSet {
     applicationObservers = made.indices.filter { type(of: made[$0]).observesApplications }
     subscribers = Array(repeating: [], count: EventKind.allCases.count)
     var asksGaps = EventKindSet()
-    for card in descriptors {
-      guard let detector = card.detector else { continue }
-      if detector == LogGapRules.self { card.events.forEach { asksGaps.insert($0) } }
+    for descriptor in descriptors {
+      guard let detector = descriptor.detector else { continue }
+      if detector == LogGapRules.self { descriptor.events.forEach { asksGaps.insert($0) } }
       guard let position = others.firstIndex(where: { type(of: $0) == detector }) else { continue }
-      for kind in card.events where !subscribers[kind.index].contains(position) {
+      for kind in descriptor.events where !subscribers[kind.index].contains(position) {
         subscribers[kind.index].append(position)
       }
     }
@@ -167,7 +168,7 @@ package struct DetectorSet {
 
   /// The rules of each type of detector.
   private static let rules = Dictionary(grouping: Rule.allCases) { rule in
-    rule.card.detector.map { ObjectIdentifier($0) }
+    rule.descriptor.detector.map { ObjectIdentifier($0) }
   }
   /// The detectors that read what the cluster state's tables hold about instances and consumers.
   private static let instanceReaders: [any Detector.Type] = [

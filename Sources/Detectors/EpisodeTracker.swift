@@ -162,7 +162,7 @@ extension Finding {
     _ rule: Rule, _ severity: Severity, _ verdict: Certainty, _ episode: LogEpisode,
     at now: Instant,
     subject: Subject = Subject(), from: NodeID = .none, to: NodeID = .none, affected: [NodeID],
-    measured: [String: Int64] = [:], key: String = "", detail: String = "",
+    measured: [Measure: Int64] = [:], key: String = "", detail: String = "",
     variant: RuleVariant = .main
   ) {
     self.init(
@@ -171,6 +171,6 @@ extension Finding {
       subject: subject, from: from, to: to, affected: affected, measured: measured,
       evidence: episode.evidence, opener: episode.opener, key: key, detail: detail, variant: variant
     )
-    self.measured["count"] = episode.count
+    self.measured[.count] = episode.count
   }
 }

@@ -18,7 +18,7 @@ package struct Finding: Sendable {
   package var from = NodeID.none
   package var to = NodeID.none
   package var affected: [NodeID] = []
-  package var measured: [String: Int64] = [:]
+  package var measured: [Measure: Int64] = [:]
   package var alternatives: [CandidateCause] = []
   package var evidence: [Citation] = []
   /// The first record, from which the finding's id is derived; nil if the finding is about missing records.
@@ -76,10 +76,10 @@ package struct Finding: Sendable {
     else { return self }
     let state = clusterState.state(of: writer)
     let isRestarted =
-      rule.card.consequence == .ofNodes && state.restarts.contains { $0.at > ended }
+      rule.descriptor.consequence == .ofNodes && state.restarts.contains { $0.at > ended }
     guard
       isRestarted
-        || rule.card.isRepeated && (state.lastSeen ?? .distantPast) - last > Finding.quietMs
+        || rule.descriptor.isRepeated && (state.lastSeen ?? .distantPast) - last > Finding.quietMs
     else { return self }
     var finding = self
     finding.healed = true

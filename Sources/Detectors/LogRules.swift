@@ -197,7 +197,7 @@ package struct LogGapRules: Detector {
         began: gap.from, ended: gap.until ?? max(now, gap.from), healed: gap.until != nil,
         affected: [gap.node],
         measured: [
-          "missingMs": (gap.until ?? max(now, gap.from)) - gap.from, "longestMs": gap.longest,
+          .missingMs: (gap.until ?? max(now, gap.from)) - gap.from, .longestMs: gap.longest,
         ], evidence: [gap.before, gap.after].compactMap { $0 }, opener: gap.before ?? gap.after,
         key: gap.log.name, detail: gap.log.name,
         variant: gap.before == nil ? .late : gap.after == nil ? .end : .main)
@@ -307,7 +307,7 @@ package struct LogQualityRules {
       node.cut.sorted { $0.key.rawValue < $1.key.rawValue }.map { log, cut in
         Finding(
           rule: .logLoss, severity: .notice, verdict: .proved, began: began, ended: ended,
-          affected: [node.node], measured: ["count": cut.records, "bytes": cut.bytes],
+          affected: [node.node], measured: [.count: cut.records, .bytes: cut.bytes],
           key: log.name, detail: log.name, variant: .cut)
       }
     }
@@ -323,8 +323,8 @@ package struct LogQualityRules {
         rule: .clockSkew, severity: off >= warningSkewMs ? .warning : .notice, verdict: .proved,
         began: began, ended: ended, affected: [node.node],
         measured: [
-          "offMs": Int64(clock.applied), "lowMs": Int64(clock.low), "highMs": Int64(clock.high),
-          "pairs": Int64(clock.pairs),
+          .offMs: Int64(clock.applied), .lowMs: Int64(clock.low), .highMs: Int64(clock.high),
+          .pairs: Int64(clock.pairs),
         ])
     }
   }
@@ -333,7 +333,7 @@ package struct LogQualityRules {
   package static func clock(of node: NodeID, wasSetBy change: Int64, at: Instant) -> Finding {
     Finding(
       rule: .clockSkew, severity: .notice, verdict: .likely, began: at, ended: at, affected: [node],
-      measured: ["offMs": change / 1_000 * 1_000], key: "\(at.milliseconds / 60_000)", variant: .set
+      measured: [.offMs: change / 1_000 * 1_000], key: "\(at.milliseconds / 60_000)", variant: .set
     )
   }
 
@@ -350,7 +350,7 @@ package struct LogQualityRules {
       guard let first = odd.first else { return nil }
       return Finding(
         rule: .zoneMixed, severity: .notice, verdict: .proved, began: began, ended: ended,
-        affected: [node.node], measured: ["zoneMinutes": Int64(first)],
+        affected: [node.node], measured: [.zoneMinutes: Int64(first)],
         detail: RFC3339.offset(minutes: Int(first)))
     }
   }

@@ -47,7 +47,7 @@ package struct Retention: Sendable {
     let findings = assessment.triage.findings.filter(shows)
     for finding in findings {
       let isOpen = finding.isOpen(clusterState)
-      if isOpen, finding.rule.card.topic == .instance { starts.append(finding.began) }
+      if isOpen, finding.rule.descriptor.topic == .instance { starts.append(finding.began) }
       if isOpen || finding.ended >= horizon { next.keep(finding) }
     }
     let problems = assessment.problems.filter { problem in
@@ -116,7 +116,8 @@ extension Finding {
     if let disposition { return disposition.isTask }
     if let healed { return !healed }
     guard severity >= .warning,
-      rule.card.isStanding || rule.card.topic == .nodes || rule.card.topic == .logs
+      rule.descriptor.isStanding || rule.descriptor.topic == .nodes
+        || rule.descriptor.topic == .logs
     else { return false }
     return subject.instance.isNone || clusterState.isInUse(subject.instance)
   }

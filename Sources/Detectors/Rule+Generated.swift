@@ -66,7 +66,7 @@ package enum Rule: String, CaseIterable, Sendable {
   case zoneMixed = "zone-mixed"
 
   /// The rule's detector, severities, limits and texts.
-  package var card: RuleDescriptor {
+  package var descriptor: RuleDescriptor {
     switch self {
     case .clockSkew: .clockSkew
     case .clusterMisconfigured: .clusterMisconfigured

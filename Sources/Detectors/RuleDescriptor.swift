@@ -91,7 +91,7 @@ package struct RuleDescriptor: Sendable {
   }
 
   /// The description of a limit, including its unit.
-  package func words(of limit: RuleLimit) -> Bilingual { texts.limits[limit.key] ?? ("", "") }
+  package func words(of limit: RuleLimit) -> Bilingual { texts.limits[limit.key] ?? Bilingual("") }
 }
 
 /// Selects one of a rule's alternative texts; patterns/rules defines the meaning of each per rule.
@@ -140,7 +140,7 @@ package struct RuleLimit: Sendable {
 /// The user-facing texts of a rule, generated from patterns/rules into `RuleTexts+Generated.swift`.
 package struct RuleTexts: Sendable {
   /// A one-sentence description of the rule, without placeholders.
-  package var summary: Bilingual = ("", "")
+  package var summary = Bilingual("")
   /// The title, text and advice of each variant, by its raw value.
   package var words: [String: RuleWords] = [:]
   /// Known situations in which the rule reports a wrong or harmless finding.
@@ -156,8 +156,14 @@ package struct RuleTexts: Sendable {
 
 /// The title, text and advice templates of a rule.
 ///
-/// Placeholders filled for each finding: {subject}, {node} (the receiving node), {executed}, {affected}, {from}, {to},
-/// {peer} (the other node's name or address), {detail}, {key}, {releases} (versions by node), and each measured number
-/// by its key, with `…Ms` shown as a duration. {ahead} is a measured difference, {apart} its absolute value, {low} and
-/// {high} its bounds in ms. `{name|one|more}` selects the singular or plural word.
+/// A placeholder is a `RulePlaceholder` or a `Measure`. `{name|one|more}` selects the singular or plural word.
 package typealias RuleWords = (title: Bilingual, text: Bilingual, advice: [Bilingual])
+
+/// The placeholders that the texts of every rule may use.
+package enum RulePlaceholder: String, CaseIterable, Sendable {
+  case subject, affected, executed, from, to, detail, key
+  /// The node that received the request, the other node's name or address, the kind of removal, and the versions by node.
+  case node, peer, removal, releases
+  /// `Measure.offMs`, its absolute value, and its bounds in ms.
+  case ahead, apart, low, high
+}

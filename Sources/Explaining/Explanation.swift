@@ -99,8 +99,10 @@ package struct EventMeaning: Sendable {
   /// Returns a copy that lists the rules that use events of `kind`.
   func of(_ kind: EventKind) -> EventMeaning {
     var made = self
-    made.rules = Rule.allCases.filter { $0.card.events.contains(kind) }
-      .sorted { ($0.card.topic.rawValue, $0.rawValue) < ($1.card.topic.rawValue, $1.rawValue) }
+    made.rules = Rule.allCases.filter { $0.descriptor.events.contains(kind) }
+      .sorted {
+        ($0.descriptor.topic.rawValue, $0.rawValue) < ($1.descriptor.topic.rawValue, $1.rawValue)
+      }
     return made
   }
 

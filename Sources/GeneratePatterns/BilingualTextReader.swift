@@ -20,7 +20,8 @@ struct BilingualTextReader {
     let value = try file.value(key, in: entry)
     guard let name = value.text else { return value }
     guard let other = all[name]?[key] else {
-      throw file.failure(("there is no '\(key)' of '\(name)'", "'\(name)' 没有 '\(key)'"), at: value)
+      throw file.failure(
+        Bilingual("there is no '\(key)' of '\(name)'", "'\(name)' 没有 '\(key)'"), at: value)
     }
     return other
   }
@@ -48,7 +49,7 @@ struct BilingualTextReader {
 
   func text(_ node: YamlNode) throws(YamlFileError) -> Bilingual {
     try file.check(node, ["en", "zh"])
-    return (try filled(node, .en), try filled(node, .zh))
+    return Bilingual(try filled(node, .en), try filled(node, .zh))
   }
 
   /// Returns one language of a text, with shared fragments and Nacos release numbers substituted.
@@ -71,7 +72,8 @@ struct BilingualTextReader {
         filled += language.pick(part) + after
       } else if name.contains(":") {
         guard let release = Self.release(name, language) else {
-          throw file.failure(("there is no release '{\(name)}'", "没有版本信息 '{\(name)}'"), at: node)
+          throw file.failure(
+            Bilingual("there is no release '{\(name)}'", "没有版本信息 '{\(name)}'"), at: node)
         }
         filled += release + after
       } else {
@@ -95,7 +97,7 @@ struct BilingualTextReader {
     switch words[0] {
     case "fixed": return bug.fixed
     case "last": return bug.last
-    case "releases": return language.pick((bug.english, bug.chinese))
+    case "releases": return language.pick(Bilingual(bug.english, bug.chinese))
     default: return nil
     }
   }
@@ -108,21 +110,21 @@ extension RuleTexts {
   ///       summary: {en: …, zh: …}                   what it finds, for `rules list`
   ///       parts: {meanwhile: {en: …, zh: …}}        optional: stands for `{meanwhile}` in the texts of this rule
   ///       says:
-  ///         main: {title: …, text: …, advice: […]}  each variant of the card
+  ///         main: {title: …, text: …, advice: […]}  each variant of the descriptor
   ///         alone: {title: …, text: …, advice: main}  `main` in place of a value: the same as there
   ///       false-positives: [{en: …, zh: …}]
-  ///       limits: {leaderless: {en: …, zh: …}}      each limit of the card
+  ///       limits: {leaderless: {en: …, zh: …}}      each limit of the descriptor
   ///       see: ['https://github.com/…']             optional
   /// - Throws: `YamlFileError` for the first mistake, with its location.
-  init(_ node: YamlNode, of card: RuleDescriptor, _ file: YamlFile) throws(YamlFileError) {
+  init(_ node: YamlNode, of descriptor: RuleDescriptor, _ file: YamlFile) throws(YamlFileError) {
     self = .empty
     try file.check(node, ["summary", "parts", "says", "false-positives", "limits", "see"])
     let reader = try BilingualTextReader(file, parts: node["parts"])
     // The variant without a name is called `main`.
-    let keys = card.variants.map { $0.isEmpty ? "main" : $0 }
+    let keys = descriptor.variants.map { $0.isEmpty ? "main" : $0 }
     let says = try file.value("says", in: node)
     try file.check(says, keys)
-    for (variant, key) in zip(card.variants, keys) {
+    for (variant, key) in zip(descriptor.variants, keys) {
       let entry = try file.value(key, in: says)
       try file.check(entry, ["title", "text", "advice"])
       words[variant] = RuleWords(
@@ -132,8 +134,8 @@ extension RuleTexts {
     }
     summary = try reader.text(file.value("summary", in: node))
     falsePositives = try reader.list(file.value("false-positives", in: node))
-    if let limits = node["limits"] { try file.check(limits, card.limits.map(\.key)) }
-    for limit in card.limits {
+    if let limits = node["limits"] { try file.check(limits, descriptor.limits.map(\.key)) }
+    for limit in descriptor.limits {
       let entry = try file.value(limit.key, in: file.value("limits", in: node))
       limits[limit.key] = try reader.text(entry)
     }

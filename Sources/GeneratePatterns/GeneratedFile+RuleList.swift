@@ -30,7 +30,7 @@ extension GeneratedFile {
     text += "package enum Rule: String, CaseIterable, Sendable {\n"
     for id in ids { text += "  case \(camelCase(id)) = \"\(id)\"\n" }
     text += "\n  /// The rule's detector, severities, limits and texts.\n"
-    text += "  package var card: \(RuleDescriptor.self) {\n    switch self {\n"
+    text += "  package var descriptor: \(RuleDescriptor.self) {\n    switch self {\n"
     for name in ids.map(camelCase) { text += "    case .\(name): .\(name)\n" }
     return GeneratedFile(
       path: "Sources/Detectors/Rule+Generated.swift", text: text + "    }\n  }\n}\n")

@@ -17,10 +17,10 @@ extension GeneratedFile {
           throw GenerationError(
             description: "\(name):\(entry.line): another file has '\(entry.key)' already")
         }
-        texts[rule] = try RuleTexts(entry.value, of: rule.card, file)
+        texts[rule] = try RuleTexts(entry.value, of: rule.descriptor, file)
       }
     }
-    var text = head("the files under patterns/rules/", "extension RuleTexts {")
+    var text = head("the files under patterns/rules/", "import Primitives\n\nextension RuleTexts {")
     text += "  /// The texts of a rule, from patterns/rules.\n"
     text += "  static func of(_ rule: Rule) -> RuleTexts {\n    switch rule.rawValue {\n"
     for rule in Rule.allCases {
@@ -28,7 +28,7 @@ extension GeneratedFile {
         throw GenerationError(description: "patterns/rules: there is no '\(rule.rawValue)'")
       }
       text +=
-        "    case \(quoted(rule.rawValue)):\n      return \(literal(says, rule.card.variants))\n"
+        "    case \(quoted(rule.rawValue)):\n      return \(literal(says, rule.descriptor.variants))\n"
     }
     text += "    default: return RuleTexts()\n    }\n  }\n}\n"
     return GeneratedFile(path: "Sources/Detectors/RuleTexts+Generated.swift", text: text)
@@ -182,7 +182,7 @@ extension GeneratedFile {
     }
     let commands = try file.entries(of: file.value("commands", in: root))
     let names = Set(commands.map { String($0.key.prefix { $0 != " " }) }).sorted()
-    var text = head(file.name, "extension CommandTable {")
+    var text = head(file.name, "import Primitives\n\nextension CommandTable {")
     text += "  package static let nacoscope = CommandTable(commands: [\n"
     for (name, node) in commands.map({ ($0.key, $0.value) }) {
       try file.check(node, ["operands", "least", "most", "formats", "examples", "says", "details"])
@@ -190,7 +190,7 @@ extension GeneratedFile {
         CommandSpec(words: \(list(name.split(separator: " ").map(String.init))),
         operands: \(quoted(node["operands"]?.text ?? "")), count: \(range(node)),
         says: \(literal(try reader.text(file.value("says", in: node)))),
-        details: \(literal(try node["details"].map(reader.text) ?? ("", ""))),
+        details: \(literal(try node["details"].map(reader.text) ?? Bilingual(""))),
         formats: \(list(texts(node["formats"]))), examples: \(list(texts(node["examples"])))),\n
         """
     }
@@ -241,7 +241,8 @@ extension GeneratedFile {
   private static func events(_ reader: BilingualTextReader) throws(YamlFileError) -> GeneratedFile {
     let root = reader.file.root
     try reader.file.check(root, EventKind.allCases.map(\.rawValue))
-    var text = head("patterns/words/events.yml", "import Analysis\n\nextension EventMeaning {")
+    var text = head(
+      "patterns/words/events.yml", "import Analysis\nimport Primitives\n\nextension EventMeaning {")
     text +=
       "  /// The meaning of an event kind; nil for kinds that no pattern produces.\n"
     text += "  static func words(of kind: EventKind) -> EventMeaning? {\n    switch kind {\n"
@@ -273,7 +274,7 @@ extension GeneratedFile {
   }
 
   private static func literal(_ text: Bilingual) -> String {
-    "(\(quoted(text.en)), \(quoted(text.zh)))"
+    "Bilingual(\(quoted(text.en)), \(quoted(text.zh)))"
   }
 
   private static func quoted(_ text: String) -> String {

@@ -21,9 +21,9 @@ struct RuleDescriptorTests {
 
   @Test("Each variant has a title and a text in both languages", arguments: Rule.allCases)
   func words(_ rule: Rule) {
-    #expect(Set(rule.card.variants).count == rule.card.variants.count)
-    for variant in rule.card.variants {
-      let words = rule.card.words(variant)
+    #expect(Set(rule.descriptor.variants).count == rule.descriptor.variants.count)
+    for variant in rule.descriptor.variants {
+      let words = rule.descriptor.words(variant)
       for text in [words.title, words.text] + words.advice {
         Self.check(text, "\(rule) \(variant)")
       }
@@ -34,17 +34,20 @@ struct RuleDescriptorTests {
     "Each rule documents its false positives, limits and public references",
     arguments: Rule.allCases)
   func facts(_ rule: Rule) {
-    let card = rule.card
-    #expect(!card.severities.isEmpty && card.severities == Set(card.severities).sorted())
-    #expect(!card.texts.falsePositives.isEmpty)
-    #expect(!(card.texts.summary.en + card.texts.summary.zh).contains("{"))
-    for text in [card.texts.summary] + card.texts.falsePositives + card.limits.map(card.words(of:))
+    let descriptor = rule.descriptor
+    #expect(
+      !descriptor.severities.isEmpty && descriptor.severities == Set(descriptor.severities).sorted()
+    )
+    #expect(!descriptor.texts.falsePositives.isEmpty)
+    #expect(!(descriptor.texts.summary.en + descriptor.texts.summary.zh).contains("{"))
+    for text in [descriptor.texts.summary] + descriptor.texts.falsePositives
+      + descriptor.limits.map(descriptor.words(of:))
     {
       Self.check(text, "\(rule)")
     }
-    #expect(Set(card.limits.map(\.key)).count == card.limits.count)
-    #expect(card.limits.allSatisfy { $0.defaultValue > 0 })
-    for url in card.texts.references {
+    #expect(Set(descriptor.limits.map(\.key)).count == descriptor.limits.count)
+    #expect(descriptor.limits.allSatisfy { $0.defaultValue > 0 })
+    for url in descriptor.texts.references {
       #expect(url.hasPrefix("https://github.com/") && url.contains("/issues/"), "\(url)")
     }
   }
@@ -52,11 +55,13 @@ struct RuleDescriptorTests {
   @Test("Setting a limit changes exactly one detector")
   func limits() throws {
     for rule in Rule.allCases {
-      for limit in rule.card.limits {
+      for limit in rule.descriptor.limits {
         var changed = 0
-        for type in Set(Rule.allCases.compactMap { $0.card.detector.map(ObjectIdentifier.init) }) {
+        for type in Set(
+          Rule.allCases.compactMap { $0.descriptor.detector.map(ObjectIdentifier.init) })
+        {
           guard
-            let detector = Rule.allCases.compactMap({ $0.card.detector }).first(where: {
+            let detector = Rule.allCases.compactMap({ $0.descriptor.detector }).first(where: {
               ObjectIdentifier($0) == type
             })
           else { continue }

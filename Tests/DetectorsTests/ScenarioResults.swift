@@ -49,10 +49,12 @@ extension Scenario {
       clusterState: clusterState, operationResults: detectors.operations.results,
       standing: detectors.standing(at: clusterState.now))
     for finding in verdicts.findings {
-      let card = finding.rule.card
-      #expect(card.severities.contains(finding.severity), "\(finding.rule) \(finding.severity)")
+      let descriptor = finding.rule.descriptor
       #expect(
-        card.variants.contains(finding.variant.rawValue), "\(finding.rule) '\(finding.variant)'")
+        descriptor.severities.contains(finding.severity), "\(finding.rule) \(finding.severity)")
+      #expect(
+        descriptor.variants.contains(finding.variant.rawValue),
+        "\(finding.rule) '\(finding.variant)'")
     }
     return verdicts
   }

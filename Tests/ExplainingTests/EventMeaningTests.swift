@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Testing
 
 @testable import Explaining

@@ -1,5 +1,6 @@
 import Foundation
 import Input
+import Primitives
 import Testing
 
 @Suite("Discovery of nodes and streams")

@@ -66,7 +66,7 @@ extension ConfigRules {
       series.all(minCount: Self.minCount).map { application, episode, series in
         var finding = Finding(
           .configFetchedRepeatedly, .warning, .likely, episode, at: episode.last,
-          affected: [application.node], measured: ["pauseMs": series.pause], key: application.name,
+          affected: [application.node], measured: [.pauseMs: series.pause], key: application.name,
           detail: series.client, variant: .starting)
         finding.healed = now - episode.last > 2 * series.pause
         return finding

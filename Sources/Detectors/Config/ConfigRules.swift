@@ -70,7 +70,7 @@ struct ConfigRules: Detector {
       guard let variant = variant(fetch, rate: rate) else { return nil }
       var finding = Finding(
         .configFetchedRepeatedly, .warning, .proved, episode, at: episode.last,
-        affected: [key.node], measured: ["rate": rate], key: fetch.config.shown,
+        affected: [key.node], measured: [.rate: rate], key: fetch.config.shown,
         detail: fetch.client, variant: variant)
       finding.healed = now - episode.last > Self.maxGapMs
       return finding

@@ -181,7 +181,7 @@ package struct FailedCallRules: Detector {
       rule: .failedCalls, severity: .warning, verdict: .proved,
       began: calls.first, ended: calls.last,
       subject: Finding.Subject(service: service, instance: calls.instance),
-      affected: [calls.consumer], measured: ["count": Int64(calls.count)], evidence: evidence,
+      affected: [calls.consumer], measured: [.count: Int64(calls.count)], evidence: evidence,
       opener: outage.calls.first, key: clusterState.names.serviceName(service), calls: calls)
     finding.updateCallStatus(clusterState)
     return finding

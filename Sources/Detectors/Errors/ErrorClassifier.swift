@@ -82,7 +82,7 @@ extension LoggedError {
     let words = words
     var definition = ErrorDefinition()
     definition.words = .init(
-      title: .init(words.title), cause: .init(words.text), remedy: .init(Self.joined(words.advice)))
+      title: words.title, cause: words.text, remedy: Bilingual(sentences: words.advice))
     return definition
   }
 }

@@ -18,7 +18,7 @@ extension ErrorFacts {
     // An exit fails one push for each service. In the push log a timeout only gives the reason of the line before it,
     // and those of all subscribers form one episode.
     let isPassing =
-      logged.isBrief || error.measured["count"] ?? 1 < Self.manyFailedPushes
+      logged.isBrief || error.measured[.count] ?? 1 < Self.manyFailedPushes
       || isPushTimeout && error.opener?.log == .namingPush
     return isPassing && context.others.pushFailures(on: state.node, around: error).isEmpty
   }

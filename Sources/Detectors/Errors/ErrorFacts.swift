@@ -238,7 +238,7 @@ struct ErrorFacts {
 
   /// True if a node repeats an error from its first line to its last, except while it is down or paused.
   private func spansLogs(_ error: Finding, of node: NodeID) -> Bool {
-    let (state, count) = (context.clusterState.state(of: node), error.measured["count"] ?? 1)
+    let (state, count) = (context.clusterState.state(of: node), error.measured[.count] ?? 1)
     guard let first = state.firstSeen, let last = state.lastSeen else { return false }
     guard count > 1 else { return last - first <= LoggedErrorRules.near / 2 }
     // Short logs leave no room for more than the error's own rhythm.
@@ -249,7 +249,7 @@ struct ErrorFacts {
       [.down, .paused].contains($0.kind) && $0.nodes.contains(node)
     }
     return error.began - first <= margin && last - error.ended <= margin
-      && error.measured["episodes"] ?? 1 <= 1 + Int64(absences)
+      && error.measured[.episodes] ?? 1 <= 1 + Int64(absences)
   }
 
   var isCoveredByOtherFinding: Bool { context.others.includeReport(of: error, logged) }
@@ -273,7 +273,7 @@ struct ErrorFacts {
 
   var floodsLog: Bool {
     logged.isFromApplication && logged.isError && !isOver
-      && error.measured["count"] ?? 1 >= Self.floodCount
+      && error.measured[.count] ?? 1 >= Self.floodCount
   }
 }
 

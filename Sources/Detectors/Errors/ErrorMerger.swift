@@ -78,8 +78,8 @@ extension Finding {
       return
     }
     let earlier = (ended, measured)
-    measured["count", default: 0] += later.measured["count"] ?? 0
-    measured["episodes", default: 1] += 1
+    measured[.count, default: 0] += later.measured[.count] ?? 0
+    measured[.episodes, default: 1] += 1
     // For an error that needs a restart, use the details from the latest process.
     if logged?.isLasting == true { logged = later.logged }
     // An ongoing error is described with its latest values.

@@ -24,7 +24,7 @@ package struct ErrorTriage {
     // An instance whose removal failed did not expire.
     let unremoved = Set(errors.map(\.subject.instance)).subtracting([.none])
     findings.removeAll {
-      unremoved.contains($0.subject.instance) && $0.rule.card.events.contains(.autoDelete)
+      unremoved.contains($0.subject.instance) && $0.rule.descriptor.events.contains(.autoDelete)
     }
     let reported = remaining(LoggedErrorRules.markingRootCauses(errors), after: .action, context)
     findings += reported

@@ -101,7 +101,7 @@ struct FinalErrorStatus {
     let isRare =
       error.severity == .critical && logged.isExplained
       && !logged.suppressionConditions.contains(.reconnected)
-      && (!logged.endsOnReconnect || error.measured["count"] ?? 1 <= 5)
+      && (!logged.endsOnReconnect || error.measured[.count] ?? 1 <= 5)
     return logged.isFromApplication && isFromLastRun && !lacksDay
       && silence < UnresolvedIssues.longAgo
       && (isRare || endedLastStart || silence < LoggedErrorRules.longBefore && logged.isOwnBug

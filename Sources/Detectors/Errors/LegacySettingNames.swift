@@ -12,8 +12,9 @@ enum LegacySettingNames {
 
   /// Rewrites advice with the names that `version` uses, unless it already mentions both names.
   static func rewrite(_ advice: Bilingual, for version: ServerVersion) -> Bilingual {
-    all.filter { version < $0.since && !advice.en.contains($0.former) }.reduce(advice) {
-      ($0.en.replacing($1.name, with: $1.former), $0.zh.replacing($1.name, with: $1.former))
+    all.reduce(advice) { text, setting in
+      version >= setting.since || advice.contains { $0.contains(setting.former) }
+        ? text : text.map { $0.replacing(setting.name, with: setting.former) }
     }
   }
 }

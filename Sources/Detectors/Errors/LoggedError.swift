@@ -73,7 +73,7 @@ package struct LoggedError: Sendable {
   /// True if the lines have no timestamps, so that their source and frequency are unknown.
   var isPasted = false
   /// For a recurring error, the end time and measurements of all occurrences before the last.
-  var earlier: (ended: Instant, measured: [String: Int64])?
+  var earlier: (ended: Instant, measured: [Measure: Int64])?
   /// An explanation of why the error may already be over, shown before the advice.
   package internal(set) var doubt: Bilingual?
   /// True if the error was, or may have been, last logged a day or more before the logs end.
@@ -141,9 +141,9 @@ package struct LoggedError: Sendable {
   package var words: RuleWords {
     if context == .likelyMistaken, let mistaken = definition.asMistaken {
       return RuleWords(
-        title: ErrorWords.likelyMistaken(says: definition.title.both),
-        text: Self.joined([ErrorWords.mistakenPattern, mistaken.cause.both]),
-        advice: [mistaken.remedy.both])
+        title: ErrorWords.likelyMistaken(says: definition.title),
+        text: Bilingual(sentences: [ErrorWords.mistakenPattern, mistaken.cause]),
+        advice: [mistaken.remedy])
     }
     return RuleWords(
       title: context == .notAboutNacos ? ErrorWords.notAboutNacos(says: title) : title, text: text,
@@ -249,13 +249,13 @@ package struct LoggedError: Sendable {
   /// The error's title, without building its text and advice.
   var title: Bilingual {
     let says = headline
-    if namesInstance { return ("{subject}: \(says.en)", "{subject}：\(says.zh)") }
+    if namesInstance { return Bilingual("{subject}: ", "{subject}：") + says }
     return missesItself ? ErrorWords.itself(says: says) : says
   }
 
   /// The values that the title names; an IP includes its port, and a node or subject is empty.
   package var titleFields: [String: String] {
-    let names = ErrorDefinition.BilingualText(title).placeholders
+    let names = title.placeholders
     var fields = Dictionary(names.map { ($0, placeholders[$0] ?? "") }) { first, _ in first }
     if let ip = fields["ip"], let port = fields.removeValue(forKey: "port") {
       fields["ip"] = "\(ip):\(port)"
@@ -291,7 +291,7 @@ package struct LoggedError: Sendable {
   /// True if the error's patterns are about Nacos or an instance, or the log text that it quotes names one.
   package var isAboutNacos: Bool {
     titleSources.contains(where: \.isAboutNacos)
-      || ErrorDefinition.BilingualText(headline).placeholders.compactMap { placeholders[$0] }
+      || headline.placeholders.compactMap { placeholders[$0] }
         .contains { value in
           ["Nacos", "instance", "9848"].contains { value.contains($0) }
         }
@@ -309,37 +309,37 @@ package struct LoggedError: Sendable {
   /// error's title fields.
   var particulars: String {
     let named =
-      isFromApplication && !isPasted ? ErrorDefinition.BilingualText(title).placeholders : []
+      isFromApplication && !isPasted ? title.placeholders : []
     return endOfStart ?? named.compactMap { placeholders[$0] }.joined()
   }
 
   private var headline: Bilingual {
     if endOfStart != nil { return ErrorWords.notStarted(exception: "{innermost}") }
-    var own = isQuoted && isPasted ? ErrorWords.pasted(text: "{text}") : definition.title.both
+    var own = isQuoted && isPasted ? ErrorWords.pasted(text: "{text}") : definition.title
     if !definition.about.isEmpty, placeholders[definition.about] == "" {
       let place = " {\(definition.about)}"
-      own = (own.en.replacing(place, with: ""), own.zh.replacing(place + " ", with: ""))
+      own = own.replacing(Bilingual(place, place + " "), with: Bilingual(""))
     }
     // A real reason replaces the quoted record; an informational one does not.
-    guard let reason, !isQuoted || hasReason else { return (Self.capitalised(own.en), own.zh) }
+    guard let reason, !isQuoted || hasReason else { return own.capitalised }
     let why = Self.named(reason.title)
-    if isQuoted { return (Self.capitalised(why.en), why.zh) }
-    return ("\(Self.capitalised(own.en)): \(why.en)", "\(own.zh)：\(why.zh)")
+    if isQuoted { return why.capitalised }
+    return own.capitalised + Bilingual(": ", "：") + why
   }
 
   /// The opening of the text, which explains the error and quotes no exception.
   package var usualCause: Bilingual {
     // A reason replaces the "unexplained" text, and a specific reason replaces the pattern's guess.
-    var parts = reason != nil && isQuoted || hasReason && !isWrapper ? [] : [definition.cause.both]
+    var parts = reason != nil && isQuoted || hasReason && !isWrapper ? [] : [definition.cause]
     if let reason {
       let title = Self.named(reason.title)
       // The title already includes every reason except an informational one.
-      if isQuoted, !hasReason { parts.append(("\(Self.capitalised(title.en)).", "\(title.zh)。")) }
+      if isQuoted, !hasReason { parts.append(title.capitalised + Bilingual(".", "。")) }
       parts.insert(Self.named(reason.cause), at: hasReason ? 0 : parts.count)
     }
     // A pattern gives the usual cause, which may not be the actual one.
     if reason != nil || !isQuoted { parts[0] = ErrorWords.usualCause(cause: parts[0]) }
-    return Self.joined(parts)
+    return Bilingual(sentences: parts)
   }
 
   private var text: Bilingual {
@@ -351,7 +351,7 @@ package struct LoggedError: Sendable {
       if isWrapper, family != .other { parts.append(family.words) }
     }
     if isRepeated, !isPasted { parts.append(ErrorWords.repeated(count: "{count}")) }
-    return Self.joined(parts)
+    return Bilingual(sentences: parts)
   }
 
   private var advice: [Bilingual] {
@@ -361,8 +361,8 @@ package struct LoggedError: Sendable {
       !hasReason || reason?.suppressionConditions.contains(.disturbed) == true
     {
       let reset = LastResortRemedy(
-        risk: .raftStandalone, text: ErrorDefinition.BilingualText(ErrorWords.addressGone))
-      advice.append(Self.joined([ErrorWords.leadsItself, reset.words]))
+        risk: .raftStandalone, text: ErrorWords.addressGone)
+      advice.append(Bilingual(sentences: [ErrorWords.leadsItself, reset.words]))
     }
     // A stack trace that shows whose code failed is better than a fallback pattern.
     let isPlaced = isQuoted && placeholders[LoggedErrorFields.place] != nil
@@ -372,12 +372,12 @@ package struct LoggedError: Sendable {
       advice.append(Self.named(remedy(of: reason)))
     }
     // A known reason makes general advice unnecessary.
-    if !hasReason { advice.append(isQuoted ? general : remedy(of: definition).both) }
+    if !hasReason { advice.append(isQuoted ? general : remedy(of: definition)) }
     // How the connection failed matters less than to which server.
     if hasHistory, isNacosConnectionError, reason?.severity != .critical,
       placeholders["ip"] != nil || !hasReason
     {
-      advice = [remedy(of: definition).both]
+      advice = [remedy(of: definition)]
     }
     if isFromApplication, !isPasted, endOfStart != nil { advice = [ErrorWords.endedStart] }
     if let port = unusualPort, let first = advice.first,
@@ -385,18 +385,18 @@ package struct LoggedError: Sendable {
         AdviceAddress.usualPorts.contains(Int($0) ?? 0)
       })
     {
-      advice[0] = Self.joined([first, ErrorWords.otherPorts(port: "\(port)")])
+      advice[0] = Bilingual(sentences: [first, ErrorWords.otherPorts(port: "\(port)")])
     }
     if let version { advice = advice.map { LegacySettingNames.rewrite($0, for: version) } }
     if isFromApplication, !isPasted { advice = advice.map(Self.withoutServers) }
     advice = advice.map(address.fill)
     if !isPasted { advice = advice.map(Self.namingHost) }
-    if let doubt { advice[0] = Self.joined([doubt, advice[0]]) }
+    if let doubt { advice[0] = Bilingual(sentences: [doubt, advice[0]]) }
     let fixed = [definition, reason].compactMap { $0?.fixed }.filter { !$0.isEmpty }
     return advice + fixed.map { ErrorWords.fixed(version: $0) }
   }
 
-  private func remedy(of fault: ErrorDefinition) -> ErrorDefinition.BilingualText {
+  private func remedy(of fault: ErrorDefinition) -> Bilingual {
     fault.remedy(inCluster: isInCluster && !isStandalone)
   }
 
@@ -406,7 +406,7 @@ package struct LoggedError: Sendable {
       let end = marks.compactMap { text.firstRange(of: $0)?.lowerBound }.min()
       return end.map { String(text[...$0]) } ?? text
     }
-    return (
+    return Bilingual(
       cut(remedy.en, at: [". On a Nacos server", ". A Nacos server"]),
       cut(remedy.zh, at: ["。在 Nacos 服务端，"])
     )
@@ -417,7 +417,7 @@ package struct LoggedError: Sendable {
     guard remedy.en.contains("this host") else { return remedy }
     let host = ErrorWords.hostOf(node: "{node}")
     let zh = remedy.zh.replacing("本机", with: " " + host.zh).trimmingPrefix(" ")
-    return (
+    return Bilingual(
       remedy.en.replacing("this host", with: host.en),
       ["。", "，", "：", "；", " "].reduce(String(zh)) {
         $0.replacing($1 + " {node}", with: $1 + "{node}")
@@ -460,29 +460,16 @@ package struct LoggedError: Sendable {
     let (isInNacos, family) = (placeholders[LoggedErrorFields.inNacos] != nil, family)
     var parts =
       placeholders[LoggedErrorFields.place] == nil ? [] : [ErrorWords.failedIn(place: "{place}")]
-    if isApplicationLogic { return Self.joined(parts + [ErrorWords.ownWork]) }
+    if isApplicationLogic { return Bilingual(sentences: parts + [ErrorWords.ownWork]) }
     if !isInNacos || ![.bug, .other].contains(family) { parts.append(family.words) }
-    return Self.joined(parts + (isInNacos ? [ErrorWords.insideNacos] : []))
-  }
-
-  static func joined(_ sentences: [Bilingual]) -> Bilingual {
-    (sentences.map(\.en).joined(separator: " "), sentences.map(\.zh).joined())
+    return Bilingual(sentences: parts + (isInNacos ? [ErrorWords.insideNacos] : []))
   }
 
   /// Prefixes the placeholders in a reason's text, to separate its fields from those of the line.
-  private static func named(_ text: ErrorDefinition.BilingualText) -> Bilingual {
-    func named(_ text: String) -> String {
-      text.replacing("{node}", with: "\u{0}").replacing("{", with: "{\(LoggedErrorFields.reason)")
+  private static func named(_ text: Bilingual) -> Bilingual {
+    text.map {
+      $0.replacing("{node}", with: "\u{0}").replacing("{", with: "{\(LoggedErrorFields.reason)")
         .replacing("\u{0}", with: "{node}")
     }
-    return (named(text.en), named(text.zh))
-  }
-
-  private static func capitalised(_ text: String) -> String {
-    // The name of a file, a setting or a program stays as it is written.
-    let isName = text.prefix { $0 != " " }.dropLast().contains {
-      $0.isUppercase || "./_".contains($0)
-    }
-    return isName ? text : text.prefix(1).uppercased() + text.dropFirst()
   }
 }

@@ -64,7 +64,7 @@ extension LoggedErrorRules {
   private static func leadsOutage(_ one: Finding, _ error: Finding) -> Bool {
     func weight(_ error: Finding) -> (Int, Int64, String) {
       (
-        error.logged?.server == nil ? 0 : 1, error.measured["count"] ?? 1,
+        error.logged?.server == nil ? 0 : 1, error.measured[.count] ?? 1,
         error.logged?.title.en ?? ""
       )
     }

@@ -89,15 +89,15 @@ package struct LoggedErrorRules: Detector {
   /// An application error this long before the end of the other logs may have been fixed, in ms.
   package static let longBefore: Int64 = 3_600_000
   private static let flappingWords = ErrorDefinition.ErrorTexts(
-    title: ErrorDefinition.BilingualText(ErrorWords.flappingTitle(name: "{name}")),
-    cause: ErrorDefinition.BilingualText(ErrorWords.flappingCause),
-    remedy: ErrorDefinition.BilingualText(ErrorWords.flappingRemedy))
+    title: ErrorWords.flappingTitle(name: "{name}"),
+    cause: ErrorWords.flappingCause,
+    remedy: ErrorWords.flappingRemedy)
   private static let dubboOverrides = "client-spring.dubbo-overrides"
   private static let dubboEmptyList = "reasons-java-rpc.dubbo-empty-list"
   private static let outsiderWords = ErrorDefinition.ErrorTexts(
-    title: ErrorDefinition.BilingualText(ErrorWords.outsiderTitle(node: "{node}", peer: "{peer}")),
-    cause: ErrorDefinition.BilingualText(ErrorWords.outsiderCause),
-    remedy: ErrorDefinition.BilingualText(ErrorWords.outsiderRemedy(peer: "{peer}")))
+    title: ErrorWords.outsiderTitle(node: "{node}", peer: "{peer}"),
+    cause: ErrorWords.outsiderCause,
+    remedy: ErrorWords.outsiderRemedy(peer: "{peer}"))
 
   package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     switch event.kind {

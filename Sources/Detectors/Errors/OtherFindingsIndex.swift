@@ -12,7 +12,7 @@ struct OtherFindingsIndex {
       for line in finding.evidence {
         citing[line.ref] = max(citing[line.ref] ?? .info, finding.severity)
       }
-      guard finding.rule.card.topic == .nodes || finding.rule == .pushFailed else { continue }
+      guard finding.rule.descriptor.topic == .nodes || finding.rule == .pushFailed else { continue }
       for node in Set(finding.affected + [finding.from, finding.to]) {
         byNode[node, default: []].append(finding)
       }
@@ -39,7 +39,7 @@ struct OtherFindingsIndex {
     }
     guard let event = logged.event, let node = error.affected.first else { return false }
     return byNode[node]?.contains { other in
-      other.severity >= error.severity && other.rule.card.events.contains(event)
+      other.severity >= error.severity && other.rule.descriptor.events.contains(event)
         && other.began - LoggedErrorRules.near <= error.ended
         && error.began - LoggedErrorRules.near <= other.ended
         && (other.rule != .pushFailed || error.key.prefix { $0 != "," } == other.key)

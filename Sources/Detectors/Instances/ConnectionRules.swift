@@ -152,7 +152,7 @@ struct ConnectionRules: Detector {
     let bare = pseudo.all(minCount: minCount).map { node, episode, clients in
       var finding = Finding(
         .connectionFlapping, .info, .likely, episode, at: episode.last, affected: [node],
-        measured: ["clients": clients], variant: .udp)
+        measured: [.clients: clients], variant: .udp)
       finding.healed = nil
       return finding
     }

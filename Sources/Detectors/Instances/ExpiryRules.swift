@@ -135,8 +135,8 @@ struct ExpiryRules: Detector {
       from: last?.node ?? .none, affected: [event.node], evidence: [Citation(event)],
       opener: Citation(event),
       key: clusterState.names.text(clusterState.names.address(event.instance)))
-    finding.measured["lastBeatBeforeMs"] = last.map { event.at - $0.at } ?? silence
-    if failing > 0 { finding.measured["failedBeats"] = Int64(failing) }
+    finding.measured[.lastBeatBeforeMs] = last.map { event.at - $0.at } ?? silence
+    if failing > 0 { finding.measured[.failedBeats] = Int64(failing) }
     if let last { finding.evidence.append(last) }
     if isAlive {
       finding.variant = failing > 0 ? .refused : .main
@@ -182,7 +182,7 @@ struct ExpiryRules: Detector {
     finding.began = all.map(\.began).min() ?? finding.began
     finding.ended = all.map(\.ended).max() ?? finding.ended
     finding.affected = Set(all.flatMap(\.affected)).sorted()
-    finding.measured = ["count": Int64(instances.count)]
+    finding.measured = [.count: Int64(instances.count)]
     finding.evidence = all.prefix(8).compactMap(\.opener)
     finding.key = first.address
     finding.detail = first.address
@@ -201,8 +201,8 @@ struct ExpiryRules: Detector {
     }
     done[index].ended = finding.ended
     // Cite the first and the last removal.
-    if done[index].measured["count"] != nil { done[index].evidence.removeLast() }
-    done[index].measured["count", default: 1] += 1
+    if done[index].measured[.count] != nil { done[index].evidence.removeLast() }
+    done[index].measured[.count, default: 1] += 1
     done[index].evidence += finding.evidence.prefix(1)
     // An instance that registered again has a newer heartbeat.
     let isSameBeat = abs(finding.began - done[index].began) <= ExpiryRules.oneBeat

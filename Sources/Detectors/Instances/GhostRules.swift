@@ -226,7 +226,7 @@ struct GhostRules: Detector {
       healed: healed,
       subject: Finding.Subject(service: watch.service, instance: watch.instance, persistent: false),
       from: watch.beat?.node ?? .none, affected: watch.ghost?.nodes ?? [],
-      measured: ["silentMs": until - began],
+      measured: [.silentMs: until - began],
       evidence: [watch.registration] + [watch.beat, watch.ghost?.list].compactMap { $0 },
       opener: watch.beat ?? watch.registration, key: watch.ghost?.text ?? "")
   }

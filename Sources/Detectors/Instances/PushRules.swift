@@ -176,7 +176,7 @@ struct PushRules: Detector {
   {
     var finding = Finding(
       .pushFailed, .warning, .proved, episode, at: episode.last, affected: [target.node],
-      measured: ["services": Int64(failing.services.count)], key: failing.text,
+      measured: [.services: Int64(failing.services.count)], key: failing.text,
       detail: failing.text, variant: failing.text.hasPrefix("127.") ? .loopback : .main)
     if failing.services.count == 1, let only = failing.services.first {
       finding.subject.service = only
@@ -192,7 +192,7 @@ struct PushRules: Detector {
     var finding = Finding(
       .pushSlow, episode.count < many ? .notice : .warning, .proved, episode, at: episode.last,
       subject: Finding.Subject(service: slow.service), affected: [node],
-      measured: ["longestMs": slow.longest])
+      measured: [.longestMs: slow.longest])
     finding.began = slow.began
     finding.healed = true
     return finding
@@ -350,7 +350,7 @@ struct EmptyListRules: Detector {
     cases.all().map { node, episode, one in
       var finding = Finding(
         .emptyListPushed, .warning, .likely, episode, at: now, from: one.holder, affected: [node],
-        measured: ["services": Int64(one.services.count), "publishers": one.publishers])
+        measured: [.services: Int64(one.services.count), .publishers: one.publishers])
       if one.services.count == 1, let only = one.services.first { finding.subject.service = only }
       if let shown = one.shown { finding.evidence.append(shown) }
       return finding

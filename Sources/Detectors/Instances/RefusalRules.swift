@@ -118,7 +118,7 @@ struct RefusalRules: Detector {
       var finding = Finding(
         .requestsRefused, .warning, .proved, episode, at: episode.last,
         subject: Finding.Subject(service: refused.service, instance: key.instance),
-        affected: [episode.opener.node], measured: ["status": Int64(refused.status)],
+        affected: [episode.opener.node], measured: [.status: Int64(refused.status)],
         key: refused.text.isEmpty ? refused.remote : refused.text, detail: refused.remote,
         variant: refused.variant)
       finding.began = refused.began
@@ -191,7 +191,7 @@ struct PeerRules: Detector {
       Finding(
         .peersRefuse, episode.healedAt == nil ? .critical : .warning,
         refusal.isData || episode.count > 1 ? .proved : .likely, episode, at: now, from: pair.from,
-        to: pair.to, affected: [pair.from, pair.to].sorted(), measured: ["status": refusal.status])
+        to: pair.to, affected: [pair.from, pair.to].sorted(), measured: [.status: refusal.status])
     }.sorted { ($0.began, $0.from, $0.to) < ($1.began, $1.from, $1.to) }
   }
 }
@@ -226,7 +226,7 @@ struct RegistrationRules: Detector {
     guard let node = Self.owner(of: tag, seenBy: event.node, clusterState), node != event.node
     else { return }
     if var known = done[key] {
-      known.measured["count", default: 1] += 1
+      known.measured[.count, default: 1] += 1
       (known.ended, known.healed) = (max(event.at, known.began), nil)
       done[key] = known
       return
@@ -237,7 +237,7 @@ struct RegistrationRules: Detector {
       subject: Finding.Subject(service: event.service, instance: event.instance),
       operated: event.node, owner: node,
       affected: clusterState.servers.filter { $0 != event.node },
-      measured: ["count": 1], evidence: [Citation(event)], opener: Citation(event), key: tag,
+      measured: [.count: 1], evidence: [Citation(event)], opener: Citation(event), key: tag,
       variant: .register)
   }
 

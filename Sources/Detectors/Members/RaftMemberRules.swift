@@ -197,7 +197,7 @@ struct RaftMemberRules: Detector {
     let refilled = refills.all().map { node, episode, entries in
       var one = Finding(
         .raftDataEmpty, .notice, .proved, episode, at: episode.last, affected: [node],
-        measured: ["entries": entries])
+        measured: [.entries: entries])
       one.healed = true
       return one
     }

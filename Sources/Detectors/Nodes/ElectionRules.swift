@@ -82,7 +82,7 @@ struct ElectionRules: Detector {
       return Finding(
         rule: .raftElections, severity: .warning, verdict: .proved, began: episode.began,
         ended: episode.last, healed: now - episode.last > quiet, affected: series.leaders.sorted(),
-        measured: ["count": episode.count, "withinMs": episode.last - episode.began],
+        measured: [.count: episode.count, .withinMs: episode.last - episode.began],
         evidence: series.evidence, opener: episode.opener, key: series.group, detail: series.group)
     }.sorted { ($0.began, $0.key) < ($1.began, $1.key) }
   }

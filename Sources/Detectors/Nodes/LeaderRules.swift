@@ -165,10 +165,10 @@ struct LeaderRules: Detector {
       var finding = Finding(
         .raftNoLeader, .critical, .likely, loss.episode, at: now,
         affected: [loss.episode.opener.node], key: group, detail: group)
-      finding.measured = ["leaderlessMs": leaderless]
+      finding.measured = [.leaderlessMs: leaderless]
       if !loss.refusers.isEmpty {
         finding.detail = loss.refusers.sorted().joined(separator: ", ")
-        finding.measured["status"] = loss.status
+        finding.measured[.status] = loss.status
         finding.variant = .refused
       } else if group.isEmpty {
         finding.variant = loss.isOld ? .old : .joining

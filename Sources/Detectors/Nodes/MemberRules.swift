@@ -152,8 +152,8 @@ struct MemberRules: Detector {
         from: pair.node, to: lost.peer, affected: [lost.peer.isNone ? pair.node : lost.peer],
         key: pair.peer,
         detail: pair.peer, variant: lost.byList ? .list : .main)
-      finding.measured["port"] = Int64((lost.port ?? .main).number(of: pair.peer))
-      if lost.byList { finding.measured["listChanges"] = lost.listChanges }
+      finding.measured[.port] = Int64((lost.port ?? .main).number(of: pair.peer))
+      if lost.byList { finding.measured[.listChanges] = lost.listChanges }
       return finding
     }
   }

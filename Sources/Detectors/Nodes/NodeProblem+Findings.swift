@@ -19,7 +19,7 @@ extension NodeProblem {
   func mayEnd(_ finding: Finding) -> Bool {
     let settled = ended + (finding.healed == true ? 2 : 1) * NodeProblemFinder.settling
     // A fault that is logged again and again is seen only up to its last line.
-    let isSeen = finding.healed == false && finding.rule.card.isRepeated
+    let isSeen = finding.healed == false && finding.rule.descriptor.isRepeated
     let last = (isSeen ? finding.evidence.map(\.at).max() : nil) ?? finding.ended
     return finding.ended >= began - NodeProblemFinder.firstFailure && (!isOver || last <= settled)
   }
@@ -87,12 +87,12 @@ extension NodeProblemFinder {
       return finding.disposition == .explained
         ? cause(ofApplicationError: finding, among: all) : nil
     }
-    guard finding.rule.card.consequence != .none, !all.isEmpty else { return nil }
+    guard finding.rule.descriptor.consequence != .none, !all.isEmpty else { return nil }
     // A restart does not explain why a service stays away.
     guard finding.lastTime != .starting else { return nil }
     let nodes = Set(
       finding.affected + [finding.from, finding.to, finding.operated, finding.executed])
-    let isOfCluster = finding.rule.card.consequence == .ofCluster
+    let isOfCluster = finding.rule.descriptor.consequence == .ofCluster
     let possible = all.indices.filter { position in
       guard all[position].mayBegin(finding) else { return false }
       let one = all[position]
@@ -103,7 +103,8 @@ extension NodeProblemFinder {
       return (!nodes.isDisjoint(with: one.nodes) || isOfCluster || isOfGroup)
         && (!one.isRaftOnly || finding.goesThroughRaft)
     }
-    guard finding.rule.card.topic != .nodes || all.contains(where: { $0.mayEnd(finding) }) else {
+    guard finding.rule.descriptor.topic != .nodes || all.contains(where: { $0.mayEnd(finding) })
+    else {
       return nil
     }
     func distance(_ position: Int) -> Int64 {

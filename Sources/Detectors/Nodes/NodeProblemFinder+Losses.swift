@@ -93,7 +93,7 @@ extension NodeProblemFinder {
         !found.contains(where: { $0.nodes == [node] && $0.blocksSync && $0.overlaps(first) })
       else { continue }
       var one = NodeProblem(.unreachable, [node], .likely, over: together)
-      (one.peers, one.port) = (peers.sorted(), Int(first.measured["port"] ?? 0))
+      (one.peers, one.port) = (peers.sorted(), Int(first.measured[.port] ?? 0))
       if lacksLeader(node, during: one, clusterState) == false {
         (one.kind, one.isDataPort) = (.portClosed, true)
         one.port = syncPort(of: node, clusterState)

@@ -46,7 +46,7 @@ extension NodeProblemFinder {
       }
       for time in times where time.count > 1 {
         var closed = NodeProblem(.portClosed, [node], .likely, over: time)
-        closed.port = Int(time[0].measured["port"] ?? 0)
+        closed.port = Int(time[0].measured[.port] ?? 0)
         closed.isPartlyRecovered = !closed.isOver && Self.hasRecoveredGroup(time)
         let signs = signs(of: node, during: closed, findings, clusterState)
         let causes = NodeCause.remaining(given: signs)
@@ -113,7 +113,7 @@ extension NodeProblemFinder {
       && !follows(finding, on: finding.from)
     {
       var closed = NodeProblem(.portClosed, finding)
-      closed.port = Int(finding.measured["port"] ?? 0)
+      closed.port = Int(finding.measured[.port] ?? 0)
       closed.reporter = finding.from
       closed.peers = [finding.detail]
       found.append(closed)

@@ -255,7 +255,7 @@ package struct NodeProblemFinder {
     for slow in findings where slow.rule == .nodeSlow && !isExplained(slow) {
       guard !has(.cutOff, during: slow) else { continue }
       var one = NodeProblem(.slow, slow)
-      one.longest = slow.measured["longestMs"] ?? 0
+      one.longest = slow.measured[.longestMs] ?? 0
       found.append(one)
     }
   }

@@ -224,7 +224,7 @@ package struct NodeRules: Detector {
     return Finding(
       rule: .nodeSilent, severity: wasMissed && !wasStarting ? .warning : .notice,
       verdict: ender == nil || !wasMissed ? .likely : .proved, began: since.at, ended: until,
-      healed: ender != nil, affected: [node], measured: ["silentMs": until - since.at],
+      healed: ender != nil, affected: [node], measured: [.silentMs: until - since.at],
       evidence: [since] + (ender.map { [$0] } ?? []), opener: since,
       variant: wasStarting ? .starting : wasMissed ? .main : .unnoticed)
   }

@@ -171,7 +171,7 @@ struct RaftRules: Detector {
       at: now, affected: [key.node], key: group, detail: group, variant: carries ? .metadata : .main
     )
     finding.measured = [
-      "preVotes": episode.count, "port": ports[key.node] ?? RaftRules.usualPort,
+      .preVotes: episode.count, .port: ports[key.node] ?? RaftRules.usualPort,
     ]
     if let refusal { finding.evidence.append(refusal) }
     return finding
@@ -182,8 +182,8 @@ struct RaftRules: Detector {
       .raftGroupStuck, .warning, .likely, episode, at: now, from: line.node, affected: [line.node],
       key: line.peer, detail: line.peer, variant: .unanswered)
     finding.measured = [
-      "unansweredMs": finding.ended - finding.began,
-      "port": RaftRules.port(line.peer) ?? RaftRules.usualPort,
+      .unansweredMs: finding.ended - finding.began,
+      .port: RaftRules.port(line.peer) ?? RaftRules.usualPort,
     ]
     return finding
   }

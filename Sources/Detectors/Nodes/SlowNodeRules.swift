@@ -182,10 +182,10 @@ struct SlowNodeRules: Detector {
     var finding = Finding(
       rule: .nodeSlow, severity: isFelt ? .warning : .notice, verdict: isFelt ? .proved : .likely,
       began: slow.began, ended: max(now ?? slow.last.at, slow.last.at), healed: now == nil,
-      affected: [slow.first.node], measured: ["late": slow.late, "runs": slow.runs],
+      affected: [slow.first.node], measured: [.late: slow.late, .runs: slow.runs],
       evidence: [slow.first, slow.last] + (isFelt ? [slow.slowest].compactMap { $0 } : []),
       opener: slow.first, variant: isFelt ? .main : .unfelt)
-    if isFelt { finding.measured["longestMs"] = slow.longest }
+    if isFelt { finding.measured[.longestMs] = slow.longest }
     return finding
   }
 }

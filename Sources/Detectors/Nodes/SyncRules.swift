@@ -318,7 +318,7 @@ struct ClientCopyRules: Detector {
         subject: Finding.Subject(
           client: one.clients.count == 1 ? one.clients.first ?? .none : .none),
         from: pair.holder, to: pair.node, affected: [pair.node],
-        measured: ["clients": Int64(one.clients.count)], key: one.text, detail: one.text,
+        measured: [.clients: Int64(one.clients.count)], key: one.text, detail: one.text,
         variant: .again)
     }
     let lasting = cases.all().map { pair, episode, one in
@@ -334,7 +334,7 @@ struct ClientCopyRules: Detector {
         isSilent ? .possible : .likely, episode, at: now, from: pair.holder, to: pair.node,
         affected: isSilent ? [pair.holder] : [pair.node], key: one.text, detail: one.text)
       if one.clients.count == 1, let only = one.clients.first { finding.subject.client = only }
-      finding.measured = ["clients": Int64(one.clients.count)]
+      finding.measured = [.clients: Int64(one.clients.count)]
       return finding
     }
     return (lasting + brief).sorted { ($0.began, $0.from, $0.to) < ($1.began, $1.from, $1.to) }

@@ -150,7 +150,7 @@ struct UpgradeRules: Detector {
       affected: isMixed ? releases.flatMap(\.nodes).sorted() : waiters.keys.sorted(),
       evidence: (isMixed ? lines : []) + [first, last].compactMap { $0 }, opener: opener,
       variant: isMixed ? waiters.isEmpty ? .mixed : .halfway : .main, releases: releases)
-    finding.measured["longestMs"] = waiters.values.map { $0.last - $0.began }.max()
+    finding.measured[.longestMs] = waiters.values.map { $0.last - $0.began }.max()
     return [finding]
   }
 }

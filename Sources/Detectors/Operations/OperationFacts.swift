@@ -256,7 +256,7 @@ struct OperationFacts {
   func finding(
     _ rule: Rule, _ severity: Severity, _ verdict: Certainty, until end: Instant? = nil,
     healed: Bool? = nil, from: NodeID = .none, to: NodeID = .none, affected: [NodeID] = [],
-    measured: [String: Int64] = [:], evidence: [Citation] = [], variant: RuleVariant = .main
+    measured: [Measure: Int64] = [:], evidence: [Citation] = [], variant: RuleVariant = .main
   ) -> Finding {
     Finding(
       rule: rule, severity: severity, verdict: verdict, began: span.from,

@@ -62,10 +62,10 @@ extension OperationRules {
   /// The finding for a request that returned an error status.
   private func failed(_ facts: OperationFacts, _ clusterState: ClusterState) -> Finding {
     var finding = facts.finding(
-      .operationFailed, .warning, .proved, measured: ["status": Int64(facts.operation.status)])
+      .operationFailed, .warning, .proved, measured: [.status: Int64(facts.operation.status)])
     // The span is wider than the request, because access logs have whole seconds. Some layouts log no duration.
     let took = Int64(facts.operation.opener.took)
-    if took > 0 { finding.measured["tookMs"] = took }
+    if took > 0 { finding.measured[.tookMs] = took }
     // Where the copy worked, only the node that was asked failed.
     let asked = facts.span.status < 400 ? facts.operation.requested?.node : nil
     finding.affected = [asked ?? facts.span.node]
@@ -86,7 +86,7 @@ extension OperationRules {
         }
       finding.evidence = done.flatMap(\.evidence)
       if let first = done.compactMap(\.from).min() {
-        finding.measured["delayMs"] = max(0, first - facts.span.to)
+        finding.measured[.delayMs] = max(0, first - facts.span.to)
       }
     default: finding.variant = .main
     }
@@ -107,7 +107,7 @@ extension OperationRules {
   private func businessError(_ facts: OperationFacts) -> Finding? {
     guard let size = facts.oddAnswer else { return nil }
     return facts.finding(
-      .operationFailed, .notice, .possible, affected: [facts.span.node], measured: ["bytes": size],
+      .operationFailed, .notice, .possible, affected: [facts.span.node], measured: [.bytes: size],
       variant: .hidden)
   }
 
@@ -185,11 +185,11 @@ extension OperationRules {
       finding.evidence += returned.flatMap { $0.backEnded?.evidence ?? [] }
     }
     if let first = returned.compactMap({ $0.back?.from }).min() {
-      finding.measured["backAfterMs"] = first - facts.span.to
+      finding.measured[.backAfterMs] = first - facts.span.to
     }
     if best.rule == .heartbeatAfterOffline {
       let refused = facts.beats.filter(\.unknown).count
-      if refused > 0 { finding.measured["beats"] = Int64(refused) }
+      if refused > 0 { finding.measured[.beats] = Int64(refused) }
       finding.variant = returned.isEmpty ? .unseen : .main
     }
     if best.cause.because == .shownBeforeRaftCaughtUp { finding.variant = .raft }
@@ -268,7 +268,7 @@ extension OperationRules {
         .offlineRecordExpired, unsure || hasStopped ? .notice : .critical,
         unsure ? .possible : byAddress ? .likely : .proved, until: mark.at,
         healed: hasStopped ? nil : false,
-        affected: holders.map(\.node), measured: ["offlineForMs": mark.at - facts.span.to],
+        affected: holders.map(\.node), measured: [.offlineForMs: mark.at - facts.span.to],
         evidence: [mark.citation], variant: hasStopped ? .reconnect : .main)
       finding.began = mark.at - 1
       return finding
@@ -368,13 +368,13 @@ extension OperationRules {
     if facts.operation.kind == .offline {
       return facts.finding(
         .heartbeatAfterOffline, .info, .proved, until: last.to,
-        measured: ["beats": Int64(after.count), "firstAfterMs": first.from - facts.span.to],
+        measured: [.beats: Int64(after.count), .firstAfterMs: first.from - facts.span.to],
         evidence: ends(first, last), variant: .normal)
     }
     guard facts.compensation == nil, facts.returned.isEmpty else { return nil }
     return facts.finding(
       .heartbeatAfterOffline, .notice, .proved, until: last.to,
-      measured: ["beats": Int64(after.count)], evidence: ends(first, last), variant: .noReturn)
+      measured: [.beats: Int64(after.count)], evidence: ends(first, last), variant: .noReturn)
   }
 
   /// The lines of the first and the last heartbeat.
@@ -409,7 +409,7 @@ extension OperationRules {
         facts.operation.identified == .proved ? .proved : .likely,
         until: effect.to, healed: true, from: facts.span.node, to: effect.node,
         affected: [effect.node],
-        measured: ["delayMs": delay, "delayAtMostMs": effect.delayHigh ?? delay],
+        measured: [.delayMs: delay, .delayAtMostMs: effect.delayHigh ?? delay],
         evidence: effect.evidence,
         variant: facts.operation.kind.isRemoval || facts.isV1 ? .distro : .raft)
     }
@@ -454,7 +454,7 @@ extension OperationRules {
       .splitView, .critical, .likely, until: until,
       healed: !behind.contains { $0.isBehind && $0.lag?.until == nil },
       affected: behind.map(\.node),
-      measured: ["differedMs": until - first],
+      measured: [.differedMs: until - first],
       evidence: behind.flatMap(\.evidence) + applied.flatMap(\.evidence).prefix(2))
     finding.began = first
     return finding

@@ -399,7 +399,7 @@ extension OperationRules {
       rule: .ownerMoved, severity: .notice, verdict: .proved, began: min(first.at, facts.span.from),
       ended: max(last.at, facts.span.to), from: clusterState.node(of: owners.before) ?? .none,
       to: clusterState.node(of: owners.after) ?? .none, affected: Set(moved.map(\.node)).sorted(),
-      measured: ["changes": Int64(moved.count)], evidence: moved.prefix(4).map(\.citation),
+      measured: [.changes: Int64(moved.count)], evidence: moved.prefix(4).map(\.citation),
       detail: owners.after)
   }
 }

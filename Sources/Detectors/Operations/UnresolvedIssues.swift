@@ -195,7 +195,7 @@ package enum UnresolvedIssues {
     return UnresolvedIssue(
       kind: .empty, reason: reason, isCertain: reason == .takenOffline,
       subject: Finding.Subject(service: finding.subject.service), nodes: finding.affected,
-      since: since, hidden: Int(finding.measured["hidden"] ?? 0),
+      since: since, hidden: Int(finding.measured[.hidden] ?? 0),
       evidence: finding.evidence.suffix(1))
   }
 

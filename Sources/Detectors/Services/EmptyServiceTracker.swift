@@ -200,8 +200,8 @@ struct EmptyServiceTracker: Sendable {
         began: gap.began, ended: ended, healed: gap.isWitnessed ? gap.ended != nil : nil,
         subject: Finding.Subject(service: service), operated: gap.operated, affected: gap.nodes,
         measured: [
-          "count": gap.count, "instances": gap.peakCount, "hidden": gap.hidden,
-          "emptyMs": ended - gap.since,
+          .count: gap.count, .instances: gap.peakCount, .hidden: gap.hidden,
+          .emptyMs: ended - gap.since,
         ], evidence: gap.count > 1 ? [gap.opener, gap.latest] : [gap.opener], opener: gap.opener,
         key: gap.text, detail: gap.detail, variant: gap.count > 1 ? .again : gap.variant,
         lastTime: gap.variant)

@@ -155,11 +155,11 @@ struct FlappingTracker: Sendable {
         rule: .serviceFlapping, severity: .warning, verdict: .proved, began: flapping.began,
         ended: last, healed: now - last > apart ? true : nil,
         subject: Finding.Subject(service: flapping.service), affected: [flapping.opener.node],
-        measured: ["count": flapping.count, "lastedMs": last - flapping.began],
+        measured: [.count: flapping.count, .lastedMs: last - flapping.began],
         evidence: [flapping.opener, flapping.latest] + flapping.others, opener: flapping.opener,
         key: flapping.names[0], detail: flapping.names.joined(separator: ", "))
       if flapping.instances > 1 {
-        finding.measured["instances"] = flapping.instances
+        finding.measured[.instances] = flapping.instances
         finding.variant = .several
       } else {
         finding.subject.instance = flapping.instance

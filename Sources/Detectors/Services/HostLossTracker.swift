@@ -47,7 +47,7 @@ struct HostLossTracker: Sendable {
     done.append(
       Finding(
         rule: .hostGone, severity: .notice, verdict: .likely, began: first.at, ended: last.at,
-        affected: [first.node], measured: ["count": Int64(unexplained.count)],
+        affected: [first.node], measured: [.count: Int64(unexplained.count)],
         evidence: unexplained.prefix(8).map(\.citation), opener: first.citation, key: host,
         detail: host))
   }

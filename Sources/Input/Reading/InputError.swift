@@ -134,7 +134,7 @@ package struct InputError: Error, Hashable, Sendable {
     case .selection: InputErrorWords.selection
     case .encrypted: InputErrorWords.encrypted
     case .notFetched(let reason): InputErrorWords.notFetched(reason: reason)
-    case .notCollected(let reason): (reason, reason)
+    case .notCollected(let reason): Bilingual(reason)
     case .nothingNew: InputErrorWords.nothingNew
     case .noText(let name): InputErrorWords.noText(name: name)
     case .vanished: InputErrorWords.vanished

@@ -1,2 +1,48 @@
 /// A text for users in both languages.
-package typealias Bilingual = (en: String, zh: String)
+package struct Bilingual: Hashable, Sendable {
+  package var en: String
+  package var zh: String
+
+  package init(en: String, zh: String) { (self.en, self.zh) = (en, zh) }
+  package init(_ en: String, _ zh: String) { self.init(en: en, zh: zh) }
+  /// A text that needs no translation, such as a name.
+  package init(_ same: String) { self.init(en: same, zh: same) }
+
+  /// Joins sentences; only English puts a space between them.
+  package init(sentences: [Bilingual]) {
+    self.init(sentences.map(\.en).joined(separator: " "), sentences.map(\.zh).joined())
+  }
+
+  package var isEmpty: Bool { en.isEmpty && zh.isEmpty }
+
+  /// The `{placeholder}` names in both languages.
+  package var placeholders: [String] {
+    (en + zh).split(separator: "{", omittingEmptySubsequences: false).dropFirst()
+      .map { String($0.prefix { $0 != "}" }) }
+  }
+
+  /// The text with a capital letter, unless it begins with the name of a file, a setting or a program.
+  package var capitalised: Bilingual {
+    let isName = en.prefix { $0 != " " }.dropLast().contains {
+      $0.isUppercase || "./_".contains($0)
+    }
+    return isName ? self : Bilingual(en.prefix(1).uppercased() + en.dropFirst(), zh)
+  }
+
+  package func map(_ transform: (String) -> String) -> Bilingual {
+    Bilingual(transform(en), transform(zh))
+  }
+
+  /// Whether either language satisfies `predicate`.
+  package func contains(where predicate: (String) -> Bool) -> Bool {
+    predicate(en) || predicate(zh)
+  }
+
+  package func replacing(_ old: Bilingual, with new: Bilingual) -> Bilingual {
+    Bilingual(en.replacing(old.en, with: new.en), zh.replacing(old.zh, with: new.zh))
+  }
+
+  package static func + (a: Bilingual, b: Bilingual) -> Bilingual {
+    Bilingual(a.en + b.en, a.zh + b.zh)
+  }
+}

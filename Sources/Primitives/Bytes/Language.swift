@@ -11,7 +11,7 @@ package enum Language: String, Sendable, CaseIterable {
 
   /// Joins names with each language's list separator.
   package static func list(_ names: [String]) -> Bilingual {
-    (names.joined(separator: ", "), names.joined(separator: "、"))
+    Bilingual(names.joined(separator: ", "), names.joined(separator: "、"))
   }
 
   /// Returns the version of a text in this language.

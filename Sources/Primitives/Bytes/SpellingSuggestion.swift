@@ -20,7 +20,7 @@ public enum SpellingSuggestion {
   /// Appends a "did you mean" suggestion to an error message, if there is one.
   package static func text(_ wrong: Bilingual, _ nearest: String?) -> Bilingual {
     guard let nearest else { return wrong }
-    return (wrong.en + "; did you mean '\(nearest)'?", wrong.zh + "；是否想写 '\(nearest)'？")
+    return wrong + Bilingual("; did you mean '\(nearest)'?", "；是否想写 '\(nearest)'？")
   }
 
   /// Returns the edit distance, counting insertions, deletions, substitutions and adjacent swaps.

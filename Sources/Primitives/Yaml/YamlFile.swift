@@ -161,10 +161,10 @@ package struct YamlFileError: Error, Equatable, CustomStringConvertible {
   /// The full one-line message: `patterns/raft.yml:12:12: 'raft.leader-changed': missing …`.
   package var message: Bilingual {
     let head = "\(file):\(line):\(column): " + (subject.map { "'\($0)': " } ?? "")
-    return (head + words.en, head + words.zh)
+    return Bilingual(head) + words
   }
 
-  package var description: String { message.en }
+  package var description: String { Language.en.pick(message) }
 
   package static func == (one: YamlFileError, other: YamlFileError) -> Bool {
     one.message == other.message

@@ -24,7 +24,7 @@ struct ConfigRuleTests {
     let one = try #require(found("shop.yml|SHOP|test|5d41", every: 0.25).first)
     #expect(one.grade == "warning proved" && one.healed == false)
     #expect(one.detail == "10.0.1.21" && one.key == "shop.yml (test, SHOP)")
-    #expect(one.measured == ["count": 361, "rate": 240])
+    #expect(one.measured == [.count: 361, .rate: 240])
     #expect(found("shop.yml|SHOP|test|5d41", every: 0.25, to: 300).map(\.healed) == [true])
   }
 

@@ -23,7 +23,7 @@ struct ConnectionRuleTests {
     let found = Self.flapping(6, life: 12, every: 15).judged(to: 400).findings(.connectionFlapping)
     #expect(found.map(\.grade) == ["warning likely"])
     let one = try #require(found.first)
-    #expect(one.detail == "10.0.1.21" && one.measured["count"] == 6 && one.healed == true)
+    #expect(one.detail == "10.0.1.21" && one.measured[.count] == 6 && one.healed == true)
     #expect(one.affected == [NodeID(1)] && one.evidence.count == 2)
     #expect(one.began == Scenario.at(100) && one.ended == Scenario.at(187))
   }
@@ -56,7 +56,7 @@ struct ConnectionRuleTests {
     }
     let found = scene.judged(to: 700).findings(.connectionFlapping)
     #expect(found.map(\.grade) == ["info likely udp"])
-    #expect(found.first?.measured["clients"] == 2)
+    #expect(found.first?.measured[.clients] == 2)
   }
 
   @Test("An HTTP instance that comes and goes is not a UDP subscriber")

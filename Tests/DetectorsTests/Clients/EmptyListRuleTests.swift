@@ -19,7 +19,7 @@ struct EmptyListRuleTests {
     #expect(found.map(\.grade) == ["warning likely"])
     let one = try #require(found.first)
     #expect(one.affected == [NodeID(3)] && one.from == NodeID(1) && one.healed == true)
-    #expect(one.measured["publishers"] == 1 && one.subject.service == scene.service("orders"))
+    #expect(one.measured[.publishers] == 1 && one.subject.service == scene.service("orders"))
   }
 
   @Test(

@@ -43,7 +43,7 @@ struct PushRuleTests {
     #expect(found.map(\.grade) == ["warning proved"])
     let one = try #require(found.first)
     #expect(one.affected == [NodeID(1)] && one.detail == "10.0.9.1" && one.healed == true)
-    #expect(one.measured["count"] == 3 && one.evidence.count == 3)
+    #expect(one.measured[.count] == 3 && one.evidence.count == 3)
     #expect(one.began == Scenario.at(100) && one.ended == Scenario.at(118))
   }
 
@@ -108,7 +108,7 @@ struct PushRuleTests {
     let found = scene.judged(to: 400).findings(.pushSlow)
     #expect(found.map(\.grade) == ["warning proved", "notice proved"])
     let one = try #require(found.first)
-    #expect(one.measured["longestMs"] == 12_000 && one.began == Scenario.at(88))
+    #expect(one.measured[.longestMs] == 12_000 && one.began == Scenario.at(88))
   }
 
   @Test("A delay of 4.6 s under load is not slow")
@@ -160,7 +160,7 @@ struct PushRuleTests {
     for second in [100.0, 101, 102] { Self.givenUp(&scene, at: second, to: "10.0.9.5") }
     let found = scene.judged(to: 9_000).findings(.pushFailed)
     #expect(found.map(\.grade) == ["warning proved udp", "warning proved loopback"])
-    #expect(found.allSatisfy { $0.healed == nil && $0.measured["services"] == nil })
+    #expect(found.allSatisfy { $0.healed == nil && $0.measured[.services] == nil })
   }
 
   @Test("A push arrived if its port answers from another address", arguments: [50_001, 50_002])

@@ -26,7 +26,7 @@ struct RefusalRuleTests {
     #expect(found.map(\.grade) == ["warning proved"])
     let one = try #require(found.first)
     #expect(one.key == Self.a && one.detail == "10.0.1.21" && one.healed == false)
-    #expect(one.measured == ["count": 6, "status": Int64(status)])
+    #expect(one.measured == [.count: 6, .status: Int64(status)])
     #expect(one.began <= Scenario.at(100) && one.ended == Scenario.at(125))
   }
 

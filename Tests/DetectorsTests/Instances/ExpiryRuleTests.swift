@@ -19,7 +19,7 @@ struct ExpiryRuleTests {
     #expect(found.map(\.rule) == [.instanceExpired])
     #expect(found.map(\.grade) == ["notice proved"])
     let one = try #require(found.first)
-    #expect(one.measured["lastBeatBeforeMs"] == 33_400 && one.began == Scenario.at(100))
+    #expect(one.measured[.lastBeatBeforeMs] == 33_400 && one.began == Scenario.at(100))
     #expect(one.key == Self.a && one.affected == [NodeID(2)])
   }
 
@@ -43,7 +43,7 @@ struct ExpiryRuleTests {
     scene.expire(3, "orders", Self.a, at: 133.4)
     let found = scene.judged(to: 150).findings(.expiredWhileBeating)
     #expect(found.map(\.grade) == ["critical likely refused"])
-    #expect((found.first?.measured["failedBeats"] ?? 0) >= 5)
+    #expect((found.first?.measured[.failedBeats] ?? 0) >= 5)
   }
 
   @Test("Heartbeats before a failed deregistration do not make a client alive")
@@ -70,7 +70,7 @@ struct ExpiryRuleTests {
     scene.expire(3, "orders", Self.a, at: 133.4)
     let found = scene.judged(to: 150).findings
     #expect(found.map(\.grade) == ["notice proved unheard"])
-    #expect(found.first?.measured["lastBeatBeforeMs"] == nil)
+    #expect(found.first?.measured[.lastBeatBeforeMs] == nil)
   }
 
   @Test("The finding cites the last heartbeat and names its node")
@@ -125,7 +125,7 @@ struct ExpiryRuleTests {
     let found = scene.judged(to: 1_300).findings(.instanceExpired)
     #expect(found.map(\.grade) == ["notice proved again"])
     let one = try #require(found.first)
-    #expect(one.measured["count"] == 12 && one.ended == Scenario.at(1_200))
+    #expect(one.measured[.count] == 12 && one.ended == Scenario.at(1_200))
     #expect(one.evidence.map(\.at) == [Scenario.at(100), Scenario.at(1_200)])
   }
 
@@ -150,7 +150,7 @@ struct ExpiryRuleTests {
     scene.zones = isZoneKnown ? [3: 0] : [:]
     let one = try #require(scene.judged(to: 2_020).findings(.instanceExpired).first)
     #expect(one.grade == "notice proved told" && one.began == Scenario.at(840))
-    #expect(one.measured["lastBeatBeforeMs"] == 1_160_000)
+    #expect(one.measured[.lastBeatBeforeMs] == 1_160_000)
   }
 
   @Test("A removal that failed removed nothing")
@@ -172,7 +172,7 @@ struct ExpiryRuleTests {
     let found = scene.judged(to: 150).findings(.instanceExpired)
     #expect(found.map(\.grade) == ["notice proved host", "notice proved unheard"])
     let one = try #require(found.first)
-    #expect(one.detail == "10.0.1.21" && one.measured["count"] == 4 && one.affected.count == 3)
+    #expect(one.detail == "10.0.1.21" && one.measured[.count] == 4 && one.affected.count == 3)
   }
 
   @Test("A round that spans a ten seconds' boundary is still one removal")
@@ -211,7 +211,7 @@ struct ExpiryRuleTests {
     let found = all.findings(.massExpiry)
     #expect(found.map(\.grade) == ["critical likely"])
     let one = try #require(found.first)
-    #expect(one.affected == [NodeID(3)] && one.measured["count"] == 6)
+    #expect(one.affected == [NodeID(3)] && one.measured[.count] == 6)
     #expect(one.evidence.count == 7 && one.evidence.first?.at == Scenario.at(100))
     #expect(all.findings(.expiredWhileBeating).count == 6)
   }

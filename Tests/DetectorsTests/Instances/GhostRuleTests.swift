@@ -24,7 +24,7 @@ struct GhostRuleTests {
     #expect(found.map(\.grade) == ["warning likely"])
     #expect(one.key == Self.a && one.from == NodeID(2) && one.healed == false)
     #expect(one.affected == [NodeID(1), NodeID(2), NodeID(3)])
-    #expect(Scenario.seconds(one.began) == 100 && one.measured["silentMs"] == 220_000)
+    #expect(Scenario.seconds(one.began) == 100 && one.measured[.silentMs] == 220_000)
     // The registration and the last heartbeat; pushed lists are not retained that long.
     #expect(one.evidence.map { Scenario.seconds($0.at).rounded() } == [1, 100])
   }
@@ -103,7 +103,7 @@ struct GhostRuleTests {
     }
     let found = scene.judged(to: 200).findings(.ghostInstance)
     #expect(found.map(\.grade) == ["warning proved loop"])
-    #expect(found.first?.measured["count"] == 8 && found.first?.healed == true)
+    #expect(found.first?.measured[.count] == 8 && found.first?.healed == true)
     var round = Scenario()
     for second in [100.0, 100.1, 100.2, 105, 105.1, 105.2] {
       round.expire(3, "orders", Self.a, at: second)

@@ -56,7 +56,7 @@ struct ServiceRuleTests {
         scene.datum(1, .datumAdded, "orders", address, at: second + 60)
       }
     }
-    #expect(scene.judged(to: 1_500).findings(.serviceEmpty).map { $0.measured["count"] } == counts)
+    #expect(scene.judged(to: 1_500).findings(.serviceEmpty).map { $0.measured[.count] } == counts)
   }
 
   @Test("The deregistration of one provider does not hide that another is flapping")
@@ -99,7 +99,7 @@ struct ServiceRuleTests {
     }
     let found = scene.judged(to: 100).findings(.serviceFlapping)
     #expect(found.map(\.grade) == ["warning proved"])
-    #expect(found.first?.measured["count"] == 5 && found.first?.key == Self.a)
+    #expect(found.first?.measured[.count] == 5 && found.first?.key == Self.a)
   }
 
   @Test("Flapping instances of a service share one finding, with the id of the first")
@@ -117,7 +117,7 @@ struct ServiceRuleTests {
     let alone = try #require(judged([Self.a]).first)
     let found = judged([Self.a, Self.b, "10.0.1.23:8080", "10.0.1.24:8080"])
     let one = try #require(found.first)
-    #expect(found.count == 1 && one.measured["instances"] == 4 && one.measured["count"] == 20)
+    #expect(found.count == 1 && one.measured[.instances] == 4 && one.measured[.count] == 20)
     #expect(one.detail == "10.0.1.21:8080, 10.0.1.22:8080, 10.0.1.23:8080")
     #expect(one.key == alone.key && one.opener?.at == alone.opener?.at)
   }
@@ -152,7 +152,7 @@ struct ServiceRuleTests {
     }
     let found = scene.judged(to: 100).findings(.hostGone)
     #expect(found.map(\.grade) == ["notice likely"])
-    #expect(found.first?.detail == "10.0.1.30" && found.first?.measured["count"] == 2)
+    #expect(found.first?.detail == "10.0.1.30" && found.first?.measured[.count] == 2)
   }
 
   @Test("Expired or deregistered instances do not give host-gone")

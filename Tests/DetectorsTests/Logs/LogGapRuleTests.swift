@@ -50,7 +50,7 @@ struct LogGapRuleTests {
     let found = detectors.standing(at: clusterState.now).filter { $0.rule == .logGap }
     #expect(found.map(\.grade) == ["notice possible"])
     #expect(found.first?.evidence.map { Scenario.seconds($0.at) } == [198, 400])
-    #expect(found.first?.healed == true && found.first?.measured["missingMs"] == 202_000)
+    #expect(found.first?.healed == true && found.first?.measured[.missingMs] == 202_000)
     let gaps = detectors.gaps.gaps(of: NodeID(2), .access, at: clusterState.now)
     #expect(gaps.map { [Scenario.seconds($0.from), Scenario.seconds($0.until)] } == [[198, 400]])
     #expect(detectors.gaps.gaps(of: NodeID(1), .access, at: clusterState.now).isEmpty)
@@ -63,7 +63,7 @@ struct LogGapRuleTests {
     for node in 1...3 { Self.checks(&scene, node, from: -180, to: 700) }
     let found = scene.judged(to: 700).findings(.logGap)
     #expect(found.map(\.grade) == ["notice possible late"])
-    #expect(found.first?.measured["missingMs"] == 380_000)
+    #expect(found.first?.measured[.missingMs] == 380_000)
     #expect(found.first?.evidence.map { Scenario.seconds($0.at) } == [200])
   }
 

@@ -22,7 +22,7 @@ struct LogLossRuleTests {
     let found = scene.judged(to: 200).findings(.logLoss)
     let one = try #require(found.first)
     #expect(found.map(\.grade) == ["notice likely"])
-    #expect(one.affected == [NodeID(2)] && one.measured["count"] == 3)
+    #expect(one.affected == [NodeID(2)] && one.measured[.count] == 3)
     #expect(one.evidence.map { Scenario.seconds($0.at) } == [101, 121])
     #expect(one.detail == Self.connection(100, 41_001))
   }
@@ -70,7 +70,7 @@ struct LogLossRuleTests {
     node.cut[.namingServer] = (records: 2, bytes: 4_711)
     let found = LogQualityRules.findings([node], began: Scenario.at(0), ended: Scenario.at(9))
     #expect(found.map(\.grade) == ["notice proved cut"])
-    #expect(found.first?.measured == ["count": 2, "bytes": 4_711])
+    #expect(found.first?.measured == [.count: 2, .bytes: 4_711])
     #expect(found.first?.detail == "naming-server")
   }
 }

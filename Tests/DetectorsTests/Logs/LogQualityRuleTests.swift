@@ -49,7 +49,7 @@ struct LogQualityRuleTests {
     let odd = same.dropLast() + [Self.node(3, low: 0, high: 0, zones: [0])]
     let found = Self.findings(Array(odd))
     #expect(found.map(\.rule) == [.zoneMixed] && found.first?.affected == [NodeID(3)])
-    #expect(found.first?.measured["zoneMinutes"] == 0)
+    #expect(found.first?.measured[.zoneMinutes] == 0)
   }
 
   @Test("No logs are reported missing if the input is a single log")

@@ -17,7 +17,7 @@ struct MemberRuleTests {
     #expect(found.map(\.grade) == ["warning proved list"])
     let one = try #require(found.first)
     #expect(one.from == NodeID(1) && one.to == NodeID(3) && one.healed == true)
-    #expect(one.measured["listChanges"] == 2)
+    #expect(one.measured[.listChanges] == 2)
     #expect(one.began == Scenario.at(100) && one.ended == Scenario.at(160))
   }
 
@@ -92,7 +92,7 @@ struct MemberRuleTests {
     let found = scene.judged(to: 200).findings(.memberFlapping)
     #expect(found.map(\.grade) == ["warning likely"])
     #expect(found.first?.healed == true && found.first?.ended == Scenario.at(113))
-    #expect(found.first?.measured["count"] == 8)
+    #expect(found.first?.measured[.count] == 8)
   }
 
   @Test("A single failed report, the same list again, and a restart are quiet")

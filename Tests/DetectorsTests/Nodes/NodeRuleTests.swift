@@ -17,7 +17,7 @@ struct NodeRuleTests {
     let one = try #require(found.first)
     #expect(one.affected == [NodeID(2)] && one.healed == true)
     #expect(one.began == Scenario.at(99) && one.ended == Scenario.at(141))
-    #expect(one.measured["silentMs"] == 42_000 && one.evidence.count == 2)
+    #expect(one.measured[.silentMs] == 42_000 && one.evidence.count == 2)
   }
 
   @Test("A late record does not end a detected silence")

@@ -26,7 +26,7 @@ struct PeerRuleTests {
     #expect(found.map(\.grade) == ["critical proved"])
     let one = try #require(found.first)
     #expect(one.from == NodeID(1) && one.to == NodeID(2) && one.healed == false)
-    #expect(one.measured["status"] == 403)
+    #expect(one.measured[.status] == 403)
   }
 
   @Test("A single refused member report is only likely")

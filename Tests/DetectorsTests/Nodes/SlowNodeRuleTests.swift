@@ -55,7 +55,7 @@ struct SlowNodeRuleTests {
     scene.beat(2, "orders", "10.0.1.1:8080", at: 100, took: 1_200)
     scene.beat(1, "orders", "10.0.1.1:8080", at: 100, took: 4_000)
     let one = try #require(Self.found(scene).first)
-    #expect(one.grade == "warning proved" && one.measured["longestMs"] == 1_200)
+    #expect(one.grade == "warning proved" && one.measured[.longestMs] == 1_200)
     #expect(one.evidence.count == 3)
   }
 

@@ -51,7 +51,7 @@ struct OfflineTests {
     let verdicts = scene.judged(to: 100)
     #expect(verdicts.findings.map(\.rule) == [.heartbeatAfterOffline])
     #expect(verdicts.findings.map(\.grade) == ["info proved normal"])
-    #expect(verdicts.findings.first?.measured["beats"] == 11)
+    #expect(verdicts.findings.first?.measured[.beats] == 11)
     #expect(verdicts.cause(.heartbeatAfterOffline)?.number == 11)
     // The request, the first beat and the last.
     #expect(verdicts.findings.first?.evidence.count == 3)
@@ -320,7 +320,7 @@ struct OfflineTests {
     scene.publish("orders", Self.client, owner: 2, at: 1)
     scene.put(2, "orders", Self.a, enabled: false, at: 32.1, took: took, status: 500)
     let finding = try #require(scene.judged(to: 100).findings(.operationFailed).first)
-    #expect(finding.variant.rawValue == variant && finding.measured["tookMs"] == Int64(took))
+    #expect(finding.variant.rawValue == variant && finding.measured[.tookMs] == Int64(took))
   }
 
   @Test(

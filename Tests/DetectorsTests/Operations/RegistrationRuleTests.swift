@@ -19,7 +19,7 @@ struct RegistrationRuleTests {
     #expect(found.map(\.grade) == ["warning likely register"])
     let one = try #require(found.first)
     #expect(one.operated == NodeID(1) && one.owner == NodeID(2))
-    #expect(one.affected == [NodeID(2), NodeID(3)] && one.measured["count"] == 2)
+    #expect(one.affected == [NodeID(2), NodeID(3)] && one.measured[.count] == 2)
   }
 
   @Test("The finding ends when all nodes have the instance, or none", arguments: [true, false])

@@ -17,7 +17,7 @@ struct ElectionRuleTests {
     #expect(found.map(\.grade) == ["warning proved"])
     let one = try #require(found.first)
     #expect(one.affected == [NodeID(1), NodeID(2)] && one.detail == "naming_instance_metadata")
-    #expect(one.measured["count"] == 3 && one.measured["withinMs"] == 120_000)
+    #expect(one.measured[.count] == 3 && one.measured[.withinMs] == 120_000)
     #expect(one.healed == false && one.evidence.count == 3)
   }
 
@@ -75,7 +75,7 @@ struct ElectionRuleTests {
       scene.raft(1 + number % 2, .raftBecameLeader, "group", at: 100 + Double(number) * 6)
     }
     let one = try #require(scene.judged(to: 400).findings(.raftElections).first)
-    #expect(one.measured["count"] == 50)
+    #expect(one.measured[.count] == 50)
     #expect(one.evidence.map { Scenario.seconds($0.at) } == [100, 106, 112, 382, 388, 394])
   }
 

@@ -29,7 +29,7 @@ struct LeaderRuleTests {
     #expect(going.first?.healed == false && going.first?.began == Scenario.at(100))
     let over = scene.judged(to: 500).findings(.raftNoLeader)
     #expect(over.first?.healed == true && over.first?.ended == Scenario.at(300))
-    #expect(over.first?.measured["leaderlessMs"] == 200_000)
+    #expect(over.first?.measured[.leaderlessMs] == 200_000)
   }
 
   @Test("A single failed look-up after an election is not reported")
@@ -96,7 +96,7 @@ struct LeaderRuleTests {
     let found = scene.judged(to: 305).findings(.raftNoLeader)
     #expect(found.map(\.grade) == ["critical likely refused"])
     #expect(found.first?.detail == "nacos-0:8848, nacos-2:8848")
-    #expect(found.first?.measured["status"] == 500)
+    #expect(found.first?.measured[.status] == 500)
   }
 
   @Test("Failed look-ups without a group name mean that the node cannot join")

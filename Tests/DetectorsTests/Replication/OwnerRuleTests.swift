@@ -17,7 +17,7 @@ struct OwnerRuleTests {
     for at in [100.0, 105, 110, 200] { Self.refused(&scene, at: at) }
     let found = scene.judged(to: 300).findings(.redirectRefused)
     #expect(found.map(\.grade) == ["warning proved", "warning proved"])
-    #expect(found.map { $0.measured["count"] } == [3, 1])
+    #expect(found.map { $0.measured[.count] } == [3, 1])
     #expect(found.first?.to == NodeID(2) && found.first?.healed == true)
     #expect(found.first?.detail == "10.77.0.1")
   }
@@ -95,7 +95,7 @@ struct OwnerMovedTests {
     let found = Self.scene(name, after: 8).judged(to: 900).findings(.ownerMoved)
     #expect(found.map(\.grade) == ["notice proved"])
     let one = try #require(found.first)
-    #expect(one.affected == [NodeID(1)] && one.from != one.to && one.measured["changes"] == 1)
+    #expect(one.affected == [NodeID(1)] && one.from != one.to && one.measured[.changes] == 1)
     #expect(one.detail == Membership.owner(of: "DEFAULT_GROUP@@\(name)", among: Self.two))
   }
 

@@ -22,7 +22,7 @@ struct RaftRuleTests {
     #expect(found.map(\.grade) == ["critical proved metadata"])
     let one = try #require(found.first)
     #expect(one.affected == [NodeID(3)] && one.healed == true && one.detail == Self.metadata)
-    #expect(one.measured["preVotes"] == 6)
+    #expect(one.measured[.preVotes] == 6)
     #expect(one.began == Scenario.at(100) && one.ended == Scenario.at(125))
     #expect(one.evidence.count == 3)
   }
@@ -58,7 +58,7 @@ struct RaftRuleTests {
     let found = scene.judged(to: 200).findings(.raftNoLeader)
     #expect(found.map(\.grade) == ["critical likely"])
     let one = try #require(found.first)
-    #expect(one.healed == true && one.measured["leaderlessMs"] == 40_000)
+    #expect(one.healed == true && one.measured[.leaderlessMs] == 40_000)
   }
 
   @Test("With a minority of the members read, the finding is limited to those nodes")
@@ -91,7 +91,7 @@ struct RaftRuleTests {
     scene.raft(1, .raftNoLeader, Self.metadata, at: 100)
     scene.raft(2, .raftNoLeader, Self.metadata, at: 101)
     let found = scene.judged(to: 200).findings(.raftNoLeader)
-    #expect(found.first?.healed == false && found.first?.measured["leaderlessMs"] == 100_000)
+    #expect(found.first?.healed == false && found.first?.measured[.leaderlessMs] == 100_000)
   }
 
   @Test("A hand-over within 15 s is not reported")

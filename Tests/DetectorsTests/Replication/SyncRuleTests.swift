@@ -16,7 +16,7 @@ struct SyncRuleTests {
     #expect(found.map(\.grade) == ["warning proved"])
     let one = try #require(found.first)
     #expect(one.from == NodeID(1) && one.to == NodeID(3) && one.affected == [NodeID(3)])
-    #expect(one.measured["count"] == 5 && one.healed == true)
+    #expect(one.measured[.count] == 5 && one.healed == true)
     #expect(one.began == Scenario.at(100) && one.ended == Scenario.at(115.2))
     #expect(one.evidence.count == 3 && one.key == Scenario.address(3))
   }

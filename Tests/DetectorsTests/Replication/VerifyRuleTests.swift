@@ -22,7 +22,7 @@ struct VerifyRuleTests {
   func loop() throws {
     let found = Self.failing(6).judged(to: 200).findings(.verifyLoop)
     #expect(found.map(\.grade) == ["notice proved"])
-    #expect(found.first?.measured["count"] == 6 && found.first?.healed == true)
+    #expect(found.first?.measured[.count] == 6 && found.first?.healed == true)
     #expect(found.first?.evidence.count == 2 && found.first?.key == "10.0.1.21:8080#true")
     // The logs end during the loop.
     #expect(Self.failing(20).judged(to: 200).findings(.verifyLoop).first?.healed == false)

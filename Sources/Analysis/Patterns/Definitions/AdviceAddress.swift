@@ -30,11 +30,11 @@ package struct AdviceAddress {
 
   /// The advice with the real address, or with words in place of each command that lacks one.
   package func fill(_ advice: Bilingual) -> Bilingual {
-    (fill(advice.en, \.en), fill(advice.zh, \.zh))
+    Bilingual(fill(advice, in: .en), fill(advice, in: .zh))
   }
 
-  private func fill(_ text: String, _ language: (Bilingual) -> String) -> String {
-    var bytes = Array(text.utf8)
+  private func fill(_ advice: Bilingual, in language: Language) -> String {
+    var bytes = Array(language.pick(advice).utf8)
     while let groups = Self.command.match(bytes[...]), let range = groups[1] {
       let asked = (groups[2] ?? groups[3]).flatMap {
         Int(String(decoding: bytes[$0], as: UTF8.self))
@@ -46,7 +46,7 @@ package struct AdviceAddress {
         } else if let host, let port = asked ?? port {
           "nc -vz \(host) \(port)"
         } else {
-          language(asked.map { ErrorWords.probePort(port: "\($0)") } ?? ErrorWords.probe)
+          language.pick(asked.map { ErrorWords.probePort(port: "\($0)") } ?? ErrorWords.probe)
         }
       bytes.replaceSubrange(range, with: filled.utf8)
     }

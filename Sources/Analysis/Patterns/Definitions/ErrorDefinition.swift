@@ -37,23 +37,17 @@ package struct ErrorDefinition: Equatable, Sendable {
     case thrown
   }
 
-  /// A text in English and Chinese.
-  package struct BilingualText: Equatable, Sendable {
-    package var en = ""
-    package var zh = ""
-  }
-
   package struct ErrorTexts: Equatable, Sendable {
-    package var title: BilingualText
-    package var cause: BilingualText
-    package var remedy: BilingualText
+    package var title: Bilingual
+    package var cause: Bilingual
+    package var remedy: Bilingual
     /// Replaces `remedy` when the logs show a cluster.
-    var clusterRemedy: BilingualText?
+    var clusterRemedy: Bilingual?
     var lastResort: LastResortRemedy?
 
     package init(
-      title: BilingualText = .init(), cause: BilingualText = .init(),
-      remedy: BilingualText = .init()
+      title: Bilingual = Bilingual(""), cause: Bilingual = Bilingual(""),
+      remedy: Bilingual = Bilingual("")
     ) {
       (self.title, self.cause, self.remedy) = (title, cause, remedy)
     }
@@ -67,10 +61,10 @@ package struct ErrorDefinition: Equatable, Sendable {
 
   package var severity = Severity.notice
   package var words = ErrorTexts()
-  package var title: BilingualText { words.title }
-  package var cause: BilingualText { words.cause }
-  package var remedy: BilingualText {
-    BilingualText(AdviceAddress().fill(remedy(inCluster: false).both))
+  package var title: Bilingual { words.title }
+  package var cause: Bilingual { words.cause }
+  package var remedy: Bilingual {
+    AdviceAddress().fill(remedy(inCluster: false))
   }
   /// The minimum number of occurrences before the error is reported.
   package var count = 1
@@ -106,11 +100,11 @@ package struct ErrorDefinition: Equatable, Sendable {
   /// Returns a generic definition for an error line whose pattern has a description but no `trouble` key.
   ///
   /// The placeholder `{text}` stands for the record's message.
-  package static func unexplained(_ says: BilingualText) -> ErrorDefinition {
+  package static func unexplained(_ says: Bilingual) -> ErrorDefinition {
     // Drop the suffix found in descriptions of patterns that cover a group of messages.
     let en = says.en.replacing(" (a warning or an error)", with: "")
     let zh = says.zh.replacing("（告警或错误）", with: "")
-    return logged(because: ErrorWords.unexplained(says: (en, zh)))
+    return logged(because: ErrorWords.unexplained(says: Bilingual(en, zh)))
   }
 
   /// The generic definition for an error that matches no pattern.
@@ -119,20 +113,20 @@ package struct ErrorDefinition: Equatable, Sendable {
   private static func logged(because cause: Bilingual) -> ErrorDefinition {
     var fault = ErrorDefinition()
     fault.words = ErrorTexts(
-      title: BilingualText(ErrorWords.title(node: "{node}", text: "{text}")),
-      cause: BilingualText(cause), remedy: BilingualText(ErrorHeuristics.Family.other.words))
+      title: ErrorWords.title(node: "{node}", text: "{text}"),
+      cause: cause, remedy: ErrorHeuristics.Family.other.words)
     fault.suppressionConditions = [.starting, .disturbed]
     return fault
   }
 
   /// Returns the safe remedy followed by the last resort; `inCluster` omits advice that is only for a standalone
   /// server.
-  package func remedy(inCluster: Bool) -> BilingualText {
+  package func remedy(inCluster: Bool) -> Bilingual {
     let steps = (inCluster ? words.clusterRemedy : nil) ?? words.remedy
     guard let last = words.lastResort, !(inCluster && last.risk == .raftStandalone) else {
       return steps
     }
-    return BilingualText(en: steps.en + " " + last.words.en, zh: steps.zh + last.words.zh)
+    return Bilingual(sentences: [steps, last.words])
   }
 
   /// Returns this definition, downgraded to a notice if `version` logs the error spuriously.
@@ -177,21 +171,23 @@ package struct ErrorDefinition: Equatable, Sendable {
       return false
     }
     // Most placeholders are in the title, which can be searched without copying the other texts.
-    return isIn(words.title.en)
-      || (words.texts + (mistaken?.words.texts ?? [])).contains { isIn($0.en) || isIn($0.zh) }
+    return words.title.contains(where: isIn)
+      || (words.texts.dropFirst() + (mistaken?.words.texts ?? [])).contains {
+        $0.contains(where: isIn)
+      }
   }
 }
 
 extension ErrorDefinition.ErrorTexts {
-  fileprivate var texts: [ErrorDefinition.BilingualText] {
-    [title, cause, remedy, clusterRemedy ?? .init(), lastResort?.text ?? .init()]
+  fileprivate var texts: [Bilingual] {
+    [title, cause, remedy, clusterRemedy ?? Bilingual(""), lastResort?.text ?? Bilingual("")]
   }
 
   fileprivate mutating func code(through text: inout PatternTableCoder) {
-    text.code(optional: &clusterRemedy, of: ErrorDefinition.BilingualText()) {
+    text.code(optional: &clusterRemedy, of: Bilingual("")) {
       $1.code(through: &$0)
     }
-    text.code(optional: &lastResort, of: LastResortRemedy(risk: .data, text: .init())) {
+    text.code(optional: &lastResort, of: LastResortRemedy(risk: .data, text: Bilingual(""))) {
       $1.code(through: &$0)
     }
     title.code(through: &text)
@@ -200,19 +196,10 @@ extension ErrorDefinition.ErrorTexts {
   }
 }
 
-extension ErrorDefinition.BilingualText {
-  package init(_ text: Bilingual) { self.init(en: text.en, zh: text.zh) }
-  package var both: Bilingual { (en, zh) }
-
+extension Bilingual {
   mutating func code(through text: inout PatternTableCoder) {
     text.code(&en)
     text.code(&zh)
-  }
-
-  /// The `{placeholder}` names in both languages.
-  package var placeholders: [String] {
-    (en + zh).split(separator: "{", omittingEmptySubsequences: false).dropFirst()
-      .map { String($0.prefix { $0 != "}" }) }
   }
 }
 

@@ -13,15 +13,15 @@ package struct LastResortRemedy: Equatable, Sendable {
   package var risk: Risk
   /// The action to take for the risks `data` and `security`; for other risks, the condition under which their standard
   /// procedure applies.
-  package var text: ErrorDefinition.BilingualText
+  package var text: Bilingual
 
-  package init(risk: Risk, text: ErrorDefinition.BilingualText) {
+  package init(risk: Risk, text: Bilingual) {
     self.risk = risk
     self.text = text
   }
 
   package var words: Bilingual {
-    let (text, loss, reset) = (text.both, RiskWords.raftLoss, RiskWords.raftReset)
+    let (loss, reset) = (RiskWords.raftLoss, RiskWords.raftReset)
     return switch risk {
     case .data: RiskWords.data(step: text)
     case .security: RiskWords.security(step: text)

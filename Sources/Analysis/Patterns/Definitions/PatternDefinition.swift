@@ -81,7 +81,7 @@ package struct PatternDefinition: Sendable {
   /// Nil if none is declared and the line is harmless or produces an event.
   package var effectiveError: ErrorDefinition? {
     guard canReportError else { return nil }
-    return declaredError ?? .unexplained(ErrorDefinition.BilingualText(en: english, zh: chinese))
+    return declaredError ?? .unexplained(Bilingual(en: english, zh: chinese))
   }
   /// Whether `effectiveError` is non-nil, without the cost of building it.
   ///

@@ -158,10 +158,10 @@ extension PatternFileReader {
   }
 
   func text(inBothLanguages node: YamlNode, otherKeys: [String] = []) throws(YamlFileError)
-    -> ErrorDefinition.BilingualText
+    -> Bilingual
   {
     try file.check(keysOf: node, ["en", "zh"] + otherKeys)
-    return ErrorDefinition.BilingualText(
+    return Bilingual(
       en: try file.text(file.value("en", in: node)), zh: try file.text(file.value("zh", in: node)))
   }
 
@@ -295,7 +295,7 @@ extension PatternFileReader {
   /// Reads a bilingual text whose placeholders must be `node` or one of `fields`.
   private func text(
     _ key: String, in node: YamlNode, naming fields: [String], otherKeys: [String] = []
-  ) throws(YamlFileError) -> ErrorDefinition.BilingualText {
+  ) throws(YamlFileError) -> Bilingual {
     let value = try file.value(key, in: node)
     let text = try text(inBothLanguages: value, otherKeys: otherKeys)
     for place in text.placeholders { try check(field: place, of: fields + ["node"], at: value) }

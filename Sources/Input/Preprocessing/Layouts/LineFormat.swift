@@ -188,7 +188,7 @@ extension LineFormat {
       let made = try ConversionPattern(pattern) { _ in nil }
       try self.init(made.columns, target, zone: nil)
     } catch {
-      preconditionFailure("\(pattern): \(error.reason.en)")
+      preconditionFailure("\(pattern): \(Language.en.pick(error.reason))")
     }
   }
 
