@@ -34,7 +34,7 @@ extension CommandTable {
       usage(of: rows, help),
       rows.count > 1
         ? help.list(HelpWords.commands, rows.map { ($0.name, $0.says) })
-        : help.paragraphs(HelpFormatter.sentence(first.says, language)),
+        : help.paragraphs(language.pick(first.says.asSentence)),
       examples(rows.flatMap(\.examples), help),
     ]
     if isShort {
@@ -137,13 +137,6 @@ struct HelpFormatter {
     }
     return lines.map { $0 + "\n" }.joined()
   }
-
-  /// Turns a description into a sentence, with a capital letter and a full stop.
-  static func sentence(_ remark: Bilingual, _ language: Language) -> String {
-    let stop = remark.en.hasSuffix("?") ? "" : "."
-    return language.pick(
-      Bilingual(remark.en.prefix(1).uppercased() + remark.en.dropFirst() + stop, remark.zh + "。"))
-  }
 }
 
 extension CommandTable {
@@ -169,7 +162,7 @@ extension CommandTable {
     text += page.heading(HelpWords.manCommands)
     for command in commands {
       text += ".TP\n\(Roff.bold(command.name)) \(Roff.text(command.operands))\n"
-      text += ManualPage.filled(HelpFormatter.sentence(command.says, language))
+      text += ManualPage.filled(language.pick(command.says.asSentence))
       for paragraph in page.paragraphs(command.details) where !shared.contains(paragraph) {
         text += ".IP\n" + ManualPage.filled(paragraph)
       }
@@ -187,7 +180,7 @@ extension CommandTable {
         text += ".SS \(page.text(option.group.words))\n"
       }
       text += ".TP\n\(ManualPage.spelling(option))\n"
-      text += ManualPage.filled(HelpFormatter.sentence(HelpFormatter.remark(option), language))
+      text += ManualPage.filled(language.pick(HelpFormatter.remark(option).asSentence))
       let known = commandNames.filter(option.commands.contains)
       if known.count < commandNames.count { text += page.commands(known) }
     }

@@ -25,6 +25,21 @@ struct ErrorDefinitionTests {
       .joined(separator: "\n") + "\n"
   }
 
+  @Test("A remedy is worded for the writer of the error")
+  func advicePlaceholders() {
+    let remedy = Bilingual("Test {this-host}. {server-only}Stop.", "检查{this-host}。{server-only}停止。")
+    let expected: [WriterRole?: Bilingual] = [
+      nil: Bilingual("Test this host. Stop.", "检查本机。停止。"),
+      .server: Bilingual("Test the host of {node}. Stop.", "检查 {node} 所在主机。停止。"),
+      .application: Bilingual("Test the host of {node}.", "检查 {node} 所在主机。"),
+    ]
+    for (writer, text) in expected { #expect(AdvicePlaceholder.fill(remedy, for: writer) == text) }
+    for key in ["remedy", "cause"] {
+      let file = Self.file("  \(key):", by: "      \(key): {en: '{this-host}', zh: r}")
+      #expect(SampleCheckErrors.of(file).isEmpty == (key == "remedy"))
+    }
+  }
+
   @Test("The keys of an error definition are parsed")
   func good() throws {
     #expect(SampleCheckErrors.of(Self.file()) == [])

@@ -201,7 +201,7 @@ patterns:
       group: timeout
       title: {en: 'no answer came in time', zh: '未及时得到响应'}
       cause: {en: 'The other end is paused or is overloaded, or a firewall drops the packets.', zh: '对端停顿或过载，或防火墙丢弃了数据包。'}
-      remedy: {en: 'Test the address from this host: nc -vz HOST PORT. If it hangs, check the address and the firewall. If it answers, check the load and garbage collection on both sides.', zh: '在本机测试该地址：nc -vz HOST PORT。卡住则检查地址和防火墙；若能通，检查两端的负载和 GC。'}
+      remedy: {en: 'Test the address from {this-host}: nc -vz HOST PORT. If it hangs, check the address and the firewall. If it answers, check the load and garbage collection on both sides.', zh: '在{this-host}测试该地址：nc -vz HOST PORT。卡住则检查地址和防火墙；若能通，检查两端的负载和 GC。'}
     source: {class: 'JVM, gRPC', versions: 'all', basis: log}
     samples:
       - line: 'deadline exceeded after'
@@ -243,7 +243,7 @@ patterns:
       wraps: true
       title: {en: 'the program did not start, and this line does not say why', zh: '程序启动失败，但该行没有说明原因'}
       cause: {en: 'Spring writes this message for nearly every failed start. The reason is in the last "Caused by:" of the same stack trace.', zh: '几乎每次启动失败 Spring 都会写下这样的外层信息，真正的原因在同一堆栈最后一个 “Caused by:” 中。'}
-      remedy: {en: 'Read the last "Caused by:", or the end of this line if it is long. An application has it in its console output: often a setting that did not come from Nacos, or a service that it needs at start. A Nacos server has it in logs/nacos.log and logs/start.out: usually the database (db.url.0, or no "-m standalone"), the token key (nacos.core.auth.plugin.nacos.token.secret.key) or a port in use.', zh: '查看最后一个 "Caused by:"；若该行很长，看行尾。应用见控制台输出，常见原因是未从 Nacos 取到配置，或启动时依赖的服务不可用。在 Nacos 服务端，见 logs/nacos.log 和 logs/start.out，通常是数据库（db.url.0，或未加 -m standalone）、token 密钥（nacos.core.auth.plugin.nacos.token.secret.key）或端口被占用。'}
+      remedy: {en: 'Read the last "Caused by:", or the end of this line if it is long. An application has it in its console output: often a setting that did not come from Nacos, or a service that it needs at start. {server-only}A Nacos server has it in logs/nacos.log and logs/start.out: usually the database (db.url.0, or no "-m standalone"), the token key (nacos.core.auth.plugin.nacos.token.secret.key) or a port in use.', zh: '查看最后一个 "Caused by:"；若该行很长，看行尾。应用见控制台输出，常见原因是未从 Nacos 取到配置，或启动时依赖的服务不可用。{server-only}在 Nacos 服务端，见 logs/nacos.log 和 logs/start.out，通常是数据库（db.url.0，或未加 -m standalone）、token 密钥（nacos.core.auth.plugin.nacos.token.secret.key）或端口被占用。'}
     source: {class: 'Spring', versions: 'all', basis: log}
     samples:
       - line: 'Nacos failed to start'
@@ -300,7 +300,7 @@ patterns:
       wraps: true
       title: {en: 'a class does not fit the code that uses it', zh: '类与调用它的代码不匹配'}
       cause: {en: 'Jars of different versions are mixed, or a plugin was built for another version.', zh: '混用了不同版本的 jar，或插件是为其他版本构建的。'}
-      remedy: {en: 'In an application run "mvn dependency:tree -Dverbose" and keep one version of the library that the line names. On a Nacos server start once without the jars in plugins/, then use plugins that were built for this version.', zh: '应用中执行 mvn dependency:tree -Dverbose，只保留该行所指库的一个版本。在 Nacos 服务端，先移走 plugins/ 中的 jar 启动一次，再换用为当前版本构建的插件。'}
+      remedy: {en: 'In an application run "mvn dependency:tree -Dverbose" and keep one version of the library that the line names. {server-only}On a Nacos server start once without the jars in plugins/, then use plugins that were built for this version.', zh: '应用中执行 mvn dependency:tree -Dverbose，只保留该行所指库的一个版本。{server-only}在 Nacos 服务端，先移走 plugins/ 中的 jar 启动一次，再换用为当前版本构建的插件。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.lang.AbstractMethodError: Receiver class shop.Mapper does not define or inherit an implementation of the resolved method'
@@ -341,7 +341,7 @@ patterns:
       severity: critical
       title: {en: 'an annotation does not fit a class that it uses: jars of different versions are mixed', zh: '注解与其引用的类不匹配：混用了不同版本的 jar'}
       cause: {en: 'A parent POM or a BOM such as spring-cloud-alibaba-dependencies forces an older nacos-api or nacos-client than the starter needs.', zh: '父 POM 或 spring-cloud-alibaba-dependencies 等 BOM 锁定了较旧的 nacos-api 或 nacos-client，低于 starter 所需的版本。'}
-      remedy: {en: 'Run mvn dependency:tree -Dverbose and look for the library that the line names. Set the version that the starter needs in dependencyManagement, or remove the starter that you do not use. On a Nacos server start once without the jars in plugins/, then use plugins built for this version.', zh: '执行 mvn dependency:tree -Dverbose，查找该行提到的依赖。在 dependencyManagement 中指定 starter 所需的版本，或移除不用的 starter。在 Nacos 服务端，先移走 plugins/ 中的 jar 启动一次，再换用为该版本构建的插件。'}
+      remedy: {en: 'Run mvn dependency:tree -Dverbose and look for the library that the line names. Set the version that the starter needs in dependencyManagement, or remove the starter that you do not use. {server-only}On a Nacos server start once without the jars in plugins/, then use plugins built for this version.', zh: '执行 mvn dependency:tree -Dverbose，查找该行提到的依赖。在 dependencyManagement 中指定 starter 所需的版本，或移除不用的 starter。{server-only}在 Nacos 服务端，先移走 plugins/ 中的 jar 启动一次，再换用为该版本构建的插件。'}
     source: {class: 'JDK', versions: 'all'}
     samples:
       - line: 'Invalid default: public abstract com.shop.Kind com.shop.Source.kind()'
@@ -879,7 +879,7 @@ patterns:
       wraps: true
       title: {en: 'the database refuses the user', zh: '数据库拒绝了该用户'}
       cause: {en: 'The password is wrong, or the user has no rights from this host.', zh: '密码错误，或该用户没有从这台主机访问的权限。'}
-      remedy: {en: 'Log in by hand from the same host with db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*; in an application spring.datasource.*). If that fails, correct them or grant the user access from this host.', zh: '在同一主机上用 db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*，应用为 spring.datasource.*）手工登录。失败则改正它们，或授权该用户从这台主机访问。'}
+      remedy: {en: 'Log in by hand from the same host with db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*; in an application spring.datasource.*). If that fails, correct them or grant the user access from {this-host}.', zh: '在同一主机上用 db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*，应用为 spring.datasource.*）手工登录。失败则改正它们，或授权该用户从这台主机访问。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'Access denied for user'

@@ -150,6 +150,8 @@ ErrorWords:
     zh: '这是最内层的异常，其下的 at 行指出了抛出它的代码。若某个值缺失或为 null，请确认相应配置项存在，且已从 Nacos 读到配置。'
   probe: {en: 'nc -vz against that address', zh: 'nc -vz 测试该地址'}
   probePort: {en: 'nc -vz against port {port}', zh: 'nc -vz 测试 {port} 端口'}
+  errorGroup: {en: '{says.en} (a warning or an error)', zh: '{says.zh}（告警或错误）'}
+  thisHost: {en: 'this host', zh: '本机'}
   hostOf: {en: 'the host of {node}', zh: '{node} 所在主机'}
   likelyMistaken: {en: 'Probably a false alarm: {says.en}', zh: '很可能是误报：{says.zh}'}
   mistakenPattern:
@@ -230,11 +232,11 @@ extension ErrorHeuristics.Family:
     en: 'It sounds like a refused login or permission. Check that the caller really sends the username and password, that they work in the console, and that the role of this user may use the namespace.'
     zh: '可能是登录或权限校验被拒绝。请确认调用方确实带上了用户名和密码、该账号能登录控制台，且其角色拥有该命名空间的权限。'
   slow:
-    en: 'It sounds as if the other end did not answer in time. Test its port from this host: nc -vz HOST PORT (Nacos needs 8848 and 9848). If it answers, check CPU and garbage collection at both ends, and any proxy between them.'
-    zh: '可能是对端未及时响应。请在本机测试其端口：nc -vz HOST PORT（Nacos 需要 8848 和 9848）。若能连通，检查两端的 CPU 和 GC，以及中间的代理。'
+    en: 'It sounds as if the other end did not answer in time. Test its port from {this-host}: nc -vz HOST PORT (Nacos needs 8848 and 9848). If it answers, check CPU and garbage collection at both ends, and any proxy between them.'
+    zh: '可能是对端未及时响应。请在{this-host}测试其端口：nc -vz HOST PORT（Nacos 需要 8848 和 9848）。若能连通，检查两端的 CPU 和 GC，以及中间的代理。'
   network:
-    en: 'It sounds like a connection that could not be made, or broke. Check which address was called (Nacos, or an instance that it lists), and test it from this host: nc -vz HOST PORT. If it answers, read the log of the other end at that time, and check that both ends and any proxy use the same protocol.'
-    zh: '可能是连接无法建立或已中断。请确认调用的是哪个地址（Nacos，或其列表中的实例），并在本机测试：nc -vz HOST PORT。若能连通，查看对端同一时间的日志，并确认两端及代理使用相同的协议。'
+    en: 'It sounds like a connection that could not be made, or broke. Check which address was called (Nacos, or an instance that it lists), and test it from {this-host}: nc -vz HOST PORT. If it answers, read the log of the other end at that time, and check that both ends and any proxy use the same protocol.'
+    zh: '可能是连接无法建立或已中断。请确认调用的是哪个地址（Nacos，或其列表中的实例），并在{this-host}测试：nc -vz HOST PORT。若能连通，查看对端同一时间的日志，并确认两端及代理使用相同的协议。'
   format:
     en: 'It sounds like data in an unexpected format. If it is a configuration, check its syntax, type and encoding. If it is an answer, look at it with curl: a proxy may have sent an error page, or client and server differ too much in version.'
     zh: '可能是数据格式与预期不符。若是配置，请检查其语法、类型和编码；若是响应，请用 curl 查看实际内容：可能是代理返回了错误页，或客户端与服务端版本差异过大。'

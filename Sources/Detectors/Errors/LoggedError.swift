@@ -109,7 +109,7 @@ package struct LoggedError: Sendable {
   ///
   /// `namesInstance` is true if the line concerns an instance.
   init(
-    _ pattern: PatternDefinition?, _ trouble: ErrorDefinition, because why: PatternDefinition?,
+    _ pattern: PatternDefinition?, _ error: ErrorDefinition, because why: PatternDefinition?,
     fields: [String: String], namesInstance: Bool = false
   ) {
     let reason = why?.declaredError
@@ -117,10 +117,10 @@ package struct LoggedError: Sendable {
     isReason = pattern?.isReason == true
     // An informational reason, such as a timeout, does not say why either.
     isWrapper =
-      reason?.isWrapper == true || trouble.isWrapper && (reason?.severity ?? .info) == .info
-    suppressionConditions = trouble.suppressionConditions + (reason?.suppressionConditions ?? [])
+      reason?.isWrapper == true || error.isWrapper && (reason?.severity ?? .info) == .info
+    suppressionConditions = error.suppressionConditions + (reason?.suppressionConditions ?? [])
     event = pattern?.event.flatMap(EventKind.init(rawValue:))
-    references = [trouble, reason].compactMap { $0?.reference }.filter { !$0.isEmpty }
+    references = [error, reason].compactMap { $0?.reference }.filter { !$0.isEmpty }
     placeholders = fields
     hasReason = (reason?.severity ?? .info) > .info
     cause = isReason ? self.pattern : hasReason ? why?.id ?? "" : ""
@@ -128,9 +128,9 @@ package struct LoggedError: Sendable {
       (isReason ? pattern : why).map {
         $0.isHarmless && $0.declaredError?.suppressionConditions.contains(.starting) == true
       } ?? false
-    isLasting = trouble.needsRestart || reason?.needsRestart == true
+    isLasting = error.needsRestart || reason?.needsRestart == true
     definitions = Definitions(
-      error: trouble.inGroup(orElse: self.pattern),
+      error: error.inGroup(orElse: self.pattern),
       reason: why.flatMap { $0.declaredError?.inGroup(orElse: $0.id) })
     self.namesInstance = namesInstance
   }
@@ -161,6 +161,8 @@ package struct LoggedError: Sendable {
 
   /// True if the error has no description of its own and only quotes the record.
   private var isQuoted: Bool { definition.hasPlaceholder(LoggedErrorFields.text) }
+
+  var harmsShutdown: Bool { definition.harmsShutdown || hasReason && reason?.harmsShutdown == true }
 
   /// True if the cause of the failure is known.
   var isExplained: Bool { !cause.isEmpty && !isWrapper }
@@ -348,7 +350,7 @@ package struct LoggedError: Sendable {
       parts.append(ErrorWords.innermost(exception: "{innermost}"))
       // No pattern matches this exception, or it would be the reason.
       let family = ErrorHeuristics.Family(of: innermost)
-      if isWrapper, family != .other { parts.append(family.words) }
+      if isWrapper, family != .other { parts.append(AdvicePlaceholder.fill(family.words)) }
     }
     if isRepeated, !isPasted { parts.append(ErrorWords.repeated(count: "{count}")) }
     return Bilingual(sentences: parts)
@@ -380,17 +382,12 @@ package struct LoggedError: Sendable {
       advice = [remedy(of: definition)]
     }
     if isFromApplication, !isPasted, endOfStart != nil { advice = [ErrorWords.endedStart] }
-    if let port = unusualPort, let first = advice.first,
-      first.en.split(whereSeparator: { !$0.isNumber }).contains(where: {
-        AdviceAddress.usualPorts.contains(Int($0) ?? 0)
-      })
-    {
+    if let port = unusualPort, let first = advice.first, AdviceAddress.assumesUsualPorts(first) {
       advice[0] = Bilingual(sentences: [first, ErrorWords.otherPorts(port: "\(port)")])
     }
     if let version { advice = advice.map { LegacySettingNames.rewrite($0, for: version) } }
-    if isFromApplication, !isPasted { advice = advice.map(Self.withoutServers) }
-    advice = advice.map(address.fill)
-    if !isPasted { advice = advice.map(Self.namingHost) }
+    let writer: WriterRole? = isPasted ? nil : isFromApplication ? .application : .server
+    advice = advice.map(address.fill).map { AdvicePlaceholder.fill($0, for: writer) }
     if let doubt { advice[0] = Bilingual(sentences: [doubt, advice[0]]) }
     let fixed = [definition, reason].compactMap { $0?.fixed }.filter { !$0.isEmpty }
     return advice + fixed.map { ErrorWords.fixed(version: $0) }
@@ -398,31 +395,6 @@ package struct LoggedError: Sendable {
 
   private func remedy(of fault: ErrorDefinition) -> Bilingual {
     fault.remedy(inCluster: isInCluster && !isStandalone)
-  }
-
-  /// Removes the trailing part of a remedy that applies only to a Nacos server.
-  private static func withoutServers(_ remedy: Bilingual) -> Bilingual {
-    func cut(_ text: String, at marks: [String]) -> String {
-      let end = marks.compactMap { text.firstRange(of: $0)?.lowerBound }.min()
-      return end.map { String(text[...$0]) } ?? text
-    }
-    return Bilingual(
-      cut(remedy.en, at: [". On a Nacos server", ". A Nacos server"]),
-      cut(remedy.zh, at: ["。在 Nacos 服务端，"])
-    )
-  }
-
-  /// Names the writer of the error in place of "this host".
-  private static func namingHost(_ remedy: Bilingual) -> Bilingual {
-    guard remedy.en.contains("this host") else { return remedy }
-    let host = ErrorWords.hostOf(node: "{node}")
-    let zh = remedy.zh.replacing("本机", with: " " + host.zh).trimmingPrefix(" ")
-    return Bilingual(
-      remedy.en.replacing("this host", with: host.en),
-      ["。", "，", "：", "；", " "].reduce(String(zh)) {
-        $0.replacing($1 + " {node}", with: $1 + "{node}")
-      }
-    )
   }
 
   /// The address that the advice should test.
@@ -467,9 +439,9 @@ package struct LoggedError: Sendable {
 
   /// Prefixes the placeholders in a reason's text, to separate its fields from those of the line.
   private static func named(_ text: Bilingual) -> Bilingual {
-    text.map {
-      $0.replacing("{node}", with: "\u{0}").replacing("{", with: "{\(LoggedErrorFields.reason)")
-        .replacing("\u{0}", with: "{node}")
+    let shared = ["node"] + AdvicePlaceholder.allCases.map(\.rawValue)
+    return Set(text.placeholders).subtracting(shared).reduce(text) { text, field in
+      text.map { $0.replacing("{\(field)}", with: "{\(LoggedErrorFields.reason)\(field)}") }
     }
   }
 }

@@ -97,8 +97,3 @@ struct StartStopErrorClassifier {
         && to <= min(state.processStart + NodeState.longestStart, ends[node] ?? .distantFuture)
   }
 }
-
-extension LoggedError {
-  /// True for the error of nacos-client 3.0.3 that ends the graceful shutdown early.
-  var harmsShutdown: Bool { [pattern, cause].contains("reasons-applications.stop-order") }
-}

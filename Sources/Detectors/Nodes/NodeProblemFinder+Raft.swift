@@ -1,7 +1,7 @@
 import Analysis
 import Primitives
 
-// The causes of raft trouble between nodes that reach each other.
+// The causes of raft problems between nodes that reach each other.
 extension NodeProblemFinder {
   /// Adds the nodes that are outside their raft groups; those whose addresses changed together are one problem.
   mutating func addExclusions(_ findings: [Finding]) {

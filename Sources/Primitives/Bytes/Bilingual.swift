@@ -29,6 +29,14 @@ package struct Bilingual: Hashable, Sendable {
     return isName ? self : Bilingual(en.prefix(1).uppercased() + en.dropFirst(), zh)
   }
 
+  /// The text with a capital letter and a full stop.
+  package var asSentence: Bilingual {
+    Bilingual(en.prefix(1).uppercased() + en.dropFirst() + (en.hasSuffix("?") ? "" : "."), zh + "。")
+  }
+
+  /// Whether this is the translation of a message that a library gives in English.
+  func translates(_ message: String) -> Bool { en == message }
+
   package func map(_ transform: (String) -> String) -> Bilingual {
     Bilingual(transform(en), transform(zh))
   }
@@ -40,6 +48,16 @@ package struct Bilingual: Hashable, Sendable {
 
   package func replacing(_ old: Bilingual, with new: Bilingual) -> Bilingual {
     Bilingual(en.replacing(old.en, with: new.en), zh.replacing(old.zh, with: new.zh))
+  }
+
+  /// Replaces a placeholder; in Chinese, a value that begins with a Latin name is set off from the word before it.
+  package func filling(_ placeholder: String, with value: Bilingual) -> Bilingual {
+    let parts = zh.split(separator: placeholder, omittingEmptySubsequences: false)
+    let chinese = parts.dropFirst().reduce(String(parts.first ?? "")) { text, part in
+      let isSpaced = value.zh.first?.isASCII == true && !"。，：； ".contains(text.last ?? " ")
+      return "\(text)\(isSpaced ? " " : "")\(value.zh)\(part)"
+    }
+    return Bilingual(en.replacing(placeholder, with: value.en), chinese)
   }
 
   package static func + (a: Bilingual, b: Bilingual) -> Bilingual {

@@ -110,7 +110,7 @@ public struct PatternError: Error, Equatable, Sendable {
 
   /// The message in both languages; only common errors have a Chinese translation.
   package var words: Bilingual {
-    PcreProblems.all.values.first { $0.en == message } ?? PcreWords.problem(message: message)
+    PcreProblems.all.values.first { $0.translates(message) } ?? PcreWords.problem(message: message)
   }
 }
 

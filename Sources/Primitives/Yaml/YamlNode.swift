@@ -215,7 +215,8 @@ package struct YamlReader: ~Copyable {
     let text = unsafe parser.pointee.problem.map { unsafe String(cString: $0) }
     let problem = text ?? "not readable as YAML"
     let words =
-      YamlProblems.all.values.first { $0.en == problem } ?? YamlWords.problem(problem: problem)
+      YamlProblems.all.values.first { $0.translates(problem) }
+      ?? YamlWords.problem(problem: problem)
     // A reader error (broken UTF-8) has an offset but no mark.
     return YamlError(
       reason: unsafe parser.pointee.error == YAML_MEMORY_ERROR ? YamlWords.memory : words,

@@ -1,5 +1,6 @@
 import EmbeddedPatterns
 import Foundation
+import Primitives
 import Testing
 
 @testable import Analysis
@@ -61,7 +62,7 @@ struct GeneratedPatternsTests {
     for (a, b) in zip(read.definitions, set.definitions) {
       #expect(a.id == b.id && a.logs == b.logs && a.shape == b.shape && a.event == b.event)
       #expect(a.isHarmless == b.isHarmless && a.constants == b.constants && a.file == b.file)
-      #expect(a.english == b.english && a.chinese == b.chinese)
+      #expect(a.says == b.says)
       #expect(a.declaredError == b.declaredError && a.isReason == b.isReason)
       #expect(a.fileLine == b.fileLine && a.sourceClass == b.sourceClass)
       #expect(a.versions == b.versions && a.samples.map(\.line) == b.samples.map(\.line))

@@ -59,7 +59,7 @@ struct ShippedPatternTests {
   @Test("Every pattern has a description in both languages")
   func descriptions() {
     for pattern in ExtractionHarness.plan.patterns.definitions {
-      #expect(!pattern.english.isEmpty && !pattern.chinese.isEmpty, "\(pattern.id)")
+      #expect(!pattern.says.en.isEmpty && !pattern.says.zh.isEmpty, "\(pattern.id)")
     }
   }
 }

@@ -22,7 +22,7 @@ patterns:
       - line: 'Load and match ServerListProvider com.alibaba.nacos.core.Handler, match result: true'
       - line: 'Will use [10.0.0.1:8848, 10.0.0.2:8848] as ServerListProvider'
   - id: client-common.servers-failed
-    says: {en: 'the list of servers is read (a warning or an error)', zh: '读取服务端列表（告警或错误）'}
+    says: {en: 'the list of servers is read', zh: '读取服务端列表', errors: true}
     match: '^(?:get serverlist fail,url: .*|\[check-serverlist\] error\. addressServerUrl: .*|\[init-serverlist\] fail to get NACOS-server serverlist! url: .*|\[check-serverlist\] exception\. url: .*|\[init-serverlist\] fail to get NACOS-server serverlist! env: .*|\[[^\]]*+\]\[update-serverlist\] failed to update serverlist from address server!.*|\[update-serverlist\] current serverlist from address server is empty!!!.*|\[SERVER-LIST\] failed to update server list\..*|load properties error：.*|No server list provider found, SPI load size: .*)$'
     source: {class: 'EndpointServerListProvider, ServerListManager, PropertiesListener, AbstractServerListManager', versions: 'all'}
     samples:
@@ -49,14 +49,14 @@ patterns:
       - line: 'naming No credential found'
       - line: '[naming] Load credential file from classpath: /home/nacos/data'
   - id: client-common.login-failed
-    says: {en: 'the client logs in or reads its credentials (a warning or an error)', zh: '客户端登录或读取凭证（告警或错误）'}
+    says: {en: 'the client logs in or reads its credentials', zh: '客户端登录或读取凭证', errors: true}
     match: '^(?:login failed: .*|login has error .*|login in err:.*|\[ ?NacosClientAuthServiceImpl\] login http request failed url: .*|\[26\] Unable to load credential file, appName:.*|\[27\] Unable to close credential file, appName:.*|\[1\] Credential file missing required property .*|\[SecurityProxy\] login http request failed url: .*|\[SecurityProxy\] set reLoginFlag failed\..*|\[SecurityProxy\] login failed, error:.*|Injector for type .* not found, will use default ram identity context\..*|can not get security credentials.*)$'
     trouble:
       severity: warning
       topics: [nacos]
       title: {en: '{node} cannot log in to Nacos', zh: '{node} 无法登录 Nacos'}
       cause: {en: 'The username or password is wrong, or no server answered. With authentication on, the client then cannot register or read instance lists.', zh: '用户名或密码错误，或没有服务端响应。开启鉴权时，它既不能注册也不能读取列表。'}
-      remedy: {en: 'Try the same username and password in the console. If they work, check that this host reaches port 8848 of the server, and read the status or error in the line.', zh: '用同一账号密码登录控制台。若能登录，确认本机能访问服务端的 8848 端口，并查看该行中的状态码或错误。'}
+      remedy: {en: 'Try the same username and password in the console. If they work, check that {this-host} reaches port 8848 of the server, and read the status or error in the line.', zh: '用同一账号密码登录控制台。若能登录，确认{this-host}能访问服务端的 8848 端口，并查看该行中的状态码或错误。'}
     source: {class: 'HttpLoginProcessor, SecurityProxy, CredentialWatcher, NacosClientAuthServiceImpl, RamClientAuthServiceImpl', versions: '>=1.2.1'}
     samples:
       - line: 'login in err:EOF'
@@ -116,7 +116,7 @@ patterns:
       - line: '[8a53825b-3bf6-4141-99c1-b8daeec47fc3] DE-REGISTER Mcp server endpoint 10.0.0.2:8848:8080 from mcp server naming'
       - line: 'Redo mcp server endpoint operation Nacos:Naming:v2:ClientData for naming.'
   - id: client-common.ai-failed
-    says: {en: 'the registry of AI services (3.x) (a warning or an error)', zh: 'AI 服务注册（3.x）（告警或错误）'}
+    says: {en: 'the registry of AI services (3.x)', zh: 'AI 服务注册（3.x）', errors: true}
     match: '^(?:Compare mcp server info failed:.*|Mcp server updater execute query failed.*|AI request .* execute failed, .*|AI request .* execute failed\..*|Redo task run with unexpected exception:.*)$'
     source: {class: 'NacosMcpServerCacheHolder, AiGrpcClient, AiRedoScheduledTask', versions: '>=3.0.3'}
     samples:

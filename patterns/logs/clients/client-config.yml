@@ -48,7 +48,7 @@ patterns:
       unless: [reconnected]
       title: {en: '{node} does not reach Nacos at {ip}:{port}', zh: '{node} 无法访问 {ip}:{port} 的 Nacos'}
       cause: {en: 'The server is down, or this host has no way to it. Meanwhile the application misses changes of its configurations.', zh: '服务端已停止，或本机连不上它。其间应用收不到配置变更。'}
-      remedy: {en: 'Run on this host: nc -vz {ip} {port}. If nothing answers, start Nacos, or correct its address.', zh: '在本机执行 nc -vz {ip} {port}。若无响应，请启动 Nacos 或更正地址。'}
+      remedy: {en: 'Run on {this-host}: nc -vz {ip} {port}. If nothing answers, start Nacos, or correct its address.', zh: '在{this-host}执行 nc -vz {ip} {port}。若无响应，请启动 Nacos 或更正地址。'}
     source: {class: 'ServerHttpAgent', versions: 'all'}
     samples:
       - line: '[NACOS IOException httpGet] currentServerAddr: http://10.0.0.2:8848'
@@ -58,7 +58,7 @@ patterns:
       - line: '[NACOS SocketTimeoutException httpGet] currentServerAddr:http://10.0.0.2:8848， err : connect timed out'
         fields: {ip: '10.0.0.2', port: '8848'}
   - id: client-config.worker-failed
-    says: {en: 'configurations are listened to, read or published (a warning or an error)', zh: '配置的监听、读取与发布（告警或错误）'}
+    says: {en: 'configurations are listened to, read or published', zh: '配置的监听、读取与发布', errors: true}
     match: '^(?:\[[^\]]*+\] \[publish-single\] error, dataId=.*|\[[^\]]*+\] \[sub-server-error\] get server config being modified concurrently, dataId=.*|\[[^\]]*+\] \[sub-server-error\] no right, dataId=.*|\[[^\]]*+\] \[sub-server-error\]  dataId=.*|\[[^\]]*+\] \[failover-change\] failover file created\. dataId=.*|\[[^\]]*+\] \[failover-change\] failover file deleted\. dataId=.*|\[[^\]]*+\] \[failover-change\] failover file changed\. dataId=.*|\[[^\]]*+\] \[check-update\] get changed dataId error, code: .*|\[[^\]]*+\] \[check-update\] get changed dataId exception.*|\[[^\]]*+\] \[polling-resp\] decode modifiedDataIdsString error.*|\[[^\]]*+\] \[polling-resp\] invalid dataIdAndGroup error .*|\[[^\]]*+\] \[sub-check\] rotate check error.*|get local config info error.*|longPolling error.*|refresh content and check md5 fail ,dataId=.*|\[ rpc listen execute \] \[rpc listen\] exception.*|Async listen config change error.*|async remove listen config change error.*|\[[^\]]*+\] \[publish-single\] fail, dataId=.*|\[rpc listen execute\] \[rpc listen\] exception.*|Async remove listen config change error.*|Execute listen config change error.*|check server status failed\..*|Failed to update metrics for listen config count.*|\[NACOS ConnectException\] currentServerAddr:.*|\[NACOS IOException\] currentServerAddr: .*|no available server.*|\[[^\]]*+\] \[sub-server\] get server config exception, dataId=.*|\[NACOS SocketTimeoutException\].*|\[NACOS ConnectException httpGet\] currentServerAddr:(?! ?https?://[\w.-]++:\d).*|\[NACOS SocketTimeoutException httpGet\] currentServerAddr:(?! ?https?://[\w.-]++:\d).*|\[NACOS IOException httpGet\] currentServerAddr:(?! ?https?://[\w.-]++:\d) .*|\[NACOS ConnectException httpPost\] currentServerAddr:(?! ?https?://[\w.-]++:\d) .*|\[NACOS SocketTimeoutException httpPost\] currentServerAddr:(?! ?https?://[\w.-]++:\d) .*|\[NACOS IOException httpPost\] currentServerAddr:(?! ?https?://[\w.-]++:\d) .*|\[NACOS ConnectException httpDelete\] currentServerAddr:(?! ?https?://[\w.-]++:\d).*|\[NACOS SocketTimeoutException httpDelete\] currentServerAddr:(?! ?https?://[\w.-]++:\d).*|\[NACOS IOException httpDelete\] currentServerAddr:(?! ?https?://[\w.-]++:\d) .*|\[NACOS Exception httpGet\] currentServerAddr:(?! ?https?://[\w.-]++:\d) .*|\[NACOS Exception httpPost\] currentServerAddr:(?! ?https?://[\w.-]++:\d) .*|\[NACOS Exception httpDelete\] currentServerAddr:(?! ?https?://[\w.-]++:\d) .*|\[[^\]]*+\] \[notify-error\] dataId=.*|\[CacheData-getMd5String\] error by encryptedDataKey=.*|\[[^\]]*+\] \[notify-currentSkip\] dataId=.*|\[[^\]]*+\] \[notify-blocked\] dataId=.*|\[[^\]]*+\] \[notify-block-monitor\] dataId=.*|\[[^\]]*+\] \[notify-listener-error\] dataId=.*|init limitTime fail.*|create limit fail.*|access_key_id:.* limited.*|\[[^\]]*+\] \[iterator-serverlist\] No server address defined!.*|\[ConfigHttpClientManager\] An exception occurred when the HTTP client was closed : .*)$'
     source: {class: 'ClientWorker, NacosConfigService, ServerHttpAgent, CacheData, Limiter', versions: 'all'}
     samples:
@@ -131,7 +131,7 @@ patterns:
     samples:
       - line: '[naming] [remove] ok, dataId=app.yml, group=DEFAULT_GROUP, tenant=public'
   - id: client-config.api-failed
-    says: {en: 'a call of the configuration client (a warning or an error)', zh: '配置客户端接口调用（告警或错误）'}
+    says: {en: 'a call of the configuration client', zh: '配置客户端接口调用', errors: true}
     level: WARN
     match: '^(?:\[[^\]]*+\] \[get-config\] get failover ok, dataId=.*|\[[^\]]*+\] \[get-config\] get from server error, dataId=.*|\[[^\]]*+\] \[get-config\] get snapshot ok, dataId=.*|\[remove\] error, .*|\[[^\]]*+\] \[remove\] error, dataId=.*|\[[^\]]*+\] \[publish-single\] exception, dataId=.*)$'
     source: {class: 'NacosConfigService', versions: 'all'}
@@ -153,7 +153,7 @@ patterns:
       - line: 'LOCAL_SNAPSHOT_PATH:/home/nacos/data'
       - line: 'isMultiInstance:10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT'
   - id: client-config.local-failed
-    says: {en: 'configurations kept on disk (a warning or an error)', zh: '磁盘上的配置缓存（告警或错误）'}
+    says: {en: 'configurations kept on disk', zh: '磁盘上的配置缓存', errors: true}
     match: '^(?:\[[^\]]*+\] get failover error, .*|\[[^\]]*+\]\+get snapshot error, .*|\[[^\]]*+\] delete snapshot error, .*|\[[^\]]*+\] save snapshot error.*|clean all snapshot error, .*|read .* fail;retryed time:.*|read .* conflict;retry time:.*|write .* fail;retryed time:.*|write .* conflict;retry time:.*|close wrong.*|sleep wrong.*|\[NA\] read .* fail;retryed time: .*|\[NA\] write .* fail;retryed time:.*|\[NA\] lock .* fail;retryed time: .*|lock .* conflict;retry time: .*|\[[^\]]*+\] get snapshot error, .*)$'
     source: {class: 'LocalConfigInfoProcessor, LocalEncryptedDataKeyProcessor, ConcurrentDiskUtil', versions: 'all'}
     samples:
@@ -193,7 +193,7 @@ patterns:
       - line: '[naming] [fuzzy-watch-change-notify-push] match group key added ,pattern=Nacos:Naming:v2:ClientData,groupKey=app.yml+DEFAULT_GROUP'
       - line: '[naming][fuzzy-watch] init fuzzy watch context , groupKeyPattern=app.yml+DEFAULT_GROUP ,notify fuzzy watch sync '
   - id: client-config.fuzzy-watch-failed
-    says: {en: 'configurations that match a watched pattern (a warning or an error)', zh: '模糊订阅匹配的配置（告警或错误）'}
+    says: {en: 'configurations that match a watched pattern', zh: '模糊订阅匹配的配置', errors: true}
     match: '^(?:\[[^\]]*+\] \[notify-fuzzy-watcher-error\] dataId=.*|\[rpc-fuzzy-listen-execute\] rpc fuzzy listen exception.*|Invalid config change type: .*|Async fuzzy listen config change error\..*|Execute  fuzzy watch config change error,code=.*|Execute  fuzzy watch config change error\..*| ?+fuzzy watch pattern over limit,pattern ->.* ,fuzzy watch will be suppressed.*)$'
     source: {class: 'ConfigFuzzyWatchContext, ConfigFuzzyWatchGroupKeyHolder', versions: '>=3.0.3'}
     samples:

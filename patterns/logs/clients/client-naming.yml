@@ -44,7 +44,7 @@ patterns:
       - '[] com.alibaba.nacos.client.naming.remote.NamingClientProxyDelegate do shutdown begin'
       - 'com.alibaba.nacos.client.naming.core.HostReactor do shutdown begin'
   - id: client-naming.beat-failed
-    says: {en: 'heartbeats of this application''s instances are sent or stopped (1.x) (a warning or an error)', zh: '发送或停止本应用实例的心跳（1.x）（告警或错误）'}
+    says: {en: 'heartbeats of this application''s instances are sent or stopped (1.x)', zh: '发送或停止本应用实例的心跳（1.x）', errors: true}
     level: ERROR
     match: '^\[CLIENT-BEAT\] Exception while scheduling beat\..*$'
     source: {class: 'BeatReactor', versions: '<=1.0.0'}
@@ -58,7 +58,7 @@ patterns:
       - line: 'initializer namespace from Credential Module public'
       - line: 'getServiceInfo from failover,serviceName: DEFAULT_GROUP@@order-svc  data:value'
   - id: client-naming.api-failed
-    says: {en: 'a call of the naming client (a warning or an error)', zh: '命名客户端接口调用（告警或错误）'}
+    says: {en: 'a call of the naming client', zh: '命名客户端接口调用', errors: true}
     level: WARN
     match: '^(?:Duplicate subscribe for groupName: .*|Subscribe from Server failed, will use local cache\. fail message:.*)$'
     source: {class: 'NacosNamingService', versions: '>=2.4.3'}
@@ -111,7 +111,7 @@ patterns:
       - line: '[DELETE-SERVICE] public deleting service : DEFAULT_GROUP@@order-svc with groupName : DEFAULT_GROUP'
       - line: '[NamingHttpClientManager] Completed destruction of NacosRestTemplate'
   - id: client-naming.http-failed
-    says: {en: 'a naming request over HTTP was sent or failed (a warning or an error)', zh: '命名 HTTP 请求的发送或失败（告警或错误）'}
+    says: {en: 'a naming request over HTTP was sent or failed', zh: '命名 HTTP 请求的发送或失败', errors: true}
     match: '^(?:failed to request .*|\[NA\] failed to request.*|failed to update server list.*|\[CLIENT-BEAT\] failed to send beat: .*|request .* failed\..*|\[NA\] req api:.* failed, server\(.*|request: .* failed, servers: .*|Failed to record metrics\. Method: .*|inject ak/sk failed\..*|\[NamingHttpClientManager\] An exception occurred when the HTTP client was closed : .*)$'
     trouble:
       severity: warning
@@ -120,7 +120,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'requests from {node} to Nacos fail', zh: '{node} 对 Nacos 的请求失败'}
       cause: {en: 'Heartbeats and registrations do not arrive: after 15 s its instances count as unhealthy, after 30 s they are removed.', zh: '心跳与注册都发不出去：15 秒后其实例被视为不健康，30 秒后被移除。'}
-      remedy: {en: 'Read the error in the line. If the connection is refused or times out, check that the server runs and that this host reaches its port 8848. With 403 check the login; with 500 or 503 read the logs of the server.', zh: '查看该行中的错误。若是拒绝连接或超时，确认服务端在运行且本机能访问其 8848 端口；403 请检查账号；500 或 503 请查看服务端日志。'}
+      remedy: {en: 'Read the error in the line. If the connection is refused or times out, check that the server runs and that {this-host} reaches its port 8848. With 403 check the login; with 500 or 503 read the logs of the server.', zh: '查看该行中的错误。若是拒绝连接或超时，确认服务端在运行且{this-host}能访问其 8848 端口；403 请检查账号；500 或 503 请查看服务端日志。'}
     source: {class: 'HttpClient, NamingProxy, ServerListManager, NamingHttpClientProxy, AbstractNamingClientProxy', versions: 'all'}
     samples:
       - line: 'failed to request http://10.0.0.2:8848/nacos/v1/ns/raft/vote from http://10.0.0.2:8848/nacos/v1/ns/raft/vote'
@@ -159,7 +159,7 @@ patterns:
       - line: 'batchRegisterInstance instances: 10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT ,serviceName: DEFAULT_GROUP@@order-svc begin.'
       - line: 'batch DeregisterInstance instances: 10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT ,serviceName: DEFAULT_GROUP@@order-svc begin.'
   - id: client-naming.grpc-failed
-    says: {en: 'an instance is registered, removed or subscribed over gRPC (a warning or an error)', zh: '通过 gRPC 注册、注销或订阅（告警或错误）'}
+    says: {en: 'an instance is registered, removed or subscribed over gRPC', zh: '通过 gRPC 注册、注销或订阅', errors: true}
     match: '^(?:Server return unexpected response ''.*|Fail to shutdown naming rpc client  for uuid ->.*|Fail to record metrics for request .*|batchRegisterInstance instances is Empty:.*|batch DeregisterInstance instances is Empty:.*)$'
     source: {class: 'NamingGrpcClientProxy, NamingClientProxyDelegate', versions: '>=2.0.1'}
     samples:
@@ -189,7 +189,7 @@ patterns:
       - line: 'Redo instance operation Nacos:Naming:v2:ClientData for DEFAULT_GROUP@@DEFAULT_GROUP@@order-svc'
       - line: 'Redo subscriber operation Nacos:Naming:v2:ClientData for DEFAULT_GROUP@@DEFAULT_GROUP@@order-svc#DEFAULT'
   - id: client-naming.redo-failed
-    says: {en: 'registrations and subscriptions are done again after a new connection (a warning or an error)', zh: '重连后重做注册与订阅（告警或错误）'}
+    says: {en: 'registrations and subscriptions are done again after a new connection', zh: '重连后重做注册与订阅', errors: true}
     level: WARN
     match: '^(?:re subscribe service .* failed.*|redo register for service .*|Grpc connection disconnect.*|mark to redo completed.*|Grpc Connection is disconnect, skip current redo task.*)$'
     trouble:
@@ -274,7 +274,7 @@ patterns:
       - line: 'current ips:(0) service: DEFAULT_GROUP@@orders -> []'
         fields: {name: 'DEFAULT_GROUP@@orders', json: '[]'}
   - id: client-naming.list-failed
-    says: {en: 'the list of a service changed or was renewed in this application (a warning or an error)', zh: '本应用中服务列表变化或刷新（告警或错误）'}
+    says: {en: 'the list of a service changed or was renewed in this application', zh: '本应用中服务列表变化或刷新', errors: true}
     match: '^(?:\[NA\] notify error for service: .*|out of date data received, old-t: .*|\[getServiceInfo\] serviceName:.*|process service info but serviceKey is null, service host: .*|process service info but found empty or error push, serviceKey: .*|Failed to update metrics for service info map size.*|Can''t update serviceName: .*)$'
     source: {class: 'EventDispatcher, HostReactor, ServiceInfoHolder, ServiceInfoUpdateService, InstancesDiffer', versions: 'all'}
     samples:
@@ -303,7 +303,7 @@ patterns:
         fields: {peer: '10.0.0.2'}
       - line: 'received push data: {"type":"dom","data":'
   - id: client-naming.push-failed
-    says: {en: 'a UDP push was received (1.x) (a warning or an error)', zh: '收到 UDP 推送（1.x）（告警或错误）'}
+    says: {en: 'a UDP push was received (1.x)', zh: '收到 UDP 推送（1.x）', errors: true}
     level: ERROR
     match: '^(?:\[NA\] init udp socket failed.*|\[NA\] error while receiving push data.*)$'
     source: {class: 'PushReceiver', versions: '<=2.1.2'}
@@ -337,7 +337,7 @@ patterns:
       - line: 'failover-mode is off'
       - line: 'failover switch changed, new: false'
   - id: client-naming.failover-failed
-    says: {en: 'lists kept on disk for the case that no server answers (a warning or an error)', zh: '服务端不可用时使用的磁盘缓存（告警或错误）'}
+    says: {en: 'lists kept on disk for the case that no server answers', zh: '服务端不可用时使用的磁盘缓存', errors: true}
     level: ERROR
     match: '^(?:\[NA\] failed to backup file on startup\..*|\[NA\] error while parsing cached dom : .*|\[NA\] failed to read cache for dom: .*|FailoverSwitchRefresher run err.*|\[NA\] failed to read failover switch\..*|\[NA\] failed to read cache file.*|\[NA\] failed to write cache for dom:.*|\[NA\] error while parsing cache file: .*)$'
     source: {class: 'FailoverReactor, DiskFailoverDataSource, DiskCache', versions: 'all'}
@@ -366,7 +366,7 @@ patterns:
       - line: '[fuzzy-watch] init fuzzy watch context for pattern app.yml+DEFAULT_GROUP'
       - line: '[fuzzy-watch] remove fuzzy watch context for pattern app.yml+DEFAULT_GROUP'
   - id: client-naming.fuzzy-watch-failed
-    says: {en: 'services that match a watched pattern (a warning or an error)', zh: '模糊订阅匹配的服务（告警或错误）'}
+    says: {en: 'services that match a watched pattern', zh: '模糊订阅匹配的服务', errors: true}
     level: ERROR
     match: '^(?:\[[^\]]*+\] \[notify-watcher-error\] serviceName=.*|\[rpc-fuzzy-watch-execute\] rpc fuzzy watch exception.*| ?+fuzzy watch request fail\..*)$'
     source: {class: 'NamingFuzzyWatchContext, NamingFuzzyWatchServiceListHolder', versions: '>=3.0.3'}
@@ -387,7 +387,7 @@ patterns:
       - line: 'initializer namespace from ALIBABA_ALIWARE_NAMESPACE attribute :public'
       - line: 'initializer namespace from namespace attribute :public'
   - id: client-naming.setup-failed
-    says: {en: 'settings of the naming client are read (a warning or an error)', zh: '读取命名客户端配置（告警或错误）'}
+    says: {en: 'settings of the naming client are read', zh: '读取命名客户端配置', errors: true}
     match: '^(?:selfAmoryTag:.*|selfVipserverTag:.*|selfLocationTag:.*|string empty and then execute cause an exception\..*|string not empty and then execute cause an exception\..*)$'
     source: {class: 'EnvUtil, TemplateUtils', versions: 'all'}
     samples:

@@ -28,7 +28,7 @@ patterns:
       follows: [reasons-applications.redis-unreachable]
       title: {en: 'the application has lost its connection to Redis', zh: '应用与 Redis 的连接已断开'}
       cause: {en: 'Redis was stopped, or the way to it is broken. A single such line is normal where idle connections are closed.', zh: 'Redis 已停止，或网络不通。空闲连接被关闭时出现一行属正常。'}
-      remedy: {en: 'Try the address in the line from this host: redis-cli -h redis.example ping. If nothing answers, start Redis; the application connects again by itself.', zh: '在本机测试该行中的地址：redis-cli -h redis.example ping。若无响应，请启动 Redis，应用会自动重连。'}
+      remedy: {en: 'Try the address in the line from {this-host}: redis-cli -h redis.example ping. If nothing answers, start Redis; the application connects again by itself.', zh: '在{this-host}测试该行中的地址：redis-cli -h redis.example ping。若无响应，请启动 Redis，应用会自动重连。'}
     source: {class: 'Lettuce', versions: 'all'}
     samples:
       - line: 'Reconnecting, last destination was cache/10.0.0.3:6379'

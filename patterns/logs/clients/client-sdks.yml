@@ -42,7 +42,7 @@ patterns:
       unless: [reconnected, starting]
       title: {en: '{node} has lost its connection to Nacos', zh: '{node} 与 Nacos 的连接已断开'}
       cause: {en: 'Until it is connected again it keeps its last lists, and Nacos removes its ephemeral instances.', zh: '重新连上之前，它沿用最后收到的列表，Nacos 也会移除它的临时实例。'}
-      remedy: {en: 'Check that the server runs, and that this host reaches its port 9848 (8848 + 1000).', zh: '确认服务端在运行，且本机能访问其 9848 端口（8848 + 1000）。'}
+      remedy: {en: 'Check that the server runs, and that {this-host} reaches its port 9848 (8848 + 1000).', zh: '确认服务端在运行，且{this-host}能访问其 9848 端口（8848 + 1000）。'}
     source: {class: 'nacos-sdk-go rpc_client.go, grpc_client.go, nacos-sdk-python rpc_client.py', versions: '>=2.0.0'}
     samples:
       - line: '0f5d3ce2-8a7c-4f4c-9d0e-2f4a5b6c7d8e try to re connect to a new server, server is not appointed, will choose a random server.'

@@ -62,7 +62,7 @@ patterns:
       - line: 'nacos registry, orders 192.168.56.1:80 register finished'
         fields: {service: 'orders', name: '192.168.56.1:80'}
   - id: client-spring.registration-failed
-    says: {en: 'a Spring Cloud application registers itself, or takes itself out (a warning or an error)', zh: 'Spring Cloud 应用注册或注销自身（告警或错误）'}
+    says: {en: 'a Spring Cloud application registers itself, or takes itself out', zh: 'Spring Cloud 应用注册或注销自身', errors: true}
     match: '^(?:ERR_NACOS_DEREGISTER, de-register failed\.\.\..*|Error watching Nacos Service change|Nacos namingService shutDown failed|No dom to de-register for nacos client\.\.\.|No service to register for nacos client\.\.\.|There is no available IPv6 found\. Spring Cloud Alibaba will automatically find IPv4\.|can''t support status .*|create naming service error!properties=.*|get all instance of .*|namingService subscribe failed, properties:.*|nacos exception happens|namingService unsubscribe failed, properties:.*)$'
     source: {class: 'NacosServiceRegistry, NacosDiscoveryProperties, NacosWatch', versions: 'all'}
     samples:
@@ -96,7 +96,7 @@ patterns:
       - line: 'nacos registry, value register failed...java.net.ConnectException: Connection refused,'
         fields: {name: 'value'}
   - id: client-spring.discovery-failed
-    says: {en: 'a Spring Cloud application asks for the instances of a service (a warning or an error)', zh: 'Spring Cloud 应用查询服务实例（告警或错误）'}
+    says: {en: 'a Spring Cloud application asks for the instances of a service', zh: 'Spring Cloud 应用查询服务实例', errors: true}
     match: '^(?:A cross-cluster call occurs，name = .*|NacosLoadBalancer error|NacosRule error|No servers available for service: .*|get service instance\[.*|get service name from nacos server fail,|get service name from nacos server failed\.|get services from nacos server fail,|get subscribe services from nacos fail,|no instance in service .*)$'
     source: {class: 'NacosRule, NacosLoadBalancer, NacosReactiveDiscoveryClient, NacosDiscoveryEndpoint, NacosDiscoveryClient', versions: 'all'}
     samples:
@@ -134,7 +134,7 @@ patterns:
     samples:
       - line: 'get data from Nacos error,dataId:orders.yaml'
   - id: client-spring.configuration-failed
-    says: {en: 'a Spring Cloud application reads its configuration (a warning or an error)', zh: 'Spring Cloud 应用读取配置（告警或错误）'}
+    says: {en: 'a Spring Cloud application reads its configuration', zh: 'Spring Cloud 应用读取配置', errors: true}
     match: '^(?:Error getting properties from nacos: .*|failed to initialize MessageDigest :|illegal preference value: .*|no instance of config service found, can''t load config from nacos|parse data from Nacos error,dataId:.*|register fail for nacos listener ,dataId=\[.*|the config data is invalid .*)$'
     source: {class: 'NacosConfigDataLoader, NacosDataPropertiesParser, NacosPropertySourceBuilder, NacosRefreshHistory, NacosContextRefresher, NacosPropertySourceLocator', versions: 'all'}
     samples:
@@ -218,7 +218,7 @@ patterns:
       - line: 'For ''orders'' URL not provided. Will try picking an instance via load-balancing.'
       - line: 'Cannot determine local hostname'
   - id: client-spring.application-failed
-    says: {en: 'a Spring application found no instance of a service, or runs on defaults (a warning or an error)', zh: 'Spring 应用未找到服务实例或使用默认设置（告警或错误）'}
+    says: {en: 'a Spring application found no instance of a service, or runs on defaults', zh: 'Spring 应用未找到服务实例或使用默认设置', errors: true}
     match: '^(?:Spring Cloud LoadBalancer is currently working with .*|Load balancer does not (?:have available server|contain an instance) for .*|503 SERVICE_UNAVAILABLE .*|\[[0-9a-f-]{3,40}\] +500 Server Error for HTTP .*|Unable to find instance for .*|You already have RibbonLoadBalancerClient .*)$'
     source: {class: 'Spring Cloud', versions: 'all'}
     samples:
@@ -249,7 +249,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'a Dubbo operation failed', zh: 'Dubbo 的一次连接尝试失败'}
       cause: {en: 'Dubbo tries again a few times before it gives up.', zh: 'Dubbo 会重试若干次，之后放弃。'}
-      remedy: {en: 'Run on this host: nc -vz HOST 8848 and nc -vz HOST 9848 (main port + 1000). If one fails, start Nacos or open the port. If both answer, check address and login in dubbo.registry.address, dubbo.config-center.address and dubbo.metadata-report.address, and that nacos-client is compatible with the server.', zh: '在本机执行 nc -vz HOST 8848 和 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或放行端口。都能通则检查 dubbo.registry.address、dubbo.config-center.address 和 dubbo.metadata-report.address 中的地址与账号，并确认 nacos-client 与服务端版本匹配。'}
+      remedy: {en: 'Run on {this-host}: nc -vz HOST 8848 and nc -vz HOST 9848 (main port + 1000). If one fails, start Nacos or open the port. If both answer, check address and login in dubbo.registry.address, dubbo.config-center.address and dubbo.metadata-report.address, and that nacos-client is compatible with the server.', zh: '在{this-host}执行 nc -vz HOST 8848 和 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或放行端口。都能通则检查 dubbo.registry.address、dubbo.config-center.address 和 dubbo.metadata-report.address 中的地址与账号，并确认 nacos-client 与服务端版本匹配。'}
     source: {class: 'NacosConnectionManager, NacosDynamicConfiguration', versions: 'all'}
     samples:
       - line: '[DUBBO] Failed to connect to nacos naming server. Server status: DOWN. Dubbo will try to retry in 10. Try times: 2'

@@ -40,7 +40,7 @@ patterns:
       unless: [starting, reconnected]
       title: {en: '{node} gets no answer from Nacos on its own host ({ip}, port {port})', zh: '{node} 访问本机（{ip}，端口 {port}）上的 Nacos 没有得到响应'}
       cause: {en: 'A client uses 127.0.0.1 if its settings have no server address, or if it does not read them. In a container that is the container itself.', zh: '客户端没有配置服务器地址或配置未被读取时，使用 127.0.0.1。在容器中，该地址是容器自身。'}
-      remedy: {en: 'If Nacos should run on this host, start it; in Docker publish port {port} too. If Nacos runs elsewhere, give the client the address of the server. Spring Cloud: spring.cloud.nacos.server-addr, or server-addr under both discovery and config (bootstrap.yml is read only with spring-cloud-starter-bootstrap). Dubbo: dubbo.registry.address. Seata: server-addr below registry.nacos and config.nacos. If it is set, the client does not get it: check the active profile, and in a GraalVM native image the reflection metadata.', zh: '若 Nacos 应在本机运行，请启动它；Docker 中还需映射 {port} 端口。若 Nacos 在别处运行，请为客户端配置服务端地址。Spring Cloud：spring.cloud.nacos.server-addr，或 discovery 和 config 下的 server-addr（bootstrap.yml 需要 spring-cloud-starter-bootstrap 才会被读取）。Dubbo：dubbo.registry.address。Seata：registry.nacos 和 config.nacos 下的 server-addr。若已配置，说明客户端没有读到：检查生效的 profile；GraalVM 原生镜像还需检查反射元数据。'}
+      remedy: {en: 'If Nacos should run on {this-host}, start it; in Docker publish port {port} too. If Nacos runs elsewhere, give the client the address of the server. Spring Cloud: spring.cloud.nacos.server-addr, or server-addr under both discovery and config (bootstrap.yml is read only with spring-cloud-starter-bootstrap). Dubbo: dubbo.registry.address. Seata: server-addr below registry.nacos and config.nacos. If it is set, the client does not get it: check the active profile, and in a GraalVM native image the reflection metadata.', zh: '若 Nacos 应在{this-host}运行，请启动它；Docker 中还需映射 {port} 端口。若 Nacos 在别处运行，请为客户端配置服务端地址。Spring Cloud：spring.cloud.nacos.server-addr，或 discovery 和 config 下的 server-addr（bootstrap.yml 需要 spring-cloud-starter-bootstrap 才会被读取）。Dubbo：dubbo.registry.address。Seata：registry.nacos 和 config.nacos 下的 server-addr。若已配置，说明客户端没有读到：检查生效的 profile；GraalVM 原生镜像还需检查反射元数据。'}
     source: {class: 'GrpcClient', versions: '>=2.0.2'}
     samples:
       - line: 'Server check fail, please check server 127.0.0.1 ,port 9848 is available , error ={}'
@@ -61,7 +61,7 @@ patterns:
       unless: [starting, disturbed, reconnected]
       title: {en: '{ip} does not answer {node} at port {port}', zh: '{ip} 的 {port} 端口不响应 {node}'}
       cause: {en: 'The port is closed or the server is down. It is a gRPC port: clients use 8848 + 1000 = 9848, and servers use 8848 + 1001 = 9849 between them. A proxy, slow DNS or a client that is short of CPU causes the same error.', zh: '这是 gRPC 端口：客户端使用 8848 + 1000 = 9848，服务端之间使用 8848 + 1001 = 9849。最常见的是端口不通或服务端未运行；代理、DNS 解析慢或客户端 CPU 不足也会出现这一行。'}
-      remedy: {en: 'Run nc -vz {ip} {port} on the client''s host. If it fails, start the server or open port {port} (firewall, security group, load balancer, ports of the container). If it answers, look for a proxy or VPN, slow DNS (also for the name of this host: hostname -i), or too little CPU while the client starts. On a Nacos server check that cluster.conf lists the ports on which the nodes really listen, not those that Docker publishes.', zh: '在该主机执行 nc -vz {ip} {port}。不通则启动服务端或放行 {port} 端口（防火墙、安全组、负载均衡、容器端口映射）。若能通，排查代理或 VPN、DNS 解析慢（包括本机主机名：hostname -i），以及客户端启动时 CPU 不足。在 Nacos 服务端，确认 cluster.conf 中写的是各节点实际监听的端口，而不是 Docker 映射到宿主机的端口。'}
+      remedy: {en: 'Run nc -vz {ip} {port} on the client''s host. If it fails, start the server or open port {port} (firewall, security group, load balancer, ports of the container). If it answers, look for a proxy or VPN, slow DNS (also for the name of {this-host}: hostname -i), or too little CPU while the client starts. {server-only}On a Nacos server check that cluster.conf lists the ports on which the nodes really listen, not those that Docker publishes.', zh: '在该主机执行 nc -vz {ip} {port}。不通则启动服务端或放行 {port} 端口（防火墙、安全组、负载均衡、容器端口映射）。若能通，排查代理或 VPN、DNS 解析慢（包括{this-host}主机名：hostname -i），以及客户端启动时 CPU 不足。{server-only}在 Nacos 服务端，确认 cluster.conf 中写的是各节点实际监听的端口，而不是 Docker 映射到宿主机的端口。'}
     source: {class: 'GrpcClient', versions: '>=2.0.2'}
     samples:
       - line: 'Server check fail, please check server 10.77.0.2 ,port 9849 is available , error ={}'
@@ -86,7 +86,7 @@ patterns:
       unless: [starting, disturbed, reconnected]
       title: {en: '{ip} does not answer {node} at port {port}', zh: '{ip} 的 {port} 端口不响应 {node}'}
       cause: {en: 'The port is closed or the server is down. It is a gRPC port: clients use 8848 + 1000 = 9848, and servers use 8848 + 1001 = 9849 between them. A proxy, slow DNS or a client that is short of CPU causes the same error.', zh: '这是 gRPC 端口：客户端使用 8848 + 1000 = 9848，服务端之间使用 8848 + 1001 = 9849。最常见的是端口不通或服务端未运行；代理、DNS 解析慢或客户端 CPU 不足也会出现这一行。'}
-      remedy: {en: 'Check the spelling of that name, and try its port {port} with nc -vz. If it fails, start the server or open port {port} (firewall, security group, load balancer, ports of the container). If it answers, look for a proxy or VPN, slow DNS (also for the name of this host: hostname -i), or too little CPU while the client starts. On a Nacos server check that cluster.conf lists the ports on which the nodes really listen, not those that Docker publishes.', zh: '核对该名称的拼写，并用 nc -vz 测试其 {port} 端口。不通则启动服务端或放行 {port} 端口（防火墙、安全组、负载均衡、容器端口映射）。若能通，排查代理或 VPN、DNS 解析慢（包括本机主机名：hostname -i），以及客户端启动时 CPU 不足。在 Nacos 服务端，确认 cluster.conf 中写的是各节点实际监听的端口，而不是 Docker 映射到宿主机的端口。'}
+      remedy: {en: 'Check the spelling of that name, and try its port {port} with nc -vz. If it fails, start the server or open port {port} (firewall, security group, load balancer, ports of the container). If it answers, look for a proxy or VPN, slow DNS (also for the name of {this-host}: hostname -i), or too little CPU while the client starts. {server-only}On a Nacos server check that cluster.conf lists the ports on which the nodes really listen, not those that Docker publishes.', zh: '核对该名称的拼写，并用 nc -vz 测试其 {port} 端口。不通则启动服务端或放行 {port} 端口（防火墙、安全组、负载均衡、容器端口映射）。若能通，排查代理或 VPN、DNS 解析慢（包括{this-host}主机名：hostname -i），以及客户端启动时 CPU 不足。{server-only}在 Nacos 服务端，确认 cluster.conf 中写的是各节点实际监听的端口，而不是 Docker 映射到宿主机的端口。'}
     source: {class: 'GrpcClient', versions: '>=2.0.2'}
     samples:
       - line: 'Server check fail, please check server shop_nacos ,port 9848 is available , error ={}'
@@ -161,7 +161,7 @@ patterns:
         reasons-network.member-not-connected, reasons-network.gateway-answers, reasons.host-unknown]
       title: {en: '{node} cannot connect to a Nacos server', zh: '{node} 无法连接 Nacos 服务端'}
       cause: {en: 'No server in the list answered over gRPC.', zh: '列表中没有服务端通过 gRPC 响应。'}
-      remedy: {en: 'Check that a server runs and that this host can reach its ports 8848 and 9848 (the main port + 1000, which a proxy must forward as plain TCP). If the line begins with [Cluster-…], a node calls another node: check port 9849.', zh: '确认服务端在运行，且此处能访问其 8848 与 9848 端口（主端口 + 1000，代理须按 TCP 转发）。以 [Cluster-…] 开头的行是节点之间的调用，请检查 9849 端口。'}
+      remedy: {en: 'Check that a server runs and that {this-host} can reach its ports 8848 and 9848 (the main port + 1000, which a proxy must forward as plain TCP). If the line begins with [Cluster-…], a node calls another node: check port 9849.', zh: '确认服务端在运行，且此处能访问其 8848 与 9848 端口（主端口 + 1000，代理须按 TCP 转发）。以 [Cluster-…] 开头的行是节点之间的调用，请检查 9849 端口。'}
     source: {class: 'RpcClient, GrpcClient', versions: '>=2.0.0'}
     samples:
       - line: '[10.1.1.9:51234] Fail to connect server, after trying 12 times, last try server is 10.0.0.2:8848, error = unknown'
@@ -193,7 +193,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} finds its connection to the server dead and connects again', zh: '{node} 发现与服务端的连接失效并重连'}
       cause: {en: 'The server did not answer the health check of the connection, so the client connects again. Each time its instances disappear from the lists for a moment.', zh: '服务端没有响应连接的健康检查，客户端随即重连。每次重连期间，其实例会短暂从列表中消失。'}
-      remedy: {en: 'Check whether the server or this host is overloaded (CPU, long pauses for garbage collection), and whether a proxy between them ends connections.', zh: '检查服务端与本机是否过载（CPU、长时间 GC 停顿），以及两者之间的代理是否切断连接。'}
+      remedy: {en: 'Check whether the server or {this-host} is overloaded (CPU, long pauses for garbage collection), and whether a proxy between them ends connections.', zh: '检查服务端与{this-host}是否过载（CPU、长时间 GC 停顿），以及两者之间的代理是否切断连接。'}
     source: {class: 'RpcClient', versions: '>=2.0.0'}
     samples:
       - line: '[10.1.1.9:51234] Server healthy check fail, currentConnection = 1695112233445_10.1.1.5_54321'
@@ -381,7 +381,7 @@ patterns:
       - line: '[HttpClientManager] Start destroying NacosRestTemplate'
       - line: '[HttpClientManager] Completed destruction of NacosRestTemplate'
   - id: remote-client.http-failed
-    says: {en: 'an HTTP client is used or stopped (a warning or an error)', zh: 'HTTP 客户端的使用或停止（告警或错误）'}
+    says: {en: 'an HTTP client is used or stopped', zh: 'HTTP 客户端的使用或停止', errors: true}
     level: ERROR
     log: [nacos, client]
     match: '^\[HttpClientManager\] An exception occurred when the HTTP client was closed : .*$'
@@ -398,7 +398,7 @@ patterns:
       - line: 'HTTP method: GET, url: /nacos/v1/ns/instance, body: InstanceRequest'
       - line: 'Execute via interceptors :value'
   - id: remote-client.http-failed-shared
-    says: {en: 'an HTTP client is used or stopped (a warning or an error)', zh: 'HTTP 客户端的使用或停止（告警或错误）'}
+    says: {en: 'an HTTP client is used or stopped', zh: 'HTTP 客户端的使用或停止', errors: true}
     log: [nacos, client]
     match: '^(?:\[HttpClientManager\] Start destroying HttpClient.*|An exception occurred when the HTTP client was closed : .*|\[HttpClientManager\] Destruction of the end.*|An exception occurred when the common HTTP client was closed : .*)$'
     source: {class: 'HttpClientManager, HttpClientBeanHolder, DefaultAsyncHttpClientRequest', versions: '>=1.3.2'}
@@ -458,7 +458,7 @@ patterns:
       - line: 'ignore label with [key:com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc, value:value] of collector [name:naming],already existed in LabelsCollectorManager with previous [value:com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc]，'
       - line: 'no value found for property key: naming'
   - id: remote-client.labels-failed
-    says: {en: 'labels and abilities that a client sends to the server (a warning or an error)', zh: '客户端上报的标签与能力（告警或错误）'}
+    says: {en: 'labels and abilities that a client sends to the server', zh: '客户端上报的标签与能力', errors: true}
     level: ERROR
     log: [nacos, client]
     match: '^(?:You should not contain a other mode: .*|unknown label format: .*)$'
@@ -477,7 +477,7 @@ patterns:
       - line: '/home/nacos/data onChanged success!'
       - line: '/home/nacos/data file hash changed, need reload ssl context'
   - id: remote-client.tls-failed
-    says: {en: 'certificates are read or checked (a warning or an error)', zh: '读取或校验证书（告警或错误）'}
+    says: {en: 'certificates are read or checked', zh: '读取或校验证书', errors: true}
     log: [nacos, client, core-auth]
     match: '^(?:host is empty, isIP = false.*|host is empty, isIp = false.*|degrade trust manager as build failed, will trust all certs\..*|build client trustManagerFactory failed.*| ?+service has exception when calculate the file MD5\. .*|Failed to create SSLContext|add tls file listener fail)$'
     trouble:
@@ -506,7 +506,7 @@ patterns:
       - line: '[NotifyCenter] the ServiceChangedEvent{} will received by value'
       - line: '[NotifyCenter] No subscribers for slow event Nacos:Naming:v2:ClientData'
   - id: remote-client.notify-center-failed
-    says: {en: 'events inside the process (a warning or an error)', zh: '进程内事件分发（告警或错误）'}
+    says: {en: 'events inside the process', zh: '进程内事件分发', errors: true}
     log: [nacos, client, start-out]
     match: '^(?:Unable to plug in due to interruption, synchronize sending time, event : .*|Event listener exception :.*|Event callback exception :.*|Event callback exception:.*|\[NotifyCenter\] the .* is lost, because there is no subscriber\..*|Service class newInstance has error :.*|\[EventPublisher\] shutdown has error :.*|\[SharePublisher\] shutdown has error :.*|There was an exception to the message publishing :.*|There was an exception when publisher shutdown :.*|Trace Event Publish failed, event : .*|Trace Event Publisher .*, stop to handle event due to unexpected exception:.*|Trace Event Publisher .* take event from queue failed:.*)$'
     source: {class: 'DefaultPublisher, TraceEventPublisher, NotifyCenter', versions: '>=1.3.2'}
@@ -525,7 +525,7 @@ patterns:
       - line: 'Trace Event Publisher naming, stop to handle event due to unexpected exception: '
       - line: 'Trace Event Publisher naming take event from queue failed:'
   - id: remote-client.tasks-failed
-    says: {en: 'tasks and thread pools (a warning or an error)', zh: '任务与线程池（告警或错误）'}
+    says: {en: 'tasks and thread pools', zh: '任务与线程池', errors: true}
     log: [nacos, client]
     match: '^(?:ThreadPoolManager shutdown executor has error :.*|distro task .* takes .*|\[DISTRO-FAILED\] .*|task .* takes [^m]*+ms.*|\[TASK-FAILED\] .*)$'
     source: {class: 'ThreadUtils, TaskExecuteWorker', versions: '>=1.3.2'}
@@ -562,7 +562,7 @@ patterns:
       - line: 'Resolved location pattern [classpath*:*.xml] to resources []'
       - line: 'Searching directory [/home/nacos/data] for files matching pattern [/home/nacos/data/*.xml]'
   - id: remote-client.resources-failed
-    says: {en: 'classes and files are looked for (a warning or an error)', zh: '查找类与资源文件（告警或错误）'}
+    says: {en: 'classes and files are looked for', zh: '查找类与资源文件', errors: true}
     level: ERROR
     log: [nacos, client]
     match: '^scan path: .* failed.*$'

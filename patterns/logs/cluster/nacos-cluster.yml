@@ -285,7 +285,7 @@ patterns:
     samples:
       - line: '[serverlist] nacos remote server members changed to : [10.0.0.1:8848, 10.0.0.2:8848]'
   - id: nacos-cluster.modules-failed
-    says: {en: 'another module speaks of the members (a warning or an error)', zh: '其它模块的成员消息（告警或错误）'}
+    says: {en: 'another module speaks of the members', zh: '其它模块的成员消息', errors: true}
     level: ERROR
     match: '^Config health check fail\..*$'
     source: {class: 'ConfigReadinessCheckService', versions: '>=2.3.2'}

@@ -228,7 +228,7 @@ patterns:
       - line: 'There was an error in the raft protocol shutdown, cause: '
       - line: 'There was an error in the raft protocol shutdown, error : {}'
   - id: protocol-raft.more-failed
-    says: {en: 'raft, other messages (a warning or an error)', zh: 'Raft 的其它消息（告警或错误）'}
+    says: {en: 'raft, other messages', zh: 'Raft 的其它消息', errors: true}
     level: ERROR
     match: '^(?:Fail to compress snapshot, path=.*|Fail to load snapshot, path=.*)$'
     trouble:

@@ -141,7 +141,7 @@ patterns:
       - line: '[dump-all-gray-ok] result=[10.0.0.1:8848, 10.0.0.2:8848], app.yml+DEFAULT_GROUP, 12, length=12, md5=5d41402abc4b2a76b9719d911017c592, grayName=naming'
       - line: '[all-dump-gray] 12 / 12'
   - id: config.dump-failed
-    says: {en: 'configurations are copied from the database to the node (a warning or an error)', zh: '配置从数据库转储到本节点（告警或错误）'}
+    says: {en: 'configurations are copied from the database to the node', zh: '配置从数据库转储到本节点', errors: true}
     match: '^(?:read application\.properties wrong.*|DumpService start.*|Nacos Server did not start because dumpservice bean construction failure :.*|save heartbeat fail.*|initialDelay:.*|start checkMd5Task.*|end checkMd5Task.*|dump config fail.*|close file failed.*|isQuickStart:.*|read nacos\.config\.retention\.days wrong.*|quick start; startTime:.*|updateMd5 start.*|updateMd5 count:.*|updateMd5 done,cost:.*|deletedConfig start.*|deletedConfig count:.*|deletedConfig done,cost:.*|changeConfig start.*|changeConfig count:.*|changeConfig done,cost:.*|execute dump process has error : .*|\[all-dump-error\] ,invalid task type,DumpAllProcessor should process DumpAllTask type\..*|\[all-dump\] wait  dump tasks to be finished error.*|\[all-dump-error\] ,invalid task type .*,DumpAllProcessor should process DumpAllTask type\..*|Check changed configs error.*|\[gray-migrate-beta\] wait  dump tasks to be finished error.*|\[gray-migrate-tag\] wait migrate tasks to be finished error.*|Check changed gray configs error.*)$'
     source: {class: 'DumpService, ServerListService, PropertyUtil, DumpTask, TaskManager', versions: 'all'}
     samples:
@@ -221,7 +221,7 @@ patterns:
       - line: 'init formal rocksdb write buffer size 12M for dir /home/nacos/data, maxHeapSize=12M'
       - line: 'init default rocksdb write buffer size valueM for dir /home/nacos/data, maxHeapSize=12M'
   - id: config.cache-failed
-    says: {en: 'configurations kept in memory and on disk of the node (a warning or an error)', zh: '节点内存与磁盘中的配置缓存（告警或错误）'}
+    says: {en: 'configurations kept in memory and on disk of the node', zh: '节点内存与磁盘中的配置缓存', errors: true}
     match: '^(?:\[dump-ignore\] ignore to save cache file\. groupKey=.*|\[dump-exception\] save disk error\. .*|\[dump-beta-ignore\] ignore to save cache file\. groupKey=.*|\[dump-beta-exception\] save disk error\. .*|\[dump-tag-ignore\] ignore to save cache file\. groupKey=.*|\[dump-tag-exception\] save disk error\. .*|reload fail:.*|\[md5-different\] dataId:.*|getLocalConfigMd5 fail,dataId:.*|checkMd5 cost:[^;]*+; diffCount:.*|\[read-lock\] failed, .*|\[write-lock\] failed, .*|clear all config-info failed\..*|clear all config-info-tenant failed\..*|clear all config-info-beta failed\..*|clear all config-info-beta-tenant failed\..*|clear all config-info-tag failed\..*|clear all config-info-tag-tenant failed\..*|An Exception occurred while thread sleep.*|\[dump-ignore\] the content is old\. groupKey=.*|\[dump-beta-ignore\] the content is old\. groupKey=.*|\[dump-tag-ignore\] the tag is old\. groupKey=.*|\[dump-ignore\] timestamp is outdated,groupKey=.*|\[dump-ignore\] ignore to save to disk cache\. md5 consistent,groupKey=.*|\[dump-ignore\] ignore to save to jvm cache\. md5 consistent and no new timestamp changed\.groupKey=.*|Local Disk Full,Exit.*|\[dump-beta-ignore\] timestamp is outdated,groupKey=.*|\[dump-beta\] ip list changed, update ip list & timestamp in jvm cache\. groupKey=.*|\[dump-beta\] timestamp changed, update timestamp in jvm cache\. groupKey=.*|\[dump-beta-ignore\] ignore to save jvm cache, md5 & ip list & timestamp no changed\. groupKey=.*|\[dump-tag-ignore\] timestamp is outdated,groupKey=.*|\[dump-tag\] md5 changed, update local jvm cache, groupKey=.*|\[dump-tag\] timestamp changed, update last modified in local jvm cache, groupKey=.*|\[dump-tag-ignore\] md5 & timestamp not changed\. groupKey=.*|\[dump-gray-ignore\] timestamp is outdated,groupKey=.*|\[dump-gray-exception\] \. .*|\[dump-gray-ignore\] md5 & timestamp not changed\. groupKey=.*|\[dump-gray-exception\] save disk error\. .*|clear all config-info-gray failed\..*|clear all config-info-gray-tenant failed\..*|Remove dir=\[[^\]]*+\] config fail,dataId=.*)$'
     source: {class: 'ConfigService, DiskUtil, ConfigCacheService, ConfigQueryRequestHandler, ConfigServletInner', versions: 'all'}
     samples:
@@ -290,7 +290,7 @@ patterns:
       - line: '[remove-error] write lock failed. app.yml+DEFAULT_GROUP'
         fields: {name: 'app.yml+DEFAULT_GROUP'}
   - id: config.capacity-failed
-    says: {en: 'quotas of configurations (a warning or an error)', zh: '配置容量配额（告警或错误）'}
+    says: {en: 'quotas of configurations', zh: '配置容量配额', errors: true}
     level: WARN
     match: '^(?:\[capacityManagement\] 初始化的时候该租户（.*|\[capacityManagement\] 初始化的时候该Group（.*|group: [^,]*+, message: .*|tenant: [^,]*+, message: .*|\[capacityManagement\] The usage\(.*)$'
     source: {class: 'CapacityService', versions: 'all'}
@@ -312,7 +312,7 @@ patterns:
       - line: 'Complete database recovery'
       - line: 'use DistributedTransactionServicesImpl'
   - id: config.database-failed
-    says: {en: 'the database of the configurations (a warning or an error)', zh: '配置数据库（告警或错误）'}
+    says: {en: 'the database of the configurations', zh: '配置数据库', errors: true}
     level: ERROR
     match: '^(?:db\.url\..* is null.*|db\.user is null.*|db\.password is null.*|db\.user\..* is null.*|db\.password\..* is null.*|\[list-config-history\] error, nid:.*|\[completeMd5-error\] datId:.*|\[ExternalDataSourceService\] dats source reload error.*|Fail to compress snapshot, path=.*|Fail to load snapshot, path=.*|An exception occurred during the query operation : .*|execute sql modify operation failed : .*|An timeout exception occurred during the update operation.*|An exception occurred during the update operation : .*|There was an error querying the data, request : .*|data import has error :.*|onApply warn : log : .*|\[interrupt-error\] .*)$'
     source: {class: 'BasicDataSourceServiceImpl, ClusterDataSourceConfiguration, PersistService, ExternalDataSourceServiceImpl, DerbySnapshotOperation', versions: '<=2.2.4'}
@@ -336,7 +336,7 @@ patterns:
       - line: 'onApply warn : log : value'
       - line: '[interrupt-error] java.lang.IllegalStateException: closed'
   - id: config.persist-failed
-    says: {en: 'a read or write of configurations in the database failed or was told (a warning or an error)', zh: '配置读写数据库的消息（告警或错误）'}
+    says: {en: 'a read or write of configurations in the database failed or was told', zh: '配置读写数据库的消息', errors: true}
     level: ERROR
     match: '^(?:data verification failed.*|\[list-config-history\] error, dataId:[^,]*+, group:.*|\[detail-config-history\] error, nid:.*|\[detail-previous-config-history\] error, id:.*|expected config info\[dataid:.*)$'
     source: {class: 'EmbeddedConfigInfoPersistServiceImpl, EmbeddedStoragePersistServiceImpl, ExternalHistoryConfigInfoPersistServiceImpl, ExternalStoragePersistServiceImpl, ExternalConfigInfoPersistServiceImpl', versions: '>=1.3.2'}
@@ -363,7 +363,7 @@ patterns:
       - line: 'toNotifyTaskSize = 12'
       - line: 'toClientNotifyTaskSize = 12'
   - id: config.notify-failed
-    says: {en: 'other nodes are notified of a changed configuration (a warning or an error)', zh: '通知其它节点配置变更（告警或错误）'}
+    says: {en: 'other nodes are notified of a changed configuration', zh: '通知其它节点配置变更', errors: true}
     level: ERROR
     match: '^(?:\[notify-retry\] target:.*|\[notify-exception\] target:.* dataId:[^\s]*+ group:.*|\[notify-exception\] target:.* dataid:[^\s]*+ group:[^\s]*+ ts:.*|registerMBean_fail.*)$'
     source: {class: 'AsyncNotifyService, NotifySingleService', versions: '>=1.3.2'}
@@ -387,7 +387,7 @@ patterns:
     samples:
       - line: '[client-get] clientIp=10.1.1.5, app.yml+DEFAULT_GROUP, get data during dump'
   - id: config.long-polling-failed
-    says: {en: 'a client listens to or asks for configurations (a warning or an error)', zh: '客户端监听或查询配置（告警或错误）'}
+    says: {en: 'a client listens to or asks for configurations', zh: '客户端监听或查询配置', errors: true}
     match: '^(?:clientIpWhiteList is blank\.close whitelist\..*|\[clientIpWhiteList\] .*|failed to load clientIpWhiteList, .*|data change error:.*|long polling error:.*|sleep wrong.*|client subsciber''s relations delete fail\..*)$'
     source: {class: 'ClientIpWhiteList, LongPollingService', versions: 'all'}
     samples:
@@ -409,7 +409,7 @@ patterns:
       - line: 'ADDRESS_SERVER_URL:http://10.0.0.2:8848/nacos/v1/ns/raft/vote'
       - line: 'checkServerHealth cost: 12'
   - id: config.collect-failed
-    says: {en: 'who listens to a configuration, and which nodes there are (a warning or an error)', zh: '配置监听者与节点列表（告警或错误）'}
+    says: {en: 'who listens to a configuration, and which nodes there are', zh: '配置监听者与节点列表', errors: true}
     match: '^(?:Get client info from .*|The task in ip: .*  did not completed in 1000ms.*|get task result with TimeoutException: .*|get task result with InterruptedException: .*|get task result with ExecutionException: .*|invoke to .* with exception: .* during submit job.*|get task result with Exception: .*|Get remote info from .*|useAddressServer:.*|########## cannot get serverlist, so exit\..*|sleep interrupt.*|envId is blank.*|########## \[serverlist\] self ip .*|\[serverlist\] updated to .*|nacos-XXXX.*|\[serverlist\] exception, .*|\[envId\] failed to get envId, error code .*|\[envId\] exception, .*|\[serverlist\] failed to get serverlist, .*|unhealthIp:[^,]*+, unhealthCount:.*)$'
     source: {class: 'ConfigSubService, ServerListService, RemoteConfigListenerStateServiceImpl', versions: 'all'}
     samples:
@@ -454,7 +454,7 @@ patterns:
     samples:
       - line: 'Filter catch exception, value'
   - id: config.switches-failed
-    says: {en: 'switches and filters of the configuration module (a warning or an error)', zh: '配置模块的开关与过滤器（告警或错误）'}
+    says: {en: 'switches and filters of the configuration module', zh: '配置模块的开关与过滤器', errors: true}
     match: '^(?:aggr dataId whitelist is blank\..*|\[aggr-dataIds\] .*|failed to load aggr whitelist, .*|corrupt switch value .*|switch config is blank\..*|\[switch-config\] .*|corrupt switch record .*|\[reload-switches\] .*|ResponseUtil:writeErrMsg wrong.*|\[CURCUIT-FILTER\] Server failed:.*)$'
     source: {class: 'AggrWhitelist, SwitchService, ResponseUtil, CircuitFilter, CurcuitFilter', versions: 'all'}
     samples:

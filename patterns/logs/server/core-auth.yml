@@ -62,7 +62,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} cannot read users and roles', zh: '{node} 无法读取用户和角色'}
       cause: {en: 'The database cannot be reached or lacks the tables users, roles and permissions. Meanwhile the node uses the users and roles that it already has.', zh: '数据库不可达，或缺少 users、roles、permissions 表。在此期间节点沿用已加载的用户和角色。'}
-      remedy: {en: 'Log in to the database of db.url.0 from this host and run SELECT COUNT(*) FROM users. If the table is missing, create it from conf/mysql-schema.sql. With the embedded database in a cluster, check that most nodes run.', zh: '在本机登录 db.url.0 指向的数据库，执行 SELECT COUNT(*) FROM users。若缺少该表，按 conf/mysql-schema.sql 创建。使用内嵌数据库的集群请确认多数节点在运行。'}
+      remedy: {en: 'Log in to the database of db.url.0 from {this-host} and run SELECT COUNT(*) FROM users. If the table is missing, create it from conf/mysql-schema.sql. With the embedded database in a cluster, check that most nodes run.', zh: '在{this-host}登录 db.url.0 指向的数据库，执行 SELECT COUNT(*) FROM users。若缺少该表，按 conf/mysql-schema.sql 创建。使用内嵌数据库的集群请确认多数节点在运行。'}
     source: {class: 'NacosUserServiceImpl, NacosRoleServiceImpl', versions: 'all'}
     samples:
       - line: '[LOAD-USERS] load failed'
@@ -100,7 +100,7 @@ patterns:
       - line: 'auth permission: value, nacosUser: value'
       - line: 'auth permission: Permission{resource=''Resource{namespaceId='''', group='''', name='''', type=''config'', properties={action=r}}'', action=''r''}, nacosUser: NacosUser{token=''t'', globalAdmin=false}'
   - id: core-auth.plugin-failed
-    says: {en: 'an authentication plugin spoke up (a warning or an error)', zh: '鉴权插件的消息（告警或错误）'}
+    says: {en: 'an authentication plugin spoke up', zh: '鉴权插件的消息', errors: true}
     log: [core-auth, nacos]
     match: '^(?:Can''t find auth plugin for type .*|Use specified resource parser .* parse resource failed\..*|Can''t find Grpc request resourceParser for type .*|Can''t find Http request resourceParser for type .* use specified resource parser.*|\[LDAP-LOGIN\] failed.*|try login with LDAP, user: .*)$'
     source: {class: 'AbstractProtocolAuthService, GrpcProtocolAuthService, HttpProtocolAuthService, LdapAuthenticationManager, LdapAuthenticationProvider', versions: '>=2.1.2'}

@@ -11,7 +11,7 @@ patterns:
       - line: '[AuthPluginManager] Load AuthPluginService(com.alibaba.nacos.core.Handler) AuthServiceName(DEFAULT_GROUP@@order-svc) successfully.'
       - line: 'Found ServerIdentityChecker implementation com.alibaba.nacos.core.Handler'
   - id: nacos-auth.setup-failed
-    says: {en: 'how requests are authenticated (a warning or an error)', zh: '鉴权配置（告警或错误）'}
+    says: {en: 'how requests are authenticated', zh: '鉴权配置', errors: true}
     match: '^(?:parse request to path error.*|\[ClientAuthPluginManager\] Load ClientAuthService fail, No ClientAuthService implements.*|\[AuthPluginManager\] Load AuthPluginService\(.*\) AuthServiceName\(null/empty\) fail\. Please Add AuthServiceName to resolve\..*|Found more than one ServerIdentityChecker implementation from SPI, use the first one .*)$'
     source: {class: 'ControllerMethodsCache, AuthConfigs, ClientAuthPluginManager, AuthPluginManager, ServerIdentityCheckerHolder', versions: '>=1.4.2'}
     samples:
@@ -31,7 +31,7 @@ patterns:
       - line: 'Unsupported JWT token.'
       - line: 'JWT token compact of handler are invalid.'
   - id: nacos-auth.token-failed
-    says: {en: 'a token or password was refused (a warning or an error)', zh: '令牌或密码被拒绝（告警或错误）'}
+    says: {en: 'a token or password was refused', zh: '令牌或密码被拒绝', errors: true}
     match: '^(?:Responding with unauthorized error\. Message - .*|Responding with unauthorized error\. Message:.*|Exception cause by:.*|Exception closing context.*|LDAP Service connect timeout:.*|login error:.*|The secret Key currently in use is not a standard Base64 encoding and will no longer be supported in future versions;.*)$'
     trouble:
       severity: notice

@@ -13,7 +13,7 @@ patterns:
       - line: 'finish to dump all data from store.'
       - line: 'Get cluster config metrics received, ip=10.1.1.5,dataId=app.yml,group=DEFAULT_GROUP,tenant=public'
   - id: nacos-config.requests-failed
-    says: {en: 'a request to the configuration module (a warning or an error)', zh: '配置模块请求（告警或错误）'}
+    says: {en: 'a request to the configuration module', zh: '配置模块请求', errors: true}
     match: '^(?:\[aggr-conflict\] .*|remove beta data error.*|parsing data failed.*|invalid probeModify is blank.*|query beta data error.*|\[deleteConfigs\] configInfo is null, id: .*|delete configs based on the IDs list error, IDs: .*|Config health check fail\..*|Naming health check fail\..*|an error occurred while compressing data\..*|unzip error.*|catch search worker error: .*|get config detail timeout: .*|Error encoding tag.*|serialize page error, dataId=.*)$'
     source: {class: 'ConfigController, ConfigControllerV3, ConfigOperationService, HealthController, ZipUtils', versions: 'all'}
     samples:
@@ -85,7 +85,7 @@ patterns:
       - line: '[Md5ComparatorDelegate] Matched Md5Comparator found,set md5Comparator=com.alibaba.nacos.core.Handler'
       - line: '[Md5ComparatorDelegate] Matched Md5Comparator not found, load Default NacosMd5Comparator successfully'
   - id: nacos-config.module-failed
-    says: {en: 'a part of the configuration module is set up or failed (a warning or an error)', zh: '配置模块组件的加载或失败（告警或错误）'}
+    says: {en: 'a part of the configuration module is set up or failed', zh: '配置模块组件的加载或失败', errors: true}
     log: [nacos, config]
     match: '^(?:read application\.properties failed.*|get local host address error.*|read property file error:.*|An error occurred while executing method \[.*|An error occurred while logging the original exception\. method \[.*|\[ConfigChangeConfigs\]Refresh config plugin properties failed.*|\[ConfigChangeConfigs\]Can''t find config plugin properties for type .*, will use empty properties.*|\[cas-publish-config-fail\] srcIp = .*|\[publish-config-failed\] config already exists\. dataId: .*|\[cas-publish-gray-config-fail\] srcIp = .*|\[cas-publish-tag-config-fail\] srcIp = .*|\[cas-publish-beta-config-fail\] srcIp = .*|\[ConfigCacheFactoryDelegate\] Load ConfigCacheFactory\(.*\) ConfigFactroyName \(null/empty\) fail\. Please add ConfigFactoryName to resolve.*|\[ConfigCachePostProcessorDelegate\] Load ConfigCachePostProcessor\(.*\) PostProcessorName\(null/empty\) fail\. Please add PostProcessorName to resolve.*|\[Error\] Fail to handle ConfigQueryChainRequest.*|Attempted to add a null config query handler.*|chainEntryHandler''s next handler is null.*|Failed to get extra info from advance info map.*|Failed to get extra info from all config info.*|Failed to parse gray rule as json.*|Failed to serialize extra info from gray info.*|\[Md5ComparatorDelegate\] Load Md5Comparator\(.*\) Md5ComparatorName\(null/empty\) fail\. Please add Md5ComparatorName to resolve.*|No suitable ConfigQuery(?:RequestExtractor|HandlerChainBuilder) found for name: .*)$'
     source: {class: 'PropertyUtil, SystemConfig, ConfigChangeAspect, ConfigOpFailureAspect, ConfigChangeConfigs', versions: 'all'}
@@ -137,7 +137,7 @@ patterns:
     samples:
       - line: '[notify-exception] app.yml, DEFAULT_GROUP, to 10.0.0.2:8848, value'
   - id: nacos-config.notify-failed
-    says: {en: 'other nodes are notified of a changed configuration (a warning or an error)', zh: '通知其它节点配置变更（告警或错误）'}
+    says: {en: 'other nodes are notified of a changed configuration', zh: '通知其它节点配置变更', errors: true}
     match: '^(?:task_fail.*|registerMBean_fail.*|\[notify-error\] [^,]*+, .*|URLEncoder encode error.*|\[notify-error\] target:.*|\[notify-exception\] target:.*|\[notify-thread-pool\] cluster remove node .*, current thread was tear down\..*|\[notify-thread-pool\] setup thread target ip .* ok\..*|\[notify-thread-pool\] tear down thread target ip .* ok\..*|\[ConfigServer-HttpClientManager\] An exception occurred when the HTTP client was closed : .*)$'
     source: {class: 'TaskManager, AsyncNotifyService, NotifyTaskProcessor, NotifySingleService, HttpClientManager', versions: 'all'}
     samples:
@@ -163,7 +163,7 @@ patterns:
       - line: '[CapacityManagement] Handling insert operation for group: DEFAULT_GROUP, namespaceId: public'
       - line: '[CapacityManagement] Intercepting deleteConfig operation for dataId: app.yml, group: DEFAULT_GROUP, namespaceId: public'
   - id: nacos-config.capacity-failed
-    says: {en: 'quotas of configurations (a warning or an error)', zh: '配置容量配额（告警或错误）'}
+    says: {en: 'quotas of configurations', zh: '配置容量配额', errors: true}
     match: '^(?:\[CapacityManagement\] Error during update operation for dataId: .*|\[getCapacity\](?! capacity).*|\[updateCapacity\].*)$'
     trouble:
       severity: notice
@@ -199,7 +199,7 @@ patterns:
       - line: '[merge-error] app.yml, DEFAULT_GROUP, value'
       - line: '[all-merge-dump] value / 12'
   - id: nacos-config.dump-failed
-    says: {en: 'configurations are merged or read (a warning or an error)', zh: '配置的合并与读取（告警或错误）'}
+    says: {en: 'configurations are merged or read', zh: '配置的合并与读取', errors: true}
     match: '^(?:\[merge-delete\] delete config info because no datum\. dataId=.*|Failed to handle grpc configuration query.*)$'
     source: {class: 'DumpService, MergeDatumService, MergeTaskProcessor, ConfigQueryRequestHandler', versions: 'all'}
     samples:

@@ -2,7 +2,7 @@
 log: nacos
 patterns:
   - id: nacos-core.exceptions-failed
-    says: {en: 'a request to the API failed; the text says why (a warning or an error)', zh: '接口请求失败，文本说明原因（告警或错误）'}
+    says: {en: 'a request to the API failed; the text says why', zh: '接口请求失败，文本说明原因', errors: true}
     level: ERROR
     match: '^CONSOLE.*$'
     source: {class: 'ConsoleExceptionHandler', versions: '>=1.2.1'}
@@ -19,7 +19,7 @@ patterns:
       - line: 'Low load limit server list =10.0.0.2:8848'
       - line: 'Reload task submit ,fromServer =10.0.0.2:8848,toServer=10.0.0.2:8848, '
   - id: nacos-core.members-failed
-    says: {en: 'nodes are balanced, asked or listed (a warning or an error)', zh: '节点均衡、查询与列表（告警或错误）'}
+    says: {en: 'nodes are balanced, asked or listed', zh: '节点均衡、查询与列表', errors: true}
     match: '^(?:Fail to loader self server.*|Fail to loader member=.*|Get metrics fail,member=.*|Get self metrics fail.*|Get  metrics timeout,metrics info may not complete\..*)$'
     source: {class: 'NacosServerLoaderService, ServerLoaderController, NacosMaintainerClientHolder', versions: '>=2.0.1'}
     samples:
@@ -51,7 +51,7 @@ patterns:
       - line: 'Ignoring interface: naming'
       - line: 'Network interface can not get isUp, exception: '
   - id: nacos-core.address-failed
-    says: {en: 'this node''s own address is looked for (a warning or an error)', zh: '查找本机地址（告警或错误）'}
+    says: {en: 'this node''s own address is looked for', zh: '查找本机地址', errors: true}
     match: '^(?:Cannot get first non-loopback address.*|Unable to retrieve localhost.*|the domain: ''[^'']*+'' can not be resolved.*|refresh ip error.*|\[OperatingSystemBeanManager\] Failed to load operating system bean class\..*)$'
     source: {class: 'InetUtils, OperatingSystemBeanManager', versions: 'all'}
     samples:
@@ -69,7 +69,7 @@ patterns:
       - line: 'snapshot load from : /home/nacos/data, and copy to : /home/nacos/data'
       - line: 'Complete database recovery'
   - id: nacos-core.files-failed
-    says: {en: 'files of this node are read, watched or stored (a warning or an error)', zh: '读取、监听或保存本机文件（告警或错误）'}
+    says: {en: 'files of this node are read, watched or stored', zh: '读取、监听或保存本机文件', errors: true}
     level: ERROR
     match: '^(?:\[DiskUtils\] can''t create directory.*|\[WatchFileCenter\] shutdown has error :.*|An exception occurred during file listening :.*|File change event callback error :.*|Fail to compress snapshot, path=.*|Fail to load snapshot, path=.*|data import has error :.*|execute sql modify operation failed : .*|An timeout exception occurred during the update operation.*|An exception occurred during the update operation : .*)$'
     source: {class: 'WatchFileCenter, DiskUtils, DerbySnapshotOperation, DistributedDatabaseOperateImpl', versions: '>=1.3.2'}
@@ -85,7 +85,7 @@ patterns:
       - line: 'An timeout exception occurred during the update operation'
       - line: 'An exception occurred during the update operation : {}'
   - id: nacos-core.abilities-failed
-    says: {en: 'settings and abilities of this node (a warning or an error)', zh: '本节点的配置与能力（告警或错误）'}
+    says: {en: 'settings and abilities of this node', zh: '本节点的配置与能力', errors: true}
     level: WARN
     match: '^(?:Upgrade .* config from env failed, will use old value.*|Get Distro config from env failed, will use default value|Metrics init failed :.*|Build ModuleState failed in builder:.*|reBuild ModuleState failed in builder:.*|Update ability config from env failed, use old val, ability : .*)$'
     source: {class: 'AbstractDynamicConfig, NacosMeterRegistryCenter, ModuleStateHolder, AbilityConfigs', versions: '>=2.0.3'}
@@ -133,7 +133,7 @@ patterns:
       - line: 'Cache invalidated after updateMcpServer: namespaceId=public, oldName=naming, newName=naming, id=10.0.0.2:8848'
       - line: 'Cache invalidated after DB operation: namespaceId=public, mcpName=naming, mcpId=10.0.0.2:8848'
   - id: nacos-core.ai-failed
-    says: {en: 'the registry of AI services (3.x) (a warning or an error)', zh: 'AI 服务注册（3.x）（告警或错误）'}
+    says: {en: 'the registry of AI services (3.x)', zh: 'AI 服务注册（3.x）', errors: true}
     match: '^(?:Error during cache sync task.*|Error syncing cache for namespace: .*|Mcp Server .* released failed\..*|Failed to invalidate cache after updateMcpServer: namespaceId=.*|Failed to invalidate cache after DB operation: namespaceId=.*|Deserialize .* from .* failed,.*)$'
     trouble:
       severity: notice
@@ -168,7 +168,7 @@ patterns:
       - line: 'request: CHANGE, instance: 10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT'
       - line: 'thread: naming, operator: CHANGE, request: InstanceRequest, success: value'
   - id: nacos-core.lock-failed
-    says: {en: 'distributed locks (3.x) (a warning or an error)', zh: '分布式锁（3.x）（告警或错误）'}
+    says: {en: 'distributed locks (3.x)', zh: '分布式锁（3.x）', errors: true}
     level: ERROR
     match: '^(?:key: [^,]*+, lockType:.*|lock fail\..*)$'
     trouble:
@@ -195,7 +195,7 @@ patterns:
       - line: '[TracePluginManager] Load NacosTraceSubscriber(com.alibaba.nacos.core.Handler) name(naming) successfully.'
       - line: '[ConfigChangePluginManager] Load com.alibaba.nacos.core.Handler(com.alibaba.nacos.core.Handler) ConfigChangeServiceName(Nacos:Naming:v2:ClientData) successfully.'
   - id: nacos-core.plugins-failed
-    says: {en: 'a plugin was loaded or failed (a warning or an error)', zh: '插件加载或失败（告警或错误）'}
+    says: {en: 'a plugin was loaded or failed', zh: '插件加载或失败', errors: true}
     level: WARN
     match: '^(?:\[EncryptionPluginManager\] Load EncryptionPluginService\(.*\) algorithmName\(null/empty\) fail\. Please Add algorithmName to resolve\..*|\[EncryptionHandler\] \[encryptHandler\] No encryption program with the corresponding name found.*|\[EncryptionHandler\] \[decryptHandler\] No encryption program with the corresponding name found.*|\[customEnvironmentPluginService\] Load customEnvironmentPluginService\(.*\) customEnvironmentPluginName\(null/empty\) fail\. Please Add customEnvironmentPluginName to resolve\..*|\[ConfigChangePluginManager\] Load [^(]*+\([^)]*+\) ConfigChangeServiceName\(null/empty\) fail\. Please Add the Plugin Service ConfigChangeServiceName to resolve\..*)$'
     source: {class: 'EncryptionPluginManager, EncryptionHandler, CustomEnvironmentPluginManager, ConfigChangePluginManager', versions: '>=2.1.2'}

@@ -85,7 +85,7 @@ patterns:
         reasons.host-unknown]
       title: {en: 'the database {name} failed a check of {node}', zh: '数据库 {name} 未通过 {node} 的检查'}
       cause: {en: 'The database is down or cannot be reached from this node. Nacos tests it every 10 s by reading the table config_info_beta (3.x: config_info_gray). Without the database nobody can change configurations, namespaces or users; instances of services do not depend on it.', zh: '数据库已停止，或本节点访问不到。Nacos 每 10 秒读一次表 config_info_beta（3.x 为 config_info_gray）来检查。数据库不可用时无法修改配置、命名空间和用户；服务实例不受影响。'}
-      remedy: {en: 'Check that the database runs and that this host reaches it; the error is in logs/config-fatal.log or logs/nacos-persistence.log. If configurations can still be published, the check itself fails: see that the table config_info_beta exists (3.x: config_info_gray); 2.3.0 also fails while it is empty.', zh: '确认数据库在运行且本机可达；具体错误见 logs/config-fatal.log 或 logs/nacos-persistence.log。若仍能发布配置，则是检查本身失败：请确认 config_info_beta 表存在（3.x 为 config_info_gray）；2.3.0 在该表为空时也会失败。'}
+      remedy: {en: 'Check that the database runs and that {this-host} reaches it; the error is in logs/config-fatal.log or logs/nacos-persistence.log. If configurations can still be published, the check itself fails: see that the table config_info_beta exists (3.x: config_info_gray); 2.3.0 also fails while it is empty.', zh: '确认数据库在运行且{this-host}可达；具体错误见 logs/config-fatal.log 或 logs/nacos-persistence.log。若仍能发布配置，则是检查本身失败：请确认 config_info_beta 表存在（3.x 为 config_info_gray）；2.3.0 在该表为空时也会失败。'}
       mistaken:
         versions: ['2.5.1']
         title: {en: 'this version wrongly reports the database {name} as down: it looks for the table config_info_beta', zh: '该版本误报数据库 {name} 不可用：它在查找表 config_info_beta'}
@@ -110,7 +110,7 @@ patterns:
       wraps: true
       title: {en: '{node} cannot open its database', zh: '{node} 无法打开数据库'}
       cause: {en: 'The database in db.url.0 did not accept a connection when this node started. If an external database is configured, Nacos does not start without it.', zh: '启动时 db.url.0 指向的数据库无法连接。配置了外部数据库时，连不上数据库 Nacos 就不能启动。'}
-      remedy: {en: 'Check that the database runs and that this host can reach it with db.url.0, db.user.0 and db.password.0 from conf/application.properties. Then start this node again.', zh: '确认数据库正在运行，且本机能用 conf/application.properties 中的 db.url.0、db.user.0、db.password.0 连上，然后重新启动本节点。'}
+      remedy: {en: 'Check that the database runs and that {this-host} can reach it with db.url.0, db.user.0 and db.password.0 from conf/application.properties. Then start this node again.', zh: '确认数据库正在运行，且{this-host}能用 conf/application.properties 中的 db.url.0、db.user.0、db.password.0 连上，然后重新启动本节点。'}
     source: {class: 'ExternalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: '[db-load-error]load jdbc.properties error'
@@ -168,7 +168,7 @@ patterns:
         reasons.host-unknown, reasons-server.pool-connection-closed, reasons.no-data-source]
       title: {en: '{node} finds no database that it can write to', zh: '{node} 找不到可写的数据库'}
       cause: {en: 'The database cannot be reached, is read-only, or has no tables. Nacos tests it with a harmless delete; while that fails, configurations, namespaces and users cannot be changed.', zh: '数据库不可达、只读，或缺少表。Nacos 用一条无害的删除语句测试数据库；测试失败期间无法修改配置、命名空间和用户。'}
-      remedy: {en: 'Log in to the database of db.url.0 from this host, and check that it is not read-only and has the tables of Nacos.', zh: '在本机登录 db.url.0 指向的数据库，确认它不是只读的，且已有 Nacos 的表。'}
+      remedy: {en: 'Log in to the database of db.url.0 from {this-host}, and check that it is not read-only and has the tables of Nacos.', zh: '在{this-host}登录 db.url.0 指向的数据库，确认它不是只读的，且已有 Nacos 的表。'}
     source: {class: 'ExternalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: '[master-db] master db not found.'
@@ -223,7 +223,7 @@ patterns:
       - line: 'check db health.'
       - line: 'use StandaloneDatabaseOperateImpl'
   - id: nacos-persistence.setup-failed
-    says: {en: 'the database is opened, checked or failed (a warning or an error)', zh: '数据库的打开、检查或失败（告警或错误）'}
+    says: {en: 'the database is opened, checked or failed', zh: '数据库的打开、检查或失败', errors: true}
     log: [nacos-persistence, config]
     match: '^(?:\[master-db\] (?!master db ).*|row mapper .* conflicts, [^\s]*+ will be replaced by .*|An exception occurred when external data was imported into Derby :.*)$'
     source: {class: 'ExternalDataSourceServiceImpl, RowMapperManager, StandaloneDatabaseOperateImpl', versions: '>=2.3.2'}

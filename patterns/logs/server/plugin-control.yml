@@ -70,7 +70,7 @@ patterns:
       - line: 'Found persist rule storage of name : Nacos:Naming:v2:ClientData'
       - line: 'Build external rule storage of name Nacos:Naming:v2:ClientData finished'
   - id: plugin-control.rules-failed
-    says: {en: 'rules for limits are read, stored or applied (a warning or an error)', zh: '读取、保存或应用限流规则（告警或错误）'}
+    says: {en: 'rules for limits are read, stored or applied', zh: '读取、保存或应用限流规则', errors: true}
     log: [nacos, plugin-control]
     match: '^(?:Tps control rule apply error ,error=.*|Fail to parse connection limit rule ,persit:.*|Fail to rule parser of name ：.*|Fail to found persist rule storage of name ：.*|Build external rule storage failed, the rules will not be persisted.*|Fail to found persist rule storage of name : .*)$'
     source: {class: 'ControlRuleChangeActivator, RuleParserProxy, RuleStorageProxy', versions: '>=2.2.1'}
@@ -119,7 +119,7 @@ patterns:
       - line: 'Update  point  control rule ,pointName=[naming],original maxTps=12, new maxTps=12,original monitorType=Nacos:Naming:v2:ClientData, original monitorType=Nacos:Naming:v2:ClientData, '
       - line: 'Apply tps control rule end,pointName=[naming]  '
   - id: plugin-control.setup-failed
-    says: {en: 'limits for requests and connections are set up (a warning or an error)', zh: '请求与连接限制的初始化（告警或错误）'}
+    says: {en: 'limits for requests and connections are set up', zh: '请求与连接限制的初始化', errors: true}
     log: [plugin-control, nacos]
     match: '^(?:Build connection control manager failed, use no limit manager replaced\..*|Build tps control manager failed, use no limit manager replaced\..*|Not found control manager plugin of name.*|Fail to load tpsRuleBarrierCreator.*|\[[^\]]*+\]apply tps error,error=.*|Tps reporting error.*|Connection control updated, But connection control manager is no limit implementation\..*|Tps rule for point name .* updated, But tps control manager is no limit implementation\..*)$'
     source: {class: 'ControlManagerCenter, TpsBarrierCreatorProxy, NacosTpsControlManager, NacosConnectionControlManager, DefaultConnectionControlManager', versions: '>=2.2.1'}
@@ -141,7 +141,7 @@ patterns:
     samples:
       - line: 'Param check invalid,java.net.ConnectException: Connection refused,url:InstanceRequest'
   - id: plugin-control.checks-failed
-    says: {en: 'a request was counted against its limits, or its parameters were refused (a warning or an error)', zh: '请求限流计数或参数被拒（告警或错误）'}
+    says: {en: 'a request was counted against its limits, or its parameters were refused', zh: '请求限流计数或参数被拒', errors: true}
     log: [plugin-control, nacos]
     match: '^(?:Error to check tps control.*|Error to generate tps 503 response.*|Fail to  http tps check.*|exception: .*|Error to generate tps 400 response.*|Param check fail ,request:.*)$'
     source: {class: 'NacosHttpTpsControlInterceptor, NacosHttpTpsFilter, ParamCheckerFilter, RemoteParamCheckFilter', versions: '>=2.2.1'}
@@ -169,7 +169,7 @@ patterns:
       - line: 'Add  point  control rule for client ip ,pointName=[naming],monitorKey=[com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc], new maxTps=12, new monitorType=Nacos:Naming:v2:ClientData, '
       - line: 'Delete  point  control rule for pointName=[naming] ,monitorKey=[com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc]'
   - id: plugin-control.tps-v2.0-failed
-    says: {en: 'limits for requests (2.0, 2.1) (a warning or an error)', zh: '请求限流（2.0、2.1）（告警或错误）'}
+    says: {en: 'limits for requests (2.0, 2.1)', zh: '请求限流（2.0、2.1）', errors: true}
     match: '^(?:Fail to init rule from local,pointName=.*|Fail to load rule from local,pointName=.*|Register fire watch fail\..*|Tps control rule persist fail,pointName=.*|Tps control rule apply error, error=.*|Tps control rule persist fail, pointName=.*)$'
     source: {class: 'TpsMonitorManager', versions: '2.0.1–2.1.2'}
     samples:

@@ -115,7 +115,7 @@ patterns:
     samples:
       - line: 'error to send push response to connectionId =1695112233445_10.1.1.5_54321,push response=InstanceRequest'
   - id: remote-digest.config-failed
-    says: {en: 'a configuration request over gRPC failed (a warning or an error)', zh: 'gRPC 配置请求失败（告警或错误）'}
+    says: {en: 'a configuration request over gRPC failed', zh: 'gRPC 配置请求失败', errors: true}
     match: '^(?:\[aggr-conflict\] .*|\[ConfigPublishRequestHandler\] publish config error ,request =.*|remove config error,error msg is .*|checkCompatity error.*)$'
     trouble:
       severity: notice

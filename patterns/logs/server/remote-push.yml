@@ -10,7 +10,7 @@ patterns:
       - line: 'push [12] clients ,groupKey=[app.yml+DEFAULT_GROUP]'
       - line: 'push [12] clients, groupKey=[app.yml+DEFAULT_GROUP]'
   - id: remote-push.config-failed
-    says: {en: 'a changed configuration is pushed to clients over gRPC (a warning or an error)', zh: '配置变更通过 gRPC 推送给客户端（告警或错误）'}
+    says: {en: 'a changed configuration is pushed to clients over gRPC', zh: '配置变更通过 gRPC 推送给客户端', errors: true}
     level: WARN
     match: '^(?:Push fail.*|push callback retry fail over times \.dataId=.*|push callback retry fail over times\. dataId=.*|push callback retry fail over times\.groupKey=.*|Push callback retry failed over times\. groupKeyPattern=.*)$'
     trouble:

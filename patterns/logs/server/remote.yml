@@ -307,7 +307,7 @@ patterns:
     samples:
       - line: 'server reload request receive,reload count=12,redirectServer=10.0.0.2:8848,requestIp=10.1.1.5'
   - id: remote.config-failed
-    says: {en: 'a changed configuration is sent to connections (a warning or an error)', zh: '配置变更通知连接（告警或错误）'}
+    says: {en: 'a changed configuration is sent to connections', zh: '配置变更通知连接', errors: true}
     level: ERROR
     match: '^(?:connection limit rule load fail\..*|connection limit rule load fail,errorCode=.*)$'
     source: {class: 'InternalConfigChangeNotifier', versions: '2.0.1–2.1.2'}
@@ -323,7 +323,7 @@ patterns:
       - line: 'TLS configuration is empty, use default value'
       - line: 'Nacos Rpc server tls config:10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT'
   - id: remote.setup-failed
-    says: {en: 'the gRPC server is set up (a warning or an error)', zh: 'gRPC 服务初始化（告警或错误）'}
+    says: {en: 'the gRPC server is set up', zh: 'gRPC 服务初始化', errors: true}
     level: WARN
     match: '^Failed to find RpcServerSslContextRefresher with name .*$'
     source: {class: 'RpcServerSslContextRefresherHolder', versions: '>=2.4.3'}

@@ -321,7 +321,7 @@ patterns:
       severity: warning
       title: {en: 'the program looks for a server on its own host, but nothing listens there on port {port}', zh: '程序访问本机的 {port} 端口，但该端口没有监听'}
       cause: {en: 'The server does not run, or it runs elsewhere. In a container 127.0.0.1 and localhost are the container itself, not the host around it.', zh: '服务端没有运行，或运行在别处。在容器中，127.0.0.1 和 localhost 指容器自身，而不是宿主机。'}
-      remedy: {en: 'Start the server if it belongs on this host. Otherwise give the program the address or service name of the server. If the server does run on this host and the line says ::1, write 127.0.0.1 in place of localhost.', zh: '若服务端应在本机运行，请先启动它。否则把地址改为服务端的 IP 或服务名。若服务端就在本机且该行显示 ::1，请用 127.0.0.1 代替 localhost。'}
+      remedy: {en: 'Start the server if it belongs on {this-host}. Otherwise give the program the address or service name of the server. If the server does run on {this-host} and the line says ::1, write 127.0.0.1 in place of localhost.', zh: '若服务端应在{this-host}运行，请先启动它。否则把地址改为服务端的 IP 或服务名。若服务端就在{this-host}且该行显示 ::1，请用 127.0.0.1 代替 localhost。'}
     source: {class: 'Go, Node.js, gRPC, .NET', versions: 'all'}
     samples:
       - line: 'rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp 127.0.0.1:8848: connect: connection refused"'

@@ -234,7 +234,7 @@ patterns:
       severity: warning
       title: {en: 'the server closed the connection of the .NET application before it had answered', zh: '服务端在返回完整响应前关闭了 .NET 应用的连接'}
       cause: {en: 'The address has the gRPC port (9848) where plain HTTP is sent, or a proxy or the server was just restarted.', zh: '把普通 HTTP 请求发到了 gRPC 端口（9848），也可能代理或服务端刚刚重启。'}
-      remedy: {en: 'Check that ServerAddresses has the main port, 8848. If it has, try curl -i with the same address from this host, and look for a proxy, a restart of the server, or http in place of https.', zh: '确认 ServerAddresses 中写的是主端口 8848。若无误，在本机用 curl -i 访问同一地址，并排查代理、服务端重启，以及是否把 https 写成了 http。'}
+      remedy: {en: 'Check that ServerAddresses has the main port, 8848. If it has, try curl -i with the same address from {this-host}, and look for a proxy, a restart of the server, or http in place of https.', zh: '确认 ServerAddresses 中写的是主端口 8848。若无误，在{this-host}用 curl -i 访问同一地址，并排查代理、服务端重启，以及是否把 https 写成了 http。'}
       unless: [unattributed]
     source: {class: '.NET', versions: 'all'}
     samples:

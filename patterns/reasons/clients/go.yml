@@ -226,7 +226,7 @@ patterns:
       wraps: true
       title: {en: 'the Go client got no usable answer from Nacos in three attempts', zh: 'Go 客户端三次请求 Nacos 均失败'}
       cause: {en: 'This line does not say why. Usually the address is wrong, a port is closed, or the login is missing.', zh: '该行没有说明原因。通常是地址有误、端口不通或缺少账号。'}
-      remedy: {en: 'Check IpAddr and Port (the main port, 8848) of the ServerConfig, and that 8848 and 9848 answer from this host. Then check Username, Password and NamespaceId (the id from the console, empty for "public"). In nacos-sdk.log in the LogDir of the client, "call domain error" has the reason.', zh: '检查 ServerConfig 的 IpAddr 和 Port（主端口 8848），并确认本机能连通 8848 和 9848；再检查 用户名、密码和 NamespaceId（控制台中的 ID，public 留空）。具体原因见客户端 LogDir 下 nacos-sdk.log 中的 call domain error。'}
+      remedy: {en: 'Check IpAddr and Port (the main port, 8848) of the ServerConfig, and that 8848 and 9848 answer from {this-host}. Then check Username, Password and NamespaceId (the id from the console, empty for "public"). In nacos-sdk.log in the LogDir of the client, "call domain error" has the reason.', zh: '检查 ServerConfig 的 IpAddr 和 Port（主端口 8848），并确认{this-host}能连通 8848 和 9848；再检查 用户名、密码和 NamespaceId（控制台中的 ID，public 留空）。具体原因见客户端 LogDir 下 nacos-sdk.log 中的 call domain error。'}
       see: https://github.com/nacos-group/nacos-sdk-go/issues/322
     source: {class: 'nacos-sdk-go', versions: '<2.0.0'}
     samples:
@@ -822,7 +822,7 @@ patterns:
       severity: warning
       title: {en: 'the DNS server does not know the name {name}', zh: 'DNS 无法解析 {name}'}
       cause: {en: 'In Kubernetes a headless service has no addresses until its pods are ready, or the service has another name or namespace.', zh: 'Kubernetes 中 headless 服务在 Pod 就绪之前没有地址，也可能是服务名或命名空间不同。'}
-      remedy: {en: 'Check the spelling, and try it on this host: nslookup {name}. In Kubernetes run kubectl get svc,endpoints -n NAMESPACE. The headless service needs clusterIP: None and publishNotReadyAddresses: true.', zh: '检查拼写，并在本机测试：nslookup {name}。在 Kubernetes 中执行 kubectl get svc,endpoints -n NAMESPACE。headless 服务需要设置 clusterIP: None 和 publishNotReadyAddresses: true。'}
+      remedy: {en: 'Check the spelling, and try it on {this-host}: nslookup {name}. In Kubernetes run kubectl get svc,endpoints -n NAMESPACE. The headless service needs clusterIP: None and publishNotReadyAddresses: true.', zh: '检查拼写，并在{this-host}测试：nslookup {name}。在 Kubernetes 中执行 kubectl get svc,endpoints -n NAMESPACE。headless 服务需要设置 clusterIP: None 和 publishNotReadyAddresses: true。'}
     source: {class: 'Go', versions: 'all'}
     samples:
       - line: 'lookup 10.0.0,7: no such host'

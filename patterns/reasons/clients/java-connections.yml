@@ -52,7 +52,7 @@ patterns:
       wraps: true
       title: {en: 'the gRPC connection to the server failed', zh: '与服务端的 gRPC 连接失败'}
       cause: {en: 'This line does not say why. The last "Caused by" does: refused, reset, timed out or an unknown host.', zh: '该行没有说明原因。最后一个 Caused by 中有具体原因：被拒绝、被重置、超时或主机未知。'}
-      remedy: {en: 'From this host, try the host and port that the log names with nc -vz. If it names none, that is the main port + 1000 (9848), or between servers + 1001 (9849). If it fails, start Nacos or open the port; between servers also check that cluster.conf lists the ports on which the nodes really listen. If it answers, look for a proxy, a VPN or different TLS settings. If it happens only when the server restarts, there is nothing to do.', zh: '在本机用 nc -vz 测试日志中的主机和端口；日志未写明时为主端口 +1000（9848），服务端之间为 +1001（9849）。不通则启动 Nacos 或放行端口；服务端之间还要确认 cluster.conf 中写的是各节点实际监听的端口。若能通，排查代理、VPN 或 TLS 设置不一致。只在服务端重启时出现则无需处理。'}
+      remedy: {en: 'From {this-host}, try the host and port that the log names with nc -vz. If it names none, that is the main port + 1000 (9848), or between servers + 1001 (9849). If it fails, start Nacos or open the port; between servers also check that cluster.conf lists the ports on which the nodes really listen. If it answers, look for a proxy, a VPN or different TLS settings. If it happens only when the server restarts, there is nothing to do.', zh: '在{this-host}用 nc -vz 测试日志中的主机和端口；日志未写明时为主端口 +1000（9848），服务端之间为 +1001（9849）。不通则启动 Nacos 或放行端口；服务端之间还要确认 cluster.conf 中写的是各节点实际监听的端口。若能通，排查代理、VPN 或 TLS 设置不一致。只在服务端重启时出现则无需处理。'}
     source: {class: 'gRPC', versions: '>=2.0.0', basis: log}
     samples:
       - line: 'StatusRuntimeException ... UNAVAILABLE'
@@ -139,7 +139,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'the client lost its connection to the server and tries to connect again', zh: '客户端与服务端的连接已断开，正在尝试重连'}
       cause: {en: 'One side was paused (garbage collection, full CPU), a proxy ended the connection, or the server was restarted.', zh: '某一方停顿（GC、CPU 满）、代理断开了连接，或服务端重启。'}
-      remedy: {en: 'If "Success to connect" follows, the problem is over. If not, run nc -vz HOST 9848 (main port + 1000) on this host; if the port answers and the client still does not connect, restart the application. If it keeps happening, check the garbage collection of the application and the proxy in front of port 9848.', zh: '若随后出现 Success to connect，问题已结束。否则在本机执行 nc -vz 主机 9848（主端口 + 1000）；端口可达但客户端仍不重连时，请重启应用。若反复出现，请检查应用的垃圾回收和 9848 端口前的代理。'}
+      remedy: {en: 'If "Success to connect" follows, the problem is over. If not, run nc -vz HOST 9848 (main port + 1000) on {this-host}; if the port answers and the client still does not connect, restart the application. If it keeps happening, check the garbage collection of the application and the proxy in front of port 9848.', zh: '若随后出现 Success to connect，问题已结束。否则在{this-host}执行 nc -vz 主机 9848（主端口 + 1000）；端口可达但客户端仍不重连时，请重启应用。若反复出现，请检查应用的垃圾回收和 9848 端口前的代理。'}
       see: https://github.com/alibaba/nacos/issues/6762
     source: {class: 'RpcClient', versions: '>=2.0.0'}
     samples:
@@ -365,7 +365,7 @@ patterns:
       unless: [starting, disturbed, reconnected]
       title: {en: 'the client could not ask Nacos for changed configurations', zh: '客户端未能向 Nacos 查询配置变更'}
       cause: {en: 'The server was not reachable, refused the login, or did not answer in time. The client keeps its old configurations and asks again.', zh: '服务端不可达、拒绝了登录或未及时响应。客户端会沿用旧配置并重试。'}
-      remedy: {en: 'The exception below the line says which. Check the address, username and password of the configuration client, which are set apart from those for discovery, and test the ports 8848 and 9848 from this host. For a 1.x client a proxy has to keep a request open for more than 30 s.', zh: '具体原因见该行下方的异常。检查配置客户端的地址、用户名和密码（它们与服务发现的设置是分开的），并在本机测试 8848 和 9848 端口。1.x 客户端经过代理时，代理须允许请求保持 30 秒以上。'}
+      remedy: {en: 'The exception below the line says which. Check the address, username and password of the configuration client, which are set apart from those for discovery, and test the ports 8848 and 9848 from {this-host}. For a 1.x client a proxy has to keep a request open for more than 30 s.', zh: '具体原因见该行下方的异常。检查配置客户端的地址、用户名和密码（它们与服务发现的设置是分开的），并在{this-host}测试 8848 和 9848 端口。1.x 客户端经过代理时，代理须允许请求保持 30 秒以上。'}
     source: {class: 'ClientWorker', versions: 'all'}
     samples:
       - line: 'Async listen config change error'
@@ -387,7 +387,7 @@ patterns:
       unless: [starting, disturbed, reconnected]
       title: {en: 'Nacos did not answer an HTTP request of the client in time', zh: 'Nacos 未及时响应客户端的 HTTP 请求'}
       cause: {en: '"connect timed out": the address is wrong, or a firewall drops the packets. "Read timed out": Nacos, the network or the application is slow.', zh: 'connect timed out：地址有误，或防火墙丢弃了数据包。Read timed out：Nacos、网络或应用本身过慢。'}
-      remedy: {en: 'Test the address behind currentServerAddr from this host: nc -vz HOST 8848. If it hangs, correct spring.cloud.nacos.config.server-addr, or open the port in the firewall and the security group. If it answers, check the load of Nacos and any proxy between them, and raise spring.cloud.nacos.config.timeout (3000 ms).', zh: '在本机测试 currentServerAddr 后的地址：nc -vz HOST 8848。若无响应，修正 spring.cloud.nacos.config.server-addr，或在防火墙和安全组中放行端口。若能连通，检查 Nacos 的负载和中间的代理，并调大 spring.cloud.nacos.config.timeout（3000 毫秒）。'}
+      remedy: {en: 'Test the address behind currentServerAddr from {this-host}: nc -vz HOST 8848. If it hangs, correct spring.cloud.nacos.config.server-addr, or open the port in the firewall and the security group. If it answers, check the load of Nacos and any proxy between them, and raise spring.cloud.nacos.config.timeout (3000 ms).', zh: '在{this-host}测试 currentServerAddr 后的地址：nc -vz HOST 8848。若无响应，修正 spring.cloud.nacos.config.server-addr，或在防火墙和安全组中放行端口。若能连通，检查 Nacos 的负载和中间的代理，并调大 spring.cloud.nacos.config.timeout（3000 毫秒）。'}
     source: {class: 'ServerHttpAgent', versions: 'all'}
     samples:
       - line: 'SocketTimeoutException ... nacos'
@@ -405,7 +405,7 @@ patterns:
       unless: [starting, disturbed, reconnected]
       title: {en: 'an HTTP request of the client to Nacos failed', zh: '客户端发往 Nacos 的 HTTP 请求失败'}
       cause: {en: 'The address is wrong, or the server is down, still starting or refuses the request. A client that does not find its settings asks localhost:8848.', zh: '地址有误，或服务端未运行、仍在启动或拒绝了请求。客户端读不到配置时会访问 localhost:8848。'}
-      remedy: {en: 'Check which address the client uses, and test it from this host with nc -vz. If it is localhost by mistake, set the address where it is read early enough: in Spring Cloud in bootstrap.yml, or beside spring.config.import. If the port answers, read the status and the text at the end of the error.', zh: '确认客户端实际使用的地址，并在本机用 nc -vz 测试。若误用了 localhost，请把地址写在足够早加载的位置：Spring Cloud 中为 bootstrap.yml，或与 spring.config.import 写在一起。若端口能通，查看报错末尾的状态码和信息。'}
+      remedy: {en: 'Check which address the client uses, and test it from {this-host} with nc -vz. If it is localhost by mistake, set the address where it is read early enough: in Spring Cloud in bootstrap.yml, or beside spring.config.import. If the port answers, read the status and the text at the end of the error.', zh: '确认客户端实际使用的地址，并在{this-host}用 nc -vz 测试。若误用了 localhost，请把地址写在足够早加载的位置：Spring Cloud 中为 bootstrap.yml，或与 spring.config.import 写在一起。若端口能通，查看报错末尾的状态码和信息。'}
     source: {class: 'ServerHttpAgent, NamingProxy', versions: 'all'}
     samples:
       - line: '[NACOS ConnectException httpPost] currentServerAddr: http://10.0.0.2:8848, err : null'
@@ -448,7 +448,7 @@ patterns:
       wraps: true
       title: {en: 'the client cannot fetch the list of servers from its "endpoint"', zh: '客户端无法从 endpoint 获取服务端列表'}
       cause: {en: '"endpoint" names a separate address server, not Nacos itself. It does not answer, or was set by mistake.', zh: 'endpoint 指的是单独的地址服务器，而不是 Nacos 本身。它没有响应，或是误配的。'}
-      remedy: {en: 'If you run no address server, remove "endpoint" and set server-addr to nacos.example:8848. Otherwise try its URL with curl from this host.', zh: '若没有部署地址服务器，请删除 endpoint，把 server-addr 设为 nacos.example:8848；否则在本机用 curl 测试其地址。'}
+      remedy: {en: 'If you run no address server, remove "endpoint" and set server-addr to nacos.example:8848. Otherwise try its URL with curl from {this-host}.', zh: '若没有部署地址服务器，请删除 endpoint，把 server-addr 设为 nacos.example:8848；否则在{this-host}用 curl 测试其地址。'}
       unless: [application]
     source: {class: 'ServerListManager', versions: 'all'}
     samples:
@@ -529,7 +529,7 @@ patterns:
       unless: [starting, disturbed, reconnected]
       title: {en: 'the client had lost its connection to Nacos', zh: '客户端与 Nacos 的连接已断'}
       cause: {en: 'Nacos was stopped or restarted, the server or the application was paused, or something between them cut the connection. The connection had worked before.', zh: '该连接此前是正常的。可能是 Nacos 停止或重启、服务端或应用停顿，或中间设备断开了连接。'}
-      remedy: {en: 'Run nc -vz HOST 9848 (main port + 1000) on this host. If nothing answers, start Nacos, or wait until it is ready. If it answers and requests still fail, the client is stuck: restart the application and upgrade its Nacos client. If they work again but this repeats, look for long garbage collections, full CPUs and proxies that end idle connections.', zh: '在本机执行 nc -vz HOST 9848（主端口 + 1000）。若无响应，请启动 Nacos 或等它就绪。若端口能通而请求仍然失败，说明客户端卡住了：重启应用并升级 Nacos 客户端。若请求已恢复但问题反复出现，排查长时间 GC、CPU 占满和断开空闲连接的代理。'}
+      remedy: {en: 'Run nc -vz HOST 9848 (main port + 1000) on {this-host}. If nothing answers, start Nacos, or wait until it is ready. If it answers and requests still fail, the client is stuck: restart the application and upgrade its Nacos client. If they work again but this repeats, look for long garbage collections, full CPUs and proxies that end idle connections.', zh: '在{this-host}执行 nc -vz HOST 9848（主端口 + 1000）。若无响应，请启动 Nacos 或等它就绪。若端口能通而请求仍然失败，说明客户端卡住了：重启应用并升级 Nacos 客户端。若请求已恢复但问题反复出现，排查长时间 GC、CPU 占满和断开空闲连接的代理。'}
     source: {class: 'RpcClient', versions: '>=2.0.0', basis: log}
     samples:
       - line: 'current status:UNHEALTHY'

@@ -96,7 +96,7 @@ patterns:
     reason: '^.*Cannot read field "sharePublisher" because "com\.alibaba\.nacos\.common\.notify\.NotifyCenter\.INSTANCE" is null'
     trouble:
       severity: warning
-      topics: [nacos]
+      topics: [nacos, shutdown]
       lasting: true
       title: {en: 'nacos-client 3.0.3 fails at shutdown, so the application skips its graceful wait', zh: 'nacos-client 3.0.3 在停止时出错，应用因此跳过了优雅下线的等待'}
       cause: {en: 'The client stops its parts in the wrong order. Spring Cloud Alibaba waits only after this step, so the process ends while consumers still call it.', zh: '客户端停止各部分的顺序有误。Spring Cloud Alibaba 在这一步之后才等待，因此进程退出时消费者仍在调用它。'}

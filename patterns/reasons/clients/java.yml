@@ -216,7 +216,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'the application runs with an old copy of {name}, because Nacos did not answer', zh: 'Nacos 未响应，应用使用了 {name} 的本地旧副本'}
       cause: {en: 'The client keeps the last version of each configuration on disk for this case.', zh: '客户端会在磁盘上保留每个配置的最后版本以备不时之需。'}
-      remedy: {en: 'Try from this host: nc -vz HOST 8848 and nc -vz HOST 9848 (main port + 1000). The line before it ("get from server error") says why the server did not answer.', zh: '在本机测试 nc -vz HOST 8848 和 nc -vz HOST 9848（主端口 + 1000）。前一行 “get from server error” 说明了服务端未响应的原因。'}
+      remedy: {en: 'Try from {this-host}: nc -vz HOST 8848 and nc -vz HOST 9848 (main port + 1000). The line before it ("get from server error") says why the server did not answer.', zh: '在{this-host}测试 nc -vz HOST 8848 和 nc -vz HOST 9848（主端口 + 1000）。前一行 “get from server error” 说明了服务端未响应的原因。'}
     source: {class: 'ClientWorker', versions: 'all'}
     samples:
       - line: '[fixed-10.0.0.5_8848] [get-config] get snapshot ok, dataId=orders.yml, group=DEFAULT_GROUP, tenant=dev, config=a: 1'
@@ -399,7 +399,7 @@ patterns:
       severity: warning
       title: {en: '{name} accepted the login request but did not answer in time', zh: '{name} 收到了登录请求，但没有及时响应'}
       cause: {en: 'The port is open, and the login was not refused. The server is slow: it has just started, is short of CPU, or waits for its database or LDAP. Without a token, later requests get 403 even with the right password.', zh: '端口可达，密码也没有被拒绝，是服务端响应慢：刚启动、CPU 不足，或在等待数据库、LDAP。没有令牌时，即使密码正确，后续请求也会返回 403。'}
-      remedy: {en: 'Time a login from this host: time curl -X POST {name}/nacos/v1/auth/login -d "username=USER&password=***". If it takes seconds, check CPU, garbage collection and the database of the server. If it is quick, look for a proxy, or a client that is short of CPU while it starts. The client tries again by itself. If the application failed to start meanwhile (403, missing settings), start it again.', zh: '在本机测量登录耗时：time curl -X POST {name}/nacos/v1/auth/login -d "username=USER&password=***"。若需要数秒，检查服务端的 CPU、GC 和数据库；若很快，排查代理或客户端启动时 CPU 不足。客户端会自动重试。若应用因此启动失败（403、缺少配置），请重新启动应用。'}
+      remedy: {en: 'Time a login from {this-host}: time curl -X POST {name}/nacos/v1/auth/login -d "username=USER&password=***". If it takes seconds, check CPU, garbage collection and the database of the server. If it is quick, look for a proxy, or a client that is short of CPU while it starts. The client tries again by itself. If the application failed to start meanwhile (403, missing settings), start it again.', zh: '在{this-host}测量登录耗时：time curl -X POST {name}/nacos/v1/auth/login -d "username=USER&password=***"。若需要数秒，检查服务端的 CPU、GC 和数据库；若很快，排查代理或客户端启动时 CPU 不足。客户端会自动重试。若应用因此启动失败（403、缺少配置），请重新启动应用。'}
     source: {class: 'HttpLoginProcessor', versions: 'all'}
     samples:
       - line: '[NacosClientAuthServiceImpl] login http request failed url: http://10.0.0.5:8848/nacos/v1/auth/users/login, params: {username=app}, bodyMap: {password=x}, errorMsg: Read timed out'
@@ -414,7 +414,7 @@ patterns:
       severity: warning
       title: {en: 'the login request does not reach {name}', zh: '登录请求无法发送到 {name}'}
       cause: {en: 'Nothing accepts connections at that address. The login was never checked. Without a token, later requests get 403 even with the right password.', zh: '该地址不接受连接，密码尚未被校验。没有令牌时，即使密码正确，后续请求也会返回 403。'}
-      remedy: {en: 'Try from this host: curl -m 5 -i {name}/nacos/. If it is refused, start Nacos or correct the address; in a container localhost is the container itself. If it hangs, open the port in the firewall or security group.', zh: '在本机测试：curl -m 5 -i {name}/nacos/。若被拒绝，启动 Nacos 或修正地址（容器中的 localhost 是容器自身）；若无响应，在防火墙或安全组中放行该端口。'}
+      remedy: {en: 'Try from {this-host}: curl -m 5 -i {name}/nacos/. If it is refused, start Nacos or correct the address; in a container localhost is the container itself. If it hangs, open the port in the firewall or security group.', zh: '在{this-host}测试：curl -m 5 -i {name}/nacos/。若被拒绝，启动 Nacos 或修正地址（容器中的 localhost 是容器自身）；若无响应，在防火墙或安全组中放行该端口。'}
     source: {class: 'HttpLoginProcessor', versions: 'all'}
     samples:
       - line: '[NacosClientAuthServiceImpl] login http request failed url: http://10.0.0.5:8848/nacos/v1/auth/users/login, params: {username=app}, bodyMap: {password=x}, errorMsg: Connection refused'
@@ -468,7 +468,7 @@ patterns:
       severity: warning
       title: {en: 'the login request of the client to {name} failed', zh: '客户端向 {name} 发起的登录请求失败'}
       cause: {en: 'The request for a token goes to port 8848 over HTTP. The text after "errorMsg" is the reason. Without a token, later requests get 403 or "unknown user!" even with the right password.', zh: '获取令牌的请求通过 HTTP 发往 8848 端口，“errorMsg” 后面是原因。没有令牌时，即使密码正确，后续请求也会返回 403 或 “unknown user!”。'}
-      remedy: {en: 'Read the text after "errorMsg". Then test from this host: curl -X POST "{name}/nacos/v1/auth/login" -d "username=USER&password=***". If it gets no answer, check address and port. If it works, look for a proxy or a slow start of the application.', zh: '查看 errorMsg 之后的内容，再在本机测试：curl -X POST "{name}/nacos/v1/auth/login" -d "username=USER&password=***"。无响应则检查地址和端口；若正常，排查代理或应用启动过慢。'}
+      remedy: {en: 'Read the text after "errorMsg". Then test from {this-host}: curl -X POST "{name}/nacos/v1/auth/login" -d "username=USER&password=***". If it gets no answer, check address and port. If it works, look for a proxy or a slow start of the application.', zh: '查看 errorMsg 之后的内容，再在{this-host}测试：curl -X POST "{name}/nacos/v1/auth/login" -d "username=USER&password=***"。无响应则检查地址和端口；若正常，排查代理或应用启动过慢。'}
     source: {class: 'NacosClientAuthServiceImpl', versions: 'all'}
     samples:
       - line: '[SecurityProxy] login http request failed url: [http://10.0.0.6:8848/nacos/v1/auth/users/login](http://10.0.0.6:8848/), errorMsg: null'
@@ -505,7 +505,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'the application looks for Nacos on its own host, port {port}, where nothing answers', zh: '应用在本机 {port} 端口查找 Nacos，但没有响应'}
       cause: {en: 'Either Nacos does not run here, or the setting with its address is not read. In a container localhost is the container itself.', zh: 'Nacos 没有在本机运行，或地址配置没有生效。在容器中 localhost 指容器自身。'}
-      remedy: {en: 'If Nacos should run on this host, start it. If not, set its address: spring.cloud.nacos.discovery.server-addr=nacos.example:8848 (check the indentation), for Dubbo dubbo.registry.address, for Seata seata.registry.nacos.server-addr. In a container localhost is the container itself.', zh: '若 Nacos 本应在本机运行，请启动它。否则配置其地址：spring.cloud.nacos.discovery.server-addr=nacos.example:8848（注意缩进），Dubbo 为 dubbo.registry.address，Seata 为 seata.registry.nacos.server-addr。容器内的 localhost 指容器自身。'}
+      remedy: {en: 'If Nacos should run on {this-host}, start it. If not, set its address: spring.cloud.nacos.discovery.server-addr=nacos.example:8848 (check the indentation), for Dubbo dubbo.registry.address, for Seata seata.registry.nacos.server-addr. In a container localhost is the container itself.', zh: '若 Nacos 本应在{this-host}运行，请启动它。否则配置其地址：spring.cloud.nacos.discovery.server-addr=nacos.example:8848（注意缩进），Dubbo 为 dubbo.registry.address，Seata 为 seata.registry.nacos.server-addr。容器内的 localhost 指容器自身。'}
       see: https://github.com/alibaba/nacos/issues/3468
     source: {class: 'NamingHttpClientProxy', versions: 'all'}
     samples:
@@ -704,7 +704,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'port 9848 does not answer at 127.0.0.1', zh: '127.0.0.1 的 9848 端口没有响应'}
       cause: {en: 'A client uses 127.0.0.1 if it reads no server address. Clients 2.0 and later need this port as well as 8848. In a container 127.0.0.1 is the container itself.', zh: '客户端没有读到服务端地址时使用 127.0.0.1。2.0 起的客户端除 8848 外还需要该端口。容器中的 127.0.0.1 指容器自身。'}
-      remedy: {en: 'If Nacos should run on this host, start it; in Docker also publish -p 9848:9848. If Nacos runs elsewhere, or the application is in a container, the client needs the real address: set spring.cloud.nacos.server-addr=nacos.example:8848, and check server-addr below both config and discovery. Dubbo, Seata and each Sentinel datasource (spring.cloud.sentinel.datasource.*.nacos.server-addr) have their own settings. If the application should not use Nacos, set spring.cloud.nacos.discovery.enabled=false and the same for config. A 1.x server needs nacos-client 1.4.', zh: '若 Nacos 应在本机运行，请启动它，Docker 还需映射 -p 9848:9848。若 Nacos 在别处运行，或应用在容器中，需要给客户端配置真实地址：设置 spring.cloud.nacos.server-addr=nacos.example:8848，并检查 config 和 discovery 下的 server-addr。Dubbo、Seata 和每个 Sentinel 数据源（spring.cloud.sentinel.datasource.*.nacos.server-addr）需各自设置。若应用不需要 Nacos，设置 spring.cloud.nacos.discovery.enabled=false，config 同理。1.x 服务端需使用 nacos-client 1.4。'}
+      remedy: {en: 'If Nacos should run on {this-host}, start it; in Docker also publish -p 9848:9848. If Nacos runs elsewhere, or the application is in a container, the client needs the real address: set spring.cloud.nacos.server-addr=nacos.example:8848, and check server-addr below both config and discovery. Dubbo, Seata and each Sentinel datasource (spring.cloud.sentinel.datasource.*.nacos.server-addr) have their own settings. If the application should not use Nacos, set spring.cloud.nacos.discovery.enabled=false and the same for config. A 1.x server needs nacos-client 1.4.', zh: '若 Nacos 应在{this-host}运行，请启动它，Docker 还需映射 -p 9848:9848。若 Nacos 在别处运行，或应用在容器中，需要给客户端配置真实地址：设置 spring.cloud.nacos.server-addr=nacos.example:8848，并检查 config 和 discovery 下的 server-addr。Dubbo、Seata 和每个 Sentinel 数据源（spring.cloud.sentinel.datasource.*.nacos.server-addr）需各自设置。若应用不需要 Nacos，设置 spring.cloud.nacos.discovery.enabled=false，config 同理。1.x 服务端需使用 nacos-client 1.4。'}
     source: {class: 'gRPC', versions: 'all'}
     samples:
       - line: 'Connection refused: localhost/127.0.0.1:9848'
@@ -825,7 +825,7 @@ patterns:
       wraps: true
       title: {en: 'an HTTP request of the client to Nacos failed; the reason is cut off', zh: '客户端发往 Nacos 的 HTTP 请求失败，原因部分被截断'}
       cause: {en: 'The rest of the line has the reason. Most often the address is wrong or is still localhost, Nacos does not run, or the login is missing.', zh: '原因在该行的后半部分。最常见的是地址有误或仍为 localhost、Nacos 未运行，或没有配置账号。'}
-      remedy: {en: 'Read the rest of the line. For "Connection refused" or a timeout check server-addr, and run on this host: curl -i http://HOST:8848/nacos/. For 403 set username and password. For 500 or 503 read logs/nacos.log of the server.', zh: '查看该行的后半部分。Connection refused 或超时：检查 server-addr，并在本机执行 curl -i http://HOST:8848/nacos/。403：配置用户名和密码。500 或 503：查看服务端的 logs/nacos.log。'}
+      remedy: {en: 'Read the rest of the line. For "Connection refused" or a timeout check server-addr, and run on {this-host}: curl -i http://HOST:8848/nacos/. For 403 set username and password. For 500 or 503 read logs/nacos.log of the server.', zh: '查看该行的后半部分。Connection refused 或超时：检查 server-addr，并在{this-host}执行 curl -i http://HOST:8848/nacos/。403：配置用户名和密码。500 或 503：查看服务端的 logs/nacos.log。'}
     source: {class: 'NamingProxy, ClientWorker', versions: 'all'}
     samples:
       - line: 'failed to req API'

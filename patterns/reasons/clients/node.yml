@@ -7,7 +7,7 @@ patterns:
       severity: warning
       title: {en: 'a Node.js program got an answer that is not HTTP', zh: 'Node.js 程序收到的响应不是 HTTP'}
       cause: {en: 'The address has the gRPC port (9848), or http where the server wants https.', zh: '地址使用了 gRPC 端口（9848），或服务端要求 https 而使用了 http。'}
-      remedy: {en: 'Check that serverAddr or serverList has the main port, 8848. If it has, try curl -i with the same address from this host, and look for a proxy, a restart of the server, or http in place of https.', zh: '确认 serverAddr 或 serverList 中写的是主端口 8848。若无误，在本机用 curl -i 访问同一地址，并排查代理、服务端重启，以及是否把 https 写成了 http。'}
+      remedy: {en: 'Check that serverAddr or serverList has the main port, 8848. If it has, try curl -i with the same address from {this-host}, and look for a proxy, a restart of the server, or http in place of https.', zh: '确认 serverAddr 或 serverList 中写的是主端口 8848。若无误，在{this-host}用 curl -i 访问同一地址，并排查代理、服务端重启，以及是否把 https 写成了 http。'}
     source: {class: 'Node.js', versions: 'all'}
     samples:
       - line: 'Error: Parse Error: Expected HTTP/'

@@ -714,7 +714,7 @@ patterns:
       severity: info
       title: {en: 'there is no connection to that node yet', zh: '与该节点尚未建立连接'}
       cause: {en: 'The node was just added, or does not answer on port 9849 (8848 + 1001).', zh: '它刚加入集群，或其 9849 端口（8848 + 1001）没有响应。'}
-      remedy: {en: 'Check that it runs and that this host reaches its port 9849.', zh: '确认它在运行，且本机能访问其 9849 端口。'}
+      remedy: {en: 'Check that it runs and that {this-host} reaches its port 9849.', zh: '确认它在运行，且{this-host}能访问其 9849 端口。'}
     source: {class: 'ClusterRpcClientProxy', versions: '>=2.0.0', basis: log}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: No rpc client related to member: Member{ip=10.0.0.2}'

@@ -537,7 +537,7 @@ patterns:
       wraps: true
       title: {en: 'this host cannot resolve its own name', zh: '本机无法解析自己的主机名'}
       cause: {en: 'The name that "hostname" prints is neither in /etc/hosts nor in DNS.', zh: 'hostname 输出的名称既不在 /etc/hosts 中，也无法通过 DNS 解析。'}
-      remedy: {en: 'Add it to /etc/hosts with the address of this host, and test it with: hostname -i', zh: '把该名称和本机地址写入 /etc/hosts，并用 hostname -i 验证。'}
+      remedy: {en: 'Add it to /etc/hosts with the address of {this-host}, and test it with: hostname -i', zh: '把该名称和{this-host}地址写入 /etc/hosts，并用 hostname -i 验证。'}
     source: {class: 'InetUtils', versions: 'all'}
     samples:
       - line: 'get local host address error'

@@ -64,7 +64,7 @@ patterns:
       severity: warning
       title: {en: 'a packet could not be sent, because the name of its receiver is not resolved', zh: '数据包无法发送：接收方的主机名未能解析'}
       cause: {en: 'A client of 1.x whose host does not know its own name calls itself "resolve_failed". It gets changes by polling, about ten seconds later.', zh: '1.x 客户端所在主机无法解析自身主机名时会自称 resolve_failed。它只能靠定时查询，约十秒后得知变更。'}
-      remedy: {en: 'In an application, check the host name that it sends to. On a Nacos server it is usually a push to an old client. On the host of that application write its name into /etc/hosts, or update its Nacos client to 2.x. The access log has the host: grep resolve_failed.', zh: '若在应用中，请检查发送目标的主机名。在 Nacos 服务端，通常是向旧客户端推送。在该应用所在主机的 /etc/hosts 中写入自身主机名，或把其 Nacos 客户端升级到 2.x。在访问日志中 grep resolve_failed 可找到该主机。'}
+      remedy: {en: 'In an application, check the host name that it sends to. {server-only}On a Nacos server it is usually a push to an old client. On the host of that application write its name into /etc/hosts, or update its Nacos client to 2.x. The access log has the host: grep resolve_failed.', zh: '若在应用中，请检查发送目标的主机名。{server-only}在 Nacos 服务端，通常是向旧客户端推送。在该应用所在主机的 /etc/hosts 中写入自身主机名，或把其 Nacos 客户端升级到 2.x。在访问日志中 grep resolve_failed 可找到该主机。'}
       see: https://github.com/alibaba/nacos/issues/11700
     source: {class: 'PushService, UdpConnector', versions: 'all'}
     samples:

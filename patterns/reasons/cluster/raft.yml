@@ -118,7 +118,7 @@ patterns:
       severity: critical
       title: {en: 'raft does not start because the server calls itself 0.0.0.0', zh: '服务端地址为 0.0.0.0，Raft 无法启动'}
       cause: {en: 'nacos.server.ip (in containers NACOS_SERVER_IP) says 0.0.0.0. Other nodes could never reach this one by that address.', zh: 'nacos.server.ip（容器中为 NACOS_SERVER_IP）填写了 0.0.0.0，其他节点无法用该地址访问本节点。'}
-      remedy: {en: 'Set it to the real address of this host, the same as in cluster.conf, or remove the setting. Then restart.', zh: '改为本机真实地址（与 cluster.conf 一致），或删除该配置，然后重启。'}
+      remedy: {en: 'Set it to the real address of {this-host}, the same as in cluster.conf, or remove the setting. Then restart.', zh: '改为{this-host}真实地址（与 cluster.conf 一致），或删除该配置，然后重启。'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Node can''t started from IP_ANY.'
@@ -555,7 +555,7 @@ patterns:
       wraps: true
       title: {en: 'an error came up while Nacos started raft or used its log', zh: 'Nacos 在启动 Raft 或读写 Raft 日志时出错'}
       cause: {en: 'Port 7848 is taken, the files in data/protocol/raft are damaged or in use, or the node does not find its own address in the list of the nodes.', zh: '7848 端口被占用、data/protocol/raft 中的文件损坏或被占用，或节点在集群列表中找不到自己的地址。'}
-      remedy: {en: 'Read the first ERROR in logs/alipay-jraft.log. End any other Nacos on this host that uses the same port or directory (jps -l). In a cluster, conf/cluster.conf has to list an address that this node has (ip addr).', zh: '先看 logs/alipay-jraft.log 中的第一条 ERROR。结束本机上占用同一端口或目录的其它 Nacos（jps -l）。集群模式下，conf/cluster.conf 须包含本节点实际拥有的地址（ip addr）。'}
+      remedy: {en: 'Read the first ERROR in logs/alipay-jraft.log. End any other Nacos on {this-host} that uses the same port or directory (jps -l). In a cluster, conf/cluster.conf has to list an address that this node has (ip addr).', zh: '先看 logs/alipay-jraft.log 中的第一条 ERROR。结束{this-host}上占用同一端口或目录的其它 Nacos（jps -l）。集群模式下，conf/cluster.conf 须包含本节点实际拥有的地址（ip addr）。'}
     source: {class: 'JRaft', versions: 'all'}
     samples:
       - line: 'at com.alipay.sofa.jraft.core.NodeImpl.init(NodeImpl.java:930)'

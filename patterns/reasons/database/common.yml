@@ -20,7 +20,7 @@ patterns:
       severity: critical
       title: {en: 'the driver {name} for the database is missing', zh: '缺少数据库驱动 {name}'}
       cause: {en: 'Nacos includes only the MySQL driver. An application needs the one of its database in the pom.', zh: 'Nacos 只自带 MySQL 驱动；应用则需在 pom 中引入对应驱动。'}
-      remedy: {en: 'In an application add the driver to the pom, or its jar file to the class path (Seata server: lib/). On a Nacos server copy the jar file into plugins/ (in containers /home/nacos/plugins), beside the datasource plugin for this database, and restart.', zh: '应用：在 pom 中添加该驱动，或把 jar 放入类路径（Seata Server 为 lib/）。在 Nacos 服务端，把驱动 jar 与该数据库的数据源插件一起放入 plugins/（容器中为 /home/nacos/plugins），然后重启。'}
+      remedy: {en: 'In an application add the driver to the pom, or its jar file to the class path (Seata server: lib/). {server-only}On a Nacos server copy the jar file into plugins/ (in containers /home/nacos/plugins), beside the datasource plugin for this database, and restart.', zh: '应用：在 pom 中添加该驱动，或把 jar 放入类路径（Seata Server 为 lib/）。{server-only}在 Nacos 服务端，把驱动 jar 与该数据库的数据源插件一起放入 plugins/（容器中为 /home/nacos/plugins），然后重启。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.lang.ClassNotFoundException: dm.jdbc.driver.DmDriver'
@@ -143,7 +143,7 @@ patterns:
       severity: warning
       title: {en: 'a value is too long for its column in the database ({name})', zh: '写入的内容超过数据库列的长度（{name}）'}
       cause: {en: 'The program writes a longer value than the column allows. The table may come from an older version of the program.', zh: '程序写入的值超出了列的长度。表结构可能来自该程序的旧版本。'}
-      remedy: {en: 'Widen the column, or shorten what is written. On a Nacos server conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql) says how wide it must be.', zh: '加宽该列，或缩短写入的内容。在 Nacos 服务端，列宽以所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）为准。'}
+      remedy: {en: 'Widen the column, or shorten what is written. {server-only}On a Nacos server conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql) says how wide it must be.', zh: '加宽该列，或缩短写入的内容。{server-only}在 Nacos 服务端，列宽以所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）为准。'}
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.jdbc.exceptions.MysqlDataTruncation: Data truncation: Data too long for column ''content'' at row 1'
@@ -159,7 +159,7 @@ patterns:
       until: [client-reached.database]
       title: {en: 'the database that the JDBC address names does not exist', zh: 'JDBC 地址中指定的数据库不存在'}
       cause: {en: 'The database server was reached, but has no database of that name.', zh: '数据库服务器可达，但其中没有该名称的数据库。'}
-      remedy: {en: 'Create it (CREATE DATABASE … DEFAULT CHARACTER SET utf8mb4) and run the SQL script of the program in it, or correct its name in the address. On a Nacos server the address is db.url.0, and the script is conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql).', zh: '创建该数据库（CREATE DATABASE … DEFAULT CHARACTER SET utf8mb4）并在其中执行程序的 SQL 脚本，或修正地址中的名称。在 Nacos 服务端，地址为 db.url.0，脚本为所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）。'}
+      remedy: {en: 'Create it (CREATE DATABASE … DEFAULT CHARACTER SET utf8mb4) and run the SQL script of the program in it, or correct its name in the address. {server-only}On a Nacos server the address is db.url.0, and the script is conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql).', zh: '创建该数据库（CREATE DATABASE … DEFAULT CHARACTER SET utf8mb4）并在其中执行程序的 SQL 脚本，或修正地址中的名称。{server-only}在 Nacos 服务端，地址为 db.url.0，脚本为所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）。'}
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLSyntaxErrorException: Unknown database ''nacos_config'''
@@ -194,7 +194,7 @@ patterns:
       severity: critical
       title: {en: 'the database refuses connections from this host', zh: '数据库拒绝来自本机的连接'}
       cause: {en: 'The user may connect from other hosts only.', zh: '该用户只允许从其他主机连接。'}
-      remedy: {en: 'Allow the user from this host (CREATE USER ''nacos''@''%'' …, pg_hba.conf in PostgreSQL).', zh: '授权该用户从本机连接（CREATE USER ''nacos''@''%'' …，PostgreSQL 为 pg_hba.conf）。'}
+      remedy: {en: 'Allow the user from {this-host} (CREATE USER ''nacos''@''%'' …, pg_hba.conf in PostgreSQL).', zh: '授权该用户从{this-host}连接（CREATE USER ''nacos''@''%'' …，PostgreSQL 为 pg_hba.conf）。'}
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: null,  message from server: "Host ''10.0.0.7'' is not allowed to connect to this MySQL server"'
@@ -225,7 +225,7 @@ patterns:
       severity: critical
       title: {en: 'the database driver {name} is not on the class path', zh: '类路径中没有数据库驱动 {name}'}
       cause: {en: 'Its jar is missing or is not loaded, or the class name is mistyped. A datasource plugin is not the driver, and often does not contain it.', zh: '驱动 jar 缺失或未被加载，或类名写错。数据源插件不是驱动，通常也不包含驱动。'}
-      remedy: {en: 'Check the class name. In an application add the driver to its dependencies and reload the project. On a Nacos server put the jar of the JDBC driver itself into plugins/, beside the datasource plugin, and restart. If it is there, check that the java command has -Dloader.path with that directory: startup.sh sets it, but some images and scripts do not.', zh: '核对类名。应用：在依赖中加入该驱动并重新加载项目。在 Nacos 服务端，把 JDBC 驱动自身的 jar 与数据源插件一起放入 plugins/ 后重启。若已放入，确认 java 命令的 -Dloader.path 包含该目录（startup.sh 会设置，部分镜像和自写脚本没有）。'}
+      remedy: {en: 'Check the class name. In an application add the driver to its dependencies and reload the project. {server-only}On a Nacos server put the jar of the JDBC driver itself into plugins/, beside the datasource plugin, and restart. If it is there, check that the java command has -Dloader.path with that directory: startup.sh sets it, but some images and scripts do not.', zh: '核对类名。应用：在依赖中加入该驱动并重新加载项目。{server-only}在 Nacos 服务端，把 JDBC 驱动自身的 jar 与数据源插件一起放入 plugins/ 后重启。若已放入，确认 java 命令的 -Dloader.path 包含该目录（startup.sh 会设置，部分镜像和自写脚本没有）。'}
     source: {class: 'HikariCP, Spring Boot', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalStateException: Cannot load driver class: org.postgresql.Driver'
@@ -241,7 +241,7 @@ patterns:
       severity: critical
       title: {en: 'there is no driver for the database', zh: '没有该数据库的驱动'}
       cause: {en: 'The address db.url.0 is empty or mistyped, or the driver is not there. Nacos includes only the MySQL driver. In an application it often means that its configuration did not come from Nacos.', zh: 'db.url.0 为空或写错，或没有驱动。Nacos 只自带 MySQL 驱动。若是应用，通常说明没有从 Nacos 读到配置。'}
-      remedy: {en: 'In an application, spring.datasource.url is usually missing because its configuration did not come from Nacos: check dataId, group, namespace, and spring.config.import or bootstrap.yml. On a Nacos server check db.url.0; for a database other than MySQL put its driver into plugins/ and name its class in db.pool.config.driverClassName.', zh: '应用中多是没有从 Nacos 读到配置，导致缺少 spring.datasource.url：请检查 dataId、group、命名空间，以及 spring.config.import 或 bootstrap.yml。在 Nacos 服务端，请检查 db.url.0；使用 MySQL 以外的数据库时，把驱动放入 plugins/，并在 db.pool.config.driverClassName 中写明类名。'}
+      remedy: {en: 'In an application, spring.datasource.url is usually missing because its configuration did not come from Nacos: check dataId, group, namespace, and spring.config.import or bootstrap.yml. {server-only}On a Nacos server check db.url.0; for a database other than MySQL put its driver into plugins/ and name its class in db.pool.config.driverClassName.', zh: '应用中多是没有从 Nacos 读到配置，导致缺少 spring.datasource.url：请检查 dataId、group、命名空间，以及 spring.config.import 或 bootstrap.yml。{server-only}在 Nacos 服务端，请检查 db.url.0；使用 MySQL 以外的数据库时，把驱动放入 plugins/，并在 db.pool.config.driverClassName 中写明类名。'}
     source: {class: 'HikariCP, Spring Boot', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: No suitable driver'
@@ -296,7 +296,7 @@ patterns:
       wraps: true
       title: {en: 'the program failed while it logged in to its database', zh: '程序在登录数据库时失败'}
       cause: {en: 'The driver failed while it logged in. Most often the database refuses the user, the password or the client host.', zh: '这些行是驱动登录数据库的位置。通常是用户名、密码或来源主机被拒绝。'}
-      remedy: {en: 'On this host, log in with the database client and the same user and password. The exact reason is in the last "Caused by".', zh: '在本机用数据库客户端以相同账号登录验证。具体原因见最后一个 Caused by。'}
+      remedy: {en: 'On {this-host}, log in with the database client and the same user and password. The exact reason is in the last "Caused by".', zh: '在{this-host}用数据库客户端以相同账号登录验证。具体原因见最后一个 Caused by。'}
     source: {class: 'MySQL Connector/J, PostgreSQL', versions: 'all'}
     samples:
       - line: 'at com.mysql.cj.protocol.a.NativeAuthenticationProvider.proceedHandshakeWithPluggableAuthentication(NativeAuthenticationProvider.java:523)'
@@ -310,7 +310,7 @@ patterns:
       wraps: true
       title: {en: 'the program gets no connection to its database', zh: '程序无法获得数据库连接'}
       cause: {en: 'The database does not answer or refuses the login, or all connections are in use.', zh: '数据库没有响应、拒绝登录，或连接已全部占用。'}
-      remedy: {en: 'Log in by hand from this host with the settings of the program. The exact reason is in the last "Caused by".', zh: '在本机用程序的配置手工登录数据库。具体原因见最后一个 Caused by。'}
+      remedy: {en: 'Log in by hand from {this-host} with the settings of the program. The exact reason is in the last "Caused by".', zh: '在{this-host}用程序的配置手工登录数据库。具体原因见最后一个 Caused by。'}
     source: {class: 'Hikari', versions: 'all'}
     samples:
       - line: 'at com.zaxxer.hikari.pool.HikariPool.createTimeoutException(HikariPool.java:696)'
@@ -428,7 +428,7 @@ patterns:
       follows: [nacos-persistence.master-down]
       title: {en: 'a connection to the database was found closed', zh: '发现数据库连接已被关闭'}
       cause: {en: 'The pool kept the connection longer than the other end allows. The pool opens a new one, so a single line does no harm.', zh: '连接池保留连接的时间超过了对端限制。它会新建连接，偶尔出现无害。'}
-      remedy: {en: 'Check that the database runs and that this host reaches it. If so, it or a firewall closes idle connections: set db.pool.config.maxLifetime=600000 in conf/application.properties, less than wait_timeout of the database. In an application that is spring.datasource.hikari.max-lifetime.', zh: '请先确认数据库在运行且本机可以访问。若是，则是数据库或防火墙关闭了空闲连接：请在 conf/application.properties 中设置 db.pool.config.maxLifetime=600000，使其小于数据库的 wait_timeout。应用中对应的是 spring.datasource.hikari.max-lifetime。'}
+      remedy: {en: 'Check that the database runs and that {this-host} reaches it. If so, it or a firewall closes idle connections: set db.pool.config.maxLifetime=600000 in conf/application.properties, less than wait_timeout of the database. In an application that is spring.datasource.hikari.max-lifetime.', zh: '请先确认数据库在运行且{this-host}可以访问。若是，则是数据库或防火墙关闭了空闲连接：请在 conf/application.properties 中设置 db.pool.config.maxLifetime=600000，使其小于数据库的 wait_timeout。应用中对应的是 spring.datasource.hikari.max-lifetime。'}
       see: https://github.com/alibaba/nacos/issues/11317
     source: {class: 'HikariCP, MySQL Connector/J', versions: 'all'}
     samples:
@@ -574,7 +574,7 @@ patterns:
       until: [client-reached.database]
       title: {en: 'the name {name} of the database cannot be resolved', zh: '无法解析数据库的主机名 {name}'}
       cause: {en: 'The container of the database does not run or is in another Docker network or Kubernetes namespace, or the name is mistyped. The name of a container is not known outside of its network.', zh: '数据库容器未运行，或位于另一个 Docker 网络、Kubernetes 命名空间；也可能是名称写错。容器名在其网络之外无法解析。'}
-      remedy: {en: 'With Docker, start the database and put both containers into one network ("docker network inspect NETWORK" lists its members). Otherwise write an address that this host knows into db.url.0 (image of Nacos: MYSQL_SERVICE_HOST; application: spring.datasource.url); in Kubernetes that is SERVICE.NAMESPACE.', zh: '使用 Docker 时，启动数据库，并把两个容器加入同一网络（docker network inspect 网络名 可列出成员）。否则在 db.url.0（Nacos 镜像为 MYSQL_SERVICE_HOST，应用为 spring.datasource.url）中填写本机可解析的地址；Kubernetes 中为 服务名.命名空间。'}
+      remedy: {en: 'With Docker, start the database and put both containers into one network ("docker network inspect NETWORK" lists its members). Otherwise write an address that {this-host} knows into db.url.0 (image of Nacos: MYSQL_SERVICE_HOST; application: spring.datasource.url); in Kubernetes that is SERVICE.NAMESPACE.', zh: '使用 Docker 时，启动数据库，并把两个容器加入同一网络（docker network inspect 网络名 可列出成员）。否则在 db.url.0（Nacos 镜像为 MYSQL_SERVICE_HOST，应用为 spring.datasource.url）中填写{this-host}可解析的地址；Kubernetes 中为 服务名.命名空间。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.net.UnknownHostException: mariadb'
@@ -641,7 +641,7 @@ patterns:
       until: [client-reached.database]
       title: {en: 'the program gets no working connection to the database', zh: '程序无法获得可用的数据库连接'}
       cause: {en: 'The database is not running, or this host cannot reach it. Other causes: the TLS handshake fails, an idle connection was closed, or all connections are in use.', zh: '数据库未运行或本机访问不到；也可能是 TLS 握手失败、空闲连接被断开，或连接已用尽。'}
-      remedy: {en: 'Check that the database runs, and try the address in db.url.0 (application: spring.datasource.url) from this host with its own client. If both start together, start the program only when the database is ready. If that works, read the last "Caused by"; MySQL 8 needs Connector/J 8, which Nacos before 1.3.1 lacks. "Connection is not available" without one means that the pool is used up: look for slow statements (SHOW PROCESSLIST). If it happens only after idle time, set maxLifetime of the pool below wait_timeout.', zh: '确认数据库在运行，并在本机用数据库客户端连接 db.url.0（应用为 spring.datasource.url）中的地址。若两者同时启动，请等数据库就绪后再启动程序。若能连上，查看最后一个 Caused by；MySQL 8 需要 Connector/J 8，1.3.1 之前的 Nacos 不带该驱动。若只有 Connection is not available 而没有 Caused by，说明连接池已用尽，请排查慢语句（SHOW PROCESSLIST）。若只在空闲后出现，把连接池的 maxLifetime 设得小于 wait_timeout。'}
+      remedy: {en: 'Check that the database runs, and try the address in db.url.0 (application: spring.datasource.url) from {this-host} with its own client. If both start together, start the program only when the database is ready. If that works, read the last "Caused by"; MySQL 8 needs Connector/J 8, which Nacos before 1.3.1 lacks. "Connection is not available" without one means that the pool is used up: look for slow statements (SHOW PROCESSLIST). If it happens only after idle time, set maxLifetime of the pool below wait_timeout.', zh: '确认数据库在运行，并在{this-host}用数据库客户端连接 db.url.0（应用为 spring.datasource.url）中的地址。若两者同时启动，请等数据库就绪后再启动程序。若能连上，查看最后一个 Caused by；MySQL 8 需要 Connector/J 8，1.3.1 之前的 Nacos 不带该驱动。若只有 Connection is not available 而没有 Caused by，说明连接池已用尽，请排查慢语句（SHOW PROCESSLIST）。若只在空闲后出现，把连接池的 maxLifetime 设得小于 wait_timeout。'}
     source: {class: 'MySQL Connector/J, HikariCP', versions: 'all'}
     samples:
       - line: 'Connection is not available, request timed out'
@@ -706,7 +706,7 @@ patterns:
         reasons.host-unknown]
       title: {en: 'the database failed a check of Nacos', zh: '数据库未通过 Nacos 的检查'}
       cause: {en: 'The database is down or cannot be reached from this node. Nacos tests it every 10 s.', zh: '数据库已停止，或本节点访问不到。Nacos 每 10 秒检查一次。'}
-      remedy: {en: 'Check that the database runs and that this host reaches it; the error is in logs/config-fatal.log or logs/nacos-persistence.log. If configurations can still be published, the check itself fails: see that the table config_info_beta exists (3.x: config_info_gray); 2.3.0 also fails while it is empty.', zh: '确认数据库在运行且本机可达；具体错误见 logs/config-fatal.log 或 logs/nacos-persistence.log。若仍能发布配置，则是检查本身失败：请确认 config_info_beta 表存在（3.x 为 config_info_gray）；2.3.0 在该表为空时也会失败。'}
+      remedy: {en: 'Check that the database runs and that {this-host} reaches it; the error is in logs/config-fatal.log or logs/nacos-persistence.log. If configurations can still be published, the check itself fails: see that the table config_info_beta exists (3.x: config_info_gray); 2.3.0 also fails while it is empty.', zh: '确认数据库在运行且{this-host}可达；具体错误见 logs/config-fatal.log 或 logs/nacos-persistence.log。若仍能发布配置，则是检查本身失败：请确认 config_info_beta 表存在（3.x 为 config_info_gray）；2.3.0 在该表为空时也会失败。'}
       unless: [application]
     source: {class: 'ExternalDataSourceServiceImpl', versions: 'all'}
     samples:

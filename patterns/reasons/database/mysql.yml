@@ -123,7 +123,7 @@ patterns:
       severity: warning
       title: {en: 'a number is too large for the column {name}', zh: '数值超出列 {name} 的范围'}
       cause: {en: 'The column was made for smaller numbers than the program writes. In Nacos it happens when the tables were not made by its own script.', zh: '该列的类型小于程序写入的数值。在 Nacos 中，通常是因为没有用自带脚本建表。'}
-      remedy: {en: 'Correct the value, or widen the column: ALTER TABLE … MODIFY {name} bigint(20) …. On a Nacos server compare it with conf/mysql-schema.sql (ids are bigint).', zh: '请修正该值，或加宽该列：ALTER TABLE … MODIFY {name} bigint(20) …。在 Nacos 服务端，与 conf/mysql-schema.sql 对照（id 均为 bigint）。'}
+      remedy: {en: 'Correct the value, or widen the column: ALTER TABLE … MODIFY {name} bigint(20) …. {server-only}On a Nacos server compare it with conf/mysql-schema.sql (ids are bigint).', zh: '请修正该值，或加宽该列：ALTER TABLE … MODIFY {name} bigint(20) …。{server-only}在 Nacos 服务端，与 conf/mysql-schema.sql 对照（id 均为 bigint）。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.jdbc.exceptions.MysqlDataTruncation: Data truncation: Out of range value for column ''id'' at row 1'
@@ -357,7 +357,7 @@ patterns:
       severity: critical
       title: {en: 'MySQL does not answer at its local socket', zh: '无法通过本机 socket 连接 MySQL'}
       cause: {en: 'MySQL is stopped, still starts, or has its socket at another path. mysql without -h looks for a database on its own host. In a container that is the container.', zh: 'MySQL 已停止、仍在启动，或 socket 在其他路径。mysql 不带 -h 时只连接本机，容器中即该容器自身。'}
-      remedy: {en: 'Start MySQL, or name its host: mysql -h db.example -P 3306 -p -u nacos. If it runs on this host or in Docker, write 127.0.0.1 as its host, not localhost.', zh: '启动 MySQL，或指定主机：mysql -h 主机 -P 3306 -p -u nacos。若它运行在本机或 Docker 中，主机写 127.0.0.1，不要写 localhost。'}
+      remedy: {en: 'Start MySQL, or name its host: mysql -h db.example -P 3306 -p -u nacos. If it runs on {this-host} or in Docker, write 127.0.0.1 as its host, not localhost.', zh: '启动 MySQL，或指定主机：mysql -h 主机 -P 3306 -p -u nacos。若它运行在{this-host}或 Docker 中，主机写 127.0.0.1，不要写 localhost。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 2002 (HY000): Can''t connect to local MySQL server through socket ''/var/run/mysqld/mysqld.sock'' (2)'
@@ -441,7 +441,7 @@ patterns:
       severity: warning
       title: {en: 'MySQL does not understand a statement', zh: 'MySQL 无法识别某条语句'}
       cause: {en: 'The words after "near" are where it stopped. In a script a semicolon or a bracket is missing there, or MySQL is older than the script. In an application its own SQL is wrong.', zh: 'near 后面的文字是出错位置。脚本中通常是该处缺少分号或括号，或 MySQL 比脚本旧；应用中则是其自身的 SQL 有误。'}
-      remedy: {en: 'Correct the statement that the log shows beside this line, at the place behind "near": often an empty IN (), or a reserved word as a name. On a Nacos server run conf/mysql-schema.sql of its own version unchanged, with MySQL 5.7 or 8.', zh: '请修正日志里该行附近的 SQL，出错位置在 near 之后：常见的是空的 IN ()，或用保留字作名称。在 Nacos 服务端，建表请用对应版本自带的 conf/mysql-schema.sql，不做修改，数据库为 MySQL 5.7 或 8。'}
+      remedy: {en: 'Correct the statement that the log shows beside this line, at the place behind "near": often an empty IN (), or a reserved word as a name. {server-only}On a Nacos server run conf/mysql-schema.sql of its own version unchanged, with MySQL 5.7 or 8.', zh: '请修正日志里该行附近的 SQL，出错位置在 near 之后：常见的是空的 IN ()，或用保留字作名称。{server-only}在 Nacos 服务端，建表请用对应版本自带的 conf/mysql-schema.sql，不做修改，数据库为 MySQL 5.7 或 8。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 1064 (42000) at line 31: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '')'' at line 4'
@@ -511,7 +511,7 @@ patterns:
       severity: notice
       title: {en: 'no database connection was available for a change', zh: '执行修改时无法获得数据库连接'}
       cause: {en: 'The database is down, refuses the login, or all connections are in use. The line "Caused by" below says which.', zh: '数据库不可用、拒绝登录或连接已全部占用，下方的 Caused by 行会说明是哪一种。'}
-      remedy: {en: 'Try from this host: mysql -p -u USER -h db.example -P 3306. If that works, see SHOW FULL PROCESSLIST for sessions that hold the connections.', zh: '在本机测试 mysql -p -u 用户 -h 主机 -P 3306。若能登录，用 SHOW FULL PROCESSLIST 查看占用连接的会话。'}
+      remedy: {en: 'Try from {this-host}: mysql -p -u USER -h db.example -P 3306. If that works, see SHOW FULL PROCESSLIST for sessions that hold the connections.', zh: '在{this-host}测试 mysql -p -u 用户 -h 主机 -P 3306。若能登录，用 SHOW FULL PROCESSLIST 查看占用连接的会话。'}
       wraps: true
     source: {class: 'Spring JDBC', versions: 'all'}
     samples:
@@ -590,7 +590,7 @@ patterns:
       severity: notice
       title: {en: 'the program could not open its first connection to the database', zh: '程序无法建立第一个数据库连接'}
       cause: {en: 'The database does not answer, or refuses the login. The lines below say which.', zh: '数据库没有响应或拒绝登录，具体原因见下方各行。'}
-      remedy: {en: 'Try from this host: mysql -h db.example -P 3306 -u USER -p', zh: '在本机测试 mysql -h 主机 -P 3306 -u 用户 -p'}
+      remedy: {en: 'Try from {this-host}: mysql -h db.example -P 3306 -u USER -p', zh: '在{this-host}测试 mysql -h 主机 -P 3306 -u 用户 -p'}
       wraps: true
     source: {class: 'Hikari', versions: 'all'}
     samples:
@@ -603,7 +603,7 @@ patterns:
       severity: critical
       title: {en: 'the column {name} of the database needs a value, and the program sends none', zh: '数据库的列 {name} 必须有值，而程序没有提供'}
       cause: {en: 'The tables are those of another version, older or newer, the column was added by hand as NOT NULL, or it was copied without AUTO_INCREMENT. Configurations cannot be published.', zh: '表结构属于其他版本（更旧或更新）、该列是手动以 NOT NULL 添加的，或复制时丢失了 AUTO_INCREMENT。配置无法发布。'}
-      remedy: {en: 'If {name} is an id, give it AUTO_INCREMENT; otherwise let it be NULL or give it a default, in every table that has it. An application can also set the value before it inserts the row. On a Nacos server compare the tables with conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql).', zh: '若 {name} 是 id 列，加上 AUTO_INCREMENT；否则在所有含该列的表中允许它为 NULL 或设置默认值。应用也可以在插入前给该字段赋值。在 Nacos 服务端，对照所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）核对表结构。'}
+      remedy: {en: 'If {name} is an id, give it AUTO_INCREMENT; otherwise let it be NULL or give it a default, in every table that has it. An application can also set the value before it inserts the row. {server-only}On a Nacos server compare the tables with conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql).', zh: '若 {name} 是 id 列，加上 AUTO_INCREMENT；否则在所有含该列的表中允许它为 NULL 或设置默认值。应用也可以在插入前给该字段赋值。{server-only}在 Nacos 服务端，对照所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）核对表结构。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/10712
     source: {class: 'MySQL', versions: 'all'}
@@ -728,7 +728,7 @@ patterns:
       wraps: true
       title: {en: 'the program gets no connection to its MySQL', zh: '程序无法连接到 MySQL'}
       cause: {en: 'The driver failed while it opened the connection. The reason is in the last line that begins with "Caused by".', zh: '这些行是驱动建立连接的位置，连接在此失败。具体原因见最后一个以 Caused by 开头的行。'}
-      remedy: {en: 'Try from this host: nc -vz HOST 3306. The address is db.url.0 on a Nacos server (in containers MYSQL_SERVICE_HOST), spring.datasource.url in an application.', zh: '在本机测试 nc -vz 主机 3306。地址在 Nacos 服务端为 db.url.0（容器中为 MYSQL_SERVICE_HOST），应用中为 spring.datasource.url。'}
+      remedy: {en: 'Try from {this-host}: nc -vz HOST 3306. The address is db.url.0 on a Nacos server (in containers MYSQL_SERVICE_HOST), spring.datasource.url in an application.', zh: '在{this-host}测试 nc -vz 主机 3306。地址在 Nacos 服务端为 db.url.0（容器中为 MYSQL_SERVICE_HOST），应用中为 spring.datasource.url。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'at com.mysql.cj.protocol.StandardSocketFactory.connect(StandardSocketFactory.java:153)'
@@ -824,7 +824,7 @@ patterns:
       severity: critical
       title: {en: 'the column {name} is missing in the database', zh: '数据库缺少列 {name}'}
       cause: {en: 'The tables come from an older version.', zh: '数据库的表结构属于旧版本。'}
-      remedy: {en: 'Compare the tables with the SQL script of the program and add what is missing. On a Nacos server that is conf/mysql-schema.sql of the installed version.', zh: '对照程序的 SQL 脚本，补上缺少的列。在 Nacos 服务端，脚本为所装版本的 conf/mysql-schema.sql。'}
+      remedy: {en: 'Compare the tables with the SQL script of the program and add what is missing. {server-only}On a Nacos server that is conf/mysql-schema.sql of the installed version.', zh: '对照程序的 SQL 脚本，补上缺少的列。{server-only}在 Nacos 服务端，脚本为所装版本的 conf/mysql-schema.sql。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLSyntaxErrorException: Unknown column ''encrypted_data_key'' in ''field list'''
@@ -860,7 +860,7 @@ patterns:
       until: [client-reached.database]
       title: {en: 'the database refuses user or password', zh: '数据库拒绝用户名或密码'}
       cause: {en: 'db.user.0 and db.password.0 do not match the database account, or that user is not allowed to connect from this host.', zh: 'db.user.0 与 db.password.0 不正确，或该用户不允许从本机连接。'}
-      remedy: {en: 'Try the same user and password with the mysql client on this host; grant the user access from it. If that works, the program sends other values: check db.user.0 and db.password.0 (containers: MYSQL_SERVICE_*; application: spring.datasource.username and .password). In YAML put the password in quotes.', zh: '在本机用 mysql 客户端以相同用户名和密码测试，并授权该用户从本机访问。若能登录，说明程序发送的值不同：检查 db.user.0 和 db.password.0（容器：MYSQL_SERVICE_*；应用：spring.datasource.username 和 .password）。YAML 中的密码请加引号。'}
+      remedy: {en: 'Try the same user and password with the mysql client on {this-host}; grant the user access from it. If that works, the program sends other values: check db.user.0 and db.password.0 (containers: MYSQL_SERVICE_*; application: spring.datasource.username and .password). In YAML put the password in quotes.', zh: '在{this-host}用 mysql 客户端以相同用户名和密码测试，并授权该用户从{this-host}访问。若能登录，说明程序发送的值不同：检查 db.user.0 和 db.password.0（容器：MYSQL_SERVICE_*；应用：spring.datasource.username 和 .password）。YAML 中的密码请加引号。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Access denied for user ''nacos''@''10.77.0.1'' (using password: YES)'
@@ -958,7 +958,7 @@ patterns:
       until: [client-reached.database]
       title: {en: 'the database does not accept a new connection', zh: '无法与数据库建立新连接'}
       cause: {en: 'The database is not running or not ready yet, or host or port in its address is wrong. In a container 127.0.0.1 is the container itself.', zh: '数据库未运行或尚未就绪，或地址中的主机、端口有误。容器内的 127.0.0.1 指容器自身。'}
-      remedy: {en: 'Check that the database runs at the host and port of db.url.0 (application: spring.datasource.url): nc -vz HOST PORT from this host or container. "Connection refused" means that nothing listens there: start it or correct the address. A timeout means a firewall or a wrong host. Only if the port answers, look at the TLS settings (useSSL).', zh: '确认数据库运行在 db.url.0（应用为 spring.datasource.url）所写的主机和端口上：在本机或容器内执行 nc -vz 主机 端口。Connection refused 表示该端口没有监听，请启动数据库或修正地址；超时表示有防火墙或主机有误。端口能通时再检查 TLS 设置（useSSL）。'}
+      remedy: {en: 'Check that the database runs at the host and port of db.url.0 (application: spring.datasource.url): nc -vz HOST PORT from {this-host} or container. "Connection refused" means that nothing listens there: start it or correct the address. A timeout means a firewall or a wrong host. Only if the port answers, look at the TLS settings (useSSL).', zh: '确认数据库运行在 db.url.0（应用为 spring.datasource.url）所写的主机和端口上：在{this-host}或容器内执行 nc -vz 主机 端口。Connection refused 表示该端口没有监听，请启动数据库或修正地址；超时表示有防火墙或主机有误。端口能通时再检查 TLS 设置（useSSL）。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'The last packet sent successfully to the server was 0 milliseconds ago. The driver has not received any packets from the server.'

@@ -237,7 +237,7 @@ patterns:
       severity: warning
       title: {en: 'the database refuses a statement that MySQL accepts', zh: '数据库拒绝了 MySQL 可以执行的分组语句'}
       cause: {en: 'It wants each selected column after GROUP BY.', zh: '它要求 SELECT 中的每一列都出现在 GROUP BY 中。'}
-      remedy: {en: 'In Dameng set COMPATIBLE_MODE=4 (MySQL) in dm.ini and restart the database. On a Nacos server use a datasource plugin for this database.', zh: '达梦在 dm.ini 中设置 COMPATIBLE_MODE=4（兼容 MySQL）并重启数据库。在 Nacos 服务端，请使用该数据库对应的数据源插件。'}
+      remedy: {en: 'In Dameng set COMPATIBLE_MODE=4 (MySQL) in dm.ini and restart the database. {server-only}On a Nacos server use a datasource plugin for this database.', zh: '达梦在 dm.ini 中设置 COMPATIBLE_MODE=4（兼容 MySQL）并重启数据库。{server-only}在 Nacos 服务端，请使用该数据库对应的数据源插件。'}
     source: {class: 'Dameng, Oracle', versions: 'all'}
     samples:
       - line: 'dm.jdbc.driver.DMException: 不是 GROUP BY 表达式'
@@ -453,7 +453,7 @@ patterns:
       group: login-other
       title: {en: 'the database refuses user or password', zh: '数据库拒绝用户名或密码'}
       cause: {en: 'db.user.0 and db.password.0 do not match the database account, or the account is locked.', zh: 'db.user.0 与 db.password.0 不正确，或账号被锁定。'}
-      remedy: {en: 'On this host, log in with the database client and the same user and password, then correct them in the settings of the program. A Nacos server has them in conf/application.properties.', zh: '在本机用数据库客户端以相同的用户名和密码登录，然后修正程序的配置。在 Nacos 服务端，配置在 conf/application.properties 中。'}
+      remedy: {en: 'On {this-host}, log in with the database client and the same user and password, then correct them in the settings of the program. {server-only}A Nacos server has them in conf/application.properties.', zh: '在{this-host}用数据库客户端以相同的用户名和密码登录，然后修正程序的配置。{server-only}在 Nacos 服务端，配置在 conf/application.properties 中。'}
     source: {class: 'PostgreSQL, Oracle, SQL Server', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: FATAL: password authentication failed for user "nacos"'
@@ -516,7 +516,7 @@ patterns:
       severity: critical
       title: {en: 'the database does not answer at its address', zh: '数据库地址没有响应'}
       cause: {en: 'The database is not running, listens only on localhost, or is blocked by a firewall. The address is db.url.0 on a Nacos server and spring.datasource.url in an application.', zh: '数据库没有运行、只监听本机，或被防火墙拦截。Nacos 服务端的地址为 db.url.0，应用中为 spring.datasource.url。'}
-      remedy: {en: 'Check that the database runs, and try its address from this host: nc -vz HOST PORT. If it is PostgreSQL, set listen_addresses to ''*'' and allow the host in pg_hba.conf.', zh: '请确认数据库在运行，并在本机测试其地址：nc -vz HOST PORT。若是 PostgreSQL，需把 listen_addresses 设为 ''*''，并在 pg_hba.conf 中允许该主机。'}
+      remedy: {en: 'Check that the database runs, and try its address from {this-host}: nc -vz HOST PORT. If it is PostgreSQL, set listen_addresses to ''*'' and allow the host in pg_hba.conf.', zh: '请确认数据库在运行，并在{this-host}测试其地址：nc -vz HOST PORT。若是 PostgreSQL，需把 listen_addresses 设为 ''*''，并在 pg_hba.conf 中允许该主机。'}
     source: {class: 'PostgreSQL, Kingbase, Dameng, SQL Server, Oracle', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: Connection to 10.0.0.3:5432 refused. Check that the hostname and port are correct'
@@ -588,7 +588,7 @@ patterns:
       severity: warning
       title: {en: 'a statement has names in the back quotes of MySQL, which this database does not accept', zh: '语句中的名称带有 MySQL 的反引号，当前数据库不支持'}
       cause: {en: 'Nacos 2.2.0 to 2.5.0 passes `usage` and `max_size` like this to every datasource plugin when it reads the quotas.', zh: 'Nacos 2.2.0 至 2.5.0 读取容量配额时，会把 `usage` 和 `max_size` 原样传给所有数据源插件。'}
-      remedy: {en: 'In an application take them out of the statement. On a Nacos server: use a datasource plugin that removes the back quotes in its select(). Or update to Nacos 2.5.1 or later with a plugin made for that version.', zh: '若在应用中，请从语句中去掉反引号。在 Nacos 服务端，改用在 select() 中去掉反引号的数据源插件，或升级到 Nacos 2.5.1 及以上并使用对应版本的插件。'}
+      remedy: {en: 'In an application take them out of the statement. {server-only}On a Nacos server: use a datasource plugin that removes the back quotes in its select(). Or update to Nacos 2.5.1 or later with a plugin made for that version.', zh: '若在应用中，请从语句中去掉反引号。{server-only}在 Nacos 服务端，改用在 select() 中去掉反引号的数据源插件，或升级到 Nacos 2.5.1 及以上并使用对应版本的插件。'}
     source: {class: 'TenantCapacityPersistService, GroupCapacityPersistService', versions: '2.2.0–2.5.0'}
     samples:
       - line: 'bad SQL grammar [SELECT id,quota,`usage`,`max_size` FROM group_capacity WHERE group_id = ?]; nested exception is java.sql.SQLException: ORA-00911'
@@ -620,7 +620,7 @@ patterns:
       severity: warning
       title: {en: 'PostgreSQL does not compare values of two different types', zh: 'PostgreSQL 不比较两种不同类型的值'}
       cause: {en: 'A column and its parameter have different types, e.g. text and a number. MySQL converts them by itself, PostgreSQL does not.', zh: '列与参数的类型不同，例如文本与数字。MySQL 会自动转换，PostgreSQL 不会。'}
-      remedy: {en: 'Give the parameter the type of the column, or cast it in the statement. If the parameter is the text, stringtype=unspecified in the database address helps too. On a Nacos server make the tables with the schema file of the datasource plugin.', zh: '让参数与列的类型一致，或在语句中显式转换。若文本一方是参数，也可在连接串中加 stringtype=unspecified。在 Nacos 服务端，请用数据源插件的建表脚本建表。'}
+      remedy: {en: 'Give the parameter the type of the column, or cast it in the statement. If the parameter is the text, stringtype=unspecified in the database address helps too. {server-only}On a Nacos server make the tables with the schema file of the datasource plugin.', zh: '让参数与列的类型一致，或在语句中显式转换。若文本一方是参数，也可在连接串中加 stringtype=unspecified。{server-only}在 Nacos 服务端，请用数据源插件的建表脚本建表。'}
     source: {class: 'PostgreSQL', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: ERROR: operator does not exist: character varying = bigint'
@@ -712,7 +712,7 @@ patterns:
       severity: warning
       title: {en: 'an SQL statement got more values than it has parameters', zh: 'SQL 语句收到的值多于其参数个数'}
       cause: {en: 'On a Nacos server the datasource plugin is usually made for another version.', zh: '在 Nacos 服务端，通常是数据源插件与当前版本不匹配。'}
-      remedy: {en: 'In an application count the ? in the statement; one inside quotes or a comment does not count. On a Nacos server: take the plugin that was made for this version, put it into plugins/ in place of the old one, and restart all nodes.', zh: '若在应用中，请核对语句中 ? 的个数，引号或注释中的不算。在 Nacos 服务端，使用与当前版本对应的插件替换 plugins/ 中的旧插件，并重启所有节点。'}
+      remedy: {en: 'In an application count the ? in the statement; one inside quotes or a comment does not count. {server-only}On a Nacos server: take the plugin that was made for this version, put it into plugins/ in place of the old one, and restart all nodes.', zh: '若在应用中，请核对语句中 ? 的个数，引号或注释中的不算。{server-only}在 Nacos 服务端，使用与当前版本对应的插件替换 plugins/ 中的旧插件，并重启所有节点。'}
     source: {class: 'PostgreSQL', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: The column index is out of range: 3, number of columns: 2.'

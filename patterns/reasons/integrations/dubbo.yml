@@ -431,7 +431,7 @@ patterns:
       wraps: true
       title: {en: 'Dubbo could not use Nacos as its registry', zh: 'Dubbo 无法使用 Nacos 注册中心'}
       cause: {en: 'The last "Caused by" below says why. Most often the gRPC port of Nacos (the main port plus 1000) is not reachable, the address is wrong, or the login is refused.', zh: '原因见下方最后一个 “Caused by”。最常见的是 Nacos 的 gRPC 端口（主端口 +1000）不通、地址有误或登录被拒绝。'}
-      remedy: {en: 'Run on this host: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos or map that port to 9848, also for a NodePort or proxy. If it answers, check username, password and namespace in dubbo.registry.address.', zh: '在本机执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos，或把该端口映射到 9848（NodePort 和代理同样需要）。若能通，检查 dubbo.registry.address 中的用户名、密码和 namespace。'}
+      remedy: {en: 'Run on {this-host}: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos or map that port to 9848, also for a NodePort or proxy. If it answers, check username, password and namespace in dubbo.registry.address.', zh: '在{this-host}执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos，或把该端口映射到 9848（NodePort 和代理同样需要）。若能通，检查 dubbo.registry.address 中的用户名、密码和 namespace。'}
     source: {class: 'Dubbo', versions: 'all'}
     samples:
       - line: 'Can not create registry'
@@ -808,7 +808,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Dubbo cannot connect to Nacos', zh: 'Dubbo 连不上 Nacos'}
       cause: {en: 'The address in dubbo.registry.address (or dubbo.metadata-report.address, dubbo.config-center.address) does not answer on 8848 or 9848. A running server can also report itself as DOWN, e.g. 2.4.0 while raft has no leader.', zh: 'dubbo.registry.address（或 dubbo.metadata-report.address、dubbo.config-center.address）的 8848 或 9848 端口不通。运行中的服务端也可能自报 DOWN，如 2.4.0 在 Raft 没有 Leader 时。'}
-      remedy: {en: 'Run on this host: nc -vz HOST 9848 (the port in your address + 1000; Docker has to publish that one). If it fails, start Nacos or open the port. If it answers, run curl http://HOST:8848/nacos/v1/ns/operator/metrics. For DOWN read logs/alipay-jraft.log of the server. For UP check address and login in all three Dubbo addresses, and the version of nacos-client. If a 3.x server answers 404 or 410, it no longer offers the API that this check uses: upgrade nacos-client, or add nacos.check=false to the addresses.', zh: '在本机执行 nc -vz HOST 9848（地址中的端口 + 1000，Docker 需映射该端口）。不通则启动 Nacos 或放行端口；若能通，执行 curl http://HOST:8848/nacos/v1/ns/operator/metrics。返回 DOWN 则查看服务端的 logs/alipay-jraft.log；返回 UP 则检查 Dubbo 三处地址及账号，以及 nacos-client 的版本。若 3.x 服务端返回 404 或 410，说明它不再提供该检查所用的接口：升级 nacos-client，或在地址中加上 nacos.check=false。'}
+      remedy: {en: 'Run on {this-host}: nc -vz HOST 9848 (the port in your address + 1000; Docker has to publish that one). If it fails, start Nacos or open the port. If it answers, run curl http://HOST:8848/nacos/v1/ns/operator/metrics. For DOWN read logs/alipay-jraft.log of the server. For UP check address and login in all three Dubbo addresses, and the version of nacos-client. If a 3.x server answers 404 or 410, it no longer offers the API that this check uses: upgrade nacos-client, or add nacos.check=false to the addresses.', zh: '在{this-host}执行 nc -vz HOST 9848（地址中的端口 + 1000，Docker 需映射该端口）。不通则启动 Nacos 或放行端口；若能通，执行 curl http://HOST:8848/nacos/v1/ns/operator/metrics。返回 DOWN 则查看服务端的 logs/alipay-jraft.log；返回 UP 则检查 Dubbo 三处地址及账号，以及 nacos-client 的版本。若 3.x 服务端返回 404 或 410，说明它不再提供该检查所用的接口：升级 nacos-client，或在地址中加上 nacos.check=false。'}
       see: https://github.com/alibaba/nacos/issues/6154
     source: {class: 'Dubbo', versions: 'all'}
     samples:

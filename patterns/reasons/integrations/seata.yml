@@ -280,7 +280,7 @@ patterns:
       until: [client-reached.seata]
       title: {en: 'the application cannot connect to a Seata server', zh: '应用连不上 Seata 服务端'}
       cause: {en: 'No server is registered in Nacos in the cluster, group and namespace where the application looks, or its port 8091 does not answer.', zh: '在应用查找的集群、分组和命名空间中没有注册 Seata 服务端，或其 8091 端口没有响应。'}
-      remedy: {en: 'Look for seata-server in the console. If it is there, test its address from this host (nc -vz IP 8091); in Docker set SEATA_IP. If it is missing or the address answers, make seata.registry.nacos (application, group, namespace, cluster) the same on both sides.', zh: '在控制台查找 seata-server。若存在，在本机测试其地址（nc -vz IP 8091），Docker 中需设置 SEATA_IP。若不存在或地址能通，让两端的 seata.registry.nacos（application、group、namespace、cluster）保持一致。'}
+      remedy: {en: 'Look for seata-server in the console. If it is there, test its address from {this-host} (nc -vz IP 8091); in Docker set SEATA_IP. If it is missing or the address answers, make seata.registry.nacos (application, group, namespace, cluster) the same on both sides.', zh: '在控制台查找 seata-server。若存在，在{this-host}测试其地址（nc -vz IP 8091），Docker 中需设置 SEATA_IP。若不存在或地址能通，让两端的 seata.registry.nacos（application、group、namespace、cluster）保持一致。'}
     source: {class: 'Seata', versions: 'all'}
     samples:
       - line: 'no available service ''default'''

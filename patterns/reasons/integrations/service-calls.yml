@@ -172,7 +172,7 @@ patterns:
       follows: [reasons-applications.seata-address, reasons-project-beside.seata-connect]
       title: {en: 'the application cannot reach {peer}', zh: '应用无法访问 {peer}'}
       cause: {en: 'A gateway takes such addresses from the list in Nacos. That instance has ended, or registered an address that is valid only in its own network: that of Docker, of a VPN, or of the computer of a developer.', zh: '网关使用的地址来自 Nacos 的实例列表。实例已停止，或注册了只在自身网络内有效的地址，例如 Docker、VPN 或开发人员的电脑。'}
-      remedy: {en: 'Check whether the program at {peer} still runs, and start it if it should: "Connection refused" usually means that it has ended. If it runs and this host cannot reach it, set spring.cloud.nacos.discovery.ip in that program to an address that others reach, and give developers their own namespace.', zh: '确认 {peer} 上的程序是否仍在运行，需要时启动它：“Connection refused” 通常表示它已停止。若它在运行而本机访问不到，把该程序的 spring.cloud.nacos.discovery.ip 设为其他主机可访问的地址，并让开发环境使用单独的命名空间。'}
+      remedy: {en: 'Check whether the program at {peer} still runs, and start it if it should: "Connection refused" usually means that it has ended. If it runs and {this-host} cannot reach it, set spring.cloud.nacos.discovery.ip in that program to an address that others reach, and give developers their own namespace.', zh: '确认 {peer} 上的程序是否仍在运行，需要时启动它：“Connection refused” 通常表示它已停止。若它在运行而{this-host}访问不到，把该程序的 spring.cloud.nacos.discovery.ip 设为其他主机可访问的地址，并让开发环境使用单独的命名空间。'}
     source: {class: 'Netty', versions: 'all', basis: log}
     samples:
       - line: 'io.netty.channel.ConnectTimeoutException: connection timed out: /192.168.33.1:8083'

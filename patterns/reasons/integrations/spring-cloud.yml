@@ -234,7 +234,7 @@ patterns:
       wraps: true
       title: {en: 'the line shows no server address, which does not prove that none is set', zh: '该行没有显示服务端地址，但不代表地址一定没有配置'}
       cause: {en: 'Either Nacos did not answer, often on port 9848, or server-addr is in a file or profile that is not read. Some versions print "null" here although the address is set.', zh: '可能是 Nacos 没有响应（常见为 9848 端口不通），也可能是 server-addr 写在未被读取的文件或 profile 中。部分版本即使配置了地址，这里也会打印 null。'}
-      remedy: {en: 'Run on this host: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos or open the port. If it answers, read the exception below this line. If the log names 127.0.0.1 or "no server available", set spring.cloud.nacos.discovery.server-addr=nacos.example:8848 in a file of the active profile.', zh: '在本机执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或放行端口；若能通，查看该行下方的异常。若日志中出现 127.0.0.1 或 “no server available”，在生效 profile 的配置文件中设置 spring.cloud.nacos.discovery.server-addr=nacos.example:8848。'}
+      remedy: {en: 'Run on {this-host}: nc -vz HOST 9848 (main port + 1000). If it fails, start Nacos or open the port. If it answers, read the exception below this line. If the log names 127.0.0.1 or "no server available", set spring.cloud.nacos.discovery.server-addr=nacos.example:8848 in a file of the active profile.', zh: '在{this-host}执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或放行端口；若能通，查看该行下方的异常。若日志中出现 127.0.0.1 或 “no server available”，在生效 profile 的配置文件中设置 spring.cloud.nacos.discovery.server-addr=nacos.example:8848。'}
       see: https://github.com/alibaba/spring-cloud-alibaba/issues/3969
     source: {class: 'NacosServiceRegistry', versions: 'all'}
     samples:
@@ -424,7 +424,7 @@ patterns:
       follows: [client-spring.configuration-unread]
       title: {en: 'the setting {name} has no value', zh: '配置项 {name} 没有值'}
       cause: {en: 'A number is expected there, and the placeholder itself was read: no configuration that was loaded has {name}.', zh: '此处需要数字，却读到了占位符本身：已加载的配置中没有 {name}。'}
-      remedy: {en: 'If it is kept in Nacos, compare dataId, group and namespace (its id) with the console. On a Nacos server set the environment variable, or write the number into conf/application.properties.', zh: '若它存放在 Nacos 中，请与控制台核对 dataId、group 和 namespace（填 ID）。在 Nacos 服务端，设置该环境变量，或在 conf/application.properties 中直接写数字。'}
+      remedy: {en: 'If it is kept in Nacos, compare dataId, group and namespace (its id) with the console. {server-only}On a Nacos server set the environment variable, or write the number into conf/application.properties.', zh: '若它存放在 Nacos 中，请与控制台核对 dataId、group 和 namespace（填 ID）。{server-only}在 Nacos 服务端，设置该环境变量，或在 conf/application.properties 中直接写数字。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.lang.NumberFormatException: For input string: "${orders.port}"'
@@ -464,7 +464,7 @@ patterns:
       severity: critical
       title: {en: 'this host has no network interface {name}', zh: '本机没有网卡 {name}'}
       cause: {en: 'spring.cloud.nacos.discovery.network-interface names it, but in containers and on other hosts it has a different name.', zh: 'spring.cloud.nacos.discovery.network-interface 指定了它，但在容器或其他主机上名称不同。'}
-      remedy: {en: 'See "ip addr" for the names on this host. It is better to remove the setting and choose by address: spring.cloud.inetutils.preferred-networks=10.0', zh: '用 ip addr 查看本机网卡名。更好的做法是去掉该配置，改用网段选择：spring.cloud.inetutils.preferred-networks=10.0'}
+      remedy: {en: 'See "ip addr" for the names on {this-host}. It is better to remove the setting and choose by address: spring.cloud.inetutils.preferred-networks=10.0', zh: '用 ip addr 查看{this-host}网卡名。更好的做法是去掉该配置，改用网段选择：spring.cloud.inetutils.preferred-networks=10.0'}
     source: {class: 'NacosDiscoveryProperties', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: no such interface eth1'
@@ -792,7 +792,7 @@ patterns:
       wraps: true
       title: {en: 'the application failed in the last step of its start, most often while it registered at Nacos', zh: '应用在启动的最后阶段失败，通常是注册到 Nacos 时出错'}
       cause: {en: 'Nacos does not answer at port 8848 or 9848, or it refuses the login of the application. The last "Caused by" below says which.', zh: 'Nacos 的 8848 或 9848 端口没有响应，或拒绝了应用的登录。下面最后一个 Caused by 写有具体原因。'}
-      remedy: {en: 'Read the last "Caused by": the port of the application may also be taken. If it names Nacos, run on this host: nc -vz HOST 8848 and nc -vz HOST 9848 (main port + 1000). If both answer, set spring.cloud.nacos.discovery.username and password to a login that works in the console. On a Nacos server look only for a port that is taken: ss -ltnp.', zh: '查看最后一个 Caused by，也可能是应用自身的端口被占用。若指向 Nacos，在本机执行 nc -vz HOST 8848 和 nc -vz HOST 9848（主端口 + 1000）。都能通则用能登录控制台的账号设置 spring.cloud.nacos.discovery.username 和 password。在 Nacos 服务端，只需检查端口是否被占用：ss -ltnp。'}
+      remedy: {en: 'Read the last "Caused by": the port of the application may also be taken. If it names Nacos, run on {this-host}: nc -vz HOST 8848 and nc -vz HOST 9848 (main port + 1000). If both answer, set spring.cloud.nacos.discovery.username and password to a login that works in the console. {server-only}On a Nacos server look only for a port that is taken: ss -ltnp.', zh: '查看最后一个 Caused by，也可能是应用自身的端口被占用。若指向 Nacos，在{this-host}执行 nc -vz HOST 8848 和 nc -vz HOST 9848（主端口 + 1000）。都能通则用能登录控制台的账号设置 spring.cloud.nacos.discovery.username 和 password。{server-only}在 Nacos 服务端，只需检查端口是否被占用：ss -ltnp。'}
       see: https://github.com/yangzongzhuan/RuoYi-Cloud/issues/80
     source: {class: 'Spring, spring-cloud-starter-alibaba-nacos-discovery', versions: 'all'}
     samples:
@@ -957,7 +957,7 @@ patterns:
       topics: [nacos]
       title: {en: 'a class or method of the Nacos client is missing or cannot be loaded', zh: 'Nacos 客户端的某个类或方法缺失或无法加载'}
       cause: {en: 'Java could not use {name}. Most often nacos-client is present, but the calling library needs another version. The class may also have failed to initialise earlier.', zh: 'Java 无法使用 {name}。最常见的是 nacos-client 与使用它的库版本不匹配；也可能是该类此前初始化失败。'}
-      remedy: {en: 'Run "mvn dependency:tree": there must be one nacos-client, in the version that the starter brings, and from 2.1 on no nacos-api or nacos-common next to it. If this is already true, or the line says "Could not initialize class", read the first error in the log. On a Nacos server start once without the jars in plugins/, then use plugins built for this version.', zh: '执行 mvn dependency:tree：应只有一个 nacos-client，版本由 starter 决定，2.1 起不要再单独引入 nacos-api 或 nacos-common。若依赖无误，或该行是 Could not initialize class，请查看日志中的第一条错误。在 Nacos 服务端，先移走 plugins/ 中的 jar 启动一次，再换用为该版本构建的插件。'}
+      remedy: {en: 'Run "mvn dependency:tree": there must be one nacos-client, in the version that the starter brings, and from 2.1 on no nacos-api or nacos-common next to it. If this is already true, or the line says "Could not initialize class", read the first error in the log. {server-only}On a Nacos server start once without the jars in plugins/, then use plugins built for this version.', zh: '执行 mvn dependency:tree：应只有一个 nacos-client，版本由 starter 决定，2.1 起不要再单独引入 nacos-api 或 nacos-common。若依赖无误，或该行是 Could not initialize class，请查看日志中的第一条错误。{server-only}在 Nacos 服务端，先移走 plugins/ 中的 jar 启动一次，再换用为该版本构建的插件。'}
       see: https://github.com/alibaba/spring-cloud-alibaba/issues/2428
     source: {class: 'JVM', versions: 'all'}
     samples:
@@ -1011,7 +1011,7 @@ patterns:
       severity: critical
       title: {en: 'Spring cannot use the settings below {name}', zh: 'Spring 无法使用 {name} 下的配置'}
       cause: {en: 'A value has the wrong type or form, a placeholder in it has no value, or the class that takes it refuses it.', zh: '值的类型或格式不对、其中的占位符没有值，或接收它的类拒绝了该值。'}
-      remedy: {en: 'Read "Reason:" or the last "Caused by" below that line in the log. Correct the value in the configuration that those lines name; in Nacos look at its last change. A Nacos server has its own settings in conf/application.properties and in environment variables.', zh: '请看下方的 Reason: 或最后一个 Caused by，并在其指出的配置中修正该值；若配置在 Nacos 中，查看最近一次变更。在 Nacos 服务端，设置在 conf/application.properties 和环境变量中。'}
+      remedy: {en: 'Read "Reason:" or the last "Caused by" below that line in the log. Correct the value in the configuration that those lines name; in Nacos look at its last change. {server-only}A Nacos server has its own settings in conf/application.properties and in environment variables.', zh: '请看下方的 Reason: 或最后一个 Caused by，并在其指出的配置中修正该值；若配置在 Nacos 中，查看最近一次变更。{server-only}在 Nacos 服务端，设置在 conf/application.properties 和环境变量中。'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: 'org.springframework.boot.context.properties.bind.BindException: Failed to bind properties under ''server.port'' to java.lang.Integer'
@@ -1026,7 +1026,7 @@ patterns:
       follows: [client-spring.configuration-unread]
       title: {en: 'the application has no setting for the address of its database', zh: '应用缺少数据库地址配置'}
       cause: {en: 'If spring.datasource.url is in a Nacos configuration, that configuration was not loaded: the dataId, group or namespace differs, or the Nacos settings were not read.', zh: '若 spring.datasource.url 写在 Nacos 的配置中，则该配置没有被加载：dataId、分组或命名空间不一致，或 Nacos 相关设置未被读取。'}
-      remedy: {en: 'In an application set spring.datasource.url. If it is in Nacos and the log calls that configuration empty, compare dataId, group and namespace with the console. If Nacos is not asked, import it: spring.config.import=nacos:DATAID in application.yml, or bootstrap.yml with spring-cloud-starter-bootstrap. If the application has no database, exclude DataSourceAutoConfiguration. A Nacos server does not use spring.datasource.url: put back spring.autoconfigure.exclude if you changed it, and start once without the jars in plugins/.', zh: '应用需设置 spring.datasource.url。若它在 Nacos 中而日志称该配置为空，请与控制台核对 dataId、分组和命名空间。若没有请求 Nacos，请导入该配置：在 application.yml 中设置 spring.config.import=nacos:DATAID，或使用 bootstrap.yml 并引入 spring-cloud-starter-bootstrap。不使用数据库的应用可排除 DataSourceAutoConfiguration。在 Nacos 服务端，不使用 spring.datasource.url：若改过 spring.autoconfigure.exclude 请还原，并移走 plugins/ 中的 jar 启动一次。'}
+      remedy: {en: 'In an application set spring.datasource.url. If it is in Nacos and the log calls that configuration empty, compare dataId, group and namespace with the console. If Nacos is not asked, import it: spring.config.import=nacos:DATAID in application.yml, or bootstrap.yml with spring-cloud-starter-bootstrap. If the application has no database, exclude DataSourceAutoConfiguration. {server-only}A Nacos server does not use spring.datasource.url: put back spring.autoconfigure.exclude if you changed it, and start once without the jars in plugins/.', zh: '应用需设置 spring.datasource.url。若它在 Nacos 中而日志称该配置为空，请与控制台核对 dataId、分组和命名空间。若没有请求 Nacos，请导入该配置：在 application.yml 中设置 spring.config.import=nacos:DATAID，或使用 bootstrap.yml 并引入 spring-cloud-starter-bootstrap。不使用数据库的应用可排除 DataSourceAutoConfiguration。{server-only}在 Nacos 服务端，不使用 spring.datasource.url：若改过 spring.autoconfigure.exclude 请还原，并移走 plugins/ 中的 jar 启动一次。'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: url not set'
@@ -1132,7 +1132,7 @@ patterns:
       unless: [starting, disturbed, reconnected]
       title: {en: 'the application could not ask Nacos for services or instances', zh: '应用未能向 Nacos 查询服务或实例'}
       cause: {en: 'The server was not reachable or refused the login. Spring Cloud only passes the error of the Nacos client on.', zh: '服务端不可达或拒绝了登录。Spring Cloud 只是转抛 Nacos 客户端的错误。'}
-      remedy: {en: 'The last "Caused by" says which. Check spring.cloud.nacos.discovery.server-addr, the username and the password, and test the ports 8848 and 9848 from this host.', zh: '具体原因见最后一个 Caused by。检查 spring.cloud.nacos.discovery.server-addr、用户名和密码，并在本机测试 8848 和 9848 端口。'}
+      remedy: {en: 'The last "Caused by" says which. Check spring.cloud.nacos.discovery.server-addr, the username and the password, and test the ports 8848 and 9848 from {this-host}.', zh: '具体原因见最后一个 Caused by。检查 spring.cloud.nacos.discovery.server-addr、用户名和密码，并在{this-host}测试 8848 和 9848 端口。'}
     source: {class: 'NacosDiscoveryClient', versions: 'all'}
     samples:
       - line: 'get service name from nacos server failed.'

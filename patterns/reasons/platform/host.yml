@@ -128,7 +128,7 @@ patterns:
       severity: warning
       title: {en: 'the host does not know its own name {name}', zh: '主机无法解析自己的主机名 {name}'}
       cause: {en: 'Java asked for the address of the machine that it runs on. Its name is neither in /etc/hosts nor in DNS.', zh: 'Java 查询本机地址时，本机主机名既不在 /etc/hosts 中，也不在 DNS 中。'}
-      remedy: {en: 'Add a line to /etc/hosts with the address of this host and the name {name}, then restart the program.', zh: '在 /etc/hosts 中加入一行：本机 IP 和 {name}，然后重启程序。'}
+      remedy: {en: 'Add a line to /etc/hosts with the address of {this-host} and the name {name}, then restart the program.', zh: '在 /etc/hosts 中加入一行：{this-host} IP 和 {name}，然后重启程序。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.net.UnknownHostException: iz2ze4x: iz2ze4x: Name or service not known'
@@ -364,7 +364,7 @@ patterns:
       follows: [reasons-operating.slept]
       title: {en: 'the process was paused or the clock jumped', zh: '进程停顿或系统时钟跳变'}
       cause: {en: 'A long garbage collection, a host that ran out of memory and swapped, a machine that slept or got no CPU, or a clock correction. Connections may break during the pause. The first pause took {name}.', zh: '可能是长时间 GC、主机内存耗尽而频繁换页、机器休眠或得不到 CPU，或校正了时钟。期间连接可能断开。第一次停顿持续了 {name}。'}
-      remedy: {en: 'Nothing to do if the machine slept or a debugger held the program. Otherwise check the memory of the host (free -m, dmesg -T): add memory or lower -Xmx. If memory is fine, look for long garbage collections, and synchronize the clock with chrony. A Nacos server notes its garbage collections in logs/nacos_gc.log.', zh: '若机器曾休眠或程序停在调试器中，无需处理。否则检查主机内存（free -m、dmesg -T），加内存或调小 -Xmx。若内存正常，排查长时间 GC，并用 chrony 同步时间。在 Nacos 服务端，GC 记录在 logs/nacos_gc.log 中。'}
+      remedy: {en: 'Nothing to do if the machine slept or a debugger held the program. Otherwise check the memory of the host (free -m, dmesg -T): add memory or lower -Xmx. If memory is fine, look for long garbage collections, and synchronize the clock with chrony. {server-only}A Nacos server notes its garbage collections in logs/nacos_gc.log.', zh: '若机器曾休眠或程序停在调试器中，无需处理。否则检查主机内存（free -m、dmesg -T），加内存或调小 -Xmx。若内存正常，排查长时间 GC，并用 chrony 同步时间。{server-only}在 Nacos 服务端，GC 记录在 logs/nacos_gc.log 中。'}
     source: {class: 'HikariCP', versions: 'all'}
     samples:
       - line: 'HikariPool-1 - Thread starvation or clock leap detected (housekeeper delta=1m30s123ms).'
@@ -377,7 +377,7 @@ patterns:
       wraps: true
       title: {en: 'the disk is nearly full, so the health check says DOWN', zh: '磁盘将满，健康检查返回 DOWN'}
       cause: {en: 'Spring Boot wants 10 MB free in the working directory. Logs are what usually fills it.', zh: 'Spring Boot 要求工作目录至少有 10 MB 可用空间。占满磁盘的通常是日志。'}
-      remedy: {en: 'See df -h and du -sh logs/* ~/logs/nacos. Move old logs away. On a Nacos server limit the access log: server.tomcat.accesslog.max-days.', zh: '查看 df -h 和 du -sh logs/* ~/logs/nacos，移走旧日志。在 Nacos 服务端，可用 server.tomcat.accesslog.max-days 限制 access log。'}
+      remedy: {en: 'See df -h and du -sh logs/* ~/logs/nacos. Move old logs away. {server-only}On a Nacos server limit the access log: server.tomcat.accesslog.max-days.', zh: '查看 df -h 和 du -sh logs/* ~/logs/nacos，移走旧日志。{server-only}在 Nacos 服务端，可用 server.tomcat.accesslog.max-days 限制 access log。'}
     source: {class: 'DiskSpaceHealthIndicator', versions: 'all'}
     samples:
       - line: 'Free disk space below threshold. Available: 4096 bytes (threshold: 10485760 bytes)'
@@ -560,7 +560,7 @@ patterns:
       severity: critical
       title: {en: 'the disk of {node} is full', zh: '{node} 磁盘已满'}
       cause: {en: 'The node cannot write any more: logging stops, and raft and configurations fail.', zh: '无法再写入任何内容：日志中断，Raft 与配置写入失败。'}
-      remedy: {en: 'See what is large: du -sh logs/* data/*. On a Nacos server it is mostly the access log: move old files away, and set server.tomcat.accesslog.max-days or server.tomcat.accesslog.enabled=false. If heartbeats fill it, check their interval in the clients: it counts milliseconds. Then restart the node.', zh: '用 du -sh logs/* data/* 查看占用。在 Nacos 服务端，多为 access log：移走旧文件，并设置 server.tomcat.accesslog.max-days 或 server.tomcat.accesslog.enabled=false。若其中多是心跳，检查客户端的心跳间隔，其单位是毫秒。然后重启该节点。'}
+      remedy: {en: 'See what is large: du -sh logs/* data/*. {server-only}On a Nacos server it is mostly the access log: move old files away, and set server.tomcat.accesslog.max-days or server.tomcat.accesslog.enabled=false. If heartbeats fill it, check their interval in the clients: it counts milliseconds. Then restart the node.', zh: '用 du -sh logs/* data/* 查看占用。{server-only}在 Nacos 服务端，多为 access log：移走旧文件，并设置 server.tomcat.accesslog.max-days 或 server.tomcat.accesslog.enabled=false。若其中多是心跳，检查客户端的心跳间隔，其单位是毫秒。然后重启该节点。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.io.IOException: No space left on device'
@@ -634,7 +634,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'the name {name} cannot be resolved', zh: '无法解析主机名 {name}'}
       cause: {en: 'It is the name of a container in another network, of a service that only Nacos knows, or of a pod that is not ready; or it is misspelt.', zh: '它是其他网络中的容器名、只有 Nacos 知道的服务名，或尚未就绪的 Pod 名；也可能拼写有误。'}
-      remedy: {en: 'Check that {name} is the right name, and that it resolves on this host. If it names a container, that has to run (docker ps -a) and be in the same Docker network; outside of Docker use the IP address. If it is a service in Nacos, the caller needs a load balancer (spring-cloud-starter-loadbalancer, with @LoadBalanced on the RestTemplate or lb:// in a route). In Kubernetes set publishNotReadyAddresses on the headless service, so that nodes find each other while they start.', zh: '确认 {name} 确是所需的主机名，并在本机解析它。若它是容器名，该容器须在运行（docker ps -a）且处于同一 Docker 网络；在 Docker 之外请改用 IP。若它是 Nacos 中的服务名，调用方需要负载均衡（引入 spring-cloud-starter-loadbalancer，并在 RestTemplate 上加 @LoadBalanced 或在路由中用 lb://）。在 Kubernetes 中为 headless service 设置 publishNotReadyAddresses，使节点启动时能互相发现。'}
+      remedy: {en: 'Check that {name} is the right name, and that it resolves on {this-host}. If it names a container, that has to run (docker ps -a) and be in the same Docker network; outside of Docker use the IP address. If it is a service in Nacos, the caller needs a load balancer (spring-cloud-starter-loadbalancer, with @LoadBalanced on the RestTemplate or lb:// in a route). In Kubernetes set publishNotReadyAddresses on the headless service, so that nodes find each other while they start.', zh: '确认 {name} 确是所需的主机名，并在{this-host}解析它。若它是容器名，该容器须在运行（docker ps -a）且处于同一 Docker 网络；在 Docker 之外请改用 IP。若它是 Nacos 中的服务名，调用方需要负载均衡（引入 spring-cloud-starter-loadbalancer，并在 RestTemplate 上加 @LoadBalanced 或在路由中用 lb://）。在 Kubernetes 中为 headless service 设置 publishNotReadyAddresses，使节点启动时能互相发现。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'Error: getaddrinfo ENOTFOUND nacos.example'

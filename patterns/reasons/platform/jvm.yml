@@ -7,7 +7,7 @@ patterns:
       severity: warning
       title: {en: 'Java could not inspect a class, most likely because a class that it needs is missing', zh: 'Java 无法解析某个类，很可能是缺少它依赖的类'}
       cause: {en: 'At this place Java loads all types that the methods and fields of a class use. It fails if an optional library is not on the classpath.', zh: 'Java 在此处加载该类的方法和字段用到的所有类型。若某个可选依赖不在 classpath 中，就会失败。'}
-      remedy: {en: 'Find NoClassDefFoundError or ClassNotFoundException in this stack trace, and add the library that has that class. If the library is there, "mvn dependency:tree" shows whether its version is wrong. On a Nacos server a jar in plugins/ may lack a library, or be built for another version.', zh: '在该堆栈中找到 NoClassDefFoundError 或 ClassNotFoundException，补上包含该类的依赖。若依赖已存在，用 mvn dependency:tree 检查版本是否有误。在 Nacos 服务端，可能是 plugins/ 中的插件缺少依赖，或是为其他版本构建的。'}
+      remedy: {en: 'Find NoClassDefFoundError or ClassNotFoundException in this stack trace, and add the library that has that class. If the library is there, "mvn dependency:tree" shows whether its version is wrong. {server-only}On a Nacos server a jar in plugins/ may lack a library, or be built for another version.', zh: '在该堆栈中找到 NoClassDefFoundError 或 ClassNotFoundException，补上包含该类的依赖。若依赖已存在，用 mvn dependency:tree 检查版本是否有误。{server-only}在 Nacos 服务端，可能是 plugins/ 中的插件缺少依赖，或是为其他版本构建的。'}
       see: https://github.com/alibaba/nacos/issues/12699
     source: {class: 'JDK', versions: 'all'}
     samples:
@@ -213,7 +213,7 @@ patterns:
       severity: critical
       title: {en: 'Java does not let the program access the internals of the package {name}', zh: 'Java 不允许程序访问 {name} 包的内部成员'}
       cause: {en: 'Java 16 and later need an --add-opens option for that. The start script or image lacks it, or the program was made for Java 8.', zh: 'Java 16 起需要用 --add-opens 参数开放。可能是启动脚本或镜像缺少该参数，或程序面向 Java 8。'}
-      remedy: {en: 'Start Java with --add-opens=java.base/{name}=ALL-UNNAMED. If the line names another module than java.base, write that one. If the next start names another package, add it too. On a Nacos server it goes into JAVA_OPT. Nacos 1.x and 2.x also run on Java 8. From Nacos 2.4.1, upgrade to 2.4.2 or later.', zh: '启动时加上 --add-opens=java.base/{name}=ALL-UNNAMED。若该行中的模块不是 java.base，换成对应模块。再次启动若提示其他包，同样加上。在 Nacos 服务端，写在 JAVA_OPT 中。Nacos 1.x 和 2.x 也可改用 Java 8；Nacos 2.4.1 请升级到 2.4.2 及以上。'}
+      remedy: {en: 'Start Java with --add-opens=java.base/{name}=ALL-UNNAMED. If the line names another module than java.base, write that one. If the next start names another package, add it too. {server-only}On a Nacos server it goes into JAVA_OPT. Nacos 1.x and 2.x also run on Java 8. From Nacos 2.4.1, upgrade to 2.4.2 or later.', zh: '启动时加上 --add-opens=java.base/{name}=ALL-UNNAMED。若该行中的模块不是 java.base，换成对应模块。再次启动若提示其他包，同样加上。{server-only}在 Nacos 服务端，写在 JAVA_OPT 中。Nacos 1.x 和 2.x 也可改用 Java 8；Nacos 2.4.1 请升级到 2.4.2 及以上。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'Unable to make protected final java.lang.Class accessible: module java.base does not "opens java.lang" to unnamed module @5e91993f'

@@ -44,7 +44,7 @@ patterns:
       wraps: true
       title: {en: 'the external database of Nacos could not be set up', zh: 'Nacos 的外部数据库初始化失败'}
       cause: {en: 'Address, user, password or driver are wrong, the database does not answer, or it or its tables were never created. The last "Caused by" in the full log says which.', zh: '地址、用户、密码或驱动有误，数据库没有响应，或尚未建库建表。完整日志中最后一个 Caused by 会说明是哪一种。'}
-      remedy: {en: 'See logs/config-fatal.log. Try from this host: mysql -h db.example -P 3306 -u USER -p nacos -e ''SHOW TABLES''. For other databases set db.pool.config.driverClassName too. If you meant the embedded one, set spring.sql.init.platform=derby.', zh: '查看 logs/config-fatal.log，并在本机测试 mysql -h 主机 -P 3306 -u 用户 -p nacos -e ''SHOW TABLES''。其他数据库还需设置 db.pool.config.driverClassName。若本想使用内置数据库，请设置 spring.sql.init.platform=derby。'}
+      remedy: {en: 'See logs/config-fatal.log. Try from {this-host}: mysql -h db.example -P 3306 -u USER -p nacos -e ''SHOW TABLES''. For other databases set db.pool.config.driverClassName too. If you meant the embedded one, set spring.sql.init.platform=derby.', zh: '查看 logs/config-fatal.log，并在{this-host}测试 mysql -h 主机 -P 3306 -u 用户 -p nacos -e ''SHOW TABLES''。其他数据库还需设置 db.pool.config.driverClassName。若本想使用内置数据库，请设置 spring.sql.init.platform=derby。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'load jdbc.properties error'
@@ -315,7 +315,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos did not start: the part that reads the database failed', zh: 'Nacos 启动失败：读取数据库的模块出错'}
       cause: {en: 'The database does not answer at db.url.0, refuses the user, or lacks the tables.', zh: 'db.url.0 的数据库无响应、拒绝登录或缺少表。'}
-      remedy: {en: 'Try from this host: mysql -h db.example -P 3306 -u USER -p DATABASE -e "select count(*) from config_info". The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '在本机执行 mysql -h db.example -P 3306 -u USER -p 库名 -e "select count(*) from config_info" 测试。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
+      remedy: {en: 'Try from {this-host}: mysql -h db.example -P 3306 -u USER -p DATABASE -e "select count(*) from config_info". The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '在{this-host}执行 mysql -h db.example -P 3306 -u USER -p 库名 -e "select count(*) from config_info" 测试。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
       see: https://github.com/alibaba/nacos/issues/7868
     source: {class: 'DumpService', versions: 'all'}
     samples:

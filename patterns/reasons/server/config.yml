@@ -968,7 +968,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'the server could not read the configurations from its database', zh: '服务端未能从数据库读取配置'}
       cause: {en: 'The database does not answer, or its tables are those of another version. Clients get the configurations as they were read last.', zh: '数据库没有响应，或表结构属于其他版本。客户端拿到的是上次读取的配置。'}
-      remedy: {en: 'The exception below the line says which. Log in to the database of db.url.0 from this host, and compare its tables with conf/mysql-schema.sql of the installed version.', zh: '具体原因见该行下方的异常。在本机登录 db.url.0 指向的数据库，并对照所装版本的 conf/mysql-schema.sql 核对表结构。'}
+      remedy: {en: 'The exception below the line says which. Log in to the database of db.url.0 from {this-host}, and compare its tables with conf/mysql-schema.sql of the installed version.', zh: '具体原因见该行下方的异常。在{this-host}登录 db.url.0 指向的数据库，并对照所装版本的 conf/mysql-schema.sql 核对表结构。'}
     source: {class: 'DumpService', versions: 'all'}
     samples:
       - line: 'Check changed gray configs error'
@@ -995,7 +995,7 @@ patterns:
       wraps: true
       title: {en: 'the Nacos server could not read the configurations from its database, so it did not start', zh: 'Nacos 服务端 无法从数据库读取配置，因此没有启动'}
       cause: {en: 'This line only wraps the real error. Most often the database does not answer, refuses the login, or lacks the tables of this version. With the embedded database it can be a missing raft leader or a bug of Nacos.', zh: '这一行只是外层异常。最常见的是数据库无响应、拒绝登录或表结构与版本不符；使用内嵌数据库时，也可能是 Raft 没有 Leader 或 Nacos 自身的缺陷。'}
-      remedy: {en: 'Read the next line and the last "Caused by": they name the error. With MySQL, try the login of db.url.0 from this host and compare the tables with conf/mysql-schema.sql. With the embedded database in a cluster, read logs/alipay-jraft.log.', zh: '查看下一行和最后一个 Caused by，那里有具体错误。使用 MySQL 时，在本机用 db.url.0 的账号登录验证，并对照 conf/mysql-schema.sql 核对表结构；集群使用内嵌数据库时查看 logs/alipay-jraft.log。'}
+      remedy: {en: 'Read the next line and the last "Caused by": they name the error. With MySQL, try the login of db.url.0 from {this-host} and compare the tables with conf/mysql-schema.sql. With the embedded database in a cluster, read logs/alipay-jraft.log.', zh: '查看下一行和最后一个 Caused by，那里有具体错误。使用 MySQL 时，在{this-host}用 db.url.0 的账号登录验证，并对照 conf/mysql-schema.sql 核对表结构；集群使用内嵌数据库时查看 logs/alipay-jraft.log。'}
     source: {class: 'DumpService', versions: 'all', basis: log}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: Nacos Server did not start because dumpservice bean construction failure :'

@@ -383,7 +383,7 @@ patterns:
       severity: warning
       title: {en: 'a request lacks the parameter {name}', zh: '请求缺少参数 {name}'}
       cause: {en: 'The caller did not send it, or sent it as JSON to a server that reads only URL parameters and form fields, as Nacos does.', zh: '调用方没有发送该参数，或以 JSON 形式发送。Nacos 从 URL 或表单字段读取参数。'}
-      remedy: {en: 'Send it in the URL or as a form: @RequestParam does not read JSON. On a Nacos server that is e.g. curl -X POST "http://HOST:8848/nacos/v1/cs/configs" -d "dataId=…&group=…&content=…". In 3.x some names changed: group is groupName, tenant is namespaceId. A configuration of more than 2 MB arrives without any parameter: set server.tomcat.max-http-form-post-size=10MB, or split it.', zh: '把参数放在 URL 或表单中，@RequestParam 不读取 JSON。在 Nacos 服务端，例如 curl -X POST "http://HOST:8848/nacos/v1/cs/configs" -d "dataId=…&group=…&content=…"。3.x 中部分参数改名：group 为 groupName，tenant 为 namespaceId。超过 2 MB 的配置到达时会丢失所有参数：设置 server.tomcat.max-http-form-post-size=10MB，或拆分配置。'}
+      remedy: {en: 'Send it in the URL or as a form: @RequestParam does not read JSON. {server-only}On a Nacos server that is e.g. curl -X POST "http://HOST:8848/nacos/v1/cs/configs" -d "dataId=…&group=…&content=…". In 3.x some names changed: group is groupName, tenant is namespaceId. A configuration of more than 2 MB arrives without any parameter: set server.tomcat.max-http-form-post-size=10MB, or split it.', zh: '把参数放在 URL 或表单中，@RequestParam 不读取 JSON。{server-only}在 Nacos 服务端，例如 curl -X POST "http://HOST:8848/nacos/v1/cs/configs" -d "dataId=…&group=…&content=…"。3.x 中部分参数改名：group 为 groupName，tenant 为 namespaceId。超过 2 MB 的配置到达时会丢失所有参数：设置 server.tomcat.max-http-form-post-size=10MB，或拆分配置。'}
     source: {class: 'Spring MVC, ConfigForm', versions: 'all'}
     samples:
       - line: 'caused: Required String parameter ''dataId'' is not present;'
@@ -508,7 +508,7 @@ patterns:
       follows: [reasons.port-taken]
       title: {en: 'the web server does not start because port {port} is taken', zh: '端口 {port} 被占用，Web 服务器无法启动'}
       cause: {en: 'An earlier run of the program is still there, or another program uses the port. 8080 is the default of Spring Boot, and also of the console of Nacos 3.x.', zh: '该程序上次启动的进程仍在运行，或端口被其他程序占用。8080 是 Spring Boot 的默认端口，也是 Nacos 3.x 控制台的默认端口。'}
-      remedy: {en: 'Find the process that listens on the port (ss -ltnp; Windows: netstat -ano). If it is this application, which was started twice, the first one still runs. Otherwise stop it, or give the application another server.port. If you set another port in Nacos, that configuration was not loaded. If Windows shows no process, the port may be reserved: netsh int ipv4 show excludedportrange protocol=tcp. On a Nacos server of 3.x remove server.port and set nacos.console.port or nacos.server.main.port.', zh: '查看谁在监听（ss -ltnp；Windows：netstat -ano）。若是本应用被重复启动，则先启动的那个仍在运行；否则结束该进程，或为应用另设 server.port。若已在 Nacos 中配置了别的端口，说明该配置未被加载。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp。在 Nacos 服务端，3.x 请去掉 server.port，改设 nacos.console.port 或 nacos.server.main.port。'}
+      remedy: {en: 'Find the process that listens on the port (ss -ltnp; Windows: netstat -ano). If it is this application, which was started twice, the first one still runs. Otherwise stop it, or give the application another server.port. If you set another port in Nacos, that configuration was not loaded. If Windows shows no process, the port may be reserved: netsh int ipv4 show excludedportrange protocol=tcp. {server-only}On a Nacos server of 3.x remove server.port and set nacos.console.port or nacos.server.main.port.', zh: '查看谁在监听（ss -ltnp；Windows：netstat -ano）。若是本应用被重复启动，则先启动的那个仍在运行；否则结束该进程，或为应用另设 server.port。若已在 Nacos 中配置了别的端口，说明该配置未被加载。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp。{server-only}在 Nacos 服务端，3.x 请去掉 server.port，改设 nacos.console.port 或 nacos.server.main.port。'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: 'Web server failed to start. Port 8080 was already in use.'
@@ -529,7 +529,7 @@ patterns:
       wraps: true
       title: {en: 'the web server could not open its port', zh: 'Web 服务器无法打开端口'}
       cause: {en: 'The port is taken, or the key store for HTTPS cannot be used.', zh: '端口被占用，或 HTTPS 密钥库不可用。'}
-      remedy: {en: 'Read the last "Caused by:". If you set server.ssl.*, check path, password and alias: keytool -list -keystore FILE. Otherwise see who has the port (ss -ltnp), and that server.address is an address of this host.', zh: '查看最后一个 "Caused by:"。若设置了 server.ssl.*，核对路径、密码和别名：keytool -list -keystore FILE。否则查看端口被谁占用（ss -ltnp），并确认 server.address 是本机地址。'}
+      remedy: {en: 'Read the last "Caused by:". If you set server.ssl.*, check path, password and alias: keytool -list -keystore FILE. Otherwise see who has the port (ss -ltnp), and that server.address is an address of {this-host}.', zh: '查看最后一个 "Caused by:"。若设置了 server.ssl.*，核对路径、密码和别名：keytool -list -keystore FILE。否则查看端口被谁占用（ss -ltnp），并确认 server.address 是{this-host}地址。'}
     source: {class: 'TomcatWebServer', versions: 'all'}
     samples:
       - line: 'org.springframework.boot.web.server.WebServerException: Unable to start embedded Tomcat server'

@@ -2,7 +2,7 @@ import Primitives
 
 extension PatternSet {
   /// The format version of `compiledText`.
-  private static var layout: Int { 7 }
+  private static var layout: Int { 8 }
 
   /// Serializes the set as tables that load much faster than the YAML files.
   ///
@@ -61,8 +61,7 @@ extension PatternDefinition {
     _ tables: inout PatternTables, through text: inout PatternTableCoder
   ) {
     text.code(&id)
-    text.code(&english)
-    text.code(&chinese)
+    meaning.code(through: &text)
     var event = event ?? ""
     text.code(&event)
     self.event = event.isEmpty ? nil : event
@@ -81,7 +80,9 @@ extension PatternDefinition {
       text.code(&constant.value)
       text.code(&constant.name)
     }
-    text.code(&isHarmless)
+    var flags = (isHarmless ? 1 : 0) | (isErrorGroup ? 2 : 0)
+    text.code(&flags)
+    (isHarmless, isErrorGroup) = (flags & 1 != 0, flags & 2 != 0)
     text.code(&logs, of: .unknown) { $0.code(&$1) }
     text.code(&isReason)
     var hasTrouble = declaredError != nil

@@ -7,6 +7,13 @@ package struct AdviceAddress {
   /// The default Nacos ports, which the advice in patterns assumes.
   package static let usualPorts = [7848, 8848, 9848, 9849]
 
+  /// Whether the advice names a default port, in any language.
+  package static func assumesUsualPorts(_ advice: Bilingual) -> Bool {
+    advice.contains {
+      $0.split { !$0.isASCII || !$0.isNumber }.contains { usualPorts.contains(Int($0) ?? 0) }
+    }
+  }
+
   /// Whether a captured field says that a request used gRPC, although the line names the main port of its target.
   package static func isGRPC(_ field: (name: String, value: String)) -> Bool {
     field == ("name", "grpc")

@@ -64,7 +64,7 @@ package struct ErrorDefinition: Equatable, Sendable {
   package var title: Bilingual { words.title }
   package var cause: Bilingual { words.cause }
   package var remedy: Bilingual {
-    AdviceAddress().fill(remedy(inCluster: false))
+    AdvicePlaceholder.fill(AdviceAddress().fill(remedy(inCluster: false)))
   }
   /// The minimum number of occurrences before the error is reported.
   package var count = 1
@@ -81,6 +81,8 @@ package struct ErrorDefinition: Equatable, Sendable {
   package var isAboutNacos = false
   /// Whether the error is about reaching the address in its `peer` field.
   package var isAboutPeer = false
+  /// Whether the error ends a graceful shutdown early, so that the shutdown does not excuse it.
+  package var harmsShutdown = false
   /// A name shared by patterns for the same error, whose lines form one finding; empty if there is none.
   package var group = ""
   /// Whether the texts were replaced by those of a notice.
@@ -101,10 +103,7 @@ package struct ErrorDefinition: Equatable, Sendable {
   ///
   /// The placeholder `{text}` stands for the record's message.
   package static func unexplained(_ says: Bilingual) -> ErrorDefinition {
-    // Drop the suffix found in descriptions of patterns that cover a group of messages.
-    let en = says.en.replacing(" (a warning or an error)", with: "")
-    let zh = says.zh.replacing("（告警或错误）", with: "")
-    return logged(because: ErrorWords.unexplained(says: Bilingual(en, zh)))
+    logged(because: ErrorWords.unexplained(says: says))
   }
 
   /// The generic definition for an error that matches no pattern.
@@ -211,9 +210,11 @@ extension ErrorDefinition {
     text.code(&seconds)
     text.code(&needsRestart)
     var flags = (isWrapper ? 1 : 0) | (isAboutNacos ? 2 : 0)
+    if harmsShutdown { flags |= 16 }
     flags |= (isAboutPeer ? 4 : 0) | (group.isEmpty ? 0 : 8)
     text.code(&flags)
     (isWrapper, isAboutNacos, isAboutPeer) = (flags & 1 != 0, flags & 2 != 0, flags & 4 != 0)
+    harmsShutdown = flags & 16 != 0
     text.code(&suppressionConditions, of: .starting) { text, excuse in
       let all = SuppressionCondition.allCases
       var place = all.firstIndex(of: excuse) ?? 0

@@ -62,9 +62,11 @@ package struct PatternDefinition: Sendable {
   package var isBuiltIn = false
   /// The logs in which the pattern occurs; empty only for a reason pattern, which applies to all logs.
   package var logs: [LogKind] = []
-  /// The English description of what a matching line means.
-  package var english = ""
-  package var chinese = ""
+  var meaning = Bilingual("")
+  /// Whether the pattern covers the warnings and errors among a group of messages.
+  var isErrorGroup = false
+  /// The description of a matching line.
+  package var says: Bilingual { isErrorGroup ? ErrorWords.errorGroup(says: meaning) : meaning }
   /// The usual log level of the line, for documentation only; empty if not declared.
   package var level = ""
   package var shape = MatchCondition.expression("^")
@@ -81,7 +83,7 @@ package struct PatternDefinition: Sendable {
   /// Nil if none is declared and the line is harmless or produces an event.
   package var effectiveError: ErrorDefinition? {
     guard canReportError else { return nil }
-    return declaredError ?? .unexplained(Bilingual(en: english, zh: chinese))
+    return declaredError ?? .unexplained(meaning)
   }
   /// Whether `effectiveError` is non-nil, without the cost of building it.
   ///

@@ -44,8 +44,9 @@ struct PatternFileReader {
     pattern.logs = ownLogs
     pattern.file = file.name
     pattern.place = idNode.place
-    let says = try text(inBothLanguages: file.value("says", in: node))
-    (pattern.english, pattern.chinese) = (says.en, says.zh)
+    let says = try file.value("says", in: node)
+    pattern.meaning = try text(inBothLanguages: says, otherKeys: ["errors"])
+    if let errors = says["errors"] { pattern.isErrorGroup = try boolean(errors) }
     (pattern.shape, pattern.conditionLocation) = try shape(node, logs: ownLogs)
     if let level = node["level"] {
       pattern.level = try name(level, of: Self.levels, PatternWords.level)
@@ -259,9 +260,10 @@ extension PatternFileReader {
     if let wraps = node["wraps"] { fault.isWrapper = try boolean(wraps) }
     if let topics = node["topics"] {
       let names = try file.items(of: topics).map { item throws(YamlFileError) in
-        try name(item, of: ["nacos", "peer"], PatternWords.topic)
+        try name(item, of: ["nacos", "peer", "shutdown"], PatternWords.topic)
       }
       (fault.isAboutNacos, fault.isAboutPeer) = (names.contains("nacos"), names.contains("peer"))
+      fault.harmsShutdown = names.contains("shutdown")
     }
     if let group = node["group"] {
       fault.group = try file.text(group).split(whereSeparator: \.isWhitespace).joined(
@@ -292,13 +294,15 @@ extension PatternFileReader {
       remedy: try text("remedy", in: node, naming: fields))
   }
 
-  /// Reads a bilingual text whose placeholders must be `node` or one of `fields`.
+  /// Reads a bilingual text whose placeholders must be `node`, one of `fields`, or in advice an `AdvicePlaceholder`.
   private func text(
     _ key: String, in node: YamlNode, naming fields: [String], otherKeys: [String] = []
   ) throws(YamlFileError) -> Bilingual {
     let value = try file.value(key, in: node)
     let text = try text(inBothLanguages: value, otherKeys: otherKeys)
-    for place in text.placeholders { try check(field: place, of: fields + ["node"], at: value) }
+    let advice = ["title", "cause"].contains(key) ? [] : AdvicePlaceholder.allCases.map(\.rawValue)
+    let known = fields + ["node"] + advice
+    for place in text.placeholders { try check(field: place, of: known, at: value) }
     return text
   }
 
