@@ -122,3 +122,12 @@ extension Finding {
     return subject.instance.isNone || clusterState.isInUse(subject.instance)
   }
 }
+
+extension Array {
+  /// Removes elements, and returns the new index of each remaining one by its old index.
+  mutating func removeAndRenumber(where isDropped: (Element) -> Bool) -> [Int: Int] {
+    let kept = indices.filter { !isDropped(self[$0]) }
+    self = kept.map { self[$0] }
+    return Dictionary(uniqueKeysWithValues: zip(kept, 0...))
+  }
+}

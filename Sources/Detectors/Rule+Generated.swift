@@ -1,6 +1,8 @@
 // Made by `make patterns` of the files under patterns/rules/. Do not edit.
 // swift-format-ignore-file
 
+package import Primitives
+
 /// The stable id of each kind of finding.
 package enum Rule: String, CaseIterable, Sendable {
   case clockSkew = "clock-skew"
@@ -129,6 +131,178 @@ package enum Rule: String, CaseIterable, Sendable {
     case .verifyLoop: .verifyLoop
     case .writeNotForwarded: .writeNotForwarded
     case .zoneMixed: .zoneMixed
+    }
+  }
+}
+
+/// Selects one of a rule's alternative texts; patterns/rules defines the meaning of each per rule.
+package enum RuleVariant: String, Sendable {
+  case `main` = ""
+  case `hidden` = "200"
+  case `legacy` = "404"
+  case `gone` = "410"
+  case `unfinished` = "5xx"
+  case `done` = "5xx-done"
+  case `forwardTimedOut` = "5xx-forward"
+  case `failedAtOnce` = "5xx-quick"
+  case `raftTimedOut` = "5xx-raft"
+  case `address` = "address"
+  case `again` = "again"
+  case `alone` = "alone"
+  case `asked` = "asked"
+  case `check` = "check"
+  case `client` = "client"
+  case `cluster` = "cluster"
+  case `console` = "console"
+  case `copy` = "copy"
+  case `cut` = "cut"
+  case `deadClient` = "deadClient"
+  case `oneNode` = "debug"
+  case `delete` = "delete"
+  case `deploy` = "deploy"
+  case `differing` = "differing"
+  case `disconnected` = "disconnected"
+  case `distro` = "distro"
+  case `end` = "end"
+  case `ephemeral` = "ephemeral"
+  case `failed` = "failed"
+  case `goodbye` = "goodbye"
+  case `halfway` = "halfway"
+  case `host` = "host"
+  case `joining` = "joining"
+  case `late` = "late"
+  case `list` = "list"
+  case `loop` = "loop"
+  case `loopback` = "loopback"
+  case `metadata` = "metadata"
+  case `missing` = "missing"
+  case `mixed` = "mixed"
+  case `namespace` = "namespace"
+  case `noReturn` = "no-return"
+  case `normal` = "normal"
+  case `offline` = "offline"
+  case `old` = "old"
+  case `persistent` = "persistent"
+  case `pushEnabled` = "pushEnabled"
+  case `raft` = "raft"
+  case `reconnect` = "reconnect"
+  case `record` = "record"
+  case `refused` = "refused"
+  case `register` = "register"
+  case `same` = "same"
+  case `set` = "set"
+  case `several` = "several"
+  case `silent` = "silent"
+  case `size` = "size"
+  case `standalone` = "standalone"
+  case `starting` = "starting"
+  case `status` = "status"
+  case `stays` = "stays"
+  case `stranger` = "stranger"
+  case `told` = "told"
+  case `twin` = "twin"
+  case `udp` = "udp"
+  case `unanswered` = "unanswered"
+  case `unfelt` = "unfelt"
+  case `unhealthy` = "unhealthy"
+  case `unheard` = "unheard"
+  case `unmoved` = "unmoved"
+  case `unnamed` = "unnamed"
+  case `unnoticed` = "unnoticed"
+  case `unreadable` = "unreadable"
+  case `unseen` = "unseen"
+  case `v1` = "v1"
+  case `version` = "version"
+}
+
+/// A number that a rule measures; its name is a key of `measured` in reports, and a placeholder in rule texts.
+package enum Measure: String, CaseIterable, Sendable {
+  case `backAfterMs`
+  case `beats`
+  case `bytes`
+  case `changes`
+  case `clients`
+  case `count`
+  case `delayAtMostMs`
+  case `delayMs`
+  case `differedMs`
+  case `emptyMs`
+  case `entries`
+  case `episodes`
+  case `failedBeats`
+  case `firstAfterMs`
+  case `hidden`
+  case `highMs`
+  case `instances`
+  case `lastBeatBeforeMs`
+  case `lastedMs`
+  case `late`
+  case `leaderlessMs`
+  case `listChanges`
+  case `longestMs`
+  case `lowMs`
+  case `missingMs`
+  case `offMs`
+  case `offlineForMs`
+  case `pairs`
+  case `pauseMs`
+  case `port`
+  case `preVotes`
+  case `publishers`
+  case `rate`
+  case `runs`
+  case `services`
+  case `silentMs`
+  case `status`
+  case `tookMs`
+  case `unansweredMs`
+  case `withinMs`
+  case `zoneMinutes`
+
+  package var isDuration: Bool { rawValue.hasSuffix("Ms") }
+  package var label: Bilingual {
+    switch self {
+    case .backAfterMs: Bilingual("back after", "再次出现间隔")
+    case .beats: Bilingual("heartbeats", "心跳数")
+    case .bytes: Bilingual("bytes", "字节数")
+    case .changes: Bilingual("changes", "变更次数")
+    case .clients: Bilingual("clients", "客户端数")
+    case .count: Bilingual("count", "次数")
+    case .delayAtMostMs: Bilingual("delay at most", "最大延迟")
+    case .delayMs: Bilingual("delay", "延迟")
+    case .differedMs: Bilingual("different for", "不一致时长")
+    case .emptyMs: Bilingual("empty for", "无实例时长")
+    case .entries: Bilingual("entries", "entries")
+    case .episodes: Bilingual("separate times", "发生的轮次")
+    case .failedBeats: Bilingual("failed heartbeats", "失败的心跳数")
+    case .firstAfterMs: Bilingual("first heartbeat after", "首次心跳间隔")
+    case .hidden: Bilingual("offline instances", "下线实例数")
+    case .highMs: Bilingual("upper bound", "上限")
+    case .instances: Bilingual("instances", "实例数")
+    case .lastBeatBeforeMs: Bilingual("time since the last heartbeat", "距最后一次心跳")
+    case .lastedMs: Bilingual("duration", "持续时间")
+    case .late: Bilingual("late runs", "迟到次数")
+    case .leaderlessMs: Bilingual("no leader for", "无 Leader 时长")
+    case .listChanges: Bilingual("member list changes", "成员列表变化次数")
+    case .longestMs: Bilingual("longest", "最长")
+    case .lowMs: Bilingual("lower bound", "下限")
+    case .missingMs: Bilingual("missing for", "缺失时长")
+    case .offMs: Bilingual("clock difference", "时钟差")
+    case .offlineForMs: Bilingual("offline for", "下线时长")
+    case .pairs: Bilingual("pairs of lines", "样本对")
+    case .pauseMs: Bilingual("pauseMs", "pauseMs")
+    case .port: Bilingual("port", "端口")
+    case .preVotes: Bilingual("vote requests", "预投票次数")
+    case .publishers: Bilingual("instances", "实例数")
+    case .rate: Bilingual("rate", "rate")
+    case .runs: Bilingual("runs", "执行次数")
+    case .services: Bilingual("services", "服务数")
+    case .silentMs: Bilingual("silent for", "静默时长")
+    case .status: Bilingual("status", "状态码")
+    case .tookMs: Bilingual("response time", "耗时")
+    case .unansweredMs: Bilingual("no answer for", "无应答时长")
+    case .withinMs: Bilingual("within", "时间范围")
+    case .zoneMinutes: Bilingual("zone offset in minutes", "时区偏移（分钟）")
     }
   }
 }

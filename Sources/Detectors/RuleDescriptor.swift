@@ -57,7 +57,7 @@ package struct RuleDescriptor: Sendable {
   /// True if the node logs the problem every few seconds for as long as it lasts.
   let isRepeated: Bool
   /// The names of the rule's text variants, main one first; a single "" if it has only one text.
-  package let variants: [String]
+  package var variants: [String] { texts.variants }
   package let limits: [RuleLimit]
   /// The rule's user-facing texts.
   package let texts: RuleTexts
@@ -66,7 +66,7 @@ package struct RuleDescriptor: Sendable {
     _ rule: Rule, about topic: Topic, severities: [Severity], detector: (any Detector.Type)?,
     events: [EventKind], role: CausalRole = .other, isStanding: Bool = false,
     consequence: NodeProblemScope = .none, dependsOnIntent: Bool = false, isRepeated: Bool = false,
-    variants: [RuleVariant] = [.main], limits: [RuleLimit] = []
+    limits: [RuleLimit] = []
   ) {
     self.topic = topic
     self.severities = severities
@@ -77,7 +77,6 @@ package struct RuleDescriptor: Sendable {
     self.consequence = consequence
     self.dependsOnIntent = dependsOnIntent
     self.isRepeated = isRepeated
-    self.variants = variants.map(\.rawValue)
     self.limits = limits
     texts = RuleTexts.of(rule)
   }
@@ -92,30 +91,6 @@ package struct RuleDescriptor: Sendable {
 
   /// The description of a limit, including its unit.
   package func words(of limit: RuleLimit) -> Bilingual { texts.limits[limit.key] ?? Bilingual("") }
-}
-
-/// Selects one of a rule's alternative texts; patterns/rules defines the meaning of each per rule.
-package enum RuleVariant: String, Sendable {
-  case main = ""
-  case oneNode = "debug"
-  case noReturn = "no-return"
-  case gone = "410"
-  case legacy = "404"
-  case unfinished = "5xx"
-  case failedAtOnce = "5xx-quick"
-  case forwardTimedOut = "5xx-forward"
-  case raftTimedOut = "5xx-raft"
-  case done = "5xx-done"
-  case hidden = "200"
-  case address, again, alone, asked, check, client, cluster, console, copy, cut, deadClient, delete,
-    deploy
-  case differing, disconnected, distro, end, ephemeral, failed, goodbye, halfway, host, joining
-  case late, list, loop, loopback, metadata, missing, mixed, namespace, normal, offline, old
-  case persistent, pushEnabled, raft
-  case reconnect, record, refused, register, same, set, several, silent, standalone, starting, stays
-  case stranger, told, twin, udp, unanswered, unfelt, unheard, unmoved, unnamed, unnoticed,
-    unreadable
-  case size, status, unhealthy, unseen, v1, version
 }
 
 /// A threshold of a rule that `--limit RULE.KEY=VALUE` overrides; patterns/rules describes it.
@@ -141,6 +116,7 @@ package struct RuleLimit: Sendable {
 package struct RuleTexts: Sendable {
   /// A one-sentence description of the rule, without placeholders.
   package var summary = Bilingual("")
+  package var variants: [String] = []
   /// The title, text and advice of each variant, by its raw value.
   package var words: [String: RuleWords] = [:]
   /// Known situations in which the rule reports a wrong or harmless finding.
@@ -150,7 +126,6 @@ package struct RuleTexts: Sendable {
   /// URLs of public issues.
   package var references: [String] = []
 
-  /// The texts of a rule that has no entry in patterns/rules.
   package static let empty = RuleTexts()
 }
 
@@ -159,11 +134,13 @@ package struct RuleTexts: Sendable {
 /// A placeholder is a `RulePlaceholder` or a `Measure`. `{name|one|more}` selects the singular or plural word.
 package typealias RuleWords = (title: Bilingual, text: Bilingual, advice: [Bilingual])
 
-/// The placeholders that the texts of every rule may use.
+/// The placeholders in the texts of rules, besides measures.
 package enum RulePlaceholder: String, CaseIterable, Sendable {
   case subject, affected, executed, from, to, detail, key
   /// The node that received the request, the other node's name or address, the kind of removal, and the versions by node.
   case node, peer, removal, releases
   /// `Measure.offMs`, its absolute value, and its bounds in ms.
   case ahead, apart, low, high
+  /// The nodes that disagree, only in `lists-differ`; the release with the fix, only in `cluster-risk`.
+  case others, fixed
 }

@@ -1,5 +1,4 @@
 import Analysis
-import Detectors
 import Primitives
 
 /// Reads texts in both languages from a file of patterns/rules or patterns/words.
@@ -7,9 +6,11 @@ struct BilingualTextReader {
   let file: YamlFile
   /// Shared text fragments, which replace `{name}` in other texts.
   private var parts: [String: Bilingual] = [:]
+  /// The placeholders that may remain in a text; nil allows all.
+  private let placeholders: [String]?
 
-  init(_ file: YamlFile, parts: YamlNode?) throws(YamlFileError) {
-    self.file = file
+  init(_ file: YamlFile, parts: YamlNode?, placeholders: [String]? = nil) throws(YamlFileError) {
+    (self.file, self.placeholders) = (file, placeholders)
     for part in parts?.entries ?? [] { self.parts[part.key] = try text(part.value) }
   }
 
@@ -77,6 +78,10 @@ struct BilingualTextReader {
         }
         filled += release + after
       } else {
+        if let placeholders {
+          let name = String(name.prefix { $0 != "|" })
+          try file.check(name, isOf: placeholders, Bilingual("placeholder", "占位符"), at: node)
+        }
         filled += "{" + piece
       }
     }
@@ -100,45 +105,5 @@ struct BilingualTextReader {
     case "releases": return language.pick(Bilingual(bug.english, bug.chinese))
     default: return nil
     }
-  }
-}
-
-extension RuleTexts {
-  /// Reads the bilingual texts of one rule from its entry in a file under patterns/rules.
-  ///
-  ///     raft-no-leader:
-  ///       summary: {en: …, zh: …}                   what it finds, for `rules list`
-  ///       parts: {meanwhile: {en: …, zh: …}}        optional: stands for `{meanwhile}` in the texts of this rule
-  ///       says:
-  ///         main: {title: …, text: …, advice: […]}  each variant of the descriptor
-  ///         alone: {title: …, text: …, advice: main}  `main` in place of a value: the same as there
-  ///       false-positives: [{en: …, zh: …}]
-  ///       limits: {leaderless: {en: …, zh: …}}      each limit of the descriptor
-  ///       see: ['https://github.com/…']             optional
-  /// - Throws: `YamlFileError` for the first mistake, with its location.
-  init(_ node: YamlNode, of descriptor: RuleDescriptor, _ file: YamlFile) throws(YamlFileError) {
-    self = .empty
-    try file.check(node, ["summary", "parts", "says", "false-positives", "limits", "see"])
-    let reader = try BilingualTextReader(file, parts: node["parts"])
-    // The variant without a name is called `main`.
-    let keys = descriptor.variants.map { $0.isEmpty ? "main" : $0 }
-    let says = try file.value("says", in: node)
-    try file.check(says, keys)
-    for (variant, key) in zip(descriptor.variants, keys) {
-      let entry = try file.value(key, in: says)
-      try file.check(entry, ["title", "text", "advice"])
-      words[variant] = RuleWords(
-        title: try reader.text("title", in: entry, of: says),
-        text: try reader.text("text", in: entry, of: says),
-        advice: try reader.advice(in: entry, of: says))
-    }
-    summary = try reader.text(file.value("summary", in: node))
-    falsePositives = try reader.list(file.value("false-positives", in: node))
-    if let limits = node["limits"] { try file.check(limits, descriptor.limits.map(\.key)) }
-    for limit in descriptor.limits {
-      let entry = try file.value(limit.key, in: file.value("limits", in: node))
-      limits[limit.key] = try reader.text(entry)
-    }
-    references = (node["see"]?.items ?? []).compactMap(\.text)
   }
 }

@@ -2,45 +2,89 @@ import Detectors
 import Primitives
 
 extension GeneratedFile {
-  /// Generates the `Rule` enum, the rule ids in the report schema and the rule texts from patterns/rules.
-  ///
-  /// Texts are checked against the rules compiled into this generator, so a new rule gets its texts on the second run.
+  /// Generates the enums of rules, variants and measures, the rule texts, and the rule ids in the report schema.
   /// - Throws: The first error in a rule file or the schema.
   static func ruleFiles(
     of files: [(name: String, text: String)], schemas: [(name: String, text: String)]
   ) throws -> [GeneratedFile] {
-    var found: Set<String> = []
-    for (name, text) in files {
-      let file = try YamlFile(name: name, text: text)
-      found.formUnion(try file.entries(of: file.root).map(\.key))
-    }
-    let ids = found.sorted()
-    let lists = try [ruleEnum(ids)] + schemas.map { try listing(ids, in: $0) }
-    let changed = found.symmetricDifference(Rule.allCases.map(\.rawValue)).sorted()
-    guard changed.isEmpty else {
-      print("rules added or removed: \(changed); update their Swift code, then run this again")
-      return lists
-    }
-    return try lists + [rules(of: files)]
+    let catalog = try RuleCatalog(files)
+    return try [enums(of: catalog), texts(of: catalog)]
+      + schemas.map { try listing(catalog.rules.keys.sorted(), in: $0) }
   }
 
-  private static func ruleEnum(_ ids: [String]) -> GeneratedFile {
-    var text = head(
-      "the files under patterns/rules/", "/// The stable id of each kind of finding.")
-    text += "package enum Rule: String, CaseIterable, Sendable {\n"
-    for id in ids { text += "  case \(camelCase(id)) = \"\(id)\"\n" }
-    text += "\n  /// The rule's detector, severities, limits and texts.\n"
-    text += "  package var descriptor: \(RuleDescriptor.self) {\n    switch self {\n"
-    for name in ids.map(camelCase) { text += "    case .\(name): .\(name)\n" }
+  private static func enums(of catalog: RuleCatalog) -> GeneratedFile {
+    let name = RuleCatalog.camelCase
+    let text = """
+
+      /// The stable id of each kind of finding.
+      package enum Rule: String, CaseIterable, Sendable {
+      \(rows(catalog.rules) { id, _ in "  case \(name(id)) = \(quoted(id))" })
+
+        /// The rule's detector, severities, limits and texts.
+        package var descriptor: RuleDescriptor {
+          switch self {
+      \(rows(catalog.rules) { id, _ in "    case .\(name(id)): .\(name(id))" })
+          }
+        }
+      }
+
+      /// Selects one of a rule's alternative texts; patterns/rules defines the meaning of each per rule.
+      package enum RuleVariant: String, Sendable {
+      \(rows(catalog.variants) { "  case `\($1)` = \(quoted($0))" })
+      }
+
+      /// A number that a rule measures; its name is a key of `measured` in reports, and a placeholder in rule texts.
+      package enum Measure: String, CaseIterable, Sendable {
+      \(rows(catalog.measures) { key, _ in "  case `\(key)`" })
+
+        package var isDuration: Bool { rawValue.hasSuffix("Ms") }
+        package var label: Bilingual {
+          switch self {
+      \(rows(catalog.measures) { "    case .\($0): \(literal($1))" })
+          }
+        }
+      }
+
+      """
     return GeneratedFile(
-      path: "Sources/Detectors/Rule+Generated.swift", text: text + "    }\n  }\n}\n")
+      path: "Sources/Detectors/Rule+Generated.swift",
+      text: head("the files under patterns/rules/", "package import Primitives") + text)
   }
 
-  private static func camelCase(_ id: String) -> String {
-    let words = id.split(separator: "-")
-    var name = String(words.first ?? "")
-    for word in words.dropFirst() { name += "\(word.prefix(1).uppercased())\(word.dropFirst())" }
-    return name
+  private static func texts(of catalog: RuleCatalog) -> GeneratedFile {
+    var text = head("the files under patterns/rules/", "import Primitives\n\nextension RuleTexts {")
+    text += "  static func of(_ rule: Rule) -> RuleTexts {\n    switch rule {\n"
+    text += rows(catalog.rules) { "    case .\(RuleCatalog.camelCase($0)): \(literal(of: $1))" }
+    return GeneratedFile(
+      path: "Sources/Detectors/RuleTexts+Generated.swift", text: text + "\n    }\n  }\n}\n")
+  }
+
+  private static func literal(of texts: RuleTexts) -> String {
+    let words = rows(texts.words) {
+      """
+      \(quoted($0)): RuleWords(
+      title: \(literal($1.title)),
+      text: \(literal($1.text)),
+      advice: [\($1.advice.map { literal($0) }.joined(separator: ",\n"))]),
+      """
+    }
+    let limits = rows(texts.limits) { "\(quoted($0)): \(literal($1))," }
+    return """
+      RuleTexts(
+      summary: \(literal(texts.summary)),
+      variants: \(texts.variants),
+      words: [\(words)],
+      falsePositives: [\(lines(texts.falsePositives.map(literal)))],
+      limits: [\(limits.isEmpty ? ":" : limits)],
+      references: \(texts.references))
+      """
+  }
+
+  /// Joins the lines for the entries of a table, in the order of their keys.
+  private static func rows<Value>(_ table: [String: Value], _ row: (String, Value) -> String)
+    -> String
+  {
+    table.sorted { $0.key < $1.key }.map(row).joined(separator: "\n")
   }
 
   /// Replaces the list of rule ids in the report schema, which is otherwise written by hand.

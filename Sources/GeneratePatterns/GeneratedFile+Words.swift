@@ -2,61 +2,8 @@ import Analysis
 import Detectors
 import Primitives
 
-// Generates the Swift sources for the texts of rules, causes, node problems, events, reports and messages.
+// Generates the Swift sources for the texts of causes, node problems, events, reports and messages.
 extension GeneratedFile {
-  /// Generates the rule texts from the files in patterns/rules.
-  /// - Throws: The first error in the files, with its location.
-  static func rules(of files: [(name: String, text: String)]) throws -> GeneratedFile {
-    var texts: [Rule: RuleTexts] = [:]
-    for (name, text) in files {
-      let file = try YamlFile(name: name, text: text)
-      try file.check(file.root, Rule.allCases.map(\.rawValue))
-      for entry in file.root.entries ?? [] {
-        guard let rule = Rule(rawValue: entry.key) else { continue }
-        guard texts[rule] == nil else {
-          throw GenerationError(
-            description: "\(name):\(entry.line): another file has '\(entry.key)' already")
-        }
-        texts[rule] = try RuleTexts(entry.value, of: rule.descriptor, file)
-      }
-    }
-    var text = head("the files under patterns/rules/", "import Primitives\n\nextension RuleTexts {")
-    text += "  /// The texts of a rule, from patterns/rules.\n"
-    text += "  static func of(_ rule: Rule) -> RuleTexts {\n    switch rule.rawValue {\n"
-    for rule in Rule.allCases {
-      guard let says = texts[rule] else {
-        throw GenerationError(description: "patterns/rules: there is no '\(rule.rawValue)'")
-      }
-      text +=
-        "    case \(quoted(rule.rawValue)):\n      return \(literal(says, rule.descriptor.variants))\n"
-    }
-    text += "    default: return RuleTexts()\n    }\n  }\n}\n"
-    return GeneratedFile(path: "Sources/Detectors/RuleTexts+Generated.swift", text: text)
-  }
-
-  private static func literal(_ texts: RuleTexts, _ variants: [String]) -> String {
-    let words = variants.compactMap { variant in
-      texts.words[variant].map {
-        """
-        \(quoted(variant)): RuleWords(
-        title: \(literal($0.title)),
-        text: \(literal($0.text)),
-        advice: [\(lines($0.advice.map(literal)))])
-        """
-      }
-    }
-    let limits = texts.limits.sorted { $0.key < $1.key }
-      .map { "\(quoted($0.key)): \(literal($0.value))" }
-    return """
-      RuleTexts(
-      summary: \(literal(texts.summary)),
-      words: [\(lines(words))],
-      falsePositives: [\(lines(texts.falsePositives.map(literal)))],
-      limits: [\(limits.isEmpty ? ":" : lines(limits))],
-      references: [\(lines(texts.references.map(quoted)))])
-      """
-  }
-
   /// Generates the enum of verdict reasons from patterns/words/causes.yml.
   static func reasons(of file: (name: String, text: String)) throws -> GeneratedFile {
     let reasons = try YamlFile(name: file.name, text: file.text).root["Because"]?.entries ?? []
@@ -269,15 +216,15 @@ extension GeneratedFile {
     """
   }
 
-  private static func lines(_ items: [String]) -> String {
+  static func lines(_ items: [String]) -> String {
     items.map { "\n\($0)," }.joined()
   }
 
-  private static func literal(_ text: Bilingual) -> String {
+  static func literal(_ text: Bilingual) -> String {
     "Bilingual(\(quoted(text.en)), \(quoted(text.zh)))"
   }
 
-  private static func quoted(_ text: String) -> String {
+  static func quoted(_ text: String) -> String {
     "\""
       + text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
       .replacing("\n", with: "\\n") + "\""

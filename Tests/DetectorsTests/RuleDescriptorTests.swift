@@ -45,7 +45,7 @@ struct RuleDescriptorTests {
     {
       Self.check(text, "\(rule)")
     }
-    #expect(Set(descriptor.limits.map(\.key)).count == descriptor.limits.count)
+    #expect(descriptor.limits.map(\.key).sorted() == descriptor.texts.limits.keys.sorted())
     #expect(descriptor.limits.allSatisfy { $0.defaultValue > 0 })
     for url in descriptor.texts.references {
       #expect(url.hasPrefix("https://github.com/") && url.contains("/issues/"), "\(url)")

@@ -43,6 +43,9 @@ expired-while-beating:
       advice:
         - en: 'Find out why heartbeats fail on {from}: it forwards them to a node that does not answer, or the nodes have different member lists.'
           zh: '查明 {from} 上心跳失败的原因：转发的目标节点没有响应，或各节点的成员列表不一致。'
+  measures:
+    failedBeats: {en: 'failed heartbeats', zh: '失败的心跳数'}
+    lastBeatBeforeMs: {en: 'time since the last heartbeat', zh: '距最后一次心跳'}
   false-positives:
     - en: 'An instance can set a short timeout (preserved.ip.delete.timeout below 15 s). Then it is removed so soon after its last heartbeat that it still looks alive, although its client may have stopped.'
       zh: '如果实例自行设置了较短的超时（preserved.ip.delete.timeout 小于 15 秒），它被移除时最后一次心跳仍会被视为存活迹象，而客户端可能确实已停止。'
@@ -70,15 +73,6 @@ ghost-instance:
         en: '{affected} removed {subject} {count} times in a row because no heartbeat arrived. Each time the removal failed, or something brought the instance back.'
         zh: '{affected} 因没有收到心跳，连续 {count} 次移除 {subject}：每次移除本身失败，或实例又被恢复。'
       advice: main
-    # The node answers its own removal request with 401 or 403.
-    refused:
-      title: {en: '{affected} cannot remove the expired instance {subject}: it refuses its own request', zh: '{affected} 无法移除已过期的实例 {subject}：它拒绝了自己的请求'}
-      text:
-        en: '{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. Authentication is on and rejects that request, so the instance stays in the list.'
-        zh: '{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求未通过鉴权，因此实例仍在列表中。'
-      advice:
-        - en: 'Set nacos.core.auth.server.identity.key and .value to the same values on all nodes, and restart them one by one. If they are set already, or the version is older than 1.4.1, upgrade Nacos. Until then, remove {subject} with a user who may write to its namespace.'
-          zh: '在所有节点上把 nacos.core.auth.server.identity.key 和 .value 设为相同的值，然后逐个重启。若已设置，或版本低于 1.4.1，请升级 Nacos。在此之前，请用对该命名空间有写权限的用户注销 {subject}。'
     # The node cannot: its own HTTP client has stopped.
     deadClient:
       title: {en: '{affected} cannot remove {subject}: its own HTTP client has stopped', zh: '{affected} 无法移除 {subject}：其自身的 HTTP 客户端已停止'}
@@ -88,6 +82,17 @@ ghost-instance:
       advice:
         - en: 'Restart {affected}: the client does not start again by itself. An earlier error in the log shows why it stopped, often a lack of memory.'
           zh: '请重启 {affected}：该客户端不会自行恢复。导致它停止的错误在更早的日志中，常见原因是内存不足。'
+    # The node answers its own removal request with 401 or 403.
+    refused:
+      title: {en: '{affected} cannot remove the expired instance {subject}: it refuses its own request', zh: '{affected} 无法移除已过期的实例 {subject}：它拒绝了自己的请求'}
+      text:
+        en: '{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. Authentication is on and rejects that request, so the instance stays in the list.'
+        zh: '{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求未通过鉴权，因此实例仍在列表中。'
+      advice:
+        - en: 'Set nacos.core.auth.server.identity.key and .value to the same values on all nodes, and restart them one by one. If they are set already, or the version is older than 1.4.1, upgrade Nacos. Until then, remove {subject} with a user who may write to its namespace.'
+          zh: '在所有节点上把 nacos.core.auth.server.identity.key 和 .value 设为相同的值，然后逐个重启。若已设置，或版本低于 1.4.1，请升级 Nacos。在此之前，请用对该命名空间有写权限的用户注销 {subject}。'
+  measures:
+    silentMs: {en: 'silent for', zh: '静默时长'}
   false-positives:
     - en: 'The Go client puts the parameters of a heartbeat into the request body. If such heartbeats go directly to the responsible node, no line names the instance.'
       zh: 'Go 客户端把心跳参数放在请求体中；这类心跳直接到达责任节点后，日志中便不再出现该实例。'
@@ -157,6 +162,10 @@ heartbeat-after-offline:
         zh: '{subject} 被删除后仍有 {beats} 次心跳记录，没有日志表明它已恢复。'
       advice:
         - {en: 'Stop the client, or the instance may come back.', zh: '请停止该客户端，否则实例可能恢复。'}
+  measures:
+    backAfterMs: {en: 'back after', zh: '再次出现间隔'}
+    beats: {en: 'heartbeats', zh: '心跳数'}
+    firstAfterMs: {en: 'first heartbeat after', zh: '首次心跳间隔'}
   false-positives:
     - en: 'On 2.x the response to a heartbeat has the same size for known and unknown instances. So if a client was restarted within about 5 s of the removal, it can look as if its heartbeat brought the instance back.'
       zh: '2.x 对未知实例的心跳与普通心跳的响应大小相同。因此，删除后约 5 秒内重启的客户端，可能被误认为是心跳使实例恢复。'
@@ -200,6 +209,15 @@ instance-expired:
         zh: '{affected} 因没有收到心跳移除了 {subject}。日志中没有此前一分钟内的心跳。'
       advice:
         - {en: 'This is normal if the client was stopped or killed.', zh: '若客户端已停止或被终止，属预期现象。'}
+    # It is removed several times without a heartbeat in between.
+    stays:
+      title: {en: '{subject} is removed again and again, always with the same old heartbeat', zh: '{subject} 被反复移除，且最后一次心跳始终未变'}
+      text:
+        en: '{affected} set out to remove {subject} {count} times, and no heartbeat came in between. So the removal does not work, or another node sends the instance back.'
+        zh: '{affected} {count} 次尝试移除 {subject}，其间没有新的心跳：移除没有生效，或其他节点又把该实例同步了回来。'
+      advice:
+        - en: 'Nacos 1.x removes it by a request to itself: see in naming-server.log and the access log why that fails (login, context path, proxy). Compare the member lists and the clocks of all nodes. A restart of {affected} clears it.'
+          zh: 'Nacos 1.x 通过向自身发请求来移除实例：请在 naming-server.log 和访问日志中查看该请求为何失败（鉴权、上下文路径、代理），并核对各节点的成员列表和时钟。重启 {affected} 可清除该实例。'
     # The line of the removal says when the last one came.
     told:
       title: {en: '{subject} was removed {lastBeatBeforeMs} after its last heartbeat', zh: '{subject} 在最后一次心跳 {lastBeatBeforeMs} 后被移除'}
@@ -226,15 +244,6 @@ instance-expired:
       advice:
         - en: 'Stop the process normally (SIGTERM, not SIGKILL): then it deregisters, and consumers do not call it for 30 s more. If nobody stops it, find out why it dies.'
           zh: '请正常结束进程（SIGTERM 而非 SIGKILL），它会自行注销，消费者不会在 30 秒内继续调用它。若无人结束它，请查明其退出原因。'
-    # It is removed several times without a heartbeat in between.
-    stays:
-      title: {en: '{subject} is removed again and again, always with the same old heartbeat', zh: '{subject} 被反复移除，且最后一次心跳始终未变'}
-      text:
-        en: '{affected} set out to remove {subject} {count} times, and no heartbeat came in between. So the removal does not work, or another node sends the instance back.'
-        zh: '{affected} {count} 次尝试移除 {subject}，其间没有新的心跳：移除没有生效，或其他节点又把该实例同步了回来。'
-      advice:
-        - en: 'Nacos 1.x removes it by a request to itself: see in naming-server.log and the access log why that fails (login, context path, proxy). Compare the member lists and the clocks of all nodes. A restart of {affected} clears it.'
-          zh: 'Nacos 1.x 通过向自身发请求来移除实例：请在 naming-server.log 和访问日志中查看该请求为何失败（鉴权、上下文路径、代理），并核对各节点的成员列表和时钟。重启 {affected} 可清除该实例。'
     # Several instances of one host at once.
     host:
       title: {en: '{count} instances on {detail} were removed because no heartbeat came', zh: '{detail} 上的 {count} 个实例因没有心跳被移除'}
@@ -377,6 +386,8 @@ offline-record-expired:
         zh: '{subject} 在节点故障时重连过，之后已注销。随后其下线状态被删除，而 {affected} 仍保留着它的旧连接：在旧连接被清除之前，这个已停止的实例可能再次出现在列表中。'
       advice:
         - {en: 'Nacos drops the earlier connection by itself, within about three minutes.', zh: 'Nacos 会在约 3 分钟内自行清除旧连接。'}
+  measures:
+    offlineForMs: {en: 'offline for', zh: '下线时长'}
   false-positives:
     - en: 'The lines of a gRPC client do not name its port. If the service has several instances at one IP, the deleted state may belong to another one that is gone. Then the finding is marked as only possible.'
       zh: 'gRPC 客户端的日志不含端口。若同一 IP 上有该服务的多个实例，被删除的状态可能属于已离开的相邻实例；此时仅以“可能”给出。'
@@ -398,6 +409,7 @@ operation-failed:
           zh: '400：该节点上没有此服务或实例，或各节点的成员列表不一致；403：没有权限；404：没有该接口，{since:legacyAPIsGone} 起只有 v3 接口。'
     # 3.x no longer has this API.
     410:
+      case: gone
       title:
         en: '{node} no longer has this API: the operation on {subject} did not happen (410)'
         zh: '{node} 已停用该接口，对 {subject} 的操作没有执行（410）'
@@ -409,6 +421,7 @@ operation-failed:
           zh: '请使用 /nacos/v3/admin/ns/instance，或设置 nacos.core.api.compatibility.admin.enabled=true。'
     # 3.2 and later have no API of that version.
     404:
+      case: legacy
       title:
         en: '{node} no longer has the requested API: the operation on {subject} did not happen ({status})'
         zh: '{node} 已没有所请求的接口，对 {subject} 的操作没有执行（{status}）'
@@ -420,6 +433,7 @@ operation-failed:
           zh: '请使用 v3 接口（/nacos/v3/admin/ns/instance），或在所有节点上安装插件 nacos-api-legacy-adapter。'
     # The node could not do it.
     5xx:
+      case: unfinished
       title: {en: 'The operation on {subject} failed on {node} ({status})', zh: '{node} 上对 {subject} 的操作失败（{status}）'}
       text: {en: '{node} returned {status}. {later}', zh: '{node} 返回 {status}。{later}'}
       advice:
@@ -427,6 +441,7 @@ operation-failed:
           zh: '请先确认是否已生效；若未生效，修复网络或 Raft 组后再重试。'
     # The same, by the logged duration of the request.
     5xx-quick:
+      case: failedAtOnce
       title: {en: 'The operation on {subject} failed on {node} ({status})', zh: '{node} 上对 {subject} 的操作失败（{status}）'}
       text:
         en: '{node} returned {status} after {tookMs}, so nothing timed out.'
@@ -434,12 +449,14 @@ operation-failed:
       advice:
         - {en: 'Read the error in the logs of {node} at that time, fix its cause, and try again.', zh: '请查看 {node} 当时记录的错误，排除原因后重试。'}
     5xx-forward:
+      case: forwardTimedOut
       title: {en: 'The operation on {subject} failed on {node} ({status})', zh: '{node} 上对 {subject} 的操作失败（{status}）'}
       text:
         en: '{node} returned {status} after {tookMs}. A failure after 2 or 4 s means that the responsible node did not answer. {later}'
         zh: '{node} 在 {tookMs} 后返回 {status}。约 2 或 4 秒表示转发的目标节点没有响应。{later}'
       advice: 5xx
     5xx-raft:
+      case: raftTimedOut
       title: {en: 'The operation on {subject} failed on {node} ({status})', zh: '{node} 上对 {subject} 的操作失败（{status}）'}
       text:
         en: '{node} returned {status} after {tookMs}. A failure after 5 to 10 s means that Raft could not write. {later}'
@@ -447,6 +464,7 @@ operation-failed:
       advice: 5xx
     # The node could not do it at once, and it was done later.
     5xx-done:
+      case: done
       title:
         en: '{node} returned {status} for the operation on {subject}, but the change was applied'
         zh: '{node} 对 {subject} 的操作返回 {status}，但之后仍被执行'
@@ -457,12 +475,18 @@ operation-failed:
         - {en: 'Do not repeat it.', zh: '无需重复执行。'}
     # Perhaps an error inside a 200.
     200:
+      case: hidden
       title: {en: 'The operation on {subject} may have failed although it returned 200', zh: '对 {subject} 的操作返回 200，但可能已失败'}
       text:
         en: '{node} returned 200 with {bytes} bytes; a success has 42 or 53. The v2 and v3 APIs return some errors with status 200, and no node shows the change.'
         zh: '{node} 返回 200，响应为 {bytes} 字节，而成功时为 42 或 53 字节。v2、v3 接口会把部分错误放在 200 响应内，且没有节点显示该变更。'
       advice:
         - {en: 'Repeat the request and read the code in the response.', zh: '请重新执行，并查看响应中的 code。'}
+  measures:
+    bytes: {en: 'bytes', zh: '字节数'}
+    delayMs: {en: 'delay', zh: '延迟'}
+    status: {en: 'status', zh: '状态码'}
+    tookMs: {en: 'response time', zh: '耗时'}
   false-positives:
     - en: 'A response with status 200 and an unusual size counts as an error. A proxy that changes the response has the same effect.'
       zh: '大小异常的 200 响应会被视为内含错误；改写响应的代理也会造成同样结果。'
@@ -550,8 +574,18 @@ requests-refused:
         en: '{node} answered {count} heartbeats or registrations from {detail} with {status}. The log does not name the instances. They are removed after 30 s, or never listed.'
         zh: '{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}。涉及哪些实例写在未记录的请求体中；它们会在 30 秒后被移除，或不会出现在列表中。'
       advice: main
+    # The node fails, and no later registration worked.
+    failed:
+      title: {en: '{node} could not register {key} ({status})', zh: '{node} 未能注册 {key}（{status}）'}
+      text:
+        en: '{node} answered {count} registrations from {detail} with {status}. No later one worked in the logs that were read.'
+        zh: '{node} 对来自 {detail} 的 {count} 次注册返回 {status}。已读取的日志中此后没有成功的注册。'
+      advice:
+        - en: 'Read nacos.log and naming-server.log of {node} at that time: they say why. Often the cluster has no leader, or the node that is responsible does not answer. Then start the application again.'
+          zh: '请查看 {node} 同一时间的 nacos.log 和 naming-server.log 了解原因。常见原因是集群没有 Leader，或责任节点无响应。之后重新启动该应用。'
     # The version of the node has no v1 and v2 APIs.
     404:
+      case: legacy
       title: {en: '{node} no longer has the API by which {key} registers ({status})', zh: '{node} 已没有 {key} 注册所用的接口（{status}）'}
       text:
         en: '{unserved} Nacos {since:legacyAPIsGone} and later have no v1 and v2 APIs. Clients of 1.x need them.'
@@ -561,6 +595,7 @@ requests-refused:
           zh: '请将 {detail} 上的客户端升级到 2.x 或更高版本，或在所有节点上安装插件 nacos-api-legacy-adapter。'
     # The old client API is switched off.
     410:
+      case: gone
       title: {en: '{node} has switched off the API by which {key} registers (410)', zh: '{node} 已停用 {key} 注册所用的接口（410）'}
       text: {en: '{unserved} The v1 and v2 APIs for clients are switched off.', zh: '{unserved}面向客户端的 v1 和 v2 接口已停用。'}
       advice:
@@ -573,15 +608,6 @@ requests-refused:
       advice:
         - en: 'Compare the context path of the client on {detail} with that of {node}. If {node} runs {since:legacyAPIsGone} or later, upgrade the client to 2.x or later, or install the plugin nacos-api-legacy-adapter on all nodes.'
           zh: '请比较 {detail} 上的客户端与 {node} 的上下文路径。若 {node} 为 {since:legacyAPIsGone} 或更高版本，请将客户端升级到 2.x 或更高版本，或在所有节点上安装插件 nacos-api-legacy-adapter。'
-    # The node fails, and no later registration worked.
-    failed:
-      title: {en: '{node} could not register {key} ({status})', zh: '{node} 未能注册 {key}（{status}）'}
-      text:
-        en: '{node} answered {count} registrations from {detail} with {status}. No later one worked in the logs that were read.'
-        zh: '{node} 对来自 {detail} 的 {count} 次注册返回 {status}。已读取的日志中此后没有成功的注册。'
-      advice:
-        - en: 'Read nacos.log and naming-server.log of {node} at that time: they say why. Often the cluster has no leader, or the node that is responsible does not answer. Then start the application again.'
-          zh: '请查看 {node} 同一时间的 nacos.log 和 naming-server.log 了解原因。常见原因是集群没有 Leader，或责任节点无响应。之后重新启动该应用。'
   false-positives:
     - {en: 'Somebody may be trying the API by hand, without a login.', zh: '可能有人在未登录的情况下手动调用接口。'}
   limits:
@@ -667,6 +693,9 @@ service-empty:
         en: '{subject} had no instance {count} times; short gaps are not counted. The last time it lasted {emptyMs}.'
         zh: '{subject} 的最后一个实例有 {count} 次消失，且时间长于一次重启，最近一次持续 {emptyMs}。'
       advice: main
+  measures:
+    emptyMs: {en: 'empty for', zh: '无实例时长'}
+    hidden: {en: 'offline instances', zh: '下线实例数'}
   false-positives:
     - {en: 'It is normal that a service has no instance if it is no longer used, or runs only at certain times.', zh: '已停用或只在特定时间运行的服务，本来就可以没有实例。'}
   limits:
@@ -698,6 +727,9 @@ service-flapping:
         en: 'They left the list {count} times within {lastedMs} and came back each time. They include {detail}. Each time consumers lose them and get them back.'
         zh: '这些实例在 {lastedMs} 内共 {count} 次从列表中消失，每次又重新出现，其中包括 {detail}。消费者也随之反复失去和恢复它们。'
       advice: main
+  measures:
+    instances: {en: 'instances', zh: '实例数'}
+    lastedMs: {en: 'duration', zh: '持续时间'}
   false-positives:
     - {en: 'A scheduled job looks the same if it registers for each run and is then killed.', zh: '每次运行时注册、随后被强制结束的定时任务看起来会完全相同。'}
   limits:

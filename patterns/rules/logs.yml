@@ -20,6 +20,11 @@ clock-skew:
       advice:
         - en: 'Let chrony or ntpd correct the clock gradually: Nacos measures heartbeats by it.'
           zh: '请让 chrony 或 ntpd 平滑地校正时钟：Nacos 依据它判断心跳。'
+  measures:
+    highMs: {en: 'upper bound', zh: '上限'}
+    lowMs: {en: 'lower bound', zh: '下限'}
+    offMs: {en: 'clock difference', zh: '时钟差'}
+    pairs: {en: 'pairs of lines', zh: '样本对'}
   false-positives:
     - en: 'All clocks are compared with the clock of one node. If that clock is wrong, the other nodes are reported.'
       zh: '所有时钟都与同一个节点比较；若该节点的时钟有误，被列出的会是其他节点。'
@@ -50,6 +55,9 @@ log-gap:
         zh: '{affected} 的 {detail} 日志比该节点的其他日志早 {missingMs} 结束'
       text: main
       advice: main
+  measures:
+    longestMs: {en: 'longest', zh: '最长'}
+    missingMs: {en: 'missing for', zh: '缺失时长'}
   false-positives:
     - en: 'If a load balancer sends nothing to a node for a while, its access log pauses although nothing is missing.'
       zh: '负载均衡暂时不向某节点转发请求时，其访问日志会停顿，但并没有缺失。'
@@ -120,5 +128,7 @@ zone-mixed:
         zh: '{affected} 的日志时区与其他节点不同（{detail}）。本报告的时间均为 UTC。'
       advice:
         - {en: 'Set the same TZ on all nodes.', zh: '请为所有节点设置相同的 TZ。'}
+  measures:
+    zoneMinutes: {en: 'zone offset in minutes', zh: '时区偏移（分钟）'}
   false-positives:
     - {en: 'If summer time begins or ends during the logs, every node writes in two zones.', zh: '若日志期间夏令时开始或结束，每个节点都会出现两种时区。'}

@@ -32,15 +32,6 @@ cluster-misconfigured:
       advice:
         - en: 'Write all members into conf/cluster.conf on every node, one ADDRESS:PORT per line (in the official image: NACOS_SERVERS). If {affected} is the only node, start it standalone (startup.sh -m standalone, in the image MODE=standalone).'
           zh: '把全部成员写入每个节点的 conf/cluster.conf，每行一个 地址:端口（官方镜像使用 NACOS_SERVERS）。若只需要 {affected} 一个节点，请以单机模式启动（startup.sh -m standalone，镜像中为 MODE=standalone）。'
-    # Its list is empty, and its start does not finish.
-    starting:
-      title:
-        en: '{affected} is still starting, in cluster mode and with an empty member list'
-        zh: '{affected} 以集群模式启动但成员列表为空，启动一直未完成'
-      text:
-        en: 'conf/cluster.conf is missing or empty, and no line shows that an address server supplied members. Cluster mode is the default of the start scripts.'
-        zh: 'conf/cluster.conf 不存在或为空，也没有日志表明地址服务器提供了成员。启动脚本默认使用集群模式。'
-      advice: alone
     # Nodes have different lists.
     differing:
       title:
@@ -52,17 +43,6 @@ cluster-misconfigured:
       advice:
         - en: 'Write the same lines into cluster.conf on every node: names or addresses, but not both. Then restart a node that the others did not list: it has left its raft groups.'
           zh: '让每个节点的 cluster.conf 内容一致，统一用主机名或 IP。之后请重启此前不在其他节点列表中的节点：它已离开 Raft 组。'
-    # Several nodes run at one time, each by itself.
-    standalone:
-      title:
-        en: '{affected} run standalone, each by itself'
-        zh: '{affected} 各自以单机模式运行'
-      text:
-        en: 'Standalone nodes do not know each other, even with one database. Each shows only the instances that register with it.'
-        zh: '单机模式的节点彼此不知道对方，共用一个数据库也是如此。每个节点只显示在它上面注册的实例。'
-      advice:
-        - en: 'They share no instances. If they should be one cluster, write all of them into conf/cluster.conf and start each without -m standalone (in the image: MODE=cluster and NACOS_SERVERS).'
-          zh: '它们之间不共享实例。若应组成一个集群，请把全部节点写入 conf/cluster.conf，并去掉 -m standalone 后启动（镜像中为 MODE=cluster 和 NACOS_SERVERS）。'
     # A node reports to others that do not have it in their lists.
     stranger:
       title:
@@ -74,6 +54,26 @@ cluster-misconfigured:
       advice:
         - en: 'Compare cluster.conf on all nodes: each must list {detail} in the same form. If that address is wrong, set nacos.inetutils.ip-address on the node that uses it.'
           zh: '对比所有节点的 cluster.conf：每个都应有 {detail}，且写法一致。若它不是集群使用的地址，请在使用它的节点上设置 nacos.inetutils.ip-address。'
+    # Several nodes run at one time, each by itself.
+    standalone:
+      title:
+        en: '{affected} run standalone, each by itself'
+        zh: '{affected} 各自以单机模式运行'
+      text:
+        en: 'Standalone nodes do not know each other, even with one database. Each shows only the instances that register with it.'
+        zh: '单机模式的节点彼此不知道对方，共用一个数据库也是如此。每个节点只显示在它上面注册的实例。'
+      advice:
+        - en: 'They share no instances. If they should be one cluster, write all of them into conf/cluster.conf and start each without -m standalone (in the image: MODE=cluster and NACOS_SERVERS).'
+          zh: '它们之间不共享实例。若应组成一个集群，请把全部节点写入 conf/cluster.conf，并去掉 -m standalone 后启动（镜像中为 MODE=cluster 和 NACOS_SERVERS）。'
+    # Its list is empty, and its start does not finish.
+    starting:
+      title:
+        en: '{affected} is still starting, in cluster mode and with an empty member list'
+        zh: '{affected} 以集群模式启动但成员列表为空，启动一直未完成'
+      text:
+        en: 'conf/cluster.conf is missing or empty, and no line shows that an address server supplied members. Cluster mode is the default of the start scripts.'
+        zh: 'conf/cluster.conf 不存在或为空，也没有日志表明地址服务器提供了成员。启动脚本默认使用集群模式。'
+      advice: alone
   false-positives:
     - en: 'While members are added or replaced, the lists differ until every node has read the new list.'
       zh: '增加或替换成员期间，在每个节点读到新列表之前，各节点的列表会不同。'
@@ -159,6 +159,8 @@ connection-flapping:
       text:
         en: '{clients} {clients|client|clients} without instances connected to {affected} and disconnected again and again ({count} ×). This is how 1.x clients that subscribe over UDP look to a 2.x server. Nothing is wrong.'
         zh: '{affected} 上有 {clients} 个不发布实例的客户端反复连接和断开，共 {count} 次。1.x 客户端经 UDP 订阅时，在 2.x 服务端就会如此表现，并无异常。'
+  measures:
+    clients: {en: 'clients', zh: '客户端数'}
   false-positives:
     - en: 'Scheduled jobs and tests that connect, do their work and end within a minute look the same.'
       zh: '定时任务或测试程序若在一分钟内完成连接、执行并退出，看起来会完全相同。'
@@ -180,6 +182,9 @@ logged-error:
       advice:
         - en: 'Follow the advice of the finding. nacoscope explain gives the same advice for a single line.'
           zh: '按结论中的建议处理；nacoscope explain 可对单行日志给出同样说明。'
+  measures:
+    count: {en: 'count', zh: '次数'}
+    episodes: {en: 'separate times', zh: '发生的轮次'}
   false-positives:
     - {en: 'A normal start or stop writes the same lines, and the logs that were read may not show that start or stop.', zh: '若读取的日志中没有启动或停止的记录，启停过程也会留下同样的行。'}
   limits:
@@ -204,6 +209,9 @@ member-flapping:
         en: '{from} removed {peer} from its list of healthy members. During that time many instances had a different responsible node.'
         zh: '{from} 将 {peer} 移出健康成员列表，期间许多实例的责任节点发生变化。'
       advice: main
+  measures:
+    listChanges: {en: 'member list changes', zh: '成员列表变化次数'}
+    port: {en: 'port', zh: '端口'}
   false-positives:
     - {en: 'It looks the same when somebody stops a member on purpose.', zh: '有意停止的成员也会以同样方式失联。'}
   limits:
@@ -279,6 +287,9 @@ node-slow:
       title: {en: '{affected} got almost no CPU', zh: '{affected} 几乎得不到 CPU'}
       text: main
       advice: main
+  measures:
+    late: {en: 'late runs', zh: '迟到次数'}
+    runs: {en: 'runs', zh: '执行次数'}
   false-positives:
     - {en: 'If the clock of the host jumps again and again, the tasks also look late.', zh: '主机时钟被反复调整时，任务看起来也会迟到。'}
   limits:
@@ -314,6 +325,8 @@ owner-moved:
       advice:
         - en: 'Find out why the list changed (see the findings on members and nodes). When it is stable, check the result of the operation on each node.'
           zh: '查明列表变化的原因（见关于成员与节点的发现）；列表稳定后，在各节点确认操作结果。'
+  measures:
+    changes: {en: 'changes', zh: '变更次数'}
   false-positives:
     - en: 'Every planned restart of a node also changes the responsible nodes. If all nodes show the result of the operation, there is no problem.'
       zh: '每次计划内的节点重启也会转移责任节点；若所有节点都显示了操作结果，则没有影响。'
@@ -344,6 +357,8 @@ raft-data-empty:
         zh: '该组一直有 Leader，它会重新发送数据。只有多数节点同时以空数据启动时才会丢失。'
       advice:
         - {en: 'Unless the node is new, keep its folder data/ on a persistent volume.', zh: '若这不是新节点，请把它的 data/ 目录放到持久卷上。'}
+  measures:
+    entries: {en: 'entries', zh: 'entries'}
   false-positives:
     - {en: 'A node that joins the cluster for the first time has no data either.', zh: '首次加入集群的节点同样没有数据。'}
 
@@ -358,6 +373,8 @@ raft-elections:
       advice:
         - en: 'Check for a slow link on port 7848, a paused node (GC, CPU limits), or a slow disk.'
           zh: '检查 7848 端口的链路是否缓慢，节点是否停顿（GC、CPU 限流），以及磁盘是否缓慢。'
+  measures:
+    withinMs: {en: 'within', zh: '时间范围'}
   false-positives:
     - {en: 'It looks the same when members are restarted on purpose and their logs were not read.', zh: '未读取日志的成员若有计划内重启，看起来会完全相同。'}
   limits:
@@ -392,6 +409,9 @@ raft-group-stuck:
       advice:
         - en: 'Keep port {port} (the main port minus 1000) open between all nodes, and check whether that node was running.'
           zh: '请保持 {port} 端口（主端口减 1000）在所有节点之间畅通，并确认该节点当时是否在运行。'
+  measures:
+    preVotes: {en: 'vote requests', zh: '预投票次数'}
+    unansweredMs: {en: 'no answer for', zh: '无应答时长'}
   false-positives:
     - en: 'A node that was removed from the cluster but still runs keeps asking for votes. It is correct that the other nodes ignore it.'
       zh: '已移出集群但仍在运行的节点会一直请求投票，原来的其他节点忽略它是正确的。'
@@ -501,6 +521,8 @@ raft-no-leader:
       advice:
         - en: 'Compare cluster.conf on all nodes: use the same lines everywhere, names or addresses but not both. Run one version on all, then restart {affected}.'
           zh: '对比所有节点的 cluster.conf：各处内容相同，统一用主机名或 IP。所有节点使用同一版本，然后重启 {affected}。'
+  measures:
+    leaderlessMs: {en: 'no leader for', zh: '无 Leader 时长'}
   false-positives:
     - {en: 'If the other nodes were stopped on purpose, the remaining node reports the same.', zh: '其他节点被有意停止后，剩余节点也会报告同样情况。'}
   limits:
@@ -556,6 +578,7 @@ switch-changed:
       advice: distro
     # Any of them, on one node for a test.
     debug:
+      case: oneNode
       title: {en: 'Somebody switched off {detail} on {affected}', zh: '有人在 {affected} 上关闭了开关 {detail}'}
       text:
         en: '{detail}=false was set only on {affected} (debug=true). That node behaves differently from the other nodes until the switch is set back.'

@@ -19,6 +19,8 @@ sync-delay:
         en: 'The operation went through {node}, and {to} showed it at least {delayMs} later. On this version raft, not distro, sends the offline state: {to} had fallen behind the raft group.'
         zh: '操作经 {node} 执行，{to} 至少 {delayMs} 后才显示。该版本的下线状态由 Raft 而非 Distro 协议传播：{to} 落后于该 Raft 组。'
       advice: distro
+  measures:
+    delayAtMostMs: {en: 'delay at most', zh: '最大延迟'}
   false-positives:
     - {en: 'If a clock jumps during the incident, it looks like a delay until the new clock difference is measured.', zh: '若时钟在事件期间发生跳变，在重新测得偏差之前看起来就像延迟。'}
 

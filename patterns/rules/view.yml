@@ -45,6 +45,9 @@ config-fetched-repeatedly:
         zh: '它向 {affected} 请求了 {count} 次 Spring 启动时读取的配置，最近每隔 {pauseMs} 一次。崩溃后被反复拉起的容器就是这样。'
       advice:
         - {en: 'It reaches Nacos. Read in its own log why it ends (docker logs, kubectl logs --previous).', zh: '它能连上 Nacos。请在其自身日志中查看退出原因（docker logs、kubectl logs --previous）。'}
+  measures:
+    pauseMs: {en: 'pauseMs', zh: 'pauseMs'}
+    rate: {en: 'rate', zh: 'rate'}
   false-positives:
     - {en: 'Many clients behind one address count as one.', zh: '同一地址后的多个客户端会被当作一个。'}
     - {en: 'An application may poll for a configuration that it does not need.', zh: '应用可能轮询一份并非必需的配置。'}
@@ -81,6 +84,9 @@ empty-list-pushed:
           zh: '在客户端开启 namingPushEmptyProtection，并在节点就绪（就绪探针通过）之后再接入流量。'
         - en: 'To learn why {affected} had no copies, see the findings on its start, on sync and on members at that time.'
           zh: '{affected} 缺少副本的原因，可参考当时关于其启动、同步与成员的发现。'
+  measures:
+    publishers: {en: 'instances', zh: '实例数'}
+    services: {en: 'services', zh: '服务数'}
   false-positives:
     - en: 'A subscriber correctly gets an empty list if it asks for a cluster without instances. Before {since:publishedSize} the line does not show this difference.'
       zh: '在 {since:publishedSize} 之前的版本中，订阅没有实例的集群本来就会得到空列表，而日志无法区分。'
@@ -219,6 +225,8 @@ split-view:
       advice:
         - en: 'During that time clients that ask {affected} get the old list. See the operation for the possible causes.'
           zh: '其间向 {affected} 查询的客户端会得到旧列表；可能的原因见该操作的分析。'
+  measures:
+    differedMs: {en: 'different for', zh: '不一致时长'}
   false-positives:
     - en: 'A subscriber that asks for only some clusters gets a shorter list. That list can look like a different state of the service.'
       zh: '只订阅部分集群的订阅者收到的列表较短，可能被误认为服务处于另一种状态。'

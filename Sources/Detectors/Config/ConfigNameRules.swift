@@ -64,3 +64,9 @@ struct ConfigNameRules: Detector {
     }.inOrder()
   }
 }
+
+extension RuleDescriptor {
+  static let configNameDiffers = RuleDescriptor(
+    .configNameDiffers, about: .view, severities: [.warning], detector: ConfigNameRules.self,
+    events: [.configFetched, .configChanged], dependsOnIntent: true)
+}

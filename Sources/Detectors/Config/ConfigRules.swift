@@ -86,3 +86,10 @@ struct ConfigRules: Detector {
     return rate < missing ? nil : .missing
   }
 }
+
+extension RuleDescriptor {
+  static let configFetchedRepeatedly = RuleDescriptor(
+    .configFetchedRepeatedly, about: .view, severities: [.warning], detector: ConfigRules.self,
+    events: [.configFetched], dependsOnIntent: true,
+    limits: [RuleLimit("loop", \ConfigRules.loop), RuleLimit("missing", \ConfigRules.missing)])
+}

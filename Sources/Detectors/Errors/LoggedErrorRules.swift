@@ -474,3 +474,19 @@ package struct LoggedErrorRules: Detector {
       && episode.last - episode.began >= Int64(errorDefinition.seconds) * 1_000
   }
 }
+
+extension RuleDescriptor {
+  /// The rule for logged errors.
+  ///
+  /// Its texts are generic; each finding uses those of its own pattern.
+  static let loggedError = RuleDescriptor(
+    .loggedError, about: .nodes, severities: [.notice, .warning, .critical],
+    detector: LoggedErrorRules.self,
+    events: [
+      .loggedError, .version, .nodeStarting, .nodeStarted, .nodeStopping, .connected, .raftLeader,
+      .listReceived, .registering, .snapshotLoaded, .springStarted, .registered, .consumerAdded,
+      .reached, .alive,
+    ],
+    // Errors explained by a node problem are already dropped; the rest may be its cause.
+    consequence: .none, limits: [RuleLimit("apart", \LoggedErrorRules.maxGapMs)])
+}

@@ -231,9 +231,7 @@ struct ExpiryRules: Detector {
   }
 
   mutating func forget(_ retention: Retention) {
-    let kept = done.indices.filter { !retention.drops(done[$0]) }
-    let places = Dictionary(uniqueKeysWithValues: zip(kept, 0...))
-    done = kept.map { done[$0] }
+    let places = done.removeAndRenumber { retention.drops($0) }
     findingIndices = findingIndices.compactMapValues { places[$0] }
     lastReported = lastReported.filter { $0.value >= retention.limit }
     sweeps.forget(retention)
@@ -250,4 +248,24 @@ struct ExpiryRules: Detector {
         return finding
       }.sorted { ($0.began, $0.affected[0]) < ($1.began, $1.affected[0]) }
   }
+}
+
+extension RuleDescriptor {
+  static let expiredWhileBeating = RuleDescriptor(
+    .expiredWhileBeating, about: .instance, severities: [.critical], detector: ExpiryRules.self,
+    events: [.autoDelete, .beat, .deregister, .healthyListChanged], role: .outcome,
+    consequence: .ofCluster, limits: [RuleLimit("alive", \ExpiryRules.alive)])
+
+  static let instanceExpired = RuleDescriptor(
+    .instanceExpired, about: .instance, severities: [.notice], detector: ExpiryRules.self,
+    events: [.autoDelete, .autoDeleteFailed, .beat, .deregister, .unhealthy, .datumUnhealthy],
+    consequence: .ofNodes, limits: [RuleLimit("one-host", \ExpiryRules.oneHost)])
+
+  static let massExpiry = RuleDescriptor(
+    .massExpiry, about: .instance, severities: [.critical], detector: ExpiryRules.self,
+    events: [.autoDelete, .beat, .healthyListChanged], consequence: .ofCluster,
+    limits: [
+      RuleLimit("least", \ExpiryRules.minMassExpiryCount),
+      RuleLimit("together", \ExpiryRules.maxGapMs),
+    ])
 }

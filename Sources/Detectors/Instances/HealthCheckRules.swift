@@ -140,3 +140,13 @@ extension Event {
   /// True if the event reports a failed active health check.
   fileprivate var isFailedCheck: Bool { kind == .unhealthy && b == 1 }
 }
+
+extension RuleDescriptor {
+  static let healthCheckFailing = RuleDescriptor(
+    .healthCheckFailing, about: .instance, severities: [.notice, .warning],
+    detector: HealthCheckRules.self,
+    events: [
+      .unhealthy, .healthy, .datumAdded, .datumRemoved, .datumHealthy, .datumUnhealthy, .unlisted,
+      .clientChange, .clientRemove, .autoDelete,
+    ], dependsOnIntent: true, limits: [RuleLimit("lasting", \HealthCheckRules.minDurationMs)])
+}

@@ -223,3 +223,15 @@ struct RaftMemberRules: Detector {
     return finding
   }
 }
+
+extension RuleDescriptor {
+  static let raftDataEmpty = RuleDescriptor(
+    .raftDataEmpty, about: .nodes, severities: [.notice], detector: RaftMemberRules.self,
+    events: [.raftInitialized, .raftLogEmpty], consequence: .ofNodes)
+
+  static let raftMemberMissing = RuleDescriptor(
+    .raftMemberMissing, about: .nodes, severities: [.warning, .critical],
+    detector: RaftMemberRules.self,
+    events: [.raftExcluded, .raftMembers, .raftLeader, .raftBecameLeader], role: .reason,
+    consequence: .ofNodes, limits: [RuleLimit("joining", \RaftMemberRules.joining)])
+}

@@ -87,3 +87,12 @@ struct ElectionRules: Detector {
     }.sorted { ($0.began, $0.key) < ($1.began, $1.key) }
   }
 }
+
+extension RuleDescriptor {
+  static let raftElections = RuleDescriptor(
+    .raftElections, about: .nodes, severities: [.warning], detector: ElectionRules.self,
+    events: [.raftBecameLeader], consequence: .ofCluster,
+    limits: [
+      RuleLimit("least", \ElectionRules.minCount), RuleLimit("within", \ElectionRules.within),
+    ])
+}

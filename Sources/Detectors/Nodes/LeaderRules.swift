@@ -179,3 +179,13 @@ struct LeaderRules: Detector {
     }.sorted { ($0.began, $0.key) < ($1.began, $1.key) }
   }
 }
+
+extension RuleDescriptor {
+  static let raftNoLeader = RuleDescriptor(
+    .raftNoLeader, about: .nodes, severities: [.critical], detector: LeaderRules.self,
+    events: [
+      .raftNoLeader, .raftStepDown, .raftLeader, .raftBecameLeader, .raftPreVote,
+      .raftPreVoteIgnored, .voteRefused, .raftInitialized, .raftLogEmpty,
+    ], role: .reason, consequence: .ofCluster,
+    limits: [RuleLimit("leaderless", \LeaderRules.leaderless)])
+}

@@ -158,3 +158,11 @@ struct MemberRules: Detector {
     }
   }
 }
+
+extension RuleDescriptor {
+  static let memberFlapping = RuleDescriptor(
+    .memberFlapping, about: .nodes, severities: [.warning], detector: MemberRules.self,
+    events: [.healthyListChanged, .memberReportFailed, .memberUnhealthy, .distroVerifyCancelled],
+    role: .reason, consequence: .ofNodes, isRepeated: true,
+    limits: [RuleLimit("apart", \MemberRules.maxGapMs), RuleLimit("least", \MemberRules.minCount)])
+}

@@ -273,3 +273,18 @@ package struct NodeRules: Detector {
     return all
   }
 }
+
+extension RuleDescriptor {
+  static let nodeRestarted = RuleDescriptor(
+    .nodeRestarted, about: .nodes, severities: [.notice], detector: NodeRules.self,
+    events: [.nodeStarted, .nodeStarting, .nodeStopping], consequence: .ofNodes)
+
+  static let nodeSilent = RuleDescriptor(
+    .nodeSilent, about: .nodes, severities: [.notice, .warning], detector: NodeRules.self,
+    events: [
+      .nodeStarting, .nodeStarted, .nodeStopping, .distroEnd, .distroSyncCancelled,
+      .distroSyncFailed, .distroVerifyCancelled, .forwardFailed, .healthyListChanged,
+      .memberReportFailed, .memberUnhealthy, .raftRpcFailed,
+    ], role: .reason, consequence: .ofNodes,
+    limits: [RuleLimit("least", \NodeRules.minSilenceMs), RuleLimit("times", \NodeRules.times)])
+}

@@ -191,3 +191,15 @@ struct RaftRules: Detector {
   /// The default raft port, 1,000 below the main port 8848.
   private static let usualPort: Int64 = 7848
 }
+
+extension RuleDescriptor {
+  static let raftGroupStuck = RuleDescriptor(
+    .raftGroupStuck, about: .nodes, severities: [.warning, .critical], detector: RaftRules.self,
+    events: [
+      .raftPreVote, .raftPreVoteIgnored, .raftLeader, .raftBecameLeader, .raftRpcFailed,
+      .memberReportFailed, .memberUnhealthy, .portUnanswered,
+    ], role: .reason, consequence: .ofNodes,
+    limits: [
+      RuleLimit("least", \RaftRules.minCount), RuleLimit("unanswered", \RaftRules.unanswered),
+    ])
+}

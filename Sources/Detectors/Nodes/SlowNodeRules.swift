@@ -189,3 +189,13 @@ struct SlowNodeRules: Detector {
     return finding
   }
 }
+
+extension RuleDescriptor {
+  static let nodeSlow = RuleDescriptor(
+    .nodeSlow, about: .nodes, severities: [.notice, .warning], detector: SlowNodeRules.self,
+    events: [.timerRan], role: .reason, consequence: .ofNodes,
+    limits: [
+      RuleLimit("late", \SlowNodeRules.late), RuleLimit("share", \SlowNodeRules.share),
+      RuleLimit("longest", \SlowNodeRules.longest),
+    ])
+}

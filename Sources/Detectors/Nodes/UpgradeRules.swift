@@ -154,3 +154,12 @@ struct UpgradeRules: Detector {
     return [finding]
   }
 }
+
+extension RuleDescriptor {
+  static let upgradeUnfinished = RuleDescriptor(
+    .upgradeUnfinished, about: .nodes, severities: [.warning], detector: UpgradeRules.self,
+    events: [.version, .upgradePending, .upgradedToV2], role: .reason,
+    limits: [
+      RuleLimit("waiting", \UpgradeRules.waiting), RuleLimit("rolling", \UpgradeRules.rolling),
+    ])
+}

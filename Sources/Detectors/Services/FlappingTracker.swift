@@ -136,11 +136,7 @@ struct FlappingTracker: Sendable {
   }
 
   mutating func forget(_ retention: Retention) {
-    let kept = flappings.indices.filter {
-      !retention.drops(from: flappings[$0].opener, to: flappings[$0].latest)
-    }
-    let places = Dictionary(uniqueKeysWithValues: zip(kept, 0...))
-    flappings = kept.map { flappings[$0] }
+    let places = flappings.removeAndRenumber { retention.drops(from: $0.opener, to: $0.latest) }
     latest = latest.compactMapValues { places[$0] }
     for index in series.indices {
       series[index].flappingIndex = Int32(places[Int(series[index].flappingIndex)] ?? -1)

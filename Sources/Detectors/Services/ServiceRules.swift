@@ -84,3 +84,26 @@ struct ServiceRules: Detector {
       .sorted { ($0.began, $0.rule.rawValue, $0.key) < ($1.began, $1.rule.rawValue, $1.key) }
   }
 }
+
+extension RuleDescriptor {
+  static let hostGone = RuleDescriptor(
+    .hostGone, about: .instance, severities: [.notice], detector: ServiceRules.self,
+    events: [.datumRemoved, .unlisted], consequence: .ofNodes,
+    limits: [RuleLimit("at-once", \ServiceRules.atOnce)])
+
+  static let serviceEmpty = RuleDescriptor(
+    .serviceEmpty, about: .instance, severities: [.info, .notice, .warning],
+    detector: ServiceRules.self,
+    events: [
+      .clientRemove, .clientDisconnect, .datumRemoved, .datumDisabled, .unlisted, .push,
+      .serviceCleaned,
+    ], consequence: .ofNodes, limits: [RuleLimit("empty", \ServiceRules.empty)])
+
+  static let serviceFlapping = RuleDescriptor(
+    .serviceFlapping, about: .instance, severities: [.warning], detector: ServiceRules.self,
+    events: [.datumAdded, .datumRemoved, .listed, .unlisted, .clientRemove, .clientDisconnect],
+    consequence: .ofNodes,
+    limits: [
+      RuleLimit("least", \ServiceRules.minCount), RuleLimit("apart", \ServiceRules.maxGapMs),
+    ])
+}

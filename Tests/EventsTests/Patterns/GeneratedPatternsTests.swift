@@ -34,7 +34,19 @@ struct GeneratedPatternsTests {
   @Test(
     "An error in a rule's texts is reported with its location",
     arguments: [
-      ("clock-skw: {}", "r.yml:1:1: unknown key 'clock-skw'; did you mean 'clock-skew'?"),
+      (
+        "a:\n  says:\n    main:\n      title: {en: '{subjet}', zh: b}",
+        "r.yml:4:14: unknown placeholder 'subjet'; did you mean 'subject'?"
+      ),
+      (
+        "a:\n  says:\n    main:\n      title: {en: '{lines} {node}', zh: '{line|a|b}'}\n  measures: {lines: {en: a, zh: b}}",
+        "r.yml:4:14: unknown placeholder 'line'; did you mean 'lines'?"
+      ),
+      (
+        "a: {measures: {n: {en: a, zh: b}}}\nb: {measures: {n: {en: a, zh: b}}}",
+        "r.yml:2:16: another rule has 'n' already"
+      ),
+      ("a:\n  says:\n    '404': {}", "r.yml:3:12: the key 'case' is missing"),
       (
         "clock-skew:\n  says:\n    main:\n      title: {en: 'a'}",
         "r.yml:4:14: the key 'zh' is missing"
@@ -46,7 +58,7 @@ struct GeneratedPatternsTests {
     ])
   func mistakes(text: String, message: String) {
     let error = #expect(throws: (any Error).self) {
-      try GeneratedFile.rules(of: [("r.yml", text)])
+      try RuleCatalog([("r.yml", text)])
     }
     #expect(error.map { "\($0)" } == message)
   }

@@ -1,0 +1,7 @@
+import Analysis
+
+extension RuleDescriptor {
+  static let emptyListPushed = RuleDescriptor(
+    .emptyListPushed, about: .view, severities: [.warning], detector: EmptyListRules.self,
+    events: [.push], consequence: .ofNodes, limits: [RuleLimit("settled", \EmptyListRules.settled)])
+}

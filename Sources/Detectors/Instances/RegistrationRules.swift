@@ -1,0 +1,114 @@
+import Analysis
+import Primitives
+
+/// Detects `write-not-forwarded` for registrations: a v2/v3 HTTP registration on a node that does not own the instance
+/// stays on that node.
+///
+/// `DistroFilter` is mapped to `/v1/ns/*` only (docs/nacos.md, Responsible node). Newer releases forward the request;
+/// if the version is unknown, a forwarded copy shows that.
+struct RegistrationRules: Detector {
+  private var done: [InstanceOnNode: Finding] = [:]
+  /// The findings whose instance has reached all nodes or has left.
+  private var healed: [Finding] = []
+  private var nextPoll = Instant.distantPast
+  /// The nodes that were seen to forward a registration.
+  private var forwarding: Set<NodeID> = []
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    if event.kind == .healthyListChanged { return healOwned(event, clusterState) }
+    guard event.kind == .register, event.status == 200, !event.instance.isNone,
+      event.flags.contains(.v2) || event.flags.contains(.v3), !event.flags.contains(.persistent)
+    else { return }
+    guard !event.flags.contains(.forwarded) else {
+      recordForwardedCopy(event, clusterState)
+      return
+    }
+    guard !forwarding.contains(event.node),
+      clusterState.version(of: event.node)?.has(.writesForwarded) != true
+    else { return }
+    let key = InstanceOnNode(instance: event.instance, node: event.node)
+    let tag = clusterState.names.text(clusterState.names.address(event.instance))
+    guard let node = Self.owner(of: tag, seenBy: event.node, clusterState), node != event.node
+    else { return }
+    if var known = done[key] {
+      known.measured[.count, default: 1] += 1
+      (known.ended, known.healed) = (max(event.at, known.began), nil)
+      done[key] = known
+      return
+    }
+    done[key] = Finding(
+      rule: .writeNotForwarded, severity: .warning, verdict: .likely,
+      began: event.at - Int64(event.took), ended: event.at,
+      subject: Finding.Subject(service: event.service, instance: event.instance),
+      operated: event.node, owner: node,
+      affected: clusterState.servers.filter { $0 != event.node },
+      measured: [.count: 1], evidence: [Citation(event)], opener: Citation(event), key: tag,
+      variant: .register)
+  }
+
+  private static func owner(of tag: String, seenBy node: NodeID, _ clusterState: ClusterState)
+    -> NodeID?
+  {
+    clusterState.membership.owner(of: tag, seenBy: node).flatMap { clusterState.node(of: $0) }
+  }
+
+  /// Heals the registrations that a new member list has made the node responsible for, since it now syncs them.
+  ///
+  /// A client that sends its writes to the usual owner misses the owner for as long as some member is away.
+  private mutating func healOwned(_ event: Event, _ clusterState: ClusterState) {
+    for (key, finding) in done
+    where key.node == event.node && finding.healed != true
+      && Self.owner(of: finding.key, seenBy: key.node, clusterState) == key.node
+    {
+      done[key]?.healed = true
+      done[key]?.ended = max(event.at, finding.ended)
+      done[key]?.evidence = [finding.evidence[0], Citation(event)]
+    }
+  }
+
+  /// Records that a node forwards registrations and withdraws its findings, since it then forwards all of them.
+  private mutating func recordForwardedCopy(_ event: Event, _ clusterState: ClusterState) {
+    let sender = event.peer.isNone ? event.name : event.peer
+    guard let node = clusterState.node(of: sender), node != event.node,
+      forwarding.insert(node).inserted
+    else { return }
+    done = done.filter { $0.key.node != node }
+    healed.removeAll { $0.operated == node }
+  }
+
+  /// Ends the findings on which the nodes agree again, as they do once the instance's node becomes responsible for it.
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    guard !done.isEmpty, second >= nextPoll else { return }
+    nextPoll = second + 5_000
+    for (key, var finding) in done where second - finding.ended > SyncDelays.usual {
+      let (client, service) = (finding.key + "#true", finding.subject.service)
+      let id = clusterState.names.client(client)
+      let holders = clusterState.servers.count { clusterState.publishes(id, service, on: $0) }
+      // Without naming-server.log no node is seen to hold it.
+      guard clusterState.hasPublished(id, on: key.node),
+        holders == 0 || holders == clusterState.nodeCount && holders > 1
+      else { continue }
+      (finding.healed, finding.ended) = (true, second)
+      healed.append(finding)
+      done[key] = nil
+    }
+  }
+
+  mutating func forget(_ retention: Retention) {
+    done = done.filter { !retention.drops($0.value) }
+    healed.removeAll(where: retention.drops)
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    (healed + done.values).sorted {
+      ($0.began, $0.subject.instance.rawValue, $0.operated)
+        < ($1.began, $1.subject.instance.rawValue, $1.operated)
+    }
+  }
+}
+
+extension RuleDescriptor {
+  static let writeNotForwarded = RuleDescriptor(
+    .writeNotForwarded, about: .instance, severities: [.warning], detector: RegistrationRules.self,
+    events: [.register, .deregister, .removeUnknownClient, .healthyListChanged], isStanding: true)
+}

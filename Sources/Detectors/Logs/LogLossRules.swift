@@ -1,0 +1,76 @@
+import Analysis
+import Primitives
+
+/// Detects `log-loss`: naming-server.log lacks records that the node must have written.
+///
+/// Every node logs a gRPC connection or its copy before anything that it publishes (`Client connection … connect`,
+/// `ConnectionBasedClientManager`). A registration by an unlogged connection younger than the log therefore proves a
+/// lost record: the appender drops records in bursts (queue of 1024, neverBlock), or lines were cut out.
+struct LogLossRules: Detector {
+  /// How long after the log's first record a connection must be made to be expected in it, in ms.
+  ///
+  /// The time in a connection id may be a minute off.
+  var settled: Int64 = 120_000
+
+  private struct UnloggedConnections: Sendable {
+    var clients: Set<ClientID>
+    var text: String
+  }
+  private var losses = EpisodeTracker<NodeID, UnloggedConnections>("log-losses")
+
+  /// A cache of connections made up to `begin`, which are too old to be expected in the log.
+  ///
+  /// They publish repeatedly, and looking up their creation time is a cache miss.
+  private struct PreexistingConnections: Sendable {
+    var begin = Instant.distantFuture
+    var clients = IDSet<ClientID>()
+  }
+  /// The connections that predate each node's log, indexed by node id.
+  private var old: [PreexistingConnections] = []
+
+  /// Checks that the connection of each gRPC registration was logged.
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    guard event.kind == .clientChange, !event.flags.contains(.late),
+      clusterState.names.isConnection(event.client)
+    else { return }
+    guard !clusterState.knowsClient(event.client, on: event.node) else { return }
+    let node = Int(event.node.rawValue)
+    while old.count <= node { old.append(PreexistingConnections()) }
+    let begin = clusterState.begin(of: .namingServer, on: event.node) + settled
+    if old[node].begin != begin { old[node] = PreexistingConnections(begin: begin) }
+    if old[node].clients.contains(event.client) { return }
+    guard
+      clusterState.names.epochMilliseconds(event.client) > begin.milliseconds
+    else {
+      old[node].clients.insert(event.client)
+      return
+    }
+    if losses.open[event.node]?.note.clients.contains(event.client) == true { return }
+    losses.extend(
+      event.node, Citation(event),
+      or: UnloggedConnections(clients: [], text: clusterState.names.text(event.client)))
+    losses.open[event.node]?.note.clients.insert(event.client)
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&losses.capacity)
+  }
+
+  mutating func forget(_ retention: Retention) { losses.forget(retention) }
+
+  func findings(at now: Instant) -> [Finding] {
+    losses.all().map { node, episode, loss in
+      var finding = Finding(
+        .logLoss, .notice, .likely, episode, at: episode.last, affected: [node],
+        key: LogKind.namingServer.name, detail: loss.text)
+      finding.healed = nil
+      return finding
+    }.sorted { ($0.began, $0.affected[0]) < ($1.began, $1.affected[0]) }
+  }
+}
+
+extension RuleDescriptor {
+  static let logLoss = RuleDescriptor(
+    .logLoss, about: .logs, severities: [.notice], detector: LogLossRules.self,
+    events: [.clientChange, .clientConnect], limits: [RuleLimit("settled", \LogLossRules.settled)])
+}

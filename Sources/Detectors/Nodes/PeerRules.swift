@@ -1,0 +1,74 @@
+import Analysis
+import Primitives
+
+/// Detects `peers-refuse`: a node rejects another node's internal requests.
+///
+/// With authentication on, servers show each other an identity (`nacos.core.auth.server.identity.key` and `.value`, from
+/// 1.4.1); where it differs, the request is answered 403 by `AuthFilter`, and nothing that goes over HTTP is ever synced:
+/// all of it on 1.x, reports of members on 2.x. Requests between servers over gRPC are in no access log.
+struct PeerRules: Detector {
+  private struct SenderAndReceiver: Hashable {
+    var from: NodeID
+    var to: NodeID
+  }
+  private struct PeerRefusal: Sendable {
+    var status: Int64
+    /// True if data was refused, not just member reports and checks, of which only the first of each kind becomes an
+    /// event.
+    var isData: Bool
+  }
+  private var refusals = EpisodeTracker<SenderAndReceiver, PeerRefusal>("refused-peers")
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    // A node says itself that a peer showed the wrong identity (`AuthFilter`, 1.4.1–2.4.3).
+    if event.kind == .identityRefused {
+      let from = clusterState.node(of: event.peer)
+      refuse(event, from: from, status: 403, isData: true)
+      return
+    }
+    let isRefused = event.status == 401 || event.status == 403
+    guard event.kind == .peerRequest, isRefused || !refusals.open.isEmpty else { return }
+    let sender = event.peer.isNone ? event.name : event.peer
+    let from =
+      clusterState.node(of: sender)
+      ?? clusterState.node(of: event.name)
+    if isRefused {
+      refuse(event, from: from, status: Int64(event.status), isData: event.peerRequest.carriesData)
+    } else if event.status == 200, !event.flags.contains(.late), let from {
+      let pair = SenderAndReceiver(from: from, to: event.node)
+      guard let episode = refusals.open[pair]?.episode, episode.healedAt == nil,
+        event.at > episode.last
+      else { return }
+      refusals.open[pair]?.episode.heal(by: Citation(event))
+    }
+  }
+
+  private mutating func refuse(_ event: Event, from: NodeID?, status: Int64, isData: Bool) {
+    guard let from, from != event.node else { return }
+    let pair = SenderAndReceiver(from: from, to: event.node)
+    refusals.extend(pair, Citation(event), or: PeerRefusal(status: status, isData: isData))
+    refusals.open[pair]?.episode.relapse()
+    if isData { refusals.open[pair]?.note.isData = true }
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&refusals.capacity)
+  }
+
+  mutating func forget(_ retention: Retention) { refusals.forget(retention) }
+
+  func findings(at now: Instant) -> [Finding] {
+    refusals.all().map { pair, episode, refusal in
+      Finding(
+        .peersRefuse, episode.healedAt == nil ? .critical : .warning,
+        refusal.isData || episode.count > 1 ? .proved : .likely, episode, at: now, from: pair.from,
+        to: pair.to, affected: [pair.from, pair.to].sorted(), measured: [.status: refusal.status])
+    }.sorted { ($0.began, $0.from, $0.to) < ($1.began, $1.from, $1.to) }
+  }
+}
+
+extension RuleDescriptor {
+  static let peersRefuse = RuleDescriptor(
+    .peersRefuse, about: .nodes, severities: [.warning, .critical], detector: PeerRules.self,
+    events: [.peerRequest, .identityRefused])
+}

@@ -1,0 +1,214 @@
+import Analysis
+import Primitives
+
+/// Detects `half-open-connection` and `sync-silent`: a node dropped its copies of clients that their owner still holds.
+///
+/// A node drops a copy after 3 min without a verification (`nacos.naming.client.expired.time`). On a real disconnect
+/// the owner logs it first, so a copy dropped while the owner still holds the client means that verifications do not
+/// arrive.
+struct ClientCopyRules: Detector {
+  /// How much later than its peers the owner may log a disconnect, in ms.
+  ///
+  /// Allows for clock uncertainty and busy hosts.
+  var settled: Int64 = 10_000
+  /// How long to wait for another line in the owner's naming-server.log, which is silent while nothing changes, in ms.
+  var patience: Int64 = 300_000
+  /// Copies dropped further apart than this are two episodes, in ms.
+  var maxGapMs: Int64 = 60_000
+  /// Number of dropped clients from which the owning node, rather than a client, is blamed.
+  var many: Int64 = 3
+  /// Time without any sync attempt after which a node counts as silent, in ms.
+  ///
+  /// Copies expire after 3 min.
+  var silent: Int64 = 180_000
+
+  private struct DroppedClientCopy: Sendable {
+    var client: ClientID
+    var holder: NodeID
+    var citation: Citation
+  }
+  private struct OwnerAndPeer: Hashable {
+    var holder: NodeID
+    var node: NodeID
+  }
+  private struct DroppedClients: Sendable {
+    var clients: Set<ClientID>
+    var text: String
+    var isSilent: Bool
+  }
+  private var waiting: [DroppedClientCopy] = []
+  private var waitingCapacity = TableCapacity("dropped-copies")
+  private var cases = EpisodeTracker<OwnerAndPeer, DroppedClients>("dropped-copy-episodes")
+  /// The copies that a node got back with the next verification.
+  private var blips = EpisodeTracker<OwnerAndPeer, DroppedClients>("briefly-dropped-copies")
+  /// The dropped clients that their owner still holds, and when it released each of the others.
+  private var held = BoundedTable<ClientID, DroppedClientCopy>("held-clients")
+  private var released: [ClientID: Instant] = [:]
+  /// The time at which each node last logged a sync attempt, successful or not.
+  private var sent: ContiguousArray<Instant> = []
+
+  mutating func prepare(nodeCount: Int) {
+    sent = ContiguousArray(repeating: .distantPast, count: nodeCount + 1)
+  }
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    switch event.kind {
+    case .distroEnd, .distroSyncCancelled, .distroSyncFailed, .distroVerifyCancelled:
+      sent[Int(event.node.rawValue)] = event.at
+    case .clientDisconnect: dropped(event, clusterState)
+    case .clientConnect:
+      if !waiting.isEmpty { returned(event, clusterState) }
+      for (pair, _, one) in cases.open.values
+      where pair.node == event.node && one.clients.contains(event.client) {
+        cases.open[pair]?.episode.heal(by: Citation(event))
+      }
+    default: break
+    }
+  }
+
+  private mutating func dropped(_ event: Event, _ clusterState: ClusterState) {
+    guard !event.client.isNone, clusterState.names.isConnection(event.client),
+      !clusterState.isStartingOrStopping(event.node, at: event.at)
+    else { return }
+    for node in clusterState.servers where node != event.node {
+      guard clusterState.isNative(event.client, on: node) else { continue }
+      guard waitingCapacity.admits(count: waiting.count) else { return }
+      waiting.append(
+        DroppedClientCopy(client: event.client, holder: node, citation: Citation(event)))
+      return
+    }
+  }
+
+  /// Settles a dropped copy that its node got back, which proves that the owner still held the client.
+  private mutating func returned(_ event: Event, _ clusterState: ClusterState) {
+    let place = waiting.firstIndex { $0.client == event.client && $0.citation.node == event.node }
+    guard let place else { return }
+    let one = waiting.remove(at: place)
+    guard event.at - one.citation.at < settled else { return record(one, clusterState) }
+    let pair = OwnerAndPeer(holder: one.holder, node: event.node)
+    let first = DroppedClients(
+      clients: [], text: clusterState.names.text(one.client), isSilent: false)
+    blips.extend(pair, one.citation, maxGapMs: patience, or: first)
+    blips.open[pair]?.note.clients.insert(one.client)
+    blips.open[pair]?.episode.heal(by: Citation(event))
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    for one in held.values where isReleased(one, clusterState) {
+      (held[one.client], released[one.client]) = (nil, second)
+    }
+    guard let first = waiting.first, second - first.citation.at >= settled else { return }
+    var left: [DroppedClientCopy] = []
+    for one in waiting {
+      guard second - one.citation.at >= settled else {
+        left.append(one)
+        continue
+      }
+      // The owner's log must continue past the drop; otherwise it may just be truncated.
+      if clusterState.state(of: one.holder).end(of: .namingServer) <= one.citation.at + settled {
+        if second - one.citation.at < patience { left.append(one) }
+      } else if isHeld(one, clusterState) {
+        record(one, clusterState)
+      }
+    }
+    waiting = left
+  }
+
+  /// True if the owner has dropped the client too or has restarted.
+  ///
+  /// A shutdown does not count.
+  private func isReleased(_ one: DroppedClientCopy, _ clusterState: ClusterState) -> Bool {
+    clusterState.restarts(of: one.holder).last?.at ?? .distantPast > one.citation.at
+      || !clusterState.isNative(one.client, on: one.holder)
+        && clusterState.lastStop(of: one.holder) == nil
+  }
+
+  /// True if the owner is still running and has not logged the client's disconnect.
+  private func isHeld(_ one: DroppedClientCopy, _ clusterState: ClusterState) -> Bool {
+    let state = clusterState.state(of: one.holder)
+    // With unknown clock skew, the disconnects cannot be ordered.
+    guard clusterState.clock(one.holder) != nil, clusterState.clock(one.citation.node) != nil else {
+      return false
+    }
+    guard state.isNative(one.client), (state.lastSeen ?? .distantPast) >= one.citation.at + 5_000,
+      !state.isStartingOrStopping(one.citation.at)
+    else { return false }
+    // Connections from before the owner's last start are gone, even without a line.
+    let made = Instant(clusterState.names.epochMilliseconds(one.client))
+    return state.started.allSatisfy { $0.at + 60_000 < made || $0.at > one.citation.at + settled }
+  }
+
+  private mutating func record(_ one: DroppedClientCopy, _ clusterState: ClusterState) {
+    let pair = OwnerAndPeer(holder: one.holder, node: one.citation.node)
+    let state = clusterState.state(of: one.holder)
+    let since = max(sent[Int(one.holder.rawValue)], state.begin(of: .protocolDistro))
+    let isSilent =
+      state.begin(of: .protocolDistro) < .distantFuture && one.citation.at - since > silent
+    let first = DroppedClients(
+      clients: [], text: clusterState.names.text(one.client), isSilent: true)
+    cases.extend(pair, one.citation, maxGapMs: maxGapMs, or: first)
+    cases.open[pair]?.note.clients.insert(one.client)
+    held[one.client] = one
+    if !isSilent { cases.open[pair]?.note.isSilent = false }
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&waitingCapacity)
+    body(&cases.capacity)
+    body(&blips.capacity)
+    body(&held.capacity)
+  }
+
+  mutating func forget(_ retention: Retention) {
+    cases.forget(retention)
+    blips.forget(retention)
+    let clients = Set(cases.all().flatMap(\.note.clients))
+    released = released.filter { clients.contains($0.key) }
+  }
+
+  func findings(at now: Instant) -> [Finding] {
+    let brief = blips.all().map { pair, episode, one in
+      Finding(
+        .halfOpenConnection, .notice, .proved, episode, at: now,
+        subject: Finding.Subject(
+          client: one.clients.count == 1 ? one.clients.first ?? .none : .none),
+        from: pair.holder, to: pair.node, affected: [pair.node],
+        measured: [.clients: Int64(one.clients.count)], key: one.text, detail: one.text,
+        variant: .again)
+    }
+    let lasting = cases.all().map { pair, episode, one in
+      let isSilent = one.isSilent && one.clients.count >= many
+      var episode = episode
+      let ends = one.clients.compactMap { released[$0] }
+      // A node that has stopped syncing does not recover just because its clients leave.
+      if !isSilent, ends.count == one.clients.count {
+        episode.healedAt = episode.healedAt ?? ends.max()
+      }
+      var finding = Finding(
+        isSilent ? .syncSilent : .halfOpenConnection, isSilent ? .critical : .warning,
+        isSilent ? .possible : .likely, episode, at: now, from: pair.holder, to: pair.node,
+        affected: isSilent ? [pair.holder] : [pair.node], key: one.text, detail: one.text)
+      if one.clients.count == 1, let only = one.clients.first { finding.subject.client = only }
+      finding.measured = [.clients: Int64(one.clients.count)]
+      return finding
+    }
+    return (lasting + brief).sorted { ($0.began, $0.from, $0.to) < ($1.began, $1.from, $1.to) }
+  }
+}
+
+extension RuleDescriptor {
+  static let halfOpenConnection = RuleDescriptor(
+    .halfOpenConnection, about: .view, severities: [.notice, .warning],
+    detector: ClientCopyRules.self, events: [.clientDisconnect, .clientConnect],
+    consequence: .ofNodes, limits: [RuleLimit("settled", \ClientCopyRules.settled)])
+
+  static let syncSilent = RuleDescriptor(
+    .syncSilent, about: .nodes, severities: [.critical], detector: ClientCopyRules.self,
+    events: [
+      .clientDisconnect, .distroEnd, .distroSyncCancelled, .distroSyncFailed,
+      .distroVerifyCancelled,
+    ], consequence: .ofNodes,
+    limits: [
+      RuleLimit("many", \ClientCopyRules.many), RuleLimit("silent", \ClientCopyRules.silent),
+    ])
+}

@@ -1,0 +1,99 @@
+import Analysis
+import Primitives
+
+/// Detects `redirect-refused` and `owner-conflict`: two nodes disagree about which of them owns an instance or service.
+///
+/// A node that gets a forwarded request for what it does not own either refuses it (`receive invalid redirect request from
+/// peer`, the caller gets 400), and a 1.x node that is sent checksums of what it owns itself says so (`receive responsible
+/// key timestamp of …`): their lists of healthy members differ.
+struct OwnerRules: Detector {
+  /// Lines further apart than this are two episodes: beats come every 5 s, checksums too.
+  ///
+  /// If the two nodes' member lists are unknown, a silence this long is the only evidence of recovery.
+  var maxGapMs: Int64 = 30_000
+  /// Time without a refusal that confirms recovery once both member lists are equal, in ms: two heartbeats or
+  /// checksums.
+  var agreed: Int64 = 10_000
+
+  private struct OwnershipDisputeKey: Hashable {
+    var rule: Rule
+    var node: NodeID
+    var peer: NameID
+  }
+  private struct OwnershipDispute: Sendable {
+    var peer: NodeID
+    var peerText: String
+    /// The disputed service, or `.none` if there are several or it is unknown.
+    var service: ServiceID
+  }
+  private var claims = EpisodeTracker<OwnershipDisputeKey, OwnershipDispute>("owner-disputes")
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    let rule: Rule
+    switch event.kind {
+    case .redirectRefused: rule = .redirectRefused
+    case .ownerConflict: rule = .ownerConflict
+    default: return
+    }
+    // A standalone node has no peer; these errors mean that its address changed.
+    guard !event.peer.isNone, clusterState.standalone(event.node) == nil else { return }
+    let text = clusterState.names.text(event.peer)
+    let peer = clusterState.node(of: text) ?? .none
+    // A node that starts or stops is not in every list yet, or still in some (docs/nacos.md, Logs).
+    if clusterState.isStartingOrStopping(event.node, at: event.at) { return }
+    if !peer.isNone, clusterState.isStartingOrStopping(peer, at: event.at) { return }
+    let key = OwnershipDisputeKey(rule: rule, node: event.node, peer: event.peer)
+    let claim = OwnershipDispute(peer: peer, peerText: text, service: event.service)
+    claims.extend(key, Citation(event), maxGapMs: maxGapMs, or: claim)
+    claims.open[key]?.episode.relapse()
+    if claims.open[key]?.note.service != event.service { claims.open[key]?.note.service = .none }
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    for (key, episode, claim) in claims.open.values
+    where episode.healedAt == nil && !claim.peer.isNone && second - episode.last >= agreed {
+      let mine = clusterState.membership.list(of: key.node)
+      guard !mine.isEmpty, mine == clusterState.membership.list(of: claim.peer) else { continue }
+      // The change that made the lists equal, if it came after the first refusal.
+      let change = clusterState.membership.changed(from: episode.began, to: second).last {
+        $0.node == key.node || $0.node == claim.peer
+      }
+      claims.open[key]?.episode.healedAt = max(change?.at ?? episode.last, episode.last)
+      claims.open[key]?.episode.healer = change?.citation
+    }
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&claims.capacity)
+  }
+
+  mutating func forget(_ retention: Retention) { claims.forget(retention) }
+
+  func findings(at now: Instant) -> [Finding] {
+    claims.all().map { key, episode, claim in
+      var finding = Finding(
+        key.rule, .warning, .proved, episode, at: now,
+        subject: Finding.Subject(service: claim.service), from: claim.peer, to: key.node,
+        affected: claim.peer.isNone ? [key.node] : [claim.peer, key.node].sorted(),
+        key: claim.peerText, detail: claim.peerText)
+      finding.ended = episode.last
+      if now - episode.last > maxGapMs { finding.healed = true }
+      // It should have been logged again by now, and may be over.
+      if finding.healed != true, now - episode.last >= agreed { finding.verdict = .likely }
+      return finding
+    }.sorted {
+      ($0.began, $0.rule.rawValue, $0.to, $0.key) < ($1.began, $1.rule.rawValue, $1.to, $1.key)
+    }
+  }
+}
+
+extension RuleDescriptor {
+  static let ownerConflict = RuleDescriptor(
+    .ownerConflict, about: .nodes, severities: [.warning], detector: OwnerRules.self,
+    events: [.ownerConflict, .healthyListChanged], consequence: .ofCluster)
+
+  static let redirectRefused = RuleDescriptor(
+    .redirectRefused, about: .nodes, severities: [.warning], detector: OwnerRules.self,
+    events: [.redirectRefused, .healthyListChanged], consequence: .ofCluster,
+    limits: [RuleLimit("apart", \OwnerRules.maxGapMs)])
+}

@@ -1,0 +1,105 @@
+import Analysis
+import Primitives
+
+/// Detects `sync-failed`: a node fails to send data to a peer, or to load a peer's snapshot at startup.
+struct SyncRules: Detector {
+  /// Failures further apart than this are two episodes; retries come every 3 s (2.x) or 5 s (1.x).
+  var maxGapMs: Int64 = 60_000
+
+  /// Minimum number of failed snapshot loads to report.
+  ///
+  /// They are retried every 30 s (`DistroLoadDataTask`), and nodes that start together may take a minute.
+  var minSnapshotFailures: Int64 = 3
+
+  private struct SyncLink: Hashable {
+    var from: NodeID
+    var to: NameID
+    /// True for the snapshot load of a starting node.
+    var isCopy = false
+  }
+  private var open: [SyncLink: LogEpisode] = [:]
+  private var closed: [(SyncLink, LogEpisode, NodeID)] = []
+  private var nodeOf: [NameID: NodeID] = [:]
+  private var textOf: [NameID: String] = [:]
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    let failed: Bool
+    switch event.kind {
+    case .distroEnd: failed = !event.flags.contains(.ok)
+    case .distroSyncCancelled, .distroSyncFailed: failed = true
+    case .snapshotLoaded:
+      failed = !event.flags.contains(.ok)
+      // One peer's data are enough.
+      if !failed { copied(event, clusterState) }
+    default: return
+    }
+    guard !event.peer.isNone else { return }
+    let pair = SyncLink(from: event.node, to: event.peer, isCopy: event.kind == .snapshotLoaded)
+    guard failed else {
+      guard var episode = open[pair], event.at > episode.last else { return }
+      episode.heal(by: Citation(event))
+      close(pair, episode, clusterState)
+      return
+    }
+    // Failures during a start or shutdown are transient (docs/nacos.md, Logs).
+    guard !clusterState.isStartingOrStopping(event.node, at: event.at) else { return }
+    let peer = peerNode(event.peer, clusterState)
+    if let peer, clusterState.isStartingOrStopping(peer, at: event.at) { return }
+    if let episode = open[pair] {
+      if event.at - episode.last <= maxGapMs { return open[pair].extend(Citation(event)) }
+      close(pair, episode, clusterState)
+    }
+    open[pair] = LogEpisode(Citation(event))
+    textOf[event.peer] = clusterState.names.text(event.peer)
+  }
+
+  private mutating func copied(_ event: Event, _ clusterState: ClusterState) {
+    let waiting = open.filter { $0.key.isCopy && $0.key.from == event.node }
+    for (pair, var episode) in waiting.sorted(by: { $0.key.to.rawValue < $1.key.to.rawValue }) {
+      episode.heal(by: Citation(event))
+      close(pair, episode, clusterState)
+    }
+  }
+
+  private mutating func peerNode(_ name: NameID, _ clusterState: ClusterState) -> NodeID? {
+    if let known = nodeOf[name] { return known }
+    guard let node = clusterState.node(of: name) else { return nil }
+    nodeOf[name] = node
+    return node
+  }
+
+  private mutating func close(_ pair: SyncLink, _ episode: LogEpisode, _ clusterState: ClusterState)
+  {
+    open[pair] = nil
+    closed.append((pair, episode, peerNode(pair.to, clusterState) ?? .none))
+  }
+
+  mutating func forget(_ retention: Retention) { closed.removeAll { retention.drops($0.1) } }
+
+  func findings(at now: Instant) -> [Finding] {
+    let all =
+      closed
+      + open.map { ($0.key, $0.value, nodeOf[$0.key.to] ?? .none) }
+      .sorted {
+        ($0.1.began, $0.0.from, $0.0.to.rawValue) < ($1.1.began, $1.0.from, $1.0.to.rawValue)
+      }
+    return all.filter { !$0.0.isCopy || $0.1.count >= minSnapshotFailures }.map {
+      pair, episode, peer in
+      let text = textOf[pair.to] ?? ""
+      return Finding(
+        .syncFailed, episode.healedAt == nil ? .critical : .warning, .proved, episode, at: now,
+        from: pair.from, to: peer, affected: [peer.isNone || pair.isCopy ? pair.from : peer],
+        key: text, detail: text, variant: pair.isCopy ? .copy : .main)
+    }
+  }
+}
+
+extension RuleDescriptor {
+  static let syncFailed = RuleDescriptor(
+    .syncFailed, about: .nodes, severities: [.warning, .critical], detector: SyncRules.self,
+    events: [.distroEnd, .distroSyncCancelled, .distroSyncFailed, .snapshotLoaded], role: .reason,
+    consequence: .ofNodes, isRepeated: true,
+    limits: [
+      RuleLimit("apart", \SyncRules.maxGapMs), RuleLimit("copies", \SyncRules.minSnapshotFailures),
+    ])
+}

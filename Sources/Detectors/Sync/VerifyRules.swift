@@ -1,0 +1,61 @@
+import Analysis
+import Primitives
+
+/// Detects `verify-loop`: the verification of one client fails repeatedly on one node.
+///
+/// Owners verify their clients every 5 s. A client fails once before its first sync (docs/nacos.md, Sync), and once if
+/// a change races with a verification; failing in every round means that it is never repaired. Consumers are
+/// unaffected, so this is a notice. Other rules report wrongly listed instances.
+struct VerifyRules: Detector {
+  /// Longest gap between consecutive failures, in ms: two 5 s rounds plus delays on a busy host.
+  var maxGapMs: Int64 = 13_000
+  /// Minimum number of failed rounds to report; six take half a minute.
+  var minCount: Int64 = 6
+
+  private struct ClientOnNode: Hashable {
+    var node: NodeID
+    var client: ClientID
+  }
+  /// Episodes of failed verifications, each with the logged client id.
+  private var failures = EpisodeTracker<ClientOnNode, String>("failed-verifications")
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    // `[DISTRO-VERIFY-FAILED]` is the first line of every failure; the next one names the peer.
+    guard event.kind == .verifyDiffers, !event.client.isNone,
+      !clusterState.isStartingOrStopping(event.node, at: event.at)
+    else { return }
+    let key = ClientOnNode(node: event.node, client: event.client)
+    if let last = failures.open[key]?.episode.last, event.at - last <= maxGapMs {
+      // Two lines of one round are one failure.
+      if event.at - last > 1_000 { failures.open[key]?.episode.append(Citation(event)) }
+    } else {
+      failures.begin(key, Citation(event), clusterState.names.text(event.client))
+    }
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    failures.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount, isHealthy: true)
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&failures.capacity)
+  }
+
+  mutating func forget(_ retention: Retention) { failures.forget(retention) }
+
+  func findings(at now: Instant) -> [Finding] {
+    failures.all(minCount: minCount).map { key, episode, client in
+      Finding(
+        .verifyLoop, .notice, .proved, episode, at: now,
+        subject: Finding.Subject(client: key.client), affected: [key.node], key: client,
+        detail: client)
+    }.inOrder()
+  }
+}
+
+extension RuleDescriptor {
+  static let verifyLoop = RuleDescriptor(
+    .verifyLoop, about: .nodes, severities: [.notice], detector: VerifyRules.self,
+    events: [.verifyDiffers, .verifyInvalid, .verifyResent], consequence: .ofNodes,
+    limits: [RuleLimit("least", \VerifyRules.minCount)])
+}
