@@ -21,7 +21,7 @@ package struct PresentStates {
   package func instances(of service: ServiceID) -> [InstanceStatus] {
     let histories = history.of(service)
     let moment = history.moment
-    let consumers = ConsumerListings(
+    let consumers = PresentConsumers(
       service, at: moment < cluster.now ? moment : cluster.latest, cluster)
     let keys = histories.keys.filter { !$0.host.isNone }
     return histories.histories(of: keys).map { one in

@@ -270,7 +270,7 @@ struct DecodingStage: Sendable {
     guard line.starts(with: first.utf8) else { return false }
     var text: [UInt8] = []
     guard
-      let end = JSONScan.string(line, at: line.startIndex + first.utf8.count, into: &text),
+      let end = JSONLineReader.string(line, at: line.startIndex + first.utf8.count, into: &text),
       let last = line.last(where: { $0 != 0x0D && $0 != 0x20 }), last == UInt8(ascii: "}")
     else { return false }
     let stream = "\"stream\":\"std"

@@ -129,7 +129,7 @@ package struct JSONLogLine: Sendable {
   }
 
   private mutating func parseFields(_ object: ArraySlice<UInt8>, name: String, depth: Int) -> Bool {
-    JSONScan.members(of: object) { key, at in
+    JSONLineReader.members(of: object) { key, at in
       let path = name + String(decoding: key, as: UTF8.self)
       switch JSONLogLine.roles[path] {
       case nil: break
@@ -164,7 +164,7 @@ package struct JSONLogLine: Sendable {
   private mutating func descend(
     _ object: ArraySlice<UInt8>, _ at: Int, _ name: String, _ depth: Int
   ) {
-    guard depth < JSONLogLine.maxFieldDepth, let end = JSONScan.valueEnd(object, at: at) else {
+    guard depth < JSONLogLine.maxFieldDepth, let end = JSONLineReader.valueEnd(object, at: at) else {
       return
     }
     _ = parseFields(object[at..<end], name: name, depth: depth + 1)
@@ -180,11 +180,11 @@ package struct JSONLogLine: Sendable {
   private static func text(_ object: ArraySlice<UInt8>, _ at: Int) -> [UInt8]? {
     var at = at
     if at < object.endIndex, object[at] == UInt8(ascii: "[") {
-      at = JSONScan.skipWhitespace(object, from: at + 1)
+      at = JSONLineReader.skipWhitespace(object, from: at + 1)
       if at < object.endIndex, object[at].isDigit { return bytes(object, at) }
     }
     var text: [UInt8] = []
-    return JSONScan.string(object, at: at, into: &text) == nil ? nil : text
+    return JSONLineReader.string(object, at: at, into: &text) == nil ? nil : text
   }
 
   /// Decodes an array of byte values, which journald uses for text with control characters.
@@ -228,11 +228,11 @@ extension JSONLogLine {
   private static func collect(
     all values: ArraySlice<UInt8>, depth: Int, _ found: inout [JSONLogLine]
   ) {
-    var at = JSONScan.skipWhitespace(values, from: values.startIndex)
+    var at = JSONLineReader.skipWhitespace(values, from: values.startIndex)
     while at < values.endIndex, let end = collect(values, at, depth: depth, &found) {
-      at = JSONScan.skipWhitespace(values, from: end)
+      at = JSONLineReader.skipWhitespace(values, from: end)
       if at < values.endIndex, values[at] == UInt8(ascii: ",") {
-        at = JSONScan.skipWhitespace(values, from: at + 1)
+        at = JSONLineReader.skipWhitespace(values, from: at + 1)
       }
     }
   }
@@ -244,14 +244,14 @@ extension JSONLogLine {
     guard at < text.endIndex, depth < maxDocumentDepth else { return nil }
     switch text[at] {
     case UInt8(ascii: "{"):
-      guard let end = JSONScan.valueEnd(text, at: at) else { return nil }
+      guard let end = JSONLineReader.valueEnd(text, at: at) else { return nil }
       let object = text[at..<end]
       let line = JSONLogLine(members: object)
       if line.ranks.message < .max {
         if !line.message.isEmpty { found.append(line) }
       } else {
         let first = found.count
-        _ = JSONScan.members(of: object) { _, value in
+        _ = JSONLineReader.members(of: object) { _, value in
           _ = collect(object, value, depth: depth + 1, &found)
         }
         // Loki names the pod once for all lines of a stream.
@@ -261,15 +261,15 @@ extension JSONLogLine {
       }
       return end
     case UInt8(ascii: "["):
-      guard let end = JSONScan.valueEnd(text, at: at) else { return nil }
+      guard let end = JSONLineReader.valueEnd(text, at: at) else { return nil }
       collect(all: text[(at + 1)..<(end - 1)], depth: depth + 1, &found)
       return end
     case UInt8(ascii: "\""):
       var line: [UInt8] = []
-      let end = JSONScan.string(text, at: at, into: &line)
+      let end = JSONLineReader.string(text, at: at, into: &line)
       if hasTimestamp(line) { found.append(JSONLogLine(alone: line)) }
       return end
-    default: return JSONScan.valueEnd(text, at: at)
+    default: return JSONLineReader.valueEnd(text, at: at)
     }
   }
 }

@@ -2,7 +2,7 @@ import Analysis
 import Primitives
 
 /// The lists of one service that running applications hold at one time.
-struct ConsumerListings {
+struct PresentConsumers {
   private struct Consumer {
     var id: NodeID
     var server: NodeID?

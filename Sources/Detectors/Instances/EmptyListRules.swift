@@ -1,0 +1,156 @@
+import Analysis
+import Primitives
+
+/// Detects `empty-list-pushed`: subscribers received an empty list although providers are alive.
+///
+/// A node that just started, lost its copies or was partitioned rebuilds a list before it has its peers' data. An empty
+/// service is normal if all nodes agree, so the check waits until they have had time to.
+struct EmptyListRules: Detector {
+  /// How long other nodes' lists must be unchanged before and after the empty list to rule out a change in transit, in
+  /// ms.
+  ///
+  /// A failed sync is retried every 3 s and a list is rebuilt 0.5 s later, plus delays on a busy host.
+  var settled: Int64 = 15_000
+  /// Empty lists of one node further apart than this are two episodes, in ms.
+  var maxGapMs: Int64 = 30_000
+
+  /// Maximum number of services checked for recovery per node and second.
+  private static let asked = 64
+
+  private struct EmptyPush: Sendable {
+    /// The time at which the list was rebuilt.
+    var at: Instant
+    var service: ServiceID
+    var citation: Citation
+    var node: NodeID { citation.node }
+  }
+  private struct ServiceOnNode: Hashable {
+    var service: ServiceID
+    var node: NodeID
+  }
+  private struct EmptyListDetails: Sendable {
+    var holder: NodeID
+    var services: Set<ServiceID>
+    /// The services for which the node has not listed an instance yet; may contain duplicates.
+    var unhealed: [ServiceID]
+    var publishers: Int64
+    var shown: Citation?
+  }
+  private var waiting: [EmptyPush] = []
+  private var isWaiting = BoundedTable<ServiceOnNode, Void>("empty-pushes")
+  private var cases = EpisodeTracker<NodeID, EmptyListDetails>("empty-push-episodes")
+
+  /// True if a pushed list has no instances at all, not even offline ones.
+  static func isEmpty(_ push: Event) -> Bool { push.listSize == 0 && push.publishedSize <= 0 }
+
+  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
+    // Persistent instances have a separate list with the same name.
+    guard event.kind == .push, EmptyListRules.isEmpty(event), !event.service.isNone,
+      !event.flags.contains(.persistent),
+      isWaiting.insert((), forKey: ServiceOnNode(service: event.service, node: event.node))
+    else { return }
+    waiting.append(
+      EmptyPush(
+        at: event.at - min(max(event.sinceRebuilt, 0), 60_000), service: event.service,
+        citation: Citation(event)))
+  }
+
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    for (node, _, one) in cases.open.values where !one.unhealed.isEmpty {
+      // The episode ends when all services recover. Only the last few are checked each time.
+      let tail = one.unhealed.suffix(EmptyListRules.asked)
+      let left = tail.filter { clusterState.lastDelivered(of: $0, on: node) <= 0 }
+      guard left.count < tail.count else { continue }
+      cases.open[node]?.note.unhealed.replaceSubrange(tail.indices, with: left)
+      if left.isEmpty, tail.count == one.unhealed.count {
+        cases.open[node]?.episode.healedAt = second
+      }
+    }
+    guard let first = waiting.first, second - first.at >= settled else { return }
+    let due = waiting.prefix { second - $0.at >= settled }
+    waiting.removeFirst(due.count)
+    for empty in due {
+      isWaiting[ServiceOnNode(service: empty.service, node: empty.node)] = nil
+      judge(empty, clusterState)
+    }
+  }
+
+  private mutating func judge(_ empty: EmptyPush, _ clusterState: ClusterState) {
+    let others = clusterState.servers.filter {
+      $0 != empty.node && clusterState.lastDelivered(of: empty.service, on: $0) > 0
+        && !clusterState.isDisconnected($0, at: empty.at + settled)
+    }
+    guard !others.isEmpty, !isStopping(empty, clusterState) else { return }
+    let replays = clusterState.replays(empty.service)
+    // A node that never had the instance is outvoted by the others; one that removed it may be right.
+    let hadNone =
+      replays.first { $0.node == empty.node }?.transitions.contains {
+        $0.kind == .gone && !$0.byRestart && $0.to >= empty.at - settled
+      } != true
+    var agreeing: [(node: NodeID, publishers: Int64)] = []
+    for replay in replays where others.contains(replay.node) {
+      // Nothing came or went there: the publishers it shows were there all the while.
+      guard clusterState.state(of: replay.node).begin(of: .namingPush) < empty.at - settled,
+        !replay.transitions.contains(where: { $0.to >= empty.at - settled })
+      else { continue }
+      // An HTTP instance of v2 and v3 may stay on the node that it was registered on (`write-not-forwarded`).
+      let publishers = replay.state.clients.filter {
+        $0.value == .shown && clusterState.names.isConnection($0.key)
+      }
+      guard !publishers.isEmpty else { continue }
+      agreeing.append((replay.node, Int64(publishers.count)))
+      // The node that holds the connection knows best.
+      let isHolder = publishers.contains { clusterState.isNative($0.key, on: replay.node) }
+      guard
+        isHolder || hadNone && agreeing.count >= 2 && agreeing.count == clusterState.nodeCount - 1
+      else { continue }
+      let shown = clusterState.lastList(of: empty.service, on: replay.node)
+      record(empty, replay.node, Int64(publishers.count), shown, clusterState)
+      return
+    }
+  }
+
+  /// True if the list was pushed during a shutdown, when a node drops its clients first.
+  private func isStopping(_ empty: EmptyPush, _ clusterState: ClusterState) -> Bool {
+    clusterState.state(of: empty.node).stopping.contains {
+      empty.at >= $0.at - 1_000 && empty.at <= $0.at + 15_000
+    }
+  }
+
+  private mutating func record(
+    _ empty: EmptyPush, _ holder: NodeID, _ publishers: Int64, _ shown: Citation?,
+    _ clusterState: ClusterState
+  ) {
+    let isHealed = clusterState.lastDelivered(of: empty.service, on: empty.node) > 0
+    if let last = cases.open[empty.node]?.episode.last, empty.at - last > maxGapMs {
+      cases.close(empty.node)
+    }
+    cases.extend(
+      empty.node, empty.citation,
+      or: EmptyListDetails(
+        holder: holder, services: [], unhealed: [], publishers: publishers, shown: shown))
+    cases.open.update(empty.node) { entry in
+      entry.note.services.insert(empty.service)
+      if !isHealed { entry.note.unhealed.append(empty.service) }
+      entry.episode.healedAt = entry.note.unhealed.isEmpty ? clusterState.now : nil
+    }
+  }
+
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
+    body(&isWaiting.capacity)
+    body(&cases.capacity)
+  }
+
+  mutating func forget(_ retention: Retention) { cases.forget(retention) }
+
+  func findings(at now: Instant) -> [Finding] {
+    cases.all().map { node, episode, one in
+      var finding = Finding(
+        .emptyListPushed, .warning, .likely, episode, at: now, from: one.holder, affected: [node],
+        measured: ["services": Int64(one.services.count), "publishers": one.publishers])
+      if one.services.count == 1, let only = one.services.first { finding.subject.service = only }
+      if let shown = one.shown { finding.evidence.append(shown) }
+      return finding
+    }.sorted { ($0.began, $0.affected[0]) < ($1.began, $1.affected[0]) }
+  }
+}

@@ -1,0 +1,85 @@
+import Primitives
+
+/// A log file name, parsed into its base name and rotation suffix.
+///
+///     naming-server.log.2026-11-22.0      access_log.2026-11-23-06.log      naming-server.log.7.r
+///     └── base ───┘    └ suffix ────┘     └─ base ─┘└─ date ─────┘          └── base ───┘    └ suffix
+///
+/// Sources: logback's `%d{yyyy-MM-dd}.%i` after the name, as Nacos configures it, Tomcat's AccessLogValve
+/// (`prefix.date.suffix`), logrotate's `.N` and `-yyyymmdd` with `.gz`.
+struct LogFileName: Hashable, Sendable {
+  /// The name without `.log`, date, number and compression.
+  var baseName: String
+  /// Whether the name has no date or suffix, which usually marks the active file.
+  var isPlain: Bool
+  /// Whether anything follows `.log`, as in a rotated or copied file.
+  var hasSuffix: Bool
+  /// Whether the suffix is a bare counter where higher means older, as with logrotate and log4j's fixed window.
+  ///
+  /// Logback's counter after a date runs the other way.
+  var isAged: Bool
+
+  /// Captures a name's stem, the counter after `.log`, and any remaining suffix.
+  ///
+  /// A counter has at most five digits; a longer number is a date or a process id.
+  private static let parts = LineExpression(
+    known: #"(?s)(?|(.+?)\.log(?![A-Za-z_])(\.\d{1,5}(?:\.gz)?$)?|(start\.out|catalina\.out)"#
+      + #"|(.*)(?=\.(?:gz|r|old|bak)$)|(.*))(.*)"#)
+  /// Matches year, month and day with optional separators.
+  private static let day = #"(20\d\d)[._-]?([01]\d)[._-]? ?([0-3]\d)(?:\d\d){0,3}(?!\d)"#
+  /// Captures the base name before a date or number.
+  private static let dated = LineExpression(known: #"(?s)(?|(.+?)[._-]\#(day)|(.+)\.\d+$)"#)
+
+  /// Captures the ` (1)` that browsers and Windows add to a repeated file name.
+  private static let counted = LineExpression(known: #"(?s).+?( ?\(\d+\))(?=\.|$)"#)
+
+  /// Splits `nacos (1).log` into `nacos.log` and ` (1)`; the number is empty where there is none.
+  static func splitNumber(_ name: [UInt8]) -> (name: [UInt8], number: String) {
+    guard let range = counted.match(name[...])?[1] else { return (name, "") }
+    var rest = name
+    rest.removeSubrange(range)
+    return (rest, String(decoding: name[range], as: UTF8.self))
+  }
+
+  private static let date = LineExpression(known: #"(?s)(?:.*?[._-])??\#(day)"#)
+
+  /// Returns the date in a rotated file's name as midnight UTC in ms, or nil if there is none.
+  static func day(of path: Path) -> Int64? {
+    let numbers = date.captures(in: path.lastComponent.bytes[...]).compactMap { Int($0) }
+    return numbers.count == 3 ? CivilCalendar.milliseconds(numbers) : nil
+  }
+
+  /// Parses the last component of `path`.
+  init(_ path: Path) {
+    let (name, number) = LogFileName.splitNumber(path.lastComponent.bytes)
+    let bytes = name[...]
+    let parts = LogFileName.parts.match(bytes) ?? [nil, nil, nil, nil]
+    let stem = parts[1].map { bytes[$0] } ?? bytes
+    isAged = parts[2] != nil
+    hasSuffix = isAged || parts[3]?.isEmpty == false
+    let cut = LogFileName.dated.match(stem)?[1]
+    isPlain = cut == nil && !hasSuffix
+    baseName = String(decoding: cut.map { bytes[$0] } ?? stem, as: UTF8.self) + number
+  }
+
+  /// Whether `a` sorts before `b` when runs of digits are compared numerically.
+  static func naturallyPrecedes(_ a: Path, _ b: Path) -> Bool {
+    let (x, y) = (a.bytes, b.bytes)
+    var (i, j) = (0, 0)
+    while i < x.count, j < y.count {
+      if x[i].isDigit, y[j].isDigit {
+        let left = x[i...].prefix(while: \.isDigit)
+        let right = y[j...].prefix(while: \.isDigit)
+        let (l, r) = (left.drop { $0 == 0x30 }, right.drop { $0 == 0x30 })
+        if l.count != r.count { return l.count < r.count }
+        if !l.elementsEqual(r) { return l.lexicographicallyPrecedes(r) }
+        (i, j) = (left.endIndex, right.endIndex)
+      } else {
+        if x[i] != y[j] { return x[i] < y[j] }
+        (i, j) = (i + 1, j + 1)
+      }
+    }
+    if (x.count - i) != (y.count - j) { return x.count - i < y.count - j }
+    return a < b
+  }
+}
