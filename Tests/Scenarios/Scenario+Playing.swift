@@ -55,7 +55,9 @@ extension Scenario {
       clusterState.setClock(node, clocks[Int(node.rawValue)])
       clusterState.routines.append(HeartbeatTable(source: SourceID(node.rawValue), node: node))
       if !members.isEmpty { clusterState.membership.seed(node, members: members) }
-      if let minutes = zones[Int(node.rawValue)] { clusterState.setZone(node, minutes: minutes) }
+      if let minutes = zones[Int(node.rawValue)] {
+        clusterState.clocks.setZone(node, minutes: minutes)
+      }
     }
     return clusterState
   }

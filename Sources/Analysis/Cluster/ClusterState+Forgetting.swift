@@ -20,7 +20,8 @@ extension ClusterState {
     let deciding = decidingWrites(to: inUse, before: horizon)
     inUse.formUnion(kept.map { Host(InstanceKey(operations[$0], names)) })
     operations.forget(
-      before: horizon, except: kept.union(deciding).union(prior.unnamedOfflines.values.joined()))
+      before: horizon, except: kept.union(deciding).union(listSizes.unnamedOfflines.values.joined())
+    )
     consumers.forget(before: horizon)
     defer {
       let named = named.values.joined().map { (names.service($0), names.ip($0)) }

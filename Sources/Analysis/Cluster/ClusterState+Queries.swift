@@ -4,19 +4,13 @@ package import Primitives
 extension ClusterState {
   /// Size of the last list of `service` that `node` pushed; -1 where it pushed none.
   package func lastDelivered(of service: ServiceID, on node: NodeID) -> Int32 {
-    knownView(service, node).map { views.lastDelivered($0) } ?? -1
+    views.knownSlot(service, node).map { views.lastDelivered($0) } ?? -1
   }
 
   /// The last list of `service` that `node` pushed, as far back as lists are kept.
   package func lastList(of service: ServiceID, on node: NodeID) -> Citation? {
-    guard let slot = knownView(service, node) else { return nil }
+    guard let slot = views.knownSlot(service, node) else { return nil }
     return views.observations(of: slot).last { $0.kind == .push }?.event
-  }
-
-  func knownView(_ service: ServiceID, _ node: NodeID) -> Int? {
-    let key = viewKey(service, onNode: Int(node.rawValue))
-    guard role(of: node) == .server, key < viewIndex.count, viewIndex[key] >= 0 else { return nil }
-    return Int(viewIndex[key])
   }
 
   /// True if `node` has logged that `client` registered an instance of any service.
@@ -75,7 +69,7 @@ extension ClusterState {
   package func slowestBeat(
     on node: NodeID, from: Instant, to: Instant
   ) -> (beat: Heartbeat, at: Instant)? {
-    let skew = ahead(node)
+    let skew = clocks.ahead(node)
     var slowest: Heartbeat?
     for index in routines.indices where routines[index].node == node {
       guard let beat = routines[index].slowest(from: from + skew, to: to + skew),
@@ -97,28 +91,26 @@ extension ClusterState {
     let routines = routines
     for index in routines.indices where routines[index].count > 0 {
       let node = routines[index].node
-      let skew = ahead(node)
+      let skew = clocks.ahead(node)
       routines[index].each(of: instance, from: from + skew, to: to + skew) { beat in
         body(node, beat, beat.written - skew)
         return !onlyLast
       }
     }
   }
-}
 
-// Offsets of the nodes' timestamps from reference time.
-extension ClusterState {
-  package func setClock(_ node: NodeID, _ bound: ClockOffsetBounds?) {
-    clocks[Int(node.rawValue)] = bound
-  }
+  package func clock(_ node: NodeID) -> ClockOffsetBounds? { clocks.bounds(of: node) }
+  package func setClock(_ node: NodeID, _ to: ClockOffsetBounds?) { clocks.setClock(node, to) }
+  package func zoneMinutes(of node: NodeID) -> Int { clocks.zoneMinutes(of: node) }
+  package func silence(_ removal: Event) -> Int64? { clocks.silence(removal) }
 
   /// Copies what the timeline has learnt about a node's clock and zone.
   ///
   /// `inout` only to avoid copying the timeline, which took 4 % of a day's analysis.
   package func updateClock(of node: NodeID, from timeline: inout Timeline) {
-    setClock(node, timeline.clock(of: node))
+    clocks.setClock(node, timeline.clock(of: node))
     if let zone = timeline.zones(of: node).last {
-      setZone(node, minutes: Int(zone.minutes), isKnown: zone.basis != .assumed)
+      clocks.setZone(node, minutes: Int(zone.minutes), isKnown: zone.basis != .assumed)
     }
   }
 
@@ -126,43 +118,6 @@ extension ClusterState {
   package func updateAddresses(from timeline: inout Timeline, at second: Instant) -> Bool {
     nodeNames = timeline.names
     return timeline.isAfterServerLogs(second)
-  }
-
-  /// Sets a node's time zone in minutes east of UTC.
-  ///
-  /// Heartbeat tables need it because they store timestamps as written.
-  package func setZone(_ node: NodeID, minutes: Int, isKnown: Bool = true) {
-    zoneMilliseconds[Int(node.rawValue)] = Int64(minutes) * 60_000
-    if isKnown, !hasZone.contains(node) { hasZone.append(node) }
-  }
-
-  /// A node's time zone in minutes east of UTC, or 0 if unknown.
-  package func zoneMinutes(of node: NodeID) -> Int {
-    Int(zoneMilliseconds[Int(node.rawValue)] / 60_000)
-  }
-
-  /// Time from an instance's last heartbeat to its removal, in ms; nil if the line does not give it.
-  package func silence(_ removal: Event) -> Int64? {
-    guard let beat = removal.lastBeat else { return nil }
-    let silence = removal.written - beat
-    if hasZone.contains(removal.node) { return silence >= 0 ? silence : nil }
-    // The heartbeat is in UTC and the timestamp in an unknown zone, so discard whole hours.
-    let hour: Int64 = 3_600_000
-    return (silence % hour + hour) % hour
-  }
-
-  /// Offset of a node's written timestamps from reference time, in ms: time zone plus clock skew.
-  func ahead(_ node: NodeID) -> Int64 {
-    zoneMilliseconds[Int(node.rawValue)] + Int64(clocks[Int(node.rawValue)]?.applied ?? 0)
-  }
-
-  package func clock(_ node: NodeID) -> ClockOffsetBounds? { clocks[Int(node.rawValue)] }
-
-  /// Possible error of a corrected timestamp of `node` in each direction, in ms; 500 if its clock skew is unknown.
-  package func uncertainty(_ node: NodeID) -> (before: Int64, after: Int64) {
-    guard let bound = clock(node) else { return (500, 500) }
-    // corrected = written − applied; true = written − offset, offset in low…high.
-    return (Int64(bound.high - bound.applied), Int64(bound.applied - bound.low))
   }
 }
 
@@ -238,92 +193,5 @@ extension ClusterState {
     names.isConnection(client)
       ? onlyNamed(service, at: names.ip(client))
       : names.knownInstance(service, names.address(client))
-  }
-}
-
-// Infers details that lines omit: an instance's namespace, and whether it is persistent.
-extension ClusterState {
-  /// True if lines of this kind omit the namespace on 1.x, so that `public` was assumed.
-  @inline(__always)
-  static func mayLackNamespace(_ kind: EventKind) -> Bool {
-    switch kind {
-    case .autoDelete, .autoDeleteFailed, .unhealthy, .healthy, .unlisted: true
-    default: false
-    }
-  }
-
-  static func key(_ instance: InstanceID, _ node: NodeID) -> UInt64 {
-    UInt64(instance.rawValue) << 16 | UInt64(node.rawValue)
-  }
-
-  /// True if a node lists the instance or did so very recently.
-  ///
-  /// Some lines about a removal come after it.
-  private func isRecentlyListed(_ instance: InstanceID, on node: NodeID, at moment: Instant) -> Bool
-  {
-    listedUntil[ClusterState.key(instance, node)].map { moment - $0 <= 15_000 } ?? false
-  }
-
-  /// Sets an event's namespace if its node has the instance in exactly one other namespace.
-  func findNamespace(_ event: inout Event) {
-    let service = event.service
-    guard !event.instance.isNone, names.namespace(service) == "public",
-      !isRecentlyListed(event.instance, on: event.node, at: event.at)
-    else { return }
-    servicesByName.learn(names)
-    let address = names.address(event.instance)
-    var found: InstanceID?
-    for other in servicesByName.of(service, names)
-    where other != service && names.group(other) == names.group(service) {
-      guard let instance = names.knownInstance(other, address),
-        isRecentlyListed(instance, on: event.node, at: event.at)
-      else { continue }
-      if found != nil { return }
-      found = instance
-    }
-    guard let found else { return }
-    event.instance = found
-    event.service = names.service(found)
-  }
-
-  func recordPersistence(_ instance: InstanceID, _ isPersistent: Bool) {
-    if isPersistent {
-      persistent.insert(instance)
-    } else if !persistent.isEmpty {
-      persistent.remove(instance)
-    }
-  }
-
-  /// True if the instance was last registered as persistent.
-  ///
-  /// A request to remove an ephemeral instance then has no effect on it.
-  package func isPersistent(_ instance: InstanceID) -> Bool { persistent.contains(instance) }
-
-  /// True if any node lists the instance as ephemeral 1.x data.
-  func isEphemeral(_ instance: InstanceID, at moment: Instant) -> Bool {
-    !isPersistent(instance) && servers.contains { isRecentlyListed(instance, on: $0, at: moment) }
-  }
-}
-
-/// An index of services by name, ignoring namespace and group.
-package struct ServicesByName: Sendable {
-  private var services: [String: [ServiceID]] = [:]
-  private var known = 0
-
-  package init() {}
-
-  /// Indexes the services that were added to the symbol table since the last call.
-  /// - Complexity: O(new services)
-  package mutating func learn(_ names: SymbolTable) {
-    while known < names.serviceCount {
-      known += 1
-      let service = ServiceID(UInt32(known))
-      services[names.serviceName(service), default: []].append(service)
-    }
-  }
-
-  /// All indexed services with the same name as `service`, sorted by id.
-  package func of(_ service: ServiceID, _ names: SymbolTable) -> [ServiceID] {
-    service.isNone ? [] : services[names.serviceName(service)] ?? []
   }
 }

@@ -14,8 +14,7 @@ package final class ClusterState {
   package let consumers: ConsumerLists
   package var consumerNamespaces = ConsumerNamespaces()
   package private(set) var nodes: [NodeState]
-  package internal(set) var clocks: [ClockOffsetBounds?]
-  var zoneMilliseconds: [Int64]
+  package let clocks = NodeClocks()
   /// Which node an address belongs to, as learned so far; its name ids must be those of `names`.
   package var nodeNames: NodeAddressMap
   /// The time that the logs of `primaryNodes` have reached.
@@ -32,11 +31,9 @@ package final class ClusterState {
   /// Covers `HeartbeatCollector.settling` plus its polling interval, and the 30–35 s that an expiry looks back.
   package static let beatMemory: Int64 = 60_000
 
-  var views = ServiceViews()
-  /// Index in `views`, by service id × (nodes + 1) + node id; -1 when there is none.
-  private(set) var viewIndex: [Int32] = []
+  var views: ServiceViews
   /// For each service, the indices in `views` of every node's view of it.
-  package private(set) var viewsOfService: [ServiceID: [Int32]] = [:]
+  package var viewsOfService: [ServiceID: [Int32]] { views.byService }
   var servicesByClient: [ServicesByClient]
   /// Recent HTTP registrations.
   package private(set) var posts = RecentRegistrations()
@@ -50,38 +47,23 @@ package final class ClusterState {
   package internal(set) var recent = RecentEvents()
   package private(set) var connectivity = Connectivity()
   package internal(set) var marks = InstanceMarks()
-  var prior = PriorRegistrations()
-  var massDepartures = MassDepartures()
-  var twins = TwinInstances()
+  let prior: PriorRegistrations
+  let listSizes: ListSizeEvidence
+  let writeIdentifier: WriteIdentifier
+  let storage: InstanceStorage
+  var partialLists = PartialLists()
   private var loadedClients = LoadedClients()
   var disabledRegistrations = DisabledRegistrations()
   private(set) var mutedLogs = MutedLogs()
-  /// The time of each view's last change that was pushed to a subscriber of only some Nacos clusters.
-  var lastPartialList: [Int: Instant] = [:]
   package private(set) var requestSettings = RequestSettings()
   /// Instances whose `ip:port` was logged, by service.
   ///
   /// Needed because a gRPC client's id lacks the instance's port.
   package var named: [ServiceID: [InstanceID]] { namedInstances.byService }
   var namedInstances = NamedInstances()
-  /// Services with a newly logged instance address since the last call of `nameWrites`.
-  var namedLately: Set<ServiceID> = []
-  /// An index of services by name, ignoring namespace and group.
-  var servicesByName = ServicesByName()
-  /// The time at which each 1.x instance left a node's list, keyed by instance and node; the distant future while it is
-  /// listed.
-  var listedUntil: [UInt64: Instant] = [:]
-  /// Instances that were registered as persistent, and not as ephemeral since.
-  var persistent: Set<InstanceID> = []
-  /// Services with at least one logged offline.
-  var switched: Set<ServiceID> = []
-  /// Nodes whose time zone is known from a log line or an option.
-  var hasZone: [NodeID] = []
   /// The Nacos version of each node, if logged.
   private var versions: [ServerVersion?]
   package internal(set) var ports = InstancePorts()
-  /// The time of the next attempt to identify write requests whose body was not logged.
-  var nextResolve = Instant.distantPast
 
   package init(nodeCount: Int, nodeNames: NodeAddressMap, names: SymbolTable = SymbolTable()) {
     self.names = names
@@ -90,8 +72,12 @@ package final class ClusterState {
     self.nodeNames = nodeNames
     membership = Membership(nodeCount: nodeCount)
     nodes = (0...nodeCount).map { NodeState(node: NodeID(UInt16($0))) }
-    clocks = Array(repeating: nil, count: nodeCount + 1)
-    zoneMilliseconds = Array(repeating: 0, count: nodeCount + 1)
+    for _ in 0..<nodeCount { clocks.addWriter() }
+    views = ServiceViews(nodeCount: nodeCount)
+    prior = PriorRegistrations(names: names)
+    listSizes = ListSizeEvidence(prior: prior, operations: operations, names: names)
+    writeIdentifier = WriteIdentifier(operations: operations)
+    storage = InstanceStorage(names: names)
     servicesByClient = Array(repeating: ServicesByClient(), count: nodeCount + 1)
     versions = Array(repeating: nil, count: nodeCount + 1)
   }
@@ -100,8 +86,7 @@ package final class ClusterState {
   package func addApplication() -> NodeID {
     let node = NodeID(UInt16(nodes.count))
     nodes.append(NodeState(node: node))
-    clocks.append(nil)
-    zoneMilliseconds.append(0)
+    clocks.addWriter()
     versions.append(nil)
     return node
   }
@@ -150,7 +135,7 @@ package final class ClusterState {
   package func observe(_ event: inout Event) {
     now = now.moved(to: event.at)
     resolveConsumerNamespace(&event)
-    if !listedUntil.isEmpty, ClusterState.mayLackNamespace(event.kind) { findNamespace(&event) }
+    storage.resolveNamespace(&event)
     let node = Int(event.node.rawValue)
     nodes[node].observe(&event, isConnection: isOfConnection(event))
     // Checked here because a call that borrows part of a value under mutation copies that part (Swift 6.3).
@@ -162,7 +147,7 @@ package final class ClusterState {
       requestSettings.record(event, names)
       name(event.instance)
       if event.status == 200 {
-        recordPersistence(event.instance, event.flags.contains(.persistent))
+        storage.recordPersistence(event.instance, event.flags.contains(.persistent))
         if !event.instance.isNone { registered.insert(event.instance) }
         disabledRegistrations.record(&event, names)
       }
@@ -172,24 +157,24 @@ package final class ClusterState {
       requestSettings.record(event, names)
       request(event)
     case .clientChange:
-      massDepartures.confirm(event.client, on: event.node)
+      prior.learnFromChange(&event)
       if let resumed = nodes[node].resumption(before: event.at) {
         loadedClients.append(event, since: resumed)
       }
       if !names.isConnection(event.client) {
         let instance = names.instance(event.service, names.address(event.client))
-        recordPersistence(instance, names.isPersistent(event.client))
+        storage.recordPersistence(instance, names.isPersistent(event.client))
         marks.everHeld.insert(instance)
       }
       if servicesByClient[node].add(event.client, event.service) {
         recordObservation(&event, .add, service: event.service)
-        learnFromRegistration(&event)
+        prior.learnFromRegistration(&event, self)
       } else if nodes[node].isNative(event.client) {
         recent.republished[ClusterState.key(event.client, event.service)] = event.at
       }
     case .clientRemove:
       guard !removesNothing(&event) else { break }
-      let isDeregistration = learnFromRemoval(&event)
+      let isDeregistration = prior.learnFromRemoval(&event, self)
       if servicesByClient[node].remove(event.client, event.service) {
         recordObservation(&event, .remove, service: event.service)
       } else if servicesByClient[node].isNew(event.client) {
@@ -198,14 +183,14 @@ package final class ClusterState {
       if isDeregistration { grpcRemoval(event) }
     case .clientProxied: learnHost(event)
     case .clientDisconnect:
-      learnFromDisconnect(&event)
+      prior.learnFromDisconnect(&event, self)
       for service in servicesByClient[node].removeAll(event.client) {
         recordObservation(&event, .remove, service: service, marks: .byDisconnect)
       }
     case .push: push(&event)
     case .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled:
-      datum(&event)
-    case .listed, .unlisted: listChange(&event)
+      storage.applyDatum(&event, self)
+    case .listed, .unlisted: storage.applyListChange(&event, self)
     case .logLevelChanged: mutedLogs.record(event, names)
     case .healthy, .datumHealthy: marks.recordHealth(event, isHealthy: true)
     case .unhealthy, .datumUnhealthy: marks.recordHealth(event, isHealthy: false)
@@ -227,7 +212,7 @@ package final class ClusterState {
     case .metadataExpired:
       recent.metadataExpiries.append(RecentEvents.LoggedNodeEvent(event))
       marks.recordMetadataExpiry(event)
-      learnFromMetadataExpiry(event)
+      listSizes.learnFromMetadataExpiry(event)
       requestSettings.expireUpdate(of: event.instance)
       name(event.instance)
     case .verifyInvalid: recent.installed.append(RecentEvents.LoggedNodeEvent(event))
@@ -275,8 +260,7 @@ package final class ClusterState {
   package func prefetch(_ client: ClientID, _ service: ServiceID, onNode node: Int) {
     servicesByClient[node].prefetch(client)
     names.prefetch(client)
-    let key = viewKey(service, onNode: node)
-    if key < viewIndex.count { views.prefetch(Int(viewIndex[key])) }
+    views.prefetch(service, onNode: node)
   }
 
   /// True for a sync, connect or disconnect event whose client is a gRPC connection.
@@ -304,26 +288,29 @@ package final class ClusterState {
       idlePeriods.record(since: latest, at: second, isSleep: isSleep)
     }
     recent.advance()
-    learnFromMissedDepartures()
+    prior.learnFromMissedDepartures(self)
     operations.advance(to: now)
-    identifyDueWrites()
+    writeIdentifier.identifyDueWrites(self)
     views.fold(at: now, operations: operations, names: names)
     round &+= 1
     for index in stride(
       from: round % ClusterState.rounds, to: routines.count, by: ClusterState.rounds)
     {
-      routines[index].expire(before: now - ClusterState.beatMemory + ahead(routines[index].node))
+      routines[index].expire(
+        before: now - ClusterState.beatMemory + clocks.ahead(routines[index].node))
     }
     guard now >= nextSweep else { return }
     nextSweep = now + 10_000
     posts.expire(before: now - 660_000)
     recent.expire(before: now - 660_000)
     prior.expire(at: now)
-    if listedUntil.values.contains(where: { $0 < now - ClusterState.beatMemory }) {
-      listedUntil = listedUntil.filter { $0.value >= now - ClusterState.beatMemory }
-    }
+    listSizes.expire(at: now)
+    storage.expire(before: now - ClusterState.beatMemory)
     operations.forget(foldedAt: views.foldedAtLeast)
   }
+
+  /// Makes a last attempt to identify the remaining writes at the end of the input.
+  package func finish() { writeIdentifier.finish(self) }
 
   private static func key(_ client: ClientID, _ service: ServiceID) -> UInt64 {
     UInt64(client.rawValue) << 32 | UInt64(service.rawValue)
@@ -343,7 +330,7 @@ package final class ClusterState {
     marks: ServiceViews.ObservationFlags = []
   ) {
     guard !service.isNone else { return }
-    let slot = viewSlot(service, event.node)
+    let slot = views.slot(service, event.node)
     views.append(&event, kind, marks: marks, view: slot)
     guard kind == .remove || kind == .datumRemoved else { return }
     recordDeparture(event, service: service, isV1: kind == .datumRemoved)
@@ -353,6 +340,29 @@ package final class ClusterState {
         || nodes[Int(event.node.rawValue)].isLoggedSinceStart(at: event.at)
     {
       recent.emptied.append(.init(at: event.at, service: service))
+    }
+  }
+
+  /// Upper limit for the logged delay of a push, in ms; larger values are clamped.
+  private static let longestPush: Int64 = 3_600_000
+
+  private func push(_ event: inout Event) {
+    guard !event.service.isNone else { return }
+    let slot = views.slot(event.service, event.node)
+    let lag = min(max(event.sinceRebuilt, 0), ClusterState.longestPush)
+    let isNew = event.flags.contains(.forSubscriber)
+    if partialLists.record(&event, at: event.at - lag, view: slot, self) { return }
+    let marks: ServiceViews.ObservationFlags = isNew ? .forSubscriber : []
+    let before = views.summary(of: slot)
+    var isOdd = views.append(&event, .push, lag: lag, marks: marks, view: slot)
+    if views.newestRow(slot) != before.row,
+      listSizes.mayRevealPriorState(&event, after: before, self)
+    {
+      isOdd = listSizes.learnFromList(event, after: before, view: slot, self) || isOdd
+    }
+    if isOdd { recent.unexplainedLists.append(.init(at: event.at - lag, service: event.service)) }
+    if event.listSize == 0 {
+      recent.emptied.append(.init(at: event.at - lag, service: event.service))
     }
   }
 
@@ -381,7 +391,7 @@ package final class ClusterState {
     let loaded = loadedClients.remove(of: event.node, since: resumed ?? .distantFuture)
       .filter { !$0.service.isNone && servicesByClient[node].contains($0.client, $0.service) }
     servicesByClient[node].clear()
-    twins.removeAll(on: event.node)
+    storage.restart(event.node)
     mutedLogs.endAll(on: event.node, at: event.at)
     var lent = event
     for index in views.views.indices where views.views[index].node == event.node {
@@ -392,7 +402,7 @@ package final class ClusterState {
       views.append(&lent, .restart, view: index)
     }
     for var one in loaded where servicesByClient[node].add(one.client, one.service) {
-      let (slot, lag) = (viewSlot(one.service, one.node), one.at - event.at)
+      let (slot, lag) = (views.slot(one.service, one.node), one.at - event.at)
       views.append(&one, .add, lag: lag, view: slot)
     }
   }
@@ -413,7 +423,7 @@ package final class ClusterState {
   /// Remembers that a line names this instance's ip:port.
   private func name(_ instance: InstanceID) {
     guard !instance.isNone, namedInstances.record(instance, at: now, names) else { return }
-    namedLately.insert(names.service(instance))
+    writeIdentifier.retryNaming(of: names.service(instance))
     names.trust(host: names.ip(instance))
   }
 
@@ -428,20 +438,10 @@ package final class ClusterState {
     return same.count == 1 ? same.first : nil
   }
 
-  /// The position in `viewIndex` of a node's view of a service.
-  func viewKey(_ service: ServiceID, onNode node: Int) -> Int {
-    Int(service.rawValue) * (nodeCount + 1) + node
-  }
-
-  func viewSlot(_ service: ServiceID, _ node: NodeID) -> Int {
-    let key = viewKey(service, onNode: Int(node.rawValue))
-    if key >= viewIndex.count {
-      viewIndex.append(contentsOf: repeatElement(-1, count: key + 1 - viewIndex.count + 64))
-    }
-    if viewIndex[key] >= 0 { return Int(viewIndex[key]) }
-    let index = views.add(service: service, node: node)
-    viewIndex[key] = Int32(index)
-    viewsOfService[service, default: []].append(Int32(index))
-    return index
+  private func learnHost(_ event: Event) {
+    // A client that finds no address of its own reports one of these.
+    let host = names.text(event.name)
+    guard host != "null", !host.hasPrefix("127.") else { return }
+    names.recordProxied(event.client, from: event.name)
   }
 }

@@ -83,15 +83,15 @@ struct FoldingTests {
   func anyMoment() {
     for seed in UInt64(1)...150 {
       let (lines, names) = Self.life(seed)
-      var whole = ServiceViews()
-      let one = whole.add(service: ServiceID(1), node: NodeID(1))
+      var whole = ServiceViews(nodeCount: 3)
+      let one = whole.slot(ServiceID(1), NodeID(1))
       for each in lines { each.append(&whole, view: one) }
       let expected = Self.summary(whole.replay(one, names: names).state)
       var random = Random(state: seed &* 77)
       for _ in 0..<4 {
-        var views = ServiceViews()
-        _ = views.add(service: ServiceID(9), node: NodeID(1))
-        let view = views.add(service: ServiceID(1), node: NodeID(1))
+        var views = ServiceViews(nodeCount: 3)
+        _ = views.slot(ServiceID(9), NodeID(1))
+        let view = views.slot(ServiceID(1), NodeID(1))
         for each in lines {
           each.append(&views, view: view)
           if random.below(5) == 0 {
@@ -120,8 +120,8 @@ struct FoldingTests {
     event.instance = InstanceID(9)
     event.c = 5
     event.d = -1
-    var views = ServiceViews()
-    let view = views.add(service: ServiceID(1), node: NodeID(2))
+    var views = ServiceViews(nodeCount: 3)
+    let view = views.slot(ServiceID(1), NodeID(2))
     views.append(&event, .add, view: view)
     views.append(&event, .remove, marks: .byDisconnect, view: view)
     views.append(&event, .datumRemoved, marks: .isFromBefore, view: view)
@@ -142,14 +142,14 @@ struct FoldingTests {
   @Test("Late observations are sorted by time")
   func disorder() {
     let (lines, names) = Self.life(9)
-    var views = ServiceViews()
-    let view = views.add(service: ServiceID(1), node: NodeID(1))
+    var views = ServiceViews(nodeCount: 3)
+    let view = views.slot(ServiceID(1), NodeID(1))
     var pairs = lines
     for index in stride(from: 0, to: pairs.count - 1, by: 2) { pairs.swapAt(index, index + 1) }
     for one in pairs { one.append(&views, view: view) }
     #expect(views.observations(of: view).map(\.at) == lines.map(\.at).sorted())
-    var whole = ServiceViews()
-    _ = whole.add(service: ServiceID(1), node: NodeID(1))
+    var whole = ServiceViews(nodeCount: 3)
+    _ = whole.slot(ServiceID(1), NodeID(1))
     for one in lines { one.append(&whole, view: 0) }
     #expect(
       Self.summary(views.replay(view, names: names).state)

@@ -11,8 +11,8 @@ extension Scenario {
     let mine = clusterState.replays(id).first {
       $0.node.rawValue == node
     }
-    var views = ServiceViews()
-    let empty = views.add(service: id, node: NodeID(UInt16(node)))
+    var views = ServiceViews(nodeCount: clusterState.nodeCount)
+    let empty = views.slot(id, NodeID(UInt16(node)))
     return ReplaySummary(
       replay: mine ?? views.replay(empty, names: clusterState.names), clusterState: clusterState)
   }

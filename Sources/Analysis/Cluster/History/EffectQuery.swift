@@ -31,23 +31,6 @@ extension ClusterState {
     let limit = (operation.span?.to ?? now) + OperationStore.window
     return min(operation.closedAt ?? limit, limit)
   }
-
-  /// True if timestamps of the two nodes can be compared, because the range of each one's clock skew is known.
-  func isOrdered(_ one: NodeID, _ other: NodeID) -> Bool {
-    one == other || clock(one) != nil && clock(other) != nil
-  }
-
-  /// Sets an effect's time range from its node's timestamps, and its delay after the operation.
-  func setTime(
-    _ effect: inout OperationEffect, from: Instant, to: Instant,
-    after span: Operation.ProcessingPeriod
-  ) {
-    let slack = uncertainty(effect.node)
-    let from = max(from - slack.before, span.from)
-    let to = max(to + slack.after, from)
-    (effect.from, effect.to) = (from, to)
-    (effect.delayLow, effect.delayHigh) = (from - span.to, to - span.from)
-  }
 }
 
 /// Reads from an instance's history whether and when each node showed an operation.
@@ -76,12 +59,12 @@ struct EffectQuery {
 
   private func unnamedEffect(on index: Int, _ node: NodeID) -> OperationEffect {
     guard let step = history.ownTracks[index].steps.first(where: { $0.state == .offline }),
-      let push = step.push, cluster.isOrdered(node, span.node),
+      let push = step.push, cluster.clocks.isOrdered(node, span.node),
       step.from <= span.to + SyncDelays.usual
         || push == .change && !service.lackedSubscriber(on: index, at: step.from)
     else { return unseen(on: index, node) }
     var effect = OperationEffect(node, .applied)
-    cluster.setTime(&effect, from: step.from, to: step.from + 80, after: span)
+    cluster.clocks.setTime(&effect, from: step.from, to: step.from + 80, after: span)
     (effect.basis, effect.evidence) = (.pushGap, step.evidence)
     return effect
   }
@@ -100,7 +83,7 @@ struct EffectQuery {
       !(onlyHTTP && (names.isConnection($0.client) || names.isStandIn($0.client)))
         && !mayBeNewcomer($0, replay)
     }
-    let start = span.from - cluster.uncertainty(node).before
+    let start = span.from - cluster.clocks.uncertainty(node).before
     // The end of a provider's earlier connection does not end its instance.
     let isHeld = operation.via == .grpc && history.ownTracks[index].step(at: start).isRegistered
     let before = own.last {
@@ -128,10 +111,10 @@ struct EffectQuery {
       if operation.kind.hides { setReappearance(&effect, after, transition.changedAt) }
       return effect
     }
-    cluster.setTime(
+    cluster.clocks.setTime(
       &effect, from: isUndated ? span.from : transition.from, to: transition.to, after: span)
     if effect.delayLow ?? 0 > SyncDelays.lagLimit(isV1: replay.isV1) {
-      if !cluster.isOrdered(node, span.node) {
+      if !cluster.clocks.isOrdered(node, span.node) {
         return OperationEffect(node, .notEvaluable, .clockUnknown)
       }
       if fitsAnother(transition) { return OperationEffect(node, .notEvaluable, .overtaken) }

@@ -112,7 +112,7 @@ extension ServiceHistory {
       let isWhole = cluster.isLoggedWhole(replay.node, at: moment)
       return clients.keys.contains { (client: ClientID) -> Bool in
         names.isConnection(client) && names.ip(client) == host
-          && (isWhole || cluster.prior.batches.contains(client))
+          && (isWhole || cluster.listSizes.batches.contains(client))
       }
     }
   }

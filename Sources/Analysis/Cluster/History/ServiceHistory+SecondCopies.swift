@@ -18,7 +18,7 @@ extension ServiceHistory {
       else { return nil }
       let isAlone =
         clients.count == 1
-        && (cluster.prior.soleConnections.contains(newest)
+        && (cluster.listSizes.soleConnections.contains(newest)
           || cluster.isLoggedWhole(node, at: moment))
       return isAlone ? nil : names.epochMilliseconds(newest)
     }

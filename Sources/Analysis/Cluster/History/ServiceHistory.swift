@@ -68,8 +68,8 @@ package final class ServiceHistory {
     guard let place = replayIndices[index] else { return false }
     let listedAt = replays[place].state.listedAt
     // The lists for subscribers of only some Nacos clusters are not replayed.
-    let partial = cluster.knownView(service, replays[place].node).flatMap {
-      cluster.lastPartialList[$0]
+    let partial = cluster.views.knownSlot(service, replays[place].node).flatMap {
+      cluster.partialLists.lastChange[$0]
     }
     return cluster.nodes[index + 1].lastDisconnect < listedAt
       && (partial.map { $0 - ServiceViews.oneChange <= listedAt } ?? true)

@@ -7,7 +7,9 @@ extension ClusterState {
 
   func miss(of request: Event, _ kind: Operation.Kind) -> Operation.Miss? {
     guard !request.instance.isNone else { return nil }
-    if twins.isDoubled(request.instance) { return kind.hides && leavesTwin(request) ? .twin : nil }
+    if storage.twins.isDoubled(request.instance) {
+      return kind.hides && leavesTwin(request) ? .twin : nil
+    }
     if kind.isRemoval { return isOfOtherKind(request) ? .kind : nil }
     return isForOtherCluster(request) ? .cluster : nil
   }
@@ -33,12 +35,13 @@ extension ClusterState {
     let isPersistent = request.flags.contains(.persistent)
     let others = recentRemovals(of: request).filter { operations[$0].persistent != isPersistent }
     for id in others { operations[id].miss = nil }
-    return others.isEmpty && twins.lists(request.instance, persistent: !isPersistent)
+    return others.isEmpty && storage.twins.lists(request.instance, persistent: !isPersistent)
   }
 
   private func isOfOtherKind(_ removal: Event) -> Bool {
     removal.flags.contains(.persistent)
-      ? isEphemeral(removal.instance, at: removal.at) : isPersistent(removal.instance)
+      ? storage.isEphemeral(removal.instance, on: servers, at: removal.at)
+      : storage.isPersistent(removal.instance)
   }
 
   /// From 2.0 on a plain update stores its values under the cluster that it names, without looking for the instance.

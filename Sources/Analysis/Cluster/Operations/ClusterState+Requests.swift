@@ -9,7 +9,7 @@ extension ClusterState {
     let agent = names.text(event.other)
     let kind = operationKind(event, agent: agent)
     guard kind != .update || event.weight != nil else { return }
-    let slack = uncertainty(event.node)
+    let slack = clocks.uncertainty(event.node)
     let span = Operation.ProcessingPeriod(
       node: event.node, from: event.at - Int64(event.took) - slack.before,
       to: event.at + 1_000 + slack.after, evidence: Citation(event), status: event.status,
@@ -24,10 +24,10 @@ extension ClusterState {
     operation.members = membership.list(of: event.node)
     if kind == .update { operation.weight = event.weight }
     operation.miss = miss(of: event, kind)
-    if kind == .offline, operation.miss == nil { switched.insert(event.service) }
+    if kind == .offline, operation.miss == nil { partialLists.recordOffline(of: event.service) }
     // Unlike a plain PUT, a partial update is refused for an instance that does not exist.
     if event.kind == .update, event.isPartial, event.status == 200 {
-      addStandIn(for: event.instance, isProved: true)
+      prior.addStandIn(for: event.instance, isProved: true, self)
     }
     let silence = isCopy ? nodes[Int(event.node.rawValue)].silence(before: event.at) : nil
     operations.add(operation, isCopy: isCopy, afterPause: silence)
@@ -86,7 +86,7 @@ extension ClusterState {
   ///
   /// The node with the connection logs it at once, the others when the sync reaches them (docs/nacos.md, Delays).
   func grpcRemoval(_ event: Event) {
-    let slack = uncertainty(event.node)
+    let slack = clocks.uncertainty(event.node)
     let span = Operation.ProcessingPeriod(
       node: event.node, from: event.at - slack.before - 20, to: event.at + slack.after,
       evidence: Citation(event), status: 200)
@@ -97,61 +97,43 @@ extension ClusterState {
       evidence: [Citation(event)])
     operations.open(operation)
   }
-}
 
-/// Recent HTTP registrations, used to explain why an instance reappeared.
-package struct RecentRegistrations: Sendable {
-  package struct HTTPRegistration: Sendable {
-    package var instance: InstanceID
-    /// The time at which processing began, on the reference clock.
-    ///
-    /// It finished within the second that starts at `ended`.
-    package var began: Instant
-    package var ended: Instant
-    package var node: NodeID
-    package var forwarded: Bool
-    package var disabled: Bool
-    package var api: Int
-    package var status: UInt16
-    package var citation: Citation
-  }
-
-  private var rows: [HTTPRegistration] = []
-  private var byInstance: [InstanceID: [Int]] = [:]
-  private var dropped = 0
-
-  /// Number of registrations currently stored.
-  var count: Int { rows.count }
-
-  mutating func append(_ event: Event) {
-    guard !event.instance.isNone else { return }
-    byInstance[event.instance, default: []].append(dropped + rows.count)
-    rows.append(
-      HTTPRegistration(
-        instance: event.instance, began: event.at - Int64(event.took), ended: event.at,
-        node: event.node, forwarded: event.flags.contains(.forwarded),
-        disabled: event.flags.contains(.disabled),
-        api: event.flags.contains(.v3) ? 3 : event.flags.contains(.v2) ? 2 : 1,
-        status: event.status, citation: Citation(event)))
-  }
-
-  mutating func expire(before limit: Instant) {
-    var cut = 0
-    while cut < rows.count, rows[cut].ended < limit { cut += 1 }
-    guard cut > 0 else { return }
-    for row in rows[..<cut] {
-      guard var list = byInstance[row.instance] else { continue }
-      list.removeAll { $0 < dropped + cut }
-      byInstance[row.instance] = list.isEmpty ? nil : list
+  /// The weight change that a request caused, if a datum line shows one.
+  package func weightChange(by operation: Operation) -> RecentEvents.WeightChange? {
+    guard let span = operation.span, !operation.instance.isNone else { return nil }
+    return recent.weights.first {
+      $0.instance == operation.instance && $0.at >= span.from - 50
+        && $0.at <= span.to + SyncDelays.lagLimit(isV1: true)
     }
-    rows.removeFirst(cut)
-    dropped += cut
   }
 
-  /// Registrations of `instance` that ended in `from...to`, oldest first.
-  package func of(_ instance: InstanceID, from: Instant, to: Instant) -> [HTTPRegistration] {
-    (byInstance[instance] ?? []).map { rows[$0 - dropped] }
-      .filter { $0.ended >= from && $0.ended <= to }
-      .sorted { ($0.ended, $0.node) < ($1.ended, $1.node) }
+  /// Whether the node that executed `operation` owned its instance by the members it knew then; nil when that is not known.
+  package func isExecutedByOwner(_ operation: Operation) -> Bool? {
+    let owner = ownerAddress(of: operation.instance, for: operation).flatMap { node(of: $0) }
+    return owner.map { $0 == operation.span?.node }
+  }
+
+  /// The node to which `node` now forwards requests for `instance`; nil if that is not known.
+  package func owner(of instance: InstanceID, seenBy node: NodeID) -> NodeID? {
+    guard !instance.isNone else { return nil }
+    let tag = ownerTag(names.service(instance), instance, isV1: state(of: node).isV1(at: now))
+    return Membership.owner(of: tag, among: membership.list(of: node)).flatMap(self.node(of:))
+  }
+
+  /// Address of the owner of `instance`, according to the member list at the time of `operation`; nil if unknown.
+  func ownerAddress(of instance: InstanceID, for operation: Operation) -> String? {
+    guard !instance.isNone, let span = operation.span else { return nil }
+    let isV1 = nodes[Int(span.node.rawValue)].isV1(at: span.from)
+    let tag = ownerTag(names.service(instance), instance, isV1: isV1)
+    return Membership.owner(of: tag, among: operation.members)
+  }
+
+  /// The string that Nacos hashes to choose an owner: the service name on 1.x, the instance address later.
+  ///
+  /// Source: `DistroMapper`; docs/nacos.md, Responsible node.
+  package func ownerTag(_ service: ServiceID, _ instance: InstanceID, isV1: Bool) -> String {
+    isV1
+      ? "\(names.group(service))@@\(names.serviceName(service))"
+      : names.text(names.address(instance))
   }
 }

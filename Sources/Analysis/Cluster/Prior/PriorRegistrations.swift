@@ -1,10 +1,10 @@
-package import Primitives
+import Primitives
 
-/// What later lines have shown about the instances that registered before the logs begin.
+/// Learns from later lines which instances registered before the logs begin.
 ///
 /// Such an instance is added to the base state of its service on each node, so that a replay has it from the start.
 /// Until a line names its client, a stand-in takes that place.
-struct PriorRegistrations: Sendable {
+final class PriorRegistrations {
   struct StandIn: Sendable {
     var client: ClientID
     var address: AddressID
@@ -22,25 +22,19 @@ struct PriorRegistrations: Sendable {
   /// The longest time from a disconnect to the line that shows which service its client published, in ms.
   private static let disconnectMemoryMs: Int64 = 10_000
 
-  var standIns: [ServiceID: [StandIn]] = [:]
+  private let names: SymbolTable
+  private(set) var massDepartures = MassDepartures()
+  private(set) var standIns: [ServiceID: [StandIn]] = [:]
   /// Spares most lines a lookup in `standIns`.
-  var everHadStandIns = IDSet<ServiceID>()
+  private var everHadStandIns = IDSet<ServiceID>()
   /// The clients that each node is known to hold only from other lines; they may publish further services.
-  var clients: [NodeID: IDSet<ClientID>] = [:]
+  private var clients: [NodeID: IDSet<ClientID>] = [:]
   /// The recent disconnects of clients of which their node has logged no service.
-  var disconnects: [Event] = []
+  private(set) var disconnects: [Event] = []
   /// The same connections for the whole run, by node.
-  var closed: [NodeID: IDSet<ClientID>] = [:]
-  /// Connections made around a node's failure whose registration or removal changed the size of a list.
-  var soleConnections = IDSet<ClientID>()
-  /// Connections whose registration added more than one instance to a list.
-  var batches = IDSet<ClientID>()
-  /// The most instances of each service that can have been offline since before the logs.
-  var hiddenAtStart: [ServiceID: Int32] = [:]
-  /// The ids of the offlines in force whose instance is unknown, oldest first.
-  var unnamedOfflines: [ServiceID: [Int]] = [:]
-  /// The offline instances that left recently and whose host is unknown.
-  var hostlessDepartures: [(service: ServiceID, client: ClientID, at: Instant)] = []
+  private var closed: [NodeID: IDSet<ClientID>] = [:]
+
+  init(names: SymbolTable) { self.names = names }
 
   @inline(__always)
   func hasStandIns(_ service: ServiceID) -> Bool {
@@ -60,90 +54,243 @@ struct PriorRegistrations: Sendable {
     standIns[key.service]?.contains { $0.address == key.address && !$0.isProved } ?? false
   }
 
-  mutating func expire(at now: Instant) {
+  func expire(at now: Instant) {
     disconnects.removeAll { now - $0.at > Self.disconnectMemoryMs }
     for (service, all) in standIns {
       for index in all.indices where all[index].expiry <= now && all[index].doubtedSince == nil {
         standIns[service]?[index].doubtedSince = all[index].expiry
       }
     }
-    hostlessDepartures.removeAll { now - $0.at > 2 * SyncDelays.metadataLifetime }
-  }
-}
-
-// What the beginning of the logs leaves open.
-extension ClusterState {
-  /// How long the peers of a failed node keep its connections, in ms: `clientExpiredTime`, plus a check round.
-  package static let deadConnectionMs: Int64 = 200_000
-
-  /// True if naming-server.log covers the process that runs at `moment` from its start.
-  package func isLoggedWhole(_ node: NodeID, at moment: Instant) -> Bool {
-    let index = Int(node.rawValue)
-    return nodes[index].isLoggedSinceStart(at: moment)
-      && nodes[index].begin(of: .namingServer) <= nodes[index].processStart + NodeState.longestStart
   }
 
-  /// True for a gRPC connection that was made before the logs of some node begin.
-  func predatesLogs(_ client: ClientID) -> Bool {
-    guard names.isConnection(client) else { return false }
-    let made = Instant(names.epochMilliseconds(client))
-    return (1..<nodeCount + 1).contains {
-      let first = nodes[$0].begin(of: .namingServer)
-      return made < (first < .distantFuture ? first : nodes[$0].firstSeen ?? made)
-        && !isLoggedWhole(nodes[$0].node, at: made)
+  /// Learns from any `Client change`.
+  @inline(__always)
+  func learnFromChange(_ event: inout Event) {
+    massDepartures.confirm(event.client, on: event.node)
+  }
+
+  /// Learns from a `Client remove` before it is applied, and returns true if it is the provider's own deregistration.
+  func learnFromRemoval(_ event: inout Event, _ cluster: ClusterState) -> Bool {
+    let (client, index) = (event.client, Int(event.node.rawValue))
+    if massDepartures.confirm(client, on: event.node) { return false }
+    let isKnown = cluster.nodes[index].knowsClient(client)
+    // Nacos logs this line on the node with the connection. Peers may log only the disconnect.
+    let isUnlogged =
+      cluster.servicesByClient[index].isNew(client)
+      || !cluster.publishes(client, event.service, on: event.node)
+        && clients[event.node]?.contains(client) == true
+    let isFirstLine = isUnlogged && (!isKnown || cluster.predatesLogs(client))
+    let isConnection = names.isConnection(client)
+    let isUnknownOwner =
+      isConnection && !isKnown && mayHaveConnection(&event, isFirstLine: isFirstLine, cluster)
+    let isMass =
+      (isFirstLine || isConnection && !isKnown)
+      && massDepartures.count(at: event.at, logsBegin: cluster.nodes[index].firstSeen ?? event.at)
+    if isMass, isFirstLine || isUnknownOwner, !isRequested(&event, cluster) {
+      massDepartures.watch(event, isDeregistration: isUnknownOwner)
+      return false
+    }
+    if isFirstLine { addClient(client, of: event.service, cluster) }
+    return isUnknownOwner
+      || isConnection && isKnown && cluster.nodes[index].isNative(client)
+        && !cluster.isOverwritten(event)
+  }
+
+  /// True if the node that removes a connection of which it has logged nothing is the one that has it.
+  private func mayHaveConnection(_ event: inout Event, isFirstLine: Bool, _ cluster: ClusterState)
+    -> Bool
+  {
+    // A peer logs a sync before the removal, or does so after the node with the connection.
+    let wouldShowCopy =
+      cluster.begin(of: .namingDistro, on: event.node) < .distantFuture
+      || cluster.nodeCount > 1 && isFirstLine && cluster.unreadMemberCount(at: event.at) == 0
+    let client = event.client
+    return wouldShowCopy && !cluster.isLoggedWhole(event.node, at: event.at)
+      && !cluster.operations.ids(of: event.service).contains {
+        cluster.operations[$0].client == client && cluster.operations[$0].via == .grpc
+      }
+  }
+
+  /// True if a request has named an instance of the service on the client's host.
+  private func isRequested(_ removal: inout Event, _ cluster: ClusterState) -> Bool {
+    let host = names.ip(removal.client)
+    return cluster.operations.ids(of: removal.service).contains {
+      !cluster.operations[$0].instance.isNone && names.ip(cluster.operations[$0].instance) == host
     }
   }
 
-  /// True for a connection that may replace one to a failed node, which that node's peers still hold.
-  package func isReconnect(_ client: ClientID) -> Bool {
-    guard names.isConnection(client), !names.isStandIn(client) else { return false }
-    if names.isSecondConnection(client) { return true }
-    // Clients notice a crash before the peers do, and a host that went silent after up to a minute and a half.
-    let made = Instant(names.epochMilliseconds(client))
-    return connectivity.hasLostNode
-      && connectivity.hasLostNode(in: (made - 90_000)...(made + 15_000))
-  }
-
-  package func isReconnect(_ new: ClientID, replacing old: ClientID) -> Bool {
-    let (before, after) = (
-      Instant(names.epochMilliseconds(old)), Instant(names.epochMilliseconds(new))
-    )
-    guard before < after, isReconnect(new) else { return false }
-    return names.isSecondConnection(new)
-      || connectivity.hasLostNode(in: (before + 1)...(after + 15_000))
-        && after - before > SyncDelays.usual
-  }
-
-  /// True for a connection that was made within the logs and replaces no earlier one.
-  func isNewProvider(_ client: ClientID) -> Bool {
-    names.isConnection(client) && !names.isStandIn(client) && !predatesLogs(client)
-      && !names.isSecondConnection(client)
-      && (!isReconnect(client) || prior.soleConnections.contains(client))
-  }
-
-  /// The time until which a node may still hold an unlogged connection of the provider that left; nil if it has none.
-  func expiryOfEarlierConnection(of removal: VisibilityTransition) -> Instant? {
-    guard isReconnect(removal.client), !prior.soleConnections.contains(removal.client),
-      !isLoggedWhole(removal.cause.node, at: removal.changedAt)
-    else { return nil }
-    return Instant(names.epochMilliseconds(removal.client)) + Self.deadConnectionMs
-  }
-
-  /// True if the absence of pre-votes shows that a node had a raft leader.
-  func wouldLogRaftTrouble(_ node: NodeID) -> Bool {
-    begin(of: .alipayJraft, on: node) < .distantFuture || isRaftQuiet(on: node)
-  }
-
-  /// True if a node has no raft log because nothing happened.
-  ///
-  /// Raft writes nothing while it works, but it does write at a start, and all nodes write when one has trouble.
-  package func isRaftQuiet(on node: NodeID) -> Bool {
-    let index = Int(node.rawValue)
-    return nodes[index].processStart == .distantPast
-      && NodeState.connectionCheckLogs.contains(where: nodes[index].isSteady)
-      && nodes[...nodeCount].allSatisfy {
-        $0.begin(of: .alipayJraft) == .distantFuture
-          && $0.begin(of: .protocolRaft) == .distantFuture
+  /// Evaluates the departures of a mass departure that some node has not logged in time.
+  func learnFromMissedDepartures(_ cluster: ClusterState) {
+    guard massDepartures.isWatching else { return }
+    let logging = (1...cluster.nodeCount).lazy.map { NodeID(UInt16($0)) }
+      .filter { cluster.begin(of: .namingServer, on: $0) < .distantFuture }
+    let limit = cluster.now - SyncDelays.lagLimit(isV1: false)
+    for missed in massDepartures.takeMissed(before: limit, by: logging) {
+      let (client, service) = (missed.event.client, missed.event.service)
+      let left = Array(logging).filter {
+        missed.isSeen(by: $0) && !cluster.publishes(client, service, on: $0)
       }
+      addClient(client, of: service, cluster)
+      for node in left { _ = cluster.servicesByClient[Int(node.rawValue)].remove(client, service) }
+      if missed.isDeregistration { cluster.grpcRemoval(missed.event) }
+    }
+  }
+
+  /// Learns from a client's first `Client change` for a service.
+  @inline(__always)
+  func learnFromRegistration(_ event: inout Event, _ cluster: ClusterState) {
+    if hasStandIns(event.service) { markSuccessor(event.client, of: event.service, cluster) }
+    // A restarted node names the services of all clients that it loads from its peers.
+    let index = Int(event.node.rawValue)
+    if cluster.nodes[index].processStart > event.at - NodeState.longestStart,
+      cluster.predatesLogs(event.client)
+    {
+      addClient(event.client, of: event.service, cluster)
+    }
+  }
+
+  private func markSuccessor(_ client: ClientID, of service: ServiceID, _ cluster: ClusterState) {
+    guard let index = standIns[service]?.firstIndex(where: { $0.host == names.ip(client) }),
+      names.isConnection(client), !cluster.predatesLogs(client)
+    else { return }
+    standIns[service]?[index].hasSuccessor = true
+  }
+
+  /// Remembers the disconnect of a client whose services the node has not logged.
+  func learnFromDisconnect(_ event: inout Event, _ cluster: ClusterState) {
+    let client = event.client
+    massDepartures.confirm(client, on: event.node)
+    guard !cluster.isLoggedWhole(event.node, at: event.at),
+      !names.isConnection(client) || cluster.predatesLogs(client)
+    else { return }
+    defer {
+      if names.isConnection(client) { closed[event.node, default: IDSet()].insert(client) }
+    }
+    guard cluster.servicesByClient[Int(event.node.rawValue)].isNew(client) else { return }
+    // The old connection of a provider that has reconnected leaves no trace in the size of a list.
+    for (service, standIns) in standIns {
+      let host = names.ip(client)
+      if standIns.contains(where: {
+        $0.host == host && $0.hasSuccessor
+          || $0.address == names.address(client) && !$0.address.isNone
+      }) {
+        addClient(client, of: service, cluster)
+      }
+    }
+    guard cluster.servicesByClient[Int(event.node.rawValue)].isNew(client) else { return }
+    disconnects.append(event)
+  }
+
+  /// Records that a client has published `service` since before the logs, on each node that has no line about it.
+  func addClient(_ client: ClientID, of service: ServiceID, _ cluster: ClusterState) {
+    guard !service.isNone else { return }
+    var isNew = false
+    for node in cluster.nodesWithUnloggedClients {
+      let index = Int(node.rawValue)
+      let disconnect = disconnects.last { $0.node == node && $0.client == client }
+      guard
+        cluster.servicesByClient[index].isNew(client) || clients[node]?.contains(client) == true,
+        disconnect != nil || closed[node]?.contains(client) != true,
+        cluster.views.knownSlot(service, node).flatMap({
+          cluster.views.views[$0].base.clients[client]
+        }) == nil,
+        cluster.servicesByClient[index].add(client, service)
+      else { continue }
+      isNew = true
+      clients[node, default: IDSet()].insert(client)
+      hold(client, of: service, on: node, cluster)
+      guard var disconnect else { continue }
+      _ = cluster.servicesByClient[index].remove(client, service)
+      cluster.recordObservation(&disconnect, .remove, service: service, marks: .byDisconnect)
+    }
+    guard isNew else { return }
+    cluster.consumerNamespaces.recordServed(service, at: names.ip(client))
+    let fitting = (standIns[service] ?? []).filter {
+      names.isConnection(client) ? $0.host == names.ip(client) : $0.address == names.address(client)
+    }
+    if fitting.count == 1 { replace(fitting[0], of: service, by: client, cluster) }
+  }
+
+  /// Adds a client to the base state of a node's view.
+  private func hold(
+    _ client: ClientID, of service: ServiceID, on node: NodeID, _ cluster: ClusterState
+  ) {
+    let view = cluster.views.slot(service, node)
+    cluster.views.changeBase(of: view) { base in
+      let isShown = base.published >= 0 && base.hiddenCount == 0
+      guard base.clients.add(client, isShown ? .shown : .unknown), base.published >= 0 else {
+        return
+      }
+      base.unloggedCount -= 1
+    }
+  }
+
+  /// Adds a stand-in for an instance that a request names, unless a line shows its client.
+  func addStandIn(for instance: InstanceID, isProved: Bool, _ cluster: ClusterState) {
+    let (service, host) = (names.service(instance), names.ip(instance))
+    guard !instance.isNone, !cluster.consumerNamespaces.wasServed(service, at: host),
+      !cluster.nodes[...cluster.nodeCount].contains(where: \.hasDatum)
+    else { return }
+    add(
+      .init(client: .none, address: names.address(instance), host: host, isProved: isProved),
+      of: service, cluster)
+  }
+
+  /// Adds a stand-in for the earlier connection of a provider whose removal left the size of a list unchanged.
+  func addStandIn(
+    forEarlierConnectionOf client: ClientID, of service: ServiceID, _ cluster: ClusterState
+  ) {
+    let host = names.ip(client)
+    guard !host.isNone, standIns[service]?.contains(where: { $0.host == host }) != true else {
+      return
+    }
+    add(
+      .init(
+        client: .none, address: .none, host: host, isProved: true, hasSuccessor: true,
+        expiry: Instant(names.epochMilliseconds(client)) + ClusterState.deadConnectionMs),
+      of: service, cluster)
+  }
+
+  private func add(_ new: StandIn, of service: ServiceID, _ cluster: ClusterState) {
+    let holders = cluster.nodesWithUnloggedClients
+    guard !holders.isEmpty else { return }
+    var standIn = new
+    standIn.client = names.standIn(address: new.address, host: new.host)
+    if let index = standIns[service]?.firstIndex(where: { $0.client == standIn.client }) {
+      if new.isProved { standIns[service]?[index].isProved = true }
+      return
+    }
+    standIns[service, default: []].append(standIn)
+    everHadStandIns.insert(service)
+    for node in holders { hold(standIn.client, of: service, on: node, cluster) }
+  }
+
+  /// Lets the client that a stand-in turned out to be take its place.
+  func replace(
+    _ standIn: StandIn, of service: ServiceID, by client: ClientID, _ cluster: ClusterState
+  ) {
+    standIns[service]?.removeAll { $0.client == standIn.client }
+    if standIns[service]?.isEmpty == true { standIns[service] = nil }
+    names.setHost(of: client, to: standIn.host)
+    cluster.consumerNamespaces.recordServed(service, at: standIn.host)
+    let isOld = !names.isConnection(client) || cluster.predatesLogs(client) || standIn.hasSuccessor
+    for view in cluster.viewsOfService[service] ?? [] {
+      let index = Int(cluster.views.views[Int(view)].node.rawValue)
+      let isLogged = !cluster.servicesByClient[index].isNew(client)
+      cluster.views.changeBase(of: Int(view)) { base in
+        guard let visibility = base.clients.remove(standIn.client) else { return }
+        if isOld, isLogged, base.clients.add(client, visibility) { return }
+        if visibility == .hidden, base.clients[client] != nil { base.clients[client] = .hidden }
+        if base.published >= 0 { base.unloggedCount += 1 }
+      }
+    }
+  }
+
+  func doubtStandIns(of service: ServiceID, at list: Instant, where mayHaveLeft: (StandIn) -> Bool)
+  {
+    for (index, standIn) in (standIns[service] ?? []).enumerated()
+    where standIn.doubtedSince == nil && mayHaveLeft(standIn) {
+      standIns[service]?[index].doubtedSince = list - 60
+    }
   }
 }

@@ -18,11 +18,11 @@ package struct InstanceMarks: Sendable {
 
   /// The last change of health that `node` logged.
   func health(of instance: InstanceID, on node: NodeID) -> Health? {
-    health[ClusterState.key(instance, node)]
+    health[instance.key(on: node)]
   }
 
   mutating func recordHealth(_ event: Event, isHealthy: Bool) {
-    let key = ClusterState.key(event.instance, event.node)
+    let key = event.instance.key(on: event.node)
     guard !event.instance.isNone else { return }
     health[key] = Health(node: event.node, isHealthy: isHealthy, since: event.at)
   }
@@ -45,7 +45,7 @@ package struct InstanceMarks: Sendable {
 
   /// Forgets the health and the 1.x weight, which do not outlast a registration.
   mutating func recordRemoval(of instance: InstanceID, on node: NodeID) {
-    if !health.isEmpty { health[ClusterState.key(instance, node)] = nil }
+    if !health.isEmpty { health[instance.key(on: node)] = nil }
     if !weights.isEmpty { weights[instance] = nil }
   }
 }

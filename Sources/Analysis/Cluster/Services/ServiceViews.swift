@@ -20,6 +20,10 @@ package struct ServiceViews {
   static let oneChange: Int64 = 100
 
   package private(set) var views: [ServiceView] = []
+  private let nodeCount: Int
+  /// Index in `views`, by `key`; -1 when there is none.
+  private var slots: [Int32] = []
+  private(set) var byService: [ServiceID: [Int32]] = [:]
   private static let parts = 10
   /// One queue of observations per partition; a view uses its index modulo `parts`.
   private var rows = ContiguousArray(repeating: Queue<9, PackedObservation>(), count: parts)
@@ -33,19 +37,39 @@ package struct ServiceViews {
   /// The replay through which all base states are updated.
   private let folder = ServiceReplay()
 
-  package init() {}
+  package init(nodeCount: Int) { self.nodeCount = nodeCount }
 
-  /// Adds an empty view and returns its index.
-  package mutating func add(service: ServiceID, node: NodeID) -> Int {
+  @inline(__always)
+  private func key(_ service: ServiceID, onNode node: Int) -> Int {
+    Int(service.rawValue) * (nodeCount + 1) + node
+  }
+
+  /// The index of a server's view of a service, which is added if it is new.
+  package mutating func slot(_ service: ServiceID, _ node: NodeID) -> Int {
+    let key = key(service, onNode: Int(node.rawValue))
+    if key >= slots.count { slots += repeatElement(-1, count: key + 1 - slots.count + 64) }
+    if slots[key] >= 0 { return Int(slots[key]) }
+    slots[key] = Int32(views.count)
+    byService[service, default: []].append(slots[key])
     views.append(ServiceView(service: service, node: node))
     newest.append(ViewSummary())
     held.append([])
     return views.count - 1
   }
 
+  @inline(__always)
+  func knownSlot(_ service: ServiceID, _ node: NodeID) -> Int? {
+    let key = key(service, onNode: Int(node.rawValue))
+    guard Int(node.rawValue) <= nodeCount, key < slots.count, slots[key] >= 0 else { return nil }
+    return Int(slots[key])
+  }
+
   /// Prefetches the summary that `append` reads; does nothing if there is no such view.
   @inline(__always)
-  mutating func prefetch(_ view: Int) {
+  mutating func prefetch(_ service: ServiceID, onNode node: Int) {
+    let key = key(service, onNode: node)
+    guard key < slots.count else { return }
+    let view = Int(slots[key])
     unsafe newest.withUnsafeBufferPointer { unsafe Prefetch.read(view, of: $0) }
   }
 

@@ -44,66 +44,99 @@ private struct ListChange {
   var surplus: Int32 { before.map { list.published - $0.published - growth } ?? 0 }
 }
 
-// The sizes of pushed lists as evidence of their own.
-//
-// `originalSize` counts a service's instances on a node and `DataSize` those that are not offline, also if they
-// registered before the logs or no line shows the request (docs/nacos.md, Pushes).
-extension ClusterState {
+/// Learns from the sizes of pushed lists what no other line shows.
+///
+/// `originalSize` counts a service's instances on a node and `DataSize` those that are not offline, also if they
+/// registered before the logs or no line shows the request (docs/nacos.md, Pushes).
+final class ListSizeEvidence {
+  private let prior: PriorRegistrations
+  private let operations: OperationStore
+  private let names: SymbolTable
+  /// Connections made around a node's failure whose registration or removal changed the size of a list.
+  private(set) var soleConnections = IDSet<ClientID>()
+  /// Connections whose registration added more than one instance to a list.
+  private(set) var batches = IDSet<ClientID>()
+  /// The ids of the offlines in force whose instance is unknown, oldest first.
+  private(set) var unnamedOfflines: [ServiceID: [Int]] = [:]
+  /// The most instances of each service that can have been offline since before the logs.
+  private var hiddenAtStart: [ServiceID: Int32] = [:]
+  /// The offline instances that left recently and whose host is unknown.
+  private var hostlessDepartures: [(service: ServiceID, client: ClientID, at: Instant)] = []
+
+  init(prior: PriorRegistrations, operations: OperationStore, names: SymbolTable) {
+    (self.prior, self.operations, self.names) = (prior, operations, names)
+  }
+
+  func recordUnnamedOffline(_ id: Int, of service: ServiceID) {
+    operations[id].hidesOne = true
+    unnamedOfflines[service, default: []].append(id)
+  }
+
+  func expire(at now: Instant) {
+    hostlessDepartures.removeAll { now - $0.at > 2 * SyncDelays.metadataLifetime }
+  }
+
   /// A quick check of whether a push can show anything that the lines about clients and requests do not.
   @inline(__always)
-  func mayRevealPriorState(_ push: inout Event, after last: ServiceViews.ViewSummary) -> Bool {
+  func mayRevealPriorState(
+    _ push: inout Event, after last: ServiceViews.ViewSummary, _ cluster: ClusterState
+  ) -> Bool {
     guard push.publishedSize >= 0 else { return false }
     if last.explains(push) {
-      guard last.hasChanged, connectivity.hasLostNode || prior.hasStandIns(push.service) else {
+      guard last.hasChanged, cluster.connectivity.hasLostNode || prior.hasStandIns(push.service)
+      else {
         return false
       }
     } else if last.delivered >= 0, last.published == last.delivered,
-      push.publishedSize == push.listSize, !connectivity.hasLostNode,
+      push.publishedSize == push.listSize, !cluster.connectivity.hasLostNode,
       !prior.hasStandIns(push.service)
     {
       // Only a client's line can explain the size. In a mass departure, too many lines fit.
-      guard last.hasChanged || !prior.disconnects.isEmpty, !massDepartures.isOngoing(at: push.at)
+      guard last.hasChanged || !prior.disconnects.isEmpty,
+        !prior.massDepartures.isOngoing(at: push.at)
       else { return false }
     }
-    return !isLoggedWhole(push.node, at: push.at) || !hasAllAccessLogs
-  }
-
-  private var hasAllAccessLogs: Bool {
-    nodes[1...nodeCount].allSatisfy(\.hasAccess) && unreadMemberCount(at: now) == 0
+    return !cluster.isLoggedWhole(push.node, at: push.at) || !cluster.hasAllAccessLogs
   }
 
   /// Learns from the list just appended to `view`, and returns true if it is a node's first and shows an offline.
-  func learnFromList(_ push: Event, after last: ServiceViews.ViewSummary, view: Int) -> Bool {
+  func learnFromList(
+    _ push: Event, after last: ServiceViews.ViewSummary, view: Int, _ cluster: ClusterState
+  ) -> Bool {
     if last.delivered < 0, push.publishedSize == push.listSize, !prior.hasStandIns(push.service) {
       // A first list that has every instance shows nothing else.
-      prior.hiddenAtStart[push.service] = 0
-      views.changeBase(of: view) { $0.hiddenAtStart = 0 }
+      hiddenAtStart[push.service] = 0
+      cluster.views.changeBase(of: view) { $0.hiddenAtStart = 0 }
       return false
     }
-    guard var change = ListChange(push, views.observations(of: view), base: views.views[view].base)
+    guard
+      var change = ListChange(
+        push, cluster.views.observations(of: view), base: cluster.views.views[view].base)
     else { return false }
-    let isUnlogged = !isLoggedWhole(change.node, at: push.at)
+    let isUnlogged = !cluster.isLoggedWhole(change.node, at: push.at)
     if isUnlogged {
-      findUnloggedDeparture(&change)
-      findSecondConnections(change)
-      findRequestedInstances(change)
-      if change.surplus > 0, change.removed.isEmpty { findBatches(change) }
+      findUnloggedDeparture(&change, cluster)
+      findSecondConnections(change, cluster)
+      findRequestedInstances(change, cluster)
+      if change.surplus > 0, change.removed.isEmpty { findBatches(change, cluster) }
     }
-    if change.hidden < change.hiddenBefore ?? 0 { identifyHiddenDeparture(change, view: view) }
-    let isNewOffline = isNewOffline(change)
-    if isNewOffline, !hasAllAccessLogs { openUnloggedOffline(change, push) }
+    if change.hidden < change.hiddenBefore ?? 0 {
+      identifyHiddenDeparture(change, view: view, cluster)
+    }
+    let isNewOffline = isNewOffline(change, cluster)
+    if isNewOffline, !cluster.hasAllAccessLogs { openUnloggedOffline(change, push, cluster) }
     guard isUnlogged else { return false }
-    guard change.before == nil || change.hidden < prior.hiddenAtStart[push.service] ?? .max else {
+    guard change.before == nil || change.hidden < hiddenAtStart[push.service] ?? .max else {
       return false
     }
     let requested = operations.switches(of: push.service).count { $0.hides && !$0.hasFailed }
     let atStart = min(
       change.hidden,
-      prior.hiddenAtStart[push.service]
+      hiddenAtStart[push.service]
         ?? max(0, change.hidden - Int32(clamping: max(requested, isNewOffline ? 1 : 0))))
-    prior.hiddenAtStart[push.service] = atStart
+    hiddenAtStart[push.service] = atStart
     guard change.before == nil else { return false }
-    views.changeBase(of: view) { $0.hiddenAtStart = atStart }
+    cluster.views.changeBase(of: view) { $0.hiddenAtStart = atStart }
     return change.hidden > atStart
   }
 
@@ -114,14 +147,14 @@ extension ClusterState {
   }
 
   /// Attributes a list that lost an instance without a removal to the only client that disconnected just before.
-  private func findUnloggedDeparture(_ change: inout ListChange) {
+  private func findUnloggedDeparture(_ change: inout ListChange, _ cluster: ClusterState) {
     let standIns = prior.standIns[change.service] ?? []
     if change.surplus < 0, change.added.isEmpty {
       let all = disconnects(before: change)
       let fitting = all.filter { client in standIns.contains { $0.host == names.ip(client) } }
       let found = all.count == -change.surplus ? all : fitting
       for client in found where found.count <= -change.surplus {
-        addPriorClient(client, of: change.service)
+        prior.addClient(client, of: change.service, cluster)
         var removal = change.list
         (removal.client, removal.at) = (client, change.list.at - ListChange.rebuildMs)
         change.removed.append(removal)
@@ -132,15 +165,10 @@ extension ClusterState {
       change.surplus < 0 && change.added.isEmpty
       || change.removed.contains { names.ip($0.client).isNone }
     // If as many instances are offline as before, the one that left was online.
-    if isUnnamed { doubtStandIns(change) { !isRequestedOffline($0, of: change.service) } }
-  }
-
-  private func doubtStandIns(
-    _ change: ListChange, where mayHaveLeft: (PriorRegistrations.StandIn) -> Bool
-  ) {
-    for (index, standIn) in (prior.standIns[change.service] ?? []).enumerated()
-    where standIn.doubtedSince == nil && mayHaveLeft(standIn) {
-      prior.standIns[change.service]?[index].doubtedSince = change.list.at - 60
+    if isUnnamed {
+      prior.doubtStandIns(of: change.service, at: change.list.at) {
+        !isRequestedOffline($0, of: change.service)
+      }
     }
   }
 
@@ -155,53 +183,55 @@ extension ClusterState {
   /// Finds the providers that a node holds twice: their registration or removal does not change the size of the list.
   ///
   /// After a crash, the peers keep the dead node's connections for three minutes, while its clients reconnect.
-  private func findSecondConnections(_ change: ListChange) {
+  private func findSecondConnections(_ change: ListChange, _ cluster: ClusterState) {
     guard change.before != nil, change.added.isEmpty != change.removed.isEmpty else { return }
     let clients = (change.added + change.removed.map(\.client)).filter {
-      names.isConnection($0) && !predatesLogs($0)
+      names.isConnection($0) && !cluster.predatesLogs($0)
     }
     if change.surplus == 0 {
       for client in clients {
-        prior.soleConnections.insert(client)
+        soleConnections.insert(client)
         let standIns = prior.standIns[change.service]?.filter { $0.host == names.ip(client) } ?? []
         if change.added.isEmpty, standIns.count == 1,
-          isReconnect(client)
-            || !standIns[0].address.isNone && named(change.service, at: standIns[0].host).count == 1
+          cluster.isReconnect(client)
+            || !standIns[0].address.isNone
+              && cluster.named(change.service, at: standIns[0].host).count == 1
         {
-          replace(standIns[0], of: change.service, by: client)
+          prior.replace(standIns[0], of: change.service, by: client, cluster)
         }
       }
     } else if change.surplus == -change.added.count {
       for client in clients { names.markAsSecondConnection(client) }
     } else if change.surplus == change.removed.count {
       // The earlier connection may have been dropped just before the list, which does not show that yet.
-      let held = replays(change.service).filter { $0.node == change.node }.flatMap { replay in
+      let held = cluster.replays(change.service).filter { $0.node == change.node }.flatMap {
+        replay in
         replay.state.clients.keys
           + replay.transitions.filter { $0.changedAt >= change.list.at - SyncDelays.usual }
           .map(\.client)
       }
-      for client in clients where !prior.soleConnections.contains(client) {
+      for client in clients where !soleConnections.contains(client) {
         names.markAsSecondConnection(client)
         if !held.contains(where: { $0 != client && names.ip($0) == names.ip(client) }) {
-          addStandIn(forEarlierConnectionOf: client, of: change.service)
+          prior.addStandIn(forEarlierConnectionOf: client, of: change.service, cluster)
         }
       }
     }
   }
 
   /// Marks the connections that may have published several ports, which is one line (`AbstractClient.addServiceInstance`).
-  private func findBatches(_ change: ListChange) {
-    let again = recent.republished.filter {
+  private func findBatches(_ change: ListChange, _ cluster: ClusterState) {
+    let again = cluster.recent.republished.filter {
       UInt32(truncatingIfNeeded: $0.key) == change.service.rawValue
         && change.list.at - $0.value <= SyncDelays.usual
     }
     for client in change.added + again.keys.map({ ClientID(UInt32($0 >> 32)) }) {
-      prior.batches.insert(client)
+      batches.insert(client)
     }
   }
 
   /// Adds a stand-in for each unlogged instance whose offline this list is the node's first to show.
-  private func findRequestedInstances(_ change: ListChange) {
+  private func findRequestedInstances(_ change: ListChange, _ cluster: ClusterState) {
     guard change.hidden > change.hiddenBefore ?? 0 else { return }
     let offlines = operations.ids(of: change.service).filter {
       operations[$0].kind == .offline && operations[$0].miss == nil
@@ -209,9 +239,9 @@ extension ClusterState {
         && operations.start(of: $0) <= change.list.at
     }.map { operations[$0] }
     guard !offlines.isEmpty else { return }
-    let due = offlines.filter { change.list.at <= ($0.span?.to ?? now) + SyncDelays.usual }
-    let lists = (viewsOfService[change.service] ?? []).flatMap { view in
-      views.observations(of: Int(view)).filter { $0.kind == .push }
+    let due = offlines.filter { change.list.at <= ($0.span?.to ?? cluster.now) + SyncDelays.usual }
+    let lists = (cluster.viewsOfService[change.service] ?? []).flatMap { view in
+      cluster.views.observations(of: Int(view)).filter { $0.kind == .push }
     }
     for offline in due.isEmpty ? offlines.filter({ $0.status < 400 }) : due {
       guard let span = offline.span else { continue }
@@ -223,46 +253,50 @@ extension ClusterState {
       if isRefuted, change.list.at - span.to > SyncDelays.raftNotice { continue }
       let earlier =
         change.hiddenBefore ?? lists.filter { $0.at < span.from }.max { $0.at < $1.at }
-        .map { $0.published - $0.delivered } ?? foldedHiddenCount(of: change.service)
+        .map { $0.published - $0.delivered } ?? foldedHiddenCount(of: change.service, cluster)
       guard change.hidden > earlier ?? 0, due.count <= change.hidden - (earlier ?? 0) else {
         continue
       }
       // The console and consumers name only instances that exist.
-      let isListed = isInConsumerList(offline.instance)
+      let isListed = isInConsumerList(offline.instance, cluster)
       let isProved = earlier != nil || offline.via == .console || isListed
       guard isProved || change.hidden <= offlines.count else { continue }
-      addStandIn(for: offline.instance, isProved: isProved)
+      prior.addStandIn(for: offline.instance, isProved: isProved, cluster)
     }
   }
 
-  private func isInConsumerList(_ instance: InstanceID) -> Bool {
+  private func isInConsumerList(_ instance: InstanceID, _ cluster: ClusterState) -> Bool {
     let service = names.service(instance)
-    return consumers.consumers(of: service).contains { consumer in
-      consumers.periods(of: consumer, service).contains { $0.instance == instance }
+    return cluster.consumers.consumers(of: service).contains { consumer in
+      cluster.consumers.periods(of: consumer, service).contains { $0.instance == instance }
     }
   }
 
   /// The number of offline instances in the newest list that is no longer retained.
-  private func foldedHiddenCount(of service: ServiceID) -> Int32? {
-    (viewsOfService[service] ?? []).map { views.views[Int($0)].base }.filter { $0.published >= 0 }
-      .max { $0.listedAt < $1.listedAt }?.hiddenCount
+  private func foldedHiddenCount(of service: ServiceID, _ cluster: ClusterState) -> Int32? {
+    (cluster.viewsOfService[service] ?? []).map { cluster.views.views[Int($0)].base }.filter {
+      $0.published >= 0
+    }
+    .max { $0.listedAt < $1.listedAt }?.hiddenCount
   }
 
   /// Identifies an offline instance when it leaves: the node then holds one instance less, and lists as many as before.
-  private func identifyHiddenDeparture(_ change: ListChange, view: Int) {
+  private func identifyHiddenDeparture(_ change: ListChange, view: Int, _ cluster: ClusterState) {
     let service = change.service
-    if !massDepartures.isOngoing(at: change.list.at) {
-      identifyWrites(to: service, before: change.list.at)
+    if !prior.massDepartures.isOngoing(at: change.list.at) {
+      cluster.writeIdentifier.identifyWrites(to: service, before: change.list.at, cluster)
     }
-    let unnamed = (prior.unnamedOfflines[service] ?? []).filter { operations[$0].kind == .write }
-    prior.unnamedOfflines[service] = unnamed.isEmpty ? nil : unnamed
+    let unnamed = (unnamedOfflines[service] ?? []).filter { operations[$0].kind == .write }
+    unnamedOfflines[service] = unnamed.isEmpty ? nil : unnamed
     let standIns = prior.standIns[service] ?? []
     guard !unnamed.isEmpty || !standIns.isEmpty, let hiddenBefore = change.hiddenBefore else {
       return
     }
     let left = change.removed.map(\.at).min() ?? change.list.at
-    let known = views.replay(view, operations.switches(of: service), until: left - 1, names: names)
-      .state.clients.keys { $1 == .hidden }
+    let known = cluster.views.replay(
+      view, operations.switches(of: service), until: left - 1, names: names
+    )
+    .state.clients.keys { $1 == .hidden }
     let departed = change.removed.map(\.client).filter { !known.contains($0) }
     let drop = Int(hiddenBefore - change.hidden) - (change.removed.count - departed.count)
     guard drop > 0 else { return }
@@ -272,11 +306,17 @@ extension ClusterState {
     let candidates =
       departed.count == 1 && !names.ip(departed[0]).isNone && unknownCount > 0 ? [] : hiddenStandIns
     if departed.count == 1, candidates.count + unknownCount == 1 {
-      if let standIn = candidates.first { return replace(standIn, of: service, by: departed[0]) }
-      if unnamed.count == 1 { return identify(unnamed[0], as: departed[0], change) }
+      if let standIn = candidates.first {
+        return prior.replace(standIn, of: service, by: departed[0], cluster)
+      }
+      if unnamed.count == 1 { return identify(unnamed[0], as: departed[0], change, cluster) }
     }
     let hasLeft = !departed.isEmpty || change.surplus < 0
-    if hasLeft { doubtStandIns(change) { one in candidates.contains { $0.client == one.client } } }
+    if hasLeft {
+      prior.doubtStandIns(of: change.service, at: change.list.at) { one in
+        candidates.contains { $0.client == one.client }
+      }
+    }
     let stillHidden = max(0, Int(change.hidden) - known.count)
     let ended = unnamed.prefix(min(drop, max(0, unnamed.count - stillHidden)))
     for id in ended {
@@ -284,33 +324,35 @@ extension ClusterState {
         change.list.at, hasLeft ? .deregister : .online
       )
     }
-    prior.unnamedOfflines[service]?.removeFirst(ended.count)
+    unnamedOfflines[service]?.removeFirst(ended.count)
   }
 
-  private func identify(_ offline: Int, as client: ClientID, _ change: ListChange) {
+  private func identify(
+    _ offline: Int, as client: ClientID, _ change: ListChange, _ cluster: ClusterState
+  ) {
     let service = change.service
     operations.identify(
       offline, kind: .offline, service: service,
       instance: names.knownInstance(service, names.address(client)) ?? .none, client: client,
       identified: .likely, evidence: change.removed.map(\.event))
     operations[offline].candidates = []
-    prior.unnamedOfflines[service] = nil
-    namedLately.insert(service)
+    unnamedOfflines[service] = nil
+    cluster.writeIdentifier.retryNaming(of: service)
     if names.ip(client).isNone {
-      prior.hostlessDepartures.append((service, client, change.list.at))
+      hostlessDepartures.append((service, client, change.list.at))
     }
   }
 
   /// True if a list leaves out more instances than any node did before, and no line accounts for that.
-  private func isNewOffline(_ change: ListChange) -> Bool {
+  private func isNewOffline(_ change: ListChange, _ cluster: ClusterState) -> Bool {
     guard change.hidden > change.hiddenBefore ?? 0, !change.list.isForSubscriber,
       change.added.isEmpty
     else { return false }
     // A node that catches up repeats what its peers have pushed.
-    let peers = (viewsOfService[change.service] ?? []).filter {
-      views.views[Int($0)].node != change.node
+    let peers = (cluster.viewsOfService[change.service] ?? []).filter {
+      cluster.views.views[Int($0)].node != change.node
     }
-    .map { views.summary(of: Int($0)) }.filter { $0.published >= 0 }
+    .map { cluster.views.summary(of: Int($0)) }.filter { $0.published >= 0 }
     guard peers.allSatisfy({ $0.published - $0.delivered < change.hidden || $0.growth < 0 }) else {
       return false
     }
@@ -320,7 +362,7 @@ extension ClusterState {
   }
 
   /// Records an offline that only a list shows, as a write whose target is still to be identified.
-  private func openUnloggedOffline(_ change: ListChange, _ push: Event) {
+  private func openUnloggedOffline(_ change: ListChange, _ push: Event, _ cluster: ClusterState) {
     let at = change.list.at
     guard !operations.hidden.mayExplain(listsIn: at...at, of: change.service),
       !operations.switches(of: change.service).contains(where: {
@@ -328,7 +370,7 @@ extension ClusterState {
       })
     else { return }
     // A node rebuilds its list 500 to 700 ms after it applies a change, and may be the last to do so.
-    let slack = uncertainty(change.node)
+    let slack = cluster.clocks.uncertainty(change.node)
     let span = Operation.ProcessingPeriod(
       node: change.node, from: at - 1_200 - slack.before, to: at - 500 + slack.after,
       evidence: change.list.event, status: 200)
@@ -339,5 +381,18 @@ extension ClusterState {
         persistent: push.flags.contains(.persistent), requested: span, executed: nil, remote: .none,
         agent: .none, api: 0, status: 200, opener: push, evidence: [change.list.event]))
     operations.setService(id, change.service)
+  }
+
+  /// Gives its address to the offline instance behind a proxy that left a minute before its metadata expired.
+  func learnFromMetadataExpiry(_ event: Event) {
+    let lifetime = SyncDelays.metadataLifetime
+    let fitting = hostlessDepartures.filter {
+      $0.service == event.service
+        && (lifetime - 3_000...lifetime + 8_000).contains(event.at - $0.at)
+    }
+    guard fitting.count == 1, !event.instance.isNone, names.ip(fitting[0].client).isNone else {
+      return
+    }
+    names.setHost(of: fitting[0].client, to: names.ip(event.instance))
   }
 }

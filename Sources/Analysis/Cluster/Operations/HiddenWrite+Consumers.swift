@@ -1,25 +1,25 @@
 import Primitives
 
 // Servers log only the size of a list that they push, but its consumers log which instance left or came back.
-extension ClusterState {
+extension HiddenWrite {
   /// The largest difference between a node's and a consumer's record of one push, in ms.
   private static let pushSlackMs: Int64 = 1_000
 
   /// Identifies a write by the only unexplained change in consumers' lists just after it; false if there is none.
   ///
   /// `pushed` is the change that the nodes' pushes show, if they show one.
-  func identifyByConsumers(
-    _ operation: Operation, _ span: Operation.ProcessingPeriod, pushed: ListSizeChange?
-  ) -> Bool {
-    guard !applications.isEmpty else { return false }
+  func identifyByConsumers(pushed: ListSizeChange?) -> Bool {
+    guard !cluster.applications.isEmpty else { return false }
     let service = pushed?.service ?? operation.service
     var window = UnidentifiedWrites.listWindow(after: span)
     if let times = pushed?.evidence.map(\.at), let first = times.min(), let last = times.max() {
       window = (first - Self.pushSlackMs)...(last + Self.pushSlackMs)
     }
     // Without the nodes' lines about a service, an offline looks like a deregistration.
-    let changes = (service.isNone ? Array(consumers.allServices) : [service])
-      .filter { viewsOfService[$0] != nil }.flatMap { unexplainedChanges(of: $0, in: window) }
+    let changes = (service.isNone ? Array(cluster.consumers.allServices) : [service])
+      .filter { cluster.viewsOfService[$0] != nil }.flatMap {
+        unexplainedChanges(of: $0, in: window)
+      }
     guard let only = changes.first,
       changes.allSatisfy({ $0.instance == only.instance && $0.kind == only.kind }),
       pushed.map({ agrees(only, with: $0) })
@@ -43,7 +43,8 @@ extension ClusterState {
       names.isConnection(client)
         ? names.ip(client) == names.ip(instance) : names.address(client) == names.address(instance)
     }
-    return replays(names.service(instance), until: to + Self.pushSlackMs).allSatisfy { replay in
+    return cluster.replays(names.service(instance), until: to + Self.pushSlackMs).allSatisfy {
+      replay in
       let hasChanged = replay.transitions.contains {
         ($0.kind == .gone || $0.kind.isArrival) && $0.changedAt > from + Self.pushSlackMs
           && ($0.instance == instance || publishes($0.client))
@@ -52,7 +53,7 @@ extension ClusterState {
       let mayHold =
         replay.state.instances[instance] != nil
         || replay.state.clients.keys.contains(where: publishes)
-        || !state(of: replay.node).isLoggedSinceStart(at: to)
+        || !cluster.state(of: replay.node).isLoggedSinceStart(at: to)
       return !hasChanged && mayHold
     }
   }
@@ -77,8 +78,9 @@ extension ClusterState {
         Operation.WriteCandidate(
           kind: kind, service: service, instance: instance, client: .none, evidence: [line]))
     }
-    for consumer in consumers.consumers(of: service) {
-      guard let list = consumers.list(of: consumer, service), list.last.at >= window.lowerBound
+    for consumer in cluster.consumers.consumers(of: service) {
+      guard let list = cluster.consumers.list(of: consumer, service),
+        list.last.at >= window.lowerBound
       else { continue }
       var dropped: [InstanceID: Instant] = [:]
       for period in list.periods {

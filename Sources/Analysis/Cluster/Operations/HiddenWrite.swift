@@ -1,74 +1,35 @@
-package import Primitives
+import Primitives
 
-/// Identifies writes whose body was not logged: console forms that were not forwarded, and all console writes of 3.x.
-extension ClusterState {
+/// One attempt to find the kind and target of a write whose body was not logged.
+struct HiddenWrite {
   /// Maximum number of candidate instances reported for an unidentified write.
   private static let maxCandidates = 8
 
-  /// Tries to identify the writes without a logged body that are due for a check.
-  ///
-  /// The evidence is a datum line during the request (1.x), or a single unexplained list change just after it (2.x,
-  /// 3.x). Ambiguous writes get a list of candidates.
-  func identifyDueWrites() {
-    guard now >= nextResolve else { return }
-    nextResolve = now + 2_000
-    resolve(operations.hidden.dequeueDue(at: now))
+  let cluster: ClusterState
+  /// The write as it was before the attempt; results go to `operations`.
+  let operation: Operation
+  /// The period in which the receiving node processed it.
+  let span: Operation.ProcessingPeriod
+
+  var names: SymbolTable { cluster.names }
+  var operations: OperationStore { cluster.operations }
+
+  init?(_ id: Int, _ cluster: ClusterState) {
+    guard let span = cluster.operations[id].requested else { return nil }
+    (self.cluster, operation, self.span) = (cluster, cluster.operations[id], span)
   }
 
-  /// Makes a last attempt to identify the remaining writes at the end of the input.
-  package func finish() {
-    resolve(operations.hidden.drainRemaining())
+  func identify(_ known: inout HistoryCache) {
+    guard operation.status < 400 else { return identifyByPage() }
+    if !identifyByDatum() { identifyByList(&known) }
   }
 
-  /// Checks the recent writes that may concern `service` ahead of time, because their instance may be leaving.
-  func identifyWrites(to service: ServiceID, before moment: Instant) {
-    let ids = operations.hidden.ids(of: service, around: moment...moment).filter {
-      guard let span = operations[$0].span, !operations[$0].hidesOne else { return false }
-      return (1_000...10_000).contains(moment - span.to)
-    }
-    if !ids.isEmpty { resolve(ids) }
-  }
-
-  private func resolve(_ due: [Int]) {
-    nameWrites()
-    var known = HistoryCache()
-    for id in due {
-      inferService(id)
-      let operation = operations[id]
-      guard let span = operation.requested else { continue }
-      if operation.status >= 400 {
-        identifyByPage(operation, span)
-      } else if !identifyByDatum(operation, span) {
-        identifyByList(operation, span, &known)
-      }
-      guard operations[id].kind != .write else { continue }
-      if operations[id].kind == .offline { switched.insert(operations[id].service) }
-      // The identified write may now explain lists that were unexplained.
-      known.forget(operations[id].service)
-    }
-  }
-
-  /// Fills in the instance of writes for which only the client's IP address was known, once a line names an instance
-  /// there.
-  private func nameWrites() {
-    guard !namedLately.isEmpty else { return }
-    for id in operations.unnamed where namedLately.contains(operations[id].service) {
-      let operation = operations[id]
-      guard let only = onlyNamed(operation.service, at: names.ip(operation.client)) else {
-        continue
-      }
-      let mark = recent.metadataExpiries.first { $0.instance == only }
-      operations.name(id, only, evidence: mark.map { [$0.citation] } ?? [])
-    }
-    namedLately.removeAll(keepingCapacity: true)
-  }
-
-  private func identifyByDatum(_ operation: Operation, _ span: Operation.ProcessingPeriod) -> Bool {
-    let first = recent.flips.partitioningIndex { $0.at >= span.from - 50 }
-    let flips = recent.flips[first...].prefix { $0.at <= span.to + 50 }
+  private func identifyByDatum() -> Bool {
+    let first = cluster.recent.flips.partitioningIndex { $0.at >= span.from - 50 }
+    let flips = cluster.recent.flips[first...].prefix { $0.at <= span.to + 50 }
       .filter { $0.node == span.node }
     guard let only = flips.first, flips.allSatisfy({ $0.instance == only.instance }) else {
-      return flips.isEmpty && identifyByWeight(operation, span)
+      return flips.isEmpty && identifyByWeight()
     }
     operations.identify(
       operation.id, kind: only.disabled ? .offline : .online, service: only.service,
@@ -77,9 +38,8 @@ extension ClusterState {
     return true
   }
 
-  private func identifyByWeight(_ operation: Operation, _ span: Operation.ProcessingPeriod) -> Bool
-  {
-    let marks = recent.weights.filter {
+  private func identifyByWeight() -> Bool {
+    let marks = cluster.recent.weights.filter {
       $0.node == span.node && $0.at >= span.from - 50 && $0.at <= span.to + 50
     }
     guard let only = marks.first, marks.allSatisfy({ $0.instance == only.instance }) else {
@@ -93,45 +53,34 @@ extension ClusterState {
     return true
   }
 
-  /// The weight change that a request caused, if a datum line shows one.
-  package func weightChange(by operation: Operation) -> RecentEvents.WeightChange? {
-    guard let span = operation.span, !operation.instance.isNone else { return nil }
-    return recent.weights.first {
-      $0.instance == operation.instance && $0.at >= span.from - 50
-        && $0.at <= span.to + SyncDelays.lagLimit(isV1: true)
-    }
-  }
-
-  private func identifyByList(
-    _ operation: Operation, _ span: Operation.ProcessingPeriod, _ known: inout HistoryCache
-  ) {
+  private func identifyByList(_ known: inout HistoryCache) {
     var found: ListSizeChange?
     var hasRivals = false
     if operation.service.isNone {
-      let changed = changes(after: operation, span, &known)
+      let changed = changes(&known)
       // Explained lists stay explained, so other services need no second check.
       operations[operation.id].suspects = changed.map(\.service)
-      found = only(changed, operation, span)
+      found = only(changed)
       let to = span.to + UnidentifiedWrites.maxListDelayMs
       hasRivals = operations.hidden.mayExplain(
         listsIn: span.from...to, of: found?.service ?? .none, except: operation.id)
     } else {
-      found = changeByLists(operation, span, known.of(operation.service, self).replays)
+      found = changeByLists(known.of(operation.service, cluster).replays)
     }
-    if !hasRivals, identifyByConsumers(operation, span, pushed: found) { return }
+    if !hasRivals, identifyByConsumers(pushed: found) { return }
     guard var found else {
-      let candidates = pageCandidates(operation, pageBefore(operation, span), span)
+      let candidates = pageCandidates(pageBefore())
       if !candidates.isEmpty { operations[operation.id].candidates = candidates }
       return
     }
     let kind: Operation.Kind = found.change < 0 ? .offline : .online
     if kind == .offline, !operation.service.isNone, found.clients.count > 1,
-      let left = leftHidden(operation, span, found, known.of(found.service, self).replays)
+      let left = leftHidden(found, known.of(found.service, cluster).replays)
     {
       found.clients = [left.client]
       found.evidence += left.evidence
     }
-    let all = candidates(operation, kind, found.service, found.clients, found.evidence)
+    let all = candidates(kind, found.service, found.clients, found.evidence)
     if all.count == 1, !hasRivals, !found.hasUnloggedClients,
       kind == .offline || operation.via != .unlogged
     {
@@ -139,47 +88,42 @@ extension ClusterState {
         operation.id, kind: kind, service: found.service, instance: all[0].instance,
         client: all[0].client, identified: .likely, evidence: found.evidence)
       // Its instance may have been named long before.
-      namedLately.insert(found.service)
+      cluster.writeIdentifier.retryNaming(of: found.service)
       return
     }
     if !all.isEmpty {
-      operations[operation.id].candidates = Array(all.prefix(ClusterState.maxCandidates))
+      operations[operation.id].candidates = Array(all.prefix(Self.maxCandidates))
     }
     if kind == .offline, !hasRivals, found.hasUnloggedClients || operation.via == .unlogged,
       !operation.hidesOne
     {
-      operations[operation.id].hidesOne = true
-      prior.unnamedOfflines[found.service, default: []].append(operation.id)
+      cluster.listSizes.recordUnnamedOffline(operation.id, of: found.service)
     }
     // The service is known only if no competing write could have changed the list.
     guard operation.service.isNone, !hasRivals else { return }
     operations.setService(operation.id, found.service)
-    _ = changeByLists(operations[operation.id], span, known.of(found.service, self).replays)
+    _ = HiddenWrite(operation.id, cluster)?.changeByLists(known.of(found.service, cluster).replays)
   }
 
   /// The services with an unexplained list change just after a write.
-  private func changes(
-    after operation: Operation, _ span: Operation.ProcessingPeriod, _ known: inout HistoryCache
-  ) -> [ListSizeChange] {
+  private func changes(_ known: inout HistoryCache) -> [ListSizeChange] {
     let due = UnidentifiedWrites.listWindow(after: span)
     // Consider only services with a matching permission check, if there are any.
-    let checked = permissionChecks(operation).map(\.service)
+    let checked = permissionChecks().map(\.service)
     var services: [ServiceID] = []
-    for row in recent.unexplainedLists where due.contains(row.at) {
+    for row in cluster.recent.unexplainedLists where due.contains(row.at) {
       if !services.contains(row.service), checked.isEmpty || checked.contains(row.service),
         operation.suspects?.contains(row.service) ?? true
       {
         services.append(row.service)
       }
     }
-    return services.compactMap { changed($0, by: known.unexplained($0, in: due, self)) }
+    return services.compactMap { changed($0, by: known.unexplained($0, in: due, cluster)) }
   }
 
   /// Picks the only changed service, or the one whose console page the caller had open; nil if ambiguous.
-  private func only(
-    _ changed: [ListSizeChange], _ operation: Operation, _ span: Operation.ProcessingPeriod
-  ) -> ListSizeChange? {
-    guard changed.count > 1, let read = pageBefore(operation, span) else {
+  private func only(_ changed: [ListSizeChange]) -> ListSizeChange? {
+    guard changed.count > 1, let read = pageBefore() else {
       return changed.count == 1 ? changed.first : nil
     }
     let found = changed.filter { $0.service == read.service }
@@ -225,12 +169,10 @@ extension ClusterState {
   }
 
   /// The last console page that the same caller read before the write, and so probably clicked on.
-  private func pageBefore(_ operation: Operation, _ span: Operation.ProcessingPeriod)
-    -> RecentEvents.ConsolePageRead?
-  {
+  private func pageBefore() -> RecentEvents.ConsolePageRead? {
     let limit = span.from - 300_000
-    for number in recent.reads.indices.reversed() {
-      let read = recent.reads[number]
+    for number in cluster.recent.reads.indices.reversed() {
+      let read = cluster.recent.reads[number]
       if read.ended < limit { break }
       if read.remote == operation.remote, read.ended <= span.to { return read }
     }
@@ -238,11 +180,11 @@ extension ClusterState {
   }
 
   /// Identifies a failed write from the console page that the browser had open, if that page has a single instance.
-  private func identifyByPage(_ operation: Operation, _ span: Operation.ProcessingPeriod) {
-    let read = pageBefore(operation, span)
-    let all = pageCandidates(operation, read, span)
+  private func identifyByPage() {
+    let read = pageBefore()
+    let all = pageCandidates(read)
     // The real target may be among the instances that no line names.
-    if let service = all.first?.service, !namesPage(of: service, at: span) {
+    if let service = all.first?.service, !namesPage(of: service) {
       if operation.service.isNone { operations.setService(operation.id, service) }
       operations[operation.id].candidates = []
       return
@@ -258,20 +200,19 @@ extension ClusterState {
   }
 
   /// The replays that show a service's console page when a write began.
-  private func pageReplays(of service: ServiceID, at span: Operation.ProcessingPeriod)
-    -> [ServiceReplay]
-  {
-    let all = replays(service, until: span.from)
+  private func pageReplays(of service: ServiceID) -> [ServiceReplay] {
+    let all = cluster.replays(service, until: span.from)
     // The receiving node served the page, so prefer its lines.
     let own = all.filter { $0.node == span.node && !$0.namesNoPublisher }
     return own.isEmpty ? all : own
   }
 
   /// True if lines name every instance on a service's console page, including those from before the logs.
-  private func namesPage(of service: ServiceID, at span: Operation.ProcessingPeriod) -> Bool {
-    pageReplays(of: service, at: span).contains { replay in
+  private func namesPage(of service: ServiceID) -> Bool {
+    pageReplays(of: service).contains { replay in
       guard !replay.holdsUnloggedClients, !replay.holdsHostlessClients(names) else { return false }
-      return replay.isV1 || replay.state.published >= 0 || isLoggedWhole(replay.node, at: span.from)
+      return replay.isV1 || replay.state.published >= 0
+        || cluster.isLoggedWhole(replay.node, at: span.from)
         || (0...replay.state.clients.count).contains(Int(replay.state.delivered))
     }
   }
@@ -279,17 +220,14 @@ extension ClusterState {
   /// The possible targets of a click: the instances on the console page at that time.
   ///
   /// A click on a hidden instance puts it online.
-  private func pageCandidates(
-    _ operation: Operation, _ read: RecentEvents.ConsolePageRead?,
-    _ span: Operation.ProcessingPeriod
-  ) -> [Operation.WriteCandidate] {
+  private func pageCandidates(_ read: RecentEvents.ConsolePageRead?) -> [Operation.WriteCandidate] {
     guard let service = operation.service.isNone ? read?.service : operation.service else {
       return operation.candidates
     }
     let evidence = read.map { $0.service == service ? [$0.citation] : [] } ?? []
     var clients: [Operation.Kind: Set<ClientID>] = [:]
     var instances: [InstanceID: Operation.Kind] = [:]
-    for replay in pageReplays(of: service, at: span) {
+    for replay in pageReplays(of: service) {
       for (client, shown) in replay.state.clients {
         clients[shown == .hidden ? .online : .offline, default: []].insert(client)
       }
@@ -300,24 +238,23 @@ extension ClusterState {
     let hidden = clients[.online] ?? []
     clients[.offline]?.subtract(hidden)
     var all = [Operation.Kind.offline, .online].flatMap {
-      candidates(operation, $0, service, Array(clients[$0] ?? []), evidence)
+      candidates($0, service, Array(clients[$0] ?? []), evidence)
     }
     for (instance, kind) in instances.sorted(by: {
       names.text(names.address($0.key)) < names.text(names.address($1.key))
-    }) where isOwn(instance, operation) && !all.contains(where: { $0.instance == instance }) {
+    }) where isOwn(instance) && !all.contains(where: { $0.instance == instance }) {
       all.append(
         Operation.WriteCandidate(
           kind: kind, service: service, instance: instance, client: .none, evidence: evidence))
     }
-    return Array(all.prefix(ClusterState.maxCandidates))
+    return Array(all.prefix(Self.maxCandidates))
   }
 
   /// The instances of `clients` that the receiving node owns, as candidate targets of a write.
   ///
   /// Requests for other instances would have been forwarded (v1 path on 2.x and later: `DistroFilter`, tag `ip:port`).
   private func candidates(
-    _ operation: Operation, _ kind: Operation.Kind, _ service: ServiceID, _ clients: [ClientID],
-    _ evidence: [Citation]
+    _ kind: Operation.Kind, _ service: ServiceID, _ clients: [ClientID], _ evidence: [Citation]
   ) -> [Operation.WriteCandidate] {
     var all: [Operation.WriteCandidate] = []
     // Each connection gives a candidate, so only the first few are needed.
@@ -330,14 +267,14 @@ extension ClusterState {
       first.insert(client, at: first.partitioningIndex { names.precedes(client, $0) })
     }
     for client in (first + clients.filter { !names.isConnection($0) }).sorted(by: names.precedes) {
-      guard all.count <= ClusterState.maxCandidates else { break }
+      guard all.count <= Self.maxCandidates else { break }
       var instances: [InstanceID] = []
       if names.isConnection(client) {
-        instances = named(service, at: names.ip(client))
+        instances = cluster.named(service, at: names.ip(client))
       } else if let known = names.knownInstance(service, names.address(client)) {
         instances = [known]
       }
-      instances = instances.filter { isOwn($0, operation) }
+      instances = instances.filter { isOwn($0) }
       if instances.isEmpty, names.isConnection(client) { instances = [.none] }
       all += instances.map {
         Operation.WriteCandidate(
@@ -348,66 +285,36 @@ extension ClusterState {
   }
 
   /// True if the node that was to execute a write owns `instance`, or if the owner is unknown.
-  private func isOwn(_ instance: InstanceID, _ operation: Operation) -> Bool {
+  private func isOwn(_ instance: InstanceID) -> Bool {
     guard operation.api == 1, let span = operation.span,
-      let address = ownerAddress(of: instance, for: operation)
+      let address = cluster.ownerAddress(of: instance, for: operation)
     else { return true }
-    let owner = node(of: address)
+    let owner = cluster.node(of: address)
     // The request may have been forwarded to a member whose logs were not read.
     if operation.status < 400 { return owner == nil || owner == span.node }
     // A rejected request never reached the forwarding step.
     if operation.status < 500 { return true }
     if let target = lostTarget(of: span) {
-      return target == address || owner != nil && owner == node(of: target)
+      return target == address || owner != nil && owner == cluster.node(of: target)
     }
     guard isRefusedByRaft(span) else { return true }
-    return owner.map { $0 == span.node } ?? nodeNames.addresses(of: span.node).isEmpty
+    return owner.map { $0 == span.node } ?? cluster.nodeNames.addresses(of: span.node).isEmpty
   }
 
   /// True if the receiving node executed the request itself and raft rejected it.
   ///
   /// Only an instance's owner gets that far.
   private func isRefusedByRaft(_ span: Operation.ProcessingPeriod) -> Bool {
-    recent.refusedByRaft.contains {
+    cluster.recent.refusedByRaft.contains {
       $0.node == span.node && $0.at >= span.from && $0.at <= span.to + 50
     }
   }
 
   /// Address of the peer that did not answer when a failed request was forwarded to it; nil if there is none.
   private func lostTarget(of span: Operation.ProcessingPeriod) -> String? {
-    recent.lostForwards.first {
+    cluster.recent.lostForwards.first {
       $0.node == span.node && $0.at >= span.from && $0.at <= span.to
         && names.text($0.path).hasSuffix("/ns/instance")
     }.map { names.text($0.peer) }
-  }
-
-  /// Whether the node that executed `operation` owned its instance by the members it knew then; nil when that is not known.
-  package func isExecutedByOwner(_ operation: Operation) -> Bool? {
-    let owner = ownerAddress(of: operation.instance, for: operation).flatMap { node(of: $0) }
-    return owner.map { $0 == operation.span?.node }
-  }
-
-  /// The node to which `node` now forwards requests for `instance`; nil if that is not known.
-  package func owner(of instance: InstanceID, seenBy node: NodeID) -> NodeID? {
-    guard !instance.isNone else { return nil }
-    let tag = ownerTag(names.service(instance), instance, isV1: state(of: node).isV1(at: now))
-    return Membership.owner(of: tag, among: membership.list(of: node)).flatMap(self.node(of:))
-  }
-
-  /// Address of the owner of `instance`, according to the member list at the time of `operation`; nil if unknown.
-  private func ownerAddress(of instance: InstanceID, for operation: Operation) -> String? {
-    guard !instance.isNone, let span = operation.span else { return nil }
-    let isV1 = nodes[Int(span.node.rawValue)].isV1(at: span.from)
-    let tag = ownerTag(names.service(instance), instance, isV1: isV1)
-    return Membership.owner(of: tag, among: operation.members)
-  }
-
-  /// The string that Nacos hashes to choose an owner: the service name on 1.x, the instance address later.
-  ///
-  /// Source: `DistroMapper`; docs/nacos.md, Responsible node.
-  package func ownerTag(_ service: ServiceID, _ instance: InstanceID, isV1: Bool) -> String {
-    isV1
-      ? "\(names.group(service))@@\(names.serviceName(service))"
-      : names.text(names.address(instance))
   }
 }

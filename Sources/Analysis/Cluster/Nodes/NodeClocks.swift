@@ -1,0 +1,72 @@
+package import Primitives
+
+/// The offsets of the writers' timestamps from reference time.
+package final class NodeClocks {
+  private var bounds: [ClockOffsetBounds?] = [nil]
+  private var zoneMilliseconds: [Int64] = [0]
+  /// Nodes whose time zone is known from a log line or an option.
+  private var hasZone: [NodeID] = []
+
+  func addWriter() {
+    bounds.append(nil)
+    zoneMilliseconds.append(0)
+  }
+
+  package func setClock(_ node: NodeID, _ bound: ClockOffsetBounds?) {
+    bounds[Int(node.rawValue)] = bound
+  }
+
+  /// Sets a node's time zone in minutes east of UTC.
+  ///
+  /// Heartbeat tables need it because they store timestamps as written.
+  package func setZone(_ node: NodeID, minutes: Int, isKnown: Bool = true) {
+    zoneMilliseconds[Int(node.rawValue)] = Int64(minutes) * 60_000
+    if isKnown, !hasZone.contains(node) { hasZone.append(node) }
+  }
+
+  /// A node's time zone in minutes east of UTC, or 0 if unknown.
+  package func zoneMinutes(of node: NodeID) -> Int {
+    Int(zoneMilliseconds[Int(node.rawValue)] / 60_000)
+  }
+
+  /// Time from an instance's last heartbeat to its removal, in ms; nil if the line does not give it.
+  package func silence(_ removal: Event) -> Int64? {
+    guard let beat = removal.lastBeat else { return nil }
+    let silence = removal.written - beat
+    if hasZone.contains(removal.node) { return silence >= 0 ? silence : nil }
+    // The heartbeat is in UTC and the timestamp in an unknown zone, so discard whole hours.
+    let hour: Int64 = 3_600_000
+    return (silence % hour + hour) % hour
+  }
+
+  /// Offset of a node's written timestamps from reference time, in ms: time zone plus clock skew.
+  func ahead(_ node: NodeID) -> Int64 {
+    zoneMilliseconds[Int(node.rawValue)] + Int64(bounds[Int(node.rawValue)]?.applied ?? 0)
+  }
+
+  package func bounds(of node: NodeID) -> ClockOffsetBounds? { bounds[Int(node.rawValue)] }
+
+  /// Possible error of a corrected timestamp of `node` in each direction, in ms; 500 if its clock skew is unknown.
+  package func uncertainty(_ node: NodeID) -> (before: Int64, after: Int64) {
+    guard let bound = bounds(of: node) else { return (500, 500) }
+    // corrected = written − applied; true = written − offset, offset in low…high.
+    return (Int64(bound.high - bound.applied), Int64(bound.applied - bound.low))
+  }
+
+  /// True if timestamps of the two nodes can be compared, because the range of each one's clock skew is known.
+  func isOrdered(_ one: NodeID, _ other: NodeID) -> Bool {
+    one == other || bounds(of: one) != nil && bounds(of: other) != nil
+  }
+
+  /// Sets an effect's time range from its node's timestamps, and its delay after the operation.
+  func setTime(
+    _ effect: inout OperationEffect, from: Instant, to: Instant,
+    after span: Operation.ProcessingPeriod
+  ) {
+    let slack = uncertainty(effect.node)
+    let from = max(from - slack.before, span.from)
+    let to = max(to + slack.after, from)
+    (effect.from, effect.to) = (from, to)
+    (effect.delayLow, effect.delayHigh) = (from - span.to, to - span.from)
+  }
+}

@@ -1,0 +1,67 @@
+import Primitives
+
+/// Identifies writes whose body was not logged: console forms that were not forwarded, and all console writes of 3.x.
+final class WriteIdentifier {
+  private let operations: OperationStore
+  /// Services with a newly logged instance address since the last call of `nameWrites`.
+  private var namedLately: Set<ServiceID> = []
+  /// The time of the next attempt to identify write requests whose body was not logged.
+  private var nextResolve = Instant.distantPast
+
+  init(operations: OperationStore) { self.operations = operations }
+
+  func retryNaming(of service: ServiceID) { namedLately.insert(service) }
+
+  /// Tries to identify the writes without a logged body that are due for a check.
+  ///
+  /// The evidence is a datum line during the request (1.x), or a single unexplained list change just after it (2.x,
+  /// 3.x). Ambiguous writes get a list of candidates.
+  func identifyDueWrites(_ cluster: ClusterState) {
+    guard cluster.now >= nextResolve else { return }
+    nextResolve = cluster.now + 2_000
+    resolve(operations.hidden.dequeueDue(at: cluster.now), cluster)
+  }
+
+  func finish(_ cluster: ClusterState) { resolve(operations.hidden.drainRemaining(), cluster) }
+
+  /// Checks the recent writes that may concern `service` ahead of time, because their instance may be leaving.
+  func identifyWrites(to service: ServiceID, before moment: Instant, _ cluster: ClusterState) {
+    let ids = operations.hidden.ids(of: service, around: moment...moment).filter {
+      guard let span = operations[$0].span, !operations[$0].hidesOne else { return false }
+      return (1_000...10_000).contains(moment - span.to)
+    }
+    if !ids.isEmpty { resolve(ids, cluster) }
+  }
+
+  private func resolve(_ due: [Int], _ cluster: ClusterState) {
+    nameWrites(cluster)
+    var known = HistoryCache()
+    for id in due {
+      if operations[id].service.isNone { HiddenWrite(id, cluster)?.inferService() }
+      guard let write = HiddenWrite(id, cluster) else { continue }
+      write.identify(&known)
+      guard operations[id].kind != .write else { continue }
+      if operations[id].kind == .offline {
+        cluster.partialLists.recordOffline(of: operations[id].service)
+      }
+      // The identified write may now explain lists that were unexplained.
+      known.forget(operations[id].service)
+    }
+  }
+
+  /// Fills in the instance of writes for which only the client's IP address was known, once a line names an instance
+  /// there.
+  private func nameWrites(_ cluster: ClusterState) {
+    guard !namedLately.isEmpty else { return }
+    for id in operations.unnamed where namedLately.contains(operations[id].service) {
+      let operation = operations[id]
+      guard let only = cluster.onlyNamed(operation.service, at: cluster.names.ip(operation.client))
+      else {
+        continue
+      }
+      let mark = cluster.recent.metadataExpiries.first { $0.instance == only }
+      operations.name(id, only, evidence: mark.map { [$0.citation] } ?? [])
+    }
+    namedLately.removeAll(keepingCapacity: true)
+  }
+}

@@ -1,0 +1,97 @@
+package import Primitives
+
+// Queries about the time before the logs begin.
+extension ClusterState {
+  /// How long the peers of a failed node keep its connections, in ms: `clientExpiredTime`, plus a check round.
+  package static let deadConnectionMs: Int64 = 200_000
+
+  /// True if naming-server.log covers the process that runs at `moment` from its start.
+  package func isLoggedWhole(_ node: NodeID, at moment: Instant) -> Bool {
+    let index = Int(node.rawValue)
+    return nodes[index].isLoggedSinceStart(at: moment)
+      && nodes[index].begin(of: .namingServer) <= nodes[index].processStart + NodeState.longestStart
+  }
+
+  /// True for a gRPC connection that was made before the logs of some node begin.
+  func predatesLogs(_ client: ClientID) -> Bool {
+    guard names.isConnection(client) else { return false }
+    let made = Instant(names.epochMilliseconds(client))
+    return (1..<nodeCount + 1).contains {
+      let first = nodes[$0].begin(of: .namingServer)
+      return made < (first < .distantFuture ? first : nodes[$0].firstSeen ?? made)
+        && !isLoggedWhole(nodes[$0].node, at: made)
+    }
+  }
+
+  /// True for a connection that may replace one to a failed node, which that node's peers still hold.
+  package func isReconnect(_ client: ClientID) -> Bool {
+    guard names.isConnection(client), !names.isStandIn(client) else { return false }
+    if names.isSecondConnection(client) { return true }
+    // Clients notice a crash before the peers do, and a host that went silent after up to a minute and a half.
+    let made = Instant(names.epochMilliseconds(client))
+    return connectivity.hasLostNode
+      && connectivity.hasLostNode(in: (made - 90_000)...(made + 15_000))
+  }
+
+  package func isReconnect(_ new: ClientID, replacing old: ClientID) -> Bool {
+    let (before, after) = (
+      Instant(names.epochMilliseconds(old)), Instant(names.epochMilliseconds(new))
+    )
+    guard before < after, isReconnect(new) else { return false }
+    return names.isSecondConnection(new)
+      || connectivity.hasLostNode(in: (before + 1)...(after + 15_000))
+        && after - before > SyncDelays.usual
+  }
+
+  /// True for a connection that was made within the logs and replaces no earlier one.
+  func isNewProvider(_ client: ClientID) -> Bool {
+    names.isConnection(client) && !names.isStandIn(client) && !predatesLogs(client)
+      && !names.isSecondConnection(client)
+      && (!isReconnect(client) || listSizes.soleConnections.contains(client))
+  }
+
+  /// The time until which a node may still hold an unlogged connection of the provider that left; nil if it has none.
+  func expiryOfEarlierConnection(of removal: VisibilityTransition) -> Instant? {
+    guard isReconnect(removal.client), !listSizes.soleConnections.contains(removal.client),
+      !isLoggedWhole(removal.cause.node, at: removal.changedAt)
+    else { return nil }
+    return Instant(names.epochMilliseconds(removal.client)) + Self.deadConnectionMs
+  }
+
+  /// True if the absence of pre-votes shows that a node had a raft leader.
+  func wouldLogRaftTrouble(_ node: NodeID) -> Bool {
+    begin(of: .alipayJraft, on: node) < .distantFuture || isRaftQuiet(on: node)
+  }
+
+  /// True if a node has no raft log because nothing happened.
+  ///
+  /// Raft writes nothing while it works, but it does write at a start, and all nodes write when one has trouble.
+  package func isRaftQuiet(on node: NodeID) -> Bool {
+    let index = Int(node.rawValue)
+    return nodes[index].processStart == .distantPast
+      && NodeState.connectionCheckLogs.contains(where: nodes[index].isSteady)
+      && nodes[...nodeCount].allSatisfy {
+        $0.begin(of: .alipayJraft) == .distantFuture
+          && $0.begin(of: .protocolRaft) == .distantFuture
+      }
+  }
+
+  /// True if a `Client remove` is from a connection whose whole life is in the log and that does not publish the service.
+  ///
+  /// Nacos logs the line in any case (`AbstractClient.removeServiceInstance`), as for a stop hook with its own connection.
+  @inline(__always)
+  func removesNothing(_ event: inout Event) -> Bool {
+    !publishes(event.client, event.service, on: event.node)
+      && knowsClient(event.client, on: event.node)
+      && !predatesLogs(event.client)
+  }
+
+  /// The nodes that may hold clients of which they have logged no registration.
+  var nodesWithUnloggedClients: [NodeID] {
+    servers.filter { nodes[Int($0.rawValue)].firstSeen != nil && !isLoggedWhole($0, at: now) }
+  }
+
+  var hasAllAccessLogs: Bool {
+    nodes[1...nodeCount].allSatisfy(\.hasAccess) && unreadMemberCount(at: now) == 0
+  }
+}

@@ -1,0 +1,140 @@
+import Primitives
+
+/// Tracks how instances are stored: as persistent or ephemeral, and on 1.x in which nodes' datums.
+final class InstanceStorage {
+  private let names: SymbolTable
+  private(set) var twins = TwinInstances()
+  private var servicesByName = ServicesByName()
+  /// The time at which each 1.x instance left a node's list, keyed by instance and node; the distant future while it is
+  /// listed.
+  private var listedUntil: [UInt64: Instant] = [:]
+  /// Instances that were registered as persistent, and not as ephemeral since.
+  private var persistent: Set<InstanceID> = []
+
+  init(names: SymbolTable) { self.names = names }
+
+  func restart(_ node: NodeID) { twins.removeAll(on: node) }
+
+  func expire(before limit: Instant) {
+    guard listedUntil.values.contains(where: { $0 < limit }) else { return }
+    listedUntil = listedUntil.filter { $0.value >= limit }
+  }
+
+  /// Applies a change from naming-event.log, which matters only where the datums do not show it.
+  func applyListChange(_ event: inout Event, _ cluster: ClusterState) {
+    let hasDatums = cluster.nodes[Int(event.node.rawValue)].hasDatumLog(at: event.at)
+    guard event.kind == .listed, event.isStillListed else {
+      let isMissing = event.kind == .unlisted && event.b == 0 && twins.removeAssumed(event)
+      return hasDatums && !isMissing ? () : applyDatum(&event, cluster)
+    }
+    guard listedUntil[event.instance.key(on: event.node)] != .distantFuture else {
+      return
+    }
+    if hasDatums { twins.assume(event, isPersistent: !isPersistent(event.instance)) }
+    cluster.recordTwin(of: event)
+    applyDatum(&event, cluster)
+  }
+
+  func applyDatum(_ event: inout Event, _ cluster: ClusterState) {
+    // 2.0.x writes 1.x lines beside the v2 ones, 4 s late: not a sync delay (docs/nacos.md, Storage).
+    let node = Int(event.node.rawValue)
+    guard !cluster.nodes[node].hasV2Core || cluster.nodes[node].isBeingUpgraded else { return }
+    var kind: ServiceObservation.Kind =
+      switch event.kind {
+      case .datumAdded, .listed: .datumAdded
+      case .datumRemoved, .unlisted: .datumRemoved
+      case .datumEnabled: .datumEnabled
+      default: .datumDisabled
+      }
+    if event.kind != .listed, event.kind != .unlisted {
+      guard let combined = twins.apply(kind, of: event) else { return }
+      kind = combined
+    }
+    if kind == .datumAdded {
+      cluster.marks.everHeld.insert(event.instance)
+      listedUntil[event.instance.key(on: event.node)] = .distantFuture
+      if event.kind == .datumAdded {
+        recordPersistence(event.instance, event.flags.contains(.persistent))
+      }
+    } else if kind == .datumRemoved {
+      let isGone = listedUntil.updateValue(
+        event.at, forKey: event.instance.key(on: event.node))
+      // The line for the single instance may come before or after the list without it.
+      if event.kind == .unlisted, let isGone, event.at - isGone < 1_000, isGone <= event.at {
+        return
+      }
+    }
+    // In a log that begins mid-run, the first datum lists existing instances, not new ones.
+    let isFromBefore =
+      event.isFromFirstDatum && !(event.kind == .listed && event.isStillListed)
+      && !cluster.nodes[Int(event.node.rawValue)].isLoggedSinceStart(at: event.at)
+    cluster.recordObservation(
+      &event, kind, service: event.service, marks: isFromBefore ? .isFromBefore : [])
+    if kind == .datumEnabled || kind == .datumDisabled {
+      cluster.recent.flips.append(
+        RecentEvents.LoggedNodeEvent(event, disabled: kind == .datumDisabled))
+    }
+  }
+
+  /// Corrects the namespace for the lines of 1.x that omit it, for which `public` was assumed.
+  @inline(__always)
+  func resolveNamespace(_ event: inout Event) {
+    switch event.kind {
+    case .autoDelete, .autoDeleteFailed, .unhealthy, .healthy, .unlisted:
+      if !listedUntil.isEmpty { findNamespace(&event) }
+    default: break
+    }
+  }
+
+  /// True if a node lists the instance or did so very recently.
+  ///
+  /// Some lines about a removal come after it.
+  private func isRecentlyListed(_ instance: InstanceID, on node: NodeID, at moment: Instant) -> Bool
+  {
+    listedUntil[instance.key(on: node)].map { moment - $0 <= 15_000 } ?? false
+  }
+
+  /// Sets an event's namespace if its node has the instance in exactly one other namespace.
+  private func findNamespace(_ event: inout Event) {
+    let service = event.service
+    guard !event.instance.isNone, names.namespace(service) == "public",
+      !isRecentlyListed(event.instance, on: event.node, at: event.at)
+    else { return }
+    servicesByName.learn(names)
+    let address = names.address(event.instance)
+    var found: InstanceID?
+    for other in servicesByName.of(service, names)
+    where other != service && names.group(other) == names.group(service) {
+      guard let instance = names.knownInstance(other, address),
+        isRecentlyListed(instance, on: event.node, at: event.at)
+      else { continue }
+      if found != nil { return }
+      found = instance
+    }
+    guard let found else { return }
+    event.instance = found
+    event.service = names.service(found)
+  }
+
+  func recordPersistence(_ instance: InstanceID, _ isPersistent: Bool) {
+    if isPersistent {
+      persistent.insert(instance)
+    } else if !persistent.isEmpty {
+      persistent.remove(instance)
+    }
+  }
+
+  /// True if the instance was last registered as persistent.
+  ///
+  /// A request to remove an ephemeral instance then has no effect on it.
+  func isPersistent(_ instance: InstanceID) -> Bool { persistent.contains(instance) }
+
+  /// True if any node lists the instance as ephemeral 1.x data.
+  func isEphemeral(_ instance: InstanceID, on servers: [NodeID], at moment: Instant) -> Bool {
+    !isPersistent(instance) && servers.contains { isRecentlyListed(instance, on: $0, at: moment) }
+  }
+}
+
+extension InstanceID {
+  func key(on node: NodeID) -> UInt64 { UInt64(rawValue) << 16 | UInt64(node.rawValue) }
+}
