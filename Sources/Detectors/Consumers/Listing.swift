@@ -8,7 +8,7 @@ struct Listing: Sendable {
   /// The default of `spring.cloud.loadbalancer.cache.ttl` plus a second, in ms; Ribbon refreshes every 30 s.
   static let cacheMs: Int64 = 36_000
   /// The usual time from a provider's stop until every list shows it, in ms.
-  static let spreadMs: Int64 = 3_000
+  static let spreadMs = SyncDelays.usual
 
   var instance: InstanceID
   var from: Instant

@@ -81,31 +81,25 @@ struct EmptyListRules: Detector {
         && !clusterState.isDisconnected($0, at: empty.at + settled)
     }
     guard !others.isEmpty, !isStopping(empty, clusterState) else { return }
-    let replays = clusterState.replays(empty.service)
+    let history = ServiceHistory(linesOf: empty.service, clusterState)
     // A node that never had the instance is outvoted by the others; one that removed it may be right.
-    let hadNone =
-      replays.first { $0.node == empty.node }?.transitions.contains {
-        $0.kind == .gone && !$0.byRestart && $0.to >= empty.at - settled
-      } != true
-    var agreeing: [(node: NodeID, publishers: Int64)] = []
-    for replay in replays where others.contains(replay.node) {
+    let hadNone = !history.hasRemoval(on: empty.node, since: empty.at - settled)
+    var agreeing = 0
+    for node in others {
       // Nothing came or went there: the publishers it shows were there all the while.
-      guard clusterState.state(of: replay.node).begin(of: .namingPush) < empty.at - settled,
-        !replay.transitions.contains(where: { $0.to >= empty.at - settled })
+      guard clusterState.state(of: node).begin(of: .namingPush) < empty.at - settled,
+        !history.hasChange(on: node, since: empty.at - settled)
       else { continue }
       // An HTTP instance of v2 and v3 may stay on the node that it was registered on (`write-not-forwarded`).
-      let publishers = replay.state.clients.filter {
-        $0.value == .shown && clusterState.names.isConnection($0.key)
-      }
+      let publishers = history.listedConnections(on: node)
       guard !publishers.isEmpty else { continue }
-      agreeing.append((replay.node, Int64(publishers.count)))
+      agreeing += 1
       // The node that holds the connection knows best.
-      let isHolder = publishers.contains { clusterState.isNative($0.key, on: replay.node) }
-      guard
-        isHolder || hadNone && agreeing.count >= 2 && agreeing.count == clusterState.nodeCount - 1
+      let isHolder = publishers.contains { clusterState.isNative($0, on: node) }
+      guard isHolder || hadNone && agreeing >= 2 && agreeing == clusterState.nodeCount - 1
       else { continue }
-      let shown = clusterState.lastList(of: empty.service, on: replay.node)
-      record(empty, replay.node, Int64(publishers.count), shown, clusterState)
+      let shown = clusterState.lastList(of: empty.service, on: node)
+      record(empty, node, Int64(publishers.count), shown, clusterState)
       return
     }
   }

@@ -187,19 +187,8 @@ struct GhostRules: Detector {
 
   /// The nodes that still hold the instance, according to their logs.
   private func holders(_ instance: InstanceID, _ clusterState: ClusterState) -> [NodeID] {
-    let address = clusterState.names.address(instance)
-    let replays = clusterState.replays(clusterState.names.service(instance))
-    // The provider switched to gRPC.
-    for client in replays.flatMap(\.state.clients.keys)
-    where clusterState.names.isConnection(client) {
-      if clusterState.names.ip(client) == clusterState.names.ip(address) { return [] }
-    }
-    return replays.filter { replay in
-      replay.state.instances[instance] != nil
-        || replay.state.clients.keys.contains {
-          !clusterState.names.isConnection($0) && clusterState.names.address($0) == address
-        }
-    }.map(\.node)
+    ServiceHistory(linesOf: clusterState.names.service(instance), clusterState).httpHolders(
+      of: instance)
   }
 
   /// True if the logs of all members cover the period, with no stop, start or membership change.

@@ -216,9 +216,7 @@ package struct OperationRules: Detector {
       theirs.service = other
       theirs.instance = clusterState.names.knownInstance(other, address) ?? .none
       guard !theirs.instance.isNone else { continue }
-      if clusterState.replays(other).contains(where: {
-        $0.held(theirs, at: facts.span.from, clusterState.names)
-      }) {
+      if ServiceHistory(linesOf: other, clusterState).wasHeld(theirs, at: facts.span.from) {
         return CauseAnalysis.SameNameService(
           location: "\(clusterState.names.namespace(other)) / \(clusterState.names.group(other))",
           isSeen: isSeen)

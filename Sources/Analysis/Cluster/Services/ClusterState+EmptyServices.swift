@@ -2,11 +2,6 @@ package import Primitives
 
 // Services that have no available instance.
 extension ClusterState {
-  /// Replays a service up to `moment` on each node that was running at that time.
-  private func running(_ service: ServiceID, at moment: Instant) -> [ServiceReplay] {
-    replays(service, until: moment).filter { isRunning($0.node, at: moment) }
-  }
-
   /// A service that has no available instance on any node.
   package struct EmptyService: Sendable {
     package var service: ServiceID
@@ -46,19 +41,23 @@ extension ClusterState {
   package func emptied(_ service: ServiceID, at moment: Instant) -> EmptyService? {
     let own = viewsOfService[service] ?? []
     let most = views.peakInstanceCount(of: own)
-    return most > 0 && mayBeEmpty(own, at: moment) ? emptied(service, most, at: moment) : nil
+    guard most > 0, mayBeEmpty(own, at: moment) else { return nil }
+    return ServiceHistory(linesOf: service, until: moment, self).emptied(
+      peakCount: most, at: moment)
   }
 
   /// True if any running node has an online instance of the service.
   package func isOffered(_ service: ServiceID) -> Bool {
-    running(service, at: now).contains(where: \.offersAny)
+    ServiceHistory(linesOf: service, until: now, self).isOffered
   }
 
   /// The addresses of the 1.x instances that any node holds at the end of the logs.
   /// - Complexity: a replay of each service
   package func offeredAddresses() -> Set<AddressID> {
-    let all = viewsOfService.keys.flatMap { running($0, at: closing) }
-    return Set(all.flatMap(\.state.instances.keys).map(names.address))
+    let all = viewsOfService.keys.flatMap {
+      ServiceHistory(linesOf: $0, until: closing, self).datumInstances(at: closing)
+    }
+    return Set(all.map(names.address))
   }
 
   /// The service of the same group and name that some node offers in another namespace; nil where there is none.
@@ -73,35 +72,5 @@ extension ClusterState {
   /// services.
   package func changes(of service: ServiceID) -> Int {
     (viewsOfService[service] ?? []).reduce(0) { $0 &+ views.newestRow(Int($1)) }
-  }
-
-  private func emptied(_ service: ServiceID, _ most: Int, at moment: Instant) -> EmptyService? {
-    var last: VisibilityTransition?
-    var hidden = 0
-    let informative = running(service, at: moment).filter { !$0.namesNoPublisher }
-    // Only a complete list reveals instances registered before the logs begin.
-    guard
-      informative.contains(where: {
-        $0.isV1 || $0.state.delivered >= 0
-          || nodes[Int($0.node.rawValue)].isLoggedSinceStart(at: moment)
-      })
-    else { return nil }
-    // Only a list shows whether an instance is offline.
-    let listed = informative.filter { $0.state.delivered >= 0 }
-    for replay in listed.isEmpty ? informative : listed {
-      guard !replay.offersAny, !replay.holdsUnloggedClients else { return nil }
-      hidden = max(
-        hidden, replay.state.clients.count + replay.state.instances.count)
-      if let own = replay.transitions.last(where: { $0.kind == .gone || $0.kind == .hidden }),
-        own.changedAt < last?.changedAt ?? .distantFuture
-      {
-        last = own
-      }
-    }
-    return last.map {
-      EmptyService(
-        service: service, peakCount: most, hidden: hidden, last: $0,
-        nodes: (listed.isEmpty ? informative : listed).map(\.node))
-    }
   }
 }
