@@ -26,7 +26,7 @@ extension ClusterState {
       else { return false }
       let target = operations[id].instance
       if !target.isNone, !leaving.instance.isNone { return target == leaving.instance }
-      let host = target.isNone ? names.ip(operations[id].client) : names.ip(target)
+      let host = operations[id].target.host(names)
       // With NAT, the connection has another IP address than its instance.
       return host == leaving.host || host.isNone || leaving.host.isNone
         || !consumerNamespaces.wasServed(leaving.service, at: host)

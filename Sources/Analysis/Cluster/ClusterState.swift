@@ -170,7 +170,7 @@ package final class ClusterState {
         recordObservation(&event, .add, service: event.service)
         prior.learnFromRegistration(&event, self)
       } else if nodes[node].isNative(event.client) {
-        recent.republished[ClusterState.key(event.client, event.service)] = event.at
+        recent.republished[event.client.key(with: event.service)] = event.at
       }
     case .clientRemove:
       guard !removesNothing(&event) else { break }
@@ -312,17 +312,13 @@ package final class ClusterState {
   /// Makes a last attempt to identify the remaining writes at the end of the input.
   package func finish() { writeIdentifier.finish(self) }
 
-  private static func key(_ client: ClientID, _ service: ServiceID) -> UInt64 {
-    UInt64(client.rawValue) << 32 | UInt64(service.rawValue)
-  }
-
   /// The time at which a gRPC client last registered a service that it already published, according to the node with
   /// its connection.
   ///
   /// The port may have changed (`AbstractClient.addServiceInstance` keeps one instance per service), so the instance is
   /// then unknown.
   package func republished(_ client: ClientID, _ service: ServiceID) -> Instant? {
-    recent.republished[ClusterState.key(client, service)]
+    recent.republished[client.key(with: service)]
   }
 
   func recordObservation(

@@ -348,7 +348,12 @@ extension CauseAnalysis {
   var missedTarget: CandidateCause {
     let name = CandidateCause.Name.operationMissedTarget
     if let miss = operation.miss {
-      let because: Because = miss == .kind ? .otherKind : miss == .twin ? .twin : .otherCluster
+      let because: Because =
+        switch miss {
+        case .kind: .otherKind
+        case .cluster: .otherCluster
+        case .twin: .twin
+        }
       return CandidateCause(name, .proved, because, node: facts.span.node)
     }
     if facts.isApplied { return CandidateCause(name, .ruledOut, .effectSeen) }

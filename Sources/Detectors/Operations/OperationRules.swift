@@ -143,7 +143,7 @@ package struct OperationRules: Detector {
     if let change = weightChange(by: operation, clusterState) { return change }
     guard operation.kind != .update else { return nil }
     // The list that suggested an offline was short only for one subscriber.
-    guard operation.via != .unlogged || operation.kind == .offline || operation.isUnnamedOffline
+    guard operation.isLogged || operation.kind == .offline || operation.isUnnamedOffline
     else { return nil }
     let history = operation.service.isNone ? nil : known.of(operation.service, clusterState)
     guard let facts = OperationFacts(operation, watches[operation.id], history, clusterState) else {
@@ -263,9 +263,7 @@ package struct OperationRules: Detector {
       clusterState.republished($0, operation.service) != nil
     }
     if republished { return true }
-    let ip =
-      operation.instance.isNone
-      ? clusterState.names.ip(operation.client) : clusterState.names.ip(operation.instance)
+    let ip = operation.target.host(clusterState.names)
     return clusterState.named(operation.service, at: ip).count > 1
   }
 

@@ -232,7 +232,7 @@ package struct UnfinishedRequests {
         $0.isShown == true || clusterState.state(of: $0.node).processStart <= span.to
       }
     if reason == .undone, !isProved(reason, operationResult, back) {
-      // What one node logged says nothing about the others if the cause is unknown.
+      // The lines of one node say nothing about the others if the cause is unknown.
       if shown.contains(where: \.isLogged) { open.nodes = shown.filter(\.isLogged).map(\.node) }
       open.isGuess = !operationResult.findings.contains {
         $0.healed == false && $0.verdict >= .likely
@@ -360,8 +360,11 @@ package struct UnfinishedRequests {
   ) -> (UnresolvedIssue.Reason, Instant?) {
     // A failed request removed nothing, so nothing came back.
     if operationResult.operation.status >= 400 { return (.failed, nil) }
-    if let miss = operationResult.operation.miss {
-      return (miss == .kind ? .otherKind : miss == .twin ? .twin : .otherCluster, nil)
+    switch operationResult.operation.miss {
+    case .kind: return (.otherKind, nil)
+    case .cluster: return (.otherCluster, nil)
+    case .twin: return (.twin, nil)
+    case nil: break
     }
     let shown = Set(standings.map(\.node))
     // On a shared host, the node that shows the return may not be the one that certainly lists the instance.

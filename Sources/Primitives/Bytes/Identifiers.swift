@@ -39,6 +39,10 @@ extension DenseID {
   @inlinable @inline(__always) public static var none: Self { Self(0) }
   /// Whether this id represents an absent value.
   @inlinable @inline(__always) public var isNone: Bool { rawValue == 0 }
+  /// A table key with this id in its upper half and `other` in its lower half.
+  @inlinable @inline(__always) public func key(with other: some DenseID) -> UInt64 {
+    UInt64(rawValue) << 32 | UInt64(other.rawValue)
+  }
 }
 
 /// Identifies an interned string, such as an address, a raft group or a user agent.

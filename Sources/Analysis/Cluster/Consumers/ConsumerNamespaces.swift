@@ -19,7 +19,7 @@ package struct ConsumerNamespaces {
   /// The choice for each application and service as logged.
   private var choices: [NodeID: [ServiceID: Choice]] = [:]
 
-  /// What `forget` discarded last for each application.
+  /// The values that `forget` discarded last for each application.
   private var forgotten: [NodeID: (own: String?, choices: [ServiceID: Choice]?)] = [:]
 
   /// Records that a server logged a service, and a provider of it at `host` unless that is none.
@@ -28,7 +28,7 @@ package struct ConsumerNamespaces {
     served.insert(service)
     guard !host.isNone else { return }
     if hostCapacity.hasRoom(count: hosts.count) {
-      hosts.set(Self.key(service, host), 1)
+      hosts.set(service.key(with: host), 1)
     } else if !wasServed(service, at: host) {
       hostCapacity.recordRefusal()
     }
@@ -44,7 +44,7 @@ package struct ConsumerNamespaces {
 
   /// True if a server logged a provider of the service at `host`.
   package func wasServed(_ service: ServiceID, at host: NameID) -> Bool {
-    hosts.find(Self.key(service, host)) != 0
+    hosts.find(service.key(with: host)) != 0
   }
 
   mutating func recordRegistration(_ event: Event, _ names: SymbolTable) {
@@ -95,9 +95,5 @@ package struct ConsumerNamespaces {
     }
     let previous = choices[event.node]?[event.service]?.service ?? event.service
     return Choice(service: candidates.count == 1 ? candidates[0] : previous, isFinal: false)
-  }
-
-  private static func key(_ service: ServiceID, _ host: NameID) -> UInt64 {
-    UInt64(service.rawValue) << 32 | UInt64(host.rawValue)
   }
 }

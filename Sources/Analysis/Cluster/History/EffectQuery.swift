@@ -16,7 +16,11 @@ extension ClusterState {
     }
     if let miss = operation.miss {
       let reason: OperationEffect.Reason =
-        miss == .kind ? .otherKind : miss == .twin ? .twin : .otherCluster
+        switch miss {
+        case .kind: .otherKind
+        case .cluster: .otherCluster
+        case .twin: .twin
+        }
       return servers.map { OperationEffect($0, .unchanged, reason) }
     }
     let service = history ?? ServiceHistory(operation.service, self)
@@ -320,7 +324,7 @@ struct EffectQuery {
       case .appeared, .shownAgain:
         guard operation.kind != .offline || next.basis != .clientLine else { continue }
         // The logs that lack the offline request also lack the online request.
-        if operation.via == .unlogged, next.kind == .shownAgain { return }
+        if !operation.isLogged, next.kind == .shownAgain { return }
         (effect.back, effect.backEnded) = (effect.back ?? next, nil)
       case .hidden, .gone, .bornHidden:
         // The instance may leave and return repeatedly; the last transition counts.

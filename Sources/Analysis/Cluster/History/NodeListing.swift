@@ -12,14 +12,14 @@ struct NodeListing {
     var evidence: [Citation]
     var push: ListingStep.Push?
     var isArrival = false
-    /// What the change shows about the time before it.
+    /// The earlier visibility, as far as the change shows it.
     var before: ServiceView.Visibility?
     /// The time until which the node may still hold an earlier connection of a provider that left.
     var mayBeHeldUntil: Instant?
     var isRestart = false
   }
 
-  /// What the lines show besides the track.
+  /// The facts that the lines show besides the track.
   struct Basis {
     /// True if the lines are 1.x datums, which give the offline state with every change.
     var isDatum = false

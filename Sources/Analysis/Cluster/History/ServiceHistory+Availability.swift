@@ -1,6 +1,6 @@
 import Primitives
 
-// What the state of the nodes and of their logs adds to a history. Charts and `status` show this result.
+// Adds the state of the nodes and of their logs to a history. Charts and `status` show this result.
 extension ServiceHistory {
   /// A node whose logs end this long before the others may have died, or been copied too early.
   private static let maxSilenceMs: Int64 = 20_000
@@ -52,7 +52,7 @@ extension ServiceHistory {
       if muted.log == nil, cluster.nodes[place].end(of: .namingServer) > muted.from + 1_000 {
         continue
       }
-      // What happened meanwhile is not logged afterwards either.
+      // Changes in that period are not logged afterwards either.
       let next = muted.until.flatMap { end in tracks[index].steps.first { $0.from > end }?.from }
       add(.logMuted, from: muted.from, to: next ?? .distantFuture)
     }

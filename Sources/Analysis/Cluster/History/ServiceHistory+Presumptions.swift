@@ -39,7 +39,7 @@ extension ServiceHistory {
     }
   }
 
-  /// The id of the last offline or online that reached the instance.
+  /// The id of the last offline or online that reached the instance; unlike with `isSwitch`, it may have failed.
   private func lastSwitch(of history: InstanceHistory) -> Int? {
     history.writes.last { (id: Int) -> Bool in
       let kind = cluster.operations[id].kind

@@ -115,10 +115,7 @@ package final class ServiceHistory {
     return writes.named.filter { self.host(ofWrite: $0) == host }
   }
 
-  private func host(ofWrite id: Int) -> NameID {
-    let target = cluster.operations[id].instance
-    return target.isNone ? names.ip(cluster.operations[id].client) : names.ip(target)
-  }
+  private func host(ofWrite id: Int) -> NameID { cluster.operations[id].target.host(names) }
 
   /// The hosts of the instances that a retained line adds, removes, hides or shows.
   package var changedHosts: IDMap<NameID, Bool> {

@@ -82,7 +82,7 @@ struct HiddenWrite {
     }
     let all = candidates(kind, found.service, found.clients, found.evidence)
     if all.count == 1, !hasRivals, !found.hasUnloggedClients,
-      kind == .offline || operation.via != .unlogged
+      kind == .offline || operation.isLogged
     {
       operations.identify(
         operation.id, kind: kind, service: found.service, instance: all[0].instance,
@@ -94,7 +94,7 @@ struct HiddenWrite {
     if !all.isEmpty {
       operations[operation.id].candidates = Array(all.prefix(Self.maxCandidates))
     }
-    if kind == .offline, !hasRivals, found.hasUnloggedClients || operation.via == .unlogged,
+    if kind == .offline, !hasRivals, found.hasUnloggedClients || !operation.isLogged,
       !operation.hidesOne
     {
       cluster.listSizes.recordUnnamedOffline(operation.id, of: found.service)

@@ -97,6 +97,10 @@ package struct Operation: Sendable {
     let client: ClientID
     let isFromConnection: Bool
 
+    package func host(_ names: SymbolTable) -> NameID {
+      instance.isNone ? names.ip(client) : names.ip(instance)
+    }
+
     /// True if `client` publishes this target.
     func isPublished(by client: ClientID, _ names: SymbolTable) -> Bool {
       guard !instance.isNone else {
@@ -131,6 +135,9 @@ package struct Operation: Sendable {
   package var isImplicitOnline: Bool {
     kind == .online && opener.flags.intersection([.enabled, .bodyHidden]).isEmpty
   }
+
+  /// False if only lists show the operation, and no line its request.
+  package var isLogged: Bool { via != .unlogged }
 
   /// True for a successful offline or online.
   var isSwitch: Bool { status < 400 && miss == nil && (kind == .offline || kind == .online) }

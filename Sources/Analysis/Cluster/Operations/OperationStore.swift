@@ -43,7 +43,9 @@ package final class OperationStore {
 
   @inline(never)
   private func positionOfOld(_ id: Int) -> Int {
-    min(all.partitioningIndex { $0.id >= id }, all.count - 1)
+    let position = min(all.partitioningIndex { $0.id >= id }, all.count - 1)
+    assert(all[position].id == id, "operation \(id) was dropped")
+    return position
   }
 
   /// The fields needed to collect an operation's heartbeats, without copying it; nil if no rule needs them.

@@ -53,8 +53,7 @@ package struct ClientVisibilityMap: Sendable {
 
   /// The clients that publish the target of an operation.
   package func publishers(of target: Operation.Target, _ names: SymbolTable) -> [ClientID] {
-    let host = target.instance.isNone ? names.ip(target.client) : names.ip(target.instance)
-    return keys(at: host, names).filter { target.isPublished(by: $0, names) }
+    keys(at: target.host(names), names).filter { target.isPublished(by: $0, names) }
   }
 
   /// Number of clients with the given visibility.

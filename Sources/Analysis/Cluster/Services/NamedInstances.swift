@@ -26,7 +26,7 @@ struct NamedInstances {
       previousAtHost += repeatElement(.none, count: lastUses.count - previousAtHost.count)
     }
     if lastUses[index] == Self.unnamed {
-      let key = Self.key(names.service(instance), names.ip(instance))
+      let key = names.service(instance).key(with: names.ip(instance))
       previousAtHost[index] = InstanceID(newestAtHost.find(key))
       newestAtHost.set(key, instance.rawValue)
     }
@@ -39,16 +39,12 @@ struct NamedInstances {
   /// The instances of a service at a host, in the order in which they were named.
   func of(_ service: ServiceID, at host: NameID) -> [InstanceID] {
     var found: [InstanceID] = []
-    var instance = host.isNone ? .none : InstanceID(newestAtHost.find(Self.key(service, host)))
+    var instance = host.isNone ? .none : InstanceID(newestAtHost.find(service.key(with: host)))
     while !instance.isNone {
       if !isForgotten(instance) { found.append(instance) }
       instance = previousAtHost[Int(instance.rawValue)]
     }
     return found.count > 1 ? found.reversed() : found
-  }
-
-  private static func key(_ service: ServiceID, _ host: NameID) -> UInt64 {
-    UInt64(service.rawValue) << 32 | UInt64(host.rawValue)
   }
 
   func isForgotten(_ instance: InstanceID) -> Bool {

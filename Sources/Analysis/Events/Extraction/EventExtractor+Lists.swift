@@ -18,11 +18,13 @@ extension EventExtractor {
     let old = lists[made.service]
     made.b = old == nil ? 1 : 0
     let before = Set(old ?? [])
+    var removed: Set<AddressID> = []
+    for one in pendingRemovals
+    where names.serviceName(names.service(one)) == names.serviceName(made.service) {
+      removed.insert(names.address(one))
+    }
     for address in fresh {
-      let stays = pendingRemovals.contains {
-        names.address($0) == address
-          && names.serviceName(names.service($0)) == names.serviceName(made.service)
-      }
+      let stays = removed.contains(address)
       guard stays || !before.contains(address) else { continue }
       (made.instance, made.c) = (names.instance(made.service, address), stays ? 1 : 0)
       events.append(made)

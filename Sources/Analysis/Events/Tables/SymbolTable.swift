@@ -176,7 +176,7 @@ package final class SymbolTable {
   /// The cluster is not part of its identity; the most recently logged one is kept.
   package func instance(_ service: ServiceID, _ address: AddressID) -> InstanceID {
     guard !service.isNone, !address.isNone else { return .none }
-    let key = UInt64(service.rawValue) << 32 | UInt64(address.rawValue)
+    let key = service.key(with: address)
     let known = instances.find(key)
     if known != 0 { return InstanceID(known) }
     let id = InstanceID(UInt32(instanceParts.count))
@@ -223,7 +223,7 @@ package final class SymbolTable {
   }
   /// Returns the instance of `service` at `address`, or nil if it has never been seen.
   package func knownInstance(_ service: ServiceID, _ address: AddressID) -> InstanceID? {
-    let known = instances.find(UInt64(service.rawValue) << 32 | UInt64(address.rawValue))
+    let known = instances.find(service.key(with: address))
     return known == 0 ? nil : InstanceID(known)
   }
 

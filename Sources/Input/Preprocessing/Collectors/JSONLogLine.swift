@@ -164,7 +164,8 @@ package struct JSONLogLine: Sendable {
   private mutating func descend(
     _ object: ArraySlice<UInt8>, _ at: Int, _ name: String, _ depth: Int
   ) {
-    guard depth < JSONLogLine.maxFieldDepth, let end = JSONLineReader.valueEnd(object, at: at) else {
+    guard depth < JSONLogLine.maxFieldDepth, let end = JSONLineReader.valueEnd(object, at: at)
+    else {
       return
     }
     _ = parseFields(object[at..<end], name: name, depth: depth + 1)
