@@ -8,7 +8,7 @@ package import Reports
 package final class AlertDispatcher {
   private let receiverStates: [ReceiverState]
   /// Reports a delivery problem to the operator.
-  private let remark: (Report.Text) -> Void
+  private let remark: (Message) -> Void
   /// True if the persistent state has changed since the caller last reset this flag.
   package var isChanged = false
 
@@ -26,14 +26,14 @@ package final class AlertDispatcher {
     /// Ids of the ongoing findings sent to this receiver; their resolution is sent regardless of severity.
     var open: Set<String> = []
     /// The last delivery error, stored so that it is reported only once.
-    var lastError: Report.Text?
+    var lastError: Message?
 
     init(_ receiver: AlertReceiver) {
       feed = receiver.resendsActiveAlerts ? AlertmanagerOutbox(receiver) : AlertQueue(receiver)
     }
   }
 
-  package init(_ receivers: [AlertReceiver], remark: @escaping (Report.Text) -> Void) {
+  package init(_ receivers: [AlertReceiver], remark: @escaping (Message) -> Void) {
     self.remark = remark
     receiverStates = receivers.map { ReceiverState($0) }
   }
@@ -126,12 +126,11 @@ package final class AlertDispatcher {
         child.terminate()
         state.child = nil
         _ = state.feed.recordOutcome(
-          isLeft ? .delivered : .later(WordingAlert.noAnswer.filled([:])), now: now)
+          isLeft ? .delivered : .later(WordingAlert.noAnswer.message), now: now)
       }
       let waiting = state.feed.waiting
       guard waiting > 0, !isKept else { continue }
-      let places = ["name": state.receiver.name, "count": String(waiting)]
-      remark(WordingAlert.droppedAtEnd.filled(places))
+      remark(WordingAlert.droppedAtEnd(count: waiting, name: state.receiver.name).message)
     }
   }
 
@@ -149,7 +148,7 @@ package final class AlertDispatcher {
           Curl.commandLine, input: request.configuration, .answer)
       }
     } catch {
-      recordOutcome(state, .later(WordingAlert.noStart.filled([:])), now)
+      recordOutcome(state, .later(WordingAlert.noStart.message), now)
     }
   }
 
@@ -166,14 +165,14 @@ package final class AlertDispatcher {
     } else if now - state.started > AlertDispatcher.commandTimeoutMs {
       child.terminate()
       state.child = nil
-      recordOutcome(state, .later(WordingAlert.noAnswer.filled([:])), now)
+      recordOutcome(state, .later(WordingAlert.noAnswer.message), now)
     }
   }
 
   private func recordOutcome(_ state: ReceiverState, _ outcome: DeliveryOutcome, _ now: Int64) {
     let dropped = state.feed.recordOutcome(outcome, now: now)
     isChanged = true
-    let reason: Report.Text
+    let reason: Message
     switch outcome {
     case .delivered:
       state.lastError = nil
@@ -182,9 +181,12 @@ package final class AlertDispatcher {
     }
     guard state.lastError != reason else { return }
     state.lastError = reason
-    let wording = dropped > 0 ? WordingAlert.refused : .notDelivered
-    let (name, count) = (Report.Text(state.receiver.name), Report.Text(String(dropped)))
-    remark(Wording.fill(wording.text, ["name": name, "count": count, "reason": reason]))
+    let name = state.receiver.name
+    let wording: WordingAlert =
+      dropped > 0
+      ? .refused(count: dropped, name: name, reason: reason)
+      : .notDelivered(name: name, reason: reason)
+    remark(wording.message)
   }
 
   /// The state to persist across restarts, as one state file section per receiver.

@@ -134,7 +134,7 @@ struct AlertmanagerOutbox: AlertOutbox {
       lastRound = now
       for index in alerts.indices { alerts[index].isSent = false }
     }
-    var writer = JsonWriter()
+    var writer = JSONWriter(.verbatim)
     var numbers: [Int] = []
     writer.beginArray()
     for alert in alerts where !alert.isSent {
@@ -169,7 +169,7 @@ struct AlertmanagerOutbox: AlertOutbox {
     return isRefused ? numbers.count : 0
   }
 
-  private func write(_ alert: Alert, _ wall: Int64, to writer: inout JsonWriter) {
+  private func write(_ alert: Alert, _ wall: Int64, to writer: inout JSONWriter) {
     let change = alert.change
     writer.beginObject()
     writer.object("labels") {
@@ -197,7 +197,7 @@ struct AlertmanagerOutbox: AlertOutbox {
     writer.endObject()
   }
 
-  private func write(leftOut: Int, _ wall: Int64, to writer: inout JsonWriter) {
+  private func write(leftOut: Int, _ wall: Int64, to writer: inout JSONWriter) {
     writer.beginObject()
     writer.object("labels") {
       $0.member("alertname", "nacos-left-out")
@@ -205,7 +205,7 @@ struct AlertmanagerOutbox: AlertOutbox {
       $0.member("cluster", receiver.title)
     }
     writer.object("annotations") {
-      $0.member("summary", WordingAlert.leftOut(receiver.language, ["count": String(leftOut)]))
+      $0.member("summary", WordingAlert.leftOut(count: leftOut).text(in: receiver.language))
     }
     writer.member("startsAt", RFC3339.text(wall))
     writer.member("endsAt", RFC3339.text(wall + AlertmanagerOutbox.gracePeriodMs))

@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 internal import Reports
 
 /// A chat summary of many changes: counts by severity, then a few examples, worst first.
@@ -53,9 +53,9 @@ struct ChatText {
       lines += example
     }
     if listedCount < settled.count {
-      lines.append(WordingAlert.rest(language, ["count": String(settled.count - listedCount)]))
+      lines.append(WordingAlert.rest(count: settled.count - listedCount).text(in: language))
     }
-    if leftOut > 0 { lines.append(WordingAlert.leftOut(language, ["count": String(leftOut)])) }
+    if leftOut > 0 { lines.append(WordingAlert.leftOut(count: leftOut).text(in: language)) }
     if let allClear { lines.append("\(Self.time(of: allClear)) \(language.pick(allClear.title))") }
     self.lines = lines
   }
@@ -81,7 +81,7 @@ struct ChatText {
         latest.kind = kind
         return latest
       }
-      if result[place]?.advice.en.isEmpty == true { result[place]?.advice = before.advice }
+      if result[place]?.advice.isEmpty == true { result[place]?.advice = before.advice }
     }
     return result.compactMap(\.self)
   }
@@ -95,58 +95,51 @@ struct ChatText {
 
   private static func counts(_ changes: [AlertChange], _ language: Language) -> [String] {
     let bad = changes.filter(\.isFiring)
-    var counts = Report.Severity.allCases.reversed().compactMap { severity -> String? in
+    var counts = Report.Severity.allCases.reversed().compactMap { severity -> WordingAlert? in
       let count = bad.count { $0.severity == severity }
-      let word = language.pick(severity.text)
-      return count == 0
-        ? nil : WordingAlert.severityCount(language, ["count": String(count), "severity": word])
+      return count == 0 ? nil : .severityCount(count: count, severity: severity)
     }
-    for (kind, words) in [
-      (FindingChange.healed, WordingAlert.healedCount), (.takenBack, .takenBackCount),
-    ] {
-      let count = changes.count { $0.kind == kind }
-      if count > 0 { counts.append(words(language, ["count": String(count)])) }
-    }
-    return counts
+    let healed = changes.count { $0.kind == .healed }
+    let takenBack = changes.count { $0.kind == .takenBack }
+    if healed > 0 { counts.append(.healedCount(count: healed)) }
+    if takenBack > 0 { counts.append(.takenBackCount(count: takenBack)) }
+    return counts.map { $0.text(in: language) }
   }
 
   private static func lines(
-    of group: [AlertChange], summary: Report.Text?, _ language: Language,
+    of group: [AlertChange], summary: Bilingual?, _ language: Language,
     _ escape: (String) -> String
   ) -> [String] {
     let change = group[0]
-    let severity = language.pick(change.severity.text).uppercased()
-    var word = "\(severity) \(language.pick(change.kind.text))"
-    if change.kind == .new, change.isOver == true {
-      word += language == .zh ? "（已恢复）" : " (over)"
-    }
-    func clean(_ text: Report.Text) -> String {
+    let severity = change.severity.message.text(in: language).transformed { $0.uppercased() }
+    let label: InputText = "\(severity) \(change.kind.message.text(in: language))"
+    let isOver = change.kind == .new && change.isOver == true
+    let word = isOver ? WordingAlert.over(change: label).message : label.message
+    func clean(_ text: Bilingual) -> String {
       escape(language.pick(text).clipped(to: maxTextLength))
     }
     var line = WordingAlert.example(
-      language, ["change": word, "time": time(of: change), "title": clean(change.title)])
+      change: word, time: time(of: change), title: clean(change.title)
+    ).text(in: language)
     if group.count > 1 {
-      line += WordingAlert.alike(language, ["count": String(group.count - 1)])
+      line += WordingAlert.alike(count: group.count - 1).text(in: language)
     }
     var lines = [line]
     let paragraph = summary.map { language.pick($0).clipped(to: maxSummaryLength) } ?? ""
     if !paragraph.isEmpty {
-      lines.append(WordingAlert.summary(language, ["summary": escape(paragraph)]))
+      lines.append(WordingAlert.summary(summary: escape(paragraph)).text(in: language))
     }
     let advice = language.pick(change.advice)
     if !advice.isEmpty, !paragraph.hasSuffix(advice) {
-      lines.append(WordingAlert.advice(language, ["advice": clean(change.advice)]))
+      lines.append(WordingAlert.advice(advice: clean(change.advice)).text(in: language))
     }
     return lines
   }
 }
 
 extension WordingAlert {
-  func callAsFunction(_ language: Language, _ places: [String: String] = [:]) -> String {
-    MessageTemplate.text(language.pick(text), places)
-  }
+  /// The arguments are codes, counts and the texts of an `AlertChange`, which are redacted and may be escaped.
+  package var text: Bilingual { Redactor.verbatim.both(message) }
 
-  func filled(_ places: [String: String]) -> Report.Text {
-    Wording.fill(text, places.mapValues { Report.Text($0) })
-  }
+  func text(in language: Language) -> String { language.pick(text) }
 }

@@ -1,5 +1,3 @@
-package import Reports
-
 /// The command line, quoting and error messages for `curl`, which reads each request from standard input.
 package enum Curl {
   /// The curl command line.
@@ -25,15 +23,13 @@ package enum Curl {
   /// The message for a curl exit status.
   ///
   /// Source: curl(1), "exit codes".
-  package static func failure(_ status: Int32) -> Report.Text {
-    let wording: WordingAlert =
-      switch status {
-      case 5, 6: .noHost
-      case 7, 52, 56: .noConnection
-      case 28: .noAnswer
-      case 35, 51, 53, 54, 58, 59, 60, 66, 77, 80, 82, 83, 90, 91: .noCertificate
-      default: .curlFailed
-      }
-    return wording.filled(["code": String(status)])
+  package static func failure(_ status: Int32) -> WordingAlert {
+    switch status {
+    case 5, 6: .noHost
+    case 7, 52, 56: .noConnection
+    case 28: .noAnswer
+    case 35, 51, 53, 54, 58, 59, 60, 66, 77, 80, 82, 83, 90, 91: .noCertificate
+    default: .curlFailed(code: Int(status))
+    }
   }
 }

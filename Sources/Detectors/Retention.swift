@@ -47,7 +47,7 @@ package struct Retention: Sendable {
     let findings = assessment.triage.findings.filter(shows)
     for finding in findings {
       let isOpen = finding.isOpen(clusterState)
-      if isOpen, finding.rule.card.topic == .instance { starts.append(finding.began) }
+      if isOpen, finding.rule.descriptor.topic == .instance { starts.append(finding.began) }
       if isOpen || finding.ended >= horizon { next.keep(finding) }
     }
     let problems = assessment.problems.filter { problem in
@@ -116,8 +116,18 @@ extension Finding {
     if let disposition { return disposition.isTask }
     if let healed { return !healed }
     guard severity >= .warning,
-      rule.card.isStanding || rule.card.topic == .nodes || rule.card.topic == .logs
+      rule.descriptor.isStanding || rule.descriptor.topic == .nodes
+        || rule.descriptor.topic == .logs
     else { return false }
     return subject.instance.isNone || clusterState.isInUse(subject.instance)
+  }
+}
+
+extension Array {
+  /// Removes elements, and returns the new index of each remaining one by its old index.
+  mutating func removeAndRenumber(where isDropped: (Element) -> Bool) -> [Int: Int] {
+    let kept = indices.filter { !isDropped(self[$0]) }
+    self = kept.map { self[$0] }
+    return Dictionary(uniqueKeysWithValues: zip(kept, 0...))
   }
 }

@@ -1,4 +1,5 @@
 import CSQLite
+package import Primitives
 package import Reports
 
 /// Writes events to an SQLite file (docs/events.md has the schema).
@@ -55,16 +56,16 @@ package final class EventDatabase {
 
   /// Appends an event.
   /// - Throws: `Failure`, for example if the disk is full.
-  package func write(_ row: EventRow, _ options: RenderOptions) throws(Failure) {
-    try insert(EventColumns.values(Redacted(row, options)))
+  package func write(_ row: EventRow, _ redactor: Redactor) throws(Failure) {
+    try insert(EventColumns.values(row, redactor))
     rows += 1
     if rows % EventDatabase.batch == 0 { try run("COMMIT; BEGIN") }
   }
 
   /// Writes the pattern descriptions, creates the indexes and closes the file.
-  package func finish(patterns: [(id: String, en: String, zh: String)]) throws(Failure) {
+  package func finish(patterns: [(id: String, says: Bilingual)]) throws(Failure) {
     try prepare("INSERT INTO pattern VALUES(?,?,?)")
-    for (id, en, zh) in patterns { try insert([.text(id), .text(en), .text(zh)]) }
+    for (id, says) in patterns { try insert([.text(id), .text(says.en), .text(says.zh)]) }
     for index in EventDatabase.indexes { try run(index) }
     try run("COMMIT")
     close()

@@ -1,5 +1,5 @@
 package import Analysis
-import Primitives
+package import Primitives
 package import Reports
 
 /// An event for export, with its time and its location in the logs.
@@ -12,9 +12,9 @@ package struct EventRow: Sendable {
   package var written: Int64
   /// Minutes by which the node's time zone is east of UTC.
   package var zoneMinutes: Int
-  package var node = ""
+  package var node: InputText = ""
   package var log = ""
-  package var file = ""
+  package var file: InputText = ""
   /// The 1-based number of the record's first line.
   package var line = 0
   /// The record's byte offset in the uncompressed file.
@@ -33,14 +33,6 @@ package struct EventRow: Sendable {
   }
 }
 
-extension EventRow: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    node.mapTexts(change)
-    file.mapTexts(change)
-    facts.mapTexts(change)
-  }
-}
-
 /// A text format for exporting events, one per line.
 package enum EventTextFormat: String, Sendable {
   /// JSON Lines, following schema/nacoscope.event-1.schema.json.
@@ -53,13 +45,12 @@ package enum EventTextFormat: String, Sendable {
     self == .csv ? Array((EventColumns.names.joined(separator: ",") + "\r\n").utf8) : []
   }
 
-  package func bytes(_ row: EventRow, _ options: RenderOptions) -> [UInt8] {
-    let row = Redacted(row, options)
-    return self == .csv ? EventTextFormat.line(row) : EventTextFormat.object(row)
+  package func bytes(_ row: EventRow, _ redactor: Redactor) -> [UInt8] {
+    self == .csv ? EventTextFormat.line(row, redactor) : EventTextFormat.object(row, redactor)
   }
 
-  private static func line(_ row: Redacted<EventRow>) -> [UInt8] {
-    let cells = EventColumns.values(row).map { value in
+  private static func line(_ row: EventRow, _ redactor: Redactor) -> [UInt8] {
+    let cells = EventColumns.values(row, redactor).map { value in
       switch value {
       case .text(let text): Escaping.csv(text)
       case .number(let number): String(number)
@@ -69,9 +60,8 @@ package enum EventTextFormat: String, Sendable {
     return Array((cells.joined(separator: ",") + "\r\n").utf8)
   }
 
-  private static func object(_ outgoing: Redacted<EventRow>) -> [UInt8] {
-    let row = outgoing.value
-    return JsonWriter.document("nacoscope.event/1", openDepth: 0) { json in
+  private static func object(_ row: EventRow, _ redactor: Redactor) -> [UInt8] {
+    JSONWriter.document("nacoscope.event/1", redactor, openDepth: 0) { json in
       json.member("at", RFC3339.text(row.at))
       json.object("clock", row.bound) { json, bound in
         json.member("lowMs", bound.low)
@@ -85,7 +75,7 @@ package enum EventTextFormat: String, Sendable {
       json.member("offset", row.offset)
       json.member("length", row.length)
       json.member("pattern", row.pattern)
-      EventJSON.members(outgoing.part(\.facts), &json)
+      EventJSON.members(row.facts, &json)
     }
   }
 }
@@ -107,20 +97,20 @@ package enum EventColumns {
   static let numbers: Set<String> = ["at_ms", "low_ms", "high_ms", "line", "offset", "length"]
 
   /// The event's values in the order of `names`, with control characters escaped.
-  static func values(_ outgoing: Redacted<EventRow>) -> [Value] {
-    let row = outgoing.value
+  static func values(_ row: EventRow, _ redactor: Redactor) -> [Value] {
     func text(_ text: String?) -> Value { text.map { .text(Escaping.visible($0)) } ?? .null }
-    var json = JsonWriter()
-    EventJSON.fields(outgoing.part(\.facts), &json)
+    func input(_ value: InputText?) -> Value { text(value.map { redactor($0) }) }
+    var json = JSONWriter(redactor)
+    EventJSON.fields(row.facts, &json)
     let facts = row.facts
     return [
       .text(RFC3339.text(row.at)), .number(row.at),
       row.bound.map { .number(Int64($0.low)) } ?? .null,
       row.bound.map { .number(Int64($0.high)) } ?? .null,
-      .text(row.writtenText), text(row.node), text(row.log), text(row.file),
+      .text(row.writtenText), input(row.node), text(row.log), input(row.file),
       .number(Int64(row.line)), .number(row.offset), .number(Int64(row.length)),
-      text(facts.kind), text(row.pattern), text(facts.namespace), text(facts.group),
-      text(facts.service), text(facts.cluster), text(facts.instance), text(facts.client),
+      text(facts.kind), text(row.pattern), input(facts.namespace), input(facts.group),
+      input(facts.service), input(facts.cluster), input(facts.instance), input(facts.client),
       text(facts.flags.joined(separator: " ")), .text(Escaping.visible(json.text)),
     ]
   }

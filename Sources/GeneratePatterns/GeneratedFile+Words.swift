@@ -2,61 +2,8 @@ import Analysis
 import Detectors
 import Primitives
 
-// Generates the Swift sources for the texts of rules, causes, node problems, events, reports and messages.
+// Generates the Swift sources for the texts of causes, node problems, events, reports and messages.
 extension GeneratedFile {
-  /// Generates the rule texts from the files in patterns/rules.
-  /// - Throws: The first error in the files, with its location.
-  static func rules(of files: [(name: String, text: String)]) throws -> GeneratedFile {
-    var texts: [Rule: RuleTexts] = [:]
-    for (name, text) in files {
-      let file = try YamlFile(name: name, text: text)
-      try file.check(file.root, Rule.allCases.map(\.rawValue))
-      for entry in file.root.entries ?? [] {
-        guard let rule = Rule(rawValue: entry.key) else { continue }
-        guard texts[rule] == nil else {
-          throw GenerationError(
-            description: "\(name):\(entry.line): another file has '\(entry.key)' already")
-        }
-        texts[rule] = try RuleTexts(entry.value, of: rule.card, file)
-      }
-    }
-    var text = head("the files under patterns/rules/", "extension RuleTexts {")
-    text += "  /// The texts of a rule, from patterns/rules.\n"
-    text += "  static func of(_ rule: Rule) -> RuleTexts {\n    switch rule.rawValue {\n"
-    for rule in Rule.allCases {
-      guard let says = texts[rule] else {
-        throw GenerationError(description: "patterns/rules: there is no '\(rule.rawValue)'")
-      }
-      text +=
-        "    case \(quoted(rule.rawValue)):\n      return \(literal(says, rule.card.variants))\n"
-    }
-    text += "    default: return RuleTexts()\n    }\n  }\n}\n"
-    return GeneratedFile(path: "Sources/Detectors/RuleTexts+Generated.swift", text: text)
-  }
-
-  private static func literal(_ texts: RuleTexts, _ variants: [String]) -> String {
-    let words = variants.compactMap { variant in
-      texts.words[variant].map {
-        """
-        \(quoted(variant)): RuleWords(
-        title: \(literal($0.title)),
-        text: \(literal($0.text)),
-        advice: [\(lines($0.advice.map(literal)))])
-        """
-      }
-    }
-    let limits = texts.limits.sorted { $0.key < $1.key }
-      .map { "\(quoted($0.key)): \(literal($0.value))" }
-    return """
-      RuleTexts(
-      summary: \(literal(texts.summary)),
-      words: [\(lines(words))],
-      falsePositives: [\(lines(texts.falsePositives.map(literal)))],
-      limits: [\(limits.isEmpty ? ":" : lines(limits))],
-      references: [\(lines(texts.references.map(quoted)))])
-      """
-  }
-
   /// Generates the enum of verdict reasons from patterns/words/causes.yml.
   static func reasons(of file: (name: String, text: String)) throws -> GeneratedFile {
     let reasons = try YamlFile(name: file.name, text: file.text).root["Because"]?.entries ?? []
@@ -91,34 +38,11 @@ extension GeneratedFile {
     case "patterns/words/requests.yml": return try messages(reader, in: "Explaining", primitives)
     case "patterns/words/receivers.yml": return try messages(reader, in: "Alerts", primitives)
     case "patterns/words/command-line.yml": return try commandLine(reader)
-    case "patterns/words/disturbances.yml": return try disturbances(reader)
+    case "patterns/words/node-problems.yml": return try problems(reader, as: "WordingNodeProblem")
+    case "patterns/words/issues.yml": return try problems(reader, as: "WordingIssue")
     case "patterns/words/events.yml": return try events(reader)
     default: throw GenerationError(description: "\(file.name): nothing is made of this file")
     }
-  }
-
-  /// Generates, for each YAML section, a new enum or an extension of an existing one that maps each case to its text.
-  private static func topics(
-    _ reader: BilingualTextReader, in folder: String, _ imports: String, as name: String = "Wording"
-  ) throws(YamlFileError) -> GeneratedFile {
-    var text = head(reader.file.name, imports)
-    for topic in reader.file.root.entries ?? [] {
-      let cases = topic.value.entries ?? []
-      if topic.key.hasPrefix("Wording") {
-        let names = cases.map { "`\($0.key)`" }.joined(separator: ", ")
-        text +=
-          "\npackage enum \(topic.key): String, CaseIterable, LocalizedMessage {\n  case \(names)\n\n"
-      } else {
-        text += "\nextension \(topic.key): LocalizedMessage {\n"
-      }
-      text += "  package var text: Report.Text {\n    switch self {\n"
-      for one in cases {
-        let says = try reader.text(one.key, in: topic.value)
-        text += "    case .`\(one.key)`: return Report.Text(\(literal(says)))\n"
-      }
-      text += "    }\n  }\n}\n"
-    }
-    return GeneratedFile(path: "Sources/\(folder)/\(name)+Generated.swift", text: text)
   }
 
   /// Generates an enum per YAML section with a member per text; placeholders become parameters, so the compiler catches
@@ -182,7 +106,7 @@ extension GeneratedFile {
     }
     let commands = try file.entries(of: file.value("commands", in: root))
     let names = Set(commands.map { String($0.key.prefix { $0 != " " }) }).sorted()
-    var text = head(file.name, "extension CommandTable {")
+    var text = head(file.name, "import Primitives\n\nextension CommandTable {")
     text += "  package static let nacoscope = CommandTable(commands: [\n"
     for (name, node) in commands.map({ ($0.key, $0.value) }) {
       try file.check(node, ["operands", "least", "most", "formats", "examples", "says", "details"])
@@ -190,7 +114,7 @@ extension GeneratedFile {
         CommandSpec(words: \(list(name.split(separator: " ").map(String.init))),
         operands: \(quoted(node["operands"]?.text ?? "")), count: \(range(node)),
         says: \(literal(try reader.text(file.value("says", in: node)))),
-        details: \(literal(try node["details"].map(reader.text) ?? ("", ""))),
+        details: \(literal(try node["details"].map(reader.text) ?? Bilingual(""))),
         formats: \(list(texts(node["formats"]))), examples: \(list(texts(node["examples"])))),\n
         """
     }
@@ -219,29 +143,11 @@ extension GeneratedFile {
       text: text + "], synonyms: [\(lines(synonyms))])\n}\n")
   }
 
-  private static func disturbances(_ reader: BilingualTextReader) throws(YamlFileError)
-    -> GeneratedFile
-  {
-    let root = reader.file.root
-    var text = head("patterns/words/disturbances.yml", "extension Wording.ProblemTexts {")
-    for entry in root.entries ?? [] {
-      try reader.file.check(entry.value, ["title", "text", "many", "manyAdvice", "advice"])
-      text += "  static var \(entry.key): Self {\n    Self(\n"
-      for key in ["title", "text", "many", "manyAdvice"] where entry.value[key] != nil {
-        let says = try reader.text(key, in: entry.value, of: root)
-        text += "\(key): Report.Text(\(literal(says))),\n"
-      }
-      let advice = try reader.advice(in: entry.value, of: root)
-      text += "advice: [\(lines(advice.map { "Report.Text(\(literal($0)))" }))])\n  }\n"
-    }
-    return GeneratedFile(
-      path: "Sources/Reports/ProblemTexts+Generated.swift", text: text + "}\n")
-  }
-
   private static func events(_ reader: BilingualTextReader) throws(YamlFileError) -> GeneratedFile {
     let root = reader.file.root
     try reader.file.check(root, EventKind.allCases.map(\.rawValue))
-    var text = head("patterns/words/events.yml", "import Analysis\n\nextension EventMeaning {")
+    var text = head(
+      "patterns/words/events.yml", "import Analysis\nimport Primitives\n\nextension EventMeaning {")
     text +=
       "  /// The meaning of an event kind; nil for kinds that no pattern produces.\n"
     text += "  static func words(of kind: EventKind) -> EventMeaning? {\n    switch kind {\n"
@@ -268,15 +174,15 @@ extension GeneratedFile {
     """
   }
 
-  private static func lines(_ items: [String]) -> String {
+  static func lines(_ items: [String]) -> String {
     items.map { "\n\($0)," }.joined()
   }
 
-  private static func literal(_ text: Bilingual) -> String {
-    "(\(quoted(text.en)), \(quoted(text.zh)))"
+  static func literal(_ text: Bilingual) -> String {
+    "Bilingual(\(quoted(text.en)), \(quoted(text.zh)))"
   }
 
-  private static func quoted(_ text: String) -> String {
+  static func quoted(_ text: String) -> String {
     "\""
       + text.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
       .replacing("\n", with: "\\n") + "\""

@@ -313,13 +313,13 @@ package struct BatchRun {
   ///
   /// Lines whose `file:line` is in the given set are skipped.
   private func searchedRows(
-    _ subject: TraceSubject, excluding listed: Set<String>
+    _ subject: TraceSubject, excluding listed: Set<InputText>
   ) -> [Report.TraceRow] {
     var search = TraceSearch(subject: subject, window: plan.window, listedLocations: listed)
     for source in sources {
       var row = Report.TraceRow()
-      row.node = nodeNames[Int(source.run.node.rawValue)]
-      row.log = source.run.kind.name
+      row.node = InputText(nodeNames[Int(source.run.node.rawValue)])
+      row.log = InputText(source.run.kind.name)
       search.scan(
         source.stream, row,
         zoneMinutes: analyzer.timeline.zones(of: source.run.node).last?.minutes ?? 0,
@@ -349,14 +349,14 @@ package struct BatchRun {
         ReportFacts.Source(
           $0.run, files: $0.stream.files, role: analyzer.clusterState.role(of: $0.run.node))
       },
-      troubles: discovery.errors, skipped: discovery.skipped, duplicates: discovery.duplicates,
+      errors: discovery.errors, skipped: discovery.skipped, duplicates: discovery.duplicates,
       analyzer: analyzer, countsSkipped: true, savedLists: transcripts.map(\.path))
     var report = facts.report(texts())
     let until = facts.instant(plan.until)?.milliseconds
     if !transcripts.isEmpty { report.merge(transcripts, until: until) }
     report.merge(storedAnswers: registries, until: until, withFindings: plan.reportsDifferences)
     if hasLists { report.status = plan.status.flatMap { report.status?.selecting($0) } }
-    report.clusters = discovery.clusters
+    report.clusters = discovery.clusters.map { $0.map { InputText($0) } }
     return report
   }
 }

@@ -1,15 +1,15 @@
 package import Analysis
 import EmbeddedPatterns
 import Input
-package import Primitives
+import Primitives
 
 /// Loads the built-in patterns and those of `--patterns` directories.
 ///
 /// A later pattern replaces an earlier one if it sets `override: true`.
 package enum PatternLoading {
   package enum Failure: Error {
-    /// A directory that cannot be listed, with the reason.
-    case directory(String, Bilingual)
+    case unlisted(directory: String)
+    case unreadable(file: String)
     case file(PatternFileError)
   }
 
@@ -66,7 +66,7 @@ package enum PatternLoading {
     in directory: String
   ) throws(Failure) -> [(name: String, bytes: [UInt8])] {
     guard let names = SmallFile.names(in: Path(directory)) else {
-      throw .directory(directory, ("cannot be listed", "无法列出"))
+      throw .unlisted(directory: directory)
     }
     let files = names.sorted().filter { $0.text.hasSuffix(".yml") || $0.text.hasSuffix(".yaml") }
     return try files.map { Path(directory).appending($0) }
@@ -75,7 +75,7 @@ package enum PatternLoading {
 
   private static func bytes(of path: Path) throws(Failure) -> [UInt8] {
     if let bytes = SmallFile.bytes(of: path) { return bytes }
-    throw .directory(path.text, ("cannot be read", "无法读取"))
+    throw .unreadable(file: path.text)
   }
 }
 

@@ -5,266 +5,268 @@ import Input
 import Primitives
 
 enum RunWords {
-  static func `unknownSubject`(about: some CustomStringConvertible) -> Bilingual { ("\(about): no such file or directory, and no finding or operation has this name; 'nacoscope trace \(about) …' searches all log lines", "\(about)：没有该文件或目录，日志中发生的事情也与它无关；可用 'nacoscope trace \(about) …' 逐行查找") }
-  static var `fullReport`: Bilingual { ("\nFull report: add -o report.html or --format txt", "\n完整报告：加上 -o report.html 或 --format txt") }
-  static func `logRead`(node: some CustomStringConvertible, log: some CustomStringConvertible, files: some CustomStringConvertible, bytes: some CustomStringConvertible, records: some CustomStringConvertible, matched: some CustomStringConvertible, known: some CustomStringConvertible, unmatched: some CustomStringConvertible) -> Bilingual { ("\(node) \(log): \(files) files, \(bytes) bytes, \(records) records, \(matched) matched, \(known) known, \(unmatched) unmatched", "\(node) \(log)：\(files) 个文件，\(bytes) 字节，\(records) 条记录，\(matched) 条匹配，\(known) 条已知，\(unmatched) 条未识别") }
-  static func `errorDecision`(node: some CustomStringConvertible, pattern: some CustomStringConvertible, records: some CustomStringConvertible, disposition: some CustomStringConvertible, rule: some CustomStringConvertible) -> Bilingual { ("\(node) error \(pattern) ×\(records): \(disposition), by rule \(rule)", "\(node) 错误 \(pattern) ×\(records)：\(disposition)，依据规则 \(rule)") }
-  static func `notRead`(file: some CustomStringConvertible, code: some CustomStringConvertible, bytes: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { ("not read: \(file), \(code), \(bytes) bytes", "未读取：\(file)：\(reason)") }
-  static var `stoppedEarly`: Bilingual { ("stopped before all logs were read, so no report was written", "在读完已有日志之前被停止：未写出报告") }
-  static func `noEvent`(words: some CustomStringConvertible) -> Bilingual { ("no event matches '\(words)'", "没有符合 '\(words)' 的事件") }
-  static func `routine`(beats: some CustomStringConvertible, reads: some CustomStringConvertible, requests: some CustomStringConvertible) -> Bilingual { ("not exported: \(beats) heartbeats, \(reads) list reads, \(requests) routine requests between nodes; add --routine to export them", "未写出：\(beats) 次心跳、\(reads) 次列表读取、\(requests) 次服务端之间的例行请求；--routine 会一并写出") }
-  static var `noReports`: Bilingual { ("contains no JSON report and no logs", "没有 JSON 报告，也没有日志") }
-  static var `unlisted`: Bilingual { ("cannot be listed", "无法列出") }
-  static func `unread`(message: some CustomStringConvertible) -> Bilingual { ("cannot be read: \(message)", "无法读取：\(message)") }
-  static func `noCommand`(name: some CustomStringConvertible) -> Bilingual { ("there is no command '\(name)'", "没有名为 '\(name)' 的命令") }
-  static func `samplesPassed`(patterns: some CustomStringConvertible, samples: some CustomStringConvertible) -> Bilingual { ("\(patterns) patterns, \(samples) samples and counterexamples: all passed\n", "\(patterns) 个模式，\(samples) 个样例和反例：全部成立\n") }
-  static func `samplesFailed`(failed: some CustomStringConvertible, all: some CustomStringConvertible) -> Bilingual { ("\(failed) of \(all) failed", "\(all) 个中有 \(failed) 个不成立") }
-  static func `noRoot`(root: some CustomStringConvertible) -> Bilingual { ("--root: '\(root)' does not exist", "--root：'\(root)' 不存在") }
-  static var `otherOutput`: Bilingual { ("is not a JSON report; make one with -o report.json or --format json", "不是 JSON 格式的报告；请用 -o report.json 生成报告") }
-  static func `noJSON`(reason: some CustomStringConvertible) -> Bilingual { ("is not a JSON report (\(reason)); make one with -o report.json or --format json", "不是 JSON 报告（\(reason)）；请用 -o report.json 生成报告") }
-  static func `newerReport`(schema: some CustomStringConvertible) -> Bilingual { ("was written by a newer release (\(schema)); use that release to read it", "由更新的版本生成（\(schema)）：请用该版本读取") }
-  static func `noReport`(what: some CustomStringConvertible) -> Bilingual { ("is not a report\(what); make one with -o report.json or --format json", "不是报告\(what)；请用 -o report.json 生成报告") }
-  static func `ofFile`(path: some CustomStringConvertible, reason: Bilingual) -> Bilingual { ("'\(path)' \(reason.en)", "'\(path)' \(reason.zh)") }
-  static var `restartForAlertmanager`: Bilingual { ("--alert: restart nacoscope to change a receiver to or from Alertmanager", "--alert：接收方改为 Alertmanager 或不再是 Alertmanager 时，需要重新启动") }
-  static var `noCurl`: Bilingual { ("--alert: web addresses need curl, which is not in PATH; install it", "--alert：发送到网址需要 curl，而 PATH 中没有：请先安装") }
-  static func `alertIsFile`(reason: Bilingual) -> Bilingual { ("--alert: the value \(reason.en); for a file, write @FILE", "--alert：所给内容\(reason.zh)；文件请写成 @FILE") }
-  static func `noReceiver`(reason: Bilingual) -> Bilingual { ("--alert: the value \(reason.en); or give exec:COMMAND or @FILE", "--alert：所给内容\(reason.zh)；也可以写 exec:COMMAND 或 @FILE") }
-  static var `alertsLost`: Bilingual { ("queued alerts are lost", "等待发送的告警已丢失") }
-  static var `waiting`: Bilingual { ("watching for logs; press Ctrl-C to stop", "正在等待日志；按 Ctrl-C 结束") }
-  static var `watchingOne`: Bilingual { ("watching 1 node; press Ctrl-C to stop", "正在跟踪 1 个节点；按 Ctrl-C 结束") }
-  static func `watching`(count: some CustomStringConvertible) -> Bilingual { ("watching \(count) nodes; press Ctrl-C to stop", "正在跟踪 \(count) 个节点；按 Ctrl-C 结束") }
-  static func `waitsLonger`(seconds: some CustomStringConvertible) -> Bilingual { ("log lines often arrive late, so findings now wait \(seconds) s for them (--wait)", "日志行多次迟到：从现在起等待 \(seconds) 秒再下结论（--wait）") }
-  static func `problemsOver`(counts: Bilingual) -> Bilingual { ("Problems in the existing logs that are over: \(counts.en). Open and new problems follow.\n", "此前的日志中已结束的问题：\(counts.zh)；以下只报告仍在持续的和新出现的。\n") }
-  static var `shortRetention`: Bilingual { ("--retention must be at least 1h", "--retention 至少为 1h") }
-  static func `noStateDirectory`(directory: some CustomStringConvertible) -> Bilingual { ("--state: \(directory) cannot be created or is not a directory", "--state：\(directory) 无法创建，或不是目录") }
-  static func `stateInUse`(directory: some CustomStringConvertible) -> Bilingual { ("--state: another nacoscope is using \(directory); give each cluster its own directory", "--state：另一个 nacoscope 正在使用 \(directory)：请为每个集群指定单独的目录") }
-  static var `findingsRepeated`: Bilingual { ("earlier findings may be reported again", "此前报告过的内容可能再次报告") }
-  static func `stateMoved`(reason: Bilingual, place: some CustomStringConvertible, loss: Bilingual) -> Bilingual { ("\(reason.en); it is now \(place), and \(loss.en)", "\(reason.zh)；已改名为 \(place)；\(loss.zh)") }
-  static func `stateUnused`(reason: Bilingual, loss: Bilingual) -> Bilingual { ("\(reason.en);  \(loss.en)", "\(reason.zh)；\(loss.zh)") }
-  static func `at`(place: some CustomStringConvertible, reason: Bilingual) -> Bilingual { ("\(place): \(reason.en)", "\(place)：\(reason.zh)") }
-  static func `both`(first: Bilingual, second: Bilingual) -> Bilingual { ("\(first.en); \(second.en)", "\(first.zh)；\(second.zh)") }
-  static var `patternsReloaded`: Bilingual { ("the patterns were read again", "已重新读取模式文件") }
-  static var `oldPatterns`: Bilingual { ("the old patterns stay in use", "继续使用原来的模式") }
-  static func `reloaded`(file: some CustomStringConvertible) -> Bilingual { ("\(file) was read again", "已重新读取 \(file)") }
-  static var `oldKnownIssues`: Bilingual { ("the old known issues stay in use", "继续使用原来的已知问题") }
-  static var `oldAlerts`: Bilingual { ("alerts keep their old settings", "告警仍按原设置发送") }
-  static var `noSubject`: Bilingual { ("trace: name an IP, ip:port, service, client id or minute (nacoscope trace --help)", "trace：请写明 ip、ip:port、服务、客户端 id 或某一分钟（nacoscope trace --help）") }
-  static var `noDates`: Bilingual { ("the logs have no dates, so the time needs one: write '2026-05-20 21:24'", "日志中没有日期，时间需要写明日期：'2026-05-20 21:24'") }
-  static func `error`(message: Bilingual) -> Bilingual { ("error: \(message.en)", "错误：\(message.zh)") }
-  static func `wrote`(name: some CustomStringConvertible, size: some CustomStringConvertible) -> Bilingual { ("wrote \(name) (\(size))\n", "已写入 \(name)（\(size)）\n") }
-  static func `unreadable`(path: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { ("'\(path)' cannot be read: \(reason)", "'\(path)' 无法读取：\(reason)") }
-  static func `bytesRead`(size: some CustomStringConvertible) -> Bilingual { ("\(size) read", "已读 \(size)") }
-  static func `share`(percent: some CustomStringConvertible) -> Bilingual { (", \(percent) %", "，\(percent) %") }
-  static func `timeLeft`(rest: some CustomStringConvertible) -> Bilingual { (", about \(rest) left", "，约剩 \(rest)") }
+  static func `unknownSubject`(about: some CustomStringConvertible) -> Bilingual { Bilingual("\(about): no such file or directory, and no finding or operation has this name; 'nacoscope trace \(about) …' searches all log lines", "\(about)：没有该文件或目录，日志中发生的事情也与它无关；可用 'nacoscope trace \(about) …' 逐行查找") }
+  static var `fullReport`: Bilingual { Bilingual("\nFull report: add -o report.html or --format txt", "\n完整报告：加上 -o report.html 或 --format txt") }
+  static func `logRead`(node: some CustomStringConvertible, log: some CustomStringConvertible, files: some CustomStringConvertible, bytes: some CustomStringConvertible, records: some CustomStringConvertible, matched: some CustomStringConvertible, known: some CustomStringConvertible, unmatched: some CustomStringConvertible) -> Bilingual { Bilingual("\(node) \(log): \(files) files, \(bytes) bytes, \(records) records, \(matched) matched, \(known) known, \(unmatched) unmatched", "\(node) \(log)：\(files) 个文件，\(bytes) 字节，\(records) 条记录，\(matched) 条匹配，\(known) 条已知，\(unmatched) 条未识别") }
+  static func `errorDecision`(node: some CustomStringConvertible, pattern: some CustomStringConvertible, records: some CustomStringConvertible, disposition: some CustomStringConvertible, rule: some CustomStringConvertible) -> Bilingual { Bilingual("\(node) error \(pattern) ×\(records): \(disposition), by rule \(rule)", "\(node) 错误 \(pattern) ×\(records)：\(disposition)，依据规则 \(rule)") }
+  static func `notRead`(file: some CustomStringConvertible, code: some CustomStringConvertible, bytes: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("not read: \(file), \(code), \(bytes) bytes", "未读取：\(file)：\(reason)") }
+  static var `stoppedEarly`: Bilingual { Bilingual("stopped before all logs were read, so no report was written", "在读完已有日志之前被停止：未写出报告") }
+  static func `noEvent`(words: some CustomStringConvertible) -> Bilingual { Bilingual("no event matches '\(words)'", "没有符合 '\(words)' 的事件") }
+  static func `routine`(beats: some CustomStringConvertible, reads: some CustomStringConvertible, requests: some CustomStringConvertible) -> Bilingual { Bilingual("not exported: \(beats) heartbeats, \(reads) list reads, \(requests) routine requests between nodes; add --routine to export them", "未写出：\(beats) 次心跳、\(reads) 次列表读取、\(requests) 次服务端之间的例行请求；--routine 会一并写出") }
+  static var `noReports`: Bilingual { Bilingual("contains no JSON report and no logs", "没有 JSON 报告，也没有日志") }
+  static var `unlisted`: Bilingual { Bilingual("cannot be listed", "无法列出") }
+  static func `unread`(message: some CustomStringConvertible) -> Bilingual { Bilingual("cannot be read: \(message)", "无法读取：\(message)") }
+  static func `noCommand`(name: some CustomStringConvertible) -> Bilingual { Bilingual("there is no command '\(name)'", "没有名为 '\(name)' 的命令") }
+  static func `samplesPassed`(patterns: some CustomStringConvertible, samples: some CustomStringConvertible) -> Bilingual { Bilingual("\(patterns) patterns, \(samples) samples and counterexamples: all passed\n", "\(patterns) 个模式，\(samples) 个样例和反例：全部成立\n") }
+  static func `samplesFailed`(failed: some CustomStringConvertible, all: some CustomStringConvertible) -> Bilingual { Bilingual("\(failed) of \(all) failed", "\(all) 个中有 \(failed) 个不成立") }
+  static func `noRoot`(root: some CustomStringConvertible) -> Bilingual { Bilingual("--root: '\(root)' does not exist", "--root：'\(root)' 不存在") }
+  static var `otherOutput`: Bilingual { Bilingual("is not a JSON report; make one with -o report.json or --format json", "不是 JSON 格式的报告；请用 -o report.json 生成报告") }
+  static func `noJSON`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("is not a JSON report (\(reason)); make one with -o report.json or --format json", "不是 JSON 报告（\(reason)）；请用 -o report.json 生成报告") }
+  static func `newerReport`(schema: some CustomStringConvertible) -> Bilingual { Bilingual("was written by a newer release (\(schema)); use that release to read it", "由更新的版本生成（\(schema)）：请用该版本读取") }
+  static func `noReport`(what: some CustomStringConvertible) -> Bilingual { Bilingual("is not a report\(what); make one with -o report.json or --format json", "不是报告\(what)；请用 -o report.json 生成报告") }
+  static func `ofFile`(path: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("'\(path)' \(reason.en)", "'\(path)' \(reason.zh)") }
+  static var `restartForAlertmanager`: Bilingual { Bilingual("--alert: restart nacoscope to change a receiver to or from Alertmanager", "--alert：接收方改为 Alertmanager 或不再是 Alertmanager 时，需要重新启动") }
+  static var `noCurl`: Bilingual { Bilingual("--alert: web addresses need curl, which is not in PATH; install it", "--alert：发送到网址需要 curl，而 PATH 中没有：请先安装") }
+  static func `alertIsFile`(reason: Bilingual) -> Bilingual { Bilingual("--alert: the value \(reason.en); for a file, write @FILE", "--alert：所给内容\(reason.zh)；文件请写成 @FILE") }
+  static func `noReceiver`(reason: Bilingual) -> Bilingual { Bilingual("--alert: the value \(reason.en); or give exec:COMMAND or @FILE", "--alert：所给内容\(reason.zh)；也可以写 exec:COMMAND 或 @FILE") }
+  static var `alertsLost`: Bilingual { Bilingual("queued alerts are lost", "等待发送的告警已丢失") }
+  static var `waiting`: Bilingual { Bilingual("watching for logs; press Ctrl-C to stop", "正在等待日志；按 Ctrl-C 结束") }
+  static var `watchingOne`: Bilingual { Bilingual("watching 1 node; press Ctrl-C to stop", "正在跟踪 1 个节点；按 Ctrl-C 结束") }
+  static func `watching`(count: some CustomStringConvertible) -> Bilingual { Bilingual("watching \(count) nodes; press Ctrl-C to stop", "正在跟踪 \(count) 个节点；按 Ctrl-C 结束") }
+  static func `waitsLonger`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("log lines often arrive late, so findings now wait \(seconds) s for them (--wait)", "日志行多次迟到：从现在起等待 \(seconds) 秒再下结论（--wait）") }
+  static func `problemsOver`(counts: Bilingual) -> Bilingual { Bilingual("Problems in the existing logs that are over: \(counts.en). Open and new problems follow.\n", "此前的日志中已结束的问题：\(counts.zh)；以下只报告仍在持续的和新出现的。\n") }
+  static var `shortRetention`: Bilingual { Bilingual("--retention must be at least 1h", "--retention 至少为 1h") }
+  static func `noStateDirectory`(directory: some CustomStringConvertible) -> Bilingual { Bilingual("--state: \(directory) cannot be created or is not a directory", "--state：\(directory) 无法创建，或不是目录") }
+  static func `stateInUse`(directory: some CustomStringConvertible) -> Bilingual { Bilingual("--state: another nacoscope is using \(directory); give each cluster its own directory", "--state：另一个 nacoscope 正在使用 \(directory)：请为每个集群指定单独的目录") }
+  static var `findingsRepeated`: Bilingual { Bilingual("earlier findings may be reported again", "此前报告过的内容可能再次报告") }
+  static func `stateMoved`(reason: Bilingual, place: some CustomStringConvertible, loss: Bilingual) -> Bilingual { Bilingual("\(reason.en); it is now \(place), and \(loss.en)", "\(reason.zh)；已改名为 \(place)；\(loss.zh)") }
+  static func `stateUnused`(reason: Bilingual, loss: Bilingual) -> Bilingual { Bilingual("\(reason.en);  \(loss.en)", "\(reason.zh)；\(loss.zh)") }
+  static func `at`(place: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("\(place): \(reason.en)", "\(place)：\(reason.zh)") }
+  static func `both`(first: Bilingual, second: Bilingual) -> Bilingual { Bilingual("\(first.en); \(second.en)", "\(first.zh)；\(second.zh)") }
+  static var `patternsReloaded`: Bilingual { Bilingual("the patterns were read again", "已重新读取模式文件") }
+  static var `oldPatterns`: Bilingual { Bilingual("the old patterns stay in use", "继续使用原来的模式") }
+  static func `reloaded`(file: some CustomStringConvertible) -> Bilingual { Bilingual("\(file) was read again", "已重新读取 \(file)") }
+  static var `oldKnownIssues`: Bilingual { Bilingual("the old known issues stay in use", "继续使用原来的已知问题") }
+  static var `oldAlerts`: Bilingual { Bilingual("alerts keep their old settings", "告警仍按原设置发送") }
+  static var `noSubject`: Bilingual { Bilingual("trace: name an IP, ip:port, service, client id or minute (nacoscope trace --help)", "trace：请写明 ip、ip:port、服务、客户端 id 或某一分钟（nacoscope trace --help）") }
+  static var `noDates`: Bilingual { Bilingual("the logs have no dates, so the time needs one: write '2026-05-20 21:24'", "日志中没有日期，时间需要写明日期：'2026-05-20 21:24'") }
+  static func `error`(message: Bilingual) -> Bilingual { Bilingual("error: \(message.en)", "错误：\(message.zh)") }
+  static func `wrote`(name: some CustomStringConvertible, size: some CustomStringConvertible) -> Bilingual { Bilingual("wrote \(name) (\(size))\n", "已写入 \(name)（\(size)）\n") }
+  static func `unreadable`(path: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("'\(path)' cannot be read: \(reason)", "'\(path)' 无法读取：\(reason)") }
+  static func `bytesRead`(size: some CustomStringConvertible) -> Bilingual { Bilingual("\(size) read", "已读 \(size)") }
+  static func `share`(percent: some CustomStringConvertible) -> Bilingual { Bilingual(", \(percent) %", "，\(percent) %") }
+  static func `secondsLeft`(count: some CustomStringConvertible) -> Bilingual { Bilingual(", about \(count) s left", "，约剩 \(count) 秒") }
+  static func `minutesLeft`(count: some CustomStringConvertible) -> Bilingual { Bilingual(", about \(count) min left", "，约剩 \(count) 分钟") }
+  static var `cannotRead`: Bilingual { Bilingual("cannot be read", "无法读取") }
 }
 
 enum FetchWords {
-  static func `noAddress`(address: some CustomStringConvertible) -> Bilingual { ("'\(address)' is not an address; write ssh://HOST/PATH, k8s://NAMESPACE/POD or docker://CONTAINER", "'\(address)' 不是有效的地址；请写成 ssh://HOST/PATH、k8s://NAMESPACE/POD 或 docker://CONTAINER") }
-  static func `notConnected`(time: some CustomStringConvertible) -> Bilingual { ("not connected since \(time)", "自 \(time) 起未连接") }
-  static func `notConnectedBecause`(time: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { ("not connected since \(time) (\(reason))", "自 \(time) 起未连接（\(reason)）") }
-  static func `wrongPath`(reason: some CustomStringConvertible, address: some CustomStringConvertible) -> Bilingual { ("reachable, but the log path cannot be read (\(reason)); check the path in \(address) and its permissions", "可以连接，但无法读取日志路径（\(reason)）；请检查 \(address) 中的路径及其权限") }
-  static func `awaitsPath`(problem: Bilingual) -> Bilingual { ("\(problem.en) (retrying)", "\(problem.zh)（正在重试）") }
-  static var `catchingUp`: Bilingual { ("its logs are still being copied", "其日志仍在复制中") }
-  static func `reconnected`(seconds: some CustomStringConvertible) -> Bilingual { ("connected again after \(seconds) s", "已在 \(seconds) 秒后重新连接") }
-  static var `podGone`: Bilingual { ("the pod no longer exists", "该 Pod 已不存在") }
-  static func `lostAdvice`(address: some CustomStringConvertible) -> Bilingual { ("Check that \(address) can be reached. Until then, problems on this node can go unnoticed.", "请检查能否访问 \(address)。在此之前，该节点上的问题可能不会被发现。") }
-  static func `noPlace`(reason: some CustomStringConvertible) -> Bilingual { ("no temporary file can be made (\(reason)); set TMPDIR", "无法创建临时文件（\(reason)）；请设置 TMPDIR") }
-  static var `noPods`: Bilingual { ("no pod matches", "没有匹配的 pod") }
-  static func `otherPod`(pod: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { ("skipped the pod \(pod), which does not seem to run Nacos (\(reason))", "已跳过 Pod \(pod)：它运行的似乎不是 Nacos（\(reason)）") }
-  static func `stoppedContainer`(reason: some CustomStringConvertible, logs: some CustomStringConvertible, name: some CustomStringConvertible) -> Bilingual { ("\(reason); run \"docker cp \(logs) - | nacoscope\" for its files, or \"docker logs \(name) 2>&1 | nacoscope\" for its console", "\(reason)；可用“docker cp \(logs) - | nacoscope”分析其日志文件，或用“docker logs \(name) 2>&1 | nacoscope”分析其控制台输出") }
-  static func `stoppedPod`(reason: some CustomStringConvertible, namespace: some CustomStringConvertible, pod: some CustomStringConvertible) -> Bilingual { ("\(reason); run \"kubectl logs --previous -n \(namespace) \(pod) | nacoscope\" for its console (without --previous if it has not restarted)", "\(reason)；可用“kubectl logs --previous -n \(namespace) \(pod) | nacoscope”分析其控制台输出（若未重启过，去掉 --previous）") }
-  static func `notStarted`(program: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { ("\(program) cannot be started (\(reason))", "无法启动 \(program)（\(reason)）") }
-  static func `exited`(program: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { ("\(program) exited with \(status)", "\(program) 的退出状态为 \(status)") }
-  static func `silent`(program: some CustomStringConvertible, seconds: some CustomStringConvertible) -> Bilingual { ("\(program) sent nothing for \(seconds) s", "\(program) 已有 \(seconds) 秒没有传来数据") }
-  static func `tooLarge`(size: some CustomStringConvertible) -> Bilingual { ("there is more than \(size); use --since to fetch less", "数据超过 \(size)；请用 --since 缩小范围") }
-  static func `progress`(size: some CustomStringConvertible, done: some CustomStringConvertible, all: some CustomStringConvertible) -> Bilingual { ("\(size) fetched, \(done) of \(all) done", "已获取 \(size)，已完成 \(done)/\(all)") }
-  static func `invalidReply`(program: some CustomStringConvertible) -> Bilingual { ("\(program) sent an incomplete or unexpected reply", "\(program) 传来的应答不完整或无法识别") }
-  static func `notCopied`(reason: some CustomStringConvertible) -> Bilingual { ("the local copy cannot be written (\(reason)); set TMPDIR", "无法写入本地副本（\(reason)）；请设置 TMPDIR") }
-  static func `unreadableFile`(name: some CustomStringConvertible) -> Bilingual { ("\(name) cannot be read", "无法读取 \(name)") }
-  static func `badMirrorLimit`(value: some CustomStringConvertible) -> Bilingual { ("NACOSCOPE_MIRROR_MIB: '\(value)' is not a size; give a number of MiB, such as 4096", "NACOSCOPE_MIRROR_MIB：'\(value)' 不是有效的大小；请写 MiB 数，例如 4096") }
-  static func `mirrorFull`(node: some CustomStringConvertible, size: some CustomStringConvertible) -> Bilingual { ("\(node): the local copy has reached \(size), so its oldest data is deleted (NACOSCOPE_MIRROR_MIB)", "\(node)：本地副本已达到 \(size)，将删除其中最旧的数据（NACOSCOPE_MIRROR_MIB）") }
-  static func `mirrorOverflow`(size: some CustomStringConvertible) -> Bilingual { ("more than \(size) arrived at once, and the oldest part was not analysed; use --since or raise NACOSCOPE_MIRROR_MIB", "一次传来的数据超过 \(size)，最旧的部分未被分析；请使用 --since 或调大 NACOSCOPE_MIRROR_MIB") }
-  static var `noArchive`: Bilingual { ("collect needs one -o FILE whose name ends in .tar.gz", "collect 需要一个 -o FILE，文件名以 .tar.gz 结尾") }
-  static func `collected`(packed: some CustomStringConvertible, others: some CustomStringConvertible) -> Bilingual { ("files packed (logs and cluster.conf): \(packed); other files left out: \(others); manifest.json lists both", "已收入 \(packed) 个文件（日志和 cluster.conf），另有 \(others) 个文件未收入；详见 manifest.json") }
-  static var `nothingCollected`: Bilingual { ("no log was found, so no file was written", "没有找到日志，未写出文件") }
-  static var `secrets`: Bilingual { ("the logs may contain passwords and tokens; add --redact to remove them", "日志中可能含有密码和令牌；加上 --redact 可将其去除") }
+  static func `noAddress`(address: some CustomStringConvertible) -> Bilingual { Bilingual("'\(address)' is not an address; write ssh://HOST/PATH, k8s://NAMESPACE/POD or docker://CONTAINER", "'\(address)' 不是有效的地址；请写成 ssh://HOST/PATH、k8s://NAMESPACE/POD 或 docker://CONTAINER") }
+  static func `notConnected`(time: some CustomStringConvertible) -> Bilingual { Bilingual("not connected since \(time)", "自 \(time) 起未连接") }
+  static func `notConnectedBecause`(time: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("not connected since \(time) (\(reason))", "自 \(time) 起未连接（\(reason)）") }
+  static func `wrongPath`(reason: some CustomStringConvertible, address: some CustomStringConvertible) -> Bilingual { Bilingual("reachable, but the log path cannot be read (\(reason)); check the path in \(address) and its permissions", "可以连接，但无法读取日志路径（\(reason)）；请检查 \(address) 中的路径及其权限") }
+  static func `awaitsPath`(problem: Bilingual) -> Bilingual { Bilingual("\(problem.en) (retrying)", "\(problem.zh)（正在重试）") }
+  static var `catchingUp`: Bilingual { Bilingual("its logs are still being copied", "其日志仍在复制中") }
+  static func `reconnected`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("connected again after \(seconds) s", "已在 \(seconds) 秒后重新连接") }
+  static var `podGone`: Bilingual { Bilingual("the pod no longer exists", "该 Pod 已不存在") }
+  static func `lostAdvice`(address: some CustomStringConvertible) -> Bilingual { Bilingual("Check that \(address) can be reached. Until then, problems on this node can go unnoticed.", "请检查能否访问 \(address)。在此之前，该节点上的问题可能不会被发现。") }
+  static func `noPlace`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("no temporary file can be made (\(reason)); set TMPDIR", "无法创建临时文件（\(reason)）；请设置 TMPDIR") }
+  static var `noPods`: Bilingual { Bilingual("no pod matches", "没有匹配的 pod") }
+  static func `otherPod`(pod: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("skipped the pod \(pod), which does not seem to run Nacos (\(reason))", "已跳过 Pod \(pod)：它运行的似乎不是 Nacos（\(reason)）") }
+  static func `stoppedContainer`(reason: some CustomStringConvertible, logs: some CustomStringConvertible, name: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason); run \"docker cp \(logs) - | nacoscope\" for its files, or \"docker logs \(name) 2>&1 | nacoscope\" for its console", "\(reason)；可用“docker cp \(logs) - | nacoscope”分析其日志文件，或用“docker logs \(name) 2>&1 | nacoscope”分析其控制台输出") }
+  static func `stoppedPod`(reason: some CustomStringConvertible, namespace: some CustomStringConvertible, pod: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason); run \"kubectl logs --previous -n \(namespace) \(pod) | nacoscope\" for its console (without --previous if it has not restarted)", "\(reason)；可用“kubectl logs --previous -n \(namespace) \(pod) | nacoscope”分析其控制台输出（若未重启过，去掉 --previous）") }
+  static func `notStarted`(program: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("\(program) cannot be started (\(reason))", "无法启动 \(program)（\(reason)）") }
+  static func `exited`(program: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { Bilingual("\(program) exited with \(status)", "\(program) 的退出状态为 \(status)") }
+  static func `silent`(program: some CustomStringConvertible, seconds: some CustomStringConvertible) -> Bilingual { Bilingual("\(program) sent nothing for \(seconds) s", "\(program) 已有 \(seconds) 秒没有传来数据") }
+  static func `tooLarge`(size: some CustomStringConvertible) -> Bilingual { Bilingual("there is more than \(size); use --since to fetch less", "数据超过 \(size)；请用 --since 缩小范围") }
+  static func `progress`(size: some CustomStringConvertible, done: some CustomStringConvertible, all: some CustomStringConvertible) -> Bilingual { Bilingual("\(size) fetched, \(done) of \(all) done", "已获取 \(size)，已完成 \(done)/\(all)") }
+  static func `invalidReply`(program: some CustomStringConvertible) -> Bilingual { Bilingual("\(program) sent an incomplete or unexpected reply", "\(program) 传来的应答不完整或无法识别") }
+  static func `notCopied`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("the local copy cannot be written (\(reason)); set TMPDIR", "无法写入本地副本（\(reason)）；请设置 TMPDIR") }
+  static func `unreadableFile`(name: some CustomStringConvertible) -> Bilingual { Bilingual("\(name) cannot be read", "无法读取 \(name)") }
+  static func `badMirrorLimit`(value: some CustomStringConvertible) -> Bilingual { Bilingual("NACOSCOPE_MIRROR_MIB: '\(value)' is not a size; give a number of MiB, such as 4096", "NACOSCOPE_MIRROR_MIB：'\(value)' 不是有效的大小；请写 MiB 数，例如 4096") }
+  static func `mirrorFull`(node: some CustomStringConvertible, size: some CustomStringConvertible) -> Bilingual { Bilingual("\(node): the local copy has reached \(size), so its oldest data is deleted (NACOSCOPE_MIRROR_MIB)", "\(node)：本地副本已达到 \(size)，将删除其中最旧的数据（NACOSCOPE_MIRROR_MIB）") }
+  static func `mirrorOverflow`(size: some CustomStringConvertible) -> Bilingual { Bilingual("more than \(size) arrived at once, and the oldest part was not analysed; use --since or raise NACOSCOPE_MIRROR_MIB", "一次传来的数据超过 \(size)，最旧的部分未被分析；请使用 --since 或调大 NACOSCOPE_MIRROR_MIB") }
+  static var `noArchive`: Bilingual { Bilingual("collect needs one -o FILE whose name ends in .tar.gz", "collect 需要一个 -o FILE，文件名以 .tar.gz 结尾") }
+  static func `collected`(packed: some CustomStringConvertible, others: some CustomStringConvertible) -> Bilingual { Bilingual("files packed (logs and cluster.conf): \(packed); other files left out: \(others); manifest.json lists both", "已收入 \(packed) 个文件（日志和 cluster.conf），另有 \(others) 个文件未收入；详见 manifest.json") }
+  static var `nothingCollected`: Bilingual { Bilingual("no log was found, so no file was written", "没有找到日志，未写出文件") }
+  static var `secrets`: Bilingual { Bilingual("the logs may contain passwords and tokens; add --redact to remove them", "日志中可能含有密码和令牌；加上 --redact 可将其去除") }
 }
 
 enum APIWords {
-  static var `noAddress`: Bilingual { ("the address of a Nacos server is nacos://HOST[:PORT][/CONTEXT] or nacos+https://…; give a login in NACOS_USERNAME and NACOS_PASSWORD", "Nacos 服务端地址的写法是 nacos://HOST[:PORT][/CONTEXT] 或 nacos+https://…；登录信息请放在 NACOS_USERNAME 和 NACOS_PASSWORD 中") }
-  static var `mixedAddresses`: Bilingual { ("all nacos:// addresses must have the same scheme and context path", "所有 nacos:// 地址的协议和上下文路径必须相同") }
-  static func `onlyLogs`(command: some CustomStringConvertible) -> Bilingual { ("\(command) reads only logs; use nacos:// with status, analyze, follow or collect", "\(command) 只读取日志；nacos:// 可用于 status、analyze、follow 或 collect") }
-  static var `onlyPresent`: Bilingual { ("the nodes know only their present state", "节点只知道当前的状态") }
-  static func `needsAddress`(option: some CustomStringConvertible) -> Bilingual { ("--\(option) needs a nacos:// source", "--\(option) 需要 nacos:// 来源") }
-  static var `shortInterval`: Bilingual { ("is shorter than 1s", "短于 1 秒") }
-  static var `noNamespace`: Bilingual { ("is not the id of a namespace", "不是命名空间的 ID") }
-  static var `noCurl`: Bilingual { ("nacos:// needs curl, which is not in PATH; install it", "nacos:// 需要 curl，而 PATH 中没有：请先安装") }
-  static func `unreachableMember`(reason: Bilingual) -> Bilingual { ("\(reason.en); each member must be reachable at its own address, so in Kubernetes run this in a pod", "\(reason.zh)；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行") }
-  static var `needsLogin`: Bilingual { ("it needs a login; set NACOS_USERNAME and NACOS_PASSWORD, or NACOS_ACCESS_TOKEN", "需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD，或 NACOS_ACCESS_TOKEN") }
-  static func `wrongLogin`(status: some CustomStringConvertible) -> Bilingual { ("the login was refused (HTTP \(status)) and is not tried again; check NACOS_USERNAME and NACOS_PASSWORD", "登录被拒绝（HTTP \(status)），不会重试；请核对 NACOS_USERNAME 和 NACOS_PASSWORD") }
-  static func `forbidden`(path: some CustomStringConvertible) -> Bilingual { ("it refuses \(path) to this account. Name the members with --member, or let an administrator grant read access: curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN' (on 3.x /v3/auth/permission)", "该账号无权访问 \(path)。请用 --member 给出成员，或请管理员授予只读权限：curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'（3.x 为 /v3/auth/permission）") }
-  static func `redirect`(status: some CustomStringConvertible) -> Bilingual { ("it answers with a redirect (HTTP \(status)), which is not followed; give the target address", "返回了重定向（HTTP \(status)），不会跟随；请给出目标地址") }
-  static func `noAPI`(path: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { ("it has no Nacos API at \(path) (HTTP \(status)); check the port (usually 8848) and the context path", "\(path) 处没有 Nacos 接口（HTTP \(status)）；请核对端口（通常为 8848）和上下文路径") }
-  static func `failed`(path: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { ("it answers \(path) with HTTP \(status)", "对 \(path) 返回 HTTP \(status)") }
-  static func `notUnderstood`(path: some CustomStringConvertible) -> Bilingual { ("its answer to \(path) was not understood", "无法理解它对 \(path) 的应答") }
-  static func `tooLarge`(size: some CustomStringConvertible) -> Bilingual { ("its answer is larger than \(size) MiB", "其应答超过 \(size) MiB") }
-  static func `tooManyMembers`(count: some CustomStringConvertible) -> Bilingual { ("the cluster has more than \(count) members", "集群成员超过 \(count) 个") }
-  static func `tooManyNamespaces`(count: some CustomStringConvertible) -> Bilingual { ("there are more than \(count) namespaces", "命名空间超过 \(count) 个") }
-  static func `tooManyInstances`(count: some CustomStringConvertible) -> Bilingual { ("it has more than \(count) services and instances", "其服务和实例超过 \(count) 个") }
-  static var `memberLeft`: Bilingual { ("it is no longer a member of the cluster", "它已不再是集群成员") }
-  static func `watching`(seconds: some CustomStringConvertible) -> Bilingual { ("asking the nodes every \(seconds) s; press Ctrl-C to stop", "每 \(seconds) 秒询问一次节点；按 Ctrl-C 结束") }
-  static func `collected`(file: some CustomStringConvertible) -> Bilingual { ("the answers of the nodes are in \(file)", "各节点的应答保存在 \(file) 中") }
-  static func `forbiddenNamespace`(namespace: some CustomStringConvertible) -> Bilingual { ("this account may not read the namespace \(namespace). Use --only-namespace, or let an administrator grant read access: curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN' (on 3.x /v3/auth/permission)", "该账号无权读取命名空间 \(namespace)。请使用 --only-namespace，或请管理员授予只读权限：curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'（3.x 为 /v3/auth/permission）") }
-  static var `wrongToken`: Bilingual { ("it refuses NACOS_ACCESS_TOKEN, which has expired or lacks the permission resource=*&action=r", "NACOS_ACCESS_TOKEN 被拒绝：已过期，或缺少 resource=*&action=r 权限") }
-  static var `badToken`: Bilingual { ("NACOS_ACCESS_TOKEN has a space or a character that no token has", "NACOS_ACCESS_TOKEN 含有空格或令牌中不会出现的字符") }
-  static var `noToken`: Bilingual { ("the login gave no token and is not tried again; if the server has no password login, set NACOS_ACCESS_TOKEN", "登录没有返回令牌，不会重试；若服务端不支持密码登录，请设置 NACOS_ACCESS_TOKEN") }
-  static func `failedRenewal`(status: some CustomStringConvertible) -> Bilingual { ("a new login was refused (HTTP \(status)); it is tried again after a pause", "重新登录被拒绝（HTTP \(status)）；稍后会重试") }
-  static func `failedWith`(path: some CustomStringConvertible, status: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { ("it answers \(path) with HTTP \(status): \(reason)", "对 \(path) 返回 HTTP \(status)：\(reason)") }
-  static func `badNamespace`(namespace: some CustomStringConvertible) -> Bilingual { ("it rejects the id of the namespace \(namespace) (HTTP 400); name the others with --only-namespace", "它不接受命名空间 \(namespace) 的 ID（HTTP 400）；请用 --only-namespace 给出其余的命名空间") }
-  static func `unsupported`(version: some CustomStringConvertible) -> Bilingual { ("Nacos \(version) is not supported, because it does not list its instances; use its logs", "不支持 Nacos \(version)，因为它不返回实例列表；请使用其日志") }
-  static func `noTLS`(host: some CustomStringConvertible) -> Bilingual { ("it does not speak TLS; if TLS ends at a load balancer, use nacos://\(host)", "它不支持 TLS；若 TLS 终止于负载均衡器，请使用 nacos://\(host)") }
-  static func `downMember`(reason: Bilingual, address: some CustomStringConvertible) -> Bilingual { ("\(reason.en); the cluster calls it DOWN. If it is retired, add --exclude-member \(address)", "\(reason.zh)；集群认为它处于 DOWN 状态。若它已退役，请加上 --exclude-member \(address)") }
-  static func `unlistedMember`(address: some CustomStringConvertible) -> Bilingual { ("a Nacos runs there and raft groups name it, but no member list does, so it gets no login; add --exclude-member \(address) or, if it is yours, --member \(address)", "该地址上运行着 Nacos 且 Raft 组中有它，但成员列表中没有，因此不会向它发送登录信息；请加上 --exclude-member \(address)，若它确属本集群则加上 --member \(address)") }
-  static var `knowsOnlyItself`: Bilingual { ("it knows only itself and does not say that it runs standalone; name every member with --member", "它只知道自己，且没有表明是单机模式；请用 --member 给出每个成员") }
-  static var `separateServers`: Bilingual { ("it leads to several servers that each know only themselves; name every one with --member", "它指向多台各自只知道自己的服务端；请用 --member 给出每一台") }
-  static var `noMemberAddress`: Bilingual { ("is not HOST[:PORT]", "不是 HOST[:PORT]") }
-  static func `excluded`(address: some CustomStringConvertible) -> Bilingual { ("The member \(address) was not asked.", "未询问成员 \(address)。") }
-  static func `onlyNamespaces`(names: some CustomStringConvertible) -> Bilingual { ("Only these namespaces were read: \(names).", "只读取了以下命名空间：\(names)。") }
-  static func `createdNamespaces`(names: some CustomStringConvertible) -> Bilingual { ("These namespaces were read: \(names). The nodes do not say whether clients use others.", "已读取以下命名空间：\(names)。节点没有说明客户端是否还使用其他命名空间。") }
-  static func `unlistedNamespace`(count: some CustomStringConvertible, names: some CustomStringConvertible) -> Bilingual { ("\(count) of its services may be in a namespace that it could not list, because nobody created it. Add --namespace ID (read so far: \(names))", "有 \(count) 个服务可能位于无法列出的命名空间中（没有人创建过它）。请加上 --namespace ID（目前已读取：\(names)）") }
-  static func `noNamespaces`(names: some CustomStringConvertible) -> Bilingual { ("it does not say which namespaces it has; \(names) were read. Name them with --only-namespace", "它没有给出命名空间列表；已读取 \(names)。请用 --only-namespace 给出命名空间") }
-  static var `noMemberLists`: Bilingual { ("This account may not read the members, so a node that restarted in the last three minutes, and holds the instance twice, may not show.", "该账号无权读取成员列表，因此可能看不出某个节点在最近三分钟内重启过、使实例存有两份。") }
-  static var `readOnlyOnce`: Bilingual { ("The registry is large, so only the services of the address were read again; a service that it joined meanwhile does not show.", "注册表很大，因此只重新读取了该地址所属的服务；它在此期间新加入的服务不会显示。") }
+  static var `noAddress`: Bilingual { Bilingual("the address of a Nacos server is nacos://HOST[:PORT][/CONTEXT] or nacos+https://…; give a login in NACOS_USERNAME and NACOS_PASSWORD", "Nacos 服务端地址的写法是 nacos://HOST[:PORT][/CONTEXT] 或 nacos+https://…；登录信息请放在 NACOS_USERNAME 和 NACOS_PASSWORD 中") }
+  static var `mixedAddresses`: Bilingual { Bilingual("all nacos:// addresses must have the same scheme and context path", "所有 nacos:// 地址的协议和上下文路径必须相同") }
+  static func `onlyLogs`(command: some CustomStringConvertible) -> Bilingual { Bilingual("\(command) reads only logs; use nacos:// with status, analyze, follow or collect", "\(command) 只读取日志；nacos:// 可用于 status、analyze、follow 或 collect") }
+  static var `onlyPresent`: Bilingual { Bilingual("the nodes know only their present state", "节点只知道当前的状态") }
+  static func `needsAddress`(option: some CustomStringConvertible) -> Bilingual { Bilingual("--\(option) needs a nacos:// source", "--\(option) 需要 nacos:// 来源") }
+  static var `shortInterval`: Bilingual { Bilingual("is shorter than 1s", "短于 1 秒") }
+  static var `noNamespace`: Bilingual { Bilingual("is not the id of a namespace", "不是命名空间的 ID") }
+  static var `noCurl`: Bilingual { Bilingual("nacos:// needs curl, which is not in PATH; install it", "nacos:// 需要 curl，而 PATH 中没有：请先安装") }
+  static func `unreachableMember`(reason: Bilingual) -> Bilingual { Bilingual("\(reason.en); each member must be reachable at its own address, so in Kubernetes run this in a pod", "\(reason.zh)；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行") }
+  static var `needsLogin`: Bilingual { Bilingual("it needs a login; set NACOS_USERNAME and NACOS_PASSWORD, or NACOS_ACCESS_TOKEN", "需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD，或 NACOS_ACCESS_TOKEN") }
+  static func `wrongLogin`(status: some CustomStringConvertible) -> Bilingual { Bilingual("the login was refused (HTTP \(status)) and is not tried again; check NACOS_USERNAME and NACOS_PASSWORD", "登录被拒绝（HTTP \(status)），不会重试；请核对 NACOS_USERNAME 和 NACOS_PASSWORD") }
+  static func `forbidden`(path: some CustomStringConvertible) -> Bilingual { Bilingual("it refuses \(path) to this account. Name the members with --member, or let an administrator grant read access: curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN' (on 3.x /v3/auth/permission)", "该账号无权访问 \(path)。请用 --member 给出成员，或请管理员授予只读权限：curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'（3.x 为 /v3/auth/permission）") }
+  static func `redirect`(status: some CustomStringConvertible) -> Bilingual { Bilingual("it answers with a redirect (HTTP \(status)), which is not followed; give the target address", "返回了重定向（HTTP \(status)），不会跟随；请给出目标地址") }
+  static func `noAPI`(path: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { Bilingual("it has no Nacos API at \(path) (HTTP \(status)); check the port (usually 8848) and the context path", "\(path) 处没有 Nacos 接口（HTTP \(status)）；请核对端口（通常为 8848）和上下文路径") }
+  static func `failed`(path: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { Bilingual("it answers \(path) with HTTP \(status)", "对 \(path) 返回 HTTP \(status)") }
+  static func `notUnderstood`(path: some CustomStringConvertible) -> Bilingual { Bilingual("its answer to \(path) was not understood", "无法理解它对 \(path) 的应答") }
+  static func `tooLarge`(size: some CustomStringConvertible) -> Bilingual { Bilingual("its answer is larger than \(size) MiB", "其应答超过 \(size) MiB") }
+  static func `tooManyMembers`(count: some CustomStringConvertible) -> Bilingual { Bilingual("the cluster has more than \(count) members", "集群成员超过 \(count) 个") }
+  static func `tooManyNamespaces`(count: some CustomStringConvertible) -> Bilingual { Bilingual("there are more than \(count) namespaces", "命名空间超过 \(count) 个") }
+  static func `tooManyInstances`(count: some CustomStringConvertible) -> Bilingual { Bilingual("it has more than \(count) services and instances", "其服务和实例超过 \(count) 个") }
+  static var `memberLeft`: Bilingual { Bilingual("it is no longer a member of the cluster", "它已不再是集群成员") }
+  static func `watching`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("asking the nodes every \(seconds) s; press Ctrl-C to stop", "每 \(seconds) 秒询问一次节点；按 Ctrl-C 结束") }
+  static func `collected`(file: some CustomStringConvertible) -> Bilingual { Bilingual("the answers of the nodes are in \(file)", "各节点的应答保存在 \(file) 中") }
+  static func `forbiddenNamespace`(namespace: some CustomStringConvertible) -> Bilingual { Bilingual("this account may not read the namespace \(namespace). Use --only-namespace, or let an administrator grant read access: curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN' (on 3.x /v3/auth/permission)", "该账号无权读取命名空间 \(namespace)。请使用 --only-namespace，或请管理员授予只读权限：curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'（3.x 为 /v3/auth/permission）") }
+  static var `wrongToken`: Bilingual { Bilingual("it refuses NACOS_ACCESS_TOKEN, which has expired or lacks the permission resource=*&action=r", "NACOS_ACCESS_TOKEN 被拒绝：已过期，或缺少 resource=*&action=r 权限") }
+  static var `badToken`: Bilingual { Bilingual("NACOS_ACCESS_TOKEN has a space or a character that no token has", "NACOS_ACCESS_TOKEN 含有空格或令牌中不会出现的字符") }
+  static var `noToken`: Bilingual { Bilingual("the login gave no token and is not tried again; if the server has no password login, set NACOS_ACCESS_TOKEN", "登录没有返回令牌，不会重试；若服务端不支持密码登录，请设置 NACOS_ACCESS_TOKEN") }
+  static func `failedRenewal`(status: some CustomStringConvertible) -> Bilingual { Bilingual("a new login was refused (HTTP \(status)); it is tried again after a pause", "重新登录被拒绝（HTTP \(status)）；稍后会重试") }
+  static func `failedWith`(path: some CustomStringConvertible, status: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("it answers \(path) with HTTP \(status): \(reason)", "对 \(path) 返回 HTTP \(status)：\(reason)") }
+  static func `badNamespace`(namespace: some CustomStringConvertible) -> Bilingual { Bilingual("it rejects the id of the namespace \(namespace) (HTTP 400); name the others with --only-namespace", "它不接受命名空间 \(namespace) 的 ID（HTTP 400）；请用 --only-namespace 给出其余的命名空间") }
+  static func `unsupported`(version: some CustomStringConvertible) -> Bilingual { Bilingual("Nacos \(version) is not supported, because it does not list its instances; use its logs", "不支持 Nacos \(version)，因为它不返回实例列表；请使用其日志") }
+  static func `noTLS`(host: some CustomStringConvertible) -> Bilingual { Bilingual("it does not speak TLS; if TLS ends at a load balancer, use nacos://\(host)", "它不支持 TLS；若 TLS 终止于负载均衡器，请使用 nacos://\(host)") }
+  static func `downMember`(reason: Bilingual, address: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason.en); the cluster calls it DOWN. If it is retired, add --exclude-member \(address)", "\(reason.zh)；集群认为它处于 DOWN 状态。若它已退役，请加上 --exclude-member \(address)") }
+  static func `unlistedMember`(address: some CustomStringConvertible) -> Bilingual { Bilingual("a Nacos runs there and raft groups name it, but no member list does, so it gets no login; add --exclude-member \(address) or, if it is yours, --member \(address)", "该地址上运行着 Nacos 且 Raft 组中有它，但成员列表中没有，因此不会向它发送登录信息；请加上 --exclude-member \(address)，若它确属本集群则加上 --member \(address)") }
+  static var `knowsOnlyItself`: Bilingual { Bilingual("it knows only itself and does not say that it runs standalone; name every member with --member", "它只知道自己，且没有表明是单机模式；请用 --member 给出每个成员") }
+  static var `separateServers`: Bilingual { Bilingual("it leads to several servers that each know only themselves; name every one with --member", "它指向多台各自只知道自己的服务端；请用 --member 给出每一台") }
+  static var `noMemberAddress`: Bilingual { Bilingual("is not HOST[:PORT]", "不是 HOST[:PORT]") }
+  static func `excluded`(address: some CustomStringConvertible) -> Bilingual { Bilingual("The member \(address) was not asked.", "未询问成员 \(address)。") }
+  static func `onlyNamespaces`(names: some CustomStringConvertible) -> Bilingual { Bilingual("Only these namespaces were read: \(names).", "只读取了以下命名空间：\(names)。") }
+  static func `createdNamespaces`(names: some CustomStringConvertible) -> Bilingual { Bilingual("These namespaces were read: \(names). The nodes do not say whether clients use others.", "已读取以下命名空间：\(names)。节点没有说明客户端是否还使用其他命名空间。") }
+  static func `unlistedNamespace`(count: some CustomStringConvertible, names: some CustomStringConvertible) -> Bilingual { Bilingual("\(count) of its services may be in a namespace that it could not list, because nobody created it. Add --namespace ID (read so far: \(names))", "有 \(count) 个服务可能位于无法列出的命名空间中（没有人创建过它）。请加上 --namespace ID（目前已读取：\(names)）") }
+  static func `noNamespaces`(names: some CustomStringConvertible) -> Bilingual { Bilingual("it does not say which namespaces it has; \(names) were read. Name them with --only-namespace", "它没有给出命名空间列表；已读取 \(names)。请用 --only-namespace 给出命名空间") }
+  static var `noMemberLists`: Bilingual { Bilingual("This account may not read the members, so a node that restarted in the last three minutes, and holds the instance twice, may not show.", "该账号无权读取成员列表，因此可能看不出某个节点在最近三分钟内重启过、使实例存有两份。") }
+  static var `readOnlyOnce`: Bilingual { Bilingual("The registry is large, so only the services of the address were read again; a service that it joined meanwhile does not show.", "注册表很大，因此只重新读取了该地址所属的服务；它在此期间新加入的服务不会显示。") }
 }
 
 enum StatusWords {
-  static func `needsExpect`(option: some CustomStringConvertible) -> Bilingual { ("--\(option) needs --expect offline or --expect online", "--\(option) 需要与 --expect offline 或 --expect online 同用") }
-  static var `onlyScreen`: Bilingual { ("--watch only shows the present state on the terminal", "--watch 只在终端上显示当前状态") }
-  static var `needsTerminal`: Bilingual { ("--watch needs a terminal; for a file or pipe, omit it or use 'nacoscope follow'", "--watch 需要终端；输出到文件或管道时请去掉该选项，或使用 'nacoscope follow'") }
-  static var `needsPipe`: Bilingual { ("--watch cannot read logs from the keyboard; pipe them in, or name a directory", "--watch 无法从键盘读取日志；请通过管道传入，或指定目录") }
-  static var `needsAddress`: Bilingual { ("--expect needs existing logs and one instance: nacoscope status DIR IP:PORT --expect offline", "--expect 需要已存在的日志和一个实例：nacoscope status DIR IP:PORT --expect offline") }
-  static var `relativeUntil`: Bilingual { ("--until: for stdin, give a date and time such as '2026-05-20 21:24'", "--until：读取标准输入时请写明日期和时间，例如 '2026-05-20 21:24'") }
-  static var `pastIsFixed`: Bilingual { ("--timeout waits for new lines, which --until leaves out", "--timeout 等待新的日志，而 --until 会将其排除") }
-  static func `notFollowed`(source: some CustomStringConvertible) -> Bilingual { ("--timeout follows only directories, plain log files, pipes and addresses, not '\(source)'; repeat the command without --timeout until it exits with 0", "--timeout 只能跟踪目录、未压缩的日志文件、管道和远程地址，无法跟踪 '\(source)'；请去掉 --timeout 并重复运行，直到退出状态为 0") }
-  static var `noFormat`: Bilingual { ("is not a format of status; use txt, md or json", "无效：status 的格式为 txt、md 或 json") }
-  static func `waiting`(reason: some CustomStringConvertible, seconds: some CustomStringConvertible) -> Bilingual { ("\(reason) Waiting up to \(seconds) s.", "\(reason)最多等待 \(seconds) 秒。") }
-  static var `oldLinesArriving`: Bilingual { ("old lines may still be arriving, so it may not show the present state; give a longer --timeout", "旧日志可能尚未传完，可能反映不了当前状态；请加大 --timeout") }
-  static func `notGrowing`(seconds: some CustomStringConvertible) -> Bilingual { ("none of its logs was written in the last \(seconds) s, so they may not show the present state", "最近 \(seconds) 秒内没有写入任何日志，可能反映不了当前状态") }
-  static func `oldLogs`(time: some CustomStringConvertible) -> Bilingual { ("the logs end at \(time); the state may have changed since then", "日志止于 \(time)；此后状态可能已经改变") }
+  static func `needsExpect`(option: some CustomStringConvertible) -> Bilingual { Bilingual("--\(option) needs --expect offline or --expect online", "--\(option) 需要与 --expect offline 或 --expect online 同用") }
+  static var `onlyScreen`: Bilingual { Bilingual("--watch only shows the present state on the terminal", "--watch 只在终端上显示当前状态") }
+  static var `needsTerminal`: Bilingual { Bilingual("--watch needs a terminal; for a file or pipe, omit it or use 'nacoscope follow'", "--watch 需要终端；输出到文件或管道时请去掉该选项，或使用 'nacoscope follow'") }
+  static var `needsPipe`: Bilingual { Bilingual("--watch cannot read logs from the keyboard; pipe them in, or name a directory", "--watch 无法从键盘读取日志；请通过管道传入，或指定目录") }
+  static var `needsAddress`: Bilingual { Bilingual("--expect needs existing logs and one instance: nacoscope status DIR IP:PORT --expect offline", "--expect 需要已存在的日志和一个实例：nacoscope status DIR IP:PORT --expect offline") }
+  static var `relativeUntil`: Bilingual { Bilingual("--until: for stdin, give a date and time such as '2026-05-20 21:24'", "--until：读取标准输入时请写明日期和时间，例如 '2026-05-20 21:24'") }
+  static var `pastIsFixed`: Bilingual { Bilingual("--timeout waits for new lines, which --until leaves out", "--timeout 等待新的日志，而 --until 会将其排除") }
+  static func `notFollowed`(source: some CustomStringConvertible) -> Bilingual { Bilingual("--timeout follows only directories, plain log files, pipes and addresses, not '\(source)'; repeat the command without --timeout until it exits with 0", "--timeout 只能跟踪目录、未压缩的日志文件、管道和远程地址，无法跟踪 '\(source)'；请去掉 --timeout 并重复运行，直到退出状态为 0") }
+  static var `noFormat`: Bilingual { Bilingual("is not a format of status; use txt, md or json", "无效：status 的格式为 txt、md 或 json") }
+  static func `waiting`(reason: some CustomStringConvertible, seconds: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason) Waiting up to \(seconds) s.", "\(reason)最多等待 \(seconds) 秒。") }
+  static var `oldLinesArriving`: Bilingual { Bilingual("old lines may still be arriving, so it may not show the present state; give a longer --timeout", "旧日志可能尚未传完，可能反映不了当前状态；请加大 --timeout") }
+  static func `notGrowing`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("none of its logs was written in the last \(seconds) s, so they may not show the present state", "最近 \(seconds) 秒内没有写入任何日志，可能反映不了当前状态") }
+  static func `oldLogs`(time: some CustomStringConvertible) -> Bilingual { Bilingual("the logs end at \(time); the state may have changed since then", "日志止于 \(time)；此后状态可能已经改变") }
 }
 
 enum AssistantWords {
-  static var `analyze`: Bilingual { ("Start here. Reads the logs of a Nacos cluster and returns the verdict, a summary of the main incident, the tasks with their commands, what happened, the log lines that prove it, and what could not be read.", "首先调用。读取 Nacos 集群的日志，返回结论、主要故障的摘要、待处理事项及其命令、事件经过、作为证据的日志，以及未能读取的内容。") }
-  static var `trace`: Bilingual { ("Lists what all nodes logged about one instance, service, client or minute, in the order of time.", "按时间顺序列出所有节点上与某个实例、服务、客户端或某一分钟有关的日志。") }
-  static var `explain`: Bilingual { ("Explains a log line or a stack trace of Nacos or of its clients: what it means, its usual cause, and what to do.", "解释 Nacos 或其客户端的一行日志或一段堆栈：含义、常见原因和处理办法。") }
-  static var `status`: Bilingual { ("Shows which nodes and consumers list which instances at the end of the logs, and who changed them last. Without a filter it lists only those that are offline, unhealthy or disputed.", "显示日志结束时哪些节点和消费者列出了哪些实例，以及最近由谁变更。不加筛选时只列出已下线、不健康或状态不一致的实例。") }
-  static var `service`: Bilingual { ("Only the instances of this service.", "只看该服务的实例。") }
-  static var `expect`: Bilingual { ("offline or online: check that the IP or ip:port in about has this state everywhere.", "offline 或 online：检查 about 给出的 IP 或 ip:port 是否处处都是该状态。") }
-  static func `path`(roots: some CustomStringConvertible) -> Bilingual { ("A directory with one subdirectory per node, a log file or an archive, in \(roots). Default: the first of these.", "位于 \(roots) 之内的目录（每个子目录是一个节点）、日志文件或归档。默认为其中第一个。") }
-  static func `address`(addresses: some CustomStringConvertible) -> Bilingual { ("Also ask the running nodes what they list, through one of these addresses: \(addresses). Without path, no logs are read.", "同时通过以下地址之一询问运行中的节点列出了什么：\(addresses)。不给 path 则不读取日志。") }
-  static func `otherAddress`(addresses: some CustomStringConvertible) -> Bilingual { ("only these addresses may be asked: \(addresses)", "只允许询问这些地址：\(addresses)") }
-  static var `about`: Bilingual { ("Only this service, IP, ip:port, node or consumer.", "只看该服务、IP、ip:port、节点或消费者。") }
-  static var `what`: Bilingual { ("An IP, ip:port, service, client id, or a minute such as 21:24.", "IP、ip:port、服务、客户端 id，或某一分钟（如 21:24）。") }
-  static var `since`: Bilingual { ("Start at this time of the logs: 2026-05-20 21:24, 21:24, or 15m before they end.", "从日志中的此时间开始：2026-05-20 21:24、21:24，或 15m（结束前 15 分钟）。") }
-  static var `until`: Bilingual { ("Stop at this time.", "到此时间为止。") }
-  static var `line`: Bilingual { ("The text of the line or the stack trace.", "日志行或堆栈的文本。") }
-  static func `outside`(path: some CustomStringConvertible, roots: some CustomStringConvertible) -> Bilingual { ("'\(path)' does not exist in the directories that may be read: \(roots)", "允许读取的目录（\(roots)）中不存在 '\(path)'") }
-  static func `arguments`(names: some CustomStringConvertible, needed: some CustomStringConvertible) -> Bilingual { ("this tool takes the strings \(names); it needs \(needed)", "该工具接受字符串参数 \(names)；必需：\(needed)") }
-  static func `unknown`(about: some CustomStringConvertible) -> Bilingual { ("no finding or operation is about '\(about)'; check the name, or call trace to search all log lines", "没有与 '\(about)' 有关的发现或操作；请核对名称，或调用 trace 搜索全部日志") }
-  static func `noDirectory`(path: some CustomStringConvertible) -> Bilingual { ("'\(path)' is not a directory", "'\(path)' 不是目录") }
-  static func `cut`(count: some CustomStringConvertible) -> Bilingual { ("… \(count) lines are left out; use the other arguments to ask for less …", "……省略 \(count) 行；请用其他参数缩小范围……") }
+  static var `analyze`: Bilingual { Bilingual("Start here. Reads the logs of a Nacos cluster and returns the verdict, a summary of the main incident, the tasks with their commands, what happened, the log lines that prove it, and what could not be read.", "首先调用。读取 Nacos 集群的日志，返回结论、主要故障的摘要、待处理事项及其命令、事件经过、作为证据的日志，以及未能读取的内容。") }
+  static var `trace`: Bilingual { Bilingual("Lists what all nodes logged about one instance, service, client or minute, in the order of time.", "按时间顺序列出所有节点上与某个实例、服务、客户端或某一分钟有关的日志。") }
+  static var `explain`: Bilingual { Bilingual("Explains a log line or a stack trace of Nacos or of its clients: what it means, its usual cause, and what to do.", "解释 Nacos 或其客户端的一行日志或一段堆栈：含义、常见原因和处理办法。") }
+  static var `status`: Bilingual { Bilingual("Shows which nodes and consumers list which instances at the end of the logs, and who changed them last. Without a filter it lists only those that are offline, unhealthy or disputed.", "显示日志结束时哪些节点和消费者列出了哪些实例，以及最近由谁变更。不加筛选时只列出已下线、不健康或状态不一致的实例。") }
+  static var `service`: Bilingual { Bilingual("Only the instances of this service.", "只看该服务的实例。") }
+  static var `expect`: Bilingual { Bilingual("offline or online: check that the IP or ip:port in about has this state everywhere.", "offline 或 online：检查 about 给出的 IP 或 ip:port 是否处处都是该状态。") }
+  static func `path`(roots: some CustomStringConvertible) -> Bilingual { Bilingual("A directory with one subdirectory per node, a log file or an archive, in \(roots). Default: the first of these.", "位于 \(roots) 之内的目录（每个子目录是一个节点）、日志文件或归档。默认为其中第一个。") }
+  static func `address`(addresses: some CustomStringConvertible) -> Bilingual { Bilingual("Also ask the running nodes what they list, through one of these addresses: \(addresses). Without path, no logs are read.", "同时通过以下地址之一询问运行中的节点列出了什么：\(addresses)。不给 path 则不读取日志。") }
+  static func `otherAddress`(addresses: some CustomStringConvertible) -> Bilingual { Bilingual("only these addresses may be asked: \(addresses)", "只允许询问这些地址：\(addresses)") }
+  static var `about`: Bilingual { Bilingual("Only this service, IP, ip:port, node or consumer.", "只看该服务、IP、ip:port、节点或消费者。") }
+  static var `what`: Bilingual { Bilingual("An IP, ip:port, service, client id, or a minute such as 21:24.", "IP、ip:port、服务、客户端 id，或某一分钟（如 21:24）。") }
+  static var `since`: Bilingual { Bilingual("Start at this time of the logs: 2026-05-20 21:24, 21:24, or 15m before they end.", "从日志中的此时间开始：2026-05-20 21:24、21:24，或 15m（结束前 15 分钟）。") }
+  static var `until`: Bilingual { Bilingual("Stop at this time.", "到此时间为止。") }
+  static var `line`: Bilingual { Bilingual("The text of the line or the stack trace.", "日志行或堆栈的文本。") }
+  static func `outside`(path: some CustomStringConvertible, roots: some CustomStringConvertible) -> Bilingual { Bilingual("'\(path)' does not exist in the directories that may be read: \(roots)", "允许读取的目录（\(roots)）中不存在 '\(path)'") }
+  static func `arguments`(names: some CustomStringConvertible, needed: some CustomStringConvertible) -> Bilingual { Bilingual("this tool takes the strings \(names); it needs \(needed)", "该工具接受字符串参数 \(names)；必需：\(needed)") }
+  static func `unknown`(about: some CustomStringConvertible) -> Bilingual { Bilingual("no finding or operation is about '\(about)'; check the name, or call trace to search all log lines", "没有与 '\(about)' 有关的发现或操作；请核对名称，或调用 trace 搜索全部日志") }
+  static func `noDirectory`(path: some CustomStringConvertible) -> Bilingual { Bilingual("'\(path)' is not a directory", "'\(path)' 不是目录") }
+  static func `cut`(count: some CustomStringConvertible) -> Bilingual { Bilingual("… \(count) lines are left out; use the other arguments to ask for less …", "……省略 \(count) 行；请用其他参数缩小范围……") }
 }
 
 enum RefusalWords {
-  static var `oneEventFile`: Bilingual { ("events go to one file only", "事件只写到一个文件") }
-  static func `noExtension`(endings: some CustomStringConvertible) -> Bilingual { ("has no known extension (\(endings)); add --format", "的扩展名不能表明格式（\(endings)）：请指定 --format") }
-  static var `noEventFormat`: Bilingual { ("is not a format of events; use jsonl, csv or sqlite", "无效：events 的格式为 jsonl、csv 或 sqlite") }
-  static var `otherExtension`: Bilingual { ("the extension selects another format", "扩展名表示另一种格式") }
-  static var `noKind`: Bilingual { ("is not a kind of event", "不是事件的类型") }
-  static var `oneFormat`: Bilingual { ("a report has one format", "报告只有一种格式") }
-  static var `linesOnly`: Bilingual { ("works only with 'events', 'explain' and 'follow'", "不是报告的格式，只用于 'events'、'explain' 和 'follow'") }
-  static var `eventsOnly`: Bilingual { ("works only with 'events'", "不是报告的格式，只用于 'events'") }
-  static var `stdoutTaken`: Bilingual { ("stdout already gets the findings, one per line", "标准输出用于写发现，每行一个") }
-  static var `noExplainFormat`: Bilingual { ("is not a format of explain; use txt or jsonl", "无效：explain 的格式为 txt 或 jsonl") }
-  static var `noLog`: Bilingual { ("is not a Nacos log", "不是 Nacos 的日志") }
-  static func `eventFile`(endings: some CustomStringConvertible) -> Bilingual { ("is a file type of 'events'; a report needs one of \(endings)", "是事件文件，由 'events' 写出；报告的扩展名为 \(endings)") }
-  static var `noReviewFormat`: Bilingual { ("is not a format of this command; use txt, md, html or json", "无效：这里的格式为 txt、md、html 或 json") }
-  static func `noTraceFormat`(instead: some CustomStringConvertible) -> Bilingual { ("is not a .txt or .md file, which trace writes; for a report use '\(instead)'", "不是 .txt 或 .md 文件，trace 只写这两种；如需报告，请用 '\(instead)'") }
-  static var `noTime`: Bilingual { ("there is no time between them", "两者之间没有时间") }
-  static var `noOffset`: Bilingual { ("is not an offset such as +1.5s or -200ms", "不是偏移量，例如 +1.5s 或 -200ms") }
-  static var `runAndSkipped`: Bilingual { ("a rule cannot be both run and skipped", "同一规则不能既判断又排除") }
-  static var `noLimitName`: Bilingual { ("is not RULE.KEY", "不是 RULE.KEY 的形式") }
-  static var `quietAndVerbose`: Bilingual { ("-q asks for fewer messages, -v for more", "一个要少提示，一个要多提示") }
-  static var `input`: Bilingual { ("is one of the inputs; choose another name", "是本次读取的日志：请换一个名称") }
-  static var `sameFile`: Bilingual { ("they are the same file", "是同一个文件") }
-  static var `noRule`: Bilingual { ("is not a rule (see 'rules list')", "不是规则（见 'rules list'）") }
-  static func `inZone`(offset: some CustomStringConvertible) -> Bilingual { ("in the zone \(offset)", "时区 \(offset)") }
-  static var `asWritten`: Bilingual { ("in the time of the logs", "与日志中的写法相同") }
-  static func `noLinesThen`(asked: some CustomStringConvertible, from: some CustomStringConvertible, to: some CustomStringConvertible, zone: Bilingual) -> Bilingual { ("\(asked): there are no log lines in that time; the logs go from \(from) to \(to), \(zone.en)", "\(asked)：这段时间内没有任何日志；现有日志从 \(from) 到 \(to)（\(zone.zh)）") }
-  static func `noLimits`(rule: some CustomStringConvertible) -> Bilingual { ("--limit: \(rule) has no limits", "--limit：\(rule) 没有阈值") }
-  static func `noSuchLimit`(rule: some CustomStringConvertible, key: some CustomStringConvertible, keys: Bilingual) -> Bilingual { ("--limit: \(rule) has no limit '\(key)'; its limits are \(keys.en)", "--limit：\(rule) 没有 '\(key)'，只有 \(keys.zh)") }
-  static func `noNumber`(rule: some CustomStringConvertible, key: some CustomStringConvertible, value: some CustomStringConvertible) -> Bilingual { ("--limit \(rule).\(key): '\(value)' is not a number or a duration", "--limit \(rule).\(key)：'\(value)' 既不是数字，也不是时长") }
-  static func `mask`(source: some CustomStringConvertible, reason: Bilingual) -> Bilingual { ("--mask: \(source): \(reason.en)", "--mask：\(source)：\(reason.zh)") }
-  static func `patterns`(path: some CustomStringConvertible, reason: Bilingual) -> Bilingual { ("--patterns: '\(path)' \(reason.en)", "--patterns：'\(path)' \(reason.zh)") }
+  static var `oneEventFile`: Bilingual { Bilingual("events go to one file only", "事件只写到一个文件") }
+  static func `noExtension`(endings: some CustomStringConvertible) -> Bilingual { Bilingual("has no known extension (\(endings)); add --format", "的扩展名不能表明格式（\(endings)）：请指定 --format") }
+  static var `noEventFormat`: Bilingual { Bilingual("is not a format of events; use jsonl, csv or sqlite", "无效：events 的格式为 jsonl、csv 或 sqlite") }
+  static var `otherExtension`: Bilingual { Bilingual("the extension selects another format", "扩展名表示另一种格式") }
+  static var `noKind`: Bilingual { Bilingual("is not a kind of event", "不是事件的类型") }
+  static var `oneFormat`: Bilingual { Bilingual("a report has one format", "报告只有一种格式") }
+  static var `linesOnly`: Bilingual { Bilingual("works only with 'events', 'explain' and 'follow'", "不是报告的格式，只用于 'events'、'explain' 和 'follow'") }
+  static var `eventsOnly`: Bilingual { Bilingual("works only with 'events'", "不是报告的格式，只用于 'events'") }
+  static var `stdoutTaken`: Bilingual { Bilingual("stdout already gets the findings, one per line", "标准输出用于写发现，每行一个") }
+  static var `noExplainFormat`: Bilingual { Bilingual("is not a format of explain; use txt or jsonl", "无效：explain 的格式为 txt 或 jsonl") }
+  static var `noLog`: Bilingual { Bilingual("is not a Nacos log", "不是 Nacos 的日志") }
+  static func `eventFile`(endings: some CustomStringConvertible) -> Bilingual { Bilingual("is a file type of 'events'; a report needs one of \(endings)", "是事件文件，由 'events' 写出；报告的扩展名为 \(endings)") }
+  static var `noReviewFormat`: Bilingual { Bilingual("is not a format of this command; use txt, md, html or json", "无效：这里的格式为 txt、md、html 或 json") }
+  static func `noTraceFormat`(instead: some CustomStringConvertible) -> Bilingual { Bilingual("is not a .txt or .md file, which trace writes; for a report use '\(instead)'", "不是 .txt 或 .md 文件，trace 只写这两种；如需报告，请用 '\(instead)'") }
+  static var `noTime`: Bilingual { Bilingual("there is no time between them", "两者之间没有时间") }
+  static var `noOffset`: Bilingual { Bilingual("is not an offset such as +1.5s or -200ms", "不是偏移量，例如 +1.5s 或 -200ms") }
+  static var `runAndSkipped`: Bilingual { Bilingual("a rule cannot be both run and skipped", "同一规则不能既判断又排除") }
+  static var `noLimitName`: Bilingual { Bilingual("is not RULE.KEY", "不是 RULE.KEY 的形式") }
+  static var `quietAndVerbose`: Bilingual { Bilingual("-q asks for fewer messages, -v for more", "一个要少提示，一个要多提示") }
+  static var `input`: Bilingual { Bilingual("is one of the inputs; choose another name", "是本次读取的日志：请换一个名称") }
+  static var `sameFile`: Bilingual { Bilingual("they are the same file", "是同一个文件") }
+  static var `noRule`: Bilingual { Bilingual("is not a rule (see 'rules list')", "不是规则（见 'rules list'）") }
+  static func `inZone`(offset: some CustomStringConvertible) -> Bilingual { Bilingual("in the zone \(offset)", "时区 \(offset)") }
+  static var `asWritten`: Bilingual { Bilingual("in the time of the logs", "与日志中的写法相同") }
+  static func `noLinesThen`(asked: some CustomStringConvertible, from: some CustomStringConvertible, to: some CustomStringConvertible, zone: Bilingual) -> Bilingual { Bilingual("\(asked): there are no log lines in that time; the logs go from \(from) to \(to), \(zone.en)", "\(asked)：这段时间内没有任何日志；现有日志从 \(from) 到 \(to)（\(zone.zh)）") }
+  static func `noLimits`(rule: some CustomStringConvertible) -> Bilingual { Bilingual("--limit: \(rule) has no limits", "--limit：\(rule) 没有阈值") }
+  static func `noSuchLimit`(rule: some CustomStringConvertible, key: some CustomStringConvertible, keys: Bilingual) -> Bilingual { Bilingual("--limit: \(rule) has no limit '\(key)'; its limits are \(keys.en)", "--limit：\(rule) 没有 '\(key)'，只有 \(keys.zh)") }
+  static func `noNumber`(rule: some CustomStringConvertible, key: some CustomStringConvertible, value: some CustomStringConvertible) -> Bilingual { Bilingual("--limit \(rule).\(key): '\(value)' is not a number or a duration", "--limit \(rule).\(key)：'\(value)' 既不是数字，也不是时长") }
+  static func `mask`(source: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("--mask: \(source): \(reason.en)", "--mask：\(source)：\(reason.zh)") }
+  static func `patterns`(path: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("--patterns: '\(path)' \(reason.en)", "--patterns：'\(path)' \(reason.zh)") }
 }
 
 enum IneffectiveWords {
-  static func `emptySource`(source: some CustomStringConvertible) -> Bilingual { ("'\(source)' is empty", "'\(source)' 存在，但没有内容") }
-  static func `noEffect`(option: some CustomStringConvertible, reason: Bilingual) -> Bilingual { ("'\(option)' has no effect: \(reason.en)", "'\(option)' 不起作用：\(reason.zh)") }
-  static var `formatOfFollow`: Bilingual { ("follow prints findings as text; use -o FILE or -o - for a report", "发现以文本输出；用 -o FILE 或 -o - 写出报告") }
-  static func `excluded`(option: some CustomStringConvertible) -> Bilingual { ("\(option) excludes the rule", "\(option) 排除了该规则") }
-  static func `twiceForAll`(option: some CustomStringConvertible) -> Bilingual { ("'\(option)' is given more than once for every node; the last one is used", "'\(option)' 对所有节点多次给出：以最后一个为准") }
-  static func `twice`(option: some CustomStringConvertible, name: some CustomStringConvertible) -> Bilingual { ("'\(option)' is given more than once for \(name); the last one is used", "'\(option)' 对 \(name) 多次给出：以最后一个为准") }
-  static var `noColours`: Bilingual { ("this output has no colours", "输出的内容没有颜色") }
-  static var `noProgress`: Bilingual { ("follow shows no progress", "持续增长的日志没有进度可言") }
-  static func `noDetails`(command: some CustomStringConvertible) -> Bilingual { ("'\(command)' has no more details", "'\(command)' 没有更多可说明的内容") }
-  static var `noPatternFiles`: Bilingual { ("it has no .yml or .yaml files", "其中没有 .yml 或 .yaml 文件") }
-  static func `someNodes`(list: Bilingual, others: some CustomStringConvertible, count: some CustomStringConvertible) -> Bilingual { ("; the nodes are \(list.en) and \(others) more", "；现有 \(list.zh) 等 \(count) 个") }
-  static func `nodes`(list: Bilingual) -> Bilingual { ("; the nodes are \(list.en)", "；现有 \(list.zh)") }
-  static var `findsNothing`: Bilingual { ("finds nothing", "找不到任何内容") }
-  static var `hasNoEffect`: Bilingual { ("has no effect", "不起作用") }
-  static func `noSuchNode`(option: some CustomStringConvertible, effect: Bilingual, name: some CustomStringConvertible, there: Bilingual) -> Bilingual { ("'\(option)' \(effect.en): no node is called '\(name)'\(there.en)", "'\(option)' \(effect.zh)：没有名为 '\(name)' 的节点\(there.zh)") }
+  static func `emptySource`(source: some CustomStringConvertible) -> Bilingual { Bilingual("'\(source)' is empty", "'\(source)' 存在，但没有内容") }
+  static func `noEffect`(option: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("'\(option)' has no effect: \(reason.en)", "'\(option)' 不起作用：\(reason.zh)") }
+  static var `formatOfFollow`: Bilingual { Bilingual("follow prints findings as text; use -o FILE or -o - for a report", "发现以文本输出；用 -o FILE 或 -o - 写出报告") }
+  static func `excluded`(option: some CustomStringConvertible) -> Bilingual { Bilingual("\(option) excludes the rule", "\(option) 排除了该规则") }
+  static func `twiceForAll`(option: some CustomStringConvertible) -> Bilingual { Bilingual("'\(option)' is given more than once for every node; the last one is used", "'\(option)' 对所有节点多次给出：以最后一个为准") }
+  static func `twice`(option: some CustomStringConvertible, name: some CustomStringConvertible) -> Bilingual { Bilingual("'\(option)' is given more than once for \(name); the last one is used", "'\(option)' 对 \(name) 多次给出：以最后一个为准") }
+  static var `noColours`: Bilingual { Bilingual("this output has no colours", "输出的内容没有颜色") }
+  static var `noProgress`: Bilingual { Bilingual("follow shows no progress", "持续增长的日志没有进度可言") }
+  static func `noDetails`(command: some CustomStringConvertible) -> Bilingual { Bilingual("'\(command)' has no more details", "'\(command)' 没有更多可说明的内容") }
+  static var `noPatternFiles`: Bilingual { Bilingual("it has no .yml or .yaml files", "其中没有 .yml 或 .yaml 文件") }
+  static func `someNodes`(list: Bilingual, others: some CustomStringConvertible, count: some CustomStringConvertible) -> Bilingual { Bilingual("; the nodes are \(list.en) and \(others) more", "；现有 \(list.zh) 等 \(count) 个") }
+  static func `nodes`(list: Bilingual) -> Bilingual { Bilingual("; the nodes are \(list.en)", "；现有 \(list.zh)") }
+  static var `findsNothing`: Bilingual { Bilingual("finds nothing", "找不到任何内容") }
+  static var `hasNoEffect`: Bilingual { Bilingual("has no effect", "不起作用") }
+  static func `noSuchNode`(option: some CustomStringConvertible, effect: Bilingual, name: some CustomStringConvertible, there: Bilingual) -> Bilingual { Bilingual("'\(option)' \(effect.en): no node is called '\(name)'\(there.en)", "'\(option)' \(effect.zh)：没有名为 '\(name)' 的节点\(there.zh)") }
 }
 
 enum SettingWords {
-  static var `clusterName`: Bilingual { ("the name of the cluster", "集群的名称") }
-  static var `noNodes`: Bilingual { ("the key 'nodes' must be a list of nodes, each '- name: …'", "键 'nodes' 应为节点列表，每项写作 '- name: …'") }
-  static var `nodeName`: Bilingual { ("the name of the node", "节点的名称") }
-  static func `sameName`(name: some CustomStringConvertible) -> Bilingual { ("two nodes have the name '\(name)'", "有两个节点都叫 '\(name)'") }
-  static var `sources`: Bilingual { ("where the node's logs are", "节点日志所在的位置") }
-  static func `noStrings`(key: some CustomStringConvertible) -> Bilingual { ("'\(key)' must be a list of strings", "'\(key)' 应为文本列表") }
-  static var `noEntries`: Bilingual { ("expected a list of entries, each '- rule: …'", "应为列表，每项写作 '- rule: …'") }
-  static func `noRule`(rule: some CustomStringConvertible) -> Bilingual { ("'\(rule)' is not a rule (see 'rules list')", "'\(rule)' 不是规则（见 'rules list'）") }
-  static var `because`: Bilingual { ("say why it is known", "请写明为什么是已知问题") }
-  static var `noDay`: Bilingual { ("'until' must be a date such as 2026-12-31", "'until' 应为日期，例如 2026-12-31") }
+  static var `clusterName`: Bilingual { Bilingual("the name of the cluster", "集群的名称") }
+  static var `noNodes`: Bilingual { Bilingual("the key 'nodes' must be a list of nodes, each '- name: …'", "键 'nodes' 应为节点列表，每项写作 '- name: …'") }
+  static var `nodeName`: Bilingual { Bilingual("the name of the node", "节点的名称") }
+  static func `sameName`(name: some CustomStringConvertible) -> Bilingual { Bilingual("two nodes have the name '\(name)'", "有两个节点都叫 '\(name)'") }
+  static var `sources`: Bilingual { Bilingual("where the node's logs are", "节点日志所在的位置") }
+  static func `noStrings`(key: some CustomStringConvertible) -> Bilingual { Bilingual("'\(key)' must be a list of strings", "'\(key)' 应为文本列表") }
+  static var `noEntries`: Bilingual { Bilingual("expected a list of entries, each '- rule: …'", "应为列表，每项写作 '- rule: …'") }
+  static func `noRule`(rule: some CustomStringConvertible) -> Bilingual { Bilingual("'\(rule)' is not a rule (see 'rules list')", "'\(rule)' 不是规则（见 'rules list'）") }
+  static var `because`: Bilingual { Bilingual("say why it is known", "请写明为什么是已知问题") }
+  static var `noDay`: Bilingual { Bilingual("'until' must be a date such as 2026-12-31", "'until' 应为日期，例如 2026-12-31") }
 }
 
 enum ZoneWords {
-  static var `unknown`: Bilingual { ("is not a zone such as Asia/Shanghai or +08:00", "不是时区，例如 Asia/Shanghai 或 +08:00") }
-  static func `noData`(directory: some CustomStringConvertible) -> Bilingual { ("needs the zone data of the system, which are not in \(directory); write an offset such as -03:00, or set TZDIR to a directory that has them", "需要系统的时区数据，而 \(directory) 中没有：请写偏移量，例如 -03:00，或用 TZDIR 指定有时区数据的目录") }
+  static var `unknown`: Bilingual { Bilingual("is not a zone such as Asia/Shanghai or +08:00", "不是时区，例如 Asia/Shanghai 或 +08:00") }
+  static func `noData`(directory: some CustomStringConvertible) -> Bilingual { Bilingual("needs the zone data of the system, which are not in \(directory); write an offset such as -03:00, or set TZDIR to a directory that has them", "需要系统的时区数据，而 \(directory) 中没有：请写偏移量，例如 -03:00，或用 TZDIR 指定有时区数据的目录") }
 }
 
 enum ShortZones {
-  static var `CST`: Bilingual { ("has several meanings; write Asia/Shanghai (China, +08:00), America/Chicago (United States, -06:00) or America/Havana (Cuba, -05:00)", "有多种含义：请写 Asia/Shanghai（中国，+08:00）、America/Chicago（美国，-06:00）、America/Havana（古巴，-05:00）之一") }
-  static var `IST`: Bilingual { ("has several meanings; write Asia/Kolkata (India, +05:30), Asia/Jerusalem (Israel, +02:00) or Europe/Dublin (Ireland, +01:00)", "有多种含义：请写 Asia/Kolkata（印度，+05:30）、Asia/Jerusalem（以色列，+02:00）、Europe/Dublin（爱尔兰，+01:00）之一") }
-  static var `BST`: Bilingual { ("has several meanings; write Europe/London (Britain, +01:00) or Asia/Dhaka (Bangladesh, +06:00)", "有多种含义：请写 Europe/London（英国，+01:00）、Asia/Dhaka（孟加拉国，+06:00）之一") }
-  static var `PST`: Bilingual { ("has several meanings; write America/Los_Angeles (United States, -08:00) or Asia/Manila (Philippines, +08:00)", "有多种含义：请写 America/Los_Angeles（美国，-08:00）、Asia/Manila（菲律宾，+08:00）之一") }
-  static var `AST`: Bilingual { ("has several meanings; write America/Halifax (Atlantic, -04:00) or Asia/Riyadh (Arabia, +03:00)", "有多种含义：请写 America/Halifax（大西洋，-04:00）、Asia/Riyadh（阿拉伯，+03:00）之一") }
-  static var `BEIJING`: Bilingual { ("is short for Asia/Shanghai (+08:00); use that name", "是 Asia/Shanghai（+08:00）的简称：请写全名") }
-  static var `ASIA/BEIJING`: Bilingual { ("is short for Asia/Shanghai (+08:00); use that name", "是 Asia/Shanghai（+08:00）的简称：请写全名") }
-  static var `SHANGHAI`: Bilingual { ("is short for Asia/Shanghai (+08:00); use that name", "是 Asia/Shanghai（+08:00）的简称：请写全名") }
-  static var `CCT`: Bilingual { ("is short for Asia/Shanghai (+08:00); use that name", "是 Asia/Shanghai（+08:00）的简称：请写全名") }
-  static var `HKT`: Bilingual { ("is short for Asia/Hong_Kong (+08:00); use that name", "是 Asia/Hong_Kong（+08:00）的简称：请写全名") }
-  static var `SGT`: Bilingual { ("is short for Asia/Singapore (+08:00); use that name", "是 Asia/Singapore（+08:00）的简称：请写全名") }
-  static var `JST`: Bilingual { ("is short for Asia/Tokyo (+09:00); use that name", "是 Asia/Tokyo（+09:00）的简称：请写全名") }
-  static var `KST`: Bilingual { ("is short for Asia/Seoul (+09:00); use that name", "是 Asia/Seoul（+09:00）的简称：请写全名") }
-  static var `CDT`: Bilingual { ("is short for America/Chicago (-05:00); use that name", "是 America/Chicago（-05:00）的简称：请写全名") }
-  static var `EDT`: Bilingual { ("is short for America/New_York (-04:00); use that name", "是 America/New_York（-04:00）的简称：请写全名") }
-  static var `PDT`: Bilingual { ("is short for America/Los_Angeles (-07:00); use that name", "是 America/Los_Angeles（-07:00）的简称：请写全名") }
-  static var `MDT`: Bilingual { ("is short for America/Denver (-06:00); use that name", "是 America/Denver（-06:00）的简称：请写全名") }
-  static var `CEST`: Bilingual { ("is short for Europe/Berlin (+02:00); use that name", "是 Europe/Berlin（+02:00）的简称：请写全名") }
-  static var `MSK`: Bilingual { ("is short for Europe/Moscow (+03:00); use that name", "是 Europe/Moscow（+03:00）的简称：请写全名") }
-  static var `AEST`: Bilingual { ("is short for Australia/Sydney (+10:00); use that name", "是 Australia/Sydney（+10:00）的简称：请写全名") }
+  static var `CST`: Bilingual { Bilingual("has several meanings; write Asia/Shanghai (China, +08:00), America/Chicago (United States, -06:00) or America/Havana (Cuba, -05:00)", "有多种含义：请写 Asia/Shanghai（中国，+08:00）、America/Chicago（美国，-06:00）、America/Havana（古巴，-05:00）之一") }
+  static var `IST`: Bilingual { Bilingual("has several meanings; write Asia/Kolkata (India, +05:30), Asia/Jerusalem (Israel, +02:00) or Europe/Dublin (Ireland, +01:00)", "有多种含义：请写 Asia/Kolkata（印度，+05:30）、Asia/Jerusalem（以色列，+02:00）、Europe/Dublin（爱尔兰，+01:00）之一") }
+  static var `BST`: Bilingual { Bilingual("has several meanings; write Europe/London (Britain, +01:00) or Asia/Dhaka (Bangladesh, +06:00)", "有多种含义：请写 Europe/London（英国，+01:00）、Asia/Dhaka（孟加拉国，+06:00）之一") }
+  static var `PST`: Bilingual { Bilingual("has several meanings; write America/Los_Angeles (United States, -08:00) or Asia/Manila (Philippines, +08:00)", "有多种含义：请写 America/Los_Angeles（美国，-08:00）、Asia/Manila（菲律宾，+08:00）之一") }
+  static var `AST`: Bilingual { Bilingual("has several meanings; write America/Halifax (Atlantic, -04:00) or Asia/Riyadh (Arabia, +03:00)", "有多种含义：请写 America/Halifax（大西洋，-04:00）、Asia/Riyadh（阿拉伯，+03:00）之一") }
+  static var `BEIJING`: Bilingual { Bilingual("is short for Asia/Shanghai (+08:00); use that name", "是 Asia/Shanghai（+08:00）的简称：请写全名") }
+  static var `ASIA/BEIJING`: Bilingual { Bilingual("is short for Asia/Shanghai (+08:00); use that name", "是 Asia/Shanghai（+08:00）的简称：请写全名") }
+  static var `SHANGHAI`: Bilingual { Bilingual("is short for Asia/Shanghai (+08:00); use that name", "是 Asia/Shanghai（+08:00）的简称：请写全名") }
+  static var `CCT`: Bilingual { Bilingual("is short for Asia/Shanghai (+08:00); use that name", "是 Asia/Shanghai（+08:00）的简称：请写全名") }
+  static var `HKT`: Bilingual { Bilingual("is short for Asia/Hong_Kong (+08:00); use that name", "是 Asia/Hong_Kong（+08:00）的简称：请写全名") }
+  static var `SGT`: Bilingual { Bilingual("is short for Asia/Singapore (+08:00); use that name", "是 Asia/Singapore（+08:00）的简称：请写全名") }
+  static var `JST`: Bilingual { Bilingual("is short for Asia/Tokyo (+09:00); use that name", "是 Asia/Tokyo（+09:00）的简称：请写全名") }
+  static var `KST`: Bilingual { Bilingual("is short for Asia/Seoul (+09:00); use that name", "是 Asia/Seoul（+09:00）的简称：请写全名") }
+  static var `CDT`: Bilingual { Bilingual("is short for America/Chicago (-05:00); use that name", "是 America/Chicago（-05:00）的简称：请写全名") }
+  static var `EDT`: Bilingual { Bilingual("is short for America/New_York (-04:00); use that name", "是 America/New_York（-04:00）的简称：请写全名") }
+  static var `PDT`: Bilingual { Bilingual("is short for America/Los_Angeles (-07:00); use that name", "是 America/Los_Angeles（-07:00）的简称：请写全名") }
+  static var `MDT`: Bilingual { Bilingual("is short for America/Denver (-06:00); use that name", "是 America/Denver（-06:00）的简称：请写全名") }
+  static var `CEST`: Bilingual { Bilingual("is short for Europe/Berlin (+02:00); use that name", "是 Europe/Berlin（+02:00）的简称：请写全名") }
+  static var `MSK`: Bilingual { Bilingual("is short for Europe/Moscow (+03:00); use that name", "是 Europe/Moscow（+03:00）的简称：请写全名") }
+  static var `AEST`: Bilingual { Bilingual("is short for Australia/Sydney (+10:00); use that name", "是 Australia/Sydney（+10:00）的简称：请写全名") }
   static var all: [String: Bilingual] { [
 "CST": Self.`CST`,
 "IST": Self.`IST`,
@@ -289,60 +291,61 @@ enum ShortZones {
 }
 
 enum OutputWords {
-  static var `directory`: Bilingual { ("is a directory", "是目录") }
-  static var `noFile`: Bilingual { ("exists and is not a file; choose another name", "已存在，但不是文件：请换一个名称") }
-  static var `unreadable`: Bilingual { ("exists and cannot be read; choose another name", "已存在，但无法读取：请换一个名称") }
-  static func `log`(other: Bilingual) -> Bilingual { ("contains \(other.en)", "是\(other.zh)") }
-  static var `contains`: Bilingual { ("exists and is a Nacos log; choose another name", "已存在，内容是 Nacos 日志：请换一个名称") }
-  static func `isNot`(kind: Bilingual) -> Bilingual { ("is not \(kind.en)", "不是\(kind.zh)") }
-  static func `occupied`(content: Bilingual) -> Bilingual { ("exists and \(content.en); choose another name, or add --force", "已存在，内容\(content.zh)：请换一个名称，或加上 --force") }
-  static func `unwritable`(reason: some CustomStringConvertible) -> Bilingual { ("cannot be written: \(reason)", "无法写入：\(reason)") }
-  static func `notWritten`(path: some CustomStringConvertible, reason: Bilingual) -> Bilingual { ("'\(path)' cannot be written: \(reason.en)", "'\(path)' 无法写入：\(reason.zh)") }
+  static var `directory`: Bilingual { Bilingual("is a directory", "是目录") }
+  static var `noFile`: Bilingual { Bilingual("exists and is not a file; choose another name", "已存在，但不是文件：请换一个名称") }
+  static var `unreadable`: Bilingual { Bilingual("exists and cannot be read; choose another name", "已存在，但无法读取：请换一个名称") }
+  static func `log`(other: Bilingual) -> Bilingual { Bilingual("contains \(other.en)", "是\(other.zh)") }
+  static var `contains`: Bilingual { Bilingual("exists and is a Nacos log; choose another name", "已存在，内容是 Nacos 日志：请换一个名称") }
+  static func `isNot`(kind: Bilingual) -> Bilingual { Bilingual("is not \(kind.en)", "不是\(kind.zh)") }
+  static func `occupied`(content: Bilingual) -> Bilingual { Bilingual("exists and \(content.en); choose another name, or add --force", "已存在，内容\(content.zh)：请换一个名称，或加上 --force") }
+  static func `unwritable`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("cannot be written: \(reason)", "无法写入：\(reason)") }
+  static func `notWritten`(path: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("'\(path)' cannot be written: \(reason.en)", "'\(path)' 无法写入：\(reason.zh)") }
 }
 
 enum RuleListingWords {
-  static var `rule`: Bilingual { ("rule", "规则") }
-  static var `log`: Bilingual { ("log", "日志") }
-  static var `noEvent`: Bilingual { ("none: the line is known, but no rule needs it", "无：可识别，但规则用不到") }
-  static var `event`: Bilingual { ("event", "事件") }
-  static var `match`: Bilingual { ("match", "表达式") }
-  static var `request`: Bilingual { ("request", "请求") }
-  static var `set`: Bilingual { ("set", "设定") }
-  static var `level`: Bilingual { ("level", "级别") }
-  static var `source`: Bilingual { ("source", "出处") }
-  static var `versions`: Bilingual { (", versions ", "，版本 ") }
-  static var `basis`: Bilingual { ("basis", "依据") }
-  static var `alias`: Bilingual { ("alias", "别名") }
-  static var `before`: Bilingual { ("before", "优先于") }
-  static var `file`: Bilingual { ("file", "文件") }
-  static var `sample`: Bilingual { ("sample", "样例") }
-  static var `refuses`: Bilingual { ("refuses", "反例") }
-  static func `unknown`(kind: Bilingual, id: some CustomStringConvertible) -> Bilingual { ("there is no \(kind.en) '\(id)'", "没有名为 '\(id)' 的\(kind.zh)") }
-  static var `pattern`: Bilingual { ("pattern", "模式") }
-  static var `example`: Bilingual { ("\n  example\n", "\n  示例\n") }
-  static var `otherTitles`: Bilingual { ("\n  other titles\n", "\n  其他说法\n") }
-  static var `falsePositives`: Bilingual { ("\n  known false positives\n", "\n  已知误报\n") }
-  static func `limits`(option: some CustomStringConvertible) -> Bilingual { ("\n  limits (\(option))\n", "\n  阈值（\(option)）\n") }
-  static func `limit`(key: some CustomStringConvertible, says: Bilingual, standard: some CustomStringConvertible) -> Bilingual { ("    \(key): \(says.en) (\(standard))\n      \(says.zh)\n", "    \(key)：\(says.zh)（\(standard)）\n") }
+  static var `rule`: Bilingual { Bilingual("rule", "规则") }
+  static var `log`: Bilingual { Bilingual("log", "日志") }
+  static var `noEvent`: Bilingual { Bilingual("none: the line is known, but no rule needs it", "无：可识别，但规则用不到") }
+  static var `event`: Bilingual { Bilingual("event", "事件") }
+  static var `match`: Bilingual { Bilingual("match", "表达式") }
+  static var `request`: Bilingual { Bilingual("request", "请求") }
+  static var `set`: Bilingual { Bilingual("set", "设定") }
+  static var `level`: Bilingual { Bilingual("level", "级别") }
+  static var `source`: Bilingual { Bilingual("source", "出处") }
+  static var `versions`: Bilingual { Bilingual(", versions ", "，版本 ") }
+  static var `basis`: Bilingual { Bilingual("basis", "依据") }
+  static var `alias`: Bilingual { Bilingual("alias", "别名") }
+  static var `before`: Bilingual { Bilingual("before", "优先于") }
+  static var `file`: Bilingual { Bilingual("file", "文件") }
+  static var `sample`: Bilingual { Bilingual("sample", "样例") }
+  static var `refuses`: Bilingual { Bilingual("refuses", "反例") }
+  static func `unknown`(kind: Bilingual, id: some CustomStringConvertible) -> Bilingual { Bilingual("there is no \(kind.en) '\(id)'", "没有名为 '\(id)' 的\(kind.zh)") }
+  static var `pattern`: Bilingual { Bilingual("pattern", "模式") }
+  static var `example`: Bilingual { Bilingual("\n  example\n", "\n  示例\n") }
+  static var `otherTitles`: Bilingual { Bilingual("\n  other titles\n", "\n  其他说法\n") }
+  static var `falsePositives`: Bilingual { Bilingual("\n  known false positives\n", "\n  已知误报\n") }
+  static func `limits`(option: some CustomStringConvertible) -> Bilingual { Bilingual("\n  limits (\(option))\n", "\n  阈值（\(option)）\n") }
+  static func `limit`(key: some CustomStringConvertible, says: Bilingual, standard: some CustomStringConvertible) -> Bilingual { Bilingual("    \(key): \(says.en) (\(standard))\n      \(says.zh)\n", "    \(key)：\(says.zh)（\(standard)）\n") }
+  static func `severities`(names: Bilingual) -> Bilingual { Bilingual("  (\(names.en))", "（\(names.zh)）") }
 }
 
 extension ToolOutputKind {
   var words: Bilingual {
     switch self {
-    case .report: ("a report", "报告")
-    case .reportData: ("a JSON report", "JSON 格式的报告")
-    case .trace: ("a trace", "trace 的结果")
-    case .status: ("a result of status", "status 的结果")
-    case .events: ("a JSON export of events", "JSON 格式的事件")
-    case .eventTable: ("a CSV export of events", "CSV 格式的事件")
-    case .eventDatabase: ("a database of events", "事件数据库")
-    case .explanation: ("a result of explain", "explain 的结果")
-    case .review: ("a result of verify, diff or fleet", "verify、diff 或 fleet 的结果")
-    case .archive: ("empty", "空的")
-    case .manifest: ("the manifest of collected logs", "所收集日志的清单")
-    case .registry: ("the stored answers of the nodes", "保存的节点应答")
-    case .explanationData: ("a result of explain", "explain 的结果")
-    case .reviewData: ("a result of verify, diff or fleet", "verify、diff 或 fleet 的结果")
+    case .report: Bilingual("a report", "报告")
+    case .reportData: Bilingual("a JSON report", "JSON 格式的报告")
+    case .trace: Bilingual("a trace", "trace 的结果")
+    case .status: Bilingual("a result of status", "status 的结果")
+    case .events: Bilingual("a JSON export of events", "JSON 格式的事件")
+    case .eventTable: Bilingual("a CSV export of events", "CSV 格式的事件")
+    case .eventDatabase: Bilingual("a database of events", "事件数据库")
+    case .explanation: Bilingual("a result of explain", "explain 的结果")
+    case .review: Bilingual("a result of verify, diff or fleet", "verify、diff 或 fleet 的结果")
+    case .archive: Bilingual("empty", "空的")
+    case .manifest: Bilingual("the manifest of collected logs", "所收集日志的清单")
+    case .registry: Bilingual("the stored answers of the nodes", "保存的节点应答")
+    case .explanationData: Bilingual("a result of explain", "explain 的结果")
+    case .reviewData: Bilingual("a result of verify, diff or fleet", "verify、diff 或 fleet 的结果")
     }
   }
 }

@@ -190,7 +190,7 @@ struct EventExportResult {
   /// The full report, whose input problems and coverage determine the exit status.
   var report: Report
   var routine: (beats: Int, reads: Int, requests: Int) = (0, 0, 0)
-  var patterns: [(id: String, en: String, zh: String)] = []
+  var patterns: [(id: String, says: Bilingual)] = []
 }
 
 /// The description of a pattern or rule that `list` and `show` print.

@@ -39,7 +39,7 @@ class PipelineEngine: AnalysisEngine {
     var plan = try plan(options, processEnvironment, patterns)
     plan.leavesOutOlder = true
     // A healthy instance has no finding or operation.
-    plan.status = plan.status ?? options.about.map { StatusQuery(what: $0) }
+    plan.status = plan.status ?? options.about.map { StatusQuery(what: InputText($0)) }
     let answers = AnswerMerge(&plan, options, processEnvironment)
     var run = BatchRun(plan, patterns.plan)
     let report = readAll(&run, options, processEnvironment)
@@ -179,7 +179,7 @@ class PipelineEngine: AnalysisEngine {
       outcome.routine = run.routine
       outcome.routine.requests -= log.extractedRequests
     }
-    outcome.patterns = patterns.plan.patterns.definitions.map { ($0.id, $0.english, $0.chinese) }
+    outcome.patterns = patterns.plan.patterns.definitions.map { ($0.id, $0.says) }
     return outcome
   }
 
@@ -189,7 +189,7 @@ class PipelineEngine: AnalysisEngine {
     let patterns = try loadValidated(options, processEnvironment, detail: .explaining)
     let run = ExplainRun(
       patterns.plan, log: options.log, layouts: try LayoutLoader.load(options, processEnvironment))
-    var troubles: [Report.InputProblem] = []
+    var problems: [Report.InputProblem] = []
     var goesOn = true
     func emit(_ made: Explanation) -> Bool {
       if goesOn { goesOn = body(made) }
@@ -212,10 +212,10 @@ class PipelineEngine: AnalysisEngine {
           _ = emit(made)
         }
       } catch {
-        troubles.append(Report.InputProblem(error.source, Report.Text(error.words)))
+        problems.append(Report.InputProblem(InputText(error.source), error.words))
       }
     }
-    return troubles
+    return problems
   }
 
   func verify(
@@ -258,8 +258,10 @@ class PipelineEngine: AnalysisEngine {
         directories: options.patternDirectories, files: files, detail: detail)
     } catch {
       switch error {
-      case .directory(let path, let reason):
-        throw UsageError(RefusalWords.patterns(path: path, reason: reason))
+      case .unlisted(let path):
+        throw UsageError(RefusalWords.patterns(path: path, reason: RunWords.unlisted))
+      case .unreadable(let path):
+        throw UsageError(RefusalWords.patterns(path: path, reason: RunWords.cannotRead))
       case .file(let error): throw UsageError(error.message)
       }
     }
@@ -284,7 +286,7 @@ class PipelineEngine: AnalysisEngine {
     }
     guard failures.isEmpty else {
       throw UsageError(
-        (failures.map(\.en).joined(separator: "\n"), failures.map(\.zh).joined(separator: "\n")))
+        failures.dropFirst().reduce(failures[0]) { $0 + Bilingual("\n") + $1 })
     }
     return patterns
   }
@@ -315,7 +317,9 @@ class PipelineEngine: AnalysisEngine {
       return argument
     }
     plan.sourceLocations = options.sources.map {
-      Report.Source(node: $0.node, location: processEnvironment.absolutePath($0.location))
+      Report.Source(
+        node: $0.node.map { InputText($0) },
+        location: InputText(processEnvironment.absolutePath($0.location)))
     }
     if let mirrors = options.mirrors {
       mirrors.synchronize(deadline: LiveSession.startDeadline(options, processEnvironment)) {
@@ -350,7 +354,7 @@ class PipelineEngine: AnalysisEngine {
   private static func limit(
     _ rule: String, _ key: String, _ value: String
   ) throws(UsageError) -> Int64 {
-    let known = Rule(rawValue: rule)?.card.limits ?? []
+    let known = Rule(rawValue: rule)?.descriptor.limits ?? []
     guard known.contains(where: { $0.key == key }) else {
       let keys = known.map(\.key)
       throw UsageError(

@@ -17,7 +17,7 @@ enum AlertSamples {
     change.at = 1_779_283_440_000
     change.isOver = isOver
     change.node = "node3"
-    change.title = Report.Text(en: title, zh: title)
+    change.title = Bilingual(title)
     change.line = Array("{\"id\":\"f-\(id)\"}\n".utf8)
     return change
   }

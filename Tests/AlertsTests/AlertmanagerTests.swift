@@ -7,16 +7,16 @@ import Testing
 struct AlertmanagerTests {
   private static let start: Int64 = 1_779_283_500_000
 
-  private func alerts(_ feed: inout AlertmanagerOutbox, at now: Int64) throws -> [JsonValue]? {
+  private func alerts(_ feed: inout AlertmanagerOutbox, at now: Int64) throws -> [JSONValue]? {
     guard let body = feed.next(now: now, wall: Self.start + now, isLast: false) else { return nil }
-    return try JsonValue(reading: body).elements
+    return try JSONValue(reading: body).elements
   }
 
   @Test("an alert is sent every minute, then once with its end time, and its labels never change")
   func active() throws {
     var feed = AlertmanagerOutbox(try AlertSamples.receiver(.alertmanager))
     feed.add(AlertSamples.change(1), now: 0, wall: Self.start)
-    var labels: [JsonValue?] = []
+    var labels: [JSONValue?] = []
     for now in [Int64(2_000), 62_000, 122_000] {
       #expect(try alerts(&feed, at: now - 1) == nil)
       let sent = try alerts(&feed, at: now) ?? []
@@ -32,7 +32,7 @@ struct AlertmanagerTests {
     labels.append(last[0]["labels"])
     #expect(labels.allSatisfy { $0 == labels[0] })
     // The resolution is retried until it is delivered.
-    _ = feed.recordOutcome(.later(Report.Text(en: "down", zh: "")), now: 132_000)
+    _ = feed.recordOutcome(.later(Message("down")), now: 132_000)
     #expect(try alerts(&feed, at: 200_000)?.count == 1)
     _ = feed.recordOutcome(.delivered, now: 200_000)
     #expect(feed.due == nil)

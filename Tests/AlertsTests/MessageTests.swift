@@ -1,3 +1,4 @@
+import Foundation
 import Input
 import Primitives
 import Testing
@@ -11,14 +12,14 @@ struct MessageTests {
 
   private func json(
     _ changes: [AlertChange], leftOut: Int = 0, _ receiver: AlertReceiver
-  ) throws -> JsonValue {
+  ) throws -> JSONValue {
     let message = AlertMessage(changes[...], leftOut: leftOut, to: receiver, wall: Self.wall)
     #expect(message.count == changes.count)
-    return try JsonValue(reading: message.body)
+    return try JSONValue(reading: message.body)
   }
 
   /// The text that the chat service would display for a request body.
-  private func shown(_ preset: AlertReceiverKind, _ body: JsonValue) -> String? {
+  private func shown(_ preset: AlertReceiverKind, _ body: JSONValue) -> String? {
     switch preset {
     case .dingtalk: body["markdown"]?["text"]?.string
     case .wecom: body["markdown"]?["content"]?.string
@@ -44,11 +45,11 @@ struct MessageTests {
     "a chat message has the latest summary of each incident once, and does not repeat its advice")
   func summaries() throws {
     var changes = (0..<3).map { AlertSamples.change($0, rule: "rule-\($0)") }
-    changes[0].advice = Report.Text("Open the port.")
-    changes[0].summary = AlertSummary(incidentID: "d-1", text: Report.Text("A port is closed."))
+    changes[0].advice = Bilingual("Open the port.")
+    changes[0].summary = AlertSummary(incidentID: "d-1", text: Bilingual("A port is closed."))
     changes[1].summary = AlertSummary(
-      incidentID: "d-1", text: Report.Text("node3 lags. Open the port."))
-    changes[2].summary = AlertSummary(incidentID: "d-2", text: Report.Text("<!channel> froze."))
+      incidentID: "d-1", text: Bilingual("node3 lags. Open the port."))
+    changes[2].summary = AlertSummary(incidentID: "d-2", text: Bilingual("<!channel> froze."))
     let text = try #require(shown(.slack, json(changes, AlertSamples.receiver(.slack))))
     #expect(
       text.split(separator: "\n").dropFirst().filter { !$0.hasPrefix("WARNING") } == [
@@ -66,7 +67,7 @@ struct MessageTests {
       preset.isChat ? AlertQueue(receiver) : AlertmanagerOutbox(receiver)
     var after = before
     var change = AlertSamples.change(1)
-    change.summary = AlertSummary(incidentID: "d-1", text: Report.Text("A port is closed"))
+    change.summary = AlertSummary(incidentID: "d-1", text: Bilingual("A port is closed"))
     before.add(change, now: 0, wall: Self.wall)
     var (state, summary) = (StateWriter(), StateWriter())
     before.encode(&state)
@@ -171,12 +172,14 @@ struct MessageTests {
     #expect(!receiver.name.contains("SECRET"))
   }
 
-  @Test(
-    "every message exists in both languages with the same placeholders",
-    arguments: WordingAlert.allCases)
-  func words(_ entry: WordingAlert) {
-    let places = { (text: String) in Set(text.matches(of: /\{([a-z]+)/).map { String($0.1) }) }
-    #expect(!entry.text.en.isEmpty && !entry.text.zh.isEmpty)
-    #expect(places(entry.text.en) == places(entry.text.zh), "\(entry)")
+  @Test("every message exists in both languages with the same placeholders")
+  func words() throws {
+    let file = URL(
+      filePath: "../../patterns/words/alerts.yml", relativeTo: URL(filePath: #filePath))
+    let texts = try String(contentsOf: file, encoding: .utf8)
+    let pairs = texts.matches(of: /en: '(.+)',?\s+zh: '(.+)'/)
+    #expect(pairs.count == texts.matches(of: /\n  \w+:/).count)
+    let places = { (text: Substring) in Set(text.matches(of: /\{([a-z]+)/).map { String($0.1) }) }
+    for pair in pairs { #expect(places(pair.1) == places(pair.2), "\(pair.1)") }
   }
 }

@@ -35,7 +35,7 @@ struct QueueTests {
     var pauses: [Int64] = []
     for i in 0..<12 {
       #expect(queue.text(at: now) != nil)
-      #expect(queue.recordOutcome(.later(Report.Text(en: "down", zh: "")), now: now) == 0)
+      #expect(queue.recordOutcome(.later(Message("down")), now: now) == 0)
       queue.add(AlertSamples.change(10 + i), now: now, wall: 0)
       let due = try #require(queue.due)
       #expect(queue.text(at: due - 1) == nil)
@@ -54,7 +54,7 @@ struct QueueTests {
     for i in 0..<3 { queue.add(AlertSamples.change(i), now: 0, wall: 0) }
     #expect(queue.text(at: 2_000) != nil)
     queue.add(AlertSamples.change(9), now: 2_500, wall: 0)
-    #expect(queue.recordOutcome(.refused(Report.Text(en: "gone", zh: "")), now: 3_000) == 3)
+    #expect(queue.recordOutcome(.refused(Message("gone")), now: 3_000) == 3)
     #expect(queue.waiting == 1)
     #expect(queue.text(at: 60_000)?.contains("3 earlier changes could not be delivered.") == true)
     _ = queue.recordOutcome(.delivered, now: 60_000)
@@ -125,8 +125,8 @@ struct QueueTests {
     func outcome(_ preset: AlertReceiverKind, _ answer: String, curl: Int32 = 0) -> String {
       switch DeliveryOutcome(curl: curl, Array(answer.utf8), preset) {
       case .delivered: "delivered"
-      case .later(let words, let least): "later \(least / 60_000) \(words.en)"
-      case .refused(let words): "refused \(words.en)"
+      case .later(let words, let least): "later \(least / 60_000) \(words.text(in: .en).unredacted)"
+      case .refused(let words): "refused \(words.text(in: .en).unredacted)"
       }
     }
     for preset in [AlertReceiverKind.dingtalk, .wecom] {

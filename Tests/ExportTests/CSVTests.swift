@@ -30,12 +30,13 @@ struct CSVTests {
     event.service = names.service(namespace: "", group: "", name: "=1+1")
     let facts = ResolvedEvent(event, names)
     let row = EventRow(at: 0, written: 0, zoneMinutes: 480, facts: facts)
-    let line = String(decoding: EventTextFormat.csv.bytes(row, RenderOptions()), as: UTF8.self)
+    let line = String(
+      decoding: EventTextFormat.csv.bytes(row, Redactor(RenderOptions())), as: UTF8.self)
     #expect(line.hasSuffix("\r\n") && line.contains(",'=1+1,"))
     let acting = line.dropLast().unicodeScalars.first { $0.value < 0x20 || $0.value == 0x202E }
     #expect(acting == nil)
     #expect(line.hasPrefix("1970-01-01T00:00:00.000Z,0,,,1970-01-01T08:00:00.000+08:00,"))
-    #expect(EventColumns.values(Redacted(row, RenderOptions())).count == EventColumns.names.count)
+    #expect(EventColumns.values(row, Redactor(RenderOptions())).count == EventColumns.names.count)
   }
 
   @Test("secrets are redacted in every format")
@@ -46,7 +47,7 @@ struct CSVTests {
     let row = EventRow(
       at: 0, written: 0, zoneMinutes: 0, facts: ResolvedEvent(event, names))
     for format in [EventTextFormat.jsonl, .csv] {
-      let text = String(decoding: format.bytes(row, RenderOptions()), as: UTF8.self)
+      let text = String(decoding: format.bytes(row, Redactor(RenderOptions())), as: UTF8.self)
       #expect(!text.contains("verysecret") && text.contains("accessToken=***"))
     }
   }

@@ -52,13 +52,13 @@ struct CollectorFormatTests {
   /// Reads a file with these bytes in chunks of the given size, and returns its text and errors.
   static func read(
     _ text: String, chunk: Int = 4096, gzip: Bool = false
-  ) -> (text: String, troubles: [InputError.Kind], isPacked: Bool) {
+  ) -> (text: String, problems: [InputError.Kind], isPacked: Bool) {
     let scratch = ScratchDirectory()
     let bytes = Array(text.utf8)
     let file = StreamReaderTests.file(scratch.write("a.log", gzip ? gzipStored(bytes) : bytes))
     let result = StreamReaderTests.drain([file], chunk: chunk)
     return (
-      String(decoding: result.bytes[0], as: UTF8.self), result.troubles.map(\.kind), file.isEncoded
+      String(decoding: result.bytes[0], as: UTF8.self), result.problems.map(\.kind), file.isEncoded
     )
   }
 
@@ -70,7 +70,7 @@ struct CollectorFormatTests {
       for gzip in [false, true] {
         let got = CollectorFormatTests.read(text, chunk: chunk, gzip: gzip)
         #expect(got.text == CollectorFormatTests.plain, "\(kind)")
-        #expect(got.troubles == [])
+        #expect(got.problems == [])
         #expect(got.isPacked)
       }
     }
@@ -186,7 +186,7 @@ struct CollectorFormatTests {
       let got = CollectorFormatTests.read("\(a)\(log) x\n\(b)\(log) y\n\(b)\tat z\n\(a)\(log) z\n")
       #expect(got.text == "\(log) x\n\n\n\(log) z\n")
       let mixed = UnreadLines.mixed(kept: names.0, others: [names.1], count: 2)
-      #expect(got.troubles == [.unread(mixed)])
+      #expect(got.problems == [.unread(mixed)])
     }
     let words = InputError(
       "a.log", .unread(.mixed(kept: "n0", others: ["n1", "n2"], count: 7)))

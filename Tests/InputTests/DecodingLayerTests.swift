@@ -70,7 +70,7 @@ struct DecodingLayerTests {
   func read(chunk: Int) {
     for gzip in [false, true] {
       let plain = CollectorFormatTests.read(DecodingLayerTests.odd, chunk: chunk, gzip: gzip)
-      #expect(plain.text == DecodingLayerTests.own && plain.isPacked && plain.troubles.isEmpty)
+      #expect(plain.text == DecodingLayerTests.own && plain.isPacked && plain.problems.isEmpty)
     }
     // A bare timestamp before a level is itself a layout, and compose and stern prefixes are detected only before a
     // timestamp.
@@ -153,6 +153,6 @@ struct DecodingLayerTests {
     tests.scratch.rename("n/naming-server.log", "n/naming-server.log.1")
     tests.scratch.write("n/naming-server.log", "INFO [m] 20/05/2026 21:24:09.001 c\n")
     let last = tests.drain(&follow)
-    #expect(last.text == "2026-05-20 21:24:09,001 INFO c\n" && last.troubles.isEmpty)
+    #expect(last.text == "2026-05-20 21:24:09,001 INFO c\n" && last.problems.isEmpty)
   }
 }

@@ -28,7 +28,7 @@ struct RotationSimulation: ~Copyable {
   var clock = 0
   var follow: LogFollower
   var streams: [SourceID: Int] = [:]
-  var troubles: [InputError] = []
+  var problems: [InputError] = []
   var trace: [String] = []
   let argument: SourceArgument
 
@@ -174,7 +174,7 @@ struct RotationSimulation: ~Copyable {
       switch event {
       case .newStream(let source, _, let stream):
         streams[source] = sets.firstIndex { $0.name.hasPrefix(stream.name) }
-      case .trouble(let trouble): troubles.append(trouble)
+      case .problem(let problem): problems.append(problem)
       case .grew: break
       }
     }
@@ -192,8 +192,8 @@ struct RotationSimulation: ~Copyable {
     var buffer = [UInt8](repeating: 0, count: size)
     switch unsafe buffer.withUnsafeMutableBytes({ unsafe follow.read(source, into: $0) }) {
     case .end: return false
-    case .failed(let trouble):
-      troubles.append(trouble)
+    case .failed(let problem):
+      problems.append(problem)
       return true
     case .chunk(let chunk):
       let i = streams[source, default: 0]
@@ -233,6 +233,6 @@ struct FollowModelTests {
         "seed \(seed), \(set.name): \(set.delivered.count) of \(set.expected.count) bytes, alike up to \(common)\n\(tail)"
       )
     }
-    #expect(run.troubles == [], "seed \(seed)")
+    #expect(run.problems == [], "seed \(seed)")
   }
 }

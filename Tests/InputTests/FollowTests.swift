@@ -9,13 +9,13 @@ struct FollowTests {
   struct DrainResult {
     var text = ""
     var chunks: [(file: Int, offset: Int64, count: Int, endsFile: Bool)] = []
-    var troubles: [InputError.Kind] = []
+    var problems: [InputError.Kind] = []
   }
 
   func drain(_ follow: inout LogFollower, _ source: Int = 0) -> DrainResult {
     var reading = DrainResult()
     for event in follow.poll() {
-      if case .trouble(let trouble) = event { reading.troubles.append(trouble.kind) }
+      if case .problem(let problem) = event { reading.problems.append(problem.kind) }
     }
     var buffer = [UInt8](repeating: 0, count: 4096)
     while true {
@@ -23,7 +23,7 @@ struct FollowTests {
         unsafe follow.read(SourceID(UInt16(source)), into: $0)
       }) {
       case .end: return reading
-      case .failed(let trouble): reading.troubles.append(trouble.kind)
+      case .failed(let problem): reading.problems.append(problem.kind)
       case .chunk(let chunk):
         reading.text += String(decoding: buffer[..<chunk.count], as: UTF8.self)
         reading.chunks.append((Int(chunk.file), chunk.offset, chunk.count, chunk.endsFile))
@@ -65,7 +65,7 @@ struct FollowTests {
         case .newStream(let source, let node, let stream):
           "new \(source.rawValue) \(node) \(stream.name) \(stream.files.count)"
         case .grew(let source): "grew \(source.rawValue)"
-        case .trouble(let trouble): "\(trouble.kind)"
+        case .problem(let problem): "\(problem.kind)"
         }
       }
     }
@@ -97,7 +97,7 @@ struct FollowTests {
     #expect(late.text == serverLine(3, "late"))
     #expect(late.chunks.map(\.file) == [0, 0])
     #expect(late.chunks.map(\.endsFile) == [false, true])
-    #expect(late.troubles == [])
+    #expect(late.problems == [])
   }
 
   @Test("reading resumes in a file replaced by a longer version of itself")
@@ -215,7 +215,7 @@ struct FollowTests {
     scratch.append("n/x.log", lines[5])
     let reading = drain(&follow)
     #expect(reading.text == lines[2] + lines[3] + lines[4] + lines[5])
-    #expect(reading.troubles == [])
+    #expect(reading.problems == [])
     scratch.append("n/x.log", lines[6])
     #expect(drain(&follow).text == lines[6])
     scratch.delete("n/x.log")
@@ -233,7 +233,7 @@ struct FollowTests {
     scratch.truncate("n/x.log")
     scratch.append("n/x.log", lines[2])
     let reading = drain(&follow)
-    #expect(reading.text == lines[1] + lines[2] && reading.troubles == [])
+    #expect(reading.text == lines[1] + lines[2] && reading.problems == [])
   }
 
   @Test("each log that is rotated after a listing gets another listing")
@@ -252,7 +252,7 @@ struct FollowTests {
     }
     let reading = drain(&follow, 1)
     #expect(reading.text == serverLine(1, "old y") + serverLine(2, "new y"))
-    #expect(reading.troubles == [])
+    #expect(reading.problems == [])
   }
 
   @Test(
@@ -296,7 +296,7 @@ struct FollowTests {
     scratch.write("n/list.txt", #"{"name":"G@@pay","cacheMillis":3000,"hosts":[]}"#)
     var follow = LogFollower([SourceArgument(path: scratch.path(source))])
     var kinds: [InputError.Kind] = []
-    for case .trouble(let trouble) in follow.poll() { kinds.append(trouble.kind) }
+    for case .problem(let problem) in follow.poll() { kinds.append(problem.kind) }
     kinds += follow.unrecognised.map(\.kind)
     #expect(kinds == [.listNotFollowed])
   }
@@ -311,7 +311,7 @@ struct FollowTests {
     scratch.append("n/x.log", serverLine(500, "b"))
     let reading = drain(&follow)
     #expect(reading.text == serverLine(500, "b"))
-    #expect(reading.troubles == [.lostTail(offset: 0, size: 1280)])
+    #expect(reading.problems == [.lostTail(offset: 0, size: 1280)])
   }
 
   @Test("records can be reread after their file has moved")
@@ -357,7 +357,7 @@ struct FollowTests {
     scratch.write("n/y.log", serverLine(90_000, "next"))
     let cut = drain(&follow, 1)
     #expect(
-      cut.troubles == [
+      cut.problems == [
         .truncatedGzip(offset: Int64(cut.text.utf8.count - serverLine(90_000, "next").utf8.count))
       ])
     #expect(cut.text.hasSuffix(serverLine(90_000, "next")))

@@ -31,7 +31,7 @@ struct FollowWrappedTests {
     scratch.write("n/naming-server.log", docker(4, "d"))
     let reading = tests.drain(&follow)
     #expect(reading.text == serverLine(3, "c") + "an end that never comes" + serverLine(4, "d"))
-    #expect(reading.troubles == [])
+    #expect(reading.problems == [])
     #expect(reading.chunks.last?.file == 1)
     #expect(reading.chunks.last?.offset == 0)
   }
@@ -39,12 +39,12 @@ struct FollowWrappedTests {
   /// Reads all streams and returns each node's text without placeholder newlines, and the total byte count.
   private func drainAll(
     _ follow: inout LogFollower, _ nodes: inout [String], isLast: Bool = false
-  ) -> (texts: [String: String], own: Int, troubles: [InputError.Kind]) {
-    var troubles: [InputError.Kind] = []
+  ) -> (texts: [String: String], own: Int, problems: [InputError.Kind]) {
+    var problems: [InputError.Kind] = []
     for event in follow.poll(isLast: isLast) {
       switch event {
       case .newStream(_, let node, _): nodes.append(node)
-      case .trouble(let trouble): troubles.append(trouble.kind)
+      case .problem(let problem): problems.append(problem.kind)
       case .grew: break
       }
     }
@@ -58,7 +58,7 @@ struct FollowWrappedTests {
           unsafe follow.read(SourceID(UInt16(index)), into: $0)
         }) {
         case .end: break reading
-        case .failed(let trouble): troubles.append(trouble.kind)
+        case .failed(let problem): problems.append(problem.kind)
         case .chunk(let chunk):
           bytes += buffer[..<chunk.count]
           own += chunk.count - chunk.fillers
@@ -67,7 +67,7 @@ struct FollowWrappedTests {
       let text = String(decoding: bytes, as: UTF8.self)
       if !text.isEmpty { texts[node] = text }
     }
-    return (texts, own, troubles)
+    return (texts, own, problems)
   }
 
   private let log = "2026-11-23 07:30:48,931 INFO"
@@ -94,7 +94,7 @@ struct FollowWrappedTests {
     got = drainAll(&follow, &nodes)
     #expect(got.texts == ["n1": "\(log) f\nno label\n", "n2": "\n\n", "n3": "\n\n"])
     got = drainAll(&follow, &nodes, isLast: true)
-    #expect(got.texts["n3"] == "no end" && got.own == 6 && got.troubles == [])
+    #expect(got.texts["n3"] == "no end" && got.own == 6 && got.problems == [])
   }
 
   @Test(
@@ -122,7 +122,7 @@ struct FollowWrappedTests {
     #expect(got.own == log.utf8.count + 3 + next.utf8.count - 5)
     scratch.append("n/all.log", "n2 | 2026-11-23 08:30:49,931 INFO e\n")
     got = drainAll(&follow, &nodes)
-    #expect(nodes == ["n1", "n2"] && got.troubles == [])
+    #expect(nodes == ["n1", "n2"] && got.problems == [])
     #expect(got.texts["n2"]?.hasSuffix("\n2026-11-23 08:30:49,931 INFO e\n") == true)
     #expect(got.own == next.utf8.count - 5)
   }
@@ -152,7 +152,7 @@ struct FollowWrappedTests {
     let got = drainAll(&follow, &nodes)
     let most = DecodingStage.maxLabels + 1
     #expect(nodes.count == most && !nodes.contains("p299"))
-    #expect(got.troubles == [.unread(.ofTooMany(most: most, count: 300 - most))])
+    #expect(got.problems == [.unread(.ofTooMany(most: most, count: 300 - most))])
     #expect(got.own == most * (log.utf8.count + 3))
     let batch = SourceDiscovery([SourceArgument(scratch.path("n/all.log"))])
     #expect(batch.nodes.map(\.name).sorted() == nodes.sorted())

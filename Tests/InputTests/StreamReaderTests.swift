@@ -12,13 +12,13 @@ struct StreamReaderTests {
   /// Reads a whole stream and returns the bytes of each file, the files that ended, and the errors.
   static func drain(
     _ files: [DiscoveredFile], chunk: Int, limits: ReadLimits = ReadLimits()
-  ) -> (bytes: [[UInt8]], ended: [Int], troubles: [InputError]) {
+  ) -> (bytes: [[UInt8]], ended: [Int], problems: [InputError]) {
     let stream = DiscoveredStream(directory: Path("."), name: "x", files: files)
     var reader = StreamReader(stream, source: SourceID(3), limits: limits)
     var buffer = [UInt8](repeating: 0, count: chunk)
     var bytes = [[UInt8]](repeating: [], count: files.count)
     var ended: [Int] = []
-    var troubles: [InputError] = []
+    var problems: [InputError] = []
     while true {
       switch unsafe buffer.withUnsafeMutableBytes({ unsafe reader.read(into: $0) }) {
       case .chunk(let chunk):
@@ -29,9 +29,9 @@ struct StreamReaderTests {
         }
         bytes[file] += buffer[..<chunk.count]
         if chunk.endsFile { ended.append(file) }
-      case .failed(let trouble): troubles.append(trouble)
+      case .failed(let trouble): problems.append(trouble)
       case .end:
-        return (bytes, ended, troubles)
+        return (bytes, ended, problems)
       }
     }
   }
@@ -58,7 +58,7 @@ struct StreamReaderTests {
       scratch.write("a.log", "x"),
     ].map(StreamReaderTests.file)
     let result = StreamReaderTests.drain(files, chunk: size)
-    #expect(result.troubles == [])
+    #expect(result.problems == [])
     #expect(result.ended == [0, 1, 2, 3, 4, 5])
     #expect(
       result.bytes == [
@@ -79,7 +79,7 @@ struct StreamReaderTests {
       #expect(CompressedSample.text.starts(with: result.bytes[0]))
       #expect(result.ended == [0])
       #expect(
-        result.troubles == [InputError(path, .truncatedGzip(offset: Int64(result.bytes[0].count)))])
+        result.problems == [InputError(path, .truncatedGzip(offset: Int64(result.bytes[0].count)))])
       longest = max(longest, result.bytes[0].count)
     }
     #expect(
@@ -100,8 +100,8 @@ struct StreamReaderTests {
     ].map(StreamReaderTests.file)
     let result = StreamReaderTests.drain(files, chunk: 4096)
     #expect(result.ended == [0, 1, 2, 3])
-    #expect(result.troubles.count == 3)
-    for trouble in result.troubles {
+    #expect(result.problems.count == 3)
+    for trouble in result.problems {
       guard case .corruptGzip = trouble.kind else {
         Issue.record("\(trouble)")
         continue
@@ -124,7 +124,7 @@ struct StreamReaderTests {
     for size in [1, 7, 4096, 65_536] {
       let result = StreamReaderTests.drain([file], chunk: size)
       #expect(result.bytes == all.bytes, "seed \(seed), chunk \(size)")
-      #expect(result.troubles == all.troubles, "seed \(seed), chunk \(size)")
+      #expect(result.problems == all.problems, "seed \(seed), chunk \(size)")
     }
   }
 
@@ -136,11 +136,11 @@ struct StreamReaderTests {
     limits.expandedBytes = 1000
     let result = StreamReaderTests.drain([StreamReaderTests.file(path)], chunk: 333, limits: limits)
     #expect(result.bytes[0] == Array(CompressedSample.text[..<1000]))
-    #expect(result.troubles == [InputError(path, .expandsTooFar(offset: 1000))])
+    #expect(result.problems == [InputError(path, .expandsTooFar(offset: 1000))])
     limits = ReadLimits()
     limits.ratio = 2
     let thin = StreamReaderTests.drain([StreamReaderTests.file(path)], chunk: 64, limits: limits)
-    #expect(thin.troubles.count == 1)
+    #expect(thin.problems.count == 1)
     #expect(thin.bytes[0].count < CompressedSample.text.count)
   }
 
@@ -153,7 +153,7 @@ struct StreamReaderTests {
     scratch.delete("b.log")
     let result = StreamReaderTests.drain([a, b], chunk: 100)
     #expect(result.bytes == [Array("first\n".utf8), []])
-    #expect(result.troubles == [InputError(b.path.text, .notFound)])
+    #expect(result.problems == [InputError(b.path.text, .notFound)])
   }
 
   @Test("a file replaced by a directory is an error")
@@ -164,7 +164,7 @@ struct StreamReaderTests {
     scratch.makeDirectory("a.log")
     file.status.identity = must(try SystemCalls.status(of: file.path)).identity
     let result = StreamReaderTests.drain([file], chunk: 100)
-    #expect(result.troubles == [InputError(file.path.text, .readFailed(errno: EISDIR, offset: 0))])
+    #expect(result.problems == [InputError(file.path.text, .readFailed(errno: EISDIR, offset: 0))])
   }
 
   @Test("a pipe is read in order, gzip or not", arguments: [1, 5, 4096])

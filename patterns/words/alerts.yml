@@ -5,6 +5,7 @@ WordingAlert:
   healedCount: {en: '{count} healed', zh: '恢复 {count} 项'}
   takenBackCount: {en: '{count} taken back', zh: '撤回 {count} 项'}
   example: {en: '{change} {time}: {title}', zh: '{change} {time}：{title}'}
+  over: {en: '{change} (over)', zh: '{change}（已恢复）'}
   alike: {en: ' (and {count} similar)', zh: '（另有 {count} 个同类）'}
   rest: {en: 'and {count} more', zh: '另有 {count} 项'}
   leftOut: {en: '{count} earlier {count|change|changes} could not be delivered.', zh: '此前有 {count} 项变化未能送达。'}

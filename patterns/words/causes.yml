@@ -1,6 +1,6 @@
 # Why: of verdicts, of effects, and of what cannot be told. A section is a type as in reports.yml.
 
-# Why a cause has its verdict. {node}, {ms} and {n} are filled for each.
+# Why a cause has its verdict. {node}, {ms} and {n} are filled for each; {aside} is the node in parentheses, if it is known.
 Because:
   # A beat touches only the last-beat time and health; it cannot enable (1.x).
   beatCannotEnableV1:
@@ -23,7 +23,7 @@ Because:
   noAccessLog: {en: 'the access logs that were read do not cover that time on every node', zh: '没有读取到覆盖所有节点该时段的访问日志'}
   grpcHasNoBeats: {en: 'a gRPC client sends no heartbeats over HTTP', zh: 'gRPC 客户端不通过 HTTP 发送心跳'}
   nobodyReturned: {en: 'it did not come back on any node that could be checked', zh: '在可判断的节点上都没有恢复'}
-  postBrought: {en: 'a registration was logged before it came back ({node})', zh: '恢复之前有注册请求（{node}）'}
+  postBrought: {en: 'a registration was logged before it came back{aside}', zh: '恢复之前有注册请求{aside}'}
   postOverwroteEnabled: {en: 'a registration overwrote enabled=false, as it does on 1.x', zh: '注册请求覆盖了 enabled=false（1.x 的行为）'}
   noRegistration: {en: 'the logs show no registration before it came back', zh: '恢复之前没有注册请求'}
   publishersOwnRegistration: {en: 'its client published the service again over its own connection', zh: '其客户端通过自己的连接再次发布了该服务'}
@@ -104,8 +104,8 @@ Because:
   targetMayDiffer: {en: 'nothing changed on any node: the request may have named another instance', zh: '没有节点发生变化：可能针对了其他实例'}
   bodyNotLogged: {en: 'the request body was not logged', zh: '请求体没有记录'}
   deleteOfLiveGrpc:
-    en: 'a gRPC client at that address publishes the service, and HTTP cannot remove its instance ({node})'
-    zh: '该地址的 gRPC 客户端在发布该服务，HTTP 无法删除（{node}）'
+    en: 'a gRPC client at that address publishes the service, and HTTP cannot remove its instance{aside}'
+    zh: '该地址的 gRPC 客户端在发布该服务，HTTP 无法删除{aside}'
   deleteUnknownClient: {en: '{node} says that it has no HTTP client at that address', zh: '{node} 表示不存在该地址的 HTTP 客户端'}
   notADelete: {en: 'it was not an HTTP DELETE', zh: '不是 HTTP DELETE'}
   deleteWorked: {en: 'the instance was removed', zh: '实例已被删除'}
@@ -144,7 +144,7 @@ WordingDoubt:
   stoodStill: {en: 'the node was paused', zh: '该节点停顿'}
 
 # Why the present state of an instance is unknown, or differs from the last request. `{node}` is a node or a consumer.
-WordingListing:
+enum WordingListing:
   partialList:
     en: 'A list that {node} pushed lacks the instance, but no request took it offline. The subscriber may have asked for another Nacos cluster.'
     zh: '{node} 推送的列表中没有该实例，但没有请求将其下线。订阅者可能订阅的是其他 Nacos 集群。'

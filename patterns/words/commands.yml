@@ -82,7 +82,9 @@ RunWords:
   unreadable: {en: '''{path}'' cannot be read: {reason}', zh: '''{path}'' 无法读取：{reason}'}
   bytesRead: {en: '{size} read', zh: '已读 {size}'}
   share: {en: ', {percent} %', zh: '，{percent} %'}
-  timeLeft: {en: ', about {rest} left', zh: '，约剩 {rest}'}
+  secondsLeft: {en: ', about {count} s left', zh: '，约剩 {count} 秒'}
+  minutesLeft: {en: ', about {count} min left', zh: '，约剩 {count} 分钟'}
+  cannotRead: {en: 'cannot be read', zh: '无法读取'}
 
 # Sources by address, and `collect`.
 FetchWords:
@@ -445,6 +447,7 @@ RuleListingWords:
   falsePositives: {en: "\n  known false positives\n", zh: "\n  已知误报\n"}
   limits: {en: "\n  limits ({option})\n", zh: "\n  阈值（{option}）\n"}
   limit: {en: "    {key}: {says.en} ({standard})\n      {says.zh}\n", zh: "    {key}：{says.zh}（{standard}）\n"}
+  severities: {en: '  ({names.en})', zh: '（{names.zh}）'}
 
 # What a former result is called.
 extension ToolOutputKind:

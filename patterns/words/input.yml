@@ -112,17 +112,17 @@ InputErrorWords:
 StateWords:
   unreadable: {en: '{path}: cannot be read: {reason}', zh: '{path}：无法读取：{reason}'}
   notAStateFile:
-    en: '{path}: not a state file of nacoscope; give --state another directory'
-    zh: '{path}：不是 nacoscope 的状态文件；请为 --state 指定其他目录'
+    en: '{path}: not a state file of nacoscope'
+    zh: '{path}：不是 nacoscope 的状态文件'
   futureVersion:
-    en: '{path}: written by a later nacoscope (format {version}); use that one, or remove the file to read everything again'
-    zh: '{path}：由更新版本的 nacoscope 写入（格式 {version}）；请使用该版本，或删除此文件以重新读取全部日志'
+    en: '{path}: written by a later nacoscope (format {version})'
+    zh: '{path}：由更新版本的 nacoscope 写入（格式 {version}）'
   broken:
-    en: '{path}: damaged (its checksum is wrong); remove it to read everything again'
-    zh: '{path}：已损坏（校验和不符）；请删除此文件以重新读取全部日志'
+    en: '{path}: damaged (its checksum is wrong)'
+    zh: '{path}：已损坏（校验和不符）'
   damaged:
-    en: 'the state file has invalid content: {what}; remove it to read everything again'
-    zh: '状态文件内容异常：{what}；请删除此文件以重新读取全部日志'
+    en: 'the state file has invalid content: {what}'
+    zh: '状态文件内容异常：{what}'
   notWritten:
     en: '{path}: the state was not saved ({step}: {reason}); the previous state is unchanged'
     zh: '{path}：状态未保存（{step}：{reason}）；之前保存的状态未受影响'

@@ -1,7 +1,8 @@
 # Fixed words of the reports, `trace`, `explain`, `diff`, `verify` and `fleet`.
 #
 # `{name}` is filled in, `{name|one|more}` chooses by it; what stands between backticks is typed as it is. A section whose name begins with
-# `Wording` is a type of its own; the others are the words of a type that there is already.
+# `Wording` is a type of its own; the others are the words of a type that there is already. Each placeholder becomes a parameter:
+# `WordingAnswer.nodes(count:)`. With `enum`, the texts are cases, which code can choose before it has their arguments.
 
 # Titles of sections and columns.
 WordingHeading:
@@ -347,7 +348,7 @@ WordingSummary:
   checkRequest: {en: 'check the names, the login and the API version in the request', zh: '核对请求中的名称、登录信息和 API 版本'}
 
 # What an operation did, by its kind.
-WordingDone:
+enum WordingDone:
   offline: {en: '{what} was taken offline through {node}', zh: '{what} 经 {node} 下线'}
   oneOffline: {en: 'An instance of {what} was taken offline through {node}', zh: '{what} 的一个实例经 {node} 下线'}
   unloggedOffline: {en: '{what} was taken offline (no log has the request)', zh: '{what} 已下线（日志中没有该请求）'}
@@ -703,6 +704,12 @@ WordingTask:
 
 # Sentences of the reports.
 WordingNote:
+  aside: {en: ' ({what})', zh: '（{what}）'}
+  possibly: {en: 'Possibly: {what}', zh: '可能：{what}'}
+  otherNodes: {en: 'the other nodes', zh: '其他节点'}
+  unnamedInstance: {en: 'an instance not named in any line', zh: '未知实例'}
+  runsRelease: {en: '{nodes} {nodes|runs|run} {version}', zh: '{nodes} 为 {version}'}
+  sampleDuration: {en: 'N s', zh: 'N 秒'}
   nothingWrong: {en: 'Nothing went wrong in these logs.', zh: '就现有日志而言，未发现异常。'}
   nothingWrongLately: {en: 'Nothing went wrong in the newest logs.', zh: '就最新的日志而言，未发现异常。'}
   nothingRead: {en: 'No Nacos server log was recognised in the input.', zh: '输入中没有识别到 Nacos 服务端日志。'}
@@ -743,47 +750,6 @@ WordingNote:
   opened: {en: 'since {time}', zh: '自 {time}'}
   closed: {en: 'until {time}', zh: '至 {time}'}
   count: {en: '{count}×', zh: '{count} 次'}
-
-# The numbers of a finding, by their keys in `measured`.
-WordingMeasure:
-  backAfterMs: {en: 'back after', zh: '再次出现间隔'}
-  beats: {en: 'heartbeats', zh: '心跳数'}
-  bytes: {en: 'bytes', zh: '字节数'}
-  changes: {en: 'changes', zh: '变更次数'}
-  clients: {en: 'clients', zh: '客户端数'}
-  count: {en: 'count', zh: '次数'}
-  delayAtMostMs: {en: 'delay at most', zh: '最大延迟'}
-  delayMs: {en: 'delay', zh: '延迟'}
-  differedMs: {en: 'different for', zh: '不一致时长'}
-  emptyMs: {en: 'empty for', zh: '无实例时长'}
-  episodes: {en: 'separate times', zh: '发生的轮次'}
-  failedBeats: {en: 'failed heartbeats', zh: '失败的心跳数'}
-  firstAfterMs: {en: 'first heartbeat after', zh: '首次心跳间隔'}
-  hidden: {en: 'offline instances', zh: '下线实例数'}
-  highMs: {en: 'upper bound', zh: '上限'}
-  instances: {en: 'instances', zh: '实例数'}
-  lastBeatBeforeMs: {en: 'time since the last heartbeat', zh: '距最后一次心跳'}
-  lastedMs: {en: 'duration', zh: '持续时间'}
-  late: {en: 'late runs', zh: '迟到次数'}
-  leaderlessMs: {en: 'no leader for', zh: '无 Leader 时长'}
-  listChanges: {en: 'member list changes', zh: '成员列表变化次数'}
-  longestMs: {en: 'longest', zh: '最长'}
-  lowMs: {en: 'lower bound', zh: '下限'}
-  missingMs: {en: 'missing for', zh: '缺失时长'}
-  offMs: {en: 'clock difference', zh: '时钟差'}
-  offlineForMs: {en: 'offline for', zh: '下线时长'}
-  pairs: {en: 'pairs of lines', zh: '样本对'}
-  port: {en: 'port', zh: '端口'}
-  preVotes: {en: 'vote requests', zh: '预投票次数'}
-  publishers: {en: 'instances', zh: '实例数'}
-  runs: {en: 'runs', zh: '执行次数'}
-  services: {en: 'services', zh: '服务数'}
-  silentMs: {en: 'silent for', zh: '静默时长'}
-  status: {en: 'status', zh: '状态码'}
-  tookMs: {en: 'response time', zh: '耗时'}
-  unansweredMs: {en: 'no answer for', zh: '无应答时长'}
-  withinMs: {en: 'within', zh: '时间范围'}
-  zoneMinutes: {en: 'zone offset in minutes', zh: '时区偏移（分钟）'}
 
 # What a report speaks of, and what not.
 WordingScope:
@@ -827,6 +793,7 @@ WordingScope:
   unreadMembers:
     en: 'The logs of {count} more {count|member|members} of the cluster were not read, so a fault there may not show.'
     zh: '未读取集群中另外 {count} 个成员的日志，可能看不出它们的故障。'
+  withValues: {en: '{says}: {values}', zh: '{says}：{values}'}
 
 # Where the bytes of the input went.
 WordingCoverage:
@@ -1049,6 +1016,8 @@ WordingPicture:
 
 # The figures on sync delay.
 WordingSync:
+  milliseconds: {en: '{number} ms', zh: '{number} 毫秒'}
+  seconds: {en: '{number} s', zh: '{number} 秒'}
   toVisible:
     en: 'Time from an offline, online or removal request until each node showed it. Requests are logged to the second, and about 2 s is normal.'
     zh: '从下线、上线或注销请求到各节点可见的耗时。请求时间只精确到秒，2 秒左右属于正常。'
@@ -1335,6 +1304,8 @@ WordingFleet:
   toCheck: {en: '{count} {count|has|have} something to check, but it is not urgent: {names}.', zh: '{count} 个集群有待确认事项，可稍后处理：{names}。'}
   incomplete: {en: '{count} {count|looks|look} healthy, but some logs could not be read: {names}.', zh: '{count} 个集群就已读取的日志而言正常，但部分日志无法读取：{names}。'}
   title: {en: 'Many clusters', zh: '多集群汇总'}
+  unreadInput: {en: '{source}: {reason}', zh: '{source}：{reason}'}
+  noLogs: {en: 'no Nacos log was recognised', zh: '没有识别到 Nacos 日志'}
 
 # What happened to many clusters at the same time, by the kind of the disturbance.
 WordingEvent:
@@ -1424,7 +1395,7 @@ WordingCalls:
   otherInstances: {en: 'Other failed calls went to {names}.', zh: '另有失败的调用发往 {names}。'}
 
 # Failed calls: the next step for each cause and library.
-WordingCallAdvice:
+enum WordingCallAdvice:
   deregisterFirst: {en: 'Deregister a provider and let its calls finish before you stop it. Only retries help against a crash.', zh: '停止提供者之前，先注销并等待调用结束。若是意外崩溃，只能靠重试。'}
   checkCrash: {en: 'Find out why {instance} stopped answering, and let {consumer} retry on another instance: Nacos notices a dead host only after a timeout.', zh: '查明 {instance} 为何不再响应，并让 {consumer} 在其他实例上重试：主机宕机后，Nacos 要等超时才能发现。'}
   fixNode: {en: 'Check the connection between {node} and the other nodes. Stop a provider only when no node lists it.', zh: '检查 {node} 与其他节点之间的连接。等所有节点都不再列出提供者后再停止它。'}
@@ -1482,3 +1453,17 @@ Report.Member.Role:
   outside: {en: 'NOT IN GROUP', zh: '不在组中'}
   failed: {en: 'FAILED', zh: '已失效'}
   noLeader: {en: 'no leader', zh: '无 Leader'}
+
+# The parts of an operation's row in `trace`.
+WordingTrace:
+  kind: {en: '{id}', zh: '{name}'}
+  write: {en: 'write', zh: '写请求'}
+  via: {en: ', through the {way}', zh: '，来源：{way}'}
+  executed: {en: ', executed by {node}', zh: '，由 {node} 执行'}
+  forwarded: {en: ', received by {asked}, executed by {node}', zh: '，由 {asked} 接收、{node} 执行'}
+  status: {en: ', status {status}', zh: '，状态码 {status}'}
+  sender: {en: ', sent by {address}', zh: '，请求来自 {address}'}
+  likely: {en: ' (the match with this instance is likely)', zh: '（很可能是该实例）'}
+  possible: {en: ' (the match with this instance is {verdict})', zh: '（可能是该实例）'}
+  repeated: {en: '{count} × until {until}: {says}', zh: '至 {until} 共 {count} 次：{says}'}
+  more: {en: '… {count} more', zh: '… 还有 {count} 条'}

@@ -70,7 +70,7 @@ struct ConfigRules: Detector {
       guard let variant = variant(fetch, rate: rate) else { return nil }
       var finding = Finding(
         .configFetchedRepeatedly, .warning, .proved, episode, at: episode.last,
-        affected: [key.node], measured: ["rate": rate], key: fetch.config.shown,
+        affected: [key.node], measured: [.rate: rate], key: fetch.config.shown,
         detail: fetch.client, variant: variant)
       finding.healed = now - episode.last > Self.maxGapMs
       return finding
@@ -85,4 +85,11 @@ struct ConfigRules: Detector {
     if fetch.config.namespace == "public" { return rate < loop ? nil : .namespace }
     return rate < missing ? nil : .missing
   }
+}
+
+extension RuleDescriptor {
+  static let configFetchedRepeatedly = RuleDescriptor(
+    .configFetchedRepeatedly, about: .view, severities: [.warning], detector: ConfigRules.self,
+    events: [.configFetched], dependsOnIntent: true,
+    limits: [RuleLimit("loop", \ConfigRules.loop), RuleLimit("missing", \ConfigRules.missing)])
 }

@@ -89,15 +89,15 @@ package struct LoggedErrorRules: Detector {
   /// An application error this long before the end of the other logs may have been fixed, in ms.
   package static let longBefore: Int64 = 3_600_000
   private static let flappingWords = ErrorDefinition.ErrorTexts(
-    title: ErrorDefinition.BilingualText(ErrorWords.flappingTitle(name: "{name}")),
-    cause: ErrorDefinition.BilingualText(ErrorWords.flappingCause),
-    remedy: ErrorDefinition.BilingualText(ErrorWords.flappingRemedy))
+    title: ErrorWords.flappingTitle(name: "{name}"),
+    cause: ErrorWords.flappingCause,
+    remedy: ErrorWords.flappingRemedy)
   private static let dubboOverrides = "client-spring.dubbo-overrides"
   private static let dubboEmptyList = "reasons-java-rpc.dubbo-empty-list"
   private static let outsiderWords = ErrorDefinition.ErrorTexts(
-    title: ErrorDefinition.BilingualText(ErrorWords.outsiderTitle(node: "{node}", peer: "{peer}")),
-    cause: ErrorDefinition.BilingualText(ErrorWords.outsiderCause),
-    remedy: ErrorDefinition.BilingualText(ErrorWords.outsiderRemedy(peer: "{peer}")))
+    title: ErrorWords.outsiderTitle(node: "{node}", peer: "{peer}"),
+    cause: ErrorWords.outsiderCause,
+    remedy: ErrorWords.outsiderRemedy(peer: "{peer}"))
 
   package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     switch event.kind {
@@ -473,4 +473,20 @@ package struct LoggedErrorRules: Detector {
     episode.count + nodes - 1 >= errorDefinition.count
       && episode.last - episode.began >= Int64(errorDefinition.seconds) * 1_000
   }
+}
+
+extension RuleDescriptor {
+  /// The rule for logged errors.
+  ///
+  /// Its texts are generic; each finding uses those of its own pattern.
+  static let loggedError = RuleDescriptor(
+    .loggedError, about: .nodes, severities: [.notice, .warning, .critical],
+    detector: LoggedErrorRules.self,
+    events: [
+      .loggedError, .version, .nodeStarting, .nodeStarted, .nodeStopping, .connected, .raftLeader,
+      .listReceived, .registering, .snapshotLoaded, .springStarted, .registered, .consumerAdded,
+      .reached, .alive,
+    ],
+    // Errors explained by a node problem are already dropped; the rest may be its cause.
+    consequence: .none, limits: [RuleLimit("apart", \LoggedErrorRules.maxGapMs)])
 }

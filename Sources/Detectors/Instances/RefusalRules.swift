@@ -118,7 +118,7 @@ struct RefusalRules: Detector {
       var finding = Finding(
         .requestsRefused, .warning, .proved, episode, at: episode.last,
         subject: Finding.Subject(service: refused.service, instance: key.instance),
-        affected: [episode.opener.node], measured: ["status": Int64(refused.status)],
+        affected: [episode.opener.node], measured: [.status: Int64(refused.status)],
         key: refused.text.isEmpty ? refused.remote : refused.text, detail: refused.remote,
         variant: refused.variant)
       finding.began = refused.began
@@ -130,174 +130,11 @@ struct RefusalRules: Detector {
   }
 }
 
-/// Detects `peers-refuse`: a node rejects another node's internal requests.
-///
-/// With authentication on, servers show each other an identity (`nacos.core.auth.server.identity.key` and `.value`, from
-/// 1.4.1); where it differs, the request is answered 403 by `AuthFilter`, and nothing that goes over HTTP is ever synced:
-/// all of it on 1.x, reports of members on 2.x. Requests between servers over gRPC are in no access log.
-struct PeerRules: Detector {
-  private struct SenderAndReceiver: Hashable {
-    var from: NodeID
-    var to: NodeID
-  }
-  private struct PeerRefusal: Sendable {
-    var status: Int64
-    /// True if data was refused, not just member reports and checks, of which only the first of each kind becomes an
-    /// event.
-    var isData: Bool
-  }
-  private var refusals = EpisodeTracker<SenderAndReceiver, PeerRefusal>("refused-peers")
-
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    // A node says itself that a peer showed the wrong identity (`AuthFilter`, 1.4.1–2.4.3).
-    if event.kind == .identityRefused {
-      let from = clusterState.node(of: event.peer)
-      refuse(event, from: from, status: 403, isData: true)
-      return
-    }
-    let isRefused = event.status == 401 || event.status == 403
-    guard event.kind == .peerRequest, isRefused || !refusals.open.isEmpty else { return }
-    let sender = event.peer.isNone ? event.name : event.peer
-    let from =
-      clusterState.node(of: sender)
-      ?? clusterState.node(of: event.name)
-    if isRefused {
-      refuse(event, from: from, status: Int64(event.status), isData: event.peerRequest.carriesData)
-    } else if event.status == 200, !event.flags.contains(.late), let from {
-      let pair = SenderAndReceiver(from: from, to: event.node)
-      guard let episode = refusals.open[pair]?.episode, episode.healedAt == nil,
-        event.at > episode.last
-      else { return }
-      refusals.open[pair]?.episode.heal(by: Citation(event))
-    }
-  }
-
-  private mutating func refuse(_ event: Event, from: NodeID?, status: Int64, isData: Bool) {
-    guard let from, from != event.node else { return }
-    let pair = SenderAndReceiver(from: from, to: event.node)
-    refusals.extend(pair, Citation(event), or: PeerRefusal(status: status, isData: isData))
-    refusals.open[pair]?.episode.relapse()
-    if isData { refusals.open[pair]?.note.isData = true }
-  }
-
-  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {
-    body(&refusals.capacity)
-  }
-
-  mutating func forget(_ retention: Retention) { refusals.forget(retention) }
-
-  func findings(at now: Instant) -> [Finding] {
-    refusals.all().map { pair, episode, refusal in
-      Finding(
-        .peersRefuse, episode.healedAt == nil ? .critical : .warning,
-        refusal.isData || episode.count > 1 ? .proved : .likely, episode, at: now, from: pair.from,
-        to: pair.to, affected: [pair.from, pair.to].sorted(), measured: ["status": refusal.status])
-    }.sorted { ($0.began, $0.from, $0.to) < ($1.began, $1.from, $1.to) }
-  }
-}
-
-/// Detects `write-not-forwarded` for registrations: a v2/v3 HTTP registration on a node that does not own the instance
-/// stays on that node.
-///
-/// `DistroFilter` is mapped to `/v1/ns/*` only (docs/nacos.md, Responsible node). Newer releases forward the request;
-/// if the version is unknown, a forwarded copy shows that.
-struct RegistrationRules: Detector {
-  private var done: [InstanceOnNode: Finding] = [:]
-  /// The findings whose instance has reached all nodes or has left.
-  private var healed: [Finding] = []
-  private var nextPoll = Instant.distantPast
-  /// The nodes that were seen to forward a registration.
-  private var forwarding: Set<NodeID> = []
-
-  mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    if event.kind == .healthyListChanged { return healOwned(event, clusterState) }
-    guard event.kind == .register, event.status == 200, !event.instance.isNone,
-      event.flags.contains(.v2) || event.flags.contains(.v3), !event.flags.contains(.persistent)
-    else { return }
-    guard !event.flags.contains(.forwarded) else {
-      recordForwardedCopy(event, clusterState)
-      return
-    }
-    guard !forwarding.contains(event.node),
-      clusterState.version(of: event.node)?.has(.writesForwarded) != true
-    else { return }
-    let key = InstanceOnNode(instance: event.instance, node: event.node)
-    let tag = clusterState.names.text(clusterState.names.address(event.instance))
-    guard let node = Self.owner(of: tag, seenBy: event.node, clusterState), node != event.node
-    else { return }
-    if var known = done[key] {
-      known.measured["count", default: 1] += 1
-      (known.ended, known.healed) = (max(event.at, known.began), nil)
-      done[key] = known
-      return
-    }
-    done[key] = Finding(
-      rule: .writeNotForwarded, severity: .warning, verdict: .likely,
-      began: event.at - Int64(event.took), ended: event.at,
-      subject: Finding.Subject(service: event.service, instance: event.instance),
-      operated: event.node, owner: node,
-      affected: clusterState.servers.filter { $0 != event.node },
-      measured: ["count": 1], evidence: [Citation(event)], opener: Citation(event), key: tag,
-      variant: .register)
-  }
-
-  private static func owner(of tag: String, seenBy node: NodeID, _ clusterState: ClusterState)
-    -> NodeID?
-  {
-    clusterState.membership.owner(of: tag, seenBy: node).flatMap { clusterState.node(of: $0) }
-  }
-
-  /// Heals the registrations that a new member list has made the node responsible for, since it now syncs them.
-  ///
-  /// A client that sends its writes to the usual owner misses the owner for as long as some member is away.
-  private mutating func healOwned(_ event: Event, _ clusterState: ClusterState) {
-    for (key, finding) in done
-    where key.node == event.node && finding.healed != true
-      && Self.owner(of: finding.key, seenBy: key.node, clusterState) == key.node
-    {
-      done[key]?.healed = true
-      done[key]?.ended = max(event.at, finding.ended)
-      done[key]?.evidence = [finding.evidence[0], Citation(event)]
-    }
-  }
-
-  /// Records that a node forwards registrations and withdraws its findings, since it then forwards all of them.
-  private mutating func recordForwardedCopy(_ event: Event, _ clusterState: ClusterState) {
-    let sender = event.peer.isNone ? event.name : event.peer
-    guard let node = clusterState.node(of: sender), node != event.node,
-      forwarding.insert(node).inserted
-    else { return }
-    done = done.filter { $0.key.node != node }
-    healed.removeAll { $0.operated == node }
-  }
-
-  /// Ends the findings on which the nodes agree again, as they do once the instance's node becomes responsible for it.
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    guard !done.isEmpty, second >= nextPoll else { return }
-    nextPoll = second + 5_000
-    for (key, var finding) in done where second - finding.ended > SyncDelays.usual {
-      let (client, service) = (finding.key + "#true", finding.subject.service)
-      let id = clusterState.names.client(client)
-      let holders = clusterState.servers.count { clusterState.publishes(id, service, on: $0) }
-      // Without naming-server.log no node is seen to hold it.
-      guard clusterState.hasPublished(id, on: key.node),
-        holders == 0 || holders == clusterState.nodeCount && holders > 1
-      else { continue }
-      (finding.healed, finding.ended) = (true, second)
-      healed.append(finding)
-      done[key] = nil
-    }
-  }
-
-  mutating func forget(_ retention: Retention) {
-    done = done.filter { !retention.drops($0.value) }
-    healed.removeAll(where: retention.drops)
-  }
-
-  func findings(at now: Instant) -> [Finding] {
-    (healed + done.values).sorted {
-      ($0.began, $0.subject.instance.rawValue, $0.operated)
-        < ($1.began, $1.subject.instance.rawValue, $1.operated)
-    }
-  }
+extension RuleDescriptor {
+  static let requestsRefused = RuleDescriptor(
+    .requestsRefused, about: .instance, severities: [.warning], detector: RefusalRules.self,
+    events: [.beatRefused, .register],
+    limits: [
+      RuleLimit("least", \RefusalRules.minCount), RuleLimit("apart", \RefusalRules.maxGapMs),
+    ])
 }

@@ -197,7 +197,7 @@ struct RaftMemberRules: Detector {
     let refilled = refills.all().map { node, episode, entries in
       var one = Finding(
         .raftDataEmpty, .notice, .proved, episode, at: episode.last, affected: [node],
-        measured: ["entries": entries])
+        measured: [.entries: entries])
       one.healed = true
       return one
     }
@@ -222,4 +222,16 @@ struct RaftMemberRules: Detector {
     finding.raftGroups = groups.map(\.key)
     return finding
   }
+}
+
+extension RuleDescriptor {
+  static let raftDataEmpty = RuleDescriptor(
+    .raftDataEmpty, about: .nodes, severities: [.notice], detector: RaftMemberRules.self,
+    events: [.raftInitialized, .raftLogEmpty], consequence: .ofNodes)
+
+  static let raftMemberMissing = RuleDescriptor(
+    .raftMemberMissing, about: .nodes, severities: [.warning, .critical],
+    detector: RaftMemberRules.self,
+    events: [.raftExcluded, .raftMembers, .raftLeader, .raftBecameLeader], role: .reason,
+    consequence: .ofNodes, limits: [RuleLimit("joining", \RaftMemberRules.joining)])
 }

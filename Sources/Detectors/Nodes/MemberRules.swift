@@ -152,9 +152,17 @@ struct MemberRules: Detector {
         from: pair.node, to: lost.peer, affected: [lost.peer.isNone ? pair.node : lost.peer],
         key: pair.peer,
         detail: pair.peer, variant: lost.byList ? .list : .main)
-      finding.measured["port"] = Int64((lost.port ?? .main).number(of: pair.peer))
-      if lost.byList { finding.measured["listChanges"] = lost.listChanges }
+      finding.measured[.port] = Int64((lost.port ?? .main).number(of: pair.peer))
+      if lost.byList { finding.measured[.listChanges] = lost.listChanges }
       return finding
     }
   }
+}
+
+extension RuleDescriptor {
+  static let memberFlapping = RuleDescriptor(
+    .memberFlapping, about: .nodes, severities: [.warning], detector: MemberRules.self,
+    events: [.healthyListChanged, .memberReportFailed, .memberUnhealthy, .distroVerifyCancelled],
+    role: .reason, consequence: .ofNodes, isRepeated: true,
+    limits: [RuleLimit("apart", \MemberRules.maxGapMs), RuleLimit("least", \MemberRules.minCount)])
 }

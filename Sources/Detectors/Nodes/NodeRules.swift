@@ -224,7 +224,7 @@ package struct NodeRules: Detector {
     return Finding(
       rule: .nodeSilent, severity: wasMissed && !wasStarting ? .warning : .notice,
       verdict: ender == nil || !wasMissed ? .likely : .proved, began: since.at, ended: until,
-      healed: ender != nil, affected: [node], measured: ["silentMs": until - since.at],
+      healed: ender != nil, affected: [node], measured: [.silentMs: until - since.at],
       evidence: [since] + (ender.map { [$0] } ?? []), opener: since,
       variant: wasStarting ? .starting : wasMissed ? .main : .unnoticed)
   }
@@ -272,4 +272,19 @@ package struct NodeRules: Detector {
     }
     return all
   }
+}
+
+extension RuleDescriptor {
+  static let nodeRestarted = RuleDescriptor(
+    .nodeRestarted, about: .nodes, severities: [.notice], detector: NodeRules.self,
+    events: [.nodeStarted, .nodeStarting, .nodeStopping], consequence: .ofNodes)
+
+  static let nodeSilent = RuleDescriptor(
+    .nodeSilent, about: .nodes, severities: [.notice, .warning], detector: NodeRules.self,
+    events: [
+      .nodeStarting, .nodeStarted, .nodeStopping, .distroEnd, .distroSyncCancelled,
+      .distroSyncFailed, .distroVerifyCancelled, .forwardFailed, .healthyListChanged,
+      .memberReportFailed, .memberUnhealthy, .raftRpcFailed,
+    ], role: .reason, consequence: .ofNodes,
+    limits: [RuleLimit("least", \NodeRules.minSilenceMs), RuleLimit("times", \NodeRules.times)])
 }

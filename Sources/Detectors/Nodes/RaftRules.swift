@@ -171,7 +171,7 @@ struct RaftRules: Detector {
       at: now, affected: [key.node], key: group, detail: group, variant: carries ? .metadata : .main
     )
     finding.measured = [
-      "preVotes": episode.count, "port": ports[key.node] ?? RaftRules.usualPort,
+      .preVotes: episode.count, .port: ports[key.node] ?? RaftRules.usualPort,
     ]
     if let refusal { finding.evidence.append(refusal) }
     return finding
@@ -182,12 +182,24 @@ struct RaftRules: Detector {
       .raftGroupStuck, .warning, .likely, episode, at: now, from: line.node, affected: [line.node],
       key: line.peer, detail: line.peer, variant: .unanswered)
     finding.measured = [
-      "unansweredMs": finding.ended - finding.began,
-      "port": RaftRules.port(line.peer) ?? RaftRules.usualPort,
+      .unansweredMs: finding.ended - finding.began,
+      .port: RaftRules.port(line.peer) ?? RaftRules.usualPort,
     ]
     return finding
   }
 
   /// The default raft port, 1,000 below the main port 8848.
   private static let usualPort: Int64 = 7848
+}
+
+extension RuleDescriptor {
+  static let raftGroupStuck = RuleDescriptor(
+    .raftGroupStuck, about: .nodes, severities: [.warning, .critical], detector: RaftRules.self,
+    events: [
+      .raftPreVote, .raftPreVoteIgnored, .raftLeader, .raftBecameLeader, .raftRpcFailed,
+      .memberReportFailed, .memberUnhealthy, .portUnanswered,
+    ], role: .reason, consequence: .ofNodes,
+    limits: [
+      RuleLimit("least", \RaftRules.minCount), RuleLimit("unanswered", \RaftRules.unanswered),
+    ])
 }

@@ -136,11 +136,7 @@ struct FlappingTracker: Sendable {
   }
 
   mutating func forget(_ retention: Retention) {
-    let kept = flappings.indices.filter {
-      !retention.drops(from: flappings[$0].opener, to: flappings[$0].latest)
-    }
-    let places = Dictionary(uniqueKeysWithValues: zip(kept, 0...))
-    flappings = kept.map { flappings[$0] }
+    let places = flappings.removeAndRenumber { retention.drops(from: $0.opener, to: $0.latest) }
     latest = latest.compactMapValues { places[$0] }
     for index in series.indices {
       series[index].flappingIndex = Int32(places[Int(series[index].flappingIndex)] ?? -1)
@@ -155,11 +151,11 @@ struct FlappingTracker: Sendable {
         rule: .serviceFlapping, severity: .warning, verdict: .proved, began: flapping.began,
         ended: last, healed: now - last > apart ? true : nil,
         subject: Finding.Subject(service: flapping.service), affected: [flapping.opener.node],
-        measured: ["count": flapping.count, "lastedMs": last - flapping.began],
+        measured: [.count: flapping.count, .lastedMs: last - flapping.began],
         evidence: [flapping.opener, flapping.latest] + flapping.others, opener: flapping.opener,
         key: flapping.names[0], detail: flapping.names.joined(separator: ", "))
       if flapping.instances > 1 {
-        finding.measured["instances"] = flapping.instances
+        finding.measured[.instances] = flapping.instances
         finding.variant = .several
       } else {
         finding.subject.instance = flapping.instance

@@ -133,8 +133,8 @@ struct SourceTreeBuilder: Sendable {
     }
     // Report one error per node instead of one per file.
     let nodes = tree.errors.filter(\.isMissingNode)
-    tree.errors.removeAll { trouble in
-      !trouble.isMissingNode && nodes.contains { trouble.isAt(Path($0.source)) }
+    tree.errors.removeAll { problem in
+      !problem.isMissingNode && nodes.contains { problem.isAt(Path($0.source)) }
     }
   }
 

@@ -10,7 +10,7 @@ package final class LogArchiveWriter {
   package private(set) var members: [(name: String, bytes: Int64, sha256: String)] = []
   /// Files that are not logs, or not text: the archive is meant to be sent to other people.
   package private(set) var excluded: [String] = []
-  package private(set) var troubles: [InputError]
+  package private(set) var errors: [InputError]
   private let packed: TemporaryFile
   private let archive: OpaquePointer?
   private let spoolOptions: SpooledInput.SpoolOptions
@@ -25,7 +25,7 @@ package final class LogArchiveWriter {
   package init(
     _ found: SourceDiscovery, redacts: Bool, place: SpooledInput.SpoolOptions, now: Int64
   ) throws(SystemError) {
-    troubles = found.errors.filter { !$0.isAboutClientLogsOnly }
+    errors = found.errors.filter { !$0.isAboutClientLogsOnly }
     (self.spoolOptions, self.now) = (place, Int(now))
     packed = try TemporaryFile(in: place.directories)
     unsafe archive = archive_write_new()
@@ -108,7 +108,7 @@ package final class LogArchiveWriter {
       try text.write(bytes)
     }
     if let reason = outcome.errorKind(at: text.size) {
-      troubles.append(InputError(path.text, reason))
+      errors.append(InputError(path.text, reason))
     }
     members.append((name, text.size, SHA256.hexadecimal(digest: hash.finish())))
     try pack(text, as: name)

@@ -78,11 +78,11 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
     }
     announced = sets.count
     unrecognised = []
-    for trouble in tree.errors where !trouble.isAboutClientLogsOnly {
-      switch trouble.kind {
+    for problem in tree.errors where !problem.isAboutClientLogsOnly {
+      switch problem.kind {
       case .nothingRecognised, .emptyDirectory, .layoutFitsNothing, .wholeNode:
-        unrecognised.append(trouble)
-      default: if reportedErrors.insert(trouble).inserted { events.append(.trouble(trouble)) }
+        unrecognised.append(problem)
+      default: if reportedErrors.insert(problem).inserted { events.append(.problem(problem)) }
       }
     }
     if isLast { for i in sets.indices { sets[i].isLast = true } }
@@ -284,7 +284,7 @@ package enum FollowEvent: Sendable {
   /// The stream should be read, because it has new bytes or one of its files has ended.
   case grew(SourceID)
   /// An input error, reported once per run.
-  case trouble(InputError)
+  case problem(InputError)
 }
 
 extension LogFollower {

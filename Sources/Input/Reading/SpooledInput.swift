@@ -87,7 +87,7 @@ package final class SpooledInput: @unchecked Sendable {
   package static func spoolAll(_ place: SpoolOptions) throws(InputError) -> SpoolOptions {
     let input = SpooledInput(place)
     input.copyAll()
-    if let trouble = input.errors.first { throw trouble }
+    if let problem = input.errors.first { throw problem }
     var kept = place
     // Duplicate the descriptor so that it outlives `input`.
     kept.descriptor = dup(input.file?.number ?? -1)

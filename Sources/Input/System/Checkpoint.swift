@@ -105,7 +105,6 @@ package struct CheckpointError: Error, Equatable, Sendable {
     Self(words: StateWords.damaged(what: what))
   }
 
-  package static func == (one: Self, other: Self) -> Bool { one.words == other.words }
 }
 
 /// Reads what `StateWriter` wrote, in the same order.

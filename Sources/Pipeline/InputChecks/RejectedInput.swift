@@ -1,13 +1,13 @@
+import Input
 import Analysis
 import Detectors
-import Input
 import Primitives
 import Reports
 
 /// The logs that failed `MixedNodesCheck` or `TimestampCheck`: conclusions from them would be false.
 struct RejectedInput {
   /// One problem for each rejected file, or for each node whose logs are mixed.
-  private(set) var troubles: [Report.InputProblem] = []
+  private(set) var problems: [Report.InputProblem] = []
   private var mixedNodes: Set<NodeID> = []
   private var unreadSources: Set<SourceID> = []
 
@@ -16,7 +16,7 @@ struct RejectedInput {
   /// A short paste may quote several nodes on purpose, so it does not count as mixed.
   init(_ sources: [ReportFacts.Source], isExcerpt: Bool) {
     for source in sources where source.isLog {
-      let (run, file) = (source.run, source.files.first?.shown ?? "")
+      let (run, file) = (source.run, InputText(source.files.first?.shown ?? ""))
       let notice: WordingNotice
       if run.timestamps.isMostlyUnread {
         // One file may be read as several logs.
@@ -32,10 +32,10 @@ struct RejectedInput {
       } else {
         continue
       }
-      guard !troubles.contains(where: { $0.source == file }) else { continue }
-      var trouble = Report.InputProblem(file, notice.text)
-      trouble.isRejection = true
-      troubles.append(trouble)
+      guard !problems.contains(where: { $0.source == file }) else { continue }
+      var problem = Report.InputProblem(file, notice)
+      problem.isRejection = true
+      problems.append(problem)
     }
   }
 

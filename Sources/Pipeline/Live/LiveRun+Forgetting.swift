@@ -9,7 +9,7 @@ struct ForgetSchedule {
   /// The log time up to which everything was reported.
   var reported = Int64.min
   /// The log time at which each loss of input was first reported, by its source and text.
-  var losses: [[String]: Int64] = [:]
+  var losses: [[Message]: Int64] = [:]
 }
 
 // Keeps the memory of a run that lasts for months in proportion to what is current.
@@ -31,8 +31,11 @@ extension LiveRun {
   package mutating func markReported(_ report: Report) {
     guard let end = analyzer.lastAt?.milliseconds, gapStart == nil else { return }
     schedule.start = schedule.start ?? end
+    // A loss gets a new text whenever its count rises. Only those that the report hides for their age must stay.
+    let known = schedule.losses
+    schedule.losses = known.filter { $0.value < report.span.from ?? .min }
     for loss in report.inputProblems where loss.isPastLoss {
-      schedule.losses[loss.key] = schedule.losses[loss.key] ?? end
+      schedule.losses[loss.key] = known[loss.key] ?? end
     }
     guard end - (schedule.start ?? end) >= Self.forgetIntervalMs else { return }
     schedule.reported = end
@@ -60,5 +63,5 @@ extension LiveRun {
 }
 
 extension Report.InputProblem {
-  fileprivate var key: [String] { [source, message.en] }
+  fileprivate var key: [Message] { [source.message, message] }
 }

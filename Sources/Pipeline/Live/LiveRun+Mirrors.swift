@@ -58,11 +58,11 @@ extension LiveRun {
         return Path(text).relative(to: directory).map { "\(source.node ?? "")/\($0.text)" } ?? text
       }
       for index in report.inputProblems.indices {
-        report.inputProblems[index].source = shown(report.inputProblems[index].source)
+        report.inputProblems[index].source = report.inputProblems[index].source.transformed(shown)
       }
       for index in report.skipped.indices {
-        report.skipped[index].file = shown(report.skipped[index].file)
-        report.skipped[index].original = report.skipped[index].original.map(shown)
+        report.skipped[index].file = report.skipped[index].file.transformed(shown)
+        report.skipped[index].original = report.skipped[index].original?.transformed(shown)
       }
     }
   }

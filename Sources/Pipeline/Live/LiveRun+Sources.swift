@@ -70,7 +70,7 @@ extension LiveRun {
       switch event {
       case .newStream(let id, let node, let stream): open(id, node, stream, now: now)
       case .grew(let id): grown.append(id)
-      case .trouble(let trouble): troubles.append(trouble)
+      case .problem(let error): errors.append(error)
       }
     }
     return grown
@@ -153,7 +153,7 @@ extension LiveRun {
       analyzer.timeline.end(sources[index].run.id)
     }
     analyzer.finish()
-    troubles += follow.unrecognised
+    errors += follow.unrecognised
     let report = report(isLast: true)
     // Nothing was written after the checkpoint, so the final report is also the checkpoint's report.
     if checkpoint != nil { checkpointReport = report }
@@ -203,7 +203,7 @@ extension LiveRun {
             $0.run, numberedFiles: readBack.numberedFiles(of: $0.run.id),
             role: analyzer.clusterState.role(of: $0.run.node))
         },
-      troubles: troubles + (isLast ? [] : emptyMirrors) + blankSources,
+      errors: errors + (isLast ? [] : emptyMirrors) + blankSources,
       skipped: follow.skipped + follow.older + leftOut,
       duplicates: follow.duplicates,
       analyzer: analyzer, countsSkipped: isLast)

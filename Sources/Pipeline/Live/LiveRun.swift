@@ -33,7 +33,7 @@ package struct LiveRun: ~Copyable {
   private var configured: Set<String> = []
   /// The applications whose logs have not quoted the time of a server yet.
   var withoutClock: Set<NodeID> = []
-  var troubles: [InputError] = []
+  var errors: [InputError] = []
   private var wait: Int64 { analyzer.timeline.wait }
   private(set) var clock = LogTimeEstimator()
   /// The clock before a reconnect restarted the run; falling behind it would retract the newest findings.

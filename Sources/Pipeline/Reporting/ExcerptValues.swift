@@ -63,9 +63,8 @@ struct ExcerptValues {
       ]
       let parts = found.compactMap(\.self)
       guard !parts.isEmpty else { continue }
-      let all = (parts.map(\.en).joined(separator: ", "), parts.map(\.zh).joined(separator: "，"))
-      report.meanings[index].says = Report.Text(
-        ValueWords.line(says: (meaning.says.en, meaning.says.zh), values: all))
+      let all = parts.map(\.message).joined(separator: Bilingual(", ", "，"))
+      report.meanings[index].says = WordingScope.withValues(says: meaning.says, values: all).message
     }
   }
 }

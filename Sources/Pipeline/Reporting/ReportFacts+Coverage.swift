@@ -6,7 +6,7 @@ import Reports
 /// Accounts for every input byte as parsed, unparsed, skipped or unreadable.
 extension ReportFacts {
   /// Returns the files that were skipped or not recognised, sorted by reason and name.
-  func skippedFiles() -> [(row: Report.SkippedInput, troubles: [InputError])] {
+  func skippedFiles() -> [(row: Report.SkippedInput, errors: [InputError])] {
     var made = skipped.filter { $0.reason != .ownOutput }.map { count($0) }
     for source in sources where !source.isLog {
       made += source.files.enumerated().map { index, file in row(source, index, file) }
@@ -14,14 +14,14 @@ extension ReportFacts {
     // A path that is named twice is one file.
     for duplicate in duplicates where duplicate.path != duplicate.original {
       var one = Report.SkippedInput()
-      one.node = duplicate.node
-      one.file = shown(duplicate.path)
+      one.node = InputText(duplicate.node)
+      one.file = InputText(shown(duplicate.path))
       one.reason = .duplicate
       one.bytes = duplicate.size
-      one.original = shown(duplicate.original)
+      one.original = InputText(shown(duplicate.original))
       made.append((one, []))
     }
-    func key(_ row: Report.SkippedInput) -> (Int, String, String) {
+    func key(_ row: Report.SkippedInput) -> (Int, InputText, InputText) {
       (row.reason.rank, row.file, row.node ?? "")
     }
     return made.sorted { key($0.row) < key($1.row) }
@@ -39,10 +39,10 @@ extension ReportFacts {
     return Report.Interval(from: first, to: ends.max() ?? first)
   }
 
-  private func count(_ file: SkippedFile) -> (row: Report.SkippedInput, troubles: [InputError]) {
+  private func count(_ file: SkippedFile) -> (row: Report.SkippedInput, errors: [InputError]) {
     var one = Report.SkippedInput()
-    one.node = file.node.isEmpty ? nil : file.node
-    one.file = file.file.shown
+    one.node = file.node.isEmpty ? nil : InputText(file.node)
+    one.file = InputText(file.file.shown)
     one.bytes = file.file.size
     one.reason =
       switch file.reason {
@@ -70,16 +70,16 @@ extension ReportFacts {
     one.lines = count.lines
     if one.reason != .duplicate { one.errorLines = count.errorLines.count }
     one.shape = one.reason == .unrecognised ? count.shape : nil
-    return (one, count.troubles)
+    return (one, count.errors)
   }
 
   /// Returns the report's skipped-file entry for a file that was read but is not a Nacos server log.
   private func row(
     _ source: Source, _ index: Int, _ file: DiscoveredFile
-  ) -> (row: Report.SkippedInput, troubles: [InputError]) {
+  ) -> (row: Report.SkippedInput, errors: [InputError]) {
     var one = Report.SkippedInput()
-    one.node = nodeNames[Int(source.run.node.rawValue)]
-    one.file = file.shown
+    one.node = name(of: source.run.node)
+    one.file = InputText(file.shown)
     one.reason = source.run.kind == .client ? .clientLog : .unrecognised
     let counts = source.run.coverage.files.first { Int($0.file) == index }?.counts
     one.bytes = counts?.bytes ?? 0
@@ -146,7 +146,7 @@ extension ReportFacts {
 
   /// Returns the number of bytes of uncompressed files that were not read because of an error.
   private func unread(_ source: Source) -> Int64 {
-    guard !source.run.troubles.isEmpty else { return 0 }
+    guard !source.run.errors.isEmpty else { return 0 }
     var missing: Int64 = 0
     for (index, file) in source.numberedFiles where !file.isEncoded && !file.isStandardInput {
       let counts = source.run.coverage.files.first { Int($0.file) == index }?.counts
@@ -162,10 +162,10 @@ extension ReportFacts {
       let paths = Set(names.map { Path($0).normalized })
       return Set(files.filter { paths.contains(Path($0.sourceName)) }.map(\.shown))
     }
-    let explicit = called(plan.sources.map(\.path)).subtracting(called(troubles.map(\.source)))
+    let explicit = called(plan.sources.map(\.path)).subtracting(called(errors.map(\.source)))
     return skipped.compactMap { row in
       guard row.reason == .unrecognised || row.reason == .binary, row.bytes > 0,
-        explicit.contains(row.file) || ReportFacts.isNamedAsNacosLog(row.file)
+        explicit.contains(row.file.unredacted) || ReportFacts.isNamedAsNacosLog(row.file.unredacted)
       else { return nil }
       return .unrecognised(row)
     }
@@ -180,9 +180,9 @@ extension ReportFacts {
   func late(_ texts: some EvidenceLoader) -> [Report.LateRecordSummary] {
     analyzer.late.byFile.map { key, count in
       var row = Report.LateRecordSummary()
-      row.node = nodeNames[Int(key.node.rawValue)]
-      row.file = texts.file(
-        RecordRef(source: key.source, file: key.file, offset: 0, length: 0, line: 0))
+      row.node = name(of: key.node)
+      row.file = InputText(
+        texts.file(RecordRef(source: key.source, file: key.file, offset: 0, length: 0, line: 0)))
       row.count = count.records
       row.interval = Report.Interval(count.first, count.last)
       row.latestMs = count.latest
@@ -198,9 +198,9 @@ struct SkippedFileStatistics: Sendable {
   private(set) var lines: Int64 = 0
   private(set) var errorLines = ErrorLineCounter()
   /// The first non-blank line, redacted and with variable parts replaced; nil if there is none.
-  private(set) var shape: String?
+  private(set) var shape: InputText?
   /// The errors that occurred while reading the file.
-  private(set) var troubles: [InputError] = []
+  private(set) var errors: [InputError] = []
 
   /// The size of one read in bytes.
   private static let readSize = 256 * 1024
@@ -217,7 +217,7 @@ struct SkippedFileStatistics: Sendable {
       case .end:
         if last != UInt8(ascii: "\n") { lines += 1 }
         return
-      case .failed(let trouble): troubles.append(trouble)
+      case .failed(let error): errors.append(error)
       case .chunk(let chunk):
         guard chunk.count > 0 else { continue }
         if shape == nil { shape = SkippedFileStatistics.shape(buffer[..<chunk.count], redacts) }
@@ -232,12 +232,12 @@ struct SkippedFileStatistics: Sendable {
     }
   }
 
-  private static func shape(_ bytes: ArraySlice<UInt8>, _ redacts: Bool) -> String? {
+  private static func shape(_ bytes: ArraySlice<UInt8>, _ redacts: Bool) -> InputText? {
     let lines = bytes.split { $0 == UInt8(ascii: "\n") || $0 == UInt8(ascii: "\r") }
     guard let first = lines.first(where: { $0.contains { $0 > 0x20 } }) else { return nil }
     let line = Array(first)
     var folded: [UInt8] = []
     UnmatchedLineCounter.fold(line.span, redacts: redacts, into: &folded)
-    return String(decoding: folded, as: UTF8.self)
+    return InputText(String(decoding: folded, as: UTF8.self))
   }
 }

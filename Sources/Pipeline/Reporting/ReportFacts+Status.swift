@@ -37,13 +37,14 @@ extension ReportFacts {
           || isCheck && file.isNamedClientLog
       }
     }
-    let reported = Set(known.map(\.source))
+    let reported = Set(known.map(\.source.unredacted))
     let unreported = files.filter {
       !reported.contains($0.shown) && !reported.contains($0.sourceName)
     }
     return Dictionary(grouping: unreported, by: \.shown).map { name, files in
-      let empty = Report.Text(InputError(name, .emptyLogs).words)
-      return Report.InputProblem(name, files[0].size == 0 ? empty : WordingNotice.unused.text)
+      let empty = Message(InputError(name, .emptyLogs).words)
+      return Report.InputProblem(
+        InputText(name), files[0].size == 0 ? empty : WordingNotice.unused.message)
     }
   }
 
@@ -74,7 +75,7 @@ extension ReportFacts {
       let skew = Int64(analyzer.timeline.latestClock(of: run.node)?.applied ?? 0)
       return ClusterStatus.DamagedLog(
         place: "\(file?.shown ?? SpooledInput.displayName):\(damage.ref.line)",
-        application: run.kind == .client ? nodeNames[Int(run.node.rawValue)] : nil,
+        application: run.kind == .client ? name(of: run.node) : nil,
         until: damage.until.map { $0 - zone - skew })
     }
   }

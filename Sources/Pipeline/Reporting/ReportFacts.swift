@@ -10,7 +10,7 @@ struct ReportFacts {
   let nodeNames: [String]
   let patterns: ExtractionPlan
   let sources: [Source]
-  let troubles: [InputError]
+  let errors: [InputError]
   /// Files that were discovered but not read.
   let skipped: [SkippedFile]
   /// Files that were skipped because they duplicate another file.
@@ -52,7 +52,7 @@ struct ReportFacts {
     base.tool.version = plan.version
     base.tool.pcre2 = Pattern.version
     base.tool.patterns = plan.patternsHash
-    base.arguments = plan.typed
+    base.arguments = plan.typed.map { InputText($0) }
     base.sources = plan.sourceLocations.sorted {
       ($0.location, $0.node ?? "") < ($1.location, $1.node ?? "")
     }
@@ -66,12 +66,12 @@ struct ReportFacts {
       base.isRolling = first < horizon
     }
     base.nodes = primary.map(node)
-    base.applications = Array(nodeNames[(primary.count + 1)...]).sorted()
+    base.applications = nodeNames[(primary.count + 1)...].map { InputText($0) }.sorted()
     base.sync = sync()
     let unmatched = UnmatchedLines(primarySources.map { ($0.run.id, $0.run.node, $0.run.shapes) })
     base.unmatched = unmatched.rows
     base.harmless = lines { $0.isHarmless }
-    if base.isExcerpt {
+    if !base.input.isHistory {
       // List lines that produce events before routine lines.
       base.meanings = [true, false].flatMap { isEvent in
         lines { ($0.event != nil) == isEvent }.sorted { $0.count > $1.count }
@@ -82,15 +82,17 @@ struct ReportFacts {
     base.skipped = skipped.map(\.row)
     base.coverage = totals(base.skipped)
     base.late = late(texts)
-    base.ownOutputs = self.skipped.filter { $0.reason == .ownOutput }.map(\.file.shown).sorted()
+    base.ownOutputs = self.skipped.filter { $0.reason == .ownOutput }.map {
+      InputText($0.file.shown)
+    }.sorted()
     base.unreadNodes = unreadNodes()
     base.older = older()
-    let rejected = RejectedInput(sources, isExcerpt: base.isExcerpt)
-    base.inputProblems = inputProblems(skipped.flatMap(\.troubles), isExcerpt: base.isExcerpt)
-    base.inputProblems += rejected.troubles
+    let rejected = RejectedInput(sources, isExcerpt: !base.input.isHistory)
+    base.inputProblems = inputProblems(skipped.flatMap(\.errors), isExcerpt: !base.input.isHistory)
+    base.inputProblems += rejected.problems
     base.inputProblems += unrecognisedFileProblems(base.skipped)
     base.inputProblems += unusedFiles(besides: base.inputProblems)
-    base.inputProblems.sort { ($0.source, $0.message.en) < ($1.source, $1.message.en) }
+    base.inputProblems.sort { ($0.source, $0.message.sortKey) < ($1.source, $1.message.sortKey) }
     base.notEvaluable = notEvaluable()
     for (capacity, rules) in analyzer.fullTables { base.declareFullTable(capacity, of: rules) }
     base.actualLogRange = otherTime()
@@ -98,7 +100,7 @@ struct ReportFacts {
       clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
     reportBuilder.faults = lines { $0.declaredError != nil }
     reportBuilder.examples = unmatched.examples
-    if !base.hasNoRecords, rejected.allowsComparingNodes {
+    if base.input.hasRecords, rejected.allowsComparingNodes {
       reportBuilder.memberViews = analyzer.detectors.memberViews(
         analyzer.clusterState, names: nodeNames)
     }
@@ -123,7 +125,7 @@ struct ReportFacts {
     var standing =
       detected.map(downgradedIfAmbiguous) + evidenceFindings()
       + clockFindings()
-    if !rejected.troubles.isEmpty { standing.removeAll { !rejected.allows($0) } }
+    if !rejected.problems.isEmpty { standing.removeAll { !rejected.allows($0) } }
     var report = reportBuilder.build(
       operationResults: operationResults, standing: standing, texts: texts)
     if !rejected.allowsComparingNodes {
@@ -136,6 +138,8 @@ struct ReportFacts {
     report.status?.hasPollingClients = hasPollingClients
     return report
   }
+
+  func name(of node: NodeID) -> InputText { InputText(nodeNames[Int(node.rawValue)]) }
 
   func instant(_ bound: RunOptions.TimeBound?) -> Instant? {
     analyzer.instant(bound, machineZone: plan.machineZone)
@@ -194,8 +198,8 @@ struct ReportFacts {
 
   private func node(_ id: NodeID) -> Report.Node {
     var made = Report.Node()
-    made.id = nodeNames[Int(id.rawValue)]
-    made.addresses = analyzer.timeline.names.addresses(of: id)
+    made.id = name(of: id)
+    made.addresses = analyzer.timeline.names.addresses(of: id).map { InputText($0) }
     let banners = banners(of: id)
     made.version = banners.last.map { ($0, "banner") } ?? versionToOthers(id)
     made.formerVersions = Array(banners.dropLast())
@@ -208,7 +212,7 @@ struct ReportFacts {
     let reference = analyzer.timeline.reference
     if let bound = analyzer.timeline.latestClock(of: id), !reference.isNone {
       made.clock = Report.ClockOffset(
-        reference: nodeNames[Int(reference.rawValue)], lowMs: Int(bound.low),
+        reference: name(of: reference), lowMs: Int(bound.low),
         highMs: Int(bound.high), pairs: Int(bound.pairs), appliedMs: Int(bound.applied))
     }
     made.logs = logs(id)
@@ -219,17 +223,17 @@ struct ReportFacts {
     return made
   }
 
-  private func banners(of id: NodeID) -> [String] {
+  private func banners(of id: NodeID) -> [InputText] {
     analyzer.versions.filter { $0.node == id && $0.sender.isNone }
-      .map { analyzer.clusterState.names.text($0.version) }
+      .map { InputText(analyzer.clusterState.names.text($0.version)) }
   }
 
   /// Returns the version in the user agent of a node's latest requests to other nodes.
-  private func versionToOthers(_ id: NodeID) -> (value: String, basis: String)? {
+  private func versionToOthers(_ id: NodeID) -> (value: InputText, basis: InputText)? {
     let names = analyzer.clusterState.names
     for claim in analyzer.versions.reversed() where !claim.sender.isNone {
       guard analyzer.timeline.names.node(of: claim.sender) == id else { continue }
-      let version = names.text(claim.version)
+      let version = InputText(names.text(claim.version))
       return (version, "user-agent Nacos-Server:\(version)")
     }
     return nil
@@ -269,10 +273,10 @@ struct ReportFacts {
   private func sync() -> [Report.SyncStatistics] {
     analyzer.timeline.syncMatrix.map { row in
       var made = Report.SyncStatistics()
-      made.from = nodeNames[Int(row.from.rawValue)]
+      made.from = name(of: row.from)
       made.to =
         row.to.isNone
-        ? analyzer.clusterState.names.text(row.address) : nodeNames[Int(row.to.rawValue)]
+        ? InputText(analyzer.clusterState.names.text(row.address)) : name(of: row.to)
       made.count = row.count
       made.p50Ms = Int(row.delays.percentile(50))
       made.p95Ms = Int(row.delays.percentile(95))
@@ -299,46 +303,48 @@ struct ReportFacts {
     }
     let wanted = counts.map { (patterns.patterns[$0], $1) }.filter { isWanted($0.0) }
     return wanted.sorted { $0.0.id < $1.0.id }.map {
-      ($0.id, $1, Report.Text(en: $0.english, zh: $0.chinese))
+      ($0.id, $1, $0.says.message)
     }
   }
 
   private func unreadNodes() -> [Report.UnreadNode] {
-    troubles.compactMap { trouble in
-      guard case .wholeNode(let name, let reason) = trouble.kind else { return nil }
-      let words = InputError(trouble.source, reason).words
-      return Report.UnreadNode(node: name, reason: Report.Text(words))
+    errors.compactMap { error in
+      guard case .wholeNode(let name, let reason) = error.kind else { return nil }
+      let words = InputError(error.source, reason).words
+      return Report.UnreadNode(node: InputText(name), reason: Message(words))
     }
     .sorted { $0.node < $1.node }
   }
 
   private func inputProblems(_ others: [InputError], isExcerpt: Bool) -> [Report.InputProblem] {
-    var all = troubles + others + sources.flatMap(\.run.troubles)
+    var all = errors + others + sources.flatMap(\.run.errors)
     // A few lines from grep count as a paste, and the answer already says that they are too few.
     if isExcerpt { all.removeAll { $0.kind == .selection } }
     var made = all.map { error in
-      var problem = Report.InputProblem(error.source, Report.Text(error.words))
+      var problem = Report.InputProblem(InputText(error.source), error.words)
       if case .wholeNode = error.kind { problem.isUnreadNode = true }
       if case .lostTail = error.kind { problem.isPastLoss = true }
       return problem
     }
     for source in sources {
-      let (run, file) = (source.run, source.files.first?.shown ?? "")
+      let (run, file) = (source.run, InputText(source.files.first?.shown ?? ""))
       let total = run.coverage.total
       if total.cutRecords > 0 {
-        made.append(.init(file, .cut, ["records": total.cutRecords, "bytes": total.cutBytes]))
+        made.append(
+          .init(file, WordingNotice.cut(bytes: total.cutBytes, records: total.cutRecords)))
         made[made.count - 1].isPastLoss = true
       }
       let crowd = run.reader.crowdedOut.records
       if crowd > 0 {
         made.append(
-          .init(file, .crowded, ["records": crowd, "most": SourceReader.maxRecordsPerSecond]))
+          .init(file, WordingNotice.crowded(most: SourceReader.maxRecordsPerSecond, records: crowd))
+        )
         made[made.count - 1].isPastLoss = true
       }
       let unknown = Int(run.tally.unmatched + run.tally.unread)
       if run.isMostlyUnknown, !run.timestamps.isMostlyUnread {
         made.append(
-          .init(file, .notUnderstood, ["unknown": unknown, "records": run.tally.records]))
+          .init(file, WordingNotice.notUnderstood(records: run.tally.records, unknown: unknown)))
       }
     }
     return made
@@ -349,7 +355,7 @@ struct ReportFacts {
     var made: [Report.UnevaluatedRule] = []
     for id in servers {
       let state = analyzer.clusterState.state(of: id)
-      let name = nodeNames[Int(id.rawValue)]
+      let name = name(of: id)
       let files = sources.filter { $0.run.node == id }.flatMap(\.files)
       if files.contains(where: \.readOptions.isUndated) {
         made.append(.init(.clockSkew, name, .noDate, .wholeLines))

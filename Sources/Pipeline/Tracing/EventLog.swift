@@ -98,10 +98,10 @@ package final class EventLog {
       at: event.at.milliseconds, written: event.written.milliseconds, zoneMinutes: zoneMinutes,
       facts: facts)
     row.bound = clock.map { (Int($0.applied - $0.high), Int($0.applied - $0.low)) }
-    row.node = nodeNames[Int(event.node.rawValue)]
+    row.node = InputText(nodeNames[Int(event.node.rawValue)])
     row.log = event.log.name
     let places = files[Int(event.evidence.source.rawValue)]
-    row.file = places[Int(event.evidence.file)].shown
+    row.file = InputText(places[Int(event.evidence.file)].shown)
     row.line = Int(event.evidence.line)
     row.offset = event.evidence.offset
     row.length = Int(event.evidence.length)

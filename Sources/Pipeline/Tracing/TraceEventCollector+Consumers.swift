@@ -1,6 +1,6 @@
-import Analysis
-import Detectors
 import Primitives
+import Detectors
+import Analysis
 import Reports
 
 extension TraceEventCollector {
@@ -12,7 +12,7 @@ extension TraceEventCollector {
     let names = analyzer.clusterState.names
     let listed = Set(events.map(\.evidence))
     var matcher = matcher
-    var found: [(line: Citation, says: Report.Text)] = []
+    var found: [(line: Citation, says: Message)] = []
     for calls in analyzer.standing.compactMap(\.calls)
     where !calls.instance.isNone && matcher.matches(calls.service, calls.instance, .none, names) {
       let says = ConsumerTraceText.of(calls, names)

@@ -9,6 +9,9 @@ struct AnswerLead {
   var hasStep: Bool { incident.isOver }
   var text: RichText { hasStep ? summary.text : summary.account }
 
+  /// What the rest of the answer leaves out.
+  var selection: StatementSelection { summary.selection(withStep: hasStep) }
+
   /// Creates the lead for the main incident; nil if there is none, or if its entries are the better answer.
   init?(_ sections: ReportSections) {
     guard let incident = sections.incidents.first, Self.needsSummary(incident, in: sections.report)
@@ -26,25 +29,9 @@ struct AnswerLead {
       report.nodes.count > 1 || incident.nodeProblems.contains { $0.kind != .down }
     // An entry for an error names its reason, so the summary would only repeat it.
     case .loggedError, .emptyService, .other:
-      (incident.tasks.isEmpty || incident.mainFinding?.isIgnoredList == true) && !report.isExcerpt
-        && !report.hasOnlyApplications
+      (incident.tasks.isEmpty || incident.mainFinding?.isIgnoredList == true)
+        && report.input.isHistory
+        && report.input.logs != .applications
     }
-  }
-}
-
-extension ShortAnswerBuilder {
-  /// True if the opening summary describes or explains the node problem, finding or operation with this id.
-  func isInLead(_ id: String) -> Bool { lead?.summary.coveredIDs.contains(id) ?? false }
-
-  /// The texts of the statements that the opening summary does not have.
-  func besidesLead(_ statements: [Statement]) -> [RichText] {
-    let stated = Set(lead?.summary.statements.compactMap(\.topic) ?? [])
-    return statements.filter { $0.topic.map(stated.contains) != true }.map(\.text)
-  }
-
-  /// True if the opening summary already says why the instance is still online.
-  func isExplainedByLead(_ issue: Report.UnresolvedIssue) -> Bool {
-    lead?.incident.kind == .operation && issue.isCertain && !issue.advice.isEmpty
-      && issue.operation.map(isInLead) == true
   }
 }

@@ -6,25 +6,23 @@ extension ReportSections {
     if report.inputProblems.contains(where: \.isRejection) {
       return unknown(words(WordingScope.rejectedInput))
     }
-    if let answers = report.registry, report.hasNoRecords { return verdictOnAnswers(answers) }
-    if report.hasOnlyResponses { return verdictOnLists() }
+    if let answers = report.registry, !report.input.hasRecords { return verdictOnAnswers(answers) }
+    if report.input == .responses { return verdictOnLists() }
     let logs = report.nodes.flatMap(\.logs)
     let understood = logs.reduce(0) { $0 + $1.matched + $1.known }
     let missed = logs.reduce(0) { $0 + $1.unmatched }
     guard understood + missed > 0 else { return unknown(words(WordingNote.nothingRead)) }
     // Most application lines are expected to match no pattern, and every error is reported anyway.
-    guard missed <= understood || report.isApplicationHistory else {
-      let counts: [String: RichText] = [
-        "records": "\(understood + missed)", "unknown": "\(missed)",
-      ]
-      return unknown(words(WordingScope.notUnderstood, counts))
+    guard missed <= understood || report.input == .history(.applications) else {
+      return unknown(
+        words(WordingScope.notUnderstood(records: understood + missed, unknown: missed)))
     }
     let hidesOnlyThePast =
       report.showsAllOpenFindings && otherFilters.allSatisfy { $0.option == "--since" }
     guard otherFilters.isEmpty || hidesOnlyThePast else {
       return unknown(words(WordingScope.nothingLeft))
     }
-    if report.hasOnlyRequests { return unknown(words(WordingScope.onlyRequests)) }
+    if report.input.logs == .requests { return unknown(words(WordingScope.onlyRequests)) }
     if report.inputProblems.contains(where: \.isFullTable) {
       return unknown(words(WordingVerdict.incomplete))
     }
@@ -47,27 +45,26 @@ extension ReportSections {
     let harmless = Set(report.harmless.map(\.pattern))
     let meanings = report.meanings.prefix(4).map { one in
       words(
-        harmless.contains(one.pattern) ? WordingScope.meansNoHarm : .means,
-        ["says": localized(one.says), "count": "\(one.count)"])
+        harmless.contains(one.pattern)
+          ? WordingScope.meansNoHarm(count: one.count, says: localized(one.says))
+          : .means(count: one.count, says: localized(one.says)))
     }
     let all = meanings.joined(separator: words.semicolon)
     // A user who asks about shutdown lines did not expect the shutdown.
-    let says = report.shutdown == nil ? WordingScope.tooFew : .stopped
-    return unknown(words(says, ["meanings": all]))
+    return unknown(
+      words(report.shutdown == nil ? WordingScope.tooFew(meanings: all) : .stopped(meanings: all)))
   }
 
   /// The verdict on answers of the members that gave no task.
   func verdictOnAnswers(_ answers: Report.RegistrySummary) -> ShortAnswer.Verdict {
     guard report.inputProblems.isEmpty, otherFilters.isEmpty else {
-      let headline = report.missingAnswers ?? WordingVerdict.incomplete.text
+      let headline = report.missingAnswers ?? WordingVerdict.incomplete.message
       return .init(state: .unknown, headline: localized(headline))
     }
-    let places: [String: RichText] = [
-      "nodes": "\(answers.members.count)", "count": "\(answers.instanceCount)",
-    ]
-    return .init(
-      state: .well,
-      headline: words(answers.members.count > 1 ? WordingRegistry.agree : .single, places))
+    let (nodes, count) = (answers.members.count, answers.instanceCount)
+    let says: WordingRegistry =
+      nodes > 1 ? .agree(count: count, nodes: nodes) : .single(count: count)
+    return .init(state: .well, headline: words(says))
   }
 
   /// The verdict on instance lists that gave no task.
@@ -79,6 +76,6 @@ extension ReportSections {
       return .init(state: .unknown, headline: words(WordingList.notComparable))
     }
     return .init(
-      state: .well, headline: words(WordingList.agree, ["count": "\(report.responses.nodes)"]))
+      state: .well, headline: words(WordingList.agree(count: report.responses.nodes)))
   }
 }

@@ -23,14 +23,8 @@ struct ShortAnswer {
     /// The start time in ms since the epoch, by which past events are sorted.
     var at: Int64 = 0
     var time: RichText?
-    /// The main statement, followed by its consequences.
-    var lines: [RichText]
-    /// For a task, the first line without its advice.
-    var gist: RichText?
-    /// For a task, the advice with which the first line ends.
-    var advice = RichText()
-    /// The location of the last log line, for outputs that cannot link to `evidence`.
-    var proof: [RichText] = []
+    /// The problem or event (`harm`), the `step` that continues its line, and further lines.
+    var statements: [Statement]
     /// True for a task whose advice is omitted before any past event if the answer is too long.
     var isMinor = false
     var weight = Importance.fault
@@ -115,21 +109,26 @@ struct ShortAnswer {
 }
 
 extension ShortAnswer.Entry {
-  /// Creates the entry of a task, whose first line is the problem and then the advice.
-  init(
-    since time: RichText?, problem: RichText, advice: [Report.Text], _ sections: ReportSections
-  ) {
-    let advice = advice.first.map { sections.asSentence(sections.localized($0)) } ?? RichText()
-    self.init(
-      time: time, lines: [[problem, advice].joined(separator: sections.words.gap)], gist: problem,
-      advice: advice)
+  /// The first line without its step; nil if the summary has described the problem.
+  var gist: RichText? { texts(.harm).first }
+  var advice: RichText { texts(.step).first ?? RichText() }
+
+  func texts(_ role: Statement.Role) -> [RichText] {
+    statements.filter { $0.role == role }.map(\.text)
   }
+
+  func lines(_ words: Localizer) -> [RichText] {
+    [statements.filter { $0.role <= .step }.map(\.text).joined(separator: words.gap)]
+      + statements.filter { $0.role > .step && $0.role != .proof }.map(\.text)
+  }
+
+  func paragraph(_ words: Localizer) -> RichText { lines(words).joined(separator: words.gap) }
 }
 
 extension ReportSections {
   /// An entry of the answer with its time and the lines that prove it.
   func render(_ entry: ShortAnswer.Entry) -> RichText {
-    let says = entry.lines.joined(separator: words.gap)
+    let says = entry.paragraph(words)
     let proof = links(entry.evidence, limit: 2)
     return [entry.time.map { .strong($0) } ?? RichText(), says, proof].joined(separator: " ")
   }

@@ -5,7 +5,7 @@ import Primitives
 extension ShortAnswerBuilder {
   /// Sentences on whether each application's latest start succeeded; empty if no start was logged.
   func lastStarts() -> [RichText] {
-    guard report.isApplicationHistory else { return [] }
+    guard report.input == .history(.applications) else { return [] }
     // A critical error at the end of a log may come from a start that failed before logging its first line.
     let criticalErrors = standaloneFindings.filter { $0.isOngoing && $0.severity == .critical }
     let failing = report.nodes.filter { node in
@@ -16,15 +16,11 @@ extension ShortAnswerBuilder {
     }.map(\.id)
     let failed = report.lastStarts.filter { !$1 }.keys.sorted()
     let worked = report.lastStarts.filter { $1 && !failing.contains($0) }.keys.sorted()
-    let parts = [(failed, WordingAnswer.lastStartOpen), (worked, .lastStartWorked)]
+    let parts = [(failed, WordingAnswer.lastStartOpen), (worked, WordingAnswer.lastStartWorked)]
     let sentences = parts.filter { !$0.0.isEmpty }.map { names, says in
       let isAll = names.count == report.nodes.count && names.count > 1 && failed.isEmpty
       return words(
-        says,
-        [
-          "names": isAll
-            ? words(WordingAnswer.everyApplication) : sections.abbreviatedList(names, 2)
-        ])
+        says(isAll ? WordingAnswer.everyApplication : sections.abbreviatedList(names, 2)))
     }
     return sentences.isEmpty ? [] : [sentences.joined(separator: words.gap)]
   }
@@ -34,7 +30,7 @@ extension ShortAnswerBuilder {
 
   /// A hint at a common cause if applications lost several remote hosts or services within `maxGapMs`; otherwise empty.
   func commonCause() -> [RichText] {
-    guard report.isApplicationHistory else { return [] }
+    guard report.input == .history(.applications) else { return [] }
     let lost = sections.tasks.map { $0.asFinding(of: report) }.filter {
       $0.lost != nil && !$0.isOld
     }
@@ -48,16 +44,16 @@ extension ShortAnswerBuilder {
   }
 
   /// A sentence with the error's count and the location of its last line.
-  func proof(of error: Report.Finding) -> [RichText] {
-    guard report.isApplicationHistory, error.isLoggedError,
+  func proof(of error: Report.Finding) -> [Statement] {
+    guard report.input == .history(.applications), error.isLoggedError,
       let last = error.evidence.map(Report.Evidence.number).max(),
-      let line = sections.records([Report.Evidence.id(last)]).first, let time = time(line.at)
+      let line = report.evidence.read([Report.Evidence.id(last)]).first, let time = time(line.at)
     else { return [] }
-    let count = error.measured["count"] ?? 1
-    let places: [String: RichText] = [
-      "count": "\(count)", "time": time, "place": .code("\(line.file):\(line.line)"),
-    ]
-    return [words(count > 1 ? WordingAnswer.lastLine : .onlyLine, places)]
+    let count = error.measured[.count] ?? 1
+    let place = words.code("\(line.file):\(line.line)")
+    let says: WordingAnswer =
+      count > 1 ? .lastLine(count: count, place: place, time: time) : .onlyLine(place: place)
+    return [Statement(.proof, words(says))]
   }
 
   /// One entry for similar application errors that have ended, described by the latest.
@@ -68,14 +64,13 @@ extension ShortAnswerBuilder {
     let all = interval(of: alike)
     let isAboutNacos = alike[0].isAboutNacos
     let isSevere = isAboutNacos || alike.contains { $0.severity == .critical }
-    let isTask = sections.tasks.contains { $0.group == alike[0].kind }
+    let isTask = sections.tasks.contains { $0.group == .finding(kind: alike[0].kind) }
     // Without a later start, only silence suggests that the error has ended.
-    let advice = alike[0].advice.prefix(
-      isRecent(all) && report.lastStarts.isEmpty && !isTask ? 1 : 0)
+    let advice = isRecent(all) && report.lastStarts.isEmpty && !isTask ? alike[0].advice : []
     return Entry(
       at: all.from ?? 0, time: clock.span(all),
-      lines: [title(of: alike, then: sections.pauses(in: errors))]
-        + advice.map { sections.asSentence(sections.localized($0)) },
+      statements: [Statement(.harm, title(of: alike, then: sections.pauses(in: errors)))]
+        + first(.action, of: advice),
       weight: isSevere && isRecent(all) ? .outage : isSevere || isRecent(all) ? .fault : .context,
       // Rank Nacos errors above other errors of the same day.
       rank: (all.to ?? 0) + (isAboutNacos ? CivilCalendar.day : 0), evidence: alike[0].evidence)
@@ -83,7 +78,8 @@ extension ShortAnswerBuilder {
 
   /// True for a minor application error that has ended and that no pattern explains.
   func isOwnError(_ one: Report.Finding) -> Bool {
-    report.isApplicationHistory && one.isLoggedError && one.severity == .notice && !one.isOngoing
+    report.input == .history(.applications) && one.isLoggedError && one.severity == .notice
+      && !one.isOngoing
       && one.variant == LoggedError.unknown && one.reason.isEmpty
   }
 
@@ -93,8 +89,8 @@ extension ShortAnswerBuilder {
     guard let last = all.max(by: { $0.interval.to ?? 0 < $1.interval.to ?? 0 }) else { return nil }
     var entry = entry(ofApplications: [last])
     if all.count > 1 {
-      entry.lines[0] +=
-        words.gap + words(WordingAnswer.earlierErrors, ["count": "\(all.count - 1)"])
+      entry.statements[0].text +=
+        words.gap + words(WordingAnswer.earlierErrors(count: all.count - 1))
     }
     return entry
   }

@@ -26,7 +26,9 @@ extension ShortAnswerBuilder {
   /// The verdict that replaces an all-clear while a consumer's last list has a withdrawn instance.
   func staleListVerdict() -> ShortAnswer.Verdict? {
     guard let kept = keptInstances().first, kept.period.to == nil else { return nil }
-    return .init(state: .unknown, headline: words(WordingConsumer.staleList, placeholders(kept)))
+    let says = WordingConsumer.staleList(
+      consumer: kept.consumer.name, instance: sections.subject(kept.timeline.subject))
+    return .init(state: .unknown, headline: words(says))
   }
 
   /// The answer about a consumer, placed above the summary and the tasks, which could otherwise use up the screen.
@@ -34,7 +36,7 @@ extension ShortAnswerBuilder {
     guard let word = report.askedName, !report.consumers(named: word).isEmpty,
       !sections.tasks.isEmpty || lead != nil
     else { return [] }
-    return keptInstances().first.map { entry($0).lines } ?? []
+    return keptInstances().first.map { entry($0).lines(words) } ?? []
   }
 
   /// Entries for the instances that were kept longest, and for consumers that were asked about and kept none.
@@ -44,8 +46,8 @@ extension ShortAnswerBuilder {
     let kept = keptInstances()
     var entries = kept.prefix(Self.maxNames).map(entry)
     if kept.count > entries.count {
-      let more = words(WordingConsumer.moreKept, ["count": "\(kept.count - entries.count)"])
-      entries[entries.count - 1].lines.append(more)
+      let more = words(WordingConsumer.moreKept(count: kept.count - entries.count))
+      entries[entries.count - 1].statements.append(Statement(.impact, more))
     }
     let late = Set(kept.map(\.consumer.name))
     entries += asked.filter { !late.contains($0.name) && $0.serviceCount > 0 }
@@ -56,22 +58,16 @@ extension ShortAnswerBuilder {
     return entries
   }
 
-  private func placeholders(_ kept: KeptInstance) -> [String: RichText] {
-    [
-      "consumer": "\(kept.consumer.name)", "node": "\(kept.period.node ?? "")",
-      "instance": sections.subject(kept.timeline.subject),
-      "time": kept.period.to.map(clock.second) ?? RichText(),
-    ]
-  }
-
   private func entry(_ kept: KeptInstance) -> Entry {
     let period = kept.period
+    let (name, instance) = (kept.consumer.name, sections.subject(kept.timeline.subject))
     let message: WordingConsumer =
-      switch (period.node, period.to) {
-      case (nil, nil): .stillLists
-      case (nil, _): .kept
-      case (_, nil): .stillListsFromNode
-      default: .keptFromNode
+      switch (period.node, period.to.map(clock.second)) {
+      case (nil, nil): .stillLists(consumer: name, instance: instance)
+      case (nil, let time?): .kept(consumer: name, instance: instance, time: time)
+      case (let node?, nil): .stillListsFromNode(consumer: name, instance: instance, node: node)
+      case (let node?, let time?):
+        .keptFromNode(consumer: name, instance: instance, node: node, time: time)
       }
     // A drop may be logged before the request that caused it is answered.
     let since = period.from - Report.Timeline.usualDelayMs
@@ -80,27 +76,26 @@ extension ShortAnswerBuilder {
       other in
       other.drops.compactMap(\.from).first { $0 >= since && $0 < until }.map { (other.name, $0) }
     }
-    var clauses = [words(message, placeholders(kept))]
+    var clauses = [words(message)]
     if let last = earlier.map(\.1).max() {
       let names = sections.abbreviatedList(earlier.map(\.0).sorted(), Self.maxNames)
       clauses.append(
-        words(WordingConsumer.othersDropped, ["names": names, "time": clock.second(last)]))
+        words(WordingConsumer.othersDropped(names: names, time: clock.second(last))))
     }
     let interval = Report.Interval(from: period.from, to: period.to)
     return Entry(
       at: period.from, time: sections.period(interval, isOver: period.to != nil),
-      lines: [clauses.joined(separator: words.semicolon) + words.stop], weight: .context,
+      statements: [Statement(.harm, clauses.joined(separator: words.semicolon) + words.stop)],
+      weight: .context,
       evidence: kept.consumer.drops.first { $0.from == period.to }?.evidence ?? [])
   }
 
   /// Where a consumer gets its lists, and the instance that it dropped last.
   private func entry(_ consumer: Report.Consumer) -> Entry {
+    let (name, count) = (consumer.name, consumer.serviceCount)
     var text = words(
-      consumer.node == nil ? WordingConsumer.holds : .holdsFromNode,
-      [
-        "consumer": "\(consumer.name)", "node": "\(consumer.node ?? "")",
-        "count": "\(consumer.serviceCount)",
-      ])
+      consumer.node.map { WordingConsumer.holdsFromNode(consumer: name, count: count, node: $0) }
+        ?? .holds(consumer: name, count: count))
     let drops = report.timelines.compactMap { timeline in
       let drop = timeline.consumers.first { $0.name == consumer.name }?.drops.last
       return drop.map { (subject: timeline.subject, at: $0.from ?? 0, evidence: $0.evidence) }
@@ -108,10 +103,11 @@ extension ShortAnswerBuilder {
     let last = drops.max { $0.at < $1.at }
     if let last {
       text +=
-        words.gap + words(WordingConsumer.lastDrop, ["instance": sections.subject(last.subject)])
+        words.gap + words(WordingConsumer.lastDrop(instance: sections.subject(last.subject)))
     }
     return Entry(
-      at: last?.at ?? 0, time: time(last?.at), lines: [text], weight: .ordinary,
+      at: last?.at ?? 0, time: time(last?.at), statements: [Statement(.harm, text)],
+      weight: .ordinary,
       evidence: last?.evidence ?? [])
   }
 }

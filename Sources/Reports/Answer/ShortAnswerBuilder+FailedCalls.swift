@@ -3,14 +3,13 @@ extension ShortAnswerBuilder {
   ///
   /// When space is short, the recent one with the most calls stays longest and keeps its advice.
   func pastFailedCalls() -> [Entry] {
-    let kinds = standaloneFindings.filter { $0.calls != nil && !$0.isOngoing && !isInLead($0.id) }
-      .grouped(by: \.kind)
+    let kinds = remainingFindings.filter { $0.calls != nil && !$0.isOngoing }.grouped(by: \.kind)
     var entries = kinds.compactMap(entry(ofFailedCalls:)).sorted {
       ($0.weight, $0.rank) > ($1.weight, $1.rank)
     }
     if entries.first?.weight == .fault {
       entries[0].weight = .outage
-      entries[0].lines = [entries[0].lines.joined(separator: words.gap)]
+      entries[0].statements = [Statement(.harm, entries[0].paragraph(words))]
     }
     return entries
   }
@@ -32,15 +31,14 @@ extension ShortAnswerBuilder {
       separator: words.gap)
     let all = interval(of: alike)
     if main.isOngoing {
-      var entry = Entry(since: since(all.from), problem: says, advice: main.advice, sections)
-      entry.evidence = main.evidence
-      if isInLead(main.id) { (entry.lines, entry.gist) = ([entry.advice], nil) }
-      return entry
+      return Entry(
+        time: since(all.from), statements: task(says, of: main.id, main.advice),
+        evidence: main.evidence)
     }
     return Entry(
       at: all.from ?? 0, time: time(all.from).map { _ in clock.span(all) },
-      lines: [says] + main.advice.prefix(isRecent(all) ? 1 : 0).map(sections.localized),
+      statements: [Statement(.harm, says)] + first(.action, of: isRecent(all) ? main.advice : []),
       weight: isRecent(all) ? .fault : .context,
-      rank: Int64(calls.reduce(0) { $0 + $1.count }), evidence: main.evidence)
+      rank: Int64(alike.callCount), evidence: main.evidence)
   }
 }

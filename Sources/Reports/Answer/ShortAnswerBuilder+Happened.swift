@@ -6,11 +6,11 @@ extension ShortAnswerBuilder {
   /// The entries about past events, in time order.
   func happened() -> [Entry] {
     let lagged = (entries: wrongListingEntries(), operations: Set(lags))
-    let inLead = report.operations.indices.filter { isInLead(report.operations[$0].id) }
-    let reported = faults(besides: lagged.operations.union(inLead))
+    let stated = report.operations.indices.filter { selection.has(.item(report.operations[$0].id)) }
+    let reported = faults(besides: lagged.operations.union(stated))
     let context = explaining(besides: reported.operations)
     let all =
-      entries(report.nodeProblems.filter { $0.isOver && !isInLead($0.id) }) + otherConsequences()
+      entries(selection.remaining(report.nodeProblems).filter(\.isOver)) + otherConsequences()
       + lagged.entries + reported.entries
       + context.entries
       + ordinary(besides: reported.operations.union(context.operations))
@@ -21,43 +21,42 @@ extension ShortAnswerBuilder {
   /// The answer entries for past or ongoing node problems.
   ///
   /// A rolling restart, a repeated problem of one node, and a problem of many nodes are each one entry.
-  func entries(_ disturbances: [Report.NodeProblem]) -> [Entry] {
-    NodeProblemGroup.of(disturbances).map { group in
+  func entries(_ problems: [Report.NodeProblem]) -> [Entry] {
+    NodeProblemGroup.of(problems).map { group in
       let areOver = group.first.isOver
-      var entry = Entry(
-        since: sections.period(group.interval, isOver: areOver),
-        problem: sections.asSentence(describe(group)),
-        advice: areOver ? [] : sections.advice(group), sections)
       // Ongoing problems all report the same missing instances.
       let blocking = group.all.filter { !$0.missingInstances.isEmpty }.prefix(1)
-      entry.lines += besidesLead(blocking.flatMap { sections.missingInstances(.harm, during: $0) })
-      entry.lines += consequences(of: group.all).grouped(by: \.kind).prefix(Self.maxNames).map {
-        title(of: $0)
+      var effects = selection.selecting(
+        blocking.flatMap { sections.missingInstances(.impact, during: $0) })
+      effects += consequences(of: group.all).grouped(by: \.kind).prefix(Self.maxNames).map {
+        Statement(.impact, title(of: $0))
       }
       // The operator of a single server already knows about its restarts.
-      let isRoutine = report.nodes.count == 1 && group.first.kind == .down && entry.lines.count == 1
-      entry.weight = !areOver ? .fault : isRoutine ? .context : .outage
-      entry.commands = group.all.compactMap(\.command)
-      (entry.at, entry.evidence) = (group.first.interval.from ?? 0, group.first.evidence)
-      return entry
+      let isRoutine = report.nodes.count == 1 && group.first.kind == .down && effects.isEmpty
+      let problem = task(
+        sections.asSentence(describe(group)), areOver ? [] : sections.advice(group))
+      return Entry(
+        at: group.first.interval.from ?? 0, time: sections.period(group.interval, isOver: areOver),
+        statements: problem + effects, weight: !areOver ? .fault : isRoutine ? .context : .outage,
+        commands: group.all.compactMap(\.command).map(words.text), evidence: group.first.evidence)
     }
   }
 
   /// The effects of node problems on instances that no other part of the answer describes.
   private func consequences(of problems: [Report.NodeProblem]) -> [Report.Finding] {
-    problems.flatMap { sections.consequences(of: $0) }.filter {
+    selection.remaining(problems.flatMap { sections.consequences(of: $0) }).filter {
       $0.severity >= .warning && $0.isAboutInstance && $0.calls == nil && !repeatsLag($0)
-        && !isInLead($0.id)
     }
   }
 
   /// Entries for the effects of the lead's past node problems on other instances than the main one.
   private func otherConsequences() -> [Entry] {
-    let problems = lead?.incident.nodeProblems.filter { $0.isOver && isInLead($0.id) } ?? []
+    let problems =
+      lead?.incident.nodeProblems.filter { $0.isOver && selection.has(.item($0.id)) } ?? []
     return consequences(of: problems).grouped(by: \.kind).prefix(Self.maxNames).map { alike in
       Entry(
         at: alike[0].interval.from ?? 0, time: time(alike[0].interval.from),
-        lines: [title(of: alike)], evidence: alike[0].evidence)
+        statements: [Statement(.harm, title(of: alike))], evidence: alike[0].evidence)
     }
   }
 
@@ -89,40 +88,41 @@ extension ShortAnswerBuilder {
   private func faults(besides described: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
     var operations = described
     let symptoms = report.disconnectionSymptoms(among: standaloneFindings)
-    let over = standaloneFindings.filter {
+    let over = remainingFindings.filter {
       $0.severity >= .warning && !$0.isOngoing && $0.calls == nil && !repeatsLag($0)
-        && !symptoms.contains($0.id) && !isInLead($0.id)
+        && !symptoms.contains($0.id)
     }
     let taskKinds = Set(sections.tasks.map(\.group))
     let entries = over.grouped(by: \.kind).map { alike in
       let first = alike[0]
       // Node and application faults get a duration and advice for the next time.
       if !first.isAboutInstance, first.healed == true {
-        if report.isApplicationHistory { return entry(ofApplications: alike) }
+        if report.input == .history(.applications) { return entry(ofApplications: alike) }
         // In long logs other events matter more than this advice, so give it its own line, which is dropped first.
-        let hasAdviceLine = first.isLoggedError && !report.isExcerpt
+        let hasAdviceLine = first.isLoggedError && report.input.isHistory
         let all = interval(of: alike)
         let isKnown =
-          hasAdviceLine && isResolvedByRestart(alike) || taskKinds.contains(first.kind)
+          hasAdviceLine && isResolvedByRestart(alike)
+          || taskKinds.contains(.finding(kind: first.kind))
         let advice = isRecent(all) && !isKnown ? first.advice : []
-        let adviceLines = advice.prefix(1).map { sections.asSentence(sections.localized($0)) }
         let said = title(of: alike, then: hasAdviceLine ? sections.pauses(in: alike) : RichText())
         return Entry(
           at: first.interval.from ?? 0, time: clock.span(all),
-          lines: hasAdviceLine ? [said] + adviceLines : [said + self.advice(advice)] + why(first),
+          statements: [Statement(.harm, said)]
+            + self.first(hasAdviceLine ? .action : .step, of: advice) + why(first),
           weight: first.severity == .critical && isRecent(all) ? .outage : .fault,
           evidence: first.evidence)
       }
-      var lines = [title(of: alike, then: outcome(alike))]
+      var lines = [Statement(.harm, title(of: alike, then: outcome(alike)))]
       var at = first.interval.from
       if let place = sections.index.operation(of: first), operations.insert(place).inserted,
         let says = sections.sentence(report.operations[place])
       {
-        lines.insert(says, at: 0)
+        lines = [Statement(.harm, says), Statement(.impact, lines[0].text)]
         at = report.operations[place].began ?? at
       }
       let time = lines.count > 1 ? time(at) : time(of: alike)
-      return Entry(at: at ?? 0, time: time, lines: lines, evidence: first.evidence)
+      return Entry(at: at ?? 0, time: time, statements: lines, evidence: first.evidence)
     }
     return (entries, operations)
   }
@@ -130,9 +130,9 @@ extension ShortAnswerBuilder {
   /// An entry for services that are still empty but are not tasks, the most recently emptied first.
   private func stillEmpty() -> Entry? {
     func since(_ one: Report.Finding) -> Int64 {
-      (one.interval.to ?? 0) - (one.measured["emptyMs"] ?? 0)
+      (one.interval.to ?? 0) - (one.measured[.emptyMs] ?? 0)
     }
-    let all = standaloneFindings.filter { $0.isStillEmpty && !isInLead($0.id) }.sorted {
+    let all = remainingFindings.filter { $0.isStillEmpty }.sorted {
       since($0) > since($1)
     }
     guard let last = all.first, let first = all.last else { return nil }
@@ -141,7 +141,9 @@ extension ShortAnswerBuilder {
       names, 2 * ShortAnswerBuilder.maxNames, separator: words.listComma)
     return Entry(
       at: since(first), time: span(Report.Interval(from: since(first), to: since(last))),
-      lines: [words(WordingAnswer.stillEmpty, ["names": some, "count": "\(all.count)"])],
+      statements: [
+        Statement(.harm, words(WordingAnswer.stillEmpty(count: all.count, names: some)))
+      ],
       weight: isRecent(Report.Interval(to: since(last))) ? .outage : .context,
       evidence: last.evidence)
   }
@@ -149,12 +151,12 @@ extension ShortAnswerBuilder {
   /// A sentence on whether empty services got instances again; empty for other findings.
   private func outcome(_ alike: [Report.Finding]) -> RichText {
     guard alike[0].isEmptyService else { return RichText() }
-    let count: RichText = "\(alike.count)"
+    let count = alike.count
     guard alike.allSatisfy({ $0.healed == true }) else {
-      return words(WordingAnswer.mayBeBack, ["count": count])
+      return words(WordingAnswer.mayBeBack(count: count))
     }
     return time(interval(of: alike).to).map {
-      words(WordingAnswer.cameBack, ["count": count, "time": $0])
+      words(WordingAnswer.cameBack(count: count, time: $0))
     } ?? RichText()
   }
 
@@ -205,15 +207,15 @@ extension ShortAnswerBuilder {
     let isQuiet =
       report.operations.isEmpty && report.nodeProblems.isEmpty
       && !standaloneFindings.contains { $0.severity > .notice }
-    let notices = standaloneFindings.filter {
+    let notices = remainingFindings.filter {
       $0.severity == .notice && $0.calls == nil && !isOwnError($0) && !$0.isStillEmpty
-        && !$0.isAboutLogs && !isInLead($0.id) && (isQuiet && lead == nil || !isSideIssue($0))
+        && !$0.isAboutLogs && (isQuiet && lead == nil || !isSideIssue($0))
         && !$0.isUnsettledError
-        && (isQuiet || !$0.isLoggedError || $0.isFrequent && !report.isApplicationHistory
+        && (isQuiet || !$0.isLoggedError || $0.isFrequent && report.input != .history(.applications)
           || $0.isOngoing && !$0.reason.isEmpty)
     }
     // A user who pastes a few lines wants their meaning, even if they are harmless.
-    let isAsked = report.isExcerpt
+    let isAsked = !report.input.isHistory
     let remarks = report.findings.filter {
       isAsked && $0.severity == .info && !$0.isAboutLogs && !$0.isEmptyService
     }
@@ -227,21 +229,19 @@ extension ShortAnswerBuilder {
     let reported = ordered.grouped(by: \.kind).prefix(ShortAnswerBuilder.maxNames).map { alike in
       let (first, isSeen) = (alike[0], isPlain(alike[0]))
       // Applications log many minor errors of their own.
-      let isWeighty = isSeen && !report.hasOnlyApplications
-      let advice = advice(isAsked || isWeighty && first.isOngoing ? first.advice : [])
+      let isWeighty = isSeen && report.input.logs != .applications
+      let advice = isAsked || isWeighty && first.isOngoing ? first.advice : []
+      let says = title(of: alike, then: outcome(alike), isSeen ? sections.pauses(in: alike) : "")
       return Entry(
         at: first.interval.from ?? 0,
         time: isSeen && first.isOngoing ? since(first.interval.from) : time(of: alike),
-        lines: [
-          title(of: alike, then: outcome(alike), isSeen ? sections.pauses(in: alike) : RichText())
-            + advice
-        ] + why(first),
+        statements: task(says, advice) + why(first),
         weight: isWeighty ? .fault : weight, evidence: first.evidence)
     }
     // Failed requests whose instance is unknown.
     let open = Set(report.unresolvedIssues.compactMap(\.operation))
-    let unnamed = report.operations.filter {
-      $0.isUnnamedFailure && !open.contains($0.id) && !isInLead($0.id)
+    let unnamed = selection.remaining(report.operations).filter {
+      $0.isUnnamedFailure && !open.contains($0.id)
     }
     .prefix(ShortAnswerBuilder.maxNames)
     let others = reported + unnamed.compactMap { entry($0, .context) }
@@ -253,15 +253,14 @@ extension ShortAnswerBuilder {
       return others + asked.compactMap { entry(all[$0], .ordinary) }
     }
     let counts = asked.grouped { all[$0].kind }.map { alike in
-      words(
-        WordingReport.operationCount,
-        ["kind": words(all[alike[0]].kind), "count": "\(alike.count)"])
+      words(WordingReport.operationCount(count: alike.count, kind: all[alike[0]].kind))
     }
-    let says = words(WordingAnswer.operations, ["counts": counts.joined(separator: words.comma)])
+    let says = words(WordingAnswer.operations(counts: counts.joined(separator: words.comma)))
     let span = Report.Interval(from: all[asked[0]].began, to: all[asked[asked.count - 1]].began)
     return others + [
       Entry(
-        at: span.from ?? 0, time: clock.span(span), lines: [says], weight: .ordinary)
+        at: span.from ?? 0, time: clock.span(span), statements: [Statement(.harm, says)],
+        weight: .ordinary)
     ]
   }
 
@@ -269,7 +268,7 @@ extension ShortAnswerBuilder {
   ///
   /// These are internals that affect no instance, and minor errors next to an incident of a cluster.
   private func isSideIssue(_ notice: Report.Finding) -> Bool {
-    guard !report.isExcerpt else { return false }
+    guard report.input.isHistory else { return false }
     return notice.matches(.verifyLoop)
       || lead != nil && report.nodes.count > 1 && notice.isLoggedError
   }
@@ -278,7 +277,8 @@ extension ShortAnswerBuilder {
     guard let says = sections.sentence(operation) else { return nil }
     let at = operation.began
     return Entry(
-      at: at ?? 0, time: time(at), lines: [says], weight: weight, evidence: operation.evidence)
+      at: at ?? 0, time: time(at), statements: [Statement(.harm, says)], weight: weight,
+      evidence: operation.evidence)
   }
 
   /// The maximum number of ordinary operations listed individually.

@@ -1,3 +1,5 @@
+import Primitives
+
 // The wrong listings in "what happened": every instance that a node kept after its offline or removal.
 extension ShortAnswerBuilder {
   /// The most services that one entry names with a duration; the names of the others follow.
@@ -10,10 +12,10 @@ extension ShortAnswerBuilder {
     let certain = operations.filter { !laggingNodes(of: $0).isEmpty }
     let groups =
       certain.count > Self.maxNames ? certain.grouped(by: laggingNodes) : certain.map { [$0] }
-    let possible = operations.filter { laggingNodes(of: $0).isEmpty && !isInLead($0.id) }
+    let possible = selection.remaining(operations).filter { laggingNodes(of: $0).isEmpty }
     let entries = groups.compactMap { alike -> Entry? in
       guard alike.count == 1 else { return entry(ofLags: alike) }
-      return isInLead(alike[0].id) ? nil : entry(alike[0], .outage)
+      return selection.remaining(alike).first.flatMap { entry($0, .outage) }
     }
     // They name their cause, so they can stand in for the entry of that node problem.
     return entries.map {
@@ -26,13 +28,13 @@ extension ShortAnswerBuilder {
   /// The wrong listings that neither the summary nor a task describes, in one sentence.
   func wrongListings() -> RichText {
     let open = Set(report.unresolvedIssues.compactMap(\.operation))
-    let operations = lags.map { report.operations[$0] }.filter {
-      !laggingNodes(of: $0).isEmpty && !isInLead($0.id) && !open.contains($0.id)
+    let operations = selection.remaining(lags.map { report.operations[$0] }).filter {
+      !laggingNodes(of: $0).isEmpty && !open.contains($0.id)
     }
-    return operations.isEmpty ? RichText() : entry(ofLags: operations).lines[0]
+    return operations.isEmpty ? RichText() : entry(ofLags: operations).paragraph(words)
   }
 
-  private func laggingNodes(of operation: Report.Operation) -> [String] {
+  private func laggingNodes(of operation: Report.Operation) -> [InputText] {
     operation.effects.filter { $0.lag?.isCertain == true }.map(\.node)
   }
 
@@ -46,26 +48,25 @@ extension ShortAnswerBuilder {
     let services = operations.grouped(by: \.subject.serviceOnly).enumerated().map { order, alike in
       let name = sections.subject(alike[0].subject.serviceOnly)
       guard order < Self.maxTimedServices, let lag = longest(alike[0]) else { return name }
-      let time = RichText(own: Wording.roundedDuration(lag.milliseconds))
-      return words(lag.isOver ? WordingAnswer.keptFor : .keptSoFar, ["what": name, "time": time])
+      let time = RoundedDuration(lag.milliseconds, wholeSeconds: true)
+      return words(
+        lag.isOver
+          ? WordingAnswer.keptFor(time: time, what: name) : .keptSoFar(time: time, what: name))
     }
+    // An offline and the deregistration after it concern one instance.
+    let named = operations.map(\.subject.instanceOnly).filter { $0.ip != nil }
     let says = words(
-      WordingAnswer.keptMany,
-      [
-        "nodes": sections.localized(
-          Wording.list(operations.flatMap(laggingNodes).distinct.sorted())),
-        // An offline and the deregistration after it concern one instance.
-        "count":
-          "\(operations.grouped { $0.subject.ip == nil ? $0.id : "\($0.subject.instanceOnly)" }.count)",
-        "listings": sections.abbreviatedList(
-          services, Self.maxServices, separator: words.listComma),
-      ])
+      WordingAnswer.keptMany(
+        count: operations.count - named.count + Set(named).count,
+        listings: sections.abbreviatedList(services, Self.maxServices, separator: words.listComma),
+        nodes: sections.enumeration(operations.flatMap(laggingNodes))))
     let ends = operations.map { one in one.began.map { $0 + (longest(one)?.milliseconds ?? 0) } }
     let period = Report.Interval(
       from: operations.compactMap(\.began).min(), to: ends.compactMap(\.self).max())
     let isOver = operations.allSatisfy { longest($0)?.isOver == true }
     return Entry(
-      at: period.from ?? 0, time: sections.period(period, isOver: isOver), lines: [says],
+      at: period.from ?? 0, time: sections.period(period, isOver: isOver),
+      statements: [Statement(.harm, says)],
       weight: .outage,
       evidence: operations[0].evidence)
   }

@@ -8,7 +8,7 @@ extension ShortAnswerBuilder {
   }
 
   /// True if the input is a short excerpt that contains errors.
-  var isAboutErrors: Bool { report.isExcerpt && problems.contains(where: \.isLoggedError) }
+  var isAboutErrors: Bool { !report.input.isHistory && problems.contains(where: \.isLoggedError) }
 
   private var isQuiet: Bool {
     report.nodeProblems.isEmpty && report.unresolvedIssues.isEmpty && problems.isEmpty
@@ -17,12 +17,13 @@ extension ShortAnswerBuilder {
   /// The verdict, given the numbers of entries to do and to check.
   func verdict(toDo: Int, toCheck: Int) -> ShortAnswer.Verdict {
     if toDo > 0 {
-      let counts: [String: RichText] = ["count": "\(toDo)", "checks": "\(toCheck)"]
-      return .init(state: .toDo, headline: words(toCheck > 0 ? WordingVerdict.both : .toDo, counts))
+      let says: WordingVerdict =
+        toCheck > 0 ? .both(checks: toCheck, count: toDo) : .toDo(count: toDo)
+      return .init(state: .toDo, headline: words(says))
     }
     if toCheck > 0 {
       return .init(
-        state: .toCheck, headline: words(WordingVerdict.toCheck, ["count": "\(toCheck)"]))
+        state: .toCheck, headline: words(WordingVerdict.toCheck(count: toCheck)))
     }
     if !unfinishedStarts().isEmpty {
       return .init(state: .unknown, headline: words(WordingAnswer.endsInStart))
@@ -39,7 +40,7 @@ extension ShortAnswerBuilder {
 
   /// A sentence on how many incidents there were and whether they are over; empty if the input cannot show that.
   func incidentCount(after verdict: ShortAnswer.Verdict) -> RichText {
-    guard !report.isExcerpt, !report.hasNoRecords else { return RichText() }
+    guard report.input.isHistory, report.input.hasRecords else { return RichText() }
     let all = sections.incidents
     guard !all.isEmpty else {
       let isComplete = verdict.state != .well && sections.quiet().state == .well
@@ -47,40 +48,39 @@ extension ShortAnswerBuilder {
     }
     let open = all.filter { !$0.isOver }
     let ends = all.compactMap(\.interval.to)
-    var places: [String: RichText] = [
-      "count": "\(all.count)", "open": "\(open.count)",
-    ]
+    let count = all.count
     // Undated times cannot be compared with dated ones.
-    places["time"] = Set(ends.map(SyntheticTime.holds)).count == 1 ? time(ends.max()) : nil
+    let end = Set(ends.map(SyntheticTime.holds)).count == 1 ? time(ends.max()) : nil
     let message: WordingVerdict =
       if open.isEmpty {
-        places["time"] == nil ? .over : .overSince
+        end.map { .overSince(count: count, time: $0) } ?? .over(count: count)
       } else if open.flatMap(\.tasks).contains(where: \.isCertain) {
-        open.count == all.count ? .notOver : .someNotOver
+        open.count == count ? .notOver(count: count) : .someNotOver(count: count, open: open.count)
       } else {
-        open.count == all.count ? .mayNotBeOver : .someMayNotBeOver
+        open.count == count
+          ? .mayNotBeOver(count: count) : .someMayNotBeOver(count: count, open: open.count)
       }
-    return words(message, places)
+    return words(message)
   }
 
   /// The closing sentence: what to investigate and, unless the first line has that, when the problems ended.
   func closing(hasTasks: Bool, isEndKnown: Bool) -> RichText {
-    if report.hasOnlyAnswers { return isQuiet ? RichText() : words(WordingRegistry.addLogs) }
-    if report.hasOnlyResponses { return RichText() }
+    if report.input == .answers { return isQuiet ? RichText() : words(WordingRegistry.addLogs) }
+    if report.input == .responses { return RichText() }
     guard !isQuiet else {
-      if report.hasNoRecords || report.inputProblems.contains(where: \.isRejection) {
+      if !report.input.hasRecords || report.inputProblems.contains(where: \.isRejection) {
         return RichText()
       }
       let isUnknown = report.nodes.flatMap(\.logs).contains { $0.unmatched > 0 }
       let isOpen =
-        report.isExcerpt && (isUnknown || !report.meanings.isEmpty) && report.shutdown == nil
-      let isClean = report.hasOnlyApplications && !isUnknown
+        !report.input.isHistory && (isUnknown || !report.meanings.isEmpty) && report.shutdown == nil
+      let isClean = report.input.logs == .applications && !isUnknown
       if isOpen, report.showsChange { return words(WordingAnswer.changeShown) }
       if isOpen { return words(isClean ? WordingAnswer.noFaultShown : .noErrorShown) }
       // Users will see these lines in the logs and wonder about them.
       let harmless = report.harmless.reduce(0) { $0 + $1.count }
       return harmless > 0 && report.meanings.isEmpty
-        ? words(WordingAnswer.harmlessLines, ["count": "\(harmless)"]) : RichText()
+        ? words(WordingAnswer.harmlessLines(count: harmless)) : RichText()
     }
     guard !report.nodeProblems.isEmpty else {
       // Suggest a bug only if no cause is known.
@@ -95,16 +95,16 @@ extension ShortAnswerBuilder {
       if hasTasks, isAboutErrors { return version + words(WordingAnswer.unproved) }
       // For longer logs the answer does not list every notice.
       let listed = problems.filter {
-        report.isExcerpt || $0.severity >= .warning
+        !report.input.isHistory || $0.severity >= .warning
       }
-      if !hasTasks, !report.isApplicationHistory || report.lastStarts.isEmpty,
-        problems.allSatisfy({ ($0.isLoggedError || $0.isIgnoredList) && $0.healed == true }),
+      if !hasTasks, report.input != .history(.applications) || report.lastStarts.isEmpty,
+        problems.allSatisfy({ $0.isStatedByLog && $0.healed == true }),
         let over = areOver(listed)
       {
         return isEndKnown && !sections.incidents.isEmpty ? RichText() : over
       }
       let areNodesWell =
-        report.includesNodeProblems && !report.hasOnlyRequests
+        report.includesNodeProblems && report.input.logs != .requests
         && problems.allSatisfy { $0.isAboutInstance || isApplicationNotice($0) }
         && lags.isEmpty && problems.allSatisfy { $0.calls == nil && !$0.isIgnoredList }
         && !problems.contains(where: \.isFromAnswers)
@@ -120,18 +120,18 @@ extension ShortAnswerBuilder {
     let isRoutine = isSingle && report.nodeProblems.allSatisfy { $0.kind == .down }
     if isSingle && hasTasks || isRoutine { return RichText() }
     let end = isEndKnown ? nil : time(report.nodeProblems.compactMap(\.interval.to).max())
-    let says = end.map { words(WordingVerdict.recovered, ["time": $0]) } ?? RichText()
+    let says = end.map { words(WordingVerdict.recovered(time: $0)) } ?? RichText()
     // A misconfiguration that ended has been fixed, so earlier problems need no advice.
     let fixTimes = report.nodeProblems.filter { $0.kind == .misconfigured }.compactMap(
       \.interval.to)
     let advised = NodeProblemGroup.of(report.nodeProblems).lazy
       .filter { one in
-        !(lead?.hasStep == true && isInLead(one.first.id)) && isRecent(one.interval)
+        !selection.has(.step(for: one.first.id)) && isRecent(one.interval)
           && fixTimes.allSatisfy { $0 < one.interval.to ?? .max }
       }
       .compactMap { sections.advice($0).first }
     let step = advised.first.map {
-      words(WordingVerdict.againstRepeat, ["step": sections.clause($0)])
+      words(WordingVerdict.againstRepeat(step: sections.words.clause($0)))
     }
     return [says, step.map(sections.asSentence) ?? RichText()].joined(separator: words.gap)
   }
@@ -140,7 +140,7 @@ extension ShortAnswerBuilder {
   ///
   /// Beside an incident it may be a symptom, so the answer then makes no claim about the nodes.
   private func isApplicationNotice(_ one: Report.Finding) -> Bool {
-    !report.hasOnlyApplications && one.severity == .notice && one.lost == nil
+    report.input.logs != .applications && one.severity == .notice && one.lost == nil
       && !one.isUnsettledError && sections.incidents.isEmpty
       && !one.nodes.affected.isEmpty && one.nodes.affected.allSatisfy(report.applications.contains)
   }
@@ -151,7 +151,7 @@ extension ShortAnswerBuilder {
     // Undated times cannot be compared with dated ones.
     guard Set(ends.map(SyntheticTime.holds)).count == 1 else { return nil }
     return time(ends.max()).map {
-      words(WordingAnswer.errorsOver, ["time": $0])
+      words(WordingAnswer.errorsOver(time: $0))
     }
   }
 }

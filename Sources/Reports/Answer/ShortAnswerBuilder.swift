@@ -6,8 +6,11 @@ struct ShortAnswerBuilder {
 
   let sections: ReportSections
   let lead: AnswerLead?
+  let selection: StatementSelection
   /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
   let standaloneFindings: [Report.Finding]
+  /// Those of them that the summary does not describe.
+  let remainingFindings: [Report.Finding]
   /// Indices of the operations after which a node kept listing the instance, the longest lag first.
   let lags: [Int]
   var report: Report { sections.report }
@@ -19,7 +22,9 @@ struct ShortAnswerBuilder {
   init(_ sections: ReportSections, lead: AnswerLead? = nil) {
     self.sections = sections
     self.lead = lead
+    selection = lead?.selection ?? StatementSelection()
     standaloneFindings = sections.report.standaloneFindings
+    remainingFindings = selection.remaining(standaloneFindings)
     let lags = sections.report.operations.enumerated().compactMap { index, operation in
       operation.effects.compactMap(\.lag?.milliseconds).max().map { (-$0, index) }
     }
@@ -28,39 +33,40 @@ struct ShortAnswerBuilder {
 
   /// The summary of the logs, such as `3 nodes of Nacos 2.1.1 · 2026-11-23 07:11 – 07:15 (+08:00)`.
   func header() -> RichText {
-    if report.hasOnlyAnswers {
+    if report.input == .answers {
       guard !report.nodes.isEmpty else { return words(WordingRegistry.nothingRead) }
-      let nodes = words(WordingAnswer.nodes, ["count": "\(report.nodes.count)"])
-      let header = words(
-        WordingRegistry.header, ["nodes": [nodes, versions()].joined(separator: " ")])
-      let cluster = report.cluster.map { RichText.strong("\($0)") }
+      let nodes = words(WordingAnswer.nodes(count: report.nodes.count))
+      let header = words(WordingRegistry.header(nodes: [nodes, versions()].joined(separator: " ")))
+      let cluster = report.cluster.map { RichText.strong(words($0)) }
       return [header, cluster, time(report.span.to)].compactMap(\.self).joined(separator: " · ")
     }
-    if report.hasOnlyResponses, report.responses.lists == 0, report.responses.memberLists > 0 {
-      return words(WordingList.membersHeader, ["count": "\(report.responses.memberLists)"])
+    if report.input == .responses, report.responses.lists == 0, report.responses.memberLists > 0 {
+      return words(WordingList.membersHeader(count: report.responses.memberLists))
     }
-    if report.hasOnlyResponses, report.responses.lists > 0 {
-      return words(WordingList.header, ["count": "\(report.responses.lists)"])
+    if report.input == .responses, report.responses.lists > 0 {
+      return words(WordingList.header(count: report.responses.lists))
     }
-    guard !report.hasNoRecords else {
-      return words(WordingVerdict.filesRead, ["count": "\(report.coverage.files)"])
+    guard report.input.hasRecords else {
+      return words(WordingVerdict.filesRead(count: report.coverage.files))
     }
-    let areServers = !report.hasOnlyApplications
+    let areServers = report.input.logs != .applications
     // A pasted exception or console output may come from a server or an application.
     let isOfConsole = report.nodes.flatMap(\.logs).allSatisfy { $0.log == LogKind.startOut.name }
     let isPasted =
       !clock.isKnown(report.span.from ?? .max) && report.nodes.allSatisfy { $0.version == nil }
-      && (!areServers || report.isExcerpt || isOfConsole)
+      && (!areServers || !report.input.isHistory || isOfConsole)
     let nodes = words(
-      isPasted ? WordingAnswer.pasted : areServers ? .nodes : .applicationsAlone,
-      ["count": "\(report.nodes.count)"])
+      isPasted
+        ? WordingAnswer.pasted
+        : areServers
+          ? .nodes(count: report.nodes.count) : .applicationsAlone(count: report.nodes.count))
     var parts = [[nodes, versions()].joined(separator: " ")]
     let reportedNodes = Set(report.findings.flatMap(\.nodes.affected))
     if !reportedNodes.isDisjoint(with: report.applications) {
-      let count: RichText = "\(report.applications.count)"
-      parts[0] += words.gap + words(WordingAnswer.applications, ["count": count])
+      let count = report.applications.count
+      parts[0] += words.gap + words(WordingAnswer.applications(count: count))
     }
-    if let cluster = report.cluster { parts.append(.strong("\(cluster)")) }
+    if let cluster = report.cluster { parts.append(.strong(words(cluster))) }
     if let from = report.span.from, let to = report.span.to, clock.isKnown(from) {
       parts.append(clock.minutes(from, to) + (clock.zone.map { " (\($0))" } ?? RichText()))
       if report.endsUndated { parts[parts.count - 1] += words(WordingAnswer.laterDay) }
@@ -68,8 +74,8 @@ struct ShortAnswerBuilder {
     if let end = report.shutdown, !report.endsUndated {
       let hasFailed =
         report.gaveUpStarting && standaloneFindings.contains { $0.isLoggedError && $0.isLeftToDo }
-      let says = hasFailed ? WordingAnswer.startFailed : .shutDown
-      parts.append(words(says, ["time": clock.second(end)]))
+      let time = clock.second(end)
+      parts.append(words(hasFailed ? WordingAnswer.startFailed(time: time) : .shutDown(time: time)))
     }
     return parts.joined(separator: " · ")
   }
@@ -85,7 +91,7 @@ struct ShortAnswerBuilder {
   /// A sentence for each node that is still starting when its logs end and that no task mentions.
   func unfinishedStarts() -> [RichText] {
     // An excerpt can end anywhere, and unread input may show that the start finished.
-    guard !report.starting.isEmpty, !report.isExcerpt, report.inputProblems.isEmpty else {
+    guard !report.starting.isEmpty, report.input.isHistory, report.inputProblems.isEmpty else {
       return []
     }
     let tasks = sections.tasks.filter(\.isCertain).map { $0.asFinding(of: report) }
@@ -94,19 +100,16 @@ struct ShortAnswerBuilder {
       ShortAnswerBuilder.maxNames
     )
     .compactMap { node, since in
-      time(since).map { words(WordingAnswer.notUp, ["node": "\(node)", "time": $0]) }
+      time(since).map { words(WordingAnswer.notUp(node: node, time: $0)) }
     }
   }
 
   /// An entry for each risk; a notice is dropped when space is short.
   func risks() -> [Entry] {
     report.risks.map { risk in
-      var entry = Entry(
-        since: nil, problem: sections.asSentence(sections.localized(risk.title)),
-        advice: risk.advice,
-        sections)
-      entry.weight = risk.severity >= .warning ? .fault : .context
-      return entry
+      Entry(
+        statements: task(sections.asSentence(sections.localized(risk.title)), risk.advice),
+        weight: risk.severity >= .warning ? .fault : .context)
     }
   }
 
@@ -114,17 +117,17 @@ struct ShortAnswerBuilder {
   ///
   /// Only an access log shows a request that had no effect, and only logs show that raft works.
   func unshown(_ verdict: ShortAnswer.Verdict) -> [RichText] {
-    if report.hasNoRecords, !report.members.isEmpty {
+    if !report.input.hasRecords, !report.members.isEmpty {
       return sections.tasks.isEmpty && report.leavesRaftUnproved
         ? [words(WordingRegistry.raftUnproved)] : []
     }
     let isLimited = verdict.state == .unknown && !sections.skippedErrors().isEmpty
-    let isClear = [.well, .over].contains(verdict.state) || isLimited && !report.hasNoRecords
-    guard isClear, !report.hasOnlyApplications else { return [] }
+    let isClear = [.well, .over].contains(verdict.state) || isLimited && report.input.hasRecords
+    guard isClear, report.input.logs != .applications else { return [] }
     let logs = report.nodes.flatMap(\.logs)
     let hasRequests = logs.contains { $0.log == LogKind.access.name && $0.records > 0 }
     let count = report.registry == nil ? report.unreadMemberCount : 0
-    return (count == 0 ? [] : [words(WordingScope.unreadMembers, ["count": "\(count)"])])
+    return (count == 0 ? [] : [words(WordingScope.unreadMembers(count: count))])
       + (hasRequests ? [] : [words(WordingScope.noAccessLog)])
   }
 
@@ -132,16 +135,16 @@ struct ShortAnswerBuilder {
   func entries(_ tasks: [Report.Task]) -> [Entry] {
     tasks.grouped(by: \.group).flatMap { alike -> [Entry] in
       var open: [Report.UnresolvedIssue] = []
-      var disturbances: [Report.NodeProblem] = []
+      var problems: [Report.NodeProblem] = []
       var findings: [Report.Finding] = []
       for task in alike {
         switch task.source {
         case .open(let one): open.append(one)
-        case .disturbance(let one): disturbances.append(one)
+        case .nodeProblem(let one): problems.append(one)
         case .finding(let one): findings.append(one)
         }
       }
-      return [entry(open), entry(findings)].compactMap(\.self) + entries(disturbances)
+      return [entry(open), entry(findings)].compactMap(\.self) + entries(problems)
     }
   }
 
@@ -159,19 +162,21 @@ struct ShortAnswerBuilder {
       let names = sections.abbreviatedList(services, Self.maxServices, separator: words.listComma)
       says +=
         words.gap
-        + words(WordingAnswer.alsoInServices, ["count": "\(others.count)", "names": names])
+        + words(WordingAnswer.alsoInServices(count: others.count, names: names))
     } else if !others.isEmpty {
       let names = sections.abbreviatedList(others, Self.maxNames, separator: words.listComma)
-      says += words.gap + words(WordingAnswer.alsoTrue, ["names": names])
+      says += words.gap + words(WordingAnswer.alsoTrue(names: names))
     }
-    if isExplainedByLead(first) {
+    if first.isCertain, !first.advice.isEmpty, let id = first.operation,
+      selection.has(.problem(of: id))
+    {
       let names = sections.abbreviatedList(
         [sections.subject(first.subject)] + others, Self.maxNames, separator: words.listComma)
-      says = words(WordingAnswer.stillOnline, ["names": names])
+      says = words(WordingAnswer.stillOnline(names: names))
     }
-    var entry = Entry(since: since(first.since), problem: says, advice: first.advice, sections)
-    (entry.commands, entry.evidence) = (alike.compactMap(\.command), first.evidence)
-    return entry
+    return Entry(
+      time: since(first.since), statements: task(says, first.advice),
+      commands: alike.compactMap(\.command).map(words.text), evidence: first.evidence)
   }
 
   /// One entry for similar ongoing findings, with the first piece of advice.
@@ -181,26 +186,28 @@ struct ShortAnswerBuilder {
     // Beside an incident, a state of the cluster could be mistaken for its cause.
     let isAside = lead != nil && sections.standingRisks.findings.contains { $0.id == first.id }
     let label = isAside ? words(WordingAnswer.standingRisk) : RichText()
-    var entry = Entry(
-      since: since(first.interval.from),
-      problem: [label, title(of: isAside ? [first] : alike)].joined(separator: words.gap),
-      advice: first.advice, sections)
-    if isInLead(first.id), lead?.incident.mainFinding?.id == first.id, !entry.advice.isEmpty,
-      lead?.incident.kind == .other
-    {
-      (entry.lines, entry.gist) = ([entry.advice], nil)
-    }
-    entry.lines += why(first)
-    (entry.proof, entry.isMinor) = (
-      proof(of: first), isAside || report.isApplicationHistory && first.isOld
-    )
-    (entry.commands, entry.evidence) = (alike.compactMap(\.command), first.evidence)
-    return entry
+    let problem = [label, title(of: isAside ? [first] : alike)].joined(separator: words.gap)
+    return Entry(
+      time: since(first.interval.from),
+      statements: task(problem, of: first.id, first.advice) + why(first) + proof(of: first),
+      isMinor: isAside || report.input == .history(.applications) && first.isOld,
+      commands: alike.compactMap(\.command).map(words.text), evidence: first.evidence)
+  }
+
+  /// A problem and its first advice; only the advice if the summary describes the problem with this id.
+  func task(_ problem: RichText, of id: String? = nil, _ advice: [Message]) -> [Statement] {
+    let topic = advice.isEmpty ? nil : id.map(Statement.Topic.problem)
+    return selection.selecting([Statement(.harm, problem, topic: topic)] + first(.step, of: advice))
+  }
+
+  func first(_ role: Statement.Role, of advice: [Message]) -> [Statement] {
+    advice.prefix(1).map { Statement(role, sections.asSentence(sections.localized($0))) }
   }
 
   /// The explanation of a logged error if the input is a short excerpt; empty for longer logs.
-  func why(_ finding: Report.Finding) -> [RichText] {
-    report.isExcerpt && finding.isLoggedError ? [sections.localized(finding.text)] : []
+  func why(_ finding: Report.Finding) -> [Statement] {
+    guard !report.input.isHistory, finding.isLoggedError else { return [] }
+    return [Statement(.explanation, sections.localized(finding.text))]
   }
 
   /// The title of the first finding with the subjects of the similar ones, and any further sentences.
@@ -209,7 +216,7 @@ struct ShortAnswerBuilder {
     var says = title + sections.similarSuffix(alike[0], in: alike)
     // With several applications, name those that logged the error.
     let names = alike.flatMap(\.nodes.affected).distinct
-    if report.hasOnlyApplications, report.nodes.count > 1, !names.isEmpty,
+    if report.input.logs == .applications, report.nodes.count > 1, !names.isEmpty,
       alike[0].isLoggedError && alike[0].titleFields["node"] == nil
     {
       let isAlike = alike.allSatisfy { $0.title == alike[0].title }
@@ -226,13 +233,8 @@ struct ShortAnswerBuilder {
   func since(_ at: Int64?) -> RichText? {
     // Without a label, this entry would look like part of the timed entry above it.
     let isOdd = at != nil && clock.isKnown(report.span.from ?? .max)
-    return time(at).map { words(WordingNote.opened, ["time": $0]) }
+    return time(at).map { words(WordingNote.opened(time: $0)) }
       ?? (isOdd ? words(WordingAnswer.noTime) : nil)
-  }
-
-  /// The first piece of advice, preceded by a space; empty if there is none.
-  func advice(_ advice: [Report.Text]) -> RichText {
-    advice.first.map { words.gap + sections.asSentence(sections.localized($0)) } ?? RichText()
   }
 
   /// True if the interval ended within a day of the end of the logs; older problems need no advice.

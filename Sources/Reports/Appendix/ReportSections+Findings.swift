@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 /// The appendix on node problems and findings, in which each kind appears once.
 extension ReportSections {
@@ -53,7 +54,7 @@ extension ReportSections {
   /// Explains the first of several similar findings, and names those with another title.
   private func details(_ alike: [Report.Finding]) -> DocumentBlock {
     let first = alike[0]
-    let nodes = alike.flatMap(\.nodes.affected).grouped { $0 }.map { $0[0] }
+    let nodes = alike.flatMap(\.nodes.affected).distinct
     let hasTime = first.interval.from.map(clock.isKnown) ?? false
     let facts = [
       chip(first.severity), hasTime ? interval(first.interval) + healed(first) : RichText(),
@@ -84,9 +85,8 @@ extension ReportSections {
     guard alike.count > 1 else { return [] }
     let all = Report.Interval(around: alike.map(\.interval))
     let total = words(
-      WordingNote.ofKind,
-      ["count": "\(alike.count)", "from": moment(all.from), "to": moment(all.to)])
-    let others = alike.grouped(by: \.title.en).dropFirst().map { $0[0] }
+      WordingNote.ofKind(count: alike.count, from: moment(all.from), to: moment(all.to)))
+    let others = alike.grouped(by: \.title).dropFirst().map { $0[0] }
     let items = others.prefix(Self.maxSimilarFindings).map {
       [localized($0.title), interval($0.interval) + healed($0), links($0.evidence, limit: 1)]
         .joined(separator: " · ")
@@ -168,14 +168,13 @@ extension ReportSections {
       firstOf: whole.findings.map { ($0.id, $0) }
         + whole.nodeProblems.map { ($0.id, $0.asFinding(of: whole)) })
     let items = whole.known.flatMap { entry -> [RichText] in
-      let places: [String: RichText] = [
-        "because": "\(entry.because)", "until": "\(entry.until ?? "")",
-        "entry": codes([entry.rule, entry.about].compactMap(\.self), separator: " "),
-      ]
       guard !entry.matches.isEmpty else {
-        return [asSentence(words(entry.isExpired ? WordingScope.knownOver : .knownUnused, places))]
+        let name = codes([InputText(entry.rule), entry.about].compactMap(\.self), separator: " ")
+        let over = WordingScope.knownOver(entry: name, until: entry.until ?? "")
+        return [asSentence(words(entry.isExpired ? over : .knownUnused(entry: name)))]
       }
-      let reason = words(entry.until == nil ? WordingScope.known : .knownUntil, places)
+      let limited = entry.until.map { WordingScope.knownUntil(because: entry.because, until: $0) }
+      let reason = words(limited ?? .known(because: entry.because))
       return kinds(of: entry.matches.compactMap { details[$0] }).map { first, count in
         "\(localized(first.title))\(similarSuffix(count - 1)) · \(reason)"
       }

@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 
 /// The sections on log coverage, clocks and time zones.
 extension ReportSections {
@@ -11,13 +11,13 @@ extension ReportSections {
         log.gaps.map { "\(log.log) \(interval($0))" as RichText }
       }
       return [
-        "\(node.id)", interval(Report.Interval(around: node.logs.map(\.span))),
+        words(node.id), interval(Report.Interval(around: node.logs.map(\.span))),
         node.logs.map { records(of: $0) }.joined(separator: words.comma),
         abbreviatedList(gaps, ReportSections.gaps, separator: words.comma),
       ]
     }
     let lossy = Set(nodes.flatMap(\.logs).filter(\.lossy).map(\.log)).sorted()
-    let note = words(WordingCoverage.lossy, ["logs": list(lossy)])
+    let note = words(WordingCoverage.lossy(logs: list(lossy.map { InputText($0) })))
     return section(
       .coverage, level: 4,
       table([.node, .when, .records, .gaps], rows) + byteTotals()
@@ -31,18 +31,18 @@ extension ReportSections {
   private func records(of log: Report.LogCoverage) -> RichText {
     let all: RichText = "\(log.log) \(log.records)"
     guard log.unmatched > 0 else { return all }
-    return "\(all) (\(words(WordingCoverage.unknown, ["count": "\(log.unmatched)"])))"
+    return "\(all) (\(words(WordingCoverage.unknown(count: log.unmatched))))"
   }
 
   func clocks() -> [DocumentBlock] {
-    guard !report.hasOnlyAnswers else { return [] }
+    guard report.input != .answers else { return [] }
     let rows: [[RichText]] = report.nodes.map { node in
       [
-        "\(node.id)", codes(node.addresses, separator: " "),
-        node.version.map { "\($0.value) (\($0.basis))" } ?? "?",
+        words(node.id), codes(node.addresses, separator: " "),
+        node.version.map { "\(words($0.value)) (\(words($0.basis)))" } ?? "?",
         node.zone.map { zone($0) }.joined(separator: words.comma), clock(of: node),
         node.clock.map { "\($0.pairs)" } ?? RichText(),
-        node.clock.map { words.duration(("\(signed(-$0.appliedMs)) ms" as RichText).plainText) }
+        node.clock.map { words(WordingSync.milliseconds(number: signed(-$0.appliedMs))) }
           ?? RichText(),
       ]
     }
@@ -54,7 +54,7 @@ extension ReportSections {
   private func clock(of node: Report.Node) -> RichText {
     guard let clock = node.clock else { return words(WordingNote.noClock) }
     if clock.reference == node.id { return words(WordingNote.reference) }
-    return words(WordingNote.ahead, ["low": signed(clock.lowMs), "high": signed(clock.highMs)])
+    return words(WordingNote.ahead(high: signed(clock.highMs), low: signed(clock.lowMs)))
   }
 
   private func signed(_ number: Int) -> RichText {
@@ -64,8 +64,7 @@ extension ReportSections {
   private func zone(_ zone: Report.Zone) -> RichText {
     let basis = words(zone.basis)
     guard let from = zone.from else { return "\(zone.offset) (\(basis))" }
-    return words(
-      WordingNote.zoneFrom, ["offset": "\(zone.offset)", "basis": basis, "from": moment(from)])
+    return words(WordingNote.zoneFrom(basis: basis, from: moment(from), offset: zone.offset))
   }
 }
 
@@ -79,14 +78,16 @@ extension ReportSections {
   func byteTotals() -> [DocumentBlock] {
     let all = report.coverage
     guard all.bytes > 0 else { return [] }
-    let others: [(WordingCoverage, Int64)] = [
-      (.unparsed, all.unparsed), (.separators, all.separators), (.cut, all.cut),
-      (.skipped, all.skipped), (.unreadable, all.unreadable),
-    ]
-    let parts = ([(.parsed, all.parsed)] + others.filter { $0.1 > 0 }).map {
-      words($0.0, ["bytes": "\($0.1)"])
+    func part(_ wording: (Int64) -> WordingCoverage, _ bytes: Int64) -> RichText {
+      bytes > 0 ? words(wording(bytes)) : RichText()
     }
-    let total = words(WordingCoverage.total, ["bytes": "\(all.bytes)", "files": "\(all.files)"])
+    let parts = [
+      words(WordingCoverage.parsed(bytes: all.parsed)),
+      part(WordingCoverage.unparsed, all.unparsed),
+      part(WordingCoverage.separators, all.separators), part(WordingCoverage.cut, all.cut),
+      part(WordingCoverage.skipped, all.skipped), part(WordingCoverage.unreadable, all.unreadable),
+    ]
+    let total = words(WordingCoverage.total(bytes: all.bytes, files: all.files))
     return [.paragraph(total + words.colon + parts.joined(separator: words.comma) + words.stop)]
   }
 
@@ -94,7 +95,7 @@ extension ReportSections {
   func skipped() -> [DocumentBlock] {
     let unknown = report.skipped.filter { $0.reason == .unrecognised }
     let others = Report.SkipReason.allCases.filter { $0 != .unrecognised }.compactMap { reason in
-      skipped(report.skipped.filter { $0.reason == reason }, reason)
+      skipped(report.skipped.filter { $0.reason == reason })
     }
     return section(
       .skipped, level: 4, unrecognised(unknown) + (others.isEmpty ? [] : [.list(others)]))
@@ -104,34 +105,38 @@ extension ReportSections {
     guard !files.isEmpty else { return [] }
     let rows: [[RichText]] = files.prefix(ReportSections.fileRows).map { file in
       [
-        .code(file.file), "\(file.node ?? "")", "\(file.bytes)", file.lines.map { "\($0)" } ?? "?",
-        file.shape.map { .code($0.clipped(to: 120)) } ?? RichText(),
+        words.code(file.file), words(file.node ?? ""), "\(file.bytes)",
+        file.lines.map { "\($0)" } ?? "?",
+        file.shape.map { .code(words.text($0).clipped(to: 120)) } ?? RichText(),
       ]
     }
-    return [.paragraph(words(Report.SkipReason.unrecognised))]
+    return [.paragraph(words(summary(of: files)))]
       + table([.file, .node, .bytes, .lines, .firstLine], rows)
       + leftOut(files.count - ReportSections.fileRows)
   }
 
+  /// The common reason for skipping these files.
+  private func summary(of files: [Report.SkippedInput]) -> Message {
+    files[0].reason.message(bytes: files.map(\.bytes).reduce(0, +), files: files.count)
+  }
+
   /// A line about the files skipped for one reason, or nil if there are none.
-  private func skipped(_ files: [Report.SkippedInput], _ reason: Report.SkipReason) -> RichText? {
+  private func skipped(_ files: [Report.SkippedInput]) -> RichText? {
     guard !files.isEmpty else { return nil }
     let names = files.map { file in
-      let name = RichText.code(file.file)
-      return file.original.map { "\(name) = \(RichText.code($0))" } ?? name
+      let name = words.code(file.file)
+      return file.original.map { "\(name) = \(words.code($0))" } ?? name
     }
-    let bytes = files.reduce(Int64(0)) { $0 + $1.bytes }
-    let count = words(reason, ["files": "\(files.count)", "bytes": "\(bytes)"])
     let named = abbreviatedList(names, ReportSections.filesPerReason, separator: words.comma)
-    return "\(count)\(words.colon)\(named)"
+    return words(summary(of: files)) + words.colon + named
   }
 
   func late() -> [DocumentBlock] {
     guard !report.late.isEmpty else { return [] }
     let rows: [[RichText]] = report.late.prefix(ReportSections.fileRows).map { item in
       [
-        "\(item.node)", .code(item.file), "\(item.count)", moment(item.interval.from),
-        moment(item.interval.to), words.duration(Wording.duration(item.latestMs)),
+        words(item.node), words.code(item.file), "\(item.count)", moment(item.interval.from),
+        moment(item.interval.to), words(RoundedDuration(item.latestMs)),
       ]
     }
     return section(
@@ -146,7 +151,7 @@ extension ReportSections {
 extension ReportSections {
   func notEvaluable() -> [DocumentBlock] {
     let rows: [[RichText]] = report.notEvaluable.map { item in
-      [.code(item.rule), "\(item.node ?? "")", localized(item.reason), localized(item.remedy)]
+      [.code(item.rule), words(item.node ?? ""), localized(item.reason), localized(item.remedy)]
     }
     return section(.notEvaluable, level: 4, table([.rule, .node, .reason, .remedy], rows))
   }
@@ -154,7 +159,7 @@ extension ReportSections {
   func unmatched() -> [DocumentBlock] {
     let rows: [[RichText]] = report.unmatched.map { shape in
       [
-        "\(shape.log)", .code(shape.shape.clipped(to: 200)),
+        "\(shape.log)", .code(words.text(shape.shape).clipped(to: 200)),
         shape.isExact ? "\(shape.count)" : "≥ \(shape.count)",
         shape.example.map { link($0) } ?? RichText(),
       ]
@@ -180,8 +185,8 @@ extension ReportSections {
 
   func inputProblems() -> [DocumentBlock] {
     guard !report.inputProblems.isEmpty else { return [] }
-    let items = report.inputProblems.map { trouble in
-      "\(RichText.code(trouble.source))\(words.colon)\(localized(trouble.message))" as RichText
+    let items = report.inputProblems.map {
+      words.code($0.source) + words.colon + localized($0.message)
     }
     return section(.troubles, level: 4, [.list(items)])
   }
@@ -189,17 +194,15 @@ extension ReportSections {
   func reproduce() -> [DocumentBlock] {
     let tool = report.tool
     let versions = words(
-      WordingNote.toolNote,
-      [
-        "name": "\(tool.name)", "version": "\(tool.version)", "pcre2": "\(tool.pcre2)",
-        "patterns": .code(String(tool.patterns.prefix(16))),
-      ])
+      WordingNote.toolNote(
+        name: tool.name, patterns: RichText.code(String(tool.patterns.prefix(16))),
+        pcre2: RichText(tool.pcre2), version: RichText(tool.version)))
     var run: [DocumentBlock] = [.paragraph(versions)]
     if !report.ownOutputs.isEmpty {
       let files = codes(report.ownOutputs, separator: words.listComma)
-      run.append(.paragraph(words(WordingScope.ownOutputs, ["files": files])))
+      run.append(.paragraph(words(WordingScope.ownOutputs(files: files))))
     }
-    let command = ([tool.name] + report.arguments).map { Escaping.shell($0) }
+    let command = ([tool.name] + report.arguments.map { words.text($0) }).map { Escaping.shell($0) }
     run.append(.command(command.joined(separator: " ")))
     return [.ofRun(run)]
   }
@@ -211,10 +214,10 @@ extension ReportSections {
   }
 
   func citedLines(in blocks: [DocumentBlock]) -> [CitedLine] {
-    records(blocks.flatMap(\.phrases).flatMap(\.evidence)).map { item in
+    report.evidence.read(blocks.flatMap(\.phrases).flatMap(\.evidence)).map { item in
       CitedLine(
-        id: item.id, location: "\(item.node) \(RichText.code(item.location))",
-        text: item.text.clipped(to: ReportSections.maxLineLength))
+        id: item.id, location: "\(words(item.node)) \(words.code(item.location))",
+        text: words.text(item.text).clipped(to: ReportSections.maxLineLength))
     }
   }
 

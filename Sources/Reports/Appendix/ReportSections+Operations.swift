@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 
 /// The operations section: notable operations in full, and the others in a table.
@@ -22,13 +23,13 @@ extension ReportSections {
     blocks += shown.isEmpty ? table : section(.otherOperations, level: 4, table)
     if !report.uncited.isEmpty {
       let counts = report.uncited.sorted { $0.key.rawValue < $1.key.rawValue }.map {
-        words(WordingReport.operationCount, ["kind": words($0.key), "count": "\($0.value)"])
+        words(WordingReport.operationCount(count: $0.value, kind: $0.key))
       }
       let all = counts.joined(separator: words.comma)
-      blocks.append(.paragraph(words(WordingNote.uncited, ["counts": all])))
+      blocks.append(.paragraph(words(WordingNote.uncited(counts: all))))
     }
     for (list, count) in report.omittedCounts.sorted(by: { $0.key < $1.key }) {
-      let note = words(WordingNote.cutList, ["list": "\(list)", "count": "\(count)"])
+      let note = words(WordingNote.cutList(count: count, list: list))
       blocks.append(.paragraph(note))
     }
     return blocks
@@ -52,13 +53,13 @@ extension ReportSections {
     ]
     if let by = operation.by {
       let who = codes([by.address, by.agent].filter { !$0.isEmpty }, separator: " ")
-      parts.append(words(WordingNote.by, ["who": who]))
+      parts.append(words(WordingNote.by(who: who)))
     }
     if let status = operation.status {
-      parts.append(words(WordingNote.statusWas, ["status": "\(status)"]))
+      parts.append(words(WordingNote.statusWas(status: status)))
     }
     if operation.identified != .proved {
-      parts.append(words(WordingNote.decodedSubject, ["verdict": words(operation.identified)]))
+      parts.append(words(WordingNote.decodedSubject(verdict: operation.identified)))
     }
     parts.append(links(operation.evidence, limit: 4))
     var blocks: [DocumentBlock] = [.paragraph(parts.joined(separator: " · "))]
@@ -91,10 +92,10 @@ extension ReportSections {
 
   /// Describes an operation's effect on one node: applied with its delay, not applied, unchanged or unknown.
   private func shown(_ effect: Report.NodeEffect) -> RichText {
-    let reason = effect.reason.map { localized($0.text) } ?? RichText()
+    let reason = effect.reason.map { localized($0.message) } ?? RichText()
     switch effect.state {
     case .applied:
-      let says = words(WordingNote.inEffect, ["time": duration(effect)])
+      let says = words(WordingNote.inEffect(time: duration(effect)))
       return [says, reason].joined(separator: words.comma)
     case .notApplied:
       return [.strong(words(WordingTerm.notApplied)), reason].joined(separator: words.colon)
@@ -109,8 +110,7 @@ extension ReportSections {
     let items = operation.candidates.map { candidate in
       let verdict = words(candidate.verdict)
       let what = words(
-        WordingNote.operationUnplaced,
-        ["kind": words(candidate.kind), "what": subject(candidate.subject)])
+        WordingNote.operationUnplaced(kind: candidate.kind, what: subject(candidate.subject)))
       return "\(verdict)\(words.colon)\(what) \(links(candidate.evidence, limit: 4))" as RichText
     }
     return [.paragraph(words(WordingHeading.candidates) + words.closingColon), .list(items)]
@@ -167,12 +167,12 @@ extension ReportSections {
       return abbreviatedList(
         groups(of: operation).map(\.says), ReportSections.maxNames, separator: words.semicolon)
     }
-    return operation.effects.map { "\($0.node)\(words.colon)\(shown($0))" }
+    return operation.effects.map { words($0.node) + words.colon + shown($0) }
       .joined(separator: words.comma)
   }
 }
 
 extension Report.Evidence {
   /// The record's location as `file:line`, or `archive!member:line`.
-  var location: String { (member.map { "\(file)!\($0)" } ?? file) + ":\(line)" }
+  var location: InputText { "\([file, member].compactMap(\.self).joined(separator: "!")):\(line)" }
 }

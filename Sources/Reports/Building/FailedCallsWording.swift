@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 /// Composes the sentences about failed calls: how many failed, where the time went, and what to do.
 struct FailedCallsWording {
@@ -13,22 +14,19 @@ struct FailedCallsWording {
     let steps = steps
     finding.calls = calls
     finding.title = Self.title(of: [calls])
-    finding.text = Wording.paragraph(history + limits)
+    finding.text = (history + limits).map(\.message).paragraph
     finding.advice = steps.map(advice)
     // Findings that need the same first step are folded.
     finding.variant = steps[0].rawValue
   }
 
   /// The total of one or more entries, such as "45 calls from web to orders failed".
-  static func title(of all: [Report.FailedCalls]) -> Report.Text {
+  static func title(of all: [Report.FailedCalls]) -> Message {
     let targets = Set(all.compactMap { $0.service ?? $0.instance }).sorted()
-    return Wording.fill(
-      WordingCalls.title.text,
-      [
-        "count": Report.Text(String(all.reduce(0) { $0 + $1.count })),
-        "consumer": Wording.list(Set(all.map(\.consumer)).sorted()),
-        "service": targets.isEmpty ? WordingCalls.someService.text : Wording.list(targets),
-      ])
+    return WordingCalls.title(
+      consumer: NameList(Set(all.map(\.consumer)).sorted()), count: all.reduce(0) { $0 + $1.count },
+      service: targets.isEmpty ? WordingCalls.someService : NameList(targets)
+    ).message
   }
 
   // MARK: where the time went
@@ -38,98 +36,92 @@ struct FailedCallsWording {
   }
   private var hasServerLogs: Bool { !facts.missingLogs.contains(.servers) }
 
-  private func duration(of cause: FailedCalls.Cause) -> Int64? {
-    facts.stages.first { $0.cause == cause }?.milliseconds
+  private func duration(of cause: FailedCalls.Cause) -> RoundedDuration? {
+    facts.stages.first { $0.cause == cause }.map { seconds($0.milliseconds) }
   }
 
-  private var history: [Report.Text] {
+  private var history: [WordingCalls] {
     if hasEmptyList { return emptyList }
     guard duration(of: .stillRegistered) != nil else { return [removal] + delays }
-    return [fill(hasServerLogs ? .neverDropped : .stayedInList, ["what": stop ?? failure])]
-      + (facts.othersFailed == false ? [fill(.onlyThisConsumer)] : [])
+    return [
+      hasServerLogs ? .neverDropped(what: what) : .stayedInList(consumer: consumer, what: what)
+    ]
+      + (facts.othersFailed == false ? [.onlyThisConsumer] : [])
   }
 
-  private var emptyList: [Report.Text] {
-    let empty = calls.droppedAt.map { fill(.listEmpty, at: $0) } ?? fill(.noAddress)
-    return [empty] + (duration(of: .balancerCache).map { [fill(.emptyCache, for: $0)] } ?? [])
+  private var emptyList: [WordingCalls] {
+    let empty: WordingCalls? = calls.droppedAt.map {
+      .listEmpty(consumer: consumer, time: clock.second($0))
+    }
+    return [empty ?? .noAddress(consumer: consumer)]
+      + (duration(of: .balancerCache).map { [.emptyCache(duration: $0)] } ?? [])
   }
 
-  /// A clause on when the provider stopped; nil unless a log shows it.
-  private var stop: Report.Text? { calls.stoppedAt.map { fill(.stopped, at: $0) } }
-
-  /// A clause on how the calls failed.
-  private var failure: Report.Text {
-    switch facts.failure {
-    case .refused: fill(.refused)
-    case .unreachable: fill(.unreachable)
-    case .reset: fill(.reset)
-    case .connectTimeout, .readTimeout, .noInstance: fill(.silent)
+  /// A clause on when the provider stopped or, if no log shows that, on how the calls failed.
+  private var what: WordingCalls {
+    let instance = calls.instanceLabel ?? WordingCalls.someInstance.message
+    if let at = calls.stoppedAt { return .stopped(instance: instance, time: clock.second(at)) }
+    return switch facts.failure {
+    case .refused: .refused(instance: instance)
+    case .unreachable: .unreachable(instance: instance)
+    case .reset: .reset(instance: instance)
+    case .connectTimeout, .readTimeout, .noInstance: .silent(instance: instance)
     }
   }
 
   /// The sentence on the first drop of the instance that the logs show.
-  private var removal: Report.Text {
+  private var removal: WordingCalls {
     let nodes = duration(of: .nodeBehind) == nil ? WordingCalls.nacos : .firstNode
-    let parts = ["what": stop ?? failure, "nodes": nodes.text]
     let unnoticed = duration(of: .notNoticed)
     guard let dropped = calls.nodesDroppedAt else {
-      guard let dropped = calls.droppedAt else { return fill(.withStop, parts) }
-      return fill(
-        unnoticed == nil ? .clientDropped : .clientDroppedLate, parts, at: dropped, for: unnoticed)
+      guard let time = calls.droppedAt.map(clock.second) else { return .withStop(what: what) }
+      guard let unnoticed else { return .clientDropped(consumer: consumer, time: time, what: what) }
+      return .clientDroppedLate(consumer: consumer, duration: unnoticed, time: time, what: what)
     }
-    if let unnoticed { return fill(.droppedLate, parts, for: unnoticed) }
-    guard let stopped = calls.stoppedAt else { return fill(.dropped, parts, at: dropped) }
-    if stopped - dropped >= 1_000 { return fill(.droppedBefore, parts, for: stopped - dropped) }
-    return fill(.droppedSoon, parts, for: (dropped - stopped + 999) / 1_000 * 1_000)
+    if let unnoticed { return .droppedLate(duration: unnoticed, what: what) }
+    guard let lead = calls.stoppedAt.map({ $0 - dropped }) else {
+      return .dropped(nodes: nodes, time: clock.second(dropped), what: what)
+    }
+    if lead >= 1_000 { return .droppedBefore(duration: seconds(lead), nodes: nodes, what: what) }
+    return .droppedSoon(duration: seconds((999 - lead) / 1_000 * 1_000), nodes: nodes, what: what)
   }
 
   /// The sentences on the slow stages between the nodes and the consumer's load balancer.
-  private var delays: [Report.Text] {
-    let followsNodes = calls.nodesDroppedAt != nil
-    var waits = facts.stages.compactMap { cause, milliseconds -> Report.Text? in
-      switch cause {
-      case .nodeBehind: fill(.nodeLagged, for: milliseconds)
-      case .consumerDisconnected:
-        fill(followsNodes ? .disconnected : .wasDisconnected, for: milliseconds)
+  private var delays: [WordingCalls] {
+    var waits = facts.stages.compactMap { cause, milliseconds -> WordingCalls? in
+      let duration = seconds(milliseconds)
+      return switch cause {
+      case .nodeBehind: .nodeLagged(consumer: consumer, duration: duration, node: node)
+      case .consumerDisconnected where calls.nodesDroppedAt != nil:
+        .disconnected(consumer: consumer, duration: duration)
+      case .consumerDisconnected: .wasDisconnected(consumer: consumer, duration: duration)
       default: nil
       }
     }
-    let cache = duration(of: .balancerCache).map { milliseconds in
-      waits.popLast().map { fill(.alsoCached, ["what": $0], for: milliseconds) }
-        ?? fill(.cached, for: milliseconds)
+    let cache = duration(of: .balancerCache).map { duration -> WordingCalls in
+      waits.popLast().map { .alsoCached(duration: duration, what: $0) }
+        ?? .cached(consumer: consumer, duration: duration)
     }
-    return waits.map { fill(.withStop, ["what": $0]) } + [cache].compactMap(\.self)
+    return waits.map { .withStop(what: $0) } + [cache].compactMap(\.self)
   }
 
   /// The sentences on what the logs leave open, and which log would settle it.
-  private var limits: [Report.Text] {
+  private var limits: [WordingCalls] {
     var notes: [WordingCalls] = []
     if facts.missingLogs.contains(.consumerLists) {
-      notes.append(.needsLists)
+      notes.append(.needsLists(consumer: consumer))
     } else if calls.instance == nil, !hasEmptyList {
       notes.append(.unnamed)
     }
     if !hasServerLogs { notes.append(hasEmptyList ? .needsServersForEmpty : .needsServers) }
-    return notes.map { fill($0) }
+    return notes
   }
 
-  private var names: [String: Report.Text] {
-    [
-      "consumer": Report.Text(calls.consumer),
-      "service": calls.service.map { Report.Text($0) } ?? WordingCalls.someService.text,
-      "node": calls.node.map { Report.Text($0) } ?? WordingCalls.someNode.text,
-    ]
-  }
+  private var consumer: InputText { calls.consumer }
+  private var node: Message { calls.node?.message ?? WordingCalls.someNode.message }
 
-  private func fill(
-    _ message: WordingCalls, _ parts: [String: Report.Text] = [:], at time: Int64? = nil,
-    for milliseconds: Int64? = nil
-  ) -> Report.Text {
-    var places = names.merging(parts) { $1 }
-    places["instance"] = calls.instanceLabel ?? WordingCalls.someInstance.text
-    places["time"] = time.map { Report.Text(clock.second($0).plainText) }
-    places["duration"] = milliseconds.map { Report.Text(Wording.roundedDuration(max($0, 1_000))) }
-    return Wording.fill(message.text, places)
+  private func seconds(_ milliseconds: Int64) -> RoundedDuration {
+    RoundedDuration(max(milliseconds, 1_000), wholeSeconds: true)
   }
 
   // MARK: advice
@@ -183,24 +175,23 @@ struct FailedCallsWording {
     }
   }
 
-  private func advice(_ step: WordingCallAdvice) -> Report.Text {
-    var places = names
-    places["instance"] = calls.instance.map { Report.Text($0) } ?? WordingCalls.eachInstance.text
+  private func advice(_ step: WordingCallAdvice) -> Message {
     var fields: [String: String] = [:]
-    if let address = calls.instance, let colon = address.lastIndex(of: ":") {
+    if let address = calls.instance?.unredacted, let colon = address.lastIndex(of: ":") {
       fields["ip"] = address[..<colon].filter { $0 != "[" && $0 != "]" }
       fields["port"] = String(address[colon...].dropFirst())
     }
-    return AdviceFormatter.fill(step.text, places, fields: fields)
+    let advice = step.message(
+      consumer: consumer, instance: calls.instance?.message ?? WordingCalls.eachInstance.message,
+      ip: fields["ip"] ?? "HOST", node: node, port: fields["port"] ?? "PORT",
+      service: calls.service?.message ?? WordingCalls.someService.message)
+    return AdviceFormatter.safe(advice, fields: fields)
   }
 }
 
 extension Report.FailedCalls {
   /// The called address, marked if it is inferred; nil if it is unknown.
-  var instanceLabel: Report.Text? {
-    instance.map { address in
-      let address = Report.Text(address)
-      return isInferred ? Wording.fill(WordingCalls.inferred.text, ["instance": address]) : address
-    }
+  var instanceLabel: Message? {
+    instance.map { isInferred ? WordingCalls.inferred(instance: $0).message : $0.message }
   }
 }

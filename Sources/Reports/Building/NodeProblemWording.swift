@@ -5,39 +5,45 @@ import Analysis
 struct NodeProblemWording {
   let problem: NodeProblem
   /// The names of the nodes at fault, and of the others.
-  let nodes: [String]
-  let others: [String]
+  let nodes: [InputText]
+  let others: [InputText]
   /// The number of the raft port of the first node.
   let raftPort: Int
   /// The error of a raft group, the members that only some lists have, or a number of instances.
-  var detail = ""
+  var detail: InputText = ""
   /// True if the problem comes from answers, which show a state but no events.
   var isFromAnswers = false
   var isSingleServer = false
-  /// Further values for the placeholders.
-  var places: [String: Report.Text] = [:]
+  /// How long the problem lasted, in ms.
+  var durationMs: Int64 = 0
+  /// The two ends of a link of which only one has logs.
+  var ends: (reporter: InputText, peer: InputText) = ("–", "–")
+
+  private var peers: NameList { NameList(problem.peers.map { InputText($0) }) }
+
+  private var otherNames: any MessageArgument {
+    guard others.isEmpty else { return NameList(others) }
+    return problem.peers.isEmpty ? WordingNote.otherNodes : peers
+  }
 
   /// The problem with its kind, nodes, state and texts.
   var worded: Report.NodeProblem {
-    let places = places.merging([
-      "nodes": Wording.list(nodes), "peers": Wording.list(problem.peers),
-      "others": others.isEmpty && problem.peers.isEmpty
-        ? Report.Text(en: "the other nodes", zh: "其他节点")
-        : Wording.list(others.isEmpty ? problem.peers : others),
-      "port": Report.Text(String(problem.port)), "raftPort": Report.Text(String(raftPort)),
-      "groups": Wording.list(problem.groups), "detail": Report.Text(detail),
-    ]) { own, _ in own }
-    let words = templates
+    let texts = templates.texts(
+      detail: detail, groups: NameList(problem.groups.map { InputText($0) }),
+      longest: RoundedDuration(problem.longest), nodes: NameList(nodes), others: otherNames,
+      peer: ends.peer, peers: peers, port: problem.port, raftPort: raftPort,
+      reporter: ends.reporter, time: RoundedDuration(durationMs))
     var made = Report.NodeProblem(
       kind: problem.kind, nodes: nodes, isOver: problem.isOver, verdict: problem.verdict)
     made.isPortStillClosed =
       problem.kind == .portClosed && !problem.isOver && !problem.isPartlyRecovered && !isFromAnswers
       && problem.candidates.isEmpty
-    made.title = Wording.fill(ongoingTitle?.text ?? words.title, places)
-    made.text = Wording.fill(words.text, places)
-    made.advice = (made.isPortStillClosed ? [WordingTask.openPort.text] : words.advice)
-      .map { AdviceFormatter.fill($0, places) }
-    made.groupTexts = (Wording.fill(words.many, places), words.manyAdvice)
+    (made.title, made.text) = (ongoingTitle?.message ?? texts.title, texts.text)
+    made.advice =
+      made.isPortStillClosed
+      ? [WordingTask.openPort(port: problem.port).message]
+      : texts.advice.map { AdviceFormatter.safe($0) }
+    made.wording = (templates, problem.port)
     made.isRestart = problem.kind == .down && problem.isOver && problem.isOrderly
     (made.isIntermittent, made.candidates) = (problem.isIntermittent, problem.candidates)
     made.isFromAnswers = isFromAnswers
@@ -46,7 +52,7 @@ struct NodeProblemWording {
 
   private var isCutOrPort: Bool { problem.candidates == [.cut, .syncPort] }
 
-  private var templates: Wording.ProblemTexts {
+  private var templates: WordingNodeProblem {
     let one = problem
     return switch one.kind {
     case .cutOff where one.isInboundOnly && !(isFromAnswers && isCutOrPort): .inboundBlocked
@@ -87,20 +93,23 @@ struct NodeProblemWording {
 
   /// The title in the present tense, for a problem that continues.
   private var ongoingTitle: WordingTask? {
-    let one = problem
+    let (one, nodes, others) = (problem, NameList(nodes), otherNames)
     return switch one.kind {
     case _ where one.isOver || one.isPartlyRecovered || !one.reporter.isNone: nil
-    case .portClosed: isFromAnswers ? .isBehind : one.candidates.isEmpty ? .portIsClosed : nil
-    case .cutOff where one.isInboundOnly: .isUnreachable
-    case .cutOff:
-      one.candidates.isEmpty ? .isCutOff : isCutOrPort ? .isCutOffOrPort : .isUnreachable
-    case .unreachable: .cannotReach
-    case .silent: .isSilent
-    case .outsideRaft: detail.isEmpty ? .isOutsideRaft : nil
-    case .addressChanged: .hasNewAddress
+    case .portClosed where isFromAnswers: .isBehind(nodes: nodes)
+    case .portClosed where one.candidates.isEmpty: .portIsClosed(nodes: nodes, port: one.port)
+    case .cutOff where one.isInboundOnly: .isUnreachable(nodes: nodes, others: others)
+    case .cutOff where one.candidates.isEmpty: .isCutOff(nodes: nodes, others: others)
+    case .cutOff where isCutOrPort: .isCutOffOrPort(nodes: nodes, others: others, port: one.port)
+    case .cutOff: .isUnreachable(nodes: nodes, others: others)
+    case .unreachable: .cannotReach(nodes: nodes, peers: peers)
+    case .silent: .isSilent(nodes: nodes)
+    case .outsideRaft where detail.isEmpty: .isOutsideRaft(nodes: nodes)
+    case .addressChanged: .hasNewAddress(nodes: nodes)
     case .leaderless: .hasNoLeader
-    case .misconfigured: isFromAnswers ? .listDiffers : nil
-    case .missingCopy: .lacksCopy
+    case .misconfigured where isFromAnswers:
+      .listDiffers(detail: detail, nodes: nodes, others: others)
+    case .missingCopy: .lacksCopy(detail: detail, nodes: nodes)
     default: nil
     }
   }

@@ -1,4 +1,4 @@
-import Analysis
+import Primitives
 
 /// The `curl` command that takes an instance offline, or puts it online again, and keeps its metadata.
 ///
@@ -15,9 +15,9 @@ struct OfflineRequest {
 
   var subject: Report.Subject
   /// Addresses of the node to ask, as logs and `cluster.conf` write them.
-  var addresses: [String]
+  var addresses: [InputText]
   var api: API
-  var contextPath = "/nacos"
+  var contextPath: InputText = "/nacos"
   var needsLogin = false
   /// The instance's weight, if the logs show it.
   var weight: String?
@@ -29,24 +29,24 @@ struct OfflineRequest {
   var mayChangeWeight: Bool { api != .v1KeepingWeight && (weight == nil || isWeightInDoubt) }
 
   /// The shell command, or nil if the instance or a valid node address is unknown.
-  var command: String? {
+  var command: InputText? {
     guard let service = subject.service, let ip = subject.ip, let port = subject.port,
-      subject.ephemeral != false, let host = addresses.lazy.compactMap(MemberList.urlHost).first
+      subject.ephemeral != false, let host = addresses.urlHost
     else { return nil }
     let group = subject.group ?? "DEFAULT_GROUP"
     // Defaults are left out (`InstanceController`, 1.2 to 3.x).
-    let fields: [(String, String?)] = [
+    let fields: [(String, InputText?)] = [
       ("namespaceId", subject.namespace == "public" ? nil : subject.namespace),
       ("groupName", api == .v3 && group != "DEFAULT_GROUP" ? group : nil),
       ("serviceName", api == .v3 ? service : "\(group)@@\(service)"),
       ("clusterName", subject.cluster == "DEFAULT" ? nil : subject.cluster),
-      ("ip", ip), ("port", String(port)), ("enabled", String(putsOnline)),
-      ("weight", api == .v1KeepingWeight ? nil : weight ?? "1"),
+      ("ip", ip), ("port", "\(port)"), ("enabled", "\(putsOnline)"),
+      ("weight", api == .v1KeepingWeight ? nil : InputText(weight ?? "1")),
     ]
     let url = NacosURL(
       host: host, contextPath: contextPath, isV3: api == .v3, needsLogin: needsLogin || api == .v3)
     return api == .v3
-      ? "curl -X PUT " + url.argument("/v3/admin/ns/instance/partial", fields)
-      : "curl -X PATCH " + url.argument("/v1/ns/instance", fields)
+      ? "curl -X PUT \(url.argument("/v3/admin/ns/instance/partial", fields))"
+      : "curl -X PATCH \(url.argument("/v1/ns/instance", fields))"
   }
 }

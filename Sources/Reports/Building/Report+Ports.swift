@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 
 extension Report {
@@ -25,6 +26,8 @@ extension Report {
 extension Report.Subject {
   mutating func fillPort(from ports: InstancePorts) {
     guard port == nil, let namespace, let group, let service, let ip else { return }
-    port = ports.port(namespace: namespace, group: group, service: service, ip: ip)
+    port = ports.port(
+      namespace: namespace.unredacted, group: group.unredacted, service: service.unredacted,
+      ip: ip.unredacted)
   }
 }

@@ -85,7 +85,8 @@ extension ReportBuilder {
       if let until = period.until { changes.append((until, -1, period.end == .consumerStopped)) }
     }
     var periods: [Report.Timeline.VisibilityPeriod] = [
-      count > 0 ? .init(state: .shown) : .init(state: .unknown, reason: WordingConsumer.noList.text)
+      count > 0
+        ? .init(state: .shown) : .init(state: .unknown, reason: WordingConsumer.noList.message)
     ]
     for group in changes.sorted(by: { $0.line.at < $1.line.at }).grouped(by: \.line.at) {
       let at = group[0].line.at
@@ -98,7 +99,7 @@ extension ReportBuilder {
       periods.append(
         .init(
           from: at.milliseconds, state: state,
-          reason: state == .unknown ? WordingConsumer.stopped.text : nil,
+          reason: state == .unknown ? WordingConsumer.stopped.message : nil,
           evidence: evidence.ids(group.map(\.line))))
     }
     return periods
@@ -112,14 +113,14 @@ extension ReportBuilder {
       let (services, host) = (lists.services(of: id), lists.host(of: id))
       guard let name = node(id), !services.isEmpty || callsByConsumer[id] != nil else { return nil }
       var consumer = Report.Consumer(
-        name: name, host: host.isNone ? nil : names.text(host),
+        name: name, host: self.name(host),
         node: lists.node(usedBy: id, at: consumersEnd).flatMap(node), serviceCount: services.count)
       consumer.disconnections = lists.disconnections(of: id).map {
         Report.Interval(from: $0.from.at.milliseconds, to: $0.until?.at.milliseconds)
       }
       for outage in callsByConsumer[id] ?? [] where outage.instance.isNone && !outage.service.isNone
       {
-        consumer.callsWithoutInstance[names.serviceName(outage.service), default: []] +=
+        consumer.callsWithoutInstance[InputText(names.serviceName(outage.service)), default: []] +=
           outage.times
       }
       return consumer

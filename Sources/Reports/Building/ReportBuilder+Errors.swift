@@ -1,9 +1,10 @@
 package import Detectors
+package import Primitives
 
 extension Report {
   /// The disposition of one kind of error on one node, and the rule that decided it.
   package struct ErrorDecision: Sendable, Hashable {
-    package var node: String
+    package var node: InputText
     /// The id of the error's pattern, followed by that of its reason.
     package var patterns: [String]
     package var disposition: Disposition
@@ -23,7 +24,7 @@ extension ReportBuilder {
       let decision = Report.ErrorDecision(
         node: error.affected.first.flatMap(node) ?? "", patterns: [logged.pattern] + reason,
         disposition: rule.disposition, rule: rule.name)
-      counts[decision, default: 0] += error.measured["count"] ?? 1
+      counts[decision, default: 0] += error.measured[.count] ?? 1
     }
     let decisions = counts.map { decision, count in
       var decision = decision

@@ -8,7 +8,7 @@ extension ReportBuilder {
     let called = subject(facts.service, facts.instance, .none, persistent: nil)
     let calls = Report.FailedCalls(
       consumer: node(facts.consumer) ?? "", service: called.service,
-      instance: called.address ?? (facts.address.isEmpty ? nil : facts.address),
+      instance: called.address ?? (facts.address.isEmpty ? nil : InputText(facts.address)),
       isInferred: facts.isInferred, count: facts.count, first: facts.first.milliseconds,
       last: facts.last.milliseconds, client: facts.client.rawValue, failure: facts.failure.rawValue,
       stoppedAt: facts.isStopLogged ? facts.stoppedAt?.milliseconds : nil,

@@ -31,7 +31,7 @@ extension ReportBuilder {
         instances.count { Self.isDisputed($0.tracks, at: history.moment) }, lags[row.subject] ?? 0)
       for (index, server) in servers {
         let steps = instances.map { $0.tracks[index].last }
-        guard let count = listedCount(of: service, on: server, steps, at: history.moment) else {
+        guard let count = service.listedCount(on: server, steps, at: history.moment) else {
           continue
         }
         row.listed.append((node(server) ?? "", count))
@@ -39,19 +39,6 @@ extension ReportBuilder {
       counts.services.append(row)
     }
     return counts
-  }
-
-  /// The size of a node's list, given the last step of each known instance there; nil if the logs do not show it.
-  private func listedCount(
-    of service: ServiceHistory, on node: NodeID, _ steps: [ListingStep], at moment: Instant
-  ) -> Int? {
-    let replay = service.replays.first { $0.node == node }
-    // A pushed list also counts the instances that registered before the logs, which no line names.
-    if let replay, !replay.isV1, replay.state.delivered >= 0 { return Int(replay.state.delivered) }
-    guard replay?.isV1 == true || clusterState.isLoggedWhole(node, at: moment),
-      steps.allSatisfy({ $0.state != .unknown || $0.reason == .neverRegistered })
-    else { return nil }
-    return steps.count { $0.state.isListed == true }
   }
 
   private static func isDisputed(_ tracks: [ListingTrack], at moment: Instant) -> Bool {

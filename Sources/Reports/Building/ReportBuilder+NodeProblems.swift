@@ -40,27 +40,24 @@ extension ReportBuilder {
 
   private func wording(_ one: NodeProblem) -> NodeProblemWording {
     // A peer that does not answer its leader has no logs, so it goes by its address.
-    let names = nodes(one.nodes) + (one.kind == .portClosed && !one.isDataPort ? one.peers : [])
+    let silent = one.kind == .portClosed && !one.isDataPort ? one.peers : []
     let peer =
       one.nodes.first { $0 != one.reporter }.flatMap { node($0) }
-      ?? one.peers.first.map { String($0.prefix { $0 != ":" }) }
+      ?? one.peers.first.map { InputText(String($0.prefix { $0 != ":" })) }
     // Lines without a date may follow the last one that has one.
     let end = min(one.ended.milliseconds, report.span.to ?? .max)
     let address = one.nodes.first.flatMap { clusterState.nodeNames.addresses(of: $0).first }
     return NodeProblemWording(
-      problem: one, nodes: names,
+      problem: one, nodes: nodes(one.nodes) + silent.map { InputText($0) },
       others: nodes(clusterState.servers.filter { !one.nodes.contains($0) }),
       raftPort: MemberPort.raft.number(of: address),
       isSingleServer: clusterState.nodeCount == 1 && ClusterMembers(memberViews).listed.count < 2,
-      places: [
-        "longest": Report.Text(Wording.duration(one.longest)),
-        "time": Report.Text(Wording.duration(max(0, end - one.began.milliseconds))),
-        "teller": Report.Text(node(one.reporter) ?? "–"), "peer": Report.Text(peer ?? "–"),
-      ])
+      durationMs: max(0, end - one.began.milliseconds),
+      ends: (node(one.reporter) ?? "–", peer ?? "–"))
   }
 
   /// The command that repairs changed addresses, if all nodes agree on the list that it sends.
-  private func resetPeers(for one: NodeProblem) -> String? {
+  private func resetPeers(for one: NodeProblem) -> InputText? {
     let lists = Set(memberViews.compactMap { $0.members?.keys.sorted() })
     // 2.0.4 does not know the command.
     let isTooOld = report.nodes.contains { $0.version?.value.hasPrefix("2.0.") == true }
@@ -85,11 +82,11 @@ extension ReportBuilder {
       views[index].members?[peer] = .down
     }
     for index in views.indices where index < report.nodes.count {
-      views[index].version = report.nodes[index].version?.value
+      views[index].version = report.nodes[index].version?.value.unredacted
     }
     let names = Dictionary(firstOf: zip(views.map(\.address), nodeNames.dropFirst()))
     let members = ClusterMembers(views)
-    var rows = Report.Member.all(in: members) { names[$0] ?? $0 }
+    var rows = Report.Member.all(in: members) { names[$0] ?? InputText($0) }
     let stuck = ongoing.filter { $0.rule == .raftGroupStuck && $0.key == members.mainGroup }
     let leaderless = Set(stuck.flatMap { nodes($0.affected) })
     for index in rows.indices where leaderless.contains(rows[index].node) {

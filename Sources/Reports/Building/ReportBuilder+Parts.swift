@@ -16,21 +16,21 @@ extension ReportBuilder {
     let names = clusterState.names
     let service = service.isNone && !instance.isNone ? names.service(instance) : service
     if !service.isNone {
-      subject.namespace = names.namespace(service)
-      subject.group = names.group(service)
-      subject.service = names.serviceName(service)
+      subject.namespace = InputText(names.namespace(service))
+      subject.group = InputText(names.group(service))
+      subject.service = InputText(names.serviceName(service))
       subject.ephemeral = persistent.map { !$0 }
     }
     if !instance.isNone {
       let address = names.address(instance)
-      subject.ip = names.text(names.ip(address))
+      subject.ip = InputText(names.text(names.ip(address)))
       subject.port = names.port(address)
-      subject.cluster = names.cluster(instance)
+      subject.cluster = InputText(names.cluster(instance))
     }
     if !client.isNone {
-      if !names.isStandIn(client) { subject.client = names.text(client) }
+      if !names.isStandIn(client) { subject.client = InputText(names.text(client)) }
       if instance.isNone {
-        let ip = names.text(names.ip(client))
+        let ip = InputText(names.text(names.ip(client)))
         if !ip.isEmpty { subject.ip = ip }
       }
     }
@@ -38,13 +38,13 @@ extension ReportBuilder {
   }
 
   /// Describes a subject, with a fallback text if no log line names it.
-  func describe(_ subject: Report.Subject) -> Report.Text {
+  func describe(_ subject: Report.Subject) -> Message {
     describe(subject, address: subject.address)
   }
 
   /// Operation ids hash the English text, so rewording it changes ids that users have stored.
-  private func describe(_ subject: Report.Subject, address: String?) -> Report.Text {
-    var words: [String] = []
+  private func describe(_ subject: Report.Subject, address: InputText?) -> Message {
+    var words: [InputText] = []
     if let address {
       words.append(address)
     } else if let client = subject.client, subject.service == nil {
@@ -54,8 +54,8 @@ extension ReportBuilder {
       words.append(words.isEmpty ? service : "(\(service))")
     }
     return words.isEmpty
-      ? Report.Text(en: "an instance not named in any line", zh: "未知实例")
-      : Report.Text(words.joined(separator: " "))
+      ? WordingNote.unnamedInstance.message
+      : Message(words.joined(separator: " "))
   }
 
   // MARK: operations
@@ -64,7 +64,6 @@ extension ReportBuilder {
     -> Report.Operation
   {
     let operation = operationResult.operation
-    let agent = operation.agent.isNone ? "" : clusterState.names.text(operation.agent)
     let candidates = (operation.kind == .write ? operation.candidates.prefix(8) : []).map { one in
       let client = one.instance.isNone ? one.client : .none
       return Report.OperationCandidate(
@@ -72,17 +71,16 @@ extension ReportBuilder {
         subject: subject(one.service, one.instance, client, persistent: false),
         verdict: one.certainty, evidence: evidence.ids(one.evidence))
     }
-    let isLogged = operation.via != .unlogged
     return Report.Operation(
       id: id, kind: operation.kind, subject: subject(Finding.Subject(operation)),
       identified: operation.identified,
-      requestedAt: isLogged ? operation.requested.map(moment) : nil,
+      requestedAt: operation.isLogged ? operation.requested.map(moment) : nil,
       // A failed request that was not forwarded has no evidence of being executed.
       executedAt: operation.executed.map(moment)
         ?? (operation.status < 400 ? operation.requested.map(moment) : nil),
-      by: operation.remote.isNone ? nil : (clusterState.names.text(operation.remote), agent),
-      via: isLogged ? operation.via : nil,
-      status: operation.via == .grpc || !isLogged ? nil : Int(operation.status),
+      by: name(operation.remote).map { ($0, name(operation.agent) ?? "") },
+      via: operation.isLogged ? operation.via : nil,
+      status: operation.via == .grpc || !operation.isLogged ? nil : Int(operation.status),
       weight: operation.weight.map { (operation.formerWeight?.value, $0.value) },
       effects: operationResult.effects.map { effect($0, of: operation, problems) },
       differential: convertCauses(operationResult.differential),
@@ -94,7 +92,7 @@ extension ReportBuilder {
   func id(of operation: Operation, _ subject: Report.Subject) -> String {
     // Released ids have an IPv6 address without brackets.
     let address = subject.ip.map { ip in subject.port.map { "\(ip):\($0)" } ?? ip }
-    let text = describe(subject, address: address).en
+    let text = describe(subject, address: address).text(in: .en).unredacted
     return Self.id("op-", ["operation"] + identity(Citation(operation.opener)) + [text])
   }
 
@@ -125,15 +123,11 @@ extension ReportBuilder {
   }
 
   /// Explains why a candidate cause is considered likely or unlikely.
-  func explanation(_ cause: CandidateCause) -> Report.Text {
-    var because = cause.because.text
-    if cause.node.isNone { because = Wording.withoutNode(because) }
-    return Wording.fill(
-      because,
-      [
-        "node": Report.Text(node(cause.node) ?? "–"),
-        "ms": Report.Text(Wording.duration(cause.number)), "n": Report.Text(String(cause.number)),
-      ])
+  func explanation(_ cause: CandidateCause) -> Message {
+    let node = node(cause.node)
+    return cause.because.message(
+      aside: node.map { WordingNote.aside(what: $0).message } ?? Message(),
+      ms: RoundedDuration(cause.number), n: cause.number, node: node ?? "–")
   }
 
   // MARK: findings
@@ -144,18 +138,18 @@ extension ReportBuilder {
       operated: node(finding.operated), executed: node(finding.executed),
       owner: node(finding.owner), from: node(finding.from), to: node(finding.to),
       affected: nodes(finding.affected))
-    let key = [finding.rule.rawValue, finding.key, nodes.affected.joined(separator: ",")]
-    let card = finding.rule.card
+    let key = [
+      finding.rule.rawValue, finding.key, nodes.affected.joined(separator: ",").unredacted,
+    ]
+    let descriptor = finding.rule.descriptor
     var logged = finding.logged
     logged?.isInCluster = clusterState.showsCluster
-    let words = logged?.words ?? card.words(finding.variant.rawValue)
-    let places = placeholders(finding, subject, nodes)
+    let words = logged?.words ?? descriptor.words(finding.variant.rawValue)
     let fields = logged?.placeholders ?? [:]
-    var named: [String: String] = [:]
-    let title = Wording.fill(Report.Text(words.title)) { name in
-      if ["peer", "detail", "key"].contains(name) { named[name] = places[name]?.en }
-      return places[name]
+    func fill(_ template: Bilingual) -> Message {
+      Message(template) { value(of: $0, in: finding, subject, nodes) ?? fields[$0]?.message }
     }
+    let title = fill(words.title)
     return Report.Finding(
       id: Self.id("f-", key + identity(finding.opener)), rule: finding.rule.rawValue,
       variant: finding.logged?.pattern ?? finding.variant.rawValue,
@@ -164,66 +158,61 @@ extension ReportBuilder {
       subject: subject, nodes: nodes, interval: Report.Interval(finding.began, finding.ended),
       healed: finding.healed, measured: finding.measured,
       // Mark uncertainty in the title, since some outputs show nothing else.
-      title: finding.verdict == .possible ? Wording.markedAsPossible(title) : title,
-      text: Wording.fill(Report.Text(words.text), places),
-      usualCause: logged.map { Wording.fill(Report.Text($0.usualCause), places) },
-      advice: words.advice.map { AdviceFormatter.fill(Report.Text($0), places, fields: fields) },
+      title: finding.verdict == .possible ? WordingNote.possibly(what: title).message : title,
+      text: fill(words.text),
+      usualCause: logged.map { fill($0.usualCause) },
+      advice: words.advice.map { AdviceFormatter.safe(fill($0), fields: fields) },
       alternatives: convertCauses(finding.alternatives), evidence: evidence.ids(finding.evidence),
-      references: finding.logged?.references ?? card.texts.references,
+      references: finding.logged?.references ?? descriptor.texts.references,
       mayBeBug: finding.logged?.mayBeBug == true,
-      titleFields: logged?.titleFields ?? named,
+      titleFields: logged?.titleFields.mapValues { InputText($0) }
+        ?? title.names(for: [RulePlaceholder.peer, .detail, .key].map(\.rawValue)),
       mayBeOver: finding.logged?.doubt != nil,
       isOld: finding.logged?.isOld == true, isAboutNacos: logged?.isAboutNacos == true,
-      lost: finding.logged?.lost)
+      lost: finding.logged?.lost.map { InputText($0) })
   }
 
-  private func placeholders(
-    _ finding: Finding, _ subject: Report.Subject, _ roles: Report.NodeRoles
-  )
-    -> [String: Report.Text]
-  {
-    func named(_ node: String?, else other: Report.Text) -> Report.Text {
-      node.map { Report.Text($0) } ?? other
+  /// The value of a placeholder in the texts of a finding.
+  private func value(
+    of name: String, in finding: Finding, _ subject: Report.Subject, _ roles: Report.NodeRoles
+  ) -> Message? {
+    guard let placeholder = RulePlaceholder(rawValue: name) else {
+      guard let measure = Measure(rawValue: name) else { return nil }
+      return finding.measured[measure].map(measure.message)
+        ?? (finding.logged == nil ? Message("?") : nil)
     }
-    let affected = Wording.list(roles.affected)
-    let operated = named(roles.operated ?? roles.executed, else: affected)
-    let detail = finding.detail
-    var places = [
-      "subject": describe(subject), "node": operated, "affected": affected,
-      "executed": named(roles.executed, else: operated),
-      "from": named(roles.from, else: operated), "to": named(roles.to, else: affected),
-      "detail": Report.Text(detail.isEmpty ? "–" : detail),
-      "peer": detail.isEmpty ? affected : Report.Text(detail),
-      "backAfterMs": Report.Text("?"), "lastBeatBeforeMs": Report.Text("?"),
-      "removal": Wording.removal(finding.opener.flatMap { requestKinds[$0.ref] }),
-    ]
-    for (key, value) in finding.measured {
-      places[key] = Report.Text(key.hasSuffix("Ms") ? Wording.duration(value) : String(value))
+    var affected: Message { NameList(roles.affected).message }
+    var operated: Message { (roles.operated ?? roles.executed)?.message ?? affected }
+    let (detail, offset) = (InputText(finding.detail), finding.measured[.offMs])
+    switch placeholder {
+    case .subject: return describe(subject)
+    case .node: return operated
+    case .affected: return affected
+    case .executed: return roles.executed?.message ?? operated
+    case .from: return roles.from?.message ?? operated
+    case .to: return roles.to?.message ?? affected
+    case .detail: return Message(detail.isEmpty ? "–" : detail)
+    case .peer:
+      guard let to = roles.to else { return detail.isEmpty ? affected : detail.message }
+      return Message(detail.isEmpty || detail == to ? to : "\(to) (\(detail))")
+    case .removal: return WordingRemoval(finding.opener.flatMap { requestKinds[$0.ref] }).message
+    case .key: return finding.logged == nil ? finding.key.message : nil
+    case .ahead: return offset.map { RoundedDuration($0).message }
+    case .apart: return offset.map { RoundedDuration(abs($0)).message }
+    case .low: return (finding.measured[.lowMs] ?? offset)?.message
+    case .high: return (finding.measured[.highMs] ?? offset)?.message
+    case .others, .fixed: return nil
+    case .releases:
+      return finding.releases.map { release in
+        let names = NameList(nodes(release.nodes) + release.others.map { InputText($0) })
+        return WordingNote.runsRelease(nodes: names, version: "\(release.version)").message
+      }.joined(separator: Bilingual(", ", "，"))
     }
-    if let to = roles.to {
-      places["peer"] = Report.Text(detail.isEmpty || detail == to ? to : "\(to) (\(detail))")
-    }
-    if !finding.releases.isEmpty {
-      let releases = finding.releases.map { release in
-        let names = nodes(release.nodes) + release.others
-        let who = Wording.list(names)
-        return Report.Text(
-          en: "\(who.en) \(names.count > 1 ? "run" : "runs") \(release.version)",
-          zh: "\(who.zh) 为 \(release.version)")
-      }
-      places["releases"] = Report.Text(
-        en: releases.map(\.en).joined(separator: ", "),
-        zh: releases.map(\.zh).joined(separator: "，"))
-    }
-    if let off = finding.measured["offMs"] {
-      places["ahead"] = Report.Text(Wording.duration(off))
-      places["apart"] = Report.Text(Wording.duration(abs(off)))
-      places["low"] = Report.Text(String(finding.measured["lowMs"] ?? off))
-      places["high"] = Report.Text(String(finding.measured["highMs"] ?? off))
-    }
-    // Existing values win, because `peer` above also includes the node's name.
-    let logged = finding.logged?.placeholders.mapValues { Report.Text($0) } ?? [:]
-    if finding.logged == nil { places["key"] = Report.Text(finding.key) }
-    return places.merging(logged) { known, _ in known }
+  }
+}
+
+extension Measure {
+  func message(_ value: Int64) -> Message {
+    isDuration ? RoundedDuration(value).message : value.message
   }
 }

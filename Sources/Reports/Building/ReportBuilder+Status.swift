@@ -23,7 +23,7 @@ extension ReportBuilder {
       if let what = query.what, !serviceNames.contains(what), !status.nodes.contains(what) {
         instances = instances.filter { one in
           let host = names.text(one.host)
-          return what.utf8.dropFirst(what.hasPrefix("[") ? 1 : 0).starts(with: host.utf8)
+          return what.unredacted.utf8.dropFirst(what.hasPrefix("[") ? 1 : 0).starts(with: host.utf8)
             && subject(of: one).mayHave(address: what)
             || one.consumers.contains { node($0.writer) == what }
         }
@@ -45,7 +45,7 @@ extension ReportBuilder {
 
   private func subject(of one: InstanceStatus) -> Report.Subject {
     var made = subject(one.service, one.instance, .none, persistent: nil)
-    made.ip = clusterState.names.text(one.host)
+    made.ip = InputText(clusterState.names.text(one.host))
     made.fillPort(from: clusterState.ports)
     return made
   }
@@ -55,7 +55,7 @@ extension ReportBuilder {
     var members = clusterState.membership.largestList
     if members.isEmpty {
       let peers = report.sync.grouped(by: \.from).map { [$0[0].from] + $0.map(\.to) }
-      members = peers.max { $0.count < $1.count } ?? []
+      members = peers.max { $0.count < $1.count }?.map(\.unredacted) ?? []
     }
     let isStandalone = clusterState.nodeCount > 0 && clusterState.isStandalone
     status.areMembersKnown = isStandalone || !members.isEmpty
@@ -65,12 +65,12 @@ extension ReportBuilder {
       member[..<(member.lastIndex(of: ":") ?? member.endIndex)]
     }
     status.membersWithoutLogs = members.filter { member in
-      guard !nodeNames.contains(member) else { return false }
+      guard !nodeNames.contains(InputText(member)) else { return false }
       guard let node = clusterState.node(of: member) else { return true }
       // A directory that is named after a host does not stand for all members on that host.
       return members.count { host($0) == host(member) } > 1
         && !clusterState.nodeNames.addresses(of: node).contains(member)
-    }.sorted()
+    }.sorted().map { InputText($0) }
   }
 
   private func row(_ one: InstanceStatus, at moment: Instant) -> ClusterStatus.Row {
@@ -86,25 +86,22 @@ extension ReportBuilder {
     }
     row.lastChange = one.lastOperation.map { id in
       let operation = clusterState.operations[id]
-      let isLogged = operation.via != .unlogged
       return ClusterStatus.Change(
         at: (operation.span?.from ?? operation.opener.at).milliseconds,
         kind: operation.kind,
-        sender: operation.remote.isNone ? nil : clusterState.names.text(operation.remote),
-        via: isLogged ? operation.via : nil,
-        node: isLogged ? node(operation.opener.node) : nil)
+        sender: name(operation.remote),
+        via: operation.isLogged ? operation.via : nil,
+        node: operation.isLogged ? node(operation.opener.node) : nil)
     }
     return row
   }
 
   private func cell(_ listing: InstanceListing, at moment: Instant) -> ClusterStatus.Cell {
-    let reason = listing.reason.flatMap { WordingListing(rawValue: $0.rawValue) }.map { message in
+    let reason = listing.reason.flatMap { WordingListing(rawValue: $0.rawValue) }.map { wording in
       let since = listing.reasonSince ?? moment
-      let places = [
-        "node": node(listing.writer) ?? "", "time": clock.second(since.milliseconds).plainText,
-        "duration": Wording.roundedDuration(max(0, moment - since)),
-      ]
-      return Wording.fill(message.text, places.mapValues { Report.Text($0) })
+      return wording.message(
+        duration: RoundedDuration(max(0, moment - since), wholeSeconds: true),
+        node: node(listing.writer) ?? "", time: clock.second(since.milliseconds))
     }
     return ClusterStatus.Cell(
       state: listing.state, since: listing.since?.milliseconds,

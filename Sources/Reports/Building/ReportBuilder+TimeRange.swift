@@ -1,6 +1,6 @@
+import Primitives
 import Analysis
 import Detectors
-import Primitives
 
 // What `--since` and `--until` leave out of a report.
 extension ReportBuilder {
@@ -31,7 +31,7 @@ extension ReportBuilder {
   /// Logged errors and findings about the logs are not drawn, and often span all of the logs.
   private var selectedSpan: Report.Interval {
     let intervals =
-      report.findings.filter { !$0.isLoggedError && $0.knownRule?.card.topic != .logs }
+      report.findings.filter { !$0.isLoggedError && $0.knownRule?.descriptor.topic != .logs }
       .map(\.interval)
       + report.nodeProblems.map(\.interval)
       + report.unresolvedIssues.map { Report.Interval(from: $0.since, to: report.span.to) }

@@ -13,7 +13,7 @@ extension ReportBuilder {
     let called = Set(calls.map { serviceHostKey($0.service, $0.instance, .none) })
     return strips.filter { one in
       one.filterIndex != nil
-        || called.contains(ServiceHostKey(service: one.key.service, host: one.key.host))
+        || called.contains(serviceHostKey(one.key))
         || one.tracks.contains { $0.steps.dropFirst().contains { isInSpan($0.from, $0.from) } }
     }
   }
@@ -24,7 +24,7 @@ extension ReportBuilder {
   ) -> [Report.Timeline] {
     var about: [ServiceHostKey: [OperationResult]] = [:]
     for one in strips {
-      about[ServiceHostKey(service: one.key.service, host: one.key.host)] = []
+      about[serviceHostKey(one.key)] = []
     }
     for operationResult in operationResults {
       let operation = operationResult.operation
@@ -34,7 +34,7 @@ extension ReportBuilder {
     }
     return strips.map {
       timeline(
-        $0, about[ServiceHostKey(service: $0.key.service, host: $0.key.host)] ?? [])
+        $0, about[serviceHostKey($0.key)] ?? [])
     }
   }
 
@@ -42,6 +42,10 @@ extension ReportBuilder {
   private struct ServiceHostKey: Hashable {
     var service: ServiceID
     var host: NameID
+  }
+
+  private func serviceHostKey(_ key: InstanceKey) -> ServiceHostKey {
+    ServiceHostKey(service: key.service, host: key.host)
   }
 
   private func serviceHostKey(_ service: ServiceID, _ instance: InstanceID, _ client: ClientID)
@@ -62,7 +66,7 @@ extension ReportBuilder {
       one.key.address.isNone
       ? nil : names.knownInstance(one.key.service, one.key.address)
     made.subject = subject(one.key.service, instance ?? .none, .none, persistent: nil)
-    made.subject.ip = names.text(one.key.host)
+    made.subject.ip = InputText(names.text(one.key.host))
     made.trace = one.filterIndex
     if instance == nil, !one.key.address.isNone {
       made.subject.port = names.port(one.key.address)

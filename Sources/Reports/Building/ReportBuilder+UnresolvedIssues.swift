@@ -13,8 +13,8 @@ extension ReportBuilder {
       kind: one.kind, reason: one.reason, isCertain: one.isCertain,
       subject: subject(one.subject), nodes: nodes(one.nodes), since: one.since.milliseconds,
       evidence: evidence.ids(one.evidence))
-    var words = Wording.words(one, hasHost: made.subject.ip != nil || one.asked != .offline)
-    var places = placeholders(of: one, made)
+    let texts = texts(of: one, made)
+    (made.text, made.advice) = (texts.text, texts.advice.map { AdviceFormatter.safe($0) })
     if one.operation >= 0 {
       let operation = clusterState.operations[one.operation]
       made.operation = id(of: operation, subject(Finding.Subject(operation)))
@@ -26,14 +26,15 @@ extension ReportBuilder {
         waiting.isEmpty
         ? target(for: one.subject, preferring: one.nodes, avoiding: blocked + lagging) : nil
       if let target {
-        places["through"] = Report.Text(node(target) ?? "–")
         if one.reason == .failed, one.status >= 500, blocked.contains(one.operated) {
-          words.advice = [WordingTask.retryElsewhere.text]
+          made.advice = [
+            AdviceFormatter.safe(WordingTask.retryElsewhere(through: node(target) ?? "–"))
+          ]
         }
         if one.asked == .offline || one.asked == .delete, one.reason != .twin,
           one.reason != .unnamed, !one.isGuess
         {
-          made.command = command(for: one.subject, through: target, advice: &words.advice)
+          made.command = command(for: one.subject, through: target, advice: &made.advice)
         }
       } else if !blocked.isEmpty {
         let toFix = waiting.isEmpty ? blocked : waiting
@@ -41,17 +42,18 @@ extension ReportBuilder {
           !$0.isOver && $0.blocksChanges && $0.nodes.contains(where: toFix.contains)
         }
         made.cause = cause.map { report.nodeProblems[$0].id }
-        places["blocked"] = Wording.list(nodes(toFix))
+        let names = NameList(nodes(toFix))
         if waiting.isEmpty {
-          words.advice = words.advice.map { WordingTask.fixFirst.text.followed(by: $0) }
+          let first = AdviceFormatter.safe(WordingTask.fixFirst(blocked: names))
+          made.advice = made.advice.map { [first, $0].paragraph }
         } else {
           let advice: WordingTask =
             switch cause.map({ problems[$0].kind }) {
-            case nil: .awaitRaft
-            case .outsideRaft, .addressChanged, .misconfigured: .awaitRepair
-            default: .awaitNode
+            case nil: .awaitRaft(blocked: names)
+            case .outsideRaft, .addressChanged, .misconfigured: .awaitRepair(blocked: names)
+            default: .awaitNode(blocked: names)
             }
-          words.advice = [advice.text]
+          made.advice = [AdviceFormatter.safe(advice)]
         }
       }
     }
@@ -60,13 +62,11 @@ extension ReportBuilder {
         for: instance, preferring: one.nodes,
         avoiding: clusterState.servers.filter { isBlocked($0, problems) })
     {
-      var advice = words.advice.map { $0.followed(by: WordingTask.onlineOne.text) }
+      let step = WordingTask.onlineOne(instance: subject(instance).address ?? "?")
+      var advice = made.advice.map { [$0, AdviceFormatter.safe(step)].paragraph }
       made.command = command(for: instance, through: target, putsOnline: true, advice: &advice)
-      if made.command != nil { words.advice = advice }
-      places["instance"] = Report.Text(subject(instance).address ?? "?")
+      if made.command != nil { made.advice = advice }
     }
-    made.text = Wording.fill(words.text, places)
-    made.advice = words.advice.map { AdviceFormatter.fill($0, places) }
     return made
   }
 
@@ -95,22 +95,16 @@ extension ReportBuilder {
     return offline.first
   }
 
-  private func placeholders(of one: UnresolvedIssue, _ made: Report.UnresolvedIssue) -> [String:
-    Report.Text]
-  {
+  private func texts(of one: UnresolvedIssue, _ made: Report.UnresolvedIssue) -> ProblemTexts {
     let isEverywhere = one.nodes.count == clusterState.nodeCount && clusterState.nodeCount > 1
-    let candidates = one.candidates.map { describe(subject($0)).en }
-    return [
-      "subject": describe(made.subject), "service": Report.Text(made.subject.service ?? "?"),
-      "nodes": isEverywhere ? WordingTask.allNodes.text : Wording.list(made.nodes),
-      "node": Report.Text(node(one.operated) ?? "–"), "status": Report.Text(String(one.status)),
-      "removal": Wording.removal(
-        one.operation < 0 ? nil : clusterState.operations[one.operation].kind),
-      "hidden": Report.Text(String(one.hidden)),
-      "from": Report.Text(namespace(one.subject.service)), "to": Report.Text(namespace(one.twin)),
-      "candidates": Report.Text(candidates.joined(separator: ", ")),
-      "who": Report.Text(one.remote.isNone ? "–" : clusterState.names.text(one.remote)),
-    ]
+    let kind = one.operation < 0 ? nil : clusterState.operations[one.operation].kind
+    return WordingIssue.of(one, hasHost: made.subject.ip != nil || one.asked != .offline).texts(
+      candidates: one.candidates.map { describe(subject($0)) }.joined(separator: Bilingual(", ")),
+      from: namespace(one.subject.service), hidden: Int(one.hidden),
+      node: node(one.operated) ?? "–",
+      nodes: isEverywhere ? Counted(WordingTask.allNodes, one.nodes.count) : NameList(made.nodes),
+      removal: WordingRemoval(kind), service: made.subject.service ?? "?", status: Int(one.status),
+      subject: describe(made.subject), to: namespace(one.twin), who: name(one.remote) ?? "–")
   }
 
   private func namespace(_ service: ServiceID) -> String {
@@ -137,7 +131,7 @@ extension ReportBuilder {
       else { return true }
       return !blocked.contains(owner)
     }
-    return usable.first { addresses(of: $0).contains { MemberList.urlHost($0) != nil } }
+    return usable.first { addresses(of: $0).urlHost != nil }
       ?? usable.first
   }
 
@@ -158,24 +152,25 @@ extension ReportBuilder {
   /// The command that changes the instance through a node; its limits are appended to the first `advice`.
   private func command(
     for instance: Finding.Subject, through target: NodeID, putsOnline: Bool = false,
-    advice: inout [Report.Text]
-  ) -> String? {
+    advice: inout [Message]
+  ) -> InputText? {
     let settings = clusterState.requestSettings
     let weight = settings.weight(of: instance.instance)
     var named = subject(instance)
     if !instance.instance.isNone {
-      named.ip = clusterState.names.loggedHost(clusterState.names.address(instance.instance))
+      named.ip = InputText(
+        clusterState.names.loggedHost(clusterState.names.address(instance.instance)))
     }
     let request = OfflineRequest(
       subject: named, addresses: addresses(of: target), api: api(of: target),
-      contextPath: settings.contextPath, needsLogin: settings.needsLogin,
+      contextPath: InputText(settings.contextPath), needsLogin: settings.needsLogin,
       weight: weight?.value.text, isWeightInDoubt: weight?.isCertain == false,
       putsOnline: putsOnline)
     guard let command = request.command, let first = advice.first else { return request.command }
     if request.mayChangeWeight {
-      advice[0] = first.followed(by: WordingTask.weightUnknown.text)
+      advice[0] = [first, WordingTask.weightUnknown.message].paragraph
     } else if version(of: target)?.has(.patchForwarded) == false, !clusterState.isStandalone {
-      advice[0] = first.followed(by: WordingTask.tryEachNode.text)
+      advice[0] = [first, WordingTask.tryEachNode.message].paragraph
     }
     return command
   }
@@ -184,17 +179,17 @@ extension ReportBuilder {
     let settings = clusterState.requestSettings
     return InstanceListCommand(
       isV3: !clusterState.servers.isEmpty && clusterState.servers.allSatisfy { api(of: $0) == .v3 },
-      contextPath: settings.contextPath, needsLogin: settings.needsLogin)
+      contextPath: InputText(settings.contextPath), needsLogin: settings.needsLogin)
   }
 
-  private func addresses(of id: NodeID) -> [String] {
+  private func addresses(of id: NodeID) -> [InputText] {
     report.nodes.first { $0.id == node(id) }?.addresses ?? []
   }
 
   /// The node's release, or that of another node if its own logs do not name one.
   private func version(of id: NodeID) -> ServerVersion? {
     (report.nodes.filter { $0.id == node(id) } + report.nodes).lazy
-      .compactMap { $0.version.flatMap { ServerVersion($0.value) } }.first
+      .compactMap { $0.version.flatMap { ServerVersion($0.value.unredacted) } }.first
   }
 
   private func api(of node: NodeID) -> OfflineRequest.API {
@@ -208,12 +203,5 @@ extension ReportBuilder {
       version?.has(.instancesApart) == false
       || clusterState.state(of: node).isV1(at: clusterState.now)
     return isV1 ? .v1KeepingWeight : .v1
-  }
-}
-
-extension Report.Text {
-  /// Appends a sentence in both languages.
-  fileprivate func followed(by next: Self) -> Self {
-    Self(en: en + " " + next.en, zh: zh + next.zh)
   }
 }

@@ -5,7 +5,7 @@ package import Primitives
 /// Builds a `Report` from analysis results: ids become names, facts become sentences, citations become evidence.
 package struct ReportBuilder {
   let clusterState: ClusterState
-  let nodeNames: [String]
+  let nodeNames: [InputText]
   let clock: NodeTimeFormatter
   var report: Report
   var evidence = EvidenceList()
@@ -37,7 +37,7 @@ package struct ReportBuilder {
   /// Cache of converted cause lists; most operations have equal lists, which then share memory.
   private var causes: [[CandidateCause]: [Report.Cause]] = [:]
   /// Cache of cause explanations, keyed by the cause without its evidence; there are few distinct ones.
-  private var reasons: [CandidateCause: Report.Text] = [:]
+  private var reasons: [CandidateCause: Message] = [:]
 
   /// Creates a builder for the given cluster state.
   ///
@@ -47,16 +47,18 @@ package struct ReportBuilder {
   ///   - base: the parts that the pipeline has filled: tool, nodes, coverage, input problems, sync, unmatched shapes.
   package init(clusterState: ClusterState, nodeNames: [String], base: Report) {
     self.clusterState = clusterState
-    self.nodeNames = nodeNames
+    self.nodeNames = nodeNames.map { InputText($0) }
     clock = NodeTimeFormatter(base)
     report = base
   }
 
-  func node(_ id: NodeID) -> String? {
+  func node(_ id: NodeID) -> InputText? {
     id.isNone || Int(id.rawValue) >= nodeNames.count ? nil : nodeNames[Int(id.rawValue)]
   }
 
-  func nodes(_ ids: [NodeID]) -> [String] {
+  func name(_ id: NameID) -> InputText? { id.isNone ? nil : InputText(clusterState.names.text(id)) }
+
+  func nodes(_ ids: [NodeID]) -> [InputText] {
     Set(ids).sorted().compactMap(node)
   }
 
@@ -85,7 +87,7 @@ package struct ReportBuilder {
     findings += standing.lazy.filter(isWanted)
     truncate(&findings, "findings") { ($1.severity, $0.began) < ($0.severity, $1.began) }
     let problems = assessment.problems
-    let disturbances = nodeProblems(problems.filter(retention.shows), findings)
+    let shownProblems = nodeProblems(problems.filter(retention.shows), findings)
     let cited = Set(findings.compactMap { $0.opener?.ref })
     for (place, operationResult) in operationResults.enumerated() where isInSpan(operationResult) {
       if isListed(operationResult.operation, cited) {
@@ -99,7 +101,7 @@ package struct ReportBuilder {
         < (operationResults[$1].operation.span?.from ?? .distantPast)
     }
     evidence.maxCount = maxListLength
-    for one in disturbances { evidence.cite(one.evidence) }
+    for one in shownProblems { evidence.cite(one.evidence) }
     for one in open { evidence.cite(one.evidence) }
     cite(listed, operationResults, findings)
     let calls = findings.compactMap(\.calls)
@@ -115,13 +117,13 @@ package struct ReportBuilder {
     report.evidence = evidence.assignNumbers(texts, nodeNames: nodeNames)
     for (place, example) in examples { report.unmatched[place].example = evidence.id(example.ref) }
     recordTruncation(maxListLength + evidence.leftOut, "evidence")
-    let reportFindings = numbered(findings, disturbances)
-    report.nodeProblems = disturbances.map { nodeProblem($0, reportFindings) }
-    report.operations = operations(listed, operationResults, disturbances)
+    let reportFindings = numbered(findings, shownProblems)
+    report.nodeProblems = shownProblems.map { nodeProblem($0, reportFindings) }
+    report.operations = operations(listed, operationResults, shownProblems)
     report.members = members(standing)
     report.unreadMemberCount = max(
       0, (memberViews.compactMap(\.members?.count).min() ?? 0) - memberViews.count)
-    report.unresolvedIssues = open.map { unresolvedIssue($0, disturbances) }
+    report.unresolvedIssues = open.map { unresolvedIssue($0, shownProblems) }
     report.keepOnlyWantedMissingInstances()
     report.timelines = timelines(strips, operationResults)
     if archive.leftOut > 0 { report.omittedCounts["timelines"] = archive.leftOut }
@@ -259,7 +261,8 @@ package struct ReportBuilder {
   func identity(_ citation: Citation?) -> [String] {
     guard let citation else { return [] }
     return [
-      node(citation.node) ?? "", citation.log.name, String(citation.written.milliseconds),
+      node(citation.node)?.unredacted ?? "", citation.log.name,
+      String(citation.written.milliseconds),
       String(citation.digest, radix: 16), String(citation.ordinal),
     ]
   }
@@ -270,7 +273,7 @@ package struct ReportBuilder {
     var seen: [String: Int] = [:]
     return findings.map { finding in
       var made = self.finding(finding)
-      if finding.rule == .pushFailed { made.subscriber = finding.key }
+      if finding.rule == .pushFailed { made.subscriber = InputText(finding.key) }
       if let calls = finding.calls { addFailedCalls(calls, to: &made) }
       addCommand(to: &made, for: finding, problems)
       // Two findings of one rule from one record about different nodes.

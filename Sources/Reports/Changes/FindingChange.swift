@@ -1,3 +1,4 @@
+import Primitives
 import Detectors
 
 /// The change of a finding's state that causes it to be reported.
@@ -23,7 +24,7 @@ package enum FindingChange: String, Sendable, CaseIterable {
 extension Report.Finding {
   /// Whether two findings describe the same problem, ignoring subject fields that one of them lacks.
   package func isSame(as other: Report.Finding) -> Bool {
-    func agree(_ a: String?, _ b: String?) -> Bool { a == nil || b == nil || a == b }
+    func agree(_ a: InputText?, _ b: InputText?) -> Bool { a == nil || b == nil || a == b }
     guard rule == other.rule else { return false }
     return interval.from == other.interval.from
       ? agree(subject.ip, other.subject.ip) && agree(subject.service, other.subject.service)
@@ -67,7 +68,7 @@ extension Report.Finding {
   /// A copy with only the parts that a retraction needs.
   var brief: Report.Finding {
     var brief = self
-    brief.text = Report.Text()
+    brief.text = Message()
     brief.advice = []
     brief.evidence = []
     brief.alternatives = []

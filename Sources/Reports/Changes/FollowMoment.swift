@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 
 /// The point of a live run at which a report was made.
 package struct FollowMoment {
@@ -9,12 +9,12 @@ package struct FollowMoment {
   /// Whether the run has ended, so that nothing is held back any more.
   package let isLast: Bool
   /// The nodes whose logs do not arrive.
-  let disconnected: [String]
+  let disconnected: [InputText]
   /// How long the run keeps what is over, in ms.
   let retentionMs: Int64
 
   package init(
-    of report: Report, reached: Int64? = nil, isLast: Bool = false, disconnected: [String] = [],
+    of report: Report, reached: Int64? = nil, isLast: Bool = false, disconnected: [InputText] = [],
     retentionMs: Int64 = CivilCalendar.day
   ) {
     let reached = reached.flatMap { $0 == .min || $0 == .max ? nil : $0 } ?? report.span.to ?? 0

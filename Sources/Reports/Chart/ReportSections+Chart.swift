@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 /// Builds the chart of instance visibility over time.
 extension ReportSections {
@@ -56,10 +57,10 @@ extension ReportSections {
       from: time.lowerBound, to: time.upperBound, ticks: clock.ticks(time),
       nodes: nodes.shown + disconnectionTracks(shown, in: time),
       rows: drawn.shown.map { row($0.timeline, alike: $0.alike, in: time) }
-        + rowsWithoutInstance(shown, in: time), words: words,
+        + rowsWithoutInstance(shown, in: time), language: words.language,
       leftOut: drawn.leftOut + (report.omittedCounts["timelines"] ?? 0),
       nodesLeftOut: nodes.leftOut > 0
-        ? words(WordingPicture.nodesNotDrawn, ["count": "\(nodes.leftOut)"]) : RichText())
+        ? words(WordingPicture.nodesNotDrawn(count: nodes.leftOut)) : RichText())
   }
 
   // MARK: time range
@@ -147,7 +148,7 @@ extension ReportSections {
     shown: [TimelineChart.NodeTrack], leftOut: Int
   ) {
     let all = report.nodes.map { node in
-      TimelineChart.NodeTrack(name: "\(node.id)", bars: problemBars(node.id, problems, in: time))
+      TimelineChart.NodeTrack(name: words(node.id), bars: problemBars(node.id, problems, in: time))
     }
     if all.count <= ReportSections.maxSeparateNodes { return (all.filter { !$0.bars.isEmpty }, 0) }
     let strips = ChartSelection.folded(all.filter { !$0.bars.isEmpty }, in: time)
@@ -161,7 +162,7 @@ extension ReportSections {
   }
 
   private func problemBars(
-    _ node: String, _ problems: [Report.NodeProblem], in time: ClosedRange<Int64>
+    _ node: InputText, _ problems: [Report.NodeProblem], in time: ClosedRange<Int64>
   ) -> [TimelineChart.Bar] {
     var bars: [TimelineChart.Bar] = []
     for one in problems where one.nodes.contains(node) {
@@ -187,14 +188,15 @@ extension ReportSections {
     }.map { report.operations[$0] }
     var strips = timeline.nodes.map { row in
       TimelineChart.NodeTrack(
-        name: "\(row.node)", bars: bars(row, timeline.removalPeriods, in: time),
+        name: words(row.node), bars: bars(row, timeline.removalPeriods, in: time),
         marks: marks(done, of: timeline.subject, on: row.node, in: time))
     }
     if strips.count > ReportSections.maxSeparateNodes {
       strips = ChartSelection.folded(strips, in: time)
     }
     var row = TimelineChart.InstanceRow(
-      address: timeline.subject.address ?? "?", service: timeline.subject.service ?? "",
+      address: words.redactor(timeline.subject.address ?? "?"),
+      service: words.redactor(timeline.subject.service ?? ""),
       strips: strips, alike: alike)
     addConsumers(of: timeline, to: &row, in: time)
     return row
@@ -205,7 +207,7 @@ extension ReportSections {
   ) -> [TimelineChart.Bar] {
     let wrong = row.wronglyListedPeriods(away)
     var bars: [TimelineChart.Bar] = []
-    func add(_ from: Int64, _ to: Int64, _ shade: TimelineChart.BarStyle, _ reason: Report.Text?) {
+    func add(_ from: Int64, _ to: Int64, _ shade: TimelineChart.BarStyle, _ reason: Message?) {
       let (from, to) = (max(from, time.lowerBound), min(to, time.upperBound))
       guard to > from else { return }
       var begin = from
@@ -238,7 +240,7 @@ extension ReportSections {
 
   /// Chart markers for the operations on the subject that this node received.
   private func marks(
-    _ operations: [Report.Operation], of subject: Report.Subject, on node: String,
+    _ operations: [Report.Operation], of subject: Report.Subject, on node: InputText,
     in time: ClosedRange<Int64>
   ) -> [TimelineChart.OperationMarker] {
     operations.compactMap { operation in

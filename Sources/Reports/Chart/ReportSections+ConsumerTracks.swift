@@ -1,3 +1,5 @@
+import Primitives
+
 /// The consumers' tracks in the chart.
 extension ReportSections {
   /// The maximum number of consumers with a track each; above it, similar consumers share a track.
@@ -22,7 +24,7 @@ extension ReportSections {
       let history = Report.Timeline.NodeHistory(
         node: consumer.name, periods: consumer.periods, usualDelayMs: consumer.usualDelayMs)
       return TimelineChart.NodeTrack(
-        name: "\(consumer.name)", bars: bars(history, withdrawn, in: time), marks: marks)
+        name: words(consumer.name), bars: bars(history, withdrawn, in: time), marks: marks)
     }
     add(tracks, to: &row, in: time)
   }
@@ -35,10 +37,10 @@ extension ReportSections {
       let tracks = report.consumers.compactMap { consumer -> TimelineChart.NodeTrack? in
         let calls = consumer.callsWithoutInstance[service]?.filter(time.contains) ?? []
         let marks = calls.map { marker(.failedCall, at: $0) }
-        return marks.isEmpty ? nil : .init(name: "\(consumer.name)", bars: [], marks: marks)
+        return marks.isEmpty ? nil : .init(name: words(consumer.name), bars: [], marks: marks)
       }
       var row = TimelineChart.InstanceRow(
-        address: words.text(WordingConsumer.noAddress), service: service, strips: [])
+        address: words.text(WordingConsumer.noAddress), service: words.text(service), strips: [])
       add(tracks, to: &row, in: time)
       return tracks.isEmpty ? nil : row
     }
@@ -48,7 +50,7 @@ extension ReportSections {
   func disconnectionTracks(_ timelines: [Report.Timeline], in time: ClosedRange<Int64>)
     -> [TimelineChart.NodeTrack]
   {
-    var stale: [String: [Report.Timeline.StalePeriod]] = [:]
+    var stale: [InputText: [Report.Timeline.StalePeriod]] = [:]
     for timeline in timelines where !timeline.consumers.isEmpty {
       let withdrawn = timeline.withdrawnPeriods
       for consumer in timeline.consumers {
@@ -69,7 +71,7 @@ extension ReportSections {
           from: from, to: to, shade: .disturbed, label: label,
           tooltip: "\(label)\(words.comma)\(interval(period))")
       }
-      return bars.isEmpty ? nil : .init(name: "\(consumer.name)", bars: bars, isConsumer: true)
+      return bars.isEmpty ? nil : .init(name: words(consumer.name), bars: bars, isConsumer: true)
     }
     return Array(ChartSelection.folded(tracks, in: time).prefix(Self.maxConsumerTracks))
   }
@@ -85,7 +87,7 @@ extension ReportSections {
     _ tracks: [TimelineChart.NodeTrack], to row: inout TimelineChart.InstanceRow,
     in time: ClosedRange<Int64>
   ) {
-    let asked = report.askedConsumers
+    let asked = report.askedConsumers.map { words.text($0) }
     let groups = tracks.grouped { track -> [String] in
       let name = track.name.plainText
       if tracks.count <= Self.maxSeparateConsumers || asked.contains(name) { return [name] }
@@ -100,6 +102,6 @@ extension ReportSections {
       return track
     }
     let omitted = groups.dropFirst(Self.maxConsumerTracks).joined().count
-    if omitted > 0 { row.note = words(WordingConsumer.notDrawn, ["count": "\(omitted)"]) }
+    if omitted > 0 { row.note = words(WordingConsumer.notDrawn(count: omitted)) }
   }
 }

@@ -1,18 +1,26 @@
+import Primitives
+
 /// Writes the URL of a Nacos API as the last argument of a shell command.
 struct NacosURL {
   /// A result of `MemberList.urlHost`.
-  var host: String
-  var contextPath: String
+  var host: InputText
+  var contextPath: InputText
   var isV3: Bool
   var needsLogin: Bool
 
+  /// The context path with each of its segments escaped; empty for the root.
+  static func escaped(_ contextPath: InputText) -> InputText {
+    contextPath.transformed {
+      $0.split(separator: "/").map { "/" + Escaping.urlComponent(String($0)) }.joined()
+    }
+  }
+
   /// The quoted URL without the nil fields, followed by a comment on how to log in if that is needed.
-  func argument(_ path: String, _ fields: [(String, String?)]) -> String {
-    let query = fields.compactMap { name, value in
-      value.map { "\(name)=\(Escaping.urlComponent($0))" }
+  func argument(_ path: String, _ fields: [(String, InputText?)]) -> InputText {
+    let query = fields.compactMap { name, value -> InputText? in
+      value.map { "\(name)=\($0.transformed(Escaping.urlComponent))" }
     }.joined(separator: "&")
-    let context = contextPath.split(separator: "/").map { "/" + Escaping.urlComponent(String($0)) }
-    let base = "http://\(host)\(context.joined())"
+    let base: InputText = "http://\(host)\(Self.escaped(contextPath))"
     guard needsLogin else { return "'\(base)\(path)?\(query)'" }
     let login = isV3 ? "/v3/auth/user/login" : "/v1/auth/login"
     return "'\(base)\(path)?\(query)&accessToken=***' # *** is what POST \(base)\(login) gives"

@@ -1,12 +1,12 @@
-import Primitives
+package import Primitives
 
 /// The summary of an incident as alerts carry it: plain text that is already redacted and masked.
 package struct AlertSummary: Sendable, Equatable {
   /// The id of the incident's first node problem or finding, by which a message shows each incident once.
   package var incidentID: String
-  package var text: Report.Text
+  package var text: Bilingual
 
-  package init(incidentID: String, text: Report.Text) {
+  package init(incidentID: String, text: Bilingual) {
     self.incidentID = incidentID
     self.text = text
   }
@@ -18,10 +18,9 @@ package struct AlertSummary: Sendable, Equatable {
 package final class AlertSummaries {
   private let report: Report
   private let options: RenderOptions
-  private lazy var english = sections(in: .en)
-  private lazy var chinese = sections(in: .zh)
+  private lazy var sections = ReportSections(report, options)
   private lazy var incidentIndices = Dictionary(
-    firstOf: english.incidents.enumerated().flatMap { index, incident in
+    firstOf: sections.incidents.enumerated().flatMap { index, incident in
       Self.ids(in: incident).map { ($0, index) }
     })
   private var cache: [Int: AlertSummary] = [:]
@@ -36,18 +35,10 @@ package final class AlertSummaries {
   package func summary(for id: String) -> AlertSummary? {
     guard let index = incidentIndices[id] else { return nil }
     if let cached = cache[index] { return cached }
-    let incident = english.incidents[index]
-    let text = Report.Text(
-      en: IncidentSummary(incident, english).text.plainText,
-      zh: IncidentSummary(incident, chinese).text.plainText)
+    let incident = sections.incidents[index]
+    let text = Bilingual { IncidentSummary(incident, sections.translated(to: $0)).text.plainText }
     cache[index] = AlertSummary(incidentID: Self.ids(in: incident).first ?? id, text: text)
     return cache[index]
-  }
-
-  private func sections(in language: Language) -> ReportSections {
-    var options = options
-    options.language = language
-    return ReportSections(Redacted(report, options))
   }
 
   private static func ids(in incident: Incident) -> [String] {

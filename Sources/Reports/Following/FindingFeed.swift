@@ -1,3 +1,5 @@
+import Primitives
+
 /// Turns the successive reports of a live run into changes of single findings, for programs.
 ///
 /// A finding is reported once, again if it worsens, heals or comes back, and retracted if it proves false.

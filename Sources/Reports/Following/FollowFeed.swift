@@ -121,11 +121,12 @@ package struct FollowFeed {
   ///   - report: the latest report, without known issues.
   ///   - moment: when the report was made.
   ///   - known: the ids of known issues, which are announced again once they are no longer known.
+  ///   - tasks: those of the report, if the caller has computed them.
   ///   - isHistory: whether a previous run has already dealt with the time of a finding.
   ///   - deliver: prints a message, and returns false if it has to be offered again.
   /// - Returns: Whether messages are undelivered, or a retraction needs another report to confirm it.
   package mutating func update(
-    _ report: Report, at moment: FollowMoment, known: Set<String> = [],
+    _ report: Report, at moment: FollowMoment, known: Set<String> = [], tasks: [Report.Task]? = nil,
     isHistory: (Report.Finding) -> Bool = { _ in false }, deliver: (FollowMessage) -> Bool
   ) -> Bool {
     guard drain(deliver) else { return true }
@@ -135,7 +136,7 @@ package struct FollowFeed {
       formerCounts[severity, default: 0] += 1
     }
     raiseAlarmLevel()
-    let tasks = report.tasks
+    let tasks = tasks ?? report.tasks
     let present = LiveIncident.all(in: report, tasks: tasks)
     var announced: [Update] = []
     let (earlier, missing) = incidents.match(present)
@@ -268,6 +269,6 @@ package struct FollowFeed {
 
 extension Report {
   fileprivate var isFullyRead: Bool {
-    inputProblems.isEmpty && unreadNodes.isEmpty && (!hasNoRecords || registry != nil)
+    inputProblems.isEmpty && unreadNodes.isEmpty && (input.hasRecords || registry != nil)
   }
 }

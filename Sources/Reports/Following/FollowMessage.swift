@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 
 /// One message of `follow` for people, which is worded only when an output asks for it.
 package struct FollowMessage {
@@ -47,14 +47,16 @@ package struct FollowMessage {
         (part.operations, part.unresolvedIssues) = (incident.operations, incident.unresolvedIssues)
         part.timelines = incident.subjects.map(\.service).distinct.flatMap { timelines[$0] ?? [] }
       }
-      return ReportSections(Redacted(part, options))
+      return ReportSections(part, options)
     }
   }
 
-  /// A message as a chat gets it, redacted and masked.
+  /// A message as a chat gets it.
   package struct Alert {
     /// The incident as one finding, whose id is the same in all messages about it.
     package var finding: Report.Finding
+    /// Replaces the title of the finding; it is redacted, like the summary.
+    package var title: Bilingual
     package var change: FindingChange
     package var summary: AlertSummary?
     /// The time of the message in the nodes' zone.
@@ -89,13 +91,12 @@ package struct FollowMessage {
 
   /// The message for a chat; nil for operations, counts and the summary, which are only printed.
   package func alert(_ options: RenderOptions) -> Alert? {
-    func both(_ word: (FollowMessageText) -> RichText) -> Report.Text {
-      let texts = [Language.en, .zh].map { language in
+    func both(_ word: (FollowMessageText) -> RichText) -> Bilingual {
+      Bilingual { language in
         var options = options
         options.language = language
         return word(FollowMessageText(self, options)).plainText
       }
-      return Report.Text(en: texts[0], zh: texts[1])
     }
     let time = TimeFormatter.second(at, of: source.report)
     switch content {
@@ -103,16 +104,18 @@ package struct FollowMessage {
     case .allClear(let severity):
       let finding = Report.Finding(
         id: Alert.allClearRule, rule: Alert.allClearRule, severity: severity,
-        interval: Report.Interval(from: at), healed: true, title: WordingFollow.allClear.text)
-      return Alert(finding: finding, change: .healed, time: time)
+        interval: Report.Interval(from: at), healed: true)
+      let title = Redactor(options).both(WordingFollow.allClear.message)
+      return Alert(finding: finding, title: title, change: .healed, time: time)
     case .incident(let change, let id):
-      var finding = Redacted(change.lead, options).value
-      (finding.id, finding.severity, finding.text) = (id, change.severity, Report.Text())
-      finding.title = both { $0.chatTitle(of: change) }
+      var finding = change.lead
+      (finding.id, finding.severity) = (id, change.severity)
+      let title = both { $0.chatTitle(of: change) }
       let text = both { $0.summary(of: change) }
-      let summary = text.en.isEmpty ? nil : AlertSummary(incidentID: id, text: text)
+      let summary = text.isEmpty ? nil : AlertSummary(incidentID: id, text: text)
       if summary != nil || !change.hasAdvice { finding.advice = [] }
-      return Alert(finding: finding, change: change.kind.basic, summary: summary, time: time)
+      return Alert(
+        finding: finding, title: title, change: change.kind.basic, summary: summary, time: time)
     }
   }
 }

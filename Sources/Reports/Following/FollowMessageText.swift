@@ -22,22 +22,21 @@ struct FollowMessageText {
   var lines: [String] {
     switch message.content {
     case .incident(let change, _): return entry(headline(of: change), details: details(of: change))
-    case .operation(var progress):
-      progress.operation = Redacted(progress.operation, options).value
-      return entry(sections.line(progress) + earlier(.requestedAt, progress.operation.began))
+    case .operation(let progress):
+      return entry(
+        sections.line(progress) + earlier(progress.operation.began) { .requestedAt(time: $0) })
     case .foldedOperations(let all):
-      let places: [String: RichText] = [
-        "count": "\(all.count)", "waiting": "\(all.waiting)", "failed": "\(all.failed)",
-        "time": sections.clock.second(all.interval.from ?? message.at),
-      ]
-      return entry(words(WordingFollow.moreOperations, places))
+      let time = sections.clock.second(all.interval.from ?? message.at)
+      let text = WordingFollow.moreOperations(
+        count: all.count, failed: all.failed, time: time, waiting: all.waiting)
+      return entry(words(text))
     case .routine(let counts):
-      let rules = counts.byRule.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
-      let places: [String: RichText] = [
-        "count": "\(counts.byRule.values.reduce(0, +))", "rules": sections.list(rules),
-        "time": sections.clock.second(counts.since),
-      ]
-      return entry(words(WordingFollow.routine, places))
+      let rules: [InputText] = counts.byRule.sorted { $0.key < $1.key }.map {
+        "\($0.key) \($0.value)"
+      }
+      let (count, time) = (counts.byRule.values.reduce(0, +), sections.clock.second(counts.since))
+      return entry(
+        words(WordingFollow.routine(count: count, rules: sections.list(rules), time: time)))
     case .allClear: return entry(.toned(words(WordingFollow.allClear), .shown))
     case .summary(let totals): return closing(totals)
     }
@@ -53,11 +52,11 @@ struct FollowMessageText {
   }
 
   /// A note with the time of the event, if the line has a later one.
-  private func earlier(_ wording: WordingFollow, _ time: Int64?) -> RichText {
+  private func earlier(_ time: Int64?, _ wording: (RichText) -> WordingFollow) -> RichText {
     guard let time, time != 0, message.at - time >= 1_000, sections.clock.isKnown(time) else {
       return RichText()
     }
-    return words(wording, ["time": sections.clock.second(time)])
+    return words(wording(sections.clock.second(time)))
   }
 
   // MARK: incidents
@@ -89,14 +88,14 @@ struct FollowMessageText {
       var untimed = change
       untimed.healedAt = nil
       return title(of: untimed)
-        + words(WordingFollow.lasted, ["duration": duration(change.began, end)])
+        + words(WordingFollow.lasted(duration: duration(change.began, end)))
     }
     guard change.kind == .cause || change.kind == .remains else { return title(of: change) }
     return RichText(own: label(of: change.kind)) + words.colon + title(of: change)
   }
 
   private func title(of change: IncidentChange) -> RichText {
-    let headline = words.language.pick(Redacted(change.lead.headline, options).value)
+    let headline = words.text(change.lead.headline)
     var title = RichText(Sentences.withoutStop(headline))
     var similar = change.similarCount
     if let incident = change.incident?.base {
@@ -109,22 +108,22 @@ struct FollowMessageText {
     if let incident = change.incident, incident.lead.id == change.lead.id,
       change.lead.calls == nil, let count = incident.base.countForTitle
     {
-      title = words(WordingSummary.affected, ["what": title, "count": "\(count)"])
+      title = words(WordingSummary.affected(count: count, what: title))
     }
     let healing = healing(of: change)
     if change.kind == .healed { return [healing, title].joined(separator: words.colon) }
-    return [title + earlier(.began, change.began), healing].joined(separator: words.semicolon)
+    title += earlier(change.began) { .began(time: $0) }
+    return [title, healing].joined(separator: words.semicolon)
   }
 
   private func healing(of change: IncidentChange) -> RichText {
     guard let end = change.healedAt, sections.clock.isKnown(end) else { return RichText() }
     return words(
-      WordingFollow.healed,
-      ["time": sections.clock.second(end), "duration": duration(change.began, end)])
+      WordingFollow.healed(duration: duration(change.began, end), time: sections.clock.second(end)))
   }
 
-  private func duration(_ start: Int64, _ end: Int64) -> RichText {
-    RichText(own: Wording.roundedDuration(max(1_000, end - start)))
+  private func duration(_ start: Int64, _ end: Int64) -> RoundedDuration {
+    RoundedDuration(max(1_000, end - start), wholeSeconds: true)
   }
 
   private func details(of change: IncidentChange) -> [RichText] {
@@ -132,10 +131,10 @@ struct FollowMessageText {
     guard change.kind != .healed || change.hasAdvice else { return [summary] }
     var parts: [RichText] = []
     if let line = change.lead.evidence.first.flatMap({ message.source.cited[$0] }) {
-      parts.append("\(Escaping.fileName(Redacted(line, options).value.location))")
+      parts.append("\(Escaping.fileName(words.text(line.location)))")
     }
     if summary.isEmpty, change.hasAdvice, let advice = change.lead.advice.first {
-      parts.append(sections.localized(Redacted(advice, options).value))
+      parts.append(sections.localized(advice))
     }
     return [summary, parts.joined(separator: " · ")]
   }
@@ -153,7 +152,7 @@ struct FollowMessageText {
     // The summary of a single finding or operation already names those like it.
     guard hurt.count > 1, incident.kind == .nodeProblem else { return text }
     let names = IncidentSummaryBuilder(incident: incident, sections: own).names(hurt)
-    return text + words.gap + words(WordingFollow.instances, ["names": names])
+    return text + words.gap + words(WordingFollow.instances(names: names))
   }
 
   // MARK: summary
@@ -163,29 +162,26 @@ struct FollowMessageText {
     let tasks = report.tasks.grouped(by: \.group)
     var sentences = [
       words(
-        WordingFollow.totals,
-        [
-          "incidents": "\(totals.incidents)", "notices": "\(totals.notices)",
-          "operations": "\(totals.operations)",
-        ])
+        WordingFollow.totals(
+          incidents: totals.incidents, notices: totals.notices, operations: totals.operations))
     ]
     if !totals.isComplete { sentences.append(words(WordingFollow.incomplete)) }
     sentences += sections.skippedErrors()
     if totals.endsInSilence {
-      sentences.append(words(WordingFollow.silent, ["time": sections.clock.second(message.at)]))
+      sentences.append(words(WordingFollow.silent(time: sections.clock.second(message.at))))
     }
     if totals.isComplete && !totals.endsInSilence || !tasks.isEmpty {
       sentences.append(words(tasks.isEmpty ? WordingFollow.nothingOpen : .stillOpen))
     }
     var items = tasks.prefix(Self.maxTasks).map { alike in
-      let title = Redacted(alike[0].asFinding(of: report).title, options).value
+      let title = alike[0].asFinding(of: report).title
       let what =
-        RichText(Sentences.withoutStop(words.language.pick(title)))
+        RichText(Sentences.withoutStop(words.text(title)))
         + sections.similarSuffix(alike.count - 1)
-      return words(alike[0].isCertain ? WordingFollow.toDo : .toCheck, ["what": what])
+      return words(alike[0].isCertain ? WordingFollow.toDo(what: what) : .toCheck(what: what))
     }
     if tasks.count > items.count {
-      items.append(words(WordingFollow.moreTasks, ["count": "\(tasks.count - items.count)"]))
+      items.append(words(WordingFollow.moreTasks(count: tasks.count - items.count)))
     }
     let writer = TextWriter(options)
     return [""] + writer.wrapped(sentences.joined(separator: words.gap))

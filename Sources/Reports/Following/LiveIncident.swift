@@ -205,10 +205,9 @@ extension Report.UnresolvedIssue {
 
   /// The issue as a finding with an id of its own.
   fileprivate var asMember: Report.Finding {
-    let parts = [
-      kind.rawValue, subject.namespace, subject.group, subject.service, subject.ip, operation,
-    ]
-    let key = Array(parts.map { $0 ?? "" }.joined(separator: "\n").utf8)
+    let names = [subject.namespace, subject.group, subject.service, subject.ip]
+    let parts = [kind.rawValue] + names.map { $0?.unredacted ?? "" } + [operation ?? ""]
+    let key = Array(parts.joined(separator: "\n").utf8)
     var finding = asFinding
     finding.id = Self.idPrefix + SHA256.hexadecimal(key.span).prefix(16)
     finding.verdict = isCertain ? .proved : .possible

@@ -56,12 +56,12 @@ extension ReportSections {
       ? words(WordingFollow.zeroWeight) : words(operation.isOffline ? .offline : operation.kind)
     var results: [RichText] = []
     if progress.hasFailed {
-      let failure = words(WordingFollow.failed, ["status": "\(operation.status ?? 0)"])
+      let failure = words(WordingFollow.failed(status: operation.status ?? 0))
       results.append(.toned(failure, .trouble))
     }
     if !progress.hasFailed || progress.states.contains(.applied) {
       let nodes = zip(operation.effects, progress.states).map { effect, state -> RichText in
-        "\(effect.node) \(mark(state, lag: effect.lag))"
+        "\(words(effect.node)) \(mark(state, lag: effect.lag))"
       }
       results.append(nodes.joined(separator: " "))
     }
@@ -73,8 +73,8 @@ extension ReportSections {
     switch state {
     case .applied:
       guard let lag else { return .toned("✓", .shown) }
-      let time = RichText(own: Wording.roundedDuration(lag.milliseconds))
-      return .toned(words(WordingFollow.appliedLate, ["time": time]), .warning)
+      let time = RoundedDuration(lag.milliseconds, wholeSeconds: true)
+      return .toned(words(WordingFollow.appliedLate(time: time)), .warning)
     case .waiting: return .toned(words(WordingFollow.waiting), .warning)
     case .missed: return .toned("✗", .trouble)
     case .unknown: return .toned("?", .faint)

@@ -1,4 +1,5 @@
 import Detectors
+import Primitives
 
 /// A union-find structure that groups related findings in one pass in time order.
 ///
@@ -13,17 +14,17 @@ struct FindingUnionFind {
   /// Something that two findings can have in common, such as an instance or a node, and that puts them into one
   /// incident.
   enum FindingRelation: Hashable {
-    case instance(ip: String, port: Int?, service: String?)
+    case instance(ip: InputText, port: Int?, service: InputText?)
     /// A finding that affects this node and is about no instance or service.
-    case node(String)
+    case node(InputText)
     /// A restart of this node.
-    case restart(String)
+    case restart(InputText)
     /// A node-level finding of at least `warning` severity that affects this node.
-    case trouble(String)
+    case nodeFault(InputText)
     /// Any finding of at least `warning` severity that affects this node.
-    case grave(String)
+    case fault(InputText)
     /// One node lost contact with another.
-    case loss(from: String, to: String)
+    case loss(from: InputText, to: InputText)
   }
 
   /// The maximum gap between related findings, in ms.
@@ -92,9 +93,9 @@ struct FindingUnionFind {
     for node in Set(nodes.affected) {
       // Group a node's faults with delays and losses on that node, but not with normal behaviour.
       if isSevere {
-        borne.append(.grave(node))
-        sought.append(isNodeLevel ? .grave(node) : .trouble(node))
-        if isNodeLevel { borne.append(.trouble(node)) }
+        borne.append(.fault(node))
+        sought.append(isNodeLevel ? .fault(node) : .nodeFault(node))
+        if isNodeLevel { borne.append(.nodeFault(node)) }
       }
       guard isNodeLevel else { continue }
       // Group a node's restart with its silence.

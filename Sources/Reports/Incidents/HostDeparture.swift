@@ -1,3 +1,5 @@
+import Primitives
+
 /// Several instances of one host that left all nodes at once, without a request.
 struct HostDeparture {
   struct Instance {
@@ -8,7 +10,7 @@ struct HostDeparture {
     var evidence: [String]
   }
 
-  let host: String
+  let host: InputText
   /// In order of departure; at least two.
   let instances: [Instance]
 

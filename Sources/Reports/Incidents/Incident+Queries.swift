@@ -3,7 +3,7 @@ import Detectors
 
 extension Report.UnresolvedIssue {
   /// Tells the issue from the others of its report, like the id of a finding.
-  var id: String { "\(subject) \(reason) \(operation ?? "")" }
+  var id: String { "\(String(describing: subject)) \(reason) \(operation ?? "")" }
 }
 
 extension Incident {
@@ -41,7 +41,7 @@ extension Incident {
     faults(
       .heartbeatAfterOffline, .reregisteredAfterOffline, .offlineForgotten, .offlineRecordExpired,
       .offlineLostInBurst, .undoneByPeer
-    ).first { $0.subject.isSame(as: subject) && $0.measured["backAfterMs"] != nil }
+    ).first { $0.subject.isSame(as: subject) && $0.measured[.backAfterMs] != nil }
   }
 
   /// Whether a node fell behind, and no node problem explains that.
@@ -56,9 +56,6 @@ extension Incident {
   }
 
   var identity: [String?] {
-    [
-      nodeProblems.first?.id, findings.first?.id, operations.first?.id,
-      unresolvedIssues.first?.id, host,
-    ]
+    [nodeProblems.first?.id, findings.first?.id, operations.first?.id, unresolvedIssues.first?.id]
   }
 }

@@ -1,5 +1,4 @@
 import Analysis
-import Detectors
 
 extension Incident {
   /// The instances that were listed wrongly, dropped or could not be changed, the worst first.
@@ -22,7 +21,7 @@ extension Incident {
   }
 
   /// The title for several instances about which the members answer differently; nil for other incidents.
-  var titleOfDifferences: Report.Text? {
+  var titleOfDifferences: Message? {
     guard nodeProblems.isEmpty, findings.count > 1, findings.allSatisfy(\.isFromAnswers),
       hurtInstances.count > 1
     else { return nil }
@@ -30,8 +29,8 @@ extension Incident {
       findings.allSatisfy { $0.nodes.affected.contains(node) }
     }
     return common.isEmpty
-      ? WordingSummary.listsDiffer.text
-      : Wording.fill(WordingSummary.listsDifferOn.text, ["nodes": Wording.list(common)])
+      ? WordingSummary.listsDiffer.message
+      : WordingSummary.listsDifferOn(nodes: NameList(common)).message
   }
 
   /// The number of `hurtInstances` for the title; nil if there are none, or if the title names the only one.

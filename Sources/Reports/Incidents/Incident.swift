@@ -1,4 +1,5 @@
 import Detectors
+import Primitives
 
 /// One cause with all its consequences.
 struct Incident {
@@ -40,7 +41,7 @@ struct Incident {
   var departure: HostDeparture?
 
   /// The IP of the host that left, for `Kind.hostLeft`.
-  var host: String? { departure?.host }
+  var host: InputText? { departure?.host }
 
   /// The node problem that lasted longest, preferring one that continues.
   var mainProblem: Report.NodeProblem? {
@@ -55,7 +56,7 @@ struct Incident {
     guard let main = mainProblem else { return [] }
     return nodeProblems.filter {
       $0.kind == main.kind && $0.isOver == main.isOver && $0.isRestart == main.isRestart
-        && $0.groupTexts.title == main.groupTexts.title
+        && $0.sharedTitle == main.sharedTitle
     }
   }
 

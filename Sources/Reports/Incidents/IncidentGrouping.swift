@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Analysis
 import Primitives
 
 /// Divides the problems of a report into incidents and standing risks.
@@ -20,11 +20,11 @@ struct IncidentGrouping {
   private init(indexing report: Report, _ tasks: [Report.Task]) {
     self.report = report
     knownIDs = Set(report.known.flatMap(\.matches))
-    isApplicationHistory = report.isApplicationHistory
+    isApplicationHistory = report.input == .history(.applications)
     taskOrder = Dictionary(grouping: tasks.indices) { index in
       switch tasks[index].source {
       case .open(let one): one.id
-      case .disturbance(let one): one.id
+      case .nodeProblem(let one): one.id
       case .finding(let one): one.id
       }
     }
@@ -163,7 +163,7 @@ struct IncidentGrouping {
   }
 
   /// A key shared by incidents in which the same thing happened to other instances or nodes, or at other times.
-  private func similarityKey(_ incident: Incident) -> String? {
+  private func similarityKey(_ incident: Incident) -> InputText? {
     switch incident.kind {
     case .nodeProblem, .hostLeft: return nil
     case .failedCalls:
@@ -172,8 +172,9 @@ struct IncidentGrouping {
     case .emptyService: return "empty \(incident.unresolvedIssues.first?.reason.rawValue ?? "")"
     case .operation, .loggedError, .other:
       let lagging = incident.operations.first?.effects.filter { $0.lag != nil }.map(\.node) ?? []
-      guard lagging.isEmpty else { return "lag \(lagging)" }
-      return incident.mainFinding?.kind ?? incident.unresolvedIssues.first?.reason.rawValue
+      guard lagging.isEmpty else { return "lag \(lagging.joined(separator: " "))" }
+      let kind = incident.mainFinding?.kind ?? incident.unresolvedIssues.first?.reason.rawValue
+      return kind.map { InputText($0) }
     }
   }
 
@@ -191,7 +192,7 @@ struct IncidentGrouping {
         case .finding(let one):
           (one.isUnsettledError || one.isRaftSymptom && !task.isCertain)
             && incident.kind == .nodeProblem
-        case .disturbance: false
+        case .nodeProblem: false
         }
       }
   }
@@ -232,7 +233,7 @@ struct IncidentGrouping {
     let wasListed =
       incident.operations.contains { $0.effects.contains { $0.lag?.isCertain == true } }
       || incident.findings.contains {
-        $0.measured["backAfterMs"] != nil && $0.verdict >= .likely && $0.severity >= .warning
+        $0.measured[.backAfterMs] != nil && $0.verdict >= .likely && $0.severity >= .warning
       }
     let task = taskIndices(of: incident).first
     let isToDo = incident.tasks.contains(where: \.isCertain) && !incident.isOver

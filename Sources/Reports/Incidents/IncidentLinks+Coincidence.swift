@@ -1,5 +1,6 @@
-import Analysis
 import Detectors
+import Analysis
+import Primitives
 
 // The weakest links, which rest on time alone. Only the start of a finding counts, so one that lasts long cannot chain
 // separate faults.
@@ -37,14 +38,14 @@ extension IncidentLinks {
 
   /// Links the faults without a known cause that begin close together, and are alike or show on the same node.
   mutating func linkSimultaneousFaults() {
-    var latest: [String: Int] = [:]
+    var latest: [InputText: Int] = [:]
     for index in unexplainedFaults() {
       let one = report.findings[index]
       guard one.isAboutInstance, !one.isEmptyService else { continue }
       // One broken link makes instances extra on one side and missing on the other.
       let kind = one.isFromAnswers ? one.rule : one.kind
       let gapMs = one.isFromAnswers ? Self.sameFaultGapMs : Self.maxGapMs
-      for key in [kind] + (one.mayHaveReason ? one.nodes.affected : []) {
+      for key in [InputText(kind)] + (one.mayHaveReason ? one.nodes.affected : []) {
         if let last = latest.updateValue(index, forKey: key),
           one.start - report.findings[last].start <= gapMs
         {

@@ -1,5 +1,6 @@
-import Analysis
 import Detectors
+import Analysis
+import Primitives
 
 /// Decides which node problems, findings, operations and unresolved issues of a report belong together.
 ///
@@ -29,8 +30,8 @@ struct IncidentLinks {
   let findings: [Int]
   private let consequenceIndices: [String: Int]
   private var parents: [Member: Member] = [:]
-  private var problemsByNode: [String: IntervalIndex<Period>] = [:]
-  private let applications: Set<String>
+  private var problemsByNode: [InputText: IntervalIndex<Period>] = [:]
+  private let applications: Set<InputText>
 
   /// A period of the node problems with this index in `problemGroups`.
   private typealias Period = (interval: Report.Interval, group: Int)
@@ -121,7 +122,7 @@ struct IncidentLinks {
   private mutating func linkNodeProblems() {
     guard !problemGroups.isEmpty else { return }
     var causes: [String?: Member] = [:]
-    var periods: [String: [Period]] = [:]
+    var periods: [InputText: [Period]] = [:]
     let byNodes = Dictionary(grouping: findings) { report.findings[$0].nodes.affected }
     for (group, problems) in problemGroups.enumerated() {
       for problem in problems {
@@ -157,7 +158,7 @@ struct IncidentLinks {
   }
 
   /// The group of the problem that one of the nodes had at that time.
-  private func problem(of nodes: [String], at time: Int64?) -> Member? {
+  private func problem(of nodes: [InputText], at time: Int64?) -> Member? {
     nodes.lazy.compactMap { node in
       problemsByNode[node]?.last(at: time, within: Self.marginMs)
     }.first.map { .problems($0.group) }
@@ -197,7 +198,7 @@ struct IncidentLinks {
         if one.isEmptyService { return moment.isNear(one.interval.from, within: Self.marginMs) }
         let isOfHost =
           one.isHostLoss
-          ? one.measured["count"] == Int64(departure.instances.count)
+          ? one.measured[.count] == Int64(departure.instances.count)
           : one.subject.ip == departure.host && (one.calls != nil || one.matches(.instanceExpired))
         return isOfHost && one.interval.isNear(departure.at, within: Self.marginMs)
       }
@@ -280,11 +281,11 @@ struct IncidentLinks {
   private mutating func linkFailedCalls(toRecurrences: Bool) {
     guard findings.contains(where: { report.findings[$0].calls != nil }) else { return }
     let symptoms = report.disconnectionSymptoms(among: findings.map { report.findings[$0] })
-    var byService: [String: (member: Member, end: Int64)] = [:]
+    var byService: [InputText: (member: Member, end: Int64)] = [:]
     let recurrences = Dictionary(
       grouping: findings.filter { toRecurrences && report.findings[$0].wasEmptyAgain }
     ) { report.findings[$0].subject.service }.mapValues(indexed)
-    var byConsumer: [String: [Int]] = [:]
+    var byConsumer: [InputText: [Int]] = [:]
     var byStart: [Int64: Int] = [:]
     var disconnected: [Int] = []
     for index in findings {
@@ -399,7 +400,7 @@ struct IncidentLinks {
   /// Links faults of a node's links, and its stray errors, to a problem of the cluster whose consequences still last.
   private mutating func linkAftereffects() {
     guard report.nodes.count > 1, !problemGroups.isEmpty else { return }
-    var periods: [String: [Period]] = [:]
+    var periods: [InputText: [Period]] = [:]
     for (group, problems) in problemGroups.enumerated() {
       for problem in problems where problem.isOver && problem.kind != .logHole {
         let healed = problem.findings.compactMap { consequenceIndices[$0] }

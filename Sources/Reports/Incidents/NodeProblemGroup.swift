@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 /// Node problems of one kind that are reported together.
 struct NodeProblemGroup {
@@ -18,7 +19,7 @@ struct NodeProblemGroup {
 
   var first: Report.NodeProblem { all[0] }
   /// The distinct names of the affected nodes; both ends of a link form one name.
-  let names: [String]
+  let names: [InputText]
   /// The problems grouped into runs that are close in time.
   let times: [[Report.NodeProblem]]
   var interval: Report.Interval { all.interval }
@@ -35,9 +36,9 @@ struct NodeProblemGroup {
   /// Problems of a few nodes are reported per node, except for restarts. Problems of many nodes form one group per
   /// run, or a single group if they recur often.
   /// - Complexity: O(n²) in the kinds, O(n) in the problems
-  static func of(_ disturbances: [Report.NodeProblem]) -> [NodeProblemGroup] {
-    let kinds = disturbances.grouped {
-      "\($0.kind?.rawValue ?? "") \($0.isOver) \($0.groupTexts.title.en)"
+  static func of(_ problems: [Report.NodeProblem]) -> [NodeProblemGroup] {
+    let kinds = problems.grouped {
+      [Message("\($0.kind?.rawValue ?? "") \($0.isOver)"), $0.sharedTitle]
     }
     return inOrder(kinds.flatMap { groups(of: $0) }) { $0.first }
   }
@@ -51,9 +52,9 @@ struct NodeProblemGroup {
 
   /// Splits node problems of one kind into the groups to report.
   private static func groups(of alike: [Report.NodeProblem]) -> [NodeProblemGroup] {
-    let canFold = !alike[0].groupTexts.title.en.isEmpty
+    let canFold = !alike[0].sharedTitle.isEmpty
     guard canFold, names(alike).count >= manyNodes else {
-      return alike.grouped { $0.isRestart ? "" : $0.title.en }.map {
+      return alike.grouped { $0.isRestart ? nil : $0.title }.map {
         NodeProblemGroup($0, isFolded: canFold && $0.count >= manyTimes)
       }
     }
@@ -68,11 +69,8 @@ struct NodeProblemGroup {
     }
   }
 
-  static func names(_ all: [Report.NodeProblem]) -> [String] {
-    var seen: Set<String> = []
-    return all.flatMap { one in
-      one.kind == .link ? [one.nodes.joined(separator: " – ")] : one.nodes
-    }.filter { seen.insert($0).inserted }
+  static func names(_ all: [Report.NodeProblem]) -> [InputText] {
+    all.flatMap { $0.kind == .link ? [$0.nodes.joined(separator: " – ")] : $0.nodes }.distinct
   }
 
   /// Splits problems, which must be sorted by start time, wherever more than `maxGapMs` lie between them.

@@ -1,8 +1,10 @@
+import Primitives
+
 /// The time for which one node listed an instance that had been taken offline or removed.
 ///
 /// Sentences and the chart's `!` both come from these periods, so they cannot disagree.
 struct WrongListing {
-  var node: String
+  var node: InputText
   /// In time order; the last has no end if the node still lists the instance.
   var periods: [Report.Interval]
   /// The total length of the periods, up to the end of the logs.

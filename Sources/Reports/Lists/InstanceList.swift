@@ -17,9 +17,9 @@ struct InstanceList {
     var weight: Double?
   }
 
-  var node = ""
+  var node: InputText = ""
   /// The file and line of the request.
-  var source = ""
+  var source: InputText = ""
   /// The namespace is nil if the command is missing, since no response names it.
   var service = Report.Subject()
   var entries: [Address: Entry] = [:]
@@ -40,7 +40,7 @@ struct InstanceList {
   }
 
   /// Reads a response; nil if it is not a list of instances.
-  init?(_ document: JsonValue, request: InstanceRequest?, date: String?) {
+  init?(_ document: JSONValue, request: InstanceRequest?, date: String?) {
     guard [nil, 0, 200].contains(document["code"]?.integer) else { return nil }
     let data = document["data"] ?? document
     let page = data["list"] ?? data["pageItems"] ?? data["instances"]
@@ -88,7 +88,7 @@ struct InstanceList {
 }
 
 extension InstanceList.Entry {
-  fileprivate init(_ item: JsonValue) {
+  fileprivate init(_ item: JSONValue) {
     let isHealthy = (item["healthy"] ?? item["valid"])?.bool ?? true
     state = item["enabled"]?.bool == false ? .offline : isHealthy ? .online : .unhealthy
     cluster = item["clusterName"]?.string
@@ -131,7 +131,8 @@ struct InstanceRequest {
 
   var service: Report.Subject {
     let isVariable = parameters["namespaceId"]?.contains("$") == true
-    var subject = Report.Subject(namespace: isVariable ? nil : self["namespaceId"] ?? "public")
+    var subject = Report.Subject(
+      namespace: isVariable ? nil : InputText(self["namespaceId"] ?? "public"))
     if let name = self["serviceName"] { subject.setService(name, group: self["groupName"]) }
     return subject
   }
@@ -145,8 +146,8 @@ struct InstanceRequest {
 extension Report.Subject {
   /// Sets the service and group from `name` or `group@@name`.
   fileprivate mutating func setService(_ name: String, group given: String?) {
-    let parts = name.split(separator: "@@", maxSplits: 1).map(String.init)
+    let parts = name.split(separator: "@@", maxSplits: 1).map { InputText(String($0)) }
     service = parts.last
-    group = parts.count > 1 ? parts[0] : given ?? group ?? "DEFAULT_GROUP"
+    group = parts.count > 1 ? parts[0] : given.map { InputText($0) } ?? group ?? "DEFAULT_GROUP"
   }
 }

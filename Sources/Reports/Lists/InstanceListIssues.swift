@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Detectors
 
 /// Derives tasks from instance lists that differ, and from pasted writes that no list confirms.
@@ -18,14 +19,14 @@ struct InstanceListIssues {
 
   private func protected(_ lists: [InstanceList]) -> Report.UnresolvedIssue {
     let (service, nodes) = (lists[0].service, lists.map(\.node).distinct)
-    let places = ["subject": Report.Text(service.service ?? "?"), "nodes": Wording.list(nodes)]
     return Report.UnresolvedIssue(
       kind: .protected, isCertain: true, subject: service, nodes: nodes,
-      text: WordingList.protected.filled(places), advice: [WordingList.checkRealHealth.text])
+      text: WordingList.protected(nodes: NameList(nodes), subject: service.service ?? "?").message,
+      advice: [WordingList.checkRealHealth.message])
   }
 
   private func difference(
-    in row: ClusterStatus.Row, _ seen: [String: InstanceListMerger.Observation]
+    in row: ClusterStatus.Row, _ seen: [InputText: InstanceListMerger.Observation]
   ) -> Report.UnresolvedIssue? {
     guard !seen.isEmpty else { return nil }
     let listing = merger.status.nodes.filter { row.nodes[$0]?.state.isListed == true }
@@ -33,25 +34,32 @@ struct InstanceListIssues {
     let times = seen.values.compactMap(\.at).sorted()
     var issue = Report.UnresolvedIssue(
       kind: .listsDiffer, reason: .unknown, subject: row.subject, nodes: listing)
-    var places = ["subject": Self.name(row.subject), "nodes": Wording.list(listing)]
+    let subject = Self.name(row.subject)
     guard !listing.isEmpty, !others.isEmpty else {
       let asked = listing.filter { seen[$0] != nil }
       let byHealth = asked.grouped { row.nodes[$0]?.state }
       let groups = byHealth.count > 1 ? byHealth : asked.grouped { seen[$0]?.weight }
       guard groups.count > 1 else { return nil }
-      places["nodes"] = Wording.list(groups[0])
-      places["others"] = Wording.list(Array(groups.dropFirst().joined()))
-      issue.text = (byHealth.count > 1 ? WordingList.healthDiffers : .weightDiffers).filled(places)
-      issue.advice = [WordingList.findCause.text]
+      let (nodes, rest) = (NameList(groups[0]), NameList(Array(groups.dropFirst().joined())))
+      let text: WordingList =
+        byHealth.count > 1
+        ? .healthDiffers(nodes: nodes, others: rest, subject: subject)
+        : .weightDiffers(nodes: nodes, others: rest, subject: subject)
+      issue.text = text.message
+      issue.advice = [WordingList.findCause.message]
       return issue
     }
-    places["others"] = Wording.list(others)
+    let (nodes, rest) = (NameList(listing), NameList(others))
     let isOffline = others.allSatisfy { row.nodes[$0]?.state == .offline }
     issue.isCertain =
       [listing, others].allSatisfy { $0.contains { seen[$0] != nil } }
       && (times.last ?? 0) - (times.first ?? 0) <= Self.maxSpreadMs
-    issue.text = (isOffline ? WordingList.offlineOnSome : .listedBySome).filled(places)
-    issue.advice = [(issue.isCertain ? WordingList.findCause : .askTogether).text]
+    let text: WordingList =
+      isOffline
+      ? .offlineOnSome(nodes: nodes, others: rest, subject: subject)
+      : .listedBySome(nodes: nodes, others: rest, subject: subject)
+    issue.text = text.message
+    issue.advice = [(issue.isCertain ? WordingList.findCause : .askTogether).message]
     return issue
   }
 
@@ -72,22 +80,28 @@ struct InstanceListIssues {
     guard states.isEmpty || states.contains(where: { $0 != shouldBeListed }) else { return nil }
     let mayReturn = isDelete && write["ephemeral"] != "false"
     let answer = write.isAnswered ? WordingList.answeredOK : .answerMissing
-    let command = reader.command.text(for: subject, addresses: [write.host])
+    let command = reader.command.text(for: subject, addresses: [InputText(write.host)])
+    let name = Self.name(subject)
+    let text: WordingList =
+      mayReturn
+      ? .deleteAccepted(answer: answer, subject: name)
+      : .writeAccepted(answer: answer, subject: name)
     return Report.UnresolvedIssue(
       kind: .unconfirmed, reason: .unknown, subject: subject,
-      text: (mayReturn ? WordingList.deleteAccepted : .writeAccepted)
-        .filled(["subject": Self.name(subject), "answer": answer.text]),
-      advice: [(mayReturn ? WordingList.stopOrDisable : .compareLists).text], command: command)
+      text: text.message,
+      advice: [(mayReturn ? WordingList.stopOrDisable : .compareLists).message], command: command)
   }
 
   private static func subject(of write: InstanceRequest) -> Report.Subject {
     var subject = write.service
-    (subject.ip, subject.port) = (write["ip"], write["port"].flatMap { Int($0) })
+    (subject.ip, subject.port) = (
+      write["ip"].map { InputText($0) }, write["port"].flatMap { Int($0) }
+    )
     return subject
   }
 
-  private static func name(_ subject: Report.Subject) -> Report.Text {
-    guard let address = subject.address else { return WordingList.someInstance.text }
-    return Report.Text(subject.service.map { "\(address) (\($0))" } ?? address)
+  private static func name(_ subject: Report.Subject) -> Message {
+    guard let address = subject.address else { return WordingList.someInstance.message }
+    return subject.service.map { ("\(address) (\($0))" as InputText).message } ?? address.message
   }
 }

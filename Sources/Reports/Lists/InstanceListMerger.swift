@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 
 /// Merges instance lists into the state that the logs show.
@@ -10,13 +11,10 @@ struct InstanceListMerger {
 
   private(set) var status: ClusterStatus
   /// The observations by row index and node, for each row of a service that has a list.
-  private(set) var observations: [Int: [String: Observation]] = [:]
+  private(set) var observations: [Int: [InputText: Observation]] = [:]
   private let report: Report
   /// The time of the last write to an unknown instance, by service; nil stands for an unknown service.
-  private let unidentifiedWrites: [String?: Int64]
-
-  /// How long a healthy node may need to show a change, in ms.
-  private static let propagationMs: Int64 = 3_000
+  private let unidentifiedWrites: [InputText?: Int64]
 
   /// Merges the lists that were taken up to `until` into `logged`, which must have a row for every instance.
   init(_ reader: InstanceListReader, into logged: ClusterStatus, report: Report, until: Int64?) {
@@ -40,7 +38,7 @@ struct InstanceListMerger {
       for index in addRows(for: own, to: rows[own[0].service] ?? []) { merge(own, intoRow: index) }
     }
     for node in status.nodes {
-      let reason = WordingList.noList.filled(["node": Report.Text(node)])
+      let reason = WordingList.noList(node: node).message
       for index in status.instances.indices where status.instances[index].nodes[node] == nil {
         status.instances[index].nodes[node] = .init(state: .unknown, reason: reason)
       }
@@ -66,14 +64,14 @@ struct InstanceListMerger {
     }
     let added = Set(lists.filter { !predatesLogs($0) }.flatMap(\.entries.keys)).subtracting(known)
     for addresses in added.sorted(by: { ($0.ip, $0.port) < ($1.ip, $1.port) }).grouped(by: \.ip) {
-      if addresses.count == 1, let same = portless[addresses[0].ip], same.count == 1 {
+      if addresses.count == 1, let same = portless[InputText(addresses[0].ip)], same.count == 1 {
         status.instances[same[0]].subject.port = addresses[0].port
         continue
       }
       for address in addresses {
         var row = ClusterStatus.Row()
         row.subject = lists[0].service
-        (row.subject.ip, row.subject.port) = (address.ip, address.port)
+        (row.subject.ip, row.subject.port) = (InputText(address.ip), address.port)
         rows.append(status.instances.count)
         status.instances.append(row)
       }
@@ -88,19 +86,20 @@ struct InstanceListMerger {
   private mutating func merge(_ lists: [InstanceList], intoRow index: Int) {
     let logged = status.instances[index]
     let entries = lists.map { list in logged.subject.listedAddress.flatMap { list.entries[$0] } }
-    let cluster = entries.lazy.compactMap { $0?.cluster }.first ?? logged.subject.cluster
+    let cluster =
+      entries.lazy.compactMap { $0?.cluster }.first ?? logged.subject.cluster?.unredacted
     var row = logged
-    var seen: [String: Observation] = [:]
+    var seen: [InputText: Observation] = [:]
     for (list, entry) in zip(lists, entries) where !predatesLogs(list) {
       // Without a port, the row may be any of the instances at its IP, or none of them.
       if row.subject.port == nil,
-        list.entries.keys.contains(where: { $0.ip == row.subject.ip ?? $0.ip })
+        list.entries.keys.contains(where: { $0.ip == row.subject.ip?.unredacted ?? $0.ip })
       {
         continue
       }
       guard let state = entry?.state ?? list.stateIfAbsent(cluster: cluster) else {
         if row.nodes[list.node]?.state.isListed == nil {
-          row.nodes[list.node] = Self.unknown(.partial, list)
+          row.nodes[list.node] = Self.unknown(.partial(node: list.node, source: list.source))
         }
         continue
       }
@@ -143,35 +142,25 @@ struct InstanceListMerger {
       && !row.nodes.values.contains { $0.state.isListed == false }
       && !hasUnidentifiedWrite(list.service, after: changed)
     guard isNewer || logged.state == .unknown && !deniesLastChange else {
-      return Self.unknown(.undated, list)
+      return Self.unknown(.undated(node: list.node, source: list.source))
     }
     // A list that was taken while the change was under way says nothing about the time after it.
-    let settled = changed + Self.propagationMs
+    let settled = changed + SyncDelays.usual
     if logged.isInferred, list.time?.upperBound ?? .max < settled, status.at ?? .min > settled {
-      return Self.unknown(.tooEarly, list)
+      return Self.unknown(.tooEarly(node: list.node, source: list.source))
     }
     // The state may be older, but it is proved only from the time of the list.
     return ClusterStatus.Cell(
       state: state, since: list.time?.upperBound,
-      reason: logged.state == .unknown ? nil : Self.reason(.newerThanLogs, list))
+      reason: logged.state == .unknown
+        ? nil : WordingList.newerThanLogs(node: list.node, source: list.source).message)
   }
 
   private func hasUnidentifiedWrite(_ service: Report.Subject, after time: Int64) -> Bool {
     [service.service, nil].contains { unidentifiedWrites[$0] ?? .min > time }
   }
 
-  private static func unknown(_ words: WordingList, _ list: InstanceList) -> ClusterStatus.Cell {
-    ClusterStatus.Cell(state: .unknown, reason: reason(words, list))
-  }
-
-  private static func reason(_ words: WordingList, _ list: InstanceList) -> Report.Text {
-    words.filled(["node": Report.Text(list.node), "source": Report.Text(list.source)])
-  }
-}
-
-extension Report.Subject {
-  fileprivate var listedAddress: InstanceList.Address? {
-    guard let ip, let port else { return nil }
-    return InstanceList.Address(ip: ip, port: port)
+  private static func unknown(_ reason: WordingList) -> ClusterStatus.Cell {
+    ClusterStatus.Cell(state: .unknown, reason: reason.message)
   }
 }

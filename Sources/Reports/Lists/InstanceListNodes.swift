@@ -5,7 +5,7 @@ import Primitives
 /// Decides which node gave each response of a transcript.
 struct InstanceListNodes {
   let nodes: [Report.Node]
-  let membersWithoutLogs: [String]
+  let membersWithoutLogs: [InputText]
   let paths: [Path]
 
   private static let loop = LineExpression(known: #".*?\bfor (\w+) in ([^;]+);"#)
@@ -52,11 +52,11 @@ struct InstanceListNodes {
   }
 
   private func knownNode(_ name: String) -> String? {
-    if nodes.contains(where: { $0.id == name }) { return name }
+    if nodes.contains(where: { $0.id == InputText(name) }) { return name }
     guard let address = MemberList.urlHost(name) else { return nil }
-    func matches(_ other: String) -> Bool { MemberList.urlHost(other) == address }
-    return membersWithoutLogs.first(where: matches)
-      ?? nodes.first { matches($0.id) || $0.addresses.contains(where: matches) }?.id
+    func matches(_ other: InputText) -> Bool { MemberList.urlHost(other.unredacted) == address }
+    let node = nodes.first { matches($0.id) || $0.addresses.contains(where: matches) }
+    return (membersWithoutLogs.first(where: matches) ?? node?.id)?.unredacted
   }
 
   private static func stem(_ path: Path) -> String {

@@ -1,3 +1,4 @@
+import Primitives
 import Input
 
 /// Reads the lists and the successful writes in transcripts, and describes each response that is of no use.
@@ -5,11 +6,12 @@ struct InstanceListReader {
   private(set) var lists: [InstanceList] = []
   private(set) var writes: [InstanceRequest] = []
   /// The nodes that were asked for a list, including those that gave none.
-  private(set) var nodes: [String] = []
+  private(set) var nodes: [InputText] = []
   /// The list command that fits the logs and the requests read so far.
   private(set) var command: InstanceListCommand
   let naming: InstanceListNodes
-  private var failures: [(node: String, service: Report.Subject, problem: Report.InputProblem)] = []
+  private var failures: [(node: InputText, service: Report.Subject, problem: Report.InputProblem)] =
+    []
 
   /// The maximum number of nodes to compare; each adds a cell to every row.
   private static let maxNodes = 64
@@ -42,7 +44,7 @@ struct InstanceListReader {
     var unnamed: [Report.Subject?: Int] = [:]
     for (exchange, request) in zip(transcript.exchanges, requests) {
       if let request, !request.path.contains("/console/") {
-        command.contextPath = request.contextPath
+        command.contextPath = InputText(request.contextPath)
         command.isV3 = command.isV3 || request.path.contains("/v3/")
         command.needsLogin = command.needsLogin || exchange.command.contains("accessToken".utf8)
       }
@@ -56,11 +58,12 @@ struct InstanceListReader {
         unnamed[request?.service, default: 0] += 1
         let number = isOfOneNode && !fallback.isEmpty ? "" : "#\(unnamed[request?.service] ?? 1)"
         let name = naming.name(ofResponse: index, in: exchange, host: request?.host, owner: owner)
-        let node = name ?? fallback + number
+        let node = InputText(name ?? fallback + number)
         if !nodes.contains(node) {
           guard nodes.count < Self.maxNodes else {
-            let text = WordingList.tooManyNodes.filled(["count": Report.Text("\(Self.maxNodes)")])
-            return failures.append((node, Report.Subject(), Report.InputProblem(file, text)))
+            let text = WordingList.tooManyNodes(count: Self.maxNodes)
+            return failures.append(
+              (node, Report.Subject(), Report.InputProblem(InputText(file), text)))
           }
           nodes.append(node)
         }
@@ -71,11 +74,12 @@ struct InstanceListReader {
   }
 
   private mutating func read(
-    _ response: HTTPTranscript.Response?, to request: InstanceRequest?, node: String, source: String
+    _ response: HTTPTranscript.Response?, to request: InstanceRequest?, node: InputText,
+    source: InputText
   ) {
     // Decoding replaces invalid UTF-8, such as metadata that a console printed in GBK.
     let body = String(decoding: response?.body ?? [], as: UTF8.self)
-    let document = try? JsonValue(reading: body)
+    let document = try? JSONValue(reading: body)
     let status =
       response?.status ?? (document?["status"] ?? document?["code"])?.integer.map(Int.init)
     if let document, response?.status ?? 200 == 200,
@@ -86,24 +90,23 @@ struct InstanceListReader {
     }
     let reason: WordingList
     switch status {
-    case 401, 403: (reason, command.needsLogin) = (.refused, true)
-    case 410, 501: (reason, command.isV3) = (.apiRemoved, true)
-    case _ where (document?["data"] ?? document)?["ip"] != nil: reason = .singleInstance
-    case _ where document == nil && body.hasPrefix("{"): reason = .truncated
-    case _ where body.isEmpty || body.hasPrefix("curl:"): reason = .noResponse
-    default: reason = .notAList
+    case 401, 403: (reason, command.needsLogin) = (.refused(node: node), true)
+    case 410, 501: (reason, command.isV3) = (.apiRemoved(node: node), true)
+    case _ where (document?["data"] ?? document)?["ip"] != nil: reason = .singleInstance(node: node)
+    case _ where document == nil && body.hasPrefix("{"): reason = .truncated(node: node)
+    case _ where body.isEmpty || body.hasPrefix("curl:"): reason = .noResponse(node: node)
+    default: reason = .notAList(node: node)
     }
     let service = request?.service ?? Report.Subject()
     fail(reason, node: node, host: request?.host, service: service, source: source)
   }
 
   private mutating func fail(
-    _ reason: WordingList, node: String, host: String?, service: Report.Subject, source: String
+    _ reason: WordingList, node: InputText, host: String?, service: Report.Subject,
+    source: InputText
   ) {
-    let text = WordingList.askAgain.filled([
-      "reason": reason.filled(["node": Report.Text(node)]),
-      "command": Report.Text(command.text(for: service, addresses: host.map { [$0] } ?? [])),
-    ])
+    let request = command.text(for: service, addresses: host.map { [InputText($0)] } ?? [])
+    let text = WordingList.askAgain(command: request, reason: reason)
     failures.append((node, service, Report.InputProblem(source, text)))
   }
 
@@ -125,14 +128,12 @@ struct InstanceListReader {
         if list.entries.isEmpty, list.service.namespace != "public" { list.isPartial = true }
       }
       if list.service.service == nil || list.service.namespace == nil {
-        fail(.noService, node: list.node, host: nil, service: list.service, source: list.source)
+        fail(
+          .noService(node: list.node), node: list.node, host: nil, service: list.service,
+          source: list.source)
       } else {
         lists.append(list)
       }
     }
   }
-}
-
-extension WordingList {
-  func filled(_ places: [String: Report.Text]) -> Report.Text { Wording.fill(text, places) }
 }

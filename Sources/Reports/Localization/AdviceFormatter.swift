@@ -1,24 +1,34 @@
 import Analysis
+import Primitives
 
-/// Fills the placeholders of advice.
+/// Makes the arguments of advice safe.
 ///
 /// People and assistants run the commands in advice, and anybody who can send a request can get text into a log. So a value that a shell
 /// or a database would interpret is replaced by a name in capitals. Titles and cited lines still show it.
-package enum AdviceFormatter {
-  /// Fills an advice template, replacing unsafe values with upper-case placeholders.
-  /// - Parameters:
-  ///   - template: the advice.
-  ///   - descriptions: names and lists that a report composes for sentences, such as `10.0.0.1:80 (orders)`.
-  ///   - fields: text that a pattern captured. It may become an argument of a command, so it must be one word.
-  /// - Returns: The advice in both languages.
-  package static func fill(
-    _ template: Report.Text, _ descriptions: [String: Report.Text], fields: [String: String] = [:]
-  ) -> Report.Text {
-    Wording.fill(template) { name in
-      if let value = fields[name] { return Report.Text(field(name, value)) }
-      guard let text = descriptions[name] else { return nil }
-      let isSafe = isDescription(text.en) && (text.zh == text.en || isDescription(text.zh))
-      return isSafe ? text : Report.Text(placeholder(name))
+enum AdviceFormatter {
+  /// The advice without unsafe arguments.
+  ///
+  /// `fields` are the arguments that a pattern captured. Those may become part of a command, so each must be one word. The others are
+  /// names and lists that a report composes for sentences, such as `10.0.0.1:80 (orders)`.
+  static func safe(_ advice: some MessageArgument, fields: [String: String] = [:]) -> Message {
+    guard case .template(let template, var arguments) = advice.message.content else {
+      return advice.message
+    }
+    for (index, argument) in arguments.enumerated() {
+      if let value = fields[argument.name] {
+        arguments[index].value = field(argument.name, value).message
+      } else if !isSafe(argument.value) {
+        arguments[index].value = placeholder(argument.name).message
+      }
+    }
+    return Message(content: .template(template, arguments))
+  }
+
+  private static func isSafe(_ value: Message) -> Bool {
+    switch value.content {
+    case .duration: true
+    case .input(let text): isDescription(text.unredacted)
+    default: Language.allCases.allSatisfy { isDescription(value.text(in: $0).unredacted) }
     }
   }
 

@@ -1,43 +1,61 @@
-package import Primitives
+import Primitives
 
-/// Looks up and fills message templates in one language.
-struct Localizer: Sendable, Equatable {
+/// Turns messages and input text into redacted text in one language.
+struct Localizer {
   let language: Language
+  let redactor: Redactor
 
-  /// The message as plain text, with its placeholders unfilled.
-  func text(_ entry: some LocalizedMessage) -> String { language.pick(entry.text) }
-
-  /// The message with its placeholders filled.
-  func callAsFunction(_ entry: some LocalizedMessage, _ places: [String: RichText] = [:])
-    -> RichText
-  {
-    callAsFunction(entry.text, places)
+  init(_ redactor: Redactor) {
+    language = redactor.options.language
+    self.redactor = redactor
   }
 
-  /// Fills the placeholders of a trusted bilingual template.
-  func callAsFunction(_ text: Report.Text, _ places: [String: RichText]) -> RichText {
-    var phrase = RichText()
-    MessageTemplate.scan(
-      language.pick(text), in: language, value: { places[$0] }, spelled: \.plainText,
-      onWords: { phrase += Localizer.phrase(String($0)) }, onValue: { phrase += $0 })
-    return phrase
+  /// The plain text, redacted as a whole; the other language stands in if this one has none.
+  func text(_ value: some MessageArgument) -> String {
+    let text = value.message.text(in: language)
+    return redactor(text.isEmpty ? value.message.text(in: language == .en ? .zh : .en) : text)
   }
 
-  /// A formatted duration that stands alone, as in a table, with the units of the language.
-  func duration(_ text: String) -> RichText {
-    RichText(own: language == .zh ? Wording.chineseDuration(text) ?? text : text)
+  /// A name or command that is shown verbatim as code.
+  func code(_ input: InputText) -> RichText { .code(redactor(input)) }
+
+  /// The text with the formatting of its template and arguments.
+  func callAsFunction(_ value: some MessageArgument) -> RichText {
+    let message = value.message
+    switch message.content {
+    case .rich(let text): return text
+    case .number(let number): return "\(number)"
+    case .duration(let duration): return RichText(own: duration.text(in: language))
+    case .counted(let phrase, _): return self(phrase)
+    case .input, .names, .worded, .joined: return RichText(text(message))
+    case .template(let template, let arguments):
+      var phrase = RichText()
+      MessageTemplate.scan(template, arguments, in: language) { words, value in
+        phrase += Localizer.phrase(words)
+        if let value { phrase += self(value) }
+      }
+      return phrase
+    }
   }
 
-  /// The filled message in both languages, as plain text.
-  static func both(_ entry: some LocalizedMessage, _ places: [String: RichText]) -> Report.Text {
-    let (en, zh) = (
-      Localizer(language: .en)(entry, places), Localizer(language: .zh)(entry, places)
-    )
-    return Report.Text(en: en.plainText, zh: zh.plainText)
+  /// The plain text for the middle of a sentence.
+  func clause(_ message: Message) -> RichText { clause(text(message), of: message) }
+
+  /// Each sentence of the message as plain text for the middle of another, without its full stop.
+  func clauses(of message: Message) -> [RichText] {
+    Sentences.split(text(message)).map { clause(Sentences.withoutStop($0), of: message) }
+  }
+
+  /// Lowers the first letter of a redacted part of the message, unless it begins a name.
+  func clause(_ text: String, of message: Message) -> RichText {
+    // Names are not translated, so the Chinese text has them too.
+    let names = redactor(message.text(in: .zh)).split { !$0.isASCII || !$0.isLetter }
+    let keepsCase = language == .zh || names.contains(text.prefix(while: \.isLetter))
+    return RichText(keepsCase ? text : text.prefix(1).lowercased() + text.dropFirst())
   }
 
   /// Converts trusted text to rich text, with the parts between backticks as code.
-  private static func phrase(_ words: String) -> RichText {
+  private static func phrase(_ words: Substring) -> RichText {
     let parts = words.split(separator: "`", omittingEmptySubsequences: false)
     return parts.enumerated().reduce(into: RichText()) { phrase, part in
       let text = String(part.element)
@@ -59,12 +77,4 @@ struct Localizer: Sendable, Equatable {
   var stop: RichText { language == .zh ? "。" : "." }
   /// The separator between sentences.
   var gap: RichText { language == .zh ? "" : " " }
-}
-
-extension Language {
-  /// The text in this language, falling back to the other language if it is empty.
-  package func pick(_ text: Report.Text) -> String {
-    let (own, other) = self == .en ? (text.en, text.zh) : (text.zh, text.en)
-    return own.isEmpty ? other : own
-  }
 }

@@ -71,7 +71,7 @@ extension Report.Finding {
   var isFromAnswers: Bool { matches(.listsDiffer) }
 
   /// The start of the last period in which a service had no instance.
-  var lastEmptiedAt: Int64? { interval.to.map { $0 - (measured["emptyMs"] ?? 0) } }
+  var lastEmptiedAt: Int64? { interval.to.map { $0 - (measured[.emptyMs] ?? 0) } }
 }
 
 extension Report.FailedCalls {

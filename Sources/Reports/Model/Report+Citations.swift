@@ -4,14 +4,13 @@ package import Primitives
 extension Report {
   /// The records that a report cites, in the order of their ids.
   ///
-  /// A document shows a few hundred of up to a hundred thousand records, so their text is loaded on demand. The text is
-  /// raw: pass it through `Redacted` before showing it.
+  /// A document shows a few hundred of up to a hundred thousand records, so their text is loaded on demand.
   package struct Citations: Sendable, ExpressibleByArrayLiteral {
     typealias CitationRow = (ref: RecordRef, node: NodeID, at: Instant?)
 
     /// References to the records whose text is still on disk, numbered from "e1".
     private var rows: [CitationRow] = []
-    private var nodeNames: [String] = []
+    private var nodeNames: [InputText] = []
     private var texts: (any EvidenceLoader)?
     /// Records that were added with their text; they are indexed after `rows`.
     private var loadedRecords: [Evidence] = []
@@ -19,7 +18,7 @@ extension Report {
 
     package init(_ records: [Evidence]) { for record in records { append(record) } }
     package init(arrayLiteral records: Evidence...) { self.init(records) }
-    init(_ rows: [CitationRow], nodeNames: [String], _ texts: some EvidenceLoader) {
+    init(_ rows: [CitationRow], nodeNames: [InputText], _ texts: some EvidenceLoader) {
       (self.rows, self.nodeNames, self.texts) = (rows, nodeNames, texts)
     }
 
@@ -51,7 +50,7 @@ extension Report {
       let (ref, node) = (rows[place].ref, Int(rows[place].node.rawValue))
       return Evidence(
         id: Evidence.id(place + 1), node: node < nodeNames.count ? nodeNames[node] : "",
-        file: texts?.file(ref) ?? "", line: Int(ref.line), offset: ref.offset,
+        file: InputText(texts?.file(ref) ?? ""), line: Int(ref.line), offset: ref.offset,
         length: Int64(ref.length), at: rows[place].at?.milliseconds)
     }
 
@@ -77,8 +76,10 @@ extension Report {
         for (place, text) in zip(part, texts.texts(part.map { refs[$0] })) {
           guard let text else { continue }
           records[place].sha256 = SHA256.hexadecimal(text.span)
-          records[place].text = RecordExcerpt.text(text.span).text
-          records[place].written = Evidence.timestamp(records[place].text)
+          let excerpt = RecordExcerpt.text(text.span).text
+          (records[place].text, records[place].written) = (
+            InputText(excerpt), Evidence.timestamp(excerpt)
+          )
         }
       }
       return records

@@ -1,25 +1,26 @@
 import Detectors
+package import Primitives
 
 extension Report {
   /// An application that holds instance lists or made failed calls.
   package struct Consumer: Sendable, Equatable {
-    package var name: String
+    package var name: InputText
     /// The application's IP, if its logs show it.
-    package var host: String?
+    package var host: InputText?
     /// The node from which it last got its lists.
-    package var node: String?
+    package var node: InputText?
     package var serviceCount = 0
     /// The periods in which it had no connection to Nacos, in time order.
     package var disconnections: [Interval] = []
     /// The times of failed calls whose instance is unknown, by service name.
-    package var callsWithoutInstance: [String: [Int64]] = [:]
+    package var callsWithoutInstance: [InputText: [Int64]] = [:]
   }
 
   /// The names of the consumers that the report is narrowed to.
-  var askedConsumers: Set<String> { Set(askedName.map(consumers(named:))?.map(\.name) ?? []) }
+  var askedConsumers: Set<InputText> { Set(askedName.map(consumers(named:))?.map(\.name) ?? []) }
 
   /// The consumers that have this name or IP.
-  func consumers(named word: String) -> [Consumer] {
+  func consumers(named word: InputText) -> [Consumer] {
     consumers.filter { $0.name == word || $0.host == word }
   }
 
@@ -33,7 +34,7 @@ extension Report {
       grouping: findings.compactMap(\.calls).filter { $0.has(.consumerDisconnected) },
       by: \.consumer)
     // The described disconnections, by consumer name and by IP.
-    var periods: [String: [Report.Interval]] = [:]
+    var periods: [InputText: [Report.Interval]] = [:]
     for consumer in consumers {
       let described = consumer.disconnections.filter { period in
         calls[consumer.name, default: []].contains {
@@ -71,11 +72,11 @@ extension Report {
 extension Report.Timeline {
   /// When one consumer listed the instance as usable, and when its calls to it failed.
   package struct ConsumerHistory: Sendable, Equatable {
-    package var name: String
+    package var name: InputText
     /// Contiguous periods in time order.
     package var periods: [VisibilityPeriod]
     /// The node that the consumer used at the end of each period in which it listed the instance, by start of the period.
-    package var nodeByPeriodStart: [Int64?: String] = [:]
+    package var nodeByPeriodStart: [Int64?: InputText] = [:]
     /// The times of failed calls in order: about one per second, and fewer in a long outage.
     package var failedCalls: [Int64] = []
     /// That of the slowest node.
@@ -87,7 +88,7 @@ extension Report.Timeline {
     var from: Int64
     /// When the consumer dropped the instance, or the instance came back; nil if neither happened.
     var to: Int64?
-    var node: String?
+    var node: InputText?
   }
 
   /// The maximum number of consumers per instance that the JSON report lists and cites.
@@ -138,21 +139,5 @@ extension Report.Timeline.ConsumerHistory {
   /// The periods that begin when the consumer dropped the instance.
   var drops: [Report.Timeline.VisibilityPeriod] {
     zip(periods, periods.dropFirst()).filter { $0.state == .shown && $1.state != .unknown }.map(\.1)
-  }
-}
-
-extension Report.Consumer: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    mapTexts(change, of: \.name, \.host, \.node)
-    callsWithoutInstance = Dictionary(callsWithoutInstance.map { (change($0), $1) }) {
-      ($0 + $1).sorted()
-    }
-  }
-}
-
-extension Report.Timeline.ConsumerHistory: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    name.mapTexts(change)
-    nodeByPeriodStart = nodeByPeriodStart.mapValues(change)
   }
 }

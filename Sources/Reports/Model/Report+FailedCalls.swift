@@ -1,4 +1,5 @@
 package import Detectors
+package import Primitives
 
 extension Report {
   /// The failed calls of one consumer to one instance during one outage.
@@ -11,10 +12,10 @@ extension Report {
       package var milliseconds: Int64
     }
 
-    package var consumer = ""
-    package var service: String?
+    package var consumer: InputText = ""
+    package var service: InputText?
     /// The `ip:port` that was called; nil if the logs do not show it.
-    package var instance: String?
+    package var instance: InputText?
     /// True if the errors name only the service, and the address follows from the consumer's list.
     package var isInferred = false
     package var count = 0
@@ -29,7 +30,7 @@ extension Report {
     /// When the first node dropped the instance.
     package var nodesDroppedAt: Int64?
     /// The node from which the consumer got its list.
-    package var node: String?
+    package var node: InputText?
     package var nodeDroppedAt: Int64?
     /// When the consumer's Nacos client stopped listing the instance as healthy.
     package var droppedAt: Int64?
@@ -43,15 +44,6 @@ extension Report {
   /// - Complexity: O(findings), plus sorting the result
   package var failedCalls: [Finding] {
     findings.filter { $0.calls != nil }.sorted(on: { ($0.calls?.first ?? 0, $0.id) }, by: <)
-  }
-}
-
-extension Report.FailedCalls: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    consumer.mapTexts(change)
-    service.mapTexts(change)
-    instance.mapTexts(change)
-    node.mapTexts(change)
   }
 }
 

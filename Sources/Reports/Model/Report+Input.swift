@@ -5,10 +5,10 @@ extension Report {
   /// A command-line option, such as `--since`, that excludes something from the report.
   ///
   /// Filters are shown because they limit the meaning of an all-clear.
-  package typealias Filter = (option: String, value: String)
+  package typealias Filter = (option: String, value: InputText)
 
   /// A log source: the node name given for it, if any, and its full path (`-` for standard input).
-  package typealias Source = (node: String?, location: String)
+  package typealias Source = (node: InputText?, location: InputText)
 
   /// The actual time range of logs that have no line in the requested range.
   ///
@@ -17,7 +17,7 @@ extension Report {
   package typealias LogTimeRange = (from: Int64, to: Int64, zoneMinutes: Int?, offset: Int64)
 
   /// A node whose logs could not be read, with the reason and remedy; the report covers only the other nodes.
-  package typealias UnreadNode = (node: String, reason: Text)
+  package typealias UnreadNode = (node: InputText, reason: Message)
 
   /// Input byte counts by outcome; `bytes` is the sum of the other byte counts.
   package struct ByteTotals: Sendable, Equatable {
@@ -43,9 +43,9 @@ extension Report {
   /// A file that was found but not read as a log.
   package struct SkippedInput: Sendable, Equatable {
     /// The node that the file belongs to, if any.
-    package var node: String?
+    package var node: InputText?
     /// The file's path, in the same form as `Evidence.file`.
-    package var file = ""
+    package var file: InputText = ""
     package var reason = SkipReason.noLog
     /// The uncompressed size if it was measured, otherwise the size on disk.
     package var bytes: Int64 = 0
@@ -54,9 +54,9 @@ extension Report {
     /// The number of lines with an error level; 0 if they were not counted.
     package var errorLines: Int64 = 0
     /// The first non-blank line with its variable parts replaced by placeholders, or nil if not informative.
-    package var shape: String?
+    package var shape: InputText?
     /// For a duplicate: the file that is read in its place.
-    package var original: String?
+    package var original: InputText?
     package init() {}
   }
 
@@ -86,8 +86,8 @@ extension Report {
 
   /// A summary of one file's records that were read too late to be sorted into the merged timeline.
   package struct LateRecordSummary: Sendable, Equatable {
-    package var node = ""
-    package var file = ""
+    package var node: InputText = ""
+    package var file: InputText = ""
     package var count = 0
     /// Corrected times of the first and last late record.
     package var interval = Interval()
@@ -118,7 +118,8 @@ package struct UnmatchedLines {
       examples[rows.count] = (shape.example, nodes[shape.example.source] ?? .none)
       rows.append(
         Report.UnmatchedLineGroup(
-          log: shape.kind.name, shape: shape.text, count: shape.count, isExact: shape.isExact))
+          log: shape.kind.name, shape: InputText(shape.text), count: shape.count,
+          isExact: shape.isExact))
     }
     let others = all.total - rows.reduce(0) { $0 + $1.count }
     if others > 0 {
@@ -141,22 +142,17 @@ extension Report {
     package var areComparable = false
   }
 
-  /// True if the input has HTTP responses and no log records.
-  package var hasOnlyResponses: Bool { responses.files > 0 && hasNoRecords }
-
   /// A summary of the answers of the members.
   package struct RegistrySummary: Sendable {
     /// The node name of each member, with the time since which it has not answered.
-    var members: [(node: String, silentSince: Int64?)] = []
+    var members: [(node: InputText, silentSince: Int64?)] = []
     var instanceCount = 0
     /// Sentences about what was left out of the read.
-    var notes: [Text] = []
+    var notes: [Message] = []
 
-    var silentNodes: [String] { members.filter { $0.silentSince != nil }.map(\.node) }
+    var silentNodes: [InputText] { members.filter { $0.silentSince != nil }.map(\.node) }
   }
 
-  /// True if the members were asked and no log record was read.
-  var hasOnlyAnswers: Bool { registry != nil && hasNoRecords }
 }
 
 extension Report.Node {

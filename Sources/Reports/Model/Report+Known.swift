@@ -1,5 +1,5 @@
 import Analysis
-import Primitives
+package import Primitives
 
 extension Report {
   /// An acknowledged problem from the `--known` file.
@@ -9,10 +9,10 @@ extension Report {
     /// The rule id or kind of node problem to match.
     package var rule: String
     /// The IP, ip:port, service or node to match; nil matches every finding of the rule.
-    package var about: String?
+    package var about: InputText?
     /// The last day on which the entry applies, such as `2026-12-31`, in the nodes' time zone; nil if it never expires.
     package var until: String?
-    package var because: String
+    package var because: InputText
     /// The 1-based line at which the entry begins in its file.
     package var line: Int
     /// True if the entry expired before the logs end; it then matches nothing.
@@ -21,7 +21,7 @@ extension Report {
     package var matches: [String] = []
 
     package init(
-      rule: String, about: String? = nil, until: String? = nil, because: String, line: Int = 0
+      rule: String, about: InputText? = nil, until: String? = nil, because: InputText, line: Int = 0
     ) {
       self.rule = rule
       self.about = about
@@ -40,7 +40,7 @@ extension Report {
     guard !entries.isEmpty else { return }
     let today = lastDay
     for place in known.indices { known[place].isExpired = known[place].until ?? today < today }
-    func place(_ rule: String, _ names: @autoclosure () -> [String]) -> Int? {
+    func place(_ rule: String, _ names: @autoclosure () -> [InputText]) -> Int? {
       known.firstIndex { entry in
         entry.rule == rule && !entry.isExpired && (entry.about.map(names().contains) ?? true)
       }
@@ -68,7 +68,7 @@ extension Report {
   }
 
   /// The user's reason for each acknowledged finding and node problem, by id.
-  package var knownReasons: [String: String] {
+  package var knownReasons: [String: InputText] {
     Dictionary(firstOf: known.flatMap { entry in entry.matches.map { ($0, entry.because) } })
   }
 
@@ -108,7 +108,7 @@ extension Report {
 
 extension Report.Finding {
   /// All node and subject names by which a user can select this finding.
-  var names: [String] {
+  var names: [InputText] {
     let named = [nodes.operated, nodes.executed, nodes.owner, nodes.from, nodes.to]
     return nodes.affected + named.compactMap(\.self) + subject.names
   }
@@ -116,8 +116,8 @@ extension Report.Finding {
 
 extension Report.Subject {
   /// The names by which a user can select this subject: service, IP, ip:port or client.
-  var names: [String] {
-    let whole = service.flatMap { name in group.map { "\($0)@@\(name)" } }
+  var names: [InputText] {
+    let whole: InputText? = service.flatMap { name in group.map { "\($0)@@\(name)" } }
     return [ip, service, client, address, whole].compactMap(\.self)
   }
 }

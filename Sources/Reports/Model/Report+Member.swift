@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 extension Report {
   /// A row of the member table.
@@ -13,12 +14,12 @@ extension Report {
       case noLeader = "no-leader"
     }
 
-    var node: String
+    var node: InputText
     /// Nil if the logs do not show it.
-    var address: String?
-    var version: String?
+    var address: InputText?
+    var version: InputText?
     /// The node's state in each other member's list; nil where that list lacks it.
-    var seenAs: [(observer: String, state: MemberView.State?)] = []
+    var seenAs: [(observer: InputText, state: MemberView.State?)] = []
     var role: Role?
     var term: Int64?
     /// The instances that it lists, and the clients that it is responsible for; only answers show these.
@@ -43,7 +44,7 @@ extension Report {
   }
 
   /// True if only answers were read, and they show no fault of the members of a cluster.
-  var leavesRaftUnproved: Bool { hasNoRecords && members.count > 1 && memberProblems.isEmpty }
+  var leavesRaftUnproved: Bool { !input.hasRecords && members.count > 1 && memberProblems.isEmpty }
 
   /// The warnings about what can break later, the worst first.
   var risks: [Finding] {
@@ -53,16 +54,19 @@ extension Report {
 
 extension Report.Member {
   /// A row for each node that has a view or is in one; `name` gives the node name of an address.
-  static func all(in members: ClusterMembers, name: (String) -> String) -> [Self] {
+  static func all(in members: ClusterMembers, name: (String) -> InputText) -> [Self] {
     let (group, listed) = (members.mainGroup, members.listed)
     let leader = members.leadersView(of: group)
     return listed.union(members.views.map(\.address)).map { address in
       let view = members.views.first { $0.address == address }
       let own = view?.groups?[group]
-      var row = Self(node: name(address), version: view?.version, term: own?.term)
+      var row = Self(
+        node: name(address), version: view?.version.map { InputText($0) }, term: own?.term)
       // A node whose address is unknown goes by its name, which no list has.
-      if listed.contains(address) || row.node != address || MemberList.urlHost(address) == address {
-        row.address = address
+      if listed.contains(address) || row.node != InputText(address)
+        || MemberList.urlHost(address) == address
+      {
+        row.address = InputText(address)
         row.seenAs = members.states(of: address).map { (name($0.observer), $0.state) }
       }
       if own?.error != nil {
@@ -77,13 +81,6 @@ extension Report.Member {
         row.role = .noLeader
       }
       return row
-    }.sorted(on: { ($0.node.utf8.count, $0.node) }, by: <)
-  }
-}
-
-extension Report.Member: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    mapTexts(change, of: \.node, \.address, \.version)
-    seenAs.mapTexts(change, of: \.observer)
+    }.sorted(on: { ($0.node.byteCount, $0.node) }, by: <)
   }
 }

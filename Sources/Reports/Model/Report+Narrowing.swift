@@ -1,9 +1,10 @@
 import Detectors
+package import Primitives
 
 // Narrows a report to one instance, service, client, node or application.
 extension Report {
   /// True if the report has an ip, ip:port, service, client, node or application of that name.
-  package func mentions(_ word: String) -> Bool {
+  package func mentions(_ word: InputText) -> Bool {
     nodes.contains { $0.id == word } || findings.contains { $0.names.contains(word) }
       || applications.contains(word) || !consumers(named: word).isEmpty
       || !subjects(named: word).isEmpty
@@ -21,10 +22,10 @@ extension Report {
   /// The subjects that `word` names.
   ///
   /// Servers do not log the port of a gRPC client, so an ip:port also names its bare ip.
-  func subjects(named word: String) -> Set<Subject> {
+  func subjects(named word: InputText) -> Set<Subject> {
     let all = allSubjects
     let exact = all.filter { $0.names.contains(word) }
-    guard let port = word.split(separator: ":").last.flatMap({ Int($0) }) else { return exact }
+    guard let port = word.port else { return exact }
     let services = Set(exact.map(\.serviceOnly))
     return exact.union(
       all.filter { subject in
@@ -36,7 +37,7 @@ extension Report {
   }
 
   /// The instances that these consumers listed for too long.
-  private func subjects(keptBy consumers: Set<String>) -> Set<Subject> {
+  private func subjects(keptBy consumers: Set<InputText>) -> Set<Subject> {
     let kept = timelines.filter { timeline in
       timeline.consumers.contains {
         consumers.contains($0.name)
@@ -50,7 +51,7 @@ extension Report {
 
   /// The part of the report about `word`, with the node problems and unidentified console actions that may affect it.
   /// - Complexity: O(findings + operations)
-  package func about(_ word: String) -> Report {
+  package func about(_ word: InputText) -> Report {
     let isNode = nodes.contains { $0.id == word }
     let asked = Set(consumers(named: word).map(\.name))
     let ownSubjects = subjects(named: word)

@@ -1,3 +1,5 @@
+import Primitives
+
 extension Report.Subject {
   /// The subject without its client id if the IP address is known.
   var short: Report.Subject {
@@ -28,18 +30,23 @@ extension Report.Subject {
   }
 
   /// True if `text` is the subject's ip or ip:port; one whose port is not logged may have any.
-  func mayHave(address text: String) -> Bool {
+  func mayHave(address text: InputText) -> Bool {
     var completed = self
-    completed.port = port ?? text.split(separator: ":").last.flatMap { Int($0) }
+    completed.port = port ?? text.port
     return ip == text || completed.address == text
   }
 
   /// The key that sorts by service and address; comparing lengths first puts 10.0.0.9 before 10.0.0.10.
-  var order: (String, String, String, Int, String, Int) {
+  var order: (InputText, InputText, InputText, Int, InputText, Int) {
     let ip = self.ip ?? ""
     return (
-      service ?? "", group ?? "", namespace ?? "", ip.utf8.count, ip,
+      service ?? "", group ?? "", namespace ?? "", ip.byteCount, ip,
       port ?? 0
     )
   }
+}
+
+extension InputText {
+  /// The number after the last colon.
+  var port: Int? { unredacted.split(separator: ":").last.flatMap { Int($0) } }
 }

@@ -1,6 +1,6 @@
 package import Analysis
 package import Detectors
-import Primitives
+package import Primitives
 
 extension Report {
   /// A problem of nodes or network links, with the findings that it caused.
@@ -9,16 +9,16 @@ extension Report {
     /// Nil in a stored report whose kind this release does not know.
     package var kind: Analysis.NodeProblem.Kind?
     /// The node that was paused, down or common to all broken links; otherwise both ends of the link.
-    package var nodes: [String] = []
+    package var nodes: [InputText] = []
     package var interval = Interval()
     /// True if the problem ended before the logs do.
     package var isOver = false
     package var verdict = Verdict.possible
-    package var title = Text()
-    package var text = Text()
-    package var advice: [Text] = []
-    /// The title and advice to use when `{count}` nodes had the same problem; not part of the JSON report.
-    package var groupTexts = (title: Text(), advice: Text())
+    package var title = Message()
+    package var text = Message()
+    package var advice: [Message] = []
+    /// The choice of texts, and the port that they name; not part of the JSON report.
+    var wording: (texts: WordingNodeProblem, port: Int)?
     /// True if the node was shut down cleanly and started again; not part of the JSON report.
     package var isRestart = false
     /// True for a closed port without any sign of recovery; not part of the JSON report.
@@ -33,11 +33,19 @@ extension Report {
     /// The causes that nothing excludes, if there are several.
     package var candidates: [NodeCause] = []
     /// A shell command that repairs the problem; the JSON report has it under `tasks`.
-    package var command: String?
+    package var command: InputText?
     /// True if answers of the members show the problem, and no log does; not part of the JSON report.
     package var isFromAnswers = false
     /// The severity without any consequence; not part of the JSON report.
     package var minSeverity = Severity.notice
+
+    /// The title and advice for `count` nodes that had this problem; empty if it has none.
+    func texts(forNodes count: Int) -> ProblemTexts {
+      wording.map { $0.texts.textsForMany(count: count, port: $0.port) } ?? ProblemTexts()
+    }
+
+    /// A key that is equal for problems that one title can describe, and empty if there is no such title.
+    var sharedTitle: Message { texts(forNodes: 0).title }
 
     /// True if the finding is the fatal error that keeps the node down, or explains its misconfiguration.
     package func isExplained(by finding: Finding) -> Bool {
@@ -52,7 +60,7 @@ extension Report {
 
   /// An instance that some nodes do not have.
   package struct MissingInstance: Sendable {
-    package var nodes: [String] = []
+    package var nodes: [InputText] = []
     package var subject = Subject()
   }
 
@@ -64,17 +72,17 @@ extension Report {
     package var isCertain = false
     package var subject = Subject()
     /// The nodes that still list the instance, or that have no instance of the service.
-    package var nodes: [String] = []
+    package var nodes: [InputText] = []
     /// The time at which the issue began, in ms since the epoch.
     package var since: Int64?
     /// Id of the unresolved operation, if any.
     package var operation: String?
     /// Id of the node problem that must be fixed first.
     package var cause: String?
-    package var text = Text()
-    package var advice: [Text] = []
+    package var text = Message()
+    package var advice: [Message] = []
     /// A shell command that fixes the issue, or nil if no single request does.
-    package var command: String?
+    package var command: InputText?
     package var evidence: [String] = []
 
     /// True for a failed console action whose instance no log line names.
@@ -129,7 +137,7 @@ extension Report.UnresolvedIssue {
 extension Report.Finding {
   /// Nil for a rule of a later release, and for a node problem or issue as a finding.
   var knownRule: Rule? { Rule(rawValue: rule) }
-  private var descriptor: RuleDescriptor? { knownRule?.card }
+  private var descriptor: RuleDescriptor? { knownRule?.descriptor }
 
   /// A grouping key shared by findings that differ only in their instance or node.
   var kind: String { "\(rule) \(variant) \(reason)" }
@@ -177,17 +185,19 @@ extension Report.Finding {
   /// True if the finding reports consumers that ignored an empty list.
   package var isIgnoredList: Bool { matches(.emptyListIgnored) }
 
+  /// True if a line states the finding outright, so that it needs no history of the cluster.
+  package var isStatedByLog: Bool { isLoggedError || isIgnoredList }
   /// True if the finding reports a service that lost all its instances.
   var isEmptyService: Bool { matches(.serviceEmpty) }
 
   /// True if the finding covers several periods in which a service had no instance.
-  var wasEmptyAgain: Bool { isEmptyService && measured["count"] ?? 1 > 1 }
+  var wasEmptyAgain: Bool { isEmptyService && measured[.count] ?? 1 > 1 }
 
   /// True if the finding reports a service that still has no instance when the logs end.
   var isStillEmpty: Bool { isEmptyService && isOngoing }
 
   /// True for an error with a known reason that was logged many times or keeps recurring.
-  var isFrequent: Bool { !reason.isEmpty && measured["count"] ?? 0 >= (isOngoing ? 3 : 10) }
+  var isFrequent: Bool { !reason.isEmpty && measured[.count] ?? 0 >= (isOngoing ? 3 : 10) }
 
   /// True for an error that is neither suppressed nor resolved, but has too few lines to count as a fault.
   package var isUnsettledError: Bool { disposition == .toCheck && severity == .notice }
@@ -217,7 +227,7 @@ extension Report {
     /// The part of the report that a task is derived from.
     package enum TaskSource: Sendable {
       case open(UnresolvedIssue)
-      case disturbance(NodeProblem)
+      case nodeProblem(NodeProblem)
       case finding(Finding)
     }
 
@@ -225,24 +235,29 @@ extension Report {
     package var isCertain: Bool
     package var source: TaskSource
 
-    /// A grouping key shared by tasks that differ only in their instance or node.
-    package var group: String {
+    /// A key shared by tasks that differ only in their instance or node.
+    enum Group: Hashable {
+      case operation(String?)
+      case issue(Detectors.UnresolvedIssue.Reason, nodes: [InputText], advice: [Message])
+      case nodeProblem
+      case finding(kind: String)
+    }
+
+    var group: Group {
       switch source {
-      case .open(let one):
-        one.isUnnamed
-          ? one.operation ?? ""
-          : ([one.reason.rawValue] + one.nodes + one.advice.map(\.en)).joined(separator: "\n")
-      case .disturbance: "disturbance"
-      case .finding(let one): one.kind
+      case .open(let one) where one.isUnnamed: .operation(one.operation)
+      case .open(let one): .issue(one.reason, nodes: one.nodes, advice: one.advice)
+      case .nodeProblem: .nodeProblem
+      case .finding(let one): .finding(kind: one.kind)
       }
     }
 
     /// A shell command that fixes the problem, or nil if no single request does.
-    package var command: String? {
+    package var command: InputText? {
       switch source {
       case .open(let one): one.command
       case .finding(let one): one.command
-      case .disturbance(let one): one.command
+      case .nodeProblem(let one): one.command
       }
     }
 
@@ -255,7 +270,7 @@ extension Report {
     package func asFinding(of report: Report) -> Finding {
       switch source {
       case .open(let one): one.asFinding
-      case .disturbance(let one): one.asFinding(of: report)
+      case .nodeProblem(let one): one.asFinding(of: report)
       case .finding(let one): one
       }
     }
@@ -279,17 +294,17 @@ extension Report {
     // A node problem that blocks a task comes before it, however recently it began.
     let blocking = Set(unresolvedIssues.filter(\.isCertain).compactMap(\.cause))
     let toDo: [[Task.TaskSource]] = [
-      unexplained.filter { blocking.contains($0.id) }.map { .disturbance($0) },
+      unexplained.filter { blocking.contains($0.id) }.map { .nodeProblem($0) },
       unresolvedIssues.filter(\.isCertain).map { .open($0) },
       certain.filter(isReason).map { .finding($0) },
-      unexplained.filter { isConfirmed($0) && !blocking.contains($0.id) }.map { .disturbance($0) },
+      unexplained.filter { isConfirmed($0) && !blocking.contains($0.id) }.map { .nodeProblem($0) },
       certain.filter { !isReason($0) }.map { .finding($0) },
     ]
     var unsure = alone.filter {
       $0.severity >= .warning && ($0.dependsOnIntent || !isConfirmed($0))
     }
     var few = alone.filter(\.isUnsettledError)
-    if isApplicationHistory {
+    if input == .history(.applications) {
       (unsure, few) = ((unsure + few).sorted(on: urgency, by: >), [])
     }
     let toCheck: [[Task.TaskSource]] = [
@@ -297,7 +312,7 @@ extension Report {
       unsure.map { .finding($0) },
       lasting.filter { one in
         !isConfirmed(one) && !blocking.contains(one.id) && !alone.contains(where: one.isExplained)
-      }.map { .disturbance($0) },
+      }.map { .nodeProblem($0) },
       few.map { .finding($0) },
     ]
     return [(true, toDo), (false, toCheck)].flatMap { isCertain, sources in
@@ -307,7 +322,7 @@ extension Report {
 
   /// The sort key for application errors to check: recent ones first, then severe or frequent ones, then the latest.
   private func urgency(of error: Finding) -> (Int, Int64) {
-    let isWeighty = error.severity >= .warning || error.measured["count"] ?? 1 >= 10
+    let isWeighty = error.severity >= .warning || error.measured[.count] ?? 1 >= 10
     return ((error.isOld ? 0 : 2) + (isWeighty ? 1 : 0), error.interval.to ?? 0)
   }
 
@@ -333,7 +348,7 @@ extension Report {
     }
     // Access logs show requests, not their effect; only naming-server.log would show that a likely fault is over.
     return finding.verdict == .proved
-      ? !hasOnlyRequests
+      ? input.logs != .requests
       : finding.verdict == .likely
         && nodes.flatMap(\.logs).contains { $0.log == LogKind.namingServer.name }
   }

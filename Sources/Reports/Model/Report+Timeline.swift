@@ -1,4 +1,5 @@
 import Analysis
+package import Primitives
 
 extension Report {
   /// The visibility of one instance on each node over time.
@@ -23,7 +24,7 @@ extension Report {
       package var to: Int64?
       package var state: State
       /// The explanation for an unknown state.
-      package var reason: Text?
+      package var reason: Message?
       /// True if the state is unknown because the node was down; not part of the JSON report.
       package var wasDown = false
       /// Ids of the lines that prove the state; empty if it is only inferred.
@@ -31,7 +32,7 @@ extension Report {
     }
 
     package struct NodeHistory: Sendable, Equatable {
-      package var node: String
+      package var node: InputText
       /// Contiguous periods in time order.
       package var periods: [VisibilityPeriod]
       /// How long the node's version of Nacos may take to show a change; not part of the JSON report.
@@ -91,13 +92,13 @@ extension Report {
     /// after the preceding one.
     package var at: Int64?
     /// The timestamp exactly as logged, or "" if there is none.
-    package var written = ""
-    package var node = ""
+    package var written: InputText = ""
+    package var node: InputText = ""
     /// The log's name, such as `naming-server`, or "" for a fact that was inferred rather than logged.
-    package var log = ""
-    package var says = Text()
+    package var log: InputText = ""
+    package var says = Message()
     /// The record's location as `file:line` or an evidence id; nil for a fact that was inferred rather than logged.
-    package var evidence: String?
+    package var evidence: InputText?
     package var mark = RowMarker.plain
     package init() {}
 
@@ -116,15 +117,5 @@ extension Report {
       /// Something failed.
       case trouble = "x"
     }
-  }
-}
-
-extension Report.TraceRow: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    written.mapTexts(change)
-    node.mapTexts(change)
-    log.mapTexts(change)
-    says.mapTexts(change)
-    evidence.mapTexts(change)
   }
 }

@@ -9,9 +9,9 @@ package import Primitives
 package struct Report: Sendable {
   package var tool = ToolInfo()
   /// The cluster name given by the user, if any.
-  package var cluster: String?
+  package var cluster: InputText?
   package var span = Interval()
-  package var nodes: [Node] = []
+  package var nodes: [Node] = [] { didSet { input = InputKind(self) } }
   /// The members of the cluster when the logs end, or as they answered.
   package var members: [Member] = []
   /// The number of members whose logs were not given; not part of the JSON report.
@@ -30,9 +30,9 @@ package struct Report: Sendable {
   /// True if the shutdown ended nodes that were still starting; not part of the JSON report.
   package var gaveUpStarting = false
   /// Nodes still starting when their logs end, with the time the start began; not part of the JSON report.
-  package var starting: [(node: String, since: Int64)] = []
+  package var starting: [(node: InputText, since: Int64)] = []
   /// Whether the latest logged start succeeded, by application name; not part of the JSON report.
-  package var lastStarts: [String: Bool] = [:]
+  package var lastStarts: [InputText: Bool] = [:]
   /// Issues that are unresolved when the logs end, the most important first.
   package var unresolvedIssues: [UnresolvedIssue] = []
   /// The visibility history on each node of instances that were removed or taken offline.
@@ -44,7 +44,7 @@ package struct Report: Sendable {
   /// The numbers of instances, if metrics are written; not part of the JSON report.
   package var instanceCounts: InstanceCounts?
   /// The name that `about` narrowed the report to; not part of the JSON report.
-  var askedName: String?
+  var askedName: InputText?
   package var sync: [SyncStatistics] = []
   package var notEvaluable: [UnevaluatedRule] = []
   package var harmless: [PatternSummary] = []
@@ -54,33 +54,17 @@ package struct Report: Sendable {
   package var meanings: [PatternSummary] = []
   /// True if one of `meanings` is a change of the registry.
   package var showsChange = false
-  /// True if the input is short enough to fit on a screen or two.
-  package var isExcerpt: Bool {
-    Excerpt.fitsOnScreen(records: nodes.flatMap(\.logs).reduce(0) { $0 + $1.records })
-  }
-  /// True if only access logs were read; they show requests but no failures inside a node.
-  var hasOnlyRequests: Bool {
-    let logs = nodes.flatMap(\.logs)
-    return !logs.isEmpty && logs.allSatisfy { $0.log == LogKind.access.name }
-  }
-  /// True if only application logs were read.
-  var hasOnlyApplications: Bool {
-    !hasOnlyAnswers && nodes.allSatisfy { $0.logs.allSatisfy { $0.log == LogKind.client.name } }
-  }
-  /// True if no log record was read.
-  package var hasNoRecords: Bool { nodes.allSatisfy { $0.logs.allSatisfy { $0.records == 0 } } }
-  /// True if the input is only application logs and longer than an excerpt.
-  var isApplicationHistory: Bool { hasOnlyApplications && !isExcerpt }
+  package private(set) var input = InputKind.nothing(.applications)
   /// True if dated application lines are followed by lines that have only a time of day.
   var endsUndated: Bool {
-    hasOnlyApplications && span.to.map(SyntheticTime.holds) == false
+    input.logs == .applications && span.to.map(SyntheticTime.holds) == false
       && nodes.flatMap(\.logs).contains { $0.span.to.map(SyntheticTime.isTimeOfDay) == true }
   }
   package var unmatched: [UnmatchedLineGroup] = []
   /// The pasted or saved HTTP responses; not part of the JSON report.
-  package var responses = Responses()
+  package var responses = Responses() { didSet { input = InputKind(self) } }
   /// Set if the members were asked; not part of the JSON report.
-  package var registry: RegistrySummary?
+  package var registry: RegistrySummary? { didSet { input = InputKind(self) } }
   /// How to ask the nodes for an instance list; not part of the JSON report.
   var listCommand = InstanceListCommand()
   package var inputProblems: [InputProblem] = []
@@ -94,13 +78,13 @@ package struct Report: Sendable {
   /// The number of elements omitted from each truncated list, by list name.
   package var omittedCounts: [String: Int] = [:]
   /// Names of the applications whose logs were analysed together with the server logs.
-  package var applications: [String] = []
+  package var applications: [InputText] = []
   /// Nodes whose logs could not be read at all, sorted by name.
   package var unreadNodes: [UnreadNode] = []
   /// The log locations of each cluster if several were found, the analysed one first.
   ///
   /// Users learn of the other clusters through `inputProblems`.
-  package var clusters: [[String]] = []
+  package var clusters: [[InputText]] = []
   /// The time range of logs skipped because they end long before the others begin, or nil.
   ///
   /// Times are the logged ones read as UTC, in ms.
@@ -110,7 +94,7 @@ package struct Report: Sendable {
   /// Earlier nacoscope outputs that were found among the logs and skipped.
   ///
   /// No other part of the report may depend on them, or a second run would give a different result.
-  package var ownOutputs: [String] = []
+  package var ownOutputs: [InputText] = []
   /// Acknowledged problems, in the order of the `--known` file.
   package var known: [KnownIssue] = []
   /// Command-line options that exclude something from the report.
@@ -124,24 +108,11 @@ package struct Report: Sendable {
   /// When this is set, the rest of the report is not meaningful.
   package var actualLogRange: LogTimeRange?
   /// The sources and result-changing options from the command line, for the "how to reproduce" section.
-  package var arguments: [String] = []
+  package var arguments: [InputText] = []
   /// Sorted locations of the logs, used to reopen cited files.
   package var sources: [Source] = []
 
   package init() {}
-
-  /// A text in English and Chinese.
-  package struct Text: Sendable, Hashable {
-    package var en: String
-    package var zh: String
-    package init(en: String = "", zh: String = "") {
-      self.en = en
-      self.zh = zh
-    }
-    package init(_ text: Bilingual) { self.init(en: text.en, zh: text.zh) }
-    /// Creates a text that is the same in both languages, such as a name or number.
-    package init(_ text: String) { self.init(en: text, zh: text) }
-  }
 
   /// A time range in ms since the epoch; a nil end is unbounded.
   package struct Interval: Sendable, Equatable {
@@ -169,12 +140,12 @@ package struct Report: Sendable {
   }
 
   package struct Node: Sendable {
-    package var id = ""
-    package var addresses: [String] = []
+    package var id: InputText = ""
+    package var addresses: [InputText] = []
     /// The Nacos version that the node ran last, and how it was determined.
-    package var version: (value: String, basis: String)?
+    package var version: (value: InputText, basis: InputText)?
     /// Earlier Nacos versions of the node, oldest first, according to its startup lines.
-    package var formerVersions: [String] = []
+    package var formerVersions: [InputText] = []
     package var zone: [Zone] = []
     package var clock: ClockOffset?
     package var logs: [LogCoverage] = []
@@ -205,7 +176,7 @@ package struct Report: Sendable {
   }
 
   package typealias ClockOffset = (
-    reference: String, lowMs: Int, highMs: Int, pairs: Int, appliedMs: Int
+    reference: InputText, lowMs: Int, highMs: Int, pairs: Int, appliedMs: Int
   )
 
   package struct LogCoverage: Sendable {
@@ -225,20 +196,20 @@ package struct Report: Sendable {
     package init() {}
   }
 
-  package struct Subject: Sendable, Equatable, Hashable {
-    package var namespace: String?
-    package var group: String?
-    package var service: String?
-    package var cluster: String?
-    package var ip: String?
+  package struct Subject: Sendable, Hashable, NeedsRedaction {
+    package var namespace: InputText?
+    package var group: InputText?
+    package var service: InputText?
+    package var cluster: InputText?
+    package var ip: InputText?
     package var port: Int?
     package var ephemeral: Bool?
-    package var client: String?
+    package var client: InputText?
 
     /// `ip:port`, or only the IP if the port is unknown; nil if the IP is unknown.
-    package var address: String? {
+    package var address: InputText? {
       guard let ip, let port else { return self.ip }
-      return ip.contains(":") ? "[\(ip)]:\(port)" : "\(ip):\(port)"
+      return ip.unredacted.contains(":") ? "[\(ip)]:\(port)" : "\(ip):\(port)"
     }
   }
 
@@ -261,7 +232,7 @@ package struct Report: Sendable {
   }
 
   package struct NodeInterval: Sendable {
-    package var node: String
+    package var node: InputText
     package var interval: Interval
   }
 
@@ -276,7 +247,7 @@ package struct Report: Sendable {
     package var identified = Verdict.proved
     package var requestedAt: NodeInterval?
     package var executedAt: NodeInterval?
-    package var by: (address: String, agent: String)?
+    package var by: (address: InputText, agent: InputText)?
     /// Nil if no log has the request.
     package var via: Channel?
     package var status: Int?
@@ -290,7 +261,7 @@ package struct Report: Sendable {
   }
 
   package struct NodeEffect: Sendable {
-    package var node = ""
+    package var node: InputText = ""
     package var state = OperationEffect.State.notEvaluable
     package var interval: Interval?
     package var delayMs: (low: Int, high: Int)?
@@ -314,7 +285,7 @@ package struct Report: Sendable {
   package struct Cause: Sendable {
     package var cause: CandidateCause.Name
     package var verdict = Verdict.notEvaluable
-    package var because = Text()
+    package var because = Message()
     package var evidence: [String] = []
   }
 
@@ -342,19 +313,19 @@ package struct Report: Sendable {
     package var interval = Interval()
     package var healed: Bool?
     /// Measurements by name; outputs sort them by name.
-    package var measured: [String: Int64] = [:]
-    package var title = Text()
-    package var text = Text()
+    package var measured: [Measure: Int64] = [:]
+    package var title = Message()
+    package var text = Message()
     /// The part of a logged error's text that explains it without quoting the log; not part of the JSON report.
-    package var usualCause: Text?
-    package var advice: [Text] = []
+    package var usualCause: Message?
+    package var advice: [Message] = []
     package var alternatives: [Cause] = []
     package var evidence: [String] = []
     package var references: [String] = []
     /// True for a logged error that may be a bug although its advice does not say so; not part of the JSON report.
     package var mayBeBug = false
     /// The values that the title names besides subject and nodes, by field; not part of the JSON report.
-    package var titleFields: [String: String] = [:]
+    package var titleFields: [String: InputText] = [:]
     /// True if the logs do not show whether the problem has ended; not part of the JSON report.
     package var mayBeOver = false
     /// True for an error last logged long before the logs end (`LoggedError.isOld`); not part of the JSON report.
@@ -362,29 +333,29 @@ package struct Report: Sendable {
     /// True for a logged error about Nacos or an instance; not part of the JSON report.
     package var isAboutNacos = false
     /// The remote host or service that an application cannot reach (`LoggedError.lost`); not part of the JSON report.
-    package var lost: String?
+    package var lost: InputText?
     /// The IP that a `push-failed` finding could not reach; not part of the JSON report.
-    package var subscriber: String?
+    package var subscriber: InputText?
     /// The details of a `failed-calls` finding; the JSON report lists them under `failedCalls`.
     package var calls: FailedCalls?
     /// The request that the advice asks for, as a shell command; the JSON report has it under `tasks`.
-    package var command: String?
+    package var command: InputText?
     /// True if answers of the members show it, so that it can end without a log line; not part of the JSON report.
     package var restsOnAnswers = false
   }
 
   package struct NodeRoles: Sendable {
-    package var operated: String?
-    package var executed: String?
-    package var owner: String?
-    package var from: String?
-    package var to: String?
-    package var affected: [String] = []
+    package var operated: InputText?
+    package var executed: InputText?
+    package var owner: InputText?
+    package var from: InputText?
+    package var to: InputText?
+    package var affected: [InputText] = []
   }
 
   package struct SyncStatistics: Sendable {
-    package var from = ""
-    package var to = ""
+    package var from: InputText = ""
+    package var to: InputText = ""
     package var kind = "distro"
     package var count = 0
     package var p50Ms = 0
@@ -402,16 +373,16 @@ package struct Report: Sendable {
 
   package struct UnevaluatedRule: Sendable {
     package var rule = ""
-    package var node: String?
-    package var reason = Text()
-    package var remedy = Text()
+    package var node: InputText?
+    package var reason = Message()
+    package var remedy = Message()
   }
 
-  package typealias PatternSummary = (pattern: String, count: Int, says: Text)
+  package typealias PatternSummary = (pattern: String, count: Int, says: Message)
 
   package struct UnmatchedLineGroup: Sendable {
     package var log = ""
-    package var shape = ""
+    package var shape: InputText = ""
     package var count = 0
     /// True if `count` is exact, false if there may be more such lines than were counted.
     package var isExact = true
@@ -419,8 +390,8 @@ package struct Report: Sendable {
   }
 
   package struct InputProblem: Sendable {
-    package var source = ""
-    package var message = Text()
+    package var source: InputText = ""
+    package var message = Message()
     /// Whether the input was read, but nothing was concluded from it; not part of the JSON report.
     package var isRejection = false
     /// True if some lines were lost and the log is read on; not part of the JSON report.
@@ -433,10 +404,10 @@ package struct Report: Sendable {
 
   package struct Evidence: Sendable {
     package var id = ""
-    package var node = ""
+    package var node: InputText = ""
     /// Path as given or found, relative to the source's parent: `node1/logs/naming-server.log`.
-    package var file = ""
-    package var member: String?
+    package var file: InputText = ""
+    package var member: InputText?
     package var line = 0
     package var offset: Int64 = 0
     package var length: Int64 = 0
@@ -446,8 +417,6 @@ package struct Report: Sendable {
     /// The timestamp exactly as logged.
     package var written = ""
     /// The record's raw text, limited in length.
-    ///
-    /// Each output format must redact and escape it.
-    package var text = ""
+    package var text: InputText = ""
   }
 }

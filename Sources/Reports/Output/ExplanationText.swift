@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Analysis
 package import Explaining
 import Primitives
 
@@ -9,9 +9,9 @@ import Primitives
 ///     [PUSH-SUCC] 13ms, all deley time 541ms
 ///                           ^ gave up at byte 22
 package struct ExplanationText {
-  let clean: RecordRedactor
   let words: Localizer
   let writer: TextWriter
+  private var clean: Redactor { words.redactor }
 
   /// The maximum displayed width of the record's first line.
   private static let width = 160
@@ -24,7 +24,7 @@ package struct ExplanationText {
     _ explanation: Explanation, _ options: RenderOptions = RenderOptions()
   ) -> String {
     let renderer = ExplanationText(
-      clean: RecordRedactor(explanation, options), words: Localizer(language: options.language),
+      words: Localizer(Redactor(explanation, options)),
       writer: TextWriter(options))
     var lines = renderer.locationLines(explanation)
     // Show the meaning first.
@@ -44,7 +44,7 @@ package struct ExplanationText {
 
   /// Formats one line of output as a label followed by text; wrapped lines do not repeat the label.
   func row(_ label: WordingExplanation, _ text: RichText) -> RichText {
-    let lines = writer.wrapped(text, prefix: "  " + TextColumns.padded(words.text(label), 10))
+    let lines = writer.wrapped(text, prefix: "  " + TextColumns.padded(words(label).plainText, 10))
     return RichText(own: lines.joined(separator: "\n"))
   }
 
@@ -52,11 +52,11 @@ package struct ExplanationText {
 
   func locationLines(_ made: Explanation) -> [RichText] {
     var lines: [RichText] = []
-    if let file = made.file { lines.append(.toned("\(clean(file)):\(made.line)", .faint)) }
+    if let file = made.file { lines.append(.toned("\(words(file)):\(made.line)", .faint)) }
     let first = clean(made.text).prefix { !$0.isNewline }
     lines.append(.strong("\(String(first).clippedInside(to: ExplanationText.width))"))
     if made.lineCount > 1 {
-      let count = words(WordingExplanation.lines, ["count": "\(made.lineCount)"])
+      let count = words(WordingExplanation.lines(count: made.lineCount))
       lines.append(.toned("  \(count)", .faint))
     }
     return lines
@@ -90,51 +90,36 @@ package struct ExplanationText {
   /// The output lines that give the record's meaning and, for an error, its cause and remedy.
   func meaning(_ reading: Explanation.Interpretation) -> [RichText] {
     let pattern = reading.pattern
-    let says = words.language.pick((pattern.english, pattern.chinese))
-    return [row(.says, "\(clean(says))")]
+    return [row(.says, words(pattern.says))]
       + errorLines([reading.fault, reading.reason].compactMap { $0 })
   }
 
   /// The titles, causes and remedy of an error and its reason.
   private func errorLines(_ all: [Explanation.MatchedError]) -> [RichText] {
     var lines: [RichText] = []
-    for match in all { lines.append(row(.fault, text(match.fault.title, match.fields))) }
-    for match in all { lines.append(row(.cause, text(match.fault.cause, match.fields))) }
+    for match in all { lines.append(row(.fault, words(match.message(match.fault.title, clean)))) }
+    for match in all { lines.append(row(.cause, words(match.message(match.fault.cause, clean)))) }
     // The remedy for a specific reason replaces the general one.
     let known = all.last { $0.fault.severity > .info } ?? all.last
     if let known {
-      lines.append(row(.remedy, text(known.fault.remedy, known.fields, isAdvice: true)))
+      lines.append(row(.remedy, words(known.message(known.fault.remedy, clean, isAdvice: true))))
     }
     for match in all where !match.fault.fixed.isEmpty {
       lines.append(
-        row(.remedy, words(WordingExplanation.fixed, ["version": "\(clean(match.fault.fixed))"])))
+        row(.remedy, words(WordingExplanation.fixed(version: match.fault.fixed))))
     }
     return lines
-  }
-
-  /// Fills the placeholders of an error's text with the fields captured from the line.
-  private func text(
-    _ text: ErrorDefinition.BilingualText, _ fields: [Explanation.Field], isAdvice: Bool = false
-  )
-    -> RichText
-  {
-    var places = ["node": words(WordingExplanation.thisNode)]
-    for field in fields {
-      let value = clean.value(field)
-      places[field.name] = "\(isAdvice ? AdviceFormatter.field(field.name, value) : value)"
-    }
-    return words(Report.Text(en: text.en, zh: text.zh), places)
   }
 
   func reading(_ reading: Explanation.Interpretation, _ made: Explanation) -> [RichText] {
     let pattern = reading.pattern
     var lines = [
       row(.log, list(reading.logs.map(\.name))),
-      row(.pattern, "\(clean(pattern.id))  (\(clean(pattern.file)):\(pattern.fileLine))"),
-      row(.source, "\(clean("\(pattern.sourceClass), \(pattern.versions)"))"),
+      row(.pattern, "\(words(pattern.id))  (\(words(pattern.file)):\(pattern.fileLine))"),
+      row(.source, words("\(pattern.sourceClass), \(pattern.versions)")),
     ]
     for field in reading.fields {
-      lines.append(row(.field, "\(clean(field.name)) = \(clean.value(field))"))
+      lines.append(row(.field, "\(words(field.name)) = \(clean.value(field))"))
     }
     if let does = reading.does { lines.append(row(.does, "\(words.language.pick(does))")) }
     if reading.isTruncated {
@@ -183,8 +168,7 @@ package struct ExplanationText {
       made.logs.isEmpty ? words(WordingExplanation.everyLog) : list(made.logs.map(\.name))
     var lines = [row(.log, tried), row(.pattern, words(WordingExplanation.none))]
     for near in made.nearest {
-      let says = words.language.pick((near.pattern.english, near.pattern.chinese))
-      lines.append(row(.nearest, "\(clean(near.pattern.id)): \(clean(says))"))
+      lines.append(row(.nearest, "\(words(near.pattern.id)): \(words(near.pattern.says))"))
       lines += mark(near.byte, in: made)
     }
     return lines
@@ -206,7 +190,7 @@ package struct ExplanationText {
     let said =
       cut == message.count
       ? words(WordingExplanation.cutOff)
-      : words(WordingExplanation.gaveUp, ["byte": "\(byte)"])
+      : words(WordingExplanation.gaveUp(byte: byte))
     // Measure the width after escaping.
     let indent = TextColumns.padded("", 12 + TextColumns.width(Escaping.terminal(head)))
     return [

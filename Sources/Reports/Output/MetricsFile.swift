@@ -1,10 +1,13 @@
+import Primitives
+
 /// Writes gauges in Prometheus's text format, with a limit on the series of each.
 ///
 /// Source: prometheus.io/docs/instrumenting/exposition_formats, "Text-based format"; node_exporter's textfile collector
 /// takes no timestamps, and rejects a series that appears twice.
 struct MetricsFile {
   /// One series: the values of its labels, and its number.
-  typealias Row = (labels: [String], value: Double)
+  typealias Row = (labels: [InputText], value: Double)
+  private typealias Series = (labels: [String], value: Double)
 
   /// How series are merged, so that the result crosses any threshold that one of them crosses.
   enum Merge {
@@ -22,11 +25,14 @@ struct MetricsFile {
   /// The labels with a few fixed values, which stay when series are merged because alerts select by them.
   private static let fixedLabels: Set = ["severity", "healed", "metric"]
 
-  private let cluster: String?
+  private let cluster: InputText?
+  private let redactor: Redactor
   private var body = ""
   private var omitted: [Row] = []
 
-  init(cluster: String?) { self.cluster = cluster }
+  init(cluster: InputText?, _ redactor: Redactor) {
+    (self.cluster, self.redactor) = (cluster, redactor)
+  }
 
   /// All metrics, followed by the numbers of series that were over the limit.
   var text: String {
@@ -46,12 +52,12 @@ struct MetricsFile {
   mutating func add(
     _ name: String, _ help: String, _ labels: [String], _ rows: [Row], merge: Merge = .sum
   ) {
-    func merged(_ rows: [Row]) -> [Row] {
+    func merged(_ rows: [Series]) -> [Series] {
       Dictionary(rows.map { ($0.labels, $0.value) }) { merge($0, $1) }.map { ($0, $1) }
         .sorted { $0.labels.lexicographicallyPrecedes($1.labels) }
     }
     // Redaction and shortening can make different names equal.
-    var rows = merged(rows.map { ($0.labels.map(Self.escaped), $0.value) })
+    var rows = merged(rows.map { ($0.labels.map(escaped), $0.value) })
     let excess = max(0, rows.count - Self.maxSeries)
     if excess > 0 {
       rows.sort { merge == .lowest ? $0.value < $1.value : $0.value > $1.value }
@@ -66,7 +72,7 @@ struct MetricsFile {
       omitted.append((["nacoscope_\(name)"], Double(excess)))
     }
     // Clusters on one machine write separate files, which must not contain the same series.
-    let common = cluster.map { ["cluster=\"\(Self.escaped($0))\""] } ?? []
+    let common = cluster.map { ["cluster=\"\(escaped($0))\""] } ?? []
     body += "# HELP nacoscope_\(name) \(help)\n# TYPE nacoscope_\(name) gauge\n"
     for (values, value) in rows {
       let inside = (zip(labels, values).map { "\($0)=\"\($1)\"" } + common).joined(separator: ",")
@@ -75,10 +81,10 @@ struct MetricsFile {
     }
   }
 
-  /// Shortens a label value, and escapes its quotes, backslashes and control characters.
-  private static func escaped(_ text: String) -> String {
+  /// Redacts and shortens a label value, and escapes its quotes, backslashes and control characters.
+  private func escaped(_ text: InputText) -> String {
     // Compare scalars: the collector still sees a quote if a combining accent follows it.
-    Escaping.visible(text).unicodeScalars.prefix(maxLabelLength)
+    Escaping.visible(redactor(text)).unicodeScalars.prefix(Self.maxLabelLength)
       .reduce(into: "") { $0 += $1 == "\\" || $1 == "\"" ? "\\\($1)" : "\($1)" }
   }
 }

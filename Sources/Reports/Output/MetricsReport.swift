@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 /// Renders a report as metrics for node_exporter's textfile collector (docs/prometheus.md).
 package enum MetricsReport {
@@ -11,12 +12,11 @@ package enum MetricsReport {
 
   /// Renders the complete metrics file.
   /// - Complexity: O(findings + operations + services), plus sorting the series
-  package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    let whole = Redacted(report, options).value
+  package static func render(_ whole: Report, _ options: RenderOptions = .init()) -> String {
     let report = whole.withoutKnown
     // Not the wall clock: with a wrong time zone, nothing would ever be recent.
     let end = (report.span.to ?? 0) + options.silenceMs
-    var file = MetricsFile(cluster: report.cluster)
+    var file = MetricsFile(cluster: report.cluster, Redactor(options))
     addProblems(of: report, to: &file)
     file.add(
       "known",
@@ -41,13 +41,16 @@ package enum MetricsReport {
       ["rule", "severity", "nodes", "healed"],
       report.findings.map { one -> Row in
         let nodes = one.nodes.affected.joined(separator: ",")
-        return ([one.rule, one.severity.rawValue, nodes, one.healed.map(String.init) ?? ""], 1)
+        let healed = InputText(one.healed?.description ?? "")
+        return ([InputText(one.rule), InputText(one.severity.rawValue), nodes, healed], 1)
       })
     let tasks = report.tasks.map { $0.severity(in: report) }
     file.add("open", "Tasks: what is left to do or to check.", Double(tasks.count))
     file.add(
       "tasks", "Open tasks by severity.", ["severity"],
-      Report.Severity.allCases.map { one in ([one.rawValue], Double(tasks.count { $0 == one })) })
+      Report.Severity.allCases.map { one in
+        ([InputText(one.rawValue)], Double(tasks.count { $0 == one }))
+      })
   }
 
   private static func addInstances(of report: Report, to file: inout MetricsFile) {
@@ -70,11 +73,11 @@ package enum MetricsReport {
     func rows(_ value: (Report.Member) -> Int?) -> [Row] {
       report.members.compactMap { member in value(member).map { ([member.node], Double($0)) } }
     }
-    let troubled = Set(report.memberProblems.flatMap(\.nodes))
+    let faulty = Set(report.memberProblems.flatMap(\.nodes))
     file.add(
       "member_faulty",
       "1 if a member does not answer, its peers miss it, or it does not follow its raft leader.",
-      ["node"], rows { !$0.isWell || troubled.contains($0.node) ? 1 : 0 }, merge: .highest)
+      ["node"], rows { !$0.isWell || faulty.contains($0.node) ? 1 : 0 }, merge: .highest)
     file.add(
       "member_leader", "1 if the member leads the raft group of offline states, else 0.", ["node"],
       rows { $0.role.map { $0 == .leader ? 1 : 0 } }, merge: .highest)
@@ -121,7 +124,7 @@ package enum MetricsReport {
 
   private static func addInput(of report: Report, now: Int64, to file: inout MetricsFile) {
     let logs = report.nodes.flatMap { node in
-      node.logs.map { (labels: [node.id, $0.log], log: $0) }
+      node.logs.map { (labels: [node.id, InputText($0.log)], log: $0) }
     }
     file.add(
       "log_records", "Records read.", ["node", "log"],

@@ -4,7 +4,7 @@ extension MarkdownReport {
   /// Renders the full report.
   /// - Complexity: O(size of the report)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    render(PostMortem(ReportSections(Redacted(report, options))).document(), isCompact: true)
+    render(PostMortem(ReportSections(report, options)).document(), isCompact: true)
   }
 }
 
@@ -13,7 +13,7 @@ package enum TextReport {
   /// Renders the full report.
   /// - Complexity: O(size of the report)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    TextWriter(options).text(PostMortem(ReportSections(Redacted(report, options))).document())
+    TextWriter(options).text(PostMortem(ReportSections(report, options)).document())
   }
 }
 
@@ -21,6 +21,6 @@ extension HTMLReport {
   /// Renders the full report.
   /// - Complexity: O(size of the report)
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    render(ReportSections(Redacted(report, options)).page(), options)
+    render(ReportSections(report, options).page(), options)
   }
 }

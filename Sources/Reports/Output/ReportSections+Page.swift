@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 
 /// The layout of the HTML report: summary, tasks, chart and main incident are expanded, and details are collapsed.
@@ -75,15 +76,16 @@ extension ReportSections {
   private func cards(_ tasks: [Report.Task]) -> [HTMLPage.TaskCard] {
     tasks.grouped(by: \.group).flatMap { alike in
       let items = alike.compactMap { task -> HTMLPage.CardItem? in
-        if case .disturbance = task.source, task.command == nil { return nil }
+        if case .nodeProblem = task.source, task.command == nil { return nil }
         guard alike.count > 1 || task.command != nil else { return nil }
         let one = task.asFinding(of: report)
         let name = task.command == nil ? nil : name(one.subject)
-        return HTMLPage.CardItem(name: name ?? localized(one.title), command: task.command)
+        return HTMLPage.CardItem(
+          name: name ?? localized(one.title), command: task.command.map { words.text($0) })
       }
       return ShortAnswerBuilder(self).entries(alike).map { entry in
         HTMLPage.TaskCard(
-          says: entry.lines.joined(separator: words.gap),
+          says: entry.paragraph(words),
           footnote: [entry.time ?? RichText(), links(entry.evidence, limit: 2)].joined(
             separator: " · "),
           items: Array(items.prefix(ReportSections.maxRows)),
@@ -104,7 +106,8 @@ extension ReportSections {
   private func figures() -> [(value: RichText, label: RichText)] {
     let findings = incidents.flatMap(\.findings)
     let calls = report.failedCalls.callCount
-    let hasConsumers = calls > 0 || report.hasOnlyApplications || !report.applications.isEmpty
+    let hasConsumers =
+      calls > 0 || report.input.logs == .applications || !report.applications.isEmpty
     var figures: [(value: RichText, label: RichText)] = [
       hasConsumers
         ? ("\(calls)", words(WordingPage.failedCalls)) : ("?", words(WordingPage.noConsumerLogs))
@@ -116,24 +119,22 @@ extension ReportSections {
       end = period.upperBound
     }
     if total >= 500 {
-      let label: WordingPage = incidents.allSatisfy(\.isOver) ? .duration : .durationSoFar
-      figures.append(
-        (
-          words.duration(Wording.roundedDuration(total)),
-          words(label, ["count": "\(incidents.count)"])
-        ))
+      let label: WordingPage =
+        incidents.allSatisfy(\.isOver)
+        ? .duration(count: incidents.count) : .durationSoFar(count: incidents.count)
+      figures.append((words(RoundedDuration(total, wholeSeconds: true)), words(label)))
     }
     let faults = findings.filter { $0.severity >= .warning }
     let subjects = incidents.flatMap(\.subjects) + faults.map(\.subject)
     let services = Set(subjects.filter { $0.service != nil }.map(\.listedService))
     figures.append(("\(services.count)", words(WordingPage.affectedServices)))
-    guard !report.hasOnlyApplications else { return figures }
+    guard report.input.logs != .applications else { return figures }
     let nodes = Set(
       incidents.flatMap { $0.nodeProblems.flatMap(\.nodes) + $0.unresolvedIssues.flatMap(\.nodes) }
         + faults.flatMap(\.nodes.affected))
     let count = report.nodes.count { nodes.contains($0.id) }
     return figures + [
-      ("\(count)", words(WordingPage.affectedNodes, ["all": "\(report.nodes.count)"]))
+      ("\(count)", words(WordingPage.affectedNodes(all: report.nodes.count)))
     ]
   }
 
@@ -169,7 +170,7 @@ extension ReportSections {
       })
     let rest = spans.dropFirst(PostMortem.maxParts)
     if !rest.isEmpty {
-      let label = words(WordingPage.more, ["count": "\(rest.count)"])
+      let label = words(WordingPage.more(count: rest.count))
       activity.incidents.append((label, Array(rest.prefix(Self.maxRows))))
     }
     let title = chart == nil ? words(WordingPage.activity) : words(WordingHeading.picture)
@@ -180,7 +181,7 @@ extension ReportSections {
 
   /// A table of the instances that have a timeline, with their final state and last request.
   private func instances() -> [HTMLPage.Section] {
-    guard !report.timelines.isEmpty, !report.hasOnlyApplications, let end = lastMoment else {
+    guard !report.timelines.isEmpty, report.input.logs != .applications, let end = lastMoment else {
       return []
     }
     let all = report.timelines.map { (timeline: $0, state: state(of: $0, at: end)) }
@@ -191,9 +192,10 @@ extension ReportSections {
       }
       let request = requests.max { $0.began ?? .min < $1.began ?? .min }
       return [
-        .code(timeline.subject.address ?? "?"), subject(timeline.subject.serviceOnly), state.says,
+        words.code(timeline.subject.address ?? "?"), subject(timeline.subject.serviceOnly),
+        state.says,
         lastChange(of: timeline, before: end).map(clock.second) ?? RichText(),
-        request.map(requestSummary) ?? RichText(), "\(request?.by?.address ?? "")",
+        request.map(requestSummary) ?? RichText(), words(request?.by?.address ?? ""),
       ]
     }
     let head: [WordingPage] = [.instance, .service, .atEnd, .lastChange, .lastRequest, .by]
@@ -219,7 +221,7 @@ extension ReportSections {
     let guess = request.guess
     let doubt = guess.verdict == .proved ? RichText() : words(guess.verdict)
     let failure = request.status.flatMap { status in
-      status < 400 ? nil : words(WordingNote.statusWas, ["status": "\(status)"])
+      status < 400 ? nil : words(WordingNote.statusWas(status: status))
     }
     let says = [words(guess.kind), doubt, failure ?? RichText()].joined(separator: words.comma)
     return "\(says) \(links(request.evidence, limit: 1))"

@@ -11,7 +11,7 @@ package enum ShortAnswerText {
 
   /// Renders the short answer and its chart, ending with a newline.
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    let sections = ReportSections(Redacted(report, options))
+    let sections = ReportSections(report, options)
     let picture = sections.worstInstanceChart().map { TextWriter(options).text([.picture($0)]) }
     return text(sections, options) + (picture.map { "\n" + $0 } ?? "")
   }
@@ -19,7 +19,7 @@ package enum ShortAnswerText {
   /// Renders only the verdict, without a newline.
   package static func verdict(_ report: Report, _ options: RenderOptions) -> String {
     TextWriter(options).line(
-      ShortAnswer(ReportSections(Redacted(report, options))).verdict.headline)
+      ShortAnswer(ReportSections(report, options)).verdict.headline)
   }
 
   /// Renders the short answer without the chart.
@@ -161,8 +161,7 @@ package enum ShortAnswerText {
     let shown = limits.shown(of: part)
     guard !shown.isEmpty else {
       let omitted = words(
-        WordingAnswer.moreToCheck,
-        ["count": "\(part.entries.count { $0.weight >= limits.minWeight })"])
+        WordingAnswer.moreToCheck(count: part.entries.count { $0.weight >= limits.minWeight }))
       return part.title == .toCheck ? writer.wrapped(omitted) : []
     }
     let tone: SemanticColor? = [.leftToDo: .trouble, .toCheck: .warning, .risks: .warning][
@@ -177,18 +176,18 @@ package enum ShortAnswerText {
     let column = hasColumn ? widest : 0
     let indent = hasColumn ? 2 + column : 4
     for (place, (entry, time)) in zip(shown, times).enumerated() {
-      var says = Array(entry.lines.prefix(limits.lines))
+      var says = Array(entry.lines(words).prefix(limits.lines))
       if place >= limits.advised[part.title] ?? .max || entry.isMinor && !limits.advisesMinor,
         let gist = entry.gist
       {
         let opening = Sentences.split(entry.advice.plainText).prefix(1).map { RichText($0) }
         says[0] = ([gist] + (limits.hasShortAdvice ? opening : [])).joined(separator: words.gap)
       } else if place == 0 || limits.lines > 1 {
-        says += entry.proof
+        says += entry.texts(.proof)
       }
       let showsCommands = entry.commands.count <= limits.commands
       if !showsCommands {
-        says[0] += words.gap + words(WordingVerdict.commands, ["count": "\(entry.commands.count)"])
+        says[0] += words.gap + words(WordingVerdict.commands(count: entry.commands.count))
       }
       lines += writer.wrapped(
         says[0], prefix: "  " + TextColumns.padded(time, column), indent: indent)
@@ -202,7 +201,7 @@ package enum ShortAnswerText {
     }
     let omitted = part.entries.count - shown.count
     if omitted > 0 {
-      lines.append("  " + writer.line(words(WordingAnswer.more, ["count": "\(omitted)"])))
+      lines.append("  " + writer.line(words(WordingAnswer.more(count: omitted))))
     }
     return lines
   }

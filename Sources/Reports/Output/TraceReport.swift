@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 
 /// `nacoscope trace WHAT`: everything about one thing on all nodes, as a plain-text table in time order.
 ///
@@ -21,40 +21,42 @@ package enum TraceReport {
   /// - Complexity: O(rows)
   package static func render(
     _ rows: [Report.TraceRow], _ timelines: [Report.Timeline] = [], of report: Report = Report(),
-    answer: Report? = nil, what: String, _ options: RenderOptions = RenderOptions()
+    answer: Report? = nil, what: InputText, _ options: RenderOptions = RenderOptions()
   ) -> String {
-    let words = Localizer(language: options.language)
+    let words = Localizer(Redactor(options))
     let writer = TextWriter(options)
-    let what: [String: RichText] = ["what": "\(options.clean(what))"]
-    guard !rows.isEmpty else { return writer.line(words(WordingNote.traceEmpty, what)) + "\n" }
+    guard !rows.isEmpty else {
+      return writer.line(words(WordingNote.traceEmpty(what: what))) + "\n"
+    }
     // A consumer has no timeline of its own.
     let isConsumer = answer?.askedConsumers.isEmpty == false
     let timelines = isConsumer ? answer?.timelines ?? timelines : timelines
     let clock = NodeTimeFormatter(report)
     let time = words(WordingHeading.time) + (clock.zone.map { " (\($0))" } ?? RichText())
-    let rows = rows.map { Redacted($0, options).value }
     // The original timestamp and the log's name follow from the location.
     let isNarrow = writer.wraps && writer.width < wideWidth
     let head = [time] + [WordingHeading.written, .node, .log].map { words($0) } + [" "]
     let cells: [[RichText]] =
       [head]
-      + rows.map { row in
-        [
-          RichText(own: row.at.map { clock.time($0) } ?? ""), "\(shortTimestamp(row.written))",
-          "\(writer.wraps ? row.node.clippedInside(to: max(8, writer.width / 5)) : row.node)",
-          "\(row.log)", RichText(own: row.mark.rawValue),
+      + rows.map { row -> [RichText] in
+        let node = words.text(row.node)
+        return [
+          RichText(own: row.at.map { clock.time($0) } ?? ""),
+          "\(shortTimestamp(words.text(row.written)))",
+          "\(writer.wraps ? node.clippedInside(to: max(8, writer.width / 5)) : node)",
+          words(row.log), RichText(own: row.mark.rawValue),
         ]
       }
     // The bar preserves the last column's padding.
     let fronts = TextColumns.table(
       cells.map { (isNarrow ? [$0[0], $0[2], $0[4]] : $0).map { writer.line($0) } + ["|"] }
     ).map { String($0.dropLast(2)) }
-    var text = writer.line(words(WordingNote.traceOf, what)) + "\n"
+    var text = writer.line(words(WordingNote.traceOf(what: what))) + "\n"
     if let answer {
-      text += "\n" + ShortAnswerText.text(ReportSections(Redacted(answer, options)), options)
+      text += "\n" + ShortAnswerText.text(ReportSections(answer, options), options)
     }
-    let consumers = consumerSummary(timelines, report, clock, words, options)
-    let descriptions = (summary(timelines, clock, words, options) + consumers).flatMap {
+    let consumers = consumerSummary(timelines, report, clock, words)
+    let descriptions = (summary(timelines, clock, words) + consumers).flatMap {
       writer.wrapped($0, indent: 4)
     }
     if let picture = chart(timelines, report, options) {
@@ -72,7 +74,7 @@ package enum TraceReport {
       if index == 0 { text += fronts[0] + writer.line(words(WordingHeading.what)) + "\n" }
       day = date
       let indent = TextColumns.width(fronts[index + 1])
-      let lines = Self.lines(of: row, width: max(20, writer.width - indent), options).map {
+      let lines = Self.lines(of: row, width: max(20, writer.width - indent), words).map {
         writer.line($0)
       }
       text +=
@@ -88,13 +90,13 @@ package enum TraceReport {
   private static let maxLines = 3
 
   /// A row's text and location: whole, or for a terminal broken even within words, since log lines have few spaces.
-  private static func lines(of row: Report.TraceRow, width: Int, _ options: RenderOptions)
+  private static func lines(of row: Report.TraceRow, width: Int, _ words: Localizer)
     -> [RichText]
   {
-    let says = options.language.pick(row.says)
-    let place = row.evidence.map { Escaping.terminal("(\($0))") }
-    var lines = [Escaping.terminal(says)]
-    if options.wraps {
+    let wraps = words.redactor.options.wraps
+    let place = row.evidence.map { Escaping.terminal("(\(words.text($0)))") }
+    var lines = [Escaping.terminal(words.text(row.says))]
+    if wraps {
       var rest = lines.removeLast()[...]
       // Spring's process, thread and logger would fill the first two lines.
       if let dashes = rest.firstRange(of: " --- ["),
@@ -116,7 +118,7 @@ package enum TraceReport {
     }
     var marked = lines.map { Self.marked(RichText(own: $0), row.mark) }
     guard let place else { return marked }
-    if options.wraps, TextColumns.width(lines[lines.count - 1] + "  " + place) > width {
+    if wraps, TextColumns.width(lines[lines.count - 1] + "  " + place) > width {
       return marked + [
         .toned(
           RichText(own: TextColumns.clipped(place.clippedInside(to: width), to: width)), .faint)
@@ -132,9 +134,9 @@ package enum TraceReport {
     guard !timelines.isEmpty else { return nil }
     var drawn = report
     drawn.timelines = timelines
-    // Skip redacting the parts that are not drawn.
+    // Skip grouping the parts that are not drawn.
     (drawn.evidence, drawn.findings, drawn.omittedCounts) = ([], [], [:])
-    let sections = ReportSections(Redacted(drawn, options))
+    let sections = ReportSections(drawn, options)
     return sections.chart(of: sections.report.timelines)
   }
 
@@ -144,13 +146,11 @@ package enum TraceReport {
 
   /// One line per node that ever had the instance, with its online, offline and gone periods.
   private static func summary(
-    _ timelines: [Report.Timeline], _ clock: NodeTimeFormatter, _ words: Localizer,
-    _ options: RenderOptions
+    _ timelines: [Report.Timeline], _ clock: NodeTimeFormatter, _ words: Localizer
   ) -> [RichText] {
     var lines: [RichText] = []
-    for timeline in timelines.lazy.map({ Redacted($0, options).value }) {
+    for timeline in timelines {
       let subject = timeline.subject
-      let what = "\(subject.ip ?? "")\(subject.port.map { ":\($0)" } ?? "")"
       for row in timeline.nodes
       where row.periods.contains(where: { $0.state == .shown || $0.state == .offline }) {
         let descriptions = row.periods.enumerated()
@@ -158,7 +158,7 @@ package enum TraceReport {
           .filter { $0.offset > 0 || $0.element.state != .gone }
           .map { step(words($0.element.state), $0.element, clock, words) }
         lines.append(
-          "\(row.node)  \(what) (\(subject.service ?? ""))  "
+          "\(words(row.node))  \(words(subject.address ?? "")) (\(words(subject.service ?? "")))  "
             + abridged(descriptions).joined(separator: words.comma))
       }
     }
@@ -168,11 +168,11 @@ package enum TraceReport {
   /// One line per consumer and instance: when it listed and dropped the instance, and its failed calls.
   private static func consumerSummary(
     _ timelines: [Report.Timeline], _ report: Report, _ clock: NodeTimeFormatter,
-    _ words: Localizer, _ options: RenderOptions
+    _ words: Localizer
   ) -> [RichText] {
-    let calls = Redacted(report.failedCalls.compactMap(\.calls), options).value
+    let calls = report.failedCalls.compactMap(\.calls)
     let outages = Dictionary(grouping: calls) { [$0.consumer, $0.service, $0.instance] }
-    let lines = Redacted(timelines, options).value.flatMap { timeline in
+    let lines = timelines.flatMap { timeline in
       let subject = timeline.subject
       return timeline.consumers.map { consumer -> RichText in
         let steps = consumer.periods.drop { $0.state != .shown }.filter { $0.state != .unknown }.map
@@ -181,9 +181,10 @@ package enum TraceReport {
         }
         let failures = (outages[[consumer.name, subject.service, subject.address]] ?? []).map {
           let time = clock.span(Report.Interval(from: $0.first, to: $0.last))
-          return words(WordingConsumer.failedCalls, ["count": "\($0.count)", "time": time])
+          return words(WordingConsumer.failedCalls(count: $0.count, time: time))
         }
-        return "\(consumer.name)  \(subject.address ?? "") (\(subject.service ?? ""))  "
+        return
+          "\(words(consumer.name))  \(words(subject.address ?? "")) (\(words(subject.service ?? "")))  "
           + (abridged(steps) + abridged(failures)).joined(separator: words.comma)
       }
     }
@@ -214,8 +215,8 @@ package enum TraceReport {
     let time: RichText =
       switch (one.from, one.to) {
       case (let from?, let until?): "\(clock.second(from)) – \(clock.second(until))"
-      case (let from?, nil): words(WordingNote.opened, ["time": clock.second(from)])
-      case (nil, let until?): words(WordingNote.closed, ["time": clock.second(until)])
+      case (let from?, nil): words(WordingNote.opened(time: clock.second(from)))
+      case (nil, let until?): words(WordingNote.closed(time: clock.second(until)))
       case (nil, nil): RichText()
       }
     return [state, time].joined(separator: " ")

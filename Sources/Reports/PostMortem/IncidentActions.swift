@@ -39,11 +39,11 @@ struct IncidentActions {
       guard !fits else { continue }
       deferred += Self.blocks([task.text], task.commands)
       tasks[index].text +=
-        words.gap + words(WordingAction.commandsDeferred, ["count": "\(task.commands.count)"])
+        words.gap + words(WordingAction.commandsDeferred(count: task.commands.count))
     }
     var items = tasks.prefix(shown).map(\.text)
     if shown < tasks.count {
-      let note = words(WordingAction.deferred, ["count": "\(tasks.count - shown)"])
+      let note = words(WordingAction.deferred(count: tasks.count - shown))
       items.append(words(WordingAction.now) + words.gap + sections.sentence(note, during: incident))
       deferred += Self.blocks(tasks[shown...].map(\.text), tasks[shown...].flatMap(\.commands))
     }
@@ -59,7 +59,7 @@ struct IncidentActions {
   private static func openTasks(_ incident: Incident, _ sections: ReportSections) -> [OpenTask] {
     guard !incident.tasks.isEmpty else { return [] }
     let (builder, covered) = (
-      ShortAnswerBuilder(sections), IncidentSummary(incident, sections).coveredIDs
+      ShortAnswerBuilder(sections), IncidentSummary(incident, sections).selection()
     )
     // The step for an empty service does not depend on the nodes that noticed it.
     let tasks = incident.tasks.map { task -> Report.Task in
@@ -70,10 +70,10 @@ struct IncidentActions {
     return tasks.grouped(by: \.isCertain).flatMap { $0.grouped(by: \.group) }.flatMap {
       alike in
       builder.entries(alike).map { entry in
-        let reason = sections.words(WordingAction.reason, ["text": entry.gist ?? RichText()])
+        let reason = sections.words(WordingAction.reason(text: entry.gist ?? RichText()))
         let texts =
           entry.advice.isEmpty
-          ? [entry.lines[0]]
+          ? [entry.lines(sections.words)[0]]
           : [entry.advice] + (alike[0].isCovered(by: covered, in: incident) ? [] : [reason])
         return OpenTask(
           text: ([label(of: alike, sections)] + texts).joined(separator: sections.words.gap),
@@ -88,7 +88,7 @@ struct IncidentActions {
       switch task.source {
       case .open(let issue): issue.subject.short
       case .finding(let finding): finding.calls == nil ? finding.subject.short : nil
-      case .disturbance: nil
+      case .nodeProblem: nil
       }
     }.filter { $0.service != nil || $0.ip != nil }.distinct
     let (words, isCertain) = (sections.words, alike[0].isCertain)
@@ -96,19 +96,21 @@ struct IncidentActions {
     let names = sections.abbreviatedList(
       subjects.map { sections.subject($0) }, ReportSections.maxNames + 1,
       separator: words.listComma)
-    return words(isCertain ? WordingAction.nowFor : .checkFor, ["names": names])
+    return words(isCertain ? WordingAction.nowFor(names: names) : .checkFor(names: names))
   }
 }
 
 extension Report.Task {
-  /// Whether the summary, which covers these ids, already describes the problem.
-  fileprivate func isCovered(by ids: Set<String>, in incident: Incident) -> Bool {
+  /// Whether the summary already describes the problem.
+  fileprivate func isCovered(by summary: StatementSelection, in incident: Incident) -> Bool {
     switch source {
     case .open(let issue):
-      ids.contains(issue.id) || issue.operation.map(ids.contains) ?? (incident.host != nil)
+      summary.has(.item(issue.id))
+        || issue.operation.map { summary.has(.item($0)) } ?? (incident.host != nil)
     case .finding(let finding):
-      ids.contains(finding.id) && !(finding.isLoggedError && finding.id != incident.mainFinding?.id)
-    case .disturbance(let problem): ids.contains(problem.id)
+      summary.has(.item(finding.id))
+        && !(finding.isLoggedError && finding.id != incident.mainFinding?.id)
+    case .nodeProblem(let problem): summary.has(.item(problem.id))
     }
   }
 }

@@ -1,5 +1,6 @@
-import Analysis
 import Detectors
+import Analysis
+import Primitives
 
 // The operations of an incident, and the changes of its main instance on each node.
 extension IncidentTimeline {
@@ -9,7 +10,7 @@ extension IncidentTimeline {
     /// When the last of the nodes showed it.
     var completedAt: Int64
     var state: Report.Timeline.State
-    var nodes: [String]
+    var nodes: [InputText]
   }
 
   /// The number of changes of the main instance that get a row each.
@@ -39,38 +40,42 @@ extension IncidentTimeline {
   // MARK: operations
 
   private func describe(_ operation: Report.Operation) -> RichText {
-    let node = (operation.requestedAt ?? operation.executedAt)?.node ?? ""
-    // A forwarded request shows neither its sender nor the node that received it.
-    let isForwarded = operation.requestedAt == nil && operation.via != .grpc
-    let place: WordingMilestone =
-      isForwarded ? .throughUnknown : operation.via == .console ? .inConsole : .through
-    let sender = isForwarded ? "" : operation.by?.address ?? ""
-    let text = words(
-      Self.message(for: operation),
-      [
-        "sender": sender.isEmpty ? words(WordingMilestone.somebody) : "\(sender)",
-        "instance": sections.instanceName(operation.subject), "node": "\(node)",
-        "place": words(place, ["node": "\(node)"]), "status": "\(operation.status ?? 0)",
-      ])
+    let text = words(message(for: operation))
     let isIneffective = incident.faults(.deleteHadNoEffect, .operationMissedTarget).contains {
       $0.evidence.contains(where: operation.evidence.contains)
     }
     return isIneffective ? text + words.semicolon + words(WordingMilestone.noEffect) : text
   }
 
-  private static func message(for operation: Report.Operation) -> WordingMilestone {
-    let hasFailed = operation.status ?? 200 >= 400
+  private func message(for operation: Report.Operation) -> WordingMilestone {
+    let node = (operation.requestedAt ?? operation.executedAt)?.node ?? ""
+    // A forwarded request shows neither its sender nor the node that received it.
+    let isForwarded = operation.requestedAt == nil && operation.via != .grpc
+    let place: WordingMilestone =
+      isForwarded
+      ? .throughUnknown : operation.via == .console ? .inConsole(node: node) : .through(node: node)
+    let address = operation.by?.address ?? ""
+    let sender =
+      isForwarded || address.isEmpty ? WordingMilestone.somebody.message : address.message
+    let instance = sections.instanceName(operation.subject)
+    if let status = operation.status, status >= 400 {
+      return switch operation.kind {
+      case .offline:
+        .failedOffline(instance: instance, place: place, sender: sender, status: status)
+      case .delete, .deregister:
+        .failedRemoval(instance: instance, place: place, sender: sender, status: status)
+      default: .failedChange(instance: instance, place: place, sender: sender, status: status)
+      }
+    }
     return switch operation.kind {
-    case .offline: hasFailed ? .failedOffline : .offline
-    case .delete: hasFailed ? .failedRemoval : .delete
-    case .deregister: hasFailed ? .failedRemoval : .deregister
-    case _ where hasFailed: .failedChange
-    case .write where operation.hasLag: .offline
-    case .online: .online
-    case .register: .register
-    case .expire: .expire
-    case .beatStop: .beatStop
-    default: .change
+    case _ where operation.isOffline: .offline(instance: instance, place: place, sender: sender)
+    case .delete: .delete(instance: instance, place: place, sender: sender)
+    case .deregister: .deregister(instance: instance, place: place)
+    case .online: .online(instance: instance, place: place, sender: sender)
+    case .register: .register(instance: instance, place: place)
+    case .expire: .expire(instance: instance, node: node)
+    case .beatStop: .beatStop(instance: instance)
+    default: .change(instance: instance, place: place, sender: sender)
     }
   }
 
@@ -79,21 +84,20 @@ extension IncidentTimeline {
     let lagging = operation.effects.filter { $0.lag?.isCertain == true }.map(\.node)
     let applied = operation.effects.filter { $0.state == .applied }
     return applied.grouped { $0.lag == nil }.flatMap { alike in
-      let places = [
-        "nodes": sections.enumeration(alike.map(\.node)),
-        "instance": sections.instanceName(operation.subject),
-      ]
+      let text = WordingMilestone.applies(
+        instance: sections.instanceName(operation.subject),
+        nodes: sections.enumeration(alike.map(\.node)))
       return milestone(
         at: alike.compactMap(\.interval?.from).max().map { max($0, operation.began ?? $0) },
         .essential,
-        words(WordingMilestone.applies, places) + stillListing(alike[0].lag == nil ? lagging : []))
+        words(text) + stillListing(alike[0].lag == nil ? lagging : []))
     }
   }
 
-  private func stillListing(_ nodes: [String]) -> RichText {
+  private func stillListing(_ nodes: [InputText]) -> RichText {
     guard !nodes.isEmpty else { return RichText() }
     return words.semicolon
-      + words(WordingMilestone.keepsListing, ["nodes": sections.enumeration(nodes)])
+      + words(WordingMilestone.keepsListing(nodes: sections.enumeration(nodes)))
   }
 
   // MARK: the main instance
@@ -143,9 +147,9 @@ extension IncidentTimeline {
     let omitted = Set(folded)
     var rows = changes.indices.filter { !omitted.contains($0) }.flatMap { index in
       let change = changes[index]
-      var text = words(
-        message(for: change, of: history.subject, isFirst: index == 0 || index == firstReturn),
-        ["nodes": sections.enumeration(change.nodes), "instance": address(of: history)])
+      let wording = wording(
+        for: change, of: history.subject, isFirst: index == 0 || index == firstReturn)
+      var text = words(wording(address(of: history), sections.enumeration(change.nodes)))
       if index == 0, change.state != .shown {
         text += inferredNodes() + stillListing(laggingNodes(history, after: change))
       }
@@ -158,42 +162,43 @@ extension IncidentTimeline {
       return milestone(at: change.at, isEssential ? .essential : .notable, text)
     }
     if let first = folded.first, let final = folded.last {
-      let places: [String: RichText] = [
-        "instance": address(of: history), "count": "\(folded.count)",
-        "nodes": sections.enumeration(folded.flatMap { changes[$0].nodes }),
-        "time": sections.clock.second(changes[final].at),
-      ]
-      rows += milestone(at: changes[first].at, .detail, words(WordingMilestone.flaps, places))
+      let text = WordingMilestone.flaps(
+        count: folded.count, instance: address(of: history),
+        nodes: sections.enumeration(folded.flatMap { changes[$0].nodes }),
+        time: sections.clock.second(changes[final].at))
+      rows += milestone(at: changes[first].at, .detail, words(text))
     }
     return rows
   }
 
   /// The message for a change; `isFirst` is true for the first departure and for the first return.
-  private func message(for change: ListChange, of subject: Report.Subject, isFirst: Bool)
-    -> WordingMilestone
-  {
+  private func wording(for change: ListChange, of subject: Report.Subject, isFirst: Bool) -> (
+    _ instance: RichText, _ nodes: NameList
+  ) -> WordingMilestone {
     switch change.state {
-    case .offline: return isFirst ? .stopsListing : .getsOffline
+    case .offline: return isFirst ? WordingMilestone.stopsListing : WordingMilestone.getsOffline
     case .gone, .unknown:
       let hasExpired = incident.faults(.expiredWhileBeating, .instanceExpired).contains {
         $0.subject.isSame(as: subject) && $0.nodes.affected.contains(where: change.nodes.contains)
           && abs(($0.interval.to ?? 0) - change.at) <= Report.Timeline.usualDelayMs
       }
-      if hasExpired || isFirst { return hasExpired ? .dropsWithoutBeats : .stopsListing }
+      if hasExpired { return WordingMilestone.dropsWithoutBeats }
+      if isFirst { return WordingMilestone.stopsListing }
       let hasDeregistered = sections.report.operations.contains {
         (0...Report.Timeline.usualDelayMs).contains(change.at - ($0.began ?? 0))
           && $0.kind == .deregister && $0.isAsked && $0.subject.isSame(as: subject)
       }
-      return hasDeregistered ? .dropsDeregistered : .drops
+      return hasDeregistered ? WordingMilestone.dropsDeregistered : WordingMilestone.drops
     case .shown:
       guard isFirst, let finding = incident.reappearance(of: subject),
         finding.nodes.affected.contains(where: change.nodes.contains)
-      else { return .listsAgain }
+      else { return WordingMilestone.listsAgain }
       return switch finding.knownRule {
-      case .heartbeatAfterOffline: .backByHeartbeat
-      case .reregisteredAfterOffline: .backByClient
-      case .undoneByPeer where incident.operations.first?.guess.kind != .offline: .backByOldCopy
-      default: .backWithoutState
+      case .heartbeatAfterOffline: WordingMilestone.backByHeartbeat
+      case .reregisteredAfterOffline: WordingMilestone.backByClient
+      case .undoneByPeer where incident.operations.first?.guess.kind != .offline:
+        WordingMilestone.backByOldCopy
+      default: WordingMilestone.backWithoutState
       }
     }
   }
@@ -201,15 +206,15 @@ extension IncidentTimeline {
   private func inferredNodes() -> RichText {
     let nodes = incident.operations.first.map(sections.inferredNodes) ?? []
     guard !nodes.isEmpty else { return RichText() }
-    return words.comma + words(WordingMilestone.inferred, ["nodes": sections.enumeration(nodes)])
+    return words.comma + words(WordingMilestone.inferred(nodes: sections.enumeration(nodes)))
   }
 
   private func address(of history: Report.Timeline) -> RichText {
-    .code(history.subject.address ?? "?")
+    words.code(history.subject.address ?? "?")
   }
 
   /// The nodes that kept listing the instance for longer than usual after others had stopped.
-  private func laggingNodes(_ history: Report.Timeline, after change: ListChange) -> [String] {
+  private func laggingNodes(_ history: Report.Timeline, after change: ListChange) -> [InputText] {
     history.nodes.filter { node in
       node.periods.contains {
         $0.state == .shown && $0.from ?? .min <= change.at

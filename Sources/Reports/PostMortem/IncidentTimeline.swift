@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 /// The course of an incident in a few rows: the start of the cause, the operation, its effects and the recovery.
 struct IncidentTimeline {
@@ -73,12 +74,11 @@ struct IncidentTimeline {
     guard series.count > 1 else { return first }
     let (shown, other) = first.isRecovery ? (last, first) : (first, last)
     return Milestone(at: shown.at, priority: shown.priority) {
-      words(
-        first.isRecovery ? WordingMilestone.moreSince : .moreUntil,
-        [
-          "what": shown.text(), "count": "\(series.count - 1)",
-          "time": sections.clock.second(other.at),
-        ])
+      let (count, time) = (series.count - 1, sections.clock.second(other.at))
+      return words(
+        first.isRecovery
+          ? WordingMilestone.moreSince(count: count, time: time, what: shown.text())
+          : .moreUntil(count: count, time: time, what: shown.text()))
     }
   }
 
@@ -86,49 +86,47 @@ struct IncidentTimeline {
 
   private func nodeProblems() -> [Milestone] {
     incident.nodeProblems.flatMap { problem -> [Milestone] in
-      guard let (start, end) = Self.messages(for: problem) else { return [] }
-      let places = { ["nodes": sections.enumeration(problem.nodes)] }
+      guard let (start, end) = messages(for: problem) else { return [] }
       // The logs of a node that was started again may not show when it had stopped.
       let hasStart = !problem.isOver || problem.interval.from != problem.interval.to
       return milestone(
         at: hasStart ? problem.interval.from : nil, .essential, series: "problem",
-        words(start, places()))
+        words(start))
         + milestone(
           at: problem.isOver ? problem.interval.to : nil, .essential, series: "recovery",
-          isRecovery: true, words(end, places()))
+          isRecovery: true, words(end))
     }
   }
 
-  private static func messages(for problem: Report.NodeProblem) -> (
+  private func messages(for problem: Report.NodeProblem) -> (
     start: WordingMilestone, end: WordingMilestone
   )? {
-    switch problem.kind {
-    case .cutOff: (.cutOff, .cutOffEnds)
-    case .link: problem.nodes.count > 1 ? (.link, .linkEnds) : (.peerLost, .cutOffEnds)
-    case .unreachable: (.peerLost, .cutOffEnds)
-    case .portClosed: (.portClosed, .portClosedEnds)
-    case .outsideRaft, .addressChanged, .leaderless: (.raftLost, .portClosedEnds)
-    case .missingCopy: (.copyMissing, .portClosedEnds)
-    case .paused, .silent: (.paused, .pausedEnds)
-    case .down: (.down, .downEnds)
-    case .slow: (.slow, .slowEnds)
-    case .logHole: (.logHole, .logHoleEnds)
-    case .misconfigured: (.misconfigured, .misconfiguredEnds)
+    let nodes = sections.enumeration(problem.nodes)
+    return switch problem.kind {
+    case .cutOff: (.cutOff(nodes: nodes), .cutOffEnds(nodes: nodes))
+    case .link where problem.nodes.count > 1: (.link(nodes: nodes), .linkEnds(nodes: nodes))
+    case .link, .unreachable: (.peerLost(nodes: nodes), .cutOffEnds(nodes: nodes))
+    case .portClosed: (.portClosed(nodes: nodes), .portClosedEnds(nodes: nodes))
+    case .outsideRaft, .addressChanged, .leaderless:
+      (.raftLost(nodes: nodes), .portClosedEnds(nodes: nodes))
+    case .missingCopy: (.copyMissing(nodes: nodes), .portClosedEnds(nodes: nodes))
+    case .paused, .silent: (.paused(nodes: nodes), .pausedEnds(nodes: nodes))
+    case .down: (.down(nodes: nodes), .downEnds(nodes: nodes))
+    case .slow: (.slow(nodes: nodes), .slowEnds(nodes: nodes))
+    case .logHole: (.logHole(nodes: nodes), .logHoleEnds(nodes: nodes))
+    case .misconfigured: (.misconfigured(nodes: nodes), .misconfiguredEnds(nodes: nodes))
     case nil: nil
     }
   }
 
   private func hostDeparture() -> [Milestone] {
     guard let departure = incident.departure else { return [] }
-    let changes: [(WordingMilestone, [Int64])] = [
-      (.hostLeaves, departure.instances.map { min($0.leftAt, incident.interval.from ?? .max) }),
-      (.hostReturns, departure.instances.compactMap(\.returnedAt)),
-    ]
-    return changes.flatMap { message, times in
-      milestone(
-        at: message == .hostLeaves ? times.min() : times.max(), .essential,
-        words(message, ["host": "\(departure.host)", "count": "\(times.count)"]))
-    }
+    let returns = departure.instances.compactMap(\.returnedAt)
+    let leaves = WordingMilestone.hostLeaves(count: departure.instances.count, host: departure.host)
+    let back = WordingMilestone.hostReturns(count: returns.count, host: departure.host)
+    return milestone(
+      at: min(departure.at, incident.interval.from ?? .max), .essential, words(leaves))
+      + milestone(at: returns.max(), .essential, words(back))
   }
 
   // MARK: consequences
@@ -137,51 +135,54 @@ struct IncidentTimeline {
     let findings = incident.findings.filter { $0.calls != nil }
     let all = findings.compactMap(\.calls)
     guard let first = all.map(\.first).min(), let last = all.map(\.last).max() else { return [] }
-    let places: [String: RichText] = [
-      "consumers": sections.enumeration(all.map(\.consumer)), "services": sections.targets(of: all),
-      "count": "\(all.map(\.count).reduce(0, +))",
-    ]
+    let consumers = sections.enumeration(all.map(\.consumer))
+    let (count, services) = (findings.callCount, sections.targets(of: all))
     let isBrief = last - first < 1_000
-    var rows = milestone(
-      at: first, .essential, words(isBrief ? WordingMilestone.callFails : .callsFail, places))
+    let start: WordingMilestone =
+      isBrief
+      ? .callFails(consumers: consumers, count: count, services: services)
+      : .callsFail(consumers: consumers, services: services)
+    var rows = milestone(at: first, .essential, words(start))
     if !isBrief, !findings.contains(where: \.isOngoing) {
-      rows += milestone(at: last, .essential, words(WordingMilestone.lastCall, places))
+      rows += milestone(
+        at: last, .essential, words(WordingMilestone.lastCall(count: count, services: services)))
     }
-    for alike in all.grouped(by: { "\($0.instance ?? "") \($0.stoppedAt ?? 0)" }) {
+    for alike in all.grouped(by: { "\($0.instance ?? "") \($0.stoppedAt ?? 0)" as InputText }) {
       guard let address = alike[0].instance else { continue }
       rows += milestone(
         at: alike[0].stoppedAt, .notable, series: "stop",
-        words(WordingMilestone.providerStops, ["instance": .code(address)]))
+        words(WordingMilestone.providerStops(instance: words.code(address))))
     }
     return rows + consumerMilestones(incident.mainCalls?.calls ?? all[0])
   }
 
   /// When the consumer was without Nacos, and when it dropped the instance.
   private func consumerMilestones(_ calls: Report.FailedCalls) -> [Milestone] {
-    let places: [String: RichText] = [
-      "consumer": "\(calls.consumer)", "instance": .code(calls.instance ?? ""),
-    ]
+    let (consumer, instance) = (calls.consumer, words.code(calls.instance ?? ""))
     let drop = milestone(
       at: calls.instance == nil ? nil : calls.droppedAt, .notable,
-      words(WordingMilestone.consumerDrops, places))
+      words(WordingMilestone.consumerDrops(consumer: consumer, instance: instance)))
     guard calls.causes.contains(.consumerDisconnected),
       let period = sections.report.consumers(named: calls.consumer).first?.disconnections
         .first(where: { calls.first <= $0.to ?? .max && calls.last >= $0.from ?? .min })
     else { return drop }
     return drop
-      + milestone(at: period.from, .essential, words(WordingMilestone.consumerDisconnects, places))
-      + milestone(at: period.to, .notable, words(WordingMilestone.consumerReconnects, places))
+      + milestone(
+        at: period.from, .essential, words(WordingMilestone.consumerDisconnects(consumer: consumer))
+      )
+      + milestone(
+        at: period.to, .notable, words(WordingMilestone.consumerReconnects(consumer: consumer)))
   }
 
   private func emptyServices() -> [Milestone] {
     incident.emptyServices.flatMap { finding in
-      let places = { ["service": sections.subject(finding.subject.serviceOnly)] }
+      let service = { sections.subject(finding.subject.serviceOnly) }
       return milestone(
         at: finding.lastEmptiedAt, .notable, series: "emptied",
-        words(WordingMilestone.emptied, places()))
+        words(WordingMilestone.emptied(service: service())))
         + milestone(
           at: finding.healed == true ? finding.interval.to : nil, .notable, series: "refilled",
-          isRecovery: true, words(WordingMilestone.refilled, places()))
+          isRecovery: true, words(WordingMilestone.refilled(service: service())))
     }
   }
 
@@ -189,7 +190,7 @@ struct IncidentTimeline {
     incident.otherEmptyServices.flatMap { issue in
       milestone(
         at: issue.since, .notable, series: "emptied",
-        words(WordingMilestone.emptied, ["service": sections.subject(issue.subject.serviceOnly)]))
+        words(WordingMilestone.emptied(service: sections.subject(issue.subject.serviceOnly))))
     }
   }
 
@@ -210,10 +211,13 @@ struct IncidentTimeline {
       let first = alike.min { $0.interval.from ?? .max < $1.interval.from ?? .max } ?? alike[0]
       let priority: Milestone.Priority = areMain && index == 0 ? .essential : .notable
       let from = first.interval.from
-      let title = { sections.localized(first.title) + sections.similarSuffix(alike.count - 1) }
-      let sign: any LocalizedMessage =
-        first.isFromAnswers ? WordingRegistry.firstAnswer : WordingMilestone.firstSign
-      var rows = milestone(at: from, priority, words(sign, ["what": title()]))
+      func sign() -> RichText {
+        let title = sections.localized(first.title) + sections.similarSuffix(alike.count - 1)
+        return first.isFromAnswers
+          ? words(WordingRegistry.firstAnswer(what: title))
+          : words(WordingMilestone.firstSign(what: title))
+      }
+      var rows = milestone(at: from, priority, sign())
       // The interval of any other ongoing finding ends with the logs.
       let hasEnd = first.isLoggedError || !alike.contains(where: \.isOngoing)
       if !first.isAboutInstance, hasEnd, areMain || first.isReason, let from, !rows.isEmpty,
@@ -221,7 +225,7 @@ struct IncidentTimeline {
       {
         rows += milestone(
           at: to, index == 0 ? priority : .detail,
-          words(WordingMilestone.lastSign, ["time": sections.clock.second(from)]))
+          words(WordingMilestone.lastSign(time: sections.clock.second(from))))
       }
       return rows
     }
@@ -229,10 +233,10 @@ struct IncidentTimeline {
 
   private func endOfLogs(after all: [Milestone]) -> [Milestone] {
     guard !incident.isOver, let first = all.map(\.at).min(), let last = all.map(\.at).max(),
-      !sections.report.hasOnlyAnswers, let end = sections.report.span.to, end - first >= 1_000
+      sections.report.input != .answers, let end = sections.report.span.to, end - first >= 1_000
     else { return [] }
     return milestone(
       at: max(end, last), .essential,
-      words(WordingMilestone.logsEnd, ["time": sections.clock.second(first)]))
+      words(WordingMilestone.logsEnd(time: sections.clock.second(first))))
   }
 }

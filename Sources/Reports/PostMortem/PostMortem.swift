@@ -60,7 +60,7 @@ struct PostMortem {
     }
     let title = IncidentSummary(main, sections).title.clipped(to: Self.maxTitleLength)
     guard incidents.count > 1 else { return title }
-    return words(WordingReport.severalTitle, ["title": title, "count": "\(incidents.count - 1)"])
+    return words(WordingReport.severalTitle(count: incidents.count - 1, title: title))
   }
 
   private var isVerdictTitle: Bool {
@@ -73,7 +73,7 @@ struct PostMortem {
     if !isVerdictTitle {
       facts.append(.toned(.strong(answer.verdict.headline), answer.verdict.tone))
     }
-    let source = words(WordingReport.source, ["logs": answer.header + sections.clockNote()])
+    let source = words(WordingReport.source(logs: answer.header + sections.clockNote()))
     return [facts.joined(separator: " · "), source].joined(separator: " ")
   }
 
@@ -153,15 +153,15 @@ struct PostMortem {
     let tasks = sections.standingRisks.tasks
     guard !tasks.isEmpty else { return [] }
     let entries = ShortAnswerBuilder(sections).entries(tasks)
-    let risks = entries.flatMap { $0.lines + $0.evidence.prefix(1).map(sections.link) }
-    let label = RichText.strong(words(WordingReport.risks, ["count": "\(entries.count)"]))
+    let risks = entries.flatMap { $0.lines(words) + $0.evidence.prefix(1).map(sections.link) }
+    let label = RichText.strong(words(WordingReport.risks(count: entries.count)))
     return [.paragraph(label + words.colon + risks.joined(separator: " "))] + commands(of: entries)
   }
 
   /// The answer's closing sentence, unless an incident already says whether it is over and what to do.
   var closing: [DocumentBlock] {
     let report = sections.report
-    let isNew = incidents.isEmpty || report.isExcerpt && report.nodeProblems.isEmpty
+    let isNew = incidents.isEmpty || !report.input.isHistory && report.nodeProblems.isEmpty
     return isNew && !answer.closing.isEmpty ? [.paragraph(answer.closing)] : []
   }
 
@@ -200,8 +200,8 @@ extension StandingRisks {
   func title(_ sections: ReportSections) -> RichText? {
     guard let first = tasks.first else { return nil }
     let count = Set(tasks.map(\.group)).count
+    let risk = sections.words.clause(first.asFinding(of: sections.report).title)
     return sections.words(
-      count == 1 ? WordingReport.riskTitle : .risksTitle,
-      ["risk": sections.clause(first.asFinding(of: sections.report).title), "count": "\(count)"])
+      count == 1 ? WordingReport.riskTitle(risk: risk) : .risksTitle(count: count, risk: risk))
   }
 }

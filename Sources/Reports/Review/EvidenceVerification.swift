@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The result of checking a report's cited lines against the logs.
 package struct EvidenceVerification: Sendable, Equatable {
   /// The result of checking one cited line.
@@ -19,14 +21,14 @@ package struct EvidenceVerification: Sendable, Equatable {
     /// The line's evidence id, such as `e12`.
     package var id: String
     /// The file that the report names.
-    package var file: String
+    package var file: InputText
     package var line: Int
     package var state: LineStatus
     /// The file that now contains the line, or nil if it was not found.
-    package var foundIn: String?
+    package var foundIn: InputText?
     package var foundLine: Int?
     /// The line's text as stored in the report.
-    package var text: String
+    package var text: InputText
 
     package init(_ evidence: Report.Evidence, _ state: LineStatus) {
       id = evidence.id
@@ -40,9 +42,9 @@ package struct EvidenceVerification: Sendable, Equatable {
   /// One result per cited line, in report order.
   package var rows: [CheckedLine]
   /// The paths that were searched for the logs.
-  package var places: [String]
+  package var places: [InputText]
 
-  package init(rows: [CheckedLine] = [], places: [String] = []) {
+  package init(rows: [CheckedLine] = [], places: [InputText] = []) {
     self.rows = rows
     self.places = places
   }
@@ -50,11 +52,4 @@ package struct EvidenceVerification: Sendable, Equatable {
   /// The number of cited lines in the given state.
   /// - Complexity: O(lines)
   package func count(_ state: LineStatus) -> Int { rows.count { $0.state == state } }
-}
-
-extension EvidenceVerification: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    places.mapTexts(change)
-    rows.mapTexts(change, of: \.file, \.foundIn, \.text)
-  }
 }

@@ -1,5 +1,5 @@
 import Analysis
-import Primitives
+package import Primitives
 
 /// A summary of many clusters: which need attention, and which problems hit several at the same time.
 ///
@@ -27,20 +27,20 @@ package struct FleetSummary: Sendable {
     package var isUrgent: Bool
     /// The time at which the problem began, in ms since the epoch.
     package var since: Int64?
-    package var text: Report.Text
+    package var text: Message
     /// The first recommended step.
-    package var advice: Report.Text
+    package var advice: Message
     /// A shell command that fixes the problem, or nil if no single request does.
-    package var command: String?
+    package var command: InputText?
     /// Number of similar findings merged into this task; the text is from the first.
     package var count = 1
   }
 
   /// The summary of one cluster's report.
   package struct ClusterSummary: Sendable {
-    package var name: String
+    package var name: InputText
     /// The location from which the cluster's report was read.
-    package var source: String
+    package var source: InputText
     package var state: ClusterHealth
     package var span: Report.Interval
     /// The highest severity of any finding or task, or nil if there is none.
@@ -52,7 +52,7 @@ package struct FleetSummary: Sendable {
     /// The total number of tasks, including those omitted from `tasks`.
     package var taskCount: Int
     /// The message for the first unreadable input, and the number of unreadable inputs.
-    package var missing: (first: Report.Text, count: Int)?
+    package var missing: (first: Message, count: Int)?
   }
 
   /// The maximum number of tasks stored per cluster.
@@ -73,7 +73,7 @@ package struct FleetSummary: Sendable {
 
   /// Adds the summary of one cluster's report.
   /// - Complexity: O(findings)
-  package mutating func add(_ whole: Report, name: String, source: String) {
+  package mutating func add(_ whole: Report, name: InputText, source: InputText) {
     let report = whole.withoutKnown
     let place = clusters.count
     let tasks = report.fleetTasks
@@ -101,7 +101,7 @@ package struct FleetSummary: Sendable {
   private static let maxZones = 2
 
   /// Records that a report could not be read.
-  package mutating func add(unread source: String, because reason: Report.Text) {
+  package mutating func add(unread source: InputText, because reason: Message) {
     unread.append(Report.InputProblem(source, reason))
   }
 
@@ -113,7 +113,7 @@ package struct FleetSummary: Sendable {
       clusters[place].name = clusters[place].source
     }
     findEvents()
-    func key(_ one: ClusterSummary) -> (Int, Int, Int, String) {
+    func key(_ one: ClusterSummary) -> (Int, Int, Int, InputText) {
       let worst = one.tasks.map(\.severity.rank).max() ?? 0
       return (one.state.rank, -worst, -one.taskCount, one.name)
     }
@@ -140,13 +140,13 @@ package struct FleetSummary: Sendable {
 extension Report {
   /// The report's tasks, most severe first, with similar findings merged.
   fileprivate var fleetTasks: [FleetSummary.ClusterTask] {
-    let tasks = tasks.enumerated().grouped { place, task in
-      if case .finding = task.source { "\(task.isCertain) \(task.group)" } else { "\(place)" }
+    let tasks = tasks.enumerated().grouped { place, task -> [AnyHashable] in
+      if case .finding = task.source { [task.isCertain, task.group] } else { [place] }
     }.map { alike in
       let (task, one) = (alike[0].element, alike[0].element.asFinding(of: self))
       return FleetSummary.ClusterTask(
         kind: one.rule, severity: one.severity, isUrgent: task.isCertain,
-        since: one.interval.from, text: one.title, advice: one.advice.first ?? Text(),
+        since: one.interval.from, text: one.title, advice: one.advice.first ?? Message(),
         command: task.command, count: alike.count)
     }
     return tasks.sorted {
@@ -155,33 +155,20 @@ extension Report {
   }
 
   /// The message for the first missing or unreadable input, and the number of such inputs.
-  fileprivate var missing: (first: Text, count: Int)? {
-    let troubles =
-      unreadNodes.map { Text(en: "\($0.node): \($0.reason.en)", zh: "\($0.node)：\($0.reason.zh)") }
-      + inputProblems.map {
-        Text(en: "\($0.source): \($0.message.en)", zh: "\($0.source)：\($0.message.zh)")
-      }
-    if let first = troubles.first { return (first, troubles.count) }
-    if hasOnlyRequests { return (WordingScope.onlyRequests.text, 1) }
+  fileprivate var missing: (first: Message, count: Int)? {
+    let problems =
+      unreadNodes.map { ($0.node, $0.reason) } + inputProblems.map { ($0.source, $0.message) }
+    if let (source, reason) = problems.first {
+      return (WordingFleet.unreadInput(reason: reason, source: source).message, problems.count)
+    }
+    if input.logs == .requests { return (WordingScope.onlyRequests.message, 1) }
     let withErrors = skippedWithErrors
     if let worst = withErrors.max(by: { $0.errorLines < $1.errorLines }) {
-      let values = ["count": Text(String(worst.errorLines)), "files": Text(worst.file)]
-      return (Wording.fill(WordingScope.skippedErrors.text, values), withErrors.count)
+      let skipped = WordingScope.skippedErrors(count: worst.errorLines, files: worst.file)
+      return (skipped.message, withErrors.count)
     }
     guard nodes.isEmpty else { return nil }
-    return (Text(en: "no Nacos log was recognised", zh: "没有识别到 Nacos 日志"), 1)
-  }
-}
-
-extension FleetSummary: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    clusters.mapTexts(change, of: \.name, \.source)
-    for i in clusters.indices {
-      clusters[i].tasks.mapTexts(change, of: \.text, \.advice, \.command)
-      clusters[i].missing?.first.mapTexts(change)
-    }
-    events.mapTexts(change, of: \.clusters)
-    unread.mapTexts(change, of: \.source, \.message)
+    return (WordingFleet.noLogs.message, 1)
   }
 }
 
@@ -192,7 +179,7 @@ extension FleetSummary {
     /// The rules and kinds of node problem, each with its number of clusters, the most frequent first.
     package var kinds: [(kind: String, count: Int)]
     /// Names of the affected clusters, in the order they were hit.
-    package var clusters: [String]
+    package var clusters: [InputText]
     /// The time from the problem's start in the first cluster to its end in the last.
     package var interval: Report.Interval
   }

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// The differences between the problems of an old and a new report.
 ///
 ///     old:  a b c        b, c ─ matched by id, else by rule and subject ─▶ worse · goes on · healed · as before
@@ -21,7 +23,9 @@ package struct ReportComparison: Sendable {
 
   /// The list of the report that a compared item comes from.
   package enum ItemKind: String, Sendable, CaseIterable {
-    case open, disturbance, finding
+    case open
+    case nodeProblem = "disturbance"
+    case finding
   }
 
   /// A finding, node problem or unresolved issue from one or both reports.
@@ -56,7 +60,7 @@ package struct ReportComparison: Sendable {
   /// The number of ongoing problems in the old report.
   package private(set) var previouslyOngoingCount = 0
   /// Nodes of the old report that the new one does not have.
-  package private(set) var missingNodes: [String]
+  package private(set) var missingNodes: [InputText]
   /// Whether the new logs end before the old ones.
   package private(set) var isBackwards: Bool
   /// True if both reports were made by the same release with the same patterns.
@@ -119,8 +123,8 @@ package struct ReportComparison: Sendable {
     var rule: String
     var subject: Report.Subject
     /// The nodes involved; used only for findings without a subject.
-    var nodes: [String?]
-    var consumer: String?
+    var nodes: [InputText?]
+    var consumer: InputText?
 
     init(_ finding: Report.Finding) {
       consumer = finding.calls?.consumer
@@ -199,13 +203,6 @@ extension Report {
     let findings = findings.map { item($0, .finding) }
     guard isWhole else { return findings }
     return unresolvedIssues.map { item($0.asFinding, .open) }
-      + nodeProblems.map { item($0.asFinding(of: self), .disturbance) } + findings
-  }
-}
-
-extension ReportComparison: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    missingNodes.mapTexts(change)
-    items.mapTexts(change, of: \.finding, \.before)
+      + nodeProblems.map { item($0.asFinding(of: self), .nodeProblem) } + findings
   }
 }

@@ -1,5 +1,5 @@
-import Analysis
 import Detectors
+import Analysis
 import Primitives
 
 /// Alike tasks as one entry of the screen.
@@ -25,7 +25,7 @@ struct ScreenTask {
   private static func id(of task: Report.Task) -> String {
     switch task.source {
     case .open(let one): "\(task.isCertain) \(one.kind) \(one.isUnnamed)"
-    case .disturbance(let one): "\(task.isCertain) \(one.kind?.rawValue ?? "")"
+    case .nodeProblem(let one): "\(task.isCertain) \(one.kind?.rawValue ?? "")"
     case .finding(let one): "\(task.isCertain) \(one.kind)"
     }
   }
@@ -35,22 +35,23 @@ struct ScreenTask {
     let findings = alike.map { $0.asFinding(of: sections.report) }
     let services = findings.compactMap(\.subject.service).distinct
     let nodes = Set(findings.flatMap(\.nodes.affected)).sorted()
-    var places: [String: RichText] = [
-      "count": "\(alike.count)", "nodes": sections.abbreviatedList(nodes, ReportSections.maxNames),
-      "names": alike.count == 1
-        ? sections.subject(findings[0].subject.short)
-        : sections.abbreviatedList(services.isEmpty ? nodes : services, ReportSections.maxNames),
-    ]
+    let (count, nodeList) = (alike.count, sections.abbreviatedList(nodes, ReportSections.maxNames))
+    let names =
+      count == 1
+      ? sections.subject(findings[0].subject.short)
+      : services.isEmpty ? nodeList : sections.abbreviatedList(services, ReportSections.maxNames)
     var point: RichText?
     switch alike[0].source {
     case .open(let one) where one.kind == .stillShown && !one.isUnnamed && !nodes.isEmpty:
-      point = words(isCertain ? WordingScreen.stillOnline : .mayBeOnline, places)
+      point = words(
+        isCertain
+          ? WordingScreen.stillOnline(count: count, names: names, nodes: nodeList)
+          : .mayBeOnline(count: count, names: names, nodes: nodeList))
     case .open(let one) where one.kind == .empty && !services.isEmpty:
-      point = words(WordingScreen.emptyServices, places)
+      point = words(WordingScreen.emptyServices(count: count, names: names))
     case .finding(let one) where alike.count > 1 && !one.isLoggedError:
-      places["what"] = sections.localized(
-        one.knownRule.map { .init($0.card.texts.summary) } ?? one.title)
-      point = words(WordingScreen.alike, places)
+      let what = sections.localized(one.knownRule?.descriptor.texts.summary.message ?? one.title)
+      point = words(WordingScreen.alike(count: count, names: names, what: what))
     default: break
     }
     let title: RichText =
@@ -66,7 +67,7 @@ struct ScreenTask {
     for entry in ShortAnswerBuilder(sections).entries(tasks) {
       lines +=
         [""]
-        + ([entry.time.map { .toned($0, .faint) }].compactMap(\.self) + entry.lines)
+        + ([entry.time.map { .toned($0, .faint) }].compactMap(\.self) + entry.lines(sections.words))
         .flatMap { writer.wrapped($0) }
     }
     if tasks.count > 1 || tasks[0].command != nil { lines.append("") }
@@ -76,7 +77,7 @@ struct ScreenTask {
         [$0, sections.list(one.nodes.affected)].joined(separator: " · ")
       }
       lines += writer.wrapped(name ?? sections.localized(one.title), prefix: "- ")
-      for command in task.command?.split(separator: "\n") ?? [] {
+      for command in task.command.map(sections.words.text)?.split(separator: "\n") ?? [] {
         lines += Self.continued(Escaping.terminal(String(command)), width: writer.width)
       }
     }

@@ -33,14 +33,13 @@ extension StatusScreen {
   // MARK: nodes
 
   /// The nodes in the order of the report, followed by those that have sent no log.
-  func nodeNames(_ context: Context) -> [String] {
+  func nodeNames(_ context: Context) -> [InputText] {
     let known = sections.report.nodes.map(\.id)
     return known + connections(context).keys.filter { !known.contains($0) }.sorted()
   }
 
-  private func connections(_ context: Context) -> [String: Connection] {
-    var connections = Dictionary(
-      firstOf: context.connections.map { (sections.options.clean($0.key), $0.value) })
+  private func connections(_ context: Context) -> [InputText: Connection] {
+    var connections = context.connections
     for (node, silentSince) in sections.report.registry?.members ?? [] {
       connections[node] = silentSince.map { .lost(since: $0) } ?? connections[node] ?? .connected
     }
@@ -57,7 +56,7 @@ extension StatusScreen {
       [columns.map { words($0.title) }]
       + nodeNames(context).map { name in columns.map { members[name].flatMap($0.cell) ?? "–" } }
     // The last columns are dropped first, and answers have no lines or delays.
-    let place = sections.areMembersWell && !sections.report.hasOnlyAnswers ? titles.count : 2
+    let place = sections.areMembersWell && sections.report.input != .answers ? titles.count : 2
     let cells = zip([titles.map { words($0) }] + rows.map(\.cells), ofMembers).map {
       Array($0.prefix(place)) + $1 + $0.dropFirst(place)
     }
@@ -68,11 +67,11 @@ extension StatusScreen {
     return section
   }
 
-  private func nodeRow(_ name: String, _ connection: Connection?, _ context: Context, width: Int)
+  private func nodeRow(_ name: InputText, _ connection: Connection?, _ context: Context, width: Int)
     -> (cells: [RichText], urgency: Int)
   {
     var lastLine: RichText = "–"
-    var isSilent = !sections.report.hasOnlyAnswers
+    var isSilent = sections.report.input != .answers
     if let node = sections.report.nodes.first(where: { $0.id == name }),
       let logged = node.logs.compactMap(\.span.to).max()
     {
@@ -84,7 +83,7 @@ extension StatusScreen {
     let delay = delays[name] ?? SyncDelay.Current()
     // The names of pods differ at their ends.
     let cells: [RichText] = [
-      "\(name.clippedInside(to: width / 3))", text(connection),
+      "\(words.text(name).clippedInside(to: width / 3))", text(connection),
       .toned(lastLine, isSilent ? .warning : nil), delay.visibility, delay.copies,
     ]
     let isConnected = connection == nil || connection == .connected
@@ -98,7 +97,7 @@ extension StatusScreen {
     case .connecting: .toned(words(WordingScreen.connecting), .warning)
     case .catchingUp: .toned(words(WordingScreen.catchingUp), .warning)
     case .lost(let since):
-      .toned(words(WordingScreen.lost, ["time": shortTime(since)]), .critical)
+      .toned(words(WordingScreen.lost(time: shortTime(since))), .critical)
     }
   }
 
@@ -142,7 +141,7 @@ extension StatusScreen {
       .map { nodes in
         let names =
           nodes.count > 2
-          ? words(WordingScreen.nodeCount, ["count": "\(nodes.count)"]) : sections.list(nodes)
+          ? words(WordingScreen.nodeCount(count: nodes.count)) : sections.list(nodes)
         return document.state(of: row, on: nodes[0]) + words.colon + names
       }.joined(separator: " · ")
   }

@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 
 /// The screen of `status --watch`: the verdict, nodes, instances, open tasks and latest operations.
 ///
@@ -9,9 +9,9 @@ package struct StatusScreen {
     /// This machine's time in ms since the epoch.
     package var now: Int64
     /// The connections by node name; nodes with local logs have none.
-    package var connections: [String: Connection] = [:]
+    package var connections: [InputText: Connection] = [:]
     /// A message to show in the last line.
-    package var message: String?
+    package var message: InputText?
     /// Whether the analysis is still working through existing lines.
     package var isReading = false
     /// Whether all sources are streams that have ended.
@@ -34,7 +34,7 @@ package struct StatusScreen {
   let document: StatusDocument
   /// The disputed instances, then others that need attention, then the rest; each by name, so that a change moves no row.
   let instances: [ClusterStatus.Row]
-  let delays: [String: SyncDelay.Current]
+  let delays: [InputText: SyncDelay.Current]
   let tasks: [ScreenTask]
   let operations: [OperationProgress]
 
@@ -43,14 +43,14 @@ package struct StatusScreen {
   /// False until a line has been analysed; empty lists would then look like a healthy cluster.
   private var hasState: Bool { document.status.at != nil }
 
-  /// Redacts and masks a report whose status `query` selected.
+  /// Prepares a report whose status `query` selected.
   package init(_ report: Report, _ query: StatusQuery, _ options: RenderOptions) {
     document = StatusDocument(report, StatusVerdict(report, query, expecting: nil), options)
     instances = document.status.instances.sorted(on: \.subject.order, by: <)
       .sorted(on: { $0.hasDisagreement ? 0 : $0.needsAttention ? 1 : 2 }, by: <)
     delays = SyncDelay(document.sections).currentByNode
     tasks = ScreenTask.all(document.sections)
-    let names = [query.what, query.service].compactMap { $0.map { options.clean($0) } }
+    let names = [query.what, query.service].compactMap(\.self)
     operations = Self.operations(document.sections, about: names)
   }
 
@@ -80,7 +80,7 @@ package struct StatusScreen {
     }
     lines += repeatElement("", count: max(0, rows - lines.count - 1))
     let message = context.message.map { message -> RichText in
-      "  \(sections.options.clean(message))"
+      "  \(words(message))"
     }
     let footer = RichText.toned(words(WordingScreen.quit), .faint)
     lines.append(writer.line(footer + (message ?? .toned("  " + keys, .faint))))
@@ -135,9 +135,7 @@ package struct StatusScreen {
   }
 
   private func range(_ shown: Range<Int>, of count: Int) -> RichText {
-    words(
-      WordingScreen.range,
-      ["first": "\(shown.lowerBound + 1)", "last": "\(shown.upperBound)", "all": "\(count)"])
+    words(WordingScreen.range(all: count, first: shown.lowerBound + 1, last: shown.upperBound))
   }
 
   // MARK: first lines
@@ -148,7 +146,7 @@ package struct StatusScreen {
     }
     var sentences = [obstacle(context)].compactMap(\.self)
     if !tasks.isEmpty {
-      sentences.append(words(WordingScreen.taskCount, ["count": "\(tasks.count)"]))
+      sentences.append(words(WordingScreen.taskCount(count: tasks.count)))
     }
     let isClear = sentences.isEmpty && document.isClear
     let isDisputed = document.verdict.hasDisagreement
@@ -171,7 +169,7 @@ package struct StatusScreen {
   /// The reason why the screen may not show the present state of the whole cluster.
   private func obstacle(_ context: Context) -> RichText? {
     let lost = context.connections.values.count { $0 != .connected && $0 != .catchingUp }
-    if lost > 0 { return words(WordingScreen.lostCount, ["count": "\(lost)"]) }
+    if lost > 0 { return words(WordingScreen.lostCount(count: lost)) }
     if context.hasEnded { return words(WordingScreen.ended) }
     if context.isReading || context.connections.values.contains(.catchingUp) {
       return words(WordingScreen.reading)
@@ -191,8 +189,7 @@ package struct StatusScreen {
   func age(of time: Int64, _ context: Context) -> RichText {
     let seconds = (context.now - time) / 1_000
     guard !SyntheticTime.holds(time), seconds >= 0 else { return RichText() }
-    let text = seconds < 100 ? "\(seconds) s" : Wording.roundedDuration(seconds * 1_000)
-    return words(WordingScreen.ago, ["time": RichText(own: text)])
+    return words(WordingScreen.ago(time: RoundedDuration(seconds * 1_000, wholeSeconds: true)))
   }
 
   // MARK: tasks and operations
@@ -207,7 +204,7 @@ package struct StatusScreen {
   }
 
   /// The newest operations on subjects that have all these names, in that order; none that a node waits for gives way to a newer one.
-  private static func operations(_ sections: ReportSections, about names: [String])
+  private static func operations(_ sections: ReportSections, about names: [InputText])
     -> [OperationProgress]
   {
     let report = sections.report

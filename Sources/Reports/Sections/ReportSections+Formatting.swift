@@ -1,4 +1,7 @@
+import Detectors
 import Analysis
+import Detectors
+import Primitives
 
 /// Formatting helpers for all sections: subjects, times, links and measurements.
 extension ReportSections {
@@ -13,7 +16,7 @@ extension ReportSections {
   }
 
   /// The text in the output language, marked as untrusted because it contains names from logs.
-  func localized(_ text: Report.Text) -> RichText { "\(words.language.pick(text))" }
+  func localized(_ text: Message) -> RichText { RichText(words.text(text)) }
 
   /// The severity's name in its colour.
   func chip(_ severity: Report.Severity) -> RichText {
@@ -26,13 +29,13 @@ extension ReportSections {
   }
 
   /// Joins names with commas.
-  func list(_ names: [String]) -> RichText {
-    names.map { "\($0)" }.joined(separator: words.listComma)
+  func list(_ names: [InputText]) -> RichText {
+    names.map { words($0) }.joined(separator: words.listComma)
   }
 
   /// Joins names, each formatted as code.
-  func codes(_ names: [String], separator: RichText? = nil) -> RichText {
-    names.map { .code($0) }.joined(separator: separator ?? words.comma)
+  func codes(_ names: [InputText], separator: RichText? = nil) -> RichText {
+    names.map(words.code).joined(separator: separator ?? words.comma)
   }
 
   /// The subject's display name, or `?` if it is unknown.
@@ -40,7 +43,7 @@ extension ReportSections {
 
   /// The subject's display name, such as `10.0.1.21:8080` (`orders`); default namespace and group are omitted.
   func name(_ subject: Report.Subject) -> RichText? {
-    var parts: [String] = []
+    var parts: [InputText] = []
     if let address = subject.address { parts.append(address) }
     if let client = subject.client, subject.address != client { parts.append(client) }
     if let service = subject.service { parts.append(service) }
@@ -49,7 +52,7 @@ extension ReportSections {
     if let cluster = subject.cluster, cluster != "DEFAULT" { parts.append(cluster) }
     guard let first = parts.first else { return nil }
     let rest = codes(Array(parts.dropFirst()))
-    return rest.isEmpty ? .code(first) : "\(RichText.code(first)) (\(rest))"
+    return rest.isEmpty ? words.code(first) : "\(words.code(first)) (\(rest))"
   }
 
   /// Formats a time in the nodes' time zone, or `–` if it is unknown.
@@ -59,22 +62,17 @@ extension ReportSections {
   func interval(_ interval: Report.Interval) -> RichText {
     switch (interval.from, interval.to) {
     case (let from?, let to?): clock.range(from, to)
-    case (let from?, nil): words(WordingNote.opened, ["time": moment(from)])
-    case (nil, let to?): words(WordingNote.closed, ["time": moment(to)])
+    case (let from?, nil): words(WordingNote.opened(time: moment(from)))
+    case (nil, let to?): words(WordingNote.closed(time: moment(to)))
     case (nil, nil): "–"
     }
   }
 
   /// Formats named measurements, with millisecond values as durations.
-  func measured(_ measured: [String: Int64]) -> RichText {
-    measured.sorted { $0.key < $1.key }.map { key, value in
-      let isTime = key.hasSuffix("Ms")
-      return words(
-        WordingNote.measuredNote,
-        [
-          "name": WordingMeasure(rawValue: key).map { words($0) } ?? "\(key)",
-          "value": RichText(own: isTime ? Wording.duration(value) : String(value)),
-        ])
+  func measured(_ measured: [Measure: Int64]) -> RichText {
+    measured.sorted { $0.key.rawValue < $1.key.rawValue }.map { key, value in
+      words(
+        WordingNote.measuredNote(name: Message(generated: key.label), value: key.message(value)))
     }.joined(separator: words.comma)
   }
 }
@@ -87,27 +85,24 @@ extension ReportSections {
   func describe(_ operation: Report.Operation) -> RichText {
     let asked = operation.requestedAt?.node
     let executed = operation.executedAt?.node
+    let (kind, what) = (operation.kind, name(operation.subject) ?? words(WordingNote.someInstance))
     let entry: WordingNote =
       switch (asked, executed) {
-      case (let asked?, let executed?) where asked != executed: .operationBoth
-      case (_?, nil): .operationAsked
-      case (_, _?): .operationExecuted
-      case (nil, nil): .operationUnplaced
+      case (let asked?, let executed?) where asked != executed:
+        .operationBoth(asked: asked, executed: executed, kind: kind, what: what)
+      case (let asked?, nil): .operationAsked(asked: asked, kind: kind, what: what)
+      case (_, let executed?): .operationExecuted(executed: executed, kind: kind, what: what)
+      case (nil, nil): .operationUnplaced(kind: kind, what: what)
       }
     if operation.kind == .write, name(operation.subject) == nil, let asked {
       let isConsole = operation.via == .console
-      return words(isConsole ? WordingReport.unknownClick : .unknownRequest, ["node": "\(asked)"])
+      return words(
+        isConsole ? WordingReport.unknownClick(node: asked) : .unknownRequest(node: asked))
     }
-    var text = words(
-      entry,
-      [
-        "kind": words(operation.kind),
-        "what": name(operation.subject) ?? words(WordingNote.someInstance),
-        "asked": "\(asked ?? "")", "executed": "\(executed ?? "")",
-      ])
+    var text = words(entry)
     if let via = operation.via {
       text +=
-        words.comma + words(WordingNote.via, ["way": words(via)])
+        words.comma + words(WordingNote.via(way: via))
     }
     if let weight = weight(of: operation) { text += words.colon + weight }
     return text.capitalized
@@ -117,8 +112,8 @@ extension ReportSections {
   func weight(of operation: Report.Operation) -> RichText? {
     operation.weight.map { weight in
       let to = RichText(own: "\(weight.to)")
-      guard let from = weight.from else { return words(WordingNote.weightSet, ["to": to]) }
-      return words(WordingNote.weightChanged, ["from": RichText(own: "\(from)"), "to": to])
+      guard let from = weight.from else { return words(WordingNote.weightSet(to: to)) }
+      return words(WordingNote.weightChanged(from: RichText(own: "\(from)"), to: to))
     }
   }
 
@@ -127,13 +122,13 @@ extension ReportSections {
     guard let delay = effect.delayMs else {
       return effect.interval.map { interval($0) } ?? RichText()
     }
-    let high = Wording.signedSeconds(max(0, delay.high)).dropFirst()
+    let high = RoundedDuration.signedSeconds(max(0, delay.high)).dropFirst()
     guard delay.low > 0 else {
-      return words(WordingNote.within, ["seconds": RichText(own: String(high))])
+      return words(WordingNote.within(seconds: RichText(own: String(high))))
     }
-    let low = Wording.signedSeconds(delay.low).dropFirst()
+    let low = RoundedDuration.signedSeconds(delay.low).dropFirst()
     let seconds = low == high ? String(low) : "\(low) … \(high)"
-    return words(WordingNote.after, ["seconds": RichText(own: seconds)])
+    return words(WordingNote.after(seconds: RichText(own: seconds)))
   }
 }
 
@@ -146,16 +141,16 @@ extension ReportSections {
     guard !names.isEmpty else { return RichText() }
     let list = abbreviatedList(
       names.map(localized), ReportSections.maxNames, separator: words.listComma)
-    return words(WordingCalls.otherInstances, ["names": list])
+    return words(WordingCalls.otherInstances(names: list))
   }
 
   /// A note that the errors were intermittent within their time range; empty if they were continuous.
   func pauses(in errors: [Report.Finding]) -> RichText {
     let all = Report.Interval(around: errors.map(\.interval))
     guard let from = all.from, let to = all.to, to - from > 60_000,
-      errors.contains(where: { $0.measured["episodes"] != nil })
+      errors.contains(where: { $0.measured[.episodes] != nil })
     else { return RichText() }
-    let count = errors.reduce(0) { $0 + ($1.measured["count"] ?? 1) }
-    return words(WordingAnswer.cameAndWent, ["count": "\(count)"])
+    let count = errors.reduce(0) { $0 + ($1.measured[.count] ?? 1) }
+    return words(WordingAnswer.cameAndWent(count: count))
   }
 }

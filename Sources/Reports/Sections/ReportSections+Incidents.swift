@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 extension ReportSections {
 
@@ -19,21 +20,19 @@ extension ReportSections {
   }
 
   /// The distinct names in order, as in "node1, node2 and node3".
-  func enumeration(_ names: [String]) -> RichText {
-    localized(Wording.list(Set(names).sorted()))
-  }
+  func enumeration(_ names: [InputText]) -> NameList { NameList(Set(names).sorted()) }
 
   /// Names an instance, or says as much of it as is known.
   func instanceName(_ subject: Report.Subject) -> RichText {
     if subject.ip != nil { return self.subject(subject.short) }
     guard subject.service != nil else { return words(WordingMilestone.someInstance) }
-    return words(WordingImpact.oneOf, ["service": self.subject(subject.serviceOnly)])
+    return words(WordingImpact.oneOf(service: self.subject(subject.serviceOnly)))
   }
 
   /// The services, or else the addresses, that these calls went to.
   func targets(of calls: [Report.FailedCalls]) -> RichText {
     let names = calls.compactMap { $0.service ?? $0.instance }
-    return names.isEmpty ? words(WordingCalls.someService) : enumeration(names)
+    return names.isEmpty ? words(WordingCalls.someService) : words(enumeration(names))
   }
 
   /// Ends a clause with the time of the incident, if the logs have one, and a full stop.
@@ -48,20 +47,21 @@ extension ReportSections {
   /// The clause with its period in parentheses, if the logs have times.
   func dated(_ clause: RichText, _ interval: Report.Interval, isOver: Bool = true) -> RichText {
     guard let from = interval.from, clock.isKnown(from) else { return clause }
-    return words(WordingSummary.during, ["what": clause, "time": period(interval, isOver: isOver)])
+    return words(WordingSummary.during(time: period(interval, isOver: isOver), what: clause))
   }
 
   /// Joins a statement and its cause, with a word of doubt unless the cause is proved.
   func because(_ what: RichText, _ cause: RichText, _ verdict: Report.Verdict) -> RichText {
     words(
       verdict == .proved
-        ? WordingSummary.because : verdict == .likely ? .probablyBecause : .possiblyBecause,
-      ["what": what, "cause": cause])
+        ? WordingSummary.because(cause: cause, what: what)
+        : verdict == .likely
+          ? .probablyBecause(cause: cause, what: what) : .possiblyBecause(cause: cause, what: what))
   }
 
   /// A range of times, or "since" and its start if it has no end yet.
   func period(_ interval: Report.Interval, isOver: Bool) -> RichText {
     guard !isOver, let from = interval.from else { return clock.span(interval) }
-    return words(WordingNote.opened, ["time": clock.second(from)])
+    return words(WordingNote.opened(time: clock.second(from)))
   }
 }

@@ -13,7 +13,7 @@ extension ReportSections {
   /// The columns after the node's name that have a value for some member.
   var memberColumns: [MemberColumn] {
     let all: [MemberColumn] = [
-      (.version, { $0.version.map { "\($0)" } }), (.seenAs, seenAs), (.raft, role),
+      (.version, { $0.version.map { words($0) } }), (.seenAs, seenAs), (.raft, role),
       (.instances, { $0.instanceCount.map { "\($0)" } }),
       (.connections, { $0.connectionCount.map { "\($0)" } }),
     ]
@@ -27,7 +27,7 @@ extension ReportSections {
     return Table(
       head: [words(WordingMembers.node)] + columns.map { words($0.title) },
       rows: report.members.map { member in
-        ["\(member.node)"] + columns.map { $0.cell(member) ?? "–" }
+        [words(member.node)] + columns.map { $0.cell(member) ?? "–" }
       })
   }
 
@@ -37,19 +37,20 @@ extension ReportSections {
     let areUp = members.allSatisfy {
       !$0.seenAs.isEmpty && $0.seenAs.allSatisfy { $0.state == .up }
     }
-    let count: WordingMembers = members.count == 1 ? .single : areUp ? .allUp : .noneMissed
-    var parts = [words(count, ["count": "\(members.count)"])]
+    let count: WordingMembers =
+      areUp ? .allUp(count: members.count) : .noneMissed(count: members.count)
+    var parts = [words(members.count == 1 ? .single : count)]
     if let leader = members.first(where: { $0.role == .leader }), let term = leader.term {
-      parts.append(words(WordingMembers.leaderIs, ["node": "\(leader.node)", "term": "\(term)"]))
+      parts.append(words(WordingMembers.leaderIs(node: leader.node, term: term)))
     }
     if case let counts = members.compactMap(\.connectionCount), counts.count == members.count {
-      parts.append(words(WordingMembers.connectionCount, ["count": "\(counts.reduce(0, +))"]))
+      parts.append(words(WordingMembers.connectionCount(count: counts.reduce(0, +))))
     }
     return parts.joined(separator: " · ")
   }
 
   /// The title and the first advice of a risk or a node problem.
-  func warning(_ title: Report.Text, _ advice: [Report.Text]) -> RichText {
+  func warning(_ title: Message, _ advice: [Message]) -> RichText {
     ([title] + advice.prefix(1)).map { asSentence(localized($0)) }.joined(separator: words.gap)
   }
 
@@ -73,7 +74,7 @@ extension ReportSections {
   private func role(_ member: Report.Member) -> RichText? {
     guard let role = member.role else { return nil }
     let name = RichText.toned(words(role), role == .leader || role == .follower ? nil : .critical)
-    return member.term.map { words(WordingMembers.withTerm, ["role": name, "term": "\($0)"]) }
+    return member.term.map { words(WordingMembers.withTerm(role: name, term: $0)) }
       ?? name
   }
 }

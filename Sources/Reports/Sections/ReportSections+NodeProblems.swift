@@ -7,11 +7,11 @@ extension ReportSections {
     let title =
       count == 1
       ? localized(problems.first.title)
-      : words(problems.first.groupTexts.title, ["count": "\(count)"])
+      : words(problems.first.texts(forNodes: count).title)
     let times = count == 1 ? problems.all.map { [$0] } : problems.times
     guard times.count > 1, let last = times.last else { return title }
     let time = period(last.interval, isOver: problems.first.isOver)
-    return title + words(WordingAnswer.again, ["count": "\(times.count)", "time": time])
+    return title + words(WordingAnswer.again(count: times.count, time: time))
   }
 
   /// The first few affected nodes, followed by the number of remaining ones.
@@ -22,10 +22,9 @@ extension ReportSections {
   }
 
   /// The advice for a group of node problems.
-  func advice(_ problems: NodeProblemGroup) -> [Report.Text] {
+  func advice(_ problems: NodeProblemGroup) -> [Message] {
     guard problems.isFolded, problems.names.count > 1 else { return problems.first.advice }
-    let advice = problems.first.groupTexts.advice
-    return advice.en.isEmpty ? [] : [advice]
+    return problems.first.texts(forNodes: problems.names.count).advice
   }
 
   // MARK: consequences
@@ -37,12 +36,10 @@ extension ReportSections {
         subject(instances.count == 1 ? instances[0].short : instances[0].serviceOnly)
       }
       return words(
-        WordingAnswer.lacking,
-        [
-          "nodes": abbreviatedList(group[0].nodes, NodeProblemGroup.manyNodes),
-          "count": "\(group.count)",
-          "names": abbreviatedList(names, ReportSections.maxNames, separator: words.listComma),
-        ])
+        WordingAnswer.lacking(
+          count: group.count,
+          names: abbreviatedList(names, ReportSections.maxNames, separator: words.listComma),
+          nodes: abbreviatedList(group[0].nodes, NodeProblemGroup.manyNodes)))
     }
   }
 }

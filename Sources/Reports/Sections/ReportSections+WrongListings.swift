@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 extension ReportSections {
   /// The nodes that listed the instance at any time at which it should not have been listed.
@@ -19,7 +20,7 @@ extension ReportSections {
   }
 
   /// The nodes that logged nothing about an offline, but whose state is inferred from the nodes that they were in sync with.
-  func inferredNodes(of operation: Report.Operation) -> [String] {
+  func inferredNodes(of operation: Report.Operation) -> [InputText] {
     let silent = operation.effects.filter { $0.state == .notEvaluable && $0.lag == nil }
     let applied = operation.effects.filter { $0.state == .applied && $0.lag == nil }
     guard !silent.isEmpty, let moment = applied.compactMap(\.interval?.to).max(),

@@ -1,7 +1,7 @@
 import Detectors
 import Primitives
 
-/// A redacted report with the indexes and formatting helpers that all its outputs share.
+/// A report with the indexes and formatting helpers that all its outputs share.
 struct ReportSections {
   /// The report including the problems acknowledged in `--known`.
   let fullReport: Report
@@ -12,32 +12,33 @@ struct ReportSections {
   let incidents: [Incident]
   let standingRisks: StandingRisks
   let index: ReportIndex
-  let words: Localizer
+  private(set) var words: Localizer
   let clock: NodeTimeFormatter
-  let options: RenderOptions
-  let statementCache = StatementCache()
+  private(set) var options: RenderOptions
+  private(set) var statementCache = StatementCache()
   private let consequenceIndices: [String: Int]
 
   /// The maximum number of names or consequences listed before the rest is only counted.
   static let maxNames = 3
 
-  /// The sections of a report that was redacted and masked.
-  init(_ outgoing: Redacted<Report>) {
-    fullReport = outgoing.value
+  init(_ whole: Report, _ options: RenderOptions) {
+    fullReport = whole
     report = fullReport.withoutKnown
     tasks = report.tasks
     let grouping = IncidentGrouping(report, tasks: tasks)
     (incidents, standingRisks) = (grouping.incidents, grouping.standingRisks)
     index = ReportIndex(report.withoutConsequences)
-    words = Localizer(language: outgoing.options.language)
+    words = Localizer(Redactor(options))
     clock = NodeTimeFormatter(fullReport)
-    options = outgoing.options
+    self.options = options
     consequenceIndices = report.consequenceIndices
   }
 
-  /// The cited records of these ids, redacted and masked as the report was.
-  func records(_ ids: some Sequence<String>) -> [Report.Evidence] {
-    Redacted(report.evidence.read(ids), options).value
+  func translated(to language: Language) -> Self {
+    var copy = self
+    copy.options.language = language
+    (copy.words, copy.statementCache) = (Localizer(Redactor(copy.options)), StatementCache())
+    return copy
   }
 
   /// A note naming the reference clock, if any node's times were corrected.
@@ -45,7 +46,7 @@ struct ReportSections {
     guard report.nodes.contains(where: \.isCorrected),
       let node = report.nodes.compactMap(\.clock?.reference).first(where: { !$0.isEmpty })
     else { return RichText() }
-    return " · " + words(WordingNote.timesNote, ["node": "\(node)"])
+    return " · " + words(WordingNote.timesNote(node: node))
   }
 
   /// Notes on the logs that are missing for a check, and on input that could not be read.
@@ -57,8 +58,8 @@ struct ReportSections {
       $0.rule != Rule.syncMissing.rawValue || !withPushLog.contains($0.node ?? "")
     }.compactMap(\.node)
     let unread = report.inputProblems.count
-    return (nodes.isEmpty ? [] : [words(WordingNote.limits, ["nodes": enumeration(nodes)])])
-      + (unread == 0 ? [] : [words(WordingNote.troublesNote, ["count": "\(unread)"])])
+    return (nodes.isEmpty ? [] : [words(WordingNote.limits(nodes: enumeration(nodes)))])
+      + (unread == 0 ? [] : [words(WordingNote.troublesNote(count: unread))])
   }
 
   /// The findings caused by a node problem, worst first.
@@ -74,14 +75,16 @@ struct ReportSections {
 
   /// A suffix for similar findings: " (also orders, node2)" if a name tells them from the first, else their count.
   func similarSuffix(_ first: Report.Finding, in findings: [Report.Finding]) -> RichText {
-    func roles(_ one: Report.Finding) -> [String] {
+    func roles(_ one: Report.Finding) -> [InputText] {
       ([one.nodes.operated].compactMap(\.self) + one.nodes.affected).distinct
     }
     let kind = first.kind
     let others = findings.filter { $0.kind == kind && $0.id != first.id }
     let names = others.compactMap { other -> RichText? in
-      if let peer = other.subscriber, peer != first.subscriber { return "\(peer)" }
-      let values = other.titleFields.filter { first.titleFields[$0] != $1 }.map(\.value)
+      if let peer = other.subscriber, peer != first.subscriber { return words(peer) }
+      let values = other.titleFields.filter { first.titleFields[$0] != $1 }.map {
+        words.text($0.value)
+      }
       // A number or a whole message is not a name.
       if values.count == 1, !values[0].isEmpty, Double(values[0]) == nil, !values[0].contains(" ") {
         return "\(values[0])"
@@ -93,12 +96,12 @@ struct ReportSections {
     guard !names.isEmpty else { return similarSuffix(others.count) }
     let shown = abbreviatedList(
       names, first.subject.ip == nil ? Self.maxNames : 2, separator: words.listComma)
-    return words.gap + words(WordingNote.alsoOf, ["names": shown])
+    return words.gap + words(WordingNote.alsoOf(names: shown))
   }
 
   /// A suffix such as " (and 2 similar)"; empty if the count is 0.
   func similarSuffix(_ count: Int) -> RichText {
-    count > 0 ? "\(words.gap)\(words(WordingNote.alike, ["count": "\(count)"]))" : RichText()
+    count > 0 ? "\(words.gap)\(words(WordingNote.alike(count: count)))" : RichText()
   }
 
   /// The blocks preceded by a heading; empty if there are no blocks.
@@ -118,11 +121,11 @@ struct ReportSections {
   /// With a subject, the note includes the `trace` command for it.
   func leftOut(_ count: Int, like subject: Report.Subject? = nil) -> [DocumentBlock] {
     guard count > 0 else { return [] }
-    var text = words(WordingNote.capped, ["count": "\(count)"])
+    var text = words(WordingNote.capped(count: count))
     if let name = subject.flatMap({ $0.address ?? $0.service ?? $0.client }) {
-      let trace = [report.tool.name, "trace", name].map { Escaping.shell($0) }
+      let trace = [report.tool.name, "trace", words.text(name)].map { Escaping.shell($0) }
       let command = RichText.code(trace.joined(separator: " "))
-      text += words.gap + words(WordingNote.seeRest, ["command": command])
+      text += words.gap + words(WordingNote.seeRest(command: command))
     }
     return [.paragraph(text)]
   }
@@ -131,11 +134,11 @@ struct ReportSections {
   func abbreviatedList(_ phrases: [RichText], _ limit: Int, separator: RichText) -> RichText {
     let shown = phrases.prefix(limit).joined(separator: separator)
     let rest = phrases.count - limit
-    return rest > 0 ? "\(shown) \(words(WordingNote.moreEvidence, ["count": "\(rest)"]))" : shown
+    return rest > 0 ? "\(shown) \(words(WordingNote.moreEvidence(count: rest)))" : shown
   }
 
   /// Joins the first `limit` names and appends the number of remaining ones.
-  func abbreviatedList(_ names: [String], _ limit: Int) -> RichText {
-    abbreviatedList(names.map { "\($0)" }, limit, separator: words.listComma)
+  func abbreviatedList(_ names: [InputText], _ limit: Int) -> RichText {
+    abbreviatedList(names.map { words($0) }, limit, separator: words.listComma)
   }
 }

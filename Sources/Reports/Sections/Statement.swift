@@ -1,8 +1,9 @@
 import Detectors
+import Primitives
 
-/// A sentence about an incident.
+/// A sentence about an incident or a task.
 ///
-/// Every output selects from the incident's ranked list of them.
+/// Every output chooses among them with a `StatementSelection`.
 struct Statement {
   /// The purpose of a statement, in order of rank; the first four make up the summary.
   enum Role: Comparable {
@@ -16,17 +17,25 @@ struct Statement {
     case impact
     case explanation
     case action
+    /// The place of the last log line, for outputs that cannot link to it.
+    case proof
   }
 
   /// The id of something that several parts of a report could say, and only the first should.
   enum Topic: Hashable {
+    /// That the finding, node problem, issue or operation with this id happened.
+    case item(String)
+    /// All that is wrong with it, so that its task needs only the step.
+    case problem(of: String)
+    /// What to do about it.
+    case step(for: String)
     /// A sentence in the text of a node problem or finding; errors of one kind share their text.
-    case sentence(of: String, Int)
-    case missingInstances([String])
+    case sentence(of: Message, Int)
+    case missingInstances([InputText])
     /// The slowest link of the incident that has this main node problem.
     case slowedLink(of: String?)
     case mechanism(FailedCalls.Cause)
-    case advice(Report.Text)
+    case advice(Message)
   }
 
   var role: Role

@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 /// Sync delay in figures: from a request to each node's list, and on each link between nodes.
 struct SyncDelay {
@@ -45,12 +46,12 @@ struct SyncDelay {
     // Links with the same rounded figure keep their order.
     return slowed.sorted { ($0.period.slowestMs + 50) / 100 > ($1.period.slowestMs + 50) / 100 }.map
     { link, period in
-      words(
-        period.failed > 0 ? WordingSync.slowedAndFailed : .slowed,
-        [
-          "from": "\(link.from)", "to": "\(link.to)", "usual": figure(Int64(link.usualMs)),
-          "slow": figure(period.slowestMs), "count": "\(period.failed)",
-        ])
+      let (usual, slow) = (figure(Int64(link.usualMs)), figure(period.slowestMs))
+      return words(
+        period.failed > 0
+          ? WordingSync.slowedAndFailed(
+            count: period.failed, from: link.from, slow: slow, to: link.to, usual: usual)
+          : .slowed(from: link.from, slow: slow, to: link.to, usual: usual))
     }
   }
 
@@ -63,7 +64,7 @@ struct SyncDelay {
       let figures = [50, 99, 100].map { percent -> RichText in
         delay.percentile(percent).map(figure) ?? "–"
       }
-      return ["\(delay.node)", "\(delay.samples.count)"] + figures + ["\(delay.unknown)"]
+      return [words(delay.node), "\(delay.samples.count)"] + figures + ["\(delay.unknown)"]
     }
     guard !rows.isEmpty else { return [] }
     let head = head(.node, .changes) + [words(WordingSync.unknown)]
@@ -81,7 +82,7 @@ struct SyncDelay {
         link.count > 0 ? figure(Int64($0)) : "–"
       }
       let failures: [RichText] = ["\(link.failed)", "\(link.unfinished)"]
-      return ["\(link.from) → \(link.to)", "\(link.count)"] + figures + failures
+      return ["\(words(link.from)) → \(words(link.to))", "\(link.count)"] + figures + failures
     }
     guard !rows.isEmpty else { return [] }
     let slowed = slowedLinks(sections.report.nodeProblems, sections.report.findings)
@@ -97,15 +98,16 @@ struct SyncDelay {
 
   private func figure(_ sample: VisibilityDelay.Sample) -> RichText {
     let time = figure(sample.milliseconds)
-    return sample.isLowerBound ? words(WordingSync.atLeast, ["time": time]) : time
+    return sample.isLowerBound ? words(WordingSync.atLeast(time: time)) : time
   }
 
   /// A rounded duration: `5 ms`, `0.7 s`, `22 s`.
   private func figure(_ milliseconds: Int64) -> RichText {
     let tenths = (milliseconds + 50) / 100
-    if milliseconds < 100 { return words.duration("\(milliseconds) ms") }
-    if tenths < 100 { return words.duration("\(tenths / 10).\(tenths % 10) s") }
-    return words.duration(Wording.roundedDuration(milliseconds))
+    if milliseconds < 100 { return words(RoundedDuration(milliseconds)) }
+    let seconds: RichText = "\(tenths / 10).\(tenths % 10)"
+    if tenths < 100 { return words(WordingSync.seconds(number: seconds)) }
+    return words(RoundedDuration(milliseconds, wholeSeconds: true))
   }
 }
 
@@ -125,8 +127,8 @@ extension SyncDelay {
   /// How long after its last slow or failed copy a link still counts as degraded.
   private static let recentMs: Int64 = 15_000
 
-  var currentByNode: [String: Current] {
-    var nodes: [String: Current] = [:]
+  var currentByNode: [InputText: Current] {
+    var nodes: [InputText: Current] = [:]
     for delay in sections.report.visibilityDelays {
       guard let sample = delay.pending ?? delay.latest else { continue }
       let isSlow = sample.isLowerBound || sample.milliseconds >= Self.slowMs

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 /// How long one node took to show offlines, onlines and removals.
 struct VisibilityDelay {
@@ -8,7 +9,7 @@ struct VisibilityDelay {
     var isLowerBound = false
   }
 
-  var node: String
+  var node: InputText
   /// Shortest first.
   var samples: [Sample] = []
   /// The sample of the last change that has one.
@@ -29,7 +30,7 @@ struct VisibilityDelay {
 extension Report {
   /// The delays of the successful operations, in node order; empty if none was measured.
   var visibilityDelays: [VisibilityDelay] {
-    var delays: [String: VisibilityDelay] = [:]
+    var delays: [InputText: VisibilityDelay] = [:]
     for operation in operations where operation.isAsked || operation.hasLag {
       let listings = operation.hasLag ? wrongListings(after: operation) : []
       for effect in operation.effects {

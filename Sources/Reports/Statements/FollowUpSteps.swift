@@ -25,7 +25,7 @@ struct FollowUpSteps {
     let timed = check.isEmpty ? [] : [Statement(.action, sections.dated(check, period))]
     // The checklist begins with the advice of the tasks.
     let given = Set(incident.tasks.compactMap { $0.asFinding(of: sections.report).advice.first })
-    func statements(_ advice: [Report.Text]) -> [Statement] {
+    func statements(_ advice: [Message]) -> [Statement] {
       advice.filter { !given.contains($0) }.map {
         Statement(.action, sections.localized($0), topic: .advice($0))
       }
@@ -36,23 +36,23 @@ struct FollowUpSteps {
 
   /// The checks that can find the reason for the trigger, which lies outside the logs.
   private var investigations: [RichText] {
-    if let host = incident.host { return [words(WordingAction.checkHost, ["host": "\(host)"])] }
+    if let host = incident.host { return [words(WordingAction.checkHost(host: host))] }
     return NodeProblemGroup.of(incident.nodeProblems.filter(\.isOver)).compactMap { group in
       group.first.kind == .portClosed
-        ? words(WordingAction.checkPort, ["nodes": sections.abbreviatedNames(of: group)])
+        ? words(WordingAction.checkPort(nodes: sections.abbreviatedNames(of: group)))
         : sections.advice(group).first.map(sections.localized)
     }.prefix(2).map(\.self)
   }
 
   /// The advice of the main finding, unless a node problem or a task says better what to do.
-  private var findingAdvice: [Report.Text] {
+  private var findingAdvice: [Message] {
     if let calls = incident.mainCalls, incident.nodeProblems.isEmpty {
       return Array(calls.advice.prefix(Self.beginsWithCheck(calls) ? 1 : 0))
     }
     let reason = incident.mainProblem.map { incident.findings.first(where: $0.isExplained) }
     guard incident.host == nil, let main = reason ?? incident.mainFinding, main.calls == nil,
       !main.isEmptyService,
-      !main.isAboutInstance || incident.tasks.isEmpty && main.measured["backAfterMs"] == nil
+      !main.isAboutInstance || incident.tasks.isEmpty && main.measured[.backAfterMs] == nil
     else { return [] }
     // Later steps can be drastic, and are only for a problem that persists.
     return Array(main.advice.prefix(main.isOngoing ? .max : 1))
@@ -68,7 +68,7 @@ struct FollowUpSteps {
   }
 
   /// The changes that would have avoided the harm, the most specific first.
-  private var prevention: [Report.Text] {
+  private var prevention: [Message] {
     let hasLag = incident.operations.contains(where: \.hasLag)
     let lostState = incident.faults(
       .offlineForgotten, .offlineRecordExpired, .reregisteredAfterOffline)
@@ -79,17 +79,17 @@ struct FollowUpSteps {
       (.onlineAfterStart, incident.faults(.offlineInherited).contains(where: \.isOngoing)),
       (.spreadInstances, incident.host != nil && !incident.faults(.serviceEmpty).isEmpty),
     ]
-    var steps = habits.filter(\.applies).map(\.step.text)
+    var steps = habits.filter(\.applies).map(\.step.message)
     if let calls = incident.mainCalls {
       steps += calls.advice.dropFirst(Self.beginsWithCheck(calls) ? 1 : 0)
     }
     if incident.mainProblem?.isRestart == true, sections.report.nodes.count > 1,
       !incident.subjects.isEmpty
     {
-      steps.append(WordingAction.allAddresses.text)
+      steps.append(WordingAction.allAddresses.message)
     }
     if steps.isEmpty, incident.nodeProblems.contains(where: { !$0.advice.isEmpty }) {
-      steps = [WordingAction.alertOnNodes.text]
+      steps = [WordingAction.alertOnNodes.message]
     }
     return Array(steps.prefix(Self.maxPreventions))
   }

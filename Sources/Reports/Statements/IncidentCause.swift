@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 /// Explains an incident: its trigger, why it lasted, and the usual suspects that the logs rule out.
 struct IncidentCause {
@@ -7,14 +8,16 @@ struct IncidentCause {
   private let sections: ReportSections
   private var words: Localizer { sections.words }
 
+  private typealias Label = (Report.Verdict) -> WordingRootCause
+
   private struct Item {
-    var label: WordingRootCause
+    var label: Label
     var certainty: Report.Verdict
     var statements: [Statement]
     var evidence: [String]
 
     init(
-      label: WordingRootCause, certainty: Report.Verdict, text: RichText = RichText(),
+      label: @escaping Label, certainty: Report.Verdict, text: RichText = RichText(),
       then more: [Statement] = [], evidence: [String]
     ) {
       (self.label, self.certainty, self.evidence) = (label, certainty, evidence)
@@ -34,9 +37,9 @@ struct IncidentCause {
   var statements: [Statement] {
     let reasons = [lag(), reappearance(), failedCalls()].compactMap(\.self).suffix(2)
     var all = [trigger(isExplained: !reasons.isEmpty)].compactMap(\.self) + reasons
-    if !all.isEmpty { all[0].label = .trigger }
+    if !all.isEmpty { all[0].label = WordingRootCause.trigger }
     return (all + [ruledOut()].compactMap(\.self)).enumerated().flatMap { number, item in
-      let label = words(item.label, ["certainty": words(item.certainty)])
+      let label = words(item.label(item.certainty))
       return item.statements.asItem(number, label, citing: item.evidence)
     }
   }
@@ -53,60 +56,63 @@ struct IncidentCause {
     }
     if let departure = incident.departure {
       return Item(
-        label: .trigger, certainty: .likely,
-        text: words(WordingRootCause.hostLeft, ["host": "\(departure.host)"]),
+        label: WordingRootCause.trigger, certainty: .likely,
+        text: words(WordingRootCause.hostLeft(host: departure.host)),
         evidence: departure.instances.compactMap(\.evidence.first))
     }
     if let reason = incident.findings.first(where: { $0.isReason && $0.severity >= .warning }),
       incident.kind != .loggedError
     {
-      return item(.trigger, reason)
+      return item(WordingRootCause.trigger, reason)
     }
     if let calls = incident.mainCalls?.calls, calls.has(.noInstance),
       let emptied = incident.emptyServices.first(where: { $0.subject.service == calls.service })
     {
-      return item(.trigger, emptied)
+      return item(WordingRootCause.trigger, emptied)
     }
     guard !isExplained || incident.kind == .loggedError else { return nil }
     let finding = incident.mainFinding ?? incident.findings.first { $0.severity > .info }
-    return (finding ?? incident.unresolvedIssues.first?.asFinding).map { item(.trigger, $0) }
+    return (finding ?? incident.unresolvedIssues.first?.asFinding).map {
+      item(WordingRootCause.trigger, $0)
+    }
   }
 
   private func trigger(_ problem: Report.NodeProblem) -> Item {
     if let reason = incident.findings.first(where: problem.isExplained) {
-      return item(.trigger, reason)
+      return item(WordingRootCause.trigger, reason)
     }
     // The text of one restart would hide the others.
     let alike = problem.isRestart ? incident.nodeProblems.filter(\.isRestart) : [problem]
-    let places = ["nodes": sections.enumeration(alike.flatMap(\.nodes))]
+    let nodes = sections.enumeration(alike.flatMap(\.nodes))
     let name = sections.dated(
-      Self.name(of: problem).map { words($0, places) } ?? sections.localized(problem.title),
+      Self.name(of: problem, on: nodes).map { words($0) } ?? sections.localized(problem.title),
       Report.Interval(around: alike.map(\.interval)), isOver: problem.isOver)
     let hasCrashed = incident.findings.contains { $0.isLoggedError && $0.severity == .critical }
     let unknown: WordingRootCause? =
       switch problem.kind {
-      case .cutOff: problem.candidates.isEmpty ? .networkUnknown : nil
-      case .down: hasCrashed ? nil : .stopUnknown
-      case .paused, .slow: problem.candidates.isEmpty ? .stallUnknown : nil
+      case .cutOff: problem.candidates.isEmpty ? .networkUnknown(nodes: nodes) : nil
+      case .down: hasCrashed ? nil : .stopUnknown(nodes: nodes)
+      case .paused, .slow: problem.candidates.isEmpty ? .stallUnknown(nodes: nodes) : nil
       default: nil
       }
     var more = alike.count > 1 ? [] : [sections.statement(.explanation, textOf: problem)]
-    if let unknown { more.append(Statement(.explanation, words(unknown, places))) }
+    if let unknown { more.append(Statement(.explanation, words(unknown))) }
     more += SyncDelay(sections).slowedLinks(in: incident).prefix(1).map {
       Statement(.explanation, $0, topic: .slowedLink(of: incident.mainProblem?.id))
     }
     return Item(
-      label: .trigger, certainty: problem.verdict, text: name, then: more,
+      label: WordingRootCause.trigger, certainty: problem.verdict, text: name, then: more,
       evidence: problem.evidence)
   }
 
-  private static func name(of problem: Report.NodeProblem) -> WordingRootCause? {
+  private static func name(of problem: Report.NodeProblem, on nodes: NameList) -> WordingRootCause?
+  {
     switch problem.kind {
-    case .down: problem.isRestart ? .restart : .outage
-    case .paused: problem.candidates.isEmpty ? .pause : nil
-    case .slow: .slowdown
-    case .cutOff, .link, .unreachable: .lostContact
-    case .portClosed: problem.isFromAnswers ? nil : .blockedPort
+    case .down: problem.isRestart ? .restart(nodes: nodes) : .outage(nodes: nodes)
+    case .paused: problem.candidates.isEmpty ? .pause(nodes: nodes) : nil
+    case .slow: .slowdown(nodes: nodes)
+    case .cutOff, .link, .unreachable: .lostContact(nodes: nodes)
+    case .portClosed: problem.isFromAnswers ? nil : .blockedPort(nodes: nodes)
     case .silent, .logHole, .misconfigured, .outsideRaft, .addressChanged, .leaderless,
       .missingCopy,
       nil:
@@ -115,7 +121,7 @@ struct IncidentCause {
   }
 
   /// An item with the finding's title, which stays when the summary already has the text that follows it.
-  private func item(_ label: WordingRootCause, _ finding: Report.Finding) -> Item {
+  private func item(_ label: @escaping Label, _ finding: Report.Finding) -> Item {
     let limit = finding.isLoggedError || finding.calls != nil ? .max : Self.maxSentences
     // The logs prove an error, but its text gives only the usual cause.
     return Item(
@@ -136,25 +142,25 @@ struct IncidentCause {
     if let outage = raftOutage(of: lagging.map(\.node), after: operation),
       let from = outage.interval.from, let to = outage.interval.to
     {
-      let places = [
-        "nodes": sections.enumeration(outage.nodes.affected),
-        "duration": RichText(own: Wording.roundedDuration(to - from)),
-      ]
+      let nodes = sections.enumeration(outage.nodes.affected)
+      let duration = RoundedDuration(to - from, wholeSeconds: true)
       let isReceiver = outage.nodes.affected.contains { $0 == operation.requestedAt?.node }
       return Item(
-        label: .lasted, certainty: .likely,
-        text: words(isReceiver ? WordingRootCause.receiverNeedsLeader : .stateNeedsLeader, places),
+        label: WordingRootCause.lasted, certainty: .likely,
+        text: words(
+          isReceiver
+            ? WordingRootCause.receiverNeedsLeader(duration: duration, nodes: nodes)
+            : .stateNeedsLeader(duration: duration, nodes: nodes)),
         evidence: outage.evidence)
     }
     let sync = cause(.sync, of: operation).flatMap { $0.verdict >= .possible ? $0 : nil }
-    let places = [
-      "nodes": sections.enumeration(lagging.map(\.node)),
-      "instance": sections.instanceName(operation.subject),
-    ]
+    let text = WordingRootCause.ownCopy(
+      instance: sections.instanceName(operation.subject),
+      nodes: sections.enumeration(lagging.map(\.node)))
     let evidence = [sync?.evidence ?? [], lagging.flatMap(\.evidence), operation.evidence]
     return Item(
-      label: .lasted, certainty: sync?.verdict ?? .likely,
-      text: words(WordingRootCause.ownCopy, places), evidence: evidence.first { !$0.isEmpty } ?? [])
+      label: WordingRootCause.lasted, certainty: sync?.verdict ?? .likely,
+      text: words(text), evidence: evidence.first { !$0.isEmpty } ?? [])
   }
 
   /// Why the main instance was listed again.
@@ -162,18 +168,19 @@ struct IncidentCause {
     guard let operation = incident.operations.first,
       let finding = incident.reappearance(of: operation.guess.subject)
     else { return nil }
-    var item = item(.returned, finding)
-    let places = [
-      "nodes": sections.enumeration(finding.nodes.affected),
-      "instance": sections.instanceName(finding.subject),
-    ]
+    var item = item(WordingRootCause.returned, finding)
+    let nodes = sections.enumeration(finding.nodes.affected)
+    let instance = sections.instanceName(finding.subject)
     switch finding.knownRule {
     case .undoneByPeer:
       let isLate = raftOutage(of: finding.nodes.affected, after: operation) != nil
-      let cause: WordingRootCause = isLate ? .stateCameLater : .oldCopy
-      item.statements = [Statement(.explanation, words(cause, places))]
+      let cause: WordingRootCause =
+        isLate ? .stateCameLater(nodes: nodes) : .oldCopy(instance: instance, nodes: nodes)
+      item.statements = [Statement(.explanation, words(cause))]
     case .heartbeatAfterOffline where operation.guess.kind != .offline:
-      item.statements = [Statement(.explanation, words(WordingRootCause.heartbeat, places))]
+      item.statements = [
+        Statement(.explanation, words(WordingRootCause.heartbeat(instance: instance)))
+      ]
     default: break
     }
     // The finding cites the request first; its entry in the differential cites the return.
@@ -188,31 +195,32 @@ struct IncidentCause {
   /// Why consumers called an instance that could not answer.
   private func failedCalls() -> Item? {
     guard let finding = incident.mainCalls, let calls = finding.calls else { return nil }
-    var item = item(.callsFailed, finding)
-    let places: [String: RichText] = [
-      "consumer": "\(calls.consumer)", "service": sections.targets(of: [calls]),
-    ]
+    var item = item(WordingRootCause.callsFailed, finding)
     // The summary of such an incident has the history, but not how Nacos and its clients work.
     let mechanisms = (incident.kind == .failedCalls ? calls.causes : []).map {
-      Statement(.explanation, words(Self.mechanism(of: $0), places), topic: .mechanism($0))
+      Statement(.explanation, words(mechanism(of: $0, in: calls)), topic: .mechanism($0))
     }
     item.statements.replaceSubrange(..<1, with: mechanisms)
     return item
   }
 
-  private static func mechanism(of cause: FailedCalls.Cause) -> WordingRootCause {
-    switch cause {
-    case .notNoticed: .notNoticed
-    case .nodeBehind: .nodeLagged
-    case .consumerDisconnected: .consumerDisconnected
-    case .balancerCache: .balancerCache
-    case .stillRegistered: .stillRegistered
-    case .noInstance: .noInstance
+  private func mechanism(of cause: FailedCalls.Cause, in calls: Report.FailedCalls)
+    -> WordingRootCause
+  {
+    let (consumer, service) = (calls.consumer, sections.targets(of: [calls]))
+    return switch cause {
+    case .notNoticed: .notNoticed(service: service)
+    case .nodeBehind: .nodeLagged(consumer: consumer)
+    case .consumerDisconnected: .consumerDisconnected(consumer: consumer, service: service)
+    case .balancerCache: .balancerCache(consumer: consumer)
+    case .stillRegistered: .stillRegistered(consumer: consumer, service: service)
+    case .noInstance: .noInstance(consumer: consumer, service: service)
     }
   }
 
   /// The finding that one of these nodes could not get the state that an offline had set.
-  private func raftOutage(of nodes: [String], after operation: Report.Operation) -> Report.Finding?
+  private func raftOutage(of nodes: [InputText], after operation: Report.Operation) -> Report
+    .Finding?
   {
     guard [.offline, .write].contains(operation.guess.kind) else { return nil }
     return incident.faults(.raftGroupStuck).first {
@@ -228,7 +236,7 @@ struct IncidentCause {
       operation.differential.contains(where: { $0.verdict >= .possible }),
       incident.kind == .operation || operation.hasLag
     else { return nil }
-    var places = ["instance": sections.instanceName(operation.subject)]
+    let instance = sections.instanceName(operation.subject)
     var suspects: [WordingRootCause] = []
     var evidence = operation.evidence.prefix(1)
     // Once the offline state is lost, a heartbeat can be what registers the instance again.
@@ -241,28 +249,29 @@ struct IncidentCause {
         $0.matches(.heartbeatAfterOffline) && $0.severity == .info
           && $0.evidence.contains(where: operation.evidence.contains)
       }
-      places["count"] = harmless?.measured["beats"].map { "\($0)" }
-      places["reason"] = sections.localized(cause.because)
       evidence += harmless?.evidence.filter { !operation.evidence.contains($0) } ?? []
       let afterOffline: WordingRootCause =
-        places["count"] == nil ? .heartbeatsAfterOffline : .countedHeartbeats
-      suspects.append(operation.kind == .offline ? afterOffline : .heartbeats)
+        harmless?.measured[.beats].map { .countedHeartbeats(count: $0, instance: instance) }
+        ?? .heartbeatsAfterOffline(instance: instance)
+      suspects.append(
+        operation.kind == .offline
+          ? afterOffline
+          : .heartbeats(instance: instance, reason: sections.localized(cause.because)))
     }
     if cause(.sync, of: operation)?.verdict == .ruledOut, !operation.hasLag,
       operation.effects.count(where: { $0.state == .applied }) > 1
     {
-      suspects.append(.sync)
+      suspects.append(.sync(instance: instance))
     }
     if cause(.operationFailed, of: operation)?.verdict == .ruledOut,
       let node = operation.requestedAt?.node
     {
-      places["node"] = "\(node)"
-      suspects.append(.failedRequest)
+      suspects.append(.failedRequest(node: node))
     }
     guard !suspects.isEmpty else { return nil }
     return Item(
-      label: .ruledOut, certainty: .ruledOut,
-      text: suspects.map { words($0, places) }.joined(separator: words.semicolon) + words.stop,
+      label: { _ in .ruledOut }, certainty: .ruledOut,
+      text: suspects.map { words($0) }.joined(separator: words.semicolon) + words.stop,
       evidence: Array(evidence))
   }
 

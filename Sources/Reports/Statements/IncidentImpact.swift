@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 /// The harm of an incident in the user's terms: wrong lists, failed calls and requests, and missing instances.
 struct IncidentImpact {
@@ -76,23 +77,23 @@ struct IncidentImpact {
     }
     let request = incident.operations.first { $0.guess.subject.isSame(as: instance.subject) }
     let isOffline = request.map { [.offline, .write].contains($0.guess.kind) } ?? false
-    func clause(_ message: WordingImpact, _ nodes: ArraySlice<WrongListing>) -> RichText {
+    let state: WordingImpact = isOffline ? .offline : .gone
+    let name = sections.instanceName(instance.subject)
+    func clause(_ nodes: ArraySlice<WrongListing>, _ wording: (RichText, NameList) -> WordingImpact)
+      -> RichText
+    {
       guard let first = nodes.first else { return RichText() }
       var time = duration(nodes.map(\.milliseconds))
-      if first.isOver, first.periods.count > 1 {
-        time = words(WordingImpact.inAll, ["duration": time])
-      }
-      return words(
-        message,
-        [
-          "nodes": sections.enumeration(nodes.map(\.node)), "duration": time,
-          "instance": sections.instanceName(instance.subject),
-          "state": words(isOffline ? WordingImpact.offline : .gone),
-        ])
+      if first.isOver, first.periods.count > 1 { time = words(WordingImpact.inAll(duration: time)) }
+      return words(wording(time, sections.enumeration(nodes.map(\.node))))
+    }
+    let listed = clause(worst) {
+      sorted[0].isOver || incident.isOver
+        ? .listed(duration: $0, instance: name, nodes: $1, state: state)
+        : .stillListed(duration: $0, instance: name, nodes: $1, state: state)
     }
     let clauses = [
-      clause(sorted[0].isOver || incident.isOver ? .listed : .stillListed, worst),
-      clause(.alsoListed, sorted.dropFirst(worst.count)),
+      listed, clause(sorted.dropFirst(worst.count), WordingImpact.alsoListed),
       withSubscribers ? subscribers(of: instance) : RichText(),
     ]
     return clauses.joined(separator: words.semicolon) + words.stop
@@ -111,10 +112,10 @@ struct IncidentImpact {
           }
       }.suffix(ReportSections.maxNames).flatMap(\.evidence)
     }
-    let hosts = sections.records(cited).compactMap(\.pushTarget)
+    let hosts = sections.report.evidence.read(cited).map(\.pushTarget).filter { !$0.isEmpty }
     return words(
-      hosts.isEmpty ? WordingImpact.consumersUnknown : .subscribers,
-      ["names": sections.enumeration(hosts)])
+      hosts.isEmpty
+        ? WordingImpact.consumersUnknown : .subscribers(names: sections.enumeration(hosts)))
   }
 
   /// The consumers whose own logs show a withdrawn instance, for the first instance that has any.
@@ -128,12 +129,12 @@ struct IncidentImpact {
       guard !stale.isEmpty else { continue }
       return stale.grouped { $0.periods.last?.to == nil }.map { alike in
         let totals = alike.map { $0.periods.map { ($0.to ?? $0.from) - $0.from }.reduce(0, +) }
+        let names = sections.enumeration(alike.map(\.name))
+        let instance = sections.instanceName(timeline.subject)
         return words(
-          alike[0].periods.last?.to == nil ? WordingImpact.consumersKeep : .consumersKept,
-          [
-            "names": sections.enumeration(alike.map(\.name)),
-            "instance": sections.instanceName(timeline.subject), "duration": duration(totals),
-          ])
+          alike[0].periods.last?.to == nil
+            ? WordingImpact.consumersKeep(instance: instance, names: names)
+            : .consumersKept(duration: duration(totals), instance: instance, names: names))
       }
     }
     return []
@@ -143,14 +144,12 @@ struct IncidentImpact {
     guard !all.isEmpty else { return [] }
     let names = abbreviated(Array(all), separator: words.semicolon) { one in
       words(
-        WordingImpact.otherListed,
-        [
-          "instance": sections.instanceName(one.subject),
-          "nodes": sections.enumeration(one.nodes.map(\.node)),
-          "duration": duration(one.nodes.map(\.milliseconds)),
-        ])
+        WordingImpact.otherListed(
+          duration: duration(one.nodes.map(\.milliseconds)),
+          instance: sections.instanceName(one.subject),
+          nodes: sections.enumeration(one.nodes.map(\.node))))
     }
-    return [words(WordingImpact.othersListed, ["names": names])]
+    return [words(WordingImpact.othersListed(names: names))]
   }
 
   // MARK: failures
@@ -162,14 +161,15 @@ struct IncidentImpact {
       .map { (name: $0[0].consumer, count: $0.map(\.count).reduce(0, +)) }
       .sorted { $0.count > $1.count }
     let shares = abbreviated(totals, separator: words.listComma) {
-      words(WordingImpact.share, ["count": "\($0.count)", "consumer": "\($0.name)"])
+      words(WordingImpact.share(consumer: $0.name, count: $0.count))
     }
-    let places: [String: RichText] = [
-      "count": "\(totals.map(\.count).reduce(0, +))", "consumer": "\(totals[0].name)",
-      "services": sections.targets(of: calls), "shares": shares,
-      "time": span(calls.flatMap { [$0.first, $0.last] }),
-    ]
-    return [words(totals.count == 1 ? WordingImpact.callsOfOne : .calls, places)]
+    let (count, services) = (incident.findings.callCount, sections.targets(of: calls))
+    let time = span(calls.flatMap { [$0.first, $0.last] })
+    let text: WordingImpact =
+      totals.count == 1
+      ? .callsOfOne(consumer: totals[0].name, count: count, services: services, time: time)
+      : .calls(count: count, services: services, shares: shares, time: time)
+    return [words(text)]
   }
 
   private func failedRequests() -> [RichText] {
@@ -180,20 +180,20 @@ struct IncidentImpact {
         failed.compactMap { ($0.requestedAt ?? $0.executedAt)?.node })
       let time = span(failed.compactMap(\.began))
       sentences.append(
-        words(WordingImpact.requests, ["count": "\(failed.count)", "nodes": nodes, "time": time]))
+        words(WordingImpact.requests(count: failed.count, nodes: nodes, time: time)))
     }
-    let leaderless = incident.faults(.raftNoLeader).compactMap { $0.measured["leaderlessMs"] }
+    let leaderless = incident.faults(.raftNoLeader).compactMap { $0.measured[.leaderlessMs] }
     if leaderless.contains(where: { $0 > Report.Timeline.usualDelayMs }) {
       sentences.append(
         words(
-          WordingImpact.noLeader,
-          ["duration": duration(leaderless), "nodes": nodes(of: incident.faults(.raftNoLeader))]))
+          WordingImpact.noLeader(
+            duration: duration(leaderless), nodes: nodes(of: incident.faults(.raftNoLeader)))))
     }
     let pushes = incident.faults(.pushFailed).filter { $0.subscriber != nil }
     if !pushes.isEmpty {
       let hosts = sections.enumeration(pushes.compactMap(\.subscriber))
       sentences.append(
-        words(WordingImpact.notPushed, ["nodes": nodes(of: pushes), "names": hosts]))
+        words(WordingImpact.notPushed(names: hosts, nodes: nodes(of: pushes))))
     }
     return sentences
   }
@@ -203,44 +203,37 @@ struct IncidentImpact {
   private func emptyServices() -> [RichText] {
     incident.emptyServices.grouped(by: \.healed).map { alike in
       let starts = alike.compactMap(\.lastEmptiedAt).sorted()
-      var time = duration(alike.compactMap { $0.measured["emptyMs"] })
-      if alike.contains(where: { $0.measured["count"] ?? 1 > 1 }) {
-        time = words(WordingImpact.lastTime, ["duration": time])
+      var time = duration(alike.compactMap { $0.measured[.emptyMs] })
+      if alike.contains(where: { $0.measured[.count] ?? 1 > 1 }) {
+        time = words(WordingImpact.lastTime(duration: time))
       }
-      let message: WordingImpact =
-        alike[0].healed.map { $0 ? .wereEmpty : .areEmpty } ?? .mayBeEmpty
-      return words(
-        message,
-        [
-          "names": names(alike.map(\.subject.serviceOnly)),
-          "duration": time, "time": span(message == .areEmpty ? starts.suffix(1) : starts),
-        ])
+      let names = names(alike.map(\.subject.serviceOnly))
+      return switch alike[0].healed {
+      case true?: words(WordingImpact.wereEmpty(duration: time, names: names))
+      case false?: words(WordingImpact.areEmpty(names: names, time: span(starts.suffix(1))))
+      case nil: words(WordingImpact.mayBeEmpty(names: names, time: span(starts)))
+      }
     }
   }
 
   private func otherEmptyServices() -> [RichText] {
     let issues = incident.otherEmptyServices
     guard let since = issues.compactMap(\.since).max() else { return [] }
-    let places = ["names": names(issues.map(\.subject.serviceOnly)), "time": span([since])]
-    return [words(WordingImpact.areEmpty, places)]
+    let names = names(issues.map(\.subject.serviceOnly))
+    return [words(WordingImpact.areEmpty(names: names, time: span([since])))]
   }
 
   private func missingInstances() -> [RichText] {
     let removed = incident.faults(.expiredWhileBeating, .lostInRestart)
     let hidden = incident.faults(.offlineInherited).filter(\.isOngoing)
 
-    let lists: [(message: WordingImpact, subjects: [Report.Subject])] = [
-      (.removedAlive, removed.map(\.subject)),
-      (.noTraffic, hidden.map(\.subject)),
-    ]
-    let sentences = lists.map { message, subjects in
-      let names = names(subjects.filter { $0.service != nil || $0.ip != nil })
-      return names.isEmpty
-        ? names
-        : words(
-          message, ["names": names, "nodes": nodes(of: removed)])
+    func sentence(_ findings: [Report.Finding], _ wording: (RichText) -> WordingImpact) -> RichText
+    {
+      let names = names(findings.map(\.subject).filter { $0.service != nil || $0.ip != nil })
+      return names.isEmpty ? names : words(wording(names))
     }
-    return departedInstances() + sentences
+    let alive = sentence(removed) { .removedAlive(names: $0, nodes: nodes(of: removed)) }
+    return departedInstances() + [alive, sentence(hidden, WordingImpact.noTraffic)]
   }
 
   private func incompleteLists() -> [Statement] {
@@ -248,19 +241,19 @@ struct IncidentImpact {
       return []
     }
     let nodes = sections.enumeration(problem.missingInstances.flatMap(\.nodes))
-    return [Statement(.impact, words(WordingImpact.incompleteLists, ["nodes": nodes]))]
+    return [Statement(.impact, words(WordingImpact.incompleteLists(nodes: nodes)))]
       + sections.missingInstances(.impact, during: problem)
   }
 
   private func departedInstances() -> [RichText] {
     guard let departure = incident.departure else { return [] }
     return departure.instances.grouped { $0.returnedAt == nil }.map { alike in
-      words(
-        alike[0].returnedAt == nil ? WordingImpact.hostLeft : .hostReturned,
-        [
-          "host": "\(departure.host)", "names": names(alike.map(\.subject.serviceOnly)),
-          "duration": duration(alike.map { ($0.returnedAt ?? $0.leftAt) - $0.leftAt }),
-        ])
+      let names = names(alike.map(\.subject.serviceOnly))
+      let time = duration(alike.map { ($0.returnedAt ?? $0.leftAt) - $0.leftAt })
+      return words(
+        alike[0].returnedAt == nil
+          ? WordingImpact.hostLeft(host: departure.host, names: names)
+          : .hostReturned(duration: time, host: departure.host, names: names))
     }
   }
 
@@ -274,17 +267,17 @@ struct IncidentImpact {
       [.down, .paused, .silent].contains($0.kind) && (!$0.isOver || length($0) >= 1_000)
     }
     return outages.grouped(by: \.isOver).map { alike in
-      let places = [
-        "nodes": sections.enumeration(alike.flatMap(\.nodes)),
-        "duration": duration(alike.map(length)),
-      ]
+      let nodes = sections.enumeration(alike.flatMap(\.nodes))
       let isOver = alike[0].isOver
       let isRepeated = alike.grouped(by: \.nodes).allSatisfy {
         $0.count > 1 || $0[0].isIntermittent
       }
-      let past: WordingImpact = isRepeated ? .wasUnavailableAtTimes : .wasUnavailable
+      let past: WordingImpact =
+        isRepeated
+        ? .wasUnavailableAtTimes(nodes: nodes)
+        : .wasUnavailable(duration: duration(alike.map(length)), nodes: nodes)
       return sections.sentence(
-        words(isOver ? past : .isUnavailable, places),
+        words(isOver ? past : .isUnavailable(nodes: nodes)),
         during: Report.Interval(around: alike.map(\.interval)), isOver: isOver)
     }.joined(separator: words.gap)
   }
@@ -300,9 +293,9 @@ struct IncidentImpact {
   /// The longest duration, marked as such if the others differ from it.
   private func duration(_ milliseconds: [Int64]) -> RichText {
     let (shortest, longest) = (milliseconds.min() ?? 0, milliseconds.max() ?? 0)
-    let text = RichText(own: Wording.roundedDuration(longest))
+    let text = words(RoundedDuration(longest, wholeSeconds: true))
     return longest - shortest > Report.Timeline.usualDelayMs
-      ? words(WordingImpact.upTo, ["duration": text]) : text
+      ? words(WordingImpact.upTo(duration: text)) : text
   }
 
   private func span(_ times: [Int64]) -> RichText {
@@ -312,7 +305,7 @@ struct IncidentImpact {
     return sections.clock.span(Report.Interval(from: from, to: times.max()))
   }
 
-  private func nodes(of findings: [Report.Finding]) -> RichText {
+  private func nodes(of findings: [Report.Finding]) -> NameList {
     sections.enumeration(findings.flatMap(\.nodes.affected))
   }
 
@@ -333,12 +326,14 @@ struct IncidentImpact {
 }
 
 extension Report.Evidence {
-  /// The receiver of a successful push, as `PushExecuteTask` logs it from 2.0 on.
-  fileprivate var pushTarget: String? {
-    guard text.contains("[PUSH-SUCC]"),
-      let label = text.firstRange(of: ", target=") ?? text.firstRange(of: " for subscriber ")
-    else { return nil }
-    let host = text[label.upperBound...].prefix { !$0.isWhitespace && !",\"\\".contains($0) }
-    return host.isEmpty ? nil : String(host)
+  /// The receiver of a successful push, as `PushExecuteTask` logs it from 2.0 on; empty for other records.
+  fileprivate var pushTarget: InputText {
+    text.transformed { text in
+      guard text.contains("[PUSH-SUCC]"),
+        let label = text.firstRange(of: ", target=") ?? text.firstRange(of: " for subscriber ")
+      else { return "" }
+      let host = text[label.upperBound...].prefix { !$0.isWhitespace && !",\"\\".contains($0) }
+      return String(host)
+    }
   }
 }

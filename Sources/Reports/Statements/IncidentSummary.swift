@@ -1,6 +1,3 @@
-import Analysis
-import Detectors
-
 /// The title of an incident and its leading statements: who was hurt, why, whether it is over, and what to do.
 struct IncidentSummary {
   /// The headline of the incident, without a full stop.
@@ -14,7 +11,9 @@ struct IncidentSummary {
   /// Ids of the lines that support the summary, the most important first.
   let evidence: [String]
   /// Ids of the node problems, findings, issues and the operation that the summary describes or explains.
-  let coveredIDs: Set<String>
+  private let coveredIDs: Set<String>
+  /// Ids of those that it describes in full.
+  private let describedIDs: Set<String>
 
   init(_ incident: Incident, _ sections: ReportSections, isLive: Bool = false) {
     let builder = IncidentSummaryBuilder(incident: incident, sections: sections, isLive: isLive)
@@ -26,271 +25,17 @@ struct IncidentSummary {
     account = sections.paragraph(statements.filter { $0.role < .step })
     evidence = draft.evidence.distinct
     coveredIDs = Set(draft.covers + builder.explainedFindings.map(\.id))
-  }
-}
-
-/// Chooses the statements of an incident's summary.
-struct IncidentSummaryBuilder {
-  struct Draft {
-    var title: RichText
-    var statements: [Statement]
-    var evidence: [String]
-    /// Ids of what the statements describe.
-    var covers: [String] = []
+    let main = incident.kind == .other ? incident.mainFinding?.id : nil
+    let findings = incident.findings.filter { $0.calls != nil || $0.id == main }
+    let operations = incident.kind == .operation ? incident.operations : []
+    describedIDs = coveredIDs.intersection(findings.map(\.id) + operations.map(\.id))
   }
 
-  let incident: Incident
-  let sections: ReportSections
-  /// Whether the logs are still growing, so that their end is the present.
-  var isLive = false
-  var report: Report { sections.report }
-  var words: Localizer { sections.words }
-
-  func draft() -> Draft {
-    if let draft = laggedOperation() { return draft }
-    let draft: Draft? =
-      switch incident.kind {
-      case .nodeProblem: incident.mainProblem.map(nodeProblem)
-      case .hostLeft: incident.departure.map(hostLeft)
-      case .operation: incident.operations.first.flatMap(failedOperation)
-      case .failedCalls: incident.mainFinding.map(historyOfCalls)
-      case .emptyService: emptyService()
-      case .loggedError, .other: nil
-      }
-    return draft ?? incident.mainFinding.map(finding) ?? incident.unresolvedIssues.first.map(issue)
-      ?? incident.findings.first.map(finding) ?? unknownOperation()
-  }
-
-  /// The cause and the number of instances that it hurt; nil unless there are several, so that none can stand for all.
-  var titleByCause: RichText? {
-    guard case let count = incident.hurtInstances.count, count > 1,
-      let cause = incident.mainProblem.map({ nodeProblem($0).title })
-        ?? incident.titleOfDifferences.map(sections.localized)
-    else { return nil }
-    return say(.affected, ["what": cause, "count": "\(count)"])
-  }
-
-  /// The log messages and notices that are symptoms of the incident, and so need no mention of their own.
-  var explainedFindings: [Report.Finding] {
-    guard ![.loggedError, .emptyService].contains(incident.kind) else { return [] }
-    return incident.findings.filter {
-      $0.calls == nil && !$0.isStillEmpty
-        && ($0.severity < .warning || $0.isLoggedError && !$0.isOngoing)
-    }
-  }
-
-  // MARK: failed calls
-
-  /// The number, time and cause of the incident's failed calls, which lead any summary; empty if there are none.
-  func failedCalls() -> [Statement] {
-    let all = incident.findings.filter { $0.calls != nil }
-    guard let main = incident.mainCalls?.calls else { return [] }
-    var text = failedCallCount
-    if incident.occurrences > 1 {
-      text = say(.inOutages, ["what": text, "count": "\(incident.occurrences)"])
-    }
-    text = dated(
-      text, Report.Interval(around: all.map(\.interval)), isOver: !all.contains(where: \.isOngoing))
-    if let (cause, clause) = mainCause(of: main) {
-      let rest = all.compactMap(\.calls).filter { !$0.has(cause) }
-      let other = rest.max { $0.count < $1.count }.flatMap(mainCause)?.clause
-      text = say(
-        rest.isEmpty ? .because : other == nil ? .partlyBecause : .twoCauses,
-        ["what": text, "cause": clause, "other": other ?? RichText()])
-    }
-    return [Statement(.harm, text)]
-  }
-
-  private var failedCallCount: RichText {
-    sections.localized(FailedCallsWording.title(of: incident.findings.compactMap(\.calls)))
-  }
-
-  private func historyOfCalls(_ main: Report.Finding) -> Draft {
-    let emptied = incident.emptyServices.first {
-      main.calls?.has(.noInstance) == true && $0.subject.service == main.calls?.service
-    }
-    let loss = emptied.map { dated(say(.emptied, serviceNames([$0.subject])), $0.interval.from) }
-    let others = sections.otherInstances(in: incident.findings.compactMap(\.calls), than: main)
-    return Draft(
-      title: failedCallCount,
-      statements: [Statement(.cause, loss ?? RichText())] + sections.sentences(.cause, of: main)
-        + [Statement(.cause, others)], evidence: main.evidence,
-      covers: ids { $0.kind == main.kind || $0.id == emptied?.id && !$0.isStillEmpty })
-  }
-
-  /// The cause that lasted longest; a stale cache counts only if there is no other.
-  private func mainCause(of calls: Report.FailedCalls) -> (
-    cause: FailedCalls.Cause, clause: RichText
-  )? {
-    let specific = calls.stages.filter { $0.cause != .balancerCache }
-    let stage = (specific.isEmpty ? calls.stages : specific).max {
-      $0.milliseconds < $1.milliseconds
-    }
-    guard let cause = stage?.cause else { return nil }
-    return (cause, say(Self.wording(of: cause), ["consumer": "\(calls.consumer)"]))
-  }
-
-  private static func wording(of cause: FailedCalls.Cause) -> WordingSummary {
-    switch cause {
-    case .notNoticed: .callsNotNoticed
-    case .nodeBehind: .callsNodeBehind
-    case .consumerDisconnected: .callsDisconnected
-    case .balancerCache: .callsCached
-    case .stillRegistered: .callsRegistered
-    case .noInstance: .callsNoInstance
-    }
-  }
-
-  // MARK: other kinds of incidents
-
-  private func hostLeft(_ departure: HostDeparture) -> Draft {
-    let services = departure.instances.grouped(by: \.subject.serviceOnly)
-    let places: [String: RichText] = ["host": .code(departure.host), "count": "\(services.count)"]
-    func shows(_ rule: Rule, _ variant: RuleVariant? = nil) -> Bool {
-      incident.findings.contains { $0.matches(rule, variant) }
-    }
-    let cause: WordingSummary =
-      shows(.serviceEmpty, .disconnected)
-      ? .hostDisconnected
-      : shows(.instanceExpired) || shows(.serviceEmpty, .silent) ? .hostSilent : .hostVanished
-    let returns = services.compactMap { $0.compactMap(\.returnedAt).min() }
-    let back = returns.max().map {
-      say(.hostBack, ["count": "\(returns.count)", "time": duration($0 - departure.at)])
-    }
-    let empty =
-      incident.unresolvedIssues.filter { $0.kind == .empty }.map(\.subject)
-      + incident.findings.filter(\.isStillEmpty).map(\.subject)
-    let stillEmpty = empty.isEmpty ? RichText() : say(.stillEmpty, serviceNames(empty))
-    return Draft(
-      title: say(.hostTitle, places),
-      statements: [
-        Statement(.harm, say(cause, ["what": dated(say(.hostLeft, places), departure.at)])),
-        Statement(.state, back ?? say(.hostNotBack)), Statement(.state, stillEmpty),
-      ], evidence: departure.instances[0].evidence,
-      covers: ids { $0.isEmptyService || $0.isHostLoss })
-  }
-
-  private func emptyService() -> Draft? {
-    let issues = incident.unresolvedIssues.filter { $0.kind == .empty }
-    guard let last = issues.last else { return nil }
-    var draft = issue(last)
-    draft.title = say(.emptyTitle, serviceNames(issues.map(\.subject)))
-    draft.covers += ids(of: \.isEmptyService)
-    if incident.findings.contains(where: { $0.matches(.offlineInherited, .deploy) }) {
-      draft.statements.append(Statement(.cause, say(.stayedOffline)))
-    }
-    return draft
-  }
-
-  private func issue(_ one: Report.UnresolvedIssue) -> Draft {
-    let others = incident.unresolvedIssues.filter { $0.reason == one.reason && !$0.isUnnamed }
-    let title =
-      one.isUnnamed
-      ? say(.clickTitle)
-      : say(one.isCertain ? .onlineTitle : .maybeOnlineTitle, ["what": name(one.subject)])
-    let text = time(one.since).map {
-      say(one.isUnnamed ? .atTime : .sinceTime, ["time": $0, "what": clause(one.text)])
-    }
-    return Draft(
-      title: title,
-      statements: [
-        Statement(.harm, text ?? sections.localized(one.text)),
-        sameFor(others.map(\.subject), besides: one.subject),
-      ], evidence: one.evidence, covers: [one.id])
-  }
-
-  private func finding(_ main: Report.Finding) -> Draft {
-    let alike = incident.findings.filter { $0.kind == main.kind }
-    let title = sections.localized(main.title)
-    let what = title + sections.similarSuffix(main, in: alike)
-    let interval = Report.Interval(around: alike.map(\.interval))
-    var first = dated(what, interval, isOver: !main.isOngoing)
-    var text = sections.sentences(.cause, of: main)
-    if main.isLoggedError {
-      let writers = alike.flatMap(\.nodes.affected).distinct
-      // An excerpt shows neither who wrote the error nor how often.
-      if !report.isExcerpt, !writers.isEmpty {
-        let count = alike.reduce(0) { $0 + ($1.measured["count"] ?? 1) }
-        let nodes = sections.abbreviatedList(writers, ReportSections.maxNames)
-        let who = say(count > 1 ? .loggedOften : .logged, ["nodes": nodes, "count": "\(count)"])
-        first = dated(who, interval, isOver: !main.isOngoing) + words.colon + what
-      }
-      // Without this note, the time range would read as one long outage.
-      text =
-        text.prefix(2)
-        + [Statement(.state, sections.pauses(in: alike))]
-    } else if let reason = incident.findings.first(where: main.mayFollow) {
-      first = sections.because(first, clause(reason.title), .likely)
-    }
-    let doubt = main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText()
-    return Draft(
-      title: title, statements: [Statement(.harm, first)] + text + [Statement(.state, doubt)],
-      evidence: main.evidence, covers: alike.map(\.id))
-  }
-
-  private func unknownOperation() -> Draft {
-    Draft(
-      title: say(.lateTitle),
-      statements: incident.operations.prefix(1).map { Statement(.harm, sections.describe($0)) },
-      evidence: incident.operations.first?.evidence ?? [])
-  }
-
-  // MARK: phrases
-
-  /// The ids of the incident's findings that meet the condition.
-  func ids(of isCovered: (Report.Finding) -> Bool) -> [String] {
-    incident.findings.filter(isCovered).map(\.id)
-  }
-
-  func say(_ message: WordingSummary, _ places: [String: RichText] = [:]) -> RichText {
-    words(message, places)
-  }
-
-  func clause(_ text: Report.Text) -> RichText { sections.clause(text) }
-  func name(_ subject: Report.Subject) -> RichText { sections.subject(subject.short) }
-  func list(_ names: [String]) -> RichText { sections.localized(Wording.list(names)) }
-
-  func duration(_ milliseconds: Int64) -> RichText {
-    RichText(own: Wording.roundedDuration(max(1_000, milliseconds)))
-  }
-
-  /// The formatted time, or nil if the lines had none.
-  func time(_ at: Int64?) -> RichText? {
-    at.flatMap { sections.clock.isKnown($0) ? sections.clock.second($0) : nil }
-  }
-
-  func dated(_ what: RichText, _ at: Int64?) -> RichText {
-    time(at).map { say(.at, ["what": what, "time": $0]) } ?? what
-  }
-
-  func dated(_ what: RichText, _ interval: Report.Interval, isOver: Bool = true) -> RichText {
-    sections.dated(what, interval, isOver: isOver)
-  }
-
-  /// A sentence that names the other subjects to which the same happened; empty if there are none.
-  func sameFor(_ all: [Report.Subject], besides main: Report.Subject) -> Statement {
-    let others = all.map(\.instanceOnly).distinct.filter { $0 != main.instanceOnly }
-    return Statement(
-      .state, others.isEmpty ? RichText() : words(WordingAnswer.alsoTrue, ["names": names(others)]))
-  }
-
-  func names(_ subjects: [Report.Subject]) -> RichText {
-    let shown = subjects.prefix(ReportSections.maxNames).map(name).joined(
-      separator: words.listComma)
-    let rest = subjects.count - ReportSections.maxNames
-    return rest > 0 ? say(.andMore, ["names": shown, "count": "\(rest)"]) : shown
-  }
-
-  /// The placeholders `names` and `count` for the services of the subjects.
-  func serviceNames(_ subjects: [Report.Subject]) -> [String: RichText] {
-    let services = subjects.map(\.serviceOnly).distinct.sorted(on: { $0.service ?? "" }, by: <)
-    return ["names": names(services), "count": "\(services.count)"]
-  }
-}
-
-extension Report.Finding {
-  /// Whether the other finding, which is in the same incident, can be the cause of this one.
-  fileprivate func mayFollow(_ other: Report.Finding) -> Bool {
-    mayHaveReason && other.isReason || matches(.pushFailed) && other.lost != nil
+  /// The selection for what follows `text` or, without the step, `account`.
+  func selection(withStep: Bool = true) -> StatementSelection {
+    var topics = statements.compactMap(\.topic) + coveredIDs.map { .item($0) }
+    topics += describedIDs.map { .problem(of: $0) }
+    if withStep { topics += coveredIDs.map { .step(for: $0) } }
+    return StatementSelection(stated: topics)
   }
 }

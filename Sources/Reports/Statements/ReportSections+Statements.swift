@@ -23,10 +23,8 @@ extension ReportSections {
       return made
     }
     let earlier = incidents.prefix { $0.identity != incident.identity }
-    var stated = Set(earlier.flatMap(all).compactMap(\.topic))
-    return all(incident).filter { one in
-      !one.text.isEmpty && one.topic.map { stated.insert($0).inserted } ?? true
-    }
+    return StatementSelection(stated: earlier.flatMap(all).compactMap(\.topic)).selecting(
+      all(incident))
   }
 
   func paragraph(_ statements: [Statement]) -> RichText {
@@ -43,13 +41,13 @@ extension ReportSections {
 
   /// One statement for each sentence of a finding's text; of an error, only those on its usual cause.
   func sentences(_ role: Statement.Role, of finding: Report.Finding) -> [Statement] {
-    let key = finding.usualCause?.en ?? finding.id
-    return Sentences.split(words.language.pick(finding.usualCause ?? finding.text)).enumerated()
+    let key = finding.usualCause ?? finding.id.message
+    return Sentences.split(words.text(finding.usualCause ?? finding.text)).enumerated()
       .map { Statement(role, RichText($1), topic: .sentence(of: key, $0)) }
   }
 
   func statement(_ role: Statement.Role, textOf problem: Report.NodeProblem) -> Statement {
-    Statement(role, localized(problem.text), topic: .sentence(of: problem.id, 0))
+    Statement(role, localized(problem.text), topic: .sentence(of: problem.id.message, 0))
   }
 
   /// The instances that nodes lack during an ongoing problem; all such problems report the same ones.

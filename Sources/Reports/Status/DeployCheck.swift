@@ -1,4 +1,5 @@
 import Analysis
+package import Primitives
 
 /// The state that a deploy script expects of an instance.
 package struct StatusExpectation: Sendable, Equatable {
@@ -8,13 +9,13 @@ package struct StatusExpectation: Sendable, Equatable {
 
   package var goal: Goal
   /// An ip:port, or an IP, which stands for all of its instances.
-  package var address: String
+  package var address: InputText
   /// How long the state must have held, in ms of log time.
   package var settleMs: Int64
   /// The end of the logs when a check that follows them began; nil for a check that reads them once.
   package var waitingSince: Int64?
 
-  package init(_ goal: Goal, of address: String, settleMs: Int64 = 0) {
+  package init(_ goal: Goal, of address: InputText, settleMs: Int64 = 0) {
     self.goal = goal
     self.address = address
     self.settleMs = settleMs
@@ -55,11 +56,11 @@ struct DeployCheck {
   /// The reason why a condition does not hold.
   enum Objection {
     /// Somebody has another state: exit status 1.
-    case contradiction(Report.Text)
+    case contradiction(Message)
     /// The input does not show it: exit status 2.
-    case doubt(Report.Text)
+    case doubt(Message)
     /// More time is needed: exit status 1, unless there is a doubt.
-    case tooEarly(Report.Text)
+    case tooEarly(Message)
   }
 
   /// Tomcat writes its access log every 10 s (`AccessLogValve.buffered`), and its times are whole seconds.
@@ -71,10 +72,12 @@ struct DeployCheck {
   let status: ClusterStatus
   /// The instances that may be at the address, with presumed states as unknown.
   let rows: [ClusterStatus.Row]
+  /// The nodes and consumers that contradict the expectation.
+  private(set) var waitingFor: [InputText] = []
   private let report: Report
-  private let service: String?
+  private let service: InputText?
 
-  init(_ expectation: StatusExpectation, _ report: Report, service: String?) {
+  init(_ expectation: StatusExpectation, _ report: Report, service: InputText?) {
     (self.expectation, self.report, self.service) = (expectation, report, service)
     status = report.status ?? ClusterStatus()
     // The query also matches the IP of a node or consumer, and then selects other instances.
@@ -83,12 +86,13 @@ struct DeployCheck {
       for (name, cell) in row.nodes where cell.isPresumed { row.nodes[name]?.state = .unknown }
       return row
     }
+    waitingFor = names(where: contradicts)
   }
 
   func evaluate() -> (
-    outcome: StatusVerdict.Outcome, headline: Report.Text, doubts: [Report.Text], heldSince: Int64?
+    outcome: StatusVerdict.Outcome, headline: Message, doubts: [Message], heldSince: Int64?
   ) {
-    var (contradictions, doubts, waits): ([Report.Text], [Report.Text], [Report.Text]) = (
+    var (contradictions, doubts, waits): ([Message], [Message], [Message]) = (
       [], [], []
     )
     for objection in Condition.allCases.compactMap(objection(to:)) {
@@ -100,13 +104,17 @@ struct DeployCheck {
     }
     if let text = contradictions.first { return (.no, text, doubts, nil) }
     if !doubts.isEmpty {
-      let headline = text(isOffline ? .maybeOffline : .maybeOnline)
-      return (.unknown, headline, doubts.grouped(by: \.en).map { $0[0] }, nil)
+      let headline = text(
+        isOffline ? .maybeOffline(address: address) : .maybeOnline(address: address))
+      return (.unknown, headline, doubts.distinct, nil)
     }
     if let text = waits.first { return (.no, text, [], since) }
     let passed: WordingStatusVerdict =
-      !isOffline ? .isOnline : service == nil ? .isOffline : .isOfflineIn
-    return (.yes, text(passed, ["service": Report.Text(service ?? "")]), [], since)
+      !isOffline
+      ? .isOnline(address: address)
+      : service == nil
+        ? .isOffline(address: address) : .isOfflineIn(address: address, service: service ?? "")
+    return (.yes, passed.message, [], since)
   }
 
   private func objection(to condition: Condition) -> Objection? {
@@ -116,107 +124,111 @@ struct DeployCheck {
     case .membersAreKnown where report.registry != nil:
       return report.missingAnswers.map(Objection.doubt)
     case .membersAreKnown:
-      if status.nodes.isEmpty || report.hasOnlyApplications { return .doubt(text(.noServers)) }
+      if status.nodes.isEmpty || report.input.logs == .applications {
+        return .doubt(text(.noServers))
+      }
       return status.areMembersKnown ? nil : .doubt(text(.membersUnknown))
     case .allMembersAreRead: return StatusVerdict.missingMembers(status).map(Objection.doubt)
     case .clusterIsRunning: return StatusVerdict.shutdown(report).map(Objection.doubt)
     case .instanceIsNamed where rows.isEmpty && report.registry != nil:
       let isAsked = report.registry?.members.contains { $0.silentSince == nil } == true
-      let text = Wording.fill(
-        WordingRegistry.neverSeen.text, ["address": Report.Text(expectation.address)])
-      return .doubt(isAsked ? text : WordingStatusVerdict.unreadInput.text)
+      let text = WordingRegistry.neverSeen(address: address).message
+      return .doubt(isAsked ? text : WordingStatusVerdict.unreadInput.message)
     case .instanceIsNamed:
       return rows.contains(where: isNamed)
-        ? nil : .doubt(text(rows.isEmpty ? .neverNamed : .portNotLogged))
+        ? nil
+        : .doubt(
+          text(rows.isEmpty ? .neverNamed(address: address) : .portNotLogged(address: address)))
     case .filesAreUnderstood:
       return report.inputProblems.allSatisfy { silentMembers.contains($0.source) }
         ? nil : .doubt(text(.unreadInput))
     case .linesAreUnderstood:
       let places = status.damagedLogs.filter(mayHideChange).map(\.place)
-      return places.isEmpty ? nil : .doubt(text(.damaged, ["place": StatusVerdict.list(places)]))
+      return places.isEmpty ? nil : .doubt(text(.damaged(place: StatusVerdict.list(places))))
     case .statesAreKnown:
       return unknown.allSatisfy(silentMembers.contains)
-        ? nil : .doubt(text(.unknownOn, ["names": StatusVerdict.list(unknown)]))
+        ? nil : .doubt(text(.unknownOn(names: StatusVerdict.list(unknown))))
     case .absenceIsProved:
       let cells = rows.flatMap(\.cells).filter { $0.cell.doubtfulUntil ?? .min > status.at ?? .max }
       guard isOffline, let until = cells.compactMap(\.cell.doubtfulUntil).max() else { return nil }
       let names = StatusVerdict.list(Set(cells.map(\.name)).sorted())
-      return .doubt(text(.mayBeIncomplete, ["names": names, "time": time(until)]))
+      return .doubt(text(.mayBeIncomplete(names: names, time: time(until))))
     case .instanceIsHeldOnce:
       let held = rows.filter { !$0.nodes.values.allSatisfy { $0.state == .gone } }
       guard isOffline, let until = held.compactMap(\.secondCopyUntil).max(),
         until > status.at ?? .max
       else { return nil }
-      return .tooEarly(until == .max ? text(.heldByTwo) : text(.heldTwice, ["time": time(until)]))
+      return .tooEarly(
+        until == .max
+          ? text(.heldByTwo(address: address))
+          : text(.heldTwice(address: address, time: time(until))))
     case .portsAreKnown:
       let isOpen =
-        isOffline && rows.contains { $0.mayHaveOtherPorts && $0.subject.ip == expectation.address }
-      return isOpen && waitingFor.isEmpty ? .doubt(text(.otherPorts)) : nil
+        isOffline && rows.contains { $0.mayHaveOtherPorts && $0.subject.ip == address }
+      return isOpen && waitingFor.isEmpty ? .doubt(text(.otherPorts(address: address))) : nil
     case .startIsKnown:
       let isExpectedState = !rows.isEmpty && waitingFor.isEmpty && unknown.isEmpty
       guard isExpectedState, expectation.settleMs > 0 else { return nil }
-      if report.hasOnlyAnswers, expectation.waitingSince == nil {
-        return .doubt(WordingRegistry.needsTimeout.text)
+      if report.input == .answers, expectation.waitingSince == nil {
+        return .doubt(WordingRegistry.needsTimeout.message)
       }
       return heldMs == nil ? .doubt(text(.sinceUnknown)) : nil
     case .stateHasSettled:
-      let places = [
-        "held": Wording.duration(heldMs ?? 0), "settle": Wording.duration(expectation.settleMs),
-      ]
+      let (held, settle) = (RoundedDuration(heldMs ?? 0), RoundedDuration(expectation.settleMs))
       return heldMs ?? 0 >= expectation.settleMs
-        ? nil : .tooEarly(text(.notSettled, places.mapValues { Report.Text($0) }))
+        ? nil : .tooEarly(text(.notSettled(address: address, held: held, settle: settle)))
     case .requestsAreWritten:
       guard let start = expectation.waitingSince, rows.contains(where: restsOnRequests) else {
         return nil
       }
       return status.at ?? start >= start + Self.accessLogDelayMs
-        ? nil : .tooEarly(text(.notConfirmed))
+        ? nil : .tooEarly(text(.notConfirmed(address: address)))
     }
   }
 
   /// Names who has another state, and in which services.
-  private var contradiction: Report.Text? {
+  private var contradiction: Message? {
     let open = rows.filter { !$0.names(where: contradicts).isEmpty }
     let reasons = open.isEmpty && !isOffline ? rows.filter { $0.weight == 0 } : open
     guard !reasons.isEmpty else { return nil }
-    let places = [
-      "names": StatusVerdict.list(waitingFor), "count": Report.Text("\(waitingFor.count)"),
-      "service": StatusVerdict.list(Set(reasons.compactMap(\.subject.service)).sorted()),
-    ]
-    return text(open.isEmpty ? .hasNoWeight : isOffline ? .stillListed : .notOnline, places)
+    let service = StatusVerdict.list(Set(reasons.compactMap(\.subject.service)).sorted())
+    if open.isEmpty { return text(.hasNoWeight(address: address, service: service)) }
+    let names = StatusVerdict.list(waitingFor)
+    guard isOffline else {
+      return text(.notOnline(address: address, names: names, service: service))
+    }
+    return text(
+      .stillListed(address: address, count: waitingFor.count, names: names, service: service))
   }
 
   /// Sentences about consumers that may call the instance although no node lists it.
-  var caveats: [Report.Text] {
+  var caveats: [Message] {
     guard isOffline, waitingFor.isEmpty, !rows.isEmpty else { return [] }
     let emptied = Set(rows.filter(\.wasLastInstance).compactMap(\.subject.service)).sorted()
-    let versions = report.members.compactMap(\.version).filter { text in
-      ServerVersion(text).map { $0 >= ServerVersion(2, 0) && $0 < ServerVersion(2, 1, 1) } == true
-    }
+    let versions = report.members.filter(\.repliesWithOfflineInstances).compactMap(\.version)
     let isStillRegistered = rows.contains { !$0.names { $0 == .offline }.isEmpty }
-    return (emptied.isEmpty ? [] : [text(.lastInstance, ["service": StatusVerdict.list(emptied)])])
+    return (emptied.isEmpty ? [] : [text(.lastInstance(service: StatusVerdict.list(emptied)))])
       + versions.prefix(isStillRegistered ? 1 : 0).map {
-        text(.offlineInReply, ["version": Report.Text($0)])
+        text(.offlineInReply(version: $0))
       }
   }
 
-  private func time(_ milliseconds: Int64) -> Report.Text {
-    Report.Text(NodeTimeFormatter(report).second(milliseconds + 999).plainText)
+  private func time(_ milliseconds: Int64) -> Message {
+    Message(NodeTimeFormatter(report).second(milliseconds + 999).plainText)
   }
 
   /// The members without an answer, for which `membersAreKnown` has already failed.
-  private var silentMembers: [String] { report.registry?.silentNodes ?? [] }
+  private var silentMembers: [InputText] { report.registry?.silentNodes ?? [] }
 
   private var isOffline: Bool { expectation.goal == .offline }
 
-  /// The nodes and consumers that contradict the expectation.
-  var waitingFor: [String] { names(where: contradicts) }
+  private var address: InputText { expectation.address }
 
   private func contradicts(_ state: ClusterStatus.State) -> Bool {
     isOffline ? state.isListed == true : state != .online && state != .unknown
   }
 
-  private var unknown: [String] { names { $0 == .unknown } }
+  private var unknown: [InputText] { names { $0 == .unknown } }
 
   /// The time at which the last state began; nil if that is not known for a node.
   private var since: Int64? {
@@ -232,7 +244,7 @@ struct DeployCheck {
 
   /// True if the row has the address, or its provider has deregistered so that the port does not matter.
   private func isNamed(_ row: ClusterStatus.Row) -> Bool {
-    if row.subject.address == expectation.address || row.subject.ip == expectation.address {
+    if row.subject.address == address || row.subject.ip == address {
       return true
     }
     // An offline of the service that no line names and some node lacks may be that of another port.
@@ -259,14 +271,9 @@ struct DeployCheck {
     return starts.contains { $0 ?? .min < until }
   }
 
-  private func names(where matches: (ClusterStatus.State) -> Bool) -> [String] {
-    rows.flatMap { $0.names(where: matches) }.grouped { $0 }.map { $0[0] }
+  private func names(where matches: (ClusterStatus.State) -> Bool) -> [InputText] {
+    rows.flatMap { $0.names(where: matches) }.distinct
   }
 
-  private func text(_ message: WordingStatusVerdict, _ places: [String: Report.Text] = [:])
-    -> Report.Text
-  {
-    StatusVerdict.text(
-      message, places.merging(["address": Report.Text(expectation.address)]) { own, _ in own })
-  }
+  private func text(_ wording: WordingStatusVerdict) -> Message { wording.message }
 }

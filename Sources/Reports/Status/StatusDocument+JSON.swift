@@ -1,12 +1,12 @@
-import Analysis
+import Primitives
 
 extension StatusDocument {
   /// The status as `nacoscope.status/1`.
   package var json: [UInt8] {
-    JsonWriter.document("nacoscope.status/1") { json in
+    JSONWriter.document("nacoscope.status/1", words.redactor) { json in
       json.member("at", at: status.at)
       json.member("outcome", verdict.outcome)
-      json.member("verdict", words.language.pick(verdict.headline))
+      json.member("verdict", words.text(verdict.headline))
       json.member("caveats", caveats.map(\.plainText))
       json.object("expectation", verdict.expectation) { json, expectation in
         json.member("state", expectation.goal)
@@ -28,7 +28,7 @@ extension StatusDocument {
     }
   }
 
-  private func write(_ row: ClusterStatus.Row, to json: inout JsonWriter) {
+  private func write(_ row: ClusterStatus.Row, to json: inout JSONWriter) {
     json.member("namespace", row.subject.namespace)
     json.member("group", row.subject.group)
     json.member("service", row.subject.service)
@@ -46,14 +46,14 @@ extension StatusDocument {
     }
   }
 
-  private func write(_ cells: [String: ClusterStatus.Cell], to json: inout JsonWriter) {
-    for (name, cell) in cells.sorted(by: { $0.key < $1.key }) {
+  private func write(_ cells: [InputText: ClusterStatus.Cell], to json: inout JSONWriter) {
+    for (name, cell) in byShownName(cells) {
       json.object(name) { json in
         json.member("state", cell.state)
         json.member("since", at: cell.since)
         json.member("inferred", cell.isInferred)
         if let node = cell.node { json.member("node", node) }
-        if let reason = cell.reason { json.member("reason", words.language.pick(reason)) }
+        if let reason = cell.reason { json.member("reason", words.text(reason)) }
       }
     }
   }

@@ -11,11 +11,10 @@ package struct StatusDocument {
   /// The maximum number of notes of one kind below the table; JSON has all of them.
   private static let maxNotes = 12
 
-  /// Redacts and masks the status of a report and its verdict.
   package init(_ report: Report, _ verdict: StatusVerdict, _ options: RenderOptions) {
-    sections = ReportSections(Redacted(report, options))
+    sections = ReportSections(report, options)
     status = sections.fullReport.status ?? ClusterStatus()
-    self.verdict = Redacted(verdict, options).value
+    self.verdict = verdict
   }
 
   package var text: String {
@@ -64,10 +63,10 @@ package struct StatusDocument {
   /// The name, size and version of the cluster, as far as they are known.
   var cluster: RichText {
     var parts: [RichText] = []
-    if let cluster = sections.report.cluster { parts.append("\(cluster)") }
+    if let cluster = sections.report.cluster { parts.append(words(cluster)) }
     if !status.nodes.isEmpty {
       let versions = Set(sections.report.nodes.compactMap { $0.version?.value }).sorted()
-      let nodes = words(WordingAnswer.nodes, ["count": "\(status.nodes.count)"])
+      let nodes = words(WordingAnswer.nodes(count: status.nodes.count))
       parts.append([nodes, sections.list(versions)].joined(separator: " "))
     }
     return parts.joined(separator: " · ")
@@ -77,21 +76,23 @@ package struct StatusDocument {
     guard let at = status.at, sections.clock.isKnown(at) else { return RichText() }
     let time = RichText(own: String(sections.clock.dateAndTime(at).dropLast(".000".count)))
     let zone: RichText = sections.clock.zone.map { " (\($0))" } ?? RichText()
-    return words(WordingStatusTable.asOf, ["time": time + zone])
+    return words(WordingStatusTable.asOf(time: time + zone))
   }
 
   /// Sentences about what the verdict lacks, and about calls that may still arrive.
   var caveats: [RichText] {
     var caveats = verdict.doubts.map(sections.localized)
     caveats += sections.report.inputProblems.prefix(Self.maxNotes).map {
-      sections.asSentence(.code($0.source) + words.colon + sections.localized($0.message))
+      sections.asSentence(words.code($0.source) + words.colon + sections.localized($0.message))
     }
     if let until = verdict.callsUntil, sections.clock.isKnown(until) {
       let isOver = until <= status.at ?? .min
       let roundedUp = sections.clock.second(until + 999)
       let message: WordingStatusTable =
-        isOver ? .callsEnded : verdict.isPolled ? .pollsUntil : .callsUntil
-      caveats.append(words(message, ["time": roundedUp]))
+        isOver
+        ? .callsEnded(time: roundedUp)
+        : verdict.isPolled ? .pollsUntil(time: roundedUp) : .callsUntil(time: roundedUp)
+      caveats.append(words(message))
     }
     if verdict.heldSince != nil, !hasConsumers {
       caveats.append(words(WordingStatusTable.noConsumers))
@@ -117,7 +118,7 @@ package struct StatusDocument {
         + sections.report.risks.map { sections.warning($0.title, $0.advice) })
   }
 
-  private var repairs: [String] { ongoingProblems.compactMap(\.command) }
+  private var repairs: [String] { ongoingProblems.compactMap(\.command).map(words.text) }
 
   private func memberLines(_ writer: TextWriter) -> [String] {
     let table = memberTable.map { table in
@@ -139,7 +140,7 @@ package struct StatusDocument {
     var columns: [(title: RichText, cell: (ClusterStatus.Row) -> RichText)] = [
       (words(WordingStatusTable.service), service), (words(WordingStatusTable.instance), instance),
     ]
-    for node in status.nodes { columns.append(("\(node)", { state(of: $0, on: node) })) }
+    for node in status.nodes { columns.append((words(node), { state(of: $0, on: node) })) }
     if hasConsumers { columns.append((words(WordingStatusTable.consumers), consumers)) }
     if hasChanges { columns.append((words(WordingStatusTable.lastChange), lastChange)) }
     return columns
@@ -173,11 +174,11 @@ package struct StatusDocument {
   }
 
   private func instance(_ row: ClusterStatus.Row) -> RichText {
-    let address = RichText.code(row.subject.address ?? "?")
+    let address = words.code(row.subject.address ?? "?")
     return row.weight == 0 ? address + words.gap + words(WordingStatusTable.noWeight) : address
   }
 
-  func state(of row: ClusterStatus.Row, on node: String) -> RichText {
+  func state(of row: ClusterStatus.Row, on node: InputText) -> RichText {
     let cell = row.nodes[node] ?? ClusterStatus.Cell(state: .unknown)
     // Untrusted text, so that Markdown escapes the asterisk.
     let mark = cell.isInferred ? "*" : ""
@@ -192,21 +193,21 @@ package struct StatusDocument {
     guard !row.consumers.isEmpty else { return "–" }
     let listing = row.consumers.values.count { $0.state.isListed == true }
     let unknown = row.consumers.values.count { $0.state == .unknown }
-    let text = words(
-      WordingStatusTable.listedBy, ["count": "\(listing)", "all": "\(row.consumers.count)"])
+    let text = words(WordingStatusTable.listedBy(all: row.consumers.count, count: listing))
     guard unknown > 0 else { return text }
-    return text + words.comma + words(WordingStatusTable.unknownCount, ["count": "\(unknown)"])
+    return text + words.comma + words(WordingStatusTable.unknownCount(count: unknown))
   }
 
   private func lastChange(_ row: ClusterStatus.Row) -> RichText {
     guard let change = row.lastChange else { return RichText() }
     var origin: [RichText] = []
     if let sender = change.sender {
-      origin.append(words(WordingStatusTable.by, ["who": "\(sender)"]))
+      origin.append(words(WordingStatusTable.by(who: sender)))
     }
     if let node = change.node {
-      let place: WordingStatusTable = change.via == .console ? .inConsole : .onNode
-      origin.append(words(place, ["node": "\(node)"]))
+      let place: WordingStatusTable =
+        change.via == .console ? .inConsole(node: node) : .onNode(node: node)
+      origin.append(words(place))
     }
     let what: RichText = "\(sections.clock.second(change.at)) \(words(change.kind))"
     return [what, origin.joined(separator: " ")].joined(separator: words.comma)
@@ -216,11 +217,11 @@ package struct StatusDocument {
 
   private var notes: [RichText] {
     let cells = status.instances.flatMap(\.cells).map(\.cell)
-    let reasons = cells.compactMap(\.reason).grouped(by: \.en).map { sections.localized($0[0]) }
+    let reasons = cells.compactMap(\.reason).distinct.map(sections.localized)
     var notes = limited(reasons) + limited(status.instances.compactMap(disagreeingConsumers))
     notes += limited(
       status.instances.filter { $0.comparison == .changing }.map {
-        words(WordingRegistry.changing, ["what": sections.subject($0.subject.short)])
+        words(WordingRegistry.changing(what: sections.subject($0.subject.short)))
       })
     if cells.contains(where: \.isInferred) {
       notes.append("\("*") " + words(WordingStatusTable.inferred))
@@ -232,7 +233,7 @@ package struct StatusDocument {
     if changes.contains(where: { $0.kind == .offline && $0.sender != nil }) {
       notes.append(words(WordingStatusTable.noAccount))
     }
-    if sections.report.hasOnlyAnswers, verdict.expectation == nil,
+    if sections.report.input == .answers, verdict.expectation == nil,
       status.instances.contains(where: \.hasDisagreement)
     {
       return notes + countNotes + [words(WordingRegistry.addLogs)]
@@ -248,25 +249,27 @@ package struct StatusDocument {
       status.unknownCount > 0 || !commands.isEmpty
       || verdict.outcome == .unknown && status.instances.isEmpty
     guard isOpen, sections.report.registry == nil, sections.report.shutdown == nil,
-      !sections.report.hasNoRecords
+      sections.report.input.hasRecords
     else { return [] }
     let addresses = sections.report.nodes.flatMap(\.addresses)
     let source = sections.report.listCommand.source(addresses: addresses)
-    return [words(WordingRegistry.suggestion, ["source": .code(source)])]
+    return [words(WordingRegistry.suggestion(source: words.code(source)))]
   }
 
   /// Sentences that count the instances without a row.
   var countNotes: [RichText] {
     var notes: [RichText] = []
     if status.otherCount > 0 {
-      let message: WordingStatusTable = status.instances.isEmpty ? .allOnline : .othersOnline
-      notes.append(words(message, ["count": "\(status.otherCount)"]))
+      let message: WordingStatusTable =
+        status.instances.isEmpty
+        ? .allOnline(count: status.otherCount) : .othersOnline(count: status.otherCount)
+      notes.append(words(message))
     }
     if status.lackingCount > 0 {
-      notes.append(words(WordingMembers.lacking, ["count": "\(status.lackingCount)"]))
+      notes.append(words(WordingMembers.lacking(count: status.lackingCount)))
     }
     if status.unknownCount > 0 {
-      notes.append(words(WordingStatusTable.othersUnknown, ["count": "\(status.unknownCount)"]))
+      notes.append(words(WordingStatusTable.othersUnknown(count: status.unknownCount)))
     }
     return notes
   }
@@ -274,33 +277,36 @@ package struct StatusDocument {
   private func limited(_ notes: [RichText]) -> [RichText] {
     let rest = notes.count - Self.maxNotes
     guard rest > 0 else { return notes }
-    return notes.prefix(Self.maxNotes) + [words(WordingStatusTable.moreNotes, ["count": "\(rest)"])]
+    return notes.prefix(Self.maxNotes) + [words(WordingStatusTable.moreNotes(count: rest))]
   }
 
   /// Names the consumers that list a disputed instance or, if every node lists it, those that do not.
   private func disagreeingConsumers(_ row: ClusterStatus.Row) -> RichText? {
     guard row.hasDisagreement else { return nil }
     let isWithdrawn = row.nodes.isEmpty || row.nodes.values.contains { $0.state.isListed == false }
-    let names = row.consumers.filter { $0.value.state.isListed == isWithdrawn }
-      .sorted { $0.key < $1.key }
-      .map { name, cell -> RichText in cell.node.map { "\(name) (\($0))" } ?? "\(name)" }
-    guard !names.isEmpty else { return nil }
+    let all = byShownName(row.consumers.filter { $0.value.state.isListed == isWithdrawn })
+      .map { name, cell -> RichText in cell.node.map { "\(name) (\(words($0)))" } ?? "\(name)" }
+    guard !all.isEmpty else { return nil }
+    let what = sections.subject(row.subject.short)
+    let names = sections.abbreviatedList(all, Self.maxNotes, separator: words.listComma)
     return words(
-      isWithdrawn ? WordingStatusTable.keptBy : .missedBy,
-      [
-        "what": sections.subject(row.subject.short),
-        "names": sections.abbreviatedList(names, Self.maxNotes, separator: words.listComma),
-      ])
+      isWithdrawn
+        ? WordingStatusTable.keptBy(names: names, what: what) : .missedBy(names: names, what: what))
+  }
+
+  /// The cells under their redacted names, sorted by those.
+  func byShownName(_ cells: [InputText: ClusterStatus.Cell]) -> [(String, ClusterStatus.Cell)] {
+    cells.map { (words.text($0.key), $0.value) }.sorted { $0.0 < $1.0 }
   }
 
   /// The requests whose answers would settle the unknown cells.
-  var commands: [String] {
+  var commands: [InputText] {
     sections.report.registry != nil
-      ? [] : status.instances.flatMap(sections.report.listCommands).grouped { $0 }.map { $0[0] }
+      ? [] : status.instances.flatMap(sections.report.listCommands).distinct
   }
 
   private var commandBlocks: [DocumentBlock] {
-    let commands = commands.prefix(Self.maxNotes).joined(separator: "\n")
+    let commands = commands.prefix(Self.maxNotes).map(words.text).joined(separator: "\n")
     return commands.isEmpty
       ? [] : [.paragraph(words(WordingStatusTable.askNodes)), .command(commands)]
   }

@@ -17,13 +17,13 @@ package struct StatusVerdict: Sendable {
 
   package private(set) var outcome = Outcome.unknown
   private(set) var expectation: StatusExpectation?
-  package private(set) var headline = Report.Text()
+  package private(set) var headline = Message()
   /// True if nodes or consumers disagree about an instance, which may be one without a row.
   private(set) var hasDisagreement = false
   /// Sentences about what is missing for an answer, or from the table.
-  private(set) var doubts: [Report.Text] = []
+  private(set) var doubts: [Message] = []
   /// The nodes and consumers that contradict the expectation.
-  private(set) var waitingFor: [String] = []
+  private(set) var waitingFor: [InputText] = []
   /// The time since which the expected state has held everywhere.
   private(set) var heldSince: Int64?
   /// True if `heldSince` is the time on the nodes, and some clients poll.
@@ -66,27 +66,26 @@ package struct StatusVerdict: Sendable {
       let amongNodes = disputed.allSatisfy {
         $0.comparison != nil || Set($0.nodes.values.compactMap(\.state.isListed)).count > 1
       }
-      conclude(
-        .no, amongNodes ? .nodesDisagree : .consumersDisagree,
-        ["count": Report.Text("\(disputed.count + provedCount)")])
+      let count = disputed.count + provedCount
+      conclude(.no, amongNodes ? .nodesDisagree(count: count) : .consumersDisagree(count: count))
     } else if filters.isEmpty, let problem = report.withoutKnown.memberProblems.first {
-      (outcome, headline) = (.no, Wording.fill(WordingCalls.withStop.text, ["what": problem.title]))
+      (outcome, headline) = (.no, WordingCalls.withStop(what: problem.title).message)
     } else if let text = report.missingAnswers {
       headline = text
     } else if !lags.isEmpty {
       conclude(.yes, .mayDisagree)
-    } else if rows.isEmpty, report.hasOnlyResponses, report.registry == nil,
+    } else if rows.isEmpty, report.input == .responses,
       !report.responses.areComparable
     {
-      headline = WordingList.notComparable.text
+      headline = WordingList.notComparable.message
     } else if rows.isEmpty, status.otherCount + unknown == 0, !report.inputProblems.isEmpty {
       conclude(.unknown, .unreadInput)
     } else if rows.isEmpty, !filters.isEmpty {
-      conclude(.unknown, .noMatch, ["names": Self.list(filters)])
+      conclude(.unknown, .noMatch(names: Self.list(filters)))
     } else if rows.isEmpty, status.otherCount + unknown == 0 {
-      conclude(report.hasNoRecords && report.registry == nil ? .unknown : .yes, .noInstances)
+      conclude(!report.input.hasRecords && report.registry == nil ? .unknown : .yes, .noInstances)
     } else if unknown > 0 {
-      conclude(.yes, .someUnknown, ["count": Report.Text("\(unknown)")])
+      conclude(.yes, .someUnknown(count: unknown))
     } else {
       let isComplete =
         status.nodes.count > 1 && status.membersWithoutLogs.isEmpty && report.inputProblems.isEmpty
@@ -117,41 +116,36 @@ package struct StatusVerdict: Sendable {
     (waitingFor, heldSince) = (check.waitingFor, result.heldSince)
     isPolled = check.status.hasPollingClients && check.rows.allSatisfy(\.consumers.isEmpty)
     if check.expectation.goal == .offline, !check.status.otherServices.isEmpty {
-      let places = [
-        "address": Report.Text(check.expectation.address),
-        "names": Self.list(check.status.otherServices),
-      ]
-      doubts.append(Self.text(.otherServices, places))
+      let names = Self.list(check.status.otherServices)
+      doubts.append(
+        WordingStatusVerdict.otherServices(address: check.expectation.address, names: names).message
+      )
     }
     doubts += check.caveats
   }
 
-  private mutating func conclude(
-    _ outcome: Outcome, _ message: WordingStatusVerdict, _ places: [String: Report.Text] = [:]
-  ) {
-    self.outcome = outcome
-    headline = Self.text(message, places)
+  private mutating func conclude(_ outcome: Outcome, _ wording: WordingStatusVerdict) {
+    (self.outcome, headline) = (outcome, wording.message)
   }
 
-  static func missingMembers(_ status: ClusterStatus) -> Report.Text? {
+  static func missingMembers(_ status: ClusterStatus) -> Message? {
     status.membersWithoutLogs.isEmpty
-      ? nil : text(.missingMembers, ["names": list(status.membersWithoutLogs)])
+      ? nil : WordingStatusVerdict.missingMembers(names: list(status.membersWithoutLogs)).message
   }
 
-  static func shutdown(_ report: Report) -> Report.Text? {
+  static func shutdown(_ report: Report) -> Message? {
     report.shutdown.map {
-      text(.shutDown, ["time": Report.Text(NodeTimeFormatter(report).second($0).plainText)])
+      WordingStatusVerdict.shutDown(time: NodeTimeFormatter(report).second($0)).message
     }
   }
 
-  static func text(_ message: WordingStatusVerdict, _ places: [String: Report.Text] = [:])
-    -> Report.Text
-  {
-    Wording.fill(message.text, places)
+  /// The first names, and an ellipsis if there are more.
+  package static func abbreviated<Name: ExpressibleByStringLiteral>(_ names: [Name]) -> [Name] {
+    names.count > maxNames ? Array(names.prefix(maxNames)) + ["…"] : names
   }
 
-  package static func list(_ names: [String]) -> Report.Text {
-    Report.Text(Language.list(names.prefix(maxNames) + (names.count > maxNames ? ["…"] : [])))
+  static func list(_ names: [InputText]) -> Message {
+    abbreviated(names).map(\.message).joined(separator: Bilingual(", ", "、"))
   }
 }
 
@@ -172,21 +166,14 @@ extension StatusQuery {
   }
 }
 
-extension StatusVerdict: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    mapTexts(change, of: \.headline, \.doubts, \.waitingFor)
-    expectation?.address.mapTexts(change)
-  }
-}
-
 extension ClusterStatus.Row {
   /// The cells of the nodes, then those of the consumers, each sorted by name.
-  var cells: [(name: String, cell: ClusterStatus.Cell)] {
+  var cells: [(name: InputText, cell: ClusterStatus.Cell)] {
     [nodes, consumers].flatMap { $0.sorted { $0.key < $1.key }.map { ($0.key, $0.value) } }
   }
 
   /// The nodes and consumers whose state matches.
-  func names(where matches: (ClusterStatus.State) -> Bool) -> [String] {
+  func names(where matches: (ClusterStatus.State) -> Bool) -> [InputText] {
     cells.filter { matches($0.cell.state) }.map(\.name)
   }
 }

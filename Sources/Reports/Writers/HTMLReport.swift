@@ -8,11 +8,11 @@ package enum HTMLReport {
 
   /// Renders a page model as an HTML document.
   static func render(_ page: HTMLPage, _ options: RenderOptions) -> String {
-    let words = Localizer(language: options.language)
-    func label(_ entry: some LocalizedMessage) -> String { Escaping.html(words.text(entry)) }
-    let filter = Escaping.html(options.language.pick(page.filter))
+    let words = Localizer(Redactor(options))
+    func label(_ entry: some MessageArgument) -> String { Escaping.html(words.text(entry)) }
+    let filter = label(page.filter)
     let kept = options.refreshedAt.map { time in
-      let says = html(words(WordingPicture.kept, ["time": "\(time)"]))
+      let says = html(words(WordingPicture.kept(time: time)))
       return "<!-- run -->\n<p id=\"kept\">\(says)</p>\n<!-- /run -->\n"
     }
     // Fallback for browsers without JavaScript.
@@ -126,7 +126,7 @@ package enum HTMLReport {
         var inner = text(blocks)
         let cited = unwritten(block.phrases.flatMap(\.evidence).compactMap { citations[$0] })
         if !cited.isEmpty {
-          let count = words(WordingPage.logLines, ["count": "\(cited.count)"])
+          let count = words(WordingPage.logLines(count: cited.count))
           inner += folded("cited", count, text(cited))
         }
         return folded("part", title, inner)
@@ -146,10 +146,10 @@ package enum HTMLReport {
       }
       var inner = items.prefix(BodyWriter.openItems).joined()
       if items.count > BodyWriter.openItems {
-        let more = words(WordingPage.more, ["count": "\(items.count - BodyWriter.openItems)"])
+        let more = words(WordingPage.more(count: items.count - BodyWriter.openItems))
         inner += folded("more", more, items.dropFirst(BodyWriter.openItems).joined())
       }
-      let rest = card.leftOut > 0 ? words(WordingNote.capped, ["count": "\(card.leftOut)"]) : ""
+      let rest = card.leftOut > 0 ? words(WordingNote.capped(count: card.leftOut)) : ""
       let footnote = [rest, card.footnote].joined(separator: " ")
       return "<article class=\"\(tone)\"><p>\(html(card.says))</p>\n\(inner)"
         + (footnote.isEmpty ? "" : "<p class=\"dim\">\(html(footnote))</p>") + "</article>\n"

@@ -21,7 +21,7 @@ enum SVGChartRenderer {
         "<p class=\"name\">\(Escaping.html(row.address)) <span class=\"dim\">\(service)\(note)</span></p>"
       return group("row", row.strips, picture, head: head)
     }
-    let leftOut = words(WordingPicture.notDrawn, ["count": "\(picture.leftOut)"])
+    let leftOut = words(WordingPicture.notDrawn(count: picture.leftOut))
     let notes = [picture.nodesLeftOut, picture.leftOut > 0 ? leftOut : RichText()]
     let rest = notes.filter { !$0.isEmpty }.map { "<p>\(html($0))</p>\n" }.joined()
     return patterns + frame(picture.ticks, time, nodes + rows.joined()) + rest + legend(picture)
@@ -186,7 +186,7 @@ enum SVGChartRenderer {
 
   private static func legend(_ picture: TimelineChart) -> String {
     let words = picture.words
-    var shapes: [(String, any LocalizedMessage)] = [
+    var shapes: [(String, any MessageArgument)] = [
       (#"<rect class="shown" width="24" height="10"/>"#, TimelineChart.BarStyle.shown),
       (#"<rect class="wrong" width="24" height="10"/>"#, TimelineChart.BarStyle.wrong),
       (#"<rect class="hidden" y="4" width="24" height="2"/>"#, TimelineChart.BarStyle.hidden),

@@ -59,7 +59,7 @@ struct TextChartRenderer {
       key += [all, words(WordingPicture.atAsked)].packed(words.gap, width: width)
     }
     if picture.omittedTracks > 0 {
-      key.append(words(WordingPicture.tracksNotDrawn, ["count": "\(picture.omittedTracks)"]))
+      key.append(words(WordingPicture.tracksNotDrawn(count: picture.omittedTracks)))
     }
     return key.packed("   ", width: width)
   }

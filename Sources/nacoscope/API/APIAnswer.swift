@@ -12,10 +12,10 @@ struct APIAnswer {
   struct Invalid: Error {}
 
   /// The document without the envelope `{"code":0,"data":…}`, which most answers have.
-  private let data: LazyJsonValue
+  private let data: LazyJSONValue
 
   init(_ body: [UInt8]) throws {
-    let document = try LazyJsonValue(body)
+    let document = try LazyJSONValue(body)
     guard let envelope = try? document.members(["code", "data"]), let code = envelope[0] else {
       data = document
       return
@@ -37,7 +37,7 @@ struct APIAnswer {
   static func reason(_ response: APIRequest.Response) -> String {
     let text = String(decoding: response.body.prefix(4_096), as: UTF8.self)
     let reason =
-      text.hasPrefix("{") ? (try? JsonValue(reading: text))?["message"]?.string ?? "" : text
+      text.hasPrefix("{") ? (try? JSONValue(reading: text))?["message"]?.string ?? "" : text
     guard !reason.hasPrefix("<"), !reason.hasPrefix("[") else { return "" }
     return reason.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
@@ -136,7 +136,7 @@ struct APIAnswer {
     try Self.add(items, to: &instances)
   }
 
-  private static func add(_ items: [LazyJsonValue], to instances: inout Instances) throws {
+  private static func add(_ items: [LazyJSONValue], to instances: inout Instances) throws {
     for item in items {
       let fields = try item.members(["ip", "port", "enabled", "healthy", "valid", "weight"])
       let address = Registry.Address(

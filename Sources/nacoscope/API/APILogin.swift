@@ -24,11 +24,11 @@ final class APILogin {
   private var isNeeded = false
   private var hasWorked = false
   /// The pause after a failed renewal, and its end, in ms.
-  private var pause: (length: Int64, until: Int64, reason: Report.Text)?
+  private var pause: (length: Int64, until: Int64, reason: Bilingual)?
   private let key: String
 
   /// The refused logins of this process, in which the MCP server makes many runs.
-  private static let refusals = Mutex<[String: Report.Text]>([:])
+  private static let refusals = Mutex<[String: Bilingual]>([:])
   /// The age from which a refused token may have been revoked, rather than lack a permission, in ms.
   private static let revocableMs: Int64 = 60_000
   private static let pausesMs: ClosedRange<Int64> = 5_000...300_000
@@ -59,7 +59,7 @@ final class APILogin {
   func token(for host: String) -> String? { isNeeded ? (own[host] ?? shared).text : nil }
 
   /// Why no request can be sent to this host now.
-  func refusal(for host: String) -> Report.Text? {
+  func refusal(for host: String) -> Bilingual? {
     guard isNeeded else { return nil }
     return finalRefusal ?? (isPaused && token(for: host) == nil ? pause?.reason : nil)
   }
@@ -80,12 +80,12 @@ final class APILogin {
   func refuse(status: Int) {
     guard hasWorked else {
       let reason = status == 200 ? APIWords.noToken : APIWords.wrongLogin(status: status)
-      return Self.refusals.withLock { $0[key] = Report.Text(reason) }
+      return Self.refusals.withLock { $0[key] = reason }
     }
     let length = min(
       pause.map { 2 * $0.length } ?? Self.pausesMs.lowerBound, Self.pausesMs.upperBound)
     pause = (
-      length, WallClock.milliseconds + length, Report.Text(APIWords.failedRenewal(status: status))
+      length, WallClock.milliseconds + length, APIWords.failedRenewal(status: status)
     )
   }
 
@@ -111,7 +111,7 @@ final class APILogin {
     return secrets.contains { text.contains($0) } ? "" : text
   }
 
-  private var finalRefusal: Report.Text? { Self.refusals.withLock { $0[key] } }
+  private var finalRefusal: Bilingual? { Self.refusals.withLock { $0[key] } }
   private var isPaused: Bool { WallClock.milliseconds < pause?.until ?? .min }
 
   private func set(_ token: Token, for host: String) {

@@ -1,6 +1,6 @@
+import Primitives
 import Alerts
 import Input
-import Reports
 
 /// One HTTP request to a node, made by `curl`; nothing blocks.
 ///
@@ -13,7 +13,7 @@ final class APIRequest {
 
   enum Outcome {
     case answered(Response)
-    case unreachable(Report.Text)
+    case unreachable(Bilingual)
     case timedOut
     /// The TLS handshake failed before any certificate was shown.
     case noTLS
@@ -66,7 +66,8 @@ final class APIRequest {
     guard status == 0, let end = output.lastIndex(of: 0x0A),
       let code = Int(String(decoding: output[(end + 1)...], as: UTF8.self))
     else {
-      return status == 28 ? .timedOut : status == 35 ? .noTLS : .unreachable(Curl.failure(status))
+      return status == 28
+        ? .timedOut : status == 35 ? .noTLS : .unreachable(Curl.failure(status).text)
     }
     output.removeSubrange(end...)
     return .answered(Response(status: code, body: output))

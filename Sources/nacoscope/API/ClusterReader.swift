@@ -1,4 +1,4 @@
-import Input
+import Primitives
 import Reports
 
 /// Reads the registry of every member in parallel, one read at a time; nothing blocks.
@@ -19,7 +19,7 @@ final class ClusterReader {
   private let options: APIOptions
   /// The node names from the `--cluster` file, by address.
   private let names: [String: String]
-  private let watched: String?
+  private let watched: InputText?
   private let patience: Registry.Patience
   private let search: MemberSearch
   private var hasReachedMember = false
@@ -27,7 +27,7 @@ final class ClusterReader {
   private var phase = Phase.idle
   private var readers: [(member: String, reader: NodeReader)] = []
   private var overviews: [String: NodeAnswers] = [:]
-  private var failures: [String: Report.Text] = [:]
+  private var failures: [String: Bilingual] = [:]
   /// The start of the read and of its requests for lists, in ms since the epoch.
   private var (began, listsBegan): (Int64, Int64) = (0, 0)
   private var namespaces: Set<String> = []
@@ -44,7 +44,8 @@ final class ClusterReader {
 
   /// `watched` is the IP or ip:port of a deploy check.
   init(
-    _ options: APIOptions, continuing registry: Registry, names: [String: String], watched: String?,
+    _ options: APIOptions, continuing registry: Registry, names: [String: String],
+    watched: InputText?,
     _ patience: Registry.Patience, _ environment: (String) -> String?
   ) {
     (self.options, self.registry, self.names) = (options, registry, names)
@@ -120,7 +121,7 @@ final class ClusterReader {
         (answers.namespaces ?? []) + (answers.serviceCounts ?? [:]).keys.filter { !$0.isEmpty })
     }
     if namespaces.count > Self.maxNamespaces {
-      failures[source] = Report.Text(APIWords.tooManyNamespaces(count: Self.maxNamespaces))
+      failures[source] = APIWords.tooManyNamespaces(count: Self.maxNamespaces)
       registry.setMembers([])
     }
     askMembers(.lists) { node in
@@ -137,16 +138,16 @@ final class ClusterReader {
     }
   }
 
-  private func fail(_ source: String, _ failure: (reason: Report.Text, cause: NodeReader.Cause)) {
-    let reason = (failure.reason.en, failure.reason.zh)
+  private func fail(_ source: String, _ failure: (reason: Bilingual, cause: NodeReader.Cause)) {
+    let reason = failure.reason
     guard failure.cause == .unreachable, registry.members.contains(where: { $0.address == source })
     else {
       return failures[source] = failure.reason
     }
-    failures[source] = Report.Text(
+    failures[source] =
       search.isCalledDown(source)
-        ? APIWords.downMember(reason: reason, address: source)
-        : hasReachedMember ? reason : APIWords.unreachableMember(reason: reason))
+      ? APIWords.downMember(reason: reason, address: source)
+      : hasReachedMember ? reason : APIWords.unreachableMember(reason: reason)
   }
 
   private func recordLists() {
@@ -161,7 +162,7 @@ final class ClusterReader {
       registry.setNamespaces(Array(namespaces), at: ended)
       recordCoverage(Dictionary(firstOf: answered.map { ($0.member, $0.reader.answers) }))
     }
-    if services != nil, watched != nil, isLarge, case let note = Report.Text(APIWords.readOnlyOnce),
+    if services != nil, watched != nil, isLarge, case let note = APIWords.readOnlyOnce,
       !registry.notes.contains(note)
     {
       registry.notes.append(note)
@@ -206,21 +207,21 @@ final class ClusterReader {
     {
       notes.append(APIWords.noMemberLists)
     }
-    let listed = StatusVerdict.list(namespaces.sorted()).en
+    let listed = StatusVerdict.abbreviated(namespaces.sorted()).joined(separator: ", ")
     // A count can be 15 s old, so only a check doubts on the word of one member.
     let count = (watched == nil ? unread.min() : unread.max()) ?? 0
     if options.limitsNamespaces {
       notes.append(APIWords.onlyNamespaces(names: listed))
     } else if count > 0 {
-      doubts.append(Report.Text(APIWords.unlistedNamespace(count: count, names: listed)))
+      doubts.append(APIWords.unlistedNamespace(count: count, names: listed))
     } else if unread.isEmpty, overviews.values.contains(where: { $0.namespaces != nil }),
       watched == nil || lists.keys.allSatisfy(hasNoCounters)
     {
       notes.append(APIWords.createdNamespaces(names: listed))
     } else if unread.isEmpty, !lists.isEmpty {
-      doubts.append(Report.Text(APIWords.noNamespaces(names: listed)))
+      doubts.append(APIWords.noNamespaces(names: listed))
     }
     registry.doubts = doubts.map { Registry.Failure(source: source, reason: $0, since: began) }
-    registry.notes = notes.map { Report.Text($0) }
+    registry.notes = notes
   }
 }

@@ -1,5 +1,4 @@
 import Detectors
-import Input
 import Primitives
 import Reports
 
@@ -13,9 +12,9 @@ final class MemberSearch {
   }
 
   /// The reasons why members and given addresses did not answer.
-  private(set) var failures: [String: (reason: Report.Text, cause: NodeReader.Cause)] = [:]
+  private(set) var failures: [String: (reason: Bilingual, cause: NodeReader.Cause)] = [:]
   /// Why the members found may not be all.
-  private(set) var doubt: Report.Text?
+  private(set) var doubt: Bilingual?
 
   private let options: APIOptions
   private let login: APILogin
@@ -218,7 +217,7 @@ final class MemberSearch {
         record(list, from: reader, as: address)
       } else if reader.failure?.cause == .denied, reader.answers.isStandalone == false {
         unlisted.insert(address)
-        failures[address] = (Report.Text(APIWords.unlistedMember(address: address)), .other)
+        failures[address] = (APIWords.unlistedMember(address: address), .other)
       } else if keepsEarlier, earlier.contains(where: { $0.address == address }),
         let failure = reader.failure
       {
@@ -236,7 +235,7 @@ final class MemberSearch {
     let all = addresses.union(unlisted)
     if all.count > Self.maxMembers {
       let reason = APIWords.tooManyMembers(count: Self.maxMembers)
-      failures = [options.entries[0].typed: (Report.Text(reason), .other)]
+      failures = [options.entries[0].typed: (reason, .other)]
       (entryLists, lists, earlier) = ([], [:], [])
     }
     let lists = entryLists + lists.values.map(\.answer)
@@ -245,8 +244,8 @@ final class MemberSearch {
     if options.members.isEmpty, !lists.isEmpty, lists.allSatisfy({ $0.entries.count == 1 }),
       single?.isStandalone != true || hosts.count > 1
     {
-      doubt = Report.Text(
-        max(all.count, hosts.count) > 1 ? APIWords.separateServers : APIWords.knowsOnlyItself)
+      doubt =
+        max(all.count, hosts.count) > 1 ? APIWords.separateServers : APIWords.knowsOnlyItself
     }
     if !lists.isEmpty {
       aliases = aliases.filter { alias, _ in lists.contains { $0.addresses.contains(alias) } }

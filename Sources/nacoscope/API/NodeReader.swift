@@ -1,8 +1,7 @@
 import Analysis
-import Alerts
-import Input
-import Primitives
 import Reports
+import Alerts
+import Primitives
 
 /// Asks one node a list of questions, one after the other, with those that follow from the answers.
 final class NodeReader {
@@ -17,7 +16,7 @@ final class NodeReader {
 
   let node: APINode
   private(set) var answers = NodeAnswers()
-  private(set) var failure: (reason: Report.Text, cause: Cause)?
+  private(set) var failure: (reason: Bilingual, cause: Cause)?
   private(set) var requestCount = 0
   /// Whether the node did not find a service that it was asked for.
   private(set) var missedService = false
@@ -28,7 +27,7 @@ final class NodeReader {
   private var pending: [APIQuestion]
   private var running: (question: APIQuestion, token: String?, request: APIRequest)?
   /// The IP or ip:port that a deploy check is about.
-  private let watched: String?
+  private let watched: InputText?
   private var hasAskedPublishers = false
   /// The refusals since the last answer; a node that refuses every new token must not cause endless logins.
   private var refusalCount = 0
@@ -43,7 +42,7 @@ final class NodeReader {
   var descriptor: Int32? { running?.request.descriptor }
   private var login: APILogin { node.login }
 
-  init(_ node: APINode, asking questions: [APIQuestion], watched: String? = nil) {
+  init(_ node: APINode, asking questions: [APIQuestion], watched: InputText? = nil) {
     (self.node, self.watched, pending) = (node, watched, questions.reversed())
   }
 
@@ -63,7 +62,7 @@ final class NodeReader {
     { skip(next) }
     guard var question = pending.last else { return }
     if let refusal = login.refusal(for: node.host) {
-      return fail((refusal.en, refusal.zh), .denied)
+      return fail(refusal, .denied)
     }
     if login.isDue(for: node.host) {
       guard !login.isPending else { return }
@@ -90,7 +89,7 @@ final class NodeReader {
   }
 
   private func fail(_ reason: Bilingual, _ cause: Cause = .other) {
-    (failure, pending, answers.lists) = ((Report.Text(reason), cause), [], [:])
+    (failure, pending, answers.lists) = ((reason, cause), [], [:])
   }
 
   /// Gives up an optional question.
@@ -114,8 +113,8 @@ final class NodeReader {
     case (.tooLarge, _): fail(APIWords.tooLarge(size: APIRequest.maxBytes >> 20))
     case (.noTLS, _): fail(APIWords.noTLS(host: node.host))
     case (.timedOut, _):
-      fail((WordingAlert.noAnswer.text.en, WordingAlert.noAnswer.text.zh), .unreachable)
-    case (.unreachable(let reason), _): fail((reason.en, reason.zh), .unreachable)
+      fail(WordingAlert.noAnswer.text, .unreachable)
+    case (.unreachable(let reason), _): fail(reason, .unreachable)
     }
   }
 

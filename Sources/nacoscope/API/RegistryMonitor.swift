@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Reports
 
@@ -16,7 +17,7 @@ final class RegistryMonitor {
   private let intervalMs: Int64
   private let patience: Registry.Patience
   private let follows: Bool
-  private let check: (expectation: StatusExpectation, service: String?)?
+  private let check: (expectation: StatusExpectation, service: InputText?)?
   private let isCancelled: () -> Bool
   /// The monotonic time of the next read in ms, and its services; nil stands for all.
   private var next: (at: Int64, services: Set<Registry.Service>?) = (.min, nil)

@@ -1,5 +1,6 @@
-import Arguments
 import Detectors
+import Primitives
+import Arguments
 import Glibc
 import Reports
 
@@ -18,8 +19,8 @@ enum AnalyzeCommand {
     for case (let option, let name?) in [
       ("--service", options.service), ("--about", options.about),
     ] {
-      if report.mentions(name) {
-        report = report.about(name)
+      if report.mentions(InputText(name)) {
+        report = report.about(InputText(name))
       } else {
         isKnown = false
         report.filters.removeAll { $0.option == option }
@@ -47,35 +48,34 @@ enum AnalyzeCommand {
     _ report: Report, _ options: Options, _ processEnvironment: ProcessEnvironment
   ) {
     guard options.verbosity != .quiet else { return }
-    for problem in report.inputProblems {
-      processEnvironment.printMessage(
-        "\(problem.source): \(processEnvironment.language.pick(problem.message))")
-    }
+    for problem in report.inputProblems { processEnvironment.printMessage(problem) }
     if options.verbosity == .verbose { printLogDetails(report, processEnvironment) }
   }
 
   private static func printLogDetails(_ report: Report, _ processEnvironment: ProcessEnvironment) {
+    let redactor = processEnvironment.redactor
     for node in report.nodes {
       for log in node.logs {
         processEnvironment.printMessage(
           RunWords.logRead(
-            node: node.id, log: log.log, files: log.files, bytes: log.bytes, records: log.records,
+            node: redactor(node.id), log: log.log, files: log.files, bytes: log.bytes,
+            records: log.records,
             matched: log.matched, known: log.known, unmatched: log.unmatched))
       }
     }
     for error in report.errorDecisions {
       processEnvironment.printMessage(
         RunWords.errorDecision(
-          node: error.node, pattern: error.patterns.joined(separator: " + "),
+          node: redactor(error.node), pattern: error.patterns.joined(separator: " + "),
           records: error.records,
           disposition: error.disposition.rawValue, rule: error.rule))
     }
     for file in report.skipped {
-      let reason = MessageTemplate.text(
-        file.reason.text.zh, ["files": "1", "bytes": "\(file.bytes)"])
+      let message = file.reason.message(bytes: file.bytes, files: 1)
+      let reason = redactor(message.text(in: processEnvironment.language))
       processEnvironment.printMessage(
         RunWords.notRead(
-          file: file.file, code: file.reason.rawValue, bytes: file.bytes,
+          file: redactor(file.file), code: file.reason.rawValue, bytes: file.bytes,
           reason: reason.replacing("`", with: "'")))
     }
   }

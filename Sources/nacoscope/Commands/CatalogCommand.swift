@@ -23,12 +23,12 @@ struct CatalogCommand {
       return .finished
     }
     let id = parsed.operands.first ?? ""
-    guard let card = cards.first(where: { $0.id == id || $0.aliases.contains(id) }) else {
+    guard let descriptor = cards.first(where: { $0.id == id || $0.aliases.contains(id) }) else {
       throw UsageError(
         RuleListingWords.unknown(kind: kind, id: id),
         nearest: SpellingSuggestion.name(to: id, in: cards.map(\.id)))
     }
-    processEnvironment.printOutput(card.text(language))
+    processEnvironment.printOutput(descriptor.text(language))
     return .finished
   }
 }
@@ -76,8 +76,8 @@ extension CatalogEntry {
   init(_ pattern: PatternDefinition) {
     let logs = pattern.logs.map(\.name).joined(separator: ",")
     self.init(
-      id: pattern.id, aliases: pattern.aliases, group: (logs, logs),
-      says: (pattern.english, pattern.chinese),
+      id: pattern.id, aliases: pattern.aliases, group: Bilingual(logs),
+      says: pattern.says,
       text: { CatalogEntry.text(pattern, logs, $0) })
   }
 
@@ -90,9 +90,8 @@ extension CatalogEntry {
     }
 
     // English output includes the Chinese text, as `rules show` does.
-    text += language.pick(
-      ("  \(pattern.english)\n  \(pattern.chinese)\n", "  \(pattern.chinese)\n"))
-    text += "\n"
+    if language == .en { text += "  \(pattern.says.en)\n" }
+    text += "  \(pattern.says.zh)\n\n"
     row(RuleListingWords.log, logs)
     let none = language.pick(RuleListingWords.noEvent)
     row(RuleListingWords.event, pattern.event ?? none)
@@ -130,33 +129,36 @@ extension CatalogEntry {
 /// The rules as `rules list` and `rules show` print them, those about instances first.
 enum RuleCatalogEntries {
   static let all: [CatalogEntry] = Rule.allCases
-    .sorted { ($0.card.topic.rawValue, $0.rawValue) < ($1.card.topic.rawValue, $1.rawValue) }
+    .sorted {
+      ($0.descriptor.topic.rawValue, $0.rawValue) < ($1.descriptor.topic.rawValue, $1.rawValue)
+    }
     .map { rule in
       CatalogEntry(
-        id: rule.rawValue, group: severities(rule), says: rule.card.texts.summary,
+        id: rule.rawValue, group: severities(rule), says: rule.descriptor.texts.summary,
         text: { text(rule, $0) })
     }
 
   private static func severities(_ rule: Rule) -> Bilingual {
-    let names = rule.card.severities.map(\.name)
-    let words = names.compactMap(Report.Severity.init).map(\.text.zh)
-    return (names.joined(separator: ", "), words.joined(separator: "、"))
+    let names = rule.descriptor.severities.map(\.name)
+    let words = names.compactMap(Report.Severity.init).map { Redactor.verbatim.both($0.message).zh }
+    return Bilingual(names.joined(separator: ", "), words.joined(separator: "、"))
   }
 
   private static func text(_ rule: Rule, _ language: Language) -> String {
-    let card = rule.card
-    let severities = language.pick(severities(rule))
-    var text = rule.rawValue + language.pick(("  (\(severities))\n\n", "（\(severities)）\n\n"))
+    let descriptor = rule.descriptor
+    var text =
+      rule.rawValue + language.pick(RuleListingWords.severities(names: severities(rule))) + "\n\n"
 
     /// Appends a message; English output includes the Chinese text so that it can be forwarded to anyone.
-    func appendMessage(_ says: Report.Text, _ mark: String = "    ") {
+    func appendMessage(_ message: some MessageArgument, _ mark: String = "    ") {
+      let says = Redactor.verbatim.both(message.message)
       let indent = String(repeating: " ", count: mark.count)
-      text += mark + language.pick((says.en, says.zh)) + "\n"
+      text += mark + language.pick(says) + "\n"
       if language == .en { text += indent + says.zh + "\n" }
     }
 
-    let words = Wording.example(rule, card.variants[0])
-    appendMessage(Report.Text(card.texts.summary), "  ")
+    let words = ProblemTexts(exampleOf: rule, descriptor.variants[0])
+    appendMessage(descriptor.texts.summary, "  ")
     text += language.pick(RuleListingWords.example)
     appendMessage(words.title)
     text += "\n"
@@ -165,25 +167,25 @@ enum RuleCatalogEntries {
       text += "\n"
       appendMessage(advice, "  → ")
     }
-    let titles = card.variants.map { Wording.example(rule, $0).title }
+    let titles = descriptor.variants.map { ProblemTexts(exampleOf: rule, $0).title }
     let others = titles.indices.dropFirst().filter { !titles[..<$0].contains(titles[$0]) }
     if !others.isEmpty {
       text += language.pick(RuleListingWords.otherTitles)
       for index in others { appendMessage(titles[index]) }
     }
     text += language.pick(RuleListingWords.falsePositives)
-    for wrong in card.texts.falsePositives { appendMessage(Report.Text(wrong)) }
-    if !card.limits.isEmpty {
+    for wrong in descriptor.texts.falsePositives { appendMessage(wrong) }
+    if !descriptor.limits.isEmpty {
       let option = "--limit \(rule.rawValue).KEY=VALUE"
       text += language.pick(RuleListingWords.limits(option: option))
-      for limit in card.limits {
-        let says = card.words(of: limit)
+      for limit in descriptor.limits {
+        let says = descriptor.words(of: limit)
         text += language.pick(
           RuleListingWords.limit(key: limit.key, says: says, standard: limit.defaultValue))
       }
     }
-    if !card.texts.references.isEmpty {
-      text += "\n  \(card.texts.references.joined(separator: "\n  "))\n"
+    if !descriptor.texts.references.isEmpty {
+      text += "\n  \(descriptor.texts.references.joined(separator: "\n  "))\n"
     }
     return text
   }

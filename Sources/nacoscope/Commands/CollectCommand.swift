@@ -18,9 +18,9 @@ enum CollectCommand {
       let logs = try LogArchiveWriter(
         found, redacts: redacts, place: processEnvironment.spoolLocation,
         now: processEnvironment.now)
-      for one in logs.troubles { say(RunWords.at(place: one.source, reason: one.words)) }
+      for one in logs.errors { say(RunWords.at(place: one.source, reason: one.words)) }
       for one in registry?.failures ?? [] {
-        say(RunWords.at(place: one.source, reason: (one.reason.en, one.reason.zh)))
+        say(RunWords.at(place: one.source, reason: one.reason))
       }
       if let registry { try logs.add(registry.json, as: LogArchiveWriter.registry) }
       let hasLogs = !found.nodes.isEmpty || found.skipped.contains { $0.reason == .clientLog }
@@ -45,7 +45,7 @@ enum CollectCommand {
         say(FetchWords.collected(packed: count, others: logs.excluded.count))
         if !redacts { say(FetchWords.secrets) }
       }
-      let isComplete = isWhole && logs.troubles.isEmpty && registry?.isComplete != false
+      let isComplete = isWhole && logs.errors.isEmpty && registry?.isComplete != false
       return isComplete ? .finished : .incomplete
     } catch {
       let number = (error as? SystemError)?.number ?? 0
@@ -60,7 +60,7 @@ enum CollectCommand {
     _ logs: LogArchiveWriter, _ options: Options, _ redacts: Bool,
     _ processEnvironment: ProcessEnvironment
   ) -> [UInt8] {
-    JsonWriter.document("nacoscope.collection/1") { json in
+    JSONWriter.document("nacoscope.collection/1", Redactor(RenderOptions())) { json in
       json.member("tool", Nacoscope.version)
       json.member("at", RFC3339.text(processEnvironment.now * 1_000))
       json.member("redacted", redacts)
@@ -77,12 +77,12 @@ enum CollectCommand {
         json.member("sha256", member.sha256)
       }
       json.member("leftOut", logs.excluded)
-      json.objects("unread", logs.troubles) { json, trouble in
-        var (node, reason): (String?, InputError) = (nil, trouble)
-        if case .wholeNode(let name, let kind) = trouble.kind { (node, reason.kind) = (name, kind) }
-        json.member("source", trouble.source)
+      json.objects("unread", logs.errors) { json, error in
+        var (node, reason): (String?, InputError) = (nil, error)
+        if case .wholeNode(let name, let kind) = error.kind { (node, reason.kind) = (name, kind) }
+        json.member("source", error.source)
         json.member("node", node)
-        json.member("reason", Redaction.apply(processEnvironment.language.pick(reason.words)))
+        json.member("reason", InputText(processEnvironment.language.pick(reason.words)))
       }
     }
   }

@@ -1,6 +1,7 @@
-import Arguments
 import Explaining
 import Reports
+import Primitives
+import Arguments
 
 /// `nacoscope explain LINE|FILE:LINE|-`: what each record means, or why no pattern matches.
 enum ExplainCommand {
@@ -9,17 +10,14 @@ enum ExplainCommand {
   ) throws(UsageError) -> ExitStatus {
     let rendering = OutputRenderer(options, processEnvironment)
     var isKnown = false
-    let troubles = try engine.explain(options, processEnvironment) { made in
+    let problems = try engine.explain(options, processEnvironment) { made in
       if made.isKnown { isKnown = true }
       return processEnvironment.out(rendering.explanation(made))
     }
     if options.verbosity != .quiet {
-      for trouble in troubles {
-        processEnvironment.printMessage(
-          "\(trouble.source): \(processEnvironment.language.pick(trouble.message))")
-      }
+      for problem in problems { processEnvironment.printMessage(problem) }
     }
-    return troubles.isEmpty && isKnown ? .finished : .incomplete
+    return problems.isEmpty && isKnown ? .finished : .incomplete
   }
 }
 
@@ -33,8 +31,9 @@ enum TraceCommand {
     AnalyzeCommand.printInputProblems(trace.report, options, processEnvironment)
     var writing = ReportWriter(options, processEnvironment)
     // Name the filters in the title, since the table omits the rows that they exclude.
-    let what = [options.subject ?? ""] + options.filters.map { "\($0.option) \($0.value)" }
-    let answer = options.subject.flatMap {
+    let what: [InputText] =
+      [InputText(options.subject ?? "")] + options.filters.map { "\($0.option) \($0.value)" }
+    let answer = options.subject.map { InputText($0) }.flatMap {
       trace.report.mentions($0) ? trace.report.about($0) : nil
     }
     let complete = writing.write { rendering, output in

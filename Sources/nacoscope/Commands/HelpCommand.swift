@@ -86,8 +86,8 @@ enum CompletionNames {
       return words((try? engine.patterns(options)) ?? [])
     case .limits:
       return Rule.allCases.flatMap { rule in
-        rule.card.limits.map { limit in
-          let says = language.pick(rule.card.words(of: limit))
+        rule.descriptor.limits.map { limit in
+          let says = language.pick(rule.descriptor.words(of: limit))
           return Completion.Candidate(
             "\(rule.rawValue).\(limit.key)=", "\(says) (\(limit.defaultValue))")
         }

@@ -71,7 +71,7 @@ struct MCPServer<Reader: AnalysisEngine> {
     var hasHandshake = false
     while let line = readLine() {
       guard !line.allSatisfy(\.isWhitespace) else { continue }
-      let request = line.utf8.count <= maxRequestBytes ? try? JsonValue(reading: line) : nil
+      let request = line.utf8.count <= maxRequestBytes ? try? JSONValue(reading: line) : nil
       hasHandshake = hasHandshake || request?["method"]?.string == "initialize"
       var reply: [UInt8]?
       // Revision 2025-03-26 requires batches.
@@ -89,10 +89,10 @@ struct MCPServer<Reader: AnalysisEngine> {
   }
 
   /// The response to one request; nil for a notification.
-  private func reply(to request: JsonValue?, hasHandshake: Bool) -> [UInt8]? {
+  private func reply(to request: JSONValue?, hasHandshake: Bool) -> [UInt8]? {
     let id = request?["id"]
     if request?["method"] != nil, id == nil { return nil }
-    var json = JsonWriter()
+    var json = JSONWriter(processEnvironment.redactor)
     json.beginObject()
     json.member("jsonrpc", "2.0")
     if let number = id?.integer {
@@ -106,7 +106,7 @@ struct MCPServer<Reader: AnalysisEngine> {
     return json.bytes
   }
 
-  private func answer(_ request: JsonValue?, _ json: inout JsonWriter) {
+  private func answer(_ request: JSONValue?, _ json: inout JSONWriter) {
     func fail(_ code: Int, _ message: String) {
       json.object("error", code) { json, code in
         json.member("code", code)
@@ -132,7 +132,7 @@ struct MCPServer<Reader: AnalysisEngine> {
     {
       return fail(-32602, "Missing io.modelcontextprotocol/clientCapabilities")
     }
-    func succeed(isCacheable: Bool = false, _ body: (inout JsonWriter) -> Void) {
+    func succeed(isCacheable: Bool = false, _ body: (inout JSONWriter) -> Void) {
       json.object("result") { json in
         body(&json)
         // Clients of older revisions may reject keys that they do not know.
@@ -177,12 +177,12 @@ struct MCPServer<Reader: AnalysisEngine> {
     }
   }
 
-  private func identify(_ json: inout JsonWriter) {
+  private func identify(_ json: inout JSONWriter) {
     json.member("name", "nacoscope")
     json.member("version", Nacoscope.version)
   }
 
-  private func describe(_ json: inout JsonWriter, _ tool: ToolDefinition) {
+  private func describe(_ json: inout JSONWriter, _ tool: ToolDefinition) {
     json.member("name", tool.name)
     json.member("description", processEnvironment.language.pick(tool.says))
     json.object("inputSchema", tool) { json, tool in
@@ -200,7 +200,7 @@ struct MCPServer<Reader: AnalysisEngine> {
     json.object("annotations") { $0.member("readOnlyHint", true) }
   }
 
-  private func call(_ tool: ToolDefinition, _ arguments: JsonValue) -> (
+  private func call(_ tool: ToolDefinition, _ arguments: JSONValue) -> (
     texts: [String], isError: Bool
   ) {
     func refuse(_ words: Bilingual) -> ([String], Bool) {
@@ -242,7 +242,8 @@ struct MCPServer<Reader: AnalysisEngine> {
     }
     let answer = tool.name == "analyze" && !out.isEmpty ? [out] : []
     if !answer.isEmpty, remarks.isEmpty { return (answer, false) }
-    let result = JsonWriter.document("nacoscope.text/1", openDepth: 0) { json in
+    let result = JSONWriter.document("nacoscope.text/1", processEnvironment.redactor, openDepth: 0)
+    { json in
       json.member("notice", AnswerJSON.notice(processEnvironment.language))
       json.member("logText", answer.isEmpty ? shortened(out) : "")
       json.member("remarks", remarks.clipped(to: 1_000))

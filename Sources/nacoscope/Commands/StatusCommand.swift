@@ -24,7 +24,8 @@ enum StatusCommand {
         return status.verdict(on: $0).outcome == .yes
       } onWait: {
         guard options.verbosity != .quiet else { return }
-        let reason = processEnvironment.language.pick(status.verdict(on: $0).headline)
+        let headline = status.verdict(on: $0).headline
+        let reason = processEnvironment.redactor(headline.text(in: processEnvironment.language))
         processEnvironment.printMessage(
           StatusWords.waiting(reason: reason, seconds: (timeoutMs + 999) / 1_000))
       }

@@ -23,7 +23,7 @@ struct ConnectionReporter {
     let report = report()
     for change in printed {
       let title = finding(for: change, among: all, wall: wall, report).title
-      session.processEnvironment.printMessage(session.processEnvironment.language.pick(title))
+      session.processEnvironment.printMessage(title)
     }
     session.setReport(report)
     for change in alerted {
@@ -38,7 +38,7 @@ struct ConnectionReporter {
   ) -> Report.Finding {
     let connection = change.connection
     var finding = Report.Finding.lostConnection(
-      to: connection.node, during: Report.Interval(from: connection.since, to: wall),
+      to: InputText(connection.node), during: Report.Interval(from: connection.since, to: wall),
       isOver: change.isOver)
     // Outputs do not mask ids, and the node may be named after its address.
     if let mask = session.processEnvironment.mask {
@@ -48,7 +48,7 @@ struct ConnectionReporter {
     if !change.isOver {
       let problem = connection.problem(in: report)
       state = connection.lacksPath ? FetchWords.awaitsPath(problem: problem) : problem
-      finding.advice = [Report.Text(FetchWords.lostAdvice(address: connection.address))]
+      finding.advice = [Message(FetchWords.lostAdvice(address: connection.address))]
     } else if all.contains(where: { $0.address == connection.address })
       || RemoteSource(connection.address)?.podListCommand != nil
       || NacosAddress.hasScheme(connection.node)
@@ -57,7 +57,7 @@ struct ConnectionReporter {
     } else {
       state = NacosAddress.hasScheme(connection.address) ? APIWords.memberLeft : FetchWords.podGone
     }
-    finding.title = Report.Text(RunWords.at(place: connection.node, reason: state))
+    finding.title = Message(RunWords.at(place: connection.node, reason: state))
     finding.text = finding.title
     return finding
   }

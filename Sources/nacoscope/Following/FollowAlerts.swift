@@ -24,8 +24,7 @@ final class FollowAlerts {
     guard !options.alerts.isEmpty else { return nil }
     let receivers = try FollowAlerts.receivers(options, processEnvironment)
     self.processEnvironment = processEnvironment
-    let language = processEnvironment.language
-    dispatcher = AlertDispatcher(receivers) { processEnvironment.printMessage(language.pick($0)) }
+    dispatcher = AlertDispatcher(receivers) { processEnvironment.printMessage($0) }
     file = options.stateDirectory.map { StateFile("nacoscope.alerts", in: $0, processEnvironment) }
   }
 
@@ -85,7 +84,8 @@ final class FollowAlerts {
     guard dispatcher.hasReceivers(.chats), let alert = message.alert(options) else { return }
     open()
     dispatcher.enqueue(
-      AlertChange(alert), to: .chats, now: MonotonicClock.milliseconds, wall: WallClock.milliseconds
+      AlertChange(alert, Redactor(options)), to: .chats, now: MonotonicClock.milliseconds,
+      wall: WallClock.milliseconds
     )
   }
 

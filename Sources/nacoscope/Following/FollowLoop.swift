@@ -37,7 +37,7 @@ struct FollowLoop: ~Copyable {
   /// The last report, kept while time alone may make one of its messages due.
   private var awaitedReport: Report?
   /// Rejected inputs that the user was already warned of.
-  private var rejectedInputs: Set<String> = []
+  private var rejectedInputs: Set<InputText> = []
   /// Whether new input may have changed the `-o` files or expired a known issue.
   private var isDirty = true
   /// Whether there are `-o` files or known issues, which need updating even if no finding changed.
@@ -208,15 +208,17 @@ struct FollowLoop: ~Copyable {
     adoptPast(beside: report)
     let moment = moment(of: report, reached: live.run.reached)
     reporter.summarizePast(report, at: moment)
+    let tasks = state == nil ? nil : report.tasks
     // The findings that the previous run reported are known only after its logs have been reread.
     if live.run.isPastCheckpoint {
-      hasPendingChanges = reporter.reportChanges(report, known: known.present, at: moment)
+      hasPendingChanges = reporter.reportChanges(
+        report, tasks: tasks, known: known.present, at: moment)
     }
     if !lacksNode { begins = LogStartTimes(report) }
     awaitedReport = reporter.needsUpdate(hasNewLines: false) ? analyzed : nil
-    if state != nil, let end = report.span.to {
+    if let tasks, let end = report.span.to {
       openAgeMs =
-        end - (report.tasks.compactMap { $0.asFinding(of: report).interval.from }.min() ?? end)
+        end - (tasks.compactMap { $0.asFinding(of: report).interval.from }.min() ?? end)
     }
     save(now, isNews: reporter.isChanged)
     session.publish(whole)
@@ -226,12 +228,14 @@ struct FollowLoop: ~Copyable {
 
   /// Warns once about each rejected input and incomplete copy, whose lack of findings would look like a healthy cluster.
   private mutating func warnOfRejectedInput(in report: Report) {
-    for trouble in report.inputProblems
-    where (trouble.isRejection || trouble.isFullTable || RemoteSource.isAddress(trouble.source))
-      && rejectedInputs.insert(trouble.source).inserted
+    for problem in report.inputProblems
+    where
+      (problem.isRejection || problem.isFullTable
+      || RemoteSource.isAddress(problem.source.unredacted))
+      && rejectedInputs.insert(problem.source).inserted
     {
-      let reason = (en: trouble.message.en, zh: trouble.message.zh)
-      session.processEnvironment.printMessage(RunWords.at(place: trouble.source, reason: reason))
+      let parts = [problem.source.message, problem.message]
+      session.processEnvironment.printMessage(parts.joined(separator: Bilingual(": ", "：")))
     }
   }
 
@@ -268,13 +272,15 @@ struct FollowLoop: ~Copyable {
     let checkpoint = live.run.checkpointReport.map { known.previouslyReported(of: $0) }
     live.run.checkpointReport = nil
     reporter.adopt(
-      checkpoint: checkpoint, beside: report, disconnected: live.disconnected.map(\.node))
+      checkpoint: checkpoint, beside: report,
+      disconnected: live.disconnected.map { InputText($0.node) })
   }
 
   private func moment(of report: Report, reached: Int64, isLast: Bool = false) -> FollowMoment {
     FollowMoment(
       of: report, reached: reached, isLast: isLast,
-      disconnected: live.disconnected.map(\.node), retentionMs: live.run.plan.retentionMs)
+      disconnected: live.disconnected.map { InputText($0.node) },
+      retentionMs: live.run.plan.retentionMs)
   }
 
   private func waitForChanges() {
@@ -298,7 +304,8 @@ struct FollowLoop: ~Copyable {
     adoptPast(beside: report)
     let moment = moment(of: report, reached: reached, isLast: true)
     if !(isStopped && state != nil) {
-      hasPendingChanges = reporter.reportChanges(report, known: known.present, at: moment)
+      hasPendingChanges = reporter.reportChanges(
+        report, tasks: nil, known: known.present, at: moment)
       if !hasPendingChanges { advancePosition(to: report.span.to.map { $0 + 1 }) }
       if !lacksNode {
         begins = LogStartTimes(report, isFinal: !hasPendingChanges && live.run.gapStart == nil)

@@ -64,7 +64,7 @@ struct FollowReporter {
   }
 
   /// Marks the previous run's findings as reported, since their ids may differ from those in the saved state.
-  mutating func adopt(checkpoint: Report?, beside report: Report, disconnected: [String]) {
+  mutating func adopt(checkpoint: Report?, beside report: Report, disconnected: [InputText]) {
     if let checkpoint {
       findings?.adopt(checkpoint, wasComplete: previous?.begins.isFinal != false)
       // The operations of a node that is not connected are missing here, and would be repeated later.
@@ -93,9 +93,11 @@ struct FollowReporter {
       feed?.adopt(report, at: FollowMoment(of: report, isLast: true))
     } else if options.untilIdleMilliseconds == nil, !options.writesJSONLines {
       findings?.skipPast(report)
-      let language = session.processEnvironment.language
+      let (language, redactor) = (
+        session.processEnvironment.language, session.processEnvironment.redactor
+      )
       let counts = (feed?.skipPast(report, at: moment) ?? []).sorted(by: >).grouped { $0 }
-        .map { "\($0.count) \(language.pick($0[0].text))" }
+        .map { "\($0.count) \(redactor($0[0].message.text(in: language)))" }
       guard !counts.isEmpty else { return }
       let line = language.pick(RunWords.problemsOver(counts: Language.list(counts)))
       _ = session.processEnvironment.offer(Array(line.utf8))
@@ -103,8 +105,9 @@ struct FollowReporter {
   }
 
   /// Reports the changes since the last call, and returns whether some are still pending.
-  mutating func reportChanges(_ report: Report, known: Set<String>, at moment: FollowMoment) -> Bool
-  {
+  mutating func reportChanges(
+    _ report: Report, tasks: [Report.Task]?, known: Set<String>, at moment: FollowMoment
+  ) -> Bool {
     let isHistory = previous?.history(in: report) ?? { _ in false }
     session.setReport(report)
     let areFindingsPending = findings?.update(
@@ -112,7 +115,8 @@ struct FollowReporter {
     session.setReport(nil)
     if let findings { session.alarm?.update(open: findings.openIDs) }
     let areMessagesPending = feed?.update(
-      report, at: moment, known: known, isHistory: isHistory, deliver: session.announce)
+      report, at: moment, known: known, tasks: tasks, isHistory: isHistory,
+      deliver: session.announce)
     return areFindingsPending == true || areMessagesPending == true
   }
 

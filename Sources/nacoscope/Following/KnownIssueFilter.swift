@@ -25,7 +25,7 @@ struct KnownIssueFilter {
     return ids.isEmpty ? nil : Array(ids.sorted().joined(separator: "\n").utf8)
   }
 
-  mutating func partition(_ report: Report) -> (whole: Report, told: Report) {
+  mutating func partition(_ report: Report) -> (whole: Report, reported: Report) {
     var whole = report
     whole.match(entries)
     present = Set(whole.known.flatMap(\.matches))

@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Input
 import Pipeline
@@ -218,17 +219,19 @@ final class LiveSession {
   private func withConnectionProblems(_ analyzed: Report) -> Report {
     var report = analyzed
     for source in mirrors?.sources ?? [] {
-      if source.isRedundant { report.inputProblems.removeAll { $0.source == source.address } }
+      if source.isRedundant {
+        report.inputProblems.removeAll { $0.source == InputText(source.address) }
+      }
       guard let reason = source.failure else { continue }
       let words = InputError(source.address, .notFetched(reason)).words
-      report.inputProblems.append(Report.InputProblem(source.address, Report.Text(words)))
+      report.inputProblems.append(Report.InputProblem(InputText(source.address), words))
     }
     for connection in disconnected.reversed() {
       // An empty copy is only a consequence.
-      report.inputProblems.removeAll { $0.source == connection.address }
-      report.unreadNodes.removeAll { $0.node == connection.node }
-      let message = Report.Text(connection.problem(in: report))
-      report.inputProblems.insert(Report.InputProblem(connection.node, message), at: 0)
+      report.inputProblems.removeAll { $0.source == InputText(connection.address) }
+      report.unreadNodes.removeAll { $0.node == InputText(connection.node) }
+      let message = connection.problem(in: report)
+      report.inputProblems.insert(Report.InputProblem(InputText(connection.node), message), at: 0)
     }
     return report
   }
@@ -238,12 +241,13 @@ extension RunOptions {
   /// Replaces the addresses among the sources with the copies of their nodes.
   mutating func setRemoteSources(_ mirrored: [MirroredSource]) {
     sources.removeAll { RemoteSource.isAddress($0.path) }
-    sourceLocations.removeAll { RemoteSource.isAddress($0.location) }
+    sourceLocations.removeAll { RemoteSource.isAddress($0.location.unredacted) }
     for source in mirrored {
       var argument = SourceArgument(node: source.node, path: source.address)
       argument.mirror = Path(source.directory).normalized
       sources.append(argument)
-      sourceLocations.append(Report.Source(node: source.node, location: source.address))
+      sourceLocations.append(
+        Report.Source(node: InputText(source.node), location: InputText(source.address)))
     }
   }
 }

@@ -55,13 +55,10 @@ struct StateFile {
     } catch {
       let place = path.text + ".damaged"
       let isMoved = unsafe rename(path.text, place) == 0
-      // Drop the advice after the semicolon.
-      let english = error.words.en.split(separator: ";").prefix(1).joined()
-      let reason: Bilingual = (english, error.words.zh.split(separator: "；").prefix(1).joined())
       processEnvironment.printError(
         isMoved
-          ? RunWords.stateMoved(reason: reason, place: place, loss: loss)
-          : RunWords.stateUnused(reason: reason, loss: loss))
+          ? RunWords.stateMoved(reason: error.words, place: place, loss: loss)
+          : RunWords.stateUnused(reason: error.words, loss: loss))
     }
   }
 

@@ -1,5 +1,6 @@
-import Input
 import Pipeline
+import Input
+import Primitives
 import Reports
 
 /// Follows the sources for `status --timeout` until their report meets a condition.
@@ -80,15 +81,15 @@ struct WaitLoop {
   }
 
   private func withOutdatedLogs(_ analyzed: Report) -> Report {
-    let message = Report.Text(StatusWords.notGrowing(seconds: Self.maxIdleMs / 1_000))
+    let message = StatusWords.notGrowing(seconds: Self.maxIdleMs / 1_000)
     var report = analyzed
     report.inputProblems += live.run.servers(
       notWrittenFor: Self.maxIdleMs, wall: WallClock.milliseconds
     )
     .filter { node in !live.disconnected.contains { $0.node == node } }
-    .map { Report.InputProblem($0, message) }
+    .map { Report.InputProblem(InputText($0), message) }
     report.inputProblems += live.run.plan.streams.all.filter(\.isCatchingUp)
-      .map { Report.InputProblem($0.source.path, Report.Text(StatusWords.oldLinesArriving)) }
+      .map { Report.InputProblem(InputText($0.source.path), StatusWords.oldLinesArriving) }
     return report
   }
 }

@@ -96,10 +96,10 @@ struct ClusterFile: Sendable {
 
   /// Adds the cluster's name to a report, and the node addresses that the logs do not contain.
   func complete(_ report: inout Report) {
-    report.cluster = name
+    report.cluster = InputText(name)
     for place in report.nodes.indices where report.nodes[place].addresses.isEmpty {
-      let node = nodes.first { $0.name == report.nodes[place].id }
-      report.nodes[place].addresses = node?.addresses ?? []
+      let node = nodes.first { InputText($0.name) == report.nodes[place].id }
+      report.nodes[place].addresses = node?.addresses.map { InputText($0) } ?? []
     }
   }
 }
@@ -130,7 +130,7 @@ extension Options {
 
 /// Reads the `--known` file, which lists issues that the user has already reviewed.
 ///
-///     - rule: sync-delay                # as 'rules list' names it, or the kind of a disturbance: paused
+///     - rule: sync-delay                # as 'rules list' names it, or the kind of a node problem: paused
 ///       about: 10.0.0.9:8080            # an ip, ip:port, service or node; optional
 ///       until: 2026-12-31               # the last day on which it counts; optional
 ///       because: 'node3 is moved, ticket 4711'
@@ -171,7 +171,8 @@ enum KnownIssuesFile {
       throw file.failure(SettingWords.noDay, at: node["until"] ?? node)
     }
     return Report.KnownIssue(
-      rule: rule, about: try file.text("about", in: node), until: until, because: because,
+      rule: rule, about: try file.text("about", in: node).map { InputText($0) }, until: until,
+      because: InputText(because),
       line: node.line)
   }
 
@@ -190,18 +191,19 @@ enum KnownIssuesFile {
 /// Warns once on stderr about each `--known` entry that has expired or matches nothing.
 struct KnownIssueWarnings {
   let options: Options
-  private(set) var printed: Set<String> = []
+  private(set) var printed: Set<InputText> = []
 
   /// Warns about expired entries, and for the final report (`isLast`) also about unused ones.
   mutating func warn(_ report: Report, isLast: Bool, _ processEnvironment: ProcessEnvironment) {
     guard options.verbosity != .quiet else { return }
     for entry in report.known where entry.isExpired || isLast && entry.matches.isEmpty {
-      let what = [entry.rule, entry.about].compactMap(\.self).joined(separator: " ")
-      let says = entry.isExpired ? WordingScope.knownOver : .knownUnused
-      let line = MessageTemplate.text(
-        processEnvironment.language.pick(says.text),
-        ["entry": "'\(what)'", "until": entry.until ?? ""])
-      let remark = "\(options.knownFile ?? ""):\(entry.line): \(line)"
+      let what = [InputText(entry.rule), entry.about].compactMap(\.self).joined(separator: " ")
+      let name: InputText = "'\(what)'"
+      let says: WordingScope =
+        entry.isExpired
+        ? .knownOver(entry: name, until: entry.until ?? "") : .knownUnused(entry: name)
+      let line = says.message.text(in: processEnvironment.language)
+      let remark: InputText = "\(options.knownFile ?? ""):\(entry.line): \(line)"
       if printed.insert(remark).inserted { processEnvironment.printMessage(remark) }
     }
   }

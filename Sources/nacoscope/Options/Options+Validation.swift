@@ -1,6 +1,6 @@
+import Input
 import Pipeline
 import Arguments
-import Input
 import Primitives
 import Reports
 
@@ -46,7 +46,7 @@ extension Options {
       about = parsed.text("about").map { IPAddress.canonical($0) }
       if parsed.command.words.first == "analyze", let name = parsed.text("service") {
         service = name
-        filters.append(Report.Filter(option: "--service", value: name))
+        filters.append(Report.Filter(option: "--service", value: InputText(name)))
       }
       // `nacoscope logs orders`: an operand that is not a file may be the subject of the report.
       let words = operands.filter { word in
@@ -57,7 +57,7 @@ extension Options {
       guard about == nil, words.count == 1, hasSource else { break }
       about = IPAddress.canonical(words[0])
       operands.removeAll { $0 == words[0] }
-      filters.append(Report.Filter(option: "--about", value: words[0]))
+      filters.append(Report.Filter(option: "--about", value: InputText(words[0])))
       rerunArguments += ["--about", words[0]]
     case "follow", "events", "collect": break
     case "trace": subject = operands.popFirst()

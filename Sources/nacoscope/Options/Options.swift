@@ -1,7 +1,7 @@
+import Pipeline
 import Arguments
 import Glibc
 import Input
-import Pipeline
 import Primitives
 import Reports
 
@@ -151,7 +151,7 @@ extension Options {
         }
         rerunArguments += ["--\(spec.name)", value]
         if Options.filtering.contains(spec.name) {
-          filters.append(Report.Filter(option: "--\(spec.name)", value: value))
+          filters.append(Report.Filter(option: "--\(spec.name)", value: InputText(value)))
         }
       }
     }
@@ -185,108 +185,11 @@ extension UsageError {
       return "'\(text.replacing("T", with: " "))'"
     }
     let asked = options.filters.filter { ["--since", "--until"].contains($0.option) }
-      .map { "\($0.option) '\($0.value)'" }.joined(separator: " ")
+      .map { "\($0.option) '\(Redactor(RenderOptions())($0.value))'" }.joined(separator: " ")
     let offset = other.zoneMinutes.map { RFC3339.offset(minutes: $0) }
     let zone: Bilingual = offset.map { RefusalWords.inZone(offset: $0) } ?? RefusalWords.asWritten
     throw UsageError(
       RefusalWords.noLinesThen(
         asked: asked, from: written(other.from), to: written(other.to), zone: zone))
   }
-}
-
-/// Warns about options that are valid but have no effect on this run.
-enum IneffectiveOptionWarnings {
-  /// Prints the warnings that can be determined before the logs are read.
-  static func warn(
-    _ options: Options, _ parsed: ParsedArguments, _ processEnvironment: ProcessEnvironment
-  ) {
-    guard options.verbosity != .quiet else { return }
-    for remark in remarks(options, parsed) { processEnvironment.printMessage(remark) }
-    for source in options.sources where isEmpty(source.location) {
-      processEnvironment.printMessage(IneffectiveWords.emptySource(source: source.location))
-    }
-  }
-
-  private static func remarks(_ options: Options, _ parsed: ParsedArguments) -> [Bilingual] {
-    let command = parsed.command.words.first ?? ""
-    var remarks: [Bilingual] = []
-    func say(_ option: String, _ reason: Bilingual) {
-      remarks.append(IneffectiveWords.noEffect(option: option, reason: reason))
-    }
-    if command == "follow", !options.outputsAreNamed, !options.writesJSONLines {
-      let format = parsed.isOn("brief") ? "--brief" : parsed.text("format").map { "--format \($0)" }
-      if let format { say(format, IneffectiveWords.formatOfFollow) }
-    }
-    for (rule, key, value) in options.limits {
-      let isSkipped = options.skip.contains(rule)
-      guard isSkipped || !options.only.isEmpty && !options.only.contains(rule) else { continue }
-      let option = isSkipped ? "--skip" : "--only"
-      say("--limit \(rule).\(key)=\(value)", IneffectiveWords.excluded(option: option))
-    }
-    let given = [
-      ("--zone", options.zones.map { $0.node ?? "" }),
-      ("--clock", options.clocks.map(\.node)),
-      ("--limit", options.limits.map { "\($0.rule).\($0.key)" }),
-    ]
-    for (option, names) in given {
-      for name in Set(names).sorted() where names.count(where: { $0 == name }) > 1 {
-        remarks.append(
-          name.isEmpty
-            ? IneffectiveWords.twiceForAll(option: option)
-            : IneffectiveWords.twice(option: option, name: name))
-      }
-    }
-    let isText = options.outputs.contains { $0.path == nil && [.brief, .text].contains($0.format) }
-    let isColoured =
-      (isText || ["follow", "explain"].contains(command)) && !options.writesJSONLines
-    if parsed.text("color") == "always", !isColoured {
-      say("--color always", IneffectiveWords.noColours)
-    }
-    if command == "follow", parsed.text("progress") == "always" {
-      say("--progress always", IneffectiveWords.noProgress)
-    }
-    if options.verbosity == .verbose, options.sources.isEmpty {
-      say("-v", IneffectiveWords.noDetails(command: command))
-    }
-    for directory in options.patternDirectories {
-      // An unreadable directory is rejected when the patterns are loaded.
-      guard let files = try? PatternLoading.texts(in: directory), files.isEmpty else { continue }
-      say("--patterns \(directory)", IneffectiveWords.noPatternFiles)
-    }
-    return remarks
-  }
-
-  private static func isEmpty(_ path: String) -> Bool {
-    var facts = stat()
-    return unsafe stat(path, &facts) == 0 && facts.st_mode & S_IFMT == S_IFREG && facts.st_size == 0
-  }
-
-  /// Warns about options that name a node that is not in `nodes`.
-  static func warn(_ options: Options, nodes: [String], _ processEnvironment: ProcessEnvironment) {
-    guard options.verbosity != .quiet else { return }
-    let nodes = nodes.filter { !$0.isEmpty }
-    let named =
-      options.zones.compactMap { zone in zone.node.map { ("--zone", $0) } }
-      + options.clocks.map { ("--clock", $0.node) }
-      + (options.events?.filter.nodes.sorted() ?? []).map { ("--node", $0) }
-    for (option, name) in named where !nodes.contains(name) {
-      let shown = nodes.prefix(maxListedNodes).map { "'\($0)'" }.joined(separator: ", ")
-      let list = (shown, shown.replacing(", ", with: "、"))
-      let (others, count) = (nodes.count - maxListedNodes, nodes.count)
-      let there =
-        nodes.isEmpty
-        ? ("", "")
-        : others > 0
-          ? IneffectiveWords.someNodes(list: list, others: others, count: count)
-          : IneffectiveWords.nodes(list: list)
-      let effect: Bilingual =
-        option == "--node" ? IneffectiveWords.findsNothing : IneffectiveWords.hasNoEffect
-      processEnvironment.printMessage(
-        SpellingSuggestion.text(
-          IneffectiveWords.noSuchNode(option: option, effect: effect, name: name, there: there),
-          SpellingSuggestion.name(to: name, in: nodes)))
-    }
-  }
-
-  private static let maxListedNodes = 12
 }

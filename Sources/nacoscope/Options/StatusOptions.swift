@@ -1,3 +1,4 @@
+import Primitives
 import Arguments
 import Input
 import Reports
@@ -15,7 +16,9 @@ struct StatusOptions: Sendable {
 
   /// - Throws: `UsageError` for options that do not fit together.
   init(_ parsed: ParsedArguments, about: String?) throws(UsageError) {
-    query = StatusQuery(what: about, service: parsed.text("service"), all: parsed.isOn("all"))
+    query = StatusQuery(
+      what: about.map { InputText($0) }, service: parsed.text("service").map { InputText($0) },
+      all: parsed.isOn("all"))
     timeoutMs = parsed.milliseconds("timeout")
     isWatching = parsed.isOn("watch")
     if !isWatching { query.scrutiny = parsed.text("expect") == nil ? .namedFiles : .everything }
@@ -67,7 +70,7 @@ struct StatusOptions: Sendable {
 
   /// Replaces the pseudonyms of `--mask addresses` with their addresses.
   mutating func reveal(_ mask: AddressMask) {
-    query.what = query.what.map(mask.reveal)
+    query.what = query.what?.transformed(mask.reveal)
     if let address = query.what { expectation?.address = address }
   }
 

@@ -101,11 +101,13 @@ struct OutputFile: Sendable {
   /// and an existing file keeps its mode.
   /// - Throws: `OutputError` with the path as typed; a temporary file is removed.
   /// - Complexity: O(bytes)
-  func replace(by pieces: (_ write: ([UInt8]) -> Bool) throws(OutputError) -> Void)
+  func replace(
+    isRepeated: Bool = false, by pieces: (_ write: ([UInt8]) -> Bool) throws(OutputError) -> Void
+  )
     throws(OutputError)
   {
     try SignalHandling.withSignalsBlocked { () throws(OutputError) in
-      let file = try AtomicFileWriter(self)
+      let file = try AtomicFileWriter(self, isRepeated: isRepeated)
       defer { file.abandon() }
       var failure: OutputError?
       try pieces { bytes in
@@ -157,7 +159,7 @@ struct OutputError: Error, Sendable {
 
 extension OutputError {
   init(path: String, number: Int32) {
-    self.init(path: path, reason: (SystemCalls.message(number), SystemCalls.message(number)))
+    self.init(path: path, reason: Bilingual(SystemCalls.message(number)))
   }
 }
 
@@ -174,12 +176,14 @@ final class AtomicFileWriter {
   private var isOver = false
 
   /// Opens the temporary file, except for a database, which SQLite creates at `temporary`.
-  init(_ file: OutputFile) throws(OutputError) {
+  ///
+  /// With `isRepeated`, this run has written the file before, and has already removed abandoned temporary files.
+  init(_ file: OutputFile, isRepeated: Bool = false) throws(OutputError) {
     self.file = file
     let isDatabase = file.kind == .eventDatabase
     isSpecial = file.isSpecial && !isDatabase
     temporary = isSpecial ? file.target : file.temporary
-    if !isSpecial { file.removeAbandonedTemporaries() }
+    if !isSpecial, !isRepeated { file.removeAbandonedTemporaries() }
     if isDatabase {
       // A run that was killed may have had the same process id.
       unsafe unlink(temporary)

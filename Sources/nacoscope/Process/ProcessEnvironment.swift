@@ -122,11 +122,24 @@ struct ProcessEnvironment: Sendable {
   /// Writes a message to stderr in the user's language.
   func printMessage(_ message: Bilingual) { printMessage(language.pick(message)) }
 
+  func printMessage(_ message: Message) { printMessage(message.text(in: language)) }
+  func printMessage(_ message: String) { printMessage(InputText(message)) }
+
   /// Writes a message to stderr, with secrets redacted, addresses masked and control characters escaped.
-  func printMessage(_ message: String) {
+  @_disfavoredOverload
+  func printMessage(_ message: InputText) {
+    err(Array("\(ProcessEnvironment.escapeForTerminal(redactor(message)))\n".utf8))
+  }
+
+  func printMessage(_ problem: Report.InputProblem) {
+    printMessage("\(problem.source): \(problem.message.text(in: language))" as InputText)
+  }
+
+  /// The redactor for stderr.
+  var redactor: Redactor {
     var options = RenderOptions()
     (options.redacts, options.mask) = (redacts, mask)
-    err(Array("\(ProcessEnvironment.escapeForTerminal(options.clean(message)))\n".utf8))
+    return Redactor(options)
   }
 
   /// Says on a terminal that a file was written; with `isLinked` a click on its name opens it.

@@ -1,3 +1,4 @@
+import Primitives
 import Glibc
 import Input
 import Synchronization
@@ -23,9 +24,9 @@ enum HeldMessages {
   static func hold() { held.withLock { $0 = [] } }
 
   /// The first line of the last held message, if it is recent at the monotonic time `now`.
-  static func latest(now: Int64) -> String? {
+  static func latest(now: Int64) -> InputText? {
     guard let last = held.withLock({ $0?.last }), now - last.at < displayMs else { return nil }
-    return String(decoding: last.bytes.prefix { $0 != 0x0A }, as: UTF8.self)
+    return InputText(String(decoding: last.bytes.prefix { $0 != 0x0A }, as: UTF8.self))
   }
 
   /// Prints the held messages and lets later ones pass.

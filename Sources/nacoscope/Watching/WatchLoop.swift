@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Arguments
 import Pipeline
@@ -17,7 +18,7 @@ struct WatchLoop {
   private var reports = AdaptiveThrottle(minIntervalMs: 1_000, share: 50, maxIntervalMs: 5_000)
   /// The progress of the analysis that `screen` shows; nil before the first report.
   private var shownProgress: Progress?
-  private var shownProblems: [Report.Text] = []
+  private var shownProblems: [Message] = []
   private var hasEnded = false
   private var rereads = AdaptiveThrottle(minIntervalMs: 60_000, share: 50, maxIntervalMs: 600_000)
   /// The number of records that are out of order in the logs themselves; nil until the logs have been read.
@@ -29,7 +30,7 @@ struct WatchLoop {
     var lastGrowth: Int64
     var eventCount: Int
     var readCount: Int?
-    var connections: [String: StatusScreen.Connection]
+    var connections: [InputText: StatusScreen.Connection]
   }
 
   /// How often the ages on the screen are updated, in ms.
@@ -121,12 +122,13 @@ struct WatchLoop {
     terminal.draw { screen.lines(columns: $0.columns, rows: $0.rows, context) }
   }
 
-  private var connections: [String: StatusScreen.Connection] {
+  private var connections: [InputText: StatusScreen.Connection] {
     live.connections.reduce(into: [:]) { states, connection in
+      let node = InputText(connection.node)
       // A node with several addresses is connected only if all are.
-      guard states[connection.node] ?? .connected == .connected else { return }
+      guard states[node] ?? .connected == .connected else { return }
       let gap = live.disconnected.first { $0.address == connection.address }
-      states[connection.node] =
+      states[node] =
         switch connection.state {
         case .connecting: .connecting
         case .catchingUp: gap == nil ? .connected : .catchingUp

@@ -43,7 +43,7 @@ struct ChineseTests {
     let rules = PipelineEngine().rules
     for rule in rules { #expect(Self.isChinese(rule.says.zh) && Self.isChinese(rule.group.zh)) }
     let desk = FakeProcess()
-    let shown = CatalogCommand(kind: ("rule", "规则"), cards: rules)
+    let shown = CatalogCommand(kind: Bilingual("rule", "规则"), cards: rules)
     let around = desk.processEnvironment(["rules", "list"], environment: ["LANG": "zh_CN"])
     _ = try shown.run(ReportFormat.table.parse(around.words, exists: around.exists), around)
     let starts = zip(desk.out.split(separator: "\n"), rules).map { line, rule in
@@ -105,7 +105,7 @@ struct ChineseTests {
     let file = #filePath
     #expect(
       throws: UsageError.refused(
-        "-o", file, ("is one of the inputs; choose another name", "是本次读取的日志：请换一个名称"),
+        "-o", file, Bilingual("is one of the inputs; choose another name", "是本次读取的日志：请换一个名称"),
         nearest: nil)
     ) {
       try Options.checkTargets(
@@ -118,7 +118,7 @@ struct ChineseTests {
   }
 
   @Test("failures of patterns check are translated") func patterns() {
-    let engine = FakeEngine(failures: [("a.yml:9:7: no sample", "a.yml:9:7: 没有样例")])
+    let engine = FakeEngine(failures: [Bilingual("a.yml:9:7: no sample", "a.yml:9:7: 没有样例")])
     let desk = run(["patterns", "check"], engine)
     #expect(desk.out == "a.yml:9:7: 没有样例\n" && desk.err == "2 个中有 1 个不成立\n")
   }

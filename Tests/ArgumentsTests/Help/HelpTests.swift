@@ -378,7 +378,7 @@ struct HelpTests {
     var texts = table.commands.map(\.says) + table.options.map(\.says)
     texts += table.options.map(\.group.words) + [table.says, table.summary, table.epilogue]
     texts += table.commands.map(\.details).filter { !$0.en.isEmpty || !$0.zh.isEmpty }
-    for (english, chinese) in texts {
+    for (english, chinese) in texts.map({ ($0.en, $0.zh) }) {
       #expect(!english.isEmpty && !english.unicodeScalars.contains { $0.value >= 0x2E80 })
       #expect(chinese.unicodeScalars.contains { $0.value >= 0x4E00 }, "\(english)")
     }

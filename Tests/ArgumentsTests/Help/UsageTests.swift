@@ -89,12 +89,12 @@ struct UsageTests {
   @Test("validation errors are worded like parser errors") func refused() {
     #expect(
       UsageError.refused(
-        "--only", "sync-dely", ("is not a rule", "不是规则"),
+        "--only", "sync-dely", Bilingual("is not a rule", "不是规则"),
         nearest: "sync-delay"
       ).message.en == "option '--only': 'sync-dely' is not a rule; did you mean 'sync-delay'?")
     #expect(
       UsageError.conflict(
-        "-q", "-v", ("-q asks for fewer messages, -v for more", "一个要少提示，一个要多提示")
+        "-q", "-v", Bilingual("-q asks for fewer messages, -v for more", "一个要少提示，一个要多提示")
       ).message.en
         == "'-q' and '-v' cannot be used together: -q asks for fewer messages, -v for more")
   }

@@ -92,9 +92,9 @@ struct CommandTests {
 
   @Test("unreadable input is reported and exits with 2, even with findings") func troubles() {
     var troubled = report(.critical)
-    var trouble = Report.InputProblem("", Report.Text())
+    var trouble = Report.InputProblem("", Message())
     trouble.source = "n1/x\u{1b}[2J.gz"
-    trouble.message = Report.Text(en: "cut short", zh: "不完整")
+    trouble.message = Bilingual(en: "cut short", zh: "不完整").message
     troubled.inputProblems = [trouble]
     #expect(run(["logs"], FakeEngine(report: troubled)) == .incomplete)
     #expect(desk.err == "n1/x\\u{1b}[2J.gz: cut short\n")
@@ -109,7 +109,8 @@ struct CommandTests {
   }
 
   @Test("a usage error from the engine prints one line and exits with 64") func refusal() {
-    let engine = FakeEngine(refusal: UsageError(("patterns/raft.yml:12:12: no sample", "")))
+    let engine = FakeEngine(
+      refusal: UsageError(Bilingual("patterns/raft.yml:12:12: no sample", "")))
     #expect(run(["logs"], engine) == .usage)
     #expect(desk.err == "error: patterns/raft.yml:12:12: no sample\n" && desk.out.isEmpty)
   }
@@ -162,7 +163,7 @@ struct CommandTests {
     #expect(run(["patterns", "check"]) == .finished)
     #expect(desk.out == "1 patterns, 2 samples and counterexamples: all passed\n")
     let failing = FakeProcess()
-    let engine = FakeEngine(failures: [("raft.yml:9:7: sample 1 is not matched", "")])
+    let engine = FakeEngine(failures: [Bilingual("raft.yml:9:7: sample 1 is not matched", "")])
     #expect(Nacoscope.run(failing.processEnvironment(["patterns", "check"]), engine) == .findings)
     #expect(failing.out == "raft.yml:9:7: sample 1 is not matched\n")
     #expect(failing.err == "1 of 2 failed\n")
@@ -172,7 +173,7 @@ struct CommandTests {
   func follow() {
     var finding = Report.Finding()
     finding.rule = "sync-delay"
-    finding.title = Report.Text(en: "10.0.1.21 came late", zh: "10.0.1.21 晚到")
+    finding.title = Bilingual(en: "10.0.1.21 came late", zh: "10.0.1.21 晚到").message
     let announce: @Sendable (FollowSession) -> Void = { [finding] session in
       var (feed, report) = (FollowFeed(), Report())
       report.findings = [finding]

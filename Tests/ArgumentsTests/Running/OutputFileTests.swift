@@ -1,4 +1,4 @@
-import Glibc
+import Glibc; import Primitives
 import Input
 import Testing
 
@@ -110,7 +110,7 @@ struct OutputFileTests {
       let notes = unsafe open(file.path, O_WRONLY | O_CREAT, 0o600)
       try SystemCalls.write(notes, Array("my notes".utf8))
       close(notes)
-      let reason = (
+      let reason = Bilingual(
         en: "exists and is not a report; choose another name, or add --force",
         zh: "已存在，内容不是报告：请换一个名称，或加上 --force"
       )

@@ -11,9 +11,9 @@ struct ReportFormatTests {
   private static func report(_ text: String) -> Report {
     var finding = Report.Finding()
     finding.severity = .warning
-    finding.title = Report.Text(en: text, zh: text)
+    finding.title = Bilingual(en: text, zh: text).message
     finding.text = finding.title
-    finding.nodes.affected = [text]
+    finding.nodes.affected = [InputText(text)]
     var report = Report()
     report.findings = [finding]
     return report

@@ -60,11 +60,12 @@ struct FakeEngine: AnalysisEngine {
   var rules: [CatalogEntry] {
     [
       CatalogEntry(
-        id: "sync-delay", group: ("warning", "警告"), says: ("late", "迟到"),
-        text: { $0.pick(("sync-delay: late\n", "sync-delay：迟到\n")) }),
+        id: "sync-delay", group: Bilingual("warning", "警告"), says: Bilingual("late", "迟到"),
+        text: { $0.pick(Bilingual("sync-delay: late\n", "sync-delay：迟到\n")) }),
       CatalogEntry(
-        id: "log-gap", group: ("notice", "提示"), says: ("a file ends early", "文件提前结束"),
-        text: { $0.pick(("log-gap: early\n", "log-gap：提前\n")) }),
+        id: "log-gap", group: Bilingual("notice", "提示"),
+        says: Bilingual("a file ends early", "文件提前结束"),
+        text: { $0.pick(Bilingual("log-gap: early\n", "log-gap：提前\n")) }),
     ]
   }
   var pcre2Version: String { "10.42" }
@@ -117,7 +118,7 @@ struct FakeEngine: AnalysisEngine {
   {
     var row = Report.TraceRow()
     row.node = "n1"
-    row.says = Report.Text(en: "DELETE of 10.0.1.21", zh: "删除 10.0.1.21")
+    row.says = Bilingual(en: "DELETE of 10.0.1.21", zh: "删除 10.0.1.21").message
     row.mark = .operation
     return TraceResult(rows: [row], report: report)
   }
@@ -141,12 +142,13 @@ struct FakeEngine: AnalysisEngine {
   ) throws(UsageError) -> EvidenceVerification {
     EvidenceVerification(
       rows: report.evidence.all.map { EvidenceVerification.CheckedLine($0, .holds) },
-      places: directories)
+      places: directories.map { InputText($0) })
   }
   func patterns(_ options: Options) throws(UsageError) -> [CatalogEntry] {
     [
       CatalogEntry(
-        id: "raft.leader", group: ("alipay-jraft", "alipay-jraft"), says: ("a leader", "主节点"),
+        id: "raft.leader", group: Bilingual("alipay-jraft", "alipay-jraft"),
+        says: Bilingual("a leader", "主节点"),
         text: { _ in "raft.leader\n" })
     ]
   }

@@ -8,7 +8,7 @@ struct APIFollowTests {
   private func changes(_ file: URL) throws -> [String] {
     let text = (try? String(contentsOf: file, encoding: .utf8)) ?? ""
     return try text.split(separator: "\n").map { line in
-      let value = try JsonValue(reading: String(line))
+      let value = try JSONValue(reading: String(line))
       return [value["change"], value["rule"], value["subject"]?["ip"]].compactMap { $0?.string }
         .joined(separator: " ")
     }

@@ -36,7 +36,7 @@ struct APISourceTests {
       let status = try cluster.run("status")
       #expect(status.status == 1 && status.out.contains("disagree about 2"), "\(status.out)")
       let result = try cluster.run("analyze", "--format json")
-      let findings = try JsonValue(reading: result.out)["findings"]?.elements ?? []
+      let findings = try JSONValue(reading: result.out)["findings"]?.elements ?? []
       #expect(result.status == 1)
       #expect(findings.map { $0["subject"]?["ip"]?.string } == ["10.6.1.2", "10.6.1.1"])
       #expect(
@@ -258,7 +258,7 @@ struct APISourceTests {
         try Data(text.utf8).write(to: file)
         let out = try ToolRunner.run(["status", "--cluster", file.path, "--format", "json"]).out
         #expect(
-          try JsonValue(reading: out)["nodes"]?.elements.map(\.string)
+          try JSONValue(reading: out)["nodes"]?.elements.map(\.string)
             == [cluster.addresses[0], "second", "third"])
       }
     }

@@ -1,3 +1,4 @@
+import Primitives
 import Foundation
 import Sweeps
 import Testing
@@ -12,7 +13,7 @@ struct APIWithLogsTests {
   }
 
   private func states(_ out: String) throws -> [String: [String]] {
-    let rows = try JsonValue(reading: out)["instances"]?.elements ?? []
+    let rows = try JSONValue(reading: out)["instances"]?.elements ?? []
     return Dictionary(
       uniqueKeysWithValues: rows.map { row in
         let cells = ClusterLogs.nodes.compactMap { row["nodes"]?[$0]?["state"]?.string }
@@ -27,7 +28,7 @@ struct APIWithLogsTests {
     logs.disconnect("10.6.1.2", connectedAt: 20, at: 60)
     try MockCluster.with("2.5.1", [.init(ip: "10.6.1.1"), .init(ip: "10.6.1.7")]) { cluster in
       let out = try logs.run("status", sources(cluster) + " --all --format json").out
-      #expect(try JsonValue(reading: out)["nodes"]?.elements.map(\.string) == ClusterLogs.nodes)
+      #expect(try JSONValue(reading: out)["nodes"]?.elements.map(\.string) == ClusterLogs.nodes)
       let (online, gone) = (["online", "online", "online"], ["gone", "gone", "gone"])
       #expect(try states(out) == ["10.6.1.1:80": online, "10.6.1.7:80": online, "10.6.1.2": gone])
       for (address, status) in [("10.6.1.2", 0), ("10.6.1.7", 1), ("10.6.9.1", 2)] {
@@ -70,7 +71,7 @@ struct APIWithLogsTests {
 
   @Test("a member is found by its address, by its pod name or by elimination")
   func names() {
-    func node(_ id: String, _ addresses: String...) -> Report.Node {
+    func node(_ id: InputText, _ addresses: InputText...) -> Report.Node {
       var node = Report.Node()
       (node.id, node.addresses) = (id, addresses)
       return node

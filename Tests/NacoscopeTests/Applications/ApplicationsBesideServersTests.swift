@@ -1,4 +1,5 @@
 import Detectors
+import Primitives
 import Foundation
 import Input
 import Pipeline
@@ -75,7 +76,7 @@ struct ApplicationsBesideServersTests {
   }
 
   private func error(of application: String, in report: Report) throws -> Report.Finding {
-    try #require(report.findings.first { $0.nodes.affected == [application] })
+    try #require(report.findings.first { $0.nodes.affected == [InputText(application)] })
   }
 
   @Test("an application is no node, and its longer log changes nothing about the servers")
@@ -110,7 +111,8 @@ struct ApplicationsBesideServersTests {
           atPath: "\(copy.path)/\(node)", toPath: "\(copy.path)/nacos/\(node)")
       }
       let both = Analysis().report([copy])
-      #expect(both.nodes.map(\.id) == fixture.nodes && both.applications == ["shelf", "till"])
+      #expect(
+        both.nodes.map(\.id.unredacted) == fixture.nodes && both.applications == ["shelf", "till"])
       let named = Analysis().report(words: [
         "a=\(copy.path)/apps/till", "b=\(copy.path)/apps/shelf",
       ])
@@ -128,7 +130,7 @@ struct ApplicationsBesideServersTests {
       "lost/spring.log": log.start + log.errors(Self.noNacos, 56...166),
     ])
     let explained = try report.applications.filter {
-      report.consequenceIDs.contains(try error(of: $0, in: report).id)
+      report.consequenceIDs.contains(try error(of: $0.unredacted, in: report).id)
     }
     #expect(explained == ["back"])
     #expect(try error(of: "database", in: report).disposition == .harmless)

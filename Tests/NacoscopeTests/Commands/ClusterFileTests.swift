@@ -27,7 +27,7 @@ struct ClusterFileTests {
   func same() throws {
     let named = try analyze(three, ["--format", "json"])
     #expect(named.status == 0 && named.err.isEmpty, "\(named.err)")
-    let document = try JsonValue(reading: named.out)
+    let document = try JSONValue(reading: named.out)
     #expect(document["cluster"]?.string == "pay-eu")
     #expect(document["nodes"]?.elements.compactMap { $0["id"]?.string } == ["a", "b", "c"])
     #expect(document["nodes"]?[0]?["zone"]?[0]?["basis"]?.string == "option")
@@ -37,7 +37,7 @@ struct ClusterFileTests {
       let typed = try ToolRunner.run(
         ["--format", "json", "--zone", "+08:00"]
           + ["a=node1", "b=node2", "c=node3"].map { $0.replacing("=", with: "=\(folder.path)/") })
-      let other = try JsonValue(reading: typed.out)
+      let other = try JSONValue(reading: typed.out)
       for key in ["nodes", "findings", "operations", "open", "timelines", "sync"] {
         #expect(document[key] == other[key], "\(key)")
       }
@@ -49,7 +49,7 @@ struct ClusterFileTests {
   func rest() throws {
     let yaml =
       "name: x\nnodes: [{name: a, sources: node1/naming-server.log, addresses: 10.9.9.9:8848}]"
-    let document = try JsonValue(
+    let document = try JSONValue(
       reading: try analyze(yaml, ["--format", "json", "--zone", "a=+02:00"]).out)
     #expect(document["nodes"]?[0]?["addresses"]?[0]?.string == "10.9.9.9:8848")
     #expect(document["nodes"]?[0]?["zone"]?[0]?["offset"]?.string == "+02:00")

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Export
 import Foundation
 import Input
@@ -74,7 +75,9 @@ struct ConsumerViewTests {
       var run = BatchRun(plan, Analysis.patterns, tracing: TraceSubject(subject), loggingTo: events)
       let report = run.run()
       let (rows, timelines) = run.traced(report)
-      return (report, unwrapped(TraceReport.render(rows, timelines, of: report, what: subject)))
+      return (
+        report, unwrapped(TraceReport.render(rows, timelines, of: report, what: InputText(subject)))
+      )
     }
   }
 
@@ -110,7 +113,7 @@ struct ConsumerViewTests {
     for number in 1...8 { logs["shop\(number)"] = Self.consumerLog(drops: "10:02:00") }
     let report = try analyze(logs).report
     func tracks(_ report: Report) -> [TimelineChart.NodeTrack] {
-      ReportSections(Redacted(report, RenderOptions())).chart(of: report.timelines)?.rows.first?
+      ReportSections(report, RenderOptions()).chart(of: report.timelines)?.rows.first?
         .strips ?? []
     }
     #expect(tracks(report).map(\.title.plainText) == ["nacos1", "cart", "shop1 +7"])
@@ -178,8 +181,8 @@ struct ConsumerViewTests {
     arguments: ["app-web", "10.77.0.121"])
   func realConsumer(_ word: String) {
     let whole = Fixture("clicked-node-behind").report
-    let report = whole.about(word)
-    #expect(whole.mentions(word) && report.nodeProblems.map(\.kind) == [.portClosed])
+    let report = whole.about(InputText(word))
+    #expect(whole.mentions(InputText(word)) && report.nodeProblems.map(\.kind) == [.portClosed])
     let text = unwrapped(ShortAnswerText.render(report))
     #expect(
       text.contains(

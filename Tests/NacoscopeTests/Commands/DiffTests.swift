@@ -1,4 +1,4 @@
-import Analysis
+import Analysis; import Primitives
 import Foundation
 import Testing
 
@@ -16,9 +16,9 @@ struct DiffTests {
     finding.rule = rule
     finding.severity = severity
     finding.healed = healed
-    finding.subject.ip = ip
+    finding.subject.ip = InputText(ip)
     finding.subject.port = 8080
-    finding.title = Report.Text(en: "\(ip) came late", zh: "\(ip) 晚到")
+    finding.title = Bilingual(en: "\(ip) came late", zh: "\(ip) 晚到").message
     finding.interval = Report.Interval(from: at(minute), to: at(minute + 1))
     return finding
   }
@@ -33,7 +33,7 @@ struct DiffTests {
     report.findings = findings
     report.nodes = nodes.map { name in
       var node = Report.Node()
-      node.id = name
+      node.id = InputText(name)
       return node
     }
     return report
@@ -88,7 +88,7 @@ struct DiffTests {
       finding("f-3", .notice, healed: nil, rule: "stale-read"),
     ]
     let answer = try diff(report(old), report(new), ["--format", "json"])
-    let document = try JsonValue(reading: answer.out)
+    let document = try JSONValue(reading: answer.out)
     let changes = document["changes"]?.elements.map {
       "\($0["change"]?.string ?? "") \($0["was"]?.string ?? "-") \($0["id"]?.string ?? "")"
     }

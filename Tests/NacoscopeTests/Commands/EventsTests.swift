@@ -7,13 +7,13 @@ import Testing
 struct EventsTests {
   static let fixture = Fixture("offline-one-node-behind").directory.path
 
-  private func rows(_ words: [String]) throws -> [JsonValue] {
+  private func rows(_ words: [String]) throws -> [JSONValue] {
     let answer = try ToolRunner.run(["events", "-q"] + words + [Self.fixture])
     #expect(answer.status == 0, "\(answer.err)")
-    return try answer.out.split(separator: "\n").map { try JsonValue(reading: String($0)) }
+    return try answer.out.split(separator: "\n").map { try JSONValue(reading: String($0)) }
   }
 
-  private func text(_ row: JsonValue, _ key: String) -> String { row[key]?.string ?? "" }
+  private func text(_ row: JSONValue, _ key: String) -> String { row[key]?.string ?? "" }
 
   @Test("JSON lines validate against the schema, in the order of corrected time")
   func lines() throws {

@@ -85,7 +85,7 @@ struct FleetTests {
     let answer = try fleet(reports, ["--format", "json"])
     try JSONLinesValidator.validate(
       try JSONLine.one(answer.out), "nacoscope.fleet-1.schema.json", lines: 1)
-    let document = try JsonValue(reading: answer.out)
+    let document = try JSONValue(reading: answer.out)
     let events = document["events"]?.elements ?? []
     #expect(events.count == 1)
     #expect(events.first?["kinds"]?[0]?["kind"]?.string == "link")
@@ -163,7 +163,7 @@ struct FleetTests {
       let answer = try ToolRunner.run(
         "/bin/sh", ["-c", "exec \"$0\" fleet --format json - < \"$1\"", ToolRunner.path, file.path])
       #expect(answer.status == 2)
-      let document = try JsonValue(reading: answer.out)
+      let document = try JSONValue(reading: answer.out)
       let names = document["clusters"]?.elements.compactMap { $0["name"]?.string }
       #expect(names == ["stdin:1", "stdin:4", "stdin:3"], "\(answer)")
       #expect(document["unread"]?[0]?["source"]?.string == "stdin:2")

@@ -26,7 +26,7 @@ struct VerifyTests {
   /// Runs `verify` and returns its output and the number of cited lines in each state.
   private func states(_ words: [String]) throws -> (ToolRunner.ProcessResult, [String: Int]) {
     let answer = try ToolRunner.run(["verify", "--format", "json"] + words)
-    let document = try JsonValue(reading: answer.out)
+    let document = try JSONValue(reading: answer.out)
     let counts = document["counts"]?.members.map { ($0.key, Int($0.value.integer ?? -1)) } ?? []
     let line = try JSONLine.one(answer.out)
     try JSONLinesValidator.validate(line, "nacoscope.verify-1.schema.json", lines: 1)

@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 import Foundation
 import Input
 import Pipeline
@@ -84,15 +85,19 @@ struct LiveEqualsBatchTests {
 
   private func essence(_ report: Report) -> [String] {
     report.findings.map { finding in
-      let measured = finding.measured.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
+      let measured = finding.measured.sorted { $0.key.rawValue < $1.key.rawValue }.map {
+        "\($0.key)=\($0.value)"
+      }
       let nodes = [
         finding.nodes.operated, finding.nodes.executed, finding.nodes.owner, finding.nodes.from,
         finding.nodes.to,
       ].map { $0 ?? "-" }
       return [
         finding.id, finding.rule, finding.severity.rawValue, finding.verdict.rawValue,
-        finding.subject.ip ?? "-", "\(finding.subject.port ?? 0)", finding.subject.service ?? "-",
-        nodes.joined(separator: "/"), finding.nodes.affected.joined(separator: ","),
+        finding.subject.ip?.unredacted ?? "-", "\(finding.subject.port ?? 0)",
+        finding.subject.service?.unredacted ?? "-",
+        nodes.joined(separator: "/").unredacted,
+        finding.nodes.affected.joined(separator: ",").unredacted,
         "\(finding.interval.from ?? 0)…\(finding.interval.to ?? 0)", "\(finding.healed as Any)",
         measured.joined(separator: ","),
       ].joined(separator: " ")

@@ -1,4 +1,4 @@
-import Reports
+import Reports; import Primitives
 import Testing
 
 /// Checks for plausible conclusions that a fixture's ground truth contradicts.

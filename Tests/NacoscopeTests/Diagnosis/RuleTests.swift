@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Detectors
 import Foundation
 import Reports
@@ -121,13 +122,14 @@ struct RuleTests {
   func fires(_ row: ExpectedFinding) {
     let found = Fixture(row.fixture).findings(row.rule)
     let fitting = found.filter {
-      $0.severity == row.severity && $0.nodes.affected.contains(row.node)
+      $0.severity == row.severity && $0.nodes.affected.contains(InputText(row.node))
         && (row.instance.isEmpty || Self.instance($0) == row.instance)
         && $0.verdict >= row.minVerdict
     }
     #expect(
       !fitting.isEmpty,
-      "\(found.map { "\($0.severity) \($0.verdict) \(Self.instance($0)) \($0.nodes.affected)" })")
+      "\(found.map { "\($0.severity) \($0.verdict) \(Self.instance($0)) \($0.nodes.affected.map(\.unredacted))" })"
+    )
     #expect(fitting.allSatisfy { !$0.evidence.isEmpty || Self.withoutLine.contains(row.rule) })
   }
 

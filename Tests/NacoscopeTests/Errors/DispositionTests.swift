@@ -1,4 +1,4 @@
-import Detectors
+import Detectors; import Primitives
 import Foundation
 import Reports
 import Testing

@@ -1,4 +1,4 @@
-import Foundation
+import Foundation; import Detectors; import Primitives
 import Reports
 import Sweeps
 import Testing
@@ -185,7 +185,7 @@ struct LoggedErrorTests {
     let found = Self.errors(try Self.report(["nacos-persistence.log": log]))
     #expect(found.count == 1)
     let error = try #require(found.first)
-    #expect(error.severity == .warning && error.measured["count"] == 21)
+    #expect(error.severity == .warning && error.measured[.count] == 21)
     #expect((error.interval.to ?? 0) - (error.interval.from ?? 0) == 200_000)
     #expect(error.title.en.contains("10.0.0.5") && error.title.en.contains("node1"))
     #expect(!error.text.zh.isEmpty && !error.advice.isEmpty && error.evidence.count == 2)
@@ -224,7 +224,7 @@ struct LoggedErrorTests {
         })
     }
     #expect(Self.errors(report).count == count)
-    #expect(Self.errors(report).allSatisfy { $0.measured["count"] == 1 })
+    #expect(Self.errors(report).allSatisfy { $0.measured[.count] == 1 })
     #expect(Self.errors(report).allSatisfy { $0.severity == (count > 1 ? .warning : .notice) })
   }
 
@@ -416,7 +416,7 @@ struct LoggedErrorTests {
         + "a.b.OuterException: x\n\tat a.b.C.d(C.java:1)\nCaused by: a.b.InnerException: why\n"
     }.joined()
     let found = Self.errors(try Self.report(["naming-server.log": log]))
-    #expect(found.count == 1 && found.first?.measured["count"] == 3)
+    #expect(found.count == 1 && found.first?.measured[.count] == 3)
     let title = found.first?.title.en ?? ""
     #expect(title.hasSuffix("No such thing as this, take 1: InnerException: why"))
   }

@@ -40,7 +40,7 @@ struct AlertTests {
   /// Starts the mock receiver and passes `body` its port, a closed port and a reader of the requests received.
   private func withReceiver(
     _ body: (
-      _ folder: URL, _ ports: (open: Int, closed: Int), _ sent: () throws -> [JsonValue]
+      _ folder: URL, _ ports: (open: Int, closed: Int), _ sent: () throws -> [JSONValue]
     ) throws -> Void
   ) throws {
     try ScratchDirectory.with { folder in
@@ -62,7 +62,7 @@ struct AlertTests {
       try #require(ports.count == 2)
       try body(folder, (ports[0], ports[1])) {
         try String(contentsOf: log, encoding: .utf8).split(separator: "\n").map {
-          try JsonValue(reading: String($0))
+          try JSONValue(reading: String($0))
         }
       }
     }
@@ -122,11 +122,11 @@ struct AlertTests {
       #expect(lines.type.hasPrefix("application/x-ndjson"))
       let count = lines.body.split(separator: "\n").count
       try JSONLinesValidator.validate(lines.body, "nacoscope.change-1.schema.json", lines: count)
-      let ding = try JsonValue(reading: try #require(bodies["errcode"]).body)
+      let ding = try JSONValue(reading: try #require(bodies["errcode"]).body)
       #expect(ding["markdown"]?["text"]?.string?.contains("严重") == true)
       // In the time of the nodes, which is +08:00.
       #expect(ding["markdown"]?["text"]?.string?.contains(/\s0[67]:\d\d:\d\d[^Z]/) == true)
-      let alerts = try JsonValue(reading: try #require(bodies["api"]).body).elements
+      let alerts = try JSONValue(reading: try #require(bodies["api"]).body).elements
       #expect(alerts.count == count && alerts.allSatisfy { $0["labels"]?["alertname"] != nil })
     }
   }
@@ -143,7 +143,7 @@ struct AlertTests {
       ])
       #expect(answer.status == 0 && answer.err.isEmpty, "\(answer.err)")
       let body = try #require(try sent().first?[2]?.string)
-      let alerts = try JsonValue(reading: body).elements
+      let alerts = try JSONValue(reading: body).elements
       #expect(!alerts.isEmpty)
       #expect(alerts.allSatisfy { $0["labels"]?["cluster"]?.string == "pay-eu" })
     }

@@ -15,7 +15,7 @@ struct FollowJSONLinesTests {
         Self.fixture,
       ])
       #expect(answer.status == 0 && answer.err.isEmpty, "\(answer.err)")
-      let lines = try answer.out.split(separator: "\n").map { try JsonValue(reading: String($0)) }
+      let lines = try answer.out.split(separator: "\n").map { try JSONValue(reading: String($0)) }
       #expect(!lines.isEmpty && lines.allSatisfy { $0["change"]?.string == "new" })
       try JSONLinesValidator.validate(
         answer.out, "nacoscope.change-1.schema.json", lines: lines.count)

@@ -42,8 +42,10 @@ struct FollowedStreamTests {
       for pipe in pipes { pipe.end() }
       let report = run.finish(now: now)
       #expect(report.inputProblems.isEmpty && run.lateCount == 0, "\(report.inputProblems)")
-      return report.nodes.flatMap { node in node.logs.map { "\(node.id) \($0.log) \($0.matched)" } }
-        .sorted()
+      return report.nodes.flatMap { node in
+        node.logs.map { "\(node.id.unredacted) \($0.log) \($0.matched)" }
+      }
+      .sorted()
     }
   }
 

@@ -45,7 +45,7 @@ struct KnownIssuesOptionTests {
             + "ticket 4711"))
       #expect(!answer.out[..<apart.lowerBound].contains("was cut off"))
 
-      let json = try JsonValue(
+      let json = try JSONValue(
         reading: ToolRunner.run([Self.fixture, "--known", file, "--format", "json"]).out)
       let entries = json["known"]?.elements ?? []
       #expect(entries.map { $0["over"]?.bool } == [false, false, true])

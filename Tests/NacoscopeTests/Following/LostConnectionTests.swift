@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Foundation
 import Input
@@ -83,12 +84,15 @@ struct LostConnectionTests {
     for report in replay.duringGap + [replay.last] {
       // A replay creates a log with its first line, so a connected node may lack it for a while.
       let findings = report.findings.filter {
-        $0.rule != "log-missing" || $0.nodes.affected == [node]
+        $0.rule != "log-missing" || $0.nodes.affected == [InputText(node)]
       }
       #expect(Set(findings.map(\.rule)).subtracting(expected) == [])
       #expect(report.nodeProblems.map(\.kind) == [])
     }
-    #expect(Set(replay.last.status?.instances.map { $0.nodes[node]?.state } ?? []) == [.unknown])
+    #expect(
+      Set(replay.last.status?.instances.map { $0.nodes[InputText(node)]?.state } ?? []) == [
+        .unknown
+      ])
   }
 
   @Test("the other nodes are still judged")
@@ -103,7 +107,9 @@ struct LostConnectionTests {
     let replay = try InterruptedReplay(
       "offline-one-node-behind", losing: "node3", during: 20_000..<Int64.max)
     #expect(
-      replay.last.nodeProblems.map { [$0.kind?.rawValue] + $0.nodes } == [["cut-off", "node3"]])
+      replay.last.nodeProblems.map { [$0.kind?.rawValue] + $0.nodes.map(\.unredacted) } == [
+        ["cut-off", "node3"]
+      ])
   }
 
   @Test("a problem does not heal because its node's lines stop")

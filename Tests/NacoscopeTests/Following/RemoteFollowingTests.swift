@@ -54,7 +54,7 @@ struct RemoteFollowingTests {
   private static let check = ["status", pods, "10.77.0.112", "--expect", "offline", "--timeout"]
 
   private func values(_ key: String, in list: String, of report: String) throws -> [String] {
-    try (JsonValue(reading: report)[list]?.elements ?? []).compactMap { $0[key]?.string }
+    try (JSONValue(reading: report)[list]?.elements ?? []).compactMap { $0[key]?.string }
   }
 
   @Test("remote and local sources give the findings and file names of analyze")
@@ -90,8 +90,8 @@ struct RemoteFollowingTests {
       let file = containers.path("report.json")
       let sources = ["a=docker://node1", "a=docker://node1/home/nacos/\(directory)"]
       let result = try containers.run(["follow", "--until-idle", "1", "-o", file] + sources)
-      func counts(_ report: String) throws -> [JsonValue?] {
-        try (JsonValue(reading: report)["nodes"]?.elements ?? [])
+      func counts(_ report: String) throws -> [JSONValue?] {
+        try (JSONValue(reading: report)["nodes"]?.elements ?? [])
           .flatMap { $0["logs"]?.elements ?? [] }.map { $0["records"] }
       }
       let expected = try counts(containers.run([sources[0], "--format", "json"]).out)

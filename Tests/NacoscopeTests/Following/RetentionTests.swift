@@ -1,3 +1,4 @@
+import Primitives
 import Foundation
 import Input
 import Pipeline
@@ -67,7 +68,9 @@ struct RetentionTests {
   }
 
   private func tasks(of report: Report) -> [String] {
-    report.tasks.map { "\($0.isCertain) \($0.asFinding(of: report).id) \($0.command ?? "")" }
+    report.tasks.map {
+      "\($0.isCertain) \($0.asFinding(of: report).id) \($0.command?.unredacted ?? "")"
+    }
   }
 
   @Test(
@@ -115,8 +118,8 @@ struct RetentionTests {
     #expect(issue.since ?? .max < report.span.from ?? .min)
     #expect(report.operations.contains { $0.id == issue.operation })
     let ip = try #require(issue.subject.ip)
-    #expect(report.evidence.read(issue.evidence).contains { $0.text.contains(ip) })
-    let scope = ReportSections(Redacted(report, RenderOptions())).scope().map(\.plainText)
+    #expect(report.evidence.read(issue.evidence).contains { $0.text.contains(ip.unredacted) })
+    let scope = ReportSections(report, RenderOptions()).scope().map(\.plainText)
     #expect(scope.contains { $0.hasPrefix("This report covers the time since ") })
   }
 }

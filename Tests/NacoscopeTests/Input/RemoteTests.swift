@@ -70,13 +70,13 @@ private struct FakeHosts {
       "/usr/bin/env", ["-C", folder.path] + settings + [ToolRunner.path] + words)
   }
 
-  func report(_ words: [String]) throws -> (json: JsonValue, status: Int32) {
+  func report(_ words: [String]) throws -> (json: JSONValue, status: Int32) {
     let answer = try run(words + ["--format", "json"])
-    return (try JsonValue(reading: answer.out), answer.status)
+    return (try JSONValue(reading: answer.out), answer.status)
   }
 }
 
-extension JsonValue {
+extension JSONValue {
   fileprivate func all(_ list: String, _ key: String) -> [String] {
     (self[list]?.elements ?? []).compactMap { $0[key]?.string ?? $0[key]?["en"]?.string }
   }
@@ -173,7 +173,7 @@ struct RemoteTests {
       try hosts.shell("mkdir out; tar xzf all.tar.gz -C out; gunzip node1/logs/*.gz")
       try hosts.shell("diff -r -x conf node1/logs out/node1/logs")
       let path = hosts.folder.appendingPathComponent("out/manifest.json")
-      let manifest = try JsonValue(reading: Array(Data(contentsOf: path)))
+      let manifest = try JSONValue(reading: Array(Data(contentsOf: path)))
       let sums = zip(manifest.all("files", "sha256"), manifest.all("files", "name")).map {
         "\($0)  \($1)"
       }
@@ -251,7 +251,7 @@ struct RemoteTests {
         #expect(
           try hosts.shell("tar xzOf x.tgz | grep -e confidential -e 'a thread dump'")
             == "a thread dump\n")
-        let manifest = try JsonValue(reading: hosts.shell("tar xzOf x.tgz manifest.json"))
+        let manifest = try JSONValue(reading: hosts.shell("tar xzOf x.tgz manifest.json"))
         let names = manifest["leftOut"]?.elements.compactMap {
           $0.string?.split(separator: "/").last
         }

@@ -12,13 +12,13 @@ struct AnswerSummaryTests {
   private func summary(of report: Report, _ options: RenderOptions = .init()) throws
     -> IncidentSummary
   {
-    let sections = ReportSections(Redacted(report, options))
+    let sections = ReportSections(report, options)
     return IncidentSummary(try #require(sections.incidents.first), sections)
   }
 
   /// The answer without its chart.
   private func answer(_ report: Report, _ options: RenderOptions = .init()) -> String {
-    ShortAnswerText.text(ReportSections(Redacted(report, options)), options)
+    ShortAnswerText.text(ReportSections(report, options), options)
   }
 
   private func count(_ part: String, in text: String) -> Int {
@@ -32,7 +32,7 @@ struct AnswerSummaryTests {
     (options.language, options.mask) = (language, AddressMask())
     let report = Self.cut.report
     let summary = try summary(of: report, options)
-    let json = try JsonValue(reading: AnswerJSON.bytes(report, options))
+    let json = try JSONValue(reading: AnswerJSON.bytes(report, options))
     #expect(json["title"]?.string == summary.title.plainText)
     #expect(json["summary"]?.string == summary.text.plainText)
     let alert = try #require(
@@ -46,7 +46,7 @@ struct AnswerSummaryTests {
     let output = try ToolRunner.run([
       "follow", Self.cut.directory.path, "--until-idle", "0", "--format", "jsonl",
     ])
-    let changes = try output.out.split(separator: "\n").map { try JsonValue(reading: String($0)) }
+    let changes = try output.out.split(separator: "\n").map { try JSONValue(reading: String($0)) }
     let change = try #require(changes.last { $0["rule"]?.string == "cut-off" }, "\(output.err)")
     #expect(change["summary"]?["en"]?.string?.contains("because node3 was cut off") == true)
   }
@@ -85,13 +85,13 @@ struct AnswerSummaryTests {
   func standingRisk() throws {
     let healthy = Fixture("healthy-3.1.0").report
     #expect(answer(healthy).contains("LEFT TO DO"))
-    #expect(try JsonValue(reading: AnswerJSON.bytes(healthy, .init()))["summary"]?.string == nil)
+    #expect(try JSONValue(reading: AnswerJSON.bytes(healthy, .init()))["summary"]?.string == nil)
     var report = Self.cut.report
     report.findings += healthy.findings.filter(\.isStandingRisk)
     let text = answer(report)
     #expect(text.hasPrefix("● 1 thing left to do, 1 to check.") && text.contains("LEFT TO DO"))
     #expect(text.contains("  Standing risk: "), "\(text)")
-    #expect(try JsonValue(reading: AnswerJSON.bytes(report, .init()))["tasks"]?.elements.count == 2)
+    #expect(try JSONValue(reading: AnswerJSON.bytes(report, .init()))["tasks"]?.elements.count == 2)
   }
 
   @Test(
@@ -103,7 +103,7 @@ struct AnswerSummaryTests {
       Report.Finding(
         id: "f-side", rule: rule.rawValue, reason: "known", disposition: .harmless,
         severity: .notice, healed: false,
-        title: Report.Text("A side issue")))
+        title: Message("A side issue")))
     #expect(answer(report) == answer(Self.cut.report))
   }
 
@@ -116,7 +116,7 @@ struct AnswerSummaryTests {
     report.findings.append(
       Report.Finding(
         id: "f-minor", rule: Rule.loggedError.rawValue, disposition: .harmless, severity: .notice,
-        nodes: Report.NodeRoles(affected: [writer])))
+        nodes: Report.NodeRoles(affected: [InputText(writer)])))
     #expect(
       answer(report).contains("All nodes were healthy.") == (writer == "shop" && !hasIncident))
   }

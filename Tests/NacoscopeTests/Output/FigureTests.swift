@@ -11,7 +11,7 @@ struct FigureTests {
   private func sections(_ report: Report, _ language: Language = .en) -> ReportSections {
     var options = RenderOptions()
     options.language = language
-    return ReportSections(Redacted(report, options))
+    return ReportSections(report, options)
   }
 
   @Test("what is said about an operation is what its chart shows", arguments: Fixture.all)
@@ -24,13 +24,16 @@ struct FigureTests {
         let text = sections.sentence(operation)?.plainText
       else { continue }
       for effect in operation.effects {
-        let bars = try #require(row.strips.first { $0.name.plainText == effect.node }).bars
+        let bars = try #require(row.strips.first { $0.name.plainText == effect.node.unredacted })
+          .bars
         func style(at time: Int64) -> TimelineChart.BarStyle? {
           bars.last { $0.from <= time }?.shade
         }
         if effect.lag?.isCertain == true {
           let drawn = bars.filter { $0.shade == .wrong }.reduce(0) { $0 + $1.to - $1.from }
-          let expected = drawn > 0 ? " " + Wording.roundedDuration(drawn) : " late, because"
+          let expected =
+            drawn > 0
+            ? " " + RoundedDuration(drawn, wholeSeconds: true).text(in: .en) : " late, because"
           #expect(text.contains(expected), "\(drawn) ms: \(text)")
         } else if text.contains("logs of \(effect.node) do not show") {
           // A deregistration may end the doubt a few seconds later.
@@ -113,6 +116,6 @@ struct FigureTests {
     let report = Fixture("offline-inherited").report
     let command = try #require(report.tasks.compactMap(\.command).first)
     #expect(command.contains("ip=10.0.1.21&port=8080&enabled=true"))
-    #expect(HTMLReport.render(report).contains(Escaping.html(command)))
+    #expect(HTMLReport.render(report).contains(Escaping.html(command.unredacted)))
   }
 }

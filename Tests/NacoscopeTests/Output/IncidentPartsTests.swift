@@ -1,4 +1,4 @@
-import Analysis
+import Analysis; import Primitives
 import Detectors
 import Foundation
 import Sweeps
@@ -9,7 +9,7 @@ import Testing
 @Suite("The impact, cause, timeline and actions of real incidents", .notRepeated)
 struct IncidentPartsTests {
   private func parts(of report: Report) throws -> String {
-    let sections = ReportSections(Redacted(report, RenderOptions()))
+    let sections = ReportSections(report, RenderOptions())
     let incident = try #require(sections.incidents.first)
     let statements = sections.statements(of: incident)
     let blocks = [
@@ -23,7 +23,7 @@ struct IncidentPartsTests {
     "The timeline has the start of the cause, the operation, its effect and the recovery",
     arguments: Fixture.all)
   func timeline(_ fixture: Fixture) {
-    let sections = ReportSections(Redacted(fixture.report, RenderOptions()))
+    let sections = ReportSections(fixture.report, RenderOptions())
     for incident in sections.incidents.prefix(PostMortem.maxParts) {
       guard case .table(let table)? = IncidentTimeline(incident, sections).blocks.first else {
         Issue.record("no timeline")
@@ -109,7 +109,7 @@ struct IncidentPartsTests {
     }
     let command = try #require(report.unresolvedIssues.first?.command)
     #expect(command.contains("ip=10.9.0.5&port=81&enabled=true"))
-    #expect(HTMLReport.render(report).contains(Escaping.html(command)))
+    #expect(HTMLReport.render(report).contains(Escaping.html(command.unredacted)))
     let text = try parts(of: report)
     for fact in [
       "No instance of pay has been online", "pay has no instance online any more",

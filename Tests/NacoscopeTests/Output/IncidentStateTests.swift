@@ -1,4 +1,4 @@
-import Foundation
+import Foundation; import Primitives
 import Testing
 
 @testable import Reports
@@ -22,7 +22,7 @@ struct IncidentStateTests {
 
   @Test("several pauses are not presented as one outage")
   func repeatedPauses() throws {
-    let sections = ReportSections(Redacted(Fixture("stalled-node").report, RenderOptions()))
+    let sections = ReportSections(Fixture("stalled-node").report, RenderOptions())
     let impact = IncidentImpact(try #require(sections.incidents.first), sections).statements
     #expect(
       sections.paragraph(impact).plainText.contains("node3 stopped serving clients several times"))
@@ -31,14 +31,14 @@ struct IncidentStateTests {
   @Test("the summary of a crash names the instance that lost its offline state")
   func lostOfflineState() throws {
     let report = Fixture("offline-record-expired").report
-    let sections = ReportSections(Redacted(report, RenderOptions()))
+    let sections = ReportSections(report, RenderOptions())
     let summary = IncidentSummary(try #require(sections.incidents.first), sections)
     #expect(summary.text.plainText.contains("The offline state of 10.77.0.102:9090"))
   }
 
   @Test("a removal in the last lines ends the wrong listing, and with it the incident")
   func lastLines() throws {
-    let sections = ReportSections(Redacted(Fixture("delete-had-no-effect").report, RenderOptions()))
+    let sections = ReportSections(Fixture("delete-had-no-effect").report, RenderOptions())
     let incident = try #require(sections.incidents.first)
     let listings = sections.wrongListings(after: try #require(incident.operations.first))
     #expect(listings.map(\.isOver) == [true, true, true] && incident.isOver)
@@ -60,7 +60,7 @@ struct IncidentStateTests {
       }
     }
     report.match([.init(rule: "cut-off", because: "maintenance")])
-    let sections = ReportSections(Redacted(report, RenderOptions()))
+    let sections = ReportSections(report, RenderOptions())
     let summaries = sections.incidents.filter { $0.operations.contains(where: \.hasLag) }
       .map { IncidentSummary($0, sections).text.plainText }
     #expect(summaries.isEmpty == isOver)

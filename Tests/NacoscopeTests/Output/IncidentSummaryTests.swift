@@ -10,9 +10,12 @@ struct IncidentSummaryTests {
     for language in [Language.en, .zh] {
       var options = RenderOptions()
       options.language = language
-      let sections = ReportSections(Redacted(fixture.report, options))
+      let sections = ReportSections(fixture.report, options)
       let grouped = sections.incidents.flatMap(\.tasks) + sections.standingRisks.tasks
-      #expect(grouped.map(\.group).sorted() == sections.tasks.map(\.group).sorted())
+      let counts = [grouped, sections.tasks].map {
+        Dictionary(grouping: $0, by: \.group).mapValues(\.count)
+      }
+      #expect(counts[0] == counts[1])
       for incident in sections.incidents {
         let summary = IncidentSummary(incident, sections)
         #expect(!summary.title.isEmpty && summary.account.isSentence)
@@ -24,7 +27,7 @@ struct IncidentSummaryTests {
 
   @Test("the first line does not contradict what follows it", arguments: Fixture.all)
   func firstLine(fixture: Fixture) throws {
-    let sections = ReportSections(Redacted(fixture.report, RenderOptions()))
+    let sections = ReportSections(fixture.report, RenderOptions())
     var options = RenderOptions()
     options.width = 10_000
     let lines = ShortAnswerText.text(sections, options).split(separator: "\n")
@@ -33,7 +36,7 @@ struct IncidentSummaryTests {
     #expect(first.contains("to check") == (rest.contains("TO CHECK") || rest.contains("to check,")))
     if first.hasPrefix("✓") { #expect(sections.incidents.isEmpty && sections.tasks.isEmpty) }
     if first.contains("Nothing to do") { #expect(!rest.contains("Next step")) }
-    guard !sections.report.isExcerpt else { return }
+    guard sections.report.input.isHistory else { return }
     #expect(first.contains(/\d incident/) == !sections.incidents.isEmpty)
     let isOver = first.contains(/\d incidents?, over/)
     #expect(isOver == (!sections.incidents.isEmpty && sections.incidents.allSatisfy(\.isOver)))
@@ -73,7 +76,7 @@ struct IncidentSummaryTests {
       ),
     ])
   func mainSummary(name: String, phrases: [String]) throws {
-    let sections = ReportSections(Redacted(Fixture(name).report, RenderOptions()))
+    let sections = ReportSections(Fixture(name).report, RenderOptions())
     let text = IncidentSummary(try #require(sections.incidents.first), sections).text.plainText
     for phrase in phrases { #expect(text.contains(phrase)) }
   }

@@ -40,7 +40,7 @@ struct ReportReadabilityTests {
     #expect(Rule.allCases.map(\.rawValue).filter { text.contains($0) } == [])
     #expect(!text.contains(/:\d\d[.,]\d{3}\b/), "milliseconds")
     let rawEnds = fixture.report.evidence.all.map {
-      String($0.text.prefix { !$0.isNewline }.suffix(60))
+      String($0.text.unredacted.prefix { !$0.isNewline }.suffix(60))
     }
     #expect(rawEnds.filter { $0.count == 60 && text.range(of: $0, options: .literal) != nil } == [])
     #expect(repeats(in: text) == [])

@@ -84,7 +84,7 @@ extension Report.ByteTotals {
   var isBalanced: Bool { bytes == parsed + unparsed + separators + cut + skipped + unreadable }
 }
 
-extension JsonValue {
+extension JSONValue {
   /// The element at `index`; nil if this is not an array or the index is out of range.
-  subscript(index: Int) -> JsonValue? { elements.indices.contains(index) ? elements[index] : nil }
+  subscript(index: Int) -> JSONValue? { elements.indices.contains(index) ? elements[index] : nil }
 }

@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Detectors
 import Reports
@@ -16,10 +17,11 @@ extension TruthComparison {
 
   /// Whether the subject is the change's instance, as far as it is named.
   private func fits(_ subject: Report.Subject, _ change: Truth.Change) -> Bool {
-    if let service = subject.service, service != change.service { return false }
+    if let service = subject.service, service.unredacted != change.service { return false }
     guard let ip = subject.ip else { return true }
     return subject.port == nil
-      ? change.instance.hasPrefix(ip + ":") : subject.address == change.instance
+      ? change.instance.hasPrefix(ip.unredacted + ":")
+      : subject.address?.unredacted == change.instance
   }
 
   private func fits(_ operation: Report.Operation, _ change: Truth.Change) -> Bool {
@@ -39,9 +41,9 @@ extension TruthComparison {
 
   private func operation(for change: Truth.Change) -> Report.Operation? {
     let near = report.operations.filter {
-      fits($0, change) && ($0.requestedAt ?? $0.executedAt)?.node == change.http?.node
+      fits($0, change) && ($0.requestedAt ?? $0.executedAt)?.node.unredacted == change.http?.node
     }
-    return near.first { $0.subject.address == change.instance } ?? near.first
+    return near.first { $0.subject.address?.unredacted == change.instance } ?? near.first
   }
 
   /// The findings of these rules that name the change's service or instance, and last into its time.
@@ -66,7 +68,9 @@ extension TruthComparison {
         continue
       }
       let subject = operation.candidates.first?.subject ?? operation.subject
-      let isNamed = [operation.subject, subject].contains { $0.address == change.instance }
+      let isNamed = [operation.subject, subject].contains {
+        $0.address?.unredacted == change.instance
+      }
       judge(isNamed, "\(change) is listed without its instance")
     }
   }
@@ -85,7 +89,7 @@ extension TruthComparison {
     for change in requests where change.succeeded {
       for stated in operation(for: change)?.effects ?? [] where stated.state != .notEvaluable {
         let mismatch = "\(change) is said to be \(stated.state.rawValue) on \(stated.node)"
-        switch truth.effect(of: change, on: stated.node) {
+        switch truth.effect(of: change, on: stated.node.unredacted) {
         case .applied(let from, let to, mayHaveExpired: false):
           let isOnTime = overlaps(stated.interval, from, to, slackMs: Self.effectSlackMs)
           judge(stated.state == .applied && isOnTime, "\(mismatch), but was in \(from)...\(to)")
@@ -103,8 +107,8 @@ extension TruthComparison {
       // No node lags if the request had no effect anywhere.
       guard late != truth.nodes else { continue }
       for stated in operation(for: change)?.effects ?? []
-      where truth.effect(of: change, on: stated.node) != nil {
-        let isLate = late.contains(stated.node)
+      where truth.effect(of: change, on: stated.node.unredacted) != nil {
+        let isLate = late.contains(stated.node.unredacted)
         judge(
           (stated.lag != nil) == isLate,
           "\(change) on \(stated.node): the lag is \(isLate ? "missing" : "invented")")
@@ -121,7 +125,7 @@ extension TruthComparison {
       let found = findings(
         (isInherited ? [.offlineInherited] : rules).map(\.rawValue), about: change)
       for node in late {
-        let isFound = found.contains { isInherited || $0.nodes.affected.contains(node) }
+        let isFound = found.contains { isInherited || $0.nodes.affected.contains(InputText(node)) }
         judge(isFound, "no finding says that \(change) was late on \(node)")
       }
     }
@@ -133,7 +137,7 @@ extension TruthComparison {
     for change in truth.changes where !truth.undoingNodes(of: change).isEmpty {
       let named = Set(findings(rules, about: change).flatMap(\.nodes.affected))
       judge(
-        !named.isDisjoint(with: truth.undoingNodes(of: change)),
+        !named.isDisjoint(with: truth.undoingNodes(of: change).map { InputText($0) }),
         "no finding says that \(change) was undone")
     }
   }
@@ -142,7 +146,9 @@ extension TruthComparison {
     for finding in report.findings where Self.returnRules.contains(finding.rule) {
       let real = truth.changes.filter { fits(finding.subject, $0) }.flatMap(truth.undoingNodes)
       for node in finding.nodes.affected {
-        judge(real.contains(node), "\(finding.rule): \(node) did not list the instance again")
+        judge(
+          real.contains(node.unredacted), "\(finding.rule): \(node) did not list the instance again"
+        )
       }
     }
   }
@@ -167,7 +173,7 @@ extension TruthComparison {
       }
       let removals = truth.changes.filter { $0.hides && fits(issue.subject, $0) }
       let isReal = removals.contains { change in
-        issue.nodes.allSatisfy { truth.isListedAtEnd(change, on: $0) }
+        issue.nodes.allSatisfy { truth.isListedAtEnd(change, on: $0.unredacted) }
       }
       judge(issue.kind == .stillShown && !issue.nodes.isEmpty && isReal, "not so: \(issue.text.en)")
     }

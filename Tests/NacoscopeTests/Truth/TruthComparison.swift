@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Detectors
 import Reports
 
@@ -51,7 +52,8 @@ struct TruthComparison {
   }
 
   private var referenceOffsetMs: Int64 {
-    report.nodes.compactMap(\.clock).first.flatMap { truth.clockOffsets[$0.reference] } ?? 0
+    report.nodes.compactMap(\.clock).first.flatMap { truth.clockOffsets[$0.reference.unredacted] }
+      ?? 0
   }
 
   // MARK: Warnings, faults and clocks
@@ -66,7 +68,8 @@ struct TruthComparison {
   private static let faultSlackMs: Int64 = 15_000
 
   private func describes(_ problem: Report.NodeProblem, _ fault: InjectedFault) -> Bool {
-    fault.kinds.contains { $0 == problem.kind } && Set(problem.nodes) == fault.nodes
+    fault.kinds.contains { $0 == problem.kind }
+      && Set(problem.nodes.map(\.unredacted)) == fault.nodes
       && overlaps(problem.interval, fault.from, fault.to, slackMs: 0)
   }
 
@@ -89,11 +92,13 @@ struct TruthComparison {
   }
 
   private mutating func checkClocks() {
-    for node in report.nodes where truth.nodes.contains(node.id) {
+    for node in report.nodes where truth.nodes.contains(node.id.unredacted) {
       let zone = node.zone.last?.offset ?? "none"
-      judge(zone == truth.zones[node.id] ?? "+08:00", "\(node.id) is not in the zone \(zone)")
+      judge(
+        zone == truth.zones[node.id.unredacted] ?? "+08:00", "\(node.id) is not in the zone \(zone)"
+      )
       guard let clock = node.clock else { continue }
-      let offset = Int((truth.clockOffsets[node.id] ?? 0) - referenceOffsetMs)
+      let offset = Int((truth.clockOffsets[node.id.unredacted] ?? 0) - referenceOffsetMs)
       let bounds = (clock.lowMs - 60)...(clock.highMs + 60)
       judge(bounds.contains(offset), "\(node.id) is \(offset) ms ahead, not \(bounds)")
     }

@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Reports
 import Sweeps

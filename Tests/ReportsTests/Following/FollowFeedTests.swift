@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Detectors
 import Testing
@@ -16,7 +17,7 @@ private struct Scenario {
     report.nodes = ["a", "b", "c"].map { name in
       var (node, log) = (Report.Node(), Report.LogCoverage())
       log.records = 10_000
-      (node.id, node.logs) = (name, [log, log])
+      (node.id, node.logs) = (InputText(name), [log, log])
       return node
     }
     report.span.from = Self.time(0)
@@ -26,17 +27,17 @@ private struct Scenario {
 
   static func finding(
     _ id: String, _ rule: Rule, _ severity: Report.Severity = .warning, at start: Int64,
-    ip: String? = nil, healed: Bool? = false
+    ip: InputText? = nil, healed: Bool? = false
   ) -> Report.Finding {
     Report.Finding(
       id: id, rule: rule.rawValue, severity: severity, verdict: .proved,
       subject: Report.Subject(service: ip == nil ? nil : "pay", ip: ip),
       nodes: Report.NodeRoles(affected: ["b"]),
       interval: Report.Interval(from: time(start), to: time(start + 2)), healed: healed,
-      title: Report.Text("title of \(id)"), advice: [Report.Text("Advice of \(id).")])
+      title: Message("title of \(id)"), advice: [Message("Advice of \(id).")])
   }
 
-  static func raftError(_ id: String, on node: String, at start: Int64) -> Report.Finding {
+  static func raftError(_ id: String, on node: InputText, at start: Int64) -> Report.Finding {
     var error = finding(id, .loggedError, .notice, at: start)
     (error.variant, error.disposition) = ("alipay-jraft.no-peer", .toCheck)
     error.nodes.affected = [node]
@@ -63,7 +64,7 @@ private struct Scenario {
       Report.NodeProblem(
         id: id, kind: .cutOff, nodes: ["b"],
         interval: Report.Interval(from: Self.time(start), to: Self.time(start + 20)),
-        verdict: .proved, title: Report.Text("b cut off"),
+        verdict: .proved, title: Message("b cut off"),
         findings: report.findings.filter { $0.healed == false }.map(\.id)))
   }
 
@@ -76,7 +77,7 @@ private struct Scenario {
   }
 
   /// The first line of each message that is due, with single spaces and without the rule.
-  mutating func step(_ now: Int64, disconnected: [String] = [], limit: Int = .max) -> [String] {
+  mutating func step(_ now: Int64, disconnected: [InputText] = [], limit: Int = .max) -> [String] {
     report.span.to = Self.time(silentSince ?? now)
     var messages: [FollowMessage] = []
     _ = feed.update(
@@ -169,7 +170,7 @@ struct FollowFeedTests {
   func laterOutage() {
     var run = Scenario()
     var empty = Scenario.finding("empty", .serviceEmpty, .notice, at: 10, healed: true)
-    (empty.subject.service, empty.measured["count"]) = ("pay", 9)
+    (empty.subject.service, empty.measured[.count]) = ("pay", 9)
     run.report.findings = [empty]
     _ = run.step(40)
     for start: Int64 in [1_000, 8_000] {
@@ -345,7 +346,7 @@ struct FollowFeedTests {
     run.report.unresolvedIssues = [
       Report.UnresolvedIssue(
         kind: .stillShown, isCertain: true, since: Scenario.time(20), cause: "d-1",
-        text: Report.Text("pay is still online"))
+        text: Message("pay is still online"))
     ]
     #expect(run.step(40).count == 1)
     run.heal(at: 50)

@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Testing
 
@@ -15,7 +16,9 @@ struct MetricsReportTests {
 
   private func service(_ name: String, listed: Int = 1, disputed: Int = 0) -> InstanceCounts.Service
   {
-    .init(subject: Report.Subject(service: name), listed: [("n1", listed)], disputed: disputed)
+    .init(
+      subject: Report.Subject(service: InputText(name)), listed: [(InputText("n1"), listed)],
+      disputed: disputed)
   }
 
   @Test("a node problem that goes on is a task, and every severity has a series") func tasks() {

@@ -7,15 +7,16 @@ import Testing
 struct TerminalTests {
   private func rows() -> [Report.TraceRow] {
     func row(
-      _ after: Int64?, _ written: String, _ node: String, _ log: String, _ en: String, _ zh: String,
-      _ evidence: String?, _ mark: Report.TraceRow.RowMarker
+      _ after: Int64?, _ written: InputText, _ node: InputText, _ log: InputText, _ en: String,
+      _ zh: String,
+      _ evidence: InputText?, _ mark: Report.TraceRow.RowMarker
     ) -> Report.TraceRow {
       var row = Report.TraceRow()
       row.at = after.map { SampleReports.start + $0 }
       row.written = written
       row.node = node
       row.log = log
-      row.says = Report.Text(en: en, zh: zh)
+      row.says = Bilingual(en: en, zh: zh).message
       row.evidence = evidence
       row.mark = mark
       return row
@@ -56,7 +57,7 @@ struct TerminalTests {
     var options = RenderOptions()
     (options.wraps, options.width) = (true, width)
     var row = rows()[0]
-    row.says.en = "a few words " + String(repeating: "DistroKey{a='b'}", count: 30)
+    row.says = Message("a few words " + String(repeating: "DistroKey{a='b'}", count: 30))
     #expect(TraceReport.render([row], what: "x").contains(row.says.en))
     let lines = TraceReport.render([row], what: "x", options).split(separator: "\n")
     #expect(lines.allSatisfy { TextColumns.width(String($0)) <= width })

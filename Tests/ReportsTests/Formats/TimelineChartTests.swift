@@ -12,7 +12,7 @@ struct TimelineChartTests {
 
   /// A timeline of an instance listed from second 10 until each node's second in `gone` (nil for never).
   private static func timeline(
-    _ ip: String, _ service: String, gone: [Int64?], away: Int64? = nil
+    _ ip: InputText, _ service: InputText, gone: [Int64?], away: Int64? = nil
   ) -> Report.Timeline {
     var timeline = Report.Timeline()
     timeline.subject.ip = ip
@@ -32,7 +32,7 @@ struct TimelineChartTests {
   }
 
   private static func operation(
-    _ kind: Report.Operation.Kind, _ node: String, at: Int64, _ status: Int
+    _ kind: Report.Operation.Kind, _ node: InputText, at: Int64, _ status: Int
   )
     -> Report.Operation
   {
@@ -74,7 +74,7 @@ struct TimelineChartTests {
   private static func lines(_ report: Report, _ language: Language = .en) -> [String] {
     var options = RenderOptions()
     options.language = language
-    let sections = ReportSections(Redacted(report, options))
+    let sections = ReportSections(report, options)
     return sections.chart(of: sections.report.timelines).map {
       TextChartRenderer.lines($0).map(\.plainText)
     } ?? []
@@ -102,7 +102,7 @@ struct TimelineChartTests {
   @Test("no line is wider than 100 columns, even with long names", arguments: Language.allCases)
   func narrow(_ language: Language) {
     var report = Self.report()
-    let long = String(repeating: "实例-orders.", count: 20)
+    let long = InputText(String(repeating: "实例-orders.", count: 20))
     for place in report.timelines.indices {
       report.timelines[place].subject.service = long
       report.timelines[place].nodes[0].node = long
@@ -124,7 +124,7 @@ struct TimelineChartTests {
   func overlappingRemovals() {
     var timeline = Self.timeline("10.0.4.1", "cut-0", gone: [60, 60, 100], away: 60)
     timeline.removalPeriods.append(Report.Interval(from: Self.begin + 80_000))
-    let listings = ReportSections(Redacted(Self.report(), RenderOptions())).wrongListings(
+    let listings = ReportSections(Self.report(), RenderOptions()).wrongListings(
       of: timeline)
     #expect(listings.map(\.node) == ["node3"] && listings.map(\.milliseconds) == [40_000])
   }
@@ -133,7 +133,7 @@ struct TimelineChartTests {
   func usualDelay() {
     var timeline = Self.timeline("10.0.4.1", "cut-0", gone: [65, 65, 70], away: 60)
     for index in 1...2 { timeline.nodes[index].usualDelayMs = SyncDelays.lagLimit(isV1: true) }
-    let sections = ReportSections(Redacted(Self.report(), RenderOptions()))
+    let sections = ReportSections(Self.report(), RenderOptions())
     #expect(sections.wrongListings(of: timeline).map(\.node) == ["node1", "node3"])
   }
 
@@ -146,7 +146,7 @@ struct TimelineChartTests {
     (incident.nodeProblems, incident.subjects) = (
       report.nodeProblems, [report.timelines[0].subject]
     )
-    let blocks = ReportSections(Redacted(report, RenderOptions())).chart(of: incident)
+    let blocks = ReportSections(report, RenderOptions()).chart(of: incident)
     let text = MarkdownReport.render(blocks)
     #expect(MarkdownReport.lineCount(blocks) == 14 && text.contains("(6 rows omitted)"), "\(text)")
   }

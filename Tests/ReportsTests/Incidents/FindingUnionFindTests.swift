@@ -1,3 +1,4 @@
+import Primitives
 import Testing
 
 @testable import Reports
@@ -29,7 +30,7 @@ struct FindingUnionFindTests {
   private static func findings(_ count: Int, _ random: inout SystemRandomNumberGenerator)
     -> [Report.Finding]
   {
-    let nodes = ["node1", "node2", "node3", "node4"]
+    let nodes: [InputText] = ["node1", "node2", "node3", "node4"]
     var made = (0..<count).map { _ in
       var finding = Report.Finding()
       let from = Int64.random(in: 0..<Int64(count) * 12_000, using: &random)

@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Testing
 
@@ -7,15 +8,16 @@ import Testing
 struct GroupingTests {
   private static func finding(
     _ rule: String, _ severity: Report.Severity, at seconds: Int64, port: Int? = nil,
-    affected: [String] = ["node3"], from: String? = nil, to: String? = nil, asked: String? = nil
+    affected: [InputText] = ["node3"], from: InputText? = nil, to: InputText? = nil,
+    asked: InputText? = nil
   ) -> Report.Finding {
     var finding = Report.Finding()
     finding.rule = rule
     finding.severity = severity
     finding.verdict = .likely
-    finding.id = "f-\(rule)-\(port ?? 0)-\(from ?? "")-\(seconds)"
-    finding.title = Report.Text(en: "\(rule) of \(port ?? 0)", zh: "\(rule)")
-    finding.text = Report.Text(en: "It was \(rule).", zh: "\(rule)")
+    finding.id = "f-\(rule)-\(port ?? 0)-\(from?.unredacted ?? "")-\(seconds)"
+    finding.title = Bilingual(en: "\(rule) of \(port ?? 0)", zh: "\(rule)").message
+    finding.text = Bilingual(en: "It was \(rule).", zh: "\(rule)").message
     finding.interval = Report.Interval(from: seconds * 1_000, to: seconds * 1_000 + 500)
     if let port {
       finding.subject.ip = "10.0.1.21"

@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Detectors
 import Testing
@@ -15,7 +16,7 @@ struct IncidentPartsTests {
     var report = Report()
     report.span = Report.Interval(from: at(0), to: at(600))
     report.timelines = timelines
-    return ReportSections(Redacted(report, RenderOptions()))
+    return ReportSections(report, RenderOptions())
   }
 
   private func texts(_ blocks: [DocumentBlock]) -> [String] {
@@ -55,7 +56,7 @@ struct IncidentPartsTests {
           from: bounds[index], to: bounds[index + 1],
           state: index.isMultiple(of: 2) ? .shown : .offline, evidence: ["e1"])
       }
-      return Report.Timeline.NodeHistory(node: name, periods: periods)
+      return Report.Timeline.NodeHistory(node: InputText(name), periods: periods)
     }
     return Report.Timeline(
       subject: Self.instance, nodes: nodes, removalPeriods: [.init(from: at(20))])
@@ -127,7 +128,8 @@ struct IncidentPartsTests {
     #expect(shown.hasPrefix("- [ ] Now, for `10.9.0.4:81` (`pay`): Problem 0"))
     #expect(shown.contains("appendix") == !actions.deferred.isEmpty)
     let all = shown + MarkdownReport.render(actions.deferred)
-    #expect(issues.allSatisfy { all.contains($0.text.en) && all.contains($0.command ?? "?") })
+    #expect(
+      issues.allSatisfy { all.contains($0.text.en) && all.contains($0.command?.unredacted ?? "?") })
   }
 
   @Test("An action names its instances, begins with the step, and gives only a new reason")
@@ -153,10 +155,11 @@ struct IncidentPartsTests {
   @Test("Services that emptied on different nodes are one action")
   func emptyServices() {
     var incident = offline(isOver: false)
-    incident.tasks = [("pay", "east"), ("cart", "west")].map { (service: String, node: String) in
+    incident.tasks = [("pay", "east"), ("cart", "west")].map {
+      (service: InputText, node: InputText) in
       let issue = Report.UnresolvedIssue(
         kind: .empty, subject: .init(service: service), nodes: [node],
-        text: .init("\(service) is empty."), advice: [.init("Start it.")])
+        text: .init("\(service.unredacted) is empty."), advice: [.init("Start it.")])
       return Report.Task(isCertain: false, source: .open(issue))
     }
     let actions = texts(IncidentActions(incident, sections()).blocks)

@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Detectors
 import Testing
@@ -19,7 +20,7 @@ struct IncidentTests {
     Report.Interval(from: at(from), to: at(to))
   }
 
-  private static func instance(_ service: String) -> Report.Subject {
+  private static func instance(_ service: InputText) -> Report.Subject {
     Report.Subject(service: service, ip: "172.20.0.9", port: 9000)
   }
 
@@ -27,11 +28,11 @@ struct IncidentTests {
     -> Report.NodeProblem
   {
     Report.NodeProblem(
-      id: "d-\(start)", kind: kind, nodes: [node], interval: during(start, start + 40),
+      id: "d-\(start)", kind: kind, nodes: [InputText(node)], interval: during(start, start + 40),
       isOver: true, verdict: .proved,
-      title: Report.Text("\(node) was \(kind)"),
-      advice: kind == .down ? [] : [Report.Text(en: "Check \(node). Then relax.", zh: "检查。")],
-      groupTexts: (Report.Text("{count} nodes were \(kind)"), Report.Text()),
+      title: Message("\(node) was \(kind)"),
+      advice: kind == .down ? [] : [Bilingual(en: "Check \(node). Then relax.", zh: "检查。").message],
+      wording: WordingNodeProblem(rawValue: "\(kind)").map { ($0, 7_848) },
       isRestart: kind == .down)
   }
 
@@ -41,7 +42,7 @@ struct IncidentTests {
     Report.Finding(
       id: "f-\(rule)-\(start)", rule: rule.rawValue, variant: RuleVariant.main.rawValue,
       severity: .warning, verdict: .proved, subject: subject,
-      interval: during(start, start + 5), healed: true, title: Report.Text(rule.rawValue))
+      interval: during(start, start + 5), healed: true, title: Message(rule.rawValue))
   }
 
   private static func offline(_ lag: Report.PropagationLag) -> Report.Operation {
@@ -55,7 +56,7 @@ struct IncidentTests {
       ])
   }
 
-  private var sections: ReportSections { ReportSections(Redacted(report, RenderOptions())) }
+  private var sections: ReportSections { ReportSections(report, RenderOptions()) }
 
   private func mainSummary() throws -> (title: String, text: String) {
     let summary = IncidentSummary(try #require(sections.incidents.first), sections)
@@ -109,7 +110,7 @@ struct IncidentTests {
 
   @Test("dropped instances count as back only once the node that dropped them has them again")
   mutating func droppedInstances() throws {
-    report.findings = [("cart", 10), ("mail", 11)].map { (service: String, second: Int64) in
+    report.findings = [("cart", 10), ("mail", 11)].map { (service: InputText, second: Int64) in
       var drop = Self.finding(.expiredWhileBeating, Self.instance(service), at: second)
       drop.nodes.affected = ["node2"]
       return drop
@@ -134,10 +135,10 @@ struct IncidentTests {
   mutating func loggedError() throws {
     report.nodes[0].logs[0].records = 100_000
     var error = Self.finding(.loggedError, .init(), at: 20)
-    (error.nodes.affected, error.measured) = (["node2"], ["count": 7])
-    error.title = Report.Text("MySQL is slow")
-    error.text = Report.Text("Usual cause: A lock. It was logged 7 times.")
-    error.usualCause = Report.Text("Usual cause: A lock.")
+    (error.nodes.affected, error.measured) = (["node2"], [.count: 7])
+    error.title = Message("MySQL is slow")
+    error.text = Message("Usual cause: A lock. It was logged 7 times.")
+    error.usualCause = Message("Usual cause: A lock.")
     report.findings = [error]
     let text = try mainSummary().text
     #expect(text.hasPrefix("node2 logged 7 errors ("))
@@ -176,7 +177,7 @@ struct IncidentTests {
     (push.nodes.affected, push.subscriber) = (["node1"], "172.20.0.7")
     var error = Self.finding(.loggedError, .init(), at: 20)
     (error.nodes.affected, error.lost, error.isAboutNacos) = (["web"], "Nacos", true)
-    error.title = Report.Text(en: "The client lost Nacos", zh: "客户端断开")
+    error.title = Bilingual(en: "The client lost Nacos", zh: "客户端断开").message
     report.findings = [push, error]
     #expect(sections.incidents.count == 1)
     #expect(try mainSummary().text.contains("probably because the client lost Nacos"))
@@ -190,7 +191,7 @@ struct IncidentTests {
   mutating func slowLinks() {
     for (peer, start) in [("node2", Int64(0)), ("node3", 3_600)] {
       var link = Report.SyncStatistics()
-      (link.from, link.to, link.usualMs) = ("node1", peer, 5)
+      (link.from, link.to, link.usualMs) = ("node1", InputText(peer), 5)
       link.degradations = [SyncDegradation(slowSendAt: Self.at(start + 5), delayMs: 900)]
       report.sync.append(link)
       report.nodeProblems.append(Self.problem(.link, of: peer, at: start))
@@ -229,7 +230,8 @@ struct IncidentTests {
   mutating func riskTitle() {
     report.findings = [Self.finding(.writeNotForwarded, Self.instance("cart"), at: 5)]
     report.findings[0].healed = nil
-    report.findings[0].title = Report.Text(en: "A write went to the wrong node", zh: "写请求发错了节点")
+    report.findings[0].title =
+      Bilingual(en: "A write went to the wrong node", zh: "写请求发错了节点").message
     #expect(
       PostMortem(sections).title.plainText
         == "A risk needs attention: a write went to the wrong node")
@@ -315,7 +317,7 @@ struct IncidentTests {
         .init(from: Self.at(50), to: back, state: .gone, evidence: ["e1"]),
       ]
       return Report.Timeline(
-        subject: Self.instance(service),
+        subject: Self.instance(InputText(service)),
         nodes: [
           .init(
             node: "node1",
@@ -339,8 +341,8 @@ struct IncidentTests {
     (report.nodeProblems[0].isOver, report.nodeProblems[0].isRestart) = (false, false)
     var error = Self.finding(.loggedError, .init(), at: 20)
     (error.severity, error.disposition, error.nodes.affected) = (.critical, .toDo, ["node2"])
-    error.title = Report.Text(en: "MySQL refused the login", zh: "MySQL 拒绝登录")
-    error.advice = [Report.Text(en: "Correct db.password.0.", zh: "更正 db.password.0。")]
+    error.title = Bilingual(en: "MySQL refused the login", zh: "MySQL 拒绝登录").message
+    error.advice = [Bilingual(en: "Correct db.password.0.", zh: "更正 db.password.0。").message]
     report.findings = [error]
     #expect(sections.incidents.map(\.isOver) == [false])
     #expect(

@@ -26,8 +26,8 @@ struct PostMortemTests {
       error.nodes.affected = ["node\(number)"]
       error.interval = Report.Interval(
         from: SampleReports.start + Int64(number) * 3_600_000, to: end)
-      error.title = Report.Text("Disk \(number) is full")
-      error.advice = [Report.Text("Free disk \(number).")]
+      error.title = Message("Disk \(number) is full")
+      error.advice = [Message("Free disk \(number).")]
       return error
     }
     return report
@@ -62,8 +62,8 @@ struct PostMortemTests {
     report.findings[1].rule = Rule.clockSkew.rawValue
     report.findings[1].variant = ""
     report.findings[1].disposition = nil
-    report.findings[1].title = Report.Text("The clock of node2 is ahead")
-    report.findings[1].advice = [Report.Text("Set it.")]
+    report.findings[1].title = Message("The clock of node2 is ahead")
+    report.findings[1].advice = [Message("Set it.")]
     let lines = Self.body(report)
     #expect(lines.last == "**Standing risk**: The clock of node2 is ahead. Set it.")
     #expect(lines.count { $0.contains("clock of node2") } == 1)
@@ -72,7 +72,7 @@ struct PostMortemTests {
   @Test("a saved report is recognised whatever its title", arguments: Language.allCases)
   func recognised(_ language: Language) {
     var long = Self.report(errors: 1)
-    long.findings[0].title = Report.Text(String(repeating: "磁盘 ", count: 2_000))
+    long.findings[0].title = Message(String(repeating: "磁盘 ", count: 2_000))
     var options = RenderOptions()
     options.language = language
     for report in [Report(), Self.report(errors: 2), long] {

@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Detectors
 import Testing
@@ -24,7 +25,7 @@ struct SeparateFaultsTests {
     report.nodeProblems.append(
       Report.NodeProblem(
         id: "d-\(from)", kind: kind, nodes: ["node2"], interval: Self.during(from, to),
-        isOver: true, verdict: .proved, title: Report.Text("node2 was \(kind.rawValue)"),
+        isOver: true, verdict: .proved, title: Message("node2 was \(kind.rawValue)"),
         findings: [id]))
   }
 
@@ -36,14 +37,14 @@ struct SeparateFaultsTests {
       Report.Finding(
         id: id, rule: rule.rawValue, severity: .critical, verdict: .proved,
         subject: subject ?? Report.Subject(), nodes: Report.NodeRoles(affected: ["node2"]),
-        interval: Self.during(from, to), healed: true, title: Report.Text(rule.rawValue)))
+        interval: Self.during(from, to), healed: true, title: Message(rule.rawValue)))
     return id
   }
 
   private var groups: [Report.FindingGroup] { FindingGrouping.incidents(of: report) }
 
   private var titles: [String] {
-    let sections = ReportSections(Redacted(report, RenderOptions()))
+    let sections = ReportSections(report, RenderOptions())
     return sections.incidents.map { IncidentSummary($0, sections).title.plainText }.sorted()
   }
 
@@ -77,7 +78,7 @@ struct SeparateFaultsTests {
   @Test(
     "what the dead copies cause belongs to the restart, where there are such copies",
     arguments: [("2.5.1", 1), ("1.4.7", 2)])
-  mutating func deadCopies(version: String, count: Int) {
+  mutating func deadCopies(version: InputText, count: Int) {
     for index in report.nodes.indices { report.nodes[index].version = (version, "banner") }
     add(.down, 0, 50)
     add(.syncMissing, host: 1, 150, 230)

@@ -6,7 +6,7 @@ import Testing
 struct JsonTests {
   @Test("members keep their order; the upper levels get a line each")
   func layout() {
-    var writer = JsonWriter(openDepth: 2)
+    var writer = JSONWriter(Redactor(RenderOptions()), openDepth: 2)
     writer.beginObject()
     writer.key("b")
     writer.beginArray()
@@ -45,7 +45,7 @@ struct JsonTests {
       ("", "\"\""), ("</script>", "\"</script>\""),
     ])
   func strings(_ text: String, _ expected: String) {
-    var writer = JsonWriter()
+    var writer = JSONWriter(Redactor(RenderOptions()))
     writer.string(text)
     #expect(writer.text == expected)
   }
@@ -53,7 +53,7 @@ struct JsonTests {
   @Test("every kind of value is parsed")
   func roundTrip() throws {
     let text = "{\"a\":[1,-2,1.5,true,false,null,\"x\\u0000y\"],\"b\":{\"c\":9223372036854775807}}"
-    let value = try JsonValue(reading: text)
+    let value = try JSONValue(reading: text)
     #expect(value["a"]?.elements.count == 7)
     #expect(value["a"]?[0]?.integer == 1)
     #expect(value["a"]?[2] == .real(1.5))
@@ -63,7 +63,7 @@ struct JsonTests {
     #expect(value["b"]?["c"]?.integer == Int64.max)
     #expect(value.members.map(\.key) == ["a", "b"])
     #expect(value["none"] == nil && value[3] == nil)
-    #expect(try JsonValue(reading: "\"x\"") == .string("x"))
+    #expect(try JSONValue(reading: "\"x\"") == .string("x"))
   }
 
   @Test(
@@ -74,23 +74,23 @@ struct JsonTests {
       ("[99999999999999999999]", 1),
     ])
   func errors(_ text: String, _ line: Int) {
-    let error = #expect(throws: JsonError.self) { try JsonValue(reading: text) }
+    let error = #expect(throws: JSONError.self) { try JSONValue(reading: text) }
     #expect(error?.line == line)
     #expect(error?.reason.isEmpty == false)
   }
 
   @Test("broken UTF-8 is an error")
   func utf8() {
-    #expect(throws: JsonError.self) { try JsonValue(reading: [0x22, 0xFF, 0x22]) }
+    #expect(throws: JSONError.self) { try JSONValue(reading: [0x22, 0xFF, 0x22]) }
   }
 
   @Test("nesting has a limit, and a hostile depth does not break the reader")
   func depth() throws {
     let fine = String(repeating: "[", count: 64) + String(repeating: "]", count: 64)
-    _ = try JsonValue(reading: fine)
+    _ = try JSONValue(reading: fine)
     for count in [65, 100_000] {
       let deep = String(repeating: "[", count: count) + String(repeating: "]", count: count)
-      #expect(throws: JsonError.self) { try JsonValue(reading: deep) }
+      #expect(throws: JSONError.self) { try JSONValue(reading: deep) }
     }
   }
 }

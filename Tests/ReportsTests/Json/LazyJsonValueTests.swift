@@ -3,15 +3,15 @@ import Testing
 @testable import Reports
 
 @Suite("Lazy JSON parsing")
-struct LazyJsonValueTests {
+struct LazyJSONValueTests {
   private let text = #"""
      { "a" : [1, {"b": "]}\"\\"}, [], "c,d"], "e": {"f": null}, "g":-1.5e3 ,"h":"x\u0041", "": {} }
     """#
 
   @Test("lazy parsing gives the same values as full parsing")
   func whole() throws {
-    let whole = try JsonValue(reading: text)
-    let piece = try LazyJsonValue([UInt8](text.utf8))
+    let whole = try JSONValue(reading: text)
+    let piece = try LazyJSONValue([UInt8](text.utf8))
     let keys: [StaticString] = ["g", "a", "missing", "h", "e", ""]
     for (key, member) in zip(keys, try piece.members(keys)) {
       #expect(try member?.value() == whole[key.description], "\(key)")
@@ -27,10 +27,10 @@ struct LazyJsonValueTests {
     let bytes = [UInt8](text.utf8)
     let end = try #require(bytes.lastIndex(of: UInt8(ascii: "}")))
     for count in 0...end {
-      #expect(throws: JsonError.self, "\(count)") { try LazyJsonValue(Array(bytes[..<count])) }
+      #expect(throws: JSONError.self, "\(count)") { try LazyJSONValue(Array(bytes[..<count])) }
     }
     for more in ["x", "{}", "]"] {
-      #expect(throws: JsonError.self, "\(more)") { try LazyJsonValue(bytes + Array(more.utf8)) }
+      #expect(throws: JSONError.self, "\(more)") { try LazyJSONValue(bytes + Array(more.utf8)) }
     }
   }
 
@@ -38,8 +38,8 @@ struct LazyJsonValueTests {
     "reading members or elements of a malformed container is an error",
     arguments: ["[1}", "{\"a\" 1}", "{1: 2}", "{\"a\": }", "[1 2]", "7", "{\"a\": 1]"])
   func broken(_ text: String) throws {
-    #expect(throws: JsonError.self) {
-      let piece = try LazyJsonValue([UInt8](text.utf8))
+    #expect(throws: JSONError.self) {
+      let piece = try LazyJSONValue([UInt8](text.utf8))
       if text.hasPrefix("[") { _ = try piece.elements() } else { _ = try piece.members(["a"]) }
     }
   }

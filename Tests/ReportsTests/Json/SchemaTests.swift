@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Detectors
 import Foundation
@@ -78,7 +79,7 @@ struct SchemaTests {
       operation.status = nil
       operation.requestedAt = nil
       operation.differential = CandidateCause.Name.allCases.map {
-        SampleReports.cause($0, .possible, Report.Text(en: "x", zh: "x"), ["e1"])
+        SampleReports.cause($0, .possible, Bilingual(en: "x", zh: "x").message, ["e1"])
       }
       return operation
     }

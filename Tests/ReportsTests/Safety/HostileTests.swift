@@ -86,12 +86,10 @@ struct HostileTests {
     }
     var row = Report.TraceRow()
     row.at = SampleReports.start
-    row.written = hostile
-    row.node = hostile
-    row.log = hostile
-    row.evidence = hostile
-    row.says = Report.Text(en: hostile, zh: hostile)
-    let text = TraceReport.render([row, row], what: hostile)
+    let input = InputText(hostile)
+    (row.written, row.node, row.log, row.evidence) = (input, input, input, input)
+    row.says = Bilingual(en: hostile, zh: hostile).message
+    let text = TraceReport.render([row, row], what: input)
     expectNoInvisible(text)
     #expect(text.utf8.count { $0 == 0x0A } == 9)
   }
@@ -108,7 +106,7 @@ struct HostileTests {
     options.redacts = false
     let text = JSONReport.render(HostileTexts.texts(hostile), options)
     #expect(text.utf8.allSatisfy { $0 >= 0x20 || $0 == 0x0A })
-    let value = try JsonValue(reading: text)
+    let value = try JSONValue(reading: text)
     #expect(value["evidence"]?["e1"]?["text"]?.string == hostile)
     #expect(value["nodes"]?[0]?["id"]?.string == hostile)
   }

@@ -1,3 +1,4 @@
+import Primitives
 import Sweeps
 import Testing
 
@@ -105,14 +106,15 @@ struct MaskTests {
   @Test("nodes and applications that are named by their address are masked everywhere")
   func namedByAddress() {
     var report = Report()
+    report.nodes = [SampleReports.node(1)]
+    report.nodes[0].logs[0].log = LogKind.client.name
     report.starting = [("10.9.8.5", 0)]
     report.lastStarts = ["10.9.8.7": true]
     report.applications = ["10.9.8.7"]
     var options = RenderOptions()
     options.mask = Self.mask
-    let masked = Redacted(report, options).value
-    let application = Self.mask.apply("10.9.8.7")
-    #expect(masked.starting.map(\.node) == [Self.mask.apply("10.9.8.5")])
-    #expect(masked.lastStarts == [application: true] && masked.applications == [application])
+    let text = ShortAnswerText.render(report, options)
+    #expect(!text.contains("10.9.8."))
+    for address in ["10.9.8.5", "10.9.8.7"] { #expect(text.contains(Self.mask.apply(address))) }
   }
 }

@@ -1,3 +1,4 @@
+import Primitives
 import Testing
 
 @testable import Reports
@@ -9,7 +10,7 @@ struct RedactionTests {
     let report = HostileTexts.texts("?accessToken=S3CRET&x=1")
     var options = RenderOptions()
     var row = Report.TraceRow()
-    row.says = Report.Text(en: "token=S3CRET", zh: "token=S3CRET")
+    row.says = Bilingual(en: "token=S3CRET", zh: "token=S3CRET").message
     row.evidence = "password=S3CRET"
     func outputs() -> [String] {
       [

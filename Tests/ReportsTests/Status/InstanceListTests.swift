@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Detectors
 import Input
@@ -69,7 +70,8 @@ struct InstanceListTests {
   func difference(text: String, node: String) throws {
     let report = try report(text)
     #expect(states(report) == [.hidden, .online])
-    #expect(report.unresolvedIssues.map(\.nodes) == [[node]] && report.inputProblems.isEmpty)
+    #expect(
+      report.unresolvedIssues.map(\.nodes) == [[InputText(node)]] && report.inputProblems.isEmpty)
     #expect(report.tasks.map(\.isCertain) == [true])
     #expect(ToolOutputKind(head: Array(ShortAnswerText.render(report).utf8)[...]) == .report)
   }

@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Detectors
 import Testing
@@ -36,7 +37,7 @@ struct RegistryTests {
       registry.record(
         [Self.service: [Self.pod: listing]], of: address, about: nil, at: time, watched: nil)
     }
-    registry.setFailures(silent.map { [$0: Report.Text("no answer")] } ?? [:], at: time)
+    registry.setFailures(silent.map { [$0: Bilingual("no answer")] } ?? [:], at: time)
     registry.setNamespaces(["public"], at: time)
     registry.finishRead(
       of: nil, during: time...time, .init(differenceMs: 5_000, faultMs: 30_000, healthMs: 30_000))

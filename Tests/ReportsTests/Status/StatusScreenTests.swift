@@ -26,7 +26,7 @@ struct StatusScreenTests {
     }
     for number in 1...instances {
       var row = ClusterStatus.Row()
-      row.subject = Report.Subject(service: service, ip: "10.4.0.\(number)", port: 9000)
+      row.subject = Report.Subject(service: InputText(service), ip: "10.4.0.\(number)", port: 9000)
       let at = Self.end - 20_000 - Int64(number) * 1_000
       row.lastChange = .init(at: at, kind: .offline, sender: "10.4.9.9", node: "nacos-1")
       var operation = Report.Operation(id: "o\(number)", kind: .offline, subject: row.subject)
@@ -200,8 +200,8 @@ struct StatusScreenTests {
     let hostile = "\u{1B}[2J\r\n\u{9B} 10.4.7.7"
     var (context, options) = (Self.fresh, RenderOptions())
     options.mask = AddressMask()
-    context.message = hostile
-    context.connections[hostile] = .lost(since: Self.end)
+    context.message = InputText(hostile)
+    context.connections[InputText(hostile)] = .lost(since: Self.end)
     let text = lines(report(service: hostile), context, options: options).joined()
     #expect(text.contains("not connected since 14:13:20") && !text.contains("10.4."))
     #expect(!text.unicodeScalars.contains { Escaping.isInvisible($0.value) })

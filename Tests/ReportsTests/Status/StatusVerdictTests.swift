@@ -17,7 +17,7 @@ struct StatusVerdictTests {
     var row = ClusterStatus.Row()
     row.subject = Report.Subject(service: "billing", ip: "10.4.0.7", port: port)
     for (name, state) in zip(["east", "west"], states) {
-      row.nodes[name] = .init(state: state, since: Self.end - 10_000)
+      row.nodes[InputText(name)] = .init(state: state, since: Self.end - 10_000)
     }
     row.consumers["shop"] = consumer.map { .init(state: $0, since: Self.end - 4_000, node: "west") }
     return row
@@ -41,7 +41,7 @@ struct StatusVerdictTests {
 
   private func verdict(
     _ report: Report, _ goal: StatusExpectation.Goal = .offline,
-    of address: String = "10.4.0.7:9000", settleMs: Int64 = 0
+    of address: InputText = "10.4.0.7:9000", settleMs: Int64 = 0
   ) -> StatusVerdict {
     StatusVerdict(
       report, StatusQuery(what: address), expecting: .init(goal, of: address, settleMs: settleMs))
@@ -64,7 +64,7 @@ struct StatusVerdictTests {
   func doubts() {
     let defects: [(inout Report) -> Void] = [
       { $0.status?.membersWithoutLogs = ["10.4.9.3:8848"] }, { $0.shutdown = Self.end },
-      { $0.inputProblems = [.init("west/naming-push.log", Report.Text("unreadable"))] },
+      { $0.inputProblems = [.init("west/naming-push.log", Message("unreadable"))] },
       { $0.nodes = [] }, { $0.status?.areMembersKnown = false },
     ]
     for apply in defects {
@@ -79,7 +79,7 @@ struct StatusVerdictTests {
   @Test(
     "a name that is not the instance's address does not pass",
     arguments: ["10.4.0.7:900", "10.4.0.70", "billing", "east"])
-  func typo(address: String) {
+  func typo(address: InputText) {
     #expect(verdict(report(row([.gone, .gone])), of: address).outcome == .unknown)
   }
 
@@ -147,7 +147,7 @@ struct StatusVerdictTests {
       report.unresolvedIssues = [
         .init(
           reason: .neverArrived, isCertain: isCertain, subject: .init(service: "billing"),
-          nodes: ["west"], text: Report.Text("An instance of billing is still online on west."))
+          nodes: ["west"], text: Message("An instance of billing is still online on west."))
       ]
       return StatusVerdict(report, query, expecting: nil)
     }

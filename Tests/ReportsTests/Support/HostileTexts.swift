@@ -1,3 +1,4 @@
+import Detectors
 import Analysis
 import Primitives
 
@@ -46,9 +47,54 @@ enum HostileTexts {
   ///
   /// Ids and enumerated values are kept, so that the report still matches the schema.
   static func texts(_ hostile: String) -> Report {
-    var report = SampleReports.full().mappingTexts { _ in hostile }
-    report.evidence = Report.Citations(report.evidence.all.mappingTexts { _ in hostile })
+    let (text, says) = (InputText(hostile), Message(hostile))
+    var report = SampleReports.full()
+    report.arguments.update { $0 = text }
+    report.nodes.update {
+      ($0.id, $0.addresses, $0.version) = (text, [text], (text, text))
+      $0.clock?.reference = text
+    }
+    report.operations.update { one in
+      one.subject = subject(text)
+      one.requestedAt?.node = text
+      one.executedAt?.node = text
+      one.by? = (text, text)
+      one.effects.update { $0.node = text }
+      one.differential.update { $0.because = says }
+    }
+    report.findings.update { one in
+      if one.subject.ip != nil { one.subject = subject(text) }
+      one.nodes.executed? = text
+      one.nodes.from? = text
+      one.nodes.to? = text
+      one.nodes.affected.update { $0 = text }
+      (one.title, one.text) = (says, says)
+      one.advice.update { $0 = says }
+      one.alternatives.update { $0.because = says }
+    }
+    report.sync.update { ($0.from, $0.to) = (text, text) }
+    report.notEvaluable.update { ($0.node, $0.reason, $0.remedy) = (text, says, says) }
+    report.harmless.update { $0.says = says }
+    report.unmatched.update { $0.shape = text }
+    report.inputProblems.update { ($0.source, $0.message) = (text, says) }
+    report.late.update { ($0.node, $0.file) = (text, text) }
+    report.skipped.update {
+      $0.file = text
+      $0.node? = text
+      $0.shape? = text
+      $0.original? = text
+    }
+    report.listCommand.contextPath = text
+    var records = report.evidence.all
+    records.update { ($0.node, $0.file, $0.text) = (text, text, text) }
+    report.evidence = Report.Citations(records)
     return report
+  }
+
+  private static func subject(_ text: InputText) -> Report.Subject {
+    Report.Subject(
+      namespace: text, group: text, service: text, cluster: text, ip: text, port: 8080,
+      ephemeral: true)
   }
 
   /// The sample report with `hostile` also in kinds, rules, states, log names, keys and timestamps.
@@ -74,12 +120,14 @@ enum HostileTexts {
     for i in report.findings.indices {
       report.findings[i].rule = hostile
       report.findings[i].references = [hostile]
-      report.findings[i].measured = [hostile: 1, hostile + "Ms": 2]
+      report.findings[i].measured = [.count: 1, .emptyMs: 2]
       report.findings[i].alternatives = report.findings[i].alternatives.map {
         SampleReports.cause($0.cause, $0.verdict, $0.because, [])
       }
     }
-    report.timelines = [SampleReports.timeline().mappingTexts { _ in hostile }]
+    report.timelines = [SampleReports.timeline()]
+    report.timelines[0].subject = subject(InputText(hostile))
+    report.timelines[0].nodes.update { $0.node = InputText(hostile) }
     for i in report.sync.indices { report.sync[i].kind = hostile }
     for i in report.notEvaluable.indices { report.notEvaluable[i].rule = hostile }
     for i in report.harmless.indices { report.harmless[i].pattern = hostile }
@@ -88,9 +136,15 @@ enum HostileTexts {
     for i in records.indices {
       records[i].written = hostile
       records[i].sha256 = hostile
-      records[i].member = hostile
+      records[i].member = InputText(hostile)
     }
     report.evidence = Report.Citations(records)
     return report
+  }
+}
+
+extension Array {
+  fileprivate mutating func update(_ change: (inout Element) -> Void) {
+    for index in indices { change(&self[index]) }
   }
 }

@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Detectors
 
@@ -36,7 +37,7 @@ enum SampleReports {
     report.notEvaluable = [notEvaluable()]
     report.harmless = [harmless()]
     report.unmatched = [unmatched()]
-    report.inputProblems = [trouble()]
+    report.inputProblems = [inputProblem()]
     report.coverage = coverage()
     report.skipped = skipped()
     report.late = [late()]
@@ -53,7 +54,7 @@ enum SampleReports {
     var gone = Report.Timeline.VisibilityPeriod(from: start, to: start + 9_000, state: .gone)
     gone.evidence = ["e1"]
     var unknown = Report.Timeline.VisibilityPeriod(from: nil, to: nil, state: .unknown)
-    unknown.reason = Report.Text(en: "no log", zh: "没有日志")
+    unknown.reason = Bilingual(en: "no log", zh: "没有日志").message
     let shown = Report.Timeline.VisibilityPeriod(from: nil, to: start, state: .shown)
     let again = Report.Timeline.VisibilityPeriod(from: start + 9_000, to: nil, state: .shown)
     timeline.nodes = [
@@ -160,7 +161,7 @@ enum SampleReports {
   }
 
   static func line(
-    _ id: Int, _ node: String, _ file: String, _ line: Int, _ after: Int64, _ written: String,
+    _ id: Int, _ node: InputText, _ file: String, _ line: Int, _ after: Int64, _ written: String,
     _ text: String
   ) -> Report.Evidence {
     var evidence = Report.Evidence()
@@ -173,7 +174,7 @@ enum SampleReports {
     evidence.sha256 = String(repeating: "0f", count: 32)
     evidence.at = start + after
     evidence.written = written
-    evidence.text = text
+    evidence.text = InputText(text)
     return evidence
   }
 
@@ -196,21 +197,24 @@ enum SampleReports {
     operation.differential = [
       cause(
         .heartbeatAfterOffline, .ruledOut,
-        Report.Text(
+        Bilingual(
           en: "no beat of 10.0.3.5:8080 after the removal in three complete access logs",
-          zh: "三个节点完整的访问日志中，移除之后没有 10.0.3.5:8080 的心跳"), []),
+          zh: "三个节点完整的访问日志中，移除之后没有 10.0.3.5:8080 的心跳"
+        ).message, []),
       cause(
         .undoneByPeer, .proved,
-        Report.Text(
+        Bilingual(
           en: "node2 asked node3 for the client after a failed verify, and showed it again",
-          zh: "校验失败后 node2 向 node3 取回该客户端，并再次显示"), ["e5", "e6", "e7"]),
+          zh: "校验失败后 node2 向 node3 取回该客户端，并再次显示"
+        ).message, ["e5", "e6", "e7"]),
       cause(
         .sync, .proved,
-        Report.Text(en: "node1 could not send the removal to node3", zh: "node1 无法把移除发给 node3"),
+        Bilingual(en: "node1 could not send the removal to node3", zh: "node1 无法把移除发给 node3")
+          .message,
         ["e3"]),
       cause(
         .staleRead, .notEvaluable,
-        Report.Text(en: "no console page was read", zh: "没有读取控制台页面"), []),
+        Bilingual(en: "no console page was read", zh: "没有读取控制台页面").message, []),
     ]
     operation.evidence = ["e1", "e2"]
     return operation
@@ -232,7 +236,8 @@ enum SampleReports {
   }
 
   static func effect(
-    _ node: String, _ state: OperationEffect.State, _ low: Int?, _ high: Int?, _ evidence: [String]
+    _ node: InputText, _ state: OperationEffect.State, _ low: Int?, _ high: Int?,
+    _ evidence: [String]
   ) -> Report.NodeEffect {
     var effect = Report.NodeEffect()
     effect.node = node
@@ -249,7 +254,7 @@ enum SampleReports {
   }
 
   static func cause(
-    _ name: CandidateCause.Name, _ verdict: Report.Verdict, _ because: Report.Text,
+    _ name: CandidateCause.Name, _ verdict: Report.Verdict, _ because: Message,
     _ evidence: [String]
   ) -> Report.Cause {
     Report.Cause(cause: name, verdict: verdict, because: because, evidence: evidence)
@@ -267,26 +272,33 @@ enum SampleReports {
     finding.nodes.affected = ["node2"]
     finding.interval = Report.Interval(from: start, to: start + 27_000)
     finding.healed = true
-    finding.measured = ["backAfterMs": 9_449, "count": 2]
-    finding.title = Report.Text(
-      en: "10.0.3.5:8080 of slow-4 came back on node2 after its removal",
-      zh: "slow-4 的 10.0.3.5:8080 移除后又在 node2 上出现")
-    finding.text = Report.Text(
-      en:
-        "node3 never received the removal, took the client over and gave its older copy back to node2",
-      zh: "node3 没有收到移除，接管了该客户端，又把旧数据还给了 node2")
+    finding.measured = [.backAfterMs: 9_449, .count: 2]
+    finding.title =
+      Bilingual(
+        en: "10.0.3.5:8080 of slow-4 came back on node2 after its removal",
+        zh: "slow-4 的 10.0.3.5:8080 移除后又在 node2 上出现"
+      ).message
+    finding.text =
+      Bilingual(
+        en:
+          "node3 never received the removal, took the client over and gave its older copy back to node2",
+        zh: "node3 没有收到移除，接管了该客户端，又把旧数据还给了 node2"
+      ).message
     finding.advice = [
-      Report.Text(
+      Bilingual(
         en:
           "Look at the link between node1 and node3: its delay was above the 3 s limit of cluster requests",
-        zh: "检查 node1 与 node3 之间的链路：延迟超过集群请求的 3 秒上限"),
-      Report.Text(
+        zh: "检查 node1 与 node3 之间的链路：延迟超过集群请求的 3 秒上限"
+      ).message,
+      Bilingual(
         en: "Deregister again once nacos-cluster.log of node1 and node3 is quiet",
-        zh: "待 node1、node3 的 nacos-cluster.log 恢复平静后再注销一次"),
+        zh: "待 node1、node3 的 nacos-cluster.log 恢复平静后再注销一次"
+      ).message,
     ]
     finding.alternatives = [
       cause(
-        .clockSkew, .ruledOut, Report.Text(en: "clocks agree within 12 ms", zh: "时钟差在 12 毫秒以内"),
+        .clockSkew, .ruledOut,
+        Bilingual(en: "clocks agree within 12 ms", zh: "时钟差在 12 毫秒以内").message,
         [])
     ]
     finding.evidence = ["e2", "e4", "e5", "e6", "e7"]
@@ -304,8 +316,8 @@ enum SampleReports {
     finding.nodes.to = "node3"
     finding.interval = Report.Interval(from: start + 1_008, to: start + 19_000)
     finding.healed = true
-    finding.title = Report.Text(en: "node1 could not sync to node3", zh: "node1 无法同步到 node3")
-    finding.text = Report.Text(en: "6 sends failed", zh: "6 次发送失败")
+    finding.title = Bilingual(en: "node1 could not sync to node3", zh: "node1 无法同步到 node3").message
+    finding.text = Bilingual(en: "6 sends failed", zh: "6 次发送失败").message
     finding.evidence = ["e3"]
     return finding
   }
@@ -318,8 +330,8 @@ enum SampleReports {
     finding.verdict = .proved
     finding.subject = subject()
     finding.interval = Report.Interval(from: start, to: start)
-    finding.title = Report.Text(
-      en: "beats went on after the offline: normal", zh: "下线后心跳仍在继续：正常")
+    finding.title =
+      Bilingual(en: "beats went on after the offline: normal", zh: "下线后心跳仍在继续：正常").message
     finding.evidence = ["e2"]
     return finding
   }
@@ -345,16 +357,19 @@ enum SampleReports {
     var item = Report.UnevaluatedRule()
     item.rule = "stale-read"
     item.node = "node2"
-    item.reason = Report.Text(en: "no access log", zh: "没有访问日志")
-    item.remedy = Report.Text(
-      en: "set server.tomcat.accesslog.enabled=true", zh: "设置 server.tomcat.accesslog.enabled=true")
+    item.reason = Bilingual(en: "no access log", zh: "没有访问日志").message
+    item.remedy =
+      Bilingual(
+        en: "set server.tomcat.accesslog.enabled=true",
+        zh: "设置 server.tomcat.accesslog.enabled=true"
+      ).message
     return item
   }
 
   static func harmless() -> Report.PatternSummary {
     Report.PatternSummary(
       pattern: "naming.empty-service-cleaned", count: 4,
-      says: Report.Text(en: "empty services are cleaned up", zh: "清理空服务"))
+      says: Bilingual(en: "empty services are cleaned up", zh: "清理空服务").message)
   }
 
   static func unmatched() -> Report.UnmatchedLineGroup {
@@ -366,11 +381,11 @@ enum SampleReports {
     return shape
   }
 
-  static func trouble() -> Report.InputProblem {
-    var trouble = Report.InputProblem()
-    trouble.source = "node2/x.gz"
-    trouble.message = Report.Text(en: "ends in the middle of a block", zh: "在块中间结束")
-    return trouble
+  static func inputProblem() -> Report.InputProblem {
+    var problem = Report.InputProblem()
+    problem.source = "node2/x.gz"
+    problem.message = Bilingual(en: "ends in the middle of a block", zh: "在块中间结束").message
+    return problem
   }
 }
 
@@ -386,7 +401,7 @@ extension JSONReport {
   }
 }
 
-extension JsonValue {
+extension JSONValue {
   /// The array element at the index, or nil if this is not an array or is too short.
-  subscript(index: Int) -> JsonValue? { elements.indices.contains(index) ? elements[index] : nil }
+  subscript(index: Int) -> JSONValue? { elements.indices.contains(index) ? elements[index] : nil }
 }

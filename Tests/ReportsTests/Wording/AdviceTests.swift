@@ -30,20 +30,23 @@ struct AdviceTests {
       let names = remedy.placeholders
       for value in Self.hostile + ["a evil", "(evil)", "evil#"] {
         let fields = Dictionary(names.map { ($0, value) }) { $1 }
-        let advice = AdviceFormatter.fill(Report.Text(remedy.both), [:], fields: fields)
+        let advice = AdviceFormatter.safe(Message(remedy) { fields[$0]?.message }, fields: fields)
         #expect(!Self.isInfected(advice), "\(advice.en)")
       }
     }
   }
 
-  private static func isInfected(_ advice: Report.Text) -> Bool {
+  private static func advice(_ template: String, _ value: String) -> Message {
+    AdviceFormatter.safe(Message(Bilingual(template)) { _ in value.message })
+  }
+
+  private static func isInfected(_ advice: Message) -> Bool {
     Array((advice.en + advice.zh).utf8)[...].holds("evil")
   }
 
   @Test("An unsafe name in a rule's advice is replaced by a placeholder", arguments: hostile)
   func rules(_ value: String) {
-    let advice = AdviceFormatter.fill(
-      Report.Text("PUT /switches?entry={detail}"), ["detail": Report.Text(value)])
+    let advice = Self.advice("PUT /switches?entry={detail}", value)
     #expect(advice.en == "PUT /switches?entry=DETAIL" && advice.zh == advice.en)
   }
 
@@ -51,7 +54,7 @@ struct AdviceTests {
   func placeholders() throws {
     let placeholder = LineExpression(known: #"(?s).*?(?:\bHOST\b|\bPORT\b|[=<]IP\b)"#)
     for (id, fault) in try Self.faults() {
-      let advice = AdviceAddress().fill(fault.remedy(inCluster: true).both)
+      let advice = AdviceAddress().fill(fault.remedy(inCluster: true))
       let text = advice.en + " " + advice.zh + " " + fault.remedy.en + " " + fault.remedy.zh
       #expect(placeholder.match(Array(text.utf8)[...]) == nil, "\(id)")
     }
@@ -64,7 +67,7 @@ struct AdviceTests {
       ("a;evil:8848", "nc -vz against port 9848"), ("-evil", "nc -vz against port 9848"),
     ])
   func address(_ logged: String, _ command: String) {
-    #expect(AdviceAddress(logged).fill(("nc -vz HOST 9848", "")).en == command)
+    #expect(AdviceAddress(logged).fill(Bilingual("nc -vz HOST 9848", "")).en == command)
   }
 
   @Test("Safe values are unchanged")
@@ -73,7 +76,7 @@ struct AdviceTests {
       #expect(AdviceFormatter.field("name", value) == value)
     }
     for value in ["10.0.0.1:80 (orders)", "n1, n2 and n3", "n1、n2", "10.0.0.1:80#true"] {
-      #expect(AdviceFormatter.fill(Report.Text("{a}"), ["a": Report.Text(value)]).en == value)
+      #expect(Self.advice("{a}", value).en == value)
     }
   }
 

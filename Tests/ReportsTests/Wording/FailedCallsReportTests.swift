@@ -29,7 +29,7 @@ struct FailedCallsReportTests {
       stages: facts.stages.map { .init(cause: $0.cause, milliseconds: $0.milliseconds) })
     change(&facts, &calls)
     var finding = Report.Finding(
-      id: "f-\(calls.consumer)", rule: Rule.failedCalls.rawValue, severity: .warning,
+      id: "f-\(calls.consumer.unredacted)", rule: Rule.failedCalls.rawValue, severity: .warning,
       verdict: .proved, subject: Report.Subject(service: calls.service),
       interval: Report.Interval(from: first, to: last), healed: true)
     FailedCallsWording(facts: facts, calls: calls, clock: NodeTimeFormatter(report())).apply(
@@ -116,7 +116,7 @@ struct FailedCallsReportTests {
     for part in ["360 calls from", "27 others", "10.4.0.0:9000", "10.4.0.1:9000", "cache.ttl"] {
       #expect(answer(many).ranges(of: part).count == 1, "\(part)")
     }
-    let compact = try JsonValue(reading: AnswerJSON.bytes(many, RenderOptions()))
+    let compact = try JSONValue(reading: AnswerJSON.bytes(many, RenderOptions()))
     #expect(compact["failedCalls"]?.elements.count == 6)
     #expect(compact["more"]?["failedCalls"]?.integer == 24)
   }
@@ -125,7 +125,9 @@ struct FailedCallsReportTests {
   func crowded() {
     let all = FailedCalls.Cause.allCases.map { cause in
       finding([cause: 20]) { _, calls in
-        (calls.consumer, calls.count) = (cause.rawValue, cause == .balancerCache ? 70 : 5)
+        (calls.consumer, calls.count) = (
+          InputText(cause.rawValue), cause == .balancerCache ? 70 : 5
+        )
       }
     }
     #expect(answer(report(all)).contains("cache.ttl") && !answer(report(all)).contains("nc -vz"))
@@ -135,13 +137,13 @@ struct FailedCallsReportTests {
     "a failed push is left out only if it went to the consumer while that was disconnected",
     arguments: [
       ("10.4.1.1", 50_000, false), ("10.4.1.2", 50_000, true), ("10.4.1.1", 300_000, true),
-    ] as [(String, Int64, Bool)])
-  func symptoms(subscriber: String, lastsMs: Int64, isListed: Bool) {
+    ] as [(InputText, Int64, Bool)])
+  func symptoms(subscriber: InputText, lastsMs: Int64, isListed: Bool) {
     let start = SampleReports.start
     let push = Report.Finding(
       id: "f-push", rule: Rule.pushFailed.rawValue, severity: .warning,
       interval: Report.Interval(from: start, to: start + lastsMs), healed: true,
-      title: Report.Text("node2 cannot push"), subscriber: subscriber)
+      title: Message("node2 cannot push"), subscriber: subscriber)
     var report = report([finding([.consumerDisconnected: 50]), push])
     report.consumers = [
       Report.Consumer(

@@ -1,3 +1,4 @@
+import Primitives
 import Testing
 
 @testable import Reports
@@ -28,7 +29,7 @@ struct ManyFindingsTests {
       finding.severity = .warning
       finding.subject = operation.subject
       finding.interval = Report.Interval(from: record.at, to: record.at)
-      finding.title = Report.Text(en: "number \(number) came back")
+      finding.title = Message("number \(number) came back")
       finding.evidence = [record.id]
       report.findings.append(finding)
     }

@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Foundation
 import Testing
@@ -23,17 +24,13 @@ struct ManyNodesTests {
     let from = SampleReports.start + after * 1_000
     one.interval = Report.Interval(from: from, to: from + 30_000)
     one.isOver = true
-    one.title = Report.Text(
-      en: "node\(node) did not write all its logs", zh: "node\(node) 的日志没有写全")
-    one.text = Report.Text(en: "node\(node) had no room.", zh: "node\(node) 磁盘已满。")
+    one.title =
+      Bilingual(en: "node\(node) did not write all its logs", zh: "node\(node) 的日志没有写全").message
+    one.text = Bilingual(en: "node\(node) had no room.", zh: "node\(node) 磁盘已满。").message
     one.advice = [
-      Report.Text(en: "Check the disk of node\(node).", zh: "请检查 node\(node) 的磁盘。")
+      Bilingual(en: "Check the disk of node\(node).", zh: "请检查 node\(node) 的磁盘。").message
     ]
-    one.groupTexts = (
-      Report.Text(
-        en: "{count} nodes did not write all their logs", zh: "{count} 个节点的日志没有写全"),
-      Report.Text(en: "Check their disks.", zh: "请检查这些节点的磁盘。")
-    )
+    one.wording = (.logHole, 0)
     return one
   }
 
@@ -48,7 +45,7 @@ struct ManyNodesTests {
     #expect(
       Self.lines(report).dropFirst(2).dropLast().joined(separator: " ") == """
         45 nodes did not write all their logs: node6, node7, node8 and 42 others (06:09:39 – 06:10:09); \
-        the logs show no effect on instances. To avoid a repeat, check their disks.
+        the logs show no effect on instances. To avoid a repeat, check the free space on their log disks (df -h).
         """)
   }
 
@@ -94,7 +91,8 @@ struct ManyNodesTests {
     }
     let lines = Self.lines(report)
     #expect(lines.drop { $0 != "LEFT TO DO" }.count { $0.contains("7 nodes did not write") } == 1)
-    #expect(lines.contains { $0.contains("Check their disks.") })
+    let text = lines.flatMap { $0.split(separator: " ") }.joined(separator: " ")
+    #expect(text.contains("Check the free space on their log disks (df -h)."))
     #expect(lines.count { $0.contains("missing on node1") } == 1)
   }
 
@@ -104,30 +102,31 @@ struct ManyNodesTests {
     report.nodeProblems = (6...50).map { Self.hole($0) }
     let text = MarkdownReport.render(report)
     #expect(text.contains("### 45 nodes did not write all their logs"))
-    #expect(text.contains("Example: node6 had no room. Check their disks."))
+    #expect(
+      text.contains("Example: node6 had no room. Check the free space on their log disks (df -h)."))
     let all = (6...50).map { "node\($0)" }.joined(separator: ", ")
     #expect(text.contains("| 06:09:39.767 – 06:10:09.767 | \(all) |"))
   }
 
   @Test("a sentence lists up to eight nodes, or else three and a count")
   func sentence() {
-    let names = (1...50).map { "node\($0)" }
-    #expect(Wording.list(Array(names.prefix(8))).en.hasSuffix("node6, node7 and node8"))
-    #expect(Wording.list(names).en == "node1, node2, node3 and 47 others")
-    #expect(Wording.list(names).zh == "node1、node2、node3 等 50 个")
+    let names: [InputText] = (1...50).map { "node\($0)" }
+    #expect(NameList(Array(names.prefix(8))).message.en.hasSuffix("node6, node7 and node8"))
+    #expect(NameList(names).message.en == "node1, node2, node3 and 47 others")
+    #expect(NameList(names).message.zh == "node1、node2、node3 等 50 个")
   }
 
   @Test("nodes with similar problems share a chart track")
   func strips() throws {
     var report = Self.report()
     report.nodeProblems = (6...50).map { Self.hole($0) } + [Self.hole(1, after: 300)]
-    let sections = ReportSections(Redacted(report, RenderOptions()))
+    let sections = ReportSections(report, RenderOptions())
     let picture = try #require(sections.chart(of: []))
     #expect(picture.nodes.map(\.title.plainText) == ["node6 +44", "node1"])
     #expect(picture.nodesLeftOut.isEmpty)
     report.nodeProblems = (1...50).map { Self.hole($0, after: Int64($0) * 11) }
     let many = try #require(
-      ReportSections(Redacted(report, RenderOptions())).chart(of: []))
+      ReportSections(report, RenderOptions()).chart(of: []))
     #expect(many.nodes.count == 12)
     let drawn = many.nodes.reduce(0) { $0 + 1 + $1.others }
     #expect(

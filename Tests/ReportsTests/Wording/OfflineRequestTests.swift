@@ -1,3 +1,4 @@
+import Primitives
 import Testing
 
 @testable import Reports
@@ -14,7 +15,7 @@ struct OfflineRequestTests {
     request.subject.service = "a'; rm -rf ~ #订"
     request.contextPath = "/$(id)"
     #expect(
-      request.command
+      request.command?.unredacted
         == "curl -X PUT 'http://10.77.0.2:8848/%24%28id%29/v3/admin/ns/instance/partial"
         + "?serviceName=a%27%3B%20rm%20-rf%20~%20%23%E8%AE%A2"
         + "&ip=10.0.3.5&port=8080&enabled=false&weight=1&accessToken=***'"
@@ -36,10 +37,11 @@ struct OfflineRequestTests {
 
   @Test("The command sets the weight if the server would reset it")
   func weight() {
-    #expect(request(.v1KeepingWeight).command?.contains("weight") == false)
+    #expect(request(.v1KeepingWeight).command?.unredacted.contains("weight") == false)
     var request = request(.v1)
     #expect(request.mayChangeWeight)
     request.weight = "0.01"
-    #expect(!request.mayChangeWeight && request.command?.hasSuffix("&weight=0.01'") == true)
+    #expect(
+      !request.mayChangeWeight && request.command?.unredacted.hasSuffix("&weight=0.01'") == true)
   }
 }

@@ -24,12 +24,12 @@ struct ShortAnswerTests {
       from: SampleReports.start + after, to: SampleReports.start + after + 20_000)
     one.isOver = true
     one.isRestart = true
-    one.title = Report.Text(en: "node\(node) was restarted", zh: "node\(node) 重启")
-    one.groupTexts.title = Report.Text(en: "{count} nodes were restarted", zh: "{count} 个节点重启")
+    one.title = Bilingual(en: "node\(node) was restarted", zh: "node\(node) 重启").message
+    one.wording = (.restarted, 0)
     return one
   }
 
-  private static func command(for subject: Report.Subject) -> String? {
+  private static func command(for subject: Report.Subject) -> InputText? {
     OfflineRequest(subject: subject, addresses: ["10.77.0.2:8848"], api: .v1KeepingWeight).command
   }
 
@@ -41,8 +41,9 @@ struct ShortAnswerTests {
     end.subject = SampleReports.subject()
     end.nodes = ["node2"]
     end.since = SampleReports.start
-    end.text = Report.Text(en: "10.0.3.5:8080 (slow-4) is still online.", zh: "10.0.3.5:8080 仍在线。")
-    end.advice = [Report.Text(en: "Repeat it.", zh: "请重试。")]
+    end.text =
+      Bilingual(en: "10.0.3.5:8080 (slow-4) is still online.", zh: "10.0.3.5:8080 仍在线。").message
+    end.advice = [Bilingual(en: "Repeat it.", zh: "请重试。").message]
     end.command = Self.command(for: end.subject)
     return end
   }
@@ -56,7 +57,7 @@ struct ShortAnswerTests {
         id: "f-\($0)", rule: "write-not-forwarded", severity: .warning, verdict: .likely,
         subject: SampleReports.subject(), nodes: Report.NodeRoles(operated: "node\($0)"),
         healed: false,
-        title: Report.Text(en: "shop-\($0) is only on node\($0)", zh: "shop"))
+        title: Bilingual(en: "shop-\($0) is only on node\($0)", zh: "shop").message)
     }
     #expect(ShortAnswerText.render(report).contains("(also node2)"))
     #expect(report.tasks.map(\.isCertain) == [true, true])
@@ -127,7 +128,9 @@ struct ShortAnswerTests {
     var report = Self.report()
     report.nodeProblems = [Self.restart(1, after: 0)]
     report.nodeProblems[0].kind = .misconfigured
-    report.nodeProblems[0].advice = [Report.Text(en: "Mend cluster.conf.", zh: "请修改 cluster.conf。")]
+    report.nodeProblems[0].advice = [
+      Bilingual(en: "Mend cluster.conf.", zh: "请修改 cluster.conf。").message
+    ]
     report.unresolvedIssues = [Self.open()]
     let later = Report.Interval(from: SampleReports.start, to: SampleReports.start + 300_000)
     report.findings = [
@@ -144,7 +147,9 @@ struct ShortAnswerTests {
     var report = Self.report()
     report.nodeProblems = (0..<20).map { number in
       var one = Self.restart(1, after: Int64(number) * 20_000)
-      (one.isRestart, one.title.en) = (false, "something else \(number)")
+      (one.isRestart, one.title) = (
+        false, Bilingual("something else \(number)", one.title.zh).message
+      )
       return one
     }
     report.unresolvedIssues = (0..<instances).map { number in
@@ -182,8 +187,10 @@ struct ShortAnswerTests {
     report.unresolvedIssues = (0..<3).map { number in
       var one = Self.open()
       (one.isCertain, one.command, one.nodes) = (number == 0, nil, ["node\(number)"])
-      one.text = Report.Text(en: "shelf \(number) is loose", zh: "架子 \(number) 松了")
-      one.advice = [Report.Text(en: String(repeating: "Turn the screw. ", count: 25), zh: "拧紧。")]
+      one.text = Bilingual(en: "shelf \(number) is loose", zh: "架子 \(number) 松了").message
+      one.advice = [
+        Bilingual(en: String(repeating: "Turn the screw. ", count: 25), zh: "拧紧。").message
+      ]
       return one
     }
     let text = ShortAnswerText.render(report)
@@ -197,8 +204,8 @@ struct ShortAnswerTests {
     report.unresolvedIssues = [Self.open()]
     report.nodeProblems = (0..<20).map { number in
       var one = Self.restart(1 + number % 3, after: Int64(number) * 20_000)
-      (one.isRestart, one.groupTexts.title) = (false, Report.Text())
-      one.title = Report.Text(en: "something else \(number)", zh: "其他 \(number)")
+      (one.isRestart, one.wording) = (false, nil)
+      one.title = Bilingual(en: "something else \(number)", zh: "其他 \(number)").message
       return one
     }
     report.operations = [SampleReports.offline()]

@@ -46,13 +46,16 @@ struct TimeFormatterTests {
       (119_999, "120 s"), (120_000, "2 min 00 s"), (7_200_000, "2 h 00 min"), (-500, "−500 ms"),
     ] as [(Int64, String)])
   func durations(_ milliseconds: Int64, _ expected: String) {
-    #expect(Wording.duration(milliseconds) == expected)
+    #expect(RoundedDuration(milliseconds).message.en == expected)
   }
 
   @Test("signed seconds")
   func seconds() {
-    #expect(Wording.signedSeconds(620) == "+0.6" && Wording.signedSeconds(-149) == "−0.1")
-    #expect(Wording.signedSeconds(-49) == "+0.0" && Wording.signedSeconds(-50) == "−0.1")
-    #expect(Wording.signedSeconds(950) == "+1.0" && Wording.signedSeconds(0) == "+0.0")
+    #expect(
+      RoundedDuration.signedSeconds(620) == "+0.6" && RoundedDuration.signedSeconds(-149) == "−0.1")
+    #expect(
+      RoundedDuration.signedSeconds(-49) == "+0.0" && RoundedDuration.signedSeconds(-50) == "−0.1")
+    #expect(
+      RoundedDuration.signedSeconds(950) == "+1.0" && RoundedDuration.signedSeconds(0) == "+0.0")
   }
 }

@@ -1,4 +1,4 @@
-import Detectors
+import Foundation
 import Primitives
 import Testing
 
@@ -6,31 +6,45 @@ import Testing
 
 @Suite("Every message exists in both languages")
 struct WordingTests {
-  static let entries: [(name: String, text: Report.Text)] =
-    entries(WordingTerm.self) + entries(CandidateCause.Name.self) + entries(WordingHeading.self)
-    + entries(WordingNote.self) + entries(WordingAnswer.self) + entries(WordingDone.self)
-    + entries(WordingImpact.self) + entries(WordingRootCause.self)
-    + entries(WordingMilestone.self) + entries(WordingAction.self)
-    + entries(WordingCoverage.self) + entries(Report.SkipReason.self) + entries(WordingScope.self)
-    + entries(WordingPicture.self) + entries(WordingReview.self) + entries(WordingFleet.self)
-    + entries(WordingNotice.self) + entries(WordingPage.self) + entries(WordingCalls.self)
-    + entries(WordingCallAdvice.self)
+  private let entries: [(name: String, text: Bilingual)]
 
-  private static func entries<Topic: LocalizedMessage & CaseIterable>(
-    _ topic: Topic.Type
-  ) -> [(String, Report.Text)] {
-    topic.allCases.map { ("\(topic).\($0)", $0.text) }
+  init() throws {
+    let path = String(#filePath).replacing(
+      /Tests\/ReportsTests.*/, with: "patterns/words/reports.yml")
+    let file = try YamlFile(name: path, text: String(contentsOfFile: path, encoding: .utf8))
+    entries = try file.entries(of: file.root).flatMap { topic in
+      // A plain string refers to another entry.
+      try file.entries(of: topic.value).filter { $0.value.text == nil }.map {
+        (
+          "\(topic.key).\($0.key)",
+          Bilingual($0.value["en"]?.text ?? "", $0.value["zh"]?.text ?? "")
+        )
+      }
+    }
+  }
+
+  private func words(_ language: Language) -> Localizer {
+    var options = RenderOptions()
+    options.language = language
+    return Localizer(Redactor(options))
   }
 
   @Test("no translation is empty, and both have the same placeholders")
   func complete() {
-    #expect(WordingTests.entries.count > 150)
-    for (name, text) in WordingTests.entries {
+    #expect(entries.count > 150)
+    for (name, text) in entries {
       #expect(!text.en.isEmpty && !text.zh.isEmpty, "\(name)")
-      #expect(placeholders(text.en) == placeholders(text.zh), "\(name)")
+      #expect(
+        placeholders(text.en) == placeholders(text.zh) || Self.uneven.contains(name), "\(name)")
       #expect(text.en.utf8.allSatisfy { $0 != 0x0A }, "\(name)")
     }
   }
+
+  /// Texts in which only English has a plural form or an id.
+  private static let uneven = [
+    "WordingSummary.emptied", "WordingSummary.stillEmpty", "WordingSummary.emptyTitle",
+    "WordingStatusVerdict.stillListed", "WordingTrace.kind", "WordingTrace.possible",
+  ]
 
   /// The placeholder names in a template, without plural forms, which Chinese does not need.
   private func placeholders(_ text: String) -> Set<Substring> {
@@ -39,25 +53,24 @@ struct WordingTests {
 
   @Test("English has no Chinese characters, Chinese sentences have some")
   func scripts() {
-    for (name, text) in WordingTests.entries {
+    for (name, text) in entries {
       #expect(
         !text.en.unicodeScalars.contains { $0.value > 0x3000 && $0.value < 0xA000 }, "\(name)")
     }
-    #expect(WordingNote.allCases.filter { $0.text.en == $0.text.zh }.count <= 6)
+    let notes = entries.filter { $0.name.hasPrefix("WordingNote.") }
+    #expect(notes.filter { $0.text.en == $0.text.zh }.count <= 6)
   }
 
   @Test("inserted values are not expanded again, and unfilled placeholders stay visible")
   func filling() {
-    let words = Localizer(language: .en)
-    let places: [String: RichText] = ["kind": "{what}", "what": "`{kind}`", "asked": "a"]
-    #expect(
-      words(WordingNote.operationBoth, places).plainText
-        == "{what} of `{kind}`, received by a, executed by {executed}")
+    let note = WordingNote.operationAsked(asked: "a", kind: "{what}", what: "`{kind}`")
+    #expect(words(.en)(note).plainText == "{what} of `{kind}`, received by a")
+    #expect(Message(Bilingual("{a} {b}")) { $0 == "a" ? Message(1) : nil }.en == "1 {b}")
   }
 
   @Test("text between backticks becomes code")
   func code() {
-    let text = Localizer(language: .en)(WordingNote.seeRest, ["command": .code("x y")])
+    let text = words(.en)(WordingNote.seeRest(command: RichText.code("x y")))
     let codes = text.pieces.filter { if case .code = $0 { true } else { false } }
     #expect(codes == [.code("--format json"), .code("x y")])
   }
@@ -65,25 +78,26 @@ struct WordingTests {
   @Test(
     "the value selects the singular or plural form",
     arguments: [
-      ("1", "a line"), ("7", "lines"), ("0", "lines"), ("−1", "lines"), ("node1", "a line"),
-      ("node1, node2", "lines"),
-    ])
-  func plural(_ value: String, _ expected: String) {
-    #expect(MessageTemplate.text("{n|a line|lines}", ["n": value]) == expected)
+      (1, "a line"), (7, "lines"), (0, "lines"), (-1, "lines"), (NameList(["node1"]), "a line"),
+      (NameList(["node1", "node2"]), "lines"), (InputText("this and that"), "a line"),
+    ] as [(any MessageArgument, String)])
+  func plural(_ value: any MessageArgument, _ expected: String) {
+    #expect(Message(Bilingual("{n|a line|lines}")) { _ in value.message }.en == expected)
   }
 
   @Test(
     "a duration in a Chinese text has Chinese units, and no space after them",
     arguments: [
-      ("48 s", "48 秒后"), ("−340 ms", "−340 毫秒后"), ("4 min 07 s", "4 分 7 秒后"),
-      ("2 h 05 min", "2 小时 5 分钟后"), ("至少 3 秒", "至少 3 秒后"), ("orders", "orders 后"),
-      ("3 nodes", "3 nodes 后"),
-    ])
-  func chineseUnits(_ value: String, _ expected: String) {
-    let template = Report.Text(en: "after {time}", zh: "{time} 后")
-    let text = Wording.fill(template, ["time": Report.Text(value)])
-    #expect(text.zh == expected && text.en == "after \(value)")
-    #expect(Localizer(language: .zh)(template, ["time": RichText(value)]).plainText == expected)
+      (RoundedDuration(48_000), "48 s", "48 秒后"), (RoundedDuration(-340), "−340 ms", "−340 毫秒后"),
+      (RoundedDuration(247_000), "4 min 07 s", "4 分 7 秒后"),
+      (RoundedDuration(7_500_000), "2 h 05 min", "2 小时 5 分钟后"),
+      (Bilingual("at least 3 s", "至少 3 秒"), "at least 3 s", "至少 3 秒后"),
+      ("orders", "orders", "orders 后"), ("3 nodes", "3 nodes", "3 nodes 后"),
+    ] as [(any MessageArgument, String, String)])
+  func chineseUnits(_ value: any MessageArgument, _ english: String, _ chinese: String) {
+    let text = Message(Bilingual("after {time}", "{time} 后")) { _ in value.message }
+    #expect(text.zh == chinese && text.en == "after \(english)")
+    #expect(words(.zh)(text).plainText == chinese)
   }
 
   @Test("the Chinese report is Chinese: no English heading is left")
@@ -105,7 +119,7 @@ struct WordingTests {
 
   @Test("a missing translation falls back to the other language")
   func fallback() {
-    #expect(Language.zh.pick(Report.Text(en: "x", zh: "")) == "x")
-    #expect(Language.en.pick(Report.Text(en: "", zh: "y")) == "y")
+    #expect(words(.zh).text(Bilingual(en: "x", zh: "").message) == "x")
+    #expect(words(.en).text(Bilingual(en: "", zh: "y").message) == "y")
   }
 }

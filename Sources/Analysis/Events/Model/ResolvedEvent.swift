@@ -1,4 +1,4 @@
-import Primitives
+package import Primitives
 
 /// An event with its ids resolved to strings, for display and export.
 ///
@@ -6,15 +6,15 @@ import Primitives
 package struct ResolvedEvent: Sendable, Equatable {
   /// Raw name of the kind.
   package var kind: String
-  package var namespace: String?
-  package var group: String?
-  package var service: String?
+  package var namespace: InputText?
+  package var group: InputText?
+  package var service: InputText?
   /// The instance's most recently logged cluster name.
-  package var cluster: String?
+  package var cluster: InputText?
   /// The instance's address as `ip:port`.
-  package var instance: String?
+  package var instance: InputText?
   /// Client id as written.
-  package var client: String?
+  package var client: InputText?
   /// The names of the event's flags, in the order of `EventFlags`.
   package var flags: [String]
   /// The kind-specific fields, in the order of `Event.parts`.
@@ -28,43 +28,29 @@ package struct ResolvedEvent: Sendable, Equatable {
     var service = event.service
     if !event.instance.isNone {
       service = names.service(event.instance)
-      instance = names.text(names.address(event.instance))
-      cluster = names.cluster(event.instance)
+      instance = InputText(names.text(names.address(event.instance)))
+      cluster = InputText(names.cluster(event.instance))
     }
     if !service.isNone {
-      namespace = names.namespace(service)
-      group = names.group(service)
-      self.service = names.serviceName(service)
+      namespace = InputText(names.namespace(service))
+      group = InputText(names.group(service))
+      self.service = InputText(names.serviceName(service))
     }
     if event.kind == .callFailed {
       // The record has no namespace or group, but a query by service or instance should find it.
-      if !event.name.isNone { self.service = names.text(event.name) }
-      if !event.peer.isNone { instance = names.text(event.peer) }
+      if !event.name.isNone { self.service = InputText(names.text(event.name)) }
+      if !event.peer.isNone { instance = InputText(names.text(event.peer)) }
     }
-    if !event.client.isNone { client = names.text(event.client) }
+    if !event.client.isNone { client = InputText(names.text(event.client)) }
   }
 
-  /// Returns a copy with `change` applied to every string that may contain log text.
-  package func mappingTexts(_ change: (String) -> String) -> ResolvedEvent {
-    var copy = self
-    copy.namespace = namespace.map(change)
-    copy.group = group.map(change)
-    copy.service = service.map(change)
-    copy.cluster = cluster.map(change)
-    copy.instance = instance.map(change)
-    copy.client = client.map(change)
-    for i in copy.parts.indices {
-      if case .text(let text) = parts[i].value { copy.parts[i].value = .text(change(text)) }
-    }
-    return copy
-  }
 }
 
 /// A named, kind-specific field of an event for display and export, other than its service, instance, client and flags.
 package struct EventAttribute: Sendable, Equatable {
   /// The typed value of an event field.
   package enum Value: Sendable, Equatable {
-    case text(String)
+    case text(InputText)
     case number(Int64)
     case truth(Bool)
   }
@@ -127,7 +113,7 @@ extension Event {
   private struct AttributeListBuilder {
     var list: [EventAttribute] = []
     mutating func add(_ name: String, _ text: String) {
-      if !text.isEmpty { list.append(EventAttribute(name, .text(text))) }
+      if !text.isEmpty { list.append(EventAttribute(name, .text(InputText(text)))) }
     }
     mutating func add(_ name: String, _ number: Int64) {
       list.append(EventAttribute(name, .number(number)))

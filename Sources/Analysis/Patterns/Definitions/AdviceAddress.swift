@@ -7,6 +7,13 @@ package struct AdviceAddress {
   /// The default Nacos ports, which the advice in patterns assumes.
   package static let usualPorts = [7848, 8848, 9848, 9849]
 
+  /// Whether the advice names a default port, in any language.
+  package static func assumesUsualPorts(_ advice: Bilingual) -> Bool {
+    advice.contains {
+      $0.split { !$0.isASCII || !$0.isNumber }.contains { usualPorts.contains(Int($0) ?? 0) }
+    }
+  }
+
   /// Whether a captured field says that a request used gRPC, although the line names the main port of its target.
   package static func isGRPC(_ field: (name: String, value: String)) -> Bool {
     field == ("name", "grpc")
@@ -30,11 +37,11 @@ package struct AdviceAddress {
 
   /// The advice with the real address, or with words in place of each command that lacks one.
   package func fill(_ advice: Bilingual) -> Bilingual {
-    (fill(advice.en, \.en), fill(advice.zh, \.zh))
+    Bilingual { fill(advice, in: $0) }
   }
 
-  private func fill(_ text: String, _ language: (Bilingual) -> String) -> String {
-    var bytes = Array(text.utf8)
+  private func fill(_ advice: Bilingual, in language: Language) -> String {
+    var bytes = Array(language.pick(advice).utf8)
     while let groups = Self.command.match(bytes[...]), let range = groups[1] {
       let asked = (groups[2] ?? groups[3]).flatMap {
         Int(String(decoding: bytes[$0], as: UTF8.self))
@@ -46,7 +53,7 @@ package struct AdviceAddress {
         } else if let host, let port = asked ?? port {
           "nc -vz \(host) \(port)"
         } else {
-          language(asked.map { ErrorWords.probePort(port: "\($0)") } ?? ErrorWords.probe)
+          language.pick(asked.map { ErrorWords.probePort(port: "\($0)") } ?? ErrorWords.probe)
         }
       bytes.replaceSubrange(range, with: filled.utf8)
     }

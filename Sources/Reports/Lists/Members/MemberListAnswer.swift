@@ -16,7 +16,7 @@ package struct MemberListAnswer: Sendable {
   package private(set) var entries: [Entry]
 
   /// Reads the list, with or without the envelope of the API; nil unless every element is a member.
-  package init?(_ document: JsonValue) {
+  package init?(_ document: JSONValue) {
     let items = (document["data"] ?? document).elements
     entries = items.compactMap(Entry.init)
     guard !entries.isEmpty, entries.count == items.count else { return nil }
@@ -81,7 +81,7 @@ package struct MemberListAnswer: Sendable {
 
 extension MemberListAnswer.Entry {
   /// Reads one member; nil if it has no valid address.
-  package init?(_ member: JsonValue) {
+  package init?(_ member: JSONValue) {
     let fromParts = member["ip"]?.string.flatMap { ip in
       member["port"]?.integer.map { "\(ip):\($0)" }
     }
@@ -104,7 +104,7 @@ extension MemberListAnswer.Entry {
     }
   }
 
-  private static func group(_ value: JsonValue) -> MemberView.RaftGroup {
+  private static func group(_ value: JSONValue) -> MemberView.RaftGroup {
     MemberView.RaftGroup(
       leader: value["leader"]?.string.map(MemberPort.raft.member), term: value["term"]?.integer,
       members: value["raftGroupMember"].map {

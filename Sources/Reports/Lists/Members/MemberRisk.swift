@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Detectors
 
@@ -26,23 +27,34 @@ package struct MemberRisk: Sendable, Equatable {
 
   var key: String { "\(variant.rawValue) \(bug == nil ? "" : detail)" }
 
-  func finding(during interval: Report.Interval, isOver: Bool, name: (String) -> String)
+  func finding(during interval: Report.Interval, isOver: Bool, name: (String) -> InputText)
     -> Report.Finding
   {
-    let (words, nodes) = (Rule.clusterRisk.card.words(variant.rawValue), members.map(name))
-    let places = [
-      "affected": Wording.list(nodes), "detail": Report.Text(detail),
-      "key": Report.Text(String(bug?.rawValue ?? 0)), "fixed": Report.Text(bug?.fixed ?? ""),
-    ]
+    let nodes = members.map(name)
+    let texts = ProblemTexts(.clusterRisk, variant.rawValue) { name in
+      switch RulePlaceholder(rawValue: name) {
+      case .affected: NameList(nodes).message
+      case .detail: detail.message
+      case .key: String(bug?.rawValue ?? 0).message
+      case .fixed: bug?.fixed.message
+      default: nil
+      }
+    }
     return Report.Finding(
       id: ReportBuilder.id("f-", [Rule.clusterRisk.rawValue, key, String(interval.from ?? 0)]),
       rule: Rule.clusterRisk.rawValue, variant: variant.rawValue,
       severity: bug == nil ? .warning : .notice, verdict: variant == .size ? .likely : .proved,
       nodes: Report.NodeRoles(affected: nodes), interval: interval, healed: isOver,
-      title: Wording.fill(Report.Text(words.title), places),
-      text: Wording.fill(Report.Text(words.text), places),
-      advice: words.advice.map { AdviceFormatter.fill(Report.Text($0), places) },
+      title: texts.title, text: texts.text, advice: texts.advice.map { AdviceFormatter.safe($0) },
       references: bug.map { ["https://github.com/alibaba/nacos/issues/\($0.rawValue)"] } ?? [],
       restsOnAnswers: true)
+  }
+}
+
+extension Report.Member {
+  /// True for the versions whose reply to a subscription includes offline instances.
+  var repliesWithOfflineInstances: Bool {
+    guard let version = version.flatMap({ ServerVersion($0.unredacted) }) else { return false }
+    return version >= ServerVersion(2, 0) && version < ServerVersion(2, 1, 1)
   }
 }

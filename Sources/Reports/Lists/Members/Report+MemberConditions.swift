@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Detectors
 import Input
@@ -5,7 +6,7 @@ import Input
 extension Report {
   /// Adds the faults and risks that answers show, unless the logs already do; `name` gives the node name of an address.
   mutating func add(
-    _ periods: [MemberConditions.Period], of members: ClusterMembers, name: (String) -> String
+    _ periods: [MemberConditions.Period], of members: ClusterMembers, name: (String) -> InputText
   ) {
     let logged = nodeProblems.filter { !$0.isOver && $0.kind != .logHole && $0.kind != .slow }
     let hasLoggedSwitch = findings.contains { $0.matches(.switchChanged) && $0.isOngoing }
@@ -32,7 +33,7 @@ extension Report {
         var problem = NodeProblemWording(
           problem: fault.problem, nodes: nodes, others: others.map(name),
           raftPort: MemberPort.raft.number(of: fault.members.first),
-          detail: fault.details.joined(separator: ", "), isFromAnswers: true,
+          detail: InputText(fault.details.joined(separator: ", ")), isFromAnswers: true,
           isSingleServer: members.listed.count == 1
         ).worded
         problem.id = ReportBuilder.id("d-", [period.condition.key, String(period.began ?? 0)])
@@ -86,8 +87,8 @@ extension Report {
           guard let answer = MemberListAnswer(response) else { continue }
           let host = InstanceRequest(exchange.command)?.host
           let node = naming.name(ofResponse: index, in: exchange, host: host, owner: owner)
-          let candidates =
-            (nodes.first { $0.id == node }?.addresses ?? []) + [node, host].compactMap(\.self)
+          let addresses = nodes.first { $0.id.unredacted == node }?.addresses ?? []
+          let candidates = addresses.map(\.unredacted) + [node, host].compactMap(\.self)
           let own = candidates.compactMap(MemberList.urlHost).first { address in
             answer.entries.contains { $0.view.address == address }
           }
@@ -106,11 +107,12 @@ extension Report {
     }
     let members = ClusterMembers(views)
     let names = Dictionary(firstOf: nodes.flatMap { node in node.addresses.map { ($0, node.id) } })
-    self.members = Member.all(in: members) { names[$0] ?? $0 }
+    func name(_ address: String) -> InputText { names[InputText(address)] ?? InputText(address) }
+    self.members = Member.all(in: members, name: name)
     let conditions =
       (members.faults + members.unheardFaults).map(MemberConditions.Condition.fault)
       + MemberRisk.ofVersions(views).map(MemberConditions.Condition.risk)
-    add(conditions.map { MemberConditions.Period(condition: $0) }, of: members) { names[$0] ?? $0 }
+    add(conditions.map { MemberConditions.Period(condition: $0) }, of: members, name: name)
     return count
   }
 }
@@ -119,7 +121,7 @@ extension MemberListAnswer {
   /// Nil unless the response is a whole member list.
   init?(_ response: HTTPTranscript.Response) {
     guard HTTPTranscript.mentionsMembers(response.body[...]),
-      let document = try? JsonValue(reading: String(decoding: response.body, as: UTF8.self))
+      let document = try? JSONValue(reading: String(decoding: response.body, as: UTF8.self))
     else { return nil }
     self.init(document)
   }

@@ -3,7 +3,7 @@ import Detectors
 // The optional key `facts` of a member in `nacoscope.registry/1`.
 extension Registry.MemberFacts {
   /// Missing values keep their defaults, because files of earlier releases have none.
-  init(_ json: JsonValue?) {
+  init(_ json: JSONValue?) {
     self.init()
     func count(_ key: String) -> Int? {
       json?[key]?.integer.flatMap { 0...1 << 40 ~= $0 ? Int($0) : nil }
@@ -19,7 +19,7 @@ extension Registry.MemberFacts {
     view = json?["view"].flatMap(Self.view)
   }
 
-  private static func view(_ json: JsonValue) -> MemberView? {
+  private static func view(_ json: JSONValue) -> MemberView? {
     guard let address = json["address"]?.string else { return nil }
     var view = MemberView(address: address, version: json["version"]?.string)
     view.reportsByGRPC = json["grpcReports"]?.bool ?? true
@@ -43,7 +43,7 @@ extension Registry.MemberFacts {
   }
 }
 
-extension JsonWriter {
+extension JSONWriter {
   mutating func facts(_ facts: Registry.MemberFacts) {
     member("unlisted", facts.isUnlisted)
     member("changedMs", facts.changedAt)

@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 import Detectors
 
 // What the answers show about the members themselves.
@@ -93,7 +94,9 @@ extension Registry {
       return view
     }
     return Report.Member.all(in: ClusterMembers(views)) { names[$0] }.map { row in
-      guard let member = members.first(where: { $0.address == row.address }) else { return row }
+      guard let member = members.first(where: { InputText($0.address) == row.address }) else {
+        return row
+      }
       var row = row
       row.isSilent = member.answersSince == nil
       guard !row.isSilent else { return row }

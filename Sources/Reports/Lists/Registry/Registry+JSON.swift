@@ -1,3 +1,4 @@
+import Primitives
 import Analysis
 import Input
 
@@ -9,7 +10,7 @@ extension Registry {
 
   /// The last answers, without the metadata of instances, which may hold secrets.
   package var json: [UInt8] {
-    JsonWriter.document(Self.schema) { json in
+    JSONWriter.document(Self.schema, .verbatim) { json in
       json.member("fromMs", span.from)
       json.member("toMs", span.to)
       json.member("zoneMinutes", zoneMinutes)
@@ -23,11 +24,11 @@ extension Registry {
       for (key, all) in [("failures", failures), ("doubts", doubts)] {
         json.objects(key, all) { json, failure in
           json.member("source", failure.source)
-          json.member("reason", failure.reason)
+          json.member("reason", failure.reason.message)
           json.member("sinceMs", failure.since)
         }
       }
-      json.objects("notes", notes) { $0.member("text", $1) }
+      json.objects("notes", notes) { $0.member("text", $1.message) }
       json.objects("conditions", conditions.storedStarts.sorted { $0.key < $1.key }) { json, one in
         json.member("key", one.key)
         json.member("sinceMs", one.value)
@@ -75,15 +76,15 @@ extension Registry {
 
   /// Reads the output of `json`; nil if anything is missing.
   package init?(json bytes: [UInt8]) {
-    do throws(JsonError) { try self.init(LazyJsonValue(bytes)) } catch { return nil }
+    do throws(JSONError) { try self.init(LazyJSONValue(bytes)) } catch { return nil }
   }
 
-  private init(_ document: LazyJsonValue) throws(JsonError) {
+  private init(_ document: LazyJSONValue) throws(JSONError) {
     let parts = try document.members([
       "schema", "fromMs", "toMs", "zoneMinutes", "namespaces", "members", "failures", "differences",
       "instances", "doubts", "notes", "conditions",
     ])
-    func part(_ index: Int) throws(JsonError) -> JsonValue { try need(parts[index]).value() }
+    func part(_ index: Int) throws(JSONError) -> JSONValue { try need(parts[index]).value() }
     try check(try part(0).string == Self.schema)
     self.init()
     zoneMinutes = Int(try need(try part(3).integer, in: -1_440...1_440))
@@ -123,7 +124,7 @@ extension Registry {
     }
   }
 
-  private mutating func add(_ row: JsonValue) throws(JsonError) {
+  private mutating func add(_ row: JSONValue) throws(JSONError) {
     let (instance, states) = (try row.instance(), try need(row["states"]).strings())
     let weights = try need(row["weights"]).elements
     try check(states.count == members.count && weights.count == members.count)
@@ -135,38 +136,38 @@ extension Registry {
   }
 }
 
-private func check(_ isValid: Bool) throws(JsonError) {
-  if !isValid { throw JsonError(reason: "a value is invalid") }
+private func check(_ isValid: Bool) throws(JSONError) {
+  if !isValid { throw JSONError(reason: "a value is invalid") }
 }
 
-private func need<Value>(_ value: Value?) throws(JsonError) -> Value {
-  guard let value else { throw JsonError(reason: "a value is missing") }
+private func need<Value>(_ value: Value?) throws(JSONError) -> Value {
+  guard let value else { throw JSONError(reason: "a value is missing") }
   return value
 }
 
-private func need(_ value: Int64?, in range: ClosedRange<Int64>) throws(JsonError) -> Int64 {
+private func need(_ value: Int64?, in range: ClosedRange<Int64>) throws(JSONError) -> Int64 {
   try need(value.flatMap { range.contains($0) ? $0 : nil })
 }
 
-extension JsonValue {
-  fileprivate func time() throws(JsonError) -> Int64 { try need(integer, in: 0...1 << 43) }
+extension JSONValue {
+  fileprivate func time() throws(JSONError) -> Int64 { try need(integer, in: 0...1 << 43) }
 
-  fileprivate func text() throws(JsonError) -> Report.Text {
-    Report.Text(en: try need(self["en"]?.string), zh: try need(self["zh"]?.string))
+  fileprivate func text() throws(JSONError) -> Bilingual {
+    Bilingual(en: try need(self["en"]?.string), zh: try need(self["zh"]?.string))
   }
 
-  fileprivate func failure() throws(JsonError) -> Registry.Failure {
+  fileprivate func failure() throws(JSONError) -> Registry.Failure {
     Registry.Failure(
       source: try need(self["source"]?.string), reason: try need(self["reason"]).text(),
       since: try need(self["sinceMs"]).time())
   }
 
-  fileprivate func strings() throws(JsonError) -> [String] {
-    try elements.map { one throws(JsonError) in try need(one.string) }
+  fileprivate func strings() throws(JSONError) -> [String] {
+    try elements.map { one throws(JSONError) in try need(one.string) }
   }
 
-  fileprivate func instance() throws(JsonError) -> ListDifferences.Instance {
-    func text(_ key: String) throws(JsonError) -> String { try need(self[key]?.string) }
+  fileprivate func instance() throws(JSONError) -> ListDifferences.Instance {
+    func text(_ key: String) throws(JSONError) -> String { try need(self[key]?.string) }
     return ListDifferences.Instance(
       service: .init(
         namespace: try text("namespace"), group: try text("group"), name: try text("service")),
@@ -174,7 +175,7 @@ extension JsonValue {
   }
 }
 
-extension JsonWriter {
+extension JSONWriter {
   fileprivate mutating func instance(_ instance: ListDifferences.Instance) {
     member("namespace", instance.service.namespace)
     member("group", instance.service.group)

@@ -1,4 +1,5 @@
 import Detectors
+package import Primitives
 package import Analysis
 
 /// The instance lists that the members of a cluster have returned during a run.
@@ -41,10 +42,10 @@ package struct Registry: Sendable {
   package struct Failure: Sendable, Equatable {
     /// The address of a member, or a source as it was given.
     package let source: String
-    package let reason: Report.Text
+    package let reason: Bilingual
     package let since: Int64
 
-    package init(source: String, reason: Report.Text, since: Int64) {
+    package init(source: String, reason: Bilingual, since: Int64) {
       (self.source, self.reason, self.since) = (source, reason, since)
     }
   }
@@ -59,7 +60,7 @@ package struct Registry: Sendable {
   /// The reasons why instances may have been missed although every member answered, by source.
   package var doubts: [Failure] = []
   /// Sentences about what the user or the cluster has left out of the read.
-  package var notes: [Report.Text] = []
+  package var notes: [Bilingual] = []
   /// The start of the first read and of the last one.
   package internal(set) var span = Report.Interval()
   /// This machine's time zone in minutes east of UTC, for reports without logs.
@@ -80,7 +81,7 @@ package struct Registry: Sendable {
   }
 
   /// Replaces the failures with those of the latest read.
-  package mutating func setFailures(_ reasons: [String: Report.Text], at time: Int64) {
+  package mutating func setFailures(_ reasons: [String: Bilingual], at time: Int64) {
     failures = reasons.sorted { $0.key < $1.key }.map { source, reason in
       let since = failures.first { $0.source == source }?.since
       return Failure(source: source, reason: reason, since: since ?? time)
@@ -95,7 +96,7 @@ package struct Registry: Sendable {
   /// An instance that has gone is forgotten, unless it is at the IP or ip:port `watched`.
   package mutating func record(
     _ lists: Lists, of address: String, about services: Set<Service>?, at time: Int64,
-    watched: String?
+    watched: InputText?
   ) {
     guard let index = members.firstIndex(where: { $0.address == address }) else { return }
     let hasAnswered = members[index].answersSince != nil
@@ -204,7 +205,7 @@ package struct Registry: Sendable {
   }
 
   /// The services with this name, or with an instance at this IP or ip:port; nil matches any.
-  package func services(named name: String?, at address: String?) -> Set<Service> {
+  package func services(named name: InputText?, at address: InputText?) -> Set<Service> {
     services.filter { service in
       name.map(service.subject().names.contains) ?? true
         && address.map { text in addresses(of: service).contains { $0.matches(text) } } ?? true
@@ -221,8 +222,8 @@ package struct Registry: Sendable {
 
 extension Registry.Address {
   /// Whether `text` is this IP or ip:port.
-  package func matches(_ text: String) -> Bool {
-    text == ip || text == Report.Subject(ip: ip, port: port).address
+  package func matches(_ text: InputText) -> Bool {
+    Report.Subject(ip: InputText(ip), port: port).mayHave(address: text)
   }
 }
 
@@ -233,11 +234,20 @@ extension Registry.Service {
     guard let namespace = full.namespace, let group = full.group, let name = full.service else {
       return nil
     }
-    self.init(namespace: namespace, group: group, name: name)
+    self.init(namespace: namespace.unredacted, group: group.unredacted, name: name.unredacted)
   }
 
   func subject(at address: Registry.Address? = nil) -> Report.Subject {
     Report.Subject(
-      namespace: namespace, group: group, service: name, ip: address?.ip, port: address?.port)
+      namespace: InputText(namespace), group: InputText(group), service: InputText(name),
+      ip: address.map { InputText($0.ip) }, port: address?.port)
+  }
+}
+
+extension Report.Subject {
+  /// The key of the instance in a list; nil without an IP or port.
+  var listedAddress: Registry.Address? {
+    guard let ip, let port else { return nil }
+    return Registry.Address(ip: ip.unredacted, port: port)
   }
 }

@@ -1,5 +1,6 @@
 import Detectors
 import Analysis
+import Primitives
 
 /// Merges the answers of the members into the state that the logs show.
 ///
@@ -11,7 +12,7 @@ struct RegistryMerger {
   private let registry: Registry
   private let names: MemberNames
   /// The members without an answer, whose unknown states would make every instance need attention.
-  private let silentNodes: [String]
+  private let silentNodes: [InputText]
   /// The member that lacks many instances, if there is one.
   private let incomplete: [String]?
   private let restartExpiry: Int64?
@@ -31,7 +32,9 @@ struct RegistryMerger {
     restartExpiry = registry.restartExpiry
     let nodes = registry.members.map { names[$0.address] }
     status.nodes += nodes.filter { !logged.nodes.contains($0) }
-    status.membersWithoutLogs.removeAll { one in registry.members.contains { $0.address == one } }
+    status.membersWithoutLogs.removeAll { one in
+      registry.members.contains { InputText($0.address) == one }
+    }
     if !registry.answering.isEmpty { status.at = now }
     if registry.isComplete { status.damagedLogs.removeAll { $0.application == nil } }
     status.instances = []
@@ -44,12 +47,12 @@ struct RegistryMerger {
         appendUnasked(row)
         continue
       }
-      guard let ip = row.subject.ip, let port = row.subject.port else {
+      guard let address = row.subject.listedAddress else {
         if isStillOfUse(row, of: service) { append(row, service, at: nil) }
         continue
       }
-      let instance = Instance(service: service, address: .init(ip: ip, port: port))
-      if seen.insert(instance).inserted { append(row, service, at: instance.address) }
+      let instance = Instance(service: service, address: address)
+      if seen.insert(instance).inserted { append(row, service, at: address) }
     }
     for service in registry.services {
       for address in registry.addresses(of: service)
@@ -67,13 +70,13 @@ struct RegistryMerger {
   private func isStillOfUse(_ row: ClusterStatus.Row, of service: Registry.Service) -> Bool {
     guard !registry.answering.isEmpty else { return true }
     return row.nodes.values.contains { $0.state.isListed == false }
-      && !registry.addresses(of: service).contains { $0.ip == row.subject.ip }
+      && !registry.addresses(of: service).contains { InputText($0.ip) == row.subject.ip }
   }
 
   private mutating func appendUnasked(_ logged: ClusterStatus.Row) {
     var row = logged
-    let namespace = Report.Text(row.subject.listedService.namespace ?? "")
-    let reason = Wording.fill(WordingRegistry.notAsked.text, ["namespace": namespace])
+    let namespace = row.subject.listedService.namespace ?? ""
+    let reason = WordingRegistry.notAsked(namespace: namespace).message
     for node in status.nodes where row.nodes[node] == nil {
       row.nodes[node] = .init(state: .unknown, reason: reason)
     }

@@ -7,12 +7,12 @@ extension Report {
 
   /// Merges the newest of the files that `collect` stored, unless it is later than `until`.
   package mutating func merge(storedAnswers files: [Path], until: Int64?, withFindings: Bool) {
-    var stored: [(file: String, registry: Registry)] = []
+    var stored: [(file: InputText, registry: Registry)] = []
     for file in files {
       if let registry = Registry(file: file), registry.span.to != nil {
-        stored.append((file.text, registry))
+        stored.append((InputText(file.text), registry))
       } else {
-        inputProblems.append(InputProblem(file.text, WordingRegistry.unreadable.text))
+        inputProblems.append(InputProblem(InputText(file.text), WordingRegistry.unreadable))
       }
     }
     guard let newest = stored.max(by: { $0.registry.span.to ?? 0 < $1.registry.span.to ?? 0 }),
@@ -20,7 +20,7 @@ extension Report {
     else { return }
     let isZoneKnown = !nodes.contains { $0.zone.last?.basis == .assumed }
     if isZoneKnown, let end = span.to, end - at > RegistryMerger.maxLogAgeMs {
-      return inputProblems.append(InputProblem(newest.file, WordingRegistry.outdated.text))
+      return inputProblems.append(InputProblem(newest.file, WordingRegistry.outdated))
     }
     merge(newest.registry, withFindings: withFindings)
   }
@@ -29,9 +29,9 @@ extension Report {
   ///
   /// `status`, if there is one, must have a row for every instance.
   package mutating func merge(_ answers: Registry, withFindings: Bool) {
-    let names = MemberNames(answers.members, servers: hasOnlyApplications ? [] : nodes)
+    let names = MemberNames(answers.members, servers: input.logs == .applications ? [] : nodes)
     addNodes(of: answers, names)
-    if !hasNoRecords { fillPorts(from: answers.ports) }
+    if input.hasRecords { fillPorts(from: answers.ports) }
     if let logged = status { status = RegistryMerger(answers, names: names, into: logged).status }
     instanceCounts?.merge(answers, names)
     if !answers.answering.isEmpty { shutdown = nil }
@@ -56,7 +56,7 @@ extension Report {
     else { return differences }
     return differences.map { one in
       var one = one
-      if one.matches(.listsDiffer, .main) { one.advice = [WordingRegistry.deadCopy.text] }
+      if one.matches(.listsDiffer, .main) { one.advice = [WordingRegistry.deadCopy.message] }
       return one
     }
   }
@@ -64,7 +64,7 @@ extension Report {
   private mutating func addNodes(of answers: Registry, _ names: MemberNames) {
     var summary = RegistrySummary()
     summary.instanceCount = answers.services.reduce(0) { $0 + answers.addresses(of: $1).count }
-    let hasLogs = !hasNoRecords
+    let hasLogs = input.hasRecords
     if !hasLogs { span = answers.span }
     for member in answers.members {
       let name = names[member.address]
@@ -77,16 +77,16 @@ extension Report {
         nodes.append(node)
       }
       guard let index = nodes.firstIndex(where: { $0.id == name }) else { continue }
-      if nodes[index].addresses.isEmpty { nodes[index].addresses = [member.address] }
-      nodes[index].version = nodes[index].version ?? member.version.map { ($0, "api") }
+      if nodes[index].addresses.isEmpty { nodes[index].addresses = [InputText(member.address)] }
+      nodes[index].version = nodes[index].version ?? member.version.map { (InputText($0), "api") }
     }
-    summary.notes = answers.notes
+    summary.notes = answers.notes.map(\.message)
     registry = summary
     if !answers.members.isEmpty { members = answers.memberRows(names) }
-    inputProblems += answers.doubts.map { InputProblem($0.source, $0.reason) }
+    inputProblems += answers.doubts.map { InputProblem(InputText($0.source), $0.reason) }
     inputProblems += answers.failures.map { InputProblem(names[$0.source], $0.reason) }
     guard !answers.members.isEmpty else { return }
-    inputProblems += names.unmatched.map { InputProblem($0.id, WordingRegistry.noMember.text) }
+    inputProblems += names.unmatched.map { InputProblem($0.id, WordingRegistry.noMember) }
   }
 
   /// Removes the issues that the answers refute, and names the instance of a lag that they confirm.
@@ -160,10 +160,10 @@ extension Registry {
     if issue.kind == .empty {
       return lists.allSatisfy { $0.values.contains { $0.state == .online } }
     }
-    guard let ip = issue.subject.ip, let port = issue.subject.port else {
+    guard let address = issue.subject.listedAddress else {
       return issue.isLag && !differences.services.contains(service)
     }
-    return lists.allSatisfy { $0[Address(ip: ip, port: port)]?.state.isListed != true }
+    return lists.allSatisfy { $0[address]?.state.isListed != true }
   }
 }
 
@@ -179,25 +179,29 @@ extension Report.Finding {
       case .attributes: .differing
       }
     let affected = split.affected.map { names[$0] }
-    let places = [
-      "subject": Report.Text("\(subject.address ?? "") (\(subject.service ?? ""))"),
-      "affected": Wording.list(affected), "others": Wording.list(split.others.map { names[$0] }),
-    ]
-    let words = Rule.listsDiffer.card.words(variant.rawValue)
+    let instance: InputText = "\(subject.address ?? "") (\(subject.service ?? ""))"
+    let texts = ProblemTexts(.listsDiffer, variant.rawValue) { name in
+      switch RulePlaceholder(rawValue: name) {
+      case .subject: instance.message
+      case .affected: NameList(affected).message
+      case .others: NameList(split.others.map { names[$0] }).message
+      default: nil
+      }
+    }
     let parts = [subject.namespace, subject.group, subject.service, subject.address]
     self.init(
-      id: ReportBuilder.id("f-", parts.compactMap(\.self) + [String(difference.began)]),
+      id: ReportBuilder.id("f-", parts.compactMap { $0?.unredacted } + [String(difference.began)]),
       rule: Rule.listsDiffer.rawValue, variant: variant.rawValue,
       severity: split.kind == .attributes ? .warning : .critical, verdict: .proved,
       subject: subject, nodes: Report.NodeRoles(affected: affected),
       interval: Report.Interval(
         from: difference.began, to: difference.ended ?? max(difference.began, end ?? 0)),
-      healed: difference.ended != nil, title: Wording.fill(Report.Text(words.title), places),
-      text: Wording.fill(Report.Text(words.text), places),
-      advice: words.advice.map { AdviceFormatter.fill(Report.Text($0), places) },
+      healed: difference.ended != nil, title: texts.title, text: texts.text,
+      advice: texts.advice.map { AdviceFormatter.safe($0) },
       restsOnAnswers: true)
     if split.kind == .extra, healed == false, (interval.to ?? start) - start > Report.deadCopyMs {
-      advice.append(AdviceFormatter.fill(WordingRegistry.restartRemoves.text, places))
+      advice.append(
+        AdviceFormatter.safe(WordingRegistry.restartRemoves(affected: NameList(affected))))
     }
   }
 }

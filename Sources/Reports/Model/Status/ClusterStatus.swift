@@ -1,11 +1,12 @@
 package import Analysis
+package import Primitives
 
 /// Selects the rows of a `ClusterStatus`.
 package struct StatusQuery: Sendable, Equatable {
   /// An ip, ip:port, service, node or application.
-  package var what: String?
+  package var what: InputText?
   /// A service name, optionally with its group as `group@@name`.
-  package var service: String?
+  package var service: InputText?
   /// Whether to include instances that are online everywhere or gone.
   package var all = false
 
@@ -20,7 +21,7 @@ package struct StatusQuery: Sendable, Equatable {
     case everything
   }
 
-  package init(what: String? = nil, service: String? = nil, all: Bool = false) {
+  package init(what: InputText? = nil, service: InputText? = nil, all: Bool = false) {
     self.what = what
     self.service = service
     self.all = all
@@ -44,9 +45,9 @@ package struct ClusterStatus: Sendable {
   /// The end of the logs, the time of `--until`, or the time just before the whole cluster shut down.
   package var at: Int64?
   /// The servers whose logs were read, in the order of the report.
-  package var nodes: [String] = []
+  package var nodes: [InputText] = []
   /// The addresses of cluster members whose logs were not given.
-  package var membersWithoutLogs: [String] = []
+  package var membersWithoutLogs: [InputText] = []
   /// False if nothing shows which members the cluster has, or that the server runs standalone.
   package var areMembersKnown = true
   /// The selected instances, sorted by service and address.
@@ -59,7 +60,7 @@ package struct ClusterStatus: Sendable {
   package var lackingCount = 0
 
   /// The other services that list the address, or may, if the query names both an address and a service.
-  package var otherServices: [String] = []
+  package var otherServices: [InputText] = []
   /// True if the cluster has 1.x clients, which poll for the changes that no push brought them.
   package var hasPollingClients = false
   /// The logs with lines that were not understood.
@@ -69,13 +70,13 @@ package struct ClusterStatus: Sendable {
 
   package struct DamagedLog: Sendable {
     /// The file and number of the last such line.
-    package var place: String
+    package var place: InputText
     /// The name of the application that wrote the log; nil for a node.
-    package var application: String?
+    package var application: InputText?
     /// The time of the next intact record; nil if there is none.
     package var until: Int64?
 
-    package init(place: String, application: String?, until: Int64?) {
+    package init(place: InputText, application: InputText?, until: Int64?) {
       (self.place, self.application, self.until) = (place, application, until)
     }
   }
@@ -88,9 +89,9 @@ package struct ClusterStatus: Sendable {
     package var subject = Report.Subject()
     package var weight: Double?
     /// A cell for each of `ClusterStatus.nodes`.
-    package var nodes: [String: Cell] = [:]
+    package var nodes: [InputText: Cell] = [:]
     /// A cell for each running application that subscribes to the service.
-    package var consumers: [String: Cell] = [:]
+    package var consumers: [InputText: Cell] = [:]
     package var lastChange: Change?
     /// True if the row is shown without a filter.
     var needsAttention = false
@@ -122,7 +123,7 @@ package struct ClusterStatus: Sendable {
     }
 
     /// Sets `needsAttention` after lists have changed the cells.
-    mutating func updateAttention(nodes names: [String], hasZeroWeight: Bool) {
+    mutating func updateAttention(nodes names: [InputText], hasZeroWeight: Bool) {
       let states = Set(names.map { nodes[$0]?.state ?? .unknown })
       needsAttention =
         hasDisagreement || !states.isDisjoint(with: [.offline, .unhealthy, .unknown])
@@ -144,14 +145,14 @@ package struct ClusterStatus: Sendable {
     /// True if the state is only the likely one: an exception would have left no line.
     package var isPresumed = false
     /// The node that a consumer is connected to.
-    package var node: String?
+    package var node: InputText?
     /// A whole sentence that names the node: why the state is unknown and which log would show it, or why it lags.
-    package var reason: Report.Text?
+    package var reason: Message?
 
     package init(
       state: State, since: Int64? = nil, isInferred: Bool = false, isPresumed: Bool = false,
-      node: String? = nil,
-      reason: Report.Text? = nil
+      node: InputText? = nil,
+      reason: Message? = nil
     ) {
       self.state = state
       self.since = since
@@ -167,14 +168,14 @@ package struct ClusterStatus: Sendable {
     package var at: Int64
     package var kind: Report.Operation.Kind
     /// The address from which the request came.
-    package var sender: String?
+    package var sender: InputText?
     package var via: Report.Operation.Channel?
     /// The node that received the request.
-    package var node: String?
+    package var node: InputText?
 
     package init(
-      at: Int64, kind: Report.Operation.Kind, sender: String? = nil,
-      via: Report.Operation.Channel? = nil, node: String? = nil
+      at: Int64, kind: Report.Operation.Kind, sender: InputText? = nil,
+      via: Report.Operation.Channel? = nil, node: InputText? = nil
     ) {
       self.at = at
       self.kind = kind
@@ -182,37 +183,5 @@ package struct ClusterStatus: Sendable {
       self.via = via
       self.node = node
     }
-  }
-}
-
-extension ClusterStatus: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    mapTexts(change, of: \.nodes, \.membersWithoutLogs, \.instances, \.otherServices)
-    for index in damagedLogs.indices {
-      damagedLogs[index].place.mapTexts(change)
-      damagedLogs[index].application.mapTexts(change)
-    }
-  }
-}
-
-extension ClusterStatus.Row: Redactable {
-  package mutating func mapTexts(_ change: (String) -> String) {
-    subject.mapTexts(change)
-    nodes = Self.mapping(nodes, change)
-    consumers = Self.mapping(consumers, change)
-    lastChange?.sender.mapTexts(change)
-    lastChange?.node.mapTexts(change)
-  }
-
-  private static func mapping(_ cells: [String: ClusterStatus.Cell], _ change: (String) -> String)
-    -> [String: ClusterStatus.Cell]
-  {
-    var result: [String: ClusterStatus.Cell] = [:]
-    for (name, var cell) in cells.sorted(by: { $0.key < $1.key }) {
-      cell.node.mapTexts(change)
-      cell.reason.mapTexts(change)
-      result[change(name)] = cell
-    }
-    return result
   }
 }

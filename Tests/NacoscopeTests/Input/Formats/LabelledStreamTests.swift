@@ -1,4 +1,4 @@
-import Foundation
+import Foundation; import Primitives
 import Glibc
 import Input
 import Reports
@@ -90,7 +90,7 @@ struct LabelledStreamTests {
       "\($0.id) \($0.rule) \($0.severity) \($0.verdict) \($0.text.en) \($0.healed as Any)"
     }
     all += report.evidence.all.map {
-      "\($0.node) \(place($0.file)):\($0.line) \($0.offset) \($0.sha256) \($0.text)"
+      "\($0.node) \(place($0.file.unredacted)):\($0.line) \($0.offset) \($0.sha256) \($0.text)"
     }
     all += report.operations.map(\.id)
     all += report.nodes.flatMap { node in
@@ -99,10 +99,10 @@ struct LabelledStreamTests {
       }
     }
     all += report.skipped.map {
-      "\($0.node ?? "-") \(place($0.file)) \($0.reason) \($0.bytes) \($0.lines ?? -1)"
+      "\($0.node ?? "-") \(place($0.file.unredacted)) \($0.reason) \($0.bytes) \($0.lines ?? -1)"
     }
     all.append("\(report.coverage)")
-    all += report.inputProblems.map { "\(place($0.source)) \($0.message.en)" }
+    all += report.inputProblems.map { "\(place($0.source.unredacted)) \($0.message.en)" }
     return all
   }
 
@@ -238,7 +238,7 @@ struct LabelledStreamTests {
         clock += 300
         let hasGrown = run.poll(now: clock)
         #expect(hasGrown == !part.isEmpty)
-        names.append(run.report().nodes.map(\.id))
+        names.append(run.report().nodes.map(\.id.unredacted))
       }
       try handle.close()
       #expect(names == [["n1"], ["n1"], ["n1"], ["n1"], ["n1", "n2"], ["n1", "n2"]])

@@ -1,4 +1,5 @@
 import Foundation
+import Primitives
 import Testing
 
 @testable import Reports
@@ -49,6 +50,6 @@ struct SavedListsTests {
   func amongLogLines(name: String, lists: Int) throws {
     let request = "$ curl n1:8848/nacos/v1/ns/instance/list?serviceName=pay\n"
     let report = try report([name: Self.logLine + request + Self.listing + "\n"])
-    #expect(report.responses.lists == lists && !report.hasNoRecords)
+    #expect(report.responses.lists == lists && report.input.hasRecords)
   }
 }

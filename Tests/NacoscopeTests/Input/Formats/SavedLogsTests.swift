@@ -1,4 +1,4 @@
-import Analysis
+import Analysis; import Primitives
 import Foundation
 import Reports
 import Sweeps
@@ -238,7 +238,7 @@ struct SavedLogsTests {
   func grep() throws {
     try SavedLogs.with { saved in
       try saved.putLines(at: { _ in "found.txt" }) { $1.contains("10.0.4.1") ? "\($0):\($1)" : "" }
-      #expect(saved.report.nodes.map(\.id) == SavedLogs.fixture.nodes)
+      #expect(saved.report.nodes.map(\.id.unredacted) == SavedLogs.fixture.nodes)
       let answer = try ToolRunner.run(["--brief", saved.folder.path])
       #expect(answer.status == 2 && answer.out.contains("grep"), "\(answer.out)")
     }
@@ -261,7 +261,7 @@ struct SavedLogsTests {
   func masked(_ address: String) throws {
     try SavedLogs.with { saved in
       try saved.eachLine { String($1.replacing("10.0.4.1", with: address)) }
-      #expect(saved.report.operations.contains { $0.subject.ip == address })
+      #expect(saved.report.operations.contains { $0.subject.ip == InputText(address) })
     }
   }
 
@@ -280,7 +280,7 @@ struct SavedLogsTests {
     try SavedLogs.with { saved in
       try saved.each()
       try saved.write("2026-11-23 07:12:41,101 INFO zone loaded\n", to: "dns/naming-server.log")
-      #expect(saved.report.nodes.map(\.id) == SavedLogs.fixture.nodes)
+      #expect(saved.report.nodes.map(\.id.unredacted) == SavedLogs.fixture.nodes)
       #expect(saved.report.inputProblems.map(\.source) == ["dns/naming-server.log"])
     }
   }
@@ -300,7 +300,7 @@ struct SavedLogsTests {
         return String(other.replacing("10.77.0.", with: network))
       }
       let report = saved.report
-      #expect(report.nodes.map(\.id) == SavedLogs.fixture.nodes.map { "prod-\($0)" })
+      #expect(report.nodes.map(\.id.unredacted) == SavedLogs.fixture.nodes.map { "prod-\($0)" })
       #expect(report.inputProblems.map { $0.message.en.hasSuffix("/test") } == [true])
       let fleet = try ToolRunner.run(["fleet", saved.folder.path])
       #expect(fleet.out.contains("2 clusters"), "\(fleet.out)")
@@ -338,7 +338,7 @@ struct SavedLogsTests {
       }
       return Analysis().report(words: [folder.path])
     }
-    let names = Set(report.nodes.map { $0.id.dropLast("node1".count) })
+    let names = Set(report.nodes.map { $0.id.unredacted.dropLast("node1".count) })
     #expect(names.count == 1 && report.clusters.count > 10, "\(report.nodes.map(\.id))")
     #expect(report.nodes.allSatisfy { $0.formerVersions.isEmpty })
   }

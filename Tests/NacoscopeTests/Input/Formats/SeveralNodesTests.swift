@@ -1,4 +1,4 @@
-import Foundation
+import Foundation; import Primitives
 import Reports
 import Sweeps
 import Testing
@@ -98,7 +98,7 @@ struct SeveralNodesTests {
         ([folder.path], ["n1", "n2"]),
       ] {
         let report = Analysis().report(words: words)
-        #expect(report.nodes.map(\.id) == nodes)
+        #expect(report.nodes.map(\.id.unredacted) == nodes)
         #expect(report.nodes.map { $0.logs.reduce(0) { $0 + $1.records } } == [20_000, 1])
         #expect(report.inputProblems.map(\.message.en) == [])
         let prefixes = 20_000 * 5 + 5 + 10

@@ -1,4 +1,4 @@
-import Foundation
+import Foundation; import Primitives
 import Input
 import Reports
 import Testing

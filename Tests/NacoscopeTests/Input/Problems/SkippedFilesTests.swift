@@ -1,4 +1,4 @@
-import Foundation
+import Foundation; import Primitives
 import Input
 import Reports
 import Testing
@@ -51,7 +51,7 @@ struct SkippedFilesTests {
       #expect(report.findings.map(\.id) == fixture.report.findings.map(\.id))
       #expect(report.coverage.isBalanced)
       let text = MarkdownReport.render(report)
-      for file in report.skipped { #expect(text.contains(file.file), "\(file.file)") }
+      for file in report.skipped { #expect(text.contains(file.file.unredacted), "\(file.file)") }
       #expect(text.contains("Booting Derby <n>"))
       #expect(text.contains("describe their format with `--layout FILE`"))
     }
@@ -155,7 +155,7 @@ struct LateRecordsTests {
       #expect(row.latestMs > 0)
       let text = MarkdownReport.render(report)
       #expect(text.contains("## Late records"))
-      #expect(text.contains(row.file))
+      #expect(text.contains(row.file.unredacted))
     }
   }
 }

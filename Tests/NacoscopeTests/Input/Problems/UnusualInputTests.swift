@@ -59,7 +59,7 @@ struct UnusualInputTests {
   @Test("names that an archive marks as UTF-8", arguments: ["生产-2", "zürich"])
   func unicode(_ node: String) throws {
     let archive = Self.zip(Array("\(node)/naming-server.log".utf8), flags: 1 << 11)
-    #expect(try report(archive).nodes.map(\.id) == [node])
+    #expect(try report(archive).nodes.map(\.id.unredacted) == [node])
   }
 
   @Test(

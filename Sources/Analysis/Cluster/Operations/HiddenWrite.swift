@@ -1,0 +1,320 @@
+import Primitives
+
+/// One attempt to find the kind and target of a write whose body was not logged.
+struct HiddenWrite {
+  /// Maximum number of candidate instances reported for an unidentified write.
+  private static let maxCandidates = 8
+
+  let cluster: ClusterState
+  /// The write as it was before the attempt; results go to `operations`.
+  let operation: Operation
+  /// The period in which the receiving node processed it.
+  let span: Operation.ProcessingPeriod
+
+  var names: SymbolTable { cluster.names }
+  var operations: OperationStore { cluster.operations }
+
+  init?(_ id: Int, _ cluster: ClusterState) {
+    guard let span = cluster.operations[id].requested else { return nil }
+    (self.cluster, operation, self.span) = (cluster, cluster.operations[id], span)
+  }
+
+  func identify(_ known: inout HistoryCache) {
+    guard operation.status < 400 else { return identifyByPage() }
+    if !identifyByDatum() { identifyByList(&known) }
+  }
+
+  private func identifyByDatum() -> Bool {
+    let first = cluster.recent.flips.partitioningIndex { $0.at >= span.from - 50 }
+    let flips = cluster.recent.flips[first...].prefix { $0.at <= span.to + 50 }
+      .filter { $0.node == span.node }
+    guard let only = flips.first, flips.allSatisfy({ $0.instance == only.instance }) else {
+      return flips.isEmpty && identifyByWeight()
+    }
+    operations.identify(
+      operation.id, kind: only.disabled ? .offline : .online, service: only.service,
+      instance: only.instance, client: .none, identified: .likely,
+      evidence: [only.citation])
+    return true
+  }
+
+  private func identifyByWeight() -> Bool {
+    let marks = cluster.recent.weights.filter {
+      $0.node == span.node && $0.at >= span.from - 50 && $0.at <= span.to + 50
+    }
+    guard let only = marks.first, marks.allSatisfy({ $0.instance == only.instance }) else {
+      return false
+    }
+    operations.identify(
+      operation.id, kind: .update, service: names.service(only.instance), instance: only.instance,
+      client: .none, identified: .likely, evidence: [only.citation])
+    operations[operation.id].weight = only.weight
+    operations[operation.id].formerWeight = only.formerWeight
+    return true
+  }
+
+  private func identifyByList(_ known: inout HistoryCache) {
+    var found: ListSizeChange?
+    var hasRivals = false
+    if operation.service.isNone {
+      let changed = changes(&known)
+      // Explained lists stay explained, so other services need no second check.
+      operations[operation.id].suspects = changed.map(\.service)
+      found = only(changed)
+      let to = span.to + UnidentifiedWrites.maxListDelayMs
+      hasRivals = operations.hidden.mayExplain(
+        listsIn: span.from...to, of: found?.service ?? .none, except: operation.id)
+    } else {
+      found = changeByLists(known.of(operation.service, cluster).replays)
+    }
+    if !hasRivals, identifyByConsumers(pushed: found) { return }
+    guard var found else {
+      let candidates = pageCandidates(pageBefore())
+      if !candidates.isEmpty { operations[operation.id].candidates = candidates }
+      return
+    }
+    let kind: Operation.Kind = found.change < 0 ? .offline : .online
+    if kind == .offline, !operation.service.isNone, found.clients.count > 1,
+      let left = leftHidden(found, known.of(found.service, cluster).replays)
+    {
+      found.clients = [left.client]
+      found.evidence += left.evidence
+    }
+    let all = candidates(kind, found.service, found.clients, found.evidence)
+    if all.count == 1, !hasRivals, !found.hasUnloggedClients,
+      kind == .offline || operation.isLogged
+    {
+      operations.identify(
+        operation.id, kind: kind, service: found.service, instance: all[0].instance,
+        client: all[0].client, identified: .likely, evidence: found.evidence)
+      // Its instance may have been named long before.
+      cluster.writeIdentifier.retryNaming(of: found.service)
+      return
+    }
+    if !all.isEmpty {
+      operations[operation.id].candidates = Array(all.prefix(Self.maxCandidates))
+    }
+    if kind == .offline, !hasRivals, found.hasUnloggedClients || !operation.isLogged,
+      !operation.hidesOne
+    {
+      cluster.listSizes.recordUnnamedOffline(operation.id, of: found.service)
+    }
+    // The service is known only if no competing write could have changed the list.
+    guard operation.service.isNone, !hasRivals else { return }
+    operations.setService(operation.id, found.service)
+    _ = HiddenWrite(operation.id, cluster)?.changeByLists(known.of(found.service, cluster).replays)
+  }
+
+  /// The services with an unexplained list change just after a write.
+  private func changes(_ known: inout HistoryCache) -> [ListSizeChange] {
+    let due = UnidentifiedWrites.listWindow(after: span)
+    // Consider only services with a matching permission check, if there are any.
+    let checked = permissionChecks().map(\.service)
+    var services: [ServiceID] = []
+    for row in cluster.recent.unexplainedLists where due.contains(row.at) {
+      if !services.contains(row.service), checked.isEmpty || checked.contains(row.service),
+        operation.suspects?.contains(row.service) ?? true
+      {
+        services.append(row.service)
+      }
+    }
+    return services.compactMap { changed($0, by: known.unexplained($0, in: due, cluster)) }
+  }
+
+  /// Picks the only changed service, or the one whose console page the caller had open; nil if ambiguous.
+  private func only(_ changed: [ListSizeChange]) -> ListSizeChange? {
+    guard changed.count > 1, let read = pageBefore() else {
+      return changed.count == 1 ? changed.first : nil
+    }
+    let found = changed.filter { $0.service == read.service }
+    return found.count == 1 ? found.first : nil
+  }
+
+  /// Combines the unexplained lists of a service into one change; nil if there are none.
+  private func changed(_ service: ServiceID, by odd: [ServiceReplay.UnexplainedListChange])
+    -> ListSizeChange?
+  {
+    guard let first = odd.first else { return nil }
+    var found = ListSizeChange(service, first)
+    for list in odd.dropFirst() where (list.change < 0) == (first.change < 0) { found.add(list) }
+    return found
+  }
+
+  /// An unexplained change in a service's list size, with the clients that may have caused it.
+  struct ListSizeChange {
+    var service: ServiceID
+    var change: Int
+    var clients: [ClientID]
+    var hasUnloggedClients: Bool
+    var evidence: [Citation]
+
+    init(_ service: ServiceID, _ list: ServiceReplay.UnexplainedListChange) {
+      self.service = service
+      change = list.change
+      clients = list.clients
+      hasUnloggedClients = list.hasUnloggedClients
+      evidence = [list.event]
+    }
+
+    /// Merges another list that changed in the same direction.
+    mutating func add(_ list: ServiceReplay.UnexplainedListChange) {
+      if clients != list.clients {
+        var others = IDMap<ClientID, Bool>()
+        for client in list.clients { others[client] = true }
+        clients.removeAll { others[$0] == nil }
+      }
+      hasUnloggedClients = hasUnloggedClients || list.hasUnloggedClients
+      evidence.append(list.event)
+    }
+  }
+
+  /// The last console page that the same caller read before the write, and so probably clicked on.
+  private func pageBefore() -> RecentEvents.ConsolePageRead? {
+    let limit = span.from - 300_000
+    for number in cluster.recent.reads.indices.reversed() {
+      let read = cluster.recent.reads[number]
+      if read.ended < limit { break }
+      if read.remote == operation.remote, read.ended <= span.to { return read }
+    }
+    return nil
+  }
+
+  /// Identifies a failed write from the console page that the browser had open, if that page has a single instance.
+  private func identifyByPage() {
+    let read = pageBefore()
+    let all = pageCandidates(read)
+    // The real target may be among the instances that no line names.
+    if let service = all.first?.service, !namesPage(of: service) {
+      if operation.service.isNone { operations.setService(operation.id, service) }
+      operations[operation.id].candidates = []
+      return
+    }
+    // A browser sends its clicks to the node that served the page.
+    guard all.count == 1, let only = all.first, let read, read.node == span.node else {
+      operations[operation.id].candidates = all
+      return
+    }
+    operations.identify(
+      operation.id, kind: only.kind, service: read.service, instance: only.instance,
+      client: only.client, identified: .likely, evidence: [read.citation])
+  }
+
+  /// The replays that show a service's console page when a write began.
+  private func pageReplays(of service: ServiceID) -> [ServiceReplay] {
+    let all = cluster.replays(service, until: span.from)
+    // The receiving node served the page, so prefer its lines.
+    let own = all.filter { $0.node == span.node && !$0.namesNoPublisher }
+    return own.isEmpty ? all : own
+  }
+
+  /// True if lines name every instance on a service's console page, including those from before the logs.
+  private func namesPage(of service: ServiceID) -> Bool {
+    pageReplays(of: service).contains { replay in
+      guard !replay.holdsUnloggedClients, !replay.holdsHostlessClients(names) else { return false }
+      return replay.isV1 || replay.state.published >= 0
+        || cluster.isLoggedWhole(replay.node, at: span.from)
+        || (0...replay.state.clients.count).contains(Int(replay.state.delivered))
+    }
+  }
+
+  /// The possible targets of a click: the instances on the console page at that time.
+  ///
+  /// A click on a hidden instance puts it online.
+  private func pageCandidates(_ read: RecentEvents.ConsolePageRead?) -> [Operation.WriteCandidate] {
+    guard let service = operation.service.isNone ? read?.service : operation.service else {
+      return operation.candidates
+    }
+    let evidence = read.map { $0.service == service ? [$0.citation] : [] } ?? []
+    var clients: [Operation.Kind: Set<ClientID>] = [:]
+    var instances: [InstanceID: Operation.Kind] = [:]
+    for replay in pageReplays(of: service) {
+      for (client, shown) in replay.state.clients {
+        clients[shown == .hidden ? .online : .offline, default: []].insert(client)
+      }
+      for (instance, shown) in replay.state.instances {
+        instances[instance] = shown == .hidden ? .online : .offline
+      }
+    }
+    let hidden = clients[.online] ?? []
+    clients[.offline]?.subtract(hidden)
+    var all = [Operation.Kind.offline, .online].flatMap {
+      candidates($0, service, Array(clients[$0] ?? []), evidence)
+    }
+    for (instance, kind) in instances.sorted(by: {
+      names.text(names.address($0.key)) < names.text(names.address($1.key))
+    }) where isOwn(instance) && !all.contains(where: { $0.instance == instance }) {
+      all.append(
+        Operation.WriteCandidate(
+          kind: kind, service: service, instance: instance, client: .none, evidence: evidence))
+    }
+    return Array(all.prefix(Self.maxCandidates))
+  }
+
+  /// The instances of `clients` that the receiving node owns, as candidate targets of a write.
+  ///
+  /// Requests for other instances would have been forwarded (v1 path on 2.x and later: `DistroFilter`, tag `ip:port`).
+  private func candidates(
+    _ kind: Operation.Kind, _ service: ServiceID, _ clients: [ClientID], _ evidence: [Citation]
+  ) -> [Operation.WriteCandidate] {
+    var all: [Operation.WriteCandidate] = []
+    // Each connection gives a candidate, so only the first few are needed.
+    var first: [ClientID] = []
+    for client in clients where names.isConnection(client) {
+      if first.count > Self.maxCandidates {
+        guard names.precedes(client, first[Self.maxCandidates]) else { continue }
+        first.removeLast()
+      }
+      first.insert(client, at: first.partitioningIndex { names.precedes(client, $0) })
+    }
+    for client in (first + clients.filter { !names.isConnection($0) }).sorted(by: names.precedes) {
+      guard all.count <= Self.maxCandidates else { break }
+      var instances: [InstanceID] = []
+      if names.isConnection(client) {
+        instances = cluster.named(service, at: names.ip(client))
+      } else if let known = names.knownInstance(service, names.address(client)) {
+        instances = [known]
+      }
+      instances = instances.filter { isOwn($0) }
+      if instances.isEmpty, names.isConnection(client) { instances = [.none] }
+      all += instances.map {
+        Operation.WriteCandidate(
+          kind: kind, service: service, instance: $0, client: client, evidence: evidence)
+      }
+    }
+    return all
+  }
+
+  /// True if the node that was to execute a write owns `instance`, or if the owner is unknown.
+  private func isOwn(_ instance: InstanceID) -> Bool {
+    guard operation.api == 1, let span = operation.span,
+      let address = cluster.ownerAddress(of: instance, for: operation)
+    else { return true }
+    let owner = cluster.node(of: address)
+    // The request may have been forwarded to a member whose logs were not read.
+    if operation.status < 400 { return owner == nil || owner == span.node }
+    // A rejected request never reached the forwarding step.
+    if operation.status < 500 { return true }
+    if let target = lostTarget(of: span) {
+      return target == address || owner != nil && owner == cluster.node(of: target)
+    }
+    guard isRefusedByRaft(span) else { return true }
+    return owner.map { $0 == span.node } ?? cluster.nodeNames.addresses(of: span.node).isEmpty
+  }
+
+  /// True if the receiving node executed the request itself and raft rejected it.
+  ///
+  /// Only an instance's owner gets that far.
+  private func isRefusedByRaft(_ span: Operation.ProcessingPeriod) -> Bool {
+    cluster.recent.refusedByRaft.contains {
+      $0.node == span.node && $0.at >= span.from && $0.at <= span.to + 50
+    }
+  }
+
+  /// Address of the peer that did not answer when a failed request was forwarded to it; nil if there is none.
+  private func lostTarget(of span: Operation.ProcessingPeriod) -> String? {
+    cluster.recent.lostForwards.first {
+      $0.node == span.node && $0.at >= span.from && $0.at <= span.to
+        && names.text($0.path).hasSuffix("/ns/instance")
+    }.map { names.text($0.peer) }
+  }
+}

@@ -1,0 +1,114 @@
+import Primitives
+
+/// Gives each incident as a group of findings, for the `incidents` of the JSON report.
+package enum FindingGrouping {
+  /// How long after its cause a consequence may end and still extend the incident, in ms.
+  private static let recoveryMs: Int64 = 60_000
+
+  /// The incidents that have findings, the most important first.
+  ///
+  /// Unlike the report for people, this lists each recurrence of a fault, and notices too.
+  package static func incidents(of report: Report) -> [Report.FindingGroup] {
+    let all = IncidentGrouping.occurrences(in: report, tasks: []).filter { !$0.findings.isEmpty }
+    return mergeSimilar(all).map { incident in
+      let (main, made) = group(incident)
+      let key = (importance(main), -made.severity.rank, made.interval.from ?? 0, made.id)
+      return (key: key, made)
+    }.sorted { $0.key < $1.key }.map(\.1)
+  }
+
+  /// The sort rank of an incident, given its main finding; lower is more important.
+  ///
+  /// 0 is a critical result of an operation, 1 any other critical finding, 2 any other result of an operation, and 3
+  /// the rest. A permanent limitation of the Nacos version does not count as the result of an operation.
+  package static func importance(_ main: Report.Finding) -> Int {
+    let isAsked = (main.nodes.operated != nil || main.nodes.executed != nil) && !main.isStanding
+    if main.severity == .critical { return isAsked ? 0 : 1 }
+    return isAsked ? 2 : 3
+  }
+
+  /// Merges the incidents without a node problem that begin close together and differ only in their subject.
+  private static func mergeSimilar(_ incidents: [Incident]) -> [Incident] {
+    let alike = incidents.indices.grouped { index -> AnyHashable in
+      kind(of: incidents[index]).map(AnyHashable.init) ?? AnyHashable(index)
+    }
+    return alike.flatMap {
+      $0.runs(within: FindingUnionFind.incidentGapMs) { incidents[$0].findings[0].start }
+    }.map { run in
+      run.count == 1
+        ? incidents[run[0]]
+        : Incident(kind: .other, findings: run.flatMap { incidents[$0].findings })
+    }
+  }
+
+  /// The grouping key of findings that differ only in their subject.
+  private struct SimilarityKey: Hashable {
+    var rule: String
+    var variant: String
+    var severity: Report.Severity
+  }
+
+  /// The kind shared by all findings of at least `notice` severity; nil if they differ, or have a node problem.
+  private static func kind(of incident: Incident) -> SimilarityKey? {
+    guard incident.nodeProblems.isEmpty else { return nil }
+    let kinds = incident.findings.filter { $0.severity >= .notice }.map {
+      SimilarityKey(rule: $0.rule, variant: $0.variant, severity: $0.severity)
+    }
+    return kinds.allSatisfy { $0 == kinds[0] } ? kinds.first : nil
+  }
+
+  /// Builds the group for an incident and returns it with its main finding.
+  private static func group(_ incident: Incident) -> (main: Report.Finding, Report.FindingGroup) {
+    func key(_ one: Report.Finding) -> (Int, Int, Int64, InputText, String) {
+      (-one.severity.rank, one.topic, one.interval.from ?? 0, name(one.subject), one.id)
+    }
+    let sorted = incident.findings.sorted(on: key, by: <)
+    // The first finding gives the id, so that it stays the same while the incident grows.
+    let first = sorted.lazy.map { ($0.start, $0.id) }.min { $0 < $1 }
+    let text = Array((first?.1 ?? "").utf8)
+    var title = incident.mainProblem?.title ?? incident.titleOfDifferences ?? sorted[0].title
+    if let count = incident.countForTitle {
+      title = WordingSummary.affected(count: count, what: title).message
+    }
+    let made = Report.FindingGroup(
+      id: "i-" + String(SHA256.hexadecimal(text.span).prefix(16)), severity: sorted[0].severity,
+      interval: interval(of: incident), title: title, subjects: subjects(sorted),
+      findings: sorted.map(\.id))
+    return (sorted[0], made)
+  }
+
+  /// The time of the fault; of a consequence that long outlasts its cause, only the start counts.
+  private static func interval(of incident: Incident) -> Report.Interval {
+    let limit = incident.nodeProblems.interval.to.map { $0 + recoveryMs } ?? .max
+    let consequences = incident.findings.map {
+      $0.interval.to ?? .min > limit ? Report.Interval(from: $0.start, to: $0.start) : $0.interval
+    }
+    return Report.Interval(around: incident.nodeProblems.map(\.interval) + consequences)
+  }
+
+  /// The distinct subjects of the findings; of those that differ only in `ephemeral`, the first is kept.
+  private static func subjects(_ findings: [Report.Finding]) -> [Report.Subject] {
+    var seen: Set<Report.Subject> = []
+    return findings.map(\.subject).filter { subject in
+      var bare = subject
+      bare.ephemeral = nil
+      return subject != Report.Subject() && seen.insert(bare).inserted
+    }
+  }
+
+  /// A sort key that orders otherwise equal findings by instance, since ids mean nothing to a reader.
+  private static func name(_ subject: Report.Subject) -> InputText {
+    "\(subject.service ?? "") \(subject.ip ?? "") \(subject.port ?? 0)"
+  }
+}
+
+extension Report {
+  package struct FindingGroup: Sendable {
+    package var id = ""
+    package var severity = Severity.info
+    package var interval = Interval()
+    package var title = Message()
+    package var subjects: [Subject] = []
+    package var findings: [String] = []
+  }
+}

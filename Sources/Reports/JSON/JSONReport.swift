@@ -1,0 +1,144 @@
+import Analysis
+
+/// Encodes a report as JSON according to `schema/nacoscope.report-1.schema.json`.
+///
+///     {
+///       "schema": "nacoscope.report/1",
+///       "findings": [
+///         {"id":"f-…","rule":"sync-delay",…},      one element a line: fit for `grep` and `diff`
+///
+/// Every key is always present; unknown values are null. Times are RFC 3339 in UTC with milliseconds. Equal reports
+/// give equal bytes.
+package enum JSONReport {
+  /// The schema's name, first member of every report.
+  package static let schema = "nacoscope.report/1"
+
+  /// Writes the report as one JSON document, followed by a newline.
+  ///
+  /// The output is passed in chunks until `write` returns false, since the JSON is several times larger than the report
+  /// in memory.
+  /// - Complexity: O(size of the report)
+  package static func write(
+    _ report: Report, _ options: RenderOptions = RenderOptions(), to write: ([UInt8]) -> Bool
+  ) {
+    var writer = JSONWriter(Redactor(options), openDepth: 2)
+    writer.document(report, write)
+  }
+}
+
+extension JSONWriter {
+  /// Writes the report in chunks, and stops early when `write` returns false.
+  fileprivate mutating func document(_ report: Report, _ write: ([UInt8]) -> Bool) {
+    beginObject()
+    member("schema", JSONReport.schema)
+    object("tool", report.tool) { json, tool in
+      json.member("name", tool.name)
+      json.member("version", tool.version)
+      json.member("pcre2", tool.pcre2)
+      json.member("patterns", tool.patterns)
+    }
+    member("span", report.span)
+    objects("nodes", report.nodes) { $0.node($1) }
+    objects("members", report.members) { $0.member($1) }
+    let reasons = report.knownReasons
+    guard streamArray("operations", report.operations, write, { $0.operation($1) }) else {
+      return
+    }
+    counts("uncited", pairs: report.uncited.map { ($0.rawValue, $1) })
+    guard
+      streamArray(
+        "findings", report.findings, write, { $0.finding($1, known: reasons[$1.id]) }),
+      streamArray(
+        "incidents", FindingGrouping.incidents(of: report), write,
+        { $0.incident($1) }),
+      streamArray("failedCalls", report.failedCalls, write, { $0.failedCalls(of: $1) })
+    else { return }
+    objects("disturbances", report.nodeProblems) { $0.nodeProblem($1) }
+    if let shutdown = report.shutdown { member("shutdown", at: shutdown) }
+    objects("open", report.unresolvedIssues) { $0.unresolvedIssue($1) }
+    objects("tasks", report.withoutKnown.tasks) { $0.task($1, of: report) }
+    objects("timelines", report.timelines) { $0.timeline($1) }
+    objects("sync", report.sync) { $0.syncRow($1) }
+    objects("visibilityDelays", report.visibilityDelays) { json, delay in
+      json.member("node", delay.node)
+      json.member("count", delay.samples.count)
+      json.member("p50Ms", delay.percentile(50)?.milliseconds)
+      json.member("p99Ms", delay.percentile(99)?.milliseconds)
+      json.member("maxMs", delay.percentile(100)?.milliseconds)
+      json.member("notApplied", delay.notApplied)
+      json.member("unknown", delay.unknown)
+    }
+    objects("notEvaluable", report.notEvaluable) { $0.notEvaluable($1) }
+    objects("harmless", report.harmless) { $0.harmless($1) }
+    objects("unmatched", report.unmatched) { $0.unmatched($1) }
+    objects("troubles", report.inputProblems) { json, problem in
+      json.member("source", problem.source)
+      json.member("says", problem.message)
+    }
+    objects("unreadNodes", report.unreadNodes) { json, unread in
+      json.member("node", unread.node)
+      json.member("reason", unread.reason)
+    }
+    member("older", report.older)
+    if report.isRolling { member("rolling", true) }
+    objects("known", report.known) { $0.known($1) }
+    objects("filters", report.filters) { json, filter in
+      json.member("option", filter.option)
+      json.member("value", filter.value)
+    }
+    member("cluster", report.cluster)
+    objects("sources", report.sources) { json, source in
+      json.member("node", source.node)
+      json.member("location", source.location)
+    }
+    object("coverage", report.coverage) { $0.totals($1) }
+    objects("skipped", report.skipped) { $0.skipped($1) }
+    objects("late", report.late) { $0.late($1) }
+    counts("cut", report.omittedCounts)
+    key("evidence")
+    beginObject()
+    for start in stride(from: 0, to: report.evidence.count, by: JSONWriter.readBatchSize) {
+      let end = min(start + JSONWriter.readBatchSize, report.evidence.count)
+      let isTaken = writeInBatches(report.evidence.read(indices: Array(start..<end)), write) {
+        json, evidence in json.object(evidence.id, evidence) { $0.evidence($1) }
+      }
+      guard isTaken else { return }
+    }
+    endObject()
+    endObject()
+    endLine()
+    _ = write(drain())
+  }
+
+  /// The number of cited records loaded per batch; each batch decompresses files from their start.
+  private static let readBatchSize = 20_000
+
+  /// The number of list elements written per batch.
+  private static let writeBatchSize = 500
+
+  private mutating func streamArray<Element>(
+    _ name: String, _ all: [Element], _ write: ([UInt8]) -> Bool,
+    _ body: (inout JSONWriter, Element) -> Void
+  ) -> Bool {
+    key(name)
+    beginArray()
+    let isWhole = writeInBatches(all, write) { json, element in
+      json.beginObject()
+      body(&json, element)
+      json.endObject()
+    }
+    endArray()
+    return isWhole
+  }
+
+  private mutating func writeInBatches<Element>(
+    _ all: [Element], _ write: ([UInt8]) -> Bool,
+    _ body: (inout JSONWriter, Element) -> Void
+  ) -> Bool {
+    for start in stride(from: 0, to: all.count, by: JSONWriter.writeBatchSize) {
+      for element in all[start...].prefix(JSONWriter.writeBatchSize) { body(&self, element) }
+      guard write(drain()) else { return false }
+    }
+    return true
+  }
+}

@@ -1,0 +1,169 @@
+import Analysis
+import Detectors
+
+// Summaries of node problems during which no node missed an offline or removal.
+extension IncidentSummaryBuilder {
+  func nodeProblem(_ main: Report.NodeProblem) -> Draft {
+    let alike = incident.problemsLikeMain
+    let what = describe(alike)
+    let first =
+      restartTimes(alike)
+      ?? dated(what, Report.Interval(around: alike.map(\.interval)), isOver: main.isOver)
+    let harm = harm()
+    let effects = [leftOnline?.statement].compactMap(\.self) + harm.statements
+    let open = effects.count < 2 ? sections.missingInstances(.state, during: main).prefix(1) : []
+    // After its effects, the problem is introduced as their cause.
+    let isProved = main.verdict == .proved && leftOnline?.statement.role != .harm
+    func opening(_ text: RichText) -> Statement {
+      let asCause: WordingSummary = isProved ? .causeIs(what: text) : .probableCauseIs(what: text)
+      return Statement(.cause, effects.contains { $0.role == .harm } ? say(asCause) : text)
+    }
+    var draft = Draft(
+      title: what, statements: [], evidence: main.evidence, covers: alike.map(\.id) + harm.covers)
+    if let error = incident.findings.first(where: main.isExplained) {
+      let others = sections.similarSuffix(error, in: incident.findings)
+      (draft.title, draft.evidence) = (
+        sections.localized(error.title), error.evidence + main.evidence
+      )
+      // A misconfiguration's title is only a vaguer form of its finding.
+      draft.statements =
+        error.isLoggedError
+        ? [opening(sections.because(first, clause(error.title) + others, error.verdict))]
+          + sections.sentences(.cause, of: error).prefix(effects.isEmpty ? 1 : 0)
+        : [
+          opening(dated(draft.title + others, main.interval, isOver: false)),
+          sections.statement(.cause, textOf: main),
+        ]
+    } else {
+      let isHurt = !effects.isEmpty || incident.mainCalls != nil
+      let isHarmless = incident.isOver && incident.subjects.isEmpty && !isHurt
+      draft.statements = [opening(isHarmless ? say(.noHarm(what: first)) : first)]
+      // The text of a cut only restates its title.
+      if alike.count == 1,
+        !isHurt || ![.cutOff, .link].contains(main.kind) || !main.candidates.isEmpty
+      {
+        draft.statements.append(sections.statement(.cause, textOf: main))
+      }
+      draft.statements.append(slowedLink)
+    }
+    draft.statements += effects + open
+    if let id = leftOnline?.id { draft.covers.append(id) }
+    return draft
+  }
+
+  /// The problem with its times, as the clause after "because".
+  func cause(_ problem: Report.NodeProblem) -> RichText {
+    let title = incident.findings.first(where: problem.isExplained)?.title ?? problem.title
+    let cause = dated(clause(title), problem.interval, isOver: problem.isOver)
+    guard let main = incident.mainProblem, main.kind != problem.kind else { return cause }
+    let other = dated(clause(main.title), main.interval, isOver: main.isOver)
+    return say(.andAlso(other: other, what: cause))
+  }
+
+  /// The sentence that distinguishes a slow link from a broken one; empty for other problems.
+  var slowedLink: Statement {
+    let links =
+      incident.mainProblem?.kind == .link ? SyncDelay(sections).slowedLinks(in: incident) : []
+    return Statement(
+      .cause, links.first ?? RichText(), topic: .slowedLink(of: incident.mainProblem?.id))
+  }
+
+  private func isRollingRestart(_ alike: [Report.NodeProblem]) -> Bool {
+    alike[0].isRestart && NodeProblemGroup.names(alike).count > 1
+      && zip(alike, alike.dropFirst()).allSatisfy {
+        $0.interval.to ?? .max <= $1.interval.from ?? .min
+      }
+  }
+
+  /// A rolling restart with the downtime of each node; nil for other problems, and for too many to list.
+  private func restartTimes(_ alike: [Report.NodeProblem]) -> RichText? {
+    guard alike.count < NodeProblemGroup.manyNodes, isRollingRestart(alike) else { return nil }
+    return words(WordingAnswer.restarts) + words.colon
+      + alike.map { dated(words(NameList($0.nodes)), $0.interval) }.joined(
+        separator: words.listComma)
+  }
+
+  /// One title for problems of the same kind.
+  private func describe(_ alike: [Report.NodeProblem]) -> RichText {
+    let (first, names) = (alike[0], NodeProblemGroup.names(alike))
+    let title = sections.localized(first.title)
+    guard alike.count > 1 else { return title }
+    guard names.count > 1, !first.sharedTitle.isEmpty else {
+      return say(.repeated(count: alike.count, what: title))
+    }
+    let all =
+      isRollingRestart(alike)
+      ? words(WordingAnswer.restarts) : words(first.texts(forNodes: names.count).title)
+    let times = alike.grouped(by: \.nodes).map(\.count).min() ?? 1
+    let counted = times > 1 ? say(.repeated(count: times, what: all)) : all
+    return counted + words.colon + words(NameList(names))
+  }
+
+  /// The worst consequence for instances that the analysis attributes to the problems.
+  private func harm() -> (statements: [Statement], covers: [String]) {
+    let ids = Set(incident.nodeProblems.flatMap(\.findings))
+    let caused = incident.findings.filter {
+      ids.contains($0.id) && $0.severity >= .notice && $0.isAboutInstance && $0.calls == nil
+        && !$0.matches(.offlineRecordExpired)
+    }
+    let dropped = caused.filter { $0.matches(.expiredWhileBeating) }
+    let emptied = caused.filter { $0.isEmptyService && $0.severity >= .warning }.map(\.subject)
+    var clauses: [RichText] = []
+    var covers = dropped.map(\.id)
+    if !dropped.isEmpty { clauses.append(droppedInstances(dropped)) }
+    if !emptied.isEmpty { clauses.append(sayOfServices(emptied, WordingSummary.emptied)) }
+    if clauses.isEmpty, let worst = caused.first {
+      let others = sections.similarSuffix(worst, in: caused)
+      // A notice may only coincide with the problem.
+      guard worst.severity >= .warning else {
+        return ([Statement(.state, say(.meanwhile(what: clause(worst.title) + others)))], [])
+      }
+      clauses = [sections.localized(worst.title) + others]
+      covers = caused.filter { $0.kind == worst.kind }.map(\.id)
+    }
+    guard !clauses.isEmpty else { return ([], []) }
+    return ([Statement(.harm, clauses.joined(separator: words.semicolon))], covers)
+  }
+
+  /// Counts the running instances that nodes dropped, and says whether those nodes got them back.
+  private func droppedInstances(_ drops: [Report.Finding]) -> RichText {
+    let timelines = Dictionary(firstOf: report.timelines.map { ($0.subject.instanceOnly, $0) })
+    func history(_ drop: Report.Finding) -> Report.Timeline.NodeHistory? {
+      timelines[drop.subject.instanceOnly]?.nodes.first { drop.nodes.affected.contains($0.node) }
+    }
+    func returnTime(_ drop: Report.Finding) -> Int64? {
+      history(drop)?.periods.first {
+        [.shown, .offline].contains($0.state) && $0.from ?? .min > drop.interval.to ?? .max
+      }?.from
+    }
+    let instances = drops.grouped(by: \.subject.instanceOnly)
+    let returns = instances.compactMap { ofInstance -> Int64? in
+      let times = ofInstance.compactMap(returnTime)
+      return times.count == ofInstance.count ? times.max() : nil
+    }
+    let what = sayOfServices(drops.map(\.subject)) {
+      .droppedRunning(count: instances.count, names: $1)
+    }
+    guard let end = time(returns.max()) else {
+      let areGone = drops.allSatisfy { history($0)?.periods.last?.state == .gone }
+      return areGone && returns.isEmpty ? say(.noneReturned(what: what)) : what
+    }
+    return say(
+      returns.count == instances.count
+        ? .allReturned(time: end, what: what) : .someReturned(count: returns.count, what: what))
+  }
+
+  /// The first instance that should be offline and is not, or that has lost its offline state.
+  private var leftOnline: (statement: Statement, id: String)? {
+    if let issue = incident.unresolvedIssues.first(where: { $0.operation != nil }) {
+      // A failed click need not have hurt anybody.
+      return (Statement(issue.isUnnamed ? .state : .harm, sections.localized(issue.text)), issue.id)
+    }
+    return incident.findings.first { $0.matches(.offlineRecordExpired) }.map {
+      (
+        Statement(.harm, dated(sections.localized($0.title), $0.interval, isOver: !$0.isOngoing)),
+        $0.id
+      )
+    }
+  }
+}

@@ -1,0 +1,258 @@
+import Analysis
+import Detectors
+import Primitives
+
+// Summaries of an offline or removal that was late, failed or was undone.
+extension IncidentSummaryBuilder {
+  /// Says where the main operation took effect, and why not elsewhere; nil unless a node missed it.
+  func laggedOperation() -> Draft? {
+    guard let operation = incident.operations.first, let request = sections.request(of: operation)
+    else { return nil }
+    let certain = operation.effects.filter { $0.lag?.isCertain == true }
+    let lagging = certain.isEmpty ? operation.effects.filter { $0.lag != nil } : certain
+    guard !lagging.isEmpty else { return nil }
+    // A cause that is acknowledged in `--known` belongs to no incident.
+    let problems =
+      incident.nodeProblems.isEmpty ? sections.fullReport.nodeProblems : incident.nodeProblems
+    let cause = problems.first { one in lagging.contains { $0.lag?.cause == one.id } }
+    // A node problem that does not explain the lag is the larger event.
+    guard cause != nil || incident.nodeProblems.isEmpty else { return nil }
+    let listings = sections.wrongListings(after: operation).filter { listing in
+      lagging.contains { $0.node == listing.node }
+    }
+    let isOver =
+      lagging.allSatisfy { $0.lag?.isOver == true }
+      && !incident.unresolvedIssues.contains { $0.operation == operation.id && $0.isCertain }
+    let subject = name(operation.subject)
+    var nodes = NameList(lagging.map(\.node))
+    let what = operation.subject.ip == nil ? say(.instanceOf(what: subject)) : subject
+    let done: WordingSummary =
+      operation.isOffline
+      ? .wasTakenOffline : operation.kind == .deregister ? .deregistered : .wasRemoved
+    let wasPaused = listings.isEmpty && lagging.allSatisfy(sections.wasDelayedByPause)
+    let outcome = certain.isEmpty ? nil : outcome(of: operation, certain, listings, isOver: isOver)
+    let lag: WordingSummary =
+      if let time = outcome?.duration {
+        wasPaused ? .gotItLate(nodes: nodes, time: time) : .missedFor(nodes: nodes, time: time)
+      } else {
+        certain.isEmpty ? .mayHaveMissed(nodes: nodes) : .missed(nodes: nodes)
+      }
+    let missed = say(.but(other: lag, what: dated(request, operation.began)))
+    let isRaftPort =
+      cause?.kind == .portClosed && operation.isOffline
+      && incident.findings.contains(where: \.isRaftOutage)
+    let statements = [
+      Statement(.harm, explain(missed, on: lagging, by: cause)),
+      isRaftPort ? Statement(.cause, say(.raftPort)) : slowedLink, heartbeats(after: operation),
+      Statement(.state, appliedInTime(operation)), Statement(.state, outcome?.end ?? RichText()),
+      Statement(.state, otherOpenInstance(than: operation)),
+    ]
+    if !certain.isEmpty, !isOver, case let holders = stillListing(operation), !holders.isEmpty {
+      nodes = NameList(holders)
+    }
+    let title: WordingSummary =
+      switch (certain.isEmpty, isOver, wasPaused) {
+      case (true, _, _): .mayShow(done: done, nodes: nodes, what: what)
+      case (_, false, _): .stillShows(done: done, nodes: nodes, what: what)
+      case (_, _, true): .learnedLate(done: done, nodes: nodes, what: what)
+      default: .keptShowing(done: done, nodes: nodes, what: what)
+      }
+    return Draft(
+      title: say(title), statements: statements,
+      evidence: Array(operation.evidence.prefix(1)) + (cause?.evidence.prefix(1) ?? [])
+        + lagging.flatMap(\.evidence),
+      covers: [cause?.id, incident.mainProblem?.id].compactMap(\.self) + ids(about: operation))
+  }
+
+  /// The nodes that list the instance of an operation when the logs end.
+  private func stillListing(_ operation: Report.Operation) -> [InputText] {
+    incident.unresolvedIssues.first { $0.operation == operation.id && $0.isCertain }?.nodes
+      ?? operation.effects.filter { $0.lag?.isCertain == true && $0.lag?.isOver == false }.map(
+        \.node)
+  }
+
+  /// The ids of the operation and of the findings on its instance.
+  private func ids(about operation: Report.Operation) -> [String] {
+    let main = operation.subject
+    return [operation.id]
+      + ids {
+        $0.calls == nil && !$0.isStillEmpty && $0.subject.ip == main.ip
+          && $0.subject.service == main.service && [nil, main.port].contains($0.subject.port)
+      }
+  }
+
+  /// Introduces the instance that the next step is about, unless it is that of the operation.
+  private func otherOpenInstance(than operation: Report.Operation) -> RichText {
+    guard incident.mainProblem?.isOver != false, case .open(let issue)? = urgentTask?.source,
+      !issue.subject.isSame(as: operation.subject)
+    else { return RichText() }
+    return issue.isCertain && issue.reason == .failed
+      ? say(.otherFailed(what: name(issue.subject))) : sections.localized(issue.text)
+  }
+
+  private func appliedInTime(_ operation: Report.Operation) -> RichText {
+    let others = operation.effects.filter { $0.lag == nil }
+    let applied = others.filter { $0.state == .applied }
+    guard !applied.isEmpty else { return RichText() }
+    let delays = applied.compactMap(\.delayMs?.high)
+    let nodes = NameList(applied.map(\.node))
+    let seconds = max(1, ((delays.max() ?? 0) + 999) / 1_000)
+    var text = say(
+      delays.count == applied.count
+        ? .appliedWithin(nodes: nodes, seconds: seconds) : .applied(nodes: nodes))
+    let inferred = sections.inferredNodes(of: operation)
+    if !inferred.isEmpty { text += say(.alsoInferred(nodes: NameList(inferred))) }
+    let unknown = others.filter { $0.state == .notEvaluable && !inferred.contains($0.node) }
+    guard !unknown.isEmpty else { return text }
+    return text + words.semicolon
+      + words(WordingAnswer.notLogged(nodes: NameList(unknown.map(\.node))))
+  }
+
+  private func explain(
+    _ missed: RichText, on lagging: [Report.NodeEffect], by problem: Report.NodeProblem?
+  )
+    -> RichText
+  {
+    if let problem {
+      let explainsAll = lagging.allSatisfy { $0.lag?.cause == problem.id }
+      return sections.because(
+        missed, cause(problem), min(problem.verdict, explainsAll ? .proved : .likely))
+    }
+    let nodes = lagging.map(\.node)
+    let reason = incident.findings.first { one in
+      one.isReason && nodes.contains { one.nodes.affected.contains($0) || one.nodes.to == $0 }
+    }
+    if let reason { return sections.because(missed, clause(reason.title), .likely) }
+    // A filter may have removed the reason.
+    return report.filters.isEmpty ? say(.noCause(what: missed)) : missed
+  }
+
+  /// For how long the lagging nodes listed the instance, if that has ended, and a sentence on the end.
+  private func outcome(
+    of operation: Report.Operation, _ lagging: [Report.NodeEffect], _ listings: [WrongListing],
+    isOver: Bool
+  ) -> (duration: RichText?, end: RichText) {
+    let lag = lagging.compactMap(\.lag?.milliseconds).max() ?? 0
+    let longest = listings.max { $0.milliseconds < $1.milliseconds }
+    let nodes = NameList(lagging.map(\.node))
+    guard isOver else {
+      let isLagging = lagging.contains { $0.lag?.isOver == false }
+      let holders = listings.filter { !$0.isOver && $0.periods.count == 1 }.map(\.node)
+      let neverLeft = lagging.filter { $0.state != .applied && holders.contains($0.node) }
+      if !isLagging, !neverLeft.isEmpty {
+        return (nil, say(.stillOnline(nodes: NameList(neverLeft.map(\.node)))))
+      }
+      guard isLagging else { return (nil, say(isLive ? .listedAgainNow : .listedAgain)) }
+      let time = duration(lag)
+      let listed: WordingSummary =
+        isLive ? .listedSoFar(nodes: nodes, time: time) : .stillListed(nodes: nodes, time: time)
+      return (nil, say(listed))
+    }
+    // A listing that continues into a shutdown has no end in the chart.
+    let ended = longest?.isOver == true ? longest : nil
+    var length = duration(ended?.milliseconds ?? lag)
+    let end = ended?.periods.last?.to ?? operation.began.map { $0 + lag }
+    let until = time(end) ?? "–"
+    let next = sections.instanceHistories(of: incident).first?.nodes.first {
+      $0.node == ended?.node
+    }?.periods.first { $0.from == end }
+    // A listing that ends in an unknown state, such as a pause, does not show when the node caught up.
+    if next?.state == .unknown { return (say(.atLeast(time: length)), RichText()) }
+    if ended?.periods.count ?? 0 > 1 { length = say(.onAndOff(time: length)) }
+    let wording: WordingSummary =
+      operation.isOffline && next?.state == .gone
+      ? .listedUntilGone(end: until)
+      : lagging.allSatisfy { $0.state == .applied }
+        ? .caughtUp(end: until, nodes: nodes) : .listedUntil(end: until)
+    guard incident.nodeProblems.allSatisfy(\.isOver), let end,
+      let recovery = incident.nodeProblems.interval.to, end - recovery >= Self.lateRecoveryMs
+    else { return (length, say(wording)) }
+    // The difference of the two times as they are printed.
+    let delay = (end / 1_000 - recovery / 1_000) * 1_000
+    return (length, say(.afterRecovery(time: duration(delay), what: wording)))
+  }
+
+  /// The delay between the end of a node problem and the end of its effect from which the summary mentions it.
+  private static let lateRecoveryMs: Int64 = 10_000
+
+  /// Clears the usual suspect, if the analysis has ruled it out.
+  private func heartbeats(after operation: Report.Operation) -> Statement {
+    let isRuledOut = operation.differential.contains {
+      $0.cause == .heartbeatAfterOffline && $0.verdict == .ruledOut
+    }
+    let applies = isRuledOut && operation.isOffline && operation.status ?? 200 < 400
+    return Statement(.cause, applies ? say(.notHeartbeats) : RichText())
+  }
+
+  /// Describes an operation that failed, had no effect or was undone.
+  func failedOperation(_ operation: Report.Operation) -> Draft? {
+    guard let main = incident.mainFinding, let request = sections.request(of: operation) else {
+      return nil
+    }
+    let open = incident.unresolvedIssues.first {
+      $0.operation == operation.id && $0.kind == .stillShown
+    }
+    let mayBeHeartbeat = !main.matches(.offlineInherited) && !main.matches(.offlineForgotten, .v1)
+    let result = [dated(request, operation.began), sections.result(of: operation)]
+    let state = open.map { say(.stillOnline(nodes: NameList($0.nodes))) }
+    let alike = incident.findings.filter { $0.kind == main.kind }
+    var statements = [Statement(.harm, result.joined(separator: words.semicolon))]
+    statements +=
+      explanation(of: main).map { [Statement(.harm, $0)] } ?? sections.sentences(.cause, of: main)
+    if mayBeHeartbeat { statements.append(heartbeats(after: operation)) }
+    statements += [
+      Statement(.state, state ?? leftAgain(main, after: operation)),
+      sameFor(alike.map(\.subject), besides: main.subject),
+    ]
+    return Draft(
+      title: title(of: main, isStillOnline: open != nil), statements: statements,
+      evidence: Array(operation.evidence.prefix(1)) + main.evidence,
+      covers: alike.map(\.id) + ids(about: operation))
+  }
+
+  /// The result of an operation as a title, which is no more certain than the summary.
+  private func title(of finding: Report.Finding, isStillOnline: Bool) -> RichText {
+    let what = name(finding.subject)
+    if finding.matches(.offlineForgotten), isStillOnline || finding.verdict > .possible {
+      return say(.backTitle(what: what))
+    }
+    if finding.matches(.heartbeatAfterOffline, .main), finding.verdict == .likely {
+      return say(.removedBackTitle(what: what))
+    }
+    if finding.matches(.offlineInherited, .main) { return say(.keptOfflineTitle(what: what)) }
+    return sections.localized(finding.title)
+  }
+
+  private func leftAgain(_ finding: Report.Finding, after operation: Report.Operation) -> RichText {
+    let listings = sections.wrongListings(after: operation)
+    if listings.allSatisfy(\.isOver), let end = time(listings.compactMap(\.periods.last?.to).max())
+    {
+      return say(.stayedUntil(time: end))
+    }
+    guard finding.healed == true, finding.measured[.backAfterMs] != nil,
+      let end = time(finding.interval.to)
+    else { return RichText() }
+    return say(.stayedUntil(time: end))
+  }
+
+  /// The result of an operation with its cause; nil if the finding's own text says it best.
+  private func explanation(of finding: Report.Finding) -> RichText? {
+    let back = finding.measured[.backAfterMs].map { say(.backAfter(time: duration($0))) }
+    var result = back ?? say(.back)
+    let cause: WordingSummary
+    switch (finding.knownRule, RuleVariant(rawValue: finding.variant)) {
+    case (.heartbeatAfterOffline, .main), (.heartbeatAfterOffline, .unseen): cause = .byHeartbeat
+    case (.offlineForgotten, .record): cause = .byLongAbsence
+    case (.offlineForgotten, .v1): cause = .byForgetting
+    case (.reregisteredAfterOffline, .main): cause = .byRegistration
+    case (.undoneByPeer, .main): cause = .byOldCopy
+    case (.undoneByPeer, .raft): cause = .byMissingState
+    case (.offlineLostInBurst, _): cause = .byParallelChange
+    case (.deleteHadNoEffect, _): (result, cause) = (say(.notRemoved), .byGrpcClient)
+    case (.offlineInherited, .main):
+      (result, cause) = (dated(say(.registeredOffline), finding.interval.from), .byKeptState)
+    default: return nil
+    }
+    return sections.because(result, say(cause), finding.verdict)
+  }
+}

@@ -1,0 +1,278 @@
+// Made by `make patterns` of patterns/words/node-problems.yml. Do not edit.
+// swift-format-ignore-file
+
+import Primitives
+
+package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy` }
+
+extension WordingNodeProblem {
+  func texts(detail: any MessageArgument, groups: any MessageArgument, longest: any MessageArgument, nodes: any CountedArgument, others: any MessageArgument, peer: any MessageArgument, peers: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument, reporter: any MessageArgument, time: any MessageArgument) -> ProblemTexts {
+    switch self {
+    case .`cutOff`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was cut off from {others}", "{nodes} 与 {others} 的网络中断"), ["nodes": nodes.message, "others": others.message]),
+text: Message(generated: Bilingual("{nodes} kept running, but for {time} it and the other nodes could not reach each other.", "{nodes} 仍在运行，但在 {time} 内与其他节点互相不可达。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Find out why the network of {nodes} failed.", "请查明 {nodes} 网络中断的原因。"), ["nodes": nodes.message])])
+    case .`inboundBlocked`: return ProblemTexts(
+title: Message(generated: Bilingual("{others} could not reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
+text: Message(generated: Bilingual("Requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.", "其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。"), ["nodes": nodes.message]),
+advice: [Message(generated: Bilingual("Check the firewall and the network for connections to {nodes}.", "请检查通往 {nodes} 的防火墙规则和网络。"), ["nodes": nodes.message])])
+    case .`unreached`: return ProblemTexts(
+title: Message(generated: Bilingual("{reporter} could not reach {peer}", "{reporter} 无法访问 {peer}"), ["peer": peer.message, "reporter": reporter.message]),
+text: Message(generated: Bilingual("For {time} requests from {reporter} to {peer} failed or timed out: the link was broken or slow, or {peer} was paused.", "{time} 内 {reporter} 到 {peer} 的请求失败或超时：网络中断或缓慢，或 {peer} 停顿。"), ["peer": peer.message, "reporter": reporter.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the network between {reporter} and {peer}, and whether {peer} was overloaded.", "请检查 {reporter} 与 {peer} 之间的网络，以及 {peer} 是否过载。"), ["peer": peer.message, "reporter": reporter.message])])
+    case .`link`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} could not reach each other", "{nodes} 之间的网络不通"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} requests between {nodes} failed or timed out. Both nodes kept running.", "{time} 内 {nodes} 之间的请求失败或超时，两个节点都在运行。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the network between {nodes}.", "请检查 {nodes} 之间的网络。"), ["nodes": nodes.message])])
+    case .`allLinks`: return ProblemTexts(
+title: Message(generated: Bilingual("All nodes lost each other at once", "所有节点同时互相失联")),
+text: Message(generated: Bilingual("For {time} no node reached any other, and all kept running.", "{time} 内各节点互相不可达，但都在运行。"), ["time": time.message]),
+advice: [Message(generated: Bilingual("Check what changed on all of them: the version, the server identity, the configuration or the firewall.", "请检查所有节点共同的变更：版本、服务端身份、配置或防火墙。"))])
+    case .`identity`: return ProblemTexts(
+title: Message(generated: Bilingual("The nodes refuse each other since all run 3.x", "全部升级到 3.x 后，各节点互相拒绝")),
+text: Message(generated: Bilingual("Once all members run 3.x, they check the server identity of each other. Right after this check began, all requests between the nodes failed, for {time}.", "所有成员都是 3.x 后，节点之间会校验服务端身份。校验一开始，节点之间的请求即全部失败，持续 {time}。"), ["time": time.message]),
+advice: [Message(generated: Bilingual("Set the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value on all nodes, then restart them.", "请在所有节点上设置相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启。"))])
+    case .`slow`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was slow", "{nodes} 响应缓慢"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} got almost no CPU: a task that it runs every 3 s was often late. The node kept running, and the other nodes could still reach it.", "{nodes} 在 {time} 内几乎得不到 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行并应答，其他节点没有与它失联。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the CPU limit, the GC log and the host of {nodes}.", "请检查 {nodes} 的 CPU 限额、GC 日志和所在主机。"), ["nodes": nodes.message])])
+    case .`slowAndFelt`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was slow: requests waited up to {longest} for it", "{nodes} 响应缓慢：请求最长等待 {longest}"), ["longest": longest.message, "nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} got almost no CPU: a task that it runs every 3 s was often late. The node kept running, and the other nodes could still reach it.", "{nodes} 在 {time} 内几乎得不到 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行并应答，其他节点没有与它失联。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the CPU limit, the GC log and the host of {nodes}.", "请检查 {nodes} 的 CPU 限额、GC 日志和所在主机。"), ["nodes": nodes.message])])
+    case .`logHole`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} did not write all its logs", "{nodes} 的日志没有写全"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was running, but one of its busy logs has no lines for {time}: the disk was full, or a file was lost. Its other logs may also lack lines from that time.", "{nodes} 的一个持续写入的日志有 {time} 没有内容，而该节点仍在工作：磁盘已满，或有文件丢失。它的其他日志也可能缺少这段时间的内容。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the free space on the log disk of {nodes} (df -h).", "请检查 {nodes} 日志所在磁盘的剩余空间（df -h）。"), ["nodes": nodes.message])])
+    case .`misconfigured`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} did not match the cluster: its address or its cluster.conf is wrong", "{nodes} 与集群配置不符：地址或 cluster.conf 有误"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} had a different member list, or used an address that the other nodes do not know. Some requests between them were refused, and some changes never arrived.", "{time} 内 {nodes} 的成员列表或自身地址与其他节点所知的不同：部分请求被拒绝，部分变更始终无法同步。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Write the same members into cluster.conf on all nodes, and make {nodes} use its address from that file.", "在所有节点的 cluster.conf 中写入相同的成员，并让 {nodes} 使用其中的地址。"), ["nodes": nodes.message])])
+    case .`portUnanswered`: return ProblemTexts(
+title: Message(generated: Bilingual("Port {port} of {peer} did not answer {reporter}", "{peer} 的 {port} 端口没有应答 {reporter}"), ["peer": peer.message, "port": port.message, "reporter": reporter.message]),
+text: Message(generated: Bilingual("For {time} that node got no data through port {port}: no offline and online states, weights or metadata. Its own logs show whether only the port was closed.", "{time} 内经 {port} 端口同步的内容（上线、下线状态、权重和元数据）无法同步到该节点。是否仅此端口不通，要看该节点自己的日志。"), ["port": port.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。"), ["port": port.message])])
+    case .`dataPortClosed`: return ProblemTexts(
+title: Message(generated: Bilingual("Port {port} was closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]),
+text: Message(generated: Bilingual("For {time} {nodes} and the other nodes lost contact, but raft kept working. Nodes copy registrations through port {port}, so {nodes} and the other nodes did not get each other's registrations.", "{time} 内 {nodes} 与其他节点互相失联，而 Raft 正常。服务端之间的注册数据经 {port} 端口同步：双方都收不到对方的注册数据。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。"), ["port": port.message])])
+    case .`portClosed`: return ProblemTexts(
+title: Message(generated: Bilingual("Port {port} was closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]),
+text: Message(generated: Bilingual("For {time} {nodes} got no Raft messages, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.", "{time} 内 {nodes} 收不到 Raft 消息，而各节点之间互相可见。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。"), ["port": port.message])])
+    case .`raftPortOrCut`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} gets no raft messages: its port {port} is closed, or it is cut off", "{nodes} 收不到 Raft 消息：其 {port} 端口不通，或与其他节点的网络中断"), ["nodes": nodes.message, "port": port.message]),
+text: Message(generated: Bilingual("For {time} {nodes} followed no raft leader, so it got no offline state. Its nacos-cluster.log decides: in a cut, its reports to the other members fail too.", "{time} 内 {nodes} 没有跟随任何 Raft Leader，因此收不到下线状态。其 nacos-cluster.log 可以区分：网络中断时，它向其他成员的上报也会失败。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Test the ports of {nodes} from another node (nc -vz). If only {port} fails, open it; if all do, find out why the network failed.", "请从其他节点测试 {nodes} 的各端口（nc -vz）。若只有 {port} 不通，请放通它；若都不通，请排查网络。"), ["nodes": nodes.message, "port": port.message])])
+    case .`portPartlyRecovered`: return ProblemTexts(
+title: Message(generated: Bilingual("Raft port {port} of {nodes} was closed, and {nodes} has only partly recovered", "{nodes} 的 Raft 端口 {port} 曾经不通，目前仅部分恢复"), ["nodes": nodes.message, "port": port.message]),
+text: Message(generated: Bilingual("For {time} {nodes} missed Raft messages, which carry offline and online states. At least one Raft group works again, so the port may be open by now, but others were still stuck when the logs end.", "{time} 内 {nodes} 收不到用于同步下线、上线状态的 Raft 消息。至少一个 Raft 组已恢复，端口可能已经放通，但日志结束时仍有 Raft 组未恢复。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check that port {port} is open between all nodes, and restart {nodes} if it still does not catch up.", "请确认 {port} 端口在所有节点之间已放通，若 {nodes} 仍未恢复则将其重启。"), ["nodes": nodes.message, "port": port.message])])
+    case .`paused`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was paused", "{nodes} 暂时无响应"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} wrote no logs for {time} and then continued without a restart. The JVM (GC), the container or the host was paused.", "{nodes} 在 {time} 内没有写日志，之后未重启即恢复：JVM 停顿（GC）、容器或主机暂停。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the GC log, the CPU limit and the host of {nodes}.", "请检查 {nodes} 的 GC 日志、CPU 限制和主机。"), ["nodes": nodes.message])])
+    case .`pausedRepeatedly`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was paused several times", "{nodes} 多次暂时无响应"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("Within {time}, {nodes} stopped answering the other nodes several times, without a restart. The JVM (GC), the container or the host was paused.", "{nodes} 在 {time} 内多次未响应其他节点，但没有重启：JVM 停顿（GC）、容器或主机暂停。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the GC log, the CPU limit and the host of {nodes}.", "请检查 {nodes} 的 GC 日志、CPU 限制和主机。"), ["nodes": nodes.message])])
+    case .`silent`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was silent", "{nodes} 曾无响应"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("The logs of {nodes} stopped, and for {time} the other nodes could not reach it. Only its later lines can show whether it was paused or down.", "{nodes} 的日志中断，其他节点在 {time} 内无法访问它。是停顿还是已终止，要看它之后的日志。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the process and the host of {nodes}.", "请检查 {nodes} 的进程和主机。"), ["nodes": nodes.message])])
+    case .`stillDown`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} is down", "{nodes} 已停止"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was shut down and had not started again at the end of its logs.", "{nodes} 被关闭，到日志结束时仍未恢复。"), ["nodes": nodes.message]),
+advice: [Message(generated: Bilingual("Start {nodes}.", "请启动 {nodes}。"), ["nodes": nodes.message])])
+    case .`stillStarting`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} is down", "{nodes} 已停止"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} has been down for {time}. It is starting again, but was not up at the end of its logs.", "{nodes} 已停止 {time}。它正在重新启动，到日志结束时尚未就绪。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Wait for its start. If that takes more than three minutes, see nacos.log and start.out of {nodes}.", "请等待启动完成。若超过三分钟，请查看 {nodes} 的 nacos.log 和 start.out。"), ["nodes": nodes.message])])
+    case .`restarted`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was restarted", "{nodes} 重启"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was shut down normally and was up again {time} later.", "{nodes} 正常关闭，{time} 后重新启动完成。"), ["nodes": nodes.message, "time": time.message]))
+    case .`cameUp`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} came up after it had failed to start", "{nodes} 在启动失败后成功启动"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("An earlier start of {nodes} failed. This one worked.", "{nodes} 此前有启动失败，这一次启动成功。"), ["nodes": nodes.message]))
+    case .`startedAgain`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was started again", "{nodes} 再次启动"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was started again. Its logs do not say when or why it had stopped.", "{nodes} 再次启动。日志没有说明此前何时、为何终止。"), ["nodes": nodes.message]))
+    case .`down`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was down", "{nodes} 宕机"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} stopped without logging a shutdown (it was killed or it crashed) and was up again {time} later.", "{nodes} 没有关闭日志就终止（被杀死或崩溃），{time} 后重新启动完成。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Find out why {nodes} died.", "请查明 {nodes} 终止的原因。"), ["nodes": nodes.message])])
+    case .`cutOffOrPort`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was cut off from {others}, or only its port {port} was closed", "{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
+text: Message(generated: Bilingual("The member reports between them failed while {nodes} kept running. Its alipay-jraft.log decides: in a cut, it also loses its raft leader within half a minute.", "{nodes} 仍在运行，但双方的成员上报失败。可由它的 alipay-jraft.log 判定：若是网络中断，它还会在半分钟内失去 Raft Leader。"), ["nodes": nodes.message]),
+advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通它；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])])
+    case .`missedByPeers`: return ProblemTexts(
+title: Message(generated: Bilingual("{others} could not reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
+text: Message(generated: Bilingual("Their member reports to it failed. It was down, paused or cut off, or one port was closed. Only its own logs show which.", "发往它的成员上报失败。它可能已停止、停顿、网络中断，或某个端口不通。只有它自己的日志能说明是哪一种。")),
+advice: [Message(generated: Bilingual("Check that {nodes} runs and that the other nodes reach it, and add its logs.", "请确认 {nodes} 在运行且其他节点能访问它，并加入它的日志。"), ["nodes": nodes.message])])
+    case .`unreachable`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} could not reach {peers}", "{nodes} 无法访问 {peers}"), ["nodes": nodes.message, "peers": peers.message]),
+text: Message(generated: Bilingual("For {time} its member reports to them failed. They were down or overloaded, their port {port} was blocked, or {nodes} was cut off. Only their logs show which.", "{time} 内它发往这些节点的成员上报失败。可能是它们已停止或过载、它们的 {port} 端口不通，或 {nodes} 的网络中断。只有它们的日志能说明是哪一种。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check that they run, and test their port {port} from {nodes}. Add their logs: these show which side is at fault.", "请确认它们在运行，并在 {nodes} 上测试它们的 {port} 端口。请加入它们的日志，以判断问题在哪一侧。"), ["nodes": nodes.message, "port": port.message])])
+    case .`pausedOrRestarted`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was paused or restarted", "{nodes} 曾停顿或重启"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} wrote no logs for {time} and then continued. Its nacos.log would show whether it started again.", "{nodes} 在 {time} 内没有写日志，之后恢复。它是否重新启动过，要看它的 nacos.log。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Look for a start in nacos.log of {nodes}. Without one, check its GC log, CPU limit and host.", "请在 {nodes} 的 nacos.log 中查找启动记录。若没有，请检查它的 GC 日志、CPU 限制和主机。"), ["nodes": nodes.message])])
+    case .`replaced`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was down", "{nodes} 宕机"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was restarted: its peers missed it for {time}, and its logs begin with that start. Its earlier logs are gone, as when a pod without a volume is replaced.", "{nodes} 发生过重启：其他节点有 {time} 无法访问它，而它的日志从这次启动开始。更早的日志已丢失，没有持久卷的 Pod 被替换时就会如此。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Find out why {nodes} stopped (kubectl get events), and keep its logs on a volume.", "请查明 {nodes} 停止的原因（kubectl get events），并把它的日志放到持久卷上。"), ["nodes": nodes.message])])
+    case .`outsideRaft`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was not in its raft groups", "{nodes} 曾不在自己的 Raft 组中"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("It is a member of the cluster, but the groups consist of the other nodes only, as after it was dropped from cluster.conf and put back. Such a node gets no offline state, so it keeps listing instances that are offline elsewhere.", "它是集群成员，但各 Raft 组只包含其他节点；把它从 cluster.conf 中删除再加回就会如此。这样的节点收不到下线状态，会继续列出在其他节点上已下线的实例。")),
+advice: [Message(generated: Bilingual("Restart {nodes}: it joins the groups only when it starts. For three minutes after that its pods are held twice: do not deploy then, and check that offline instances stay offline.", "请重启 {nodes}：它只在启动时才会加入各组。此后三分钟内它的 Pod 会被保留两份：期间不要发布，并请确认已下线的实例仍处于下线状态。"), ["nodes": nodes.message])])
+    case .`wasOutsideRaft`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was not in its raft groups", "{nodes} 曾不在自己的 Raft 组中"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("The groups consisted of the other nodes only, so it got none of their changes until it joined them again.", "当时各组只由其他节点组成，因此在重新加入之前，它收不到这些组的任何变更。")),
+advice: [Message(generated: Bilingual("Keep every running node in cluster.conf on all nodes.", "请在所有节点的 cluster.conf 中保留每个运行中的节点。"))])
+    case .`addressHadChanged`: return ProblemTexts(
+title: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft had no leader", "{nodes} 的地址变了，Raft 曾没有 Leader"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("The raft groups consisted of the old addresses, so nobody could be elected, and changes that need raft failed.", "当时 Raft 组仍由旧地址组成，无法选出 Leader，依赖 Raft 的变更都会失败。")),
+advice: [Message(generated: Bilingual("Give each node an address or host name that survives a restart.", "请给每个节点一个重启后不变的地址或主机名。"))])
+    case .`outsidePersistentRaft`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was not in its raft groups", "{nodes} 曾不在自己的 Raft 组中"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("It is a member of the cluster, but not of the group {groups}, so it gets no changes of persistent instances. An offline of an ephemeral instance still works.", "它是集群成员，却不在 {groups} 组中，因此收不到持久化实例的变更。临时实例的下线不受影响。"), ["groups": groups.message]),
+advice: [Message(generated: Bilingual("Restart {nodes}: it joins the group only when it starts. Until then its persistent instances are out of date.", "请重启 {nodes}：它只在启动时才会加入该组。在此之前，它的持久化实例不会更新。"), ["nodes": nodes.message])])
+    case .`groupFailed`: return ProblemTexts(
+title: Message(generated: Bilingual("The raft group {groups} has failed on {nodes}", "Raft 组 {groups} 在 {nodes} 上已失效"), ["groups": groups.message, "nodes": nodes.message]),
+text: Message(generated: Bilingual("The node reports this error: {detail}. It applies no further change of that group.", "该节点报告的错误：{detail}。它不会再应用该组的任何变更。"), ["detail": detail.message]),
+advice: [Message(generated: Bilingual("Fix the cause, which alipay-jraft.log of {nodes} shows, then restart it. For three minutes after that its pods are held twice: do not deploy then, and check that offline instances stay offline.", "请先排除原因（见 {nodes} 的 alipay-jraft.log），再重启它。此后三分钟内它的 Pod 会被保留两份：期间不要发布，并请确认已下线的实例仍处于下线状态。"), ["nodes": nodes.message])])
+    case .`raftBehind`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} did not follow the present raft leader", "{nodes} 曾未跟随当前的 Raft Leader"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("It answers and its peers see it, but it knows an older raft term than the leader, or none. It gets no offline state. Its raft port {port} is the likely cause; its alipay-jraft.log would prove it.", "它有应答，其他节点也能看到它，但它所知的 Raft 任期比 Leader 旧，或没有任期。它收不到下线状态。原因很可能是它的 Raft 端口 {port}；可由它的 alipay-jraft.log 证实。"), ["port": port.message]),
+advice: [Message(generated: Bilingual("Test the raft port {port} between {nodes} and the other nodes (nc -vz), and open it. Raft can need two minutes to catch up.", "请测试 {nodes} 与其他节点之间的 Raft 端口 {port}（nc -vz）并放通它。Raft 追上进度可能需要两分钟。"), ["nodes": nodes.message, "port": port.message])])
+    case .`addressChanged`: return ProblemTexts(
+title: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft had no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("The raft groups still consist of the old addresses, so nobody can be elected. An offline, an online and a change of weight fail; registrations still work.", "各 Raft 组仍由旧地址组成，无法选出 Leader。下线、上线和修改权重都会失败；注册不受影响。")),
+advice: [Message(generated: Bilingual("Send resetPeers with the same full list to every node. It needs no restart and deletes nothing, but overrides the safety of raft: use it only while there is no leader. Then check that offline instances are still offline. Nacos 2.0 lacks it: there, give the nodes their old addresses back.", "请向每个节点发送 resetPeers，并使用同一份完整列表。它无需重启，也不删除数据，但会绕过 Raft 的安全保护：只能在没有 Leader 时使用。之后请确认已下线的实例仍处于下线状态。Nacos 2.0 没有此命令：请恢复各节点原来的地址。"))])
+    case .`singleAddressChanged`: return ProblemTexts(
+title: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft had no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("Its raft groups still consist of its old address, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.", "它的各 Raft 组仍由旧地址组成，它无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。")),
+advice: [Message(generated: Bilingual("Give it back the old address (nacos.server.ip) and port. If that is not possible, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.", "请恢复它原来的地址（nacos.server.ip）和端口。若无法做到，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。"))])
+    case .`persistentAddressChanged`: return ProblemTexts(
+title: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft had no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("The raft group still consists of the old addresses. On this release only persistent instances depend on it; an offline of an ephemeral instance still works.", "Raft 组仍由旧地址组成。在该版本上只有持久化实例依赖它；临时实例的下线不受影响。")),
+advice: [Message(generated: Bilingual("If you use persistent instances, give the nodes their old addresses back. resetPeers was not tried on 1.x.", "若使用了持久化实例，请恢复各节点原来的地址。resetPeers 未在 1.x 上验证。"))])
+    case .`leaderless`: return ProblemTexts(
+title: Message(generated: Bilingual("No node had a raft leader", "所有节点都曾没有 Raft Leader")),
+text: Message(generated: Bilingual("An offline, an online and a change of weight fail; registrations still work. Either the addresses of the nodes have changed, or they do not reach each other's port {port}, or they have only just started.", "下线、上线和修改权重都会失败；注册不受影响。可能是节点地址已变更、彼此的 {port} 端口不通，或它们刚刚启动。"), ["port": port.message]),
+advice: [Message(generated: Bilingual("Add the logs, or look for \"not in conf\" in alipay-jraft.log. With that line the addresses changed, and resetPeers repairs it; without it, test port {port} between the nodes.", "请加入日志，或在 alipay-jraft.log 中查找 \"not in conf\"。有这一行说明地址已变更，可用 resetPeers 修复；没有则请测试节点之间的 {port} 端口。"), ["port": port.message])])
+    case .`singleLeaderless`: return ProblemTexts(
+title: Message(generated: Bilingual("No node had a raft leader", "所有节点都曾没有 Raft Leader")),
+text: Message(generated: Bilingual("An offline, an online and a change of weight fail; registrations still work. Its address has probably changed, unless it has only just started.", "下线、上线和修改权重都会失败；注册不受影响。除非它刚刚启动，否则很可能是它的地址变了。")),
+advice: [Message(generated: Bilingual("Add its logs, or look for \"not in conf\" in alipay-jraft.log: that line has its old address.", "请加入它的日志，或在 alipay-jraft.log 中查找 \"not in conf\"：该行含有它原来的地址。"))])
+    case .`persistentLeaderless`: return ProblemTexts(
+title: Message(generated: Bilingual("No node had a raft leader", "所有节点都曾没有 Raft Leader")),
+text: Message(generated: Bilingual("On this release only persistent instances depend on raft; an offline of an ephemeral instance still works. The addresses of the nodes may have changed.", "在该版本上只有持久化实例依赖 Raft；临时实例的下线不受影响。节点地址可能已变更。")),
+advice: [Message(generated: Bilingual("If you use persistent instances, add the logs, or look for \"not in conf\" in alipay-jraft.log: that line has the old addresses.", "若使用了持久化实例，请加入日志，或在 alipay-jraft.log 中查找 \"not in conf\"：该行含有原来的地址。"))])
+    case .`memberListsDiffer`: return ProblemTexts(
+title: Message(generated: Bilingual("The member list of {nodes} differed from that of {others}, by {detail}", "{nodes} 的成员列表曾与 {others} 不同，差异为 {detail}"), ["detail": detail.message, "nodes": nodes.message, "others": others.message]),
+text: Message(generated: Bilingual("A node sends registrations and offline states only to the members that it lists, and removes the others from its raft groups.", "节点只向自己列表中的成员发送注册数据和下线状态，并会把其余节点移出 Raft 组。")),
+advice: [Message(generated: Bilingual("Write the same lines into cluster.conf on every node. Then restart a node that the others did not list: it has left its raft groups.", "请在每个节点的 cluster.conf 中写入相同的内容。之后重启此前不在其他节点列表中的节点：它已离开 Raft 组。"))])
+    case .`missingCopy`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} lacked {detail} instances that the other nodes list", "{nodes} 曾缺少其他节点都有的 {detail} 个实例"), ["detail": detail.message, "nodes": nodes.message]),
+text: Message(generated: Bilingual("Its consumers do not call them. It has just started, or could not load its copy of the registry.", "它的消费者不会调用这些实例。它可能刚刚启动，或未能加载注册表副本。")),
+advice: [Message(generated: Bilingual("If it has just started, wait a minute. Otherwise look for \"load snapshot\" in its protocol-distro.log: the registry may be too large for one message.", "若它刚刚启动，请等待一分钟。否则请在它的 protocol-distro.log 中查找 \"load snapshot\"：注册表可能超过了单条消息的上限。"))])
+    }
+  }
+  func textsForMany(count: any CountedArgument, port: any MessageArgument) -> ProblemTexts {
+    switch self {
+    case .`cutOff`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why their network failed.", "请查明这些节点网络中断的原因。"))])
+    case .`inboundBlocked`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why their network failed.", "请查明这些节点网络中断的原因。"))])
+    case .`unreached`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} pairs of nodes could not reach each other", "{count} 对节点之间的网络不通"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check the network between them, and whether they were overloaded.", "请检查这些节点之间的网络，以及它们是否过载。"))])
+    case .`link`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} pairs of nodes could not reach each other", "{count} 对节点之间的网络不通"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check the network between them, and whether they were overloaded.", "请检查这些节点之间的网络，以及它们是否过载。"))])
+    case .`allLinks`: return ProblemTexts()
+    case .`identity`: return ProblemTexts()
+    case .`slow`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were slow", "{count} 个节点响应缓慢"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check their CPU limits, GC logs and hosts.", "请检查这些节点的 CPU 限额、GC 日志和所在主机。"))])
+    case .`slowAndFelt`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were slow", "{count} 个节点响应缓慢"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check their CPU limits, GC logs and hosts.", "请检查这些节点的 CPU 限额、GC 日志和所在主机。"))])
+    case .`logHole`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes did not write all their logs", "{count} 个节点的日志没有写全"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check the free space on their log disks (df -h).", "请检查这些节点日志所在磁盘的剩余空间（df -h）。"))])
+    case .`misconfigured`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes did not match the cluster: their addresses or cluster.conf are wrong", "{count} 个节点与集群配置不符：地址或 cluster.conf 有误"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Write the same members into cluster.conf on all nodes, and make each node use its address from that file.", "在所有节点的 cluster.conf 中写入相同的成员，并让每个节点使用其中的地址。"))])
+    case .`portUnanswered`: return ProblemTexts(
+title: Message(generated: Bilingual("Port {port} was closed between {count} nodes and the other nodes", "{count} 个节点与其他节点之间的 {port} 端口不通"), ["count": count.message, "port": port.message]),
+advice: [Message(generated: Bilingual("Keep that port open between all nodes.", "请保持该端口在所有节点之间畅通。"))])
+    case .`dataPortClosed`: return ProblemTexts(
+title: Message(generated: Bilingual("Port {port} was closed between {count} nodes and the other nodes", "{count} 个节点与其他节点之间的 {port} 端口不通"), ["count": count.message, "port": port.message]),
+advice: [Message(generated: Bilingual("Keep that port open between all nodes.", "请保持该端口在所有节点之间畅通。"))])
+    case .`portClosed`: return ProblemTexts(
+title: Message(generated: Bilingual("Port {port} was closed between {count} nodes and the other nodes", "{count} 个节点与其他节点之间的 {port} 端口不通"), ["count": count.message, "port": port.message]),
+advice: [Message(generated: Bilingual("Keep that port open between all nodes.", "请保持该端口在所有节点之间畅通。"))])
+    case .`raftPortOrCut`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes got no raft messages", "{count} 个节点收不到 Raft 消息"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Test the ports between the nodes.", "请测试各节点之间的端口。"))])
+    case .`portPartlyRecovered`: return ProblemTexts(
+title: Message(generated: Bilingual("Raft port {port} of {count} nodes was closed, and they have only partly recovered", "{count} 个节点的 Raft 端口 {port} 曾经不通，目前仅部分恢复"), ["count": count.message, "port": port.message]),
+advice: [Message(generated: Bilingual("Check that the port is open between all nodes, and restart those that still do not catch up, one at a time.", "请确认该端口在所有节点之间已放通，并逐个重启仍未恢复的节点。"))])
+    case .`paused`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were paused", "{count} 个节点暂时无响应"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check their GC logs, CPU limits and hosts.", "请检查这些节点的 GC 日志、CPU 限制和主机。"))])
+    case .`pausedRepeatedly`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were paused", "{count} 个节点暂时无响应"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check their GC logs, CPU limits and hosts.", "请检查这些节点的 GC 日志、CPU 限制和主机。"))])
+    case .`silent`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes fell silent", "{count} 个节点无响应"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check their processes and hosts.", "请检查这些节点的进程和主机。"))])
+    case .`stillDown`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes are down", "{count} 个节点已停止"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Start them.", "请启动这些节点。"))])
+    case .`stillStarting`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes are down", "{count} 个节点已停止"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Wait for their starts. If those take more than three minutes, see their nacos.log and start.out.", "请等待启动完成。若超过三分钟，请查看这些节点的 nacos.log 和 start.out。"))])
+    case .`restarted`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were restarted", "{count} 个节点重启"), ["count": count.message]))
+    case .`cameUp`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes came up after starts that failed", "{count} 个节点在启动失败后成功启动"), ["count": count.message]))
+    case .`startedAgain`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were started again", "{count} 个节点再次启动"), ["count": count.message]))
+    case .`down`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were down", "{count} 个节点宕机"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why they died.", "请查明它们终止的原因。"))])
+    case .`cutOffOrPort`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why their network failed.", "请查明这些节点网络中断的原因。"))])
+    case .`missedByPeers`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why their network failed.", "请查明这些节点网络中断的原因。"))])
+    case .`unreachable`: return ProblemTexts()
+    case .`pausedOrRestarted`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were paused", "{count} 个节点暂时无响应"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check their GC logs, CPU limits and hosts.", "请检查这些节点的 GC 日志、CPU 限制和主机。"))])
+    case .`replaced`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were down", "{count} 个节点宕机"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why they died.", "请查明它们终止的原因。"))])
+    case .`outsideRaft`: return ProblemTexts()
+    case .`wasOutsideRaft`: return ProblemTexts()
+    case .`addressHadChanged`: return ProblemTexts()
+    case .`outsidePersistentRaft`: return ProblemTexts()
+    case .`groupFailed`: return ProblemTexts()
+    case .`raftBehind`: return ProblemTexts()
+    case .`addressChanged`: return ProblemTexts()
+    case .`singleAddressChanged`: return ProblemTexts()
+    case .`persistentAddressChanged`: return ProblemTexts()
+    case .`leaderless`: return ProblemTexts()
+    case .`singleLeaderless`: return ProblemTexts()
+    case .`persistentLeaderless`: return ProblemTexts()
+    case .`memberListsDiffer`: return ProblemTexts()
+    case .`missingCopy`: return ProblemTexts()
+    }
+  }
+}

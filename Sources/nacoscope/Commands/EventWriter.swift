@@ -1,0 +1,88 @@
+import Export
+import Glibc
+import Primitives
+import Reports
+
+/// Streams events to stdout, or to a file that appears only once it is complete.
+final class EventWriter {
+  /// The output file, or nil for stdout.
+  private let file: AtomicFileWriter?
+  /// The SQLite database that writes `file`; nil for text formats.
+  private let database: EventDatabase?
+  private let text: EventTextFormat
+  private let processEnvironment: ProcessEnvironment
+  private let redactor: Redactor
+  /// Buffered output, since a system call per event would dominate the run time.
+  private var pending: [UInt8] = []
+  private var hasFailed = false
+  private static let flushThresholdBytes = 64 * 1024
+
+  init(
+    _ options: Options, _ events: EventOptions, _ processEnvironment: ProcessEnvironment
+  ) throws(OutputError) {
+    self.processEnvironment = processEnvironment
+    redactor = Redactor(OutputRenderer(options, processEnvironment).options)
+    text = events.format == .csv ? .csv : .jsonl
+    file = try events.file.map { file throws(OutputError) in try AtomicFileWriter(file) }
+    guard let file, events.format == .sqlite else {
+      database = nil
+      pending = text.head
+      return
+    }
+    do throws(EventDatabase.Failure) { database = try EventDatabase(file.temporary) } catch {
+      file.abandon()
+      throw OutputError(path: file.path, reason: Bilingual(error.message))
+    }
+  }
+
+  /// Writes one event; returns false if the output is closed or writing failed.
+  func write(_ row: EventRow) -> Bool {
+    guard !hasFailed else { return false }
+    if database != nil {
+      return store { database throws(EventDatabase.Failure) in try database.write(row, redactor) }
+    }
+    pending += text.bytes(row, redactor)
+    return pending.count < EventWriter.flushThresholdBytes || flush()
+  }
+
+  private func flush() -> Bool {
+    defer { pending.removeAll(keepingCapacity: true) }
+    guard let file else { return processEnvironment.out(pending) }
+    return succeeds { () throws(OutputError) in try file.append(pending) }
+  }
+
+  /// Runs `body` on the database, if any; prints the error and returns false if it throws.
+  private func store(_ body: (EventDatabase) throws(EventDatabase.Failure) -> Void) -> Bool {
+    guard let database, let file else { return true }
+    return succeeds { () throws(OutputError) in
+      do throws(EventDatabase.Failure) { try body(database) } catch {
+        throw OutputError(path: file.path, reason: Bilingual(error.message))
+      }
+    }
+  }
+
+  /// Runs `body`; prints the error and returns false if it throws.
+  private func succeeds(_ body: () throws(OutputError) -> Void) -> Bool {
+    do throws(OutputError) {
+      try body()
+      return true
+    } catch {
+      hasFailed = true
+      processEnvironment.printError(error.message)
+      return false
+    }
+  }
+
+  /// Completes the result; false when it could not be written.
+  func finish(_ outcome: EventExportResult) -> Bool {
+    _ = flush()
+    return !hasFailed
+      && store { database throws(EventDatabase.Failure) in
+        try database.finish(patterns: outcome.patterns)
+      }
+      && succeeds { () throws(OutputError) in try file?.complete() }
+  }
+
+  /// Removes a file that was not completed.
+  func abandon() { file?.abandon() }
+}

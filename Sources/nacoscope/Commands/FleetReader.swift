@@ -1,0 +1,135 @@
+import Glibc
+import Input
+import Primitives
+import Reports
+
+/// Reads the reports of many clusters, holding only one in memory at a time.
+struct FleetReader {
+  private(set) var fleet = FleetSummary()
+  let descriptor: Int32
+  /// Makes a path absolute.
+  let whole: (String) -> String
+  /// Analyses the logs at the given paths.
+  let analyze: ([String]) -> Report?
+
+  /// Reads a report file, `-` (stdin) or a directory of reports.
+  ///
+  /// If a directory has no reports, its logs are analysed.
+  /// - Complexity: O(bytes), with memory bounded by the largest report
+  mutating func read(_ path: String) {
+    if path == "-" { return readStream() }
+    let path = Path(path)
+    guard FleetReader.kind(of: path) == .directory else { return read(path, isNamed: true) }
+    let count = fleet.clusters.count + fleet.unread.count
+    readDirectory(path, depth: 0)
+    guard fleet.clusters.count + fleet.unread.count == count else { return }
+    guard var first = analyze([path.text]), !first.nodes.isEmpty else {
+      return fleet.add(unread: InputText(path.text), because: Message(RunWords.noReports))
+    }
+    // Analyse each cluster separately, so that its report does not mention the others.
+    let clusters = first.clusters.map { $0.map(\.unredacted) }
+    for paths in clusters.isEmpty ? [[path.text]] : clusters {
+      if !clusters.isEmpty { first = analyze(paths) ?? Report() }
+      let name = paths.count == 1 ? first.commonDirectoryName : Path(paths[0]).lastComponent.text
+      fleet.add(
+        first, name: InputText(name ?? paths[0]), source: InputText(paths.joined(separator: " ")))
+    }
+  }
+
+  /// The maximum depth of nested directories to search.
+  private static let maxDepth = 16
+
+  /// Reads the `.json` files below a directory, skipping links to directories to avoid cycles.
+  private mutating func readDirectory(_ directory: Path, depth: Int) {
+    guard let names = SmallFile.names(in: directory) else {
+      return fleet.add(unread: InputText(directory.text), because: Message(RunWords.unlisted))
+    }
+    for name in names where !name.isHidden {
+      let path = directory.appending(name)
+      switch FleetReader.kind(of: path, followsLinks: false) {
+      case .directory where depth < FleetReader.maxDepth: readDirectory(path, depth: depth + 1)
+      case .regular, .link:
+        let isReport = name.text.hasSuffix(".json") && FleetReader.kind(of: path) == .regular
+        if isReport { read(path, isNamed: false) }
+      default: continue
+      }
+    }
+  }
+
+  /// Reads one report, skipping other kinds of nacoscope output unless the user named the file.
+  private mutating func read(_ path: Path, isNamed: Bool) {
+    do throws(SystemError) {
+      let bytes = try TextFileReader.bytes(of: path, ReportFile.maxBytes)
+      add(bytes, source: path.text, isNamed: isNamed, name: name(of: path))
+    } catch {
+      let message = SystemCalls.message(error.number)
+      fleet.add(unread: InputText(path.text), because: Message(RunWords.unread(message: message)))
+    }
+  }
+
+  /// Parses a report and adds its cluster to the fleet.
+  ///
+  /// The cluster's name comes from the report, else from `name`, else from its log directory.
+  private mutating func add(
+    _ bytes: [UInt8], source: String, isNamed: Bool = true, name: String? = nil
+  ) {
+    do throws(ReportDecoder.Failure) {
+      let report = try ReportDecoder.outline(bytes)
+      fleet.add(
+        report, name: report.cluster ?? InputText(name ?? report.commonDirectoryName ?? source),
+        source: InputText(source)
+      )
+    } catch {
+      if !isNamed, case .otherSchema(let schema?) = error, schema.hasPrefix("nacoscope."),
+        !schema.hasPrefix("nacoscope.report/")
+      {
+        return
+      }
+      fleet.add(unread: InputText(source), because: Message(ReportFile.failureReason(error, bytes)))
+    }
+  }
+
+  /// The default cluster name: the file name without `.json`, or the directory name for a `report.json`.
+  private func name(of path: Path) -> String {
+    let name = path.lastComponent.text
+    if name == "report.json" {
+      let directory = Path(whole(path.text)).parent.lastComponent.text
+      if !directory.isEmpty { return directory }
+    }
+    return name.hasSuffix(".json") ? String(name.dropLast(5)) : name
+  }
+
+  private mutating func readStream() {
+    var stream = ReportStreamSplitter()
+    var number = 0
+    func addReport(_ bytes: [UInt8], _ reading: inout FleetReader) {
+      number += 1
+      reading.add(bytes, source: "stdin:\(number)")
+    }
+    var buffer = [UInt8](repeating: 0, count: 1 << 16)
+    while true {
+      let count = unsafe Glibc.read(descriptor, &buffer, buffer.count)
+      if count < 0, errno == EINTR { continue }
+      guard count > 0 else { break }
+      stream.push(buffer[..<count]) { addReport($0, &self) }
+    }
+    stream.finish { addReport($0, &self) }
+  }
+
+  static func kind(of path: Path, followsLinks: Bool = true) -> FileStatus.Kind? {
+    (try? SystemCalls.status(of: path, followLinks: followsLinks))?.kind
+  }
+}
+
+extension Report {
+  /// The last path component that all sources share, which is often the name of the cluster.
+  fileprivate var commonDirectoryName: String? {
+    let paths = sources.map { $0.location.unredacted.split(separator: "/") }
+    guard var common = paths.first else { return nil }
+    for place in paths.dropFirst() {
+      common = zip(common, place).prefix { $0.0 == $0.1 }.map(\.0)
+    }
+    guard let name = common.last, name != "-", name != "." else { return nil }
+    return String(name)
+  }
+}

@@ -1,0 +1,82 @@
+import Primitives
+import Alerts
+import Explaining
+import Reports
+
+/// Renders findings, traces and explanations with the user's output options.
+///
+/// One value serves a whole run.
+struct OutputRenderer {
+  /// The render options for files, which have no colours.
+  var options = RenderOptions()
+  /// The render options for stdout.
+  private var stdoutOptions = RenderOptions()
+  /// A report that contains only the nodes, from which `follow` takes the time zone for printing times.
+  var zones = Report()
+  /// The summaries of the report whose changes `follow` is printing.
+  private var summaries: AlertSummaries?
+  private let writesJSONLines: Bool
+
+  /// Combines the redaction, masking and colour options with the language and terminal of the process.
+  init(_ options: Options, _ processEnvironment: ProcessEnvironment) {
+    self.options.language = processEnvironment.language
+    self.options.redacts = options.redacts
+    self.options.mask = options.mask
+    stdoutOptions = self.options
+    stdoutOptions.colors = options.colours
+    stdoutOptions.wraps = processEnvironment.outIsTerminal
+    stdoutOptions.width = processEnvironment.width ?? stdoutOptions.width
+    writesJSONLines = options.writesJSONLines
+  }
+
+  /// The render options for an output path, or for stdout if it is nil.
+  func options(for output: String?) -> RenderOptions { output == nil ? stdoutOptions : options }
+
+  /// Sets the report whose changes follow; nil releases it.
+  mutating func setReport(_ report: Report?) {
+    if let report { zones.nodes = report.nodes }
+    summaries = report.map { AlertSummaries($0, options) }
+  }
+
+  /// One change of a finding as a JSON line.
+  func line(
+    _ finding: Report.Finding, _ change: FindingChange, _ evidence: [Report.Evidence]
+  ) -> String {
+    FindingChangeJSON.line(
+      finding, change, evidence, summary: summaries?.summary(for: finding.id), options)
+  }
+
+  /// Converts a change of a finding to an alert.
+  func alert(
+    _ finding: Report.Finding, _ change: FindingChange, _ evidence: [Report.Evidence],
+    withLine: Bool
+  ) -> AlertChange {
+    let summary = summaries?.summary(for: finding.id)
+    let line =
+      withLine ? FindingChangeJSON.line(finding, change, evidence, summary: summary, options) : ""
+    var alert = AlertChange(finding, change, line: Array(line.utf8), Redactor(options))
+    alert.time = alert.at.map { TimeFormatter.second($0, of: zones) }
+    alert.summary = summary
+    return alert
+  }
+
+  /// Renders the output of `trace`: the short answer about the subject, followed by the table.
+  /// - Complexity: O(rows)
+  func table(
+    _ trace: TraceResult, _ answer: Report?, of what: InputText, for output: OutputDestination
+  ) -> [UInt8] {
+    let text = TraceReport.render(
+      trace.rows, trace.timelines, of: trace.report, answer: answer, what: what,
+      options(for: output.path))
+    guard output.format == .markdown else { return Array(text.utf8) }
+    let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+    let code = lines.dropFirst().map { $0.isEmpty ? "" : "    " + $0 }
+    return Array(([String(lines[0])] + code).joined(separator: "\n").utf8)
+  }
+
+  func explanation(_ made: Explanation) -> [UInt8] {
+    writesJSONLines
+      ? ExplanationJSON.bytes(made, options)
+      : Array(ExplanationText.render(made, stdoutOptions).utf8)
+  }
+}

@@ -1,0 +1,372 @@
+# Texts for node problems. `NodeProblemWording` fills the placeholders.
+# `many` is the title when many nodes had the same problem; for links, {count} is the number of node pairs.
+
+cutOff:
+  title: {en: '{nodes} was cut off from {others}', zh: '{nodes} 与 {others} 的网络中断'}
+  text: {en: '{nodes} kept running, but for {time} it and the other nodes could not reach each other.', zh: '{nodes} 仍在运行，但在 {time} 内与其他节点互相不可达。'}
+  advice:
+    - {en: 'Find out why the network of {nodes} failed.', zh: '请查明 {nodes} 网络中断的原因。'}
+  many: {en: '{count} nodes were cut off from the others', zh: '{count} 个节点与其他节点的网络中断'}
+  manyAdvice: {en: 'Find out why their network failed.', zh: '请查明这些节点网络中断的原因。'}
+inboundBlocked:
+  title: {en: '{others} could not reach {nodes}', zh: '{others} 无法访问 {nodes}'}
+  text:
+    en: 'Requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.'
+    zh: '其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。'
+  advice:
+    - {en: 'Check the firewall and the network for connections to {nodes}.', zh: '请检查通往 {nodes} 的防火墙规则和网络。'}
+  many: cutOff
+  manyAdvice: cutOff
+unreached:
+  title: {en: '{reporter} could not reach {peer}', zh: '{reporter} 无法访问 {peer}'}
+  text:
+    en: 'For {time} requests from {reporter} to {peer} failed or timed out: the link was broken or slow, or {peer} was paused.'
+    zh: '{time} 内 {reporter} 到 {peer} 的请求失败或超时：网络中断或缓慢，或 {peer} 停顿。'
+  advice:
+    - en: 'Check the network between {reporter} and {peer}, and whether {peer} was overloaded.'
+      zh: '请检查 {reporter} 与 {peer} 之间的网络，以及 {peer} 是否过载。'
+  many: link
+  manyAdvice: link
+link:
+  title: {en: '{nodes} could not reach each other', zh: '{nodes} 之间的网络不通'}
+  text: {en: 'For {time} requests between {nodes} failed or timed out. Both nodes kept running.', zh: '{time} 内 {nodes} 之间的请求失败或超时，两个节点都在运行。'}
+  advice:
+    - {en: 'Check the network between {nodes}.', zh: '请检查 {nodes} 之间的网络。'}
+  many: {en: '{count} pairs of nodes could not reach each other', zh: '{count} 对节点之间的网络不通'}
+  manyAdvice: {en: 'Check the network between them, and whether they were overloaded.', zh: '请检查这些节点之间的网络，以及它们是否过载。'}
+allLinks:
+  title: {en: 'All nodes lost each other at once', zh: '所有节点同时互相失联'}
+  text: {en: 'For {time} no node reached any other, and all kept running.', zh: '{time} 内各节点互相不可达，但都在运行。'}
+  advice:
+    - {en: 'Check what changed on all of them: the version, the server identity, the configuration or the firewall.', zh: '请检查所有节点共同的变更：版本、服务端身份、配置或防火墙。'}
+identity:
+  title: {en: 'The nodes refuse each other since all run 3.x', zh: '全部升级到 3.x 后，各节点互相拒绝'}
+  text:
+    en: 'Once all members run 3.x, they check the server identity of each other. Right after this check began, all requests between the nodes failed, for {time}.'
+    zh: '所有成员都是 3.x 后，节点之间会校验服务端身份。校验一开始，节点之间的请求即全部失败，持续 {time}。'
+  advice:
+    - en: 'Set the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value on all nodes, then restart them.'
+      zh: '请在所有节点上设置相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启。'
+slow:
+  title: {en: '{nodes} was slow', zh: '{nodes} 响应缓慢'}
+  text:
+    en: 'For {time} {nodes} got almost no CPU: a task that it runs every 3 s was often late. The node kept running, and the other nodes could still reach it.'
+    zh: '{nodes} 在 {time} 内几乎得不到 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行并应答，其他节点没有与它失联。'
+  advice:
+    - {en: 'Check the CPU limit, the GC log and the host of {nodes}.', zh: '请检查 {nodes} 的 CPU 限额、GC 日志和所在主机。'}
+  many: {en: '{count} nodes were slow', zh: '{count} 个节点响应缓慢'}
+  manyAdvice: {en: 'Check their CPU limits, GC logs and hosts.', zh: '请检查这些节点的 CPU 限额、GC 日志和所在主机。'}
+slowAndFelt:
+  title: {en: '{nodes} was slow: requests waited up to {longest} for it', zh: '{nodes} 响应缓慢：请求最长等待 {longest}'}
+  text: slow
+  advice: slow
+  many: slow
+  manyAdvice: slow
+logHole:
+  title: {en: '{nodes} did not write all its logs', zh: '{nodes} 的日志没有写全'}
+  text:
+    en: '{nodes} was running, but one of its busy logs has no lines for {time}: the disk was full, or a file was lost. Its other logs may also lack lines from that time.'
+    zh: '{nodes} 的一个持续写入的日志有 {time} 没有内容，而该节点仍在工作：磁盘已满，或有文件丢失。它的其他日志也可能缺少这段时间的内容。'
+  advice:
+    - {en: 'Check the free space on the log disk of {nodes} (df -h).', zh: '请检查 {nodes} 日志所在磁盘的剩余空间（df -h）。'}
+  many: {en: '{count} nodes did not write all their logs', zh: '{count} 个节点的日志没有写全'}
+  manyAdvice: {en: 'Check the free space on their log disks (df -h).', zh: '请检查这些节点日志所在磁盘的剩余空间（df -h）。'}
+misconfigured:
+  title: {en: '{nodes} did not match the cluster: its address or its cluster.conf is wrong', zh: '{nodes} 与集群配置不符：地址或 cluster.conf 有误'}
+  text:
+    en: 'For {time} {nodes} had a different member list, or used an address that the other nodes do not know. Some requests between them were refused, and some changes never arrived.'
+    zh: '{time} 内 {nodes} 的成员列表或自身地址与其他节点所知的不同：部分请求被拒绝，部分变更始终无法同步。'
+  advice:
+    - en: 'Write the same members into cluster.conf on all nodes, and make {nodes} use its address from that file.'
+      zh: '在所有节点的 cluster.conf 中写入相同的成员，并让 {nodes} 使用其中的地址。'
+  many: {en: '{count} nodes did not match the cluster: their addresses or cluster.conf are wrong', zh: '{count} 个节点与集群配置不符：地址或 cluster.conf 有误'}
+  manyAdvice: {en: 'Write the same members into cluster.conf on all nodes, and make each node use its address from that file.', zh: '在所有节点的 cluster.conf 中写入相同的成员，并让每个节点使用其中的地址。'}
+portUnanswered:
+  title: {en: 'Port {port} of {peer} did not answer {reporter}', zh: '{peer} 的 {port} 端口没有应答 {reporter}'}
+  text:
+    en: 'For {time} that node got no data through port {port}: no offline and online states, weights or metadata. Its own logs show whether only the port was closed.'
+    zh: '{time} 内经 {port} 端口同步的内容（上线、下线状态、权重和元数据）无法同步到该节点。是否仅此端口不通，要看该节点自己的日志。'
+  advice:
+    - {en: 'Keep port {port} open between all nodes.', zh: '请保持 {port} 端口在所有节点之间畅通。'}
+  many: portClosed
+  manyAdvice: portClosed
+dataPortClosed:
+  title: {en: 'Port {port} was closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
+  text:
+    en: 'For {time} {nodes} and the other nodes lost contact, but raft kept working. Nodes copy registrations through port {port}, so {nodes} and the other nodes did not get each other''s registrations.'
+    zh: '{time} 内 {nodes} 与其他节点互相失联，而 Raft 正常。服务端之间的注册数据经 {port} 端口同步：双方都收不到对方的注册数据。'
+  advice:
+    - {en: 'Keep port {port} open between all nodes.', zh: '请保持 {port} 端口在所有节点之间畅通。'}
+  many: portClosed
+  manyAdvice: portClosed
+portClosed:
+  title: {en: 'Port {port} was closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
+  text:
+    en: 'For {time} {nodes} got no Raft messages, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.'
+    zh: '{time} 内 {nodes} 收不到 Raft 消息，而各节点之间互相可见。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。'
+  advice:
+    - {en: 'Keep port {port} open between all nodes.', zh: '请保持 {port} 端口在所有节点之间畅通。'}
+  many: {en: 'Port {port} was closed between {count} nodes and the other nodes', zh: '{count} 个节点与其他节点之间的 {port} 端口不通'}
+  manyAdvice: {en: 'Keep that port open between all nodes.', zh: '请保持该端口在所有节点之间畅通。'}
+raftPortOrCut:
+  title: {en: '{nodes} gets no raft messages: its port {port} is closed, or it is cut off', zh: '{nodes} 收不到 Raft 消息：其 {port} 端口不通，或与其他节点的网络中断'}
+  text:
+    en: 'For {time} {nodes} followed no raft leader, so it got no offline state. Its nacos-cluster.log decides: in a cut, its reports to the other members fail too.'
+    zh: '{time} 内 {nodes} 没有跟随任何 Raft Leader，因此收不到下线状态。其 nacos-cluster.log 可以区分：网络中断时，它向其他成员的上报也会失败。'
+  advice:
+    - {en: 'Test the ports of {nodes} from another node (nc -vz). If only {port} fails, open it; if all do, find out why the network failed.', zh: '请从其他节点测试 {nodes} 的各端口（nc -vz）。若只有 {port} 不通，请放通它；若都不通，请排查网络。'}
+  many: {en: '{count} nodes got no raft messages', zh: '{count} 个节点收不到 Raft 消息'}
+  manyAdvice: {en: 'Test the ports between the nodes.', zh: '请测试各节点之间的端口。'}
+portPartlyRecovered:
+  title: {en: 'Raft port {port} of {nodes} was closed, and {nodes} has only partly recovered', zh: '{nodes} 的 Raft 端口 {port} 曾经不通，目前仅部分恢复'}
+  text:
+    en: 'For {time} {nodes} missed Raft messages, which carry offline and online states. At least one Raft group works again, so the port may be open by now, but others were still stuck when the logs end.'
+    zh: '{time} 内 {nodes} 收不到用于同步下线、上线状态的 Raft 消息。至少一个 Raft 组已恢复，端口可能已经放通，但日志结束时仍有 Raft 组未恢复。'
+  advice:
+    - {en: 'Check that port {port} is open between all nodes, and restart {nodes} if it still does not catch up.', zh: '请确认 {port} 端口在所有节点之间已放通，若 {nodes} 仍未恢复则将其重启。'}
+  many: {en: 'Raft port {port} of {count} nodes was closed, and they have only partly recovered', zh: '{count} 个节点的 Raft 端口 {port} 曾经不通，目前仅部分恢复'}
+  manyAdvice: {en: 'Check that the port is open between all nodes, and restart those that still do not catch up, one at a time.', zh: '请确认该端口在所有节点之间已放通，并逐个重启仍未恢复的节点。'}
+paused:
+  title: {en: '{nodes} was paused', zh: '{nodes} 暂时无响应'}
+  text:
+    en: '{nodes} wrote no logs for {time} and then continued without a restart. The JVM (GC), the container or the host was paused.'
+    zh: '{nodes} 在 {time} 内没有写日志，之后未重启即恢复：JVM 停顿（GC）、容器或主机暂停。'
+  advice:
+    - {en: 'Check the GC log, the CPU limit and the host of {nodes}.', zh: '请检查 {nodes} 的 GC 日志、CPU 限制和主机。'}
+  many: {en: '{count} nodes were paused', zh: '{count} 个节点暂时无响应'}
+  manyAdvice: {en: 'Check their GC logs, CPU limits and hosts.', zh: '请检查这些节点的 GC 日志、CPU 限制和主机。'}
+pausedRepeatedly:
+  title: {en: '{nodes} was paused several times', zh: '{nodes} 多次暂时无响应'}
+  text:
+    en: 'Within {time}, {nodes} stopped answering the other nodes several times, without a restart. The JVM (GC), the container or the host was paused.'
+    zh: '{nodes} 在 {time} 内多次未响应其他节点，但没有重启：JVM 停顿（GC）、容器或主机暂停。'
+  advice:
+    - {en: 'Check the GC log, the CPU limit and the host of {nodes}.', zh: '请检查 {nodes} 的 GC 日志、CPU 限制和主机。'}
+  many: paused
+  manyAdvice: paused
+silent:
+  title: {en: '{nodes} was silent', zh: '{nodes} 曾无响应'}
+  text:
+    en: 'The logs of {nodes} stopped, and for {time} the other nodes could not reach it. Only its later lines can show whether it was paused or down.'
+    zh: '{nodes} 的日志中断，其他节点在 {time} 内无法访问它。是停顿还是已终止，要看它之后的日志。'
+  advice:
+    - {en: 'Check the process and the host of {nodes}.', zh: '请检查 {nodes} 的进程和主机。'}
+  many: {en: '{count} nodes fell silent', zh: '{count} 个节点无响应'}
+  manyAdvice: {en: 'Check their processes and hosts.', zh: '请检查这些节点的进程和主机。'}
+stillDown:
+  title: {en: '{nodes} is down', zh: '{nodes} 已停止'}
+  text: {en: '{nodes} was shut down and had not started again at the end of its logs.', zh: '{nodes} 被关闭，到日志结束时仍未恢复。'}
+  advice:
+    - {en: 'Start {nodes}.', zh: '请启动 {nodes}。'}
+  many: {en: '{count} nodes are down', zh: '{count} 个节点已停止'}
+  manyAdvice: {en: 'Start them.', zh: '请启动这些节点。'}
+stillStarting:
+  title: {en: '{nodes} is down', zh: '{nodes} 已停止'}
+  text: {en: '{nodes} has been down for {time}. It is starting again, but was not up at the end of its logs.', zh: '{nodes} 已停止 {time}。它正在重新启动，到日志结束时尚未就绪。'}
+  advice:
+    - {en: 'Wait for its start. If that takes more than three minutes, see nacos.log and start.out of {nodes}.', zh: '请等待启动完成。若超过三分钟，请查看 {nodes} 的 nacos.log 和 start.out。'}
+  many: stillDown
+  manyAdvice: {en: 'Wait for their starts. If those take more than three minutes, see their nacos.log and start.out.', zh: '请等待启动完成。若超过三分钟，请查看这些节点的 nacos.log 和 start.out。'}
+restarted:
+  title: {en: '{nodes} was restarted', zh: '{nodes} 重启'}
+  text: {en: '{nodes} was shut down normally and was up again {time} later.', zh: '{nodes} 正常关闭，{time} 后重新启动完成。'}
+  many: {en: '{count} nodes were restarted', zh: '{count} 个节点重启'}
+cameUp:
+  title: {en: '{nodes} came up after it had failed to start', zh: '{nodes} 在启动失败后成功启动'}
+  text: {en: 'An earlier start of {nodes} failed. This one worked.', zh: '{nodes} 此前有启动失败，这一次启动成功。'}
+  many: {en: '{count} nodes came up after starts that failed', zh: '{count} 个节点在启动失败后成功启动'}
+startedAgain:
+  title: {en: '{nodes} was started again', zh: '{nodes} 再次启动'}
+  text: {en: '{nodes} was started again. Its logs do not say when or why it had stopped.', zh: '{nodes} 再次启动。日志没有说明此前何时、为何终止。'}
+  many: {en: '{count} nodes were started again', zh: '{count} 个节点再次启动'}
+down:
+  title: {en: '{nodes} was down', zh: '{nodes} 宕机'}
+  text:
+    en: '{nodes} stopped without logging a shutdown (it was killed or it crashed) and was up again {time} later.'
+    zh: '{nodes} 没有关闭日志就终止（被杀死或崩溃），{time} 后重新启动完成。'
+  advice:
+    - {en: 'Find out why {nodes} died.', zh: '请查明 {nodes} 终止的原因。'}
+  many: {en: '{count} nodes were down', zh: '{count} 个节点宕机'}
+  manyAdvice: {en: 'Find out why they died.', zh: '请查明它们终止的原因。'}
+cutOffOrPort:
+  title:
+    en: '{nodes} was cut off from {others}, or only its port {port} was closed'
+    zh: '{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通'
+  text:
+    en: 'The member reports between them failed while {nodes} kept running. Its alipay-jraft.log decides: in a cut, it also loses its raft leader within half a minute.'
+    zh: '{nodes} 仍在运行，但双方的成员上报失败。可由它的 alipay-jraft.log 判定：若是网络中断，它还会在半分钟内失去 Raft Leader。'
+  advice:
+    - en: 'Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.'
+      zh: '请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通它；若两者都不通，请查明网络中断的原因。'
+  many: cutOff
+  manyAdvice: cutOff
+missedByPeers:
+  title:
+    en: '{others} could not reach {nodes}'
+    zh: '{others} 无法访问 {nodes}'
+  text:
+    en: 'Their member reports to it failed. It was down, paused or cut off, or one port was closed. Only its own logs show which.'
+    zh: '发往它的成员上报失败。它可能已停止、停顿、网络中断，或某个端口不通。只有它自己的日志能说明是哪一种。'
+  advice:
+    - en: 'Check that {nodes} runs and that the other nodes reach it, and add its logs.'
+      zh: '请确认 {nodes} 在运行且其他节点能访问它，并加入它的日志。'
+  many: cutOff
+  manyAdvice: cutOff
+unreachable:
+  title:
+    en: '{nodes} could not reach {peers}'
+    zh: '{nodes} 无法访问 {peers}'
+  text:
+    en: 'For {time} its member reports to them failed. They were down or overloaded, their port {port} was blocked, or {nodes} was cut off. Only their logs show which.'
+    zh: '{time} 内它发往这些节点的成员上报失败。可能是它们已停止或过载、它们的 {port} 端口不通，或 {nodes} 的网络中断。只有它们的日志能说明是哪一种。'
+  advice:
+    - en: 'Check that they run, and test their port {port} from {nodes}. Add their logs: these show which side is at fault.'
+      zh: '请确认它们在运行，并在 {nodes} 上测试它们的 {port} 端口。请加入它们的日志，以判断问题在哪一侧。'
+pausedOrRestarted:
+  title:
+    en: '{nodes} was paused or restarted'
+    zh: '{nodes} 曾停顿或重启'
+  text:
+    en: '{nodes} wrote no logs for {time} and then continued. Its nacos.log would show whether it started again.'
+    zh: '{nodes} 在 {time} 内没有写日志，之后恢复。它是否重新启动过，要看它的 nacos.log。'
+  advice:
+    - en: 'Look for a start in nacos.log of {nodes}. Without one, check its GC log, CPU limit and host.'
+      zh: '请在 {nodes} 的 nacos.log 中查找启动记录。若没有，请检查它的 GC 日志、CPU 限制和主机。'
+  many: paused
+  manyAdvice: paused
+replaced:
+  title:
+    en: '{nodes} was down'
+    zh: '{nodes} 宕机'
+  text:
+    en: '{nodes} was restarted: its peers missed it for {time}, and its logs begin with that start. Its earlier logs are gone, as when a pod without a volume is replaced.'
+    zh: '{nodes} 发生过重启：其他节点有 {time} 无法访问它，而它的日志从这次启动开始。更早的日志已丢失，没有持久卷的 Pod 被替换时就会如此。'
+  advice:
+    - en: 'Find out why {nodes} stopped (kubectl get events), and keep its logs on a volume.'
+      zh: '请查明 {nodes} 停止的原因（kubectl get events），并把它的日志放到持久卷上。'
+  many: down
+  manyAdvice: down
+outsideRaft:
+  title:
+    en: '{nodes} was not in its raft groups'
+    zh: '{nodes} 曾不在自己的 Raft 组中'
+  text:
+    en: 'It is a member of the cluster, but the groups consist of the other nodes only, as after it was dropped from cluster.conf and put back. Such a node gets no offline state, so it keeps listing instances that are offline elsewhere.'
+    zh: '它是集群成员，但各 Raft 组只包含其他节点；把它从 cluster.conf 中删除再加回就会如此。这样的节点收不到下线状态，会继续列出在其他节点上已下线的实例。'
+  advice:
+    - en: 'Restart {nodes}: it joins the groups only when it starts. For three minutes after that its pods are held twice: do not deploy then, and check that offline instances stay offline.'
+      zh: '请重启 {nodes}：它只在启动时才会加入各组。此后三分钟内它的 Pod 会被保留两份：期间不要发布，并请确认已下线的实例仍处于下线状态。'
+wasOutsideRaft:
+  title: {en: '{nodes} was not in its raft groups', zh: '{nodes} 曾不在自己的 Raft 组中'}
+  text:
+    en: 'The groups consisted of the other nodes only, so it got none of their changes until it joined them again.'
+    zh: '当时各组只由其他节点组成，因此在重新加入之前，它收不到这些组的任何变更。'
+  advice:
+    - {en: 'Keep every running node in cluster.conf on all nodes.', zh: '请在所有节点的 cluster.conf 中保留每个运行中的节点。'}
+addressHadChanged:
+  title: {en: 'The {nodes|address|addresses} of {nodes} changed, so raft had no leader', zh: '{nodes} 的地址变了，Raft 曾没有 Leader'}
+  text:
+    en: 'The raft groups consisted of the old addresses, so nobody could be elected, and changes that need raft failed.'
+    zh: '当时 Raft 组仍由旧地址组成，无法选出 Leader，依赖 Raft 的变更都会失败。'
+  advice:
+    - {en: 'Give each node an address or host name that survives a restart.', zh: '请给每个节点一个重启后不变的地址或主机名。'}
+outsidePersistentRaft:
+  title: outsideRaft
+  text:
+    en: 'It is a member of the cluster, but not of the group {groups}, so it gets no changes of persistent instances. An offline of an ephemeral instance still works.'
+    zh: '它是集群成员，却不在 {groups} 组中，因此收不到持久化实例的变更。临时实例的下线不受影响。'
+  advice:
+    - en: 'Restart {nodes}: it joins the group only when it starts. Until then its persistent instances are out of date.'
+      zh: '请重启 {nodes}：它只在启动时才会加入该组。在此之前，它的持久化实例不会更新。'
+groupFailed:
+  title:
+    en: 'The raft group {groups} has failed on {nodes}'
+    zh: 'Raft 组 {groups} 在 {nodes} 上已失效'
+  text:
+    en: 'The node reports this error: {detail}. It applies no further change of that group.'
+    zh: '该节点报告的错误：{detail}。它不会再应用该组的任何变更。'
+  advice:
+    - en: 'Fix the cause, which alipay-jraft.log of {nodes} shows, then restart it. For three minutes after that its pods are held twice: do not deploy then, and check that offline instances stay offline.'
+      zh: '请先排除原因（见 {nodes} 的 alipay-jraft.log），再重启它。此后三分钟内它的 Pod 会被保留两份：期间不要发布，并请确认已下线的实例仍处于下线状态。'
+raftBehind:
+  title:
+    en: '{nodes} did not follow the present raft leader'
+    zh: '{nodes} 曾未跟随当前的 Raft Leader'
+  text:
+    en: 'It answers and its peers see it, but it knows an older raft term than the leader, or none. It gets no offline state. Its raft port {port} is the likely cause; its alipay-jraft.log would prove it.'
+    zh: '它有应答，其他节点也能看到它，但它所知的 Raft 任期比 Leader 旧，或没有任期。它收不到下线状态。原因很可能是它的 Raft 端口 {port}；可由它的 alipay-jraft.log 证实。'
+  advice:
+    - en: 'Test the raft port {port} between {nodes} and the other nodes (nc -vz), and open it. Raft can need two minutes to catch up.'
+      zh: '请测试 {nodes} 与其他节点之间的 Raft 端口 {port}（nc -vz）并放通它。Raft 追上进度可能需要两分钟。'
+addressChanged:
+  title:
+    en: 'The {nodes|address|addresses} of {nodes} changed, so raft had no leader'
+    zh: '{nodes} 的地址已变更，Raft 因此没有 Leader'
+  text:
+    en: 'The raft groups still consist of the old addresses, so nobody can be elected. An offline, an online and a change of weight fail; registrations still work.'
+    zh: '各 Raft 组仍由旧地址组成，无法选出 Leader。下线、上线和修改权重都会失败；注册不受影响。'
+  advice:
+    - en: 'Send resetPeers with the same full list to every node. It needs no restart and deletes nothing, but overrides the safety of raft: use it only while there is no leader. Then check that offline instances are still offline. Nacos 2.0 lacks it: there, give the nodes their old addresses back.'
+      zh: '请向每个节点发送 resetPeers，并使用同一份完整列表。它无需重启，也不删除数据，但会绕过 Raft 的安全保护：只能在没有 Leader 时使用。之后请确认已下线的实例仍处于下线状态。Nacos 2.0 没有此命令：请恢复各节点原来的地址。'
+singleAddressChanged:
+  title: addressChanged
+  text:
+    en: 'Its raft groups still consist of its old address, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.'
+    zh: '它的各 Raft 组仍由旧地址组成，它无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。'
+  advice:
+    - en: 'Give it back the old address (nacos.server.ip) and port. If that is not possible, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.'
+      zh: '请恢复它原来的地址（nacos.server.ip）和端口。若无法做到，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。'
+persistentAddressChanged:
+  title: addressChanged
+  text:
+    en: 'The raft group still consists of the old addresses. On this release only persistent instances depend on it; an offline of an ephemeral instance still works.'
+    zh: 'Raft 组仍由旧地址组成。在该版本上只有持久化实例依赖它；临时实例的下线不受影响。'
+  advice:
+    - en: 'If you use persistent instances, give the nodes their old addresses back. resetPeers was not tried on 1.x.'
+      zh: '若使用了持久化实例，请恢复各节点原来的地址。resetPeers 未在 1.x 上验证。'
+leaderless:
+  title:
+    en: 'No node had a raft leader'
+    zh: '所有节点都曾没有 Raft Leader'
+  text:
+    en: 'An offline, an online and a change of weight fail; registrations still work. Either the addresses of the nodes have changed, or they do not reach each other''s port {port}, or they have only just started.'
+    zh: '下线、上线和修改权重都会失败；注册不受影响。可能是节点地址已变更、彼此的 {port} 端口不通，或它们刚刚启动。'
+  advice:
+    - en: 'Add the logs, or look for "not in conf" in alipay-jraft.log. With that line the addresses changed, and resetPeers repairs it; without it, test port {port} between the nodes.'
+      zh: '请加入日志，或在 alipay-jraft.log 中查找 "not in conf"。有这一行说明地址已变更，可用 resetPeers 修复；没有则请测试节点之间的 {port} 端口。'
+singleLeaderless:
+  title: leaderless
+  text:
+    en: 'An offline, an online and a change of weight fail; registrations still work. Its address has probably changed, unless it has only just started.'
+    zh: '下线、上线和修改权重都会失败；注册不受影响。除非它刚刚启动，否则很可能是它的地址变了。'
+  advice:
+    - en: 'Add its logs, or look for "not in conf" in alipay-jraft.log: that line has its old address.'
+      zh: '请加入它的日志，或在 alipay-jraft.log 中查找 "not in conf"：该行含有它原来的地址。'
+persistentLeaderless:
+  title: leaderless
+  text:
+    en: 'On this release only persistent instances depend on raft; an offline of an ephemeral instance still works. The addresses of the nodes may have changed.'
+    zh: '在该版本上只有持久化实例依赖 Raft；临时实例的下线不受影响。节点地址可能已变更。'
+  advice:
+    - en: 'If you use persistent instances, add the logs, or look for "not in conf" in alipay-jraft.log: that line has the old addresses.'
+      zh: '若使用了持久化实例，请加入日志，或在 alipay-jraft.log 中查找 "not in conf"：该行含有原来的地址。'
+memberListsDiffer:
+  title:
+    en: 'The member list of {nodes} differed from that of {others}, by {detail}'
+    zh: '{nodes} 的成员列表曾与 {others} 不同，差异为 {detail}'
+  text:
+    en: 'A node sends registrations and offline states only to the members that it lists, and removes the others from its raft groups.'
+    zh: '节点只向自己列表中的成员发送注册数据和下线状态，并会把其余节点移出 Raft 组。'
+  advice:
+    - en: 'Write the same lines into cluster.conf on every node. Then restart a node that the others did not list: it has left its raft groups.'
+      zh: '请在每个节点的 cluster.conf 中写入相同的内容。之后重启此前不在其他节点列表中的节点：它已离开 Raft 组。'
+missingCopy:
+  title:
+    en: '{nodes} lacked {detail} instances that the other nodes list'
+    zh: '{nodes} 曾缺少其他节点都有的 {detail} 个实例'
+  text:
+    en: 'Its consumers do not call them. It has just started, or could not load its copy of the registry.'
+    zh: '它的消费者不会调用这些实例。它可能刚刚启动，或未能加载注册表副本。'
+  advice:
+    - en: 'If it has just started, wait a minute. Otherwise look for "load snapshot" in its protocol-distro.log: the registry may be too large for one message.'
+      zh: '若它刚刚启动，请等待一分钟。否则请在它的 protocol-distro.log 中查找 "load snapshot"：注册表可能超过了单条消息的上限。'
