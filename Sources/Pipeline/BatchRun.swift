@@ -339,6 +339,9 @@ package struct BatchRun {
   func report() -> Report {
     let transcripts = discovery.transcripts
     var options = plan
+    let stored = discovery.podFiles.map { (file: $0, history: PodHistory(file: $0)) }
+    let pods = plan.pods ?? stored.compactMap(\.history).max { $0.readAt < $1.readAt }
+    options.pods = pods?.withErrors(plan, patterns)
     let registries = plan.asksNodes ? [] : discovery.registries
     // Instance lists can change which rows a query selects.
     let hasLists = !transcripts.isEmpty || !registries.isEmpty
@@ -352,6 +355,9 @@ package struct BatchRun {
       errors: discovery.errors, skipped: discovery.skipped, duplicates: discovery.duplicates,
       analyzer: analyzer, countsSkipped: true, savedLists: transcripts.map(\.path))
     var report = facts.report(texts())
+    for (file, history) in stored where history == nil {
+      report.inputProblems.append(.init(InputText(file.text), WordingPod.unreadable))
+    }
     let until = facts.instant(plan.until)?.milliseconds
     if !transcripts.isEmpty { report.merge(transcripts, until: until) }
     report.merge(storedAnswers: registries, until: until, withFindings: plan.reportsDifferences)

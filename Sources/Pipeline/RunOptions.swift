@@ -28,6 +28,8 @@ package struct RunOptions: Sendable {
   package var countsInstances = false
   /// Whether the caller merges the present answers of the nodes, so that stored ones are ignored.
   package var asksNodes = false
+  /// What Kubernetes says about the pods among the sources; it replaces what an archive has stored.
+  package var pods: PodHistory?
   /// Whether the analysis stops at `until`, so that the status is the one at that time.
   package var stopsAtUntil = false
   /// Whether to skip logs that end long before the others begin; ignored if a time range is given.

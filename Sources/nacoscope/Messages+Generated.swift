@@ -30,9 +30,11 @@ enum RunWords {
   static func `alertIsFile`(reason: Bilingual) -> Bilingual { Bilingual("--alert: the value \(reason.en); for a file, write @FILE", "--alert：所给内容\(reason.zh)；文件请写成 @FILE") }
   static func `noReceiver`(reason: Bilingual) -> Bilingual { Bilingual("--alert: the value \(reason.en); or give exec:COMMAND or @FILE", "--alert：所给内容\(reason.zh)；也可以写 exec:COMMAND 或 @FILE") }
   static var `alertsLost`: Bilingual { Bilingual("queued alerts are lost", "等待发送的告警已丢失") }
-  static var `waiting`: Bilingual { Bilingual("watching for logs; press Ctrl-C to stop", "正在等待日志；按 Ctrl-C 结束") }
-  static var `watchingOne`: Bilingual { Bilingual("watching 1 node; press Ctrl-C to stop", "正在跟踪 1 个节点；按 Ctrl-C 结束") }
-  static func `watching`(count: some CustomStringConvertible) -> Bilingual { Bilingual("watching \(count) nodes; press Ctrl-C to stop", "正在跟踪 \(count) 个节点；按 Ctrl-C 结束") }
+  static var `waiting`: Bilingual { Bilingual("watching for logs", "正在等待日志") }
+  static var `watchingOne`: Bilingual { Bilingual("watching 1 node", "正在跟踪 1 个节点") }
+  static func `watching`(count: some CustomStringConvertible) -> Bilingual { Bilingual("watching \(count) nodes", "正在跟踪 \(count) 个节点") }
+  static func `stoppable`(activity: Bilingual) -> Bilingual { Bilingual("\(activity.en); press Ctrl-C to stop", "\(activity.zh)；按 Ctrl-C 结束") }
+  static func `date`(date: some CustomStringConvertible) -> Bilingual { Bilingual("date: \(date)", "日期：\(date)") }
   static func `waitsLonger`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("log lines often arrive late, so findings now wait \(seconds) s for them (--wait)", "日志行多次迟到：从现在起等待 \(seconds) 秒再下结论（--wait）") }
   static func `problemsOver`(counts: Bilingual) -> Bilingual { Bilingual("Problems in the existing logs that are over: \(counts.en). Open and new problems follow.\n", "此前的日志中已结束的问题：\(counts.zh)；以下只报告仍在持续的和新出现的。\n") }
   static var `shortRetention`: Bilingual { Bilingual("--retention must be at least 1h", "--retention 至少为 1h") }
@@ -75,6 +77,12 @@ enum FetchWords {
   static func `otherPod`(pod: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("skipped the pod \(pod), which does not seem to run Nacos (\(reason))", "已跳过 Pod \(pod)：它运行的似乎不是 Nacos（\(reason)）") }
   static func `stoppedContainer`(reason: some CustomStringConvertible, logs: some CustomStringConvertible, name: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason); run \"docker cp \(logs) - | nacoscope\" for its files, or \"docker logs \(name) 2>&1 | nacoscope\" for its console", "\(reason)；可用“docker cp \(logs) - | nacoscope”分析其日志文件，或用“docker logs \(name) 2>&1 | nacoscope”分析其控制台输出") }
   static func `stoppedPod`(reason: some CustomStringConvertible, namespace: some CustomStringConvertible, pod: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason); run \"kubectl logs --previous -n \(namespace) \(pod) | nacoscope\" for its console (without --previous if it has not restarted)", "\(reason)；可用“kubectl logs --previous -n \(namespace) \(pod) | nacoscope”分析其控制台输出（若未重启过，去掉 --previous）") }
+  static func `podState`(container: some CustomStringConvertible, state: some CustomStringConvertible) -> Bilingual { Bilingual("the container \(container) does not run: \(state)", "容器 \(container) 未运行：\(state)") }
+  static func `inContainer`(reason: some CustomStringConvertible, container: some CustomStringConvertible) -> Bilingual { Bilingual("\(reason) (container \(container); --container chooses another)", "\(reason)（容器 \(container)；可用 --container 另选）") }
+  static var `noShell`: Bilingual { Bilingual("there is no shell", "没有 shell") }
+  static var `shellKilled`: Bilingual { Bilingual("the shell in the pod was killed, as when its container stops", "Pod 中的 shell 被终止，容器停止时就会如此") }
+  static func `closed`(program: some CustomStringConvertible) -> Bilingual { Bilingual("the connection of \(program) was closed", "\(program) 的连接已被关闭") }
+  static func `podsCollected`(file: some CustomStringConvertible) -> Bilingual { Bilingual("\(file) has the restarts of the pods and the last output of crashed containers", "\(file) 中有各 Pod 的重启情况和崩溃容器最后的输出") }
   static func `notStarted`(program: some CustomStringConvertible, reason: some CustomStringConvertible) -> Bilingual { Bilingual("\(program) cannot be started (\(reason))", "无法启动 \(program)（\(reason)）") }
   static func `exited`(program: some CustomStringConvertible, status: some CustomStringConvertible) -> Bilingual { Bilingual("\(program) exited with \(status)", "\(program) 的退出状态为 \(status)") }
   static func `silent`(program: some CustomStringConvertible, seconds: some CustomStringConvertible) -> Bilingual { Bilingual("\(program) sent nothing for \(seconds) s", "\(program) 已有 \(seconds) 秒没有传来数据") }
@@ -92,6 +100,21 @@ enum FetchWords {
   static var `secrets`: Bilingual { Bilingual("the logs may contain passwords and tokens; add --redact to remove them", "日志中可能含有密码和令牌；加上 --redact 可将其去除") }
 }
 
+enum ProxyWords {
+  static var `noAddress`: Bilingual { Bilingual("the address of Nacos pods is nacos+k8s://NAMESPACE/TARGET[:PORT][/CONTEXT], where TARGET is sts/NAME, a label such as app=nacos, nacos-* or a pod; give a login in NACOS_USERNAME and NACOS_PASSWORD", "Nacos Pod 地址的写法是 nacos+k8s://NAMESPACE/TARGET[:PORT][/CONTEXT]，其中 TARGET 可以是 sts/NAME、app=nacos 这样的标签、nacos-* 或一个 Pod；登录信息请放在 NACOS_USERNAME 和 NACOS_PASSWORD 中") }
+  static var `noRunningPod`: Bilingual { Bilingual("no running pod matches", "没有匹配且正在运行的 Pod") }
+  static func `tooManyPods`(count: some CustomStringConvertible) -> Bilingual { Bilingual("more than \(count) pods match", "匹配的 Pod 超过 \(count) 个") }
+  static func `noPod`(sources: some CustomStringConvertible) -> Bilingual { Bilingual("no running pod of \(sources) is known by this address; check that the pod exists and that the source covers all members", "无法把该地址对应到 \(sources) 中正在运行的 Pod；请确认该 Pod 存在，且来源涵盖所有成员") }
+  static var `noMember`: Bilingual { Bilingual("it runs Nacos, but no member has the IP or DNS name of this pod", "它运行着 Nacos，但没有成员使用该 Pod 的 IP 或 DNS 名称") }
+  static func `ended`(reason: some CustomStringConvertible) -> Bilingual { Bilingual("kubectl proxy ended (\(reason))", "kubectl proxy 已退出（\(reason)）") }
+  static func `broken`(reason: Bilingual) -> Bilingual { Bilingual("the request through kubectl proxy failed: \(reason.en)", "经由 kubectl proxy 的请求失败：\(reason.zh)") }
+  static var `unauthorized`: Bilingual { Bilingual("Kubernetes does not accept the credentials of kubectl (HTTP 401); log in to Kubernetes again", "Kubernetes 不接受 kubectl 的凭据（HTTP 401）；请重新登录 Kubernetes") }
+  static func `forbidden`(detail: some CustomStringConvertible) -> Bilingual { Bilingual("Kubernetes denies the request (\(detail)); the role needs get on pods/proxy, and create to log in to Nacos", "Kubernetes 拒绝了请求（\(detail)）；角色需要 pods/proxy 的 get 权限，登录 Nacos 还需要 create 权限") }
+  static func `unreachablePod`(detail: some CustomStringConvertible) -> Bilingual { Bilingual("Kubernetes cannot reach the pod (\(detail))", "Kubernetes 无法访问该 Pod（\(detail)）") }
+  static func `failed`(detail: some CustomStringConvertible) -> Bilingual { Bilingual("the request failed in kubectl or Kubernetes, not in Nacos (\(detail))", "请求失败于 kubectl 或 Kubernetes，而不是 Nacos（\(detail)）") }
+  static func `oldRelease`(reason: Bilingual) -> Bilingual { Bilingual("Nacos before 2.1 accepts no login through the pod proxy, and needs nacos:// from a pod. If this one is newer: \(reason.en)", "2.1 之前的 Nacos 无法经由 Pod 代理登录，需要在 Pod 里使用 nacos://。如果版本较新：\(reason.zh)") }
+}
+
 enum APIWords {
   static var `noAddress`: Bilingual { Bilingual("the address of a Nacos server is nacos://HOST[:PORT][/CONTEXT] or nacos+https://…; give a login in NACOS_USERNAME and NACOS_PASSWORD", "Nacos 服务端地址的写法是 nacos://HOST[:PORT][/CONTEXT] 或 nacos+https://…；登录信息请放在 NACOS_USERNAME 和 NACOS_PASSWORD 中") }
   static var `mixedAddresses`: Bilingual { Bilingual("all nacos:// addresses must have the same scheme and context path", "所有 nacos:// 地址的协议和上下文路径必须相同") }
@@ -101,7 +124,7 @@ enum APIWords {
   static var `shortInterval`: Bilingual { Bilingual("is shorter than 1s", "短于 1 秒") }
   static var `noNamespace`: Bilingual { Bilingual("is not the id of a namespace", "不是命名空间的 ID") }
   static var `noCurl`: Bilingual { Bilingual("nacos:// needs curl, which is not in PATH; install it", "nacos:// 需要 curl，而 PATH 中没有：请先安装") }
-  static func `unreachableMember`(reason: Bilingual) -> Bilingual { Bilingual("\(reason.en); each member must be reachable at its own address, so in Kubernetes run this in a pod", "\(reason.zh)；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行") }
+  static func `unreachableMember`(reason: Bilingual) -> Bilingual { Bilingual("\(reason.en); each member must be reachable at its own address, so in Kubernetes run this in a pod, or use nacos+k8s://NAMESPACE/sts/NAME", "\(reason.zh)；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行，或改用 nacos+k8s://NAMESPACE/sts/NAME") }
   static var `needsLogin`: Bilingual { Bilingual("it needs a login; set NACOS_USERNAME and NACOS_PASSWORD, or NACOS_ACCESS_TOKEN", "需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD，或 NACOS_ACCESS_TOKEN") }
   static func `wrongLogin`(status: some CustomStringConvertible) -> Bilingual { Bilingual("the login was refused (HTTP \(status)) and is not tried again; check NACOS_USERNAME and NACOS_PASSWORD", "登录被拒绝（HTTP \(status)），不会重试；请核对 NACOS_USERNAME 和 NACOS_PASSWORD") }
   static func `forbidden`(path: some CustomStringConvertible) -> Bilingual { Bilingual("it refuses \(path) to this account. Name the members with --member, or let an administrator grant read access: curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN' (on 3.x /v3/auth/permission)", "该账号无权访问 \(path)。请用 --member 给出成员，或请管理员授予只读权限：curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'（3.x 为 /v3/auth/permission）") }
@@ -114,7 +137,7 @@ enum APIWords {
   static func `tooManyNamespaces`(count: some CustomStringConvertible) -> Bilingual { Bilingual("there are more than \(count) namespaces", "命名空间超过 \(count) 个") }
   static func `tooManyInstances`(count: some CustomStringConvertible) -> Bilingual { Bilingual("it has more than \(count) services and instances", "其服务和实例超过 \(count) 个") }
   static var `memberLeft`: Bilingual { Bilingual("it is no longer a member of the cluster", "它已不再是集群成员") }
-  static func `watching`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("asking the nodes every \(seconds) s; press Ctrl-C to stop", "每 \(seconds) 秒询问一次节点；按 Ctrl-C 结束") }
+  static func `watching`(seconds: some CustomStringConvertible) -> Bilingual { Bilingual("watching the cluster, asking the nodes every \(seconds) s", "正在跟踪集群，每 \(seconds) 秒询问一次节点") }
   static func `collected`(file: some CustomStringConvertible) -> Bilingual { Bilingual("the answers of the nodes are in \(file)", "各节点的应答保存在 \(file) 中") }
   static func `forbiddenNamespace`(namespace: some CustomStringConvertible) -> Bilingual { Bilingual("this account may not read the namespace \(namespace). Use --only-namespace, or let an administrator grant read access: curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN' (on 3.x /v3/auth/permission)", "该账号无权读取命名空间 \(namespace)。请使用 --only-namespace，或请管理员授予只读权限：curl -X POST 'http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'（3.x 为 /v3/auth/permission）") }
   static var `wrongToken`: Bilingual { Bilingual("it refuses NACOS_ACCESS_TOKEN, which has expired or lacks the permission resource=*&action=r", "NACOS_ACCESS_TOKEN 被拒绝：已过期，或缺少 resource=*&action=r 权限") }
@@ -343,6 +366,7 @@ extension ToolOutputKind {
     case .review: Bilingual("a result of verify, diff or fleet", "verify、diff 或 fleet 的结果")
     case .archive: Bilingual("empty", "空的")
     case .manifest: Bilingual("the manifest of collected logs", "所收集日志的清单")
+    case .pods: Bilingual("the stored status of the pods", "保存的 Pod 状态")
     case .registry: Bilingual("the stored answers of the nodes", "保存的节点应答")
     case .explanationData: Bilingual("a result of explain", "explain 的结果")
     case .reviewData: Bilingual("a result of verify, diff or fleet", "verify、diff 或 fleet 的结果")

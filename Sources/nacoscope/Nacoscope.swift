@@ -83,7 +83,7 @@ enum Nacoscope {
         processEnvironment.endGracefullyOnHangup()
         options.mirrors = try RemoteMirrors(options, processEnvironment)
       } else {
-        options.sources = try RemoteFetcher.sources(of: options, processEnvironment)
+        (options.sources, options.pods) = try RemoteFetcher.sources(of: options, processEnvironment)
       }
     }
     defer { options.mirrors?.close() }
@@ -235,6 +235,7 @@ struct FollowSession {
   var setReport: (Report?) -> Void = { _ in }
   /// Alerts the receivers that a connection is lost or, if the finding is healed, back.
   var alertConnection: (Report.Finding) -> Void = { _ in }
+  var dates: DateLines?
   /// Sends alerts; nil without `--alert`.
   var alarm: FollowAlerts?
   /// The known issues, which reports list separately and other outputs suppress.

@@ -329,6 +329,7 @@ class PipelineEngine: AnalysisEngine {
     }
     plan.typed = options.rerunArguments + options.sources.map(\.typed).filter { !$0.isEmpty }
     plan.filters = options.filters
+    plan.pods = options.pods
     plan.wait = options.waitMilliseconds
     if let retentionMs = options.retentionMs { plan.retentionMs = retentionMs }
     plan.threads = options.threads

@@ -3,8 +3,8 @@
 # Shared texts, which the others include as {name}.
 parts:
   source:
-    en: 'SOURCE is [NODE=]LOCATION. LOCATION is a directory, a log file (plain or compressed), an archive (.tar.gz, .zip), or - for stdin. It can also be an address: ssh://HOST/PATH, k8s://NAMESPACE/POD[/PATH] or docker://CONTAINER[/PATH]. POD can end in * or be a label. nacos://HOST[:PORT][/CONTEXT] (or nacos+https://) asks every node what it lists, with the login in NACOS_USERNAME and NACOS_PASSWORD; trace and events do not take it. Without a SOURCE, nacoscope reads what is piped in. In a directory, each subdirectory with the logs of a Nacos server is one node. File names do not matter, and rotated files count as one log. If kubectl, compose, stern or journald put the name of a pod or host before each line, each name is one node.'
-    zh: 'SOURCE 的写法是 [NODE=]LOCATION。LOCATION 可以是目录、日志文件（无论是否压缩）、归档（.tar.gz、.zip），或 -，即标准输入。也可以是地址：ssh://HOST/PATH、k8s://NAMESPACE/POD[/PATH] 或 docker://CONTAINER[/PATH]；POD 可以以 * 结尾，也可以是标签。nacos://HOST[:PORT][/CONTEXT]（或 nacos+https://）会询问每个节点列出了什么，登录信息取自 NACOS_USERNAME 和 NACOS_PASSWORD；trace 和 events 不支持它。没有 SOURCE 时读取管道传入的内容。目录中每个存放 Nacos 服务端日志的子目录是一个节点。文件名无关紧要，轮转出的多个文件视为一个日志。kubectl、compose、stern 或 journald 在行首写有 pod 或主机的名称时，每个名称是一个节点。'
+    en: 'SOURCE is [NODE=]LOCATION. LOCATION is a directory, a log file (plain or compressed), an archive (.tar.gz, .zip), or - for stdin. It can also be an address: ssh://HOST/PATH, k8s://NAMESPACE/POD[/PATH] or docker://CONTAINER[/PATH]. POD can end in *, or be a label or sts/NAME. nacos://HOST[:PORT][/CONTEXT] (or nacos+https://) asks every node what it lists, with the login in NACOS_USERNAME and NACOS_PASSWORD; trace and events do not take it. nacos+k8s://NAMESPACE/POD[:PORT][/CONTEXT] does the same through kubectl. Without a SOURCE, nacoscope reads what is piped in. In a directory, each subdirectory with the logs of a Nacos server is one node. File names do not matter, and rotated files count as one log. If kubectl, compose, stern or journald put the name of a pod or host before each line, each name is one node.'
+    zh: 'SOURCE 的写法是 [NODE=]LOCATION。LOCATION 可以是目录、日志文件（无论是否压缩）、归档（.tar.gz、.zip），或 -，即标准输入。也可以是地址：ssh://HOST/PATH、k8s://NAMESPACE/POD[/PATH] 或 docker://CONTAINER[/PATH]；POD 可以以 * 结尾，也可以是标签或 sts/NAME。nacos://HOST[:PORT][/CONTEXT]（或 nacos+https://）会询问每个节点列出了什么，登录信息取自 NACOS_USERNAME 和 NACOS_PASSWORD；trace 和 events 不支持它。nacos+k8s://NAMESPACE/POD[:PORT][/CONTEXT] 通过 kubectl 做同样的事。没有 SOURCE 时读取管道传入的内容。目录中每个存放 Nacos 服务端日志的子目录是一个节点。文件名无关紧要，轮转出的多个文件视为一个日志。kubectl、compose、stern 或 journald 在行首写有 pod 或主机的名称时，每个名称是一个节点。'
 
 # `says` is one line without a full stop; `details` appears below the usage line of the command's own help. `least` and `most` count
 # operands; without `most` there may be any number. `formats` is what `--format` takes; the program adds the formats of reports.
@@ -257,6 +257,14 @@ options:
       says:
         en: 'read the name and the nodes of the cluster from a YAML file, instead of SOURCE'
         zh: '用 YAML 文件代替 SOURCE，写明集群名称和节点'
+    context:
+      takes: {text: 'NAME'}
+      commands: [analyze, status, follow, trace, events, collect]
+      says: {en: 'the context of kubectl (default: the current one)', zh: 'kubectl 的上下文（默认为当前上下文）'}
+    container:
+      takes: {text: 'NAME'}
+      commands: [analyze, status, follow, trace, events, collect]
+      says: {en: 'the container with the logs (default: nacos, then the others)', zh: '日志所在的容器（默认先试 nacos，再试其他容器）'}
     zone:
       takes: {text: '[NODE=]ZONE'}
       repeats: true

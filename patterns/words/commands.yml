@@ -47,9 +47,11 @@ RunWords:
     en: '--alert: the value {reason.en}; or give exec:COMMAND or @FILE'
     zh: '--alert：所给内容{reason.zh}；也可以写 exec:COMMAND 或 @FILE'
   alertsLost: {en: 'queued alerts are lost', zh: '等待发送的告警已丢失'}
-  waiting: {en: 'watching for logs; press Ctrl-C to stop', zh: '正在等待日志；按 Ctrl-C 结束'}
-  watchingOne: {en: 'watching 1 node; press Ctrl-C to stop', zh: '正在跟踪 1 个节点；按 Ctrl-C 结束'}
-  watching: {en: 'watching {count} nodes; press Ctrl-C to stop', zh: '正在跟踪 {count} 个节点；按 Ctrl-C 结束'}
+  waiting: {en: 'watching for logs', zh: '正在等待日志'}
+  watchingOne: {en: 'watching 1 node', zh: '正在跟踪 1 个节点'}
+  watching: {en: 'watching {count} nodes', zh: '正在跟踪 {count} 个节点'}
+  stoppable: {en: '{activity.en}; press Ctrl-C to stop', zh: '{activity.zh}；按 Ctrl-C 结束'}
+  date: {en: 'date: {date}', zh: '日期：{date}'}
   waitsLonger:
     en: 'log lines often arrive late, so findings now wait {seconds} s for them (--wait)'
     zh: '日志行多次迟到：从现在起等待 {seconds} 秒再下结论（--wait）'
@@ -112,6 +114,24 @@ FetchWords:
   stoppedPod:
     en: '{reason}; run "kubectl logs --previous -n {namespace} {pod} | nacoscope" for its console (without --previous if it has not restarted)'
     zh: '{reason}；可用“kubectl logs --previous -n {namespace} {pod} | nacoscope”分析其控制台输出（若未重启过，去掉 --previous）'
+  podState:
+    en: 'the container {container} does not run: {state}'
+    zh: '容器 {container} 未运行：{state}'
+  inContainer:
+    en: '{reason} (container {container}; --container chooses another)'
+    zh: '{reason}（容器 {container}；可用 --container 另选）'
+  noShell:
+    en: 'there is no shell'
+    zh: '没有 shell'
+  shellKilled:
+    en: 'the shell in the pod was killed, as when its container stops'
+    zh: 'Pod 中的 shell 被终止，容器停止时就会如此'
+  closed:
+    en: 'the connection of {program} was closed'
+    zh: '{program} 的连接已被关闭'
+  podsCollected:
+    en: '{file} has the restarts of the pods and the last output of crashed containers'
+    zh: '{file} 中有各 Pod 的重启情况和崩溃容器最后的输出'
   notStarted: {en: '{program} cannot be started ({reason})', zh: '无法启动 {program}（{reason}）'}
   exited: {en: '{program} exited with {status}', zh: '{program} 的退出状态为 {status}'}
   silent: {en: '{program} sent nothing for {seconds} s', zh: '{program} 已有 {seconds} 秒没有传来数据'}
@@ -136,6 +156,31 @@ FetchWords:
   nothingCollected: {en: 'no log was found, so no file was written', zh: '没有找到日志，未写出文件'}
   secrets: {en: 'the logs may contain passwords and tokens; add --redact to remove them', zh: '日志中可能含有密码和令牌；加上 --redact 可将其去除'}
 
+# Errors of a `nacos+k8s://` source.
+ProxyWords:
+  noAddress:
+    en: 'the address of Nacos pods is nacos+k8s://NAMESPACE/TARGET[:PORT][/CONTEXT], where TARGET is sts/NAME, a label such as app=nacos, nacos-* or a pod; give a login in NACOS_USERNAME and NACOS_PASSWORD'
+    zh: 'Nacos Pod 地址的写法是 nacos+k8s://NAMESPACE/TARGET[:PORT][/CONTEXT]，其中 TARGET 可以是 sts/NAME、app=nacos 这样的标签、nacos-* 或一个 Pod；登录信息请放在 NACOS_USERNAME 和 NACOS_PASSWORD 中'
+  noRunningPod: {en: 'no running pod matches', zh: '没有匹配且正在运行的 Pod'}
+  tooManyPods: {en: 'more than {count} pods match', zh: '匹配的 Pod 超过 {count} 个'}
+  noPod:
+    en: 'no running pod of {sources} is known by this address; check that the pod exists and that the source covers all members'
+    zh: '无法把该地址对应到 {sources} 中正在运行的 Pod；请确认该 Pod 存在，且来源涵盖所有成员'
+  noMember: {en: 'it runs Nacos, but no member has the IP or DNS name of this pod', zh: '它运行着 Nacos，但没有成员使用该 Pod 的 IP 或 DNS 名称'}
+  ended: {en: 'kubectl proxy ended ({reason})', zh: 'kubectl proxy 已退出（{reason}）'}
+  broken: {en: 'the request through kubectl proxy failed: {reason.en}', zh: '经由 kubectl proxy 的请求失败：{reason.zh}'}
+  unauthorized:
+    en: 'Kubernetes does not accept the credentials of kubectl (HTTP 401); log in to Kubernetes again'
+    zh: 'Kubernetes 不接受 kubectl 的凭据（HTTP 401）；请重新登录 Kubernetes'
+  forbidden:
+    en: 'Kubernetes denies the request ({detail}); the role needs get on pods/proxy, and create to log in to Nacos'
+    zh: 'Kubernetes 拒绝了请求（{detail}）；角色需要 pods/proxy 的 get 权限，登录 Nacos 还需要 create 权限'
+  unreachablePod: {en: 'Kubernetes cannot reach the pod ({detail})', zh: 'Kubernetes 无法访问该 Pod（{detail}）'}
+  failed: {en: 'the request failed in kubectl or Kubernetes, not in Nacos ({detail})', zh: '请求失败于 kubectl 或 Kubernetes，而不是 Nacos（{detail}）'}
+  oldRelease:
+    en: 'Nacos before 2.1 accepts no login through the pod proxy, and needs nacos:// from a pod. If this one is newer: {reason.en}'
+    zh: '2.1 之前的 Nacos 无法经由 Pod 代理登录，需要在 Pod 里使用 nacos://。如果版本较新：{reason.zh}'
+
 # Errors of a `nacos://` source; most follow the address of a node.
 APIWords:
   noAddress:
@@ -149,8 +194,8 @@ APIWords:
   noNamespace: {en: 'is not the id of a namespace', zh: '不是命名空间的 ID'}
   noCurl: {en: 'nacos:// needs curl, which is not in PATH; install it', zh: 'nacos:// 需要 curl，而 PATH 中没有：请先安装'}
   unreachableMember:
-    en: '{reason.en}; each member must be reachable at its own address, so in Kubernetes run this in a pod'
-    zh: '{reason.zh}；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行'
+    en: '{reason.en}; each member must be reachable at its own address, so in Kubernetes run this in a pod, or use nacos+k8s://NAMESPACE/sts/NAME'
+    zh: '{reason.zh}；必须能直接访问每个成员自己的地址，因此在 Kubernetes 中请在 Pod 里运行，或改用 nacos+k8s://NAMESPACE/sts/NAME'
   needsLogin:
     en: 'it needs a login; set NACOS_USERNAME and NACOS_PASSWORD, or NACOS_ACCESS_TOKEN'
     zh: '需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD，或 NACOS_ACCESS_TOKEN'
@@ -171,7 +216,7 @@ APIWords:
   tooManyNamespaces: {en: 'there are more than {count} namespaces', zh: '命名空间超过 {count} 个'}
   tooManyInstances: {en: 'it has more than {count} services and instances', zh: '其服务和实例超过 {count} 个'}
   memberLeft: {en: 'it is no longer a member of the cluster', zh: '它已不再是集群成员'}
-  watching: {en: 'asking the nodes every {seconds} s; press Ctrl-C to stop', zh: '每 {seconds} 秒询问一次节点；按 Ctrl-C 结束'}
+  watching: {en: 'watching the cluster, asking the nodes every {seconds} s', zh: '正在跟踪集群，每 {seconds} 秒询问一次节点'}
   collected: {en: 'the answers of the nodes are in {file}', zh: '各节点的应答保存在 {file} 中'}
   forbiddenNamespace:
     en: 'this account may not read the namespace {namespace}. Use --only-namespace, or let an administrator grant read access: curl -X POST ''http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'' (on 3.x /v3/auth/permission)'
@@ -462,6 +507,7 @@ extension ToolOutputKind:
   review: {en: 'a result of verify, diff or fleet', zh: 'verify、diff 或 fleet 的结果'}
   archive: {en: 'empty', zh: '空的'}
   manifest: {en: 'the manifest of collected logs', zh: '所收集日志的清单'}
+  pods: {en: 'the stored status of the pods', zh: '保存的 Pod 状态'}
   registry: {en: 'the stored answers of the nodes', zh: '保存的节点应答'}
   explanationData: explanation
   reviewData: review

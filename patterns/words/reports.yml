@@ -1194,6 +1194,135 @@ WordingRootCause:
   noInstance: {en: 'While its list of {service} is empty, {consumer} fails every call without sending it.', zh: '{service} 的列表为空时，{consumer} 的每次调用都会直接失败，请求不会发出。'}
   receiverNeedsLeader: {en: 'Even the node that receives an offline gets the new state only from the Raft leader, and {nodes} did not hear from the leader for {duration}.', zh: '即使是接收下线请求的节点，也只能从 Raft Leader 得到新状态，而 {nodes} 有 {duration} 收不到 Leader 的消息。'}
 
+# What the status of a pod shows: titles, details, advice and rows of the timeline.
+WordingPod:
+  context:
+    en: 'context {name}'
+    zh: '上下文 {name}'
+  unreadable:
+    en: 'the stored status of the pods is damaged, or from a later release'
+    zh: '保存的 Pod 状态已损坏，或来自更新的版本'
+  replaced:
+    en: '{node} was down while its pod was replaced'
+    zh: '{node} 因 Pod 被替换而中断'
+  outOfMemory:
+    en: '{node} was killed for exceeding its memory limit at {time}'
+    zh: '{node} 于 {time} 因超出内存限额被终止'
+  hostOutOfMemory:
+    en: '{node} was killed for lack of memory at {time}'
+    zh: '{node} 于 {time} 因内存不足被终止'
+  crashLoop:
+    en: '{node} is in a crash loop (exit code {code})'
+    zh: '{node} 反复崩溃（退出码 {code}）'
+  killed:
+    en: '{node} was killed at {time} with exit code 137'
+    zh: '{node} 于 {time} 被强制终止，退出码 137'
+  exited:
+    en: '{node} ended at {time} with exit code {code}'
+    zh: '{node} 于 {time} 退出，退出码 {code}'
+  evicted:
+    en: '{node} was evicted at {time}: {reason}'
+    zh: '{node} 于 {time} 被驱逐：{reason}'
+  startedLate:
+    en: '{node} could not start for a while'
+    zh: '{node} 一度无法启动'
+  unschedulable:
+    en: '{node} is Pending, because no host can take it: {reason}'
+    zh: '{node} 处于 Pending，没有主机可以调度：{reason}'
+  initializing:
+    en: '{node} is waiting for its init container {container}'
+    zh: '{node} 正在等待初始化容器 {container}'
+  initFailed:
+    en: '{node} cannot start: its init container {container} fails with exit code {code}'
+    zh: '{node} 无法启动：初始化容器 {container} 失败，退出码 {code}'
+  waiting:
+    en: '{node} has not started: {reason}'
+    zh: '{node} 尚未启动：{reason}'
+  withError:
+    en: '{what}: {error}'
+    zh: '{what}：{error}'
+  manyReplaced:
+    en: 'The pods of {count} nodes were replaced'
+    zh: '{count} 个节点的 Pod 被替换'
+  manyOutOfMemory:
+    en: '{count} nodes were killed for lack of memory (OOMKilled)'
+    zh: '{count} 个节点因内存不足被终止（OOMKilled）'
+  manyExited:
+    en: 'The containers of {count} nodes ended'
+    zh: '{count} 个节点的容器退出'
+  manyEvicted:
+    en: '{count} nodes were evicted'
+    zh: '{count} 个节点被驱逐'
+  manyWaiting:
+    en: 'The pods of {count} nodes did not start'
+    zh: '{count} 个节点的 Pod 未能启动'
+  newPod:
+    en: 'Kubernetes created a new pod in that time. Without a persistent volume, the logs of the old one are gone.'
+    zh: 'Kubernetes 在此期间创建了新的 Pod。若没有持久卷，旧 Pod 的日志已丢失。'
+  notStarted:
+    en: 'Kubernetes did not start the Nacos container in that time.'
+    zh: '在此期间 Kubernetes 没有启动 Nacos 容器。'
+  limit:
+    en: 'Kubernetes reports OOMKilled, and the limit is {size}.'
+    zh: 'Kubernetes 报告 OOMKilled，限额为 {size}。'
+  noLimit:
+    en: 'Kubernetes reports OOMKilled, and the container has no limit of its own.'
+    zh: 'Kubernetes 报告 OOMKilled，而该容器自身没有内存限额。'
+  sigkill:
+    en: 'That code means SIGKILL, and Kubernetes does not say who sent it.'
+    zh: '该退出码表示 SIGKILL，Kubernetes 没有说明信号来自何处。'
+  restarts:
+    en: 'The container has had {count} {count|restart|restarts}.'
+    zh: '该容器已重启 {count} 次。'
+  looping:
+    en: 'Its last run ended soon after the start.'
+    zh: '上一次启动后不久即退出。'
+  notRunning:
+    en: 'It has not started again.'
+    zh: '它尚未重新启动。'
+  starting:
+    en: 'It runs again, but Nacos may not be up yet.'
+    zh: '它已重新运行，但 Nacos 可能尚未就绪。'
+  consoleError:
+    en: 'Its last console output has an error: {error}.'
+    zh: '其最后的控制台输出中有错误：{error}。'
+  checkReplacement:
+    en: 'Unless this was a rollout, find out what deleted {pod} (kubectl get events).'
+    zh: '若不是滚动更新，请查明 {pod} 被删除的原因（kubectl get events）。'
+  raiseLimit:
+    en: 'Raise the memory limit, or lower the heap (JVM_XMX) to about two thirds of it.'
+    zh: '请调高内存限额，或把堆（JVM_XMX）降到限额的三分之二左右。'
+  reserveMemory:
+    en: 'Check the memory of the host, and give the container a memory request above its heap (JVM_XMX).'
+    zh: '请检查主机内存，并为容器设置大于堆（JVM_XMX）的内存请求。'
+  checkProbe:
+    en: 'Look for a failed liveness or startup probe (kubectl describe pod {pod}).'
+    zh: '请查看存活探针或启动探针是否失败（kubectl describe pod {pod}）。'
+  readPrevious:
+    en: 'Read its last output (kubectl logs --previous {pod} -c {container}).'
+    zh: '请查看其最后的输出（kubectl logs --previous {pod} -c {container}）。'
+  readInit:
+    en: 'Read the output of the init container (kubectl logs {pod} -c {container}).'
+    zh: '请查看初始化容器的输出（kubectl logs {pod} -c {container}）。'
+  readEvents:
+    en: 'Fix what the events of the pod name (kubectl describe pod {pod}).'
+    zh: '请按 Pod 的事件排除原因（kubectl describe pod {pod}）。'
+  createdEvent:
+    en: 'Kubernetes creates a new pod for {node}'
+    zh: 'Kubernetes 为 {node} 创建新的 Pod'
+  memoryEvent:
+    en: '{node} is killed for lack of memory (OOMKilled)'
+    zh: '{node} 因内存不足被终止（OOMKilled）'
+  exitEvent:
+    en: '{node} ends with exit code {code}'
+    zh: '{node} 退出，退出码 {code}'
+  evictionEvent:
+    en: 'Kubernetes evicts {node}'
+    zh: 'Kubernetes 驱逐 {node}'
+  waitEvent:
+    en: '{node} begins to wait for its start'
+    zh: '{node} 开始等待启动'
+
 # The rows of an incident's timeline.
 WordingMilestone:
   cutOff: {en: '{nodes} loses contact with the other nodes', zh: '{nodes} 与其他节点失去联系'}
@@ -1289,6 +1418,8 @@ WordingAction:
 WordingFleet:
   needed: {en: '{count} of {all} {all|cluster|clusters} {count|needs|need} attention.', zh: '{all} 个集群中有 {count} 个需要立即处理。'}
   notNeeded: {en: 'Nothing is left to do in {all} {all|cluster|clusters}.', zh: '{all} 个集群均无待处理事项。'}
+  nothingRead: {en: 'Nothing could be read of {count} of {all} {all|cluster|clusters}.', zh: '{all} 个集群中有 {count} 个未能读取到任何内容。'}
+  unknown: {en: '{count} could not be read at all, so {count|its|their} state is unknown: {names}.', zh: '{count} 个集群完全无法读取，状态未知：{names}。'}
   noReport: {en: 'No report could be read.', zh: '没有可读取的报告。'}
   compared: {en: 'nacoscope compared the reports of {all} {all|cluster|clusters} ({span}).', zh: 'nacoscope 对比：{all} 个集群的报告（{span}）。'}
   leftToDo: {en: 'Left to do', zh: '待处理'}

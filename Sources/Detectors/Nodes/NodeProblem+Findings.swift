@@ -87,6 +87,15 @@ extension NodeProblemFinder {
       return finding.disposition == .explained
         ? cause(ofApplicationError: finding, among: all) : nil
     }
+    // Errors are triaged without the pods, so the peers' errors about a pod without logs are left.
+    if finding.logged?.suppressionConditions.contains(.disturbed) == true,
+      finding.severity < .critical,
+      let index = all.lastIndex(where: {
+        $0.pod != nil && abs(finding.began - $0.began) <= detectionDelayMs && $0.mayEnd(finding)
+      })
+    {
+      return index
+    }
     guard finding.rule.descriptor.consequence != .none, !all.isEmpty else { return nil }
     // A restart does not explain why a service stays away.
     guard finding.lastTime != .starting else { return nil }
@@ -100,7 +109,8 @@ extension NodeProblemFinder {
       // Clients that know only that node are lost to all.
       let isLost = finding.variant == .silent && finding.rule == .serviceEmpty
       let isOfGroup = (finding.rule == .raftGroupStuck || isLost) && one.kind == .down
-      return (!nodes.isDisjoint(with: one.nodes) || isOfCluster || isOfGroup)
+      let isOfPod = one.pod?.isAt(finding.key) == true
+      return (!nodes.isDisjoint(with: one.nodes) || isOfPod || isOfCluster || isOfGroup)
         && (!one.isRaftOnly || finding.goesThroughRaft)
     }
     guard finding.rule.descriptor.topic != .nodes || all.contains(where: { $0.mayEnd(finding) })

@@ -16,6 +16,8 @@ package struct SourceDiscovery: Sendable {
   package var transcripts: [HTTPTranscript] = []
   /// The files in which `collect` stored the answers of the nodes, sorted.
   package var registries: [Path] = []
+  /// The files in which `collect` stored the outages of pods, sorted.
+  package var podFiles: [Path] = []
   /// The log locations of each cluster, if there are several; only the first cluster is read.
   package var clusters: [[String]] = []
 
@@ -41,6 +43,7 @@ package struct SourceDiscovery: Sendable {
     skipped = tree.skipped
     transcripts = tree.transcripts.sorted { $0.path < $1.path }
     registries = tree.registries.sorted()
+    podFiles = tree.podFiles.sorted()
     for node in tree.nodes {
       let (groups, doubled) = DuplicateFileFinder.remove(node)
       duplicates += doubled

@@ -43,6 +43,7 @@ struct SourceTree: Sendable {
   var duplicates: [DuplicateFile] = []
   var transcripts: [HTTPTranscript] = []
   var registries: Set<Path> = []
+  var podFiles: Set<Path> = []
   /// The files found but not read, sorted by path.
   var skipped: [SkippedFile] = []
   /// The input errors, sorted by source.

@@ -9,9 +9,13 @@ extension SourceTreeBuilder {
   {
     if normalizer != nil, file.probe.content == .report,
       let head = try? TextFileReader.bytes(of: file.path, ToolOutputKind.headCount),
-      ToolOutputKind(head: head[...]) == .registry
+      let kind = ToolOutputKind(head: head[...]), kind == .registry || kind == .pods
     {
-      tree.registries.insert(file.path)
+      if kind == .pods {
+        tree.podFiles.insert(file.path)
+      } else {
+        tree.registries.insert(file.path)
+      }
       return nil
     }
     switch file.probe.content {
@@ -60,6 +64,8 @@ extension SourceTreeBuilder {
   }
 
   func hasTranscript(below directory: Path) -> Bool {
-    (tree.transcripts.map(\.path) + tree.registries).contains { $0.relative(to: directory) != nil }
+    (tree.transcripts.map(\.path) + tree.registries.union(tree.podFiles)).contains {
+      $0.relative(to: directory) != nil
+    }
   }
 }

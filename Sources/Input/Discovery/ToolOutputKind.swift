@@ -27,6 +27,8 @@ package enum ToolOutputKind: CaseIterable, Sendable {
   case archive, manifest
   /// The answers of the nodes in that archive, with the schema `nacoscope.registry/1`.
   case registry
+  /// The outages of the pods in that archive, with the schema `nacoscope.pods/1`.
+  case pods
 
   /// The number of leading bytes needed to recognise any kind of output.
   package static let headCount = 4096
@@ -108,6 +110,7 @@ package enum ToolOutputKind: CaseIterable, Sendable {
     (.status, ["# Instance status\n", "# 实例状态\n"], ["**"]),
     (.status, ["{\n"], ["  \"schema\": \"nacoscope.status/"]),
     (.manifest, ["{\n"], ["  \"schema\": \"nacoscope.collection/"]),
+    (.pods, ["{\n"], ["  \"schema\": \"nacoscope.pods/"]),
     (.registry, ["{\n"], ["  \"schema\": \"nacoscope.registry/"]),
     (.report, ["{\"schema\":\"nacoscope.answer/"], []),
     (.events, ["{\"schema\":\"nacoscope.event/"], []),

@@ -19,6 +19,7 @@ package final class LogArchiveWriter {
   private static let manifest = "manifest.json"
   /// The name of the file with the answers of the nodes.
   package static let registry = "registry.json"
+  package static let pods = "pods.json"
 
   /// Packs the logs as text, with or without their secrets; `now` is in seconds since the epoch.
   /// - Complexity: O(bytes)
@@ -54,6 +55,7 @@ package final class LogArchiveWriter {
       try add(conf, as: "\(node.name)/conf/cluster.conf", redacts)
     }
     for path in found.registries { try add(path, as: LogArchiveWriter.registry, redacts) }
+    for path in found.podFiles { try add(path, as: LogArchiveWriter.pods, false) }
   }
 
   deinit { unsafe archive_write_free(archive) }

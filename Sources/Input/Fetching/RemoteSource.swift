@@ -3,7 +3,7 @@ import Primitives
 /// Logs on another machine, in a pod or in a container, and the commands that read them.
 ///
 ///     ssh://[USER@]HOST[:PORT][/PATH]     PATH may begin with ~/
-///     k8s://NAMESPACE/POD[/PATH]          POD may end in *, or be a label: app=nacos
+///     k8s://NAMESPACE/POD[/PATH]          POD may end in *, or be a label (app=nacos) or sts/NAME
 ///     docker://CONTAINER[/PATH]
 package struct RemoteSource: Sendable {
   /// The address as given; for one of several matching pods, the address of that pod.
@@ -15,11 +15,16 @@ package struct RemoteSource: Sendable {
   private let port, path: String
   /// Whether to override a `RemoteCommand` in the configuration of `ssh`; OpenSSH before 7.6 rejects that option.
   package var overridesRemoteCommand = false
+  /// The context of `kubectl`; nil for the current one.
+  package var context: String?
+  /// The containers of a pod that may have the logs; commands enter the first, or else the default one.
+  package var containers: [String] = []
 
   /// Matches a remote address and captures its scope, name, port and path.
   private static let addressExpression = LineExpression(
     known: #"(?s)(?|ssh://(?:(\w[\w.@-]*)@)?(?|(\w[\w.-]*)|\[([\w:.]+)\])(?::(\d+))?"#
-      + #"|k8s://(\w[\w-]*)/((?:(?:\w[\w.-]*\.\w+/)?\w[\w.-]*[!=]?=[\w.-]*,?)+|\w[\w.-]*\*?|\*)"#
+      + #"|k8s://(\w[\w-]*)/((?:sts|statefulsets?)/\w[\w.-]*"#
+      + #"|(?:(?:\w[\w.-]*\.\w+/)?\w[\w.-]*[!=]?=[\w.-]*,?)+|\w[\w.-]*\*?|\*)"#
       + #"|docker://()(\w[\w.-]*))(/.*)?\z"#)
 
   /// Whether `location` starts with a remote scheme, even if the rest is invalid.
@@ -37,6 +42,13 @@ package struct RemoteSource: Sendable {
 
   package var isSSH: Bool { address.hasPrefix("ssh") }
   package var isDocker: Bool { address.hasPrefix("docker") }
+  package var isPod: Bool { address.hasPrefix("k8s") }
+  /// The start of every `kubectl` command.
+  package var kubectl: [String] { ["kubectl"] + (context.map { ["--context", $0] } ?? []) }
+
+  private var statefulSet: Substring? {
+    name.contains("=") ? nil : name.split(separator: "/").dropFirst().first
+  }
 
   /// The directory of the logs, as far as the address shows it.
   package var logDirectory: String { path == RemoteSource.home ? path + "/logs" : path }
@@ -44,18 +56,34 @@ package struct RemoteSource: Sendable {
   /// The Nacos installation directory in the official image.
   private static let home = "/home/nacos"
 
-  /// The command that lists candidate pods for a wildcard or label, or nil if the address names one target.
+  /// The command that lists candidate pods for a wildcard, label or StatefulSet, or nil if the address names one target.
   package var podListCommand: [String]? {
-    let all = ["kubectl", "get", "pods", "-n", scope, "-o", "name"]
-    return name.contains("=") ? all + ["-l", name] : name.hasSuffix("*") ? all : nil
+    let all = kubectl + ["get", "pods", "-n", scope, "-o", "name"]
+    return name.contains("=")
+      ? all + ["-l", name] : name.hasSuffix("*") || statefulSet != nil ? all : nil
   }
 
   /// Returns a source for each matching pod in the output of `podListCommand`.
   package func pods(in listed: String) -> [RemoteSource] {
-    let prefix = "pod/" + (name.contains("=") ? "" : name.dropLast())
-    return listed.split(separator: "\n").filter { $0.hasPrefix(prefix) }.compactMap {
-      RemoteSource("k8s://\(scope)/\($0.dropFirst(4))\(path)")
-    }
+    let prefix =
+      statefulSet.map { "pod/\($0)-" } ?? "pod/\(name.contains("=") ? "" : name.dropLast())"
+    // The pods of a StatefulSet are numbered, so finding them needs no permission to read it.
+    return listed.split(separator: "\n")
+      .filter {
+        $0.hasPrefix(prefix) && (statefulSet == nil || UInt($0.dropFirst(prefix.count)) != nil)
+      }
+      .compactMap { RemoteSource("k8s://\(scope)/\($0.dropFirst(4))\(path)") }
+  }
+
+  /// The command that prints these pods of the namespace as JSON; it needs no permission to list.
+  package func statusCommand(of pods: [RemoteSource]) -> [String] {
+    kubectl + ["get", "pods", "-n", scope, "-o", "json", "--ignore-not-found"] + pods.map(\.name)
+  }
+
+  /// The command that prints the last output of a container.
+  package func consoleCommand(of container: String, isPrevious: Bool) -> [String] {
+    kubectl + ["logs", "-n", scope, name, "-c", container, "--tail=2000"]
+      + (isPrevious ? ["--previous"] : [])
   }
 
   /// The start of both remote scripts, which selects the logs in `$1` that were modified in the last `$2` minutes.
@@ -78,14 +106,25 @@ package struct RemoteSource: Sendable {
   /// A read-only shell script that archives `cluster.conf` and the logs, and needs only BusyBox.
   ///
   /// GNU tar exits with 1 if a file grew while it was read.
-  private static let archiveScript =
-    fileSelection + #"export TAR_OPTIONS=--no-unquote; set -- $(logs -print); [ $# = 0 ] && exit; "#
-    + #"tar -czhf - "$@" $(ls conf/cluster.conf 2>/dev/null); s=$?; "#
-    + #"[ $s = 1 ] && tar --version 2>&1 | grep -q GNU && s=0; exit $s"#
+  private var archiveScript: String {
+    let tar = #"tar -czhf - "$@" $(ls conf/cluster.conf 2>/dev/null)"#
+    // Killing `cat` closes the pipe, which ends both `tar` and its `gzip`.
+    let watched =
+      #"exec 3<&0 5>&1; s=$({ { \#(tar); echo $? >&4; } | cat >&5 & c=$!; "#
+      + #"{ read -r x <&3; kill $c; } >/dev/null 2>&1 4>&- 5>&- & w=$!; "#
+      + #"{ wait $c; kill $w; wait; } 2>/dev/null; } 4>&1); s=${s:-2}; "#
+    return RemoteSource.fileSelection
+      + #"export TAR_OPTIONS=--no-unquote; set -- $(logs -print); [ $# = 0 ] && exit; "#
+      + (endsWithInput ? watched : tar + "; s=$?; ")
+      + #"[ $s = 1 ] && tar --version 2>&1 | grep -q GNU && s=0; exit $s"#
+  }
+
+  /// Whether `command` runs only while its standard input is open; containerd does not end an exec whose client left.
+  package var endsWithInput: Bool { !containers.isEmpty }
 
   /// The command that writes the logs of the last minutes to standard output; only with `mayAsk` does `ssh` ask for a password.
   package func command(minutes: Int64, mayAsk: Bool) -> [String] {
-    command(RemoteSource.archiveScript, minutes: minutes, mayAsk: mayAsk, staysOpen: false)
+    command(archiveScript, minutes: minutes, mayAsk: mayAsk, staysOpen: endsWithInput)
   }
 
   /// The command that answers the requests of a `LogMirror` until its standard input ends.
@@ -98,7 +137,10 @@ package struct RemoteSource: Sendable {
     let words = ["sh", "-c", script, "sh", path, "\(minutes)"]
     let exec = staysOpen ? ["exec", "-i"] : ["exec"]
     if isDocker { return ["docker"] + exec + [name] + words }
-    guard isSSH else { return ["kubectl"] + exec + ["-n", scope, name, "--"] + words }
+    if isPod {
+      let target = ["-n", scope, name] + (containers.first.map { ["-c", $0] } ?? [])
+      return kubectl + exec + target + ["--"] + words
+    }
     var options = ["-T"] + (mayAsk ? [] : ["-o", "BatchMode=yes"])
     // The timeouts end `ssh` on a dead network even if nacoscope was killed.
     if staysOpen { options += ["-C", "-o", "ServerAliveInterval=15", "-o", "ConnectTimeout=20"] }

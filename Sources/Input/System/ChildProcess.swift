@@ -15,7 +15,8 @@ package final class ChildProcess {
     ///
     /// The child shares our process group, so it can prompt for a password and Ctrl-C ends it. In the other modes it
     /// gets its own group, so that `terminate` also kills its descendants.
-    case file(Int32)
+    /// With `holdsInput`, standard input stays open as long as the child and this process run.
+    case file(Int32, holdsInput: Bool = false)
     /// Standard input stays open for `send`, standard output is read with `receive`, and standard error is captured.
     ///
     /// Ctrl-C does not end the child. It has no terminal unless it `mayPrompt`; then it shares our process group.
@@ -39,6 +40,7 @@ package final class ChildProcess {
   private let process: pid_t
   private let hasGroup: Bool
   private let endsInput: Bool
+  private var holdsInput = false
   private var input: Int32
   private var output: Int32
   private var unwritten: ArraySlice<UInt8>
@@ -61,7 +63,8 @@ package final class ChildProcess {
     switch kind {
     case .answer: streams += [fromChild.write, -1]
     case .shown: streams += [STDERR_FILENO]
-    case .file(let file):
+    case .file(let file, let holds):
+      holdsInput = holds
       streams += [file, fromChild.write]
       flags = 0
     case .dialogue, .reply:
@@ -152,7 +155,7 @@ package final class ChildProcess {
   private func write() {
     while input >= 0 {
       guard !unwritten.isEmpty else {
-        if endsInput || replyDescriptor == nil { closeInput() }
+        if endsInput || replyDescriptor == nil && !holdsInput { closeInput() }
         return
       }
       let count = unsafe unwritten.withUnsafeBytes {

@@ -188,7 +188,7 @@ package final class TemporaryFile: Sendable {
   /// The current size in bytes.
   package var size: Int64 { (try? SystemCalls.status(of: number).size) ?? 0 }
 
-  func write(_ bytes: [UInt8]) throws(SystemError) { try SystemCalls.write(number, bytes) }
+  package func write(_ bytes: [UInt8]) throws(SystemError) { try SystemCalls.write(number, bytes) }
 
   /// Copies the bytes from offset `start` onwards into a new temporary file.
   package func copy(from start: Int64, in directories: [String]) throws(SystemError)

@@ -174,7 +174,8 @@ extension LiveRun {
     let standing = analyzer.standing
     let rejected = sources.count { $0.run.mixedNodes.isMixed || $0.run.timestamps.isMostlyUnread }
     let operations = analyzer.detectors.operations.fingerprint(analyzer.clusterState)
-    let hash = standing.reduce(operations) { $0 &+ $1.fingerprint }
+    let pods = plan.pods?.outages.hashValue ?? 0
+    let hash = standing.reduce(operations &+ pods) { $0 &+ $1.fingerprint }
     return FindingsSnapshot(hash: hash &+ rejected &+ mirrors.gaps.hashValue, standing: standing)
   }
 

@@ -57,6 +57,7 @@ struct ReportFacts {
       ($0.location, $0.node ?? "") < ($1.location, $1.node ?? "")
     }
     base.filters = plan.filters
+    base.context = plan.pods?.context.map { InputText($0) }
     let primary = analyzer.clusterState.primaryNodes
     if let first = analyzer.firstAt, let last = analyzer.lastAt {
       let dated =
@@ -104,6 +105,7 @@ struct ReportFacts {
       reportBuilder.memberViews = analyzer.detectors.memberViews(
         analyzer.clusterState, names: nodeNames)
     }
+    reportBuilder.pods = plan.pods.map { ($0.outages, $0.readAt, $0.errors) }
     reportBuilder.retention = analyzer.retention
     reportBuilder.since = instant(plan.since)
     reportBuilder.until = instant(plan.until)

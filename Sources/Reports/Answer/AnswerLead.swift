@@ -26,7 +26,7 @@ struct AnswerLead {
     case .operation: incident.mainFinding != nil || incident.operations.contains(where: \.hasLag)
     // The operator of a single server already knows about its restarts.
     case .nodeProblem:
-      report.nodes.count > 1 || incident.nodeProblems.contains { $0.kind != .down }
+      report.nodes.count > 1 || incident.nodeProblems.contains { $0.kind != .down || $0.pod != nil }
     // An entry for an error names its reason, so the summary would only repeat it.
     case .loggedError, .emptyService, .other:
       (incident.tasks.isEmpty || incident.mainFinding?.isIgnoredList == true)

@@ -34,6 +34,8 @@ struct ShortAnswer {
     var commands: [String] = []
     /// True if the entry reports a wrong listing, which `ShortAnswer.wrongListings` names when there is no room for it.
     var isWrongListing = false
+    /// True for a kill or crash that Kubernetes reports, whose first line is shown even if the entry has no room.
+    var isPodFault = false
     /// Ids of the log lines that support the entry.
     var evidence: [String] = []
   }

@@ -32,13 +32,17 @@ extension ShortAnswerBuilder {
         Statement(.impact, title(of: $0))
       }
       // The operator of a single server already knows about its restarts.
-      let isRoutine = report.nodes.count == 1 && group.first.kind == .down && effects.isEmpty
+      let isRoutine =
+        report.nodes.count == 1 && group.first.kind == .down && effects.isEmpty
+        && group.first.pod == nil
       let problem = task(
         sections.asSentence(describe(group)), areOver ? [] : sections.advice(group))
       return Entry(
         at: group.first.interval.from ?? 0, time: sections.period(group.interval, isOver: areOver),
         statements: problem + effects, weight: !areOver ? .fault : isRoutine ? .context : .outage,
-        commands: group.all.compactMap(\.command).map(words.text), evidence: group.first.evidence)
+        commands: group.all.compactMap(\.command).map(words.text),
+        isPodFault: group.first.pod != nil && group.first.minSeverity >= .warning,
+        evidence: group.first.evidence)
     }
   }
 

@@ -33,6 +33,11 @@ struct ShortAnswerBuilder {
 
   /// The summary of the logs, such as `3 nodes of Nacos 2.1.1 · 2026-11-23 07:11 – 07:15 (+08:00)`.
   func header() -> RichText {
+    guard let context = report.context else { return inputSummary() }
+    return [inputSummary(), words(WordingPod.context(name: context))].joined(separator: " · ")
+  }
+
+  private func inputSummary() -> RichText {
     if report.input == .answers {
       guard !report.nodes.isEmpty else { return words(WordingRegistry.nothingRead) }
       let nodes = words(WordingAnswer.nodes(count: report.nodes.count))
@@ -47,7 +52,10 @@ struct ShortAnswerBuilder {
       return words(WordingList.header(count: report.responses.lists))
     }
     guard report.input.hasRecords else {
-      return words(WordingVerdict.filesRead(count: report.coverage.files))
+      let zone = report.nodeProblems.contains { $0.pod != nil } ? clock.zone : nil
+      return [words(WordingVerdict.filesRead(count: report.coverage.files)), zone].compactMap(
+        \.self
+      ).joined(separator: " · ")
     }
     let areServers = report.input.logs != .applications
     // A pasted exception or console output may come from a server or an application.

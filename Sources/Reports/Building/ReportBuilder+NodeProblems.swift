@@ -35,6 +35,7 @@ extension ReportBuilder {
     (made.evidence, made.missingInstances) = (evidence.ids(one.evidence), lacking)
     made.findings = one.findings.map { reportedFindings[$0].id }
     made.command = resetPeers(for: one)
+    if let outage = one.pod { describe(outage, in: &made) }
     return made
   }
 

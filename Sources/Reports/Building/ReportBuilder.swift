@@ -32,6 +32,8 @@ package struct ReportBuilder {
   package var archive = HistoryArchive()
   /// Each server's view of the cluster, in node order.
   package var memberViews: [MemberView] = []
+  /// The outages of the pods, when they were read, and the main error of each console.
+  package var pods: (outages: [PodOutage], readAt: Int64, errors: [String: Report.Finding?])?
   /// The kinds of the operations that have findings, by their first record.
   private(set) var requestKinds: [RecordRef: Operation.Kind] = [:]
   /// Cache of converted cause lists; most operations have equal lists, which then share memory.
@@ -87,7 +89,7 @@ package struct ReportBuilder {
     findings += standing.lazy.filter(isWanted)
     truncate(&findings, "findings") { ($1.severity, $0.began) < ($0.severity, $1.began) }
     let problems = assessment.problems
-    let shownProblems = nodeProblems(problems.filter(retention.shows), findings)
+    let shownProblems = nodeProblems(withPodOutages(problems).filter(retention.shows), findings)
     let cited = Set(findings.compactMap { $0.opener?.ref })
     for (place, operationResult) in operationResults.enumerated() where isInSpan(operationResult) {
       if isListed(operationResult.operation, cited) {

@@ -87,6 +87,7 @@ extension JSONWriter {
       json.member("value", filter.value)
     }
     member("cluster", report.cluster)
+    if let context = report.context { member("context", context) }
     objects("sources", report.sources) { json, source in
       json.member("node", source.node)
       json.member("location", source.location)

@@ -33,6 +33,7 @@ package enum ReportDecoder {
     report.tool.version = document["tool"]?["version"]?.string ?? ""
     report.tool.patterns = document["tool"]?["patterns"]?.string ?? ""
     report.cluster = document["cluster"]?.inputText
+    report.context = document["context"]?.inputText
     report.includesNodeProblems = document["disturbances"] != nil && document["open"] != nil
     report.span = document["span"].interval
     report.isRolling = document["rolling"]?.bool == true
@@ -67,6 +68,7 @@ package enum ReportDecoder {
   private static func node(_ value: JSONValue) -> Report.Node {
     var node = Report.Node()
     node.id = value.input(at: "id")
+    node.addresses = value["addresses"].list.compactMap(\.inputText)
     node.zone = value["zone"].list.map {
       Report.Zone(
         offset: $0.string(at: "offset"), basis: $0.word(at: "basis") ?? .assumed,
@@ -75,6 +77,8 @@ package enum ReportDecoder {
     node.logs = value["logs"].list.map { value in
       var log = Report.LogCoverage()
       log.log = value.string(at: "log")
+      // The limit keeps sums from overflowing.
+      log.records = min(max(0, value["records"]?.integer ?? 0), 1 << 36)
       return log
     }
     return node
@@ -185,7 +189,7 @@ extension ReportDecoder {
     let keys: [StaticString]
     switch key {
     case "schema", "cluster", "shutdown": return piece.string.map { .string($0) } ?? .null
-    case "nodes": keys = ["id", "zone", "logs"]
+    case "nodes": keys = ["id", "addresses", "zone", "logs"]
     case "disturbances":
       keys = ["id", "kind", "nodes", "interval", "over", "verdict", "title", "advice", "findings"]
     case "open":

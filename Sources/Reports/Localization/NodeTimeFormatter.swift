@@ -19,7 +19,11 @@ struct NodeTimeFormatter: Sendable {
     let names = first.grouped(by: \.offset).map { "\($0[0].offset)" as RichText }
     zone = !isCommon ? "UTC" : isAssumed ? nil : names.joined(separator: ", ")
     if let from = report.span.from, let to = report.span.to {
-      isOneDay = isSameDay(from, to) && !report.endsUndated
+      isOneDay =
+        isSameDay(from, to) && !report.endsUndated
+        && report.nodeProblems.allSatisfy {
+          $0.pod == nil || isSameDay(from, $0.interval.from ?? from)
+        }
     }
   }
 
@@ -136,6 +140,12 @@ package enum TimeFormatter {
   package static func second(_ milliseconds: Int64, of report: Report = Report()) -> String {
     let text = NodeTimeFormatter(report).marked(milliseconds)
     return String(text.prefix(8) + text.dropFirst(12))
+  }
+
+  /// Formats a time as `2026-11-23` in the zone of `second`; nil if its line had no date.
+  package static func day(_ milliseconds: Int64, of report: Report) -> String? {
+    guard milliseconds > 0, !SyntheticTime.holds(milliseconds) else { return nil }
+    return String(NodeTimeFormatter(report).dateAndTime(milliseconds).prefix(10))
   }
 
   /// True if both times fall on the same day at the given UTC offset.

@@ -38,10 +38,31 @@ extension Report {
     package var isFromAnswers = false
     /// The severity without any consequence; not part of the JSON report.
     package var minSeverity = Severity.notice
+    /// Set if the status of a pod shows the problem; not part of the JSON report.
+    var pod: PodEvent?
+
+    struct PodEvent: Sendable {
+      var cause: PodOutage.Cause
+      var at: Int64
+      var event: Message
+      /// True if waiting is unlikely to bring the node back.
+      var isStuck: Bool
+    }
 
     /// The title and advice for `count` nodes that had this problem; empty if it has none.
     func texts(forNodes count: Int) -> ProblemTexts {
-      wording.map { $0.texts.textsForMany(count: count, port: $0.port) } ?? ProblemTexts()
+      if let cause = pod?.cause {
+        let title: WordingPod =
+          switch cause {
+          case .created: .manyReplaced(count: count)
+          case .outOfMemory: .manyOutOfMemory(count: count)
+          case .exited: .manyExited(count: count)
+          case .evicted: .manyEvicted(count: count)
+          case .unschedulable, .initializing, .initFailed, .waiting: .manyWaiting(count: count)
+          }
+        return ProblemTexts(title: title.message, advice: advice)
+      }
+      return wording.map { $0.texts.textsForMany(count: count, port: $0.port) } ?? ProblemTexts()
     }
 
     /// A key that is equal for problems that one title can describe, and empty if there is no such title.
@@ -52,6 +73,7 @@ extension Report {
       if kind == .misconfigured, finding.matches(.clusterMisconfigured) {
         return !isOver && finding.nodes.affected == nodes
       }
+      guard pod == nil || pod?.cause == .exited || pod?.cause == .created else { return false }
       return kind == .down && !isOver && finding.severity == .critical && finding.isLoggedError
         && finding.nodes.affected == nodes
         && finding.interval.to ?? .min >= interval.from ?? .max
@@ -334,7 +356,7 @@ extension Report {
     let certain = tasks.filter(\.isCertain).map { $0.severity(in: self) }
     let all =
       findings.filter { !$0.isRisk }.map(\.severity) + certain
-      + nodeProblems.filter(\.isFromAnswers).map(\.minSeverity)
+      + nodeProblems.filter { $0.isFromAnswers || $0.pod != nil }.map(\.minSeverity)
       + unresolvedIssues.filter(\.isLag).map(\.asFinding.severity)
     return (all.max(), tasks.map { $0.severity(in: self) }.max())
   }
@@ -355,6 +377,8 @@ extension Report {
 
   /// True if the node problem is confirmed to persist; a "slow" node without a slow request may be healthy.
   private func isConfirmed(_ one: NodeProblem) -> Bool {
+    if one.pod?.isStuck == true { return true }
+    if one.pod != nil, one.evidence.isEmpty { return false }
     if one.isFromAnswers { return one.verdict == .proved || !one.findings.isEmpty }
     // Raft logs these only while they last, and neither ends by itself.
     if one.kind == .outsideRaft || one.kind == .addressChanged { return true }

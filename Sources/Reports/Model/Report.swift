@@ -10,6 +10,8 @@ package struct Report: Sendable {
   package var tool = ToolInfo()
   /// The cluster name given by the user, if any.
   package var cluster: InputText?
+  /// The context of `kubectl` through which the pods were read.
+  package var context: InputText?
   package var span = Interval()
   package var nodes: [Node] = [] { didSet { input = InputKind(self) } }
   /// The members of the cluster when the logs end, or as they answered.
@@ -81,6 +83,8 @@ package struct Report: Sendable {
   package var applications: [InputText] = []
   /// Nodes whose logs could not be read at all, sorted by name.
   package var unreadNodes: [UnreadNode] = []
+  /// The nodes of a live run whose logs no longer arrive.
+  package var disconnectedNodes: [InputText] = []
   /// The log locations of each cluster if several were found, the analysed one first.
   ///
   /// Users learn of the other clusters through `inputProblems`.

@@ -39,6 +39,11 @@ package enum ShortAnswerText {
       if omitsListing, !answer.wrongListings.isEmpty {
         lines += writer.wrapped(answer.wrongListings)
       }
+      let podFaults = answer.parts.flatMap { part in
+        let shown = limits.shown(of: part).compactMap(\.gist)
+        return part.entries.filter(\.isPodFault).compactMap(\.gist).filter { !shown.contains($0) }
+      }
+      lines += podFaults.suffix(2).flatMap { writer.wrapped($0) }
       if limits.hasClosing, !answer.closing.isEmpty { lines += writer.wrapped(answer.closing) }
       lines += answer.caveats.flatMap { writer.wrapped($0) }
       if lines.count <= maxLines { break }

@@ -89,9 +89,13 @@ struct IncidentTimeline {
       guard let (start, end) = messages(for: problem) else { return [] }
       // The logs of a node that was started again may not show when it had stopped.
       let hasStart = !problem.isOver || problem.interval.from != problem.interval.to
-      return milestone(
-        at: hasStart ? problem.interval.from : nil, .essential, series: "problem",
-        words(start))
+      let from = hasStart ? problem.interval.from : nil
+      // The last line of a node precedes its end by a few seconds.
+      let isEarlier = problem.pod.map { $0.at - (from ?? $0.at) > 10_000 } ?? true
+      let podRows =
+        problem.pod.map { milestone(at: $0.at, .essential, series: "pod", words($0.event)) } ?? []
+      return milestone(at: isEarlier ? from : nil, .essential, series: "problem", words(start))
+        + podRows
         + milestone(
           at: problem.isOver ? problem.interval.to : nil, .essential, series: "recovery",
           isRecovery: true, words(end))

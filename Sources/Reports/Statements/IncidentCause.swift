@@ -91,7 +91,7 @@ struct IncidentCause {
     let unknown: WordingRootCause? =
       switch problem.kind {
       case .cutOff: problem.candidates.isEmpty ? .networkUnknown(nodes: nodes) : nil
-      case .down: hasCrashed ? nil : .stopUnknown(nodes: nodes)
+      case .down: hasCrashed || problem.pod != nil ? nil : .stopUnknown(nodes: nodes)
       case .paused, .slow: problem.candidates.isEmpty ? .stallUnknown(nodes: nodes) : nil
       default: nil
       }
@@ -108,6 +108,7 @@ struct IncidentCause {
   private static func name(of problem: Report.NodeProblem, on nodes: NameList) -> WordingRootCause?
   {
     switch problem.kind {
+    case .down where problem.pod != nil: nil
     case .down: problem.isRestart ? .restart(nodes: nodes) : .outage(nodes: nodes)
     case .paused: problem.candidates.isEmpty ? .pause(nodes: nodes) : nil
     case .slow: .slowdown(nodes: nodes)

@@ -36,7 +36,9 @@ extension IncidentSummaryBuilder {
         ]
     } else {
       let isHurt = !effects.isEmpty || incident.mainCalls != nil
-      let isHarmless = incident.isOver && incident.subjects.isEmpty && !isHurt
+      let isHarmless =
+        incident.isOver && incident.subjects.isEmpty && !isHurt
+        && (main.pod == nil || !main.evidence.isEmpty)
       draft.statements = [opening(isHarmless ? say(.noHarm(what: first)) : first)]
       // The text of a cut only restates its title.
       if alike.count == 1,

@@ -16,6 +16,7 @@ extension StatusDocument {
         json.member("heldSince", at: verdict.heldSince)
         json.member("callsUntil", at: verdict.callsUntil)
       }
+      if let context = sections.report.context { json.member("context", context) }
       json.member("nodes", status.nodes)
       json.member("membersWithoutLogs", status.membersWithoutLogs)
       json.objects("members", sections.report.members) { $0.member($1) }

@@ -64,6 +64,7 @@ package struct StatusDocument {
   var cluster: RichText {
     var parts: [RichText] = []
     if let cluster = sections.report.cluster { parts.append(words(cluster)) }
+    if let name = sections.report.context { parts.append(words(WordingPod.context(name: name))) }
     if !status.nodes.isEmpty {
       let versions = Set(sections.report.nodes.compactMap { $0.version?.value }).sorted()
       let nodes = words(WordingAnswer.nodes(count: status.nodes.count))

@@ -1,3 +1,4 @@
+import Analysis
 import Arguments
 import Input
 import Primitives
@@ -23,8 +24,11 @@ enum CollectCommand {
         say(RunWords.at(place: one.source, reason: one.reason))
       }
       if let registry { try logs.add(registry.json, as: LogArchiveWriter.registry) }
+      if let pods = options.pods { try logs.add(pods.json, as: LogArchiveWriter.pods) }
+      let hasOutage =
+        options.pods?.outages.contains { $0.cause != .created } ?? !found.podFiles.isEmpty
       let hasLogs = !found.nodes.isEmpty || found.skipped.contains { $0.reason == .clientLog }
-      guard hasLogs || !found.registries.isEmpty || registry?.members.isEmpty == false
+      guard hasLogs || hasOutage || !found.registries.isEmpty || registry?.members.isEmpty == false
       else {
         processEnvironment.printError(FetchWords.nothingCollected)
         return .incomplete
@@ -40,8 +44,9 @@ enum CollectCommand {
         processEnvironment.announce(file, isLinked: options.colours)
       }
       if registry != nil { say(APIWords.collected(file: LogArchiveWriter.registry)) }
+      if options.pods != nil { say(FetchWords.podsCollected(file: LogArchiveWriter.pods)) }
       if hasLogs {
-        let count = logs.members.count - (registry == nil ? 0 : 1)
+        let count = logs.members.count - (registry == nil ? 0 : 1) - (options.pods == nil ? 0 : 1)
         say(FetchWords.collected(packed: count, others: logs.excluded.count))
         if !redacts { say(FetchWords.secrets) }
       }

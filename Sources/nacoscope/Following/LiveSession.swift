@@ -191,6 +191,7 @@ final class LiveSession {
       restart()
     }
     let (now, wall) = (MonotonicClock.milliseconds, WallClock.milliseconds)
+    if let pods = mirrors.pods { run.updatePods(pods) }
     let connections = mirrors.connections
     let incomplete = connections.filter {
       $0.state != .connected || $0.completeUntil ?? .min < end ?? .min
@@ -226,6 +227,8 @@ final class LiveSession {
       let words = InputError(source.address, .notFetched(reason)).words
       report.inputProblems.append(Report.InputProblem(InputText(source.address), words))
     }
+    let gone = Set(mirrors?.sources.map(\.node) ?? []).subtracting(connections.map(\.node))
+    report.disconnectedNodes = gone.union(disconnected.map(\.node)).sorted().map { InputText($0) }
     for connection in disconnected.reversed() {
       // An empty copy is only a consequence.
       report.inputProblems.removeAll { $0.source == InputText(connection.address) }

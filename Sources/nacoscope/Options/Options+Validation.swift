@@ -25,6 +25,7 @@ extension Options {
     knownFile = parsed.text("known")
     layoutFile = parsed.text("layout")
     root = parsed.text("root")
+    (kubeContext, container) = (parsed.text("context"), parsed.text("container"))
     stateDirectory = parsed.text("state")
     untilIdleMilliseconds = parsed.milliseconds("until-idle")
     retentionMs = parsed.milliseconds("retention")

@@ -17,6 +17,10 @@ struct Options {
   var follows = false
   /// The growing copies of the remote sources; nil unless a command follows some.
   var mirrors: RemoteMirrors?
+  /// The values of `--context` and `--container`.
+  var kubeContext, container: String?
+  /// What Kubernetes says about the pods that were fetched.
+  var pods: PodHistory?
   var readsStandardInput: Bool { sources.contains { $0.location == "-" } }
   /// The options that affect the result, as arguments for reproducing it.
   var rerunArguments: [String] = []

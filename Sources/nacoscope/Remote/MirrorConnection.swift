@@ -11,7 +11,11 @@ final class MirrorConnection {
   /// The name of the node; nil for a pod that is not known to be one.
   var node: String?
   private(set) var state = NodeConnection.State.connecting
-  private(set) var failure: RemoteFailure?
+  private var lastFailure: RemoteFailure?
+  /// Has the status of a pod; nil for other sources.
+  var lookup: PodLookup?
+  /// The number of containers that have lacked the logs in this attempt, and the failure of the first.
+  private var search: (count: Int, first: RemoteFailure)?
   private var since = WallClock.milliseconds
   private(set) var completeUntil: Int64?
   /// The updates or failures that must still happen before `requestUpdate` is fulfilled.
@@ -50,6 +54,16 @@ final class MirrorConnection {
     (self.remote, self.mirror, self.processEnvironment) = (remote, mirror, processEnvironment)
     isVerbose = options.verbosity == .verbose
     minutes = options.remoteMinutes(now: processEnvironment.now * 1_000)
+  }
+
+  var failure: RemoteFailure? { lastFailure.map { lookup?.explained($0, at: remote) ?? $0 } }
+
+  /// Takes the context and the containers from a new lookup, but stays with a container that has had the logs.
+  func update(pod: RemoteSource) {
+    remote.context = pod.context
+    if !pod.containers.isEmpty, Set(pod.containers) != Set(remote.containers) {
+      (remote.containers, search) = (pod.containers, nil)
+    }
   }
 
   var status: NodeConnection {
@@ -96,7 +110,7 @@ final class MirrorConnection {
         throw RemoteFailure(
           program: program, status: status, errors: child.capturedOutput,
           output: { mirror.unparsedOutput }, processEnvironment.language)
-          ?? failure(FetchWords.exited(program: program, status: 0))
+          ?? failure(FetchWords.closed(program: program))
       }
       if !mirror.isUpdating, now >= due { startUpdate(now: now) }
       child.send(mirror.requests())
@@ -149,7 +163,9 @@ final class MirrorConnection {
   }
 
   private func enter(_ new: NodeConnection.State) {
-    if state != new { (state, since, failure) = (new, WallClock.milliseconds, nil) }
+    if state != new {
+      (state, since, lastFailure, search) = (new, WallClock.milliseconds, nil, nil)
+    }
   }
 
   private func handle(_ failure: RemoteFailure, now: Int64) {
@@ -158,9 +174,18 @@ final class MirrorConnection {
       remote.overridesRemoteCommand = true
       return
     }
+    var failure = failure
+    if failure.lacksInstallation, remote.containers.count > 1 {
+      remote.containers.append(remote.containers.removeFirst())
+      let tried = (count: (search?.count ?? 0) + 1, first: search?.first ?? failure)
+      search = tried
+      if tried.count < remote.containers.count { return }
+      failure = tried.first
+    }
+    search = nil
     // A connection that broke is no proof yet that the node cannot be reached.
     awaitedUpdates = isAwaited && state == .connected ? 1 : 0
-    (state, since, self.failure) = (.lost, completeUntil ?? since, failure)
+    (state, since, lastFailure) = (.lost, completeUntil ?? since, failure)
     if isAwaited { return }
     due += failure.needsLogin ? MirrorConnection.loginRetryDelayMs : retryDelayMs
     retryDelayMs = min(2 * retryDelayMs, MirrorConnection.retryDelaysMs.upperBound)

@@ -1,6 +1,7 @@
 import Arguments
 import Input
 import Primitives
+import Reports
 
 /// The connections for one address: a host, a container, or the pods that match it now.
 final class MirroredAddress {
@@ -15,11 +16,17 @@ final class MirroredAddress {
   private var otherPods: [(pod: MirrorConnection, until: Int64)] = []
   /// When each pod was last listed, in ms on the monotonic clock.
   private var lastListed: [String: Int64] = [:]
-  private var listing: RemoteCommand?
+  /// Nil unless the address names pods.
+  private let lookup: PodLookup?
+  private var isListing = false
+  /// Whether a named pod must wait for its first lookup, which finds the container.
+  private(set) var awaitsContainers: Bool
   private var lastListing: Int64?
   private var lastPoll: Int64 = 0
   /// The state of the address itself, which is shown while it has no pod.
   private var withoutPods: NodeConnection
+  /// The time of the last status that was recorded for each node.
+  private var recordedAt: [String: Int64] = [:]
   private var hasNamedNode = false
 
   /// The pause between two pod lists; a third of it while a pod is missing.
@@ -37,6 +44,9 @@ final class MirroredAddress {
     }
     (self.remote, givenNode) = (remote, source.node)
     (self.options, self.processEnvironment) = (options, processEnvironment)
+    lookup =
+      remote.isPod ? PodLookup(remote, options, processEnvironment, readsConsoles: true) : nil
+    awaitsContainers = remote.isPod && remote.podListCommand == nil
     withoutPods = NodeConnection(
       node: source.node ?? remote.name, address: remote.address, since: WallClock.milliseconds)
   }
@@ -44,36 +54,41 @@ final class MirroredAddress {
   var isPattern: Bool { remote.podListCommand != nil }
   var statuses: [NodeConnection] { connections.isEmpty ? [withoutPods] : connections.map(\.status) }
   var isAwaited: Bool {
-    isPattern && lastListing == nil || connections.contains(where: \.isAwaited)
+    remote.isPod && lastListing == nil || connections.contains(where: \.isAwaited)
   }
-  var nextPoll: Int64 { connections.reduce(nextListing) { min($0, $1.nextPoll) } }
+  var nextPoll: Int64 {
+    awaitsContainers ? nextListing : connections.reduce(nextListing) { min($0, $1.nextPoll) }
+  }
 
   private var nextListing: Int64 {
-    guard isPattern else { return .max }
-    guard listing == nil else { return lastPoll + 50 }
+    guard remote.isPod else { return .max }
+    guard !isListing else { return lastPoll + 50 }
     let isMissing = connections.isEmpty || connections.contains { $0.state == .lost }
     return lastListing.map { $0 + MirroredAddress.listIntervalMs / (isMissing ? 3 : 1) } ?? 0
   }
 
   func add(_ connection: MirrorConnection) {
+    connection.lookup = lookup
     connection.requestUpdate()
     connections.append(connection)
   }
 
   func requestUpdate() {
-    (listing, lastListing) = (nil, nil)
+    (isListing, lastListing) = (false, nil)
     for connection in connections { connection.requestUpdate() }
   }
 
   func disconnect() {
-    listing = nil
+    isListing = false
+    lookup?.restart()
     for connection in connections + otherPods.map(\.pod) { connection.disconnect() }
   }
 
   /// Makes a skipped pod a node if it turns out to have logs.
   func pollOtherPods(now: Int64) {
     for (pod, until) in otherPods {
-      if now < until { pod.poll(now: now) } else { pod.disconnect() }
+      let isFinished = lookup?.statuses[pod.remote.name]?.isFinished == true
+      if now < until, !isFinished { pod.poll(now: now) } else { pod.disconnect() }
       guard pod.failure == nil else { continue }
       otherPods.removeAll { $0.pod === pod }
       add(pod)
@@ -82,21 +97,35 @@ final class MirroredAddress {
 
   /// Lists the pods when that is due, and returns those that need a connection.
   func pollPods(now: Int64) throws(UsageError) -> [RemoteSource] {
-    guard let words = remote.podListCommand, listing != nil || now >= nextListing else { return [] }
-    lastPoll = now
-    var command: RemoteCommand
-    if let listing {
-      command = listing
-    } else {
-      command = try RemoteCommand(words, options, processEnvironment)
-    }
-    command.poll(now: now)
-    listing = command.isOver ? nil : command
-    guard command.isOver else { return [] }
+    guard let lookup, isListing || now >= nextListing else { return [] }
+    if !isListing { lookup.restart() }
+    (lastPoll, isListing) = (now, false)
+    try lookup.poll(now: now)
+    isListing = !lookup.isOver
+    guard lookup.isOver else { return [] }
     recordListing(
-      reason: command.failure?.message ?? processEnvironment.language.pick(FetchWords.noPods),
+      reason: lookup.failure?.message ?? processEnvironment.language.pick(FetchWords.noPods),
       now: now)
-    return command.failure == nil ? update(pods: remote.pods(in: command.text), now: now) : []
+    let pods = lookup.pods
+    for connection in connections + departed + otherPods.map(\.pod) {
+      if let pod = pods.first(where: { $0.name == connection.remote.name }) {
+        connection.update(pod: pod)
+      }
+    }
+    awaitsContainers = false
+    return isPattern && lookup.failure == nil ? update(pods: pods, now: now) : []
+  }
+
+  /// Adds the outages that the last lookup shows, once for each node.
+  func recordOutages(in history: inout PodHistory?) {
+    guard let lookup, lookup.isOver else { return }
+    // A deleted pod is expected back for a while, so its outage is not over yet.
+    let present = connections.filter { lookup.statuses[$0.remote.name] != nil }
+    for pod in present + departed where pod.state != .connecting {
+      guard let node = pod.node, recordedAt[node] != lookup.readAt else { continue }
+      recordedAt[node] = lookup.readAt
+      lookup.record(pod.remote, as: node, in: &history)
+    }
   }
 
   /// Ends an attempt to list the pods; `reason` is shown if there are none.

@@ -9,6 +9,8 @@ struct RemoteCommand {
   private(set) var last = (at: Int64(0), size: Int64(0))
   private(set) var isOver = false
   private(set) var failure: RemoteFailure?
+  /// Whether standard input stays open while the command runs.
+  var holdsInput = false
   private let words: [String]
   private let mayAsk, isVerbose: Bool
   private let processEnvironment: ProcessEnvironment
@@ -54,7 +56,8 @@ struct RemoteCommand {
       last.at = now
       do throws(RemoteFailure) {
         child = try RemoteCommand.start(
-          words, .file(file.number), isVerbose: isVerbose, processEnvironment)
+          words, .file(file.number, holdsInput: holdsInput), isVerbose: isVerbose,
+          processEnvironment)
       } catch { end(error) }
       return
     }

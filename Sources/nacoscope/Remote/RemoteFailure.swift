@@ -5,6 +5,8 @@ import Reports
 /// The reason why `ssh`, `kubectl` or `docker` failed.
 struct RemoteFailure: Error {
   let message: String
+  /// Whether the status of the pod suggests that it is no Nacos server.
+  var isOfOtherPod = false
 
   /// Whether `ssh` would have asked something: a password, or whether to trust the host.
   ///
@@ -24,9 +26,10 @@ struct RemoteFailure: Error {
       "CONTAINER_EXITED", "not created or running", "on running containers", "in a stopped")
   }
 
-  /// Whether the container has no shell or lacks the Nacos log directory, so that it probably does not run Nacos.
+  /// Whether the container has finished, or lacks a shell or the Nacos log directory, so that it probably does not run Nacos.
   var lacksInstallation: Bool {
-    failed(with: "not found in $PATH") || failed(with: "ls: ") && failed(with: "No such file")
+    isOfOtherPod || failed(with: "not found in $PATH", "completed pod")
+      || failed(with: "ls: ") && failed(with: "No such file")
   }
 
   /// Whether the error contains one of `messages`; `ssh`, `kubectl` and `docker` do not distinguish errors by exit
@@ -48,14 +51,22 @@ extension RemoteFailure {
     let answer = errors + (output.count < 1_024 ? output : [])
     let said = RemoteFailure.errorMessage(in: answer, hasFailed: status != 0)
     if said == nil, status == 0 { return nil }
-    message = said ?? language.pick(FetchWords.exited(program: program, status: Int(status)))
+    let wasKilled = program == "kubectl" && status == 137
+    message =
+      said
+      ?? language.pick(
+        wasKilled
+          ? FetchWords.shellKilled : FetchWords.exited(program: program, status: Int(status)))
   }
 
   /// Extracts the error from a command's stderr: the lines about unreadable files, or else the last line.
   ///
   /// The status of `find` is lost. The last lines of `kubectl` and `tar` say only that something failed.
   private static func errorMessage(in answer: [UInt8], hasFailed: Bool) -> String? {
-    let empty = ["command terminated", "tar: Exiting", "changed as we read"]
+    let empty = [
+      "command terminated", "tar: Exiting", "changed as we read", "Defaulted container",
+      "Defaulting container", "to see all of the containers",
+    ]
     let lines = String(decoding: answer, as: UTF8.self).split(whereSeparator: \.isNewline)
       .filter { !empty.contains(where: $0.contains) }
     let files = lines.filter { $0.hasPrefix("find:") || hasFailed && $0.hasPrefix("tar:") }

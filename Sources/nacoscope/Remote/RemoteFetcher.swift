@@ -9,82 +9,106 @@ struct RemoteFetcher {
   private let options: Options
   private let processEnvironment: ProcessEnvironment
 
+  private typealias Fetched = (remote: RemoteSource, file: TemporaryFile, failure: RemoteFailure?)
+
   /// The maximum number of concurrent commands.
   private static let maxConcurrentJobs = 8
 
-  /// Returns the sources of a run, with each remote address replaced by its fetched copies.
+  /// Returns the sources of a run, with each remote address replaced by its fetched copies, and the outages of its pods.
   /// - Throws: `UsageError` if an address is malformed or a temporary file cannot be created.
   static func sources(
     of options: Options, _ processEnvironment: ProcessEnvironment
-  ) throws(UsageError) -> [Options.Source] {
+  ) throws(UsageError) -> ([Options.Source], PodHistory?) {
     let fetching = RemoteFetcher(options: options, processEnvironment: processEnvironment)
     var sources = options.sources.filter { !RemoteSource.isAddress($0.location) }
-    var groups: [(source: Options.Source, members: Range<Int>)] = []
+    var groups: [(source: Options.Source, members: Range<Int>, lookup: PodLookup?)] = []
     var remotes: [RemoteSource] = []
     for var source in options.sources where RemoteSource.isAddress(source.location) {
       guard let remote = RemoteSource(source.location) else {
         throw UsageError(FetchWords.noAddress(address: source.location))
       }
-      let (all, failure) = try fetching.expand(source: remote)
-      source.failure = failure
-      if all.isEmpty { sources.append(source) }
-      groups.append((source, remotes.count..<remotes.count + all.count))
+      let lookup = remote.isPod ? try fetching.lookUp(remote) : nil
+      let all = lookup?.pods ?? [remote]
+      if all.isEmpty {
+        source.failure = lookup?.failure?.message ?? fetching.say(FetchWords.noPods)
+        sources.append(source)
+      }
+      groups.append((source, remotes.count..<remotes.count + all.count, lookup))
       remotes += all
     }
-    let results = Array(zip(remotes, try fetching.fetch(remotes)))
-    for (given, members) in groups {
-      let nodes = fetching.withoutOtherPods(Array(results[members]))
+    let jobs = try fetching.fetch(&remotes)
+    var pods: PodHistory?
+    for (given, members, lookup) in groups {
+      let results = members.map { i -> Fetched in
+        (
+          remotes[i], jobs[i].file,
+          jobs[i].failure.map { lookup?.explained($0, at: remotes[i]) ?? $0 }
+        )
+      }
+      let nodes = fetching.withoutOtherPods(results)
       var source = given
-      for (remote, job) in nodes {
+      for (remote, file, failure) in nodes {
         source.location = remote.address
         source.node = (nodes.count == 1 ? given.node : nil) ?? remote.node(among: remotes)
-        source.copy = fetching.archive(in: job.file)
-        source.failure = fetching.failure(of: job, at: remote)
+        source.copy = fetching.archive(in: file)
+        source.failure = failure.map { fetching.describe($0, at: remote) }
+        lookup?.record(remote, as: source.node ?? remote.name, in: &pods)
         sources.append(source)
         source.typed = ""
       }
     }
-    return sources
+    return (sources, pods)
   }
 
   /// Runs the command of each source, and again where `ssh` needs another option or a login.
-  private func fetch(_ given: [RemoteSource]) throws(UsageError) -> [RemoteCommand] {
-    var remotes = given
-    var jobs = try run(remotes.map { $0.command(minutes: minutes, mayAsk: false) })
+  private func fetch(_ remotes: inout [RemoteSource]) throws(UsageError) -> [RemoteCommand] {
+    var jobs = try run(remotes)
+    for i in jobs.indices where jobs[i].failure?.lacksInstallation == true {
+      if let found = try fetchFromOtherContainer(of: remotes[i]) { (remotes[i], jobs[i]) = found }
+    }
     let refused = jobs.indices.filter { jobs[$0].failure?.hasRemoteCommand == true }
     for i in refused { remotes[i].overridesRemoteCommand = true }
-    let retried = try run(refused.map { remotes[$0].command(minutes: minutes, mayAsk: false) })
+    let retried = try run(refused.map { remotes[$0] })
     for (i, job) in zip(refused, retried) { jobs[i] = job }
     // Run interactive logins one at a time, so that their prompts do not interleave.
     for i in jobs.indices
     where processEnvironment.errIsTerminal && remotes[i].isSSH && jobs[i].last.size == 0
       && jobs[i].failure?.needsLogin == true
     {
-      jobs[i] = try run([remotes[i].command(minutes: minutes, mayAsk: true)], asks: true)[0]
+      jobs[i] = try run([remotes[i]], asks: true)[0]
     }
     return jobs
   }
 
-  /// Drops the pods of one address that run something else, such as the operator or MySQL.
-  private func withoutOtherPods(_ pods: [(RemoteSource, RemoteCommand)]) -> [(
+  private func fetchFromOtherContainer(of pod: RemoteSource) throws(UsageError) -> (
     RemoteSource, RemoteCommand
-  )] {
-    let all = pods.map { (pod: $0, failure: $1.failure) }
-    return pods.filter { pod, job in
+  )? {
+    var other = pod
+    while other.containers.count > 1 {
+      other.containers.removeFirst()
+      let job = try run([other])[0]
+      if job.failure?.lacksInstallation != true { return (other, job) }
+    }
+    return nil
+  }
+
+  /// Drops the pods of one address that run something else, such as the operator or MySQL.
+  private func withoutOtherPods(_ pods: [Fetched]) -> [Fetched] {
+    let all = pods.map { (pod: $0.remote, failure: $0.failure) }
+    return pods.filter { pod, _, failure in
       guard pod.runsSomethingElse(among: all) else { return true }
       if options.verbosity != .quiet {
         processEnvironment.printMessage(
-          FetchWords.otherPod(pod: pod.name, reason: job.failure?.message ?? ""))
+          FetchWords.otherPod(pod: pod.name, reason: failure?.message ?? ""))
       }
       return false
     }
   }
 
   /// Why a job failed; for a container that does not run, also how to get its logs.
-  private func failure(of job: RemoteCommand, at remote: RemoteSource) -> String? {
-    guard let reason = job.failure?.message, job.failure?.isStopped == true, !remote.isSSH else {
-      return job.failure?.message
-    }
+  private func describe(_ failure: RemoteFailure, at remote: RemoteSource) -> String {
+    let reason = failure.message
+    guard failure.isStopped, !remote.isSSH else { return reason }
     let logs = Escaping.shell("\(remote.name):\(remote.logDirectory)")
     return say(
       remote.isDocker
@@ -94,24 +118,27 @@ struct RemoteFetcher {
 
   private var minutes: Int64 { options.remoteMinutes(now: processEnvironment.now * 1_000) }
 
-  /// Expands a label or `*` to the matching pods, with the reason if there are none.
-  ///
-  /// Other sources are returned unchanged.
-  private func expand(source remote: RemoteSource) throws(UsageError) -> ([RemoteSource], String?) {
-    guard let listing = remote.podListCommand else { return ([remote], nil) }
-    let result = try run([listing])[0]
-    let pods = remote.pods(in: result.text)
-    return (pods, pods.isEmpty ? result.failure?.message ?? say(FetchWords.noPods) : nil)
+  private func lookUp(_ remote: RemoteSource) throws(UsageError) -> PodLookup {
+    let lookup = PodLookup(remote, options, processEnvironment, readsConsoles: true)
+    while !lookup.isOver {
+      try lookup.poll(now: MonotonicClock.milliseconds)
+      Sleep.milliseconds(10)
+    }
+    return lookup
   }
 
   private func say(_ words: Bilingual) -> String { processEnvironment.language.pick(words) }
 
-  /// Runs commands in parallel and waits for all to finish.
-  private func run(_ commands: [[String]], asks: Bool = false) throws(UsageError) -> [RemoteCommand]
+  /// Runs the commands of the sources in parallel and waits for all to finish.
+  private func run(_ remotes: [RemoteSource], asks: Bool = false) throws(UsageError)
+    -> [RemoteCommand]
   {
     var jobs: [RemoteCommand] = []
-    for words in commands {
-      jobs.append(try RemoteCommand(words, mayAsk: asks, options, processEnvironment))
+    for remote in remotes {
+      let words = remote.command(minutes: minutes, mayAsk: asks)
+      var job = try RemoteCommand(words, mayAsk: asks, options, processEnvironment)
+      job.holdsInput = remote.endsWithInput
+      jobs.append(job)
     }
     let showsProgress = options.showsProgress && !asks && !jobs.isEmpty
     while jobs.contains(where: { !$0.isOver }) {

@@ -18,6 +18,8 @@ final class RemoteMirrors {
   /// The size limit of each node's copy.
   private var maxBytes: Int64 = 2 << 30
   private var hasSynchronized = false
+  /// What Kubernetes has said about the pods so far.
+  private(set) var pods: PodHistory?
 
   /// Prepares a mirror for each address among the sources; nothing runs before the first poll.
   /// - Throws: `UsageError` if an address is malformed or the directory cannot be created.
@@ -71,7 +73,7 @@ final class RemoteMirrors {
       }
     }
     var hasChanged = false
-    for connection in active {
+    for connection in addresses.filter({ !$0.awaitsContainers }).flatMap(\.connections) {
       let before = connection.mirror.statistics
       connection.poll(now: now)
       guard connection.mirror.statistics != before else { continue }
@@ -79,6 +81,7 @@ final class RemoteMirrors {
       reportDroppedData(of: connection, since: before)
     }
     admitNodes()
+    for address in addresses { address.recordOutages(in: &pods) }
     return hasChanged
   }
 

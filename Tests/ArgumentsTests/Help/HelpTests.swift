@@ -75,6 +75,8 @@ struct HelpTests {
         Input:
               --cluster FILE          read the name and the nodes of the cluster from a YAML file, instead
                                       of SOURCE
+              --context NAME          the context of kubectl (default: the current one)
+              --container NAME        the container with the logs (default: nacos, then the others)
               --zone [NODE=]ZONE      the time zone of the logs of one node, or of all: Asia/Shanghai, UTC,
                                       +08:00; may be repeated
               --namespace ID          with nacos://, also ask for this namespace, which was never created in
@@ -195,12 +197,13 @@ struct HelpTests {
 
         SOURCE is [NODE=]LOCATION. LOCATION is a directory, a log file (plain or compressed), an archive
         (.tar.gz, .zip), or - for stdin. It can also be an address: ssh://HOST/PATH,
-        k8s://NAMESPACE/POD[/PATH] or docker://CONTAINER[/PATH]. POD can end in * or be a label.
-        nacos://HOST[:PORT][/CONTEXT] (or nacos+https://) asks every node what it lists, with the login in
-        NACOS_USERNAME and NACOS_PASSWORD; trace and events do not take it. Without a SOURCE, nacoscope
-        reads what is piped in. In a directory, each subdirectory with the logs of a Nacos server is one
-        node. File names do not matter, and rotated files count as one log. If kubectl, compose, stern or
-        journald put the name of a pod or host before each line, each name is one node.
+        k8s://NAMESPACE/POD[/PATH] or docker://CONTAINER[/PATH]. POD can end in *, or be a label or
+        sts/NAME. nacos://HOST[:PORT][/CONTEXT] (or nacos+https://) asks every node what it lists, with the
+        login in NACOS_USERNAME and NACOS_PASSWORD; trace and events do not take it.
+        nacos+k8s://NAMESPACE/POD[:PORT][/CONTEXT] does the same through kubectl. Without a SOURCE,
+        nacoscope reads what is piped in. In a directory, each subdirectory with the logs of a Nacos server
+        is one node. File names do not matter, and rotated files count as one log. If kubectl, compose,
+        stern or journald put the name of a pod or host before each line, each name is one node.
 
         Output:
           -o, --output FILE           write to FILE instead of stdout; its extension selects the format; may
@@ -223,6 +226,8 @@ struct HelpTests {
         Input:
               --cluster FILE          read the name and the nodes of the cluster from a YAML file, instead
                                       of SOURCE
+              --context NAME          the context of kubectl (default: the current one)
+              --container NAME        the container with the logs (default: nacos, then the others)
               --zone [NODE=]ZONE      the time zone of the logs of one node, or of all: Asia/Shanghai, UTC,
                                       +08:00; may be repeated
               --namespace ID          with nacos://, also ask for this namespace, which was never created in

@@ -69,6 +69,8 @@ package struct NodeProblem: Sendable {
   package var candidates: [NodeCause] = []
   /// True if the logs of a node that was down begin with its start, as those of a replaced pod do.
   package var lacksEarlierLogs = false
+  /// What Kubernetes says about a node that was down; `nodes` is empty if no log of it was read.
+  package var pod: PodOutage?
   /// The raft groups that the nodes are not in.
   package var groups: [String] = []
   /// The longest time that a request waited for a slow node, in ms; 0 if unknown.

@@ -1,0 +1,56 @@
+package import Analysis
+package import Primitives
+
+// Joins what Kubernetes says about a pod with what the logs show of the same outage.
+extension NodeProblemFinder {
+  /// The problems with one for `outage`, in place of those that it explains; `node` is nil for a pod without logs.
+  package static func merging(
+    _ outage: PodOutage, of node: NodeID?, into problems: [NodeProblem], at now: Instant,
+    _ clusterState: ClusterState
+  ) -> [NodeProblem] {
+    func isSame(_ one: NodeProblem) -> Bool {
+      node.map(one.mayBeOutage) == true && one.pod == nil && explains(outage, one, clusterState)
+    }
+    let logged = problems.filter(isSame)
+    if outage.cause == .created, logged.isEmpty { return problems }
+    let isRunning = outage.restartedAt != nil && !outage.isRepeated
+    let began = logged.map(\.began).reduce(Instant(outage.began), min)
+    // A probe can call a pod ready long before or after Nacos is up, so the logs decide once it runs.
+    let isOver =
+      logged.allSatisfy(\.isOver) && (outage.ended != nil || isRunning && !logged.isEmpty)
+    let end = logged.map(\.ended).max() ?? Instant(outage.ended ?? outage.began)
+    var one = NodeProblem(
+      kind: .down, nodes: node.map { [$0] } ?? [], began: began,
+      ended: max(began, isOver ? end : now), isOver: isOver, verdict: .proved,
+      evidence: logged.flatMap(\.evidence))
+    (one.pod, one.isStarting) = (outage, !isOver && isRunning)
+    var merged = problems.filter { !isSame($0) }
+    merged.insert(one, at: merged.firstIndex { $0.began > began } ?? merged.count)
+    return merged
+  }
+
+  private static func explains(
+    _ outage: PodOutage, _ one: NodeProblem, _ clusterState: ClusterState
+  ) -> Bool {
+    let began = Instant(outage.began)
+    guard !one.isOver || one.ended >= began else { return false }
+    guard outage.cause == .created else {
+      return outage.restartedAt.map { one.began <= Instant($0) + firstFailure } ?? true
+    }
+    // In a new cluster, the first nodes miss the others from their own start on.
+    let hasRunBefore = clusterState.servers.contains { node in
+      let state = clusterState.state(of: node)
+      return state.firstSeen ?? .distantFuture < one.began
+        && !state.started.contains { abs($0.at - one.began) <= detectionDelayMs }
+    }
+    return hasRunBefore && !one.isOrderly && one.began <= began + firstFailure
+  }
+}
+
+extension NodeProblem {
+  /// True unless the problem is another node's, or the logs show that the node kept running.
+  fileprivate func mayBeOutage(of node: NodeID) -> Bool {
+    if kind == .link { return nodes.contains(node) && !reporter.isNone && reporter != node }
+    return nodes == [node] && (isUnresponsive || kind == .logHole || candidates.contains(.restart))
+  }
+}

@@ -1,0 +1,56 @@
+import Analysis
+import Detectors
+import Primitives
+
+// The outages that the statuses of pods show.
+extension ReportBuilder {
+  /// How far back outages are reported if no log was read; as far as logs are fetched.
+  private static let podLookbackMs: Int64 = 6 * 3_600_000
+
+  /// Joins the problems from the logs with the outages since the logs begin.
+  func withPodOutages(_ logged: [NodeProblem]) -> [NodeProblem] {
+    guard let pods else { return logged }
+    let shift = offsetOfAssumedZone(readAt: pods.readAt)
+    let now = pods.readAt + shift
+    // Logs without a volume begin only after the restart.
+    let start = report.span.from.map { min($0, now) - NodeState.longestStart }
+    let from = since?.milliseconds ?? start ?? now - Self.podLookbackMs
+    // An eviction says more than the creation of the next pod.
+    let ordered =
+      pods.outages.filter { $0.cause != .created } + pods.outages.filter { $0.cause == .created }
+    return ordered.map { $0.shifted(byMs: shift) }.reduce(logged) { problems, outage in
+      guard outage.ended ?? .max >= from, Instant(outage.began) <= until ?? .distantFuture
+      else { return problems }
+      return NodeProblemFinder.merging(
+        outage, of: clusterState.servers.first { node($0) == InputText(outage.node) },
+        into: problems, at: Instant(max(now, report.span.to ?? now)), clusterState)
+    }
+  }
+
+  /// How far the times of logs in an unknown zone are ahead of UTC, if they were being written at `readAt`.
+  ///
+  /// It only places the outages among the lines; the zone stays unknown.
+  private func offsetOfAssumedZone(readAt: Int64) -> Int64 {
+    guard report.nodes.flatMap(\.zone).allSatisfy({ $0.basis == .assumed }),
+      let newest = report.nodes.compactMap(\.newest).max()
+    else { return 0 }
+    let (stepMs, toleranceMs): (Int64, Int64) = (1_800_000, 120_000)
+    let offset = Int64((Double(newest - readAt) / Double(stepMs)).rounded()) * stepMs
+    return abs(newest - readAt - offset) <= toleranceMs && abs(offset) < CivilCalendar.day
+      ? offset : 0
+  }
+
+  /// Replaces the texts of a problem with what Kubernetes says.
+  func describe(_ outage: PodOutage, in made: inout Report.NodeProblem) {
+    let wording = PodOutageWording(
+      outage: outage, isOver: made.isOver, clock: clock, error: pods?.errors[outage.console] ?? nil)
+    made.id = Self.id("d-", [outage.node, String(outage.began), String(outage.cause == .created)])
+    made.nodes = [InputText(outage.node)]
+    (made.title, made.text, made.advice) = (wording.title, wording.text, wording.advice)
+    let isStuck = outage.isFault && (outage.isRepeated || outage.restartedAt == nil)
+    made.pod = .init(
+      cause: outage.cause, at: outage.stoppedAt ?? outage.began, event: wording.event.message,
+      isStuck: isStuck)
+    if outage.isFault { made.minSeverity = isStuck && outage.isRepeated ? .critical : .warning }
+  }
+}
