@@ -84,6 +84,9 @@ package struct FollowMessage {
     }
   }
 
+  /// The date of the time at the start of the line.
+  package var day: String? { TimeFormatter.day(at, of: source.report) }
+
   /// The message for a terminal or a file: a line that begins with the time, and indented details.
   package func text(_ options: RenderOptions) -> String {
     FollowMessageText(self, options).lines.map { $0 + "\n" }.joined()

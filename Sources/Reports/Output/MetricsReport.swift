@@ -144,6 +144,11 @@ package enum MetricsReport {
     file.add(
       "late_milliseconds", "How far behind the worst of them came.", ["node", "file"],
       report.late.map { ([$0.node, $0.file], Double($0.latestMs)) }, merge: .highest)
+    let logged = report.nodes.filter { $0.logs.contains { $0.records > 0 } }.map(\.id)
+    let answering = report.registry?.members.filter { $0.silentSince == nil }.map(\.node) ?? []
+    file.add(
+      "readable_nodes", "Nodes that answered the last read, or whose logs are being read.",
+      Double(Set(logged).subtracting(report.disconnectedNodes).union(answering).count))
     file.add("troubles", "Inputs that could not be read.", Double(report.inputProblems.count))
   }
 }

@@ -92,6 +92,7 @@ enum FollowCommand {
     let known = try KnownIssuesFile.entries(options.knownFile, rules: engine.rules.map(\.id))
     var knownWarnings = KnownIssueWarnings(options: options)
     let alarm = try FollowAlerts(options, processEnvironment)
+    let dates = DateLines(options, processEnvironment)
     var isClosed = false
     func offer(_ text: String) -> Bool {
       let delivery = processEnvironment.offer(Array(text.utf8))
@@ -108,6 +109,7 @@ enum FollowCommand {
         return true
       },
       announce: { message in
+        if !options.writesJSONLines { dates?.print(message.day) }
         guard options.writesJSONLines || offer(message.text(writing.rendering.options(for: nil)))
         else { return false }
         alarm?.enqueue(message, writing.rendering.options)
@@ -124,7 +126,7 @@ enum FollowCommand {
       },
       shouldReload: processEnvironment.reloads, setReport: { writing.rendering.setReport($0) },
       alertConnection: { alarm?.enqueue(connection: $0, writing.rendering) },
-      alarm: alarm, known: known, processEnvironment: processEnvironment)
+      dates: dates, alarm: alarm, known: known, processEnvironment: processEnvironment)
     guard var report = try engine.follow(options, session) else {
       processEnvironment.printMessage(RunWords.stoppedEarly)
       return [SIGINT, SIGHUP].contains(processEnvironment.signal()) ? .interrupted : .finished

@@ -23,6 +23,7 @@ struct ConnectionReporter {
     let report = report()
     for change in printed {
       let title = finding(for: change, among: all, wall: wall, report).title
+      session.dates?.print(TimeFormatter.day(wall, of: report))
       session.processEnvironment.printMessage(title)
     }
     session.setReport(report)

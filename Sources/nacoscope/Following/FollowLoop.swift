@@ -90,13 +90,16 @@ struct FollowLoop: ~Copyable {
       plan, patterns, options, session.processEnvironment, mark: position,
       differences: sections[RegistryMonitor.stateSection])
     IneffectiveOptionWarnings.warn(options, nodes: live.run.nodeNames, session.processEnvironment)
-    if session.processEnvironment.errIsTerminal, options.verbosity != .quiet {
+    let isService = options.runsAsService(session.processEnvironment)
+    if session.processEnvironment.errIsTerminal || isService, options.verbosity != .quiet {
       let count = live.run.nodeCount
       let asking = options.api.map { APIWords.watching(seconds: $0.intervalMs / 1_000) }
-      session.processEnvironment.printMessage(
+      let activity =
         count == 0
-          ? asking ?? RunWords.waiting
-          : count == 1 ? RunWords.watchingOne : RunWords.watching(count: count))
+        ? asking ?? RunWords.waiting
+        : count == 1 ? RunWords.watchingOne : RunWords.watching(count: count)
+      session.processEnvironment.printMessage(
+        isService ? activity : RunWords.stoppable(activity: activity))
     }
   }
 

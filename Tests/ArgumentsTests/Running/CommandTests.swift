@@ -222,7 +222,8 @@ struct CommandTests {
     desk.interrupted.store(SIGTERM, ordering: .relaxed)
     let words = ["follow", logs, "-o", report.path]
     #expect(Nacoscope.run(desk.processEnvironment(words), PipelineEngine()) == .finished)
-    #expect(desk.err == "stopped before all logs were read, so no report was written\n")
+    #expect(
+      desk.err == "watching 3 nodes\nstopped before all logs were read, so no report was written\n")
     #expect(!FileManager.default.fileExists(atPath: report.path))
   }
 }

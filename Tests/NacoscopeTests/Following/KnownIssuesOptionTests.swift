@@ -97,7 +97,7 @@ struct KnownIssuesOptionTests {
           try Data(text.utf8).write(to: URL(fileURLWithPath: file))
           tool.signal(SIGHUP)
           // Each reload prints one message for the patterns and one for this file.
-          try tool.wait { try tool.errorLines().count == 2 * turn + 2 }
+          try tool.wait { try tool.errorLines().dropFirst().count == 2 * turn + 2 }
           if turn == 2 { try tool.wait { try cuts() == 2 } }
           if turn == 0 {
             // A wrong retraction would be printed before the report is written.
@@ -106,7 +106,7 @@ struct KnownIssuesOptionTests {
           }
           #expect(try cuts() == (turn == 2 ? 2 : 1))
         }
-        let remarks = try tool.errorLines()
+        let remarks = Array(try tool.errorLines().dropFirst())
         #expect(remarks.count == 6 && remarks[1] == "\(file) was read again")
         #expect(remarks.count == 6 && remarks[3].hasSuffix("; the old known issues stay in use"))
         #expect(try tool.lines().allSatisfy { !$0.contains("taken back") })

@@ -141,8 +141,8 @@ struct RemoteFollowingTests {
     try FakeContainers.with { containers in
       try containers.shell("rm -r node2/logs/*")
       try RunningTool.with(["follow", Self.pods], environment: containers.environment) { tool in
-        try tool.wait { try !tool.errorLines().isEmpty }
-        #expect(try tool.errorLines().first?.contains("no logs of the node node2") == true)
+        try tool.wait { try tool.errorLines().count > 1 }
+        #expect(try tool.errorLines().contains { $0.contains("no logs of the node node2") })
       }
     }
   }
@@ -154,7 +154,7 @@ struct RemoteFollowingTests {
       try RunningTool.with(["follow", "docker://node1"], environment: containers.environment) {
         tool in
         func hasOperation() throws -> Bool { try tool.lines().contains { $0.contains("node1 ✓") } }
-        try tool.wait { try !tool.errorLines().isEmpty }
+        try tool.wait { try tool.errorLines().count > 1 }
         try containers.shell("mv saved node1/logs")
         try tool.wait(until: hasOperation)
         #expect(try hasOperation())

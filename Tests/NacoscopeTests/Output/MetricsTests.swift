@@ -65,6 +65,10 @@ struct MetricsTests {
           try $0.wait { values("disagreeing", in: text()) == [1] }
           #expect(values("disagreeing", in: text()) == [1])
           #expect(values("instances", "\"pay\"", in: text()) == [1, 1, 2])
+          #expect(values("readable", " ", in: text()) == [3])
+          cluster.change { $0.intercept = { _, _ in (0, "") } }
+          try $0.wait { values("readable", " ", in: text()) == [0] }
+          #expect(values("readable", " ", in: text()) == [0])
         }
       }
     }
