@@ -107,6 +107,9 @@ private struct FleetFormatter {
 
   private var answer: WordingFleet {
     let (all, count) = (fleet.clusters.count, fleet.count(.leftToDo))
+    if count == 0, case let unread = fleet.unreadClusterCount, unread > 0 {
+      return .nothingRead(all: all, count: unread)
+    }
     return all == 0 ? .noReport : count > 0 ? .needed(all: all, count: count) : .notNeeded(all: all)
   }
 
@@ -170,8 +173,14 @@ private struct FleetFormatter {
   }
 
   private func others() -> [RichText] {
+    let unread = fleet.clusters.filter { $0.isUnread && $0.state != .leftToDo }.map(\.name)
+    let unknown = words(WordingFleet.unknown(count: unread.count, names: names(unread)))
+    return (unread.isEmpty ? [] : [unknown]) + readClusters()
+  }
+
+  private func readClusters() -> [RichText] {
     FleetSummary.ClusterHealth.allCases.compactMap { state in
-      let all = fleet.clusters.filter { $0.state == state }.map(\.name)
+      let all = fleet.clusters.filter { $0.state == state && !$0.isUnread }.map(\.name)
       guard !all.isEmpty else { return nil }
       return switch state {
       case .leftToDo: nil

@@ -53,6 +53,8 @@ package struct FleetSummary: Sendable {
     package var taskCount: Int
     /// The message for the first unreadable input, and the number of unreadable inputs.
     package var missing: (first: Message, count: Int)?
+    /// True if no record was read and no member answered.
+    package var isUnread: Bool
   }
 
   /// The maximum number of tasks stored per cluster.
@@ -86,8 +88,8 @@ package struct FleetSummary: Sendable {
       ClusterSummary(
         name: name, source: source, state: state, span: report.span,
         severity: severities.all, openSeverity: severities.open,
-        tasks: Array(tasks.prefix(FleetSummary.maxTasks)), taskCount: tasks.count, missing: missing)
-    )
+        tasks: Array(tasks.prefix(FleetSummary.maxTasks)), taskCount: tasks.count, missing: missing,
+        isUnread: report.isUnread))
     for (kind, interval) in report.problemOccurrences {
       occurrences[kind, default: []].append(ProblemOccurrence(cluster: place, interval: interval))
     }
@@ -123,6 +125,9 @@ package struct FleetSummary: Sendable {
   /// The number of clusters in the given state.
   package func count(_ state: ClusterHealth) -> Int { clusters.count { $0.state == state } }
 
+  /// The number of clusters of which nothing was read.
+  package var unreadClusterCount: Int { clusters.count(where: \.isUnread) }
+
   /// The time range covered by the logs of all clusters.
   package var span: Report.Interval {
     let spans = clusters.map(\.span)
@@ -154,6 +159,13 @@ extension Report {
     }
   }
 
+  /// A saved report shows a member that answered only as a node with an address, and without logs or a problem.
+  fileprivate var isUnread: Bool {
+    let failed = Set(inputProblems.map(\.source) + unreadNodes.map(\.node))
+    return !input.hasRecords
+      && !nodes.contains { $0.logs.isEmpty && !$0.addresses.isEmpty && !failed.contains($0.id) }
+  }
+
   /// The message for the first missing or unreadable input, and the number of such inputs.
   fileprivate var missing: (first: Message, count: Int)? {
     let problems =
@@ -167,7 +179,7 @@ extension Report {
       let skipped = WordingScope.skippedErrors(count: worst.errorLines, files: worst.file)
       return (skipped.message, withErrors.count)
     }
-    guard nodes.isEmpty else { return nil }
+    guard isUnread else { return nil }
     return (WordingFleet.noLogs.message, 1)
   }
 }

@@ -118,7 +118,7 @@ enum FleetCommand {
         }
       }
     }
-    guard complete, fleet.unread.isEmpty else { return .incomplete }
+    guard complete, fleet.unread.isEmpty, fleet.unreadClusterCount == 0 else { return .incomplete }
     let fails = options.failOn.map { fleet.has(from: $0, ignoringHealed: options.ignoresHealed) }
     return fails == true ? .findings : .finished
   }

@@ -152,6 +152,28 @@ struct FleetTests {
     #expect(answer.out.contains("1 looks healthy, but some logs could not be read"))
   }
 
+  @Test("a cluster of which nothing was read is not called healthy", .waits)
+  func nothingRead() throws {
+    var reports = try calm(1)
+    try ScratchDirectory.with { folder in
+      let archive = folder.appendingPathComponent("shop.tar.gz")
+      try Data([0x1F, 0x8B, 0x08]).write(to: archive)
+      let run = try ToolRunner.run([archive.path, "--format", "json", "--fail-on", "never"])
+      #expect(run.status == 2)
+      reports["shop.json"] = run.out
+    }
+    try MockCluster.with { cluster in
+      reports["asked.json"] = try cluster.run("analyze", "--format json").out
+      cluster.change { $0.intercept = { one, _ in one.query["pageNo"] == nil ? nil : (403, "") } }
+      reports["denied.json"] = try cluster.run("analyze", "--format json").out
+    }
+    let answer = try fleet(reports, ["--fail-on", "never"])
+    #expect(answer.status == 2)
+    #expect(answer.out.hasPrefix("Nothing could be read of 2 of 4 clusters."), "\(answer.out)")
+    #expect(answer.out.contains("state is unknown: denied, shop."), "\(answer.out)")
+    #expect(answer.out.contains("2 are healthy: asked, calm-0.") && !answer.out.contains("look"))
+  }
+
   @Test("stdin accepts a sequence of single-line and pretty-printed reports")
   func stream() throws {
     let reports = try ["heartbeat-after-offline", "healthy-2.3.2"].map { try report($0) }
