@@ -3,6 +3,8 @@ final class APINode {
   let host: String
   let baseURL: String
   let login: APILogin
+  /// Nil if requests go directly to the host.
+  let proxy: PodProxy?
   /// Asking for a removed path would leave a warning in the logs of 3.x, so its paths come first.
   var api = APIVersion.v3
   /// The paths of optional questions that it has refused, with the monotonic time in ms to ask again.
@@ -18,7 +20,8 @@ final class APINode {
     }
   }
 
-  init(_ host: String, like entry: NacosAddress, login: APILogin) {
+  init(_ host: String, like entry: NacosAddress, login: APILogin, proxy: PodProxy?) {
+    self.proxy = proxy
     (self.host, baseURL, self.login) = (host, entry.baseURL(of: host), login)
   }
 }

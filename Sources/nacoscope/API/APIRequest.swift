@@ -9,6 +9,8 @@ final class APIRequest {
   struct Response {
     var status: Int
     var body: [UInt8]
+    /// The header lines in lower case; only of a response through the pod proxy.
+    var headers: [String] = []
   }
 
   enum Outcome {
@@ -24,6 +26,7 @@ final class APIRequest {
   private static let timeoutSeconds: Int64 = 10
 
   private let child: ChildProcess?
+  private let hasHeaders: Bool
   private var output: [UInt8] = []
   /// The time at which a `curl` that ignores its own limit is killed.
   private let deadline = MonotonicClock.milliseconds + (APIRequest.timeoutSeconds + 2) * 1_000
@@ -31,8 +34,8 @@ final class APIRequest {
   /// Becomes readable when `poll` has work.
   var descriptor: Int32? { child?.replyDescriptor }
 
-  /// Starts a GET, or a POST if there is a `form`.
-  init(url: String, token: String?, form: String?) {
+  /// Starts a GET, or a POST if there is a `form`; `socket` is that of `kubectl proxy`.
+  init(url: String, token: String?, form: String?, socket: String?) {
     // By default curl does not follow redirects. A proxy from the environment would see the password.
     var lines = [
       "url = \(Curl.quoted(url))", "proto = \"=http,https\"", "globoff", "silent",
@@ -40,7 +43,11 @@ final class APIRequest {
       "user-agent = \"nacoscope\"", "connect-timeout = 5", "max-time = \(Self.timeoutSeconds)",
       "write-out = \"\\n%{http_code}\"",
     ]
-    if let token { lines.append("header = \(Curl.quoted("Authorization: Bearer " + token))") }
+    hasHeaders = socket != nil
+    if let socket { lines += ["unix-socket = \(Curl.quoted(socket))", "include"] }
+    // The API server consumes `Authorization`. Source of the other: `HttpIdentityContextBuilder`, 2.1.0 on.
+    let header = socket == nil ? "Authorization: Bearer " : "accessToken: "
+    if let token { lines.append("header = \(Curl.quoted(header + token))") }
     if let form { lines.append("data = \(Curl.quoted(form))") }
     let configuration = Array((lines.joined(separator: "\n") + "\n").utf8)
     child = try? ChildProcess(Curl.commandLine, input: configuration, .reply)
@@ -70,6 +77,17 @@ final class APIRequest {
         ? .timedOut : status == 35 ? .noTLS : .unreachable(Curl.failure(status).text)
     }
     output.removeSubrange(end...)
-    return .answered(Response(status: code, body: output))
+    let headers = hasHeaders ? removeHeaders() : []
+    return .answered(Response(status: code, body: output, headers: headers))
+  }
+
+  /// Removes the headers from the output, also those of a `100 Continue`.
+  private func removeHeaders() -> [String] {
+    var text = ""
+    while output.starts(with: "HTTP/".utf8), let end = output.firstRange(of: "\r\n\r\n".utf8) {
+      text = String(decoding: output[..<end.lowerBound], as: UTF8.self)
+      output.removeSubrange(..<end.upperBound)
+    }
+    return text.split(whereSeparator: \.isNewline).map { $0.lowercased() }
   }
 }

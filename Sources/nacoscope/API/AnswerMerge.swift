@@ -1,4 +1,5 @@
 import Pipeline
+import Primitives
 import Reports
 
 /// Merges the answers of the members into the reports of a run.
@@ -22,6 +23,7 @@ struct AnswerMerge {
   func applied(to logged: Report) -> Report {
     var report = logged
     report.merge(monitor.registry, withFindings: withFindings)
+    report.context = report.context ?? monitor.context.map { InputText($0) }
     report.status = query.flatMap { report.status?.selecting($0) }
     return report
   }

@@ -11,6 +11,7 @@ final class ClusterReader {
 
   private(set) var registry: Registry
   let login: APILogin
+  let proxy: PodProxy?
   /// The most requests that a member got for its lists in the last read, and how long those took, in ms.
   private(set) var cost: (requests: Int, milliseconds: Int64) = (0, 0)
   /// Whether a member has not found a service since the last full read.
@@ -45,13 +46,13 @@ final class ClusterReader {
   /// `watched` is the IP or ip:port of a deploy check.
   init(
     _ options: APIOptions, continuing registry: Registry, names: [String: String],
-    watched: InputText?,
+    watched: InputText?, proxy: PodProxy?,
     _ patience: Registry.Patience, _ environment: (String) -> String?
   ) {
     (self.options, self.registry, self.names) = (options, registry, names)
-    (self.watched, self.patience) = (watched, patience)
+    (self.watched, self.proxy, self.patience) = (watched, proxy, patience)
     login = APILogin(for: options.entries[0], environment)
-    search = MemberSearch(options, login: login)
+    search = MemberSearch(options, login: login, proxy: proxy)
   }
 
   /// Starts to read everything, also in the namespaces that the logs name.
@@ -95,8 +96,7 @@ final class ClusterReader {
   private func recordMembers() {
     var members = search.members
     for index in members.indices {
-      let host = search.node(of: members[index].address).host
-      members[index].name = options.entries.first { $0.host == host }?.node ?? names[host]
+      members[index].name = name(of: members[index].address)
     }
     registry.setMembers(members)
     if members.contains(where: { search.failures[$0.address]?.cause != .unreachable }) {
@@ -111,6 +111,16 @@ final class ClusterReader {
       defer { needsList = false }
       return needsList ? [.namespaces] + counters : counters
     }
+  }
+
+  private func name(of address: String) -> String? {
+    let host = search.node(of: address).host
+    let given = options.entries.first { $0.host == host }?.node ?? names[host]
+    guard given == nil, let pods = proxy?.pods else { return given }
+    if let pod = pods[host] { return pod.entry.node ?? pod.name }
+    // A member keeps its name while its pod is gone, unless a pod with another IP has taken it.
+    let former = registry.members.first { $0.address == address }?.name
+    return pods.pods.contains { $0.name == former } ? nil : former
   }
 
   private func recordOverviews() {
@@ -147,7 +157,7 @@ final class ClusterReader {
     failures[source] =
       search.isCalledDown(source)
       ? APIWords.downMember(reason: reason, address: source)
-      : hasReachedMember ? reason : APIWords.unreachableMember(reason: reason)
+      : hasReachedMember || proxy != nil ? reason : APIWords.unreachableMember(reason: reason)
   }
 
   private func recordLists() {

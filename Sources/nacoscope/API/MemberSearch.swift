@@ -5,10 +5,11 @@ import Reports
 /// Finds the members of a cluster at the start of each full read; nothing blocks.
 ///
 /// A node's list is only its own `cluster.conf`, so every member is asked for its list, and the union counts. A load
-/// balancer reaches any node, so nothing else is asked through a given address.
+/// balancer reaches any node, so nothing else is asked through a given address. With `nacos+k8s://` every matching pod
+/// counts as given, so that a node which the others do not list is found too.
 final class MemberSearch {
   private enum Step {
-    case entries, singleServer, members, ownAddresses, formerMembers, done
+    case pods, entries, singleServer, members, ownAddresses, formerMembers, done
   }
 
   /// The reasons why members and given addresses did not answer.
@@ -18,6 +19,11 @@ final class MemberSearch {
 
   private let options: APIOptions
   private let login: APILogin
+  private let proxy: PodProxy?
+  /// The given addresses, or one for each pod that they match.
+  private var entries: [NacosAddress]
+  /// The hosts of the entries at whose port nothing listens.
+  private var closedEntries: Set<String> = []
   private var nodes: [String: APINode] = [:]
   /// The other addresses of nodes that are listed under two.
   private var aliases: [String: String] = [:]
@@ -44,14 +50,16 @@ final class MemberSearch {
 
   var descriptors: [Int32] { readers.compactMap(\.descriptor) }
 
-  init(_ options: APIOptions, login: APILogin) { (self.options, self.login) = (options, login) }
+  init(_ options: APIOptions, login: APILogin, proxy: PodProxy?) {
+    (self.options, self.login, self.proxy, entries) = (options, login, proxy, options.entries)
+  }
 
   /// Starts a search; the `earlier` members are asked if they are kept, or if no given address answers.
   func begin(after earlier: [Registry.Member], keeping keepsEarlier: Bool) {
-    (self.earlier, self.keepsEarlier, step) = (earlier, keepsEarlier, .entries)
+    (self.earlier, self.keepsEarlier, step) = (earlier, keepsEarlier, .pods)
     (failures, doubt, entryLists, lists, asked, unlisted) = ([:], nil, [], [:], [], [])
     unknownEntries = []
-    readers = options.entries.map { NodeReader(node(at: $0.host), asking: [.members]) }
+    proxy?.beginLookup()
   }
 
   /// Advances the search, and returns true once it is complete.
@@ -62,6 +70,9 @@ final class MemberSearch {
       let finished = readers
       readers = []
       switch step {
+      case .pods:
+        guard proxy?.poll() ?? true else { return false }
+        askEntries()
       case .entries: recordEntries(finished)
       case .singleServer: recordSingleServer(finished[0])
       case .members: recordMembers(finished)
@@ -98,13 +109,34 @@ final class MemberSearch {
 
   // MARK: steps
 
+  private func askEntries() {
+    if let proxy {
+      entries = proxy.pods.pods.map(\.entry).filter {
+        !proxy.pods.isPod(of: $0, among: options.excludedMembers)
+      }
+      failures = proxy.failures.mapValues { ($0, .other) }
+      if entries.count > Self.maxMembers {
+        entries = []
+        failures[options.entries[0].typed] = (
+          ProxyWords.tooManyPods(count: Self.maxMembers), .other
+        )
+      } else if entries.isEmpty, failures.isEmpty {
+        failures[options.entries[0].typed] = (ProxyWords.noRunningPod, .other)
+      }
+      if !entries.contains(where: { $0.host == single?.host }) { single = nil }
+    }
+    step = .entries
+    readers = entries.map { NodeReader(node(at: $0.host), asking: [.members]) }
+  }
+
   private func recordEntries(_ finished: [NodeReader]) {
-    for (entry, reader) in zip(options.entries, finished) {
+    closedEntries = Set(finished.filter(\.isPortClosed).map(\.node.host))
+    for (entry, reader) in zip(entries, finished) {
       if let failure = reader.failure {
         // An account that may not read the members is enough if the user has named them.
         if failure.cause != .denied || options.members.isEmpty {
           failures[entry.typed] = failure
-        } else if keepsEarlier {
+        } else if keepsEarlier, proxy == nil {
           // Nothing shows whether it is a load balancer or a further member.
           unknownEntries.append(entry.host)
         }
@@ -139,6 +171,7 @@ final class MemberSearch {
       lists[single.address] = (list, WallClock.milliseconds)
     }
     let members = addresses
+    proxy?.pods.members = members
     for view in allLists.flatMap(\.entries).map(\.view) where members.contains(view.address) {
       // Peers report the old version for a while after an upgrade.
       let own = lists[view.address]?.answer.view(of: view.address).version
@@ -150,7 +183,7 @@ final class MemberSearch {
       step = .members
       asked.formUnion(open)
       for address in open {
-        if let entry = options.entries.first(where: { $0.host == node(of: address).host }),
+        if let entry = entries.first(where: { $0.host == node(of: address).host }),
           let failure = failures.removeValue(forKey: entry.typed)
         {
           failures[address] = failure
@@ -203,7 +236,7 @@ final class MemberSearch {
     step = .formerMembers
     readers = former.subtracting(retired.keys).sorted().prefix(Self.maxMembers).map { address in
       let anonymous = APILogin(for: options.entries[0]) { _ in nil }
-      nodes[address] = APINode(address, like: options.entries[0], login: anonymous)
+      nodes[address] = APINode(address, like: options.entries[0], login: anonymous, proxy: proxy)
       return NodeReader(node(at: address), asking: [.mode, .members])
     }
   }
@@ -230,8 +263,37 @@ final class MemberSearch {
     finish()
   }
 
+  /// Reports the matching pods that were not read as members, except those that run something else, such as MySQL.
+  private func accountForPods(_ pods: MemberPods) {
+    let members = addresses.union(unlisted)
+    guard !members.isEmpty else { return }
+    let hosts = members.map { node(of: $0).host }
+    for entry in entries {
+      if pods.isPod(of: entry, among: hosts) {
+        failures[entry.typed] = nil
+      } else if closedEntries.contains(entry.host), !pods.isNamedLikeMember(entry) {
+        failures[entry.typed] = nil
+        entries.removeAll { $0.host == entry.host }
+      } else if failures[entry.typed] == nil {
+        failures[entry.typed] = (ProxyWords.noMember, .other)
+      }
+    }
+  }
+
+  /// Keeps the first failure of the pods of each given address; under its own, a deleted pod would seem to recover.
+  private func moveFailuresToOrigins(_ pods: MemberPods) {
+    for pod in pods.pods.reversed() where pod.entry.typed != pod.entry.origin {
+      guard let (reason, cause) = failures.removeValue(forKey: pod.entry.typed) else { continue }
+      failures[pod.entry.origin] = (RunWords.at(place: pod.name, reason: reason), cause)
+    }
+  }
+
   private func finish() {
     step = .done
+    if let proxy {
+      accountForPods(proxy.pods)
+      moveFailuresToOrigins(proxy.pods)
+    }
     let all = addresses.union(unlisted)
     if all.count > Self.maxMembers {
       let reason = APIWords.tooManyMembers(count: Self.maxMembers)
@@ -240,7 +302,7 @@ final class MemberSearch {
     }
     let lists = entryLists + lists.values.map(\.answer)
     // Servers in containers on different hosts can have the same address of their own.
-    let hosts = Set(options.entries.map(\.host))
+    let hosts = Set(entries.map(\.host))
     if options.members.isEmpty, !lists.isEmpty, lists.allSatisfy({ $0.entries.count == 1 }),
       single?.isStandalone != true || hosts.count > 1
     {
@@ -251,7 +313,7 @@ final class MemberSearch {
       aliases = aliases.filter { alias, _ in lists.contains { $0.addresses.contains(alias) } }
     }
     nodes = nodes.filter { host, _ in
-      all.contains(host) || options.entries.contains { $0.host == host }
+      all.contains(host) || entries.contains { $0.host == host }
     }
   }
 
@@ -286,8 +348,8 @@ final class MemberSearch {
     {
       return node
     }
-    let node = APINode(host, like: options.entries[0], login: login)
-    node.api = options.entries.lazy.compactMap { self.nodes[$0.host]?.api }.first ?? node.api
+    let node = APINode(host, like: options.entries[0], login: login, proxy: proxy)
+    node.api = entries.lazy.compactMap { self.nodes[$0.host]?.api }.first ?? node.api
     nodes[host] = node
     return node
   }

@@ -18,6 +18,8 @@ final class NodeReader {
   private(set) var answers = NodeAnswers()
   private(set) var failure: (reason: Bilingual, cause: Cause)?
   private(set) var requestCount = 0
+  /// Whether Kubernetes found that nothing listens at the pod's port.
+  private(set) var isPortClosed = false
   /// Whether the node did not find a service that it was asked for.
   private(set) var missedService = false
   /// The time of the last answer, in ms since the epoch.
@@ -61,6 +63,10 @@ final class NodeReader {
       node.refusedPaths[next.path(node.api)] ?? .min > MonotonicClock.milliseconds
     { skip(next) }
     guard var question = pending.last else { return }
+    let route: (socket: String, baseURL: String)?
+    do throws(ProxyFailure) { route = try node.proxy?.route(to: node.host) } catch {
+      return fail(error)
+    }
     if let refusal = login.refusal(for: node.host) {
       return fail(refusal, .denied)
     }
@@ -70,8 +76,9 @@ final class NodeReader {
     }
     let token = question == .login ? nil : login.token(for: node.host)
     let request = APIRequest(
-      url: node.baseURL + question.path(node.api) + question.query(node.api), token: token,
-      form: question == .login ? login.form : nil)
+      url: (route?.baseURL ?? node.baseURL) + question.path(node.api) + question.query(node.api),
+      token: token,
+      form: question == .login ? login.form : nil, socket: route?.socket)
     running = (question, token, request)
     requestCount += 1
   }
@@ -92,6 +99,11 @@ final class NodeReader {
     (failure, pending, answers.lists) = ((reason, cause), [], [:])
   }
 
+  private func fail(_ failure: ProxyFailure) {
+    isPortClosed = failure.kind == .closedPort
+    fail(failure.reason, isPortClosed || failure.kind == .unreachable ? .unreachable : .other)
+  }
+
   /// Gives up an optional question.
   private func skip(_ question: APIQuestion) {
     pending.removeLast()
@@ -100,6 +112,7 @@ final class NodeReader {
   }
 
   private func handle(_ outcome: APIRequest.Outcome, of question: APIQuestion, token: String?) {
+    if let failure = node.proxy?.failure(in: outcome, hiding: login) { return fail(failure) }
     switch (outcome, question) {
     case (.answered(let response), .login): handleLogin(response)
     case (.answered(let response), _): handle(response, to: question, token: token)
@@ -176,6 +189,13 @@ final class NodeReader {
 
   private func denial(of question: APIQuestion) -> Bilingual {
     guard login.hasCredentials else { return APIWords.needsLogin }
+    let reason = missingPermission(for: question)
+    let mayBeOld = node.version.map { $0.hasPrefix("1.") || $0.hasPrefix("2.0.") } ?? true
+    return node.proxy != nil && node.api == .v1 && mayBeOld
+      ? ProxyWords.oldRelease(reason: reason) : reason
+  }
+
+  private func missingPermission(for question: APIQuestion) -> Bilingual {
     if case .page(let namespace, _, _) = question {
       return APIWords.forbiddenNamespace(namespace: namespace)
     }

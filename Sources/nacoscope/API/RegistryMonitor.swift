@@ -38,12 +38,16 @@ final class RegistryMonitor {
 
   var registry: Registry { reader.registry }
   var descriptors: [Int32] { reader.descriptors }
+  /// The context of `kubectl` through which the members are asked.
+  var context: String? { reader.proxy?.context }
   var isLoginImpossible: Bool { reader.login.isImpossible }
   /// Whether a read is under way, or a difference awaits its second look.
   var isBusy: Bool { reader.isReading || !hasSettled || next.services != nil }
 
   /// The time in ms after which `poll` has work even if no descriptor is readable.
   var idleMs: Int64 {
+    // `kubectl` gives no descriptor to wait on.
+    if reader.isReading, descriptors.isEmpty, reader.proxy != nil { return 20 }
     guard !reader.isReading else { return descriptors.isEmpty ? 1 : 1_000 }
     return max(next.at, MonotonicClock.milliseconds) - MonotonicClock.milliseconds
   }
@@ -68,7 +72,8 @@ final class RegistryMonitor {
       options.zones.last { $0.node == nil }?.minutesEast ?? options.machineZoneMinutes)
     reader = ClusterReader(
       api, continuing: registry, names: Dictionary(firstOf: names),
-      watched: check?.expectation.address, patience, processEnvironment.environment)
+      watched: check?.expectation.address, proxy: PodProxy(options, processEnvironment), patience,
+      processEnvironment.environment)
   }
 
   /// Starts a read if one is due, and advances it.
