@@ -1,72 +1,112 @@
-# One `nacoscope follow` for a whole Nacos cluster, with metrics on port 9100 (docs/prometheus.md).
+# One `nacoscope follow` for the logs of a Nacos cluster, with metrics on port 9100 (docs/kubernetes.md).
 #
 #     kubectl apply -n NAMESPACE_OF_NACOS -f kubernetes.yaml
 #     kubectl logs -n NAMESPACE_OF_NACOS -f deployment/nacoscope
 #
-# Before that, set the image (packaging/Dockerfile), and the names of the Nacos pods in the Role and in the arguments.
-# The pod was never run in a real Kubernetes; docs/prometheus.md says what was tested.
+# Before that, set the image, of the same release as this file, and the names of the Nacos pods in the Role and in the arguments.
+# Generated from the Helm chart by tools/generate/kubernetes-manifest.
 apiVersion: v1
 kind: List
 items:
   - apiVersion: v1
     kind: ServiceAccount
-    metadata: {name: nacoscope}
-  # `kubectl exec` gets the pod and then runs a shell in it. That allows any command, so it is limited to these pods.
-  - apiVersion: rbac.authorization.k8s.io/v1
-    kind: Role
-    metadata: {name: nacoscope}
-    rules:
-      - apiGroups: [""]
-        resources: [pods]
-        resourceNames: [nacos-0, nacos-1, nacos-2]
-        verbs: [get]
-      - apiGroups: [""]
-        resources: [pods/exec]
-        resourceNames: [nacos-0, nacos-1, nacos-2]
-        verbs: [create]
-  - apiVersion: rbac.authorization.k8s.io/v1
-    kind: RoleBinding
-    metadata: {name: nacoscope}
-    roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: nacoscope}
-    subjects:
-      - {kind: ServiceAccount, name: nacoscope}
+    metadata:
+      name: nacoscope
+      labels:
+        app: nacoscope
+        app.kubernetes.io/name: nacoscope
+        app.kubernetes.io/instance: "nacoscope"
   - apiVersion: v1
     kind: PersistentVolumeClaim
-    metadata: {name: nacoscope-state}
+    metadata:
+      name: nacoscope-state
+      labels:
+        app: nacoscope
+        app.kubernetes.io/name: nacoscope
+        app.kubernetes.io/instance: "nacoscope"
     spec:
       accessModes: [ReadWriteOnce]
       resources:
         requests: {storage: 1Gi}
+  - apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata:
+      labels:
+        app: nacoscope
+        app.kubernetes.io/instance: nacoscope
+        app.kubernetes.io/name: nacoscope
+      name: nacoscope
+    rules:
+      - apiGroups: [""]
+        resources: [pods, pods/log]
+        resourceNames: ["nacos-0","nacos-1","nacos-2"]
+        verbs: [get]
+      # This allows any command in the pods. Without get, kubectl's WebSocket is refused, which puts a 403 into the audit log.
+      - apiGroups: [""]
+        resources: [pods/exec]
+        resourceNames: ["nacos-0","nacos-1","nacos-2"]
+        verbs: [get, create]
+  - apiVersion: rbac.authorization.k8s.io/v1
+    kind: RoleBinding
+    metadata:
+      labels:
+        app: nacoscope
+        app.kubernetes.io/instance: nacoscope
+        app.kubernetes.io/name: nacoscope
+      name: nacoscope
+    roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: nacoscope}
+    subjects:
+      - kind: ServiceAccount
+        name: nacoscope
   - apiVersion: v1
     kind: Service
     metadata:
       name: nacoscope
-      labels: {app: nacoscope}
+      labels:
+        app: nacoscope
+        app.kubernetes.io/name: nacoscope
+        app.kubernetes.io/instance: "nacoscope"
     spec:
-      selector: {app: nacoscope}
+      # A pod that reads nothing is not ready, and Prometheus must still reach it to alert on that.
+      publishNotReadyAddresses: true
+      selector:
+        app: nacoscope
       ports:
         - {name: metrics, port: 9100, targetPort: metrics}
   - apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: nacoscope}
+    metadata:
+      name: nacoscope
+      labels:
+        app: nacoscope
+        app.kubernetes.io/name: nacoscope
+        app.kubernetes.io/instance: "nacoscope"
     spec:
       # Only one process can use the state directory.
       replicas: 1
       strategy: {type: Recreate}
       selector:
-        matchLabels: {app: nacoscope}
+        matchLabels:
+          app: nacoscope
       template:
         metadata:
-          labels: {app: nacoscope}
-          annotations: {prometheus.io/scrape: "true", prometheus.io/port: "9100"}
+          labels:
+            app: nacoscope
+            app.kubernetes.io/instance: nacoscope
+            app.kubernetes.io/name: nacoscope
+          annotations:
+            kubectl.kubernetes.io/default-container: nacoscope
+            prometheus.io/port: "9100"
+            prometheus.io/scrape: "true"
         spec:
           serviceAccountName: nacoscope
           securityContext:
+            fsGroup: 65534
+            runAsGroup: 65534
             runAsNonRoot: true
             runAsUser: 65534
-            runAsGroup: 65534
-            fsGroup: 65534
-            seccompProfile: {type: RuntimeDefault}
+            seccompProfile:
+              type: RuntimeDefault
           containers:
             - name: nacoscope
               image: nacoscope:latest
@@ -85,6 +125,15 @@ items:
                 # The copies of the logs: up to this much per node, in the volume tmp.
                 - {name: NACOSCOPE_MIRROR_MIB, value: "1024"}
                 - {name: TMPDIR, value: /tmp}
+              # Ready while the metrics are current and count a node that can be read.
+              readinessProbe:
+                exec:
+                  command:
+                    - sh
+                    - -c
+                    - find /metrics/nacos.prom -mmin -3 | grep -q . && grep -q '^nacoscope_readable_nodes.* [1-9][0-9]*$' /metrics/nacos.prom
+                periodSeconds: 5
+                timeoutSeconds: 5
               # follow rewrites the file at least twice a minute, once it has read the existing logs.
               livenessProbe:
                 exec:
@@ -96,10 +145,12 @@ items:
                 readOnlyRootFilesystem: true
                 allowPrivilegeEscalation: false
                 capabilities: {drop: [ALL]}
-              # This includes one kubectl per node.
               resources:
-                requests: {cpu: 100m, memory: 256Mi}
-                limits: {memory: 1Gi}
+                limits:
+                  memory: 1Gi
+                requests:
+                  cpu: 100m
+                  memory: 256Mi
               volumeMounts:
                 - {name: state, mountPath: /state}
                 - {name: metrics, mountPath: /metrics}
@@ -120,8 +171,11 @@ items:
                 allowPrivilegeEscalation: false
                 capabilities: {drop: [ALL]}
               resources:
-                requests: {cpu: 10m, memory: 32Mi}
-                limits: {memory: 128Mi}
+                limits:
+                  memory: 128Mi
+                requests:
+                  cpu: 10m
+                  memory: 32Mi
               volumeMounts:
                 - {name: metrics, mountPath: /metrics, readOnly: true}
           volumes:
