@@ -9,10 +9,8 @@
 #     kubectl create -l step=analyze -f job.yaml      # kubectl get jobs: until it is complete, or failed for some
 #     kubectl create -l step=answer -f job.yaml       # kubectl logs --tail=-1 -l step=answer
 #
-# The next run analyses only clusters whose logs are newer than their report. A pod that is lost is replaced. A cluster that takes
-# longer than activeDeadlineSeconds, or whose logs are not there, is told by .status.failedIndexes, its line counted from 0.
-#
-# Not run by the tests: they have no cluster. They run the commands of both steps in a shell, on logs and reports of their own.
+# The next run analyses only clusters whose logs are newer than their report, or were not read completely. A lost pod is replaced.
+# .status.failedIndexes has the lines, counted from 0, of clusters that took longer than activeDeadlineSeconds or had no readable log.
 apiVersion: v1
 kind: List
 items:
@@ -38,7 +36,7 @@ items:
         spec:
           restartPolicy: Never
           activeDeadlineSeconds: 3600
-          securityContext: {runAsNonRoot: true, runAsUser: 65534, fsGroup: 65534}
+          securityContext: {runAsNonRoot: true, runAsUser: 65534, fsGroup: 65534, seccompProfile: {type: RuntimeDefault}}
           containers:
             - name: nacoscope
               image: nacoscope-shell:latest
@@ -54,13 +52,23 @@ items:
                   report=/reports/$name.json
                   if [ -e "$report" ] && [ -z "$(find "$logs" -newer "$report")" ]; then exit 0; fi
                   part=$report.$HOSTNAME.part
-                  trap 'rm -f "$part" "$part.began"' EXIT
+                  metrics=$part.prom
+                  trap 'rm -f "$part" "$part.began" "$metrics"' EXIT
                   touch "$part.began"
-                  # Status 2: not all of it could be read. The report says so.
-                  nacoscope --threads 1 --fail-on never --format json "$logs" >"$part" || [ $? -eq 2 ]
-                  # As old as the beginning: what was logged since is new.
-                  touch -r "$part.began" "$part"
+                  status=0
+                  nacoscope --threads 1 --fail-on never --format json -o "$part" -o "$metrics" "$logs" || status=$?
+                  case $status in
+                    # The report gets the time of the start, so that lines logged since then count as new.
+                    0) touch -r "$part.began" "$part" ;;
+                    # Something could not be read. The report says what, and its age makes the next run try again.
+                    2) touch -t 197001020000 "$part" ;;
+                    *) exit $status ;;
+                  esac
                   mv "$part" "$report"
+                  [ $status -eq 0 ] || grep -Eq '^nacoscope_(log_records|instances).* [1-9][0-9]*$' "$metrics" ||
+                    { echo "nothing could be read from '$logs'" >&2; exit 1; }
+              env:
+                - {name: TMPDIR, value: /tmp}
               securityContext:
                 readOnlyRootFilesystem: true
                 allowPrivilegeEscalation: false
@@ -72,10 +80,13 @@ items:
                 - {name: logs, mountPath: /logs, readOnly: true}
                 - {name: reports, mountPath: /reports}
                 - {name: clusters, mountPath: /clusters, readOnly: true}
+                - {name: tmp, mountPath: /tmp}
           volumes:
             - {name: logs, persistentVolumeClaim: {claimName: nacos-logs, readOnly: true}}
             - {name: reports, persistentVolumeClaim: {claimName: nacos-reports}}
             - {name: clusters, configMap: {name: nacos-clusters}}
+            # Archives are unpacked here.
+            - {name: tmp, emptyDir: {}}
   - apiVersion: batch/v1
     kind: Job
     metadata:
@@ -89,7 +100,7 @@ items:
           labels: {step: answer}
         spec:
           restartPolicy: Never
-          securityContext: {runAsNonRoot: true, runAsUser: 65534, fsGroup: 65534}
+          securityContext: {runAsNonRoot: true, runAsUser: 65534, fsGroup: 65534, seccompProfile: {type: RuntimeDefault}}
           containers:
             - name: nacoscope
               image: nacoscope-shell:latest

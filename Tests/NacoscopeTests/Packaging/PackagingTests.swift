@@ -33,7 +33,7 @@ struct PackagingTests {
           "/share/man/zh_CN/man1/nacoscope.1", "/lib/systemd/system/nacoscope.service",
           "/share/bash-completion/completions/nacoscope", "/share/zsh/site-functions/_nacoscope",
           "/share/fish/vendor_completions.d/nacoscope.fish",
-          "/share/nacoscope/nacoscope-spark.py",
+          "/share/nacoscope/nacoscope-spark.py", "/share/nacoscope/kubernetes-prestop.yaml",
           "/share/nacoscope/kubernetes-many-clusters.yaml", "/share/nacoscope/kubernetes.yaml",
           "/share/nacoscope/prometheus-rules.yaml", "/share/nacoscope/grafana-dashboard.json",
         ])
@@ -52,7 +52,7 @@ struct PackagingTests {
   }
 
   // tools/check/check-prometheus runs the arguments of both containers.
-  @Test("the Role allows exec in the followed pods and nothing else, and every path is a volume")
+  @Test("the Role covers only the followed pods, and every path is a volume")
   func manifest() throws {
     let file = Fixture.package.appendingPathComponent("packaging/kubernetes.yaml")
     let items = try YamlReader.document(String(contentsOf: file, encoding: .utf8))["items"]?.items
@@ -67,7 +67,8 @@ struct PackagingTests {
     }
     let names = pods.map(String.init)
     #expect(names.count == 3)
-    #expect(granted == [["get", "pods"] + names, ["create", "pods/exec"] + names])
+    let expected: [[String]] = [["get", "pods", "pods/log"], ["get", "create", "pods/exec"]]
+    #expect(granted == expected.map { $0 + names })
     let written = words.compactMap { $0.firstMatch(of: /=(\/\w+)/)?.1 }.map(String.init)
     let mounts = follow["volumeMounts"]?.items?.compactMap { $0["mountPath"]?.text }
     #expect(mounts == written + ["/tmp"])
@@ -82,6 +83,10 @@ struct PackagingTests {
       return pod?["containers"]?.items?[0]["command"]?.items?.compactMap(\.text) ?? []
     }
     #expect(commands.map(\.first) == ["sh", "nacoscope"])
+    for job in root["items"]?.items ?? [] {
+      let security = job["spec"]?["template"]?["spec"]?["securityContext"]
+      #expect(security?["seccompProfile"]?["type"]?.text == "RuntimeDefault")
+    }
     try ScratchDirectory.with { folder in
       let path = URL(fileURLWithPath: ToolRunner.path).deletingLastPathComponent().path
       func run(_ command: [String], line: Int = 0) throws -> ToolRunner.ProcessResult {
@@ -105,7 +110,10 @@ struct PackagingTests {
       try Data("no archive".utf8).write(to: logs.appendingPathComponent("cut.tar.gz"))
 
       let answers = try (0...3).map { try run(commands[0], line: $0) }
-      #expect(answers.map(\.status) == [0, 0, 1, 1], "\(answers)")
+      #expect(answers.map(\.status) == [0, 1, 1, 1], "\(answers)")
+      #expect(answers[1].err.contains("nothing could be read from"))
+      // The report of an unreadable cluster does not make the next run skip it.
+      #expect(try run(commands[0], line: 1).status == 1)
       #expect(answers[2].err.hasSuffix("/logs/gone' is not there\n"))
       let reports = folder.appendingPathComponent("reports")
       #expect(Fixture.names(in: reports) == ["cut.json", "pay eu.json"])
