@@ -28,6 +28,9 @@ jobs:
           persist-credentials: false
       - name: Let root use the runner's checkout
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: azure/setup-helm@v4
+        with:
+          version: v4.2.0
       - run: .ci/run
 
   # A second optimised build does not fit into the deadline of .ci/run.
