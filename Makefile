@@ -6,14 +6,14 @@
 # make static    build a program that needs no libraries: .build/static/release/nacoscope
 # make deb       package the static program for Debian, in dist/
 # make release   run the tests and write all release files to dist/
-# make patterns format lint build compat bench clean   see CONTRIBUTING.md
+# make patterns format lint build compat bench check-kubernetes clean   see CONTRIBUTING.md
 #
 # Targets that build first install the missing packages of dependencies.txt.
 
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := report
-.PHONY: report build dependencies test test-fast install uninstall static deb release patterns format lint compat bench score clean
+.PHONY: report build dependencies test test-fast install uninstall static deb release patterns format lint compat bench score check-kubernetes clean
 
 tool := .build/release/nacoscope
 static := .build/static/release/nacoscope
@@ -80,6 +80,10 @@ bench: build
 # SUITES selects sections of accuracy/thresholds.toml.
 score: build
 	@python3 -m accuracy.scoring --tool $(tool) $(SUITES)
+
+# Needs root. TOOL checks another program, CASES selects cases, and KEEP=1 keeps the cluster until Ctrl-C.
+check-kubernetes: $(if $(TOOL),,build)
+	@python3 -m tools.check.kubernetes --tool $(or $(TOOL),$(tool)) $(if $(KEEP),--keep) $(CASES)
 
 clean:
 	@rm -rf .build dist
