@@ -11,6 +11,7 @@
 #
 # The next run analyses only clusters whose logs are newer than their report, or were not read completely. A lost pod is replaced.
 # .status.failedIndexes has the lines, counted from 0, of clusters that took longer than activeDeadlineSeconds or had no readable log.
+# In the last case the second Job fails too, after it has printed its answer.
 apiVersion: v1
 kind: List
 items:
@@ -65,7 +66,7 @@ items:
                     *) exit $status ;;
                   esac
                   mv "$part" "$report"
-                  [ $status -eq 0 ] || grep -Eq '^nacoscope_(log_records|instances).* [1-9][0-9]*$' "$metrics" ||
+                  [ $status -eq 0 ] || grep -q '^nacoscope_readable_nodes.* [1-9][0-9]*$' "$metrics" ||
                     { echo "nothing could be read from '$logs'" >&2; exit 1; }
               env:
                 - {name: TMPDIR, value: /tmp}

@@ -131,7 +131,7 @@ struct PackagingTests {
       #expect(try run(commands[0]).status == 0)
       #expect(try String(contentsOf: report, encoding: .utf8) == alone)
       let answer = try run(commands[1])
-      #expect(answer.status == 0 && answer.out.hasPrefix("1 of 2 clusters needs"), "\(answer)")
+      #expect(answer.status == 2 && answer.out.hasPrefix("1 of 2 clusters needs"), "\(answer)")
     }
   }
 
