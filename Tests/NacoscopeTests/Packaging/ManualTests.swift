@@ -14,7 +14,7 @@ struct ManualTests {
   private static let guide =
     runnable + [
       "docs/installing", "docs/sources", "docs/nacos", "docs/asking-nodes", "docs/instance-lists",
-      "docs/prometheus", "docs/members",
+      "docs/prometheus", "docs/members", "docs/kubernetes",
     ]
   private static let pages = guide.flatMap { ["\($0).md", "\($0).zh-CN.md"] } + ["docs/events.md"]
 
@@ -74,6 +74,7 @@ struct ManualTests {
         exec '\(ToolRunner.path)' "$@"
         """,
         "kubectl": """
+        [ "$1" = config ] && exit 1
         [ "$1" = get ] && exec echo pod/nacos-0
         [ "$1" = logs ] && exec sed 's|^|[pod/nacos-0/nacos] |' \(logs)
         \(archive)
