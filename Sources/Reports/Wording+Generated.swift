@@ -570,6 +570,7 @@ package struct WordingNote: MessageArgument, Hashable {
   package static func `possibly`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Possibly: {what}", "可能：{what}"), ["what": what.message])) }
   package static var `otherNodes`: Self { Self(message: Message(generated: Bilingual("the other nodes", "其他节点"))) }
   package static var `unnamedInstance`: Self { Self(message: Message(generated: Bilingual("an instance not named in any line", "未知实例"))) }
+  package static var `unknownReleases`: Self { Self(message: Message(generated: Bilingual("The logs do not show which releases the nodes run", "日志未显示各节点的版本"))) }
   package static func `runsRelease`(nodes: any CountedArgument, version: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|runs|run} {version}", "{nodes} 为 {version}"), ["nodes": nodes.message, "version": version.message])) }
   package static var `sampleDuration`: Self { Self(message: Message(generated: Bilingual("N s", "N 秒"))) }
   package static var `nothingWrong`: Self { Self(message: Message(generated: Bilingual("Nothing went wrong in these logs.", "就现有日志而言，未发现异常。"))) }

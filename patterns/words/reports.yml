@@ -708,6 +708,7 @@ WordingNote:
   possibly: {en: 'Possibly: {what}', zh: '可能：{what}'}
   otherNodes: {en: 'the other nodes', zh: '其他节点'}
   unnamedInstance: {en: 'an instance not named in any line', zh: '未知实例'}
+  unknownReleases: {en: 'The logs do not show which releases the nodes run', zh: '日志未显示各节点的版本'}
   runsRelease: {en: '{nodes} {nodes|runs|run} {version}', zh: '{nodes} 为 {version}'}
   sampleDuration: {en: 'N s', zh: 'N 秒'}
   nothingWrong: {en: 'Nothing went wrong in these logs.', zh: '就现有日志而言，未发现异常。'}

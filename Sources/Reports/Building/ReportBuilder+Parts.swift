@@ -178,8 +178,8 @@ extension ReportBuilder {
   ) -> Message? {
     guard let placeholder = RulePlaceholder(rawValue: name) else {
       guard let measure = Measure(rawValue: name) else { return nil }
-      return finding.measured[measure].map(measure.message)
-        ?? (finding.logged == nil ? Message("?") : nil)
+      let isOptional = measure == .backAfterMs || measure == .lastBeatBeforeMs
+      return finding.measured[measure].map(measure.message) ?? (isOptional ? Message("?") : nil)
     }
     var affected: Message { NameList(roles.affected).message }
     var operated: Message { (roles.operated ?? roles.executed)?.message ?? affected }
@@ -202,6 +202,7 @@ extension ReportBuilder {
     case .low: return (finding.measured[.lowMs] ?? offset)?.message
     case .high: return (finding.measured[.highMs] ?? offset)?.message
     case .others, .fixed: return nil
+    case .releases where finding.releases.isEmpty: return WordingNote.unknownReleases.message
     case .releases:
       return finding.releases.map { release in
         let names = NameList(nodes(release.nodes) + release.others.map { InputText($0) })

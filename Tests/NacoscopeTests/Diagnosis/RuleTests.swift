@@ -140,6 +140,15 @@ struct RuleTests {
     }
   }
 
+  @Test("an unfinished upgrade says so if no line shows a release")
+  func unknownReleases() throws {
+    let logs = Fixture.package.appendingPathComponent(
+      "accuracy/field/members/peers-do-not-answer/in")
+    #expect(
+      MarkdownReport.render(Analysis().report([logs])).contains(
+        "do not show which releases the nodes run. For 3 min"))
+  }
+
   /// Rules that no capture triggers are covered by synthetic scenarios.
   @Test("every rule is covered by a fixture or a scenario")
   func complete() throws {
