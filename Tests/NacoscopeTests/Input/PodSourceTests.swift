@@ -101,6 +101,39 @@ struct PodSourceTests {
     }
   }
 
+  @Test(
+    "a pod that cannot run says why, and passes no deploy check",
+    arguments: [
+      ("pending", "is Pending, because no host can take it"), ("evicted", "was evicted at"),
+      ("init-waiting", "is waiting for its init container"),
+      ("init-failing", "cannot start: its init container"),
+    ])
+  func stuck(_ name: String, _ words: String) throws {
+    try FakePods.with { pods in
+      try pods.set("nacos-4", to: name)
+      #expect(try pods.problems("k8s://prod/nacos-4").first?.hasPrefix("nacos-4 " + words) == true)
+      let check = try pods.run("status k8s://prod/sts/nacos 10.0.1.21:8080 --expect offline")
+      #expect(check.status != 0 && (check.out + check.err).contains("nacos-4"))
+    }
+  }
+
+  @Test("a kill is shown in the time of logs whose zone is unknown")
+  func unknownZone() throws {
+    try FakePods.with { pods in
+      let kill = Date().addingTimeInterval(-90)
+      try pods.set("nacos-4", to: "oom-killed", ["2026-12-31T19:10:26Z": "KILL"])
+      try pods.shell("mkdir -p nacos-4/logs; sed -i s/KILL/\(kill.ISO8601Format())/g nacos-4.json")
+      func local(_ seconds: Int) -> String {
+        String(
+          (kill + Double(8 * 3_600 + seconds)).ISO8601Format().replacing("T", with: " ").dropLast())
+      }
+      let lines = (-90...90).map { "\(local($0)),000 INFO Connection check task end\n" }
+      try pods.write(lines.joined(), to: "nacos-4/logs/remote-digest.log")
+      let title = "nacos-4 was killed for exceeding its memory limit at \(local(0).suffix(8))"
+      #expect(try pods.problems("k8s://prod/nacos-4") == [title])
+    }
+  }
+
   @Test("a crash loop has the cause from its console, also in an archive and in follow")
   func crashLoop() throws {
     try FakePods.with { pods in
