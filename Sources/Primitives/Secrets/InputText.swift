@@ -14,7 +14,9 @@ package struct InputText: Sendable, Hashable, Comparable {
 
   package func hasPrefix(_ prefix: String) -> Bool { unredacted.hasPrefix(prefix) }
 
-  /// Changes the text before redaction. A cut or an escape can hide a secret from it, so do those afterwards.
+  /// Changes the text before redaction.
+  ///
+  /// A cut or an escape can hide a secret from it, so do those afterwards.
   package func transformed(_ transform: (String) -> String) -> Self { Self(transform(unredacted)) }
 
   package static func < (a: Self, b: Self) -> Bool { a.unredacted < b.unredacted }
@@ -50,7 +52,9 @@ extension InputText: NeedsRedaction {}
 extension Array: NeedsRedaction where Element: NeedsRedaction {}
 
 extension DefaultStringInterpolation {
-  /// Warnings are errors in this package. An unavailable overload would lose against the one that takes any value.
+  /// Warnings are errors in this package.
+  ///
+  /// An unavailable overload would lose against the one that takes any value.
   @available(*, deprecated, message: "input text must pass through a Redactor")
   package mutating func appendInterpolation(_ value: some NeedsRedaction) {
     appendLiteral(Redaction.stars)

@@ -233,7 +233,9 @@ extension JSONWriter {
     member(name, message.map { redactor.both($0) })
   }
 
-  /// Writes a message that many elements share, on one line. It is worded, redacted and escaped only once.
+  /// Writes a message that many elements share, on one line.
+  ///
+  /// It is worded, redacted and escaped only once.
   mutating func member(_ name: String, repeated message: Message?) {
     key(name)
     guard let message else { return null() }

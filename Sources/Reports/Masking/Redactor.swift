@@ -14,7 +14,9 @@ package final class Redactor {
     self.secrets = secrets
   }
 
-  /// Changes nothing. Only for samples, text that is already redacted, and answers that are stored as input.
+  /// Changes nothing.
+  ///
+  /// Only for samples, text that is already redacted, and answers that are stored as input.
   package static var verbatim: Redactor {
     var options = RenderOptions()
     options.redacts = false

@@ -1,6 +1,8 @@
 package import Primitives
 
-/// Something to say, as a template and its arguments. An output turns it into text, in its language and redacted.
+/// Something to say, as a template and its arguments.
+///
+/// An output turns it into text, in its language and redacted.
 ///
 /// `make patterns` generates a function for each template of patterns/words. Equal messages give equal texts.
 package struct Message: Sendable, Hashable, NeedsRedaction {

@@ -42,7 +42,9 @@ enum MessageTemplate {
     onPiece(Substring(rest), nil)
   }
 
-  /// From an opening brace up to the closing one. Scanning characters would take ten times as long as bytes.
+  /// From an opening brace up to the closing one.
+  ///
+  /// Scanning characters would take ten times as long as bytes.
   private static func firstBraces(in text: Substring.UTF8View) -> Range<String.Index>? {
     guard let open = text.firstIndex(of: UInt8(ascii: "{")) else { return nil }
     return text[open...].firstIndex(of: UInt8(ascii: "}")).map { open..<$0 }

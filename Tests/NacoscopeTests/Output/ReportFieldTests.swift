@@ -6,7 +6,9 @@ import Testing
 
 @Suite("A report holds input only as InputText", .notRepeated)
 struct ReportFieldTests {
-  /// The fields that hold ids, hashes, timestamps or the tool's own words. Outputs do not redact a `String`.
+  /// The fields that hold ids, hashes, timestamps or the tool's own words.
+  ///
+  /// Outputs do not redact a `String`.
   private static let trusted = """
     Cause.evidence ErrorDecision.patterns ErrorDecision.rule Evidence.id Evidence.sha256 Evidence.written
     FailedCalls.client FailedCalls.failure Finding.evidence Finding.id Finding.reason Finding.references Finding.rule
