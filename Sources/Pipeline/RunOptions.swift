@@ -28,7 +28,7 @@ package struct RunOptions: Sendable {
   package var countsInstances = false
   /// Whether the caller merges the present answers of the nodes, so that stored ones are ignored.
   package var asksNodes = false
-  /// What Kubernetes says about the pods among the sources; it replaces what an archive has stored.
+  /// The outages of the pods among the sources; they replace those stored in an archive.
   package var pods: PodHistory?
   /// Whether the analysis stops at `until`, so that the status is the one at that time.
   package var stopsAtUntil = false

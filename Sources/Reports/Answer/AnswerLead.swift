@@ -9,7 +9,7 @@ struct AnswerLead {
   var hasStep: Bool { incident.isOver }
   var text: RichText { hasStep ? summary.text : summary.account }
 
-  /// What the rest of the answer leaves out.
+  /// The topics that the rest of the answer must not repeat.
   var selection: StatementSelection { summary.selection(withStep: hasStep) }
 
   /// Creates the lead for the main incident; nil if there is none, or if its entries are the better answer.

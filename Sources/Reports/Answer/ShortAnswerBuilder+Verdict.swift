@@ -40,7 +40,7 @@ extension ShortAnswerBuilder {
 
   /// A sentence on how many incidents there were and whether they are over; empty if the input cannot show that.
   func incidentCount(after verdict: ShortAnswer.Verdict) -> RichText {
-    guard report.input.isHistory, report.input.hasRecords else { return RichText() }
+    guard report.input.isHistory else { return RichText() }
     let all = sections.incidents
     guard !all.isEmpty else {
       let isComplete = verdict.state != .well && sections.quiet().state == .well

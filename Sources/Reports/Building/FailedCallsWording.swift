@@ -121,7 +121,7 @@ struct FailedCallsWording {
   private var node: Message { calls.node?.message ?? WordingCalls.someNode.message }
 
   private func seconds(_ milliseconds: Int64) -> RoundedDuration {
-    RoundedDuration(max(milliseconds, 1_000), wholeSeconds: true)
+    RoundedDuration(atLeastOneSecond: milliseconds)
   }
 
   // MARK: advice

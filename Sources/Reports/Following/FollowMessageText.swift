@@ -123,7 +123,7 @@ struct FollowMessageText {
   }
 
   private func duration(_ start: Int64, _ end: Int64) -> RoundedDuration {
-    RoundedDuration(max(1_000, end - start), wholeSeconds: true)
+    RoundedDuration(atLeastOneSecond: end - start)
   }
 
   private func details(of change: IncidentChange) -> [RichText] {

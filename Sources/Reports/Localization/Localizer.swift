@@ -47,10 +47,11 @@ struct Localizer {
   }
 
   /// Lowers the first letter of a redacted part of the message, unless it begins a name.
-  func clause(_ text: String, of message: Message) -> RichText {
+  private func clause(_ text: String, of message: Message) -> RichText {
+    guard language != .zh else { return RichText(text) }
     // Names are not translated, so the Chinese text has them too.
     let names = redactor(message.text(in: .zh)).split { !$0.isASCII || !$0.isLetter }
-    let keepsCase = language == .zh || names.contains(text.prefix(while: \.isLetter))
+    let keepsCase = names.contains(text.prefix(while: \.isLetter))
     return RichText(keepsCase ? text : text.prefix(1).lowercased() + text.dropFirst())
   }
 

@@ -27,7 +27,7 @@ struct Statement {
     case item(String)
     /// All that is wrong with it, so that its task needs only the step.
     case problem(of: String)
-    /// What to do about it.
+    /// Its next step.
     case step(for: String)
     /// A sentence in the text of a node problem or finding; errors of one kind share their text.
     case sentence(of: Message, Int)

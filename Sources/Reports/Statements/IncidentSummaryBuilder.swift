@@ -232,7 +232,7 @@ struct IncidentSummaryBuilder {
   func name(_ subject: Report.Subject) -> RichText { sections.subject(subject.short) }
 
   func duration(_ milliseconds: Int64) -> RichText {
-    words(RoundedDuration(max(1_000, milliseconds), wholeSeconds: true))
+    words(RoundedDuration(atLeastOneSecond: milliseconds))
   }
 
   /// The formatted time, or nil if the lines had none.

@@ -31,6 +31,11 @@ package struct RoundedDuration: MessageArgument, Hashable {
     self.milliseconds = (size + (hasTwoUnits ? 0 : step / 2)) / step * step * milliseconds.signum()
   }
 
+  /// Whole seconds, for a sentence in which "0 s" would deny that anything happened.
+  init(atLeastOneSecond milliseconds: Int64) {
+    self.init(max(1_000, milliseconds), wholeSeconds: true)
+  }
+
   package var message: Message { Message(content: .duration(self)) }
 
   package func text(in language: Language) -> String {

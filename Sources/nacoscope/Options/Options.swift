@@ -19,7 +19,7 @@ struct Options {
   var mirrors: RemoteMirrors?
   /// The values of `--context` and `--container`.
   var kubeContext, container: String?
-  /// What Kubernetes says about the pods that were fetched.
+  /// The outages of the fetched pods.
   var pods: PodHistory?
   var readsStandardInput: Bool { sources.contains { $0.location == "-" } }
   /// The options that affect the result, as arguments for reproducing it.

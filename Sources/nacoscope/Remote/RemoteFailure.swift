@@ -80,12 +80,16 @@ extension RemoteFailure {
 }
 
 extension RemoteSource {
+  /// The name without digits, which the replicas of a StatefulSet share.
+  static func stem(ofPod name: String) -> String { name.filter { !$0.isNumber } }
+
   /// Whether this pod matches an address but runs something else than Nacos, such as the operator or MySQL.
   ///
   /// A pod always counts as a node if its name differs only in digits from that of a pod with logs.
   func runsSomethingElse(among pods: [(pod: RemoteSource, failure: RemoteFailure?)]) -> Bool {
-    func stem(_ pod: RemoteSource) -> String { pod.name.filter { !$0.isNumber } }
-    let servers = pods.filter { $0.failure?.lacksInstallation != true }.map { stem($0.pod) }
-    return !servers.isEmpty && !servers.contains(stem(self))
+    let servers = pods.filter { $0.failure?.lacksInstallation != true }.map {
+      Self.stem(ofPod: $0.pod.name)
+    }
+    return !servers.isEmpty && !servers.contains(Self.stem(ofPod: name))
   }
 }

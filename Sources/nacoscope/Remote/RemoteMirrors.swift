@@ -18,7 +18,7 @@ final class RemoteMirrors {
   /// The size limit of each node's copy.
   private var maxBytes: Int64 = 2 << 30
   private var hasSynchronized = false
-  /// What Kubernetes has said about the pods so far.
+  /// The outages of the pods seen so far.
   private(set) var pods: PodHistory?
 
   /// Prepares a mirror for each address among the sources; nothing runs before the first poll.

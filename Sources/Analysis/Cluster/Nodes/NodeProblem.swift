@@ -69,7 +69,7 @@ package struct NodeProblem: Sendable {
   package var candidates: [NodeCause] = []
   /// True if the logs of a node that was down begin with its start, as those of a replaced pod do.
   package var lacksEarlierLogs = false
-  /// What Kubernetes says about a node that was down; `nodes` is empty if no log of it was read.
+  /// The outage according to the pod's status; `nodes` is empty if no log of that node was read.
   package var pod: PodOutage?
   /// The raft groups that the nodes are not in.
   package var groups: [String] = []

@@ -1,3 +1,4 @@
+import Input
 import Analysis
 import Primitives
 
@@ -40,7 +41,9 @@ struct MemberPods {
 
   /// Whether the pod's name differs only in digits from that of a member's pod.
   func isNamedLikeMember(_ entry: NacosAddress) -> Bool {
-    func stem(_ address: String) -> String? { self[address]?.name.filter { !$0.isNumber } }
+    func stem(_ address: String) -> String? {
+      self[address].map { RemoteSource.stem(ofPod: $0.name) }
+    }
     return members.contains { stem($0) == stem(entry.host) }
   }
 

@@ -95,7 +95,7 @@ final class PodProxy {
   private func record(_ lookup: PodLookup, of address: NacosAddress) {
     context = context ?? lookup.context
     if let failure = lookup.failure ?? lookup.statusFailure {
-      return failures[address.typed] = Bilingual(failure.message, failure.message)
+      return failures[address.typed] = Bilingual(failure.message)
     }
     let running = lookup.pods.compactMap { pod -> MemberPods.Pod? in
       // The IP of a finished pod may belong to another by now.
@@ -118,6 +118,6 @@ final class PodProxy {
         kubectl: targets[0].kubectl, namespaces: Set(targets.map(\.scope)),
         context: given[0].context, isVerbose: options.verbosity == .verbose, processEnvironment)
       return .starting
-    } catch { return .failed(Bilingual(error.message, error.message)) }
+    } catch { return .failed(Bilingual(error.message)) }
   }
 }
