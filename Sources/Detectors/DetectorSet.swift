@@ -1,49 +1,24 @@
 package import Analysis
 package import Primitives
 
-/// Implements one rule, or a few that share state, by observing events in time order.
-///
-/// A detector never prints, reads a clock or uses another detector. It must ignore event kinds that it does not need.
-protocol Detector: Sendable {
-  /// Whether the detector also receives the events of applications, and the seconds outside the servers' logs.
-  static var observesApplications: Bool { get }
-  init()
-  /// Allocates per-server state before the first event.
-  mutating func prepare(nodeCount: Int)
-  /// Processes one event, after the cluster state has applied it.
-  mutating func observe(_ event: Event, _ clusterState: ClusterState)
-  /// Called at every whole second of event time, before that second's events, to detect timeouts.
-  mutating func advance(to second: Instant, _ clusterState: ClusterState)
-  /// Called at the end of the input.
-  mutating func finish(_ clusterState: ClusterState)
-  /// Drops what a long live run no longer needs; state that cannot grow with the logs may stay.
-  mutating func forget(_ retention: Retention)
-  /// Calls `body` with the capacity of each bounded table, so that the report can declare what they refused.
-  mutating func forEachTable(_ body: (inout TableCapacity) -> Void)
-  /// The findings so far, including ongoing ones (`healed: false`, ending at `now`).
-  func findings(at now: Instant) -> [Finding]
-}
-
-extension Detector {
-  static var observesApplications: Bool { false }
-  mutating func prepare(nodeCount: Int) {}
-  mutating func advance(to second: Instant, _ clusterState: ClusterState) {}
-  mutating func finish(_ clusterState: ClusterState) {}
-  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {}
-}
-
 /// All detectors of a run: one instance of each type named by the rule descriptors.
+///
+/// Copies share most of their detectors, so a set must have a single owner.
 package struct DetectorSet {
   package private(set) var operations: OperationRules
   /// The log gap detector, which also feeds the report's table of logs.
   package private(set) var gaps: LogGapRules
   /// The node detector, stored as its concrete type for speed because it sees every event.
   package private(set) var nodes: NodeRules
-  private var others: [any Detector]
+  private let others: [any AnyDetectorBox]
   /// For each event kind, the indices in `others` of the detectors that receive it.
-  private var subscribers: [[Int]]
+  private var subscribers: [DetectorIndices]
   /// The indices in `others` of the detectors that observe applications.
-  private let applicationObservers: [Int]
+  private var applicationObservers = DetectorIndices()
+  /// The indices in `others` of the detectors that need `advance`.
+  private var timed = DetectorIndices()
+  /// The indices in `others` of the detectors that have not been found idle since their last event.
+  private var active = DetectorIndices()
   private let asksGaps: EventKindSet
   /// The first start of each node whose logs begin with it, which may be recognised only by its last line.
   private var firstStarts: [NodeID: ClosedRange<Instant>] = [:]
@@ -86,17 +61,19 @@ package struct DetectorSet {
     var errors: LoggedErrorRules = extract()
     errors.patterns = patterns
     made.append(errors)
-    others = made
-    applicationObservers = made.indices.filter { type(of: made[$0]).observesApplications }
-    subscribers = Array(repeating: [], count: EventKind.allCases.count)
+    others = made.map { $0.boxed() }
+    for (position, one) in made.enumerated() {
+      if type(of: one).observesApplications { applicationObservers.insert(position) }
+      if type(of: one).observesTime { timed.insert(position) }
+    }
+    active = timed
+    subscribers = Array(repeating: DetectorIndices(), count: EventKind.allCases.count)
     var asksGaps = EventKindSet()
     for descriptor in descriptors {
       guard let detector = descriptor.detector else { continue }
       if detector == LogGapRules.self { descriptor.events.forEach { asksGaps.insert($0) } }
-      guard let position = others.firstIndex(where: { type(of: $0) == detector }) else { continue }
-      for kind in descriptor.events where !subscribers[kind.index].contains(position) {
-        subscribers[kind.index].append(position)
-      }
+      guard let position = made.firstIndex(where: { type(of: $0) == detector }) else { continue }
+      for kind in descriptor.events { subscribers[kind.index].insert(position) }
     }
     self.asksGaps = asksGaps
   }
@@ -107,18 +84,25 @@ package struct DetectorSet {
       firstStarts[event.node] = clusterState.state(of: event.node).firstStart
     }
     if asksGaps.contains(event.kind) { gaps.observe(event, clusterState) }
-    for position in subscribers[event.kind.index] { others[position].observe(event, clusterState) }
+    deliver(event, to: subscribers[event.kind.index], clusterState)
   }
 
   package mutating func observeApplication(_ event: Event, _ clusterState: ClusterState) {
-    for position in subscribers[event.kind.index] where applicationObservers.contains(position) {
-      others[position].observe(event, clusterState)
-    }
+    deliver(
+      event, to: subscribers[event.kind.index].intersection(applicationObservers), clusterState)
+  }
+
+  @inline(__always)
+  private mutating func deliver(
+    _ event: Event, to receivers: DetectorIndices, _ clusterState: ClusterState
+  ) {
+    active.formUnion(receivers)
+    for position in receivers { others[position].observe(event, clusterState) }
   }
 
   /// Advances only the detectors that observe applications, to a second before or after the servers' logs.
   package mutating func advanceApplications(to second: Instant, _ clusterState: ClusterState) {
-    for position in applicationObservers { others[position].advance(to: second, clusterState) }
+    advance(timed.intersection(applicationObservers), to: second, clusterState)
   }
 
   /// Advances all detectors to the given second.
@@ -128,21 +112,30 @@ package struct DetectorSet {
     operations.advance(to: second, clusterState)
     gaps.advance(to: second, clusterState)
     nodes.advance(to: second, clusterState)
-    for position in others.indices { others[position].advance(to: second, clusterState) }
+    advance(timed, to: second, clusterState)
+  }
+
+  private mutating func advance(
+    _ detectors: DetectorIndices, to second: Instant, _ clusterState: ClusterState
+  ) {
+    for position in active.intersection(detectors) {
+      let isIdle = others[position].advance(to: second, clusterState)
+      if isIdle { active.remove(position) }
+    }
   }
 
   package mutating func finish(_ clusterState: ClusterState) {
     operations.finish(clusterState)
     gaps.finish(clusterState)
     nodes.finish(clusterState)
-    for position in others.indices { others[position].finish(clusterState) }
+    for other in others { other.finish(clusterState) }
   }
 
   package mutating func forget(_ retention: Retention) {
     operations.forget(retention)
     gaps.forget(retention)
     nodes.forget(retention)
-    for position in others.indices { others[position].forget(retention) }
+    for other in others { other.forget(retention) }
   }
 
   /// Calls `body` with the capacity of each bounded table of the detectors and the cluster state, and with the rules
@@ -156,14 +149,18 @@ package struct DetectorSet {
     visit(&operations)
     visit(&gaps)
     visit(&nodes)
-    for position in others.indices { visit(&others[position]) }
+    for other in others {
+      let rules = Self.rules[ObjectIdentifier(type(of: other.detector))] ?? []
+      other.forEachTable { body(&$0, rules) }
+    }
     let readers = Self.instanceReaders.flatMap { Self.rules[ObjectIdentifier($0)] ?? [] }
     clusterState.forEachTable { body(&$0, readers) }
   }
 
   /// Each server's view of the cluster, in node order; `names` has the node names by number.
   package func memberViews(_ clusterState: ClusterState, names: [String]) -> [MemberView] {
-    others.lazy.compactMap { $0 as? RaftMemberRules }.first?.views(clusterState, names: names) ?? []
+    others.lazy.compactMap { $0.detector as? RaftMemberRules }.first?.views(
+      clusterState, names: names) ?? []
   }
 
   /// The rules of each type of detector.
@@ -179,7 +176,7 @@ package struct DetectorSet {
   ///
   /// `now` is the end of the servers' logs, and `latest` that of all logs.
   package func standing(at now: Instant, latest: Instant = .distantPast) -> [Finding] {
-    let all = ([gaps, nodes] + others).flatMap {
+    let all = ([gaps, nodes] + others.map { $0.detector }).flatMap {
       $0.findings(at: type(of: $0).observesApplications ? max(now, latest) : now)
     }
     let strangers = all.filter { $0.rule == .clusterMisconfigured && $0.variant == .stranger }
@@ -197,6 +194,31 @@ package struct DetectorSet {
       else { return true }
       return finding.ended > start.upperBound
     }
+  }
+}
+
+/// A bit set of indices of detectors, iterated in ascending order.
+private struct DetectorIndices: Sequence, IteratorProtocol {
+  private var bits: UInt64 = 0
+
+  mutating func insert(_ index: Int) {
+    precondition(index < bits.bitWidth, "too many types of detectors")
+    bits |= 1 &<< index
+  }
+
+  mutating func remove(_ index: Int) { bits &= ~(1 &<< index) }
+  mutating func formUnion(_ other: Self) { bits |= other.bits }
+
+  func intersection(_ other: Self) -> Self {
+    var common = self
+    common.bits &= other.bits
+    return common
+  }
+
+  mutating func next() -> Int? {
+    guard bits != 0 else { return nil }
+    defer { bits &= bits &- 1 }
+    return bits.trailingZeroBitCount
   }
 }
 

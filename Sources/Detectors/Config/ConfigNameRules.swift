@@ -5,7 +5,7 @@ import Primitives
 /// that does not exist.
 ///
 /// Spring asks for `shop`, `shop.yml` and `shop-dev.yml` at each start and needs only one: a miss alone means nothing.
-struct ConfigNameRules: Detector {
+struct ConfigNameRules: UntimedDetector {
   /// Time in which a starting client requests all of its configuration names, in ms.
   private static let requestWindowMs: Int64 = 2_000
 

@@ -50,6 +50,8 @@ extension ConfigRules {
         application, Citation(event), StartSeries(client: clusterState.names.text(event.peer)))
     }
 
+    var isIdle: Bool { asked.isEmpty && series.open.isEmpty }
+
     mutating func advance(to second: Instant) {
       asked.forget { second - $0 > Self.requestWindowMs }
       series.closeSilent(at: second, maxGapMs: Self.longestPause, minCount: Self.minCount)

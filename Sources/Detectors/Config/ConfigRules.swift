@@ -43,6 +43,8 @@ struct ConfigRules: Detector {
       ConfigFetch(client: clusterState.names.text(event.peer), config: config, status: event.a))
   }
 
+  var isIdle: Bool { fetches.open.isEmpty && starts.isIdle }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     guard second.milliseconds % Self.maxGapMs == 0 else { return }
     fetches.closeSilent(at: second, maxGapMs: Self.maxGapMs, minCount: minCount)

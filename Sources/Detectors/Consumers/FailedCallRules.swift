@@ -55,11 +55,13 @@ package struct FailedCallRules: Detector {
     series[key]?.append(event, key: key, isNewCall: isNewCall)
   }
 
+  var isIdle: Bool { nextReview == .distantFuture }
+
   package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     guard second >= nextReview else { return }
     review(clusterState)
-    let isIdle = series.isEmpty && closed.isEmpty
-    nextReview = isIdle ? .distantFuture : second + Self.longIntervalMs
+    let isDone = series.isEmpty && closed.isEmpty
+    nextReview = isDone ? .distantFuture : second + Self.longIntervalMs
   }
 
   package mutating func finish(_ clusterState: ClusterState) { review(clusterState) }

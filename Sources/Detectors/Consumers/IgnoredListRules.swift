@@ -63,6 +63,8 @@ struct IgnoredListRules: Detector {
     }
   }
 
+  var isIdle: Bool { episodes.open.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     if !episodes.open.isEmpty { finish(clusterState) }
   }

@@ -4,7 +4,7 @@ package import Primitives
 /// Detects `logged-error`: errors that Nacos or an application logged, described by their patterns.
 ///
 /// There is one finding per pattern, node and subject. `ErrorTriage` later decides which of them are tasks.
-package struct LoggedErrorRules: Detector {
+package struct LoggedErrorRules: UntimedDetector {
   static let observesApplications = true
   /// Longest gap between lines of one episode, in ms.
   ///
@@ -30,6 +30,12 @@ package struct LoggedErrorRules: Detector {
   private struct GroupOnNode: Hashable {
     var group: NameID
     var node: NodeID
+  }
+  /// An error and the short period in which an episode of it began.
+  private struct ErrorMoment: Hashable {
+    var pattern: Int
+    var reason: Int
+    var slot: Int64
   }
   private struct ErrorEpisode: Sendable {
     /// The episode's first line or, for an application, its first line at error level.
@@ -72,6 +78,8 @@ package struct LoggedErrorRules: Detector {
   private var pauses: [EpisodeKey: Int64] = [:]
   /// The time at which each node last logged a leader for each raft group.
   private var elected: [GroupOnNode: Instant] = [:]
+  /// The latest of the times in `elected`.
+  private var lastElection = Instant.distantPast
   /// The application logs that record starts.
   private var withStarts: Set<SourceID> = []
   /// The time at which each log of an application was last written.
@@ -118,6 +126,7 @@ package struct LoggedErrorRules: Detector {
       // Errors about a missing or lost leader end when the group has one.
       guard !event.peer.isNone else { return }
       elected[GroupOnNode(group: event.name, node: event.node)] = event.at
+      lastElection = max(lastElection, event.at)
       for key in open(on: event.node) where key.name == event.name && lacksLeader(key) {
         episodes.heal(key, by: Citation(event))
       }
@@ -130,7 +139,7 @@ package struct LoggedErrorRules: Detector {
     case .registered, .consumerAdded:
       guard event.kind == .registered || event.listEntryOrigin == .change else { return }
       // A caller that found or reached no instance may have called during the provider's restart.
-      guard !event.service.isNone else { return }
+      guard !event.service.isNone, event.log == .client || last != nil else { return }
       let address =
         event.instance.isNone
         ? nil : clusterState.names.text(clusterState.names.address(event.instance))
@@ -227,7 +236,8 @@ package struct LoggedErrorRules: Detector {
       pattern: event.errorPattern, reason: isFault == true ? reason : nil, node: event.node,
       name: event.name, instance: event.name.isNone ? .none : event.instance)
     // The request was under way when the leader was elected.
-    if let at = elected[GroupOnNode(group: key.name, node: key.node)],
+    if event.at - lastElection <= Self.moment,
+      let at = elected[GroupOnNode(group: key.name, node: key.node)],
       event.at - at <= LoggedErrorRules.moment,
       definition(key)?.event == EventKind.raftNoLeader.rawValue
     {
@@ -339,19 +349,20 @@ package struct LoggedErrorRules: Detector {
   package func findings(at now: Instant) -> [Finding] {
     let all = episodes.all() + flaps.all(minCount: Self.flapping.minCount)
     // The same line on several nodes at once counts as several.
-    var moments: [[Int64]: [NodeID]] = [:]
-    func moment(_ key: EpisodeKey, _ episode: LogEpisode, _ shift: Int64 = 0) -> [Int64] {
+    var moments: [ErrorMoment: Set<NodeID>] = [:]
+    func moment(_ key: EpisodeKey, _ episode: LogEpisode, _ shift: Int64 = 0) -> ErrorMoment {
       let slot = episode.began.milliseconds / LoggedErrorRules.moment
-      return [Int64(key.pattern), Int64(key.reason ?? -1), slot + shift]
+      return ErrorMoment(pattern: key.pattern, reason: key.reason ?? -1, slot: slot + shift)
     }
     // Applications do not count for servers, nor servers for applications.
     let applications = Set(all.filter { $0.note.event.log == .client }.map(\.key.node))
-    for one in all { moments[moment(one.key, one.episode), default: []].append(one.key.node) }
-    return all.sorted {
-      ($0.episode.began, $0.key.node, $0.key.pattern, $0.key.name.rawValue)
-        < ($1.episode.began, $1.key.node, $1.key.pattern, $1.key.name.rawValue)
-    }.compactMap { key, episode, details in
-      let nodes = Set((-1...1).flatMap { moments[moment(key, episode, $0)] ?? [] })
+    for one in all { moments[moment(one.key, one.episode), default: []].insert(one.key.node) }
+    // The entries are large, so their indices are sorted instead.
+    let ranks = all.map { ($0.episode.began, $0.key.node, $0.key.pattern, $0.key.name.rawValue) }
+    return all.indices.sorted { ranks[$0] < ranks[$1] }.compactMap { index in
+      let (key, episode, details) = all[index]
+      var nodes = moments[moment(key, episode)] ?? []
+      for shift: Int64 in [-1, 1] { nodes.formUnion(moments[moment(key, episode, shift)] ?? []) }
       return finding(
         key, episode, details,
         on: Int64(nodes.count { applications.contains($0) == applications.contains(key.node) }))

@@ -28,6 +28,8 @@ struct ConnectionRules: Detector {
     var text: String
   }
   private var young = BoundedTable<ClientID, RecentConnection>("recent-connections")
+  /// A lower bound of the times in `young`.
+  private var earliestYoung = Instant.distantFuture
   /// Number of recent connections per IP address.
   private var youngOf: [NameID: Int] = [:]
   private var chains = EpisodeTracker<NameID, ReconnectChain>("reconnect-chains")
@@ -74,6 +76,7 @@ struct ConnectionRules: Detector {
     // Two simultaneous connections are two clients on one host.
     if youngOf[ip] != nil { chains.close(ip, minCount: minCount) }
     let one = RecentConnection(ip: ip, citation: Citation(event))
+    earliestYoung = min(earliestYoung, one.at)
     if young.insert(one, forKey: event.client) {
       youngOf[ip, default: 0] += 1
     } else {
@@ -92,17 +95,33 @@ struct ConnectionRules: Detector {
     if let last = chains.open[one.ip]?.episode.last, one.at - last > next {
       chains.close(one.ip, minCount: minCount)
     }
-    if chains.append(Citation(event), to: one.ip) {
-      chains.open[one.ip]?.note.client = event.client
-      chains.open[one.ip]?.note.nodes.insert(event.node)
-      return
+    let isAppended = chains.append(Citation(event), to: one.ip) { chain, _ in
+      chain.client = event.client
+      chain.nodes.insert(event.node)
     }
+    if isAppended { return }
+    var episode = LogEpisode(one.citation)
+    (episode.last, episode.latest) = (event.at, Citation(event))
     chains.begin(
-      one.ip, one.citation,
+      one.ip, episode,
       ReconnectChain(
         client: event.client, nodes: [event.node], text: clusterState.names.text(one.ip)))
-    chains.open[one.ip]?.episode.last = event.at
-    chains.open[one.ip]?.episode.latest = Citation(event)
+  }
+
+  /// Forgets the connections that have lasted too long to count as flapping.
+  private mutating func forgetLastingConnections(at second: Instant) {
+    guard second - earliestYoung > short else { return }
+    earliestYoung = .distantFuture
+    // Removing a connection during the iteration would copy the table.
+    var lasting: [(ClientID, RecentConnection)] = []
+    for (client, one) in young {
+      if second - one.at > short {
+        lasting.append((client, one))
+      } else {
+        earliestYoung = min(earliestYoung, one.at)
+      }
+    }
+    for (client, one) in lasting { forget(client, one) }
   }
 
   private mutating func forget(_ client: ClientID, _ one: RecentConnection) {
@@ -120,8 +139,10 @@ struct ConnectionRules: Detector {
     if times == 2 { pseudo.open[event.node]?.note += 1 }
   }
 
+  var isIdle: Bool { young.isEmpty && chains.open.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    for (client, one) in young where second - one.at > short { forget(client, one) }
+    forgetLastingConnections(at: second)
     chains.closeSilent(at: second, maxGapMs: short + next, minCount: minCount)
   }
 

@@ -55,6 +55,8 @@ struct EmptyListRules: Detector {
         citation: Citation(event)))
   }
 
+  var isIdle: Bool { cases.open.isEmpty && waiting.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     for (node, _, one) in cases.open.values where !one.unhealed.isEmpty {
       // The episode ends when all services recover. Only the last few are checked each time.

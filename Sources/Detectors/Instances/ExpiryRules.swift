@@ -160,6 +160,8 @@ struct ExpiryRules: Detector {
     sweep(event, clusterState)
   }
 
+  var isIdle: Bool { waiting.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     while let first = waiting.first, second - first.finding.ended > oneHost { settle(first) }
   }

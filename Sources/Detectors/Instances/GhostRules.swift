@@ -128,6 +128,8 @@ struct GhostRules: Detector {
     loops.begin(key, Citation(event), RemovalLoop(service: event.service, text: text))
   }
 
+  var isIdle: Bool { watches.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     guard !watches.isEmpty, second >= nextPoll else { return }
     nextPoll = second + 5_000

@@ -82,6 +82,8 @@ struct HealthCheckRules: Detector {
     }
   }
 
+  var isIdle: Bool { failing.isEmpty && silent.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     guard second.milliseconds % 10_000 == 0 else { return }
     measure(until: second, clusterState)

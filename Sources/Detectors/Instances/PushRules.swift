@@ -130,6 +130,8 @@ struct PushRules: Detector {
     delays.open[event.node]?.note = slow
   }
 
+  var isIdle: Bool { failures.open.isEmpty && disconnects.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     failures.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount)
     guard second.milliseconds % Self.disconnectMemoryMs == 0 else { return }

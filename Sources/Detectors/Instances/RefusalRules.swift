@@ -78,6 +78,8 @@ struct RefusalRules: Detector {
     return event.status >= 500 ? .failed : event.instance.isNone ? .unnamed : .main
   }
 
+  var isIdle: Bool { refusals.open.isEmpty && failures.open.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     // Accepted heartbeats come every 5 s and are not events, so poll for them.
     guard second.milliseconds % 5_000 == 0 else { return }

@@ -76,6 +76,8 @@ struct RegistrationRules: Detector {
     healed.removeAll { $0.operated == node }
   }
 
+  var isIdle: Bool { done.isEmpty }
+
   /// Ends the findings on which the nodes agree again, as they do once the instance's node becomes responsible for it.
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     guard !done.isEmpty, second >= nextPoll else { return }

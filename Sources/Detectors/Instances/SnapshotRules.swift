@@ -20,6 +20,8 @@ struct SnapshotRules: Detector {
       clusterState.names.text(event.client) + " " + clusterState.names.serviceName(event.service))
   }
 
+  var isIdle: Bool { losses.open.isEmpty }
+
   /// Ends a loss when the client registers again or disconnects, since it registers everything on a new connection.
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     for key in losses.open.keys

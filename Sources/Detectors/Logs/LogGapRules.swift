@@ -30,17 +30,26 @@ package struct LogGapRules: Detector {
   /// From 2.2 on, one of these logs records only new connections, which a start produces in similar numbers.
   private static let minTicks = 3
 
-  private static let kinds: [LogKind] = [.access, .remote, .remoteDigest, .pluginControlConnection]
+  /// The number of kinds of logs that have a `slot`.
+  private static let kindCount = 4
 
   private struct LogActivity: Sendable {
     var first: Citation
     var last: Citation
+    let isConnectionCheckLog: Bool
     var longest: Int64 = 0
     var seconds = 1
     /// Number of lines written by a server timer.
     var ticks = 0
     /// True while the log has a gap although its node is running.
     var isOpen = false
+
+    mutating func append(_ record: Citation, afterMs pause: Int64) {
+      if !isOpen { longest = max(longest, pause) }
+      isOpen = false
+      last = record
+      seconds += 1
+    }
   }
   /// A missing period in one log.
   private struct MissingLogPeriod: Sendable {
@@ -59,8 +68,13 @@ package struct LogGapRules: Detector {
   private var done: [MissingLogPeriod] = []
 
   private func slot(_ node: NodeID, _ log: LogKind) -> Int? {
-    LogGapRules.kinds.firstIndex(of: log).map {
-      Int(node.rawValue) * LogGapRules.kinds.count + $0
+    let first = Int(node.rawValue) * Self.kindCount
+    return switch log {
+    case .access: first
+    case .remote: first + 1
+    case .remoteDigest: first + 2
+    case .pluginControlConnection: first + 3
+    default: nil
     }
   }
 
@@ -71,32 +85,30 @@ package struct LogGapRules: Detector {
     guard event.kind == .alive else { return }
     while rhythms.count <= slot { rhythms.append(nil) }
     let citation = Citation(event)
-    guard var rhythm = rhythms[slot] else {
-      rhythms[slot] = LogActivity(first: citation, last: citation)
+    guard let last = rhythms[slot]?.last.at else {
+      rhythms[slot] = LogActivity(
+        first: citation, last: citation,
+        isConnectionCheckLog: NodeState.connectionCheckLogs.contains(event.log))
       return
     }
-    guard event.at > rhythm.last.at else { return }
+    guard event.at > last else { return }
+    if rhythms[slot]?.isOpen == true, let rhythm = rhythms[slot] {
+      done.append(gap(rhythm, until: citation))
+    }
     // Time in which the machine slept does not count.
-    let gone = event.at - rhythm.last.at
+    let gone = event.at - last
     let pause =
       gone < IdlePeriods.minDurationMs
-      ? gone : clusterState.idlePeriods.awake(from: rhythm.last.at, to: event.at)
-    if rhythm.isOpen {
-      rhythm.isOpen = false
-      done.append(gap(rhythm, until: citation))
-    } else {
-      rhythm.longest = max(rhythm.longest, pause)
-    }
-    rhythm.last = citation
-    rhythm.seconds += 1
-    rhythms[slot] = rhythm
+      ? gone : clusterState.idlePeriods.awake(from: last, to: event.at)
+    rhythms[slot]?.append(citation, afterMs: pause)
   }
 
   package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    for slot in rhythms.indices {
+    let recent = second - min(minGapMs, minCheckGapMs)
+    for slot in rhythms.indices where rhythms[slot]?.last.at ?? recent < recent {
       guard let rhythm = rhythms[slot], !rhythm.isOpen, isSteady(rhythm),
         second - rhythm.last.at > limit(rhythm), goesOn(rhythm, at: second, clusterState),
-        isConnectionCheckLog(rhythm) || isAskedElsewhere(rhythm, at: second),
+        rhythm.isConnectionCheckLog || isAskedElsewhere(rhythm, at: second),
         // After a sleep, some logs resume before others.
         clusterState.idlePeriods.awake(from: rhythm.last.at, to: second) > limit(rhythm)
       else { continue }
@@ -106,18 +118,14 @@ package struct LogGapRules: Detector {
 
   private func isSteady(_ rhythm: LogActivity) -> Bool {
     let isProven =
-      isConnectionCheckLog(rhythm)
+      rhythm.isConnectionCheckLog
       ? rhythm.ticks >= LogGapRules.minTicks && rhythm.seconds >= LogGapRules.provenOfChecks
       : rhythm.seconds >= proven
     return isProven && rhythm.longest <= ordinary
   }
 
-  private func isConnectionCheckLog(_ rhythm: LogActivity) -> Bool {
-    NodeState.connectionCheckLogs.contains(rhythm.last.log)
-  }
-
   private func limit(_ rhythm: LogActivity) -> Int64 {
-    max(isConnectionCheckLog(rhythm) ? minCheckGapMs : minGapMs, rhythm.longest * times)
+    max(rhythm.isConnectionCheckLog ? minCheckGapMs : minGapMs, rhythm.longest * times)
   }
 
   /// True if the node kept writing its other logs, without a stop or start.

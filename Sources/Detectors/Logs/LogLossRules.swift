@@ -6,7 +6,7 @@ import Primitives
 /// Every node logs a gRPC connection or its copy before anything that it publishes (`Client connection … connect`,
 /// `ConnectionBasedClientManager`). A registration by an unlogged connection younger than the log therefore proves a
 /// lost record: the appender drops records in bursts (queue of 1024, neverBlock), or lines were cut out.
-struct LogLossRules: Detector {
+struct LogLossRules: UntimedDetector {
   /// How long after the log's first record a connection must be made to be expected in it, in ms.
   ///
   /// The time in a connection id may be a minute off.

@@ -30,6 +30,8 @@ struct RaftMemberRules: Detector {
   private var emptyStarts: [NodeID: Instant] = [:]
   private var refills = EpisodeTracker<NodeID, Int64>("empty-raft-logs")
   private var nextCheck = Instant.distantPast
+  /// The servers' member lists at the last check, and the sorted addresses in them.
+  private var listed: (lists: [[String]], members: [String]) = ([], [])
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     let names = clusterState.names
@@ -122,6 +124,8 @@ struct RaftMemberRules: Detector {
     }
   }
 
+  var isIdle: Bool { exclusions.open.isEmpty && leadersLists.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     // A node that logs nothing is down or paused, and still outside its groups.
     for (node, entry) in exclusions.open
@@ -140,16 +144,27 @@ struct RaftMemberRules: Detector {
     findUnjoinedMembers(at: second, clusterState)
   }
 
+  /// The members in any server's list whose raft log was not read, sorted.
+  private mutating func unreadMembers(_ clusterState: ClusterState) -> [String] {
+    let lists = clusterState.servers.map(clusterState.membership.configuredList)
+    if lists != listed.lists {
+      listed = (lists, Set(lists.joined().map(MemberPort.main.address)).sorted())
+    }
+    return listed.members.filter { member in
+      guard let node = clusterState.node(of: member) else { return true }
+      return clusterState.begin(of: .alipayJraft, on: node) >= .distantFuture
+    }
+  }
+
   /// Compares the groups of the leaders with the member lists, for the members that cannot speak for themselves.
   private mutating func findUnjoinedMembers(at second: Instant, _ clusterState: ClusterState) {
+    let unread = unreadMembers(clusterState)
+    guard !unread.isEmpty || !unjoined.open.isEmpty else { return }
     let views = views(clusterState, names: [])
     let members = ClusterMembers(views)
     var missing: Set<String> = []
-    for member in members.listed.sorted() {
-      let isRead = clusterState.node(of: member).map {
-        clusterState.begin(of: .alipayJraft, on: $0) < .distantFuture
-      }
-      guard isRead != true, let name = members.groups(without: member).first,
+    for member in unread {
+      guard let name = members.groups(without: member).first,
         let group = members.leadersView(of: name), let list = group.members,
         let leader = views.firstIndex(where: { $0.address == group.leader }),
         let line = leadersLists[NodeID(UInt16(leader + 1))]?[name],
@@ -157,8 +172,9 @@ struct RaftMemberRules: Detector {
       else { continue }
       missing.insert(member)
       if unjoined.open[member] == nil {
-        unjoined.begin(member, line, Exclusion(address: member, causes: [.outsideGroup]))
-        unjoined.open[member]?.episode.last = second
+        var episode = LogEpisode(line)
+        episode.last = second
+        unjoined.begin(member, episode, Exclusion(address: member, causes: [.outsideGroup]))
       }
       unjoined.open[member]?.note.groups = Dictionary(
         uniqueKeysWithValues: members.groups(without: member).map { ($0, list) })

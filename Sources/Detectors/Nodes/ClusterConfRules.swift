@@ -161,6 +161,9 @@ struct ClusterConfRules: Detector {
     return parts.count > 2 ? String(parts[1]) : message
   }
 
+  /// A configured list changes only with events that this detector receives.
+  var isIdle: Bool { confs.allSatisfy { $0.problems[.alone] == nil } }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     for index in confs.indices {
       if confs[index].members.isEmpty, index > 0 {

@@ -6,7 +6,7 @@ import Primitives
 /// A group elects a new leader when its followers hear nothing from the old one for 5 s (jraft's election timeout). Once is
 /// a hiccup or a restart; again and again it means a slow link, a node that stands still, or a disk that cannot follow.
 /// While it elects, an offline or online fails or hangs (2.x and later).
-struct ElectionRules: Detector {
+struct ElectionRules: UntimedDetector {
   /// Minimum number of elections in one group to report.
   var minCount: Int64 = 3
   /// The time window in which elections are counted, in ms.

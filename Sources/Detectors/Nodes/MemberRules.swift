@@ -10,10 +10,10 @@ struct MemberRules: Detector {
   /// After a single one Nacos only marks the member suspicious and retries.
   var minCount: Int64 = 2
 
-  private struct NodeAndPeer: Hashable, Comparable {
+  private struct NodeAndPeer: Hashable {
     var node: NodeID
-    var peer: String
-    static func < (a: NodeAndPeer, b: NodeAndPeer) -> Bool { (a.node, a.peer) < (b.node, b.peer) }
+    /// An index in `peers`.
+    var peer: Int
   }
   private struct MemberLoss: Sendable {
     /// The peer, as far as it was known when the episode was closed.
@@ -32,35 +32,54 @@ struct MemberRules: Detector {
     var port: MemberPort?
   }
   private var losses = EpisodeTracker<NodeAndPeer, MemberLoss>("lost-members")
-  private var peers: [String: NodeID] = [:]
+  /// Each address that was lost, with the last node known to have it.
+  private var peers: [(address: String, node: NodeID?)] = []
+  private var peersByAddress: [String: Int] = [:]
+  private var peersByName = IDMap<NameID, Int>()
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     switch event.kind {
     case .healthyListChanged: listChanged(event, clusterState)
     case .memberReportFailed, .memberUnhealthy, .distroVerifyCancelled:
       guard !event.peer.isNone else { return }
-      let peer = clusterState.names.text(event.peer)
-      failed(
-        NodeAndPeer(node: event.node, peer: peer), event,
-        isNoise: isNoise(event, clusterState, peer, owner: clusterState.node(of: event.peer)))
+      let peer = peer(named: event.peer, clusterState)
+      let isNoise = isNoise(event, clusterState, peer, owner: clusterState.node(of: event.peer))
       // The other two lines come from releases that use gRPC for what failed.
-      let isHTTP = event.kind == .memberReportFailed && event.name.isNone
-      if event.kind == .memberReportFailed
-        || losses.open[NodeAndPeer(node: event.node, peer: peer)]?.note.port == nil
-      {
-        losses.open[NodeAndPeer(node: event.node, peer: peer)]?.note.port = isHTTP ? .main : .sync
+      let isReport = event.kind == .memberReportFailed
+      let port: MemberPort = isReport && event.name.isNone ? .main : .sync
+      failed(NodeAndPeer(node: event.node, peer: peer), event, isNoise: isNoise) { loss in
+        if isReport || loss.port == nil { loss.port = port }
       }
     default: break
     }
   }
 
+  private mutating func peer(named name: NameID, _ clusterState: ClusterState) -> Int {
+    if let known = peersByName[name] { return known }
+    let index = peer(at: clusterState.names.text(name))
+    peersByName[name] = index
+    return index
+  }
+
+  private mutating func peer(at address: String) -> Int {
+    if let known = peersByAddress[address] { return known }
+    peersByAddress[address] = peers.count
+    peers.append((address, nil))
+    return peers.count - 1
+  }
+
+  private func address(_ pair: NodeAndPeer) -> String { peers[pair.peer].address }
+
   /// True if either side is starting or stopping; `owner` is the node that has the peer's address now.
   private mutating func isNoise(
-    _ event: Event, _ clusterState: ClusterState, _ peer: String, owner: NodeID?
+    _ event: Event, _ clusterState: ClusterState, _ peer: Int, owner: NodeID?
   ) -> Bool {
-    if let owner { peers[peer] = owner }
+    if let owner { peers[peer].node = owner }
     if clusterState.isStartingOrStopping(event.node, at: event.at) { return true }
-    guard let node = owner ?? peers[peer] else { return false }
+    // This test also holds after a sleep, but spares most lines a copy of the node's state.
+    guard let node = peers[peer].node, clusterState.isStartingOrStopping(node, at: event.at) else {
+      return false
+    }
     return clusterState.restarts(of: node).count < 2
       && clusterState.state(of: node).isStartingOrStopping(event.at)
   }
@@ -72,21 +91,22 @@ struct MemberRules: Detector {
     let before = Set(MemberList.addresses(clusterState.names.text(event.other)))
     // The only member of a list is the node itself, which 1.x drops when its machine wakes.
     for peer in before.subtracting(now).sorted() where before.count > 1 {
-      let pair = NodeAndPeer(node: event.node, peer: peer)
-      let isNoise = isNoise(event, clusterState, peer, owner: clusterState.node(of: peer))
-      failed(pair, event, isNoise: isNoise)
-      losses.open[pair]?.note.byList = true
-      losses.open[pair]?.note.listChanges += 1
-      losses.open[pair]?.note.size = before.count
+      let pair = NodeAndPeer(node: event.node, peer: self.peer(at: peer))
+      let isNoise = isNoise(event, clusterState, pair.peer, owner: clusterState.node(of: peer))
       let isAtBeginning = isNoise && isBeginning(event, clusterState, peer)
-      if isAtBeginning { losses.open[pair]?.note.isAtBeginning = true }
-      if !isNoise { losses.open[pair]?.note.wasDroppedFromList = true }
+      failed(pair, event, isNoise: isNoise) { loss in
+        loss.byList = true
+        loss.listChanges += 1
+        loss.size = before.count
+        if isAtBeginning { loss.isAtBeginning = true }
+        if !isNoise { loss.wasDroppedFromList = true }
+      }
     }
     guard !now.isSubset(of: before) else { return }
     // A list that is as long as before has all its members, one perhaps under a new address.
-    for (pair, _, lost) in losses.open.values.sorted(by: { $0.key < $1.key })
+    for (pair, _, lost) in losses.open.values.sorted(by: { address($0.key) < address($1.key) })
     where pair.node == event.node
-      && (now.contains(pair.peer) || lost.byList && now.count >= lost.size)
+      && (now.contains(address(pair)) || lost.byList && now.count >= lost.size)
     {
       losses.open[pair]?.episode.heal(by: Citation(event))
       losses.open[pair]?.note.listChanges += 1
@@ -103,20 +123,30 @@ struct MemberRules: Detector {
   }
 
   /// Records a failure to reach a peer, even during a start, since it may continue afterwards.
-  private mutating func failed(_ pair: NodeAndPeer, _ event: Event, isNoise: Bool) {
+  private mutating func failed(
+    _ pair: NodeAndPeer, _ event: Event, isNoise: Bool, update: (inout MemberLoss) -> Void
+  ) {
     let count: Int64 = isNoise ? 0 : 1
-    let isOpen = losses.append(Citation(event), to: pair) { loss, _ in loss.failureCount += count }
-    if !isOpen { losses.begin(pair, Citation(event), MemberLoss(failureCount: count)) }
+    let isOpen = losses.append(Citation(event), to: pair) { loss, _ in
+      loss.failureCount += count
+      update(&loss)
+    }
+    if isOpen { return }
+    var loss = MemberLoss(failureCount: count)
+    update(&loss)
+    losses.begin(pair, Citation(event), loss)
   }
 
   private mutating func close(_ pair: NodeAndPeer, _ lost: MemberLoss) {
-    losses.open[pair]?.note.peer = peers[pair.peer] ?? .none
+    losses.open[pair]?.note.peer = peers[pair.peer].node ?? .none
     losses.close(pair, minCount: isReportable(lost) ? 1 : .max)
   }
 
   private func isReportable(_ lost: MemberLoss) -> Bool {
     lost.wasDroppedFromList || lost.failureCount >= minCount
   }
+
+  var isIdle: Bool { losses.open.isEmpty }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     // Without a list change the end of the failures is the only sign of health.
@@ -142,17 +172,21 @@ struct MemberRules: Detector {
 
   func findings(at now: Instant) -> [Finding] {
     var going = losses.open.values.filter { isReportable($0.note) }
-    for index in going.indices { going[index].note.peer = peers[going[index].key.peer] ?? .none }
+    for index in going.indices {
+      going[index].note.peer = peers[going[index].key.peer].node ?? .none
+    }
     let all = (losses.closed + going).sorted {
-      ($0.episode.began, $0.key) < ($1.episode.began, $1.key)
+      ($0.episode.began, $0.key.node, address($0.key)) < (
+        $1.episode.began, $1.key.node, address($1.key)
+      )
     }
     return all.map { pair, episode, lost in
       var finding = Finding(
         .memberFlapping, .warning, lost.byList ? .proved : .likely, episode, at: now,
         from: pair.node, to: lost.peer, affected: [lost.peer.isNone ? pair.node : lost.peer],
-        key: pair.peer,
-        detail: pair.peer, variant: lost.byList ? .list : .main)
-      finding.measured[.port] = Int64((lost.port ?? .main).number(of: pair.peer))
+        key: address(pair),
+        detail: address(pair), variant: lost.byList ? .list : .main)
+      finding.measured[.port] = Int64((lost.port ?? .main).number(of: address(pair)))
       if lost.byList { finding.measured[.listChanges] = lost.listChanges }
       return finding
     }

@@ -44,6 +44,8 @@ package struct NodeRules: Detector {
     /// The time at which a peer first failed to reach the node or dropped it from its member list, since the node's
     /// last record.
     var missed: Instant?
+    /// The index of the node's last entry in `silences`.
+    var lastSilence: Int?
 
     /// Fast path that records an ordinary event; returns false for the node's first event or one that ends a silence.
     mutating func recordOrdinary(_ event: Event, _ ordinary: Int64) -> Bool {
@@ -80,6 +82,7 @@ package struct NodeRules: Detector {
       if let onset = lives[index].silent {
         lives[index].silent = nil
         let wasMissed = wasMissed(lives[index], since: onset.since)
+        lives[index].lastSilence = silences.count
         silences.append(
           SilentPeriod(node: event.node, onset: onset, until: citation, wasMissed: wasMissed))
       } else if event.at - last.at <= ordinary {
@@ -108,6 +111,7 @@ package struct NodeRules: Detector {
       lives[index].restarts = clusterState.restarts(of: node)
       let requests = clusterState.begin(of: .access, on: node)
       if requests < .distantFuture { lives[index].requestsSince = requests }
+      guard second - (lives[index].last?.at ?? second) > minSilenceMs else { continue }
       guard lives[index].silent == nil, let last = lives[index].last,
         clusterState.lastStop(of: node) == nil, second - last.at > limit(lives[index])
       else { continue }
@@ -193,20 +197,16 @@ package struct NodeRules: Detector {
 
   /// Records that a peer failed to reach `node`, which shows that the node itself was silent, not just its log.
   private mutating func miss(_ node: NodeID, at moment: Instant, _ clusterState: ClusterState) {
-    let life = lives[Int(node.rawValue)]
-    if life.missed.map({ $0 < (life.last?.at ?? .distantPast) - 1_000 }) ?? true {
-      lives[Int(node.rawValue)].missed = moment
-    }
-    for index in silences.indices.reversed() where silences[index].node == node {
-      // A report waits up to 3 s, a change of the list some more.
-      let silence = silences[index]
-      // If the node has stopped since, the failure is due to the stop.
-      let stops = clusterState.lastStop(of: node).map { $0.at >= silence.onset.since.at } ?? false
-      if !stops, moment <= min(silence.until.at, silence.onset.since.at + soon) + 15_000 {
-        silences[index].wasMissed = true
-      }
-      return
-    }
+    let slot = Int(node.rawValue)
+    let last = lives[slot].last?.at ?? .distantPast
+    if lives[slot].missed.map({ $0 < last - 1_000 }) ?? true { lives[slot].missed = moment }
+    guard let index = lives[slot].lastSilence else { return }
+    let since = silences[index].onset.since.at
+    // A report waits up to 3 s, a change of the list some more.
+    guard moment <= min(silences[index].until.at, since + soon) + 15_000 else { return }
+    // If the node has stopped since, the failure is due to the stop.
+    let stops = clusterState.lastStop(of: node).map { $0.at >= since } ?? false
+    if !stops { silences[index].wasMissed = true }
   }
 
   private func wasMissed(_ life: NodeActivity, since: Citation) -> Bool {
@@ -242,6 +242,9 @@ package struct NodeRules: Detector {
 
   mutating func forget(_ retention: Retention) {
     silences.removeAll { retention.drops(from: $0.onset.since, to: $0.until) }
+    for index in lives.indices {
+      lives[index].lastSilence = silences.lastIndex { Int($0.node.rawValue) == index }
+    }
   }
 
   package func findings(at now: Instant) -> [Finding] {

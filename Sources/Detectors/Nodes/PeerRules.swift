@@ -6,7 +6,7 @@ import Primitives
 /// With authentication on, servers show each other an identity (`nacos.core.auth.server.identity.key` and `.value`, from
 /// 1.4.1); where it differs, the request is answered 403 by `AuthFilter`, and nothing that goes over HTTP is ever synced:
 /// all of it on 1.x, reports of members on 2.x. Requests between servers over gRPC are in no access log.
-struct PeerRules: Detector {
+struct PeerRules: UntimedDetector {
   private struct SenderAndReceiver: Hashable {
     var from: NodeID
     var to: NodeID

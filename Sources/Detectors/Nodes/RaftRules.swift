@@ -121,6 +121,8 @@ struct RaftRules: Detector {
     address.lastIndex(of: ":").flatMap { Int64(address[address.index(after: $0)...]) }
   }
 
+  var isIdle: Bool { prevotes.open.isEmpty && silent.open.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     prevotes.closeSilent(at: second, maxGapMs: quiet, minCount: minCount, isHealthy: true)
     for (line, silence) in silent.open

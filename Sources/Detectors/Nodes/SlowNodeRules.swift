@@ -7,7 +7,7 @@ import Primitives
 /// (`ConnectionManager`, `ConnectionControlManager`). On a host with time for it the next one is 1 or 2 ms late. Of nodes that
 /// worked, also under load or while others failed, no more than half of the tasks in half a minute were late; of each that was
 /// starved, seven in ten and more (measured, docs/nacos.md, Logs).
-struct SlowNodeRules: Detector {
+struct SlowNodeRules: UntimedDetector {
   /// Delay from which a timer task counts as late, in ms.
   var late: Int64 = 10
   /// Percentage of late tasks within half a minute that makes a node slow.
@@ -24,6 +24,8 @@ struct SlowNodeRules: Detector {
   /// Minimum number of timer task runs, and of late runs, needed to call a node slow.
   private static let minRuns = 10
   private static let minLateRuns = 7
+  /// The number of stored runs at which the expired ones are dropped: about three windows.
+  private static let trimThreshold = 64
   /// The timer resolution of Windows, in ms.
   ///
   /// Tasks are about this late even on an idle host.
@@ -59,10 +61,17 @@ struct SlowNodeRules: Detector {
     /// On a desktop, late tasks alone only indicate power saving or other load.
     var isAlone: Bool
   }
+  /// The connection check logs when it begins and when it ends; the count is one line.
+  private enum TimerLine { case checkStart, checkEnd, wholeTask }
   private struct NodeTimerDelays: Sendable {
-    /// The time at which each timer task last ended, by its logged name.
-    var ended: [NameID: Instant] = [:]
+    /// The time at which the connection check last ended, until it begins again.
+    var checkEnded: Instant?
+    /// The time at which each other timer task last ended, by its logged name.
+    var ended = IDMap<NameID, Instant>()
+    /// The runs of the sliding window and, until `trim` is called, older ones.
     var runs: [TimerRun] = []
+    /// The number of late ones in `runs`.
+    var lateCount = 0
     var slow: SlowPeriod?
     /// Number of timer task runs that began on time, and of those late by at most the Windows timer resolution.
     var punctual = 0
@@ -70,10 +79,36 @@ struct SlowNodeRules: Detector {
 
     /// True if the host's timers are as coarse as those of Windows.
     var isCoarse: Bool { ticked >= 2 * SlowNodeRules.minRuns && ticked > punctual }
+
+    /// Records a run, and returns false if the node is certainly not slow; otherwise `runs` is trimmed.
+    mutating func append(_ run: TimerRun, late: Int64) -> Bool {
+      if run.lateBy <= 2 {
+        punctual += 1
+      } else if run.lateBy <= SlowNodeRules.tick {
+        ticked += 1
+      }
+      // A run that is out of order must not move the window back over expired ones.
+      if let last = runs.last?.line.at,
+        run.line.at < last || runs.count >= SlowNodeRules.trimThreshold
+      {
+        trim(at: last, late: late)
+      }
+      runs.append(run)
+      if run.lateBy >= late { lateCount += 1 }
+      guard slow != nil || lateCount >= SlowNodeRules.minLateRuns else { return false }
+      trim(at: run.line.at, late: late)
+      return true
+    }
+
+    private mutating func trim(at now: Instant, late: Int64) {
+      runs.removeAll { now - $0.line.at > SlowNodeRules.windowMs }
+      lateCount = runs.count { $0.lateBy >= late }
+    }
   }
 
   private var rhythms: [NodeTimerDelays] = []
   private var done: [SlowPeriod] = []
+  private var linesByName = IDMap<NameID, TimerLine>()
 
   mutating func prepare(nodeCount: Int) {
     rhythms = Array(repeating: NodeTimerDelays(), count: nodeCount + 1)
@@ -82,31 +117,33 @@ struct SlowNodeRules: Detector {
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     guard event.kind == .timerRan else { return }
     let index = Int(event.node.rawValue)
-    // The check says when it begins and when it ends; the count is one line.
-    if clusterState.names.ends(event.name, with: "end") {
-      rhythms[index].ended[.none] = event.written
-      return
+    let before: Instant?
+    switch line(named: event.name, clusterState) {
+    case .checkEnd: return rhythms[index].checkEnded = event.written
+    case .checkStart: before = rhythms[index].checkEnded.take()
+    case .wholeTask: before = rhythms[index].ended.updateValue(event.written, forKey: event.name)
     }
-    let key = clusterState.names.ends(event.name, with: "start") ? NameID.none : event.name
-    let before = rhythms[index].ended[key]
-    rhythms[index].ended[key] = key.isNone ? nil : event.written
     guard let before, !clusterState.isStartingOrStopping(event.node, at: event.at) else { return }
     let lateBy = event.written - before - SlowNodeRules.intervalMs
     guard lateBy > -SlowNodeRules.intervalMs / 2, lateBy < SlowNodeRules.pause else { return }
-    if lateBy <= 2 {
-      rhythms[index].punctual += 1
-    } else if lateBy <= SlowNodeRules.tick {
-      rhythms[index].ticked += 1
-    }
-    rhythms[index].runs.append(
-      TimerRun(due: event.at - max(lateBy, 0), line: Citation(event), lateBy: lateBy))
-    judge(index, clusterState)
+    let run = TimerRun(due: event.at - max(lateBy, 0), line: Citation(event), lateBy: lateBy)
+    if rhythms[index].append(run, late: late) { judge(index, clusterState) }
+  }
+
+  private mutating func line(named name: NameID, _ clusterState: ClusterState) -> TimerLine {
+    guard !name.isNone else { return .checkStart }
+    if let known = linesByName[name] { return known }
+    let names = clusterState.names
+    let line: TimerLine =
+      names.ends(name, with: "end")
+      ? .checkEnd : names.ends(name, with: "start") ? .checkStart : .wholeTask
+    linesByName[name] = line
+    return line
   }
 
   /// Starts, extends or ends a node's slow period, based on the runs of the last half minute.
   private mutating func judge(_ index: Int, _ clusterState: ClusterState) {
     guard let newest = rhythms[index].runs.last else { return }
-    rhythms[index].runs.removeAll { newest.line.at - $0.line.at > SlowNodeRules.windowMs }
     let runs = rhythms[index].runs
     let late = late + (rhythms[index].isCoarse ? SlowNodeRules.tick : 0)
     guard rhythms[index].slow != nil || runs.count(where: { $0.lateBy >= late }) >= Self.minLateRuns

@@ -6,7 +6,7 @@ import Primitives
 /// `PUT …/operator/switches?entry=…&value=…` (`OperatorController`, `SwitchManager`) reaches all nodes through raft and
 /// appears only in the access log. Tuning entries (intervals, limits) are not reported, nor are unknown ones, which
 /// Nacos answers with `ok` and ignores.
-struct SwitchRules: Detector {
+struct SwitchRules: UntimedDetector {
   private struct SwitchChange: Sendable {
     var entry: RuleVariant
     var began: Instant

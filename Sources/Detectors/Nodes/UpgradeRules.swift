@@ -58,6 +58,8 @@ struct UpgradeRules: Detector {
     }
   }
 
+  var isIdle: Bool { own.count + ofPeers.count <= 1 }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     let interval =
       hasNewVersion ? UpgradeRules.compareIntervalMs.news : UpgradeRules.compareIntervalMs.quiet

@@ -93,6 +93,8 @@ struct ClientCopyRules: Detector {
     blips.open[pair]?.episode.heal(by: Citation(event))
   }
 
+  var isIdle: Bool { held.isEmpty && waiting.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     for one in held.values where isReleased(one, clusterState) {
       (held[one.client], released[one.client]) = (nil, second)

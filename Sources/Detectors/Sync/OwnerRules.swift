@@ -49,6 +49,8 @@ struct OwnerRules: Detector {
     if claims.open[key]?.note.service != event.service { claims.open[key]?.note.service = .none }
   }
 
+  var isIdle: Bool { claims.open.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     for (key, episode, claim) in claims.open.values
     where episode.healedAt == nil && !claim.peer.isNone && second - episode.last >= agreed {

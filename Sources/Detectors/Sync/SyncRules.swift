@@ -2,7 +2,7 @@ import Analysis
 import Primitives
 
 /// Detects `sync-failed`: a node fails to send data to a peer, or to load a peer's snapshot at startup.
-struct SyncRules: Detector {
+struct SyncRules: UntimedDetector {
   /// Failures further apart than this are two episodes; retries come every 3 s (2.x) or 5 s (1.x).
   var maxGapMs: Int64 = 60_000
 
@@ -19,7 +19,7 @@ struct SyncRules: Detector {
   }
   private var open: [SyncLink: LogEpisode] = [:]
   private var closed: [(SyncLink, LogEpisode, NodeID)] = []
-  private var nodeOf: [NameID: NodeID] = [:]
+  private var nodeOf = IDMap<NameID, NodeID>()
   private var textOf: [NameID: String] = [:]
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
@@ -45,9 +45,11 @@ struct SyncRules: Detector {
     guard !clusterState.isStartingOrStopping(event.node, at: event.at) else { return }
     let peer = peerNode(event.peer, clusterState)
     if let peer, clusterState.isStartingOrStopping(peer, at: event.at) { return }
-    if let episode = open[pair] {
-      if event.at - episode.last <= maxGapMs { return open[pair].extend(Citation(event)) }
-      close(pair, episode, clusterState)
+    if let index = open.index(forKey: pair) {
+      if event.at - open.values[index].last <= maxGapMs {
+        return open.values[index].append(Citation(event))
+      }
+      close(pair, open.values[index], clusterState)
     }
     open[pair] = LogEpisode(Citation(event))
     textOf[event.peer] = clusterState.names.text(event.peer)

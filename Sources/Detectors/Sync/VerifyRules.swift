@@ -33,6 +33,8 @@ struct VerifyRules: Detector {
     }
   }
 
+  var isIdle: Bool { failures.open.isEmpty }
+
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     failures.closeSilent(at: second, maxGapMs: maxGapMs, minCount: minCount, isHealthy: true)
   }

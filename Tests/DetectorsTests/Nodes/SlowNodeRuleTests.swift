@@ -47,6 +47,13 @@ struct SlowNodeRuleTests {
     #expect(problems.map(\.kind) == [.slow] && problems.first?.nodes == [NodeID(2)])
   }
 
+  @Test("Late runs that have left the window do not count")
+  func expiredRuns() {
+    var scene = Scenario()
+    Self.run(&scene, 2, from: 0, to: 290, hasCount: false) { $0 < 6 || 20..<26 ~= $0 ? 40 : 1 }
+    #expect(Self.found(scene).isEmpty)
+  }
+
   @Test("The slowest request of the period is reported and cited")
   func felt() throws {
     var scene = Scenario()

@@ -1,0 +1,81 @@
+import Analysis
+import Primitives
+
+/// Implements one rule, or a few that share state, by observing events in time order.
+///
+/// A detector never prints, reads a clock or uses another detector. It must ignore event kinds that it does not need.
+protocol Detector: Sendable {
+  /// Whether the detector also receives the events of applications, and the seconds outside the servers' logs.
+  static var observesApplications: Bool { get }
+  /// Whether the detector needs `advance`.
+  static var observesTime: Bool { get }
+  init()
+  /// Allocates per-server state before the first event.
+  mutating func prepare(nodeCount: Int)
+  /// Processes one event, after the cluster state has applied it.
+  mutating func observe(_ event: Event, _ clusterState: ClusterState)
+  /// Called at every whole second of event time, before that second's events, to detect timeouts.
+  mutating func advance(to second: Instant, _ clusterState: ClusterState)
+  /// Whether further calls of `advance` would change nothing before the next `observe`, so that they can be skipped.
+  ///
+  /// It is read after `advance`. The getter is mutating only so that generic code does not copy the detector.
+  var isIdle: Bool { mutating get }
+  /// Called at the end of the input.
+  mutating func finish(_ clusterState: ClusterState)
+  /// Drops what a long live run no longer needs; state that cannot grow with the logs may stay.
+  mutating func forget(_ retention: Retention)
+  /// Calls `body` with the capacity of each bounded table, so that the report can declare what they refused.
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void)
+  /// The findings so far, including ongoing ones (`healed: false`, ending at `now`).
+  func findings(at now: Instant) -> [Finding]
+}
+
+extension Detector {
+  static var observesApplications: Bool { false }
+  static var observesTime: Bool { true }
+  mutating func prepare(nodeCount: Int) {}
+  var isIdle: Bool { false }
+  mutating func finish(_ clusterState: ClusterState) {}
+  mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {}
+  func boxed() -> any AnyDetectorBox { DetectorBox(self) }
+}
+
+/// A detector without timeouts, whose state changes only with events.
+protocol UntimedDetector: Detector {}
+
+extension UntimedDetector {
+  static var observesTime: Bool { false }
+  mutating func advance(to second: Instant, _ clusterState: ClusterState) {}
+}
+
+/// A reference to a detector of any type, which avoids the uniqueness checks of each change to an `any Detector`.
+protocol AnyDetectorBox: AnyObject {
+  var detector: any Detector { get }
+  func observe(_ event: Event, _ clusterState: ClusterState)
+  /// Advances the detector, and returns whether it is idle afterwards.
+  func advance(to second: Instant, _ clusterState: ClusterState) -> Bool
+  func finish(_ clusterState: ClusterState)
+  func forget(_ retention: Retention)
+  func forEachTable(_ body: (inout TableCapacity) -> Void)
+}
+
+private final class DetectorBox<Wrapped: Detector>: AnyDetectorBox {
+  private var wrapped: Wrapped
+
+  init(_ wrapped: Wrapped) { self.wrapped = wrapped }
+
+  var detector: any Detector { wrapped }
+
+  func observe(_ event: Event, _ clusterState: ClusterState) {
+    wrapped.observe(event, clusterState)
+  }
+
+  func advance(to second: Instant, _ clusterState: ClusterState) -> Bool {
+    wrapped.advance(to: second, clusterState)
+    return wrapped.isIdle
+  }
+
+  func finish(_ clusterState: ClusterState) { wrapped.finish(clusterState) }
+  func forget(_ retention: Retention) { wrapped.forget(retention) }
+  func forEachTable(_ body: (inout TableCapacity) -> Void) { wrapped.forEachTable(body) }
+}
