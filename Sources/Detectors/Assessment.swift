@@ -11,7 +11,8 @@ package struct Assessment {
   /// Assesses the results of operations and the `standing` findings, which belong to no operation.
   package init(_ results: [OperationResult], standing: [Finding], _ clusterState: ClusterState) {
     triage = ErrorTriage(
-      standing.map { $0.healedIfQuiet(clusterState) }, beside: results.flatMap(\.findings),
+      standing.borrowed.map { $0.healedIfQuiet(clusterState) },
+      beside: results.flatMap { $0.findings },
       clusterState)
     requests = UnfinishedRequests(results, clusterState)
     issues = UnresolvedIssues.of(requests, triage.findings, clusterState)

@@ -59,9 +59,10 @@ package struct Retention: Sendable {
       next.keep(problem.evidence)
       next.openers.formUnion(problem.evidence.map(\.ref))
     }
+    let index = NodeProblemIndex(problems)
     // The first symptoms of a node problem decide its id, kind and start.
     for finding in findings where finding.ended < horizon {
-      guard let cause = NodeProblemFinder.cause(of: finding, among: problems) else { continue }
+      guard let cause = NodeProblemFinder.cause(of: finding, among: index) else { continue }
       if finding.began < problems[cause].began + Self.marginMs { next.keep(finding) }
     }
     return next

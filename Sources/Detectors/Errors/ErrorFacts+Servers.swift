@@ -72,7 +72,7 @@ extension NodeProblemFinder {
 
   /// The service names and instance addresses in the findings that each node problem caused, by its index.
   static func affected(
-    by problems: [NodeProblem], _ findings: [Finding], _ names: SymbolTable
+    by problems: NodeProblemIndex, _ findings: [Finding], _ names: SymbolTable
   ) -> [Int: Set<String>] {
     var affected: [Int: Set<String>] = [:]
     for finding in findings where !finding.subject.service.isNone {

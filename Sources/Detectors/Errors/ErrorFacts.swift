@@ -2,11 +2,15 @@ import Analysis
 import Primitives
 
 /// The rest of the analysis, indexed once for the triage of all errors.
-struct ErrorContext {
+final class ErrorContext {
   let clusterState: ClusterState
-  let nodeProblems: [NodeProblem]
+  let problemIndex: NodeProblemIndex
+  var nodeProblems: [NodeProblem] { problemIndex.all }
+  /// The findings of other rules, without and with an operation.
+  private let findings: (standing: [Finding], judged: [Finding])
   /// The service names and instance addresses that each node problem affected, by its index.
-  let affectedByProblem: [Int: Set<String>]
+  private(set) lazy var affectedByProblem = NodeProblemFinder.affected(
+    by: problemIndex, findings.standing + findings.judged, clusterState.names)
   let others: OtherFindingsIndex
   let starts: StartStopErrorClassifier
   /// The instances that stay listed without heartbeats.
@@ -24,17 +28,21 @@ struct ErrorContext {
 
   init(_ errors: [Finding], standing: [Finding], judged: [Finding], _ clusterState: ClusterState) {
     self.clusterState = clusterState
-    nodeProblems = NodeProblemFinder.of(standing, at: clusterState.now, clusterState)
-    affectedByProblem = NodeProblemFinder.affected(
-      by: nodeProblems, standing + judged, clusterState.names)
-    others = OtherFindingsIndex(standing + judged)
+    problemIndex = NodeProblemIndex(
+      NodeProblemFinder.of(standing, at: clusterState.now, clusterState))
+    findings = (standing, judged)
+    others = OtherFindingsIndex(
+      [standing, judged].flatMap { $0.borrowed.filter { $0.severity >= .warning } })
     starts = StartStopErrorClassifier(errors, clusterState)
     failedCalls = Dictionary(grouping: standing.compactMap(\.calls), by: \.consumer)
-    ghosts = Set(standing.filter { $0.rule == .ghostInstance }.map(\.subject.instance))
+    ghosts = Set(standing.borrowed.filter { $0.rule == .ghostInstance }.map(\.subject.instance))
     hasSeveralApplications = clusterState.applications.count > 1
     lastDated[.server] = clusterState.lastDated(of: clusterState.servers)
     lastDated[.application] = clusterState.lastDated(of: clusterState.applications)
-    guard errors.contains(where: { $0.logged?.suppressionConditions.contains(.updated) == true })
+    guard
+      errors.borrowed.contains(where: {
+        $0.logged?.suppressionConditions.contains(.updated) == true
+      })
     else { return }
     for operation in clusterState.operations.all
     where operation.opener.kind == .update && operation.status == 200 {
@@ -44,9 +52,9 @@ struct ErrorContext {
   }
 
   /// Fills `startFailures` from errors whose final status is known.
-  mutating func indexStartFailures(_ errors: [Finding]) {
+  func indexStartFailures(_ errors: [Finding]) {
     startFailures = Dictionary(
-      grouping: errors.filter {
+      grouping: errors.borrowed.filter {
         $0.logged.map { $0.isFromApplication && $0.isError && $0.isSevere && !$0.isBareEndOfStart }
           == true
       }, by: \.affected)
@@ -54,7 +62,7 @@ struct ErrorContext {
 }
 
 /// One logged error in its context: the conditions that disposition rules test.
-struct ErrorFacts {
+final class ErrorFacts {
   let error: Finding
   let logged: LoggedError
   let context: ErrorContext
@@ -80,7 +88,7 @@ struct ErrorFacts {
     state = context.clusterState.state(of: node)
   }
 
-  var status: FinalErrorStatus { FinalErrorStatus(self) }
+  private(set) lazy var status = FinalErrorStatus(self)
 
   var isOver: Bool { error.healed == true }
 
@@ -185,18 +193,24 @@ struct ErrorFacts {
       [error.began, error.ended]
       + (half > LoggedErrorRules.quietAfterSingleMs ? [error.began + half] : [])
     return moments.allSatisfy { moment in
-      !isBesideServers && context.nodeProblems.contains { mayBeCaused(by: $0, at: moment) }
+      !isBesideServers && mayBeCausedByProblem(at: moment)
         || (error.affected + [error.to]).contains {
           context.starts.explain(of: $0, from: moment, to: moment)
         }
     }
   }
 
-  private func mayBeCaused(by one: NodeProblem, at moment: Instant) -> Bool {
-    // A node may be slow all day: that explains no error that is still there.
-    guard one.kind != .slow || error.healed == true else { return false }
-    return isNear(one)
-      && one.lasts(at: moment, before: LoggedErrorRules.near, after: LoggedErrorRules.settling)
+  private func mayBeCausedByProblem(at moment: Instant) -> Bool {
+    problems(at: moment, after: LoggedErrorRules.settling).contains {
+      // A node may be slow all day: that explains no error that is still there.
+      ($0.kind != .slow || error.healed == true) && isNear($0)
+    }
+  }
+
+  private func problems(at moment: Instant, after marginMs: Int64) -> [NodeProblem] {
+    context.problemIndex.lasting(at: moment, before: LoggedErrorRules.near, after: marginMs).map {
+      context.nodeProblems[$0]
+    }
   }
 
   /// Elections involve all nodes, and an unidentified peer may be any of them.
@@ -209,11 +223,9 @@ struct ErrorFacts {
     guard !isBesideServers, logged.isTypicalOfNodeProblem, !isOver,
       logged.isBrief || status.isOverdue
     else { return false }
-    return context.nodeProblems.contains { one in
+    return problems(at: error.began, after: Self.aftermathMs).contains { one in
       [.cutOff, .link, .portClosed, .unreachable].contains(one.kind) && isNear(one)
-        && [error.began, error.ended].allSatisfy {
-          one.lasts(at: $0, before: LoggedErrorRules.near, after: Self.aftermathMs)
-        }
+        && one.lasts(at: error.ended, before: LoggedErrorRules.near, after: Self.aftermathMs)
     }
   }
 

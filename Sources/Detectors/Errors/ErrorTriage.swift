@@ -12,10 +12,10 @@ package struct ErrorTriage {
 
   /// Triages the errors among `standing`, the findings without an operation; `judged` holds those about operations.
   package init(_ standing: [Finding], beside judged: [Finding], _ clusterState: ClusterState) {
-    findings = standing.filter { $0.logged == nil }
-    var episodes = standing.filter { $0.logged != nil }
+    findings = standing.borrowed.filter { $0.logged == nil }
+    var episodes = standing.borrowed.filter { $0.logged != nil }
     guard !episodes.isEmpty else { return }
-    var context = ErrorContext(episodes, standing: findings, judged: judged, clusterState)
+    let context = ErrorContext(episodes, standing: findings, judged: judged, clusterState)
     for index in episodes.indices { decideStatus(&episodes[index], context) }
     context.indexStartFailures(episodes)
     let merged = merge(episodes, context)
@@ -38,7 +38,7 @@ package struct ErrorTriage {
     _ error: inout Finding, _ stage: DispositionRule.Stage, _ context: ErrorContext
   ) -> DispositionRule? {
     guard let facts = ErrorFacts(error, context),
-      let rule = DispositionRule.all[stage]?.first(where: { $0.applies(facts) })
+      let rule = DispositionRule.all[stage]?.borrowed.first(where: { $0.applies(facts) })
     else { return nil }
     error.decidedBy = rule
     error.logged?.context = rule.context
@@ -64,7 +64,8 @@ package struct ErrorTriage {
 
   /// Decides whether an episode is still active at the end of the logs.
   private mutating func decideStatus(_ error: inout Finding, _ context: ErrorContext) {
-    let hasHistory = ErrorFacts(error, context)?.hasHistory == true
+    let hasHistory =
+      error.logged?.isFromApplication == true && ErrorFacts(error, context)?.hasHistory == true
     error.logged?.hasHistory = hasHistory
     guard error.healed != true, decide(&error, .ending, context) == nil,
       let status = ErrorFacts(error, context)?.status

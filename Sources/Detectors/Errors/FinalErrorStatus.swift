@@ -2,7 +2,7 @@ import Analysis
 import Primitives
 
 /// The evidence on whether a logged error without an explicit recovery line is still active at the end of the logs.
-struct FinalErrorStatus {
+final class FinalErrorStatus {
   private let error: Finding
   private let logged: LoggedError
   private let state: NodeState

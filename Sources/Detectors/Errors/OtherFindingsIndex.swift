@@ -1,31 +1,41 @@
 import Analysis
 import Primitives
 
-/// The findings of other rules, indexed by cited record and by node.
-struct OtherFindingsIndex {
+/// The warnings and critical findings of other rules, indexed by cited record, and by node and time.
+final class OtherFindingsIndex {
   /// For each record, the highest severity of a finding that cites it.
   private var citing: [RecordRef: Severity] = [:]
-  private var byNode: [NodeID: [Finding]] = [:]
+  private var byNode: [NodeID: (findings: [Finding], periods: PeriodIndex)] = [:]
 
   init(_ findings: [Finding]) {
-    for finding in findings where finding.severity >= .warning {
+    var lists: [NodeID: [Finding]] = [:]
+    for finding in findings {
       for line in finding.evidence {
         citing[line.ref] = max(citing[line.ref] ?? .info, finding.severity)
       }
       guard finding.rule.descriptor.topic == .nodes || finding.rule == .pushFailed else { continue }
       for node in Set(finding.affected + [finding.from, finding.to]) {
-        byNode[node, default: []].append(finding)
+        lists[node, default: []].append(finding)
       }
     }
+    byNode = lists.mapValues { ($0, PeriodIndex($0.map { ($0.began, $0.ended) })) }
+  }
+
+  /// The node's findings at the time of an error that satisfy a condition.
+  private func findings(on node: NodeID, around error: Finding, where isWanted: (Finding) -> Bool)
+    -> [Finding]
+  {
+    guard let (all, periods) = byNode[node] else { return [] }
+    let margin = LoggedErrorRules.near
+    return periods.overlapping(from: error.began - margin, to: error.ended + margin)
+      .filter { all.borrowed.withElement(at: $0, isWanted) }.map { all[$0] }
   }
 
   /// The `push-failed` findings of the node at the time of an error, about the subscriber that it names, if any.
   func pushFailures(on node: NodeID, around error: Finding) -> [Finding] {
     let host = error.key.prefix { $0 != "," }
-    return byNode[node, default: []].filter {
+    return findings(on: node, around: error) {
       $0.rule == .pushFailed && (host.isEmpty || host == $0.key)
-        && $0.began - LoggedErrorRules.near <= error.ended
-        && error.began - LoggedErrorRules.near <= $0.ended
     }
   }
 
@@ -38,13 +48,11 @@ struct OtherFindingsIndex {
       return true
     }
     guard let event = logged.event, let node = error.affected.first else { return false }
-    return byNode[node]?.contains { other in
+    return !findings(on: node, around: error) { other in
       other.severity >= error.severity && other.rule.descriptor.events.contains(event)
-        && other.began - LoggedErrorRules.near <= error.ended
-        && error.began - LoggedErrorRules.near <= other.ended
         && (other.rule != .pushFailed || error.key.prefix { $0 != "," } == other.key)
         && (error.detail.isEmpty || other.detail == error.detail
           || !error.to.isNone && [other.from, other.to].contains(error.to))
-    } ?? false
+    }.isEmpty
   }
 }

@@ -9,8 +9,9 @@ struct StartStopErrorClassifier {
 
   init(_ errors: [Finding], _ clusterState: ClusterState) {
     self.clusterState = clusterState
-    for error in errors.sorted(by: { $0.began < $1.began }) {
-      guard let node = error.affected.first, !node.isNone else { continue }
+    let periods = errors.map { (node: $0.affected.first, began: $0.began, ended: $0.ended) }
+    for error in periods.sorted(by: { $0.began < $1.began }) {
+      guard let node = error.node, !node.isNone else { continue }
       let end = ends[node] ?? clusterState.state(of: node).processStart + LoggedErrorRules.settling
       ends[node] = error.began <= end ? max(end, error.ended + LoggedErrorRules.settling) : end
     }

@@ -63,14 +63,15 @@ extension NodeProblemFinder {
   /// The index of the node problem that kept an operation from reaching `node`; nil if none fits.
   package static func cause(
     of lag: OperationEffect.Lag, on node: NodeID, after operation: Operation, until end: Instant,
-    among all: [NodeProblem]
+    among problems: NodeProblemIndex
   ) -> Int? {
+    let all = problems.all
     guard let span = operation.span else { return nil }
     if lag.isHeldTwice { return all.lastIndex { $0.blocksChanges && $0.began <= span.to } }
-    let fitting = all.indices.filter { index in
+    let fitting = problems.lasting(at: span.to, before: detectionDelayMs, after: 0).filter {
+      index in
       let problem = all[index]
       return problem.kind != .logHole
-        && problem.lasts(at: span.to, before: detectionDelayMs, after: 0)
         && problem.began <= end + firstFailure
         && !(problem.isRaftOnly && operation.kind.isRemoval && !operation.persistent)
     }
@@ -82,7 +83,8 @@ extension NodeProblemFinder {
   ///
   /// The problem must involve one of the finding's nodes and match its start and end, although effects on an instance
   /// may outlast it. Among several, the one closest to the finding's start wins.
-  package static func cause(of finding: Finding, among all: [NodeProblem]) -> Int? {
+  package static func cause(of finding: Finding, among problems: NodeProblemIndex) -> Int? {
+    let all = problems.all
     if finding.logged?.isFromApplication == true {
       return finding.disposition == .explained
         ? cause(ofApplicationError: finding, among: all) : nil
@@ -96,24 +98,25 @@ extension NodeProblemFinder {
     {
       return index
     }
-    guard finding.rule.descriptor.consequence != .none, !all.isEmpty else { return nil }
+    let near = problems.lasting(at: finding.began, before: detectionDelayMs, after: settling)
+    guard !near.isEmpty, finding.rule.descriptor.consequence != .none else { return nil }
     // A restart does not explain why a service stays away.
     guard finding.lastTime != .starting else { return nil }
-    let nodes = Set(
-      finding.affected + [finding.from, finding.to, finding.operated, finding.executed])
+    let nodes = finding.affected + [finding.from, finding.to, finding.operated, finding.executed]
     let isOfCluster = finding.rule.descriptor.consequence == .ofCluster
-    let possible = all.indices.filter { position in
-      guard all[position].mayBegin(finding) else { return false }
+    let possible = near.filter { position in
       let one = all[position]
       // A group that loses its majority with the nodes that are down has no leader for the others either.
       // Clients that know only that node are lost to all.
       let isLost = finding.variant == .silent && finding.rule == .serviceEmpty
       let isOfGroup = (finding.rule == .raftGroupStuck || isLost) && one.kind == .down
       let isOfPod = one.pod?.isAt(finding.key) == true
-      return (!nodes.isDisjoint(with: one.nodes) || isOfPod || isOfCluster || isOfGroup)
+      return (one.nodes.contains(where: nodes.contains) || isOfPod || isOfCluster || isOfGroup)
         && (!one.isRaftOnly || finding.goesThroughRaft)
     }
-    guard finding.rule.descriptor.topic != .nodes || all.contains(where: { $0.mayEnd(finding) })
+    guard
+      finding.rule.descriptor.topic != .nodes || near.contains(where: { all[$0].mayEnd(finding) })
+        || all.borrowed.contains(where: { $0.mayEnd(finding) })
     else {
       return nil
     }

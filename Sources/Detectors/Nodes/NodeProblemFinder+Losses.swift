@@ -7,6 +7,7 @@ extension NodeProblemFinder {
     var losses = findings.filter { $0.rule == .memberFlapping }.compactMap(unexplained)
       .filter { !$0.from.isNone && !$0.to.isNone && $0.from != $0.to }
       .sorted { ($0.began, $0.from, $0.to) < ($1.began, $1.from, $1.to) }
+    let unread = findings.filter { $0.rule == .memberFlapping && $0.to.isNone }
     while let first = losses.first {
       if addCommonFault(&losses, clusterState) { continue }
       // Group the losses that overlap in time. One peer may notice a short pause only after another saw it end.
@@ -23,7 +24,6 @@ extension NodeProblemFinder {
       losses.removeAll { loss in
         group.contains { $0.from == loss.from && $0.to == loss.to && $0.began == loss.began }
       }
-      let unread = findings.filter { $0.rule == .memberFlapping && $0.to.isNone }
       for one in problems(of: group, unread: unread, clusterState) {
         join(widened(one, by: unread, clusterState))
       }
@@ -226,7 +226,7 @@ extension NodeProblemFinder {
   }
 
   private func hasRaftFailed(_ node: NodeID, during one: NodeProblem) -> Bool {
-    raft.contains { $0.affected.contains(node) && one.overlaps($0) }
+    raft.borrowed.contains { $0.affected.contains(node) && one.overlaps($0) }
   }
 
   /// True if missing lines in a log are meaningful from `moment` on, because it begins before then or at the node's

@@ -5,7 +5,7 @@ import Primitives
 extension NodeProblemFinder {
   /// Adds the nodes that are outside their raft groups; those whose addresses changed together are one problem.
   mutating func addExclusions(_ findings: [Finding]) {
-    let all = findings.filter { $0.rule == .raftMemberMissing && $0.variant != .unseen }
+    let all = findings.borrowed.filter { $0.rule == .raftMemberMissing && $0.variant != .unseen }
     for finding in all.inOrder() {
       // While the peers do not list the node, that is the cause.
       guard let own = finding.variant == .address ? finding : unexplained(finding) else { continue }
@@ -64,7 +64,7 @@ extension NodeProblemFinder {
     of node: NodeID, during problem: NodeProblem, _ findings: [Finding],
     _ clusterState: ClusterState
   ) -> [NodeSign: Bool] {
-    let own = findings.filter { $0.opener?.node == node && problem.overlaps($0) }
+    let own = findings.borrowed.filter { $0.opener?.node == node && problem.overlaps($0) }
     var signs: [NodeSign: Bool] = [.keepsRunning: true, .lacksLeader: true]
     // The log with the pre-votes would have this line beside each.
     signs[.isOutsideGroup] = own.contains {
@@ -92,7 +92,7 @@ extension NodeProblemFinder {
     let margin = NodeProblemFinder.stuck
     return state.processStart == .distantPast
       && state.covers(.protocolDistro, from: problem.began + margin, to: problem.ended - margin)
-      && !findings.contains {
+      && !findings.borrowed.contains {
         ($0.rule == .syncFailed || $0.rule == .memberFlapping) && [$0.from, $0.to].contains(node)
           && problem.overlaps($0)
       }
@@ -100,8 +100,8 @@ extension NodeProblemFinder {
 
   /// True if a group recovered for good after all the groups that are still stuck had lost their leader.
   private static func hasRecoveredGroup(_ findings: [Finding]) -> Bool {
-    let open = findings.filter { $0.healed != true }
-    return findings.contains { one in
+    let open = findings.borrowed.filter { $0.healed != true }
+    return findings.borrowed.contains { one in
       one.healed == true && open.allSatisfy { $0.key != one.key && $0.began < one.ended }
     }
   }
@@ -122,7 +122,7 @@ extension NodeProblemFinder {
 
   /// True if another node problem explains the finding.
   private func follows(_ finding: Finding, on node: NodeID) -> Bool {
-    found.contains {
+    found.borrowed.contains {
       ($0.nodes.contains(node) || $0.kind == .down) && $0.kind != .portClosed
         && $0.mayBegin(finding) && $0.mayEnd(finding)
     }

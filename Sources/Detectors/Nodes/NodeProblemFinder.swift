@@ -39,9 +39,9 @@ package struct NodeProblemFinder {
     -> [NodeProblem]
   {
     var all = NodeProblemFinder(
-      raft: findings.filter { $0.rule == .raftGroupStuck || $0.rule == .raftNoLeader })
+      raft: findings.borrowed.filter { $0.rule == .raftGroupStuck || $0.rule == .raftNoLeader })
     // Each restart and loss searches this list, so it must not hold the thousands of findings on instances.
-    let absences = findings.filter {
+    let absences = findings.borrowed.filter {
       $0.rule == .nodeRestarted || $0.rule == .nodeSilent || $0.rule == .memberFlapping
     }
     all.addMisconfigured(findings)
@@ -98,7 +98,7 @@ package struct NodeProblemFinder {
         ?? (clusterState.nodeCount > 1 ? stops.first : nil)
       // A silence that ended while the node still ran was a pause.
       let gone = stop?.at ?? start.ended - NodeState.longestStart
-      let silence = findings.first {
+      let silence = findings.borrowed.first {
         $0.rule == .nodeSilent && $0.affected == [node] && $0.began > before
           && $0.began < start.ended && $0.ended >= gone && $0.ended <= start.ended + 1_000
       }
@@ -123,7 +123,7 @@ package struct NodeProblemFinder {
   ) -> Finding? {
     let before =
       clusterState.state(of: node).started.last { $0.at < start.ended }?.at ?? .distantPast
-    let losses = findings.filter {
+    let losses = findings.borrowed.filter {
       $0.rule == .memberFlapping && $0.began > before && $0.began < start.ended
         && abs($0.ended - start.ended) <= NodeProblemFinder.settling
     }
@@ -165,7 +165,7 @@ package struct NodeProblemFinder {
   private func isMissed(
     _ node: NodeID, since moment: Instant, at now: Instant, _ findings: [Finding]
   ) -> Bool {
-    findings.contains { loss in
+    findings.borrowed.contains { loss in
       guard loss.rule == .memberFlapping, loss.to == node, loss.healed != true, loss.began <= moment
       else { return false }
       return loss.variant == .list
@@ -212,19 +212,27 @@ package struct NodeProblemFinder {
 
   /// True if the finding's nodes had a problem of this kind at the same time.
   func has(_ kind: NodeProblem.Kind, during finding: Finding) -> Bool {
-    found.contains { $0.kind == kind && $0.nodes == finding.affected && $0.overlaps(finding) }
+    found.borrowed.contains {
+      $0.kind == kind && $0.nodes == finding.affected && $0.overlaps(finding)
+    }
   }
 
   /// The part of a finding that no down, silent, paused or misconfigured node explains; nil if it is fully explained.
   ///
   /// A finding that outlasts such a problem has its own cause from then on.
   func unexplained(_ finding: Finding) -> Finding? {
-    let causes = found.filter { one in
+    func isCause(_ one: NodeProblem) -> Bool {
       (one.isUnresponsive || one.kind == .misconfigured)
         && one.nodes.contains { finding.affected.contains($0) || $0 == finding.from }
     }
-    guard let first = causes.last(where: { $0.mayBegin(finding) }) else { return finding }
-    if causes.contains(where: { $0.mayEnd(finding) }) { return nil }
+    guard let first = found.borrowed.filter({ $0.mayBegin(finding) }).last(where: isCause) else {
+      return finding
+    }
+    if first.mayEnd(finding)
+      || found.borrowed.contains(where: { isCause($0) && $0.mayEnd(finding) })
+    {
+      return nil
+    }
     var remainder = finding
     remainder.began = max(finding.began, first.ended)
     return remainder
@@ -236,12 +244,12 @@ package struct NodeProblemFinder {
 
   /// Adds a problem for each gap in a continuously written log, or in all logs of a node that stayed reachable.
   private mutating func addLogHoles(_ findings: [Finding]) {
-    for hole in findings where hole.healed == true && !isExplained(hole) {
+    for hole in findings where hole.healed == true {
       let isOfLog = hole.rule == .logGap && hole.variant == .main && hole.verdict == .likely
       let isOfNode =
         hole.rule == .nodeSilent && hole.variant == .unnoticed
         && hole.ended - hole.began >= NodeProblemFinder.stuck
-      guard isOfLog || isOfNode else { continue }
+      guard isOfLog || isOfNode, !isExplained(hole) else { continue }
       var one = NodeProblem(.logHole, hole)
       one.verdict = .likely
       join(one)

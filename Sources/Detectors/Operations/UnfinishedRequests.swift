@@ -28,6 +28,16 @@ package struct UnfinishedRequests {
   private var last: [TargetKey: Int] = [:]
   /// Successful writes with an unknown instance, sorted by end time.
   private let hidden: [(span: Operation.ProcessingPeriod, service: ServiceID)]
+  /// The gRPC requests of each service, sorted by time.
+  private lazy var clientRequests = Dictionary(
+    grouping: results.borrowed.indices { $0.operation.via == .grpc },
+    by: { results[$0].operation.service }
+  ).mapValues { indices -> [(at: Instant, client: ClientID)] in
+    let requests = indices.map {
+      (at: results[$0].operation.opener.at, client: results[$0].operation.client)
+    }
+    return requests.sorted { $0.at < $1.at }
+  }
   /// Ids of the operations whose instance no node lists any more.
   private var done: Set<Int> = []
   /// When the provider of an operation left all nodes or was replaced at its address; the distant past if not known.
@@ -41,12 +51,12 @@ package struct UnfinishedRequests {
     self.results = operationResults
     end = clusterState.closing
     listings = FinalListings(clusterState)
-    hidden = operationResults.lazy.filter {
+    hidden = operationResults.borrowed.filter {
       $0.operation.kind == .write && $0.operation.status < 400
     }
     .compactMap { one in one.operation.span.map { ($0, one.operation.service) } }
     .sorted { $0.span.to < $1.span.to }
-    for index in operationResults.indices where isRequest(operationResults[index].operation) {
+    for index in operationResults.borrowed.indices(where: { isRequest($0.operation) }) {
       let key = TargetKey(operationResults[index].operation)
       if let held = last[key], began(held) > began(index) { continue }
       last[key] = index
@@ -71,7 +81,7 @@ package struct UnfinishedRequests {
       let successes = LastSuccesses(operationResults)
       for index in clicks { open += failedClick(index, successes) }
     }
-    for result in operationResults where result.operation.isUnnamedOffline {
+    for result in operationResults.borrowed.filter({ $0.operation.isUnnamedOffline }) {
       if let one = laggingClick(result) {
         open.append(one)
       } else {
@@ -81,7 +91,7 @@ package struct UnfinishedRequests {
   }
 
   private func began(_ index: Int) -> Instant {
-    results[index].operation.span?.from ?? .distantPast
+    results.borrowed.withElement(at: index) { $0.operation.span?.from ?? .distantPast }
   }
 
   /// True if an operation expresses the intended state of an instance.
@@ -162,13 +172,13 @@ package struct UnfinishedRequests {
   private mutating func stillShown(_ operationResult: OperationResult) -> UnresolvedIssue? {
     let operation = operationResult.operation
     let hasFailed = operation.status >= 400
-    let lagging = operationResult.effects.filter(\.isLagging)
+    let lagging = operationResult.effects.borrowed.filter { $0.isLagging }
     guard let span = operation.span,
       hasFailed || !lagging.isEmpty || span.to <= end - UnresolvedIssues.settling
     else {
       return nil
     }
-    let back = operationResult.effects.filter {
+    let back = operationResult.effects.borrowed.filter {
       $0.back != nil && $0.backEnded?.changedAt ?? .distantFuture > end
     }
     if operation.via == .grpc, clusterState.isReconnect(operation.client) {
@@ -186,7 +196,7 @@ package struct UnfinishedRequests {
     if operation.kind == .deregister, back.isEmpty {
       guard
         hasFailed || operation.miss != nil
-          || operationResult.effects.contains(where: { $0.isBehind || $0.isLagging }),
+          || operationResult.effects.borrowed.contains(where: { $0.isBehind || $0.isLagging }),
         !isRegisteredAgain(operation)
       else { return nil }
     }
@@ -242,13 +252,11 @@ package struct UnfinishedRequests {
   }
 
   /// True if the provider deregistered after its offline and before `arrival`, as in a deployment that reuses its address.
-  private func isReplaced(_ offline: Operation, at arrival: Instant?) -> Bool {
+  private mutating func isReplaced(_ offline: Operation, at arrival: Instant?) -> Bool {
     guard let from = offline.span?.from, let arrival else { return false }
-    return results.contains {
-      $0.operation.via == .grpc && $0.operation.service == offline.service
-        && offline.isAbout($0.operation.client, clusterState.names)
-        && (from...max(from, arrival)).contains($0.operation.opener.at)
-    }
+    let (all, end) = (clientRequests[offline.service] ?? [], max(from, arrival))
+    return all[all.partitioningIndex { $0.at >= from }..<all.partitioningIndex { $0.at > end }]
+      .contains { offline.isAbout($0.client, clusterState.names) }
   }
 
   /// The task for nodes that have not applied a successful operation; nil if there are none, or other nodes list the instance too.

@@ -46,8 +46,10 @@ struct ReportFacts {
     }
   }
 
-  /// Builds the report; `detected` is `analyzer.standing`, if the caller has it already.
-  func report(_ texts: some EvidenceLoader, detected: [Finding]? = nil) -> Report {
+  /// Builds the report; with a `snapshot` of the same state, no rule or operation is evaluated again.
+  func report(_ texts: some EvidenceLoader, reusing snapshot: LiveRun.FindingsSnapshot? = nil)
+    -> Report
+  {
     var base = Report()
     base.tool.version = plan.version
     base.tool.pcre2 = Pattern.version
@@ -97,7 +99,7 @@ struct ReportFacts {
     base.notEvaluable = notEvaluable()
     for (capacity, rules) in analyzer.fullTables { base.declareFullTable(capacity, of: rules) }
     base.actualLogRange = otherTime()
-    var reportBuilder = ReportBuilder(
+    let reportBuilder = ReportBuilder(
       clusterState: analyzer.clusterState, nodeNames: nodeNames, base: base)
     reportBuilder.faults = lines { $0.declaredError != nil }
     reportBuilder.examples = unmatched.examples
@@ -112,10 +114,10 @@ struct ReportFacts {
     reportBuilder.listsAllCauses = plan.listsAllCauses
     reportBuilder.only = plan.only
     reportBuilder.skip = plan.skip
-    let pending = analyzer.detectors.operations.pending(analyzer.clusterState)
+    let pending = snapshot?.pending ?? analyzer.detectors.operations.pending(analyzer.clusterState)
     var operationResults = analyzer.detectors.operations.results
     if !pending.isEmpty { operationResults += pending }
-    let detected = detected ?? analyzer.standing
+    let detected = snapshot?.standing ?? analyzer.standing
     if rejected.allowsComparingNodes {
       reportBuilder.statusQuery = plan.status
       reportBuilder.countsInstances = plan.countsInstances
@@ -125,8 +127,7 @@ struct ReportFacts {
       operationResults = []
     }
     var standing =
-      detected.map(downgradedIfAmbiguous) + evidenceFindings()
-      + clockFindings()
+      detected.borrowed.map(downgradedIfAmbiguous) + (evidenceFindings() + clockFindings())
     if !rejected.problems.isEmpty { standing.removeAll { !rejected.allows($0) } }
     var report = reportBuilder.build(
       operationResults: operationResults, standing: standing, texts: texts)

@@ -1,3 +1,5 @@
+import Detectors
+
 // The verdict of a report without findings.
 extension ReportSections {
   /// The verdict without findings: it says that nothing went wrong only if the logs can show that.
@@ -32,11 +34,12 @@ extension ReportSections {
     guard !report.meanings.isEmpty else {
       // Avoid a full all-clear if the report is narrowed, or a service became empty without a request.
       let well = report.older == nil ? WordingNote.nothingWrong : .nothingWrongLately
-      let asked = Set(report.operations.filter(\.isAsked).map(\.subject.serviceOnly))
-      let isMissed = report.findings.contains {
-        $0.isEmptyService && $0.severity > .info && !asked.contains($0.subject.serviceOnly)
+      let emptied = report.findings.borrowed.filter { $0.isEmptyService && $0.severity > .info }
+      var unexplained = Set(emptied.map(\.subject.serviceOnly))
+      report.operations.borrowed.visit {
+        if !unexplained.isEmpty, $0.isAsked { unexplained.remove($0.subject.serviceOnly) }
       }
-      let isAll = report.filters.isEmpty && !isMissed
+      let isAll = report.filters.isEmpty && unexplained.isEmpty
       guard skippedErrors().isEmpty else {
         return unknown(isAll ? words(WordingScope.nothingInRest) : words(WordingVerdict.incomplete))
       }

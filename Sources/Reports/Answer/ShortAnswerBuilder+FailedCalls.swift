@@ -1,9 +1,12 @@
+import Detectors
+
 extension ShortAnswerBuilder {
   /// Entries for failed calls that have ended, one for each kind.
   ///
   /// When space is short, the recent one with the most calls stays longest and keeps its advice.
   func pastFailedCalls() -> [Entry] {
-    let kinds = remainingFindings.filter { $0.calls != nil && !$0.isOngoing }.grouped(by: \.kind)
+    let kinds = remainingFindings.borrowed.filter { $0.calls != nil && !$0.isOngoing }.grouped(
+      by: \.kind)
     var entries = kinds.compactMap(entry(ofFailedCalls:)).sorted {
       ($0.weight, $0.rank) > ($1.weight, $1.rank)
     }
@@ -26,7 +29,7 @@ extension ShortAnswerBuilder {
     // The summary opens with the total of its incident.
     let isCounted =
       lead?.incident.findings.count { $0.calls != nil } == alike.count
-      && lead?.incident.findings.contains { $0.id == main.id } == true
+      && lead?.incident.findings.borrowed.contains { $0.id == main.id } == true
     let says = ((isCounted && !main.isOngoing ? [] : [title]) + history).joined(
       separator: words.gap)
     let all = interval(of: alike)

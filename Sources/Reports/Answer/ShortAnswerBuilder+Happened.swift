@@ -6,7 +6,7 @@ extension ShortAnswerBuilder {
   /// The entries about past events, in time order.
   func happened() -> [Entry] {
     let lagged = (entries: wrongListingEntries(), operations: Set(lags))
-    let stated = report.operations.indices.filter { selection.has(.item(report.operations[$0].id)) }
+    let stated = report.operations.borrowed.indices { selection.has(.item($0.id)) }
     let reported = faults(besides: lagged.operations.union(stated))
     let context = explaining(besides: reported.operations)
     let all =
@@ -48,7 +48,7 @@ extension ShortAnswerBuilder {
 
   /// The effects of node problems on instances that no other part of the answer describes.
   private func consequences(of problems: [Report.NodeProblem]) -> [Report.Finding] {
-    selection.remaining(problems.flatMap { sections.consequences(of: $0) }).filter {
+    selection.remaining(problems.flatMap { sections.consequences(of: $0) }).borrowed.filter {
       $0.severity >= .warning && $0.isAboutInstance && $0.calls == nil && !repeatsLag($0)
     }
   }
@@ -92,7 +92,7 @@ extension ShortAnswerBuilder {
   private func faults(besides described: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
     var operations = described
     let symptoms = report.disconnectionSymptoms(among: standaloneFindings)
-    let over = remainingFindings.filter {
+    let over = remainingFindings.borrowed.filter {
       $0.severity >= .warning && !$0.isOngoing && $0.calls == nil && !repeatsLag($0)
         && !symptoms.contains($0.id)
     }
@@ -136,7 +136,7 @@ extension ShortAnswerBuilder {
     func since(_ one: Report.Finding) -> Int64 {
       (one.interval.to ?? 0) - (one.measured[.emptyMs] ?? 0)
     }
-    let all = remainingFindings.filter { $0.isStillEmpty }.sorted {
+    let all = remainingFindings.borrowed.filter { $0.isStillEmpty }.sorted {
       since($0) > since($1)
     }
     guard let last = all.first, let first = all.last else { return nil }
@@ -194,11 +194,9 @@ extension ShortAnswerBuilder {
     let ids = Set(report.unresolvedIssues.compactMap(\.operation))
     let subjects = Set(report.unresolvedIssues.filter { $0.operation != nil }.map(\.subject))
     guard !ids.isEmpty else { return ([], []) }
-    let places = report.operations.indices.filter { place in
-      let one = report.operations[place]
-      return !reported.contains(place) && !one.isUnnamedFailure
-        && (ids.contains(one.id) || subjects.contains(one.subject))
-    }
+    let places = report.operations.borrowed.indices {
+      !$0.isUnnamedFailure && (ids.contains($0.id) || subjects.contains($0.subject))
+    }.filter { !reported.contains($0) }
     let entries = places.prefix(2 * ShortAnswerBuilder.maxNames).compactMap {
       entry(report.operations[$0], .context)
     }
@@ -211,7 +209,7 @@ extension ShortAnswerBuilder {
     let isQuiet =
       report.operations.isEmpty && report.nodeProblems.isEmpty
       && !standaloneFindings.contains { $0.severity > .notice }
-    let notices = remainingFindings.filter {
+    let notices = remainingFindings.borrowed.filter {
       $0.severity == .notice && $0.calls == nil && !isOwnError($0) && !$0.isStillEmpty
         && !$0.isAboutLogs && (isQuiet && lead == nil || !isSideIssue($0))
         && !$0.isUnsettledError
@@ -220,7 +218,7 @@ extension ShortAnswerBuilder {
     }
     // A user who pastes a few lines wants their meaning, even if they are harmless.
     let isAsked = !report.input.isHistory
-    let remarks = report.findings.filter {
+    let remarks = report.findings.borrowed.filter {
       isAsked && $0.severity == .info && !$0.isAboutLogs && !$0.isEmptyService
     }
     // Do not drop these entries if they are the whole answer.
@@ -244,14 +242,14 @@ extension ShortAnswerBuilder {
     }
     // Failed requests whose instance is unknown.
     let open = Set(report.unresolvedIssues.compactMap(\.operation))
-    let unnamed = selection.remaining(report.operations).filter {
-      $0.isUnnamedFailure && !open.contains($0.id)
-    }
+    let unnamed = selection.remaining(
+      report.operations.borrowed.filter { $0.isUnnamedFailure && !open.contains($0.id) }
+    )
     .prefix(ShortAnswerBuilder.maxNames)
     let others = reported + unnamed.compactMap { entry($0, .context) }
     let all = report.operations
-    let asked = all.indices.filter {
-      !operations.contains($0) && (all[$0].isAsked || all[$0].setsZeroWeight)
+    let asked = all.borrowed.indices { $0.isAsked || $0.setsZeroWeight }.filter {
+      !operations.contains($0)
     }
     guard asked.count > ShortAnswerBuilder.maxListedOperations else {
       return others + asked.compactMap { entry(all[$0], .ordinary) }

@@ -1,3 +1,4 @@
+import Detectors
 import Primitives
 
 /// Chooses what the short answer says.
@@ -13,7 +14,7 @@ struct ShortAnswerBuilder {
   let remainingFindings: [Report.Finding]
   /// Indices of the operations after which a node kept listing the instance, the longest lag first.
   let lags: [Int]
-  var report: Report { sections.report }
+  let report: Report
   var words: Localizer { sections.words }
   var clock: NodeTimeFormatter { sections.clock }
 
@@ -22,11 +23,13 @@ struct ShortAnswerBuilder {
   init(_ sections: ReportSections, lead: AnswerLead? = nil) {
     self.sections = sections
     self.lead = lead
+    report = sections.report
     selection = lead?.selection ?? StatementSelection()
     standaloneFindings = sections.report.standaloneFindings
     remainingFindings = selection.remaining(standaloneFindings)
-    let lags = sections.report.operations.enumerated().compactMap { index, operation in
-      operation.effects.compactMap(\.lag?.milliseconds).max().map { (-$0, index) }
+    let operations = report.operations
+    let lags = operations.borrowed.indices { $0.hasLag }.compactMap { index in
+      operations[index].effects.compactMap(\.lag?.milliseconds).max().map { (-$0, index) }
     }
     self.lags = lags.sorted(by: <).map(\.1)
   }

@@ -14,13 +14,13 @@ extension ReportSections {
   func findingDetails() -> [DocumentBlock] {
     // The advice of a finding would mislead if it only followed from a node problem that has ended.
     let caused = report.consequenceIDs
-    let independent = report.withoutConsequences.findings.filter {
+    let independent = report.independentFindings.map { report.findings[$0] }.borrowed.filter {
       $0.severity >= .notice && (!caused.contains($0.id) || $0.healed == false || $0.calls != nil)
     }
     let explained = ReportIndex.worstFirst(independent).grouped(by: \.kind)
       .prefix(Self.maxExplainedKinds)
     let ids = Set(explained.joined().map(\.id))
-    let others = findingTable(report.findings.filter { !ids.contains($0.id) })
+    let others = findingTable(report.findings.borrowed.filter { !ids.contains($0.id) })
     let parts = NodeProblemGroup.of(report.nodeProblems).flatMap(details) + explained.map(details)
     let first = parts + failedCalls()
     return first.isEmpty ? others : first + section(.otherFindings, level: 4, others)

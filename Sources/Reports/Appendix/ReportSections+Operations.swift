@@ -38,13 +38,13 @@ extension ReportSections {
   /// How notable the operation at this index is; 0 if it is identified, applied everywhere and has no finding above
   /// `info`.
   private func weight(_ place: Int) -> Int {
-    let operation = report.operations[place]
     if let cited = index.worst(of: place), cited.severity >= .notice {
       return 10 + cited.severity.rank
     }
-    if operation.effects.contains(where: { $0.state == .notApplied }) { return 3 }
-    if operation.identified != .proved { return 2 }
-    return operation.effects.contains { $0.state == .notEvaluable } ? 1 : 0
+    let effects = report.operations[place].effects
+    if effects.contains(where: { $0.state == .notApplied }) { return 3 }
+    if report.operations[place].identified != .proved { return 2 }
+    return effects.contains { $0.state == .notEvaluable } ? 1 : 0
   }
 
   private func operation(_ operation: Report.Operation) -> DocumentBlock {
@@ -117,11 +117,29 @@ extension ReportSections {
   }
 
   /// A grouping key for similar operations: kind, status, effects on the nodes, and worst finding.
-  private func similarityKey(_ place: Int) -> String {
-    let operation = report.operations[place]
-    let worst = index.worst(of: place).map { "\($0.severity.rawValue) \($0.kind)" }
-    let states = operation.effects.map(\.state.rawValue).sorted().joined(separator: " ")
-    return "\(operation.kind) \(operation.status ?? 0) \(states) \(worst ?? "")"
+  private struct SimilarityKey: Hashable {
+    var kind: Report.Operation.Kind
+    var status: Int
+    /// The number of nodes in each state, in 16 bits each.
+    var states: UInt64 = 0
+    var severity: Report.Severity?
+    var finding: String?
+  }
+
+  private func similarityKey(_ place: Int) -> SimilarityKey {
+    let worst = index.worst(of: place)
+    var key = SimilarityKey(
+      kind: report.operations[place].kind, status: report.operations[place].status ?? 0,
+      severity: worst?.severity, finding: worst?.kind)
+    for effect in report.operations[place].effects {
+      switch effect.state {
+      case .applied: key.states += 1
+      case .notApplied: key.states += 1 << 16
+      case .unchanged: key.states += 1 << 32
+      case .notEvaluable: key.states += 1 << 48
+      }
+    }
+    return key
   }
 
   /// The number of examples shown in full per kind if there are more than `inFull` notable operations.

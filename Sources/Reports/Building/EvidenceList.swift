@@ -2,37 +2,37 @@ import Analysis
 import Primitives
 
 /// Collects the records that a report cites, then numbers them by corrected time, node, log and hash.
-struct EvidenceList {
+final class EvidenceList {
   private var citations: [Citation] = []
-  /// The 1-based evidence number of each record; 0 until numbers are assigned.
-  private var numbers: [RecordRef: Int32] = [:]
+  /// The 1-based evidence number of each record by its `key`; 1 until numbers are assigned.
+  private var numbers = IDHashTable()
   /// Records shown only as examples, in insertion order.
   private var examples: [Report.Citations.CitationRow] = []
 
   /// The maximum number of records listed; further citations are only counted.
   var maxCount = Int.max
   /// Hashes of the cited records beyond `maxCount`, kept only to count them; they may far outnumber the listed ones.
-  private var omittedHashes: Set<Int> = []
+  private var omittedHashes: Set<UInt64> = []
   /// The number of cited records omitted because of the limit.
   var leftOut: Int { omittedHashes.count }
 
-  mutating func cite(_ citation: Citation) {
+  func cite(_ citation: Citation) {
     if citations.count < maxCount {
-      if numbers.updateValue(0, forKey: citation.ref) == nil { citations.append(citation) }
-    } else if numbers[citation.ref] == nil {
-      omittedHashes.insert(citation.ref.hashValue)
+      if numbers.set(citation.ref.key, 1) == 0 { citations.append(citation) }
+    } else if numbers.find(citation.ref.key) == 0 {
+      omittedHashes.insert(citation.ref.key)
     }
   }
 
-  mutating func cite(_ all: [Citation]) {
+  func cite(_ all: [Citation]) {
     for citation in all { cite(citation) }
   }
 
   /// Adds an example record that matched no pattern and so has no time in the merged timeline.
-  mutating func addExample(_ ref: RecordRef, of node: NodeID) { examples.append((ref, node, nil)) }
+  func addExample(_ ref: RecordRef, of node: NodeID) { examples.append((ref, node, nil)) }
 
   /// Sorts and numbers the cited records.
-  mutating func assignNumbers(_ texts: some EvidenceLoader, nodeNames: [InputText])
+  func assignNumbers(_ texts: some EvidenceLoader, nodeNames: [InputText])
     -> Report.Citations
   {
     citations.sort { (a: Citation, b: Citation) in
@@ -45,18 +45,39 @@ struct EvidenceList {
     var rows: [Report.Citations.CitationRow] = []
     rows.reserveCapacity(citations.count + examples.count)
     for citation in citations { rows.append((citation.ref, citation.node, citation.at)) }
-    rows += examples.filter { numbers[$0.ref] == nil }
+    rows += examples.filter { numbers.find($0.ref.key) == 0 }
     citations = []
-    for (place, row) in rows.enumerated() { numbers[row.ref] = Int32(place + 1) }
+    for (place, row) in rows.enumerated() { numbers.set(row.ref.key, UInt32(place + 1)) }
     return Report.Citations(rows, nodeNames: nodeNames, texts)
   }
 
-  func id(_ ref: RecordRef) -> String? { numbers[ref].map { Report.Evidence.id(Int($0)) } }
+  func id(_ ref: RecordRef) -> String? {
+    let number = numbers.find(ref.key)
+    return number == 0 ? nil : Report.Evidence.id(Int(number))
+  }
 
   /// The distinct evidence ids of the citations, in numeric order.
   func ids(_ all: [Citation]) -> [String] {
-    let numbers = all.compactMap { self.numbers[$0.ref] }.sorted()
-    return numbers.indices.filter { $0 == 0 || numbers[$0] != numbers[$0 - 1] }
-      .map { Report.Evidence.id(Int(numbers[$0])) }
+    guard all.count > 1 else { return all.first.flatMap { id($0.ref) }.map { [$0] } ?? [] }
+    var found = all.map { numbers.find($0.ref.key) }
+    found.sort()
+    var count = 0
+    for index in found.indices where found[index] != (count == 0 ? 0 : found[count - 1]) {
+      found[count] = found[index]
+      count += 1
+    }
+    return (0..<count).map { Report.Evidence.id(Int(found[$0])) }
+  }
+}
+
+extension RecordRef {
+  /// A 64-bit hash, which identifies the record among those of one report.
+  fileprivate var key: UInt64 {
+    func mix(_ value: UInt64) -> UInt64 {
+      let product = value.multipliedFullWidth(by: 0x9E37_79B9_7F4A_7C15)
+      return product.high ^ product.low
+    }
+    let stream = mix(UInt64(source.rawValue) << 16 | UInt64(file))
+    return mix(mix(stream ^ (UInt64(length) << 32 | UInt64(line))) ^ UInt64(bitPattern: offset))
   }
 }

@@ -18,7 +18,7 @@ extension ReportBuilder {
 
   /// The consumers of each instance, the most affected first; cites the list changes of those that the JSON lists.
   /// - Complexity: O(n log n) in the periods of the instances' services
-  mutating func consumerRecords(
+  func consumerRecords(
     of instances: [InstanceKey], _ calls: [FailedCalls]
   ) -> [InstanceKey: [ConsumerRecord]] {
     let names = clusterState.names

@@ -9,11 +9,9 @@ extension ReportBuilder {
   /// Problems are derived from all node and link findings, including those that filters exclude.
   func nodeProblems(_ problems: [NodeProblem], _ reportedFindings: [Finding]) -> [NodeProblem] {
     var all = problems.filter { isInSpan($0.began, $0.ended) }
-    for (place, finding) in reportedFindings.enumerated() {
-      if let cause = NodeProblemFinder.cause(of: finding, among: all) {
-        all[cause].findings.append(place)
-      }
-    }
+    let index = NodeProblemIndex(all)
+    let causes = reportedFindings.borrowed.map { NodeProblemFinder.cause(of: $0, among: index) }
+    for case (let place, let cause?) in causes.enumerated() { all[cause].findings.append(place) }
     return all
   }
 
@@ -30,7 +28,7 @@ extension ReportBuilder {
       }
     var made = wording(one).worded
     (made.id, made.interval) = (
-      Self.id("d-", identity(first)), Report.Interval(one.began, one.ended)
+      id("d-", [], opener: first), Report.Interval(one.began, one.ended)
     )
     (made.evidence, made.missingInstances) = (evidence.ids(one.evidence), lacking)
     made.findings = one.findings.map { reportedFindings[$0].id }

@@ -39,28 +39,18 @@ extension ReportBuilder {
 
   /// Describes a subject, with a fallback text if no log line names it.
   func describe(_ subject: Report.Subject) -> Message {
-    describe(subject, address: subject.address)
+    name(subject, address: subject.address)?.message ?? WordingNote.unnamedInstance.message
   }
 
-  /// Operation ids hash the English text, so rewording it changes ids that users have stored.
-  private func describe(_ subject: Report.Subject, address: InputText?) -> Message {
-    var words: [InputText] = []
-    if let address {
-      words.append(address)
-    } else if let client = subject.client, subject.service == nil {
-      words.append(client)
-    }
-    if let service = subject.service {
-      words.append(words.isEmpty ? service : "(\(service))")
-    }
-    return words.isEmpty
-      ? WordingNote.unnamedInstance.message
-      : Message(words.joined(separator: " "))
+  /// Operation ids hash this text, so rewording it changes ids that users have stored.
+  private func name(_ subject: Report.Subject, address: InputText?) -> InputText? {
+    guard let service = subject.service else { return address ?? subject.client }
+    return address.map { "\($0) (\(service))" } ?? service
   }
 
   // MARK: operations
 
-  mutating func operation(_ operationResult: OperationResult, id: String, _ problems: [NodeProblem])
+  func operation(_ operationResult: OperationResult, id: String, _ problems: NodeProblemIndex)
     -> Report.Operation
   {
     let operation = operationResult.operation
@@ -82,7 +72,7 @@ extension ReportBuilder {
       via: operation.isLogged ? operation.via : nil,
       status: operation.via == .grpc || !operation.isLogged ? nil : Int(operation.status),
       weight: operation.weight.map { (operation.formerWeight?.value, $0.value) },
-      effects: operationResult.effects.map { effect($0, of: operation, problems) },
+      effects: operationResult.effects.borrowed.map { effect($0, of: operation, problems) },
       differential: convertCauses(operationResult.differential),
       candidates: candidates,
       evidence: evidence.ids([Citation(operation.opener)] + operation.evidence))
@@ -92,15 +82,20 @@ extension ReportBuilder {
   func id(of operation: Operation, _ subject: Report.Subject) -> String {
     // Released ids have an IPv6 address without brackets.
     let address = subject.ip.map { ip in subject.port.map { "\(ip):\($0)" } ?? ip }
-    let text = describe(subject, address: address).text(in: .en).unredacted
-    return Self.id("op-", ["operation"] + identity(Citation(operation.opener)) + [text])
+    let text = name(subject, address: address) ?? describe(subject).text(in: .en)
+    var id = StableID(["operation"])
+    append(Citation(operation.opener), to: &id)
+    id.append(text.unredacted)
+    return id.text(prefix: "op-")
   }
 
   private func moment(_ span: Operation.ProcessingPeriod) -> Report.NodeInterval {
     Report.NodeInterval(node: node(span.node) ?? "", interval: Report.Interval(span.from, span.to))
   }
 
-  private func effect(_ effect: OperationEffect, of operation: Operation, _ problems: [NodeProblem])
+  private func effect(
+    _ effect: OperationEffect, of operation: Operation, _ problems: NodeProblemIndex
+  )
     -> Report.NodeEffect
   {
     var made = Report.NodeEffect(
@@ -132,7 +127,7 @@ extension ReportBuilder {
 
   // MARK: findings
 
-  mutating func finding(_ finding: Finding) -> Report.Finding {
+  func finding(_ finding: Finding) -> Report.Finding {
     let subject = subject(finding.subject)
     let nodes = Report.NodeRoles(
       operated: node(finding.operated), executed: node(finding.executed),
@@ -147,11 +142,13 @@ extension ReportBuilder {
     let words = logged?.words ?? descriptor.words(finding.variant.rawValue)
     let fields = logged?.placeholders ?? [:]
     func fill(_ template: Bilingual) -> Message {
-      Message(template) { value(of: $0, in: finding, subject, nodes) ?? fields[$0]?.message }
+      Message(template, placeholders(of: template)) {
+        value(of: $0, in: finding, subject, nodes) ?? fields[$0]?.message
+      }
     }
     let title = fill(words.title)
     return Report.Finding(
-      id: Self.id("f-", key + identity(finding.opener)), rule: finding.rule.rawValue,
+      id: id("f-", key, opener: finding.opener), rule: finding.rule.rawValue,
       variant: finding.logged?.pattern ?? finding.variant.rawValue,
       reason: finding.logged?.cause ?? "", disposition: finding.disposition,
       severity: Report.Severity.allCases[finding.severity.rawValue], verdict: finding.verdict,

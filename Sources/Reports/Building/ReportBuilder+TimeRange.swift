@@ -5,7 +5,7 @@ import Detectors
 // What `--since` and `--until` leave out of a report.
 extension ReportBuilder {
   /// Records the effect of the requested time range on the finished report.
-  mutating func applyTimeRange(_ results: [OperationResult], _ assessment: Assessment) {
+  func applyTimeRange(_ results: [OperationResult], _ assessment: Assessment) {
     guard since != nil || until != nil else { return }
     let all = assessment.triage.findings + results.flatMap { assessment.requests.findings(of: $0) }
     let hidden = all.filter { !isInSpan($0.began, $0.ended) }

@@ -22,19 +22,24 @@ extension ReportBuilder {
   func timelines(
     _ strips: [HistoryArchive.Entry], _ operationResults: [OperationResult]
   ) -> [Report.Timeline] {
-    var about: [ServiceHostKey: [OperationResult]] = [:]
+    var about: [ServiceHostKey: [Int]] = [:]
     for one in strips {
       about[serviceHostKey(one.key)] = []
     }
-    for operationResult in operationResults {
-      let operation = operationResult.operation
-      let own = serviceHostKey(operation.service, operation.instance, operation.client)
-      let others = operation.candidates.map { serviceHostKey($0.service, $0.instance, $0.client) }
-      for place in Set(others + [own]) { about[place]?.append(operationResult) }
+    let hosts = Set(strips.map(\.key.host))
+    for index in operationResults.indices {
+      func add(_ key: ServiceHostKey) {
+        if hosts.contains(key.host), about[key]?.last != index { about[key]?.append(index) }
+      }
+      operationResults.borrowed.withElement(at: index) {
+        add(serviceHostKey($0.operation.service, $0.operation.instance, $0.operation.client))
+        for other in $0.operation.candidates {
+          add(serviceHostKey(other.service, other.instance, other.client))
+        }
+      }
     }
     return strips.map {
-      timeline(
-        $0, about[serviceHostKey($0.key)] ?? [])
+      timeline($0, about[serviceHostKey($0.key), default: []].map { operationResults[$0] })
     }
   }
 
@@ -91,24 +96,24 @@ extension ReportBuilder {
   private func removalPeriods(
     _ one: HistoryArchive.Entry, _ operationResults: [OperationResult]
   ) -> [Report.Interval] {
-    let own = operationResults.filter { isAbout($0.operation, one.key) }
-      .sorted { $0.operation.span?.from ?? .distantPast < $1.operation.span?.from ?? .distantPast }
+    let own = operationResults.borrowed.filter { isAbout($0.operation, one.key) }
+      .sorted(on: { $0.operation.span?.from ?? .distantPast }, by: <)
+    let onlines = own.borrowed.indices { $0.operation.kind == .online && $0.operation.status < 400 }
+    let removals = own.borrowed.indices { $0.operation.kind.hides && $0.operation.kind != .offline }
+    // A write with an unlogged body may also have restored the instance, so listing it is no longer provably wrong.
+    let writes = operationResults.borrowed.filter { mayBe(.online, $0.operation, one.key) }
+      .compactMap { $0.operation.span?.from }.sorted()
     var away: [Report.Interval] = []
     for (place, operationResult) in own.enumerated() where operationResult.operation.kind.hides {
       guard let span = operationResult.operation.span, operationResult.operation.miss == nil else {
         continue
       }
-      let next = own[(place + 1)...].first {
-        $0.operation.kind == .online && $0.operation.status < 400
+      let next = onlines[onlines.partitioningIndex { $0 > place }...].first.map { own[$0] }
+      let perhaps = writes[writes.partitioningIndex { $0 > span.to }...].first
+      let removal = removals[removals.partitioningIndex { $0 >= place }...].first {
+        own[$0].operation.status < 400 || own[$0].operation.id == operationResult.operation.id
       }
-      // A write with an unlogged body may also have restored the instance, so listing it is no longer provably wrong.
-      let perhaps = operationResults.lazy.filter { mayBe(.online, $0.operation, one.key) }
-        .compactMap { $0.operation.span?.from }.filter { $0 > span.to }.min()
-      let removal = own[place...].first {
-        $0.operation.kind.hides && $0.operation.kind != .offline
-          && ($0.operation.status < 400 || $0.operation.id == operationResult.operation.id)
-      }
-      var back = removal.flatMap { registration(after: $0, one) }
+      var back = removal.flatMap { registration(after: own[$0], one) }
       if operationResult.operation.kind == .offline, let at = back {
         let due = at + SyncDelays.lagLimit(isV1: true)
         let isKept = one.tracks.contains { track in
@@ -176,14 +181,24 @@ extension ReportBuilder {
   }
 
   private func periods(of track: ListingTrack) -> [Report.Timeline.VisibilityPeriod] {
-    track.steps.indices.map { index in
-      let (step, end) = (track.steps[index], track.end(of: index))
-      return Report.Timeline.VisibilityPeriod(
-        from: index == 0 ? nil : step.from.milliseconds,
-        to: end == .distantFuture ? nil : end.milliseconds, state: .init(step.state),
-        reason: step.state == .unknown ? step.reason?.chartText : nil,
-        wasDown: step.state == .unknown && step.reason == .down,
-        evidence: evidence.ids(step.evidence))
-    }.joined { $0.state == $1.state && $0.reason == $1.reason }
+    var periods: [Report.Timeline.VisibilityPeriod] = []
+    for (index, step) in track.steps.enumerated() {
+      let end = track.end(of: index)
+      let to = end == .distantFuture ? nil : end.milliseconds
+      let reason = step.state == .unknown ? step.reason?.chartText : nil
+      if let last = periods.indices.last, periods[last].state == .init(step.state),
+        periods[last].reason == reason
+      {
+        periods[last].to = to
+        continue
+      }
+      periods.append(
+        Report.Timeline.VisibilityPeriod(
+          from: index == 0 ? nil : step.from.milliseconds, to: to, state: .init(step.state),
+          reason: reason,
+          wasDown: step.state == .unknown && step.reason == .down,
+          evidence: evidence.ids(step.evidence)))
+    }
+    return periods
   }
 }

@@ -3,12 +3,12 @@ package import Detectors
 package import Primitives
 
 /// Builds a `Report` from analysis results: ids become names, facts become sentences, citations become evidence.
-package struct ReportBuilder {
+package final class ReportBuilder {
   let clusterState: ClusterState
   let nodeNames: [InputText]
   let clock: NodeTimeFormatter
   var report: Report
-  var evidence = EvidenceList()
+  let evidence = EvidenceList()
   /// The start of the time range to report (`--since`); nil is unbounded.
   package var since: Instant?
   package var until: Instant?
@@ -36,10 +36,16 @@ package struct ReportBuilder {
   package var pods: (outages: [PodOutage], readAt: Int64, errors: [String: Report.Finding?])?
   /// The kinds of the operations that have findings, by their first record.
   private(set) var requestKinds: [RecordRef: Operation.Kind] = [:]
-  /// Cache of converted cause lists; most operations have equal lists, which then share memory.
-  private var causes: [[CandidateCause]: [Report.Cause]] = [:]
+  /// Converted cause lists by checksum; most operations have equal lists, which then share memory.
+  private var causes: [Int64: [CauseList]] = [:]
+  /// The list converted last, from which the next differs in few causes.
+  private var lastCauses: CauseList = ([], [])
   /// Cache of cause explanations, keyed by the cause without its evidence; there are few distinct ones.
   private var reasons: [CandidateCause: Message] = [:]
+  /// The placeholders of the texts seen so far, by their length: hashing a text would cost as much as scanning it.
+  private var templates: [Int: [(text: Bilingual, placeholders: [String])]] = [:]
+
+  private typealias CauseList = (given: [CandidateCause], converted: [Report.Cause])
 
   /// Creates a builder for the given cluster state.
   ///
@@ -61,16 +67,16 @@ package struct ReportBuilder {
   func name(_ id: NameID) -> InputText? { id.isNone ? nil : InputText(clusterState.names.text(id)) }
 
   func nodes(_ ids: [NodeID]) -> [InputText] {
-    Set(ids).sorted().compactMap(node)
+    (ids.count > 1 ? Set(ids).sorted() : ids).compactMap(node)
   }
 
   /// Builds the report from operation results and the findings that belong to no operation.
-  package mutating func build(
+  package func build(
     operationResults: [OperationResult], standing: [Finding], texts: some EvidenceLoader
   ) -> Report {
     let assessment = Assessment(operationResults, standing: standing, clusterState)
     let (triage, requests, open) = (assessment.triage, assessment.requests, assessment.issues)
-    let standing = triage.findings.filter(retention.shows)
+    let standing = triage.findings.borrowed.filter(retention.shows)
     report.listCommand = listCommand
     report.errorDecisions = errorDecisions(triage)
     report.harmless =
@@ -79,29 +85,30 @@ package struct ReportBuilder {
     var findings: [Finding] = []
     findings.reserveCapacity(operationResults.reduce(standing.count) { $0 + $1.findings.count })
     var listed: [Int] = []
-    for operationResult in operationResults where isInSpan(operationResult) {
+    let shown = operationResults.borrowed.indices(where: isInSpan)
+    for place in shown where !operationResults[place].findings.isEmpty {
+      let operationResult = operationResults[place]
       let own = requests.findings(of: operationResult).filter(isWanted)
       if let opener = own.first?.opener {
         requestKinds[opener.ref] = operationResult.operation.kind
       }
       findings += own
     }
-    findings += standing.lazy.filter(isWanted)
-    truncate(&findings, "findings") { ($1.severity, $0.began) < ($0.severity, $1.began) }
+    findings += standing.borrowed.filter(isWanted)
+    truncate(&findings, "findings", on: { (-$0.severity.rawValue, $0.began) }, by: <)
     let problems = assessment.problems
     let shownProblems = nodeProblems(withPodOutages(problems).filter(retention.shows), findings)
     let cited = Set(findings.compactMap { $0.opener?.ref })
-    for (place, operationResult) in operationResults.enumerated() where isInSpan(operationResult) {
-      if isListed(operationResult.operation, cited) {
+    for place in shown {
+      if operationResults.borrowed.withElement(at: place, { isListed($0.operation, cited) }) {
         listed.append(place)
       } else {
-        report.uncited[operationResult.operation.kind, default: 0] += 1
+        report.uncited[operationResults[place].operation.kind, default: 0] += 1
       }
     }
-    truncate(&listed, "operations") {
-      (operationResults[$0].operation.span?.from ?? .distantPast)
-        < (operationResults[$1].operation.span?.from ?? .distantPast)
-    }
+    truncate(
+      &listed, "operations", on: { operationResults[$0].operation.span?.from ?? .distantPast },
+      by: <)
     evidence.maxCount = maxListLength
     for one in shownProblems { evidence.cite(one.evidence) }
     for one in open { evidence.cite(one.evidence) }
@@ -110,7 +117,9 @@ package struct ReportBuilder {
     let history = ClusterHistory(clusterState, problems: problems)
     let strips = inSpan(archive.entries(history), calls)
     for one in strips {
-      for track in one.tracks { evidence.cite(track.steps.flatMap(\.evidence)) }
+      for track in one.tracks {
+        for step in track.steps { evidence.cite(step.evidence) }
+      }
     }
     let consumerRecords = consumerRecords(of: strips.map(\.key), calls)
     for (_, example) in examples.sorted(by: { $0.key < $1.key }) {
@@ -158,16 +167,18 @@ package struct ReportBuilder {
   }
 
   /// Truncates a list to the `maxListLength` elements that sort first, preserving their original order.
-  private mutating func truncate<Element>(
-    _ list: inout [Element], _ name: String, by isBefore: (Element, Element) -> Bool
+  private func truncate<Element, Key>(
+    _ list: inout [Element], _ name: String, on key: (Element) -> Key,
+    by isBefore: (Key, Key) -> Bool
   ) {
     guard list.count > maxListLength else { return }
     recordTruncation(list.count, name)
-    let first = list.indices.sorted { isBefore(list[$0], list[$1]) }.prefix(maxListLength)
+    let keys = list.map(key)
+    let first = list.indices.sorted { isBefore(keys[$0], keys[$1]) }.prefix(maxListLength)
     list = first.sorted().map { list[$0] }
   }
 
-  private mutating func recordTruncation(_ count: Int, _ name: String) {
+  private func recordTruncation(_ count: Int, _ name: String) {
     if count > maxListLength { report.omittedCounts[name] = count - maxListLength }
   }
 
@@ -197,23 +208,29 @@ package struct ReportBuilder {
   }
 
   /// Converts the operations at the given indices, sorted by request time and then by id.
-  private mutating func operations(
+  private func operations(
     _ listed: [Int], _ all: [OperationResult], _ problems: [NodeProblem]
   )
     -> [Report.Operation]
   {
+    let problems = NodeProblemIndex(problems)
     let keyed = listed.map { place in
-      let one = all[place].operation
-      let id = id(of: one, subject(Finding.Subject(one)))
-      return (began: (one.requested ?? one.executed)?.from ?? Instant(0), id: id, place: place)
+      all.borrowed.withElement(at: place) {
+        (
+          began: ($0.operation.requested ?? $0.operation.executed)?.from ?? Instant(0),
+          id: id(of: $0.operation, subject(Finding.Subject($0.operation))), place: place
+        )
+      }
     }
-    return keyed.sorted(by: <).map { operation(all[$0.place], id: $0.id, problems) }
+    return keyed.sorted(by: <).map { key in
+      all.borrowed.withElement(at: key.place) { operation($0, id: key.id, problems) }
+    }
   }
 
   /// Registers the evidence of findings and operations.
   ///
   /// The first record of each is registered first, so that it survives if the list is truncated.
-  private mutating func cite(
+  private func cite(
     _ listed: [Int], _ operationResults: [OperationResult], _ findings: [Finding]
   ) {
     for finding in findings {
@@ -224,22 +241,28 @@ package struct ReportBuilder {
       evidence.cite(finding.evidence)
       for cause in finding.alternatives { evidence.cite(cause.evidence) }
     }
-    for place in listed {
-      let operationResult = operationResults[place]
-      evidence.cite(operationResult.operation.evidence)
-      for effect in operationResult.effects {
-        evidence.cite(effect.evidence)
-        evidence.cite(effect.back?.evidence ?? [])
-      }
-      for cause in operationResult.differential { evidence.cite(cause.evidence) }
-      for candidate in operationResult.operation.candidates { evidence.cite(candidate.evidence) }
-    }
+    for place in listed { operationResults.borrowed.withElement(at: place, cite) }
   }
 
-  mutating func convertCauses(_ list: [CandidateCause]) -> [Report.Cause] {
+  private func cite(_ result: OperationResult) {
+    evidence.cite(result.operation.evidence)
+    result.effects.borrowed.visit { effect in
+      evidence.cite(effect.evidence)
+      if let back = effect.back { evidence.cite(back.evidence) }
+    }
+    for cause in result.differential where !cause.evidence.isEmpty { evidence.cite(cause.evidence) }
+    for candidate in result.operation.candidates { evidence.cite(candidate.evidence) }
+  }
+
+  func convertCauses(_ list: [CandidateCause]) -> [Report.Cause] {
     guard listsAllCauses || list.contains(where: { $0.verdict >= .possible }) else { return [] }
-    if let known = causes[list] { return known }
-    let made = list.map { cause in
+    let checksum = list.reduce(Int64(0)) { sum, cause in
+      cause.evidence.reduce(sum &* 1_000_003 &+ cause.number) { $0 &* 31 &+ $1.ref.offset }
+    }
+    if let known = causes[checksum]?.first(where: { $0.given == list }) { return known.converted }
+    let last = lastCauses
+    let made = list.enumerated().map { index, cause in
+      if index < last.given.count, last.given[index] == cause { return last.converted[index] }
       var bare = cause
       bare.evidence = []
       let because = reasons[bare] ?? explanation(cause)
@@ -248,32 +271,51 @@ package struct ReportBuilder {
         cause: cause.name, verdict: cause.verdict, because: because,
         evidence: evidence.ids(cause.evidence))
     }
-    causes[list] = made
+    lastCauses = (list, made)
+    causes[checksum, default: []].append(lastCauses)
     return made
+  }
+
+  func placeholders(of text: Bilingual) -> [String] {
+    let length = text.zh.utf8.count
+    if let known = templates[length]?.first(where: { $0.text == text }) {
+      return known.placeholders
+    }
+    let names = text.placeholders
+    // The texts of logged errors may quote the input, so their number has no limit.
+    if templates[length]?.count ?? 0 < 8 { templates[length, default: []].append((text, names)) }
+    return names
   }
 
   // MARK: ids
 
   /// A stable id: the prefix followed by a hash of the identifying parts.
   static func id(_ prefix: String, _ parts: [String]) -> String {
-    let text = Array(parts.joined(separator: "\u{1F}").utf8)
-    return prefix + String(SHA256.hexadecimal(text.span).prefix(16))
+    StableID(parts).text(prefix: prefix)
   }
 
-  func identity(_ citation: Citation?) -> [String] {
-    guard let citation else { return [] }
-    return [
-      node(citation.node)?.unredacted ?? "", citation.log.name,
-      String(citation.written.milliseconds),
-      String(citation.digest, radix: 16), String(citation.ordinal),
-    ]
+  /// Adds what identifies a record, wherever its file lies.
+  func append(_ citation: Citation?, to id: inout StableID) {
+    guard let citation else { return }
+    id.append(node(citation.node)?.unredacted ?? "")
+    id.append(citation.log.name)
+    id.append(String(citation.written.milliseconds))
+    id.append(hexadecimal: citation.digest)
+    id.append(String(citation.ordinal))
   }
 
-  private mutating func numbered(_ findings: [Finding], _ problems: [NodeProblem]) -> [Report
+  /// The stable id of something that begins with a record.
+  func id(_ prefix: String, _ parts: [String], opener: Citation?) -> String {
+    var id = StableID(parts)
+    append(opener, to: &id)
+    return id.text(prefix: prefix)
+  }
+
+  private func numbered(_ findings: [Finding], _ problems: [NodeProblem]) -> [Report
     .Finding]
   {
     var seen: [String: Int] = [:]
-    return findings.map { finding in
+    return findings.borrowed.map { finding in
       var made = self.finding(finding)
       if finding.rule == .pushFailed { made.subscriber = InputText(finding.key) }
       if let calls = finding.calls { addFailedCalls(calls, to: &made) }

@@ -10,13 +10,17 @@ extension Incident {
   /// The findings of these rules that are more than a remark or a guess, worst first.
   func faults(_ rules: Rule...) -> [Report.Finding] {
     let ids = rules.map(\.rawValue)
-    return findings.filter { $0.severity > .info && $0.verdict >= .likely && ids.contains($0.rule) }
+    return findings.borrowed.filter {
+      $0.severity > .info && $0.verdict >= .likely && ids.contains($0.rule)
+    }
   }
 
   /// The finding on failed calls that the summary describes, or else the one with the most calls.
   var mainCalls: Report.Finding? {
     if kind == .failedCalls { return mainFinding }
-    return findings.filter { $0.calls != nil }.max { $0.calls?.count ?? 0 < $1.calls?.count ?? 0 }
+    return findings.borrowed.filter { $0.calls != nil }.max {
+      $0.calls?.count ?? 0 < $1.calls?.count ?? 0
+    }
   }
 
   /// The findings on empty services, except where a request removed a single instance and nothing came of it.

@@ -1,10 +1,11 @@
 import Analysis
+import Detectors
 
 extension Incident {
   /// The instances that were listed wrongly, dropped or could not be changed, the worst first.
   /// - Complexity: O(findings + operations)
   var hurtInstances: [Report.Subject] {
-    let faults = findings.filter {
+    let faults = findings.borrowed.filter {
       $0.severity >= .warning && $0.verdict >= .likely && $0.isAboutInstance
     }
     let lagging = operations.filter { $0.effects.contains { $0.lag?.isCertain == true } }

@@ -20,6 +20,8 @@ struct Incident {
   }
 
   var kind: Kind
+  /// The index in `IncidentGrouping.incidents`; nil for a single occurrence.
+  var rank: Int?
   /// From the start of the cause to the last consequence that the logs show.
   var interval = Report.Interval()
   /// Whether the cause and its consequences have ended; there may still be something to check.
@@ -66,7 +68,7 @@ struct Incident {
     switch kind {
     case .operation:
       let instance = operations.first?.subject
-      return findings.first {
+      return findings.borrowed.first {
         $0.isAboutOperation && $0.subject.service == instance?.service
           && $0.subject.ip == instance?.ip
           && ($0.subject.port == nil || $0.subject.port == instance?.port)
@@ -78,14 +80,14 @@ struct Incident {
         let hasCause = one.calls?.causes.contains { $0 != .balancerCache } == true
         return (one.isOngoing ? 1 : 0, hasCause ? 1 : 0, one.calls?.count ?? 0)
       }
-      return findings.filter { $0.calls != nil }.max { weight($0) < weight($1) }
-    case .emptyService: return findings.first(where: \.isEmptyService)
+      return findings.borrowed.filter { $0.calls != nil }.max { weight($0) < weight($1) }
+    case .emptyService: return findings.borrowed.first { $0.isEmptyService }
     case .nodeProblem, .hostLeft: return findings.first
     case .loggedError, .other:
       // Errors that accompany another fault are its symptoms.
       func canLead(_ one: Report.Finding) -> Bool { kind == .loggedError || !one.isLoggedError }
       if case .finding(let open)? = tasks.first?.source, canLead(open) { return open }
-      return findings.first(where: canLead)
+      return findings.borrowed.first(where: canLead)
     }
   }
 }

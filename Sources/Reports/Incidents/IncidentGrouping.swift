@@ -71,11 +71,12 @@ struct IncidentGrouping {
       made.interval = interval(of: made)
       return made
     }.sorted(on: rank, by: <)
+    for index in incidents.indices { incidents[index].rank = index }
     let caused = report.consequenceIDs
     standingRisks = StandingRisks(
       tasks: tasks.indices.filter { !assigned.contains($0) }.map { tasks[$0] },
       findings: ReportIndex.worstFirst(
-        report.findings.filter {
+        report.findings.borrowed.filter {
           $0.severity >= .warning && $0.isStandingRisk && !caused.contains($0.id)
         }))
   }
@@ -97,7 +98,8 @@ struct IncidentGrouping {
     let subjects = [
       made.operations.prefix(made.kind == .failedCalls ? 0 : 1).map(\.subject),
       made.departure?.instances.map(\.subject) ?? [], made.unresolvedIssues.map(\.subject),
-      made.findings.filter(\.isAboutInstance).map(\.subject), made.operations.map(\.subject),
+      made.findings.borrowed.filter { $0.isAboutInstance }.map(\.subject),
+      made.operations.map(\.subject),
     ]
     made.subjects = subjects.joined().filter { $0.service != nil || $0.ip != nil }
       .grouped(by: \.instanceOnly).map { $0[0].short }
@@ -125,16 +127,16 @@ struct IncidentGrouping {
   private func kind(of incident: Incident) -> Incident.Kind {
     if !incident.nodeProblems.isEmpty { return .nodeProblem }
     if incident.departure != nil { return .hostLeft }
-    let faults = incident.findings.filter { $0.severity >= .warning && !$0.isEmptyService }
+    let faults = incident.findings.borrowed.filter { $0.severity >= .warning && !$0.isEmptyService }
     let hasFailed =
       incident.operations.contains(where: \.hasLag)
       || incident.unresolvedIssues.contains { $0.operation != nil }
       || faults.contains(where: \.isAboutOperation)
     if hasFailed, !incident.operations.isEmpty { return .operation }
-    if incident.findings.contains(where: { $0.calls != nil }) { return .failedCalls }
+    if incident.findings.borrowed.contains(where: { $0.calls != nil }) { return .failedCalls }
     let isEmpty =
       incident.unresolvedIssues.contains { $0.kind == .empty }
-      || incident.findings.contains(where: \.isEmptyService)
+      || incident.findings.borrowed.contains { $0.isEmptyService }
     if isEmpty, faults.isEmpty { return .emptyService }
     let isError =
       incident.findings.first?.isLoggedError == true && faults.allSatisfy(\.isLoggedError)
@@ -211,7 +213,7 @@ struct IncidentGrouping {
       all += report.wrongListings(after: main).filter(\.isOver).flatMap(\.periods)
     }
     // A consequence that never heals, such as repeated elections, lasts as long as the logs.
-    all += incident.findings.filter {
+    all += incident.findings.borrowed.filter {
       $0.severity >= .warning && (incident.nodeProblems.isEmpty || $0.healed != false)
     }.map(\.interval)
     var interval = Report.Interval(around: all.isEmpty ? incident.findings.map(\.interval) : all)
@@ -232,7 +234,7 @@ struct IncidentGrouping {
     let calls = incident.findings.callCount
     let wasListed =
       incident.operations.contains { $0.effects.contains { $0.lag?.isCertain == true } }
-      || incident.findings.contains {
+      || incident.findings.borrowed.contains {
         $0.measured[.backAfterMs] != nil && $0.verdict >= .likely && $0.severity >= .warning
       }
     let task = taskIndices(of: incident).first

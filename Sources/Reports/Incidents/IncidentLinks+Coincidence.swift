@@ -57,15 +57,12 @@ extension IncidentLinks {
 
   /// The faults that are linked to no cause and no failed calls, in order of start.
   private mutating func unexplainedFaults() -> [Int] {
-    let explained = Set(
-      findings.filter { report.findings[$0].hasOwnCause || report.findings[$0].calls != nil }
-        .map { root(.finding($0)) })
-    return findings.filter { index in
-      let one = report.findings[index]
-      // This notice is about the dead connection of a node that failed, which can then be listed again.
-      guard one.severity >= .warning || one.matches(.offlineRecordExpired, .reconnect) else {
-        return false
-      }
+    let explained = Set(findings { $0.hasOwnCause || $0.calls != nil }.map { root(.finding($0)) })
+    // This notice is about the dead connection of a node that failed, which can then be listed again.
+    let faults = findings {
+      $0.severity >= .warning || $0.matches(.offlineRecordExpired, .reconnect)
+    }
+    return faults.filter { index in
       let set = root(.finding(index))
       return !set.isCause && !explained.contains(set)
     }

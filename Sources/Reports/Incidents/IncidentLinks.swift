@@ -54,9 +54,8 @@ struct IncidentLinks {
     consequenceIndices = report.consequenceIndices
     applications = Set(report.applications)
     problemGroups = Self.groups(of: report, foldsRepeats: foldsRepeats)
-    findings = report.findings.indices.filter {
-      report.findings[$0].severity >= .notice && !report.findings[$0].isStandingRisk
-    }.sorted(on: { report.findings[$0].interval.from ?? 0 }, by: <)
+    findings = report.findings.borrowed.indices { $0.severity >= .notice && !$0.isStandingRisk }
+      .sorted(on: { report.findings[$0].interval.from ?? 0 }, by: <)
     linkNodeProblems()
     linkOperations()
     linkDepartures()
@@ -78,9 +77,9 @@ struct IncidentLinks {
     all += report.findings.indices.filter {
       candidates.contains($0) || parents[.finding($0)] != nil
     }.map(Member.finding)
-    all += report.operations.indices.filter {
-      parents[.operation($0)] != nil || report.operations[$0].hasLag
-    }.map(Member.operation)
+    var operations = Set(report.operations.borrowed.indices { $0.hasLag })
+    for case .operation(let index) in parents.keys { operations.insert(index) }
+    all += operations.sorted().map(Member.operation)
     return all.grouped { root($0) }
   }
 
@@ -141,13 +140,14 @@ struct IncidentLinks {
     for (index, issue) in report.unresolvedIssues.enumerated() {
       join(.issue(index), causes[issue.cause])
     }
-    for (index, operation) in report.operations.enumerated() {
+    for index in report.operations.borrowed.indices(where: { $0.hasLag || $0.status ?? 0 >= 500 }) {
+      let operation = report.operations[index]
       for lag in operation.effects.compactMap(\.lag) { join(.operation(index), causes[lag.cause]) }
       if operation.status ?? 0 >= 500, let node = operation.requestedAt?.node {
         join(.operation(index), problem(of: [node], at: operation.began))
       }
     }
-    for index in findings {
+    for index in findings(where: { $0.calls != nil || $0.matches(.offlineInherited) }) {
       let one = report.findings[index]
       if let calls = one.calls, let node = calls.node, calls.has(.nodeBehind) {
         join(.finding(index), problem(of: [node], at: calls.nodesDroppedAt))
@@ -174,11 +174,11 @@ struct IncidentLinks {
     let latest = Dictionary(all.map { ($0.host, $0.at) }, uniquingKeysWith: max)
     let issues = report.unresolvedIssues
     let issuesByService = Dictionary(grouping: issues.indices) { issues[$0].subject }
-    let emptied = Dictionary(grouping: findings.filter { report.findings[$0].isEmptyService }) {
+    let emptied = Dictionary(grouping: findings { $0.isEmptyService }) {
       report.findings[$0].subject.serviceOnly
     }.mapValues(indexedByStart)
     let byHost = Dictionary(grouping: findings) { report.findings[$0].subject.ip }
-    let hostLosses = indexed(findings.filter { report.findings[$0].isHostLoss })
+    let hostLosses = indexed(findings { $0.isHostLoss })
     for departure in all {
       let moment = Report.Interval(from: departure.at, to: departure.instances.last?.leftAt)
       let services = departure.instances.map(\.subject.serviceOnly).distinct
@@ -216,12 +216,17 @@ struct IncidentLinks {
 
   /// Links each operation to its unresolved issues and to the findings on its service that cite it.
   private mutating func linkOperations() {
+    let operations = report.operations
+    let openIDs = Set(report.unresolvedIssues.compactMap(\.operation))
+    let citedIDs = Set(findings.flatMap { report.findings[$0].evidence })
     var byID: [String?: Int] = [:]
     var byEvidence: [String: Int] = [:]
-    for (index, operation) in report.operations.enumerated().reversed() {
-      byID[operation.id] = index
-      guard operation.kind != .register || operation.status ?? 0 >= 400 else { continue }
-      for id in operation.evidence { byEvidence[id] = index }
+    for index in operations.indices.reversed() {
+      if openIDs.contains(operations[index].id) { byID[operations[index].id] = index }
+      guard operations[index].kind != .register || operations[index].status ?? 0 >= 400 else {
+        continue
+      }
+      for id in operations[index].evidence where citedIDs.contains(id) { byEvidence[id] = index }
     }
     for index in findings {
       let one = report.findings[index]
@@ -240,7 +245,7 @@ struct IncidentLinks {
     var latest: [Report.Subject: (member: Member, end: Int64)] = [:]
     // A cut or restart nearby does not explain these.
     let selfExplained = Set(
-      findings.filter { report.findings[$0].hasOwnCause }.map { root(.finding($0)) })
+      findings { $0.hasOwnCause }.map { root(.finding($0)) })
     let isSeparate = Set(findings.filter { selfExplained.contains(root(.finding($0))) })
     for index in findings
     where report.findings[index].subject.ip != nil && !isSeparate.contains(index) {
@@ -263,6 +268,7 @@ struct IncidentLinks {
 
   /// Links a service that is still empty to the findings on how its last instance left.
   private mutating func linkEmptyServices() {
+    guard !report.unresolvedIssues.isEmpty else { return }
     let byService = Dictionary(grouping: findings) { report.findings[$0].subject.serviceOnly }
     for (index, issue) in report.unresolvedIssues.enumerated() where issue.kind == .empty {
       for other in byService[issue.subject.serviceOnly] ?? [] {
@@ -355,11 +361,10 @@ struct IncidentLinks {
 
   /// Links simultaneous faults of one node that are too short or too unclear to be a node problem.
   private mutating func linkSymptomsOfNodes() {
-    let symptoms = findings.filter { index in
-      let one = report.findings[index]
-      return (one.isReason || one.mayHaveReason) && !one.isLoggedError && one.severity >= .warning
-        && !root(.finding(index)).isCause
+    let symptoms = findings {
+      $0.severity >= .warning && !$0.isLoggedError && ($0.isReason || $0.mayHaveReason)
     }
+    .filter { !root(.finding($0)).isCause }
     var ties = FindingUnionFind(near: Self.marginMs)
     for index in symptoms {
       var one = report.findings[index]
@@ -412,11 +417,9 @@ struct IncidentLinks {
     let byNode = periods.mapValues { IntervalIndex($0, interval: \.interval) }
     let ofAnyNode = IntervalIndex(
       periods.sorted { $0.key < $1.key }.flatMap(\.value), interval: \.interval)
-    for index in findings {
+    let strays = findings { $0.isLoggedError ? $0.isUnsettledError : $0.isReason && !$0.isOngoing }
+    for index in strays {
       let one = report.findings[index]
-      guard one.isLoggedError ? one.isUnsettledError : one.isReason && !one.isOngoing else {
-        continue
-      }
       guard !one.nodes.affected.contains(where: applications.contains) else { continue }
       let nodes = one.nodes.affected + [one.nodes.to].compactMap(\.self)
       // An error does not say which peer it is about.
@@ -426,6 +429,11 @@ struct IncidentLinks {
       }.last
       join(.finding(index), period.map { .problems($0.group) })
     }
+  }
+
+  /// Those of `findings` that satisfy a condition.
+  func findings(where isIncluded: (Report.Finding) -> Bool) -> [Int] {
+    findings.filter { report.findings.borrowed.withElement(at: $0, isIncluded) }
   }
 
   // MARK: findings by time

@@ -1,33 +1,39 @@
-/// Indexes over one report, built once and used by several sections.
-struct ReportIndex: Sendable {
-  private let report: Report
-  /// The index of the first operation that cites each evidence id; `worstFinding` holds the index of the worst finding
-  /// that cites it.
-  private let firstOperation: [String: Int]
-  private let worstFinding: [String: Int]
+import Detectors
 
-  /// Builds the indexes.
+/// Indexes over one report, built once and used by several sections.
+final class ReportIndex: Sendable {
+  private let findings: [Report.Finding]
+  /// The index of the first operation that cites each of the findings' evidence ids.
+  private let firstOperation: [String: Int]
+  /// For each operation, the index of the worst finding that cites one of its lines.
+  private let worstFinding: [Int?]
+
+  /// Builds the indexes; only the findings at the `rated` indices can be an operation's worst.
   /// - Complexity: O(n) in the listed items and citations
-  init(_ report: Report) {
-    self.report = report
-    var firstOperation: [String: Int] = [:]
-    for (place, operation) in report.operations.enumerated() {
-      for id in operation.evidence where firstOperation[id] == nil { firstOperation[id] = place }
-    }
-    self.firstOperation = firstOperation
-    var worstFinding: [String: Int] = [:]
-    for (place, finding) in report.findings.enumerated() {
-      for id in finding.evidence where firstOperation[id] != nil {
-        worstFinding[id] = ReportIndex.worse(place, worstFinding[id], report)
+  init(_ report: Report, rated: [Int]) {
+    let findings = report.findings
+    let cited = Set(findings.flatMap { $0.evidence })
+    var worstByID: [String: Int] = [:]
+    for place in rated {
+      for id in findings[place].evidence {
+        worstByID[id] = Self.worse(place, worstByID[id], findings)
       }
     }
-    self.worstFinding = worstFinding
+    var firstOperation: [String: Int] = [:]
+    worstFinding = report.operations.indices.map { place in
+      var worst: Int?
+      for id in report.operations[place].evidence where cited.contains(id) {
+        if firstOperation[id] == nil { firstOperation[id] = place }
+        if let finding = worstByID[id] { worst = Self.worse(finding, worst, findings) }
+      }
+      return worst
+    }
+    (self.findings, self.firstOperation) = (findings, firstOperation)
   }
 
-  /// The worst finding that cites a line of the operation at the given index.
-  func worst(of place: Int) -> Report.Finding? {
-    report.operations[place].evidence.lazy.compactMap { worstFinding[$0] }
-      .reduce(nil) { ReportIndex.worse($1, $0, report) }.map { report.findings[$0] }
+  /// The severity and kind of the worst finding that cites a line of the operation at the given index.
+  func worst(of place: Int) -> (severity: Report.Severity, kind: String)? {
+    worstFinding[place].map { findings.borrowed.withElement(at: $0) { ($0.severity, $0.kind) } }
   }
 
   /// The index of the first operation whose evidence the finding cites.
@@ -49,9 +55,9 @@ struct ReportIndex: Sendable {
   }
 
   /// Given the indices of two findings, returns that of the worse one.
-  private static func worse(_ one: Int, _ other: Int?, _ report: Report) -> Int {
+  private static func worse(_ one: Int, _ other: Int?, _ findings: [Report.Finding]) -> Int {
     guard let other else { return one }
-    return isWorse(weight(report.findings[one]), weight(report.findings[other])) ? one : other
+    return isWorse(weight(findings[one]), weight(findings[other])) ? one : other
   }
 
   private static func weight(_ finding: Report.Finding) -> SortKey {

@@ -1,3 +1,4 @@
+import Detectors
 import Primitives
 
 /// The time for which one node listed an instance that had been taken offline or removed.
@@ -67,10 +68,8 @@ extension Report {
     let request = Interval(
       around: [operation.requestedAt, operation.executedAt].compactMap { $0?.interval })
     guard let from = request.from, let to = request.to, from <= to else { return nil }
-    for timeline in timelines
-    where timeline.subject.ip == operation.subject.ip
-      && timeline.subject.isSame(as: operation.subject)
-    {
+    let onHost = timelines.borrowed.filter { $0.subject.ip == operation.subject.ip }
+    for timeline in onHost where timeline.subject.isSame(as: operation.subject) {
       let period = timeline.removalPeriods.first { (from...to).contains($0.from ?? .min) }
       if let period { return (timeline, period) }
     }

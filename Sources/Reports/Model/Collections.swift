@@ -1,8 +1,10 @@
+import Detectors
+
 extension Array {
   /// Sorts by a key that is computed once per element; large elements are moved only once.
   func sorted<Key>(on key: (Element) -> Key, by isBefore: (Key, Key) -> Bool) -> [Element] {
     guard count > 1 else { return self }
-    let keys = map(key)
+    let keys = borrowed.map(key)
     return indices.sorted { isBefore(keys[$0], keys[$1]) }.map { self[$0] }
   }
 
@@ -53,5 +55,8 @@ extension CaseIterable where Self: Equatable {
 
 extension Sequence where Element: Hashable {
   /// The elements without repetitions, in order of first appearance.
-  var distinct: [Element] { grouped { $0 }.map { $0[0] } }
+  var distinct: [Element] {
+    var seen: Set<Element> = []
+    return filter { seen.insert($0).inserted }
+  }
 }

@@ -89,7 +89,19 @@ extension Report {
 
 extension Report.Evidence {
   /// The evidence id for a 1-based record number, such as `e12`.
-  static func id(_ number: Int) -> String { "e" + String(number) }
+  static func id(_ number: Int) -> String {
+    var (length, rest) = (2, number)
+    while rest > 9 { (length, rest) = (length + 1, rest / 10) }
+    return unsafe String(unsafeUninitializedCapacity: length) { text in
+      var rest = number.magnitude
+      unsafe text[0] = UInt8(ascii: "e")
+      for index in (1..<length).reversed() {
+        unsafe text[index] = UInt8(ascii: "0") + UInt8(rest % 10)
+        rest /= 10
+      }
+      return length
+    }
+  }
 
   /// The number in an evidence id such as `e12`, or 0 for any other text.
   static func number(_ id: String) -> Int {

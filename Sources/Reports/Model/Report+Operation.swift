@@ -20,7 +20,10 @@ extension Report.Operation {
 
   /// True for an offline, online, delete or deregister request that was not rejected.
   var isAsked: Bool {
-    [.offline, .online, .delete, .deregister].contains(kind) && status ?? 200 < 400
+    switch kind {
+    case .offline, .online, .delete, .deregister: status ?? 200 < 400
+    default: false
+    }
   }
 
   /// True if the operation came from an HTTP request.

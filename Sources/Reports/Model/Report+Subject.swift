@@ -20,7 +20,8 @@ extension Report.Subject {
 
   /// True if both subjects denote the same instance; an unknown port matches any port.
   func isSame(as other: Report.Subject) -> Bool {
-    serviceOnly == other.serviceOnly && ip == other.ip
+    ip == other.ip && service == other.service && group == other.group
+      && namespace == other.namespace
       && (port == other.port || port == nil || other.port == nil)
   }
 

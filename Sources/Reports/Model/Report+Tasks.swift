@@ -164,6 +164,11 @@ extension Report.Finding {
   /// A grouping key shared by findings that differ only in their instance or node.
   var kind: String { "\(rule) \(variant) \(reason)" }
 
+  /// Compares `kind` without building it.
+  func isSameKind(as other: Self) -> Bool {
+    rule == other.rule && variant == other.variant && reason == other.reason
+  }
+
   /// The sort rank among findings of equal severity; topics that readers ask about first are lowest.
   var topic: Int { descriptor?.topic.rawValue ?? 0 }
 
@@ -237,7 +242,7 @@ extension Report {
     }
     let caused = consequenceIDs
     let covered = Set(unresolvedIssues.map { place($0.subject) })
-    return findings.filter {
+    return findings.borrowed.filter {
       $0.calls != nil || $0.isIgnoredList
         || $0.severity >= .notice && !$0.isRisk && !caused.contains($0.id)
           && ($0.subject == Subject() || !covered.contains(place($0.subject)))

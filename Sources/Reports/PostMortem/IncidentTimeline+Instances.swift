@@ -184,7 +184,7 @@ extension IncidentTimeline {
       }
       if hasExpired { return WordingMilestone.dropsWithoutBeats }
       if isFirst { return WordingMilestone.stopsListing }
-      let hasDeregistered = sections.report.operations.contains {
+      let hasDeregistered = sections.report.operations.borrowed.contains {
         (0...Report.Timeline.usualDelayMs).contains(change.at - ($0.began ?? 0))
           && $0.kind == .deregister && $0.isAsked && $0.subject.isSame(as: subject)
       }

@@ -136,7 +136,7 @@ struct IncidentTimeline {
   // MARK: consequences
 
   private func failedCalls() -> [Milestone] {
-    let findings = incident.findings.filter { $0.calls != nil }
+    let findings = incident.findings.borrowed.filter { $0.calls != nil }
     let all = findings.compactMap(\.calls)
     guard let first = all.map(\.first).min(), let last = all.map(\.last).max() else { return [] }
     let consumers = sections.enumeration(all.map(\.consumer))
@@ -205,7 +205,7 @@ struct IncidentTimeline {
 
   /// The first sign of each kind of finding, and the last one if the findings are the incident itself.
   private func findings(areMain: Bool) -> [Milestone] {
-    let chosen = incident.findings.filter { finding in
+    let chosen = incident.findings.borrowed.filter { finding in
       if areMain { return finding.severity > .info && finding.calls == nil }
       let isTrigger = incident.nodeProblems.first?.isExplained(by: finding) ?? finding.isReason
       return finding.severity >= .warning

@@ -5,17 +5,22 @@ extension ReportSections {
 
   /// The histories of the instances that the incident's operations and findings are about, the main one first.
   func instanceHistories(of incident: Incident) -> [Report.Timeline] {
-    var remaining = Dictionary(grouping: report.timelines) { [$0.subject.service, $0.subject.ip] }
+    let all = report.timelines
+    var remaining = Dictionary(grouping: all.indices) { all[$0].subject.ip }
     let subjects = incident.operations.map(\.guess.subject) + incident.subjects
     return (subjects + incident.findings.map(\.subject)).compactMap { subject in
-      let key = [subject.service, subject.ip]
-      let matches = remaining[key]?.filter { $0.subject.isSame(as: subject) } ?? []
+      let matches =
+        remaining[subject.ip]?.filter {
+          all[$0].subject.service == subject.service && all[$0].subject.isSame(as: subject)
+        } ?? []
       // A history without a port is a second view of the same instance.
-      guard let best = matches.first(where: { $0.subject.port != nil }) ?? matches.first else {
+      guard let best = matches.first(where: { all[$0].subject.port != nil }) ?? matches.first else {
         return nil
       }
-      remaining[key]?.removeAll { $0.subject.isSame(as: best.subject) }
-      return best
+      remaining[subject.ip]?.removeAll {
+        all[$0].subject.service == subject.service && all[$0].subject.isSame(as: all[best].subject)
+      }
+      return all[best]
     }
   }
 

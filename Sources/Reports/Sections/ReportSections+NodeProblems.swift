@@ -1,3 +1,5 @@
+import Detectors
+
 /// Texts about groups of node problems.
 extension ReportSections {
   /// The group's title, with the numbers of nodes and repetitions if it is summarised.
@@ -45,16 +47,12 @@ extension ReportSections {
 }
 
 extension Report {
-  /// The report without the findings that are listed under a node problem.
-  ///
-  /// Results of user operations and failed calls are kept, because they get their own explanation.
-  var withoutConsequences: Report {
-    guard !nodeProblems.isEmpty else { return self }
+  /// The indices of the findings that no node problem caused, and of all failed calls and results of operations.
+  var independentFindings: [Int] {
     let listed = consequenceIDs
-    return without(
-      findings: Set(
-        findings.filter { listed.contains($0.id) && !$0.isOperationResult && $0.calls == nil }.map(
-          \.id)))
+    return findings.borrowed.indices {
+      !listed.contains($0.id) || $0.isOperationResult || $0.calls != nil
+    }
   }
 }
 

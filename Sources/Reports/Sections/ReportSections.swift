@@ -27,7 +27,7 @@ struct ReportSections {
     tasks = report.tasks
     let grouping = IncidentGrouping(report, tasks: tasks)
     (incidents, standingRisks) = (grouping.incidents, grouping.standingRisks)
-    index = ReportIndex(report.withoutConsequences)
+    index = ReportIndex(report, rated: report.independentFindings)
     words = Localizer(Redactor(options))
     clock = NodeTimeFormatter(fullReport)
     self.options = options
@@ -70,7 +70,8 @@ struct ReportSections {
 
   /// The first finding of each kind, with the number of findings of that kind.
   func kinds(of findings: [Report.Finding]) -> [(first: Report.Finding, count: Int)] {
-    findings.grouped(by: \.kind).map { ($0[0], $0.count) }
+    let kinds = findings.borrowed.map { $0.kind }
+    return kinds.indices.grouped { kinds[$0] }.map { (findings[$0[0]], $0.count) }
   }
 
   /// A suffix for similar findings: " (also orders, node2)" if a name tells them from the first, else their count.
@@ -78,8 +79,7 @@ struct ReportSections {
     func roles(_ one: Report.Finding) -> [InputText] {
       ([one.nodes.operated].compactMap(\.self) + one.nodes.affected).distinct
     }
-    let kind = first.kind
-    let others = findings.filter { $0.kind == kind && $0.id != first.id }
+    let others = findings.borrowed.filter { $0.isSameKind(as: first) && $0.id != first.id }
     let names = others.compactMap { other -> RichText? in
       if let peer = other.subscriber, peer != first.subscriber { return words(peer) }
       let values = other.titleFields.filter { first.titleFields[$0] != $1 }.map {

@@ -56,4 +56,6 @@ struct Statement {
 /// The statements of each incident, which every later incident needs again.
 final class StatementCache {
   var byIncident: [[String?]: [Statement]] = [:]
+  /// By `Incident.rank`.
+  var summaries: [Int: IncidentSummary] = [:]
 }

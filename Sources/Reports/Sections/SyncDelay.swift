@@ -31,7 +31,7 @@ struct SyncDelay {
     var faults = problems.filter { $0.kind != .down }.map {
       (nodes: $0.nodes, interval: $0.interval)
     }
-    faults += findings.filter { $0.matches(.syncDelay) }.map {
+    faults += findings.borrowed.filter { $0.matches(.syncDelay) }.map {
       ($0.nodes.affected, $0.interval)
     }
     let slowed = sections.report.sync.compactMap { link in

@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 import Primitives
 
 /// How long one node took to show offlines, onlines and removals.
@@ -21,6 +22,14 @@ struct VisibilityDelay {
 
   var notApplied: Int { samples.count(where: \.isLowerBound) }
 
+  /// Adds the next change; its sample is nil if the delay is unknown.
+  fileprivate mutating func append(_ sample: Sample?, isPending: Bool) {
+    guard let sample else { return unknown += 1 }
+    samples.append(sample)
+    latest = sample
+    if isPending, pending == nil { pending = sample }
+  }
+
   /// The percentile by nearest rank, or nil if there is no sample.
   func percentile(_ percent: Int) -> Sample? {
     samples.isEmpty ? nil : samples[max(1, (samples.count * percent + 99) / 100) - 1]
@@ -30,25 +39,23 @@ struct VisibilityDelay {
 extension Report {
   /// The delays of the successful operations, in node order; empty if none was measured.
   var visibilityDelays: [VisibilityDelay] {
-    var delays: [InputText: VisibilityDelay] = [:]
-    for operation in operations where operation.isAsked || operation.hasLag {
+    var delays: [VisibilityDelay] = []
+    operations.borrowed.visit { operation in
+      guard operation.isAsked || operation.hasLag else { return }
       let listings = operation.hasLag ? wrongListings(after: operation) : []
-      for effect in operation.effects {
-        let empty = VisibilityDelay(node: effect.node)
-        if let sample = sample(effect, listings.first { $0.node == effect.node }) {
-          delays[effect.node, default: empty].samples.append(sample)
-          delays[effect.node]?.latest = sample
-          if effect.lag?.isOver == false, delays[effect.node]?.pending == nil {
-            delays[effect.node]?.pending = sample
-          }
-        } else if effect.state == .notEvaluable || effect.state == .applied {
-          delays[effect.node, default: empty].unknown += 1
+      operation.effects.borrowed.visit { effect in
+        let sample = sample(effect, listings.first { $0.node == effect.node })
+        guard sample != nil || effect.state == .notEvaluable || effect.state == .applied else {
+          return
         }
+        let index = delays.firstIndex { $0.node == effect.node } ?? delays.count
+        if index == delays.count { delays.append(VisibilityDelay(node: effect.node)) }
+        delays[index].append(sample, isPending: effect.lag?.isOver == false)
       }
     }
-    guard delays.values.contains(where: { !$0.samples.isEmpty }) else { return [] }
+    guard delays.contains(where: { !$0.samples.isEmpty }) else { return [] }
     return nodes.compactMap { node in
-      var delay = delays[node.id]
+      var delay = delays.first { $0.node == node.id }
       delay?.samples.sort { $0.milliseconds < $1.milliseconds }
       return delay
     }

@@ -49,7 +49,9 @@ struct FollowUpSteps {
     if let calls = incident.mainCalls, incident.nodeProblems.isEmpty {
       return Array(calls.advice.prefix(Self.beginsWithCheck(calls) ? 1 : 0))
     }
-    let reason = incident.mainProblem.map { incident.findings.first(where: $0.isExplained) }
+    let reason = incident.mainProblem.map {
+      incident.findings.borrowed.first(where: $0.isExplained)
+    }
     guard incident.host == nil, let main = reason ?? incident.mainFinding, main.calls == nil,
       !main.isEmptyService,
       !main.isAboutInstance || incident.tasks.isEmpty && main.measured[.backAfterMs] == nil

@@ -60,7 +60,9 @@ struct IncidentCause {
         text: words(WordingRootCause.hostLeft(host: departure.host)),
         evidence: departure.instances.compactMap(\.evidence.first))
     }
-    if let reason = incident.findings.first(where: { $0.isReason && $0.severity >= .warning }),
+    if let reason = incident.findings.borrowed.first(where: {
+      $0.isReason && $0.severity >= .warning
+    }),
       incident.kind != .loggedError
     {
       return item(WordingRootCause.trigger, reason)
@@ -71,14 +73,14 @@ struct IncidentCause {
       return item(WordingRootCause.trigger, emptied)
     }
     guard !isExplained || incident.kind == .loggedError else { return nil }
-    let finding = incident.mainFinding ?? incident.findings.first { $0.severity > .info }
+    let finding = incident.mainFinding ?? incident.findings.borrowed.first { $0.severity > .info }
     return (finding ?? incident.unresolvedIssues.first?.asFinding).map {
       item(WordingRootCause.trigger, $0)
     }
   }
 
   private func trigger(_ problem: Report.NodeProblem) -> Item {
-    if let reason = incident.findings.first(where: problem.isExplained) {
+    if let reason = incident.findings.borrowed.first(where: problem.isExplained) {
       return item(WordingRootCause.trigger, reason)
     }
     // The text of one restart would hide the others.
@@ -87,7 +89,9 @@ struct IncidentCause {
     let name = sections.dated(
       Self.name(of: problem, on: nodes).map { words($0) } ?? sections.localized(problem.title),
       Report.Interval(around: alike.map(\.interval)), isOver: problem.isOver)
-    let hasCrashed = incident.findings.contains { $0.isLoggedError && $0.severity == .critical }
+    let hasCrashed = incident.findings.borrowed.contains {
+      $0.isLoggedError && $0.severity == .critical
+    }
     let unknown: WordingRootCause? =
       switch problem.kind {
       case .cutOff: problem.candidates.isEmpty ? .networkUnknown(nodes: nodes) : nil
@@ -246,7 +250,7 @@ struct IncidentCause {
     if let cause = cause(.heartbeatAfterOffline, of: operation), cause.verdict == .ruledOut,
       !isStateLost
     {
-      let harmless = sections.report.findings.first {
+      let harmless = sections.report.findings.borrowed.first {
         $0.matches(.heartbeatAfterOffline) && $0.severity == .info
           && $0.evidence.contains(where: operation.evidence.contains)
       }

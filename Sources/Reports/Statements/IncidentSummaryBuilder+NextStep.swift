@@ -29,7 +29,9 @@ extension IncidentSummaryBuilder {
     {
       known = [say(.checkFailover)]
     } else if known.isEmpty {
-      let faults = incident.findings.filter { $0.isAboutInstance && $0.severity >= .warning }
+      let faults = incident.findings.borrowed.filter {
+        $0.isAboutInstance && $0.severity >= .warning
+      }
       known = faults.lazy.compactMap(step).first.map { [$0] } ?? []
     }
     guard let first = known.first else { return RichText() }
@@ -56,7 +58,9 @@ extension IncidentSummaryBuilder {
   }
 
   private func step(for problem: Report.NodeProblem) -> RichText? {
-    if let error = incident.findings.first(where: problem.isExplained) { return step(for: error) }
+    if let error = incident.findings.borrowed.first(where: problem.isExplained) {
+      return step(for: error)
+    }
     if problem.isPortStillClosed { return say(.openPort) }
     let alike = incident.nodeProblems.filter { $0.sharedTitle == problem.sharedTitle }
     let count = NodeProblemGroup.names(alike).count
@@ -68,7 +72,7 @@ extension IncidentSummaryBuilder {
     let (what, nodes) = (name(issue.subject), NameList(issue.nodes))
     if issue.isLag {
       return say(
-        incident.findings.contains(where: \.isRaftOutage)
+        incident.findings.borrowed.contains { $0.isRaftOutage }
           ? .checkRaftPort(nodes: nodes, what: what) : .keepRunning(nodes: nodes, what: what))
     }
     let kind = incident.operations.first { $0.id == issue.operation }?.kind

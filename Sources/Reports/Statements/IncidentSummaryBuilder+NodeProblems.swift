@@ -19,12 +19,11 @@ extension IncidentSummaryBuilder {
       return Statement(.cause, effects.contains { $0.role == .harm } ? say(asCause) : text)
     }
     var draft = Draft(
-      title: what, statements: [], evidence: main.evidence, covers: alike.map(\.id) + harm.covers)
-    if let error = incident.findings.first(where: main.isExplained) {
+      title: title(ofProblem: main), statements: [], evidence: main.evidence,
+      covers: alike.map(\.id) + harm.covers)
+    if let error = incident.findings.borrowed.first(where: main.isExplained) {
       let others = sections.similarSuffix(error, in: incident.findings)
-      (draft.title, draft.evidence) = (
-        sections.localized(error.title), error.evidence + main.evidence
-      )
+      draft.evidence = error.evidence + main.evidence
       // A misconfiguration's title is only a vaguer form of its finding.
       draft.statements =
         error.isLoggedError
@@ -53,9 +52,15 @@ extension IncidentSummaryBuilder {
     return draft
   }
 
+  /// The title of the error that explains the main problem, or else of all problems like it.
+  func title(ofProblem main: Report.NodeProblem) -> RichText {
+    incident.findings.borrowed.first(where: main.isExplained).map { sections.localized($0.title) }
+      ?? describe(incident.problemsLikeMain)
+  }
+
   /// The problem with its times, as the clause after "because".
   func cause(_ problem: Report.NodeProblem) -> RichText {
-    let title = incident.findings.first(where: problem.isExplained)?.title ?? problem.title
+    let title = incident.findings.borrowed.first(where: problem.isExplained)?.title ?? problem.title
     let cause = dated(clause(title), problem.interval, isOver: problem.isOver)
     guard let main = incident.mainProblem, main.kind != problem.kind else { return cause }
     let other = dated(clause(main.title), main.interval, isOver: main.isOver)
@@ -104,7 +109,7 @@ extension IncidentSummaryBuilder {
   /// The worst consequence for instances that the analysis attributes to the problems.
   private func harm() -> (statements: [Statement], covers: [String]) {
     let ids = Set(incident.nodeProblems.flatMap(\.findings))
-    let caused = incident.findings.filter {
+    let caused = incident.findings.borrowed.filter {
       ids.contains($0.id) && $0.severity >= .notice && $0.isAboutInstance && $0.calls == nil
         && !$0.matches(.offlineRecordExpired)
     }
@@ -121,7 +126,7 @@ extension IncidentSummaryBuilder {
         return ([Statement(.state, say(.meanwhile(what: clause(worst.title) + others)))], [])
       }
       clauses = [sections.localized(worst.title) + others]
-      covers = caused.filter { $0.kind == worst.kind }.map(\.id)
+      covers = caused.filter { $0.isSameKind(as: worst) }.map(\.id)
     }
     guard !clauses.isEmpty else { return ([], []) }
     return ([Statement(.harm, clauses.joined(separator: words.semicolon))], covers)
@@ -161,7 +166,7 @@ extension IncidentSummaryBuilder {
       // A failed click need not have hurt anybody.
       return (Statement(issue.isUnnamed ? .state : .harm, sections.localized(issue.text)), issue.id)
     }
-    return incident.findings.first { $0.matches(.offlineRecordExpired) }.map {
+    return incident.findings.borrowed.first { $0.matches(.offlineRecordExpired) }.map {
       (
         Statement(.harm, dated(sections.localized($0.title), $0.interval, isOver: !$0.isOngoing)),
         $0.id

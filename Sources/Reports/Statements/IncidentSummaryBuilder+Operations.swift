@@ -40,7 +40,7 @@ extension IncidentSummaryBuilder {
     let missed = say(.but(other: lag, what: dated(request, operation.began)))
     let isRaftPort =
       cause?.kind == .portClosed && operation.isOffline
-      && incident.findings.contains(where: \.isRaftOutage)
+      && incident.findings.borrowed.contains { $0.isRaftOutage }
     let statements = [
       Statement(.harm, explain(missed, on: lagging, by: cause)),
       isRaftPort ? Statement(.cause, say(.raftPort)) : slowedLink, heartbeats(after: operation),
@@ -119,7 +119,7 @@ extension IncidentSummaryBuilder {
         missed, cause(problem), min(problem.verdict, explainsAll ? .proved : .likely))
     }
     let nodes = lagging.map(\.node)
-    let reason = incident.findings.first { one in
+    let reason = incident.findings.borrowed.first { one in
       one.isReason && nodes.contains { one.nodes.affected.contains($0) || one.nodes.to == $0 }
     }
     if let reason { return sections.because(missed, clause(reason.title), .likely) }
@@ -195,7 +195,7 @@ extension IncidentSummaryBuilder {
     let mayBeHeartbeat = !main.matches(.offlineInherited) && !main.matches(.offlineForgotten, .v1)
     let result = [dated(request, operation.began), sections.result(of: operation)]
     let state = open.map { say(.stillOnline(nodes: NameList($0.nodes))) }
-    let alike = incident.findings.filter { $0.kind == main.kind }
+    let alike = incident.findings.borrowed.filter { $0.kind == main.kind }
     var statements = [Statement(.harm, result.joined(separator: words.semicolon))]
     statements +=
       explanation(of: main).map { [Statement(.harm, $0)] } ?? sections.sentences(.cause, of: main)

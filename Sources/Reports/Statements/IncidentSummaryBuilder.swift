@@ -37,7 +37,7 @@ struct IncidentSummaryBuilder {
   /// The cause and the number of instances that it hurt; nil unless there are several, so that none can stand for all.
   var titleByCause: RichText? {
     guard case let count = incident.hurtInstances.count, count > 1,
-      let cause = incident.mainProblem.map({ nodeProblem($0).title })
+      let cause = incident.mainProblem.map(title(ofProblem:))
         ?? incident.titleOfDifferences.map(sections.localized)
     else { return nil }
     return say(.affected(count: count, what: cause))
@@ -46,7 +46,7 @@ struct IncidentSummaryBuilder {
   /// The log messages and notices that are symptoms of the incident, and so need no mention of their own.
   var explainedFindings: [Report.Finding] {
     guard ![.loggedError, .emptyService].contains(incident.kind) else { return [] }
-    return incident.findings.filter {
+    return incident.findings.borrowed.filter {
       $0.calls == nil && !$0.isStillEmpty
         && ($0.severity < .warning || $0.isLoggedError && !$0.isOngoing)
     }
@@ -56,7 +56,7 @@ struct IncidentSummaryBuilder {
 
   /// The number, time and cause of the incident's failed calls, which lead any summary; empty if there are none.
   func failedCalls() -> [Statement] {
-    let all = incident.findings.filter { $0.calls != nil }
+    let all = incident.findings.borrowed.filter { $0.calls != nil }
     guard let main = incident.mainCalls?.calls else { return [] }
     var text = failedCallCount
     if incident.occurrences > 1 {
@@ -126,7 +126,7 @@ struct IncidentSummaryBuilder {
     let host = words.code(departure.host)
     let what = dated(say(.hostLeft(count: services.count, host: host)), departure.at)
     func shows(_ rule: Rule, _ variant: RuleVariant? = nil) -> Bool {
-      incident.findings.contains { $0.matches(rule, variant) }
+      incident.findings.borrowed.contains { $0.matches(rule, variant) }
     }
     let cause: WordingSummary =
       shows(.serviceEmpty, .disconnected)
@@ -139,7 +139,7 @@ struct IncidentSummaryBuilder {
     }
     let empty =
       incident.unresolvedIssues.filter { $0.kind == .empty }.map(\.subject)
-      + incident.findings.filter(\.isStillEmpty).map(\.subject)
+      + incident.findings.borrowed.filter { $0.isStillEmpty }.map(\.subject)
     let stillEmpty = empty.isEmpty ? RichText() : sayOfServices(empty, WordingSummary.stillEmpty)
     return Draft(
       title: say(.hostTitle(count: services.count, host: host)),
@@ -156,7 +156,7 @@ struct IncidentSummaryBuilder {
     var draft = issue(last)
     draft.title = sayOfServices(issues.map(\.subject), WordingSummary.emptyTitle)
     draft.covers += ids(of: \.isEmptyService)
-    if incident.findings.contains(where: { $0.matches(.offlineInherited, .deploy) }) {
+    if incident.findings.borrowed.contains(where: { $0.matches(.offlineInherited, .deploy) }) {
       draft.statements.append(Statement(.cause, say(.stayedOffline)))
     }
     return draft
@@ -185,7 +185,7 @@ struct IncidentSummaryBuilder {
   }
 
   private func finding(_ main: Report.Finding) -> Draft {
-    let alike = incident.findings.filter { $0.kind == main.kind }
+    let alike = incident.findings.borrowed.filter { $0.kind == main.kind }
     let title = sections.localized(main.title)
     let what = title + sections.similarSuffix(main, in: alike)
     let interval = Report.Interval(around: alike.map(\.interval))
@@ -204,7 +204,7 @@ struct IncidentSummaryBuilder {
       text =
         text.prefix(2)
         + [Statement(.state, sections.pauses(in: alike))]
-    } else if let reason = incident.findings.first(where: main.mayFollow) {
+    } else if let reason = incident.findings.borrowed.first(where: main.mayFollow) {
       first = sections.because(first, clause(reason.title), .likely)
     }
     let doubt = main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText()
@@ -224,7 +224,7 @@ struct IncidentSummaryBuilder {
 
   /// The ids of the incident's findings that meet the condition.
   func ids(of isCovered: (Report.Finding) -> Bool) -> [String] {
-    incident.findings.filter(isCovered).map(\.id)
+    incident.findings.borrowed.filter(isCovered).map(\.id)
   }
 
   func say(_ message: WordingSummary) -> RichText { words(message) }

@@ -40,8 +40,10 @@ package struct Message: Sendable, Hashable, NeedsRedaction {
   }
 
   /// Creates a message from the text of a rule or pattern, whose placeholders are checked when its file is read.
-  init(_ template: Bilingual, value: (String) -> Message?) {
-    let arguments = template.placeholders.compactMap { name in
+  ///
+  /// `placeholders` are those of the template, if the caller has them already.
+  init(_ template: Bilingual, _ placeholders: [String]? = nil, value: (String) -> Message?) {
+    let arguments = (placeholders ?? template.placeholders).compactMap { name in
       value(name).map { Argument(name: name, value: $0) }
     }
     content = .template(template, arguments)

@@ -171,7 +171,9 @@ struct NodeProblemTests {
     let one = try #require(found.first)
     #expect(found.count == 1 && one.kind == .cutOff && one.nodes == [NodeID(3)])
     #expect(one.began == Scenario.at(51) && one.ended == Scenario.at(110.5) && one.isOver)
-    let causes = verdicts.standing.map { NodeProblemFinder.cause(of: $0, among: found) }
+    let causes = verdicts.standing.map {
+      NodeProblemFinder.cause(of: $0, among: NodeProblemIndex(found))
+    }
     #expect(!causes.isEmpty && causes.allSatisfy { $0 == 0 })
   }
 

@@ -11,25 +11,9 @@ struct IncidentSummary {
   /// Ids of the lines that support the summary, the most important first.
   let evidence: [String]
   /// Ids of the node problems, findings, issues and the operation that the summary describes or explains.
-  private let coveredIDs: Set<String>
+  let coveredIDs: Set<String>
   /// Ids of those that it describes in full.
-  private let describedIDs: Set<String>
-
-  init(_ incident: Incident, _ sections: ReportSections, isLive: Bool = false) {
-    let builder = IncidentSummaryBuilder(incident: incident, sections: sections, isLive: isLive)
-    let draft = builder.draft()
-    title = builder.titleByCause ?? draft.title
-    statements = (builder.failedCalls() + draft.statements + [.init(.step, builder.nextStep())])
-      .filter { !$0.text.isEmpty }.sorted(on: \.role, by: <)
-    text = sections.paragraph(statements)
-    account = sections.paragraph(statements.filter { $0.role < .step })
-    evidence = draft.evidence.distinct
-    coveredIDs = Set(draft.covers + builder.explainedFindings.map(\.id))
-    let main = incident.kind == .other ? incident.mainFinding?.id : nil
-    let findings = incident.findings.filter { $0.calls != nil || $0.id == main }
-    let operations = incident.kind == .operation ? incident.operations : []
-    describedIDs = coveredIDs.intersection(findings.map(\.id) + operations.map(\.id))
-  }
+  let describedIDs: Set<String>
 
   /// The selection for what follows `text` or, without the step, `account`.
   func selection(withStep: Bool = true) -> StatementSelection {

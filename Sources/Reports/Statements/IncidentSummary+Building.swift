@@ -1,0 +1,28 @@
+import Detectors
+
+extension IncidentSummary {
+  /// Summarises one of the incidents of `sections`, or reuses its summary.
+  init(_ incident: Incident, _ sections: ReportSections, isLive: Bool = false) {
+    let key = isLive ? nil : incident.rank
+    self =
+      key.flatMap { sections.statementCache.summaries[$0] }
+      ?? Self(building: incident, sections, isLive: isLive)
+    if let key { sections.statementCache.summaries[key] = self }
+  }
+
+  private init(building incident: Incident, _ sections: ReportSections, isLive: Bool) {
+    let builder = IncidentSummaryBuilder(incident: incident, sections: sections, isLive: isLive)
+    let draft = builder.draft()
+    title = builder.titleByCause ?? draft.title
+    statements = (builder.failedCalls() + draft.statements + [.init(.step, builder.nextStep())])
+      .filter { !$0.text.isEmpty }.sorted(on: \.role, by: <)
+    text = sections.paragraph(statements)
+    account = sections.paragraph(statements.filter { $0.role < .step })
+    evidence = draft.evidence.distinct
+    coveredIDs = Set(draft.covers + builder.explainedFindings.map(\.id))
+    let main = incident.kind == .other ? incident.mainFinding?.id : nil
+    let findings = incident.findings.borrowed.filter { $0.calls != nil || $0.id == main }
+    let operations = incident.kind == .operation ? incident.operations : []
+    describedIDs = coveredIDs.intersection(findings.map(\.id) + operations.map(\.id))
+  }
+}
