@@ -138,7 +138,21 @@ struct LinePrefixParser {
       first = unsafe base.byte(message)
       return first &- UInt8(ascii: "A") < 26 || first &- UInt8(ascii: "0") < 10
     }
-    return first &- UInt8(ascii: "A") < 26
+    return unsafe first &- UInt8(ascii: "A") < 26 || startsWithPlainWord(base, at: at, to: to)
+  }
+
+  /// Whether a server's line has only its level and then a lowercase word, which cannot be a logger without a dot.
+  @inline(__always)
+  private func startsWithPlainWord(_ base: UnsafeRawPointer, at: Int, to: Int) -> Bool {
+    let message = at &+ TimestampParser.datedCount &+ headCount
+    // Seven bytes with a blank at each end leave no space for a zone.
+    guard headCount <= 7, unsafe base.has(",", at: at &+ 19),
+      unsafe base.has(" ", at: at &+ TimestampParser.datedCount),
+      unsafe base.has(" ", at: message &- 1)
+    else { return false }
+    var i = message
+    while i < to, unsafe base.byte(i) &- UInt8(ascii: "a") < 26 { i &+= 1 }
+    return unsafe i > message && i < to && base.has(" ", at: i)
   }
 
   /// Caches the text between timestamp and message for the fast path.

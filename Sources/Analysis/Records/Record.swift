@@ -40,7 +40,34 @@ package struct RecordBatch: Sendable {
   package var buffer: [UInt8] = []
   /// The complete records, in file order.
   package var records: [Record] = []
+  /// The lines that were counted without becoming records, in file order.
+  package var skipped: [SkippedRepeats] = []
+
+  /// Copies of a record that lie between it and the next record, which is a copy too.
+  package struct SkippedRepeats: Sendable {
+    /// The maximum time between those two records, which are also in the same second.
+    static var maxSpanMs: Int64 { 20 }
+
+    /// The index of the record before the copies.
+    package var record: Int
+    package var count: Int
+  }
+
   package init() {}
+
+  /// The number of records, including the skipped ones.
+  package var recordCount: Int { skipped.reduce(records.count) { $0 + $1.count } }
+
+  /// The total length of the records, including the skipped ones.
+  package var recordBytes: Int {
+    records.reduce(0) { $0 + $1.bytes.count }
+      + skipped.reduce(0) { $0 + $1.count * records[$1.record].bytes.count }
+  }
+
+  package mutating func removeRecords() {
+    records.removeAll(keepingCapacity: true)
+    if !skipped.isEmpty { skipped.removeAll(keepingCapacity: true) }
+  }
 }
 
 /// The record being framed, whose end has not been seen yet.

@@ -90,6 +90,14 @@ extension RecordFramer {
         at &+= 1
         number &+= 1
       }
+      if level == .debug, waits {
+        let record = unsafe staging[staged &- 1]
+        let skipped = unsafe skipRepeats(
+          of: record, index: batch.records.count &+ staged &- 1, base, next: at, to: limit)
+        at &+= skipped &* (at &- Int(record.bytes.start))
+        number &+= UInt32(truncatingIfNeeded: skipped) &* (number &- record.ref.line)
+        if skipped > 0 { feeds.begin(at: at) }
+      }
       newline = unsafe feeds.first(in: base, from: at, to: limit)
     }
     guard at > begin else { return newline }
@@ -173,7 +181,7 @@ extension RecordFramer {
   package mutating func borrow(_ other: inout RecordBatch) {
     precondition(batch.buffer.isEmpty, "the batch was not given back")
     swap(&batch, &other)
-    batch.records.removeAll(keepingCapacity: true)
+    batch.removeRecords()
     guard !carried.isEmpty else { return }
     grow(to: carried.count)
     let carried = carried

@@ -26,6 +26,8 @@ package struct RecordFramer: ~Copyable, Sendable {
   package internal(set) var coverage = ReadStatistics()
   /// The layout of the most recently started record.
   package internal(set) var layout = LogLineLayout.unknown
+  /// A debug message whose repeats may go to `batch.skipped` instead of becoming records; empty if there is none.
+  package var skippableMessage: [UInt8] = []
 
   /// The maximum number of lines in a record without a timestamp; longer paragraphs are split.
   package static let paragraphLines: UInt32 = 64
@@ -82,7 +84,7 @@ package struct RecordFramer: ~Copyable, Sendable {
   package mutating func fill<E: Error>(
     _ read: (UnsafeMutableRawBufferPointer) throws(E) -> Int
   ) throws(E) -> Int {
-    batch.records.removeAll(keepingCapacity: true)
+    batch.removeRecords()
     reserveReadSpace()
     let from = end
     let count = try unsafe batch.buffer.withUnsafeMutableBufferPointer { (all) throws(E) -> Int in
@@ -101,7 +103,7 @@ package struct RecordFramer: ~Copyable, Sendable {
   /// A jump to another file or offset ends the pending record.
   /// - Complexity: O(new bytes)
   package mutating func cut(file: UInt16, offset: Int64, endsFile: Bool, linesBefore: UInt32 = 0) {
-    batch.records.removeAll(keepingCapacity: true)
+    batch.removeRecords()
     if isOpen, file != self.file || offset != Int64(known) + shift { endFile() }
     if !isOpen { begin(file: file, offset: offset) }
     if linesBefore > 0 { lineNumber = linesBefore &+ 1 }
@@ -130,7 +132,7 @@ package struct RecordFramer: ~Copyable, Sendable {
   ///
   /// Continuation lines that arrive later form a record without a timestamp. Replaces `batch.records`.
   package mutating func flushPending() {
-    batch.records.removeAll(keepingCapacity: true)
+    batch.removeRecords()
     guard isOpen, pending.exists, !lineIsClassified, lineAt == end else { return }
     emit(upTo: lineOffset)
     flushCounts()
@@ -140,7 +142,7 @@ package struct RecordFramer: ~Copyable, Sendable {
   ///
   /// Replaces `batch.records`.
   package mutating func finish() {
-    batch.records.removeAll(keepingCapacity: true)
+    batch.removeRecords()
     if isOpen { endFile() }
     flushCounts()
   }

@@ -17,7 +17,7 @@ final class SourceReader: @unchecked Sendable {
   var scanner: RecordScanner
   var clock = ClockChangeCorrector()
   /// The approximate local time at which the next lines of a followed log without dates were written.
-  var arrival: Int64?
+  var arrival: Int64? { didSet { framer.skippableMessage = [] } }
   /// The second in which the last batch ended, and the number of records in batches entirely within that second.
   private var crowd = (second: Int64.min, records: 0)
   /// The records beyond `maxRecordsPerSecond`, which are counted but not analysed.
@@ -28,6 +28,8 @@ final class SourceReader: @unchecked Sendable {
   /// It bounds memory, since records are buffered until their second is over. The busiest real logs reach a tenth of
   /// it.
   static let maxRecordsPerSecond = 500_000
+  /// The number of leading records that are never skipped, because the input checks sample them.
+  private static let sampledRecords: Int64 = 10_000
 
   init(id: SourceID, kind: LogKind, plan: ExtractionPlan, readSize: Int, isUserExcerpt: Bool) {
     self.kind = kind
@@ -82,6 +84,14 @@ final class SourceReader: @unchecked Sendable {
     clock.correct(&scanned.batch)
     limit(&scanned.batch)
     scanner.scan(scanned.batch, into: &scanned.found)
+    // Corrected timestamps may be further apart than the written ones.
+    if arrival == nil, clock.steps.isEmpty,
+      framer.coverage.total.records > SourceReader.sampledRecords,
+      let message = scanner.skippableMessage(scanned.batch, scanned.found)
+    {
+      framer.skippableMessage.replaceSubrange(
+        0..., with: scanned.batch.buffer[Int(message.start)..<Int(message.end)])
+    }
     scanned.kind = kind
     scanned.isLast = isOver
     scanned.newest = framer.coverage.total.lastTimestamp
@@ -95,11 +105,11 @@ final class SourceReader: @unchecked Sendable {
       last != Record.noTimestamp
     else { return }
     let isSame = first / 1_000 == crowd.second && last / 1_000 == crowd.second
-    crowd = (last / 1_000, isSame ? crowd.records + batch.records.count : 0)
+    crowd = (last / 1_000, isSame ? crowd.records + batch.recordCount : 0)
     guard crowd.records > SourceReader.maxRecordsPerSecond else { return }
-    crowdedOut.records += batch.records.count
-    crowdedOut.bytes += batch.records.reduce(0) { $0 + Int64($1.ref.length) }
-    batch.records.removeAll(keepingCapacity: true)
+    crowdedOut.records += batch.recordCount
+    crowdedOut.bytes += Int64(batch.recordBytes)
+    batch.removeRecords()
   }
 
   private func decide() {

@@ -76,22 +76,40 @@ struct EventDraft: BitwiseCopyable, Sendable {
     in buffer: Span<UInt8>
   ) -> Bool {
     let numbers = EventNumbers(captured, entry, in: buffer)
-    timestamp = record.timestamp
-    extent = RecordExtent(record.ref)
-    digest =
-      entry.hasDigest
-      ? Fingerprint.of(buffer.extracting(Int(record.bytes.start)..<Int(record.bytes.end))) : 0
+    setRecord(record, hasDigest: entry.hasDigest, in: buffer)
     a = numbers.a
     b = Int32(truncatingIfNeeded: numbers.b)
     c = numbers.c
     d = numbers.d
-    line = record.ref.line
     flags = numbers.flags
-    file = record.ref.file
-    source = record.ref.source
     kind = entry.kind
     naming.fill(captured, in: buffer)
     return Int64(b) == numbers.b && RecordExtent.holds(record.ref)
+  }
+
+  /// Turns a copy of a `PushTemplate`'s draft into that of a later push.
+  @inline(__always)
+  mutating func update(
+    _ push: PushTemplate.Repeat, hasDigest: Bool, _ record: Record, in buffer: Span<UInt8>
+  ) {
+    setRecord(record, hasDigest: hasDigest, in: buffer)
+    a = push.ms
+    b = Int32(truncatingIfNeeded: push.totalMs)
+    // The service's ranges still point into the template's line, which has the same text.
+    naming.name = push.target
+    naming.nameHash = NameRanges.hash(push.target, in: buffer)
+  }
+
+  @inline(__always)
+  private mutating func setRecord(_ record: Record, hasDigest: Bool, in buffer: Span<UInt8>) {
+    timestamp = record.timestamp
+    extent = RecordExtent(record.ref)
+    digest =
+      hasDigest
+      ? Fingerprint.of(buffer.extracting(Int(record.bytes.start)..<Int(record.bytes.end))) : 0
+    line = record.ref.line
+    file = record.ref.file
+    source = record.ref.source
   }
 
   /// Whether a Distro key contains `##`, and so names a 1.x instance list (datum) rather than a client.
@@ -158,7 +176,7 @@ extension EventDraft.NameRanges {
   }
 
   @inline(__always)
-  private static func hash(_ text: ByteRange, in buffer: Span<UInt8>) -> UInt64 {
+  fileprivate static func hash(_ text: ByteRange, in buffer: Span<UInt8>) -> UInt64 {
     text.isEmpty ? 0 : Interner.hash(buffer.extracting(Int(text.start)..<Int(text.end)))
   }
 }

@@ -16,6 +16,8 @@ extension RecordScanner {
     into found: inout ScannedBatch
   ) {
     let buffer = batch.buffer.span
+    var push: PushTemplate?
+    var nextSkipped = 0
     for i in batch.records.indices {
       let stamp = batch.records[i].timestamp
       guard stamp != Record.noTimestamp else {
@@ -30,7 +32,12 @@ extension RecordScanner {
       found.last = stamp
       trackZone(batch.records[i].zoneMinutes, at: i, into: &found)
       let message = batch.records[i].message
-      var pattern = matcher.match(record: message, in: buffer, kind: kind)?.rawValue ?? -1
+      let repeated =
+        RecordExtent.holds(batch.records[i].ref) ? push?.read(message, in: buffer) : nil
+      var pattern = push?.pattern ?? -1
+      if repeated == nil {
+        pattern = matcher.match(record: message, in: buffer, kind: kind)?.rawValue ?? -1
+      }
       if pattern < 0, kind == .client { pattern = matchAfterColumns(batch.records[i], in: buffer) }
       if zone.minutes == nil, !epochs.isOver,
         pattern < 0 || !plan.entries[Int(pattern)].capturesEpoch,
@@ -40,12 +47,29 @@ extension RecordScanner {
       }
       add(pattern, at: i, into: &found)
       count(pattern, at: i, into: &found)
-      if pattern >= 0, plan.entries[Int(pattern)].producesOutput {
+      if let repeated, let push {
+        let place = found.drafts.extend()
+        found.drafts[place] = found.drafts[push.draft]
+        found.drafts[place].update(
+          repeated, hasDigest: plan.entries[Int(pattern)].hasDigest, batch.records[i], in: buffer)
+        found.work.append(ScannedBatch.WorkItem(.draft, record: i, place: place))
+      } else if pattern >= 0, plan.entries[Int(pattern)].producesOutput {
+        let draft = found.drafts.count
         // No overflow: there is a row for each pattern.
         let captured = unsafe CapturedFields(
           matcher.groups, groups + Int(pattern) &* CapturedFields.slotCount)
         queueMatch(
           captured, plan.entries[Int(pattern)], batch.records[i], at: i, in: buffer, into: &found)
+        if usesPushTemplates, draft < found.drafts.count, found.drafts[draft].kind == .push {
+          push =
+            PushTemplate(
+              pattern: pattern, draft: draft, message: message, target: captured.name, in: buffer)
+            ?? push
+        }
+      }
+      if nextSkipped < batch.skipped.count, batch.skipped[nextSkipped].record == i {
+        countRepeats(batch.skipped[nextSkipped].count, of: pattern)
+        nextSkipped += 1
       }
       if mayReportError(batch.records[i], pattern) {
         scanError(batch.records[i], pattern, at: i, in: buffer, into: &found)

@@ -42,6 +42,8 @@ package struct RecordScanner: ~Copyable {
   package var excerptSource = NacosEvidence.Source.excerpt
   /// Whether events without a timestamp are waiting for the next timestamped record.
   var isWaiting = false
+  /// Whether a `PushTemplate` may replace the matcher; a user's pattern could depend on a push's delays or target.
+  let usesPushTemplates: Bool
   /// The current batch's record count per pattern; all zero between batches.
   private var counts = ReusableBuffer<Int32>()
   /// The tag in `tails` for a Nacos server's user agent that was already reported; `fromOther` marks non-server agents.
@@ -56,6 +58,9 @@ package struct RecordScanner: ~Copyable {
     self.kind = kind
     self.signsOfLife = signsOfLife
     self.isUserExcerpt = isUserExcerpt
+    usesPushTemplates =
+      kind == .namingPush
+      && plan.patterns.definitions.allSatisfy { $0.isBuiltIn || !$0.logs.contains(kind) }
     matcher = PatternMatcher(plan.patterns)
     for _ in 0..<plan.patterns.count { counts.append(0) }
   }
@@ -79,6 +84,29 @@ package struct RecordScanner: ~Copyable {
       found.counts[i].records = counts[Int(found.counts[i].pattern)]
       counts[Int(found.counts[i].pattern)] = 0
     }
+  }
+
+  /// Returns a debug message that repeats at the end of a scanned batch, if further repeats need only be counted.
+  package mutating func skippableMessage(
+    _ batch: borrowing RecordBatch, _ found: borrowing ScannedBatch
+  ) -> ByteRange? {
+    guard let last = batch.records.last, last.level == .debug, last.timestamp != Record.noTimestamp,
+      last.lineCount == 1,
+      batch.records.dropLast().last?.message.count == last.message.count,
+      kind.isServerLog, !isUserExcerpt, epochs.isOver || zone.minutes != nil,
+      found.matches.count > 0,
+      let pattern = found.pattern(of: found.matches.count - 1)
+    else { return nil }
+    let entry = plan.entries[Int(pattern.rawValue)]
+    let isOnlyCounted = entry.kind == .none || entry.kind == .requestChecked
+    return isOnlyCounted && !entry.capturesEpoch && !entry.declaresError ? last.message : nil
+  }
+
+  /// Counts the skipped repeats of the record that was just scanned.
+  mutating func countRepeats(_ count: Int, of pattern: Int32) {
+    guard pattern >= 0 else { return }
+    counts[Int(pattern)] += Int32(count)
+    if plan.entries[Int(pattern)].kind == .requestChecked { permissions.recordRepeats(count) }
   }
 
   /// Counts a record under its pattern, or as unmatched if `pattern` is negative.
