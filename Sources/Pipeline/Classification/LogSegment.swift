@@ -26,6 +26,8 @@ struct LogSegment {
   private(set) var count = 1
   /// False if the segment may be just a few late records, after which the log returns to its previous time.
   private(set) var isLasting = true
+  /// The most ms by which any record of the whole log is older than one before it.
+  private(set) var maxDelayMs: Int64 = 0
   /// The three previous values of `last`, oldest first.
   private var recent: (Int64, Int64, Int64)
 
@@ -63,8 +65,11 @@ struct LogSegment {
     let slack = RecordScanner.maxDisorderMs
     var all: [LogSegment] = []
     var pending: LogSegment?
+    var (latest, maxDelayMs) = (Int64.min, Int64(0))
     RawRecordReader.read(stream) { batch in
       for record in batch.records where record.timestamp != Record.noTimestamp {
+        latest = max(latest, record.timestamp)
+        maxDelayMs = max(maxDelayMs, latest - record.timestamp)
         if var open = pending, let newest = all.last?.last {
           let isBack = record.timestamp >= newest - slack
           guard isBack || record.timestamp < open.last - slack else {
@@ -90,6 +95,7 @@ struct LogSegment {
       open.isLasting = open.count > 1
       all.append(open)
     }
+    for i in all.indices { all[i].maxDelayMs = maxDelayMs }
     return all.count <= maxSegments ? all : []
   }
 }

@@ -103,6 +103,7 @@ struct SegmentMerger {
     let all = pieces.indices.filter { given[pieces[$0].log].kind == kind }
     let spans = all.map { pieces[$0].stretch.span }
     var (earlier, own) = (Set<UInt64>(), [UInt64]())
+    let sharedEnd = spans.dropLast().map(\.upperBound).max() ?? .min
     var at = 0
     func goToNext() {
       earlier.formUnion(own)
@@ -128,7 +129,9 @@ struct SegmentMerger {
         if spans[(at + 1)...].contains(where: { $0.contains(record.timestamp) }) {
           own.append(hash)
         }
-        return true
+        // Once the last segment has left all others behind, none of its records can repeat theirs.
+        return isDoubled || at + 1 < all.count
+          || record.timestamp - pieces[all[at]].stretch.maxDelayMs <= sharedEnd
       }
       goToNext()
     }
