@@ -62,7 +62,8 @@ struct EventBufferTests {
     }
     for number in held.first..<held.end {
       expectSame(event(held, number), events[number], "event \(number)")
-      #expect(EventBuffer.subject(&held, number) == (events[number].client, events[number].service))
+      let packed = EventBuffer.packed(&held, number)
+      #expect((packed.client, packed.service) == (events[number].client, events[number].service))
       let clue = EventBuffer.clue(&held, number, held.sortKey(number))
       #expect(clue.number == number && clue.utc == events[number].written.milliseconds)
       #expect(clue.client == events[number].client && clue.service == events[number].service)

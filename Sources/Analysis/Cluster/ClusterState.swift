@@ -51,6 +51,7 @@ package final class ClusterState {
   let listSizes: ListSizeEvidence
   let writeIdentifier: WriteIdentifier
   let storage: InstanceStorage
+  var leadingClients = LeadingClients()
   var partialLists = PartialLists()
   private var loadedClients = LoadedClients()
   var disabledRegistrations = DisabledRegistrations()
@@ -93,14 +94,12 @@ package final class ClusterState {
 
   package func state(of node: NodeID) -> NodeState { nodes[Int(node.rawValue)] }
 
-  /// Whether `client` is connected to `node` itself: `NodeState.isNative`, without a copy of the state.
+  /// Whether `client` is connected to `node` itself.
   package func isNative(_ client: ClientID, on node: NodeID) -> Bool {
     nodes[Int(node.rawValue)].isNative(client)
   }
 
   /// True if `node` has a connection or a synced copy of `client`.
-  ///
-  /// Calls `NodeState.knowsClient` without copying the state.
   package func knowsClient(_ client: ClientID, on node: NodeID) -> Bool {
     nodes[Int(node.rawValue)].knowsClient(client)
   }
@@ -115,14 +114,12 @@ package final class ClusterState {
     servicesByClient[Int(node.rawValue)].contains(client, service)
   }
 
-  /// The time at which the first record of `log` was written: `NodeState.begin`, without a copy of the state.
+  /// The time at which the first record of `log` was written.
   package func begin(of log: LogKind, on node: NodeID) -> Instant {
     nodes[Int(node.rawValue)].begin(of: log)
   }
 
   /// True if `node` is starting, shutting down or waking from a sleep, which all look the same to its peers.
-  ///
-  /// Calls `NodeState.isStartingOrStopping` without copying the state.
   package func isStartingOrStopping(_ node: NodeID, at moment: Instant) -> Bool {
     nodes[Int(node.rawValue)].isStartingOrStopping(moment) || idlePeriods.isWaking(at: moment)
   }
@@ -282,7 +279,8 @@ package final class ClusterState {
   package func advance(to second: Instant) {
     now = max(now, second)
     advanceApplications(to: now)
-    let latest = nodes[...nodeCount].reduce(Instant.distantPast) { max($0, $1.lastSeen ?? $0) }
+    var latest = Instant.distantPast
+    for node in 0...nodeCount { latest = max(latest, nodes[node].lastSeen ?? latest) }
     if latest > .distantPast, second - latest > IdlePeriods.minDurationMs {
       let isSleep = nodes.contains { NodeState.connectionCheckLogs.contains(where: $0.isSteady) }
       idlePeriods.record(since: latest, at: second, isSleep: isSleep)
@@ -328,6 +326,7 @@ package final class ClusterState {
     guard !service.isNone else { return }
     let slot = views.slot(service, event.node)
     views.append(&event, kind, marks: marks, view: slot)
+    if kind == .add { leadingClients.insert(event.client, of: service, names) }
     guard kind == .remove || kind == .datumRemoved else { return }
     recordDeparture(event, service: service, isV1: kind == .datumRemoved)
     // Only a complete list reveals instances registered before the logs begin.
@@ -339,13 +338,27 @@ package final class ClusterState {
     }
   }
 
-  /// Upper limit for the logged delay of a push, in ms; larger values are clamped.
-  private static let longestPush: Int64 = 3_600_000
+  /// The further pushes of the list just observed that would change nothing but the time; nil if any of them may.
+  package func repeats(of push: inout Event) -> PushRepeats? {
+    guard push.listSize > 0, !push.flags.contains(.forSubscriber),
+      let slot = views.knownSlot(push.service, push.node),
+      nodes[Int(push.node.rawValue)].starting == nil,
+      push.listSize >= push.publishedSize || !names.hasSeveralClusters(push.service)
+    else { return nil }
+    let last = views.summary(of: slot)
+    let moment = push.at - Event.pushLag(push.sinceRebuilt)
+    guard last.isOfSameChange(push, at: moment, []), last.delivered >= push.listSize else {
+      return nil
+    }
+    let first =
+      moment - Int64(Int32(truncatingIfNeeded: moment.milliseconds &- Int64(last.rebuilt)))
+    return PushRepeats(rebuilt: (first - ServiceViews.oneChange)...(first + ServiceViews.oneChange))
+  }
 
   private func push(_ event: inout Event) {
     guard !event.service.isNone else { return }
     let slot = views.slot(event.service, event.node)
-    let lag = min(max(event.sinceRebuilt, 0), ClusterState.longestPush)
+    let lag = Event.pushLag(event.sinceRebuilt)
     let isNew = event.flags.contains(.forSubscriber)
     if partialLists.record(&event, at: event.at - lag, view: slot, self) { return }
     let marks: ServiceViews.ObservationFlags = isNew ? .forSubscriber : []
@@ -400,6 +413,7 @@ package final class ClusterState {
     for var one in loaded where servicesByClient[node].add(one.client, one.service) {
       let (slot, lag) = (views.slot(one.service, one.node), one.at - event.at)
       views.append(&one, .add, lag: lag, view: slot)
+      leadingClients.insert(one.client, of: one.service, names)
     }
   }
 

@@ -119,7 +119,7 @@ struct ClockOffsetVotes: Sendable {
       for second in first..<slots {
         let ballot = ballots[first * slots + second]
         guard ballot.head < ballot.votes.count else { continue }
-        let peaks = ClockOffsetVotes.sweep(ContiguousArray(ballot.votes[ballot.head...]))
+        let peaks = ClockOffsetVotes.sweep(ballot.votes[ballot.head...])
         guard !peaks.isEmpty else { continue }
         found.append(
           peaks.map {
@@ -136,9 +136,9 @@ struct ClockOffsetVotes: Sendable {
   /// Ties prefer the smaller offset. Each peak is widened to the range that has seven eighths of its votes, so that
   /// drift within the ten minutes widens the bounds instead of making them falsely narrow.
   private static func sweep(
-    _ ballot: ContiguousArray<Vote>
+    _ ballot: ArraySlice<Vote>
   ) -> [(low: Int64, high: Int64, votes: Int)] {
-    var votes = ballot
+    var votes = ContiguousArray(ballot)
     votes.sort { $0.receipt < $1.receipt || ($0.receipt == $1.receipt && $0.low < $1.low) }
     // Encode endpoints as twice the position, plus 1 for an end: integers sort faster than tuples.
     var ends = ContiguousArray<Int64>()
@@ -161,15 +161,14 @@ struct ClockOffsetVotes: Sendable {
     // Compute the vote count between each pair of consecutive endpoints.
     var starts = ContiguousArray<Int64>()
     var counts = ContiguousArray<Int>()
+    starts.reserveCapacity(ends.count)
+    counts.reserveCapacity(ends.count)
     var level = 0
-    for end in ends {
-      level += end & 1 == 0 ? 1 : -1
-      if starts.last == end >> 1 {
-        counts[counts.count - 1] = level
-      } else {
-        starts.append(end >> 1)
-        counts.append(level)
-      }
+    for k in ends.indices {
+      level &+= 1 &- 2 &* Int(ends[k] & 1)
+      guard k + 1 == ends.count || ends[k + 1] >> 1 != ends[k] >> 1 else { continue }
+      starts.append(ends[k] >> 1)
+      counts.append(level)
     }
     guard let maxVotes = counts.max(), maxVotes > 0 else { return [] }
     var peaks: [(place: Int, count: Int, offset: Int64)] = []

@@ -17,9 +17,11 @@ struct EventBuffer: Sendable {
     fileprivate var wide: Int32
     /// The rank that sorts causes before effects among events with equal times (`EventKind.causalRank`).
     fileprivate let rank: UInt8
-    fileprivate let log: LogKind
+    let log: LogKind
     let isClue: Bool
     let isForTimelineOnly: Bool
+
+    var isPacked: Bool { wide < 0 }
 
     @inline(__always)
     fileprivate init(_ head: EventBatch.EventHeader, _ event: PackedEvent, _ offset: Int64) {
@@ -72,14 +74,12 @@ struct EventBuffer: Sendable {
     return event
   }
 
-  /// Returns the client and service of the event with the given sequence number.
+  /// Returns the packed form of an event, which has its client and service even if the event is oversized.
   ///
   /// Static with `inout`, like others here, because a borrowing method would copy the value being mutated (Swift 6.3).
   @inline(__always)
-  static func subject(_ held: inout EventBuffer, _ number: Int) -> (ClientID, ServiceID) {
-    // The packed event has both even if the event is oversized.
-    let event = held.packed[number]
-    return (event.client, event.service)
+  static func packed(_ held: inout EventBuffer, _ number: Int) -> PackedEvent {
+    held.packed[number]
   }
 
   /// Returns an event's whole sort key, since locating it costs more than reading it.
@@ -125,6 +125,15 @@ struct EventBuffer: Sendable {
     held.sortKeys.fetch(min(number &+ 4, held.packed.end &- 1))
   }
 
+  /// Prefetches an event and the following one, if there are both.
+  @inline(__always)
+  static func fetchPair(_ held: inout EventBuffer, _ number: Int) {
+    guard number &+ 1 < held.packed.end else { return }
+    held.sortKeys.fetch(number &+ 1)
+    held.packed.fetch(number)
+    held.packed.fetch(number &+ 1)
+  }
+
   /// Appends a range of events whose timestamps are `offset` ms ahead of UTC.
   mutating func append(_ batch: borrowing EventBatch, _ range: Range<Int>, offset: Int64) {
     let begin = sortKeys.end
@@ -151,6 +160,22 @@ struct EventBuffer: Sendable {
 
   /// Stably sorts the events from sequence number `first` onward by time.
   mutating func sort(from first: Int) {
+    // Threads swap a few neighbouring lines, which an insertion sort repairs without touching the others.
+    var movesLeft = 4 * (end - first)
+    for number in stride(from: first + 1, to: end, by: 1) where utc(number) < utc(number - 1) {
+      guard movesLeft > 0 else { return sortByMerging(from: first) }
+      let (event, key) = (packed[number], sortKeys[number])
+      var place = number
+      while place > first, utc(place - 1) > key.utc {
+        (packed[place], sortKeys[place]) = (packed[place - 1], sortKeys[place - 1])
+        place -= 1
+      }
+      (packed[place], sortKeys[place]) = (event, key)
+      movesLeft -= number - place
+    }
+  }
+
+  private mutating func sortByMerging(from first: Int) {
     var order = ContiguousArray<(utc: Int64, number: Int)>()
     order.reserveCapacity(end - first)
     for number in first..<end { order.append((utc(number), number)) }

@@ -27,6 +27,9 @@ struct LoserTree: Sendable {
     @inline(__always)
     var key: Int64 { Int64(bitPattern: UInt64(truncatingIfNeeded: order >> 64) ^ Entry.sign) }
 
+    @inline(__always)
+    func precedes(_ other: Entry) -> Bool { order < other.order }
+
     private static let sign: UInt64 = 1 << 63
 
     /// Returns a placeholder for a source whose next event cannot be earlier than `key`.
@@ -53,6 +56,20 @@ struct LoserTree: Sendable {
 
   var root: Entry? {
     @inline(__always) get { entries.isEmpty ? nil : entries[first] }
+  }
+
+  /// Returns the earliest entry after the root, or `limit` if that is earlier.
+  @inline(__always)
+  func runnerUp(or limit: Entry) -> Entry {
+    // The second entry can only have lost against the first.
+    var best = limit
+    var node = (entries.count &+ first) &>> 1
+    while node > 0 {
+      let other = entries[Int(entries[node].loser)]
+      if other.precedes(best) { best = other }
+      node &>>= 1
+    }
+    return best
   }
 
   mutating func removeAll() { entries.removeAll(keepingCapacity: true) }

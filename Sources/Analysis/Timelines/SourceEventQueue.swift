@@ -163,6 +163,10 @@ struct SourceEventQueue: Sendable {
     }
   }
 
+  /// Prefetches the next event to merge, which may have left the CPU cache while other sources had their turn.
+  @inline(__always)
+  mutating func fetchHead() { EventBuffer.fetchPair(&events, head) }
+
   /// Drops the events already merged except the last, which is needed to detect a time zone change.
   mutating func compact() { events.drop(before: head - 1) }
 

@@ -39,11 +39,12 @@ extension Timeline {
       upcoming = (.none, .none)
     }
     heap.replaceRoot(following ?? entry(index))
+    if let next = heap.root?.line, next != root.line { queues[Int(next)].fetchHead() }
     return .event
   }
 
   /// The number of events by which prefetching runs ahead of a source's next event.
-  private static let ahead = 10
+  static let ahead = 10
 
   /// Moves a source's next event into `event` and returns the merge entry of the following one.
   ///
@@ -66,7 +67,8 @@ extension Timeline {
       upcoming = (.none, .none)
       return nil
     }
-    upcoming = EventBuffer.subject(&line.events, line.head)
+    let next = EventBuffer.packed(&line.events, line.head)
+    upcoming = (next.client, next.service)
     return LoserTree.Entry(
       key: line.cursor.referenceTime(following.utc), tie: line.events.tie(following), line: index,
       blocked: false)

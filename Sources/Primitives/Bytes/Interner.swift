@@ -57,10 +57,9 @@ public struct Interner: Sendable {
   /// Returns the hash under which a name is looked up.
   public static func hash(_ bytes: Span<UInt8>) -> UInt64 { PackedBytes.secretHash(bytes) }
 
-  /// Returns the id of `bytes`, adding them if they are new; `hash` is called only on a cache miss.
-  @inline(__always)
-  private mutating func intern(_ bytes: Span<UInt8>, _ hash: () -> UInt64) -> UInt32 {
-    guard 8...16 ~= bytes.count else { return find(orAdd: bytes, hash()) }
+  /// Returns the id of `bytes`, adding them if they are new.
+  public mutating func intern(_ bytes: Span<UInt8>) -> UInt32 {
+    guard 8...16 ~= bytes.count else { return find(orAdd: bytes, Interner.hash(bytes)) }
     let count = bytes.count
     let (first, last) = unsafe bytes.withUnsafeBytes { raw in
       guard let base = raw.baseAddress else { return (UInt64(0), UInt64(0)) }
@@ -70,23 +69,13 @@ public struct Interner: Sendable {
     let place = Int(truncatingIfNeeded: mixed >> 58) & (Interner.recentCount &- 1)
     let known = recent[place]
     if known.first == first, known.last == last, Int(known.count) == count { return known.id }
-    let id = find(orAdd: bytes, hash())
+    let id = find(orAdd: bytes, Interner.hash(bytes))
     recent[place] = CachedName(first: first, last: last, count: UInt32(count), id: id)
     return id
   }
 
-  /// Returns the id of `bytes`, adding them if they are new.
-  public mutating func intern(_ bytes: Span<UInt8>) -> UInt32 {
-    intern(bytes) { Interner.hash(bytes) }
-  }
-
-  /// Interns bytes whose hash is already known.
+  /// Interns bytes whose hash is already known, without reading them unless they are new.
   public mutating func intern(_ bytes: Span<UInt8>, hash: UInt64) -> UInt32 {
-    intern(bytes) { hash }
-  }
-
-  /// Interns bytes that are unlikely to have been used recently, bypassing the cache.
-  public mutating func intern(rare bytes: Span<UInt8>, hash: UInt64) -> UInt32 {
     find(orAdd: bytes, hash)
   }
 
@@ -218,7 +207,7 @@ public struct IntegerHashTable<Value: FixedWidthInteger & Sendable>: Sendable {
   }
 
   /// Removes all entries, keeping the capacity.
-  mutating func removeAll() {
+  package mutating func removeAll() {
     for index in slots.indices { slots[index] = Slot() }
     count = 0
   }

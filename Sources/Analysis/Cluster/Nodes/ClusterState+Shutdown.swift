@@ -9,10 +9,10 @@ extension ClusterState {
   /// Clients are often stopped before their servers.
   private static let clientsLeave: Int64 = 15_000
 
-  /// The first line of a node's final shutdown, read without copying its `NodeState`; nil while it runs.
+  /// The first line of a node's final shutdown; nil while it runs.
   package func lastStop(of node: NodeID) -> Citation? { nodes[Int(node.rawValue)].lastStop }
 
-  /// The line that shows that a node runs standalone, if any, read without copying its `NodeState`.
+  /// The line that shows that a node runs standalone, if any.
   package func standalone(_ node: NodeID) -> Citation? { nodes[Int(node.rawValue)].standalone }
 
   /// Whether no node that was read belongs to a cluster.
@@ -27,7 +27,7 @@ extension ClusterState {
     return members > 1 || members == 1 && membership.maxMemberCount > 1
   }
 
-  /// One log line for each restart of a node, read without copying its `NodeState`.
+  /// One log line for each restart of a node.
   package func restarts(of node: NodeID) -> [Citation] { nodes[Int(node.rawValue)].restarts }
 
   /// True if `node` tried and failed to start after its last shutdown.

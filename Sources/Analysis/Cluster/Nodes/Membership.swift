@@ -37,6 +37,7 @@ package struct Membership: Sendable {
   package mutating func seed(_ node: NodeID, members: [String]) {
     if lists[Int(node.rawValue)].isEmpty { lists[Int(node.rawValue)] = members.sorted() }
     addConfigured(members, of: node)
+    countMembers()
   }
 
   mutating func addConfigured(_ members: [String], of node: NodeID) {
@@ -58,6 +59,7 @@ package struct Membership: Sendable {
 
   package mutating func observe(_ event: Event, _ clusterState: SymbolTable) {
     guard event.kind == .healthyListChanged else { return }
+    defer { countMembers() }
     let members = MemberList.addresses(clusterState.text(event.name))
     if !members.isEmpty || event.memberCount == 0 { lists[Int(event.node.rawValue)] = members }
     guard !event.flags.contains(.same) else { return }
@@ -78,8 +80,12 @@ package struct Membership: Sendable {
   package func configuredList(of node: NodeID) -> [String] { configured[Int(node.rawValue)] }
 
   /// The largest size of any node's member list, now or in a retained change.
-  package var maxMemberCount: Int {
-    changes.reduce(lists.reduce(0) { max($0, $1.count) }) { max($0, $1.before, $1.after) }
+  package private(set) var maxMemberCount = 0
+
+  private mutating func countMembers() {
+    maxMemberCount = changes.reduce(lists.reduce(0) { max($0, $1.count) }) {
+      max($0, $1.before, $1.after)
+    }
   }
 
   /// The longest list of members that any node has, including unhealthy ones; empty if unknown.
@@ -105,7 +111,10 @@ package struct Membership: Sendable {
 
   /// Address of the member that owns `tag`; nil if the sorted list is empty or the tag is a masked address.
   package static func owner(of tag: String, among list: [String]) -> String? {
-    guard !list.isEmpty, masked.match(Array(tag.utf8)[...]) == nil else { return nil }
+    let isPlain = tag.utf8.allSatisfy {
+      $0.isDigit || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: ":")
+    }
+    guard !list.isEmpty, isPlain || masked.match(Array(tag.utf8)[...]) == nil else { return nil }
     return list[Ownership.index(tag, members: list.count)]
   }
 

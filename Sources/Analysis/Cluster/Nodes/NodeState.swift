@@ -1,7 +1,7 @@
 package import Primitives
 
 /// The process state of one node: its starts and stops, log coverage and version features.
-package struct NodeState: Sendable {
+package final class NodeState {
   package let node: NodeID
   /// True if the node uses the client model of 2.x and 3.x.
   ///
@@ -152,7 +152,7 @@ package struct NodeState: Sendable {
   /// Records a start line and returns true if it belongs to a new process, which has lost the earlier state.
   ///
   /// One start produces several such lines within its first two minutes.
-  mutating func begins(_ event: Event) -> Bool {
+  func begins(_ event: Event) -> Bool {
     guard NodeState.mayBegin(event) else { return false }
     let isNew = isOfNewProcess(event)
     if isNew { firstOfProcess = event.at }
@@ -217,7 +217,7 @@ package struct NodeState: Sendable {
     processStart > .distantPast && processStart <= moment
   }
 
-  mutating func observe(_ event: inout Event, isConnection: Bool) {
+  func observe(_ event: inout Event, isConnection: Bool) {
     if firstSeen == nil { firstSeen = event.at }
     let seen = lastSeen ?? event.at
     let latest = seen.moved(to: event.at)
@@ -322,7 +322,7 @@ package struct NodeState: Sendable {
       || event.at - max(start, writesSince, lastStillStarting) > NodeState.longestStart
   }
 
-  private mutating func comeUp(_ line: Citation, isSaid: Bool) {
+  private func comeUp(_ line: Citation, isSaid: Bool) {
     defer { wasStartExplicit = isSaid }
     // This start did not fail: the shutdown lines came from the previous process.
     if isSaid, let up = started.last, up.at < versionLoggedAt,

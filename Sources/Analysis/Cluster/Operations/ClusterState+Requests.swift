@@ -69,9 +69,7 @@ extension ClusterState {
     let target = Operation.Target(instance: instance, client: .none, isFromConnection: false)
     return replays(service).contains { replay in
       replay.state.instances[instance] == .hidden
-        || replay.state.clients.contains {
-          $0.value == .hidden && target.isPublished(by: $0.key, names)
-        }
+        || replay.state.clients.keys(of: .hidden).contains { target.isPublished(by: $0, names) }
     }
   }
 

@@ -21,9 +21,11 @@ extension HiddenWrite {
 
   /// True if a permission check belongs to another request whose parameters were logged.
   private func isOfLoggedRequest(_ mark: RecentEvents.LoggedNodeEvent) -> Bool {
-    operations.of(mark.service).contains {
-      guard let span = $0.requested, $0.opener.kind == .update else { return false }
-      return !$0.opener.flags.contains(.bodyHidden) && span.node == mark.node
+    operations.ids(of: mark.service).contains {
+      guard operations[$0].opener.kind == .update, let span = operations[$0].requested else {
+        return false
+      }
+      return !operations[$0].opener.flags.contains(.bodyHidden) && span.node == mark.node
         && span.from <= mark.at && mark.at <= span.to
     }
   }
@@ -145,7 +147,7 @@ extension HiddenWrite {
     for replay in replays {
       for gone in replay.transitions
       where gone.kind == .gone && !gone.wasShown && gone.changedAt > span.from
-        && gone.changedAt < next ?? .distantFuture && found.clients.contains(gone.client)
+        && gone.changedAt < next ?? .distantFuture && found.contains(gone.client)
       {
         if let left, left.client != gone.client { return nil }
         left = left ?? gone

@@ -57,7 +57,7 @@ struct HiddenWrite {
     var found: ListSizeChange?
     var hasRivals = false
     if operation.service.isNone {
-      let changed = changes(&known)
+      let changed = changes()
       // Explained lists stay explained, so other services need no second check.
       operations[operation.id].suspects = changed.map(\.service)
       found = only(changed)
@@ -74,13 +74,16 @@ struct HiddenWrite {
       return
     }
     let kind: Operation.Kind = found.change < 0 ? .offline : .online
-    if kind == .offline, !operation.service.isNone, found.clients.count > 1,
-      let left = leftHidden(found, known.of(found.service, cluster).replays)
+    let all: [Operation.WriteCandidate]
+    if kind == .offline, !operation.service.isNone,
+      let left = leftHidden(found, known.of(found.service, cluster).replays),
+      hasClient(found, besides: left.client)
     {
-      found.clients = [left.client]
       found.evidence += left.evidence
+      all = candidates(kind, found.service, [left.client], found.evidence)
+    } else {
+      all = candidates(kind, found)
     }
-    let all = candidates(kind, found.service, found.clients, found.evidence)
     if all.count == 1, !hasRivals, !found.hasUnloggedClients,
       kind == .offline || operation.isLogged
     {
@@ -92,7 +95,7 @@ struct HiddenWrite {
       return
     }
     if !all.isEmpty {
-      operations[operation.id].candidates = Array(all.prefix(Self.maxCandidates))
+      operations[operation.id].candidates = all.prefix(Self.maxCandidates).map(\.self)
     }
     if kind == .offline, !hasRivals, found.hasUnloggedClients || !operation.isLogged,
       !operation.hidesOne
@@ -106,7 +109,7 @@ struct HiddenWrite {
   }
 
   /// The services with an unexplained list change just after a write.
-  private func changes(_ known: inout HistoryCache) -> [ListSizeChange] {
+  private func changes() -> [ListSizeChange] {
     let due = UnidentifiedWrites.listWindow(after: span)
     // Consider only services with a matching permission check, if there are any.
     let checked = permissionChecks().map(\.service)
@@ -118,7 +121,11 @@ struct HiddenWrite {
         services.append(row.service)
       }
     }
-    return services.compactMap { changed($0, by: known.unexplained($0, in: due, cluster)) }
+    return services.compactMap { service in
+      changed(
+        service,
+        by: cluster.replays(service).flatMap { $0.unexplained.filter { due.contains($0.at) } })
+    }
   }
 
   /// Picks the only changed service, or the one whose console page the caller had open; nil if ambiguous.
@@ -144,25 +151,34 @@ struct HiddenWrite {
   struct ListSizeChange {
     var service: ServiceID
     var change: Int
-    var clients: [ClientID]
+    /// The clients that each list leaves in question; the cause is in all of them.
+    private var selections: [ClientSelection]
     var hasUnloggedClients: Bool
     var evidence: [Citation]
 
     init(_ service: ServiceID, _ list: ServiceReplay.UnexplainedListChange) {
       self.service = service
       change = list.change
-      clients = list.clients
+      selections = [list.clients]
       hasUnloggedClients = list.hasUnloggedClients
       evidence = [list.event]
     }
 
+    /// The clients that may have caused the change, in no particular order.
+    /// - Complexity: O(clients of the service)
+    var clients: [ClientID] {
+      var clients = selections[0].all
+      for other in selections.dropFirst() { clients.removeAll { !other.contains($0) } }
+      return clients
+    }
+
+    var maxClientCount: Int { selections.reduce(.max) { min($0, $1.count) } }
+
+    func contains(_ client: ClientID) -> Bool { selections.allSatisfy { $0.contains(client) } }
+
     /// Merges another list that changed in the same direction.
     mutating func add(_ list: ServiceReplay.UnexplainedListChange) {
-      if clients != list.clients {
-        var others = IDMap<ClientID, Bool>()
-        for client in list.clients { others[client] = true }
-        clients.removeAll { others[$0] == nil }
-      }
+      selections.append(list.clients)
       hasUnloggedClients = hasUnloggedClients || list.hasUnloggedClients
       evidence.append(list.event)
     }
@@ -250,35 +266,62 @@ struct HiddenWrite {
     return Array(all.prefix(Self.maxCandidates))
   }
 
+  private func hasClient(_ found: ListSizeChange, besides client: ClientID) -> Bool {
+    cluster.leadingClients.of(found.service).contains { $0 != client && found.contains($0) }
+      || found.clients.contains { $0 != client }
+  }
+
+  /// The candidates for a change, taken from the first clients of its service if these give enough.
+  private func candidates(_ kind: Operation.Kind, _ found: ListSizeChange) -> [Operation
+    .WriteCandidate]
+  {
+    let service = found.service
+    if found.maxClientCount > LeadingClients.maxCount / 2 {
+      let leading = cluster.leadingClients.of(service).lazy.filter { found.contains($0) }
+      let first = candidates(kind, service, sorted: leading, found.evidence)
+      if first.count > Self.maxCandidates { return first }
+      let held = (cluster.viewsOfService[service] ?? []).map(Int.init).flatMap {
+        cluster.views.views[$0].base.clients.keys + cluster.views.observations(of: $0).map(\.client)
+      }
+      cluster.leadingClients.reset(service, to: held, names)
+    }
+    return candidates(kind, service, found.clients, found.evidence)
+  }
+
   /// The instances of `clients` that the receiving node owns, as candidate targets of a write.
   ///
   /// Requests for other instances would have been forwarded (v1 path on 2.x and later: `DistroFilter`, tag `ip:port`).
   private func candidates(
     _ kind: Operation.Kind, _ service: ServiceID, _ clients: [ClientID], _ evidence: [Citation]
   ) -> [Operation.WriteCandidate] {
-    var all: [Operation.WriteCandidate] = []
     // Each connection gives a candidate, so only the first few are needed.
-    var first: [ClientID] = []
-    for client in clients where names.isConnection(client) {
-      if first.count > Self.maxCandidates {
-        guard names.precedes(client, first[Self.maxCandidates]) else { continue }
-        first.removeLast()
-      }
-      first.insert(client, at: first.partitioningIndex { names.precedes(client, $0) })
-    }
-    for client in (first + clients.filter { !names.isConnection($0) }).sorted(by: names.precedes) {
+    let first = LeadingClients.first(
+      Self.maxCandidates + 1, of: clients.lazy.filter { names.isConnection($0) }, names)
+    let sorted = (first + clients.filter { !names.isConnection($0) }).sorted(by: names.precedes)
+    return candidates(kind, service, sorted: sorted, evidence)
+  }
+
+  private func candidates(
+    _ kind: Operation.Kind, _ service: ServiceID, sorted clients: some Sequence<ClientID>,
+    _ evidence: [Citation]
+  ) -> [Operation.WriteCandidate] {
+    var all: [Operation.WriteCandidate] = []
+    all.reserveCapacity(Self.maxCandidates + 1)
+    for client in clients {
       guard all.count <= Self.maxCandidates else { break }
-      var instances: [InstanceID] = []
-      if names.isConnection(client) {
-        instances = cluster.named(service, at: names.ip(client))
-      } else if let known = names.knownInstance(service, names.address(client)) {
-        instances = [known]
+      func add(_ instance: InstanceID) {
+        all.append(
+          Operation.WriteCandidate(
+            kind: kind, service: service, instance: instance, client: client, evidence: evidence))
       }
-      instances = instances.filter { isOwn($0) }
-      if instances.isEmpty, names.isConnection(client) { instances = [.none] }
-      all += instances.map {
-        Operation.WriteCandidate(
-          kind: kind, service: service, instance: $0, client: client, evidence: evidence)
+      if names.isConnection(client) {
+        let count = all.count
+        for instance in cluster.named(service, at: names.ip(client)) where isOwn(instance) {
+          add(instance)
+        }
+        if all.count == count { add(.none) }
+      } else if let known = names.knownInstance(service, names.address(client)), isOwn(known) {
+        add(known)
       }
     }
     return all

@@ -65,28 +65,59 @@ package final class OperationStore {
   /// The time at which the processing of an operation began.
   package func start(of id: Int) -> Instant { times[position(id)]?.from ?? .distantFuture }
 
+  // A computed property of `self[id]` would copy the whole operation (Swift 6.3), so these read its stored ones.
+
+  package func span(of id: Int) -> Operation.ProcessingPeriod? {
+    self[id].executed ?? self[id].requested
+  }
+
+  package func target(of id: Int) -> Operation.Target {
+    Operation.Target(
+      instance: self[id].instance, client: self[id].client, isFromConnection: self[id].via == .grpc)
+  }
+
+  package func isSwitch(_ id: Int) -> Bool {
+    (self[id].kind == .offline || self[id].kind == .online) && self[id].status < 400
+      && self[id].miss == nil
+  }
+
   /// Every operation on `service`, oldest first.
   package func of(_ service: ServiceID) -> [Operation] { ids(of: service).map { self[$0] } }
 
   /// Every offline and online on `service`, oldest first.
   package func switches(of service: ServiceID) -> [ServiceReplay.OpenOperation] {
-    ids(of: service).lazy.filter { self[$0].kind == .offline || self[$0].kind == .online }
-      .compactMap { self[$0].miss == nil ? ServiceReplay.OpenOperation(self[$0]) : nil }
+    var found: [ServiceReplay.OpenOperation] = []
+    let (ids, all) = (ids(of: service), all)
+    for id in ids {
+      let index = position(id)
+      guard all[index].kind == .offline || all[index].kind == .online, all[index].miss == nil,
+        let open = ServiceReplay.OpenOperation(all[index])
+      else { continue }
+      if found.isEmpty { found.reserveCapacity(ids.count) }
+      found.append(open)
+    }
+    return found
   }
 
   /// Start of the oldest operation on `service` that was open at `moment`, or nil.
   ///
   /// The service's views must retain their observations from then on.
   func keepFrom(_ service: ServiceID, at moment: Instant) -> Instant? {
-    var earliest: Instant?
-    func include(_ id: Int) {
+    let earliest = min(
+      earliestStart(of: ids(of: service), openAt: moment),
+      earliestStart(of: hidden.ids(knownToBeOf: service), openAt: moment))
+    return earliest < .distantFuture ? earliest : nil
+  }
+
+  @inline(__always)
+  private func earliestStart(of ids: [Int], openAt moment: Instant) -> Instant {
+    var earliest = Instant.distantFuture
+    for id in ids {
       guard let span = times[position(id)], moment - span.to <= OperationStore.window else {
-        return
+        continue
       }
-      earliest = min(earliest ?? span.from, span.from)
+      earliest = min(earliest, span.from)
     }
-    for id in ids(of: service) { include(id) }
-    for id in hidden.ids(knownToBeOf: service) { include(id) }
     return earliest
   }
 
@@ -185,7 +216,7 @@ package final class OperationStore {
 
   /// Inserts an operation into its service's index in id order, since it may have been identified late.
   private func index(_ id: Int, of service: ServiceID) {
-    services.insert(service)
+    if ids(of: service).isEmpty { services.insert(service) }
     let number = Int(service.rawValue)
     byService += repeatElement([], count: max(0, number + 1 - byService.count))
     byService[number].insert(id, at: byService[number].partitioningIndex { $0 > id })
@@ -297,15 +328,16 @@ package final class OperationStore {
 
   private func close(_ id: Int, by later: Int) {
     guard self[later].status < 400, self[later].kind != .update, self[later].miss != .cluster,
-      let own = self[id].span?.from,
-      let next = self[later].span?.from, own < next, next < self[id].closedAt ?? .distantFuture
+      let own = times[position(id)]?.from,
+      let next = times[position(later)]?.from, own < next,
+      next < self[id].closedAt ?? .distantFuture
     else { return }
     (self[id].closedAt, self[id].closedBy) = (next, self[later].kind)
   }
 
   func advance(to now: Instant) {
     unjoined.removeAll { id in
-      guard let span = self[id].span else { return true }
+      guard let span = span(of: id) else { return true }
       // A request that got no answer may wait at a frozen node.
       let mayWait = self[id].executed == nil && span.status >= 500
       return now - span.to
@@ -313,7 +345,7 @@ package final class OperationStore {
           ? OperationStore.window - OperationStore.joinWindowMs : OperationStore.joinWindowMs)
     }
     unnamed.removeAll { id in
-      guard let span = self[id].span else { return true }
+      guard let span = times[position(id)] else { return true }
       return now - span.to > OperationStore.window
     }
     hidden.expire(before: now - OperationStore.window)

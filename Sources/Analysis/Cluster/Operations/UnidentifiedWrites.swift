@@ -46,8 +46,8 @@ package struct UnidentifiedWrites: Sendable {
   private var writes: [PendingWrite] = []
   /// Index of the first write that still needs a check.
   private var firstDue = 0
-  /// The ids of the successful writes whose service is known.
-  private var byService: [ServiceID: [Int]] = [:]
+  /// The ids of the successful writes whose service is known, indexed by service id.
+  private var byService: [[Int]] = []
 
   package var count: Int { writes.count }
   package var isEmpty: Bool { writes.isEmpty }
@@ -71,8 +71,8 @@ package struct UnidentifiedWrites: Sendable {
   }
 
   private mutating func unindex(_ write: PendingWrite) {
-    byService[write.service]?.removeAll { $0 == write.id }
-    if byService[write.service]?.isEmpty == true { byService[write.service] = nil }
+    guard Int(write.service.rawValue) < byService.count else { return }
+    byService[Int(write.service.rawValue)].removeAll { $0 == write.id }
   }
 
   /// Removes the writes that ended before `limit`.
@@ -109,7 +109,10 @@ package struct UnidentifiedWrites: Sendable {
     let position = writes.partitioningIndex { $0.id >= id }
     guard position < writes.count, writes[position].id == id else { return }
     unindex(writes[position])
-    if !writes[position].hasFailed { byService[service, default: []].append(id) }
+    if !writes[position].hasFailed {
+      while byService.count <= Int(service.rawValue) { byService.append([]) }
+      byService[Int(service.rawValue)].append(id)
+    }
     writes[position].service = service
     writes[position].from = span.from
     writes[position].to = span.to
@@ -133,7 +136,9 @@ package struct UnidentifiedWrites: Sendable {
   }
 
   /// Ids of the successful writes that are known to concern `service`.
-  func ids(knownToBeOf service: ServiceID) -> [Int] { byService[service] ?? [] }
+  func ids(knownToBeOf service: ServiceID) -> [Int] {
+    Int(service.rawValue) < byService.count ? byService[Int(service.rawValue)] : []
+  }
 
   private func around(_ range: ClosedRange<Instant>) -> ArraySlice<PendingWrite> {
     // Writes are sorted by end time, up to clock uncertainty.

@@ -27,7 +27,7 @@ final class WriteIdentifier {
   /// Checks the recent writes that may concern `service` ahead of time, because their instance may be leaving.
   func identifyWrites(to service: ServiceID, before moment: Instant, _ cluster: ClusterState) {
     let ids = operations.hidden.ids(of: service, around: moment...moment).filter {
-      guard let span = operations[$0].span, !operations[$0].hidesOne else { return false }
+      guard let span = operations.span(of: $0), !operations[$0].hidesOne else { return false }
       return (1_000...10_000).contains(moment - span.to)
     }
     if !ids.isEmpty { resolve(ids, cluster) }
@@ -35,6 +35,7 @@ final class WriteIdentifier {
 
   private func resolve(_ due: [Int], _ cluster: ClusterState) {
     nameWrites(cluster)
+    guard !due.isEmpty else { return }
     var known = HistoryCache()
     for id in due {
       if operations[id].service.isNone { HiddenWrite(id, cluster)?.inferService() }
@@ -54,8 +55,8 @@ final class WriteIdentifier {
   private func nameWrites(_ cluster: ClusterState) {
     guard !namedLately.isEmpty else { return }
     for id in operations.unnamed where namedLately.contains(operations[id].service) {
-      let operation = operations[id]
-      guard let only = cluster.onlyNamed(operation.service, at: cluster.names.ip(operation.client))
+      let host = cluster.names.ip(operations[id].client)
+      guard let only = cluster.onlyNamed(operations[id].service, at: host)
       else {
         continue
       }

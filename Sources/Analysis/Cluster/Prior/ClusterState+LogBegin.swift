@@ -92,6 +92,6 @@ extension ClusterState {
   }
 
   var hasAllAccessLogs: Bool {
-    nodes[1...nodeCount].allSatisfy(\.hasAccess) && unreadMemberCount(at: now) == 0
+    (1...nodeCount).allSatisfy { nodes[$0].hasAccess } && unreadMemberCount(at: now) == 0
   }
 }

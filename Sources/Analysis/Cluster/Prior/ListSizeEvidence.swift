@@ -16,12 +16,14 @@ private struct ListChange {
   var removed: [ServiceObservation] = []
 
   /// Nil if the node has already logged a newer list: a push is logged when its subscriber answers.
-  init?(_ push: Event, _ observations: [ServiceObservation], base: ServiceView.State) {
+  init?(
+    _ push: Event, _ observations: [ServiceObservation], base: (published: Int32, delivered: Int32)
+  ) {
     guard let last = observations.lastIndex(where: { $0.kind == .push }),
       observations[last].event.ref == push.evidence
     else { return nil }
     (service, list) = (push.service, observations[last])
-    before = base.delivered >= 0 ? (base.published, base.delivered) : nil
+    before = base.delivered >= 0 ? base : nil
     for one in observations[..<last].reversed() {
       if one.kind == .push || one.kind == .restart {
         before = one.kind == .push ? (one.published, one.delivered) : nil
@@ -31,6 +33,7 @@ private struct ListChange {
       guard list.at - one.at <= SyncDelays.usual else { continue }
       if one.kind == .add { added.append(one.client) } else { removed.append(one) }
     }
+    guard !added.isEmpty, !removed.isEmpty else { return }
     // A client that came and went is in neither list.
     let passing = Set(added).intersection(removed.map(\.client))
     added.removeAll(where: passing.contains)
@@ -109,9 +112,8 @@ final class ListSizeEvidence {
       cluster.views.changeBase(of: view) { $0.hiddenAtStart = 0 }
       return false
     }
-    guard
-      var change = ListChange(
-        push, cluster.views.observations(of: view), base: cluster.views.views[view].base)
+    let base = (cluster.views.views[view].base.published, cluster.views.views[view].base.delivered)
+    guard var change = ListChange(push, cluster.views.observations(of: view), base: base)
     else { return false }
     let isUnlogged = !cluster.isLoggedWhole(change.node, at: push.at)
     if isUnlogged {
@@ -148,8 +150,8 @@ final class ListSizeEvidence {
 
   /// Attributes a list that lost an instance without a removal to the only client that disconnected just before.
   private func findUnloggedDeparture(_ change: inout ListChange, _ cluster: ClusterState) {
-    let standIns = prior.standIns[change.service] ?? []
     if change.surplus < 0, change.added.isEmpty {
+      let standIns = prior.standIns[change.service] ?? []
       let all = disconnects(before: change)
       let fitting = all.filter { client in standIns.contains { $0.host == names.ip(client) } }
       let found = all.count == -change.surplus ? all : fitting
@@ -191,8 +193,9 @@ final class ListSizeEvidence {
     if change.surplus == 0 {
       for client in clients {
         soleConnections.insert(client)
+        guard change.added.isEmpty, prior.hasStandIns(change.service) else { continue }
         let standIns = prior.standIns[change.service]?.filter { $0.host == names.ip(client) } ?? []
-        if change.added.isEmpty, standIns.count == 1,
+        if standIns.count == 1,
           cluster.isReconnect(client)
             || !standIns[0].address.isNone
               && cluster.named(change.service, at: standIns[0].host).count == 1
@@ -202,11 +205,12 @@ final class ListSizeEvidence {
       }
     } else if change.surplus == -change.added.count {
       for client in clients { names.markAsSecondConnection(client) }
-    } else if change.surplus == change.removed.count {
+    } else if change.surplus == change.removed.count, !clients.allSatisfy(soleConnections.contains)
+    {
       // The earlier connection may have been dropped just before the list, which does not show that yet.
       let held = cluster.replays(change.service).filter { $0.node == change.node }.flatMap {
         replay in
-        replay.state.clients.keys
+        clients.flatMap { replay.state.clients.keys(at: names.ip($0), names) }
           + replay.transitions.filter { $0.changedAt >= change.list.at - SyncDelays.usual }
           .map(\.client)
       }
@@ -237,20 +241,26 @@ final class ListSizeEvidence {
       operations[$0].kind == .offline && operations[$0].miss == nil
         && !operations[$0].instance.isNone && operations[$0].closedAt == nil
         && operations.start(of: $0) <= change.list.at
-    }.map { operations[$0] }
+    }
     guard !offlines.isEmpty else { return }
-    let due = offlines.filter { change.list.at <= ($0.span?.to ?? cluster.now) + SyncDelays.usual }
-    let lists = (cluster.viewsOfService[change.service] ?? []).flatMap { view in
+    let due = offlines.filter {
+      change.list.at <= (operations.span(of: $0)?.to ?? cluster.now) + SyncDelays.usual
+    }
+    lazy var lists = (cluster.viewsOfService[change.service] ?? []).flatMap { view in
       cluster.views.observations(of: Int(view)).filter { $0.kind == .push }
     }
-    for offline in due.isEmpty ? offlines.filter({ $0.status < 400 }) : due {
-      guard let span = offline.span else { continue }
-      // A list after the request that lacked the change shows that a much later change has another cause.
-      let isRefuted = lists.contains {
-        $0.event.node == change.node && span.from <= $0.at
-          && $0.at < change.list.at
+    for offline in due.isEmpty ? offlines.filter({ operations[$0].status < 400 }) : due {
+      let instance = operations[offline].instance
+      guard prior.needsStandIn(instance, cluster), let span = operations.span(of: offline) else {
+        continue
       }
-      if isRefuted, change.list.at - span.to > SyncDelays.raftNotice { continue }
+      // A list after the request that lacked the change shows that a much later change has another cause.
+      let isRefuted =
+        change.list.at - span.to > SyncDelays.raftNotice
+        && lists.contains {
+          $0.event.node == change.node && span.from <= $0.at && $0.at < change.list.at
+        }
+      if isRefuted { continue }
       let earlier =
         change.hiddenBefore ?? lists.filter { $0.at < span.from }.max { $0.at < $1.at }
         .map { $0.published - $0.delivered } ?? foldedHiddenCount(of: change.service, cluster)
@@ -258,10 +268,10 @@ final class ListSizeEvidence {
         continue
       }
       // The console and consumers name only instances that exist.
-      let isListed = isInConsumerList(offline.instance, cluster)
-      let isProved = earlier != nil || offline.via == .console || isListed
+      let isProved =
+        earlier != nil || operations[offline].via == .console || isInConsumerList(instance, cluster)
       guard isProved || change.hidden <= offlines.count else { continue }
-      prior.addStandIn(for: offline.instance, isProved: isProved, cluster)
+      prior.addStandIn(for: instance, isProved: isProved, cluster)
     }
   }
 
@@ -296,7 +306,7 @@ final class ListSizeEvidence {
     let known = cluster.views.replay(
       view, operations.switches(of: service), until: left - 1, names: names
     )
-    .state.clients.keys { $1 == .hidden }
+    .state.clients.keys(of: .hidden)
     let departed = change.removed.map(\.client).filter { !known.contains($0) }
     let drop = Int(hiddenBefore - change.hidden) - (change.removed.count - departed.count)
     guard drop > 0 else { return }

@@ -216,6 +216,7 @@ final class PriorRegistrations {
     _ client: ClientID, of service: ServiceID, on node: NodeID, _ cluster: ClusterState
   ) {
     let view = cluster.views.slot(service, node)
+    cluster.leadingClients.insert(client, of: service, names)
     cluster.views.changeBase(of: view) { base in
       let isShown = base.published >= 0 && base.hiddenCount == 0
       guard base.clients.add(client, isShown ? .shown : .unknown), base.published >= 0 else {
@@ -225,12 +226,18 @@ final class PriorRegistrations {
     }
   }
 
+  /// Whether no line shows the client of an instance, and no stand-in is proved to take its place.
+  func needsStandIn(_ instance: InstanceID, _ cluster: ClusterState) -> Bool {
+    let (service, address) = (names.service(instance), names.address(instance))
+    return !instance.isNone && !cluster.consumerNamespaces.wasServed(service, at: names.ip(address))
+      && !(0...cluster.nodeCount).contains { cluster.nodes[$0].hasDatum }
+      && standIns[service]?.contains { $0.address == address && $0.isProved } != true
+  }
+
   /// Adds a stand-in for an instance that a request names, unless a line shows its client.
   func addStandIn(for instance: InstanceID, isProved: Bool, _ cluster: ClusterState) {
+    guard needsStandIn(instance, cluster) else { return }
     let (service, host) = (names.service(instance), names.ip(instance))
-    guard !instance.isNone, !cluster.consumerNamespaces.wasServed(service, at: host),
-      !cluster.nodes[...cluster.nodeCount].contains(where: \.hasDatum)
-    else { return }
     add(
       .init(client: .none, address: names.address(instance), host: host, isProved: isProved),
       of: service, cluster)
@@ -272,6 +279,7 @@ final class PriorRegistrations {
     standIns[service]?.removeAll { $0.client == standIn.client }
     if standIns[service]?.isEmpty == true { standIns[service] = nil }
     names.setHost(of: client, to: standIn.host)
+    cluster.leadingClients.insert(client, of: service, names)
     cluster.consumerNamespaces.recordServed(service, at: standIn.host)
     let isOld = !names.isConnection(client) || cluster.predatesLogs(client) || standIn.hasSuccessor
     for view in cluster.viewsOfService[service] ?? [] {

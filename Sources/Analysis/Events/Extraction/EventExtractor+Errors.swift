@@ -268,21 +268,22 @@ extension EventExtractor {
       let range = found.ranges[Int(match.first) + $1]
       return $0 &* 31 &+ UInt64(truncatingIfNeeded: range.exists ? Int(range.start) - start : -1)
     }
-    if errorNameCache[key] == nil,
+    var named = errorNameCache[key]
+    if named == nil,
       let trouble = plan.patterns[PatternIndex(Int(match.pattern))].declaredError
     {
-      let fields = fields(of: match, found, in: buffer)
-      let about = fields.first { $0.name == trouble.about }.map { names.name($0.value) }
+      let about = value(named: trouble.about, of: match, found, in: buffer).map { names.name($0) }
       // A wrapper message may contain its cause later on the same line.
       let said =
         trouble.isWrapper
         ? ByteRange(start, min(start + 1, Int(record.message.end))) : record.message
       let told =
-        text(fields, in: trouble, "") + text(ofReason: reason, found, in: buffer)
+        text(of: match, prefix: "", found, in: buffer) + text(ofReason: reason, found, in: buffer)
         + innermost(of: record, after: said, in: buffer, names)
-      errorNameCache[key] = (about, told.isEmpty ? .none : names.name(told))
+      named = (about, told.isEmpty ? .none : names.name(told))
+      errorNameCache[key] = named
     }
-    guard let named = errorNameCache[key] else { return }
+    guard let named else { return }
     (made.name, made.other) = (named.about ?? made.name, named.told)
     events.append(made)
   }
@@ -306,44 +307,63 @@ extension EventExtractor {
     }
   }
 
-  /// Returns a match's captures as named strings.
-  private func fields(
-    of match: ScannedBatch.Match, _ found: borrowing ScannedBatch, in buffer: Span<UInt8>
-  ) -> [(name: String, value: String)] {
-    let entry = plan.entries[Int(match.pattern)]
-    let own = plan.patterns.fields[Int(match.pattern)]
-    guard own.count == Int(entry.count) else { return [] }
-    var made: [(name: String, value: String)] = []
-    for (place, field) in own.enumerated() {
-      let range = found.ranges[Int(match.first) + place]
-      guard range.exists else { continue }
-      let end = min(Int(range.end), Int(range.start) + EventExtractor.longestValue)
-      let value = EventExtractor.string(Int(range.start)..<end, in: buffer)
-      // A message copied from source code still contains its `{}` placeholders.
-      made.append((field.name, value == "{}" ? "…" : value))
+  /// Returns the text of a capture, or nil if its group did not match.
+  private static func value(_ range: ByteRange, in buffer: Span<UInt8>) -> String? {
+    guard range.exists else { return nil }
+    let end = min(Int(range.end), Int(range.start) + longestValue)
+    let value = string(Int(range.start)..<end, in: buffer)
+    // A message copied from source code still contains its `{}` placeholders.
+    return value == "{}" ? "…" : value
+  }
+
+  private func value(
+    named name: String?, of match: ScannedBatch.Match, _ found: borrowing ScannedBatch,
+    in buffer: Span<UInt8>
+  ) -> String? {
+    let fields = plan.patterns.fields[Int(match.pattern)]
+    guard fields.count == Int(plan.entries[Int(match.pattern)].count) else { return nil }
+    for (place, field) in fields.enumerated() where field.name == name {
+      if let value = Self.value(found.ranges[Int(match.first) + place], in: buffer) { return value }
     }
-    return made
+    return nil
   }
 
   /// Encodes the placeholder values of a reason in `LoggedErrorFields` format; "" without a reason.
-  private func text(
+  private mutating func text(
     ofReason reason: ScannedBatch.Match?, _ found: borrowing ScannedBatch, in buffer: Span<UInt8>
   ) -> String {
-    guard let reason, plan.entries[Int(reason.pattern)].count > 0,
-      let why = plan.patterns[PatternIndex(Int(reason.pattern))].declaredError
-    else {
-      return ""
-    }
-    return text(fields(of: reason, found, in: buffer), in: why, LoggedErrorFields.reason)
+    guard let reason else { return "" }
+    return text(of: reason, prefix: LoggedErrorFields.reason, found, in: buffer)
   }
 
-  /// Encodes the fields that an error definition's texts use, in `LoggedErrorFields` format.
-  private func text(
-    _ fields: [(name: String, value: String)], in trouble: ErrorDefinition, _ prefix: String
+  /// Encodes the captures that the texts of a match's error use, in `LoggedErrorFields` format.
+  private mutating func text(
+    of match: ScannedBatch.Match, prefix: String, _ found: borrowing ScannedBatch,
+    in buffer: Span<UInt8>
   ) -> String {
-    fields.filter {
-      trouble.hasPlaceholder($0.name) || $0.name == AdviceAddress.field || AdviceAddress.isGRPC($0)
+    var text = ""
+    let pattern = Int(match.pattern)
+    let isUsed = fieldUsage(of: pattern)
+    for (place, field) in zip(isUsed.indices, plan.patterns.fields[pattern]) {
+      guard let value = Self.value(found.ranges[Int(match.first) + place], in: buffer),
+        isUsed[place] || AdviceAddress.isGRPC((field.name, value))
+      else { continue }
+      text += "\(prefix)\(field.name)=\(value)\n"
     }
-    .map { "\(prefix)\($0.name)=\($0.value)\n" }.joined()
+    return text
+  }
+
+  /// Returns whether the texts of a pattern's error use each field; empty if its captures are not saved.
+  private mutating func fieldUsage(of pattern: Int) -> [Bool] {
+    if let known = usedFields[UInt64(pattern)] { return known }
+    let fields = plan.patterns.fields[pattern]
+    var usage: [Bool] = []
+    if fields.count == Int(plan.entries[pattern].count),
+      let error = plan.patterns[PatternIndex(pattern)].declaredError
+    {
+      usage = fields.map { error.hasPlaceholder($0.name) || $0.name == AdviceAddress.field }
+    }
+    usedFields[UInt64(pattern)] = usage
+    return usage
   }
 }

@@ -289,6 +289,13 @@ struct PermissionCheckTracker {
     limit = record.timestamp &+ PermissionCheckTracker.maxDelayMs
   }
 
+  /// Records the skipped repeats of the last request, which are too close to it for any request to expire.
+  mutating func recordRepeats(_ count: Int) {
+    assert(RecordBatch.SkippedRepeats.maxSpanMs <= PermissionCheckTracker.maxDelayMs)
+    waiting &+= count
+    if due > 0 { due &+= count }
+  }
+
   /// Consumes a permission line and returns whether it may belong to an instance update.
   @inline(__always)
   mutating func belongsToUpdate(_ record: Record) -> Bool {

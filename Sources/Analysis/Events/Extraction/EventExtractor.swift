@@ -36,6 +36,8 @@ package struct EventExtractor: ~Copyable {
   var firstTexts: [UInt64: NameID] = [:]
   /// Caches the interned subject and placeholder values of recent errors.
   var errorNameCache = RecordCache<(about: NameID?, told: NameID)>()
+  /// Caches, by pattern, whether the texts of its error use each of its fields.
+  var usedFields = RecordCache<[Bool]>()
   /// Caches the failed call of recent errors; parsing each took 7 % of a run over an application log.
   var callCache = RecordCache<LoggedCall?>()
   /// The target of the failed call that the current error record reports, if any.
@@ -70,7 +72,7 @@ package struct EventExtractor: ~Copyable {
     _ batch: borrowing RecordBatch, _ found: inout ScannedBatch, names: SymbolTable,
     routine: inout HeartbeatTable, into events: inout EventBatch, tally: inout ExtractionCounts
   ) {
-    count(batch.records.count, &found, &tally)
+    count(batch.recordCount, &found, &tally)
     let before = events.count
     var alive = 0
     let buffer = batch.buffer.span
@@ -192,6 +194,7 @@ package struct EventExtractor: ~Copyable {
 
   @inline(__always)
   private static func prefetchNames(_ naming: EventDraft.NameRanges, _ names: SymbolTable) {
+    if naming.nameHash != 0 { names.prefetch(name: naming.nameHash) }
     if naming.clientHash != 0 { names.prefetch(client: naming.clientHash) }
     if naming.serviceHash != 0 { names.serviceIDCache.prefetch(naming.serviceHash) }
   }

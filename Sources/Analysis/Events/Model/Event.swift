@@ -149,6 +149,9 @@ extension Event {
 extension Event {
   /// The time in ms from rebuilding the instance list to logging the push.
   @inlinable public var sinceRebuilt: Int64 { a }
+  /// Clamps a logged `sinceRebuilt` to at most an hour.
+  @inline(__always)
+  static func pushLag(_ sinceRebuilt: Int64) -> Int64 { min(max(sinceRebuilt, 0), 3_600_000) }
   /// The time in ms from a change until the push reached the subscriber.
   @inlinable public var pushDelay: Int64 { b }
   /// The number of instances in a push.

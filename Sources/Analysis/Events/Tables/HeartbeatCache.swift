@@ -187,7 +187,7 @@ struct RecentUserAgents {
 
 /// Numbers the records of one source that share a timestamp and digest, so that duplicates get distinct ids.
 ///
-/// Only the current timestamp is tracked: the first few digests in a list, the rest in a dictionary.
+/// Only the current timestamp is tracked: the first few digests in a list, the rest in a hash table.
 struct DuplicateRecordCounter {
   private struct DigestCount {
     var digest: UInt64 = 0
@@ -199,14 +199,16 @@ struct DuplicateRecordCounter {
   private var stamp = Int64.min
   private var rows = InlineArray<8, DigestCount>(repeating: DigestCount())
   private var used = 0
-  private var counts: [UInt64: UInt16] = [:]
+  private var counts = IntegerHashTable<UInt16>()
 
   /// Counts a record and returns the number of earlier records with the same timestamp and digest.
   mutating func next(stamp: Int64, digest: UInt64) -> UInt16 {
     if stamp != self.stamp {
       self.stamp = stamp
       used = 0
-      if !counts.isEmpty { counts.removeAll(keepingCapacity: true) }
+      // Clearing takes as long as the table is large.
+      if counts.count > 128 { counts = IntegerHashTable() }
+      if counts.count > 0 { counts.removeAll() }
     }
     for i in 0..<used where rows[i].digest == digest {
       let count = rows[i].count
@@ -218,8 +220,8 @@ struct DuplicateRecordCounter {
       used += 1
       return 0
     }
-    let count = counts[digest, default: 0]
-    counts[digest] = count == .max ? count : count + 1
+    let count = counts.find(digest)
+    counts.set(digest, count == .max ? count : count + 1)
     return count
   }
 }

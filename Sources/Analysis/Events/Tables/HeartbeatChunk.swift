@@ -28,7 +28,7 @@ struct HeartbeatChunk: Sendable {
 
   private(set) var rows: ContiguousArray<Row> = []
   /// The timestamp of the chunk's first heartbeat.
-  private var written = Instant(0)
+  private(set) var written = Instant(0)
   /// The latest timestamp in the chunk.
   private(set) var newest = Instant.distantPast
   private var source = SourceID(0)

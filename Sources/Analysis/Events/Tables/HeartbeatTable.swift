@@ -80,10 +80,11 @@ package struct HeartbeatTable: Sendable {
       guard age > 0, age <= behind else { continue }
       let chunk = place < full.count ? full[place] : tail
       while age <= behind {
-        let (beat, back) = (chunk.beat(behind - age), chunk.rows[behind - age].back)
+        let row = chunk.rows[behind - age]
+        let (written, back) = (chunk.written + Int64(row.written), row.back)
         // Rows of one instance are nearly in time order: an access log may be disordered by one flush (about 10 s).
-        guard beat.instance == instance, beat.written >= from - 15_000 else { return }
-        if beat.written >= from, beat.written <= to, !body(beat) { return }
+        guard row.instance == instance, written >= from - 15_000 else { return }
+        if written >= from, written <= to, !body(chunk.beat(behind - age)) { return }
         if back == 0 { return }
         age += Int(back)
       }

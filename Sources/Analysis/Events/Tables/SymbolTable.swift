@@ -41,7 +41,18 @@ package final class SymbolTable {
     var isPersistent = false
     var isStandIn = false
     var isSecondConnection = false
+    /// True if the id begins with an epoch of 13 digits; such ids sort like their epochs.
+    var sortsByEpoch = false
+    /// The previous client that was first seen at the same host.
+    var previousAtHost = ClientID.none
   }
+
+  /// The last client that was first seen at each host, indexed by name id.
+  private var lastClientAtHost: [ClientID] = []
+  /// The clients whose host was corrected, by each later host.
+  private var movedClients: [NameID: [ClientID]] = [:]
+  /// Counts the corrections of known clients, each of which can change the result of a replay.
+  private(set) var clientRevision = 0
 
   /// The IP addresses in connection ids that belong to a proxy, and those that turned out to have instances.
   private var proxies: Set<NameID> = []
@@ -62,6 +73,9 @@ package final class SymbolTable {
   func name(_ bytes: Span<UInt8>, hash: UInt64) -> NameID {
     NameID(texts.intern(bytes, hash: hash))
   }
+  /// Prefetches the hash table entry for the name with this `Interner.hash`.
+  @inline(__always)
+  func prefetch(name hash: UInt64) { texts.prefetch(hash) }
   package func name(_ text: String) -> NameID { NameID(texts.intern(text)) }
   package func text(_ id: NameID) -> String { texts.text(id.rawValue) }
   /// Whether a name has the given suffix, checked without creating a string.
@@ -236,12 +250,18 @@ package final class SymbolTable {
 
   /// Interns a client id, given the precomputed `Interner.hash` of its bytes.
   func client(_ bytes: Span<UInt8>, hash: UInt64) -> ClientID {
-    let id = clients.intern(rare: bytes, hash: hash)
-    if Int(id) == clientParts.count {
-      clientParts.append(parse(client: bytes))
-      connections.append(clientParts[Int(id)].isConnection)
-    }
+    let id = clients.intern(bytes, hash: hash)
+    if Int(id) == clientParts.count { append(parse(client: bytes), as: ClientID(id)) }
     return ClientID(id)
+  }
+
+  private func append(_ parts: ClientParts, as id: ClientID) {
+    let host = Int(parts.ip.rawValue)
+    while lastClientAtHost.count <= host { lastClientAtHost.append(.none) }
+    clientParts.append(parts)
+    clientParts[Int(id.rawValue)].previousAtHost = lastClientAtHost[host]
+    lastClientAtHost[host] = id
+    connections.append(parts.isConnection)
   }
 
   /// Prefetches the hash table entry for the client id with this `Interner.hash`.
@@ -256,17 +276,35 @@ package final class SymbolTable {
   package func text(_ id: ClientID) -> String { clients.text(id.rawValue) }
   /// Orders clients by their logged ids, because numeric ids depend on the reading order.
   func precedes(_ one: ClientID, _ other: ClientID) -> Bool {
-    clients.precedes(one.rawValue, other.rawValue)
+    let (first, second) = (clientParts[Int(one.rawValue)], clientParts[Int(other.rawValue)])
+    if first.sortsByEpoch, second.sortsByEpoch, first.epochMilliseconds != second.epochMilliseconds
+    {
+      return first.epochMilliseconds < second.epochMilliseconds
+    }
+    return clients.precedes(one.rawValue, other.rawValue)
   }
   /// The `ip:port` of an HTTP client; none for a connection.
   package func address(_ id: ClientID) -> AddressID { clientParts[Int(id.rawValue)].address }
   /// The IP address of a client's host; none for a connection through a proxy until a line shows it.
   package func ip(_ id: ClientID) -> NameID { clientParts[Int(id.rawValue)].ip }
-  /// The keys of a map that are at `host`; with a call of `ip` for each, this took 9 % of a day's analysis.
+  /// The clients at `host` that satisfy `isWanted`; nil if the host has had more than `limit`.
   @inline(__always)
-  func clients<Value>(in map: IDMap<ClientID, Value>, at host: NameID) -> [ClientID] {
-    let parts = clientParts
-    return map.keys { client, _ in parts[Int(client.rawValue)].ip == host }
+  func clients(at host: NameID, limit: Int, where isWanted: (ClientID) -> Bool) -> [ClientID]? {
+    let moved = movedClients.isEmpty ? [] : movedClients[host] ?? []
+    var remaining = limit - moved.count
+    var found: [ClientID] = []
+    var next =
+      Int(host.rawValue) < lastClientAtHost.count ? lastClientAtHost[Int(host.rawValue)] : .none
+    while !next.isNone, remaining >= 0 {
+      if ip(next) == host, isWanted(next) { found.append(next) }
+      next = clientParts[Int(next.rawValue)].previousAtHost
+      remaining -= 1
+    }
+    guard remaining >= 0 else { return nil }
+    for client in moved where ip(client) == host && isWanted(client) && !found.contains(client) {
+      found.append(client)
+    }
+    return found
   }
   /// Whether a client is a connection (gRPC), not an HTTP client.
   @inline(__always)
@@ -299,10 +337,16 @@ package final class SymbolTable {
   }
 
   func markAsSecondConnection(_ id: ClientID) {
+    if !isSecondConnection(id) { clientRevision += 1 }
     clientParts[Int(id.rawValue)].isSecondConnection = true
   }
 
-  func setHost(of id: ClientID, to host: NameID) { clientParts[Int(id.rawValue)].ip = host }
+  func setHost(of id: ClientID, to host: NameID) {
+    guard ip(id) != host else { return }
+    clientParts[Int(id.rawValue)].ip = host
+    movedClients[host, default: []].append(id)
+    clientRevision += 1
+  }
 
   /// Records that a connection comes from `host`, and so that the address in its id is that of a proxy.
   ///
@@ -313,7 +357,7 @@ package final class SymbolTable {
     if proxies.insert(proxy).inserted {
       for index in clientParts.indices
       where clientParts[index].isConnection && clientParts[index].ip == proxy {
-        clientParts[index].ip = .none
+        setHost(of: ClientID(UInt32(index)), to: .none)
       }
     }
     setHost(of: id, to: host)
@@ -325,7 +369,7 @@ package final class SymbolTable {
     guard !proxies.isEmpty, proxies.remove(host) != nil else { return }
     for index in clientParts.indices
     where clientParts[index].isConnection && addressInID(of: ClientID(UInt32(index))) == host {
-      clientParts[index].ip = host
+      setHost(of: ClientID(UInt32(index)), to: host)
     }
   }
 
@@ -361,6 +405,7 @@ package final class SymbolTable {
         epoch = epoch * 10 + Int64(digit)
       }
       parts.epochMilliseconds = epoch
+      parts.sortsByEpoch = first == 13
       let host = bytes.extracting((first + 1)..<last)
       parts.ip = ipv6Host(host) ?? name(host)
       parts.isConnection = true
