@@ -7,6 +7,8 @@ import Primitives
 protocol Detector: Sendable {
   /// Whether the detector also receives the events of applications, and the seconds outside the servers' logs.
   static var observesApplications: Bool { get }
+  /// Whether the detector needs `observe`, rather than only what its events leave in the cluster state.
+  static var observesEvents: Bool { get }
   /// Whether the detector needs `advance`.
   static var observesTime: Bool { get }
   init()
@@ -14,6 +16,8 @@ protocol Detector: Sendable {
   mutating func prepare(nodeCount: Int)
   /// Processes one event, after the cluster state has applied it.
   mutating func observe(_ event: Event, _ clusterState: ClusterState)
+  /// Narrows the repeats of an observed push to those that the detector can do without; false if it needs them all.
+  mutating func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool
   /// Called at every whole second of event time, before that second's events, to detect timeouts.
   mutating func advance(to second: Instant, _ clusterState: ClusterState)
   /// Whether further calls of `advance` would change nothing before the next `observe`, so that they can be skipped.
@@ -32,8 +36,10 @@ protocol Detector: Sendable {
 
 extension Detector {
   static var observesApplications: Bool { false }
+  static var observesEvents: Bool { true }
   static var observesTime: Bool { true }
   mutating func prepare(nodeCount: Int) {}
+  mutating func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool { false }
   var isIdle: Bool { false }
   mutating func finish(_ clusterState: ClusterState) {}
   mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {}
@@ -52,6 +58,7 @@ extension UntimedDetector {
 protocol AnyDetectorBox: AnyObject {
   var detector: any Detector { get }
   func observe(_ event: Event, _ clusterState: ClusterState)
+  func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool
   /// Advances the detector, and returns whether it is idle afterwards.
   func advance(to second: Instant, _ clusterState: ClusterState) -> Bool
   func finish(_ clusterState: ClusterState)
@@ -68,6 +75,10 @@ private final class DetectorBox<Wrapped: Detector>: AnyDetectorBox {
 
   func observe(_ event: Event, _ clusterState: ClusterState) {
     wrapped.observe(event, clusterState)
+  }
+
+  func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool {
+    wrapped.restrict(&repeats, after: push)
   }
 
   func advance(to second: Instant, _ clusterState: ClusterState) -> Bool {

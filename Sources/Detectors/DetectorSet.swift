@@ -70,7 +70,7 @@ package struct DetectorSet {
     subscribers = Array(repeating: DetectorIndices(), count: EventKind.allCases.count)
     var asksGaps = EventKindSet()
     for descriptor in descriptors {
-      guard let detector = descriptor.detector else { continue }
+      guard let detector = descriptor.detector, detector.observesEvents else { continue }
       if detector == LogGapRules.self { descriptor.events.forEach { asksGaps.insert($0) } }
       guard let position = made.firstIndex(where: { type(of: $0) == detector }) else { continue }
       for kind in descriptor.events { subscribers[kind.index].insert(position) }
@@ -85,6 +85,13 @@ package struct DetectorSet {
     }
     if asksGaps.contains(event.kind) { gaps.observe(event, clusterState) }
     deliver(event, to: subscribers[event.kind.index], clusterState)
+  }
+
+  /// Narrows the repeats of an observed push to those that no detector needs; false if none may be skipped.
+  package mutating func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool {
+    for position in subscribers[EventKind.push.index]
+    where !others[position].restrict(&repeats, after: push) { return false }
+    return nodes.restrict(&repeats, after: push)
   }
 
   package mutating func observeApplication(_ event: Event, _ clusterState: ClusterState) {
@@ -176,24 +183,23 @@ package struct DetectorSet {
   ///
   /// `now` is the end of the servers' logs, and `latest` that of all logs.
   package func standing(at now: Instant, latest: Instant = .distantPast) -> [Finding] {
-    let all = ([gaps, nodes] + others.map { $0.detector }).flatMap {
+    var all = ([gaps, nodes] + others.map { $0.detector }).flatMap {
       $0.findings(at: type(of: $0).observesApplications ? max(now, latest) : now)
     }
     let strangers = all.filter { $0.rule == .clusterMisconfigured && $0.variant == .stranger }
-    return all.filter { finding in
+    all.removeAll { finding in
       // A peer that keeps reporting was not lost, but removed from the list.
       if finding.rule == .memberFlapping, finding.variant == .list, finding.to.isNone,
         strangers.contains(where: {
           $0.detail == finding.detail && $0.ended >= finding.began && $0.began <= finding.ended
         })
       {
-        return false
+        return true
       }
-      guard Self.startSymptoms.contains(finding.rule),
-        let start = firstStarts[finding.opener?.node ?? .none]
-      else { return true }
-      return finding.ended > start.upperBound
+      guard let start = firstStarts[finding.opener?.node ?? .none] else { return false }
+      return finding.ended <= start.upperBound && Self.startSymptoms.contains(finding.rule)
     }
+    return all
   }
 }
 

@@ -132,9 +132,21 @@ final class Analyzer {
           timeline.upcoming.client, timeline.upcoming.service, onNode: timeline.upcomingNode)
         observe(&event)
         budget &-= 1
+        if event.kind == .push { budget &-= skipRepeats(of: &event, budget: budget) }
       case .second(let second): advance(to: second)
       }
     }
+  }
+
+  /// Skips the following pushes of the same list that would change nothing, and returns their number.
+  private func skipRepeats(of push: inout Event, budget: Int) -> Int {
+    guard timeline.upcoming.service == push.service, eventLog == nil, traces.isEmpty,
+      Int(push.node.rawValue) <= clusterState.nodeCount,
+      var repeats = clusterState.repeats(of: &push), detectors.restrict(&repeats, after: push)
+    else { return 0 }
+    let count = timeline.skip(repeats, of: &push, budget: budget)
+    events &+= count
+    return count
   }
 
   /// Delivers the ready events before a time, and discards the later ones.

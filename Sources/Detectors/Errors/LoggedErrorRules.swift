@@ -435,8 +435,8 @@ package struct LoggedErrorRules: UntimedDetector {
     // A single line does not show whether the error is over.
     if episode.healedAt == nil { finding.healed = episode.count > 1 ? false : nil }
     // The load balancer of Spring keeps an empty list for 35 s.
-    if has(.offered, key), let since = details.fields["name"].flatMap({ offered[$0] }),
-      0...Self.settling ~= episode.last - since
+    if let since = details.fields["name"].flatMap({ offered[$0] }),
+      0...Self.settling ~= episode.last - since, has(.offered, key)
     {
       finding.healed = true
     }

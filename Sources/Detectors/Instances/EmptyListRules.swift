@@ -55,6 +55,10 @@ struct EmptyListRules: Detector {
         citation: Citation(event)))
   }
 
+  mutating func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool {
+    !Self.isEmpty(push)
+  }
+
   var isIdle: Bool { cases.open.isEmpty && waiting.isEmpty }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {

@@ -66,6 +66,8 @@ extension PushRules {
       hosts.heal(target, by: Citation(event), minCount: host.isAlive ? 1 : .max)
     }
 
+    var hasFailures: Bool { !hosts.open.isEmpty }
+
     /// Treats a successful push as an answer, since 2.x does not log answers.
     mutating func succeeded(_ event: Event, _ clusterState: ClusterState) {
       guard !hosts.open.isEmpty, hosts.open[PushTarget(node: event.node, name: event.name)] != nil

@@ -77,6 +77,12 @@ struct PushRules: Detector {
     }
   }
 
+  /// The target of a push matters only while some subscriber has failures.
+  mutating func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool {
+    repeats.delayLimitMs = min(repeats.delayLimitMs, slow)
+    return failures.open.isEmpty && unreached.isEmpty && !overUDP.hasFailures
+  }
+
   private mutating func failed(_ event: Event, _ clusterState: ClusterState) {
     guard !event.name.isNone, !clusterState.isStartingOrStopping(event.node, at: event.at) else {
       return

@@ -94,6 +94,13 @@ package struct NodeRules: Detector {
     }
   }
 
+  /// Skipped pushes must not look like a longer gap than the node has had.
+  mutating func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool {
+    let index = Int(push.node.rawValue)
+    repeats.spanMs = min(repeats.spanMs, lives[index].longest)
+    return lives[index].silent == nil
+  }
+
   package mutating func finish(_ clusterState: ClusterState) {
     for index in lives.indices.dropFirst() {
       lives[index].restarts = clusterState.restarts(of: NodeID(UInt16(index)))

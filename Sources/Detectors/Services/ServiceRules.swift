@@ -5,6 +5,7 @@ import Primitives
 ///
 /// Every second it reads the new departures, which the cluster state has normalised across Nacos versions.
 struct ServiceRules: Detector {
+  static let observesEvents = false
   /// How long a service must be empty to be reported, in ms.
   ///
   /// A restarted single instance is back sooner.
