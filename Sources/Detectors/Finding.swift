@@ -139,8 +139,8 @@ package struct CandidateCause: Sendable, Hashable {
 
   /// Hashes only what varies most, because every operation's list of causes is looked up twice.
   package func hash(into hasher: inout Hasher) {
-    hasher.combine(because)
-    hasher.combine(number &+ (evidence.first?.ref.offset ?? 0))
+    let detail = number &+ Int64(node.rawValue) &+ (evidence.first?.ref.offset ?? 0)
+    if detail != 0 { hasher.combine(detail) }
   }
 }
 

@@ -48,20 +48,7 @@ extension ClusterState {
     -> [ServiceReplay]
   {
     let open = operations.switches(of: service)
-    return (viewsOfService[service] ?? [])
-      .map { views.replay(Int($0), open, until: moment, names: names) }
-      .sorted { $0.node < $1.node }
-  }
-
-  /// The instance lists of a service, on all nodes, whose size changed for no known reason at or after `since`.
-  /// - Complexity: O(observations kept of that service)
-  func unexplained(_ service: ServiceID, since: Instant) -> [ServiceReplay.UnexplainedListChange] {
-    let open = operations.switches(of: service)
-    return (viewsOfService[service] ?? []).map(Int.init)
-      .sorted { views.views[$0].node < views.views[$1].node }
-      .flatMap {
-        views.views[$0].unexplained(views.observations(of: $0), since: since, open, names: names)
-      }
+    return views.replays(of: service, open, until: moment, names: names)
   }
 
   /// The slowest heartbeat that `node` answered in a period, and its end time on the reference clock.

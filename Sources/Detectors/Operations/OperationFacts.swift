@@ -2,12 +2,12 @@ package import Analysis
 import Primitives
 
 /// The log evidence about one operation, gathered once for the cause analysis and the findings.
-struct OperationFacts {
+final class OperationFacts {
   let operation: Operation
   let span: Operation.ProcessingPeriod
   /// The replay of the operation's service on each node.
   let replays: [ServiceReplay]
-  var effects: [OperationEffect]
+  private(set) var effects: [OperationEffect]
   /// The time until which the operation's effects are tracked.
   var end: Instant
   /// Beats of the instance that began after the operation ended, oldest first.
@@ -29,9 +29,13 @@ struct OperationFacts {
   /// unidentified write before it.
   var requestsAreKnown = true
   /// The operation's effects on those nodes that listed the instance again.
-  var returned: [OperationEffect] { effects.filter { $0.back != nil } }
+  private(set) var returned: [OperationEffect] = []
+  /// The effects that were applied late, even by the lowest estimate of their delay.
+  private(set) var late: [OperationEffect] = []
+  /// Nodes whose later lists still show the old state although others changed.
+  private(set) var missing: [OperationEffect] = []
   /// The time at which the instance first reappeared, if it did.
-  var firstReturn: Instant? { effects.compactMap { $0.back?.changedAt }.min() }
+  var firstReturn: Instant? { returned.compactMap { $0.back?.changedAt }.min() }
   /// True if any node applied the operation.
   var isApplied: Bool { effects.contains { $0.state == .applied } }
   let isV1: Bool
@@ -97,6 +101,10 @@ struct OperationFacts {
     if !operation.instance.isNone { gather(watch, clusterState) }
     memberChanges = clusterState.membership.changed(from: span.from - 30_000, to: span.to + 30_000)
     if operation.kind.isRemoval { endAtOwnRegistration(clusterState) }
+    returned = effects.filter { $0.back != nil }
+    late = effects.filter { $0.state == .applied && ($0.delayLow ?? 0) > limit }
+    let isChanged = effects.contains { $0.state == .applied || $0.state == .unchanged }
+    missing = effects.filter { $0.isBehind && (isChanged || $0.isLagging) }
     requestsAreKnown = areRequestsKnown(clusterState)
     let judged = effects.filter { $0.state != .notEvaluable }
     isReturnUnseen =
@@ -176,7 +184,7 @@ struct OperationFacts {
       listsIn: back...back, of: operation.service, except: operation.id)
   }
 
-  private mutating func gather(_ watch: HeartbeatCollector?, _ clusterState: ClusterState) {
+  private func gather(_ watch: HeartbeatCollector?, _ clusterState: ClusterState) {
     let instance = operation.instance
     let start = span.from
     var watch = watch ?? HeartbeatCollector(from: start - HeartbeatCollector.before)
@@ -221,7 +229,7 @@ struct OperationFacts {
   }
 
   /// Stops tracking a removal's effects once the provider deliberately registers again, which is not a reappearance.
-  private mutating func endAtOwnRegistration(_ clusterState: ClusterState) {
+  private func endAtOwnRegistration(_ clusterState: ClusterState) {
     var limit = end
     if operation.via == .grpc {
       // Its own connection published the service again.
@@ -264,16 +272,6 @@ struct OperationFacts {
       measured: measured, evidence: evidence, variant: variant)
   }
 
-  /// The effects that were applied late, even by the lowest estimate of their delay.
-  var late: [OperationEffect] {
-    effects.filter { $0.state == .applied && ($0.delayLow ?? 0) > limit }
-  }
-
-  /// Nodes whose later lists still show the old state although others changed.
-  var missing: [OperationEffect] {
-    let changed = effects.contains { $0.state == .applied || $0.state == .unchanged }
-    return effects.filter { $0.isBehind && (changed || $0.isLagging) }
-  }
 }
 
 /// Collects the heartbeats of an open operation's instance before the heartbeat tables drop them.

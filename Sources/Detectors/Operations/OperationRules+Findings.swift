@@ -4,7 +4,7 @@ import Primitives
 extension OperationRules {
   /// All findings for one operation.
   func findings(
-    _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis,
+    _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis, expired: Finding?,
     _ clusterState: ClusterState
   ) -> [Finding] {
     let operation = facts.operation
@@ -14,7 +14,7 @@ extension OperationRules {
     add(businessError(facts))
     add(missedTarget(facts, about, clusterState.names))
     if operation.kind.hides {
-      let (back, expired) = (comeBack(facts, causes, about), recordExpired(facts, clusterState))
+      let back = comeBack(facts, causes, about)
       // If the record expired while the instance was registered, do not also report it as forgotten by design.
       if expired == nil || back?.rule != .offlineForgotten { add(back) }
       add(noEffect(facts, causes))
@@ -434,8 +434,11 @@ extension OperationRules {
   func split(_ facts: OperationFacts) -> Finding? {
     guard facts.operation.status < 400 else { return nil }
     let limit = facts.isV1 ? splitLimitV1 : splitLimit
-    let applied = facts.effects.filter { $0.state == .applied }
-    guard let first = applied.compactMap(\.to).min() else { return nil }
+    var first = Instant.distantFuture
+    for effect in facts.effects where effect.state == .applied {
+      first = min(first, effect.to ?? first)
+    }
+    guard first < .distantFuture else { return nil }
     var behind: [OperationEffect] = []
     var until = first
     for effect in facts.effects {
@@ -450,6 +453,7 @@ extension OperationRules {
       }
     }
     guard !behind.isEmpty else { return nil }
+    let applied = facts.effects.filter { $0.state == .applied }
     var finding = facts.finding(
       .splitView, .critical, .likely, until: until,
       healed: !behind.contains { $0.isBehind && $0.lag?.until == nil },

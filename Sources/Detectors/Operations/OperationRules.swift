@@ -31,7 +31,7 @@ package struct OperationRules: Detector {
     collect(now, clusterState)
     var known = HistoryCache()
     while next < clusterState.operations.nextID {
-      guard let span = clusterState.operations[next].span else {
+      guard let span = clusterState.operations.span(of: next) else {
         next += 1
         continue
       }
@@ -98,16 +98,15 @@ package struct OperationRules: Detector {
   /// Provisional results for the operations that are still open.
   package func pending(_ clusterState: ClusterState) -> [OperationResult] {
     var copy = self
-    copy.results = []
+    (copy.results, copy.lists) = ([], [])
     copy.finish(clusterState)
     return copy.results
   }
 
   /// A hash that changes when a finding about an operation appears, disappears, worsens or heals, but not when the
   /// tracking of an operation ends.
-  /// - Complexity: O(open operations)
-  package func fingerprint(_ clusterState: ClusterState) -> Int {
-    pending(clusterState).reduce(finishedFingerprint) { $0 &+ $1.fingerprint }
+  package func fingerprint(pending: [OperationResult]) -> Int {
+    pending.reduce(finishedFingerprint) { $0 &+ $1.fingerprint }
   }
 
   private mutating func store(_ operationResult: OperationResult) {
@@ -149,6 +148,7 @@ package struct OperationRules: Detector {
     guard let facts = OperationFacts(operation, watches[operation.id], history, clusterState) else {
       return nil
     }
+    let expired = recordExpired(facts, clusterState)
     let about = CauseAnalysis(
       facts: facts, executedByOwner: clusterState.isExecutedByOwner(operation),
       grpcPublisher: grpcPublisher(facts, clusterState),
@@ -159,7 +159,7 @@ package struct OperationRules: Detector {
       sharesAddress: sharesAddress(facts, clusterState),
       twin: twin(facts, clusterState), parallel: parallel(facts, clusterState),
       isPublishedByItself: isPublishedByItself(facts, clusterState),
-      wasThere: recordExpired(facts, clusterState)?.verdict)
+      wasThere: expired?.verdict)
     let isNamed = !operation.instance.isNone || !operation.client.isNone
     var causes = operation.kind.hides && isNamed ? about.causes() : []
     for index in causes.indices where causes[index].verdict > .notEvaluable {
@@ -167,7 +167,7 @@ package struct OperationRules: Detector {
     }
     return OperationResult(
       operation: operation, effects: facts.effects, differential: causes,
-      findings: findings(facts, causes, about, clusterState))
+      findings: findings(facts, causes, about, expired: expired, clusterState))
   }
 
   /// The result for a request that changed only an instance's weight; nil for any other.
@@ -257,7 +257,7 @@ package struct OperationRules: Detector {
 
   private func sharesAddress(_ facts: OperationFacts, _ clusterState: ClusterState) -> Bool {
     let operation = facts.operation
-    let returned = facts.effects.compactMap(\.back?.client)
+    let returned = facts.returned.compactMap(\.back?.client)
     guard returned.contains(where: { clusterState.names.isConnection($0) }) else { return false }
     let republished = clients(of: facts.effects).contains {
       clusterState.republished($0, operation.service) != nil
@@ -295,7 +295,7 @@ package struct OperationRules: Detector {
 
   /// Copies of the operation's client that a node fetched from a peer between the removal and the return.
   private func verifies(_ facts: OperationFacts, _ clusterState: ClusterState) -> [Citation] {
-    facts.effects.flatMap { effect -> [Citation] in
+    facts.returned.flatMap { effect -> [Citation] in
       guard let back = effect.back?.changedAt else { return [] }
       return clusterState.recent.installed.filter {
         $0.node == effect.node && $0.at >= back - 2_000 && $0.at <= back + 100
@@ -331,7 +331,7 @@ package struct OperationRules: Detector {
   func staleReads(_ facts: OperationFacts, _ clusterState: ClusterState) -> [CauseAnalysis
     .StaleRead]
   {
-    guard facts.operation.status < 400 else { return [] }
+    guard facts.operation.status < 400, facts.isApplied else { return [] }
     var found: [CauseAnalysis.StaleRead] = []
     let pages = clusterState.recent.pages(of: facts.operation.service).filter { $0.status == 200 }
     for effect in facts.effects where effect.state == .applied && !pages.isEmpty {
@@ -372,7 +372,8 @@ extension OperationRules {
   /// published over gRPC belongs to the node that holds the connection, and an offline is spread by raft from 2.0 on.
   func ownerMoved(_ facts: OperationFacts, _ clusterState: ClusterState) -> Finding? {
     let operation = facts.operation
-    guard !operation.instance.isNone, operation.via != .grpc, operation.status < 500,
+    guard !facts.memberChanges.isEmpty, !operation.instance.isNone, operation.via != .grpc,
+      operation.status < 500,
       facts.isV1 || operation.kind.isRemoval && !(facts.beats.isEmpty && facts.posts.isEmpty)
     else { return nil }
     let tag = clusterState.ownerTag(operation.service, operation.instance, isV1: facts.isV1)

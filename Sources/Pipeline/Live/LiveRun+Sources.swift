@@ -166,6 +166,8 @@ extension LiveRun {
     /// Changes with the state of a finding or the progress of an operation.
     package let hash: Int
     let standing: [Finding]
+    /// The provisional results of the open operations.
+    let pending: [OperationResult]
   }
 
   /// Evaluates the rules, which is much cheaper than building a report.
@@ -173,10 +175,12 @@ extension LiveRun {
   package func snapshot() -> FindingsSnapshot {
     let standing = analyzer.standing
     let rejected = sources.count { $0.run.mixedNodes.isMixed || $0.run.timestamps.isMostlyUnread }
-    let operations = analyzer.detectors.operations.fingerprint(analyzer.clusterState)
+    let pending = analyzer.detectors.operations.pending(analyzer.clusterState)
+    let operations = analyzer.detectors.operations.fingerprint(pending: pending)
     let pods = plan.pods?.outages.hashValue ?? 0
     let hash = standing.reduce(operations &+ pods) { $0 &+ $1.fingerprint }
-    return FindingsSnapshot(hash: hash &+ rejected &+ mirrors.gaps.hashValue, standing: standing)
+    return FindingsSnapshot(
+      hash: hash &+ rejected &+ mirrors.gaps.hashValue, standing: standing, pending: pending)
   }
 
   /// Whether the checkpoint has been reached, or none was set.
@@ -209,7 +213,7 @@ extension LiveRun {
       duplicates: follow.duplicates,
       analyzer: analyzer, countsSkipped: isLast)
     var report = facts.report(
-      CachingEvidenceLoader(readBack: readBack, kept: textCache), detected: snapshot?.standing)
+      CachingEvidenceLoader(readBack: readBack, kept: textCache), reusing: snapshot)
     hideMirrorPaths(in: &report)
     removeOldLosses(from: &report)
     return report

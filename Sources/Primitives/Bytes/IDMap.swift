@@ -85,10 +85,14 @@ public struct IDMap<Key: DenseID, Value: BitwiseCopyable>: Sequence {
     return unsafe Int(slots[slot(id)]) &- 1
   }
 
+  /// True if a change would copy the storage.
+  @inline(__always)
+  public mutating func isShared() -> Bool { !isKnownUniquelyReferenced(&storage) && storage != nil }
+
   /// Copies the storage if it is shared with another map.
   @inline(__always)
   private mutating func makeUnique() {
-    if !isKnownUniquelyReferenced(&storage), storage != nil { move(to: capacity) }
+    if isShared() { move(to: capacity) }
   }
 
   /// Reallocates the storage with the given capacity.

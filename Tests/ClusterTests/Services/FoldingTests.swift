@@ -75,7 +75,7 @@ struct FoldingTests {
   private static func summary(_ state: ServiceView.State) -> [String] {
     let clients = state.clients.map { "client \($0.key.rawValue) \($0.value)" }
     let instances = state.instances.map { "instance \($0.key.rawValue) \($0.value)" }
-    let remembered = state.remembered.keys.map { "remembered \($0.rawValue)" }
+    let remembered = state.rememberedHosts.map { "remembered \($0.rawValue)" }
     return (clients + instances + remembered).sorted() + ["\(state.published) \(state.delivered)"]
   }
 

@@ -177,7 +177,7 @@ struct ReplayTests {
     let replay = scene.replay(1)
     #expect(replay.transitions.last?.wasShown == false)
     #expect(replay.unexplained.isEmpty)
-    #expect(replay.state.remembered.keys == [scene.names.ip(scene.names.address("10.0.1.22:8080"))])
+    #expect(replay.state.rememberedHosts == [scene.names.ip(scene.names.address("10.0.1.22:8080"))])
   }
 
   @Test(
@@ -193,7 +193,7 @@ struct ReplayTests {
     scene.push(1, "orders", shown, of: 2, at: 30.55)
     let replay = scene.replay(1)
     #expect(replay.summary.last == "\(kind) 1795384830000_10.0.1.22_51234 30.55")
-    #expect(replay.state.remembered.isEmpty == (kind == "appeared"))
+    #expect(replay.state.rememberedHosts.isEmpty == (kind == "appeared"))
   }
 
   @Test("An operation whose window is closed explains nothing that comes later")

@@ -56,8 +56,10 @@ struct ChangeSpread {
 
   /// The requests and doubts about the instance, and the lists that show a change without either, oldest first.
   private func switches(on nodes: [Int]) -> [Switch] {
-    let asked = (requests() + doubts()).sorted { $0.at < $1.at }
+    var asked = requests() + doubts()
+    if asked.count > 1 { asked.sort { $0.at < $1.at } }
     var lists: [(at: Instant, index: Int)] = []
+    lists.reserveCapacity(nodes.count * (asked.count + ListingTrack.usualCount))
     for index in nodes {
       for step in own[index].steps where step.isRegistered && step.certainty == .logged {
         if let at = history.firstList(on: index, from: step.from) { lists.append((at, index)) }
@@ -79,17 +81,22 @@ struct ChangeSpread {
 
   private func requests() -> [Switch] {
     members.writes.compactMap { id in
-      guard cluster.operations[id].isSwitch || cluster.operations[id].isUnnamedOffline,
-        let span = cluster.operations[id].span
+      guard cluster.operations.isSwitch(id) || cluster.operations[id].isUnnamedOffline,
+        let span = cluster.operations.span(of: id)
       else { return nil }
       let state: ListingState = cluster.operations[id].kind == .online ? .online : .offline
       let due = span.to + SyncDelays.usual
       // A list dates the change more exactly than the second in the access log.
-      let seen = own.flatMap(\.steps).filter {
-        $0.state == state && $0.push != nil && span.from <= $0.from && $0.from <= due
+      var seen: Instant?
+      for track in own {
+        for step in track.steps
+        where step.state == state && step.push != nil && span.from <= step.from && step.from <= due
+        {
+          seen = min(seen ?? step.from, step.from)
+        }
       }
       return Switch(
-        at: min(seen.map(\.from).min() ?? span.to, moment), state: state, due: due, isRequest: true)
+        at: min(seen ?? span.to, moment), state: state, due: due, isRequest: true)
     }
   }
 
@@ -109,10 +116,10 @@ struct ChangeSpread {
       operations[$0].kind == .offline || operations[$0].kind == .online
     }
     if let last, operations[last].status >= 500 {
-      let before = members.writes.last { operations[$0].isSwitch }.map { operations[$0].kind }
-      if before ?? .online != operations[last].kind { add(operations[last].span, .failedWrite) }
+      let before = members.writes.last { operations.isSwitch($0) }.map { operations[$0].kind }
+      if before ?? .online != operations[last].kind { add(operations.span(of: last), .failedWrite) }
     }
-    add(members.lastPossibleWrite.flatMap { operations[$0].span }, .unidentifiedWrite)
+    add(members.lastPossibleWrite.flatMap { operations.span(of: $0) }, .unidentifiedWrite)
     add(history.writes.lastUnidentified, .unidentifiedWrite)
     // A guess of the service is not good enough where only a request shows the state.
     let asked = last.map(operations.start(of:))
@@ -388,7 +395,7 @@ struct ChangeSpread {
   private mutating func markMissing(_ id: Int, on index: Int, heldTwiceUntil: Instant) {
     let kind = cluster.operations[id].kind
     guard kind.hides || kind == .online, cluster.operations[id].miss == nil,
-      let span = cluster.operations[id].span
+      let span = cluster.operations.span(of: id)
     else { return }
     let track = tracks[index]
     let isV1 = cluster.nodes[index + 1].isV1(at: span.from)

@@ -25,43 +25,62 @@ struct HostLines {
   var transitions: [VisibilityTransition] = []
   var revisions: [ServiceReplay.Revision] = []
 
-  /// Sorts the lines of all nodes about the wanted hosts by host; each value has one element per server.
-  @inline(__always)
-  static func index(of history: ServiceHistory, isWanted: (NameID) -> Bool)
-    -> [NameID: [HostLines]]
-  {
+  /// The lines of each server about a host.
+  static func at(_ host: NameID, _ history: ServiceHistory) -> [HostLines] {
+    let names = history.names
+    var lines = Array(repeating: HostLines(), count: history.cluster.nodeCount)
+    for replay in history.replays {
+      let node = Int(replay.node.rawValue) - 1
+      for (instance, visibility) in replay.base.instances where names.ip(instance) == host {
+        lines[node].base.append((.instance(instance), visibility))
+      }
+      for one in replay.transitions where history.host(of: one) == host {
+        lines[node].transitions.append(one)
+      }
+      for one in replay.revisions where one.host(names) == host {
+        lines[node].revisions.append(one)
+      }
+    }
+    return addingClients(at: host, to: lines, history)
+  }
+
+  /// Sorts the 1.x instances, transitions and single revisions of all nodes by host; `addingClients` completes a value.
+  static func index(of history: ServiceHistory) -> [NameID: [HostLines]] {
     let (names, count) = (history.names, history.cluster.nodeCount)
     var index: [NameID: [HostLines]] = [:]
     for replay in history.replays {
       let node = Int(replay.node.rawValue) - 1
       func add(at host: NameID, _ body: (inout HostLines) -> Void) {
-        guard isWanted(host) else { return }
         body(&index[host, default: Array(repeating: HostLines(), count: count)][node])
       }
       for (instance, visibility) in replay.base.instances {
         add(at: names.ip(instance)) { $0.base.append((.instance(instance), visibility)) }
       }
-      for client in replay.base.clients.keys(where: { client, _ in isWanted(names.ip(client)) }) {
-        add(at: names.ip(client)) {
-          $0.base.append((.client(client), replay.base.clients[client] ?? .unknown))
-        }
-      }
       for one in replay.transitions {
         add(at: history.host(of: one)) { $0.transitions.append(one) }
       }
-      for one in replay.revisions {
-        add(at: one.instance.isNone ? names.ip(one.client) : names.ip(one.instance)) {
-          $0.revisions.append(one)
-        }
+      for one in replay.revisions { add(at: one.host(names)) { $0.revisions.append(one) } }
+    }
+    return index
+  }
+
+  /// Adds the clients of the base states and of shared revisions, which can be looked up by host.
+  static func addingClients(
+    at host: NameID, to lines: consuming [HostLines], _ history: ServiceHistory
+  ) -> [HostLines] {
+    for replay in history.replays {
+      let node = Int(replay.node.rawValue) - 1
+      for client in replay.base.clients.keys(at: host, history.names) {
+        lines[node].base.append((.client(client), replay.base.clients[client] ?? .unknown))
       }
       for (var one, clients) in replay.sharedRevisions {
-        for client in clients where isWanted(names.ip(client)) {
+        for client in clients.all(at: host, history.names) {
           one.client = client
-          add(at: names.ip(client)) { $0.revisions.append(one) }
+          lines[node].revisions.append(one)
         }
       }
     }
-    return index
+    return lines
   }
 
   /// The distinct members that any node's lines name.
@@ -81,5 +100,9 @@ extension VisibilityTransition {
 }
 
 extension ServiceReplay.Revision {
+  fileprivate func host(_ names: SymbolTable) -> NameID {
+    instance.isNone ? names.ip(client) : names.ip(instance)
+  }
+
   var member: ServiceMember { instance.isNone ? .client(client) : .instance(instance) }
 }

@@ -73,6 +73,9 @@ package struct ListingTrack: Sendable {
   /// In time order, and never empty.
   package private(set) var steps: [ListingStep]
 
+  /// The steps of an instance that registers, is taken offline and leaves.
+  static let usualCount = 4
+
   package init(_ first: ListingStep) { steps = [first] }
 
   package init(unknown reason: ListingReason) { steps = [ListingStep(reason: reason)] }
@@ -108,6 +111,7 @@ package struct ListingTrack: Sendable {
       return steps.isEmpty ? steps.append(step) : append(step)
     }
     if step.state != last.state || step.reason != last.reason || step.certainty != last.certainty {
+      if steps.count == 1 { steps.reserveCapacity(Self.usualCount) }
       steps.append(step)
     }
   }

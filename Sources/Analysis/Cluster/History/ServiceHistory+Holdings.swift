@@ -44,14 +44,13 @@ extension ServiceHistory {
   /// The nodes that hold an instance registered over HTTP; none if its provider has switched to gRPC.
   package func httpHolders(of instance: InstanceID) -> [NodeID] {
     let address = names.address(instance)
-    for client in replays.flatMap(\.state.clients.keys) where names.isConnection(client) {
-      if names.ip(client) == names.ip(address) { return [] }
+    func clients(_ replay: ServiceReplay) -> [ClientID] {
+      replay.state.clients.keys(at: names.ip(address), names)
     }
+    guard !replays.flatMap(clients).contains(where: names.isConnection) else { return [] }
     return replays.filter { replay in
       replay.state.instances[instance] != nil
-        || replay.state.clients.keys.contains {
-          !names.isConnection($0) && names.address($0) == address
-        }
+        || clients(replay).contains { names.address($0) == address }
     }.map(\.node)
   }
 

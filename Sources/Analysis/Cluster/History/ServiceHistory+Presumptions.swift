@@ -110,8 +110,8 @@ extension ServiceHistory {
         Int(replay.state.delivered) > clients.count - clients.count(of: .hidden)
       else { return false }
       let isWhole = cluster.isLoggedWhole(replay.node, at: moment)
-      return clients.keys.contains { (client: ClientID) -> Bool in
-        names.isConnection(client) && names.ip(client) == host
+      return clients.keys(at: host, names).contains { (client: ClientID) -> Bool in
+        names.isConnection(client)
           && (isWhole || cluster.listSizes.batches.contains(client))
       }
     }

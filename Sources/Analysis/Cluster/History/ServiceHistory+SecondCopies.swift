@@ -8,7 +8,7 @@ extension ServiceHistory {
   package func secondCopyExpiry(at host: NameID) -> Instant? {
     let names = cluster.names
     let reconnects = cluster.servers.enumerated().compactMap { index, node -> Int64? in
-      let clients = replay(on: index)?.state.clients.keys.filter { names.ip($0) == host } ?? []
+      let clients = replay(on: index)?.state.clients.keys(at: host, names) ?? []
       let connections = clients.filter { names.isConnection($0) && !names.isStandIn($0) }
       guard
         let newest = connections.max(by: {

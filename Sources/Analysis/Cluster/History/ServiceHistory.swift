@@ -20,8 +20,10 @@ package final class ServiceHistory {
   private let replayIndices: [Int?]
   /// The number of single histories built so far.
   private var queryCount = 0
-  private lazy var linesByHost = HostLines.index(of: self) { _ in true }
+  private lazy var linesByHost = HostLines.index(of: self)
   private lazy var writesByHost = Dictionary(grouping: writes.named, by: host(ofWrite:))
+  private lazy var httpHosts = Set(
+    instances.filter(cluster.marks.everHeld.contains).map { names.ip($0) })
 
   /// The number of histories from which an index of all hosts is faster than a search for each.
   private static let manyQueries = 16
@@ -93,21 +95,13 @@ package final class ServiceHistory {
     return history(ofUnnamedOffline: operation)
   }
 
-  /// - Complexity: O(retained lines and clients of the service)
-  package func history(of key: InstanceKey) -> InstanceHistory {
-    let index =
-      queryCount < Self.manyQueries ? HostLines.index(of: self) { $0 == key.host } : linesByHost
-    return history(of: key, lines: index[key.host])
+  private func lines(at host: NameID) -> [HostLines] {
+    guard queryCount >= Self.manyQueries else { return HostLines.at(host, self) }
+    let indexed = linesByHost[host] ?? Array(repeating: HostLines(), count: cluster.nodeCount)
+    return HostLines.addingClients(at: host, to: indexed, self)
   }
 
-  /// The histories of `keys`.
-  package func histories(of keys: [InstanceKey]) -> [InstanceHistory] {
-    guard keys.count > 1 else { return keys.map(history) }
-    var hosts = IDMap<NameID, Bool>()
-    for key in keys { hosts[key.host] = true }
-    let index = HostLines.index(of: self) { hosts[$0] != nil }
-    return keys.map { history(of: $0, lines: index[$0.host]) }
-  }
+  package func histories(of keys: [InstanceKey]) -> [InstanceHistory] { keys.map(history) }
 
   /// The ids of the writes to known instances at a host, oldest first.
   func writes(to host: NameID) -> [Int] {
@@ -115,7 +109,7 @@ package final class ServiceHistory {
     return writes.named.filter { self.host(ofWrite: $0) == host }
   }
 
-  private func host(ofWrite id: Int) -> NameID { cluster.operations[id].target.host(names) }
+  private func host(ofWrite id: Int) -> NameID { cluster.operations.target(of: id).host(names) }
 
   /// The hosts of the instances that a retained line adds, removes, hides or shows.
   package var changedHosts: IDMap<NameID, Bool> {
@@ -136,7 +130,8 @@ package final class ServiceHistory {
 
   /// True if some node has held an instance of the service at `host` that was registered over HTTP.
   func hadHTTPInstance(at host: NameID) -> Bool {
-    instances.contains { cluster.marks.everHeld.contains($0) && names.ip($0) == host }
+    guard queryCount < Self.manyQueries else { return httpHosts.contains(host) }
+    return instances.contains { cluster.marks.everHeld.contains($0) && names.ip($0) == host }
   }
 
   /// The instances that any line names or a retained line shows, in no particular order.
@@ -176,9 +171,10 @@ package final class ServiceHistory {
     return Array(keys)
   }
 
-  private func history(of key: InstanceKey, lines: [HostLines]?) -> InstanceHistory {
+  /// - Complexity: O(retained lines of the service)
+  package func history(of key: InstanceKey) -> InstanceHistory {
     queryCount += 1
-    let lines = lines ?? Array(repeating: HostLines(), count: cluster.nodeCount)
+    let lines = lines(at: key.host)
     let members = InstanceMembers(key, lines, self)
     let listings = lines.indices.map { NodeListing(members, lines[$0], on: $0, self) }
     var tracks = listings.map(\.track)

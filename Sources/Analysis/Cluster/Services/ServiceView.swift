@@ -42,7 +42,9 @@ package struct ServiceView: Sendable {
     /// A time no later than any entry in `added` and `removed`, used to skip the search for stale entries.
     var pendingSince = Instant.distantFuture
     /// IP addresses that were hidden when they left, so that a new registration from them may start hidden.
-    package var remembered = IDMap<NameID, Bool>()
+    var remembered = SharedIDMap<NameID, Bool>()
+
+    package var rememberedHosts: [NameID] { remembered.keys { _, _ in true } }
 
     /// The number of instances that the last list left out.
     var hiddenCount: Int32 { published >= 0 ? published - delivered : 0 }
@@ -57,40 +59,15 @@ package struct ServiceView: Sendable {
 
   package enum Visibility: BitwiseCopyable, Sendable { case shown, hidden, unknown }
 
-  /// Merges the observations that `body` replays into the base state, so that they can be discarded.
+  /// Merges observations into the base state, so that they can be discarded.
   mutating func fold(
-    _ replay: ServiceReplay, _ operations: [ServiceReplay.OpenOperation],
-    _ body: (ServiceReplay) -> Void
+    _ observations: [ServiceObservation], _ operations: [ServiceReplay.OpenOperation],
+    through replay: ServiceReplay, _ names: SymbolTable
   ) {
     // The base moves through the replay, so that its tables are changed in place.
     replay.swapIn(&base, operations: operations)
-    body(replay)
+    for observation in observations { replay.apply(observation, names) }
     replay.swapOut(&base)
-  }
-
-  /// Replays `observations` from the base state, attributing changes to `operations`.
-  /// - Complexity: O(observations + operations)
-  func replay(
-    _ observations: [ServiceObservation], _ operations: [ServiceReplay.OpenOperation],
-    names: SymbolTable
-  ) -> ServiceReplay {
-    let replay = ServiceReplay(state: base, service: service, node: node, operations: operations)
-    replay.reserveCapacity(observations.count)
-    for observation in observations { replay.apply(observation, names) }
-    replay.settle(names)
-    return replay
-  }
-
-  /// Like `replay`, but returns only the lists with an unexplained size change from `since` on.
-  /// - Complexity: O(observations + operations)
-  func unexplained(
-    _ observations: [ServiceObservation], since: Instant,
-    _ operations: [ServiceReplay.OpenOperation], names: SymbolTable
-  ) -> [ServiceReplay.UnexplainedListChange] {
-    let replay = ServiceReplay(
-      state: base, service: service, node: node, operations: operations, oddSince: since)
-    for observation in observations { replay.apply(observation, names) }
-    return replay.unexplained
   }
 }
 

@@ -36,6 +36,9 @@ package struct ServiceViews {
   private var spare = ObservationsByServiceView()
   /// The replay through which all base states are updated.
   private let folder = ServiceReplay()
+  /// The observations that are being folded. Reused to avoid allocations.
+  private var folding: [ServiceObservation] = []
+  private let cache = ReplayCache()
 
   package init(nodeCount: Int) { self.nodeCount = nodeCount }
 
@@ -150,6 +153,7 @@ package struct ServiceViews {
 
   /// Changes the state before the retained observations, when a later line shows what the node held then.
   mutating func changeBase(of view: Int, _ body: (inout ServiceView.State) -> Void) {
+    cache.remove(view)
     body(&views[view].base)
   }
 
@@ -271,22 +275,34 @@ package struct ServiceViews {
     _ view: Int, _ due: borrowing ObservationsByServiceView, _ range: Range<Int>,
     _ operations: OperationStore, _ names: SymbolTable, at now: Instant
   ) {
-    let limit = operations.foldLimit(views[view].service, at: now)
+    let limit =
+      held[view].isEmpty ? operations.foldLimit(views[view].service, at: now) : .distantPast
     let rows = rows[view % ServiceViews.parts]
-    var next = range.lowerBound
-    if held[view].isEmpty {
-      while next < range.upperBound, due[next].at < limit { next += 1 }
-      views[view].fold(folder, operations.switches(of: views[view].service)) { replay in
-        for i in range.lowerBound..<next {
-          replay.apply(ServiceViews.unpack(rows[due[i].number]), names)
-        }
+    for index in range {
+      let observation = ServiceViews.unpack(rows[due[index].number])
+      if observation.at < limit {
+        folding.append(observation)
+      } else {
+        let previous = held[view].lastIndex { $0.at <= observation.at } ?? -1
+        held[view].insert(observation, at: previous + 1)
       }
     }
-    guard next < range.upperBound else { return }
-    held[view] += (next..<range.upperBound).map {
-      ServiceViews.unpack(rows[due[$0].number])
-    }
-    held[view].sort { $0.at < $1.at }
+    if !folding.isEmpty { mergeFolding(into: view, operations, names) }
+  }
+
+  /// Moves `folding` into the base state of a view, and out of its stored replay.
+  private mutating func mergeFolding(
+    into view: Int, _ operations: OperationStore, _ names: SymbolTable
+  ) {
+    defer { folding.removeAll(keepingCapacity: true) }
+    let open = operations.switches(of: views[view].service)
+    var stored = cache.remove(view)
+    views[view].fold(folding, open, through: folder, names)
+    guard isKnownUniquelyReferenced(&stored), let stored, folding.count < stored.applied.count,
+      stored.agrees(with: folding), stored.adopt(open, names)
+    else { return }
+    stored.dropFirst(folding.count, foldedInto: views[view].base)
+    cache.store(stored, of: view)
   }
 
   /// Merges the retained observations of a view into its base state once no operation needs them.
@@ -296,12 +312,9 @@ package struct ServiceViews {
   ) {
     let limit = operations.foldLimit(views[view].service, at: now)
     guard held[view][0].at < limit else { return }
-    let kept = held[view]
-    let count = kept.firstIndex { $0.at >= limit } ?? kept.count
-    views[view].fold(folder, operations.switches(of: views[view].service)) { replay in
-      for observation in kept[..<count] { replay.apply(observation, names) }
-    }
-    held[view] = Array(kept[count...])
+    folding += held[view].prefix { $0.at < limit }
+    held[view] = Array(held[view][folding.count...])
+    mergeFolding(into: view, operations, names)
   }
 
   /// The retained observations of a view up to `moment`, oldest first.
@@ -310,7 +323,9 @@ package struct ServiceViews {
     -> [ServiceObservation]
   {
     var found: [ServiceObservation] = []
-    found.reserveCapacity(ServiceViews.initialCapacity)
+    found.reserveCapacity(held[view].count + ServiceViews.usualQueuedCount)
+    found += held[view][..<held[view].partitioningIndex { $0.at > moment }]
+    let heldCount = found.count
     let rows = rows[view % ServiceViews.parts]
     var number = newest[view].row - 1
     while number >= rows.first {
@@ -319,28 +334,63 @@ package struct ServiceViews {
       guard row.back > 0 else { break }
       number -= Int(row.back)
     }
-    found.reverse()
-    found.insert(contentsOf: held[view].prefix { $0.at <= moment }, at: 0)
+    for offset in 0..<(found.count - heldCount) / 2 {
+      found.swapAt(heldCount + offset, found.count - 1 - offset)
+    }
     var isOrdered = true
-    for i in found.indices.dropFirst() where found[i - 1].at > found[i].at { isOrdered = false }
+    for i in found.indices.dropFirst(max(1, heldCount)) where found[i - 1].at > found[i].at {
+      isOrdered = false
+    }
     if isOrdered { return found }
     let order = found.indices.sorted { (found[$0].at, $0) < (found[$1].at, $1) }
     return order.map { found[$0] }
   }
 
-  /// Initial capacity, enough for the observations of most views.
-  private static let initialCapacity = 64
+  /// Enough for the queued observations of most views.
+  private static let usualQueuedCount = 32
 
   /// Replays a view up to `moment`, attributing its changes to `operations`.
-  /// - Complexity: O(observations kept + operations given)
+  ///
+  /// Continues the view's last replay if possible. A replay never changes while a caller holds it.
   package func replay(
     _ view: Int, _ operations: [ServiceReplay.OpenOperation] = [],
     until moment: Instant = .distantFuture,
     names: SymbolTable
   ) -> ServiceReplay {
-    views[view].replay(observations(of: view, until: moment), operations, names: names)
+    let observations = observations(of: view, until: moment)
+    var stored = cache.remove(view)
+    let appliedCount = stored?.applied.count ?? 0
+    let canExtend = appliedCount < observations.count && isKnownUniquelyReferenced(&stored)
+    if let stored, canExtend || appliedCount == observations.count,
+      stored.agrees(with: observations), stored.adopt(operations, names)
+    {
+      if canExtend { stored.extend(to: observations, names) }
+      cache.store(stored, of: view)
+      return stored
+    }
+    let replay = ServiceReplay(views[view], operations: operations, names)
+    replay.extend(to: observations, names)
+    // A query about the past does not replace the replay of the present.
+    cache.store(appliedCount > observations.count ? stored ?? replay : replay, of: view)
+    return replay
+  }
+
+  /// Replays every view of a service, in node order.
+  func replays(
+    of service: ServiceID, _ operations: [ServiceReplay.OpenOperation], until moment: Instant,
+    names: SymbolTable
+  ) -> [ServiceReplay] {
+    var all: [ServiceReplay] = []
+    all.reserveCapacity(nodeCount)
+    for node in 0...nodeCount {
+      guard let view = knownSlot(service, NodeID(UInt16(node))) else { continue }
+      all.append(replay(view, operations, until: moment, names: names))
+    }
+    return all
   }
 
   /// Forgets that a host was offline when it left.
-  mutating func forget(host: NameID, in view: Int) { views[view].base.remembered[host] = nil }
+  mutating func forget(host: NameID, in view: Int) {
+    changeBase(of: view) { $0.remembered[host] = nil }
+  }
 }

@@ -16,31 +16,35 @@ package final class ServiceReplay {
   ///
   /// Earlier ones are done or were closed long ago.
   var firstOpen = 0
-  package private(set) var transitions: [VisibilityTransition] = []
+  package internal(set) var transitions: [VisibilityTransition] = []
   /// The state before the replayed observations; empty unless history is recorded.
-  package let base: ServiceView.State
+  package internal(set) var base: ServiceView.State
   var revisions: [Revision] = []
   /// Revisions that one list made to many clients; a record for each took 6 % of a day's analysis.
-  var sharedRevisions: [(revision: Revision, clients: [ClientID])] = []
+  var sharedRevisions: [(revision: Revision, clients: ClientSelection)] = []
   /// Lists that shrank or grew without a known cause.
   package internal(set) var unexplained: [UnexplainedListChange] = []
   /// The lists that were rebuilt, oldest first.
-  package private(set) var lists: [ServiceObservation] = []
+  package internal(set) var lists: [ServiceObservation] = []
 
-  /// Caches `holdsHostlessClients` once the replay is complete.
-  private var holdsHostless: Bool?
+  var applied: [AppliedObservation] = []
+  /// The time of the last observation that was applied and then folded.
+  var droppedUntil = Instant.distantPast
+  /// The `SymbolTable.clientRevision` for which the results hold.
+  let clientRevision: Int
+
+  /// Caches `holdsHostlessClients` until the replay is extended.
+  var holdsHostless: Bool?
 
   /// True if transitions and lists are recorded, rather than only the final state.
   let recordsHistory: Bool
-  /// Unexplained lists are recorded from this time on; the distant future disables that.
-  let oddSince: Instant
 
   package struct UnexplainedListChange: Sendable {
     package var at: Instant
     package var change: Int
     package var event: Citation
     /// The clients that may have changed: previously shown ones if the list shrank, hidden ones if it grew.
-    package var clients: [ClientID]
+    package var clients: ClientSelection
     /// True if the list has instances registered before the log begins, one of which may be the cause.
     package var hasUnloggedClients: Bool
     var isForSubscriber = false
@@ -69,7 +73,12 @@ package final class ServiceReplay {
     /// The time at which the next operation on the same instance superseded this one.
     let closedAt: Instant
     let hasFailed: Bool
-    var done = false
+    /// The time of the list that showed the operation.
+    var doneAt = Instant.distantFuture
+    /// The time of the last list that would read differently without the operation.
+    var lastUsed = Instant.distantPast
+
+    var isDone: Bool { doneAt < .distantFuture }
 
     @inline(__always)
     init?(_ operation: borrowing Operation) {
@@ -91,26 +100,21 @@ package final class ServiceReplay {
     var added: Bool
   }
 
-  /// Creates a replay from an initial state and the operations that may explain later changes.
-  ///
-  /// If `oddSince` is set, only the unexplained lists from that time on are recorded.
-  init(
-    state: ServiceView.State, service: ServiceID, node: NodeID, operations: [OpenOperation],
-    oddSince: Instant? = nil
-  ) {
-    recordsHistory = oddSince == nil
-    self.oddSince = oddSince ?? .distantPast
-    self.state = state
-    base = oddSince == nil ? state : ServiceView.State()
-    self.service = service
-    self.node = node
+  /// Creates a replay from the base state of a view and the operations that may explain later changes.
+  init(_ view: ServiceView, operations: [OpenOperation], _ names: SymbolTable) {
+    recordsHistory = true
+    clientRevision = names.clientRevision
+    state = view.base
+    base = view.base
+    service = view.service
+    node = view.node
     open = operations
   }
 
   /// Creates a reusable replay that updates states without recording history.
   init() {
     recordsHistory = false
-    oddSince = .distantFuture
+    clientRevision = 0
     state = ServiceView.State()
     base = state
     service = .none
@@ -125,12 +129,6 @@ package final class ServiceReplay {
       open = operations
       firstOpen = 0
     }
-  }
-
-  /// Reserves capacity for replaying the given number of observations.
-  func reserveCapacity(_ observations: Int) {
-    lists.reserveCapacity(observations / 2)
-    transitions.reserveCapacity(observations / 2)
   }
 
   /// Moves the updated state back to the caller.
@@ -156,6 +154,7 @@ package final class ServiceReplay {
   /// Lists without a subscriber are not logged. The delay is that of `PushDelayTask`: 500 ms and a 100 ms tick
   /// (docs/nacos.md, Pushes).
   func settle(_ names: SymbolTable) {
+    guard !state.added.isEmpty || !state.removed.isEmpty else { return }
     let all =
       state.removed.map { ClientChange(client: $0.key, pending: $0.value, added: false) }
       + state.added.map { ClientChange(client: $0.key, pending: $0.value, added: true) }

@@ -2,17 +2,20 @@ package import Primitives
 
 /// The clients that a node holds of one service, and whether each is shown.
 ///
-/// Counts per state avoid visiting the clients in the usual case that a list shows all of them.
+/// A list can change the visibility of all clients. Such a change visits none: it begins a new generation, and applies
+/// to the entries of earlier generations when they are read.
 package struct ClientVisibilityMap: Sendable {
-  /// A client's visibility and registration time, packed into one word for fast scans.
+  /// A client's visibility and registration time, packed into one word, and the generation that set the visibility.
   ///
   ///     seconds since 2015 (30 bits; 0: not known) │ shown (2 bits)
-  fileprivate struct PackedClientState: BitwiseCopyable, Sendable {
+  private struct PackedClientState: BitwiseCopyable, Sendable {
     private var bits: UInt32
+    var generation: UInt32
 
     private static let first: Int64 = 1_420_070_400
 
-    init(_ shown: ServiceView.Visibility, since: Instant?) {
+    init(_ shown: ServiceView.Visibility, since: Instant?, generation: UInt32) {
+      self.generation = generation
       let seconds = since.map { $0.milliseconds / 1_000 - PackedClientState.first } ?? 0
       bits = seconds > 0 && seconds < 1 << 30 ? UInt32(seconds) << 2 : 0
       self.shown = shown
@@ -28,9 +31,21 @@ package struct ClientVisibilityMap: Sendable {
     }
   }
 
-  private var map = IDMap<ClientID, PackedClientState>()
+  private var map = SharedIDMap<ClientID, PackedClientState>()
   private var hidden = 0
   private var unknown = 0
+  private var generation: UInt32 = 0
+  /// The generations that the last `doubt` of each visibility and the last `setAll` began.
+  private var shownDoubted: UInt32 = 0
+  private var hiddenDoubted: UInt32 = 0
+  private var allSet = (generation: UInt32(0), shown: ServiceView.Visibility.shown)
+
+  @inline(__always)
+  private func visibility(_ entry: PackedClientState) -> ServiceView.Visibility {
+    let (generation, shown) =
+      entry.generation < allSet.generation ? allSet : (entry.generation, entry.shown)
+    return generation < (shown == .shown ? shownDoubted : hiddenDoubted) ? .unknown : shown
+  }
 
   /// Creates an empty collection.
   package init() {}
@@ -38,22 +53,29 @@ package struct ClientVisibilityMap: Sendable {
   package var count: Int { map.count }
   package var isEmpty: Bool { map.isEmpty }
   /// The client ids, in no particular order.
-  package var keys: [ClientID] { map.keys }
+  package var keys: [ClientID] { map.keys { _, _ in true } }
 
   /// The clients that satisfy `body`.
   @inline(__always)
   func keys(where body: (ClientID, ServiceView.Visibility) -> Bool) -> [ClientID] {
-    map.keys { body($0, $1.shown) }
+    map.keys { body($0, visibility($1)) }
+  }
+
+  func keys(of shown: ServiceView.Visibility) -> [ClientID] {
+    count(of: shown) == 0 ? [] : keys { $1 == shown }
   }
 
   @inline(never)
   func keys(at host: NameID, _ names: SymbolTable) -> [ClientID] {
-    names.clients(in: map, at: host)
+    names.clients(at: host, limit: count / 4) { map[$0] != nil }
+      ?? map.keys { client, _ in names.ip(client) == host }
   }
 
   /// The clients that publish the target of an operation.
   package func publishers(of target: Operation.Target, _ names: SymbolTable) -> [ClientID] {
-    keys(at: target.host(names), names).filter { target.isPublished(by: $0, names) }
+    var clients = keys(at: target.host(names), names)
+    clients.removeAll { !target.isPublished(by: $0, names) }
+    return clients
   }
 
   /// Number of clients with the given visibility.
@@ -77,15 +99,15 @@ package struct ClientVisibilityMap: Sendable {
   ///
   /// Assigning nil removes the client.
   package subscript(_ client: ClientID) -> ServiceView.Visibility? {
-    get { map[client]?.shown }
+    get { map[client].map(visibility) }
     set {
       guard let newValue else {
         remove(client)
         return
       }
-      var held = map[client] ?? PackedClientState(newValue, since: nil)
-      held.shown = newValue
-      if let before = map.updateValue(held, forKey: client) { adjustCount(before.shown, -1) }
+      var held = map[client] ?? PackedClientState(newValue, since: nil, generation: generation)
+      (held.shown, held.generation) = (newValue, generation)
+      if let before = map.replace(client, with: held) { adjustCount(visibility(before), -1) }
       adjustCount(newValue, 1)
     }
   }
@@ -97,7 +119,8 @@ package struct ClientVisibilityMap: Sendable {
   mutating func add(
     _ client: ClientID, _ shown: ServiceView.Visibility, at moment: Instant? = nil
   ) -> Bool {
-    guard map.insert(PackedClientState(shown, since: moment), forKey: client) else { return false }
+    guard map[client] == nil else { return false }
+    map[client] = PackedClientState(shown, since: moment, generation: generation)
     adjustCount(shown, 1)
     return true
   }
@@ -105,26 +128,27 @@ package struct ClientVisibilityMap: Sendable {
   /// Removes a client and returns its previous visibility.
   @discardableResult
   mutating func remove(_ client: ClientID) -> ServiceView.Visibility? {
-    guard let before = map.removeValue(forKey: client) else { return nil }
-    adjustCount(before.shown, -1)
-    return before.shown
+    guard let before = map.replace(client, with: nil) else { return nil }
+    let shown = visibility(before)
+    adjustCount(shown, -1)
+    return shown
   }
 
   /// Sets the visibility of all clients.
-  /// - Complexity: O(1) if nothing changes
   mutating func setAll(_ shown: ServiceView.Visibility) {
     guard count(of: shown) < map.count else { return }
-    map.update { $1.shown = shown }
+    generation += 1
+    allSet = (generation, shown)
     hidden = shown == .hidden ? map.count : 0
     unknown = shown == .unknown ? map.count : 0
   }
 
   /// Changes all clients with the given visibility to `.unknown`.
-  /// - Complexity: O(1) when there are none
   mutating func doubt(_ shown: ServiceView.Visibility) {
     let changed = count(of: shown)
     guard changed > 0, shown != .unknown else { return }
-    map.update { if $1.shown == shown { $1.shown = .unknown } }
+    generation += 1
+    if shown == .shown { shownDoubted = generation } else { hiddenDoubted = generation }
     adjustCount(shown, -changed)
     unknown += changed
   }
@@ -132,13 +156,8 @@ package struct ClientVisibilityMap: Sendable {
 
 extension ClientVisibilityMap: Sequence {
   /// Iterates over clients and their visibility, in no particular order.
-  package struct Iterator: IteratorProtocol {
-    fileprivate var held: IDMap<ClientID, PackedClientState>.Iterator
-
-    package mutating func next() -> (key: ClientID, value: ServiceView.Visibility)? {
-      held.next().map { ($0.key, $0.value.shown) }
-    }
+  package func makeIterator() -> IndexingIterator<[(key: ClientID, value: ServiceView.Visibility)]>
+  {
+    keys.map { (key: $0, value: self[$0] ?? .unknown) }.makeIterator()
   }
-
-  package func makeIterator() -> Iterator { Iterator(held: map.makeIterator()) }
 }

@@ -30,13 +30,12 @@ extension ServiceReplay {
     state.unloggedCount = observation.published - Int32(truncatingIfNeeded: state.clients.count)
     state.delivered = observation.delivered
     state.listedAt = observation.at
-    resync(observation)
+    let common = resync(observation)
     for index in revisionCount..<revisions.count where !revisions[index].client.isNone {
       revisions[index].visibility = state.clients[revisions[index].client] ?? .unknown
     }
     for index in sharedCount..<sharedRevisions.count {
-      let client = sharedRevisions[index].clients[0]
-      sharedRevisions[index].revision.visibility = state.clients[client] ?? .unknown
+      sharedRevisions[index].revision.visibility = common ?? .unknown
     }
   }
 
@@ -55,9 +54,18 @@ extension ServiceReplay {
 
   /// An offline that no list has shown yet, and that a list rebuilt at `moment` may be the first to show.
   private func dueOffline(at moment: Instant) -> OpenOperation? {
-    open[firstOpen...].first {
-      $0.hides && !$0.done && $0.from <= moment && moment <= $0.to + SyncDelays.usual
+    firstOperation(usedAt: moment) {
+      $0.hides && !$0.isDone && $0.from <= moment && moment <= $0.to + SyncDelays.usual
     }
+  }
+
+  /// Finds an operation, and records that the list rebuilt at `moment` depends on it.
+  private func firstOperation(usedAt moment: Instant, where fits: (OpenOperation) -> Bool)
+    -> OpenOperation?
+  {
+    guard let index = open.firstIndex(where: fits) else { return nil }
+    open[index].lastUsed = moment
+    return open[index]
   }
 
   /// Marks the visibility of a pending offline's target as unknown, since the instance missing from a list may be that
@@ -108,7 +116,9 @@ extension ServiceReplay {
     var suspects = ordered(state.added.keys { $1.shown == .unknown }, names)
     // A client that registered after its offline and is missing from its first list was hidden from the start.
     if change < 0, !state.added.isEmpty, !open.isEmpty {
-      let late = state.added.keys { $1.shown == .shown && wasTakenOffline($0, $1.at, names) }
+      let late = state.added.keys {
+        $1.shown == .shown && wasTakenOffline($0, $1.at, listedAt: observation.at, names)
+      }
       for client in ordered(late, names) where change < 0 {
         state.added[client]?.shown = .unknown
         suspects.append(client)
@@ -156,11 +166,13 @@ extension ServiceReplay {
   }
 
   /// True if an offline of `client` was already in force when it registered at `added`.
-  private func wasTakenOffline(_ client: ClientID, _ added: Instant, _ names: SymbolTable) -> Bool {
-    open.contains { one in
+  private func wasTakenOffline(
+    _ client: ClientID, _ added: Instant, listedAt: Instant, _ names: SymbolTable
+  ) -> Bool {
+    firstOperation(usedAt: listedAt) { one in
       one.hides && one.from < added && added < one.closedAt
         && one.target.isPublished(by: client, names)
-    }
+    } != nil
   }
 
   /// Initialises visibility from the first pushed list, whose sizes show how many clients are hidden but not which.
@@ -208,26 +220,16 @@ extension ServiceReplay {
     guard left != 0 else { return }
     let from: ServiceView.Visibility = left < 0 ? .shown : .hidden
     let hasStrangers = hasUnloggedClients(observation)
-    let isOdd = observation.at >= oddSince
-    if !isOdd {
-      let count = state.clients.count(of: from) + state.clients.count(of: .unknown)
-      if count != abs(left) || hasStrangers {
-        state.clients.doubt(from)
-        return
-      }
-    }
-    var clients = state.clients.keys { $1 == from || $1 == .unknown }
-    let areIdentified = clients.count == abs(left) && !hasStrangers
-    if areIdentified, isOdd { clients = ordered(clients, names) }
-    if isOdd {
+    let clients = ClientSelection(state.clients, except: left < 0 ? .hidden : .shown)
+    if recordsHistory {
       unexplained.append(
         UnexplainedListChange(
           at: observation.at, change: left, event: observation.event,
           clients: clients, hasUnloggedClients: hasStrangers,
           isForSubscriber: observation.isForSubscriber))
     }
-    if areIdentified {
-      for client in clients {
+    if clients.count == abs(left), !hasStrangers {
+      for client in ordered(clients.all, names) {
         state.clients[client] = left < 0 ? .hidden : .shown
         if left < 0 { state.remembered[names.ip(client)] = true }
         recordVisibility(client, isHidden: left < 0, by: observation)
@@ -245,13 +247,12 @@ extension ServiceReplay {
   ) {
     let one = open[index]
     let from: ServiceView.Visibility = one.hides ? .shown : .hidden
-    let clients = state.clients.publishers(of: one.target, names).filter {
-      state.clients[$0] == from || state.clients[$0] == .unknown
-    }
+    var clients = state.clients.publishers(of: one.target, names)
+    clients.removeAll { state.clients[$0] != from && state.clients[$0] != .unknown }
     let client = ordered(clients, names).first
     // A client registered before the log begins is assumed to be the target only within the usual delay.
     guard client != nil || isDue && hasUnloggedClients(observation) else { return }
-    open[index].done = true
+    (open[index].doneAt, open[index].lastUsed) = (observation.at, observation.at)
     change += one.hides ? 1 : -1
     if let client {
       state.clients[client] = one.hides ? .hidden : .shown
@@ -287,15 +288,17 @@ extension ServiceReplay {
     return max(Int(observation.delivered), Int(state.delivered)) > known
   }
 
-  /// Resets every client's visibility if the sizes show that all or none are listed.
-  private func resync(_ observation: ServiceObservation) {
+  /// Resets every client's visibility if the sizes show that all or none are listed, and returns it.
+  private func resync(_ observation: ServiceObservation) -> ServiceView.Visibility? {
     let isAllShown = observation.published == observation.delivered
-    guard observation.published >= 0, isAllShown || observation.delivered == 0 else { return }
+    guard observation.published >= 0, isAllShown || observation.delivered == 0 else { return nil }
     let visibility: ServiceView.Visibility = isAllShown ? .shown : .hidden
     if recordsHistory, state.clients.count(of: visibility) < state.clients.count {
-      recordRevision(of: state.clients.keys { $1 != visibility }, to: visibility, by: observation)
+      recordRevision(
+        of: ClientSelection(state.clients, except: visibility), to: visibility, by: observation)
     }
     state.clients.setAll(visibility)
+    return visibility
   }
 
   /// Sets a client's visibility as a list shows it, when the list does not show a change of that client.
@@ -312,9 +315,9 @@ extension ServiceReplay {
 
   /// Records a revision of clients that the rest of this list treats alike.
   private func recordRevision(
-    of clients: [ClientID], to visibility: ServiceView.Visibility, by list: ServiceObservation
+    of clients: ClientSelection, to visibility: ServiceView.Visibility, by list: ServiceObservation
   ) {
-    guard recordsHistory, !clients.isEmpty else { return }
+    guard recordsHistory, clients.count > 0 else { return }
     sharedRevisions.append((Revision(visibility, by: list), clients))
   }
 
@@ -341,7 +344,7 @@ extension ServiceReplay.Revision {
 extension ServiceReplay.OpenOperation {
   /// True if the operation cannot explain any list rebuilt at or after `moment`.
   fileprivate func explainsNothing(after moment: Instant) -> Bool {
-    done || closedAt < moment - 2_000
+    isDone || closedAt < moment - 2_000
   }
 }
 
@@ -371,6 +374,7 @@ extension ServiceReplay {
       names.isConnection(client) && operation.isAbout(client, names)
     }
     let next = transitions.first { isMine($0.client) && $0.changedAt >= moment }
-    return next.map { !$0.kind.isArrival } ?? state.clients.keys.contains(where: isMine)
+    return next.map { !$0.kind.isArrival }
+      ?? state.clients.publishers(of: operation.target, names).contains(where: isMine)
   }
 }
