@@ -1,7 +1,6 @@
 #define _GNU_SOURCE
 #include "CBytes.h"
 
-#include <errno.h>
 #include <malloc.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,35 +8,6 @@
 #include <sys/mman.h>
 #include <sys/random.h>
 #include <unistd.h>
-
-static void (*exhausted)(void);
-void cbytes_when_exhausted(void (*end)(void)) { exhausted = end; }
-
-/* The Swift runtime aborts with a stack trace when an allocation fails, and offers no hook. These wrappers around
-   glibc's allocator see the failure first. Sanitizers bring their own allocator. */
-#if defined(__GLIBC__) && !__has_feature(address_sanitizer) && !__has_feature(thread_sanitizer)
-extern void *__libc_malloc(size_t);
-extern void *__libc_calloc(size_t, size_t);
-extern void *__libc_realloc(void *, size_t);
-extern void *__libc_memalign(size_t, size_t);
-
-static inline void *given(void *memory, size_t count) {
-  if (__builtin_expect(!memory && count && exhausted, 0)) exhausted();
-  return memory;
-}
-
-void *malloc(size_t count) { return given(__libc_malloc(count), count); }
-void *calloc(size_t number, size_t size) { return given(__libc_calloc(number, size), number && size); }
-void *realloc(void *memory, size_t count) { return given(__libc_realloc(memory, count), count); }
-void *aligned_alloc(size_t alignment, size_t count) { return given(__libc_memalign(alignment, count), count); }
-int posix_memalign(void **memory, size_t alignment, size_t count) {
-  if (alignment % sizeof(void *) || alignment & (alignment - 1) || !alignment) return EINVAL;
-  void *const made = given(__libc_memalign(alignment, count), count);
-  if (!made && count) return ENOMEM;
-  *memory = made;
-  return 0;
-}
-#endif
 
 #ifdef NACOSCOPE_STATIC
 /* At startup the Swift runtime looks for its backtrace program, and aborts if dladdr(3) cannot locate the
