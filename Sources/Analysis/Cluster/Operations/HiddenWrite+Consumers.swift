@@ -52,7 +52,7 @@ extension HiddenWrite {
       // Transitions are not kept for long. A log that begins late may never name the instance.
       let mayHold =
         replay.state.instances[instance] != nil
-        || replay.state.clients.keys(at: names.ip(instance), names).contains(where: publishes)
+        || replay.state.clients.keys.contains(where: publishes)
         || !cluster.state(of: replay.node).isLoggedSinceStart(at: to)
       return !hasChanged && mayHold
     }
