@@ -92,7 +92,7 @@ package struct Operation: Sendable {
   }
 
   /// The instance or client that an operation affects.
-  package struct Target: BitwiseCopyable, Sendable {
+  package struct Target: BitwiseCopyable, Equatable, Sendable {
     package let instance: InstanceID
     let client: ClientID
     let isFromConnection: Bool
