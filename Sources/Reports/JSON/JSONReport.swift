@@ -81,6 +81,14 @@ extension JSONWriter {
     }
     member("older", report.older)
     if report.isRolling { member("rolling", true) }
+    if report.input == .responses {
+      object("responses", report.responses) { json, responses in
+        json.member("files", responses.files)
+        json.member("lists", responses.lists)
+        json.member("memberLists", responses.memberLists)
+        json.member("writes", responses.writes)
+      }
+    }
     objects("known", report.known) { $0.known($1) }
     objects("filters", report.filters) { json, filter in
       json.member("option", filter.option)

@@ -39,6 +39,7 @@ package enum ReportDecoder {
     report.isRolling = document["rolling"]?.bool == true
     report.shutdown = document["shutdown"].time
     report.nodes = document["nodes"].list.map(node)
+    if let counts = document["responses"] { report.responses = responses(counts) }
     report.findings = document["findings"].list.map(finding)
     let calls = Dictionary(
       firstOf: document["failedCalls"].list.map { ($0.string(at: "finding"), failedCalls($0)) })
@@ -82,6 +83,13 @@ package enum ReportDecoder {
       return log
     }
     return node
+  }
+
+  private static func responses(_ value: JSONValue) -> Report.Responses {
+    func count(_ key: String) -> Int { Int(value[key]?.integer ?? 0) }
+    return Report.Responses(
+      files: count("files"), lists: count("lists"), writes: count("writes"),
+      memberLists: count("memberLists"))
   }
 
   private static func known(_ value: JSONValue) -> Report.KnownIssue {
@@ -170,7 +178,7 @@ extension ReportDecoder {
   package static func outline(_ bytes: [UInt8]) throws(Failure) -> Report {
     let keys: [StaticString] = [
       "schema", "cluster", "span", "nodes", "disturbances", "open", "known", "troubles",
-      "unreadNodes", "sources", "findings", "shutdown", "failedCalls", "skipped",
+      "unreadNodes", "sources", "findings", "shutdown", "failedCalls", "skipped", "responses",
     ]
     let pieces = try parsed { () throws(JSONError) in try LazyJSONValue(bytes).members(keys) }
     let schema = pieces[0]?.string

@@ -53,7 +53,7 @@ package struct FleetSummary: Sendable {
     package var taskCount: Int
     /// The message for the first unreadable input, and the number of unreadable inputs.
     package var missing: (first: Message, count: Int)?
-    /// True if no record was read and no member answered.
+    /// True if no record or saved response was read and no member answered.
     package var isUnread: Bool
   }
 
@@ -162,7 +162,7 @@ extension Report {
   /// A saved report shows a member that answered only as a node with an address, and without logs or a problem.
   fileprivate var isUnread: Bool {
     let failed = Set(inputProblems.map(\.source) + unreadNodes.map(\.node))
-    return !input.hasRecords
+    return !input.hasRecords && max(responses.lists, responses.memberLists, responses.writes) <= 0
       && !nodes.contains { $0.logs.isEmpty && !$0.addresses.isEmpty && !failed.contains($0.id) }
   }
 
@@ -179,7 +179,7 @@ extension Report {
       let skipped = WordingScope.skippedErrors(count: worst.errorLines, files: worst.file)
       return (skipped.message, withErrors.count)
     }
-    guard isUnread else { return nil }
+    guard isUnread || nodes.isEmpty else { return nil }
     return (WordingFleet.noLogs.message, 1)
   }
 }

@@ -34,6 +34,21 @@ struct SavedListsTests {
     #expect(report.coverage.files == 2 && report.coverage.isBalanced)
   }
 
+  @Test("fleet counts a saved report of lists as read, unlike one without any input")
+  func fleet() throws {
+    let lists = try report(["east.json": Self.listing, "west.json": Self.listing])
+    for (report, unread) in [(lists, 0), (Report(), 1)] {
+      var bytes: [UInt8] = []
+      JSONReport.write(report) {
+        bytes += $0
+        return true
+      }
+      var fleet = FleetSummary()
+      fleet.add(try ReportDecoder.outline(bytes), name: "shop", source: "shop.json")
+      #expect(fleet.unreadClusterCount == unread)
+    }
+  }
+
   @Test("A list in a node's directory belongs to that node")
   func besideLogs() throws {
     let report = try report([
