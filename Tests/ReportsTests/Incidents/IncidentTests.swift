@@ -63,6 +63,17 @@ struct IncidentTests {
     return (summary.title.plainText, summary.text.plainText)
   }
 
+  @Test("a stored summary is not reused in another language")
+  mutating func storedSummary() throws {
+    report = SampleReports.full()
+    let sections = sections
+    let incident = try #require(sections.incidents.first)
+    let titles = [sections, sections, sections.translated(to: .zh)].map {
+      IncidentSummary(incident, $0).title.plainText
+    }
+    #expect(titles[0] == titles[1] && titles[0] != titles[2])
+  }
+
   @Test("a missed offline names its cause, and comes before a later harmless problem")
   mutating func missedOffline() throws {
     report.nodeProblems = [
