@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures `status` against the short answer on a corpus, and `fleet` on copies of a fixture's report.
 
-    commands.py CORPUS [--reports 2000] [--rounds 3] [--tool .build/release/nacoscope] [--write docs/benchmarks.md]
+    commands.py CORPUS [--reports 2000] [--rounds 3] [--tool .build/release/nacoscope]
 
 Needs python3, taskset and /usr/bin/time.
 """
@@ -12,7 +12,7 @@ import tempfile
 from pathlib import Path
 
 from measure import FIXTURE, HERE
-from storms import machine, median_seconds, peak_mib, put, sample_in_turns, short_answer, size_mb
+from storms import machine, median_seconds, peak_mib, sample_in_turns, short_answer, size_mb
 
 
 def main() -> None:
@@ -21,7 +21,6 @@ def main() -> None:
     parser.add_argument("--tool", default=str(HERE.parent / ".build/release/nacoscope"))
     parser.add_argument("--reports", type=int, default=2000, help="the number of reports for `fleet`")
     parser.add_argument("--rounds", type=int, default=3)
-    parser.add_argument("--write", type=Path, metavar="FILE", help="put the table between the markers of this file")
     args = parser.parse_args()
     if args.reports < 1 or args.rounds < 1:
         parser.error("--reports and --rounds must be at least 1")
@@ -42,8 +41,6 @@ def main() -> None:
     lines = [f"{machine()}. One core, the median CPU time of {args.rounds} rounds.", "", "| command | CPU s | peak MiB |", "|---|---:|---:|"]
     lines += [f"| {name} | {median_seconds(samples):.2f} | {peak_mib(samples):.0f} |" for name, samples in results.items()]
     print("\n".join(lines))
-    if args.write:
-        put(args.write, "commands", lines)
 
 
 if __name__ == "__main__":

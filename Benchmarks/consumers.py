@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures an analysis of 20 and of 200 consumers that each subscribe to 50 services.
 
-    consumers.py [--tool .build/release/nacoscope] [--rounds 5] [--write docs/benchmarks.md]
+    consumers.py [--tool .build/release/nacoscope] [--rounds 5]
     consumers.py --generate DIR [--consumers 20]
 
 Three nodes serve 50 services of four providers each. One provider of each service is replaced, and every consumer logs both
@@ -30,7 +30,6 @@ END_MS = 720_000
 
 # measure.py has no type annotations.
 run: Callable[[str, list[str]], tuple[float, float, float]] = measure.run
-put: Callable[[Path, str, list[str]], None] = measure.put
 machine: Callable[[], str] = measure.machine
 
 # The records of each file, with their time in ms after START.
@@ -137,7 +136,6 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--tool", default=str(measure.HERE.parent / ".build/release/nacoscope"))
     parser.add_argument("--rounds", type=int, default=5)
-    parser.add_argument("--write", type=Path, metavar="FILE", help="put the table between the markers of this file")
     parser.add_argument("--generate", type=Path, metavar="DIR", help="only write the logs")
     parser.add_argument("--consumers", type=int, default=SIZES[0], help="the number of consumers for --generate")
     args = parser.parse_args()
@@ -164,8 +162,6 @@ def main() -> None:
     lines += [f"| {size} | {mb:.0f} | {cpu:.2f} | {cpu / seconds[0]:.1f} | {peak:.0f} |"
               for size, mb, cpu, peak in zip(SIZES, megabytes, seconds, peaks)]
     print("\n".join(lines))
-    if args.write:
-        put(args.write, "consumers", lines)
     if seconds[1] > MAX_RATIO * seconds[0]:
         failures.append(f"{SIZES[1]} consumers take more than {MAX_RATIO} times as long as {SIZES[0]}")
     if peaks[1] > MAX_MIB:

@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
-"""Generates a day of a cluster with constant deployments, and measures `analyze` and the deploy check on it.
+"""Generates hours of a real cluster's logs, and measures their analysis beside ripgrep.
 
-    day.py --generate OUT --hours 24       only writes the logs
-    day.py --baseline PROGRAM --rounds 5   prints a markdown table, with another build in pairs
+    day.py --corpus 3.0.3 --generate OUT       only writes the logs
+    day.py --baseline PROGRAM                  prints a markdown table, with another build in pairs
+    day.py --corpus 2.5.1 --tenfold 2.5.1      also measures ten days, and exits with 1 if they take over 11 times as long
 
-deployments.tar.xz has five minutes of the server logs of a real Nacos 2.5.1 cluster, which are repeated. In each round, the
-pods that start or stop get new addresses and connections. Logs rotate at midnight. The same arguments give the same bytes.
+Each corpus repeats a whole capture of accuracy/captures until the hours are covered. In each round, the pods that start or stop
+get new addresses and connections. Logs rotate at midnight. The same arguments give the same bytes.
+The logs are written to TMPDIR: a day of 3.0.3 needs 1.5 GB, and the other corpora 0.5 GB each.
 """
 
 # mypy: allow-untyped-calls
@@ -13,20 +15,40 @@ import argparse
 import json
 import re
 import statistics
-import tarfile
+import sys
 import tempfile
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
-import anchors
-import measure
+ROOT = Path(__file__).resolve().parent.parent
+sys.path.append(str(ROOT))
 
-SAMPLE = Path(__file__).resolve().parent / "deployments.tar.xz"
+import anchors  # noqa: E402
+import measure  # noqa: E402
+
+from accuracy.scoring import archives  # noqa: E402
+
 LOGBACK, ACCESS = "%Y-%m-%d %H:%M:%S", "[%d/%b/%Y:%H:%M:%S"
-TIMES = r"^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d|\[\d\d/\w{3}/\d{4}(?::\d\d){3}|(?<!\d)1[78]\d{11}(?!\d)"
-# A pod of the first round that is taken offline and stopped.
-GONE = "11.0.2.146:8000"
+TIMESTAMP = r"^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d|\[\d\d/\w{3}/\d{4}(?::\d\d){3}"
+TIMES = TIMESTAMP + r"|(?<!\d)1[78]\d{11}(?!\d)"
+LOG_ZONE = timezone(timedelta(hours=8))
+POD_NETWORK = "10.78."
+POD_CHANGES = {"register", "deregister", "offline", "client-kill"}
+MAX_TENFOLD_RATIO = 11
+
+
+@dataclass
+class Corpus:
+    capture: str
+    hours: float
+
+
+CORPORA = {
+    "2.5.1": Corpus("production/2.5.1/healthy", 24),
+    "3.0.3": Corpus("soak/3.0.3/offline-and-back", 24),
+    "faults": Corpus("soak/2.5.1/an-hour", 10),
+}
 
 
 @dataclass
@@ -37,12 +59,42 @@ class Sample:
     files: dict[Path, str]
 
 
-def read_sample() -> Sample:
-    with tarfile.open(SAMPLE) as archive:
-        opened = {Path(member.name): archive.extractfile(member) for member in archive}
-        files = {name: file.read().decode("latin-1") for name, file in opened.items() if file}
-    facts = json.loads(files.pop(Path("round.json")))
-    return Sample(datetime.fromisoformat(facts["begin"]), timedelta(seconds=facts["seconds"]), facts["pods"], files)
+@dataclass
+class Run:
+    seconds: float
+    cpu_seconds: float
+    peak_mib: float
+
+
+def format_of(timestamp: str) -> str:
+    return ACCESS if timestamp.startswith("[") else LOGBACK
+
+
+def lines_until(end: datetime, log: str) -> str:
+    """The complete lines before the first timestamp that would overlap the next round."""
+    checked = set()
+    for match in re.finditer(TIMESTAMP, log, re.MULTILINE):
+        if match[0] not in checked and datetime.strptime(match[0], format_of(match[0])) >= end:
+            log = log[: match.start()]
+            break
+        checked.add(match[0])
+    return log[: log.rfind("\n") + 1]
+
+
+def read_sample(capture: str) -> Sample:
+    folder = archives.unpack(ROOT, capture)
+    times, pods = {}, set()
+    for fact in map(json.loads, (folder / "truth.jsonl").read_text().splitlines()):
+        if fact.get("op") in POD_CHANGES and fact["instance"].startswith(POD_NETWORK):
+            pods.add(fact["instance"].partition(":")[0])
+        elif fact.get("op") in ("logs-begin", "logs-end"):
+            times[fact["op"]] = datetime.fromtimestamp(fact["t"] // 1000, LOG_ZONE).replace(tzinfo=None)
+    begin, end = times["logs-begin"], times["logs-end"]
+    files = {}
+    for file in sorted([*folder.glob("node*/conf/*"), *folder.glob("node*/**/*.log")]):
+        text = file.read_bytes().decode("latin-1")
+        files[file.relative_to(folder)] = lines_until(end, text) if file.suffix == ".log" else text
+    return Sample(begin, end - begin, sorted(pods), files)
 
 
 def in_round(value: str, number: int, shift: timedelta) -> str:
@@ -52,12 +104,12 @@ def in_round(value: str, number: int, shift: timedelta) -> str:
         return ".".join([str(11 + network), str(subnet), *value.split(".")[2:]])
     if value.isdigit():
         return str(int(value) + shift // timedelta(milliseconds=1))
-    form = ACCESS if value.startswith("[") else LOGBACK
+    form = format_of(value)
     return (datetime.strptime(value, form) + shift).strftime(form)
 
 
-def generate(folder: Path, hours: float) -> None:
-    sample = read_sample()
+def generate(corpus: Corpus, folder: Path, hours: float) -> None:
+    sample = read_sample(corpus.capture)
     variable = re.compile(rf"({TIMES}|(?:{'|'.join(map(re.escape, sample.pods))})(?!\d))", re.MULTILINE)
     # Fixed text and variable values alternate in each list.
     logs = {name: variable.split(text) for name, text in sample.files.items() if name.suffix == ".log"}
@@ -72,7 +124,7 @@ def generate(folder: Path, hours: float) -> None:
         day = (sample.begin + shift).date()
         current = {value: in_round(value, number, shift) for value in values}
         for name, parts in logs.items():
-            if name.parent.name == "access":
+            if "access" in name.name:
                 target = name.with_name(f"access_log.{day}.log")
             else:
                 target = name if day == last_day else name.with_name(f"{name.name}.{day}.0")
@@ -82,66 +134,100 @@ def generate(folder: Path, hours: float) -> None:
                 file.write("".join(filled))
 
 
-def commands(tool: str, folder: Path) -> dict[str, list[str]]:
-    return {
-        "`analyze`": [tool, "analyze", str(folder)],
-        "`status --expect`": [tool, "status", str(folder), GONE, "--expect", "offline"],
-    }
+def analyze(tool: str, folder: Path, threads: int = 1) -> Run:
+    command = [tool, str(folder), "--threads", str(threads), "--fail-on", "never"]
+    return Run(*measure.run("1" if threads == 1 else "0,1", command, max_status=0))
 
 
-def table(args: argparse.Namespace, work: Path) -> list[str]:
-    day, tenth = work / "day", work / "tenth"
-    generate(day, args.hours)
-    generate(tenth, args.hours / 10)
-    files = measure.files_of(day)
-    jobs = {("day", name): words for name, words in commands(args.tool, day).items()}
-    jobs |= {("tenth", name): words for name, words in commands(args.tool, tenth).items()}
-    if args.baseline:
-        jobs |= {("baseline", name): words for name, words in commands(args.baseline, day).items()}
+def one_round(folder: Path, args: argparse.Namespace) -> dict[str, Run]:
+    runs = {"baseline": analyze(args.baseline, folder)} if args.baseline else {}
+    runs |= {"one": analyze(args.tool, folder), "two": analyze(args.tool, folder, threads=2)}
     if ripgrep := anchors.real("rg"):
-        search = [ripgrep, "-j1", "--no-unicode", "-a", "-c", "-f", str(measure.HERE / "twenty.txt"), *files]
-        jobs["day", "ripgrep, 20 regexes"] = search
-    rounds = [{key: measure.run("1", words, max_status=0) for key, words in jobs.items()} for _ in range(args.rounds)]
-
-    def ratio(name: str, other: str) -> str:
-        if (other, name) not in jobs:
-            return ""
-        return f"{statistics.median(one['day', name][1] / one[other, name][1] for one in rounds):.2f}"
-
-    megabytes = measure.megabytes(files)
-    lines = [
-        f"{measure.machine()}. {args.hours:g} hours, {megabytes:.0f} MB, one core, the median CPU time of {args.rounds} rounds.",
-        "",
-        "| command | CPU s | MB/s | peak MiB | time ratio to a tenth of the hours |" + " time ratio to the baseline |" * bool(args.baseline),
-        "|---|---:|---:|---:|---:|" + "---:|" * bool(args.baseline),
-    ]
-    for name in [name for kind, name in jobs if kind == "day"]:
-        seconds = statistics.median(one["day", name][1] for one in rounds)
-        peak = max(one["day", name][2] for one in rounds)
-        cells = [name, f"{seconds:.2f}", f"{megabytes / seconds:.0f}", f"{peak:.0f}", ratio(name, "tenth")]
-        lines.append("| " + " | ".join(cells + [ratio(name, "baseline")] * bool(args.baseline)) + " |")
-    return lines
+        search = [ripgrep, "-j1", "--no-unicode", "-a", "-c", "-f", str(measure.HERE / "twenty.txt"), *measure.files_of(folder)]
+        runs["ripgrep"] = Run(*measure.run("1", search, max_status=1))
+    return runs
 
 
-def main() -> None:
+def table_row(name: str, folder: Path, args: argparse.Namespace) -> dict[str, str]:
+    rounds = [one_round(folder, args) for _ in range(args.rounds)]
+
+    def ratio(other: str) -> str:
+        return f"{statistics.median(runs['one'].cpu_seconds / runs[other].cpu_seconds for runs in rounds):.2f}"
+
+    row = {
+        "corpus": name,
+        "MB": f"{measure.megabytes(measure.files_of(folder)):.0f}",
+        "one core, s": f"{statistics.median(runs['one'].cpu_seconds for runs in rounds):.2f}",
+        "speed-up on two": f"{statistics.median(runs['one'].seconds / runs['two'].seconds for runs in rounds):.2f}",
+        "time ratio to ripgrep": ratio("ripgrep") if "ripgrep" in rounds[0] else "not installed",
+        "peak MiB": f"{max(runs['one'].peak_mib for runs in rounds):.0f}",
+    }
+    if args.baseline:
+        row["time ratio to the baseline"] = ratio("baseline")
+    return row
+
+
+def tenfold_ratio(tool: str, short: Path, long: Path) -> float:
+    """Runs the long corpus once, between two runs of the short one, so that a drift in the machine's speed cancels out."""
+    before, tenfold, after = (analyze(tool, folder).cpu_seconds for folder in (short, long, short))
+    return tenfold / statistics.mean([before, after])
+
+
+def table(rows: list[dict[str, str]], rounds: int) -> list[str]:
+    columns = list(dict.fromkeys(column for row in rows for column in row))
+    lines = [f"{measure.machine()}. Medians of {rounds} rounds.", "", f"| {' | '.join(columns)} |", "|---|" + "---:|" * (len(columns) - 1)]
+    return lines + [f"| {' | '.join(row.get(column, '') for column in columns)} |" for row in rows]
+
+
+def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--generate", type=Path, metavar="DIR", help="only write the logs, into a new directory")
-    parser.add_argument("--hours", type=float, default=24)
-    parser.add_argument("--tool", default=str(measure.HERE.parent / ".build/release/nacoscope"))
+    parser.add_argument("--corpus", choices=CORPORA, nargs="+", default=list(CORPORA), help="default: all")
+    parser.add_argument("--generate", type=Path, metavar="DIR", help="only write the logs of one corpus, into a new directory")
+    parser.add_argument("--hours", type=float, help="default: 24, or 10 for faults")
+    parser.add_argument("--tenfold", choices=CORPORA, nargs="+", default=[], help="also measure ten times the hours of these corpora")
+    parser.add_argument("--also", nargs=2, action="append", default=[], metavar=("NAME", "DIR"), help="add a row for existing logs")
+    parser.add_argument("--tool", default=str(ROOT / ".build/release/nacoscope"))
     parser.add_argument("--baseline", metavar="PROGRAM", help="another build, measured in pairs with --tool")
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--write", type=Path, metavar="FILE", help="put the table between this file's `day` markers")
     args = parser.parse_args()
+    if args.rounds < 1 or (args.hours is not None and args.hours <= 0):
+        parser.error("--rounds and --hours must be positive")
+    if not set(args.tenfold) <= set(args.corpus):
+        parser.error("--tenfold names a corpus that --corpus leaves out")
+    if args.generate and len(args.corpus) != 1:
+        parser.error("--generate needs exactly one --corpus")
+    if args.generate and args.generate.exists():
+        parser.error(f"{args.generate} exists, and the logs would be appended to")
+    return args
+
+
+def main() -> None:
+    args = parse_arguments()
     if args.generate:
-        if args.generate.exists():
-            parser.error(f"{args.generate} exists, and the logs would be appended to")
-        generate(args.generate, args.hours)
+        corpus = CORPORA[args.corpus[0]]
+        generate(corpus, args.generate, args.hours or corpus.hours)
         return
-    with tempfile.TemporaryDirectory() as work:
-        lines = table(args, Path(work))
+    rows, failures = [], []
+    for name in args.corpus:
+        corpus = CORPORA[name]
+        hours = args.hours or corpus.hours
+        with tempfile.TemporaryDirectory() as work:
+            short, long = Path(work, "short"), Path(work, "long")
+            generate(corpus, short, hours)
+            rows.append(table_row(f"{name}, {hours:g} h", short, args))
+            if name in args.tenfold:
+                generate(corpus, long, hours * 10)
+                ratio = tenfold_ratio(args.tool, short, long)
+                rows[-1]["time ratio of ten times the hours"] = f"{ratio:.1f}"
+                if ratio > MAX_TENFOLD_RATIO:
+                    failures.append(f"{name}: ten times the hours take {ratio:.1f} times as long, more than {MAX_TENFOLD_RATIO}")
+    rows += [table_row(name, Path(folder), args) for name, folder in args.also]
+    lines = table(rows, args.rounds)
     print("\n".join(lines))
     if args.write:
         measure.put(args.write, "day", lines)
+    sys.exit("\n".join(failures) or None)
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """How the cost of an analysis grows with everything that logs grow in: a table, and exit 1 where it grows faster than the job.
 
-    growth.py [--write docs/benchmarks.md] [--only services,files] [--tool .build/release/nacoscope] [--rounds 3]
+    growth.py [--only services,files] [--tool .build/release/nacoscope] [--rounds 3]
 
 Each row is a small healthy cluster of its own (grow.py, repeat.py) in which one thing is there once, four times and ten times as often as
 usual. The job is in proportion to that, so each further one must cost the same: what one more costs between four and ten times
@@ -17,7 +17,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from grow import Cut, World, grow
-from measure import HERE, files_of, machine, megabytes, nodes_of, put, run
+from measure import HERE, files_of, machine, megabytes, nodes_of, run
 from operations import SPECIAL, Operations
 from repeat import repeat
 
@@ -156,7 +156,6 @@ def main():
     ap.add_argument("--only", default="", help="names of rows, with commas between them")
     ap.add_argument("--rounds", type=int, default=3)
     ap.add_argument("--seconds", type=float, default=30, help="how long a run may take")
-    ap.add_argument("--write", type=Path, metavar="FILE", help="put the table between the markers of this file")
     args = ap.parse_args()
     only = [name.strip() for name in args.only.split(",") if name.strip()] or list(ROWS)
     if strange := [name for name in only if name not in ROWS]:
@@ -198,8 +197,6 @@ def main():
     say("")
     say("Over the limit: " + "; ".join(faults) + "." if faults else "Time and memory grow at most linearly in every dimension.")
     print(f"\n{time.perf_counter() - began:.0f} s", file=sys.stderr)
-    if args.write:
-        put(args.write, "growth", lines)
     sys.exit(1 if faults else 0)
 
 

@@ -1,15 +1,26 @@
 #!/usr/bin/env bash
 # Instructions per byte of a whole analysis, counted by callgrind over a fixed corpus: a figure without noise.
 #
-#   Benchmarks/instructions.sh           prints it
-#   Benchmarks/instructions.sh --gate    fails when it is over 5 % above Benchmarks/instructions.threshold
+#   Benchmarks/instructions.sh [CORPUS…]           prints it, by default for every corpus
+#   Benchmarks/instructions.sh --gate [CORPUS…]    fails when it is over 5 % above Benchmarks/instructions.threshold, or has no threshold
 #
-# Three corpora: two hours of Benchmarks/day.py, 41 MB; half a minute of the usual 20 000 instances, 54 MB, in which nothing happens but heartbeats, reads and clients that
-# come and go; and a minute and a half of 5 000 with the operations of a busy cluster, 41 MB. Start-up
-# (patterns, discovery) is counted apart, on the corpus's first lines: it does not grow with the input. The count sees no
+#   2.5.1    two hours of deployments: pushes and operations
+#   3.0.3    half an hour: skipped debug lines and hidden writes
+#   faults   an hour with six faults
+#   quiet    half a minute of 20,000 instances: only heartbeats, reads and clients that come and go
+#   busy     a minute and a half of 5,000 instances with the operations of a busy cluster
+#
+# Start-up (patterns, discovery) is counted apart, on the corpus's first lines: it does not grow with the input. The count sees no
 # cache misses; Benchmarks/run.sh measures time. Needs valgrind, python3 and strip (binutils).
 set -euo pipefail
 cd "$(dirname "$0")/.."
+
+gate=
+kinds=()
+for word in "$@"; do
+  if [ "$word" = --gate ]; then gate=$word; else kinds+=("$word"); fi
+done
+[ ${#kinds[@]} -gt 0 ] || kinds=(2.5.1 3.0.3 faults quiet busy)
 
 tool=${TOOL:-.build/release/nacoscope}
 for need in valgrind strip python3; do
@@ -28,11 +39,14 @@ count() {
     sed -n 's/.*Collected : *\([0-9]*\).*/\1/p'
 }
 status=0
-for kind in day quiet busy; do
+for kind in "${kinds[@]}"; do
   case $kind in
-    day) Benchmarks/day.py --hours 2 --generate "$work/corpus" ;;
+    2.5.1) Benchmarks/day.py --corpus "$kind" --hours 2 --generate "$work/corpus" ;;
+    3.0.3) Benchmarks/day.py --corpus "$kind" --hours 0.5 --generate "$work/corpus" ;;
+    faults) Benchmarks/day.py --corpus "$kind" --hours 1 --generate "$work/corpus" ;;
     quiet) Benchmarks/grow.py --size 10M --busy 0 --seed 1 --out "$work/corpus" ;;
     busy) Benchmarks/grow.py --size 40M --instances 5000 --clients 20000 --seed 1 --out "$work/corpus" ;;
+    *) echo "unknown corpus $kind; see the top of $0" >&2; exit 2 ;;
   esac >/dev/null
   rm -f "$work/corpus/planted.json"
   # The same files with five lines each.
@@ -43,11 +57,13 @@ for kind in day quiet busy; do
   start=$(count "$work/start")
   whole=$(count "$work/corpus")
   bytes=$(find "$work/corpus" -type f -printf '%s\n' | awk '{ sum += $1 } END { print sum }')
-  threshold=$(awk -v name=$kind '$1 == name { print $2 }' Benchmarks/instructions.threshold)
+  threshold=$(awk -v name="$kind" '$1 == name { print $2 }' Benchmarks/instructions.threshold)
   rm -rf "$work/corpus" "$work/start"
-  awk -v k=$kind -v s="$start" -v w="$whole" -v b="$bytes" -v t="$threshold" -v gate="${1:-}" 'BEGIN {
+  awk -v k="$kind" -v s="$start" -v w="$whole" -v b="$bytes" -v t="$threshold" -v gate="$gate" 'BEGIN {
     per = (w - s) / b
-    printf "%s: %.2f instructions per byte over %.1f MB (threshold %.2f), start-up %.0f million\n", k, per, b / 1e6, t, s / 1e6
+    printf "%s: %.2f instructions per byte over %.1f MB (threshold %s), start-up %.0f million\n", k, per, b / 1e6, (t == "" ? "missing" : t), s / 1e6
+    if (per <= 0) { print "nothing was counted"; exit 1 }
+    if (gate == "--gate" && t == "") { print "add " k " to Benchmarks/instructions.threshold"; exit 1 }
     if (gate == "--gate" && per > t * 1.05) { print "more than 5 % above the threshold"; exit 1 }
   }' || status=1
 done

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures how soon `nacoscope follow` tells what a line shows that was just written, and what following costs.
 
-    live.py [--rates 100 5000] [--rounds 7] [--write docs/benchmarks.md]
+    live.py [--rates 100 5000] [--rounds 7]
 
 Five nodes write three logs each, so many lines a second in all. On each node in turn one line is written that proves a finding by
 itself: something is published by a connection that no line told of (`log-loss`). Taken is the time from before that line is
@@ -11,8 +11,6 @@ and what the tool takes. Needs python3 only.
 import argparse, os, select, statistics, subprocess, sys, tempfile, threading, time
 from datetime import datetime, timezone
 from pathlib import Path
-
-from measure import put
 
 HERE = Path(__file__).resolve().parent
 NODES = range(1, 6)
@@ -122,7 +120,6 @@ def main():
     parser.add_argument("--tool", default=str(HERE.parent / ".build/release/nacoscope"))
     parser.add_argument("--rates", type=int, nargs="+", default=[100, 5000])
     parser.add_argument("--rounds", type=int, default=7)
-    parser.add_argument("--write", type=Path)
     args = parser.parse_args()
     lines = [f"Fifteen logs of five nodes; {args.rounds * len(NODES)} findings per row. Each latency includes the wait of {WAIT:.0f} s.\n",
              "| lines per second | min s | median s | p90 s | max s | median without the wait, s | CPU, share of one core |",
@@ -137,8 +134,6 @@ def main():
         lines.append(f"| {statistics.median(rates):.0f} | {taken[0]:.2f} | {middle:.2f} | {taken[len(taken) * 9 // 10]:.2f} | {taken[-1]:.2f} "
                      f"| {middle - WAIT:.2f} | {100 * statistics.median(shares):.1f} % |")
     print("\n".join(lines))
-    if args.write:
-        put(args.write, "live", lines)
 
 
 if __name__ == "__main__":

@@ -1,7 +1,10 @@
 #!/usr/bin/env python3
 """Speed against the number of patterns: a whole analysis with 20, with 100, with all shipped patterns, and with 1,000 more.
 
-    patterns.py CORPUS [--rounds 5] [--tool .build/release/nacoscope] [--write docs/benchmarks.md]
+    patterns.py CORPUS [--rounds 5] [--tool .build/release/nacoscope]
+
+A record is compared only with the few patterns that its first bytes select, so more patterns should not slow the analysis.
+The subsets start slowly, because their thousands of overrides are checked against each other.
 
 A subset is made with `--patterns`: a file that overrides every other pattern and moves it into the log of an application,
 which the corpus does not hold, so no record of a server is ever compared with it. The twenty are those the corpus is full
@@ -12,7 +15,7 @@ logs, is shown apart and taken off. The commands alternate and are pinned to one
 import argparse, statistics, subprocess, sys, tempfile
 from pathlib import Path
 
-from measure import files_of, megabytes, nodes_of, put, run
+from measure import files_of, megabytes, nodes_of, run
 
 HERE = Path(__file__).resolve().parent
 HOT = """access.v1.beat access.v1.list access.v1.register access.v1.deregister access.v1.update access.v1.catalog-read
@@ -47,7 +50,6 @@ def main():
     ap.add_argument("corpus", type=Path)
     ap.add_argument("--rounds", type=int, default=5)
     ap.add_argument("--tool", default=str(HERE.parent / ".build/release/nacoscope"))
-    ap.add_argument("--write", type=Path, metavar="FILE", help="put the table between the markers of this file")
     args = ap.parse_args()
     ids = shipped(args.tool)
     # What the corpus holds comes first; where the names of one's own patterns are others, the order of the files decides.
@@ -86,8 +88,6 @@ def main():
         name = f"{count} (all)" if count == len(ids) else str(count)
         lines.append(f"| {name} | {start:.3f} | {cpu / usual:.2f} |")
     print("\n".join(lines))
-    if args.write:
-        put(args.write, "patterns", lines)
 
 
 if __name__ == "__main__":

@@ -3,8 +3,8 @@
 #
 # A function that changed since then is compiled without a profile: it is correct, but a little slower. So run this before a
 # release, not after each change. It builds an instrumented program in .build/profile, which then writes the JSON report and the
-# short answer for a small incident, a day of deployments, a busy cluster (with another seed than the benchmarks), a repeated fixture with many
-# errors, and the corpora of Benchmarks/storms.py.
+# short answer for a small incident, a busy cluster (with another seed than the benchmarks), a repeated fixture with many
+# errors, and the corpora of Benchmarks/day.py and Benchmarks/storms.py.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -16,7 +16,7 @@ trap 'rm -rf "$work"' EXIT
 {
   Benchmarks/grow.py --size 1G --seed 7 --out "$work/corpus" >/dev/null
   Benchmarks/repeat.py fixtures/expired-while-beating "$work/errors" --width 10 --rounds 40
-  Benchmarks/day.py --generate "$work/day"
+  for name in 2.5.1 3.0.3 faults; do Benchmarks/day.py --corpus $name --generate "$work/$name"; done
   Benchmarks/storms.py --generate "$work" --megabytes 100
 } &
 NACOSCOPE_COUNTING_RUNTIME=$runtime tools/build/build-release --scratch-path .build/profile >&2
@@ -24,7 +24,7 @@ wait $!
 train() {
   LLVM_PROFILE_FILE="$work/%p.profraw" .build/profile/release/nacoscope "$@" --threads 1 --quiet --fail-on never >/dev/null
 }
-for logs in "$work"/{day,corpus,errors,error-storm,application-log,many-operations} fixtures/offline-one-node-behind; do
+for logs in "$work"/{2.5.1,3.0.3,faults,corpus,errors,error-storm,application-log,many-operations} fixtures/offline-one-node-behind; do
   train "$logs" --format json
   train "$logs" --brief
 done

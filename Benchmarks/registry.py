@@ -20,8 +20,6 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
-from measure import put
-
 ROOT = Path(__file__).resolve().parent.parent
 INSTANCE_COUNT = 20_000
 SERVICE_COUNT = 2_000
@@ -158,7 +156,6 @@ def measure(tool: str, address: str, disputed: list[str]) -> Cost:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--tool", default=str(ROOT / ".build/release/nacoscope"))
-    parser.add_argument("--write", type=Path, metavar="FILE", help="put the figures between the markers of this file")
     args = parser.parse_args()
 
     services = generate()
@@ -174,8 +171,6 @@ def main() -> None:
     differing = measure(args.tool, addresses[0], disputed=[f"{host['ip']}:{host['port']}"])
     print(f"With one disagreement, it takes {differing.seconds:.2f} s, including the wait of 3 s, and {differing.mib:.0f} MiB.")
 
-    if args.write:
-        put(args.write, "registry", [summary])  # type: ignore[no-untyped-call]
     if agreeing.seconds > MAX_SECONDS or agreeing.mib > MAX_MIB:
         sys.exit(f"registry.py: the run with agreeing nodes exceeds {MAX_SECONDS} s or {MAX_MIB} MiB")
 

@@ -2,7 +2,8 @@
 """Measures how much later `follow` reports a line over ssh than from a local disk, and what idle connections cost.
 
 Two runs follow the same three nodes of live.py, one of them through a private sshd on 127.0.0.1. The CPU share includes
-ssh, sshd and the remote shells. Exits with 1 if a figure misses its target.
+ssh, sshd and the remote shells. A real network adds its round trips. Exits with 1 if a delay exceeds 2 s, or idle connections
+need more than 3 % of a core. Needs OpenSSH and BusyBox.
 """
 
 import argparse
@@ -20,7 +21,6 @@ ROOT = Path(__file__).resolve().parent.parent
 sys.path.append(str(ROOT))
 
 from live import Cluster  # noqa: E402
-from measure import put  # noqa: E402
 
 from tools.check.local_sshd import Server, descendants, serve  # noqa: E402
 
@@ -107,7 +107,6 @@ def main() -> int:
     parser.add_argument("--tool", default=str(ROOT / ".build/release/nacoscope"))
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--idle", type=float, default=30, help="seconds over which the CPU share is measured")
-    parser.add_argument("--write", type=Path, help="put the table into this page")
     options = parser.parse_args()
     lines = [
         f"{options.rounds * len(NODES)} samples of each delay; {options.idle:.0f} s idle with {FILES_PER_NODE} files per host.\n",
@@ -122,8 +121,6 @@ def main() -> int:
         lines.append(f"| {tools} | {cells} | {percent:.1f} % |")
         is_missed |= max(copies + findings) > MAX_DELAY_SECONDS or percent >= MAX_CORE_PERCENT
     print("\n".join(lines))
-    if options.write:
-        put(options.write, "remote", lines)  # type: ignore[no-untyped-call]
     return int(is_missed)
 
 
