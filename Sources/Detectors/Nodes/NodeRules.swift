@@ -32,10 +32,9 @@ package struct NodeRules: Detector {
     var wouldShowPartition: Bool
   }
 
-  private struct NodeActivity: Sendable {
+  private struct NodeActivity: BitwiseCopyable, Sendable {
     var last: Citation?
     var longest: Int64 = 0
-    var restarts: [Citation] = []
     var silent: SilenceOnset?
     /// True if a log that would show a network partition begins only after a silence.
     var hasLaterPartitionLog = false
@@ -46,6 +45,11 @@ package struct NodeRules: Detector {
     var missed: Instant?
     /// The index of the node's last entry in `silences`.
     var lastSilence: Int?
+
+    mutating func recordMiss(at moment: Instant) {
+      if let missed, missed >= (last?.at ?? .distantPast) - 1_000 { return }
+      missed = moment
+    }
 
     /// Fast path that records an ordinary event; returns false for the node's first event or one that ends a silence.
     mutating func recordOrdinary(_ event: Event, _ ordinary: Int64) -> Bool {
@@ -65,10 +69,13 @@ package struct NodeRules: Detector {
     var wasMissed: Bool
   }
   private var lives: [NodeActivity] = []
+  /// Each node's restarts, kept apart so that reading from `lives` needs no reference counting.
+  private var restarts: [[Citation]] = []
   private var silences: [SilentPeriod] = []
 
   mutating func prepare(nodeCount: Int) {
     lives = Array(repeating: NodeActivity(), count: nodeCount + 1)
+    restarts = Array(repeating: [], count: nodeCount + 1)
   }
 
   package mutating func observe(_ event: Event, _ clusterState: ClusterState) {
@@ -103,7 +110,7 @@ package struct NodeRules: Detector {
 
   package mutating func finish(_ clusterState: ClusterState) {
     for index in lives.indices.dropFirst() {
-      lives[index].restarts = clusterState.restarts(of: NodeID(UInt16(index)))
+      restarts[index] = clusterState.restarts(of: NodeID(UInt16(index)))
     }
   }
 
@@ -115,7 +122,7 @@ package struct NodeRules: Detector {
     }
     for index in 1..<max(lives.count, 1) {
       let node = NodeID(UInt16(index))
-      lives[index].restarts = clusterState.restarts(of: node)
+      restarts[index] = clusterState.restarts(of: node)
       let requests = clusterState.begin(of: .access, on: node)
       if requests < .distantFuture { lives[index].requestsSince = requests }
       guard second - (lives[index].last?.at ?? second) > minSilenceMs else { continue }
@@ -205,8 +212,7 @@ package struct NodeRules: Detector {
   /// Records that a peer failed to reach `node`, which shows that the node itself was silent, not just its log.
   private mutating func miss(_ node: NodeID, at moment: Instant, _ clusterState: ClusterState) {
     let slot = Int(node.rawValue)
-    let last = lives[slot].last?.at ?? .distantPast
-    if lives[slot].missed.map({ $0 < last - 1_000 }) ?? true { lives[slot].missed = moment }
+    lives[slot].recordMiss(at: moment)
     guard let index = lives[slot].lastSilence else { return }
     let since = silences[index].onset.since.at
     // A report waits up to 3 s, a change of the list some more.
@@ -255,7 +261,7 @@ package struct NodeRules: Detector {
   }
 
   package func findings(at now: Instant) -> [Finding] {
-    var all = lives.flatMap(\.restarts).sorted { $0.at < $1.at }.map(restart)
+    var all = restarts.joined().sorted { $0.at < $1.at }.map(restart)
     for silence in silences where silence.wasMissed || silence.onset.hasRhythm {
       // The logs that would show a partition begin after the silence, so they may have been truncated.
       if silence.wasMissed, !silence.onset.wouldShowPartition,
