@@ -294,6 +294,9 @@ package struct RecordCache<Value> {
 
   package init() {}
 
+  @inline(__always)
+  package mutating func prefetch(_ hash: UInt64) { positions.prefetch(hash) }
+
   package subscript(hash: UInt64) -> Value? {
     get {
       let position = Int(positions.find(hash))

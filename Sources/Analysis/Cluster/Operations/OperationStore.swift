@@ -134,6 +134,10 @@ package final class OperationStore {
   /// open then are still needed by some views.
   func forget(foldedAt moment: Instant) {
     for service in services {
+      let hasClosed = ids(of: service).contains { id in
+        times[position(id)].map { moment - $0.to > OperationStore.window } ?? true
+      }
+      guard hasClosed else { continue }
       let limit = foldLimit(service, at: moment)
       func isDone(_ id: Int) -> Bool {
         guard let span = times[position(id)] else { return true }

@@ -241,6 +241,8 @@ extension EventExtractor {
     else {
       return
     }
+    let key = entry.declaresError ? cacheKey(match, because: reason, found, record, in: buffer) : 0
+    errorNameCache.prefetch(key)
     // Captures were saved only for patterns with an error definition.
     let steps = plan.steps[
       Int(entry.first)..<Int(entry.first + (entry.declaresError ? entry.count : 0))]
@@ -260,14 +262,6 @@ extension EventExtractor {
       return
     }
     let start = Int(record.message.start)
-    // A paragraph may hold several errors of the same pattern, so the key includes the capture offsets.
-    let key = (0..<Int(entry.count)).reduce(
-      Interner.hash(buffer.extracting(start..<Int(record.bytes.end)))
-        ^ UInt64(match.pattern) << 32 ^ UInt64((reason?.pattern ?? -1) + 1)
-    ) {
-      let range = found.ranges[Int(match.first) + $1]
-      return $0 &* 31 &+ UInt64(truncatingIfNeeded: range.exists ? Int(range.start) - start : -1)
-    }
     var named = errorNameCache[key]
     if named == nil,
       let trouble = plan.patterns[PatternIndex(Int(match.pattern))].declaredError
@@ -286,6 +280,21 @@ extension EventExtractor {
     guard let named else { return }
     (made.name, made.other) = (named.about ?? made.name, named.told)
     events.append(made)
+  }
+
+  private func cacheKey(
+    _ match: ScannedBatch.Match, because reason: ScannedBatch.Match?,
+    _ found: borrowing ScannedBatch, _ record: Record, in buffer: Span<UInt8>
+  ) -> UInt64 {
+    let start = Int(record.message.start)
+    // A paragraph may hold several errors of the same pattern, so the key includes the capture offsets.
+    return (0..<Int(plan.entries[Int(match.pattern)].count)).reduce(
+      Interner.hash(buffer.extracting(start..<Int(record.bytes.end)))
+        ^ UInt64(match.pattern) << 32 ^ UInt64((reason?.pattern ?? -1) + 1)
+    ) {
+      let range = found.ranges[Int(match.first) + $1]
+      return $0 &* 31 &+ UInt64(truncatingIfNeeded: range.exists ? Int(range.start) - start : -1)
+    }
   }
 
   /// Fills an error event's peer, client, service and instance from the current captures.
