@@ -142,7 +142,7 @@ struct LinePrefixParser {
   }
 
   /// Whether a server's line has only its level and then a lowercase word, which cannot be a logger without a dot.
-  @inline(__always)
+  @inline(never)
   private func startsWithPlainWord(_ base: UnsafeRawPointer, at: Int, to: Int) -> Bool {
     let message = at &+ TimestampParser.datedCount &+ headCount
     // Seven bytes with a blank at each end leave no space for a zone.

@@ -7,7 +7,7 @@ import Primitives
 ///     2026-12-31 00:05:08,174 DEBUG auth start, request: DistroDataRequest     a record: it may have more lines
 ///
 /// The lines of a run differ only in their milliseconds, which never decrease, so its first and last record show its
-/// whole time span. Without this, a day of 3.0.3 takes 20 % longer.
+/// whole time span. Framing and matching each line took a fifth of the time on a day of 3.0.3.
 extension RecordFramer {
   /// Counts the copies that follow a record with `skippableMessage`, except the last, and returns their number.
   ///

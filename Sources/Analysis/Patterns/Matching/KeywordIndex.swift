@@ -30,8 +30,6 @@ final class KeywordIndex: Sendable {
   private let bytes: [UInt8]
   /// The index of each bucket's first keyword, or -1 if the bucket is empty.
   private let buckets: [Int16]
-  /// One bit for each bucket that has a keyword; unlike `buckets`, it stays in the CPU cache.
-  private let usedBuckets: [UInt64]
   /// The patterns without a usable keyword, which are tried on every line.
   private let wordless: [Int]
 
@@ -39,7 +37,6 @@ final class KeywordIndex: Sendable {
   init(_ patterns: [[ArraySlice<UInt8>]]) {
     var words: [Keyword] = []
     var buckets = [Int16](repeating: -1, count: 1 << Self.bucketBits)
-    var usedBuckets = [UInt64](repeating: 0, count: buckets.count / 64)
     var wordless: [Int] = []
     var all: [UInt8] = []
     for (pattern, keywords) in patterns.enumerated() {
@@ -60,12 +57,10 @@ final class KeywordIndex: Sendable {
             head: Self.folded(bytes.span, 0), key: Int32(key),
             pattern: Int32(pattern), next: buckets[bucket]))
         all += bytes
-        usedBuckets[bucket / 64] |= 1 << UInt64(bucket % 64)
         buckets[bucket] = Int16(words.count - 1)
       }
     }
     (self.words, bytes, self.buckets, self.wordless) = (words, all, buckets, wordless)
-    self.usedBuckets = usedBuckets
   }
 
   /// Returns the `keyLength` bytes at an offset, with their case folded.
@@ -84,15 +79,14 @@ final class KeywordIndex: Sendable {
     var found = wordless
     let end = Int(line.end)
     let keysEnd = end - Self.keyLength + 1
-    let (buckets, usedBuckets, words, bytes) = (buckets, usedBuckets, words, bytes)
+    let (buckets, words, bytes) = (buckets, words, bytes)
     for block in stride(from: Int(line.start), to: keysEnd, by: UInt64.bitWidth) {
       // Mark the positions with a used bucket first, because a branch on each would often be mispredicted.
       var hits: UInt64 = 0
       let count = min(UInt64.bitWidth, keysEnd - block)
       var offset = 0
       while offset < count {
-        let bucket = Self.bucket(buffer, block &+ offset)
-        let bit = (usedBuckets[bucket >> 6] &>> UInt64(bucket & 63)) & 1
+        let bit: UInt64 = buckets[Self.bucket(buffer, block &+ offset)] >= 0 ? 1 : 0
         hits |= bit &<< UInt64(truncatingIfNeeded: offset)
         offset &+= 1
       }

@@ -8,7 +8,7 @@ extension PatternMatcher {
     /// Tier × number of reasons + the reason's position among them; the lowest wins.
     var rank: Int
     var isWrapper: Bool
-    /// The captured groups by number, relative to the start of the line.
+    /// The captured groups by number, relative to the start of the line; group 0 is not stored.
     var groups: [ByteRange]
     /// The offset of the line in its record.
     var lineOffset = 0
@@ -112,10 +112,12 @@ extension PatternMatcher {
       let rank = place + tier * set.reasons.count
       if rank < best?.rank ?? .max {
         var groups = [ByteRange](repeating: .none, count: capturedCount + 1)
-        for number in groups.indices {
+        for number in groups.indices.dropFirst() {
           groups[number] = group(number).shifted(by: -Int(line.start))
         }
-        best = ReasonMatch(reason: reason, rank: rank, isWrapper: isWrapper, groups: groups)
+        if groups != lastReasonGroups { lastReasonGroups = groups }
+        best = ReasonMatch(
+          reason: reason, rank: rank, isWrapper: isWrapper, groups: lastReasonGroups)
       }
       // Within a line the first reason wins, even a notice: it is more specific than a later, general warning.
       if error?.isWrapper == false, error?.severity != .info { break }

@@ -39,6 +39,10 @@ public struct PatternMatcher: ~Copyable {
   var reasons = RecordCache<ReasonMatch?>()
   /// Caches the reason of recent lines, because records with different messages share their exceptions.
   var lineReasons = RecordCache<ReasonMatch?>()
+  /// The groups of the last reason found.
+  ///
+  /// Similar lines share this array, because reading one per cached line misses the CPU cache.
+  var lastReasonGroups: [ByteRange] = []
   /// The number of lines searched for a reason, without stack frames and cache hits.
   var searchedLineCount = 0
   /// The filters built so far, by pattern index.
