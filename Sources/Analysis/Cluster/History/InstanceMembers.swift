@@ -58,8 +58,8 @@ final class InstanceMembers {
     isRetained = !members.isEmpty
     isNew =
       isRetained
-      && members.keys.allSatisfy {
-        if case .client(let client) = $0 { cluster.isNewProvider(client) } else { false }
+      && members.allSatisfy {
+        if case .client(let client) = $0.key { cluster.isNewProvider(client) } else { false }
       }
     wasRegistered =
       isRetained || cluster.marks.everHeld.contains(instance)
@@ -76,6 +76,8 @@ final class InstanceMembers {
     (wasRegistered, isRetained) = (true, true)
   }
 
+  var count: Int { members.count }
+
   func contains(_ member: ServiceMember) -> Bool { members[member] != nil }
 
   /// True if a node has held one of the clients, whether or not it still does.
@@ -91,7 +93,7 @@ final class InstanceMembers {
 
   /// True if the key is one connection, and an earlier one publishes the same instance.
   var hasEarlierConnection: Bool {
-    !key.client.isNone && members.keys.contains { $0 != .client(key.client) }
+    !key.client.isNone && count > (contains(.client(key.client)) ? 1 : 0)
   }
 
   private func has(_ client: ClientID, _ takesConnections: Bool, _ cluster: ClusterState) -> Bool {

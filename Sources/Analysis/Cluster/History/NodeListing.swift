@@ -52,7 +52,10 @@ struct NodeListing {
       if case .client = member { return !isV1 }
       return true
     }
-    transitions = lines.transitions.filter { members.contains($0.member) }
+    transitions = lines.transitions
+    if transitions.contains(where: { !members.contains($0.member) }) {
+      transitions.removeAll { !members.contains($0.member) }
+    }
     var held = Held()
     for (member, visibility) in lines.base where isOwn(member) { held[member] = visibility }
     let changes = changes(lines, where: isOwn)
@@ -67,7 +70,7 @@ struct NodeListing {
       if change.isArrival || held[change.member] == nil { held[change.member] = change.before }
     }
     instanceCount = max(1 + members.neighbours.count, simultaneousConnections(held, changes))
-    sweep(held, changes)
+    sweep(&held, changes)
     if !isDatum { extendBackwards(changes) }
   }
 
@@ -108,7 +111,7 @@ struct NodeListing {
   private func simultaneousConnections(
     _ initial: Held, _ changes: [Change]
   ) -> Int {
-    guard members.key.client.isNone else { return 1 }
+    guard members.key.client.isNone, members.count > 1 else { return 1 }
     var held = initial
     var most = 1
     for position in -1..<changes.count {
@@ -131,10 +134,7 @@ struct NodeListing {
     return client
   }
 
-  private mutating func sweep(
-    _ initial: Held, _ changes: [Change]
-  ) {
-    var held = initial
+  private mutating func sweep(_ held: inout Held, _ changes: [Change]) {
     track = ListingTrack(
       held.isEmpty ? absence(before: changes.first) : step(held, at: .distantPast))
     if let arrival = arrival(of: held) {
@@ -179,7 +179,7 @@ struct NodeListing {
     {
       track.change(from: .distantPast, to: first) { $0.assume(.unknown, because: .beforeLogs) }
     }
-    if let since = cluster.prior.doubt(about: held.keys, of: history.service) {
+    if !held.isEmpty, let since = cluster.prior.doubt(about: held.keys, of: history.service) {
       track.change(from: since) {
         let state: ListingState = $0.state == .offline ? .hidden : .unknown
         if $0.isRegistered { $0.assume(state, because: .unnamedDeparture, since: since) }
@@ -189,11 +189,13 @@ struct NodeListing {
 
   /// The time at which the first of the members in the base state registered, if that was logged for all.
   private func arrival(of held: Held) -> Instant? {
-    guard !held.isEmpty, let base = history.replay(on: index)?.base else { return nil }
-    let times = held.keys.map { member -> Instant? in
-      if case .client(let client) = member { base.clients.since(client) } else { nil }
+    guard !held.isEmpty, let clients = history.replay(on: index)?.base.clients else { return nil }
+    var first = Instant.distantFuture
+    for (member, _) in held {
+      guard case .client(let client) = member, let since = clients.since(client) else { return nil }
+      first = min(first, since)
     }
-    return times.contains(nil) ? nil : times.compactMap(\.self).min()
+    return first
   }
 
   /// The state while the node holds at least one member.
@@ -215,8 +217,6 @@ struct NodeListing {
       }
     }
     if byAddress == .shown || shown >= instanceCount { return ListingStep(state: .online) }
-    let isListed =
-      history.lastList(on: index, in: .distantPast...max(moment + 100, baseTime)) != nil
     if shown == 0, unknown == 0 {
       // With fewer connections than instances on the host, this one may not be registered at all.
       let isSure = byAddress != nil || connections >= instanceCount
@@ -224,6 +224,8 @@ struct NodeListing {
         ? ListingStep(state: .offline) : ListingStep(state: .hidden, reason: .sharedAddress)
     }
     guard instanceCount > 1, byAddress == nil else {
+      let isListed =
+        history.lastList(on: index, in: .distantPast...max(moment + 100, baseTime)) != nil
       return ListingStep(reason: isListed ? .ambiguousList : .noList)
     }
     if connections == instanceCount, unknown == 0, let state = requestedState(hidden, at: moment) {

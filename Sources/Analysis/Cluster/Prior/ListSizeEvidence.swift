@@ -113,7 +113,7 @@ final class ListSizeEvidence {
       return false
     }
     let base = (cluster.views.views[view].base.published, cluster.views.views[view].base.delivered)
-    guard var change = ListChange(push, cluster.views.observations(of: view), base: base)
+    guard var change = ListChange(push, cluster.views.latestObservations(of: view), base: base)
     else { return false }
     let isUnlogged = !cluster.isLoggedWhole(change.node, at: push.at)
     if isUnlogged {

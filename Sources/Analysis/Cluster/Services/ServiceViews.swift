@@ -33,6 +33,8 @@ package struct ServiceViews {
   private var newest: ContiguousArray<ViewSummary> = []
   /// Older observations of views whose service has open operations, by view, oldest first.
   private var held: [[ServiceObservation]] = []
+  /// The time before which none of a view's held observations can be folded; the distant future if it has none.
+  private var heldUntil: ContiguousArray<Instant> = []
   private var spare = ObservationsByServiceView()
   /// The replay through which all base states are updated.
   private let folder = ServiceReplay()
@@ -57,6 +59,7 @@ package struct ServiceViews {
     views.append(ServiceView(service: service, node: node))
     newest.append(ViewSummary())
     held.append([])
+    heldUntil.append(.distantFuture)
     return views.count - 1
   }
 
@@ -237,8 +240,8 @@ package struct ServiceViews {
     part: Int, at now: Instant, _ operations: OperationStore, _ names: SymbolTable
   ) {
     let limit = now - ServiceView.retentionMs
-    for view in stride(from: part, to: held.count, by: ServiceViews.parts) where !held[view].isEmpty
-    {
+    for view in stride(from: part, to: held.count, by: ServiceViews.parts)
+    where heldUntil[view] <= now {
       release(view, at: now, operations, names)
     }
     let oldest = rows[part].first
@@ -285,6 +288,7 @@ package struct ServiceViews {
       } else {
         let previous = held[view].lastIndex { $0.at <= observation.at } ?? -1
         held[view].insert(observation, at: previous + 1)
+        if previous < 0 { heldUntil[view] = now }
       }
     }
     if !folding.isEmpty { mergeFolding(into: view, operations, names) }
@@ -311,9 +315,13 @@ package struct ServiceViews {
     _ names: SymbolTable
   ) {
     let limit = operations.foldLimit(views[view].service, at: now)
+    // The operation that sets the limit stays open for its whole window.
+    let oldest = limit + ServiceView.retentionMs
+    heldUntil[view] = oldest < now - ServiceView.retentionMs ? oldest + OperationStore.window : now
     guard held[view][0].at < limit else { return }
     folding += held[view].prefix { $0.at < limit }
-    held[view] = Array(held[view][folding.count...])
+    held[view].removeFirst(folding.count)
+    if held[view].isEmpty { (held[view], heldUntil[view]) = ([], .distantFuture) }
     mergeFolding(into: view, operations, names)
   }
 
@@ -322,9 +330,23 @@ package struct ServiceViews {
   package func observations(of view: Int, until moment: Instant = .distantFuture)
     -> [ServiceObservation]
   {
+    let end = held[view].lastIndex { $0.at <= moment } ?? -1
+    return observations(of: view, after: held[view][..<(end + 1)], until: moment)
+  }
+
+  /// The retained observations of a view, without some that precede its last two lists.
+  func latestObservations(of view: Int) -> [ServiceObservation] {
+    let last = held[view].lastIndex { $0.kind == .push } ?? 0
+    let start = held[view][..<last].lastIndex { $0.kind == .push } ?? 0
+    return observations(of: view, after: held[view][start...], until: .distantFuture)
+  }
+
+  private func observations(
+    of view: Int, after older: ArraySlice<ServiceObservation>, until moment: Instant
+  ) -> [ServiceObservation] {
     var found: [ServiceObservation] = []
-    found.reserveCapacity(held[view].count + ServiceViews.usualQueuedCount)
-    found += held[view][..<held[view].partitioningIndex { $0.at > moment }]
+    found.reserveCapacity(older.count + ServiceViews.usualQueuedCount)
+    found += older
     let heldCount = found.count
     let rows = rows[view % ServiceViews.parts]
     var number = newest[view].row - 1
@@ -347,7 +369,7 @@ package struct ServiceViews {
   }
 
   /// Enough for the queued observations of most views.
-  private static let usualQueuedCount = 32
+  private static let usualQueuedCount = 8
 
   /// Replays a view up to `moment`, attributing its changes to `operations`.
   ///
