@@ -27,6 +27,7 @@ package struct BorrowedElements<Element> {
 
   package func filter(_ isIncluded: (Element) -> Bool) -> [Element] {
     let included = indices(where: isIncluded)
+    guard !included.isEmpty else { return [] }
     return included.count == array.count ? array : included.map { array[$0] }
   }
 

@@ -18,7 +18,7 @@ package struct ErrorTriage {
     let context = ErrorContext(episodes, standing: findings, judged: judged, clusterState)
     for index in episodes.indices { decideStatus(&episodes[index], context) }
     context.indexStartFailures(episodes)
-    let merged = merge(episodes, context)
+    let merged = merge(consume episodes, context)
     let errors = remaining(merged, after: .symptom, context)
     context.serverErrors = errors.filter { $0.logged?.isFromApplication == false }
     // An instance whose removal failed did not expire.
@@ -52,14 +52,13 @@ package struct ErrorTriage {
     return rule
   }
 
-  /// Returns the errors that a stage does not omit.
+  /// Returns the errors that a stage does not omit; no earlier stage may have omitted any of them.
   private mutating func remaining(
-    _ errors: [Finding], after stage: DispositionRule.Stage, _ context: ErrorContext
+    _ errors: consuming [Finding], after stage: DispositionRule.Stage, _ context: ErrorContext
   ) -> [Finding] {
-    errors.compactMap { error in
-      var error = error
-      return decide(&error, stage, context)?.omits == true ? nil : error
-    }
+    for index in errors.indices { decide(&errors[index], stage, context) }
+    errors.removeAll { $0.decidedBy?.omits == true }
+    return errors
   }
 
   /// Decides whether an episode is still active at the end of the logs.
@@ -76,14 +75,16 @@ package struct ErrorTriage {
   }
 
   /// Merges the episodes that are neither harmless nor covered by another finding.
-  private mutating func merge(_ episodes: [Finding], _ context: ErrorContext) -> [Finding] {
+  private mutating func merge(_ episodes: consuming [Finding], _ context: ErrorContext) -> [Finding]
+  {
     let candidates = remaining(episodes, after: .lifecycle, context)
+    let faults = candidates.borrowed.map { $0.isTransientWarning ? nil : $0.logged?.pattern }
     var merger = ErrorMerger()
-    for episode in remaining(candidates, after: .coverage, context) {
+    for episode in remaining(consume candidates, after: .coverage, context) {
       merger.append(episode, context)
     }
     harmlessPatterns.subtract(
-      candidates.lazy.filter { !$0.isTransientWarning }.compactMap(\.logged?.pattern))
+      faults.compactMap(\.self))
     return merger.errors
   }
 }

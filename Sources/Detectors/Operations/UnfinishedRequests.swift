@@ -172,7 +172,8 @@ package struct UnfinishedRequests {
   private mutating func stillShown(_ operationResult: OperationResult) -> UnresolvedIssue? {
     let operation = operationResult.operation
     let hasFailed = operation.status >= 400
-    let lagging = operationResult.effects.borrowed.filter { $0.isLagging }
+    var lagging: [NodeID] = []
+    operationResult.effects.borrowed.visit { if $0.isLagging { lagging.append($0.node) } }
     guard let span = operation.span,
       hasFailed || !lagging.isEmpty || span.to <= end - UnresolvedIssues.settling
     else {
@@ -200,8 +201,7 @@ package struct UnfinishedRequests {
         !isRegisteredAgain(operation)
       else { return nil }
     }
-    let applied = operationResult.effects.filter { $0.state == .applied }.map(\.node)
-    let all = listings.of(operation, lagging: lagging.map(\.node))
+    let all = listings.of(operation, lagging: lagging)
     if let lag = lag(of: operationResult, all) { return lag }
     // An instance of the other kind exists even if no list shows it.
     let shown = all.filter { operation.miss == .kind ? $0.isShown != false : $0.isShown == true }
@@ -222,6 +222,7 @@ package struct UnfinishedRequests {
       open.nodes.contains($0.node) && !$0.isBehind
     }
     if reason == .withoutEffect || reason == .neverArrived, operation.kind != .delete, isRefuted {
+      let applied = operationResult.effects.filter { $0.state == .applied }.map(\.node)
       // It took effect and came back after its window, unless a later click put it online.
       guard operation.kind == .offline, end - span.to > OperationStore.window,
         open.nodes.allSatisfy(applied.contains), !isClicked(operation.service, after: span.to)

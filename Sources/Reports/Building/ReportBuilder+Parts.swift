@@ -61,6 +61,9 @@ extension ReportBuilder {
         subject: subject(one.service, one.instance, client, persistent: false),
         verdict: one.certainty, evidence: evidence.ids(one.evidence))
     }
+    var effects: [Report.NodeEffect] = []
+    effects.reserveCapacity(operationResult.effects.count)
+    operationResult.effects.borrowed.visit { effects.append(effect($0, of: operation, problems)) }
     return Report.Operation(
       id: id, kind: operation.kind, subject: subject(Finding.Subject(operation)),
       identified: operation.identified,
@@ -72,7 +75,7 @@ extension ReportBuilder {
       via: operation.isLogged ? operation.via : nil,
       status: operation.via == .grpc || !operation.isLogged ? nil : Int(operation.status),
       weight: operation.weight.map { (operation.formerWeight?.value, $0.value) },
-      effects: operationResult.effects.borrowed.map { effect($0, of: operation, problems) },
+      effects: effects,
       differential: convertCauses(operationResult.differential),
       candidates: candidates,
       evidence: evidence.ids([Citation(operation.opener)] + operation.evidence))

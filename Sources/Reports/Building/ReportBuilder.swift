@@ -159,7 +159,7 @@ package final class ReportBuilder {
       report.lastStarts[nodeNames[Int(node.rawValue)]] =
         clusterState.state(of: node).hasLastStartWorked
     }
-    report.findings = reportFindings
+    report.findings = consume reportFindings
     report.fillPorts(from: clusterState.ports)
     report.setFindings(report.findings)
     applyTimeRange(operationResults, assessment)
