@@ -138,22 +138,27 @@ package struct BatchRun {
     var isLast = false
   }
 
-  /// Holds the timeline while another thread prepares it.
+  /// Holds the timeline while another thread adds the events of a round to it and prepares it.
   private final class TimelineHandoff: @unchecked Sendable {
     private var timeline = Timeline(nodes: [])
-    private var holdsTimeline = false
+    private var round: [ExtractedChunk]?
 
-    func acquire(_ timeline: inout Timeline) {
+    func acquire(_ timeline: inout Timeline, adding round: [ExtractedChunk]) {
       swap(&timeline, &self.timeline)
-      holdsTimeline = true
+      self.round = round
     }
 
-    func prepare() { timeline.prepare() }
+    func prepare() {
+      for slice in round ?? [] {
+        timeline.enqueue(slice.events, source: slice.source, newest: slice.newest)
+        if slice.isLast { timeline.end(slice.source) }
+      }
+      timeline.prepare()
+    }
 
     func restore(_ timeline: inout Timeline) {
-      guard holdsTimeline else { return }
+      guard round.take() != nil else { return }
       swap(&timeline, &self.timeline)
-      holdsTimeline = false
     }
   }
 
@@ -167,16 +172,17 @@ package struct BatchRun {
   /// Reads all sources to the end and returns the report.
   ///
   /// The result does not depend on the number or timing of threads. Each round extracts the events of a fixed number of
-  /// reads while another thread prepares the timeline. It then delivers about as many events as were read, and only
-  /// then adds the new events to the timeline. `progress` is called periodically and can return false to stop the run.
+  /// reads while another thread adds those of the previous round to the timeline. It then delivers about as many events
+  /// as were read. `progress` is called periodically and can return false to stop the run.
   ///
-  ///     this thread:   extract ─ … ─ extract ─┬─ deliver events ───── add ─┐ extract …
-  ///     a worker:      prepare ─ read ─ read ─┴ read ─ read ─ read ─ read ─┴ prepare …
+  ///     this thread:   extract ─ … ─ extract ─┬─ deliver events ───────────┐ extract …
+  ///     a worker:      add ─ prepare ─ read ──┴ read ─ read ─ read ─ read ─┴ add …
   package mutating func run(progress: (Progress) -> Bool = { _ in true }) -> Report {
     let ahead = ReadAhead(
       sources, order: analyzer.timeline.readingOrder, threads: plan.threads - 1)
     let handoff = TimelineHandoff()
-    let round = (0..<readsPerRound).map { _ in ExtractedChunk() }
+    var round = (0..<readsPerRound).map { _ in ExtractedChunk() }
+    var handedOver = round.map { _ in ExtractedChunk() }
     var rounds = 0
     while true {
       var count = 0
@@ -192,15 +198,19 @@ package struct BatchRun {
       handoff.restore(&analyzer.timeline)
       analyzer.drain(budget: owed)
       ahead.updateZones(analyzer.timeline)
+      guard count > 0 else { break }
       for slice in round[..<count] {
-        analyzer.append(slice.events, source: slice.source, newest: slice.newest)
-        if slice.isLast { analyzer.timeline.end(slice.source) }
+        analyzer.timeline.learnAddresses(slice.events, analyzer.clusterState.names)
       }
-      rounds += 1
-      guard count > 0, rounds % 4 != 0 || progress(reached) else { break }
-      handoff.acquire(&analyzer.timeline)
+      handoff.acquire(&analyzer.timeline, adding: Array(round[..<count]))
       ahead.begin { handoff.prepare() }
+      // A single thread adds the events while they are still in its cache.
+      if plan.threads > 1 { swap(&round, &handedOver) } else { ahead.finish() }
+      rounds += 1
+      guard rounds % 4 != 0 || progress(reached) else { break }
     }
+    ahead.finish()
+    handoff.restore(&analyzer.timeline)
     ahead.stop()
     analyzer.finish()
     if let again = secondPass() ?? passUpToRelativeEnd() {

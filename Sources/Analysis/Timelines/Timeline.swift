@@ -136,6 +136,21 @@ package struct Timeline: Sendable {
   package mutating func add(
     _ events: borrowing EventBatch, source: SourceID, newest: Int64, names table: SymbolTable
   ) {
+    learnAddresses(events, table)
+    enqueue(events, source: source, newest: newest)
+  }
+
+  /// The part of `add` that needs the symbol table, and so cannot run beside the extraction of other events.
+  package mutating func learnAddresses(_ events: borrowing EventBatch, _ table: SymbolTable) {
+    for i in 0..<events.count {
+      let peer = events.packed[i].peer
+      if !peer.isNone { names.learn(peer, table) }
+      if events.heads[i].log == .access { names.learn(events.packed[i].name, table) }
+    }
+  }
+
+  /// The rest of `add`.
+  package mutating func enqueue(_ events: borrowing EventBatch, source: SourceID, newest: Int64) {
     let index = Int(queueIndices[Int(source.rawValue)])
     isStale = true
     guard !queues[index].hasEnded else { return }
@@ -152,9 +167,6 @@ package struct Timeline: Sendable {
         first = i
         turnZone(minutes, at: events.heads[i].written, line: index)
       }
-      let peer = events.packed[i].peer
-      if !peer.isNone { names.learn(peer, table) }
-      if events.heads[i].log == .access { names.learn(events.packed[i].name, table) }
       if events.packed[i].kind == .zoneSeen {
         queues[index].add(events, first..<i)
         first = i

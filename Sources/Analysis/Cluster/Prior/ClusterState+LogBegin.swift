@@ -92,6 +92,6 @@ extension ClusterState {
   }
 
   var hasAllAccessLogs: Bool {
-    (1...nodeCount).allSatisfy { nodes[$0].hasAccess } && unreadMemberCount(at: now) == 0
+    (0..<nodeCount).allSatisfy { nodes[$0 + 1].hasAccess } && unreadMemberCount(at: now) == 0
   }
 }
