@@ -120,15 +120,16 @@ static size_t line_feeds(const uint8_t *at, size_t count, int32_t shift, int32_t
 __attribute__((target("avx2,bmi"))) static size_t line_feeds_by_32(
     const uint8_t *at, size_t count, int32_t shift, int32_t *places) {
   const __m256i feed = _mm256_set1_epi8('\n');
-  size_t found = 0, i = 0;
-  for (; i + 64 <= count; i += 64) {
+  const size_t whole = count & ~(size_t)63;
+  int32_t *next = places;
+#pragma unroll 4
+  for (size_t i = 0; i < whole; i += 64) {
     const __m256i one = _mm256_cmpeq_epi8(_mm256_loadu_si256((const __m256i *)(at + i)), feed);
     const __m256i other = _mm256_cmpeq_epi8(_mm256_loadu_si256((const __m256i *)(at + i + 32)), feed);
-    const uint64_t marks =
-        (uint64_t)(uint32_t)_mm256_movemask_epi8(other) << 32 | (uint32_t)_mm256_movemask_epi8(one);
-    if (marks) found += put_marks(marks, shift + (int32_t)i, places + found);
+    uint64_t marks = (uint64_t)(uint32_t)_mm256_movemask_epi8(other) << 32 | (uint32_t)_mm256_movemask_epi8(one);
+    for (; marks; marks &= marks - 1) *next++ = shift + (int32_t)i + __builtin_ctzll(marks);
   }
-  return found + line_feeds(at + i, count - i, shift + (int32_t)i, places + found);
+  return (size_t)(next - places) + line_feeds(at + whole, count - whole, shift + (int32_t)whole, next);
 }
 
 size_t cbytes_line_feeds(const void *at, size_t count, int32_t shift, int32_t *places) {

@@ -308,7 +308,11 @@ package final class ClusterState {
   }
 
   /// Makes a last attempt to identify the remaining writes at the end of the input.
-  package func finish() { writeIdentifier.finish(self) }
+  package func finish() {
+    writeIdentifier.finish(self)
+    // The report reads every service, and needs the memory.
+    views.cache.close()
+  }
 
   /// The time at which a gRPC client last registered a service that it already published, according to the node with
   /// its connection.

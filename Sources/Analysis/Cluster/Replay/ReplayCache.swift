@@ -4,12 +4,16 @@ import Primitives
 ///
 /// A stored replay is dropped whenever a replay from the base state could give another result.
 final class ReplayCache {
-  /// The number of observations above which the cache is cleared; their replays take about 2 MB.
+  /// The number of observations above which the cache is cleared.
   private static let maxObservations = 8_192
 
   /// Indexed by view.
   private var replays: [ServiceReplay?] = []
   private var observationCount = 0
+  private var isClosed = false
+
+  /// Frees the replays and stores no more.
+  func close() { (replays, observationCount, isClosed) = ([], 0, true) }
 
   /// Removes and returns the replay of a view.
   @discardableResult
@@ -20,7 +24,7 @@ final class ReplayCache {
   }
 
   func store(_ replay: ServiceReplay, of view: Int) {
-    guard !replay.applied.isEmpty else { return }
+    guard !isClosed, !replay.applied.isEmpty else { return }
     if observationCount > Self.maxObservations { (replays, observationCount) = ([], 0) }
     if view >= replays.count { replays += repeatElement(nil, count: view + 1 - replays.count) }
     replays[view] = replay

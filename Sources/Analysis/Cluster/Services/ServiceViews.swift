@@ -40,7 +40,7 @@ package struct ServiceViews {
   private let folder = ServiceReplay()
   /// The observations that are being folded. Reused to avoid allocations.
   private var folding: [ServiceObservation] = []
-  private let cache = ReplayCache()
+  let cache = ReplayCache()
 
   package init(nodeCount: Int) { self.nodeCount = nodeCount }
 
