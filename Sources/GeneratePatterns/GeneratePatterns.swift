@@ -105,7 +105,7 @@ struct GeneratedFile {
   }
 }
 
-/// Generates docs/patterns.md and the pattern file schema from patterns/templates, the shipped patterns and the
+/// Generates docs/contributing/patterns.md and the pattern file schema from patterns/templates, the shipped patterns and the
 /// vocabulary.
 enum PatternReference {
   /// Fills in the reference page and appends the number of files and patterns in each folder.

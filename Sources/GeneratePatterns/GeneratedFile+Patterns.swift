@@ -31,7 +31,7 @@ extension GeneratedFile {
         path: "Sources/CPatterns/Files+Generated.c",
         text: embedding(names, template: try template("embedded.c"))),
       GeneratedFile(
-        path: "docs/patterns.md",
+        path: "docs/contributing/patterns.md",
         text: PatternReference.markdown(patterns, head: try template("patterns.md"))),
       GeneratedFile(
         path: "schema/nacoscope.patterns-1.schema.json",

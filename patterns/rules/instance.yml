@@ -1,4 +1,4 @@
-# What the rules say that are about what happened to instances. docs/extending.md explains the keys.
+# What the rules say that are about what happened to instances. docs/contributing/extending.md explains the keys.
 
 delete-had-no-effect:
   summary: {en: 'An HTTP DELETE did not remove an instance of a gRPC client', zh: 'HTTP DELETE 没有删除 gRPC 客户端的实例'}

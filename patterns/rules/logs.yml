@@ -1,4 +1,4 @@
-# What the rules say that are about what the logs cannot tell. docs/extending.md explains the keys.
+# What the rules say that are about what the logs cannot tell. docs/contributing/extending.md explains the keys.
 
 clock-skew:
   summary: {en: 'The clock of a node is ahead or behind', zh: '节点的时钟偏快或偏慢'}

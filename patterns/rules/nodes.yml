@@ -1,4 +1,4 @@
-# What the rules say that are about troubles of nodes. docs/extending.md explains the keys.
+# What the rules say that are about troubles of nodes. docs/contributing/extending.md explains the keys.
 
 cluster-misconfigured:
   summary: {en: 'The address or the cluster.conf of a node is wrong', zh: '节点的地址或 cluster.conf 有误'}

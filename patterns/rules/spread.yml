@@ -1,4 +1,4 @@
-# What the rules say that are about how a change came to the other nodes. docs/extending.md explains the keys.
+# What the rules say that are about how a change came to the other nodes. docs/contributing/extending.md explains the keys.
 
 sync-delay:
   summary: {en: 'A node showed a change late', zh: '节点显示变更滞后'}

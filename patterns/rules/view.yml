@@ -1,4 +1,4 @@
-# What the rules say that are about what nodes and subscribers showed. docs/extending.md explains the keys.
+# What the rules say that are about what nodes and subscribers showed. docs/contributing/extending.md explains the keys.
 
 config-fetched-repeatedly:
   summary: {en: 'A client fetches the same configuration without end', zh: '客户端不停地获取同一份配置'}

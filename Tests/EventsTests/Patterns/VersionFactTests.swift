@@ -4,20 +4,22 @@ import Testing
 
 @Suite("Version-specific behaviour is defined in one place")
 struct VersionFactTests {
-  @Test("docs/nacos.md shows the table that the code reads, row by row")
+  @Test("docs/contributing/nacos.md shows the table that the code reads, row by row")
   func documented() throws {
     let page = try String(
-      contentsOf: ExtractionHarness.root.appending(path: "docs/nacos.md"), encoding: .utf8)
+      contentsOf: ExtractionHarness.root.appending(path: "docs/contributing/nacos.md"),
+      encoding: .utf8)
     let section = try #require(page.components(separatedBy: "\n## Versions\n").last)
     let rows = section.prefix { $0 != "#" }.split(separator: "\n")
       .filter { $0.dropFirst(2).first?.isNumber == true }
     #expect(rows == VersionFact.allCases.map { "| \($0.since.text) | \($0.summary) |" })
   }
 
-  @Test("docs/nacos.md shows the bugs that the code names, with their releases")
+  @Test("docs/contributing/nacos.md shows the bugs that the code names, with their releases")
   func bugs() throws {
     let page = try String(
-      contentsOf: ExtractionHarness.root.appending(path: "docs/nacos.md"), encoding: .utf8)
+      contentsOf: ExtractionHarness.root.appending(path: "docs/contributing/nacos.md"),
+      encoding: .utf8)
     let section = try #require(page.components(separatedBy: "\n## Bugs\n").last)
     let rows = section.split(separator: "\n").prefix { !$0.hasPrefix("## ") }
       .filter { $0.contains("/issues/") }
@@ -48,7 +50,7 @@ struct VersionFactTests {
 }
 
 extension VersionFact {
-  /// The description of the behaviour, as in docs/nacos.md.
+  /// The description of the behaviour, as in docs/contributing/nacos.md.
   fileprivate var summary: String {
     switch self {
     case .patchForwarded: "PATCH requests are forwarded to the responsible node"
@@ -70,7 +72,7 @@ extension VersionFact {
 }
 
 extension KnownBug {
-  /// The description of the bug, as in docs/nacos.md.
+  /// The description of the bug, as in docs/contributing/nacos.md.
   fileprivate var summary: String {
     switch self {
     case .neverRemoved: "an instance that has no heartbeat check is never removed"

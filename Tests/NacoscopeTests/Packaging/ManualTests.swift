@@ -2,21 +2,17 @@ import Foundation
 import Sweeps
 import Testing
 
-@Suite("The manual matches the program")
+/// Runs the commands of the manual.
+///
+/// tools/check/check-manual checks its printed outputs, translations and links.
+@Suite("The commands of the manual work")
 struct ManualTests {
-  /// The pages in both languages whose commands run against example files.
+  /// The pages whose commands run against example files.
   private static let runnable = [
-    "README", "docs/collecting", "docs/answer", "docs/following", "docs/streams", "docs/reports",
-    "docs/failed-calls", "docs/status", "docs/deploy-check", "docs/tasks", "docs/layouts",
-    "docs/many-clusters", "docs/assistants",
-  ]
-  /// All pages that exist in both languages.
-  private static let guide =
-    runnable + [
-      "docs/installing", "docs/sources", "docs/nacos", "docs/asking-nodes", "docs/instance-lists",
-      "docs/prometheus", "docs/members", "docs/kubernetes",
-    ]
-  private static let pages = guide.flatMap { ["\($0).md", "\($0).zh-CN.md"] } + ["docs/events.md"]
+    "README", "docs/symptoms", "docs/collecting", "docs/answer", "docs/following", "docs/reports",
+    "docs/status", "docs/sources", "docs/layouts", "docs/many-clusters", "docs/assistants",
+    "docs/events", "docs/contributing/tasks",
+  ].map { "\($0).md" }
 
   private static func text(_ page: String) throws -> String {
     try String(contentsOf: Fixture.package.appendingPathComponent(page), encoding: .utf8)
@@ -51,9 +47,6 @@ struct ManualTests {
           at: try folder("logs").appendingPathComponent(name),
           withDestinationURL: fixture.directory.appendingPathComponent(node))
       }
-      try files.createSymbolicLink(
-        at: place.appendingPathComponent("fixtures"),
-        withDestinationURL: fixture.directory.deletingLastPathComponent())
       for name in ["var/lib/nacoscope", "var/lib/node_exporter", "reports"] { _ = try folder(name) }
       let report = place.appendingPathComponent("report.json")
       let made = try ToolRunner.run([
@@ -80,7 +73,7 @@ struct ManualTests {
         \(archive)
         """,
         "ssh": "case $2 in tail*) exec tail -n +1 \(logs) ;; esac; " + archive,
-        "docker": archive, "jq": "cat", "page-somebody": ":",
+        "docker": archive,
       ]
       for (name, script) in programs {
         let program = try folder("bin").appendingPathComponent(name)
@@ -92,35 +85,18 @@ struct ManualTests {
   }
 
   /// The commands on a page, except those that would send alerts or need a cluster file or a terminal.
+  ///
+  /// A command with a printed output has its own input, on which check-manual runs it.
   private func commands(of page: String) throws -> [String] {
-    let begins = /^    (?:(?:kubectl|ls) .*\| *(?:xargs .*)?)?nacoscope (?!compared)/
-    return try ManualTests.text(page).split(separator: "\n")
+    let begins = /^    (?:(?:kubectl|ls) .*\| *(?:xargs .*)?)?nacoscope\s/
+    return try ManualTests.text(page).replacing(/\n {4}nacoscope .*\n\n<!-- output/, with: "\n")
+      .split(separator: "\n")
       .filter { $0.firstMatch(of: begins) != nil && !$0.contains("--alert") }
       .map { $0.trimmingCharacters(in: .whitespaces) }
       .filter { !$0.contains("--cluster") && !$0.contains("--watch") }
   }
 
-  @Test("a Chinese page has the commands of the English one", arguments: guide)
-  func translated(page: String) throws {
-    func bare(_ page: String) throws -> [String] {
-      try commands(of: page).map { $0.replacing(/\s--lang zh|\s+#.*/, with: "") }
-    }
-    #expect(try bare(page + ".md") == bare(page + ".zh-CN.md"))
-  }
-
-  @Test("every link to another page leads to a file", arguments: pages)
-  func links(page: String) throws {
-    let folder = Fixture.package.appendingPathComponent(page).deletingLastPathComponent()
-    for link in try ManualTests.text(page).matches(of: /\]\(([^):#]+)[)#]/) {
-      let file = folder.appendingPathComponent(String(link.1))
-      #expect(FileManager.default.fileExists(atPath: file.path), "\(link.1)")
-    }
-  }
-
-  @Test(
-    "every command on a page works",
-    arguments: Sweep.cases(runnable.map { "\($0).md" } + ["docs/events.md"], keeping: ["README.md"])
-  )
+  @Test("every command on a page works", arguments: Sweep.cases(runnable, keeping: ["README.md"]))
   func commands(page: String) throws {
     let commands = try commands(of: page)
     #expect(!commands.isEmpty)
@@ -154,30 +130,6 @@ struct ManualTests {
         let mayBeSilent = command.contains(/\s(-o|-q|>|--layout|--state|mcp)\s/)
         #expect(mayBeSilent || !answer.out.isEmpty, "\(command) printed nothing: \(answer.err)")
       }
-    }
-  }
-
-  @Test("the sample status matches the program's output", arguments: ["en", "zh"])
-  func statusSample(language: String) throws {
-    let logs = Fixture("clicked-node-behind").directory.path
-    let output = try ToolRunner.run(["status", logs, "--until", "05:04:45", "--lang", language]).out
-    let page = language == "en" ? "docs/status.md" : "docs/status.zh-CN.md"
-    #expect(try ManualTests.blocks("text", of: page).first == output)
-  }
-
-  @Test(
-    "sample answers match the program's output",
-    arguments: Sweep.cases(
-      [
-        ("README", "long-running"), ("docs/answer", "heartbeat-after-offline"),
-        ("docs/failed-calls", "failed-calls"),
-      ], every: 3))
-  func sample(page: String, fixture: String) throws {
-    for (language, ending) in [("en", ".md"), ("zh", ".zh-CN.md")] {
-      let said = try ToolRunner.run([
-        Fixture(fixture).directory.path, "--brief", "--lang", language,
-      ]).out
-      #expect(try ManualTests.blocks("text", of: page + ending) == [said])
     }
   }
 }
