@@ -24,7 +24,7 @@ extension WordingHeading: MessageArgument {
     case .`incident`: return Message(generated: Bilingual("Incident", "故障"))
     case .`state`: return Message(generated: Bilingual("State", "状态"))
     case .`certainty`: return Message(generated: Bilingual("Certainty", "可信度"))
-    case .`picture`: return Message(generated: Bilingual("What each node showed", "各节点显示的状态"))
+    case .`picture`: return Message(generated: Bilingual("What each node listed", "各节点列出的实例"))
     case .`known`: return Message(generated: Bilingual("Known issues", "已知问题"))
     case .`failedCalls`: return Message(generated: Bilingual("Failed calls", "调用失败"))
     case .`calls`: return Message(generated: Bilingual("Calls", "调用"))
@@ -67,7 +67,7 @@ extension WordingHeading: MessageArgument {
     case .`example`: return Message(generated: Bilingual("Example", "示例"))
     case .`time`: return Message(generated: Bilingual("Time", "时间"))
     case .`operation`: return Message(generated: Bilingual("Operation", "操作"))
-    case .`shown`: return Message(generated: Bilingual("Shown after", "多久后显示"))
+    case .`shown`: return Message(generated: Bilingual("Applied after", "多久后生效"))
     case .`subject`: return Message(generated: Bilingual("Instance", "实例"))
     case .`status`: return Message(generated: Bilingual("Status", "状态码"))
     case .`severity`: return Message(generated: Bilingual("Severity", "级别"))
@@ -93,15 +93,15 @@ extension WordingHeading: MessageArgument {
 package struct WordingReport: MessageArgument, Hashable {
   package let message: Message
   package static func `severalTitle`(count: any CountedArgument, title: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{title}, and {count} more {count|incident|incidents}", "{title}，另有 {count} 起故障"), ["count": count.message, "title": title.message])) }
-  package static func `riskTitle`(risk: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A risk needs attention: {risk}", "存在需要关注的隐患：{risk}"), ["risk": risk.message])) }
-  package static func `risksTitle`(count: any CountedArgument, risk: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} risks need attention, first of all: {risk}", "有 {count} 项隐患需要关注，首先是：{risk}"), ["count": count.message, "risk": risk.message])) }
+  package static func `riskTitle`(risk: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A risk needs attention: {risk}", "存在需要关注的风险：{risk}"), ["risk": risk.message])) }
+  package static func `risksTitle`(count: any CountedArgument, risk: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} risks need attention, first of all: {risk}", "有 {count} 项风险需要关注，首先是：{risk}"), ["count": count.message, "risk": risk.message])) }
   package static var `uncertainTitle`: Self { Self(message: Message(generated: Bilingual("This input gives no certain answer", "现有输入不足以得出确定结论"))) }
   package static var `filteredTitle`: Self { Self(message: Message(generated: Bilingual("No incident is left after filtering", "筛选后没有剩余的故障"))) }
   package static func `source`(logs: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Read by nacoscope: {logs}", "nacoscope 已读取：{logs}"), ["logs": logs.message])) }
   package static var `over`: Self { Self(message: Message(generated: Bilingual("over", "已结束"))) }
   package static var `ongoing`: Self { Self(message: Message(generated: Bilingual("not over", "尚未结束"))) }
   package static var `endUnknown`: Self { Self(message: Message(generated: Bilingual("no end logged", "日志中未见结束"))) }
-  package static func `risks`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Standing {count|risk|risks}", "隐患（{count} 项）"), ["count": count.message])) }
+  package static func `risks`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count|Risk|Risks}", "风险（{count} 项）"), ["count": count.message])) }
   package static var `show`: Self { Self(message: Message(generated: Bilingual("Show", "展开"))) }
   package static func `operationCount`(count: any CountedArgument, kind: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{kind} {count}", "{kind} {count} 次"), ["count": count.message, "kind": kind.message])) }
   package static func `unknownClick`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A change in the console of {node} (instance unknown)", "{node} 上的一次控制台操作（实例未知）"), ["node": node.message])) }
@@ -122,6 +122,21 @@ extension WordingRemoval: MessageArgument {
   }
 }
 
+package struct WordingFailedRequest: MessageArgument, Hashable {
+  package let message: Message
+  package static func `failed`(action: any MessageArgument, node: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The request to {action} failed on {node} ({status})", "{action} 的请求在 {node} 上失败（{status}）"), ["action": action.message, "node": node.message, "status": status.message])) }
+  package static func `refused`(action: any MessageArgument, node: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} refused the request to {action} ({status})", "{node} 拒绝了{action} 的请求（{status}）"), ["action": action.message, "node": node.message, "status": status.message])) }
+  package static func `apiGone`(action: any MessageArgument, node: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} no longer has this API: the request to {action} did nothing ({status})", "{node} 已没有该接口，{action} 的请求没有执行（{status}）"), ["action": action.message, "node": node.message, "status": status.message])) }
+  package static func `applied`(action: any MessageArgument, node: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} returned {status} for the request to {action}, but the change was applied", "{node} 对{action} 的请求返回 {status}，但之后仍被执行"), ["action": action.message, "node": node.message, "status": status.message])) }
+  package static func `mayHaveFailed`(action: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The request to {action} may have failed although it returned 200", "{action} 的请求返回 200，但可能已失败"), ["action": action.message])) }
+  package static func `offline`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("take {what} offline", "下线 {what}"), ["what": what.message])) }
+  package static func `online`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("put {what} online", "上线 {what}"), ["what": what.message])) }
+  package static func `register`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("register {what}", "注册 {what}"), ["what": what.message])) }
+  package static func `deregister`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("deregister {what}", "注销 {what}"), ["what": what.message])) }
+  package static func `delete`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("remove {what}", "删除 {what}"), ["what": what.message])) }
+  package static func `change`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("change {what}", "修改 {what}"), ["what": what.message])) }
+}
+
 package struct WordingAnswer: MessageArgument, Hashable {
   package let message: Message
   package static func `keptMany`(count: any CountedArgument, listings: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing {count} {count|instance|instances} after {count|its|their} offline or removal: {listings}.", "{nodes} 在下线或注销之后仍列出了 {count} 个实例：{listings}。"), ["count": count.message, "listings": listings.message, "nodes": nodes.message])) }
@@ -137,7 +152,7 @@ package struct WordingAnswer: MessageArgument, Hashable {
   package static var `toCheck`: Self { Self(message: Message(generated: Bilingual("TO CHECK", "待确认"))) }
   package static var `happened`: Self { Self(message: Message(generated: Bilingual("WHAT HAPPENED", "事件经过"))) }
   package static func `stillOnline`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Still online: {names}.", "{names} 仍在线。"), ["names": names.message])) }
-  package static var `standingRisk`: Self { Self(message: Message(generated: Bilingual("Standing risk:", "长期隐患："))) }
+  package static var `standingRisk`: Self { Self(message: Message(generated: Bilingual("Risk:", "风险："))) }
   package static func `alsoTrue`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The same happened to {names}.", "{names} 也是如此。"), ["names": names.message])) }
   package static func `stillEmpty`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} lost {count|its|their} last instance and still {count|has|have} none when the logs end. That matters only if {count|it|they} should run.", "{names}（共 {count} 个服务）失去了最后一个实例，日志结束时仍没有实例。若本就不该运行，则无需处理。"), ["count": count.message, "names": names.message])) }
   package static func `cameBack`(count: any CountedArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count|It was|The last of them was} back at {time}.", "这 {count} 个服务最迟于 {time} 重新有了实例。"), ["count": count.message, "time": time.message])) }
@@ -154,7 +169,7 @@ package struct WordingAnswer: MessageArgument, Hashable {
   package static var `mayBeOver`: Self { Self(message: Message(generated: Bilingual("It may be over.", "问题可能已经消失。"))) }
   package static var `noFaultShown`: Self { Self(message: Message(generated: Bilingual("None of them tells of a fault. If something does not work, read the other logs of the application and those of the server. If these lines only fill the log, raise the level of their logger.", "其中没有任何一行表示故障。若确有问题，请查看应用的其他日志和服务端日志。若只是这些日志刷屏，请调高对应 logger 的级别。"))) }
   package static func `cameAndWent`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("It was logged {count} times, with pauses.", "其间断续记录了 {count} 次。"), ["count": count.message])) }
-  package static func `harmlessLines`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|line looks|lines look} like trouble and {count|is|are} harmless; see “Known and harmless” in the report.", "有 {count} 行看似异常，实则无害，见报告中的“已知且无害”。"), ["count": count.message])) }
+  package static func `harmlessLines`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|line looks|lines look} like trouble and {count|is|are} harmless; see “Known and harmless” in `--format txt`.", "有 {count} 行看似异常，实则无害，见 `--format txt` 中的“已知且无害”。"), ["count": count.message])) }
   package static func `startFailed`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("start failed {time}", "{time} 启动失败"), ["time": time.message])) }
   package static func `shutDown`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("shut down {time}", "{time} 节点正常停止"), ["time": time.message])) }
   package static var `noTrouble`: Self { Self(message: Message(generated: Bilingual("All nodes were healthy.", "各节点运行正常。"))) }
@@ -166,7 +181,10 @@ package struct WordingAnswer: MessageArgument, Hashable {
   package static var `noErrorShown`: Self { Self(message: Message(generated: Bilingual("If something does not work, look for the first error around that time, in the logs of both server and client. If these lines only fill the log, raise the level of their logger (on a server in conf/nacos-logback.xml).", "若确有故障，请在服务端和客户端日志中查找该时间前后的第一条错误。若只是这些日志刷屏，请调高对应 logger 的级别（服务端在 conf/nacos-logback.xml 中）。"))) }
   package static func `errorsOver`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The errors are over: the last one was at {time}.", "报错已停止：最后一次报错在 {time}。"), ["time": time.message])) }
   package static var `noTime`: Self { Self(message: Message(generated: Bilingual("no time given", "时间未知"))) }
-  package static func `moreToCheck`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} to check, see `-o report.html`.", "……另有 {count} 项待确认，见 `-o report.html`。"), ["count": count.message])) }
+  package static func `omitted`(count: any CountedArgument, option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} more: use {option}.", "……另有 {count} 项，用 {option} 查看。"), ["count": count.message, "option": option.message])) }
+  package static var `incidents`: Self { Self(message: Message(generated: Bilingual("INCIDENTS", "故障列表"))) }
+  package static func `incidentDetails`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For the details of each, use {option}.", "各起故障的详情，用 {option} 查看。"), ["option": option.message])) }
+  package static func `taskDetails`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For what to do, use {option}.", "处理方法，用 {option} 查看。"), ["option": option.message])) }
   package static func `more`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} more, see `-o report.html`.", "……另有 {count} 项，见 `-o report.html`。"), ["count": count.message])) }
   package static var `restarts`: Self { Self(message: Message(generated: Bilingual("Nodes were restarted one by one", "各节点依次重启"))) }
   package static func `again`(count: any CountedArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(" ({count} times, last {time})", "（共 {count} 次，最近一次 {time}）"), ["count": count.message, "time": time.message])) }
@@ -180,8 +198,8 @@ package struct WordingAnswer: MessageArgument, Hashable {
   package static func `likelyFollowed`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("very likely on {nodes} too", "{nodes} 很可能也已生效"), ["nodes": nodes.message])) }
   package static func `someFollowed`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("it took effect on {nodes}", "已在 {nodes} 生效"), ["nodes": nodes.message])) }
   package static func `appliedLate`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} applied it {time} late", "{nodes} 延迟 {time} 才生效"), ["nodes": nodes.message, "time": time.message])) }
-  package static func `keptListing`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it for {time}", "{nodes} 继续显示它在线 {time}"), ["nodes": nodes.message, "time": time.message])) }
-  package static func `stillListing`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still listed it {time} later", "{time} 后 {nodes} 仍显示它在线"), ["nodes": nodes.message, "time": time.message])) }
+  package static func `keptListing`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it for {time}", "{nodes} 仍列出该实例，持续 {time}"), ["nodes": nodes.message, "time": time.message])) }
+  package static func `stillListing`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still listed it {time} later", "{time} 后 {nodes} 仍列出该实例"), ["nodes": nodes.message, "time": time.message])) }
   package static func `notApplied`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} did not apply it", "{nodes} 未生效"), ["nodes": nodes.message])) }
   package static func `notLogged`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the logs of {nodes} do not show the result", "{nodes} 的日志未记录结果"), ["nodes": nodes.message])) }
   package static func `failed`(status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("it failed ({status})", "失败（{status}）"), ["status": status.message])) }
@@ -211,7 +229,8 @@ package struct WordingVerdict: MessageArgument, Hashable {
   package static func `filesRead`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|file|files} read", "已读取 {count} 个文件"), ["count": count.message])) }
   package static func `about`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("This answer is only about {what}.", "以下内容只涉及 {what}。"), ["what": what.message])) }
   package static func `recovered`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The nodes recovered at {time}.", "各节点已于 {time} 恢复。"), ["time": time.message])) }
-  package static func `commands`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("({count} {count|command|commands}: add `-o report.html`)", "（{count} 条命令：加上 `-o report.html` 查看）"), ["count": count.message])) }
+  package static func `commands`(count: any CountedArgument, option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("({count} {count|command|commands}: use {option})", "（{count} 条命令：用 {option} 查看）"), ["count": count.message, "option": option.message])) }
+  package static var `exitHealed`: Self { Self(message: Message(generated: Bilingual("The exit status is 1 because of what happened earlier; with `--ignore-healed` it is 0.", "退出码为 1，是因为此前发生过问题；加上 `--ignore-healed` 则为 0。"))) }
   package static var `traceMarks`: Self { Self(message: Message(generated: Bilingual("! request   + listed   ~ offline or unhealthy   - removed   x failure", "! 请求   + 进入列表   ~ 下线或不健康   - 移除   x 失败"))) }
   package static var `traceCut`: Self { Self(message: Message(generated: Bilingual("Long log lines are cut; a pipe or `-o` has them whole.", "过长的日志行已截断，用管道或 `-o` 可得到完整内容。"))) }
   package static var `traceTimes`: Self { Self(message: Message(generated: Bilingual("Log lines. “Time” is corrected for clock differences; “written” is the timestamp in the log.", "相关日志。“时间”已修正时钟差；“原始时间”是日志中的时间。"))) }
@@ -238,9 +257,9 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `loggedOften`(count: any CountedArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} logged {count} errors", "{nodes} 报错 {count} 次"), ["count": count.message, "nodes": nodes.message])) }
   package static func `learnedLate`(done: any MessageArgument, nodes: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} learned late that {what} {done}", "{what} {done}后，{nodes} 延迟生效"), ["done": done.message, "nodes": nodes.message, "what": what.message])) }
   package static func `gotItLate`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} got the change {time} late", "{nodes} 延迟 {time} 才收到变更"), ["nodes": nodes.message, "time": time.message])) }
-  package static func `keptShowing`(done: any MessageArgument, nodes: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept showing {what} online after it {done}", "{what} {done}后，{nodes} 一度仍显示其在线"), ["done": done.message, "nodes": nodes.message, "what": what.message])) }
-  package static func `stillShows`(done: any MessageArgument, nodes: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still {nodes|shows|show} {what} online although it {done}", "{what} 已{done}，但 {nodes} 仍显示其在线"), ["done": done.message, "nodes": nodes.message, "what": what.message])) }
-  package static func `mayShow`(done: any MessageArgument, nodes: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} may have kept {what} online after it {done}", "{what} {done}后，{nodes} 可能仍显示其在线"), ["done": done.message, "nodes": nodes.message, "what": what.message])) }
+  package static func `keptShowing`(done: any MessageArgument, nodes: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing {what} after it {done}", "{what} {done}后，{nodes} 一度仍列出该实例"), ["done": done.message, "nodes": nodes.message, "what": what.message])) }
+  package static func `stillShows`(done: any MessageArgument, nodes: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still {nodes|lists|list} {what} although it {done}", "{what} 已{done}，但 {nodes} 仍列出该实例"), ["done": done.message, "nodes": nodes.message, "what": what.message])) }
+  package static func `mayShow`(done: any MessageArgument, nodes: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} may have kept listing {what} after it {done}", "{what} {done}后，{nodes} 可能仍列出该实例"), ["done": done.message, "nodes": nodes.message, "what": what.message])) }
   package static var `lateTitle`: Self { Self(message: Message(generated: Bilingual("A change did not reach all nodes in time", "一次变更未及时同步到所有节点"))) }
   package static func `instanceOf`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("an instance of {what}", "{what} 的一个实例"), ["what": what.message])) }
   package static var `wasTakenOffline`: Self { Self(message: Message(generated: Bilingual("was taken offline", "下线"))) }
@@ -249,13 +268,13 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `applied`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} applied the change", "{nodes} 已生效"), ["nodes": nodes.message])) }
   package static func `appliedWithin`(nodes: any MessageArgument, seconds: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} applied the change within {seconds} s", "{nodes} 在 {seconds} 秒内生效"), ["nodes": nodes.message, "seconds": seconds.message])) }
   package static func `alsoInferred`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(", and very likely {nodes} too", "，{nodes} 很可能也已生效"), ["nodes": nodes.message])) }
-  package static func `missed`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it", "{nodes} 仍显示它在线"), ["nodes": nodes.message])) }
-  package static func `missedFor`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it for {time}", "{nodes} 仍显示它在线，持续 {time}"), ["nodes": nodes.message, "time": time.message])) }
+  package static func `missed`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it", "{nodes} 仍列出该实例"), ["nodes": nodes.message])) }
+  package static func `missedFor`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it for {time}", "{nodes} 仍列出该实例，持续 {time}"), ["nodes": nodes.message, "time": time.message])) }
   package static func `atLeast`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("at least {time}", "至少 {time}"), ["time": time.message])) }
   package static func `onAndOff`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{time} in all, on and off", "累计 {time}（断断续续）"), ["time": time.message])) }
   package static func `mayHaveMissed`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} may have missed the change", "{nodes} 可能没有收到该变更"), ["nodes": nodes.message])) }
-  package static func `stillListed`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still listed it {time} later, when the logs end", "{time} 后日志结束时，{nodes} 仍显示它在线"), ["nodes": nodes.message, "time": time.message])) }
-  package static func `listedSoFar`(nodes: any CountedArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still {nodes|lists|list} it after {time}", "已过去 {time}，{nodes} 仍显示它在线"), ["nodes": nodes.message, "time": time.message])) }
+  package static func `stillListed`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still listed it {time} later, when the logs end", "{time} 后日志结束时，{nodes} 仍列出该实例"), ["nodes": nodes.message, "time": time.message])) }
+  package static func `listedSoFar`(nodes: any CountedArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still {nodes|lists|list} it after {time}", "已过去 {time}，{nodes} 仍列出该实例"), ["nodes": nodes.message, "time": time.message])) }
   package static var `listedAgainNow`: Self { Self(message: Message(generated: Bilingual("It is online again now", "现在它又处于在线状态"))) }
   package static var `listedAgain`: Self { Self(message: Message(generated: Bilingual("It is online again when the logs end", "日志结束时它又处于在线状态"))) }
   package static func `caughtUp`(end: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} caught up at {end}", "{nodes} 于 {end} 生效"), ["end": end.message, "nodes": nodes.message])) }
@@ -432,6 +451,8 @@ package struct WordingStatusVerdict: MessageArgument, Hashable {
   package static func `isOnline`(address: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{address} is online on every node.", "{address} 已在所有节点上线。"), ["address": address.message])) }
   package static func `stillListed`(address: any MessageArgument, count: any CountedArgument, names: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Not yet: {names} still {count|lists|list} {address} in {service}.", "尚未完成：{names} 仍在 {service} 中列出 {address}。"), ["address": address.message, "count": count.message, "names": names.message, "service": service.message])) }
   package static func `notOnline`(address: any MessageArgument, names: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Not yet: {address} is not online in {service} on {names}.", "尚未完成：{service} 的 {address} 在 {names} 上不是在线状态。"), ["address": address.message, "names": names.message, "service": service.message])) }
+  package static func `alsoListed`(count: any CountedArgument, names: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} {count|lists|list} it in {service}.", "{names} 仍在 {service} 中列出它。"), ["count": count.message, "names": names.message, "service": service.message])) }
+  package static func `alsoNotOnline`(names: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("In {service} it is not online on {names}.", "在 {service} 中，它在 {names} 上不是在线状态。"), ["names": names.message, "service": service.message])) }
   package static func `notSettled`(address: any MessageArgument, held: any MessageArgument, settle: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Not yet: {address} has had the expected state for only {held} of {settle}.", "尚未完成：{address} 处于预期状态仅 {held}，要求 {settle}。"), ["address": address.message, "held": held.message, "settle": settle.message])) }
   package static func `maybeOffline`(address: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Cannot tell whether {address} is offline everywhere.", "无法判断 {address} 是否已处处下线。"), ["address": address.message])) }
   package static func `maybeOnline`(address: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Cannot tell whether {address} is online everywhere.", "无法判断 {address} 是否已处处上线。"), ["address": address.message])) }
@@ -481,14 +502,31 @@ package struct WordingScreen: MessageArgument, Hashable {
   package static var `toCheck`: Self { Self(message: Message(generated: Bilingual("To check", "待确认"))) }
   package static var `operations`: Self { Self(message: Message(generated: Bilingual("LATEST OPERATIONS", "最近操作"))) }
   package static var `empty`: Self { Self(message: Message(generated: Bilingual("none found", "未发现"))) }
-  package static func `stillOnline`(count: any CountedArgument, names: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} withdrawn {count|instance is|instances are} still online on {nodes}: {names}", "{count} 个已下线或注销的实例在 {nodes} 上仍在线：{names}"), ["count": count.message, "names": names.message, "nodes": nodes.message])) }
-  package static func `mayBeOnline`(count: any CountedArgument, names: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} withdrawn {count|instance|instances} may still be online on {nodes}: {names}", "{count} 个已下线或注销的实例在 {nodes} 上可能仍在线：{names}"), ["count": count.message, "names": names.message, "nodes": nodes.message])) }
+  package static func `stillOnline`(count: any CountedArgument, names: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance is|instances are} wrongly listed on {nodes}: {names}", "{count} 个已下线或注销的实例在 {nodes} 上仍在线：{names}"), ["count": count.message, "names": names.message, "nodes": nodes.message])) }
+  package static func `mayBeOnline`(count: any CountedArgument, names: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance|instances} may be wrongly listed on {nodes}: {names}", "{count} 个已下线或注销的实例在 {nodes} 上可能仍在线：{names}"), ["count": count.message, "names": names.message, "nodes": nodes.message])) }
   package static func `emptyServices`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|service has|services have} no online instance: {names}", "{count} 个服务没有在线实例：{names}"), ["count": count.message, "names": names.message])) }
   package static func `alike`(count: any CountedArgument, names: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} ({count}×): {names}", "{what}（{count} 项）：{names}"), ["count": count.message, "names": names.message, "what": what.message])) }
   package static var `taskEnded`: Self { Self(message: Message(generated: Bilingual("This task is no longer open.", "该事项已不在待办之列。"))) }
   package static func `range`(all: any MessageArgument, first: any MessageArgument, last: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{first}–{last} of {all}", "{first}–{last}，共 {all}"), ["all": all.message, "first": first.message, "last": last.message])) }
   package static var `quit`: Self { Self(message: Message(generated: Bilingual("q: quit", "q：退出"))) }
-  package static var `keys`: Self { Self(message: Message(generated: Bilingual("↑↓ j k PgUp PgDn: move  Tab: next list  Enter: open task", "↑↓ j k PgUp PgDn：移动  Tab：下一列表  Enter：打开待办"))) }
+  package static var `keys`: Self { Self(message: Message(generated: Bilingual("?: help  /: filter  ↑↓: move  Tab: next list  Enter: open task", "?：帮助  /：筛选  ↑↓：移动  Tab：下一列表  Enter：打开待办"))) }
+  package static var `typingKeys`: Self { Self(message: Message(generated: Bilingual("service or address  Enter: keep  Esc: clear", "服务名或地址  Enter：确定  Esc：清除"))) }
+  package static var `filterKeys`: Self { Self(message: Message(generated: Bilingual("Esc: clear the filter  ?: help", "Esc：清除筛选  ?：帮助"))) }
+  package static var `noMatch`: Self { Self(message: Message(generated: Bilingual("none matches the filter", "没有符合筛选条件的项"))) }
+  package static var `helpKeys`: Self { Self(message: Message(generated: Bilingual("KEYS", "按键"))) }
+  package static var `helpMove`: Self { Self(message: Message(generated: Bilingual("move by one line", "移动一行"))) }
+  package static var `helpPage`: Self { Self(message: Message(generated: Bilingual("move by one page", "翻页"))) }
+  package static var `helpNextList`: Self { Self(message: Message(generated: Bilingual("go to the next list", "跳到下一个列表"))) }
+  package static var `helpOpen`: Self { Self(message: Message(generated: Bilingual("open the selected task, with its commands", "打开选中的待办，查看相应的命令"))) }
+  package static var `helpFilter`: Self { Self(message: Message(generated: Bilingual("filter instances and operations by a part of a service name or address; it finds online instances too", "按服务名或地址的一部分筛选实例和操作；也能找到在线的实例"))) }
+  package static var `helpBack`: Self { Self(message: Message(generated: Bilingual("go back, or clear the filter", "返回，或清除筛选"))) }
+  package static var `helpRedraw`: Self { Self(message: Message(generated: Bilingual("redraw the screen", "重绘屏幕"))) }
+  package static var `helpStates`: Self { Self(message: Message(generated: Bilingual("STATES", "状态"))) }
+  package static var `helpOnline`: Self { Self(message: Message(generated: Bilingual("the node lists the instance, so consumers get it; in capitals if another node or a consumer disagrees", "节点列出该实例，消费者能拿到它；与其他节点或消费者不一致时标红"))) }
+  package static var `helpOffline`: Self { Self(message: Message(generated: Bilingual("registered, but not listed", "已注册，但未列出"))) }
+  package static var `helpUnhealthy`: Self { Self(message: Message(generated: Bilingual("registered, but its heartbeats or health checks fail", "已注册，但心跳或健康检查失败"))) }
+  package static var `helpGone`: Self { Self(message: Message(generated: Bilingual("not registered on this node", "未在该节点注册"))) }
+  package static var `helpUnknown`: Self { Self(message: Message(generated: Bilingual("the input does not show the state", "从输入中看不出状态"))) }
   package static var `taskKeys`: Self { Self(message: Message(generated: Bilingual("Esc: back  ↑↓ j k PgUp PgDn: scroll", "Esc：返回  ↑↓ j k PgUp PgDn：滚动"))) }
 }
 
@@ -513,10 +551,11 @@ package struct WordingStatusTable: MessageArgument, Hashable {
   package static func `keptBy`(names: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Consumers that list {what}: {names}.", "列出 {what} 的消费者：{names}。"), ["names": names.message, "what": what.message])) }
   package static func `missedBy`(names: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Consumers that do not list {what}: {names}.", "未列出 {what} 的消费者：{names}。"), ["names": names.message, "what": what.message])) }
   package static var `inferred`: Self { Self(message: Message(generated: Bilingual("inferred: the node did not log the change, and nothing shows that it missed it.", "推断：该节点没有记录这次变更，也没有迹象表明它漏掉了变更。"))) }
-  package static var `hidden`: Self { Self(message: Message(generated: Bilingual("hidden: not listed; the input does not show whether it is offline or gone.", "未列出：不在列表中，但看不出是已下线还是未注册。"))) }
+  package static var `hidden`: Self { Self(message: Message(generated: Bilingual("unlisted: either offline or gone; the input does not show which.", "未列出：不在列表中，但看不出是已下线还是未注册。"))) }
   package static var `noAccount`: Self { Self(message: Message(generated: Bilingual("The account that made a change is not logged.", "日志不记录操作账号。"))) }
   package static func `allOnline`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance is|instances are} online; `--all` lists all.", "{count} 个实例在线；加 `--all` 可全部列出。"), ["count": count.message])) }
   package static func `othersOnline`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} other {count|instance is|instances are} online; `--all` lists all.", "另有 {count} 个实例在线；加 `--all` 可全部列出。"), ["count": count.message])) }
+  package static func `allUnknown`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance has|instances have} an unknown state on some node; `--all` shows why.", "{count} 个实例在部分节点上状态未知；加 `--all` 可查看原因。"), ["count": count.message])) }
   package static func `othersUnknown`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|instance has|instances have} an unknown state on some node; `--all` shows why.", "另有 {count} 个实例在部分节点上状态未知；加 `--all` 可查看原因。"), ["count": count.message])) }
   package static func `moreNotes`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} more; name one instance, or use `--format json`.", "……另有 {count} 条；请指定实例，或使用 `--format json`。"), ["count": count.message])) }
   package static var `askNodes`: Self { Self(message: Message(generated: Bilingual("To settle the unknown states, save the answer of each node in its directory and run this again:", "要确定未知的状态，请把各节点的响应保存到该节点的目录后重新运行："))) }
@@ -532,7 +571,7 @@ extension ListingState: MessageArgument {
     case .`unhealthy`: return Message(generated: Bilingual("unhealthy", "不健康"))
     case .`offline`: return Message(generated: Bilingual("offline", "已下线"))
     case .`gone`: return Message(generated: Bilingual("gone", "未注册"))
-    case .`hidden`: return Message(generated: Bilingual("hidden", "未列出"))
+    case .`hidden`: return Message(generated: Bilingual("unlisted", "未列出"))
     case .`unknown`: return Message(generated: Bilingual("unknown", "未知"))
     }
   }
@@ -551,7 +590,8 @@ package struct WordingTask: MessageArgument, Hashable {
   package static func `fixFirst`(blocked: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Fix {blocked} first: until then a new request can fail.", "请先恢复 {blocked}：在此之前新的请求可能失败。"), ["blocked": blocked.message])) }
   package static func `retryElsewhere`(through: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Try again through {through}.", "请经 {through} 重试。"), ["through": through.message])) }
   package static func `onlineOne`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The command does that for {instance}, if that is still registered.", "该命令上线的是 {instance}（前提是它仍处于注册状态）。"), ["instance": instance.message])) }
-  package static var `weightUnknown`: Self { Self(message: Message(generated: Bilingual("The command also sets its weight: edit that if it has another.", "该命令也会设置权重：若实际权重不同，请先修改。"))) }
+  package static func `weightUnknown`(weight: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The command sets the weight to {weight}; change that number if the instance has a different weight.", "该命令会把权重设为 {weight}；若实例的权重不是这个值，请先修改命令。"), ["weight": weight.message])) }
+  package static func `connectionExpires`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Nacos should drop the old connection by {time}.", "Nacos 预计在 {time} 前清除旧连接。"), ["time": time.message])) }
   package static var `tryEachNode`: Self { Self(message: Message(generated: Bilingual("This version accepts the command only on the responsible node: try each node.", "该版本只有负责该实例的节点接受此命令：请逐个节点尝试。"))) }
   package static func `isCutOffOrPort`(nodes: any MessageArgument, others: any MessageArgument, port: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is cut off from {others}, or only its port {port} is closed", "{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message])) }
   package static func `cannotReach`(nodes: any MessageArgument, peers: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} cannot reach {peers}", "{nodes} 无法访问 {peers}"), ["nodes": nodes.message, "peers": peers.message])) }
@@ -609,7 +649,7 @@ package struct WordingNote: MessageArgument, Hashable {
   package static func `zoneFrom`(basis: any MessageArgument, from: any MessageArgument, offset: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{offset} ({basis}), from {from}", "{offset}（{basis}），自 {from}"), ["basis": basis.message, "from": from.message, "offset": offset.message])) }
   package static func `traceOf`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Everything about {what}", "关于 {what} 的一切"), ["what": what.message])) }
   package static func `traceEmpty`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Nothing in these logs mentions {what}.", "日志中没有提到 {what}。"), ["what": what.message])) }
-  package static var `traceStates`: Self { Self(message: Message(generated: Bilingual("What each node showed", "各节点显示的状态"))) }
+  package static var `traceStates`: Self { Self(message: Message(generated: Bilingual("What each node listed", "各节点列出的实例"))) }
   package static func `opened`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("since {time}", "自 {time}"), ["time": time.message])) }
   package static func `closed`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("until {time}", "至 {time}"), ["time": time.message])) }
   package static func `count`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count}×", "{count} 次"), ["count": count.message])) }
@@ -799,6 +839,7 @@ package struct WordingFollow: MessageArgument, Hashable {
   package static func `instances`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Affected: {names}.", "受影响的实例：{names}。"), ["names": names.message])) }
   package static var `cause`: Self { Self(message: Message(generated: Bilingual("cause", "原因"))) }
   package static var `remains`: Self { Self(message: Message(generated: Bilingual("remains", "遗留"))) }
+  package static var `over`: Self { Self(message: Message(generated: Bilingual("over", "已结束"))) }
   package static func `began`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(" (began at {time})", "（始于 {time}）"), ["time": time.message])) }
   package static func `healed`(duration: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("healed at {time} after {duration}", "已于 {time} 恢复，历时 {duration}"), ["duration": duration.message, "time": time.message])) }
   package static func `lasted`(duration: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(" (after {duration})", "（历时 {duration}）"), ["duration": duration.message])) }
@@ -827,9 +868,9 @@ extension Report.Timeline.State: MessageArgument {
 extension TimelineChart.BarStyle: MessageArgument {
   package var message: Message {
     switch self {
-    case .`shown`: return Message(generated: Bilingual("shown as online", "显示在线"))
-    case .`wrong`: return Message(generated: Bilingual("still online after offline or removal", "已被下线却仍显示在线"))
-    case .`hidden`: return Message(generated: Bilingual("not shown", "未显示"))
+    case .`shown`: return Message(generated: Bilingual("listed", "已列出"))
+    case .`wrong`: return Message(generated: Bilingual("still listed after offline or removal", "下线或注销后仍被列出"))
+    case .`hidden`: return Message(generated: Bilingual("not listed", "未列出"))
     case .`unknown`: return Message(generated: Bilingual("not known", "未知"))
     case .`disturbed`: return Message(generated: Bilingual("node problem", "节点异常"))
     }
@@ -915,7 +956,7 @@ package struct WordingSync: MessageArgument, Hashable {
   package let message: Message
   package static func `milliseconds`(number: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{number} ms", "{number} 毫秒"), ["number": number.message])) }
   package static func `seconds`(number: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{number} s", "{number} 秒"), ["number": number.message])) }
-  package static var `toVisible`: Self { Self(message: Message(generated: Bilingual("Time from an offline, online or removal request until each node showed it. Requests are logged to the second, and about 2 s is normal.", "从下线、上线或注销请求到各节点可见的耗时。请求时间只精确到秒，2 秒左右属于正常。"))) }
+  package static var `toVisible`: Self { Self(message: Message(generated: Bilingual("Time from an offline, online or removal request until each node applied it. Requests are logged to the second, and about 2 s is normal.", "从下线、上线或注销请求到各节点可见的耗时。请求时间只精确到秒，2 秒左右属于正常。"))) }
   package static var `transfers`: Self { Self(message: Message(generated: Bilingual("Time to copy a registration or removal to another node:", "将注册或注销同步到其他节点的耗时："))) }
   package static var `node`: Self { Self(message: Message(generated: Bilingual("Node", "节点"))) }
   package static var `link`: Self { Self(message: Message(generated: Bilingual("Link", "链路"))) }
@@ -939,8 +980,10 @@ package struct WordingPage: MessageArgument, Hashable {
   package static var `copy`: Self { Self(message: Message(generated: Bilingual("Copy", "复制"))) }
   package static var `copied`: Self { Self(message: Message(generated: Bilingual("Copied", "已复制"))) }
   package static func `more`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more", "其余 {count} 项"), ["count": count.message])) }
+  package static func `moreInstances`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|instance|instances}", "其余 {count} 个实例"), ["count": count.message])) }
   package static func `logLines`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} log {count|line|lines}", "{count} 行日志"), ["count": count.message])) }
   package static var `activity`: Self { Self(message: Message(generated: Bilingual("Incidents and changes over time", "故障与变更的时间分布"))) }
+  package static var `incident`: Self { Self(message: Message(generated: Bilingual("Incident", "故障"))) }
   package static var `incidents`: Self { Self(message: Message(generated: Bilingual("Incidents", "故障"))) }
   package static var `changes`: Self { Self(message: Message(generated: Bilingual("Changes", "变更"))) }
   package static var `failedCalls`: Self { Self(message: Message(generated: Bilingual("Failed calls", "调用失败"))) }
@@ -1076,7 +1119,7 @@ package struct WordingRootCause: MessageArgument, Hashable {
   package static func `countedHeartbeats`(count: any CountedArgument, instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the {count} {count|heartbeat|heartbeats} of {instance} after the offline (a heartbeat cannot undo it)", "{instance} 下线后的 {count} 次心跳（心跳不会撤销下线）"), ["count": count.message, "instance": instance.message])) }
   package static func `heartbeatsAfterOffline`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("heartbeats of {instance} (they cannot undo an offline)", "{instance} 的心跳（心跳不会撤销下线）"), ["instance": instance.message])) }
   package static func `heartbeats`(instance: any MessageArgument, reason: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("heartbeats of {instance} ({reason})", "{instance} 的心跳（{reason}）"), ["instance": instance.message, "reason": reason.message])) }
-  package static func `sync`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("slow sync (every node showed the change of {instance} in the usual time)", "同步缓慢（各节点都在正常时间内显示了 {instance} 的变更）"), ["instance": instance.message])) }
+  package static func `sync`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("slow sync (every node applied the change of {instance} in the usual time)", "同步缓慢（各节点都在正常时间内应用了 {instance} 的变更）"), ["instance": instance.message])) }
   package static func `failedRequest`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("a failed request ({node} accepted it)", "请求失败（{node} 已接受该请求）"), ["node": node.message])) }
   package static func `networkUnknown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The logs do not say what broke the network of {nodes}.", "日志没有说明 {nodes} 的网络为何中断。"), ["nodes": nodes.message])) }
   package static func `stopUnknown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The Nacos logs do not name who or what stopped {nodes}.", "Nacos 的日志没有指明是谁或什么终止了 {nodes}。"), ["nodes": nodes.message])) }

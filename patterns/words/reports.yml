@@ -20,7 +20,7 @@ WordingHeading:
   incident: {en: 'Incident', zh: '故障'}
   state: {en: 'State', zh: '状态'}
   certainty: {en: 'Certainty', zh: '可信度'}
-  picture: {en: 'What each node showed', zh: '各节点显示的状态'}
+  picture: {en: 'What each node listed', zh: '各节点列出的实例'}
   known: {en: 'Known issues', zh: '已知问题'}
   failedCalls: {en: 'Failed calls', zh: '调用失败'}
   calls: {en: 'Calls', zh: '调用'}
@@ -63,7 +63,7 @@ WordingHeading:
   example: {en: 'Example', zh: '示例'}
   time: {en: 'Time', zh: '时间'}
   operation: {en: 'Operation', zh: '操作'}
-  shown: {en: 'Shown after', zh: '多久后显示'}
+  shown: {en: 'Applied after', zh: '多久后生效'}
   subject: {en: 'Instance', zh: '实例'}
   status: {en: 'Status', zh: '状态码'}
   severity: {en: 'Severity', zh: '级别'}
@@ -86,8 +86,8 @@ WordingHeading:
 # The frame of the incident report.
 WordingReport:
   severalTitle: {en: '{title}, and {count} more {count|incident|incidents}', zh: '{title}，另有 {count} 起故障'}
-  riskTitle: {en: 'A risk needs attention: {risk}', zh: '存在需要关注的隐患：{risk}'}
-  risksTitle: {en: '{count} risks need attention, first of all: {risk}', zh: '有 {count} 项隐患需要关注，首先是：{risk}'}
+  riskTitle: {en: 'A risk needs attention: {risk}', zh: '存在需要关注的风险：{risk}'}
+  risksTitle: {en: '{count} risks need attention, first of all: {risk}', zh: '有 {count} 项风险需要关注，首先是：{risk}'}
   uncertainTitle: {en: 'This input gives no certain answer', zh: '现有输入不足以得出确定结论'}
   filteredTitle: {en: 'No incident is left after filtering', zh: '筛选后没有剩余的故障'}
   # ToolOutputKind recognises a saved report by these words.
@@ -95,7 +95,7 @@ WordingReport:
   over: {en: 'over', zh: '已结束'}
   ongoing: {en: 'not over', zh: '尚未结束'}
   endUnknown: {en: 'no end logged', zh: '日志中未见结束'}
-  risks: {en: 'Standing {count|risk|risks}', zh: '隐患（{count} 项）'}
+  risks: {en: '{count|Risk|Risks}', zh: '风险（{count} 项）'}
   show: {en: 'Show', zh: '展开'}
   operationCount: {en: '{kind} {count}', zh: '{kind} {count} 次'}
   unknownClick: {en: 'A change in the console of {node} (instance unknown)', zh: '{node} 上的一次控制台操作（实例未知）'}
@@ -110,6 +110,20 @@ WordingRemoval:
   deregister: {en: 'deregistered', zh: '注销'}
   delete: {en: 'removed', zh: '删除'}
   unknown: {en: 'taken offline or removed', zh: '下线或删除'}
+
+# The title of a failed request, and the actions that it can name.
+WordingFailedRequest:
+  failed: {en: 'The request to {action} failed on {node} ({status})', zh: '{action} 的请求在 {node} 上失败（{status}）'}
+  refused: {en: '{node} refused the request to {action} ({status})', zh: '{node} 拒绝了{action} 的请求（{status}）'}
+  apiGone: {en: '{node} no longer has this API: the request to {action} did nothing ({status})', zh: '{node} 已没有该接口，{action} 的请求没有执行（{status}）'}
+  applied: {en: '{node} returned {status} for the request to {action}, but the change was applied', zh: '{node} 对{action} 的请求返回 {status}，但之后仍被执行'}
+  mayHaveFailed: {en: 'The request to {action} may have failed although it returned 200', zh: '{action} 的请求返回 200，但可能已失败'}
+  offline: {en: 'take {what} offline', zh: '下线 {what}'}
+  online: {en: 'put {what} online', zh: '上线 {what}'}
+  register: {en: 'register {what}', zh: '注册 {what}'}
+  deregister: {en: 'deregister {what}', zh: '注销 {what}'}
+  delete: {en: 'remove {what}', zh: '删除 {what}'}
+  change: {en: 'change {what}', zh: '修改 {what}'}
 
 # The short answer.
 WordingAnswer:
@@ -128,7 +142,7 @@ WordingAnswer:
   toCheck: {en: 'TO CHECK', zh: '待确认'}
   happened: {en: 'WHAT HAPPENED', zh: '事件经过'}
   stillOnline: {en: 'Still online: {names}.', zh: '{names} 仍在线。'}
-  standingRisk: {en: 'Standing risk:', zh: '长期隐患：'}
+  standingRisk: {en: 'Risk:', zh: '风险：'}
   alsoTrue: {en: 'The same happened to {names}.', zh: '{names} 也是如此。'}
   stillEmpty: {en: '{names} lost {count|its|their} last instance and still {count|has|have} none when the logs end. That matters only if {count|it|they} should run.', zh: '{names}（共 {count} 个服务）失去了最后一个实例，日志结束时仍没有实例。若本就不该运行，则无需处理。'}
   cameBack: {en: '{count|It was|The last of them was} back at {time}.', zh: '这 {count} 个服务最迟于 {time} 重新有了实例。'}
@@ -147,7 +161,7 @@ WordingAnswer:
     en: 'None of them tells of a fault. If something does not work, read the other logs of the application and those of the server. If these lines only fill the log, raise the level of their logger.'
     zh: '其中没有任何一行表示故障。若确有问题，请查看应用的其他日志和服务端日志。若只是这些日志刷屏，请调高对应 logger 的级别。'
   cameAndWent: {en: 'It was logged {count} times, with pauses.', zh: '其间断续记录了 {count} 次。'}
-  harmlessLines: {en: '{count} {count|line looks|lines look} like trouble and {count|is|are} harmless; see “Known and harmless” in the report.', zh: '有 {count} 行看似异常，实则无害，见报告中的“已知且无害”。'}
+  harmlessLines: {en: '{count} {count|line looks|lines look} like trouble and {count|is|are} harmless; see “Known and harmless” in `--format txt`.', zh: '有 {count} 行看似异常，实则无害，见 `--format txt` 中的“已知且无害”。'}
   startFailed: {en: 'start failed {time}', zh: '{time} 启动失败'}
   shutDown: {en: 'shut down {time}', zh: '{time} 节点正常停止'}
   noTrouble: {en: 'All nodes were healthy.', zh: '各节点运行正常。'}
@@ -163,7 +177,10 @@ WordingAnswer:
     zh: '若确有故障，请在服务端和客户端日志中查找该时间前后的第一条错误。若只是这些日志刷屏，请调高对应 logger 的级别（服务端在 conf/nacos-logback.xml 中）。'
   errorsOver: {en: 'The errors are over: the last one was at {time}.', zh: '报错已停止：最后一次报错在 {time}。'}
   noTime: {en: 'no time given', zh: '时间未知'}
-  moreToCheck: {en: '… and {count} to check, see `-o report.html`.', zh: '……另有 {count} 项待确认，见 `-o report.html`。'}
+  omitted: {en: '… and {count} more: use {option}.', zh: '……另有 {count} 项，用 {option} 查看。'}
+  incidents: {en: 'INCIDENTS', zh: '故障列表'}
+  incidentDetails: {en: 'For the details of each, use {option}.', zh: '各起故障的详情，用 {option} 查看。'}
+  taskDetails: {en: 'For what to do, use {option}.', zh: '处理方法，用 {option} 查看。'}
   more: {en: '… and {count} more, see `-o report.html`.', zh: '……另有 {count} 项，见 `-o report.html`。'}
   restarts: {en: 'Nodes were restarted one by one', zh: '各节点依次重启'}
   again: {en: ' ({count} times, last {time})', zh: '（共 {count} 次，最近一次 {time}）'}
@@ -177,8 +194,8 @@ WordingAnswer:
   likelyFollowed: {en: 'very likely on {nodes} too', zh: '{nodes} 很可能也已生效'}
   someFollowed: {en: 'it took effect on {nodes}', zh: '已在 {nodes} 生效'}
   appliedLate: {en: '{nodes} applied it {time} late', zh: '{nodes} 延迟 {time} 才生效'}
-  keptListing: {en: '{nodes} kept listing it for {time}', zh: '{nodes} 继续显示它在线 {time}'}
-  stillListing: {en: '{nodes} still listed it {time} later', zh: '{time} 后 {nodes} 仍显示它在线'}
+  keptListing: {en: '{nodes} kept listing it for {time}', zh: '{nodes} 仍列出该实例，持续 {time}'}
+  stillListing: {en: '{nodes} still listed it {time} later', zh: '{time} 后 {nodes} 仍列出该实例'}
   notApplied: {en: '{nodes} did not apply it', zh: '{nodes} 未生效'}
   notLogged: {en: 'the logs of {nodes} do not show the result', zh: '{nodes} 的日志未记录结果'}
   failed: {en: 'it failed ({status})', zh: '失败（{status}）'}
@@ -211,7 +228,8 @@ WordingVerdict:
   filesRead: {en: '{count} {count|file|files} read', zh: '已读取 {count} 个文件'}
   about: {en: 'This answer is only about {what}.', zh: '以下内容只涉及 {what}。'}
   recovered: {en: 'The nodes recovered at {time}.', zh: '各节点已于 {time} 恢复。'}
-  commands: {en: '({count} {count|command|commands}: add `-o report.html`)', zh: '（{count} 条命令：加上 `-o report.html` 查看）'}
+  commands: {en: '({count} {count|command|commands}: use {option})', zh: '（{count} 条命令：用 {option} 查看）'}
+  exitHealed: {en: 'The exit status is 1 because of what happened earlier; with `--ignore-healed` it is 0.', zh: '退出码为 1，是因为此前发生过问题；加上 `--ignore-healed` 则为 0。'}
   traceMarks:
     en: '! request   + listed   ~ offline or unhealthy   - removed   x failure'
     zh: '! 请求   + 进入列表   ~ 下线或不健康   - 移除   x 失败'
@@ -240,9 +258,9 @@ WordingSummary:
   # A node missed an offline or removal.
   learnedLate: {en: '{nodes} learned late that {what} {done}', zh: '{what} {done}后，{nodes} 延迟生效'}
   gotItLate: {en: '{nodes} got the change {time} late', zh: '{nodes} 延迟 {time} 才收到变更'}
-  keptShowing: {en: '{nodes} kept showing {what} online after it {done}', zh: '{what} {done}后，{nodes} 一度仍显示其在线'}
-  stillShows: {en: '{nodes} still {nodes|shows|show} {what} online although it {done}', zh: '{what} 已{done}，但 {nodes} 仍显示其在线'}
-  mayShow: {en: '{nodes} may have kept {what} online after it {done}', zh: '{what} {done}后，{nodes} 可能仍显示其在线'}
+  keptShowing: {en: '{nodes} kept listing {what} after it {done}', zh: '{what} {done}后，{nodes} 一度仍列出该实例'}
+  stillShows: {en: '{nodes} still {nodes|lists|list} {what} although it {done}', zh: '{what} 已{done}，但 {nodes} 仍列出该实例'}
+  mayShow: {en: '{nodes} may have kept listing {what} after it {done}', zh: '{what} {done}后，{nodes} 可能仍列出该实例'}
   lateTitle: {en: 'A change did not reach all nodes in time', zh: '一次变更未及时同步到所有节点'}
   instanceOf: {en: 'an instance of {what}', zh: '{what} 的一个实例'}
   wasTakenOffline: {en: 'was taken offline', zh: '下线'}
@@ -251,13 +269,13 @@ WordingSummary:
   applied: {en: '{nodes} applied the change', zh: '{nodes} 已生效'}
   appliedWithin: {en: '{nodes} applied the change within {seconds} s', zh: '{nodes} 在 {seconds} 秒内生效'}
   alsoInferred: {en: ', and very likely {nodes} too', zh: '，{nodes} 很可能也已生效'}
-  missed: {en: '{nodes} kept listing it', zh: '{nodes} 仍显示它在线'}
-  missedFor: {en: '{nodes} kept listing it for {time}', zh: '{nodes} 仍显示它在线，持续 {time}'}
+  missed: {en: '{nodes} kept listing it', zh: '{nodes} 仍列出该实例'}
+  missedFor: {en: '{nodes} kept listing it for {time}', zh: '{nodes} 仍列出该实例，持续 {time}'}
   atLeast: {en: 'at least {time}', zh: '至少 {time}'}
   onAndOff: {en: '{time} in all, on and off', zh: '累计 {time}（断断续续）'}
   mayHaveMissed: {en: '{nodes} may have missed the change', zh: '{nodes} 可能没有收到该变更'}
-  stillListed: {en: '{nodes} still listed it {time} later, when the logs end', zh: '{time} 后日志结束时，{nodes} 仍显示它在线'}
-  listedSoFar: {en: '{nodes} still {nodes|lists|list} it after {time}', zh: '已过去 {time}，{nodes} 仍显示它在线'}
+  stillListed: {en: '{nodes} still listed it {time} later, when the logs end', zh: '{time} 后日志结束时，{nodes} 仍列出该实例'}
+  listedSoFar: {en: '{nodes} still {nodes|lists|list} it after {time}', zh: '已过去 {time}，{nodes} 仍列出该实例'}
   listedAgainNow: {en: 'It is online again now', zh: '现在它又处于在线状态'}
   listedAgain: {en: 'It is online again when the logs end', zh: '日志结束时它又处于在线状态'}
   caughtUp: {en: '{nodes} caught up at {end}', zh: '{nodes} 于 {end} 生效'}
@@ -536,6 +554,8 @@ WordingStatusVerdict:
     en: 'Not yet: {names} still {count|lists|list} {address} in {service}.'
     zh: '尚未完成：{names} 仍在 {service} 中列出 {address}。'
   notOnline: {en: 'Not yet: {address} is not online in {service} on {names}.', zh: '尚未完成：{service} 的 {address} 在 {names} 上不是在线状态。'}
+  alsoListed: {en: '{names} {count|lists|list} it in {service}.', zh: '{names} 仍在 {service} 中列出它。'}
+  alsoNotOnline: {en: 'In {service} it is not online on {names}.', zh: '在 {service} 中，它在 {names} 上不是在线状态。'}
   notSettled:
     en: 'Not yet: {address} has had the expected state for only {held} of {settle}.'
     zh: '尚未完成：{address} 处于预期状态仅 {held}，要求 {settle}。'
@@ -602,14 +622,31 @@ WordingScreen:
   toCheck: {en: 'To check', zh: '待确认'}
   operations: {en: 'LATEST OPERATIONS', zh: '最近操作'}
   empty: {en: 'none found', zh: '未发现'}
-  stillOnline: {en: '{count} withdrawn {count|instance is|instances are} still online on {nodes}: {names}', zh: '{count} 个已下线或注销的实例在 {nodes} 上仍在线：{names}'}
-  mayBeOnline: {en: '{count} withdrawn {count|instance|instances} may still be online on {nodes}: {names}', zh: '{count} 个已下线或注销的实例在 {nodes} 上可能仍在线：{names}'}
+  stillOnline: {en: '{count} {count|instance is|instances are} wrongly listed on {nodes}: {names}', zh: '{count} 个已下线或注销的实例在 {nodes} 上仍在线：{names}'}
+  mayBeOnline: {en: '{count} {count|instance|instances} may be wrongly listed on {nodes}: {names}', zh: '{count} 个已下线或注销的实例在 {nodes} 上可能仍在线：{names}'}
   emptyServices: {en: '{count} {count|service has|services have} no online instance: {names}', zh: '{count} 个服务没有在线实例：{names}'}
   alike: {en: '{what} ({count}×): {names}', zh: '{what}（{count} 项）：{names}'}
   taskEnded: {en: 'This task is no longer open.', zh: '该事项已不在待办之列。'}
   range: {en: '{first}–{last} of {all}', zh: '{first}–{last}，共 {all}'}
   quit: {en: 'q: quit', zh: 'q：退出'}
-  keys: {en: '↑↓ j k PgUp PgDn: move  Tab: next list  Enter: open task', zh: '↑↓ j k PgUp PgDn：移动  Tab：下一列表  Enter：打开待办'}
+  keys: {en: '?: help  /: filter  ↑↓: move  Tab: next list  Enter: open task', zh: '?：帮助  /：筛选  ↑↓：移动  Tab：下一列表  Enter：打开待办'}
+  typingKeys: {en: 'service or address  Enter: keep  Esc: clear', zh: '服务名或地址  Enter：确定  Esc：清除'}
+  filterKeys: {en: 'Esc: clear the filter  ?: help', zh: 'Esc：清除筛选  ?：帮助'}
+  noMatch: {en: 'none matches the filter', zh: '没有符合筛选条件的项'}
+  helpKeys: {en: 'KEYS', zh: '按键'}
+  helpMove: {en: 'move by one line', zh: '移动一行'}
+  helpPage: {en: 'move by one page', zh: '翻页'}
+  helpNextList: {en: 'go to the next list', zh: '跳到下一个列表'}
+  helpOpen: {en: 'open the selected task, with its commands', zh: '打开选中的待办，查看相应的命令'}
+  helpFilter: {en: 'filter instances and operations by a part of a service name or address; it finds online instances too', zh: '按服务名或地址的一部分筛选实例和操作；也能找到在线的实例'}
+  helpBack: {en: 'go back, or clear the filter', zh: '返回，或清除筛选'}
+  helpRedraw: {en: 'redraw the screen', zh: '重绘屏幕'}
+  helpStates: {en: 'STATES', zh: '状态'}
+  helpOnline: {en: 'the node lists the instance, so consumers get it; in capitals if another node or a consumer disagrees', zh: '节点列出该实例，消费者能拿到它；与其他节点或消费者不一致时标红'}
+  helpOffline: {en: 'registered, but not listed', zh: '已注册，但未列出'}
+  helpUnhealthy: {en: 'registered, but its heartbeats or health checks fail', zh: '已注册，但心跳或健康检查失败'}
+  helpGone: {en: 'not registered on this node', zh: '未在该节点注册'}
+  helpUnknown: {en: 'the input does not show the state', zh: '从输入中看不出状态'}
   taskKeys: {en: 'Esc: back  ↑↓ j k PgUp PgDn: scroll', zh: 'Esc：返回  ↑↓ j k PgUp PgDn：滚动'}
 
 # The table of `status` and its notes.
@@ -639,12 +676,15 @@ WordingStatusTable:
   keptBy: {en: 'Consumers that list {what}: {names}.', zh: '列出 {what} 的消费者：{names}。'}
   missedBy: {en: 'Consumers that do not list {what}: {names}.', zh: '未列出 {what} 的消费者：{names}。'}
   inferred: {en: 'inferred: the node did not log the change, and nothing shows that it missed it.', zh: '推断：该节点没有记录这次变更，也没有迹象表明它漏掉了变更。'}
-  hidden: {en: 'hidden: not listed; the input does not show whether it is offline or gone.', zh: '未列出：不在列表中，但看不出是已下线还是未注册。'}
+  hidden: {en: 'unlisted: either offline or gone; the input does not show which.', zh: '未列出：不在列表中，但看不出是已下线还是未注册。'}
   noAccount: {en: 'The account that made a change is not logged.', zh: '日志不记录操作账号。'}
   allOnline: {en: '{count} {count|instance is|instances are} online; `--all` lists all.', zh: '{count} 个实例在线；加 `--all` 可全部列出。'}
   othersOnline:
     en: '{count} other {count|instance is|instances are} online; `--all` lists all.'
     zh: '另有 {count} 个实例在线；加 `--all` 可全部列出。'
+  allUnknown:
+    en: '{count} {count|instance has|instances have} an unknown state on some node; `--all` shows why.'
+    zh: '{count} 个实例在部分节点上状态未知；加 `--all` 可查看原因。'
   othersUnknown:
     en: '{count} more {count|instance has|instances have} an unknown state on some node; `--all` shows why.'
     zh: '另有 {count} 个实例在部分节点上状态未知；加 `--all` 可查看原因。'
@@ -662,7 +702,7 @@ ListingState:
   unhealthy: {en: 'unhealthy', zh: '不健康'}
   offline: {en: 'offline', zh: '已下线'}
   gone: {en: 'gone', zh: '未注册'}
-  hidden: {en: 'hidden', zh: '未列出'}
+  hidden: {en: 'unlisted', zh: '未列出'}
   unknown: {en: 'unknown', zh: '未知'}
 
 # Parts of tasks that depend on the state of the nodes when the logs end.
@@ -682,7 +722,8 @@ WordingTask:
   fixFirst: {en: 'Fix {blocked} first: until then a new request can fail.', zh: '请先恢复 {blocked}：在此之前新的请求可能失败。'}
   retryElsewhere: {en: 'Try again through {through}.', zh: '请经 {through} 重试。'}
   onlineOne: {en: 'The command does that for {instance}, if that is still registered.', zh: '该命令上线的是 {instance}（前提是它仍处于注册状态）。'}
-  weightUnknown: {en: 'The command also sets its weight: edit that if it has another.', zh: '该命令也会设置权重：若实际权重不同，请先修改。'}
+  weightUnknown: {en: 'The command sets the weight to {weight}; change that number if the instance has a different weight.', zh: '该命令会把权重设为 {weight}；若实例的权重不是这个值，请先修改命令。'}
+  connectionExpires: {en: 'Nacos should drop the old connection by {time}.', zh: 'Nacos 预计在 {time} 前清除旧连接。'}
   tryEachNode: {en: 'This version accepts the command only on the responsible node: try each node.', zh: '该版本只有负责该实例的节点接受此命令：请逐个节点尝试。'}
   isCutOffOrPort:
     en: '{nodes} is cut off from {others}, or only its port {port} is closed'
@@ -747,7 +788,7 @@ WordingNote:
   zoneFrom: {en: '{offset} ({basis}), from {from}', zh: '{offset}（{basis}），自 {from}'}
   traceOf: {en: 'Everything about {what}', zh: '关于 {what} 的一切'}
   traceEmpty: {en: 'Nothing in these logs mentions {what}.', zh: '日志中没有提到 {what}。'}
-  traceStates: {en: 'What each node showed', zh: '各节点显示的状态'}
+  traceStates: {en: 'What each node listed', zh: '各节点列出的实例'}
   opened: {en: 'since {time}', zh: '自 {time}'}
   closed: {en: 'until {time}', zh: '至 {time}'}
   count: {en: '{count}×', zh: '{count} 次'}
@@ -920,6 +961,7 @@ WordingFollow:
   instances: {en: 'Affected: {names}.', zh: '受影响的实例：{names}。'}
   cause: {en: 'cause', zh: '原因'}
   remains: {en: 'remains', zh: '遗留'}
+  over: {en: 'over', zh: '已结束'}
   began: {en: ' (began at {time})', zh: '（始于 {time}）'}
   healed: {en: 'healed at {time} after {duration}', zh: '已于 {time} 恢复，历时 {duration}'}
   lasted: {en: ' (after {duration})', zh: '（历时 {duration}）'}
@@ -944,9 +986,9 @@ Report.Timeline.State:
 
 # What a node showed, in the picture.
 TimelineChart.BarStyle:
-  shown: {en: 'shown as online', zh: '显示在线'}
-  wrong: {en: 'still online after offline or removal', zh: '已被下线却仍显示在线'}
-  hidden: {en: 'not shown', zh: '未显示'}
+  shown: {en: 'listed', zh: '已列出'}
+  wrong: {en: 'still listed after offline or removal', zh: '下线或注销后仍被列出'}
+  hidden: {en: 'not listed', zh: '未列出'}
   unknown: {en: 'not known', zh: '未知'}
   disturbed: {en: 'node problem', zh: '节点异常'}
 
@@ -1020,7 +1062,7 @@ WordingSync:
   milliseconds: {en: '{number} ms', zh: '{number} 毫秒'}
   seconds: {en: '{number} s', zh: '{number} 秒'}
   toVisible:
-    en: 'Time from an offline, online or removal request until each node showed it. Requests are logged to the second, and about 2 s is normal.'
+    en: 'Time from an offline, online or removal request until each node applied it. Requests are logged to the second, and about 2 s is normal.'
     zh: '从下线、上线或注销请求到各节点可见的耗时。请求时间只精确到秒，2 秒左右属于正常。'
   transfers: {en: 'Time to copy a registration or removal to another node:', zh: '将注册或注销同步到其他节点的耗时：'}
   node: {en: 'Node', zh: '节点'}
@@ -1046,8 +1088,10 @@ WordingPage:
   copy: {en: 'Copy', zh: '复制'}
   copied: {en: 'Copied', zh: '已复制'}
   more: {en: '{count} more', zh: '其余 {count} 项'}
+  moreInstances: {en: '{count} more {count|instance|instances}', zh: '其余 {count} 个实例'}
   logLines: {en: '{count} log {count|line|lines}', zh: '{count} 行日志'}
   activity: {en: 'Incidents and changes over time', zh: '故障与变更的时间分布'}
+  incident: {en: 'Incident', zh: '故障'}
   incidents: {en: 'Incidents', zh: '故障'}
   changes: {en: 'Changes', zh: '变更'}
   failedCalls: {en: 'Failed calls', zh: '调用失败'}
@@ -1182,7 +1226,7 @@ WordingRootCause:
   countedHeartbeats: {en: 'the {count} {count|heartbeat|heartbeats} of {instance} after the offline (a heartbeat cannot undo it)', zh: '{instance} 下线后的 {count} 次心跳（心跳不会撤销下线）'}
   heartbeatsAfterOffline: {en: 'heartbeats of {instance} (they cannot undo an offline)', zh: '{instance} 的心跳（心跳不会撤销下线）'}
   heartbeats: {en: 'heartbeats of {instance} ({reason})', zh: '{instance} 的心跳（{reason}）'}
-  sync: {en: 'slow sync (every node showed the change of {instance} in the usual time)', zh: '同步缓慢（各节点都在正常时间内显示了 {instance} 的变更）'}
+  sync: {en: 'slow sync (every node applied the change of {instance} in the usual time)', zh: '同步缓慢（各节点都在正常时间内应用了 {instance} 的变更）'}
   failedRequest: {en: 'a failed request ({node} accepted it)', zh: '请求失败（{node} 已接受该请求）'}
   networkUnknown: {en: 'The logs do not say what broke the network of {nodes}.', zh: '日志没有说明 {nodes} 的网络为何中断。'}
   stopUnknown: {en: 'The Nacos logs do not name who or what stopped {nodes}.', zh: 'Nacos 的日志没有指明是谁或什么终止了 {nodes}。'}

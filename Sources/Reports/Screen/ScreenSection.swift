@@ -11,15 +11,19 @@ struct ScreenSection {
   var entry: (Int) -> [String] = { _ in [] }
   /// Lines that are shown only if all entries fit.
   var notes: [String] = []
+  /// The lines that the section gets before any other gets more.
+  var baseHeight = 4
+  /// True if the heading is a title, which leaves room to say which entries are on the screen.
+  var hasTitle = false
 
   /// The width of the margin that marks the selected entry.
   static let marginWidth = 2
 
   /// Shares `height` lines among the sections, and says whether there is room for a blank line before each.
   ///
-  /// The sections grow in turns, so a long one cannot displace the others. Spare lines go to the section
-  /// at `favoured` first.
-  static func heights(of sections: [ScreenSection], in height: Int, favoured: Int?) -> (
+  /// The sections grow in turns, so a long one cannot displace the others. Spare lines go to the sections
+  /// at `favoured` first, in that order.
+  static func heights(of sections: [ScreenSection], in height: Int, favoured: [Int]) -> (
     each: [Int], hasGaps: Bool
   ) {
     var free = height
@@ -38,9 +42,9 @@ struct ScreenSection {
     let full = sections.map {
       $0.count > height ? height : 1 + (0..<$0.count).flatMap($0.entry).count + $0.notes.count
     }
-    grow(to: full.map { min($0, 4) })
-    if let favoured, sections[favoured].count >= heights[favoured] {
-      grow(to: full.indices.map { $0 == favoured ? full[$0] : 0 })
+    grow(to: zip(full, sections).map { min($0, $1.baseHeight) })
+    for index in favoured where sections[index].count >= heights[index] {
+      grow(to: full.indices.map { $0 == index ? full[$0] : 0 })
     }
     let hasGaps = free >= sections.count
     if hasGaps { free -= sections.count }
@@ -51,7 +55,7 @@ struct ScreenSection {
   /// The entries that fit: the page that holds `focus`.
   func page(height: Int) -> Range<Int> {
     guard count >= height else { return 0..<count }
-    let size = min(count, max(1, height - 2))
+    let size = min(count, max(1, height - (hasTitle ? 1 : 2)))
     let first = min(focus / size * size, count - size)
     return first..<first + size
   }
@@ -59,9 +63,10 @@ struct ScreenSection {
   /// At most `height` lines; `position` words the entries that are shown, if others are not.
   func lines(height: Int, isSelected: Bool, position: (Range<Int>) -> String) -> [String] {
     let shown = page(height: height)
-    let last = shown.count < count ? ["  " + position(shown)] : []
+    let range = shown.count < count ? ["  " + position(shown)] : []
+    let last = hasTitle ? [] : range
     var spare = max(0, height - 1 - shown.count - last.count)
-    var lines = [heading]
+    var lines = [hasTitle ? heading + range.joined() : heading]
     for index in shown {
       let all = entry(index)
       var kept = all.prefix(1 + spare).map { "  " + $0 }

@@ -105,11 +105,12 @@ extension StatusScreen {
 
   /// Formats only the instances that can be on the same page as `focus`.
   func instanceSection(around focus: Int, maxRows: Int, _ writer: TextWriter) -> ScreenSection {
-    let counts = document.countNotes.map { writer.line($0) }
+    let counts = filter.isEmpty ? document.countNotes : []
     guard !instances.isEmpty else {
-      let suffix: RichText = counts.isEmpty ? "  " + words(WordingScreen.empty) : RichText()
+      let suffix: RichText = counts.isEmpty ? "  " + words(emptyText) : RichText()
       return ScreenSection(
-        heading: writer.line(.strong(words(WordingScreen.instances)) + suffix), notes: counts)
+        heading: writer.line(.strong(words(WordingScreen.instances)) + suffix),
+        notes: counts.map { writer.line($0) })
     }
     let rows = instances.prefix(focus + maxRows).dropFirst(max(0, focus - maxRows))
     let layouts = instanceLayouts.lazy.map { columns in
@@ -119,17 +120,17 @@ extension StatusScreen {
     if rows.contains(where: { $0.nodes.values.contains(where: \.isInferred) }) {
       section.notes = [writer.line(.toned("* " + words(WordingScreen.inferred), .faint))]
     }
-    section.notes += document.countNotes.map { writer.line(.toned($0, .faint)) }
+    section.notes += counts.map { writer.line(.toned($0, .faint)) }
     return section
   }
 
   /// The choices of columns, the widest first.
   private var instanceLayouts: [[Column]] {
-    let all = document.columns
+    let all = document.columns(for: instances)
     let (names, rest) = (all.prefix(2), all.dropFirst(2 + document.status.nodes.count))
     let summary: [Column] = [(words(WordingScreen.states), states)]
     // Consumers may be the only ones that disagree, so their column outlasts those of the nodes.
-    let consumers = rest.prefix(document.hasConsumers ? 1 : 0)
+    let consumers = rest.prefix(instances.contains { !$0.consumers.isEmpty } ? 1 : 0)
     let merged = Array(names) + summary
     return [all, Array(all.dropLast(rest.count) + consumers), merged + consumers, merged]
   }

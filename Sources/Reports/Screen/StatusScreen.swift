@@ -32,35 +32,55 @@ package struct StatusScreen {
   private static let maxCaveats = 2
 
   let document: StatusDocument
-  /// The disputed instances, then others that need attention, then the rest; each by name, so that a change moves no row.
-  let instances: [ClusterStatus.Row]
   let delays: [InputText: SyncDelay.Current]
   let tasks: [ScreenTask]
-  let operations: [OperationProgress]
+  /// The text that selected `instances` and `operations`; it never affects the verdict or the tasks.
+  private(set) var filter = ""
+  private(set) var instances: [ClusterStatus.Row]
+  private(set) var operations: [OperationProgress]
+  private let searchableInstances: [ClusterStatus.Row]
+  private let searchableOperations: [OperationProgress]
 
   var sections: ReportSections { document.sections }
   var words: Localizer { sections.words }
+  var emptyText: WordingScreen { filter.isEmpty ? .empty : .noMatch }
   /// False until a line has been analysed; empty lists would then look like a healthy cluster.
   private var hasState: Bool { document.status.at != nil }
 
-  /// Prepares a report whose status `query` selected.
-  package init(_ report: Report, _ query: StatusQuery, _ options: RenderOptions) {
+  /// Prepares a report whose status `query` selected; a filter searches `allInstances`, or else the rows of that status.
+  package init(
+    _ report: Report, _ query: StatusQuery, _ options: RenderOptions,
+    allInstances: [ClusterStatus.Row]? = nil
+  ) {
     document = StatusDocument(report, StatusVerdict(report, query, expecting: nil), options)
-    instances = document.status.instances.sorted(on: \.subject.order, by: <)
-      .sorted(on: { $0.hasDisagreement ? 0 : $0.needsAttention ? 1 : 2 }, by: <)
+    instances = document.status.instances
+    searchableInstances = allInstances ?? report.status?.instances ?? []
     delays = SyncDelay(document.sections).currentByNode
     tasks = ScreenTask.all(document.sections)
     let names = [query.what, query.service].compactMap(\.self)
-    operations = Self.operations(document.sections, about: names)
+    searchableOperations = Self.operations(document.sections, about: names)
+    operations = Self.latest(searchableOperations)
+  }
+
+  /// Selects the instances and operations that match the filter of `position`.
+  package mutating func applyFilter(of position: Position) {
+    guard position.filter != filter else { return }
+    filter = position.filter
+    var matcher = ScreenFilter(filter, words)
+    instances =
+      filter.isEmpty
+      ? document.status.instances
+      : searchableInstances.filter { matcher.matches($0.subject) }.ranked
+    operations = Self.latest(searchableOperations.filter { matcher.matches($0.operation.subject) })
   }
 
   /// Returns exactly `rows` lines of at most `columns` cells.
   package func lines(columns: Int, rows: Int, _ context: Context) -> [String] {
     let writer = textWriter(width: columns)
     var lines: [String]
-    var keys = words(WordingScreen.keys)
-    if let (id, offset) = context.position.opened {
-      let all = details(of: id, columns: columns)
+    var keys = words(filter.isEmpty ? WordingScreen.keys : .filterKeys)
+    if let (page, offset) = context.position.opened {
+      let all = details(of: page, columns: columns)
       let first = max(0, min(offset, all.count - (rows - 1)))
       lines = Array(all.dropFirst(first).prefix(max(0, rows - 1)))
       keys = words(WordingScreen.taskKeys)
@@ -79,12 +99,19 @@ package struct StatusScreen {
       }
     }
     lines += repeatElement("", count: max(0, rows - lines.count - 1))
-    let message = context.message.map { message -> RichText in
-      "  \(words(message))"
-    }
-    let footer = RichText.toned(words(WordingScreen.quit), .faint)
-    lines.append(writer.line(footer + (message ?? .toned("  " + keys, .faint))))
+    lines.append(writer.line(footer(keys: keys, context)))
     return lines.prefix(rows).map { TextColumns.clipped($0, to: columns) }
+  }
+
+  private func footer(keys: RichText, _ context: Context) -> RichText {
+    let typed: RichText = "/\(words(InputText(filter)))"
+    if context.position.isTyping {
+      return .strong(typed + "_") + .toned("  " + words(WordingScreen.typingKeys), .faint)
+    }
+    var parts: [RichText] = [.toned(words(WordingScreen.quit), .faint)]
+    if !filter.isEmpty, context.position.opened == nil { parts.append(.toned(typed, .warning)) }
+    parts.append(context.message.map { words($0) } ?? .toned(keys, .faint))
+    return parts.joined(separator: "  ")
   }
 
   private func textWriter(width: Int) -> TextWriter {
@@ -108,9 +135,11 @@ package struct StatusScreen {
       let focus = selection?.list == .instances ? selection?.index : nil
       // The last cell of a line is kept for the ellipsis.
       let narrow = textWriter(width: writer.width - 1)
-      var latest = list(.operations, operations.map { line($0, width: writer.width) }, narrow)
+      var latest = list(
+        .operations, operations.map { line($0, width: writer.width) }, ifEmpty: emptyText, narrow)
+      latest.baseHeight = 3
       latest.focus = operations.firstIndex(where: \.isWaiting) ?? 0
-      var open = list(.tasks, tasks.map(\.line), narrow)
+      var open = list(.tasks, tasks.map(\.line), ifEmpty: .empty, narrow)
       open.entry = { [tasks, wrapped = open.entry] in
         tasks[$0].endsWithNames ? [writer.line(tasks[$0].line)] : wrapped($0)
       }
@@ -121,15 +150,19 @@ package struct StatusScreen {
     }
     let place = lists.firstIndex { $0.0 == selection?.list }
     if let selection, let place { lists[place].1.focus = selection.index }
+    let favoured = [
+      context.position.selection == nil ? nil : place, lists.firstIndex { $0.0 == .instances },
+    ]
     let heights = ScreenSection.heights(
       of: lists.map(\.1), in: rows - head.count - 1,
-      favoured: context.position.selection == nil ? nil : place)
+      favoured: favoured.compactMap(\.self))
     return (head, zip(lists, heights.each).map { ($0.0, $0.1, $1) }, heights.hasGaps)
   }
 
-  /// The lines of an opened task.
-  func details(of id: String, columns: Int) -> [String] {
+  /// The lines of the help or of an opened task.
+  func details(of page: Page, columns: Int) -> [String] {
     let writer = textWriter(width: columns)
+    guard case .task(let id) = page else { return help(writer) }
     return tasks.first { $0.id == id }?.details(sections, writer)
       ?? writer.wrapped(words(WordingScreen.taskEnded))
   }
@@ -163,7 +196,10 @@ package struct StatusScreen {
   }
 
   private var caveats: [RichText] {
-    document.caveats.prefix(Self.maxCaveats).map { .toned($0, .warning) }
+    let risks = sections.report.risks.filter { $0.severity >= .warning }.map {
+      sections.asSentence(sections.localized($0.title))
+    }
+    return (document.caveats + risks).prefix(Self.maxCaveats).map { .toned($0, .warning) }
   }
 
   /// The reason why the screen may not show the present state of the whole cluster.
@@ -194,24 +230,30 @@ package struct StatusScreen {
 
   // MARK: tasks and operations
 
-  private func list(_ title: WordingScreen, _ entries: [RichText], _ writer: TextWriter)
+  private func list(
+    _ title: WordingScreen, _ entries: [RichText], ifEmpty: WordingScreen, _ writer: TextWriter
+  )
     -> ScreenSection
   {
-    let suffix: RichText = entries.isEmpty ? "  " + words(WordingScreen.empty) : RichText()
+    let suffix: RichText = entries.isEmpty ? "  " + words(ifEmpty) : RichText()
     return ScreenSection(
       heading: writer.line(.strong(words(title)) + suffix), count: entries.count,
-      entry: { writer.wrapped(entries[$0], indent: 2) })
+      entry: { writer.wrapped(entries[$0], indent: 2) }, hasTitle: true)
   }
 
-  /// The newest operations on subjects that have all these names, in that order; none that a node waits for gives way to a newer one.
+  /// The operations on subjects that have all these names.
   private static func operations(_ sections: ReportSections, about names: [InputText])
     -> [OperationProgress]
   {
     let report = sections.report
     let names = names.filter { !(report.nodes.map(\.id) + report.applications).contains($0) }
-    let all = report.operations.compactMap { OperationProgress($0, now: report.span.to) }
+    return report.operations.compactMap { OperationProgress($0, now: report.span.to) }
       .filter { names.allSatisfy($0.operation.subject.names.contains) }
-      .sorted(on: { ($0.isWaiting ? 1 : 0, $0.operation.began ?? .min) }, by: >)
+  }
+
+  /// The newest operations, in that order; none that a node waits for gives way to a newer one.
+  private static func latest(_ operations: [OperationProgress]) -> [OperationProgress] {
+    let all = operations.sorted(on: { ($0.isWaiting ? 1 : 0, $0.operation.began ?? .min) }, by: >)
     return Array(all.prefix(maxOperations)).sorted(on: { $0.operation.began ?? .min }, by: >)
   }
 

@@ -67,6 +67,8 @@ struct DeployCheck {
   private static let accessLogDelayMs: Int64 = 12_000
   /// How long before a state began a node's line may still concern it, in ms.
   private static let damageMarginMs: Int64 = 60_000
+  /// The length of a headline; the table has every service.
+  private static let maxSentences = 3
 
   let expectation: StatusExpectation
   let status: ClusterStatus
@@ -189,16 +191,27 @@ struct DeployCheck {
   /// Names who has another state, and in which services.
   private var contradiction: Message? {
     let open = rows.filter { !$0.names(where: contradicts).isEmpty }
-    let reasons = open.isEmpty && !isOffline ? rows.filter { $0.weight == 0 } : open
-    guard !reasons.isEmpty else { return nil }
-    let service = StatusVerdict.list(Set(reasons.compactMap(\.subject.service)).sorted())
-    if open.isEmpty { return text(.hasNoWeight(address: address, service: service)) }
-    let names = StatusVerdict.list(waitingFor)
-    guard isOffline else {
-      return text(.notOnline(address: address, names: names, service: service))
+    func services(_ rows: [ClusterStatus.Row]) -> Message {
+      StatusVerdict.list(Set(rows.compactMap(\.subject.service)).sorted())
     }
-    return text(
-      .stillListed(address: address, count: waitingFor.count, names: names, service: service))
+    guard !open.isEmpty else {
+      let weightless = rows.filter { !isOffline && $0.weight == 0 }
+      return weightless.isEmpty
+        ? nil : text(.hasNoWeight(address: address, service: services(weightless)))
+    }
+    // Services share a sentence only if it is true of each.
+    let groups = open.grouped { $0.names(where: contradicts) }.prefix(Self.maxSentences)
+    return groups.enumerated().map { index, rows -> Message in
+      let who = rows[0].names(where: contradicts)
+      let (count, names, service) = (who.count, StatusVerdict.list(who), services(rows))
+      return switch (isOffline, index) {
+      case (true, 0):
+        text(.stillListed(address: address, count: count, names: names, service: service))
+      case (true, _): text(.alsoListed(count: count, names: names, service: service))
+      case (false, 0): text(.notOnline(address: address, names: names, service: service))
+      case (false, _): text(.alsoNotOnline(names: names, service: service))
+      }
+    }.joined(separator: Bilingual(" ", ""))
   }
 
   /// Sentences about consumers that may call the instance although no node lists it.

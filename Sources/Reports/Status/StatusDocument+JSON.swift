@@ -3,7 +3,8 @@ import Primitives
 extension StatusDocument {
   /// The status as `nacoscope.status/1`.
   package var json: [UInt8] {
-    JSONWriter.document("nacoscope.status/1", words.redactor) { json in
+    let status = sections.fullReport.status ?? ClusterStatus()
+    return JSONWriter.document("nacoscope.status/1", words.redactor) { json in
       json.member("at", at: status.at)
       json.member("outcome", verdict.outcome)
       json.member("verdict", words.text(verdict.headline))
@@ -25,7 +26,7 @@ extension StatusDocument {
       json.member("others", status.otherCount)
       json.member("othersMissingOnOneNode", status.lackingCount)
       json.member("othersUnknown", status.unknownCount)
-      json.member("commands", commands)
+      json.member("commands", commands(for: status.instances))
     }
   }
 

@@ -4,6 +4,7 @@ import Primitives
 /// The output of `status`: the verdict, the table of instances, and notes on lagging and unknown cells.
 package struct StatusDocument {
   let sections: ReportSections
+  /// The status as the table shows it; JSON has every row of the report.
   let status: ClusterStatus
   let verdict: StatusVerdict
   var words: Localizer { sections.words }
@@ -13,7 +14,7 @@ package struct StatusDocument {
 
   package init(_ report: Report, _ verdict: StatusVerdict, _ options: RenderOptions) {
     sections = ReportSections(report, options)
-    status = sections.fullReport.status ?? ClusterStatus()
+    status = sections.fullReport.status?.tabulated(for: verdict.query) ?? ClusterStatus()
     self.verdict = verdict
   }
 
@@ -133,22 +134,28 @@ package struct StatusDocument {
 
   // MARK: the table
 
-  var hasConsumers: Bool { status.instances.contains { !$0.consumers.isEmpty } }
+  private var hasConsumers: Bool { status.instances.contains { !$0.consumers.isEmpty } }
   private var hasChanges: Bool { status.instances.contains { $0.lastChange != nil } }
 
   /// The service, the instance, each node and, if any row has them, the consumers and the last change.
-  var columns: [(title: RichText, cell: (ClusterStatus.Row) -> RichText)] {
+  func columns(for rows: [ClusterStatus.Row]) -> [(
+    title: RichText, cell: (ClusterStatus.Row) -> RichText
+  )] {
     var columns: [(title: RichText, cell: (ClusterStatus.Row) -> RichText)] = [
       (words(WordingStatusTable.service), service), (words(WordingStatusTable.instance), instance),
     ]
     for node in status.nodes { columns.append((words(node), { state(of: $0, on: node) })) }
-    if hasConsumers { columns.append((words(WordingStatusTable.consumers), consumers)) }
-    if hasChanges { columns.append((words(WordingStatusTable.lastChange), lastChange)) }
+    if rows.contains(where: { !$0.consumers.isEmpty }) {
+      columns.append((words(WordingStatusTable.consumers), consumers))
+    }
+    if rows.contains(where: { $0.lastChange != nil }) {
+      columns.append((words(WordingStatusTable.lastChange), lastChange))
+    }
     return columns
   }
 
   private var table: Table {
-    let columns = columns
+    let columns = columns(for: status.instances)
     return Table(
       head: columns.map(\.title), rows: status.instances.map { row in columns.map { $0.cell(row) } }
     )
@@ -270,7 +277,10 @@ package struct StatusDocument {
       notes.append(words(WordingMembers.lacking(count: status.lackingCount)))
     }
     if status.unknownCount > 0 {
-      notes.append(words(WordingStatusTable.othersUnknown(count: status.unknownCount)))
+      let message: WordingStatusTable =
+        status.instances.isEmpty && notes.isEmpty
+        ? .allUnknown(count: status.unknownCount) : .othersUnknown(count: status.unknownCount)
+      notes.append(words(message))
     }
     return notes
   }
@@ -301,10 +311,12 @@ package struct StatusDocument {
   }
 
   /// The requests whose answers would settle the unknown cells.
-  var commands: [InputText] {
+  func commands(for rows: [ClusterStatus.Row]) -> [InputText] {
     sections.report.registry != nil
-      ? [] : status.instances.flatMap(sections.report.listCommands).distinct
+      ? [] : rows.flatMap(sections.report.listCommands).distinct
   }
+
+  private var commands: [InputText] { commands(for: status.instances) }
 
   private var commandBlocks: [DocumentBlock] {
     let commands = commands.prefix(Self.maxNotes).map(words.text).joined(separator: "\n")

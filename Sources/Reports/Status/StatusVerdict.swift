@@ -15,6 +15,7 @@ package struct StatusVerdict: Sendable {
   private static let pollMs: Int64 = 10_000
   private static let maxNames = 8
 
+  let query: StatusQuery
   package private(set) var outcome = Outcome.unknown
   private(set) var expectation: StatusExpectation?
   package private(set) var headline = Message()
@@ -37,7 +38,7 @@ package struct StatusVerdict: Sendable {
 
   /// Judges `report.status`, which `query` selected.
   package init(_ report: Report, _ query: StatusQuery, expecting expectation: StatusExpectation?) {
-    self.expectation = expectation
+    (self.query, self.expectation) = (query, expectation)
     let status = report.status ?? ClusterStatus()
     if let expectation {
       judge(DeployCheck(expectation, report, service: query.service))

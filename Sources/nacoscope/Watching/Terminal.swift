@@ -15,10 +15,10 @@ final class Terminal {
 
   private static let controlL = "\u{C}"
   /// Source: XTerm Control Sequences, PC-Style Function Keys; arrows send `O` in application mode.
-  static let bindings: [String: StatusScreen.Key] = [
-    "k": .up, "\u{1B}[A": .up, "\u{1B}OA": .up, "j": .down, "\u{1B}[B": .down, "\u{1B}OB": .down,
+  private static let bindings: [String: StatusScreen.Key] = [
+    "\u{1B}[A": .up, "\u{1B}OA": .up, "\u{1B}[B": .down, "\u{1B}OB": .down,
     "\u{1B}[5~": .pageUp, "\u{1B}[6~": .pageDown, "\t": .nextList, "\n": .open, "\r": .open,
-    "\u{1B}": .back,
+    "\u{1B}": .back, "\u{7F}": .erase, "\u{8}": .erase,
   ]
 
   var size: Pager.Screen { Pager.screen ?? (rows: 24, columns: 80) }
@@ -35,9 +35,9 @@ final class Terminal {
     close(keyboard)
   }
 
-  var needsRedraw: Bool { shown.isEmpty || !pressed.isEmpty || TerminalMode.needsEntering }
+  var needsRedraw: Bool { shown.isEmpty || TerminalMode.needsEntering }
 
-  /// Reads the keys pressed so far, and returns whether the user has quit or closed the terminal.
+  /// Reads the keys pressed so far, and returns whether the terminal was closed.
   func shouldQuit() -> Bool {
     if isQuitting || TerminalMode.hasHungUp { return true }
     guard !TerminalMode.needsEntering else { return false }
@@ -46,16 +46,21 @@ final class Terminal {
     let isClosed = count == 0 || count < 0 && errno == EIO
     let keys = Self.keys(in: buffer.prefix(max(0, count)))
     if keys.contains(Self.controlL) { shown = [] }
-    pressed += keys.compactMap { Self.bindings[$0] }
-    isQuitting = isClosed || keys.contains("q") || keys.contains("Q")
+    pressed += keys.compactMap(Self.key)
+    isQuitting = isClosed
     return isQuitting
   }
 
-  /// Splits input into keys, keeping each escape sequence whole, since it ends in a letter.
+  /// The meaning of one key; nil for a control character or sequence without one.
+  static func key(_ text: String) -> StatusScreen.Key? {
+    bindings[text] ?? text.first.flatMap { $0 >= " " ? .character($0) : nil }
+  }
+
+  /// Splits input into keys, keeping each UTF-8 character and each escape sequence whole.
   static func keys(in input: ArraySlice<UInt8>) -> [String] {
     var (rest, keys) = (input, [String]())
     while let first = rest.first {
-      var length = 1
+      var length = 1 + rest.dropFirst().prefix(while: UTF8.isContinuation).count
       if first == 0x1B, let kind = rest.dropFirst().first, "[O".utf8.contains(kind) {
         length = 3 + rest.dropFirst(2).prefix { $0 < 0x40 }.count
       }

@@ -48,6 +48,9 @@ struct WatchLoop {
     renderOptions = OutputRenderer(options, processEnvironment).options(for: nil)
     screen = StatusScreen(Report(), query, renderOptions)
     terminal = try Terminal()
+    // The filter also finds the instances that need no attention.
+    var plan = plan
+    plan.status?.all = true
     live = LiveSession(plan, patterns, options, processEnvironment)
   }
 
@@ -57,7 +60,9 @@ struct WatchLoop {
     var nextDraw = Int64.min
     while processEnvironment.signal() == 0, !terminal.shouldQuit() {
       let now = MonotonicClock.milliseconds
-      if update(now) || terminal.needsRedraw || now >= nextDraw {
+      let hasKeys = handleKeys(now)
+      if position.hasQuit { break }
+      if update(now) || hasKeys || terminal.needsRedraw || now >= nextDraw {
         draw(now)
         nextDraw = now + Self.drawIntervalMs
       }
@@ -99,13 +104,31 @@ struct WatchLoop {
     // While all logs are silent, the last state with its age says more than a screen of unknown states.
     let problems = report.inputProblems.map(\.message)
     guard hasEnded || progress != shownProgress || problems != shownProblems else { return false }
-    screen = StatusScreen(report, query, renderOptions)
+    let allInstances = report.status?.instances
+    if !query.listsEveryMatch { report.status = report.status?.selecting(query) }
+    screen = StatusScreen(report, query, renderOptions, allInstances: allInstances)
+    screen.applyFilter(of: position)
     shownProblems = problems
     shownProgress = progress
     return true
   }
 
-  private mutating func draw(_ now: Int64) {
+  /// Applies the keys that were pressed, and returns whether there were any.
+  private mutating func handleKeys(_ now: Int64) -> Bool {
+    defer { terminal.pressed = [] }
+    for key in terminal.pressed {
+      let size = terminal.size
+      position = screen.position(after: key, columns: size.columns, rows: size.rows, context(now))
+      screen.applyFilter(of: position)
+    }
+    return !terminal.pressed.isEmpty
+  }
+
+  private func draw(_ now: Int64) {
+    terminal.draw { screen.lines(columns: $0.columns, rows: $0.rows, context(now)) }
+  }
+
+  private func context(_ now: Int64) -> StatusScreen.Context {
     var context = StatusScreen.Context(now: WallClock.milliseconds)
     context.connections = connections
     context.message = HeldMessages.latest(now: now)
@@ -113,13 +136,7 @@ struct WatchLoop {
       !live.run.hasCaughtUp || live.run.hasMore || live.run.awaitsStreams || hasLateRecords
     context.hasEnded = hasEnded
     context.position = position
-    let size = terminal.size
-    for key in terminal.pressed {
-      context.position = screen.position(
-        after: key, columns: size.columns, rows: size.rows, context)
-    }
-    (position, terminal.pressed) = (context.position, [])
-    terminal.draw { screen.lines(columns: $0.columns, rows: $0.rows, context) }
+    return context
   }
 
   private var connections: [InputText: StatusScreen.Connection] {

@@ -38,7 +38,9 @@ struct WatchTests {
   func keys() {
     let keys = Terminal.keys(in: Array("j\u{1B}[6~\u{1B}OQ\u{1B}[1;5A\u{1B}".utf8)[...])
     #expect(keys == ["j", "\u{1B}[6~", "\u{1B}OQ", "\u{1B}[1;5A", "\u{1B}"])
-    #expect(keys.compactMap { Terminal.bindings[$0] } == [.down, .pageDown, .back])
+    #expect(keys.compactMap(Terminal.key) == [.character("j"), .pageDown, .back])
+    let typed = Terminal.keys(in: Array("订\u{1}\u{7F}".utf8)[...])
+    #expect(typed.compactMap(Terminal.key) == [.character("订"), .erase])
   }
 
   @Test("only changed lines are written")

@@ -74,7 +74,7 @@ struct StatusScreenTests {
         "OPEN TASKS", "> To do: It is empty.", "LATEST OPERATIONS",
         "  14:12:59 offline 10.4.0.1:9000 (billing): nacos-1 ✓ nacos-2 ✓ nacos-3",
         "    waiting",
-        "q: quit  ↑↓ j k PgUp PgDn: move  Tab: next list  Enter: open task",
+        "q: quit  ?: help  /: filter  ↑↓: move  Tab: next list  Enter: open task",
       ])
   }
 
@@ -101,6 +101,7 @@ struct StatusScreenTests {
     let lines = lines(report(nodes: 7, instances: 40))
     let rows = lines.filter { $0.hasPrefix("  billing") }
     #expect(rows.first == "  billing  10.4.0.40:9000  ONLINE: nacos-7 · offline: 6 nodes")
+    #expect(rows.count >= 9)
     #expect(lines.contains("  1–\(rows.count) of 40"))
     #expect(lines.contains { $0.hasPrefix("  nacos-7") })
     #expect(lines.contains("> To do: It is empty."))
@@ -137,7 +138,7 @@ struct StatusScreenTests {
       issue.subject = Report.Subject(service: "billing", ip: "10.4.0.\(number)", port: 9000)
       return issue
     }
-    let line = "To do: 30 withdrawn instances are still online on nacos-1, nacos-2: billing"
+    let line = "To do: 30 instances are wrongly listed on nacos-1, nacos-2: billing"
     #expect(lines(report).filter { $0.contains("To do") } == ["> " + line])
     let opened = context(after: [.open], on: report)
     #expect(
@@ -147,6 +148,42 @@ struct StatusScreenTests {
     #expect(lines(report, context(after: [.open, .back], on: report)) == lines(report))
     report.unresolvedIssues = []
     #expect(lines(report, opened)[0] == "This task is no longer open.")
+  }
+
+  private func lines(typing text: String, then keys: [StatusScreen.Key] = []) -> [String] {
+    let report = report(instances: 40)
+    var online = ClusterStatus.Row()
+    online.subject = Report.Subject(service: "Quotes", ip: "10.4.1.1", port: 9000)
+    let all = (report.status?.instances ?? []) + [online]
+    var screen = StatusScreen(report, StatusQuery(), RenderOptions(), allInstances: all)
+    var context = Self.fresh
+    for key in text.map(StatusScreen.Key.character) + keys {
+      context.position = screen.position(after: key, columns: 80, rows: 24, context)
+      screen.applyFilter(of: context.position)
+    }
+    return context.position.hasQuit ? [] : screen.lines(columns: 80, rows: 24, context)
+  }
+
+  @Test("/ filters instances and operations, but not the verdict or the tasks")
+  func typedFilter() {
+    let found = lines(typing: "/BILL 0.25x", then: [.erase, .open])
+    #expect(
+      found.filter { $0.contains("10.4.0.") }.map { $0.contains("10.4.0.25:") } == [true, true])
+    #expect(lines(typing: "/quo").contains { $0.hasPrefix("> Quotes") })
+    let none = lines(typing: "/zz")
+    #expect(none.first == lines(typing: "").first && none.contains("> To do: It is empty."))
+    #expect(none.contains("INSTANCES  none matches the filter"))
+    #expect(lines(typing: "/zz", then: [.open, .back]) == lines(typing: ""))
+    #expect(lines(typing: "/zz", then: [.open, .character("q")]).isEmpty)
+  }
+
+  @Test("? opens and closes the help")
+  func help() {
+    #expect(lines(typing: "?").first == "KEYS" && lines(typing: "?").contains("STATES"))
+    #expect(lines(typing: "??") == lines(typing: ""))
+    #expect(
+      lines(typing: "/bill", then: [.open, .character("?"), .back])
+        == lines(typing: "/bill", then: [.open]))
   }
 
   @Test("a long command is continued so that a shell joins it again")

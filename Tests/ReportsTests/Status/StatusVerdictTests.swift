@@ -164,4 +164,31 @@ struct StatusVerdictTests {
     let named = verdict(StatusQuery(), states: [.offline, .online])
     #expect(named.headline.en == "The nodes disagree about 1 instance." && named.doubts.isEmpty)
   }
+
+  @Test("disputed rows come first, and rows that are only unknown are counted unless asked for")
+  func ranking() {
+    let report = report(
+      row([.unknown, .online], port: 1), row([.unknown, .offline], port: 2),
+      row([.online, .gone], port: 3))
+    func document(_ query: StatusQuery) -> StatusDocument {
+      StatusDocument(report, StatusVerdict(report, query, expecting: nil), RenderOptions())
+    }
+    let plain = document(StatusQuery())
+    #expect(plain.status.instances.map(\.subject.port) == [3, 2])
+    #expect(plain.text.contains("1 more instance has an unknown state"))
+    #expect(String(decoding: plain.json, as: UTF8.self).contains("10.4.0.7:1"))
+    for query in [StatusQuery(all: true), StatusQuery(service: "billing")] {
+      #expect(document(query).status.instances.map(\.subject.port) == [3, 2, 1])
+    }
+  }
+
+  @Test("Not yet names for each service only the nodes that list the instance there")
+  func severalServices() {
+    var other = row([.online, .online])
+    other.subject.service = "stock"
+    let report = report(row([.offline, .online]), other)
+    let text = StatusDocument(report, verdict(report), RenderOptions()).text
+    #expect(
+      text.contains("west still lists 10.4.0.7:9000 in billing. east, west list it in stock."))
+  }
 }
