@@ -59,15 +59,15 @@ commands:
   trace:
     operands: 'WHAT SOURCE…'
     least: 2
-    examples: ['trace 10.0.4.1:8080 incident/', 'trace 07:12 incident/']
+    examples: ['trace 10.0.4.1:8080 incident/', 'trace incident/ orders', 'trace 07:12 incident/']
     says: {en: 'show the log lines of all nodes about one instance, service, client or minute', zh: '列出某个实例、服务、客户端或某一分钟在所有节点上的日志'}
     details:
       en: |-
-        WHAT is an IP (of an instance, a client, a node or a caller), an ip:port, a service, a group, a client id or a minute. Write a minute in the time of the logs: '2026-05-20 21:24', or 21:24 for every day. If no event matches WHAT, trace searches the text of all lines. The result is plain text.
+        WHAT is an IP (of an instance, a client, a node or a caller), an ip:port, a service, a group, a client id or a minute. Write a minute in the time of the logs: '2026-05-20 21:24', or 21:24 for every day. WHAT can also come last. If no event matches WHAT, trace searches the text of all lines. The result is plain text.
 
         {source}
       zh: |-
-        WHAT 是 IP（实例、客户端、节点或请求方）、ip:port、服务、分组、客户端 id，或某一分钟，写法与日志相同：'2026-05-20 21:24'，或每天的 21:24。没有相关事件时，在所有日志行中查找。结果为纯文本。
+        WHAT 是 IP（实例、客户端、节点或请求方）、ip:port、服务、分组、客户端 id，或某一分钟，写法与日志相同：'2026-05-20 21:24'，或每天的 21:24。WHAT 也可以写在最后。没有相关事件时，在所有日志行中查找。结果为纯文本。
 
         {source}
   events:
@@ -183,17 +183,17 @@ commands:
     least: 0
     most: 0
     examples: ['rules list']
-    says: {en: 'list the rules', zh: '列出所有规则'}
+    says: {en: 'list the rules and the other kinds of problem', zh: '列出所有规则和其他问题类型'}
   rules show:
     operands: 'ID'
     least: 1
     most: 1
-    examples: ['rules show sync-delay']
-    says: {en: 'show one rule: its meaning, limits, known false positives and references', zh: '显示一条规则：含义、阈值、已知误报和参考'}
+    examples: ['rules show sync-delay', 'rules show port-closed']
+    says: {en: 'explain a rule and its limits, or any name in [brackets]', zh: '解释一条规则及其阈值，或任何 [方括号] 中的名称'}
   help:
     operands: '[COMMAND]'
     least: 0
-    examples: ['help follow', 'help --man | man -l -']
+    examples: ['help follow', 'help all', 'help --man | man -l -']
     says: {en: 'show help', zh: '显示帮助'}
 
 # By their group in help. `takes` is a `OptionValueKind` with its placeholder or its words; without it the option is a flag. Without
@@ -310,8 +310,8 @@ options:
       commands: [analyze, status]
       says: {en: 'only the instances of this service: NAME or GROUP@@NAME', zh: '只看该服务的实例：NAME 或 GROUP@@NAME'}
     all:
-      commands: [status]
-      says: {en: 'also list the instances that are online or gone', zh: '也列出在线的和已注销的实例'}
+      commands: [analyze, status]
+      says: {en: 'all tasks and incidents, without evidence; for status, all instances', zh: '列出全部事项和故障，不含证据；status 则列出全部实例'}
     since:
       takes: {time: 'TIME'}
       commands: [analyze, status, follow, trace, events, collect]
@@ -401,7 +401,7 @@ options:
       says: {en: 'show the versions of nacoscope and PCRE2', zh: '显示 nacoscope 和 PCRE2 的版本'}
     help:
       short: h
-      says: {en: 'show help: -h on one screen, --help in full', zh: '显示帮助：-h 为一屏的简要帮助，--help 为完整帮助'}
+      says: {en: 'show help: -h on one screen, --help with more', zh: '显示帮助：-h 为一屏的简要帮助，--help 更详细'}
   setup:
     man:
       commands: [help]

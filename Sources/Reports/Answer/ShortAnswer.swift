@@ -4,6 +4,8 @@ struct ShortAnswer {
   struct AnswerSection {
     var title: WordingAnswer
     var entries: [Entry]
+
+    var hasTasks: Bool { title == .leftToDo || title == .toCheck }
   }
 
   /// One task or past event in the answer, with its time if known.
@@ -75,11 +77,11 @@ struct ShortAnswer {
   /// The summary of the main incident; empty unless the answer has a lead.
   let summary: RichText
   /// The non-empty parts of the answer, the most important first.
-  let parts: [AnswerSection]
+  var parts: [AnswerSection]
   /// One sentence with all wrong listings, for outputs that omit an entry about one.
   let wrongListings: RichText
   /// The closing sentence, which says whether the problems have ended.
-  let closing: RichText
+  var closing: RichText
   /// Notes on input that the verdict does not cover, shown as the last lines.
   let caveats: [RichText]
 

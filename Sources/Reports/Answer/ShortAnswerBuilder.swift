@@ -168,21 +168,22 @@ struct ShortAnswerBuilder {
     // The text for a console action already names all candidate instances.
     let subjects = first.isUnnamed ? [] : alike.dropFirst().map(\.subject.short)
     let others = subjects.compactMap(sections.name)
-    if others.count > Self.maxNames, first.operation != nil {
+    let maxNames = sections.options.showsAll ? Int.max : Self.maxNames
+    if others.count > maxNames, first.operation != nil {
       let services = subjects.map(\.serviceOnly).distinct.map(sections.subject)
       let names = sections.abbreviatedList(services, Self.maxServices, separator: words.listComma)
       says +=
         words.gap
         + words(WordingAnswer.alsoInServices(count: others.count, names: names))
     } else if !others.isEmpty {
-      let names = sections.abbreviatedList(others, Self.maxNames, separator: words.listComma)
+      let names = sections.abbreviatedList(others, maxNames, separator: words.listComma)
       says += words.gap + words(WordingAnswer.alsoTrue(names: names))
     }
     if first.isCertain, !first.advice.isEmpty, let id = first.operation,
       selection.has(.problem(of: id))
     {
       let names = sections.abbreviatedList(
-        [sections.subject(first.subject)] + others, Self.maxNames, separator: words.listComma)
+        [sections.subject(first.subject)] + others, maxNames, separator: words.listComma)
       says = words(WordingAnswer.stillOnline(names: names))
     }
     return Entry(

@@ -10,30 +10,56 @@ extension ReportSections {
 
   /// The short answer's chart: the instance of the summary or of the first task, or else the first wrongly listed one.
   ///
-  /// Nil if no instance was wrongly listed, unless the report is narrowed to one subject.
-  func worstInstanceChart() -> TimelineChart? {
+  /// Below the summary of an incident it draws only that incident. Nil if no instance was wrongly listed, unless the
+  /// report is narrowed to one subject.
+  func worstInstanceChart(of summarized: Incident?) -> TimelineChart? {
+    let incident = narrowedTo == nil ? summarized : nil
+    let candidates = incident.map(timelines(inSummaryOf:)) ?? report.timelines
     let subjects = tasks.map { $0.asFinding(of: report).subject }
     let ofTask = subjects.lazy.compactMap { subject in
-      report.timelines.first { $0.subject.isSame(as: subject) }
+      candidates.first { $0.subject.isSame(as: subject) }
     }.first
     // With one node there is nothing to compare, unless an instance is still wrong.
     let isOfInterest =
       report.nodes.count > 1 || narrowedTo != nil || ofTask != nil
-      || report.timelines.contains(where: hasFailedCalls)
-    guard isOfInterest, let time = time(of: report.timelines) else { return nil }
-    let worst = ChartSelection(report.timelines.map { ranked($0, in: time) }, maxCount: .max).shown
+      || candidates.contains(where: hasFailedCalls)
+    guard isOfInterest,
+      let time = incident.flatMap({ time(of: candidates, during: $0) }) ?? time(of: candidates)
+    else { return nil }
+    let worst = ChartSelection(candidates.map { ranked($0, in: time) }, maxCount: .max).shown
       .first {
         $0.wrong > 0 || $0.hasFailedCalls || narrowedTo != nil
       }
-    let ofSummary = narrowedTo == nil ? incidents.first.flatMap(laggingTimeline) : nil
-    guard let timeline = ofSummary ?? ofTask ?? worst?.timeline, var picture = chart(of: [timeline])
-    else {
-      return nil
-    }
+    guard let timeline = incident.flatMap(laggingTimeline) ?? ofTask ?? worst?.timeline,
+      var picture = incident.flatMap({ closeUp(of: timeline, during: $0) }) ?? chart(of: [timeline])
+    else { return nil }
     // The answer above the chart already names these nodes.
     if picture.nodes.count > ReportSections.maxNames { picture.nodes = [] }
     (picture.leftOut, picture.nodesLeftOut) = (0, RichText())
     return picture
+  }
+
+  /// The instances that can illustrate the incident's summary; for a lag, only the instance that it names.
+  private func timelines(inSummaryOf incident: Incident) -> [Report.Timeline] {
+    if incident.operations.first?.hasLag == true, incident.mainCalls == nil {
+      return laggingTimeline(of: incident).map { [$0] } ?? []
+    }
+    let subjects = Dictionary(grouping: incident.subjects, by: \.service)
+    let called = Set(incident.findings.compactMap(\.calls?.service))
+    return report.timelines.filter { timeline in
+      timeline.subject.service.map(called.contains) == true
+        || subjects[timeline.subject.service, default: []].contains {
+          $0.ip == nil || $0.ip == timeline.subject.ip
+        }
+    }
+  }
+
+  /// The chart of the incident's time alone; nil for the only incident if it fills a third of the instance's history.
+  private func closeUp(of timeline: Report.Timeline, during incident: Incident) -> TimelineChart? {
+    guard let own = time(of: [timeline], during: incident), let whole = time(of: [timeline]),
+      incidents.count > 1 || own.count < whole.count / 3
+    else { return nil }
+    return chart(of: [timeline], incident.nodeProblems, in: own)
   }
 
   /// The chart of these instances and all node problems, or nil if there is nothing to draw.

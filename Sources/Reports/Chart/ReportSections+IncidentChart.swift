@@ -5,20 +5,26 @@ extension ReportSections {
 
   /// The chart of the incident's main instance and node problems; empty if it would show only one bar.
   func chart(of incident: Incident) -> [DocumentBlock] {
-    let from = incident.interval.from ?? .min
-    let window = from...max(from, incident.isOver ? incident.interval.to ?? .max : .max)
     let timelines =
-      (laggingTimeline(of: incident) ?? mainTimeline(of: incident, in: window)).map { [$0] } ?? []
+      (laggingTimeline(of: incident) ?? mainTimeline(of: incident, in: incident.window)).map {
+        [$0]
+      } ?? []
+    guard let time = time(of: timelines, during: incident) else { return [] }
+    var chart = chart(of: timelines, incident.nodeProblems, in: time)
+    guard !chart.rows.isEmpty || chart.nodes.count > 1 else { return [] }
+    chart.leftOut = 0
+    return chart.fitted(toLines: Self.maxIncidentChartLines).map { [.picture($0)] } ?? []
+  }
+
+  /// The time range of a chart of these instances that covers the incident.
+  func time(of timelines: [Report.Timeline], during incident: Incident) -> ClosedRange<Int64>? {
+    let from = incident.window.lowerBound
     // A removal period begins at its request, which may precede the first symptom.
     let removal = timelines.first?.removalPeriods.last {
       $0.from ?? .min <= from && from < $0.to ?? .max
     }
     let moments = [incident.interval.from, incident.interval.to, removal?.from].compactMap(\.self)
-    guard let time = time(of: timelines, covering: moments, within: window) else { return [] }
-    var chart = chart(of: timelines, incident.nodeProblems, in: time)
-    guard !chart.rows.isEmpty || chart.nodes.count > 1 else { return [] }
-    chart.leftOut = 0
-    return chart.fitted(toLines: Self.maxIncidentChartLines).map { [.picture($0)] } ?? []
+    return time(of: timelines, covering: moments, within: incident.window)
   }
 
   /// The instance of the incident's main operation if a node lagged, since the summary is then about that instance.
@@ -48,6 +54,14 @@ extension ReportSections {
         hasFailedCalls(timeline)
           || timeline.nodes.flatMap(\.periods).compactMap(\.from).contains(where: window.contains)
       }
+  }
+}
+
+extension Incident {
+  /// The time of the incident, unbounded where the logs show no start or end.
+  fileprivate var window: ClosedRange<Int64> {
+    let from = interval.from ?? .min
+    return from...max(from, isOver ? interval.to ?? .max : .max)
   }
 }
 

@@ -112,12 +112,15 @@ struct IncidentGrouping {
     let open = Set(incident.unresolvedIssues.filter { !$0.isUnnamed }.map(\.operation))
     let severities = Dictionary(
       firstOf: incident.findings.flatMap { one in one.evidence.map { ($0, one.severity.rank) } })
-    func weight(_ one: Report.Operation) -> (Int, Int, Int, Int64, Int) {
+    // Failed calls open the summary, so it should go on with an instance of the same service.
+    let called = Set(incident.findings.compactMap(\.calls?.service))
+    func weight(_ one: Report.Operation) -> (Int, Int, Int, Int, Int64, Int) {
       let lags = one.effects.compactMap(\.lag)
       let certain = lags.filter(\.isCertain)
+      let wasCalled = !certain.isEmpty && one.subject.service.map(called.contains) == true
       return (
         certain.contains { $0.cause != nil } ? 2 : certain.isEmpty ? 0 : 1,
-        open.contains(one.id) ? 1 : 0, !lags.isEmpty && one.isOffline ? 1 : 0,
+        open.contains(one.id) ? 1 : 0, wasCalled ? 1 : 0, !lags.isEmpty && one.isOffline ? 1 : 0,
         lags.map(\.milliseconds).max() ?? 0, one.evidence.compactMap { severities[$0] }.max() ?? 0
       )
     }

@@ -20,6 +20,12 @@ package struct RenderOptions: Sendable {
   package var now: Int64?
   /// For how long the followed logs have had no newer line, in ms.
   package var silenceMs: Int64 = 0
+  /// Whether the short answer has all tasks and incidents (`--all`); nil for a command without that option.
+  package var all: Bool? = false
+  /// Whether findings make the exit status 1, which a short answer without a task has to explain.
+  package var exitsWithFindings = false
+
+  var showsAll: Bool { all == true }
 
   /// Creates the defaults: English, redacted, unmasked and without colour.
   package init() {}

@@ -2,8 +2,12 @@ import Primitives
 
 /// Renders the short answer as a few lines of plain text and a chart, for a terminal or chat.
 package enum ShortAnswerText {
-  /// The maximum number of lines above the chart; a command counts as one.
+  /// The number of lines that the text is shortened to; a command counts as one.
+  ///
+  /// Only the lines that name further tasks, the incidents and the exit status come on top.
   static let maxLines = 14
+  /// The maximum number of entries under a heading, except with `--all`.
+  static let maxEntries = 12
   /// The minimum terminal width at which times get their own column.
   static let narrow = 100
   /// The maximum width of the time column when times have no date.
@@ -12,43 +16,112 @@ package enum ShortAnswerText {
   /// Renders the short answer and its chart, ending with a newline.
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
     let sections = ReportSections(report, options)
-    let picture = sections.worstInstanceChart().map { TextWriter(options).text([.picture($0)]) }
-    return text(sections, options) + (picture.map { "\n" + $0 } ?? "")
+    let lead = AnswerLead(sections)
+    let answer = ShortAnswer(sections, lead: lead)
+    let omitsTask =
+      !options.showsAll && answer.parts.contains { $0.hasTasks && $0.entries.count > maxEntries }
+    let chart = omitsTask ? nil : sections.worstInstanceChart(of: lead?.incident)
+    return text(answer, sections, options)
+      + (chart.map { "\n" + TextWriter(options).text([.picture($0)]) } ?? "")
   }
 
-  /// Renders only the verdict, without a newline.
+  /// Renders only the verdict and the note on the exit status, without a newline.
   package static func verdict(_ report: Report, _ options: RenderOptions) -> String {
-    TextWriter(options).line(
-      ShortAnswer(ReportSections(report, options)).verdict.headline)
+    let sections = ReportSections(report, options)
+    let sentences = [ShortAnswer(sections).verdict.headline] + exitNote(sections)
+    return TextWriter(options).line(sentences.joined(separator: sections.words.gap))
   }
 
   /// Renders the short answer without the chart.
   static func text(_ sections: ReportSections, _ options: RenderOptions) -> String {
-    let answer = ShortAnswer(sections, lead: AnswerLead(sections))
+    text(ShortAnswer(sections, lead: AnswerLead(sections)), sections, options)
+  }
+
+  private static func text(
+    _ answer: ShortAnswer, _ sections: ReportSections, _ options: RenderOptions
+  ) -> String {
     let writer = TextWriter(hasColours: options.colors, wraps: true, width: options.width)
     let head = head(answer, sections, writer)
-    let summary = answer.summary.isEmpty ? [] : writer.wrapped(answer.summary)
-    var lines: [String] = []
-    for limits in DisplayLimits.all(for: answer) {
-      lines = head + (limits.hasGaps && !summary.isEmpty ? [""] : []) + summary
-      lines += answer.parts.flatMap { ShortAnswerText.lines($0, sections.words, writer, limits) }
-      let omitsListing = answer.parts.contains { part in
-        limits.shown(of: part).count(where: \.isWrongListing)
-          < part.entries.count(where: \.isWrongListing)
-      }
-      if omitsListing, !answer.wrongListings.isEmpty {
-        lines += writer.wrapped(answer.wrongListings)
-      }
-      let podFaults = answer.parts.flatMap { part in
-        let shown = limits.shown(of: part).compactMap(\.gist)
-        return part.entries.filter(\.isPodFault).compactMap(\.gist).filter { !shown.contains($0) }
-      }
-      lines += podFaults.suffix(2).flatMap { writer.wrapped($0) }
-      if limits.hasClosing, !answer.closing.isEmpty { lines += writer.wrapped(answer.closing) }
-      lines += answer.caveats.flatMap { writer.wrapped($0) }
-      if lines.count <= maxLines { break }
+    func fitting(_ answer: ShortAnswer) -> DisplayLimits {
+      if options.showsAll { return .unlimited }
+      let candidates = DisplayLimits.all(for: answer)
+      return candidates.first { head.count + body(answer, sections, writer, $0).count <= maxLines }
+        ?? candidates[candidates.count - 1]
     }
+    var (answer, limits) = (answer, fitting(answer))
+    var incidents: [String] = []
+    if sections.report.input.isHistory, sections.incidents.count > 1 {
+      let omitsFault = answer.parts.contains { part in
+        part.title == .happened
+          && limits.shown(of: part).count < part.entries.count { $0.weight >= .fault }
+      }
+      let isCluster = sections.report.nodes.count > 1 && sections.report.input.logs != .applications
+      // The entries of a single server or of applications are already one for each incident.
+      if isCluster || omitsFault || options.showsAll {
+        incidents = incidentList(sections, hasLead: !answer.summary.isEmpty, writer)
+      }
+      // A few events picked from several incidents would read as part of the summary's story.
+      if isCluster, omitsFault, !answer.summary.isEmpty {
+        answer.parts.removeAll { $0.title == .happened }
+        if !sections.report.nodeProblems.isEmpty { answer.closing = RichText() }
+        limits = fitting(answer)
+        if sections.incidents.count <= maxEntries {
+          incidents += writer.wrapped(
+            sections.words(WordingAnswer.incidentDetails(option: allOption(sections))), prefix: "  "
+          )
+        }
+      }
+    }
+    limits.namesAllTasks = true
+    let lines =
+      head + body(answer, sections, writer, limits)
+      + (limits.hasGaps && !incidents.isEmpty ? [""] : []) + incidents
+      + exitNote(sections).flatMap { writer.wrapped(.toned($0, .faint)) }
     return lines.map { $0 + "\n" }.joined()
+  }
+
+  /// The summary, the entries and the closing sentences.
+  private static func body(
+    _ answer: ShortAnswer, _ sections: ReportSections, _ writer: TextWriter, _ limits: DisplayLimits
+  ) -> [String] {
+    var lines =
+      answer.summary.isEmpty ? [] : (limits.hasGaps ? [""] : []) + writer.wrapped(answer.summary)
+    lines += answer.parts.flatMap { ShortAnswerText.lines($0, sections, writer, limits) }
+    let omitsListing = answer.parts.contains { part in
+      limits.shown(of: part).count(where: \.isWrongListing)
+        < part.entries.count(where: \.isWrongListing)
+    }
+    if omitsListing, !answer.wrongListings.isEmpty {
+      lines += writer.wrapped(answer.wrongListings)
+    }
+    let podFaults = answer.parts.flatMap { part in
+      let shown = limits.shown(of: part).compactMap(\.gist)
+      return part.entries.filter(\.isPodFault).compactMap(\.gist).filter { !shown.contains($0) }
+    }
+    lines += podFaults.suffix(2).flatMap { writer.wrapped($0) }
+    if limits.hasClosing, !answer.closing.isEmpty { lines += writer.wrapped(answer.closing) }
+    return lines + answer.caveats.flatMap { writer.wrapped($0) }
+  }
+
+  /// The reason for exit status 1, unless a task explains it.
+  private static func exitNote(_ sections: ReportSections) -> [RichText] {
+    sections.tasks.isEmpty && sections.options.exitsWithFindings
+      ? [sections.words(WordingVerdict.exitHealed)] : []
+  }
+
+  /// What to type for the whole answer.
+  private static func allOption(_ sections: ReportSections) -> RichText {
+    .code(sections.options.all == nil ? "analyze --all" : "--all")
+  }
+
+  /// The line that counts omitted entries and says how to get them; empty if there are none.
+  static func omissionNote(_ count: Int, _ sections: ReportSections, _ writer: TextWriter)
+    -> [String]
+  {
+    guard count > 0 else { return [] }
+    return writer.wrapped(
+      sections.words(WordingAnswer.omitted(count: count, option: allOption(sections))), prefix: "  "
+    )
   }
 
   /// Limits on how much of the answer is shown.
@@ -61,14 +134,19 @@ package enum ShortAnswerText {
     /// Whether times with a date have a column of their own.
     var hasWideColumn = true
     var advisesMinor = true
-    /// The maximum number of commands per entry; an entry with more refers to the full report instead.
+    /// The maximum number of commands per entry; an entry with more refers to `--all` instead.
     var commands = 12
-    /// The maximum number of entries per heading (12 by default); 0 also hides the heading.
+    /// The maximum number of entries per heading (`maxEntries` by default); 0 also hides the heading.
     var entries: [WordingAnswer: Int] = [:]
     /// Whether a task without its full advice keeps the first sentence of it.
     var hasShortAdvice = true
     /// The number of tasks per heading that have their full advice.
     var advised: [WordingAnswer: Int] = [:]
+    /// Whether the tasks beyond `entries` are named, without advice or commands.
+    var namesAllTasks = false
+    var maxEntries = ShortAnswerText.maxEntries
+
+    static var unlimited: Self { Self(lines: .max, commands: .max, maxEntries: .max) }
 
     /// The entries of a part that fit: the most important ones, in their original order.
     func shown(of part: ShortAnswer.AnswerSection) -> [ShortAnswer.Entry] {
@@ -76,7 +154,8 @@ package enum ShortAnswerText {
       return all.indices.sorted {
         (all[$1].weight, all[$1].rank, $0) < (all[$0].weight, all[$0].rank, $1)
       }
-      .prefix(entries[part.title] ?? 12).sorted().map { all[$0] }
+      .prefix(namesAllTasks && part.hasTasks ? maxEntries : entries[part.title] ?? maxEntries)
+      .sorted().map { all[$0] }
     }
 
     /// The limits to try, from most to least detailed.
@@ -90,7 +169,9 @@ package enum ShortAnswerText {
       }
       func shorten(_ title: WordingAnswer, to minCount: Int) {
         let count = answer.parts.first { $0.title == title }?.entries.count ?? 0
-        for fewer in stride(from: min(count, 12) - 1, through: minCount, by: -1) {
+        for fewer in stride(
+          from: min(count, ShortAnswerText.maxEntries) - 1, through: minCount, by: -1)
+        {
           cut { $0.entries[title] = fewer }
         }
       }
@@ -160,14 +241,12 @@ package enum ShortAnswerText {
   }
 
   private static func lines(
-    _ part: ShortAnswer.AnswerSection, _ words: Localizer, _ writer: TextWriter,
+    _ part: ShortAnswer.AnswerSection, _ sections: ReportSections, _ writer: TextWriter,
     _ limits: DisplayLimits
   ) -> [String] {
-    let shown = limits.shown(of: part)
+    let (shown, words) = (limits.shown(of: part), sections.words)
     guard !shown.isEmpty else {
-      let omitted = words(
-        WordingAnswer.moreToCheck(count: part.entries.count { $0.weight >= limits.minWeight }))
-      return part.title == .toCheck ? writer.wrapped(omitted) : []
+      return part.hasTasks ? omissionNote(part.entries.count, sections, writer) : []
     }
     let tone: SemanticColor? = [.leftToDo: .trouble, .toCheck: .warning, .risks: .warning][
       part.title]
@@ -182,7 +261,11 @@ package enum ShortAnswerText {
     let indent = hasColumn ? 2 + column : 4
     for (place, (entry, time)) in zip(shown, times).enumerated() {
       var says = Array(entry.lines(words).prefix(limits.lines))
-      if place >= limits.advised[part.title] ?? .max || entry.isMinor && !limits.advisesMinor,
+      let isOnlyNamed = place >= limits.entries[part.title] ?? .max
+      if isOnlyNamed {
+        says = [entry.gist ?? entry.advice]
+      } else if place >= limits.advised[part.title] ?? .max
+        || entry.isMinor && !limits.advisesMinor,
         let gist = entry.gist
       {
         let opening = Sentences.split(entry.advice.plainText).prefix(1).map { RichText($0) }
@@ -190,9 +273,11 @@ package enum ShortAnswerText {
       } else if place == 0 || limits.lines > 1 {
         says += entry.texts(.proof)
       }
-      let showsCommands = entry.commands.count <= limits.commands
+      let showsCommands = entry.commands.count <= (isOnlyNamed ? 0 : limits.commands)
       if !showsCommands {
-        says[0] += words.gap + words(WordingVerdict.commands(count: entry.commands.count))
+        says[0] +=
+          words.gap
+          + words(WordingVerdict.commands(count: entry.commands.count, option: allOption(sections)))
       }
       lines += writer.wrapped(
         says[0], prefix: "  " + TextColumns.padded(time, column), indent: indent)
@@ -204,10 +289,10 @@ package enum ShortAnswerText {
         lines += entry.commands.map { "  " + writer.line(.toned("\($0)", .notice)) }
       }
     }
-    let omitted = part.entries.count - shown.count
-    if omitted > 0 {
-      lines.append("  " + writer.line(words(WordingAnswer.more(count: omitted))))
+    if shown.count == part.entries.count, shown.count > limits.entries[part.title] ?? .max {
+      lines += writer.wrapped(
+        words(WordingAnswer.taskDetails(option: allOption(sections))), prefix: "  ")
     }
-    return lines
+    return lines + omissionNote(part.entries.count - shown.count, sections, writer)
   }
 }

@@ -47,6 +47,8 @@ struct Statement {
   var label = RichText()
   /// Ids of the lines that the item cites.
   var evidence: [String] = []
+  /// True if it quotes a task to introduce the step, so that an output with the tasks omits it.
+  var quotesTask = false
 
   init(_ role: Role, _ text: RichText, topic: Topic? = nil) {
     (self.role, self.text, self.topic) = (role, text, topic)

@@ -17,7 +17,7 @@ extension IncidentSummary {
     statements = (builder.failedCalls() + draft.statements + [.init(.step, builder.nextStep())])
       .filter { !$0.text.isEmpty }.sorted(on: \.role, by: <)
     text = sections.paragraph(statements)
-    account = sections.paragraph(statements.filter { $0.role < .step })
+    account = sections.paragraph(statements.filter { $0.role < .step && !$0.quotesTask })
     evidence = draft.evidence.distinct
     coveredIDs = Set(draft.covers + builder.explainedFindings.map(\.id))
     let main = incident.kind == .other ? incident.mainFinding?.id : nil

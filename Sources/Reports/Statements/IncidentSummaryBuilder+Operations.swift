@@ -45,7 +45,7 @@ extension IncidentSummaryBuilder {
       Statement(.harm, explain(missed, on: lagging, by: cause)),
       isRaftPort ? Statement(.cause, say(.raftPort)) : slowedLink, heartbeats(after: operation),
       Statement(.state, appliedInTime(operation)), Statement(.state, outcome?.end ?? RichText()),
-      Statement(.state, otherOpenInstance(than: operation)),
+      otherOpenInstance(than: operation),
     ]
     if !certain.isEmpty, !isOver, case let holders = stillListing(operation), !holders.isEmpty {
       nodes = NameList(holders)
@@ -82,12 +82,16 @@ extension IncidentSummaryBuilder {
   }
 
   /// Introduces the instance that the next step is about, unless it is that of the operation.
-  private func otherOpenInstance(than operation: Report.Operation) -> RichText {
+  private func otherOpenInstance(than operation: Report.Operation) -> Statement {
     guard incident.mainProblem?.isOver != false, case .open(let issue)? = urgentTask?.source,
       !issue.subject.isSame(as: operation.subject)
-    else { return RichText() }
-    return issue.isCertain && issue.reason == .failed
-      ? say(.otherFailed(what: name(issue.subject))) : sections.localized(issue.text)
+    else { return Statement(.state, RichText()) }
+    if issue.isCertain, issue.reason == .failed {
+      return Statement(.state, say(.otherFailed(what: name(issue.subject))))
+    }
+    var statement = Statement(.state, sections.localized(issue.text))
+    statement.quotesTask = true
+    return statement
   }
 
   private func appliedInTime(_ operation: Report.Operation) -> RichText {
@@ -175,13 +179,19 @@ extension IncidentSummaryBuilder {
   /// The delay between the end of a node problem and the end of its effect from which the summary mentions it.
   private static let lateRecoveryMs: Int64 = 10_000
 
-  /// Clears the usual suspect, if the analysis has ruled it out.
+  /// Clears the usual suspect, if heartbeats followed or the instance came back, and the analysis has ruled it out.
   private func heartbeats(after operation: Report.Operation) -> Statement {
     let isRuledOut = operation.differential.contains {
       $0.cause == .heartbeatAfterOffline && $0.verdict == .ruledOut
     }
     let applies = isRuledOut && operation.isOffline && operation.status ?? 200 < 400
-    return Statement(.cause, applies ? say(.notHeartbeats) : RichText())
+    let isSuspected =
+      applies
+      && sections.report.findings.borrowed.contains {
+        ($0.matches(.heartbeatAfterOffline) || $0.measured[.backAfterMs] != nil)
+          && $0.subject.isSame(as: operation.subject)
+      }
+    return Statement(.cause, isSuspected ? say(.notHeartbeats) : RichText())
   }
 
   /// Describes an operation that failed, had no effect or was undone.

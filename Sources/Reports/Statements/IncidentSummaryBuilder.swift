@@ -75,7 +75,7 @@ struct IncidentSummaryBuilder {
     return [Statement(.harm, text)]
   }
 
-  private var failedCallCount: RichText {
+  var failedCallCount: RichText {
     sections.localized(FailedCallsWording.title(of: incident.findings.compactMap(\.calls)))
   }
 
@@ -95,7 +95,7 @@ struct IncidentSummaryBuilder {
   }
 
   /// The cause that lasted longest; a stale cache counts only if there is no other.
-  private func mainCause(of calls: Report.FailedCalls) -> (
+  func mainCause(of calls: Report.FailedCalls) -> (
     cause: FailedCalls.Cause, clause: RichText
   )? {
     let specific = calls.stages.filter { $0.cause != .balancerCache }

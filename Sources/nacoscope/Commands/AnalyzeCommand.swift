@@ -15,21 +15,20 @@ enum AnalyzeCommand {
     options.cluster?.complete(&report)
     report.match(known)
     printInputProblems(report, options, processEnvironment)
-    var isKnown = true
-    for case (let option, let name?) in [
-      ("--service", options.service), ("--about", options.about),
-    ] {
-      if report.mentions(InputText(name)) {
-        report = report.about(InputText(name))
-      } else {
-        isKnown = false
-        report.filters.removeAll { $0.option == option }
-        processEnvironment.printMessage(RunWords.unknownSubject(about: name))
+    for case let name? in [options.service, options.about] {
+      // An answer about the whole cluster, or about nothing, could be taken for an all-clear.
+      guard report.mentions(InputText(name)) else {
+        processEnvironment.printError(RunWords.unknownSubject(about: name))
+        processEnvironment.suggest(report.names(similarTo: InputText(name)))
+        processEnvironment.printMessage(RunWords.findSubject)
+        return .incomplete
       }
+      report = report.about(InputText(name))
     }
     var knownWarnings = KnownIssueWarnings(options: options)
     knownWarnings.warn(report, isLast: true, processEnvironment)
     var writing = ReportWriter(options, processEnvironment)
+    writing.rendering.explainExitStatus(of: report, options)
     let complete = writing.write(report)
     if processEnvironment.outIsTerminal, options.verbosity != .quiet {
       processEnvironment.endPaging()
@@ -40,7 +39,7 @@ enum AnalyzeCommand {
         processEnvironment.printMessage(ShortAnswerText.verdict(report, writing.rendering.options))
       }
     }
-    return complete && isKnown ? ExitStatus(of: report, options) : .incomplete
+    return complete ? ExitStatus(of: report, options) : .incomplete
   }
 
   /// Prints unreadable inputs to stderr, and with `-v` also the logs that were read or skipped and each error's disposition.

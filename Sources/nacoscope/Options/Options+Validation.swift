@@ -61,7 +61,12 @@ extension Options {
       filters.append(Report.Filter(option: "--about", value: InputText(words[0])))
       rerunArguments += ["--about", words[0]]
     case "follow", "events", "collect": break
-    case "trace": subject = operands.popFirst()
+    case "trace":
+      let isSource = operands.map { Options.isSource($0, exists: processEnvironment.exists) }
+      // An assistant's WHAT is any text, and must never be read as a source.
+      let isSubjectLast =
+        isSource.first == true && isSource.last == false && !processEnvironment.isConfined
+      subject = isSubjectLast ? operands.popLast() : operands.popFirst()
     case "explain":
       explainOperands = Array(operands)
       return
@@ -71,6 +76,12 @@ extension Options {
     default: return
     }
     sources = operands.map { Source($0, exists: processEnvironment.exists) }
+  }
+
+  /// Whether an operand is standard input, an existing path or a remote address.
+  private static func isSource(_ word: String, exists: (String) -> Bool) -> Bool {
+    let location = Source(word, exists: exists).location
+    return location == "-" || exists(location) || location.contains("://")
   }
 
   /// The operands, with other spellings of a server's address as `nacos://`.
@@ -102,7 +113,9 @@ extension Options {
     forces = parsed.isOn("force")
     ignoresHealed = parsed.isOn("ignore-healed")
     writesJSONLines = try Options.followWritesJSONLines(given, parsed)
-    let word = writesJSONLines ? nil : given
+    if parsed.command.name == "analyze" { showsAll = parsed.isOn("all") }
+    if showsAll == true { try Options.requireShortAnswer(parsed) }
+    let word = writesJSONLines ? nil : showsAll == true ? "brief" : given
     let format = isBriefJSON ? .briefJSON : word.flatMap { ReportFormat(word: $0) }
     if parsed.command.words.first == "events" {
       events = try EventOptions(parsed, sources: sources)
@@ -131,6 +144,20 @@ extension Options {
     if let word = parsed.text("fail-on") { failOn = Report.Severity(rawValue: word) }
     if parsed.text("mask") == "addresses" { mask = AddressMask() }
     redacts = !parsed.isOff("redact")
+  }
+
+  /// Refuses `--all` if no output can be the short answer as text.
+  private static func requireShortAnswer(_ parsed: ParsedArguments) throws(UsageError) {
+    if let word = parsed.text("format"), word != "brief" {
+      throw .conflict("--all", "--format \(word)", RefusalWords.oneFormat)
+    }
+    let paths = parsed.all("output")
+    let hasText = paths.contains {
+      [nil, .markdown, .text].contains(ReportFormat(extensionOf: $0))
+    }
+    if let path = paths.first, !hasText {
+      throw .conflict("--all", "-o \(path)", RefusalWords.oneFormat)
+    }
   }
 
   /// Whether the `--format` value makes `follow` print findings as JSON lines; `-o` files have their own formats.

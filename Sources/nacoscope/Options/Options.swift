@@ -49,6 +49,8 @@ struct Options {
   /// The destinations of the report, which include stdout only without `-o` or with `-o -`.
   var outputs: [OutputDestination] = []
   var outputsAreNamed = false
+  /// Whether `analyze` has `--all`; nil for other commands.
+  var showsAll: Bool?
   /// The minimum severity that causes exit status 1; nil for never.
   var failOn: Report.Severity? = .warning
   /// Whether only tasks count for the exit status.

@@ -22,6 +22,7 @@ struct OutputRenderer {
     self.options.language = processEnvironment.language
     self.options.redacts = options.redacts
     self.options.mask = options.mask
+    self.options.all = options.showsAll
     stdoutOptions = self.options
     stdoutOptions.colors = options.colours
     stdoutOptions.wraps = processEnvironment.outIsTerminal
@@ -78,5 +79,13 @@ struct OutputRenderer {
     writesJSONLines
       ? ExplanationJSON.bytes(made, options)
       : Array(ExplanationText.render(made, stdoutOptions).utf8)
+  }
+}
+
+extension OutputRenderer {
+  /// Lets the short answer say why the exit status is 1.
+  mutating func explainExitStatus(of report: Report, _ given: Options) {
+    options.exitsWithFindings = ExitStatus(of: report, given) == .findings
+    stdoutOptions.exitsWithFindings = options.exitsWithFindings
   }
 }

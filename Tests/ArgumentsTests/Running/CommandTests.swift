@@ -87,7 +87,8 @@ struct CommandTests {
     let around = shown.processEnvironment(["logs", "-o", file.path, "--force"], terminal: true)
     #expect(Nacoscope.run(around, FakeEngine(report: report(.warning))) == .findings)
     #expect(shown.err.hasPrefix("wrote \u{1B}]8;;file://") && shown.err.contains("%20a.md\u{1B}"))
-    #expect(shown.err.hasSuffix(" KB)\nNothing to do now.\n"), "\(shown.err)")
+    #expect(
+      shown.err.contains(" KB)\nNothing to do now. The exit status is 1 because"), "\(shown.err)")
   }
 
   @Test("unreadable input is reported and exits with 2, even with findings") func troubles() {

@@ -1,3 +1,4 @@
+import Analysis
 import Detectors
 import Foundation
 import Primitives
@@ -64,7 +65,32 @@ struct AnswerSummaryTests {
     }
     let text = answer(report, options)
     #expect(count(try summary(of: report, options).account.plainText, in: text) == 1, "\(text)")
-    #expect(text.count { $0 == "\n" } <= ShortAnswerText.maxLines)
+    // The chart gives way to the tasks, of which twelve are named.
+    #expect(ShortAnswerText.render(report, options) == text && text.contains("--all"))
+    #expect(text.count { $0 == "\n" } <= ShortAnswerText.maxLines + 4 * ShortAnswerText.maxEntries)
+  }
+
+  @Test("the chart keeps to the time of the summary's incident")
+  func chartOfIncident() throws {
+    var report = Fixture("clicked-node-behind").report
+    let start = try #require(report.span.from)
+    var earlier = Report.NodeProblem()
+    (earlier.id, earlier.kind, earlier.nodes) = ("d-earlier", .down, ["node1"])
+    (earlier.isOver, earlier.isRestart) = (true, true)
+    earlier.interval = Report.Interval(from: start - 3_600_000, to: start - 3_580_000)
+    report.span.from = earlier.interval.from
+    report.nodeProblems.insert(earlier, at: 0)
+    let sections = ReportSections(report, .init())
+    let chart = try #require(sections.worstInstanceChart(of: sections.incidents.first))
+    #expect(chart.from > start - 60_000)
+  }
+
+  @Test("--all writes the answer into a pipe, and refuses another format")
+  func all() throws {
+    let words = [Self.cut.directory.path, "--all"]
+    let text = try ToolRunner.run(words).out
+    #expect(text.hasPrefix("● ") && !text.contains("--all"))
+    #expect(try ToolRunner.run(words + ["--format", "json"]).err.contains("--all"))
   }
 
   @Test(
@@ -90,7 +116,7 @@ struct AnswerSummaryTests {
     report.findings += healthy.findings.filter(\.isStandingRisk)
     let text = answer(report)
     #expect(text.hasPrefix("● 1 thing left to do, 1 to check.") && text.contains("LEFT TO DO"))
-    #expect(text.contains("  Standing risk: "), "\(text)")
+    #expect(text.contains("  Risk: "), "\(text)")
     #expect(try JSONValue(reading: AnswerJSON.bytes(report, .init()))["tasks"]?.elements.count == 2)
   }
 

@@ -112,6 +112,18 @@ struct ShortAnswerTests {
     #expect(page.split(separator: "<article").count == 2)
   }
 
+  @Test("a card states its problem once, and only names the instances")
+  func cardWithoutCommands() throws {
+    var report = Self.report()
+    report.unresolvedIssues = (1...8).map { port in
+      var issue = Self.open()
+      (issue.subject.port, issue.command) = (port, nil)
+      return issue
+    }
+    let items = HTMLReport.render(report).matches(of: /<div class="item">.*/).map(\.output)
+    #expect(items.count == 8 && !items.contains { $0.contains("still online") })
+  }
+
   @Test("the verdict counts the tasks, and does not call it over while one is open")
   func verdict() {
     var report = Self.report()
@@ -163,9 +175,11 @@ struct ShortAnswerTests {
       (options.width, options.colors, options.language) = (width, true, language)
       let lines = ShortAnswerText.render(report, options).split(separator: "\n").map(String.init)
       let commands = lines.filter { $0.contains("curl ") }
-      #expect(lines.count <= 14 && commands.count == (instances == 3 ? 3 : 0))
+      let aboveList = lines.prefix { !$0.contains("INCIDENTS") && !$0.contains("故障列表") }
+      #expect(aboveList.count <= 14 && commands.count == (instances == 3 ? 3 : 0))
       let text = lines.joined().filter { !$0.isWhitespace }
-      #expect(text.contains(language == .en ? "commands:add" : "条命令：加上") == commands.isEmpty)
+      #expect(
+        text.contains(language == .en ? "commands:use--all" : "条命令：用--all") == commands.isEmpty)
       #expect(lines.allSatisfy { TextColumns.width($0) <= width || commands.contains($0) })
     }
   }
@@ -211,8 +225,46 @@ struct ShortAnswerTests {
     report.operations = [SampleReports.offline()]
     let lines = ShortAnswerText.render(report).split(
       separator: "\n", omittingEmptySubsequences: false)
-    #expect(lines.count <= 15)
+    #expect(lines.prefix { $0 != "INCIDENTS" }.count <= 15)
     #expect(lines.contains { $0.contains("slow-4") } && !lines.contains { $0.contains("slow-1") })
-    #expect(lines.contains { $0.contains("more, see -o report.html") })
+    #expect(lines.contains { $0.contains("use --all") })
+  }
+
+  @Test("every task is named, and --all adds its advice and command", arguments: [false, true])
+  func allTasks(_ all: Bool) {
+    var report = Self.report()
+    report.unresolvedIssues = (0..<20).map { number in
+      var one = Self.open()
+      (one.isCertain, one.nodes) = (number < 10, ["node\(number)"])
+      one.text = Bilingual(en: "shelf \(number) is loose", zh: "架子 \(number) 松了").message
+      return one
+    }
+    var options = RenderOptions()
+    options.all = all
+    let text = ShortAnswerText.render(report, options)
+    #expect((0..<20).allSatisfy { text.contains("helf \($0) is loose") }, "\(text)")
+    #expect(text.contains("--all") != all && (text.ranges(of: "curl ").count == 20) == all)
+  }
+
+  @Test("several incidents have a line each, in time order")
+  func incidentList() {
+    var report = Self.report()
+    report.nodeProblems = [Self.restart(1, after: -50_000)]
+    report.unresolvedIssues = [Self.open()]
+    let lines = ShortAnswerText.render(report).split(separator: "\n")
+    let list = lines.drop { $0 != "INCIDENTS" }.dropFirst()
+    #expect(
+      list.count == 2 && list.first?.contains(/notice +node1 was restarted/) == true, "\(lines)")
+    #expect(list.last?.hasPrefix("  since 06:09:39  ") == true, "\(lines)")
+  }
+
+  @Test("exit status 1 is explained unless there is a task")
+  func exitStatus() {
+    var (report, options) = (Self.report(), RenderOptions())
+    options.exitsWithFindings = true
+    report.nodeProblems = [Self.restart(1, after: 0)]
+    #expect(ShortAnswerText.render(report, options).hasSuffix("with --ignore-healed it is 0.\n"))
+    report.unresolvedIssues = [Self.open()]
+    #expect(!ShortAnswerText.render(report, options).contains("exit status"))
   }
 }
