@@ -49,12 +49,11 @@ struct HTMLPage: Sendable {
   /// The small line above the headline.
   var title: RichText
   var headline: RichText
-  var summary = RichText()
   /// The key figures below the band.
   var figures: [(value: RichText, label: RichText)] = []
   /// The band's colour, or nil if it is neutral.
   var tone: SemanticColor?
-  /// The blocks shown below the summary.
+  /// The blocks below the headline.
   var notes: [DocumentBlock]
   /// The placeholder text of the search field.
   var filter = WordingPicture.filter.message
@@ -83,7 +82,7 @@ extension HTMLPage {
 
   /// Every block of the page, in order; a card counts as a paragraph.
   var blocks: [DocumentBlock] {
-    [.paragraph(summary)] + notes
+    notes
       + sections.flatMap { section -> [DocumentBlock] in
         switch section.content {
         case .blocks(let blocks): blocks

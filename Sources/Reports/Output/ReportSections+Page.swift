@@ -1,12 +1,16 @@
 import Primitives
 import Analysis
 
-/// The layout of the HTML report: summary, tasks, chart and main incident are expanded, and details are collapsed.
+/// The layout of the HTML report: verdict, key figures, members and chart, then tasks, incidents and collapsed details.
 extension ReportSections {
   /// The maximum number of card items and of instance table rows; the JSON report has them all.
   private static let maxRows = 200
-  /// The maximum number of instances in a chart that precedes the incidents; a taller one would push them off the screen.
-  private static let maxLeadingChartRows = 4
+  /// The maximum number of members that are not folded; more would push the chart off the screen.
+  private static let maxOpenMembers = 5
+  /// The maximum number of incident tracks in the chart.
+  private static let maxIncidentTracks = 6
+  /// In longer logs an incident is too narrow in the main chart, and gets a chart of its own.
+  private static let maxSingleChartMs: Int64 = 900_000
 
   func page() -> HTMLPage {
     let answer = ShortAnswer(self)
@@ -15,13 +19,11 @@ extension ReportSections {
     let postMortem = PostMortem(self)
     var page = HTMLPage(
       title: words(WordingHeading.report), headline: answer.verdict.headline,
-      tone: answer.verdict.state == .unknown ? nil : answer.verdict.tone,
+      tone: bandTone(answer.verdict),
       notes: postMortem.closing + [.paragraph(answer.header + clockNote())] + postMortem.caveats,
-      sections: [])
-    if let main = incidents.first {
-      let summary = IncidentSummary(main, self)
+      sections: members() + activity())
+    if !incidents.isEmpty {
       (page.title, page.headline) = (.strong(answer.verdict.headline), postMortem.title)
-      page.summary = [summary.text, links(Array(summary.evidence.prefix(2)))].joined(separator: " ")
       page.figures = figures()
     }
     for (title, cards, tone) in [
@@ -29,20 +31,7 @@ extension ReportSections {
     ] where !cards.isEmpty {
       page.sections.append(HTMLPage.Section(title: words(title), content: .cards(cards, tone)))
     }
-    if let table = memberTable {
-      page.sections.append(
-        HTMLPage.Section(
-          title: words(WordingMembers.title), content: .blocks([.table(table)]),
-          isOpen: !areMembersWell))
-    }
-    let (chart, parts) = (activity(), incidents(postMortem))
-    page.sections +=
-      report.timelines.count > Self.maxLeadingChartRows ? parts + chart : chart + parts
-    page.sections += instances() + HTMLPage.sections(known(fullReport))
-    let deferred = incidents.prefix(PostMortem.maxParts).flatMap {
-      IncidentActions($0, self).deferred
-    }
-    page.sections += HTMLPage.sections(section(.moreActions, deferred), areOpen: false)
+    page.sections += incidents(postMortem) + instances() + HTMLPage.sections(known(fullReport))
     for case .part(let title, _, let blocks) in Appendix(self).parts {
       page.sections.append(HTMLPage.Section(title: title, content: .blocks(blocks), isOpen: false))
     }
@@ -50,20 +39,46 @@ extension ReportSections {
     return page
   }
 
+  /// The colour of the band, which is green only if there was no incident and no call failed.
+  private func bandTone(_ verdict: ShortAnswer.Verdict) -> SemanticColor? {
+    switch verdict.state {
+    case .toDo, .toCheck: verdict.tone
+    case .over, .well: incidents.isEmpty && report.failedCalls.callCount == 0 ? .shown : .notice
+    case .unknown: nil
+    }
+  }
+
+  /// The table of members; of many, those with a fault come first and the rest is folded.
+  private func members() -> [HTMLPage.Section] {
+    guard let table = memberTable else { return [] }
+    var blocks = [DocumentBlock.table(table)]
+    if table.rows.count > Self.maxOpenMembers {
+      let all = zip(report.members, table.rows)
+      let rows = (all.filter { !$0.0.isWell } + all.filter { $0.0.isWell }).map(\.1)
+      let rest = Table(head: table.head, rows: Array(rows[Self.maxOpenMembers...]))
+      blocks = [
+        .table(Table(head: table.head, rows: Array(rows[..<Self.maxOpenMembers]))),
+        .folded(label: words(WordingPage.more(count: rest.rows.count)), [.table(rest)]),
+      ]
+    }
+    return [HTMLPage.Section(title: words(WordingMembers.title), content: .blocks(blocks))]
+  }
+
   /// The parts of a single incident as sections, or an overview and a section for each of several.
   private func incidents(_ postMortem: PostMortem) -> [HTMLPage.Section] {
     guard let main = incidents.first else {
       return [.init(title: words(WordingPage.happened), content: .blocks(postMortem.routineEvents))]
     }
-    guard incidents.count > 1 else {
-      // The first part is the summary, which is in the band.
-      return Array(
-        HTMLPage.sections(postMortem.parts(of: main, level: 2, withChart: false)).dropFirst())
+    let isLong = (report.span.to ?? 0) - (report.span.from ?? 0) > Self.maxSingleChartMs
+    func blocks(_ incident: Incident, level: Int) -> [DocumentBlock] {
+      // The cards already have the tasks.
+      postMortem.parts(of: incident, level: level, withChart: isLong, withTasks: false)
     }
+    guard incidents.count > 1 else { return HTMLPage.sections(blocks(main, level: 2)) }
     let parts = incidents.prefix(PostMortem.maxParts).enumerated().map { index, incident in
       HTMLPage.Section(
         title: "\(index + 1). \(IncidentSummary(incident, self).title)",
-        content: .blocks(postMortem.parts(of: incident, level: 3, withChart: false)),
+        content: .blocks(blocks(incident, level: 3)),
         isOpen: index == 0)
     }
     return [.init(title: words(WordingPage.incidents), content: .blocks(postMortem.overview))]
@@ -75,11 +90,14 @@ extension ReportSections {
   /// One card per task entry, listing each affected instance with its command.
   private func cards(_ tasks: [Report.Task]) -> [HTMLPage.TaskCard] {
     tasks.grouped(by: \.group).flatMap { alike in
+      let subjects = alike.map { $0.asFinding(of: report).subject }
+      // The card states the problem, so an item repeats it only if its name does not distinguish it.
+      let areNamesEnough = Set(subjects).count == alike.count
       let items = alike.compactMap { task -> HTMLPage.CardItem? in
         if case .nodeProblem = task.source, task.command == nil { return nil }
         guard alike.count > 1 || task.command != nil else { return nil }
         let one = task.asFinding(of: report)
-        let name = task.command == nil ? nil : name(one.subject)
+        let name = task.command != nil || areNamesEnough ? name(one.subject) : nil
         return HTMLPage.CardItem(
           name: name ?? localized(one.title), command: task.command.map { words.text($0) })
       }
@@ -160,15 +178,18 @@ extension ReportSections {
     let bySlot = Dictionary(grouping: changes) {
       min(slots - 1, max(0, $0 - from) * slots / (to - from))
     }
+    let named = spans.count > Self.maxIncidentTracks ? Self.maxIncidentTracks - 1 : spans.count
     var activity = HTMLPage.Activity(
       time: from...to, ticks: clock.ticks(from...to),
-      incidents: spans.prefix(PostMortem.maxParts).map { ($0.tooltip, [$0]) },
+      incidents: spans.prefix(named).map {
+        (incidents.count > 1 ? $0.tooltip : words(WordingPage.incident), [$0])
+      },
       changesTitle: "\(name) (\(changes.count))",
       changes: bySlot.sorted { $0.key < $1.key }.map { slot, all in
         let time = clock.span(Report.Interval(from: all.min(), to: all.max()))
         return (slot, all.count, "\(time) · \(name)\(words.colon)\(all.count)" as RichText)
       })
-    let rest = spans.dropFirst(PostMortem.maxParts)
+    let rest = spans.dropFirst(named)
     if !rest.isEmpty {
       let label = words(WordingPage.more(count: rest.count))
       activity.incidents.append((label, Array(rest.prefix(Self.maxRows))))

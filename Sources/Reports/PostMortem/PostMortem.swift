@@ -106,7 +106,9 @@ struct PostMortem {
   // MARK: incidents
 
   /// Summary, impact, cause, timeline and actions, each below a heading of this level unless it is empty.
-  func parts(of incident: Incident, level: Int, withChart: Bool = true) -> [DocumentBlock] {
+  func parts(of incident: Incident, level: Int, withChart: Bool = true, withTasks: Bool = true)
+    -> [DocumentBlock]
+  {
     let chart: [DocumentBlock] = withChart ? sections.chart(of: incident) : []
     let statements = sections.statements(of: incident)
     func list(_ role: Statement.Role) -> [DocumentBlock] {
@@ -117,7 +119,7 @@ struct PostMortem {
       (.summary, [.paragraph(sections.paragraph(statements.filter { $0.role <= .step }))]),
       (.impact, list(.impact) + chart), (.cause, list(.explanation)),
       (.timeline, IncidentTimeline(incident, sections).blocks),
-      (.actions, IncidentActions(incident, sections).blocks),
+      (.actions, withTasks ? IncidentActions(incident, sections).blocks : list(.action)),
     ]
     return parts.flatMap { sections.section($0, level: level, $1) }
   }

@@ -19,9 +19,9 @@ extension HTMLReport {
     pre{background:var(--box);color:var(--ink);padding:6px 10px;margin:.2em 0;white-space:pre-wrap;border-radius:5px}
     button{font:inherit;color:inherit;background:none;border:0;padding:0;cursor:pointer;text-align:left}
     header,.chip{background:var(--box);background:color-mix(in srgb,var(--tone) 13%,var(--page))}
-    header{border-left:8px solid var(--tone);border-radius:8px;padding:12px 18px}header p{margin:.15em 0;font-size:14px}
-    header ul{font-size:14px}header .lead{font-size:1.07em;margin-bottom:.6em}
-    h1{font-size:1.55em;line-height:1.25;margin:.1em 0 .3em;color:var(--tone)}
+    header{border-left:8px solid var(--tone);border-radius:8px;padding:8px 18px}header p{margin:.15em 0;font-size:14px}
+    header ul{font-size:14px}
+    h1{font-size:1.35em;line-height:1.25;margin:.1em 0 .3em;color:var(--tone)}
     header.critical h1::before{content:"● "}header.warning h1::before{content:"▲ "}header.shown h1::before{content:"✓ "}
     .figures{display:grid;grid-template-columns:repeat(auto-fit,minmax(150px,1fr));gap:10px;margin:10px 0 0}
     .figures div{display:flex;flex-direction:column-reverse;justify-content:flex-end;border:1px solid var(--line);border-radius:8px;padding:6px 14px}
@@ -31,16 +31,16 @@ extension HTMLReport {
     #filter input{font:inherit;width:24em;max-width:100%;box-sizing:border-box;padding:5px 10px;
     border:1px solid var(--dim);border-radius:6px;background:var(--page);color:var(--ink)}
     summary{cursor:pointer}h2{display:inline;font-size:1.12em}h3{font-size:1em;margin:1.2em 0 .3em}
-    main>details>summary{padding:8px 0}main>details{border-top:1px solid var(--line)}main>details[open]{padding-bottom:12px}
-    #filter+details{border:0}.part>summary{padding:3px 0}.part[open]>summary{font-weight:600}.part>:not(summary){margin-left:1.1em}
+    main>details>summary{padding:6px 0}main>details{border-top:1px solid var(--line)}main>details[open]{padding-bottom:6px}
+    main>details:first-of-type{border:0}.part>summary{padding:3px 0}.part[open]>summary{font-weight:600}.part>:not(summary){margin-left:1.1em}
     .cited>summary,.words>summary,.more>summary{color:var(--dim);font-size:14px}
     article{border:1px solid var(--line);border-left:4px solid var(--tone);border-radius:8px;padding:4px 14px;margin-bottom:10px}
     article>.dim{font-size:13px}.item{font-size:14px;margin:.5em 0}.item>.word:first-child{font-weight:600}
     .command{display:flex;gap:8px;align-items:flex-start}.command pre{flex:1;min-width:0;word-break:break-all}
     .command button{margin-top:.2em;padding:4px 12px;border:1px solid var(--dim);border-radius:6px;white-space:nowrap;font-size:14px}
     .lines{list-style:none;padding:0;font-size:13px;font-weight:400;color:var(--dim)}
-    .scroll{overflow-x:auto;margin:.3em 0 .6em}table{border-collapse:collapse;font-size:14px;width:100%}
-    th,td{text-align:left;vertical-align:top;padding:4px 12px 4px 0;border-bottom:1px solid var(--line)}
+    .scroll{overflow-x:auto;margin:.3em 0 .6em}summary+.scroll{margin:0}table{border-collapse:collapse;font-size:14px;width:100%}
+    th,td{text-align:left;vertical-align:top;padding:3px 12px 3px 0;border-bottom:1px solid var(--line)}tr:last-child td{border:0}
     th{white-space:nowrap;color:var(--dim)}td{overflow-wrap:break-word}td .chip{white-space:nowrap}td .lines,td .typed{overflow-wrap:anywhere}
     th button::after{content:" ↕"}[aria-sort=ascending] button::after{content:" ↑"}[aria-sort=descending] button::after{content:" ↓"}
     .picture{position:relative;display:grid;grid-template-columns:fit-content(35%) minmax(0,1fr);column-gap:10px;align-items:center;
@@ -55,8 +55,9 @@ extension HTMLReport {
     .mark{fill:var(--ink);stroke:var(--page);stroke-width:.6}.failed{fill:none;stroke:var(--ink);stroke-width:2}
     .key{display:flex;flex-wrap:wrap;gap:2px 18px;font-size:13px}.key svg{width:24px;height:12px;vertical-align:-1px;margin-right:6px}
     .told{font-size:14px}nav{display:none}
-    @media screen and (min-width:1100px){body{display:grid;grid-template-columns:minmax(0,1fr) 190px;gap:28px;align-items:start}
-    nav{display:grid;gap:7px;position:sticky;top:16px;font-size:13px}nav a{color:var(--dim);text-decoration:none}nav a:hover{color:var(--link)}}
+    @media screen and (min-width:1100px){body{display:grid;grid-template-columns:minmax(0,1fr) 210px;gap:24px;align-items:start}
+    #filter{position:fixed;top:16px;right:max(16px,50% - 590px);width:210px;padding:0;font-size:12px}#filter input{padding:5px}
+    nav{display:grid;gap:7px;position:sticky;top:66px;margin-top:50px;font-size:13px}nav a{color:var(--dim);text-decoration:none}nav a:hover{color:var(--link)}}
     @media screen and (max-width:640px){body{padding:8px;font-size:14px;line-height:1.35}h2{font-size:1.05em}header{padding:8px 12px}h1{font-size:1.3em}article{padding:2px 10px}
     pre{font-size:12px}.axis text:nth-of-type(even){display:none}table,thead,tbody{display:block}
     tr{display:flex;flex-wrap:wrap;gap:0 12px;padding:5px 0;border-bottom:1px solid var(--line)}
@@ -108,6 +109,7 @@ extension HTMLReport {
     const items=all('.item',card),isNamed=items.some(has);
     for(const item of items)item.hidden=isNamed&&!has(item);
     for(const more of all('.more',card))more.open=isNamed&&word!==''}
+    for(const more of all('.rows'))more.open=word!==''&&all('.row',more).some(has);
     for(const section of all('main>details')){
     const own=things.filter(one=>section.contains(one));
     section.hidden=own.length>0&&own.every(one=>one.hidden)}
@@ -128,6 +130,6 @@ extension HTMLReport {
   /// The SHA-256 hashes of `style` and `script` for the content security policy.
   ///
   /// A test checks that they are current.
-  static let styleHash = "IMt5yFWM0rZVxrrRW/HBQZaZqukCL0/6zcJBA21WjzE="
-  static let scriptHash = "HhFKKzurj3wO4P451CI2Q7DFw4W4xZgWYCLCAbbydUI="
+  static let styleHash = "IVqnHaNM4pQPXxfZrO6stirSLjRUSyMXXoCvBYEt8po="
+  static let scriptHash = "aZsS0I3JJEHIfhMY2+R7zfQSsx7HnqZA35BervVqDu4="
 }

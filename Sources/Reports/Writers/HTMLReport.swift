@@ -19,8 +19,7 @@ package enum HTMLReport {
     let reload =
       kept == nil ? "" : "\n<noscript><meta http-equiv=\"refresh\" content=\"15\"></noscript>"
     var body = BodyWriter(page, words)
-    let summary = page.summary.isEmpty ? "" : "<p class=\"lead\">\(html(page.summary))</p>\n"
-    let notes = summary + body.text(page.notes)
+    let notes = body.text(page.notes)
     let cells = page.figures.map {
       "<div><dt>\(html($0.label))</dt><dd>\(html($0.value))</dd></div>"
     }
@@ -41,7 +40,7 @@ package enum HTMLReport {
       \(notes)\(kept ?? "")</header>\(figures)
       <div id="filter" hidden><input id="about" type="search" autocomplete="off" placeholder="\(filter)" aria-label="\(filter)">
       <span id="none" role="status" hidden>\(label(WordingPicture.noMatch))</span></div>
-      \(sections)</main>
+      \(SVGChartRenderer.patterns)\(sections)</main>
       <nav aria-label="\(label(WordingPage.contents))">\(body.contents)</nav>
       <script>\(script)</script></body></html>
 

@@ -4,10 +4,12 @@
 enum SVGChartRenderer {
   /// The full width of the time axis, in hundredths of a percent.
   private static let fullWidth: Int64 = 10_000
+  /// The lines of a chart that fit on the first screen, below the verdict, the key figures and the members.
+  private static let maxOpenLines = 17
 
   /// Renders the visibility chart and its legend; each instance is one element, so that the filter can hide it.
   ///
-  /// `activity` is drawn on top, and must have the chart's time range.
+  /// `activity` is drawn on top, and must have the chart's time range. Instances that do not fit on a screen are folded.
   static func page(_ picture: TimelineChart, below activity: HTMLPage.Activity? = nil)
     -> String
   {
@@ -23,9 +25,28 @@ enum SVGChartRenderer {
     }
     let leftOut = words(WordingPicture.notDrawn(count: picture.leftOut))
     let notes = [picture.nodesLeftOut, picture.leftOut > 0 ? leftOut : RichText()]
-    let rest = notes.filter { !$0.isEmpty }.map { "<p>\(html($0))</p>\n" }.joined()
-    return patterns + frame(picture.ticks, time, nodes + rows.joined()) + rest + legend(picture)
+    var rest = notes.filter { !$0.isEmpty }.map { "<p>\(html($0))</p>\n" }.joined()
+    let open = openRowCount(picture, below: activity)
+    if open < rows.count {
+      let count = picture.rows[open...].reduce(picture.leftOut) { $0 + 1 + $1.alike }
+      let title = html(words(WordingPage.moreInstances(count: count)))
+      let more = frame(picture.ticks, time, rows[open...].joined())
+      rest = "<details class=\"more rows\"><summary>\(title)</summary>\n\(more)\(rest)</details>\n"
+    }
+    return frame(picture.ticks, time, nodes + rows[..<open].joined()) + legend(picture) + rest
       + textAlternative(picture)
+  }
+
+  /// The number of instances that are not folded, which always includes the first.
+  private static func openRowCount(_ picture: TimelineChart, below activity: HTMLPage.Activity?)
+    -> Int
+  {
+    var lines = picture.nodes.count + 2 * (activity?.incidents.count ?? 0)
+    for (index, row) in picture.rows.enumerated() {
+      lines += 1 + row.strips.count
+      if lines > maxOpenLines { return max(1, index) }
+    }
+    return picture.rows.count
   }
 
   static func page(_ activity: HTMLPage.Activity) -> String {
@@ -38,12 +59,12 @@ enum SVGChartRenderer {
         let from = position(span.from, activity.time)
         let length = max(50, position(span.to, activity.time) - from)
         return rect(
-          "trouble", min(from, fullWidth - length), length, y: 3, height: 12, span.tooltip)
+          "trouble", min(from, fullWidth - length), length, y: 2, height: 12, span.tooltip)
       }
       let floor = rect("hidden", 0, fullWidth, y: 8, height: 1, RichText())
       return "<p class=\"name\">\(html(label))</p>"
         + track(
-          spans.count == 1 ? spans[0].label : "\(spans.count)×", height: 20, floor + bars.joined())
+          spans.count == 1 ? spans[0].label : "\(spans.count)×", height: 16, floor + bars.joined())
     }.joined()
     guard let maxCount = activity.changes.map(\.count).max() else { return incidents }
     let slots = HTMLPage.Activity.slots
@@ -110,8 +131,8 @@ enum SVGChartRenderer {
     strip.title + picture.words.colon + bar.tooltip
   }
 
-  /// SVG hatch patterns, which keep the chart readable without colour.
-  private static let patterns = """
+  /// SVG hatch patterns, which keep all charts of a page readable without colour.
+  static let patterns = """
     <svg class="defs" aria-hidden="true"><defs>
     <pattern id="wrong" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="5" height="5" fill="var(--wrong)"/><rect width="1.4" height="5" fill="var(--page)"/></pattern>
     <pattern id="ill" width="4" height="4" patternUnits="userSpaceOnUse"><rect width="4" height="4" fill="var(--ill)"/><circle cx="2" cy="2" r=".7" fill="var(--ink)"/></pattern>

@@ -82,16 +82,17 @@ struct FigureTests {
     }
   }
 
-  @Test("the page has the summary in its band, one time axis, and one incident for one cut")
+  @Test("the page has the summary after the chart, one time axis, and one incident for one cut")
   func page() throws {
     let sections = sections(Fixture("offline-one-node-behind").report)
     let summary = IncidentSummary(try #require(sections.incidents.first), sections)
     let page = HTMLReport.render(sections.fullReport)
     let band = page.components(separatedBy: "</header>")[0]
     #expect(band.contains("<h1>\(HTMLReport.html(summary.title))</h1>"))
-    #expect(band.contains(HTMLReport.html(summary.text)))
-    #expect(page.components(separatedBy: "class=\"axis\"").count == 2)
-    #expect(page.contains("<p class=\"name\">\(HTMLReport.html(summary.title))</p>"))
+    let aroundSummary = page.components(separatedBy: HTMLReport.html(summary.text))
+    #expect(aroundSummary.count == 2 && aroundSummary[0].contains("class=\"axis\""))
+    #expect(Set(page.matches(of: /class="axis">.*/).map(\.output)).count == 1)
+    #expect(page.contains("<title>\(Escaping.html(summary.title.plainText))</title></rect>"))
     #expect(page.components(separatedBy: "<rect class=\"trouble\"").count == 2)
   }
 
@@ -109,6 +110,13 @@ struct FigureTests {
       #expect(page.contains(figure))
     }
     #expect(!HTMLReport.render(Fixture("healthy-2.3.2").report).contains("<dl"))
+  }
+
+  @Test("the band is green only if nothing happened")
+  func bandColor() {
+    for (name, tone) in [("healthy-2.3.2", "shown"), ("stalled-node", "notice")] {
+      #expect(HTMLReport.render(Fixture(name).report).contains("<header class=\"\(tone)\">"))
+    }
   }
 
   @Test("a card that asks to put an instance online has the command")
