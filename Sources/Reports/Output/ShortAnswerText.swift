@@ -56,8 +56,8 @@ package enum ShortAnswerText {
           && limits.shown(of: part).count < part.entries.count { $0.weight >= .fault }
       }
       let isCluster = sections.report.nodes.count > 1 && sections.report.input.logs != .applications
-      // The entries of a single server or of applications are already one for each incident.
-      if isCluster || omitsFault || options.showsAll {
+      // If all entries fit, each incident has its own, which the list would repeat.
+      if omitsFault || options.showsAll {
         incidents = incidentList(sections, hasLead: !answer.summary.isEmpty, writer)
       }
       // A few events picked from several incidents would read as part of the summary's story.
