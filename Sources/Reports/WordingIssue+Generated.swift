@@ -52,7 +52,7 @@ text: Message(generated: Bilingual("{subject} is still online on {nodes}, which 
 advice: [Message(generated: Bilingual("It may still get calls, so keep it running if you can. Check the connections to {nodes}, then repeat the request through another node.", "它可能仍被调用，请尽量保持其运行。请检查通往 {nodes} 的连接，然后经其他节点重试。"), ["nodes": nodes.message])])
     case .`heldTwice`: return ProblemTexts(
 text: Message(generated: Bilingual("{subject} has deregistered, but is still online on {nodes}: it had reconnected when a node failed, and its earlier connection is still held.", "{subject} 已注销，但在 {nodes} 上仍在线：它在某节点故障时重连过，其旧连接仍被保留。"), ["nodes": nodes.message, "subject": subject.message]),
-advice: [Message(generated: Bilingual("Calls to it fail if it has stopped. Nacos drops the connection about three minutes after it got it; until then, take the instance offline.", "若它已停止，对它的调用会失败。Nacos 约三分钟后丢弃该连接；在此之前请将该实例下线。"))])
+advice: [Message(generated: Bilingual("Take the instance offline, so that consumers stop calling it.", "请将该实例下线，以免消费者继续调用它。"))])
     case .`nothingRemoved`: return ProblemTexts(
 text: Message(generated: Bilingual("{subject} may still be online: {node} returned 200 for the removal, but removed nothing. An HTTP DELETE cannot remove the instance of a gRPC client.", "{subject} 可能仍在线：经 {node} 的删除返回 200，但没有删除任何实例。HTTP DELETE 无法删除 gRPC 客户端的实例。"), ["node": node.message, "subject": subject.message]),
 advice: [Message(generated: Bilingual("If the console lists it, take it offline there, or stop its client.", "若控制台仍列出它，请在控制台将其下线，或停掉它的客户端。"))])

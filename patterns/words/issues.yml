@@ -87,8 +87,8 @@ heldTwice:
     en: '{subject} has deregistered, but is still online on {nodes}: it had reconnected when a node failed, and its earlier connection is still held.'
     zh: '{subject} 已注销，但在 {nodes} 上仍在线：它在某节点故障时重连过，其旧连接仍被保留。'
   advice:
-    - en: 'Calls to it fail if it has stopped. Nacos drops the connection about three minutes after it got it; until then, take the instance offline.'
-      zh: '若它已停止，对它的调用会失败。Nacos 约三分钟后丢弃该连接；在此之前请将该实例下线。'
+    - en: 'Take the instance offline, so that consumers stop calling it.'
+      zh: '请将该实例下线，以免消费者继续调用它。'
 nothingRemoved:
   text:
     en: '{subject} may still be online: {node} returned 200 for the removal, but removed nothing. An HTTP DELETE cannot remove the instance of a gRPC client.'

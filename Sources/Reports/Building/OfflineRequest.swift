@@ -25,6 +25,9 @@ struct OfflineRequest {
   var isWeightInDoubt = false
   var putsOnline = false
 
+  /// The weight that the command names; 1 is the default of Nacos.
+  var sentWeight: InputText { InputText(weight ?? "1") }
+
   /// True if the command sets a weight although the instance may have another one.
   var mayChangeWeight: Bool { api != .v1KeepingWeight && (weight == nil || isWeightInDoubt) }
 
@@ -41,7 +44,7 @@ struct OfflineRequest {
       ("serviceName", api == .v3 ? service : "\(group)@@\(service)"),
       ("clusterName", subject.cluster == "DEFAULT" ? nil : subject.cluster),
       ("ip", ip), ("port", "\(port)"), ("enabled", "\(putsOnline)"),
-      ("weight", api == .v1KeepingWeight ? nil : InputText(weight ?? "1")),
+      ("weight", api == .v1KeepingWeight ? nil : sentWeight),
     ]
     let url = NacosURL(
       host: host, contextPath: contextPath, isV3: api == .v3, needsLogin: needsLogin || api == .v3)

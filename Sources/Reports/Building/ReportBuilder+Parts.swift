@@ -149,7 +149,15 @@ extension ReportBuilder {
         value(of: $0, in: finding, subject, nodes) ?? fields[$0]?.message
       }
     }
-    let title = fill(words.title)
+    let request =
+      finding.rule == .operationFailed ? finding.opener.flatMap { requestKinds[$0.ref] } : nil
+    let title =
+      request.flatMap {
+        FailedRequestWording.title(
+          of: $0, on: describe(subject),
+          node: (nodes.operated ?? nodes.executed)?.message ?? NameList(nodes.affected).message,
+          status: Int(finding.measured[.status] ?? 200), variant: finding.variant)
+      } ?? fill(words.title)
     return Report.Finding(
       id: id("f-", key, opener: finding.opener), rule: finding.rule.rawValue,
       variant: finding.logged?.pattern ?? finding.variant.rawValue,
@@ -167,7 +175,7 @@ extension ReportBuilder {
       mayBeBug: finding.logged?.mayBeBug == true,
       titleFields: logged?.titleFields.mapValues { InputText($0) }
         ?? title.names(for: [RulePlaceholder.peer, .detail, .key].map(\.rawValue)),
-      mayBeOver: finding.logged?.doubt != nil,
+      failedRequest: request, mayBeOver: finding.logged?.doubt != nil,
       isOld: finding.logged?.isOld == true, isAboutNacos: logged?.isAboutNacos == true,
       lost: finding.logged?.lost.map { InputText($0) })
   }

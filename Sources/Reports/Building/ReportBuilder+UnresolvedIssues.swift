@@ -4,17 +4,41 @@ import Primitives
 
 // Tasks about instances and services: their texts, their causes, and the requests that fix them.
 extension ReportBuilder {
-  /// Converts an unresolved issue for the report.
+  /// Converts the unresolved issues for the report.
   ///
   /// `problems` are the sources of `report.nodeProblems`, in the same order.
-  func unresolvedIssue(_ one: UnresolvedIssue, _ problems: [NodeProblem]) -> Report.UnresolvedIssue
+  func unresolvedIssues(_ issues: [UnresolvedIssue], _ problems: [NodeProblem]) -> [Report
+    .UnresolvedIssue]
   {
+    // One time for all, because only issues with equal advice are joined into one task.
+    let expiry = issues.compactMap(expiryOfOldConnection).max()
+    return issues.map { unresolvedIssue($0, problems, connectionsExpireAt: expiry) }
+  }
+
+  /// The time by which the nodes drop the connection that keeps an instance listed; nil if there is none or it is overdue.
+  private func expiryOfOldConnection(_ issue: UnresolvedIssue) -> Instant? {
+    guard issue.reason == .heldTwice, issue.operation >= 0 else { return nil }
+    let client = clusterState.operations[issue.operation].client
+    let reconnect = Instant(clusterState.names.epochMilliseconds(client))
+    // A node that starts while its peers still hold the connection loads it, and begins to count again.
+    let loads = issue.nodes.compactMap { clusterState.state(of: $0).started.last?.at }
+    let expiry = loads.reduce(reconnect, max) + ClusterState.deadConnectionMs
+    return expiry > clusterState.closing ? expiry : nil
+  }
+
+  private func unresolvedIssue(
+    _ one: UnresolvedIssue, _ problems: [NodeProblem], connectionsExpireAt expiry: Instant?
+  ) -> Report.UnresolvedIssue {
     var made = Report.UnresolvedIssue(
       kind: one.kind, reason: one.reason, isCertain: one.isCertain,
       subject: subject(one.subject), nodes: nodes(one.nodes), since: one.since.milliseconds,
       evidence: evidence.ids(one.evidence))
     let texts = texts(of: one, made)
     (made.text, made.advice) = (texts.text, texts.advice.map { AdviceFormatter.safe($0) })
+    if let expiry, expiryOfOldConnection(one) != nil {
+      let end = WordingTask.connectionExpires(time: clock.second(expiry.milliseconds))
+      made.advice = made.advice.map { [$0, end.message].paragraph }
+    }
     if one.operation >= 0 {
       let operation = clusterState.operations[one.operation]
       made.operation = id(of: operation, subject(Finding.Subject(operation)))
@@ -168,7 +192,7 @@ extension ReportBuilder {
       putsOnline: putsOnline)
     guard let command = request.command, let first = advice.first else { return request.command }
     if request.mayChangeWeight {
-      advice[0] = [first, WordingTask.weightUnknown.message].paragraph
+      advice[0] = [first, WordingTask.weightUnknown(weight: request.sentWeight).message].paragraph
     } else if version(of: target)?.has(.patchForwarded) == false, !clusterState.isStandalone {
       advice[0] = [first, WordingTask.tryEachNode.message].paragraph
     }

@@ -134,7 +134,7 @@ package final class ReportBuilder {
     report.members = members(standing)
     report.unreadMemberCount = max(
       0, (memberViews.compactMap(\.members?.count).min() ?? 0) - memberViews.count)
-    report.unresolvedIssues = open.map { unresolvedIssue($0, shownProblems) }
+    report.unresolvedIssues = unresolvedIssues(open, shownProblems)
     report.keepOnlyWantedMissingInstances()
     report.timelines = timelines(strips, operationResults)
     if archive.leftOut > 0 { report.omittedCounts["timelines"] = archive.leftOut }

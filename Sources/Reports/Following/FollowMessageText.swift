@@ -64,7 +64,9 @@ struct FollowMessageText {
   private func headline(of change: IncidentChange) -> RichText {
     let severity = TextColumns.padded(words.text(change.severity).uppercased(), 9)
     let isTimed = change.kind == .healed && !healing(of: change).isEmpty
-    let label = isTimed ? "" : TextColumns.padded(label(of: change.kind) + " ", 8)
+    let isOver = change.kind == .new && change.healedAt != nil
+    let word = isOver ? words.text(WordingFollow.over) : label(of: change.kind)
+    let label = isTimed ? "" : TextColumns.padded(word + " ", 8)
     let parts: [RichText] = [
       .toned(RichText(own: severity), SemanticColor(change.severity)), RichText(own: label),
       title(of: change),

@@ -330,6 +330,8 @@ package struct Report: Sendable {
     package var mayBeBug = false
     /// The values that the title names besides subject and nodes, by field; not part of the JSON report.
     package var titleFields: [String: InputText] = [:]
+    /// The kind of request that the title names as failed; not part of the JSON report.
+    package var failedRequest: Operation.Kind?
     /// True if the logs do not show whether the problem has ended; not part of the JSON report.
     package var mayBeOver = false
     /// True for an error last logged long before the logs end (`LoggedError.isOld`); not part of the JSON report.

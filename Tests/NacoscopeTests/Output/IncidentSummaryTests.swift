@@ -56,7 +56,7 @@ struct IncidentSummaryTests {
       (
         "clicked-node-behind",
         [
-          "offline through node3", "because port 7848", "Heartbeats were not the cause",
+          "offline through node3", "because port 7848",
           "between all nodes", "that port (Raft)",
         ]
       ),

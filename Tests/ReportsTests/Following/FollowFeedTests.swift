@@ -301,6 +301,13 @@ struct FollowFeedTests {
     #expect(run.step(150) == ["10:01:32 CRITICAL healed at 10:01:32 after 82 s: " + title])
   }
 
+  @Test("an incident that ended before its first message is not called new") func alreadyOver() {
+    var run = Scenario()
+    run.cut(at: 10)
+    run.heal(at: 50)
+    #expect(run.step(200).first?.contains("CRITICAL over b cut off") == true)
+  }
+
   @Test("routine notices are counted every ten minutes") func routine() {
     var run = Scenario()
     var lines: [String] = []

@@ -95,6 +95,10 @@ struct IncidentTests {
     report.operations[0].differential = [
       .init(cause: .heartbeatAfterOffline, verdict: .ruledOut)
     ]
+    #expect(try !mainSummary().text.contains("Heartbeats"))
+    var beats = Self.finding(.heartbeatAfterOffline, Self.instance("cart"), at: 20)
+    (beats.severity, beats.variant) = (.info, RuleVariant.normal.rawValue)
+    report.findings.append(beats)
     #expect(try mainSummary().text.contains("Heartbeats were not the cause."))
     var failed = Report.UnresolvedIssue(
       kind: .stillShown, reason: .failed, subject: Self.instance("mail"), since: Self.at(20))

@@ -65,7 +65,7 @@ struct PostMortemTests {
     report.findings[1].title = Message("The clock of node2 is ahead")
     report.findings[1].advice = [Message("Set it.")]
     let lines = Self.body(report)
-    #expect(lines.last == "**Standing risk**: The clock of node2 is ahead. Set it.")
+    #expect(lines.last == "**Risk**: The clock of node2 is ahead. Set it.")
     #expect(lines.count { $0.contains("clock of node2") } == 1)
   }
 

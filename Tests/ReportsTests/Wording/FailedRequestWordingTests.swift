@@ -1,0 +1,21 @@
+import Analysis
+import Detectors
+import Primitives
+import Testing
+
+@testable import Reports
+
+@Suite("The title of a failed request")
+struct FailedRequestWordingTests {
+  @Test(
+    "it names the action, and guesses none if the body was not logged",
+    arguments: [
+      (Report.Operation.Kind.offline, "take pay offline"), (.online, "put pay online"),
+      (.write, "change pay"),
+    ])
+  func namesAction(kind: Report.Operation.Kind, action: String) {
+    let title = FailedRequestWording.title(
+      of: kind, on: Message("pay"), node: Message("a"), status: 500, variant: .raftTimedOut)
+    #expect(title?.text(in: .en).unredacted == "The request to \(action) failed on a (500)")
+  }
+}
