@@ -7,7 +7,7 @@ package struct CommandTable: Sendable {
   /// The name of the program, for usage lines.
   package var program = "nacoscope"
   package var says = HelpWords.says
-  /// The short help text, which fits on one screen.
+  /// The first examples, with which `-h` and `--help` begin.
   package var summary = HelpWords.summary
   /// The commands, in the order in which help lists them.
   package var commands: [CommandSpec]

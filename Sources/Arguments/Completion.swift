@@ -95,7 +95,7 @@ package struct Completion: Equatable, Sendable {
     guard let placeholder = placeholders.prefix(count + 1).last else { return }
     switch placeholder {
     case "[COMMAND]": words += table.commandNames.map { Candidate($0) }
-    case "ID": words += CompletionNameKind(rawValue: name).map(names) ?? []
+    case "ID": words += names(name == "rules" ? .rulesAndKinds : .patterns)
     default: paths = .files
     }
   }
@@ -127,6 +127,8 @@ package struct Completion: Equatable, Sendable {
 /// A category of names that shell completion can offer.
 package enum CompletionNameKind: String, Sendable, CaseIterable {
   case rules, patterns
+  /// The names of `rules list`: rules and the other kinds of problem.
+  case rulesAndKinds
   /// Rule limits, in the form `RULE.KEY=`.
   case limits
   /// Event kinds.

@@ -4,10 +4,26 @@ extension CommandTable {
   /// The short help for `-h`, which fits on one screen.
   package func shortHelp(in language: Language, width: Int = 80) -> String {
     HelpFormatter(language, width).paragraphs(
-      "\(program) \(language.pick(says))\n\n\(language.pick(summary))")
+      "\(program) \(language.pick(says))\n\n\(language.pick(summary))\n\n"
+        + language.pick(HelpWords.moreThanShort))
   }
 
-  /// The general help: usage, commands, all options, exit status, examples.
+  /// The text of `--help`: first examples, the commands without one, severities and exit statuses.
+  package func overview(in language: Language, width: Int = 80) -> String {
+    let help = HelpFormatter(language, width)
+    let examples = language.pick(summary)
+    let others = commands.filter {
+      $0.name != defaultCommand && !examples.contains("\(program) \($0.name) ")
+    }
+    return [
+      help.paragraphs("\(program) \(language.pick(says))\n\n\(examples)"),
+      help.list(HelpWords.otherCommands, others.map { ($0.name, $0.says) }, column: 18),
+      help.paragraphs(language.pick(epilogue)),
+      help.paragraphs(language.pick(HelpWords.moreThanOverview)),
+    ].joined(separator: "\n")
+  }
+
+  /// The text of `help all`: usage, commands, all options, exit status, examples.
   package func help(in language: Language, width: Int = 100) -> String {
     let help = HelpFormatter(language, width)
     let parts = [
@@ -109,9 +125,10 @@ struct HelpFormatter {
   }
 
   /// Names and remarks in two columns, under a title.
-  func list(_ title: Bilingual, _ rows: [(String, Bilingual)]) -> String {
+  func list(_ title: Bilingual, _ rows: [(String, Bilingual)], column: Int = Self.column) -> String
+  {
     heading(title)
-      + rows.map { row("  " + $0, language.pick($1), at: HelpFormatter.column) }.joined()
+      + rows.map { row("  " + $0, language.pick($1), at: column) }.joined()
   }
 
   /// Wraps text, treating an indented line that contains two consecutive spaces as a two-column row.

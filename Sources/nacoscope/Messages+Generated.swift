@@ -5,7 +5,10 @@ import Input
 import Primitives
 
 enum RunWords {
-  static func `unknownSubject`(about: some CustomStringConvertible) -> Bilingual { Bilingual("\(about): no such file or directory, and no finding or operation has this name; 'nacoscope trace \(about) …' searches all log lines", "\(about)：没有该文件或目录，日志中发生的事情也与它无关；可用 'nacoscope trace \(about) …' 逐行查找") }
+  static func `unknownSubject`(about: some CustomStringConvertible) -> Bilingual { Bilingual("nothing is named '\(about)': no file or directory, and no instance, finding or operation in the selected input", "找不到 '\(about)'：没有该文件或目录，所选输入中也没有与它有关的实例、发现或操作") }
+  static func `similarNames`(names: Bilingual) -> Bilingual { Bilingual("Similar names: \(names.en)", "相近的名称：\(names.zh)") }
+  static var `maybeServer`: Bilingual { Bilingual("To ask a running server, write nacos://HOST", "如需询问运行中的服务端，请写 nacos://HOST") }
+  static var `findSubject`: Bilingual { Bilingual("No report was written. 'nacoscope status SOURCE --all' lists the instances; 'nacoscope trace SOURCE WHAT' searches all log lines.", "未写出报告。'nacoscope status SOURCE --all' 列出所有实例；'nacoscope trace SOURCE WHAT' 在所有日志行中查找。") }
   static var `fullReport`: Bilingual { Bilingual("\nFull report: add -o report.html or --format txt", "\n完整报告：加上 -o report.html 或 --format txt") }
   static func `logRead`(node: some CustomStringConvertible, log: some CustomStringConvertible, files: some CustomStringConvertible, bytes: some CustomStringConvertible, records: some CustomStringConvertible, matched: some CustomStringConvertible, known: some CustomStringConvertible, unmatched: some CustomStringConvertible) -> Bilingual { Bilingual("\(node) \(log): \(files) files, \(bytes) bytes, \(records) records, \(matched) matched, \(known) known, \(unmatched) unmatched", "\(node) \(log)：\(files) 个文件，\(bytes) 字节，\(records) 条记录，\(matched) 条匹配，\(known) 条已知，\(unmatched) 条未识别") }
   static func `errorDecision`(node: some CustomStringConvertible, pattern: some CustomStringConvertible, records: some CustomStringConvertible, disposition: some CustomStringConvertible, rule: some CustomStringConvertible) -> Bilingual { Bilingual("\(node) error \(pattern) ×\(records): \(disposition), by rule \(rule)", "\(node) 错误 \(pattern) ×\(records)：\(disposition)，依据规则 \(rule)") }
@@ -327,6 +330,11 @@ enum OutputWords {
 
 enum RuleListingWords {
   static var `rule`: Bilingual { Bilingual("rule", "规则") }
+  static var `seeExplain`: Bilingual { Bilingual("Its cause and remedy: nacoscope explain 'LOG LINE'", "原因和处理办法：nacoscope explain '一行日志'") }
+  static var `nodeProblem`: Bilingual { Bilingual("node problem", "节点故障") }
+  static var `task`: Bilingual { Bilingual("task", "待处理事项") }
+  static var `alert`: Bilingual { Bilingual("alert", "告警") }
+  static var `certainty`: Bilingual { Bilingual("certainty", "确定程度") }
   static var `log`: Bilingual { Bilingual("log", "日志") }
   static var `noEvent`: Bilingual { Bilingual("none: the line is known, but no rule needs it", "无：可识别，但规则用不到") }
   static var `event`: Bilingual { Bilingual("event", "事件") }
@@ -350,6 +358,62 @@ enum RuleListingWords {
   static func `limits`(option: some CustomStringConvertible) -> Bilingual { Bilingual("\n  limits (\(option))\n", "\n  阈值（\(option)）\n") }
   static func `limit`(key: some CustomStringConvertible, says: Bilingual, standard: some CustomStringConvertible) -> Bilingual { Bilingual("    \(key): \(says.en) (\(standard))\n      \(says.zh)\n", "    \(key)：\(says.zh)（\(standard)）\n") }
   static func `severities`(names: Bilingual) -> Bilingual { Bilingual("  (\(names.en))", "（\(names.zh)）") }
+}
+
+enum KindWords {
+  static var `cut-off`: Bilingual { Bilingual("A node kept running, but lost contact with all other nodes\nRegistrations and offline states do not cross the cut, so consumers of this node get other lists than the rest.\nTest its ports from another node (nc -vz), and check its network and firewall.", "节点仍在运行，但与其他所有节点失去联系\n注册和下线状态无法在两侧之间同步，该节点的消费者拿到的列表与其他消费者不同。\n从另一个节点测试它的端口（nc -vz），并检查它的网络和防火墙。") }
+  static var `link`: Bilingual { Bilingual("Two nodes could not reach each other\nRequests between them failed or timed out, so each can miss changes of the other. If only one reports it, the other may have been paused.\nCheck the network between them, and whether one was overloaded.", "两个节点互相不可达\n两者之间的请求失败或超时，可能收不到对方的变更。若只有一方报告，另一方也可能是发生了停顿。\n检查两者之间的网络，以及是否有一方过载。") }
+  static var `port-closed`: Bilingual { Bilingual("One port between the nodes was closed, while the others worked\nFrom Nacos 2.0 on, the Raft port (usually 7848) carries offline states, weights and metadata: without it a node looks healthy, but keeps listing offline instances. The data port (usually 9849) carries registrations.\nTest the port in both directions (nc -vz), and open it between all nodes. Raft can need two minutes to catch up.", "节点之间的某个端口不通，其他端口正常\n从 Nacos 2.0 起，Raft 端口（通常为 7848）传递下线状态、权重和元数据：它不通时节点看似健康，却继续列出已下线的实例。数据端口（通常为 9849）传递注册信息。\n双向测试该端口（nc -vz），并在所有节点之间放通。Raft 可能需要两分钟才能追上。") }
+  static var `paused`: Bilingual { Bilingual("A node stood still, and continued without a restart\nIts JVM (GC), container or host was paused. Meanwhile it wrote no logs, applied no changes and answered nobody.\nCheck its GC log, CPU limit and host.", "节点停顿后继续运行，没有重启\n它的 JVM（GC）、容器或主机发生了停顿，期间不写日志、不应用变更，也不应答。\n检查它的 GC 日志、CPU 限额和主机。") }
+  static var `silent`: Bilingual { Bilingual("The logs of a node stopped, and the other nodes could not reach it\nOnly its later lines can show whether it was paused or down.\nCheck its process and its host.", "节点的日志中断，其他节点也无法访问它\n只有它之后的日志才能说明是停顿还是宕机。\n检查它的进程和主机。") }
+  static var `down`: Bilingual { Bilingual("A node was shut down, was killed or crashed\nIts clients move to other nodes. From Nacos 2.0 on, these can hold its old connections for about three minutes, and so keep listing an instance that deregisters.\nStart it if it is still down. Unless the stop was planned, see its nacos.log and start.out, dmesg, or kubectl describe pod.", "节点被关闭、被杀死或崩溃\n它的客户端会转到其他节点。从 Nacos 2.0 起，其他节点可能将它的旧连接保留约三分钟，从而继续列出期间注销的实例。\n若仍未运行，请启动它。若不是计划内的停止，请查看它的 nacos.log 和 start.out、dmesg 或 kubectl describe pod。") }
+  static var `slow`: Bilingual { Bilingual("A node got almost no CPU, and answered late\nThe other nodes still reach it, but requests wait for it, and its consumers can get changes late.\nCheck its CPU limit, GC log and host.", "节点几乎得不到 CPU，应答迟缓\n其他节点仍能访问它，但请求需要等待，它的消费者可能较晚才收到变更。\n检查它的 CPU 限额、GC 日志和主机。") }
+  static var `log-hole`: Bilingual { Bilingual("A node ran, but did not write all its logs\nA busy log has no lines for a while: the disk was full, or a file was lost. Problems in that time can go unnoticed.\nCheck the free space on its log disk (df -h), and that you have all rotated files.", "节点在运行，但日志没有写全\n某个繁忙的日志有一段时间没有内容：磁盘已满或文件丢失。这段时间内的问题可能不会被发现。\n检查日志磁盘的剩余空间（df -h），并确认滚动文件齐全。") }
+  static var `misconfigured`: Bilingual { Bilingual("The address, member list or identity of a node does not match the cluster\nThe nodes refuse some requests of each other, and some changes never arrive.\nGive all nodes the same cluster.conf and nacos.core.auth.server.identity settings, and make each use its address from that file.", "节点的地址、成员列表或身份标识与集群不一致\n节点之间的部分请求被拒绝，部分变更始终无法送达。\n让所有节点使用相同的 cluster.conf 和 nacos.core.auth.server.identity 配置，并让每个节点使用该文件中自己的地址。") }
+  static var `unreachable`: Bilingual { Bilingual("A node could not reach several nodes whose logs were not read\nThey were down or overloaded, their port was closed, or this node was cut off.\nCheck that they run, and add their logs, which show which side is at fault.", "节点无法访问多个节点，而这些节点的日志未被读取\n可能是它们宕机、过载或端口不通，也可能是该节点被隔离。\n确认它们在运行，并加上它们的日志，以判断问题在哪一侧。") }
+  static var `outside-raft`: Bilingual { Bilingual("A node is a member of the cluster, but takes no part in a Raft group\nIt gets no changes of that group, so it can keep listing offline instances. This happens after a node was dropped from cluster.conf and put back.\nFix any error in its alipay-jraft.log, then restart it: it joins the groups only when it starts. Do not deploy in the next three minutes.", "节点是集群成员，但没有参与某个 Raft 组\n它收不到该组的变更，可能继续列出已下线的实例。节点从 cluster.conf 中删除后又加回时就会如此。\n先排除它的 alipay-jraft.log 中的错误，再重启它：节点只在启动时加入 Raft 组。之后三分钟内不要发布。") }
+  static var `address-changed`: Bilingual { Bilingual("The Raft groups consist of addresses that the nodes no longer have\nNo leader can be elected. From Nacos 2.0 on, an offline, an online and a change of weight fail; ephemeral instances can still register.\nFollow the task in the answer: the repair depends on the version. Then give each node an address or host name that survives a restart.", "Raft 组里仍是节点已不再使用的旧地址\n无法选出 leader。从 Nacos 2.0 起，下线、上线和修改权重都会失败；临时实例仍可注册。\n请按结论中的待处理事项操作：修复方法取决于版本。之后为每个节点配置重启后不变的地址或主机名。") }
+  static var `leaderless`: Bilingual { Bilingual("No node knows a Raft leader, and nothing shows why\nFrom Nacos 2.0 on, an offline, an online and a change of weight fail. The addresses have changed, the Raft port is closed, or the nodes have only just started.\nLook for \"not in conf\" in alipay-jraft.log. With that line see address-changed; without it, test the Raft port (usually 7848).", "所有节点都没有 Raft leader，原因不明\n从 Nacos 2.0 起，下线、上线和修改权重都会失败。可能是地址变了、Raft 端口不通，或节点刚刚启动。\n在 alipay-jraft.log 中查找“not in conf”。有这行日志请参见 address-changed；没有则测试 Raft 端口（通常为 7848）。") }
+  static var `missing-copy`: Bilingual { Bilingual("A node lacks many instances that all other nodes list\nIts consumers do not call them. It has just started, or could not load its copy of the registry.\nIf it has just started, wait a minute. Otherwise look for \"load snapshot\" in its protocol-distro.log.", "节点缺少许多其他节点都列出的实例\n它的消费者不会调用这些实例。它刚刚启动，或未能加载注册表副本。\n若刚启动，请等一分钟；否则在它的 protocol-distro.log 中查找“load snapshot”。") }
+  static var `still-shown`: Bilingual { Bilingual("An instance is, or may be, still listed after an offline or a removal\nThe request failed, had no effect, did not reach every node, or was undone. Consumers can still call the instance.\nDo not stop the instance yet. Follow its task, then confirm with 'nacoscope status SOURCE IP:PORT --expect offline'.", "实例在下线或移除后仍被列出，或可能仍被列出\n请求失败、没有生效、未到达所有节点，或被撤销。消费者仍可能调用该实例。\n先不要停止该实例。完成对应的待处理事项，再用 'nacoscope status SOURCE IP:PORT --expect offline' 确认。") }
+  static var `empty`: Bilingual { Bilingual("A service has no listed instance when the logs end\nIts instances were taken offline, deregistered, lost their connections, or moved to another namespace.\nUnless the service was retired, start a provider or put an instance online. 'nacoscope status SOURCE SERVICE' has the state of each.", "日志结束时，某个服务没有任何被列出的实例\n它的实例被下线、已注销、连接中断，或迁到了另一个命名空间。\n除非该服务已停用，请启动一个提供者或上线一个实例。'nacoscope status SOURCE SERVICE' 会给出各实例的状态。") }
+  static var `lists-differ`: Bilingual { Bilingual("The saved instance lists of the nodes differ\nA node has missed a change, or the lists were saved at different moments.\nAsk all nodes at once with 'nacoscope status nacos://HOST'. Add their logs to find the cause.", "所保存的各节点实例列表不一致\n某个节点漏掉了变更，或这些列表不是同一时刻保存的。\n用 'nacoscope status nacos://HOST' 同时询问所有节点；加上日志可以查明原因。") }
+  static var `unconfirmed`: Bilingual { Bilingual("No instance list confirms the result of a pasted request\nNacos can answer \"ok\" to a request that changes nothing.\nCheck the instance with 'nacoscope status nacos://HOST IP:PORT'.", "没有实例列表能证实所粘贴请求的结果\n即使请求没有改变任何内容，Nacos 也可能返回“ok”。\n用 'nacoscope status nacos://HOST IP:PORT' 检查该实例。") }
+  static var `protected`: Bilingual { Bilingual("A service has reached its protection threshold\nSo few instances are healthy that Nacos lists the unhealthy ones too, and consumers call them.\nRepair or remove the unhealthy instances, or lower the protectThreshold of the service.", "服务已达到保护阈值\n健康实例过少，Nacos 会把不健康的实例也列出，消费者会调用它们。\n修复或移除不健康的实例，或调低该服务的 protectThreshold。") }
+  static var `not-connected`: Bilingual { Bilingual("nacoscope has lost its connection to a source\nThe node itself may be healthy, but its problems can go unnoticed. nacoscope keeps trying to connect.\nCheck that the address can be reached from this machine, and that the login is still valid.", "nacoscope 与某个来源的连接已中断\n节点本身可能正常，但它的问题可能不会被发现。nacoscope 会不断重试连接。\n确认本机能访问该地址，且登录仍然有效。") }
+  static var `all-clear`: Bilingual { Bilingual("The problems that follow reported are over\nThis alert follows the end of the last open problem.\nBefore you stop an instance, still check it with status --expect offline.", "follow 报告过的问题都已结束\n最后一个未结束的问题结束后，会发出这条告警。\n停止实例之前，仍请用 status --expect offline 检查。") }
+  static var `proved`: Bilingual { Bilingual("A cited line shows every step\nClock differences cannot change their order, and no other cause is likely.\nThe full report (--format txt) has the lines.", "每一步都有引用的日志为证\n时钟偏差不会改变它们的先后顺序，也没有其他很可能的原因。\n完整报告（--format txt）中有这些日志。") }
+  static var `likely`: Bilingual { Bilingual("One step is inferred, and nothing contradicts it\nThe logs show the effects, but not every step that led to them.\nRead the evidence in the full report (--format txt) before a risky repair.", "有一步是推断的，且没有反证\n日志显示了结果，但没有显示导致结果的每一步。\n进行有风险的修复之前，请先查看完整报告（--format txt）中的证据。") }
+  static var `possible`: Bilingual { Bilingual("It fits the logs, but so do other causes\nThe input is not enough to decide between them.\nAdd the logs of all nodes, or the source nacos://HOST.", "与日志相符，但其他原因也相符\n现有输入不足以判断是哪一个。\n请加上所有节点的日志，或加上来源 nacos://HOST。") }
+  static var `ruled-out`: Bilingual { Bilingual("This was not the cause\nA log line contradicts it, or this version of Nacos cannot do it.\nSee the other causes in the full report (--format txt).", "这不是原因\n有日志与之矛盾，或该版本的 Nacos 不会如此。\n请查看完整报告（--format txt）中的其他原因。") }
+  static var `not-evaluable`: Bilingual { Bilingual("The input cannot show whether it happened\nUsually the log that would show it is missing. This is no all-clear.\nAdd the logs that the full report (--format txt) names as missing.", "无法根据输入判断是否发生\n通常是缺少能说明问题的日志。这并不表示没有问题。\n请加上完整报告（--format txt）指出缺少的日志。") }
+  static var all: [String: Bilingual] { [
+"cut-off": Self.`cut-off`,
+"link": Self.`link`,
+"port-closed": Self.`port-closed`,
+"paused": Self.`paused`,
+"silent": Self.`silent`,
+"down": Self.`down`,
+"slow": Self.`slow`,
+"log-hole": Self.`log-hole`,
+"misconfigured": Self.`misconfigured`,
+"unreachable": Self.`unreachable`,
+"outside-raft": Self.`outside-raft`,
+"address-changed": Self.`address-changed`,
+"leaderless": Self.`leaderless`,
+"missing-copy": Self.`missing-copy`,
+"still-shown": Self.`still-shown`,
+"empty": Self.`empty`,
+"lists-differ": Self.`lists-differ`,
+"unconfirmed": Self.`unconfirmed`,
+"protected": Self.`protected`,
+"not-connected": Self.`not-connected`,
+"all-clear": Self.`all-clear`,
+"proved": Self.`proved`,
+"likely": Self.`likely`,
+"possible": Self.`possible`,
+"ruled-out": Self.`ruled-out`,
+"not-evaluable": Self.`not-evaluable`,] }
 }
 
 extension ToolOutputKind {

@@ -109,8 +109,7 @@ enum Nacoscope {
     case "explain": return try ExplainCommand.run(options, processEnvironment, engine)
     case "patterns": return try PatternsCommand.run(parsed, options, processEnvironment, engine)
     case "rules":
-      return try CatalogCommand(kind: RuleListingWords.rule, cards: engine.rules).run(
-        parsed, processEnvironment)
+      return try RulesCommand.run(parsed, options, processEnvironment, engine)
     case "help": return try HelpCommand.run(parsed, options, processEnvironment, engine)
     default: return try AnalyzeCommand.run(options, processEnvironment, engine)
     }
@@ -123,6 +122,8 @@ enum Nacoscope {
 protocol AnalysisEngine {
   /// All rules, in listing order.
   var rules: [CatalogEntry] { get }
+  /// The other names that outputs print like those of rules.
+  var kinds: [CatalogEntry] { get }
   var pcre2Version: String { get }
 
   /// Creates the address mask, with a key derived from the logs.
@@ -184,6 +185,8 @@ struct TraceResult {
   var timelines: [Report.Timeline] = []
   /// The full report, whose input problems and coverage determine the exit status.
   var report: Report
+  /// Names that the user may have meant, if there are no rows.
+  var similarNames: [InputText] = []
 }
 
 struct EventExportResult {
@@ -198,7 +201,7 @@ struct CatalogEntry: Sendable {
   var id: String
   /// Former ids that `show` also accepts.
   var aliases: [String] = []
-  /// The logs of a pattern, or the severities of a rule.
+  /// The logs of a pattern, the severities of a rule, or what else the name stands for.
   var group: Bilingual
   /// A one-line summary.
   var says: Bilingual

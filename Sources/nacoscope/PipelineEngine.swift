@@ -15,6 +15,7 @@ class PipelineEngine: AnalysisEngine {
   var pcre2Version: String { Pattern.version }
 
   var rules: [CatalogEntry] { RuleCatalogEntries.all }
+  var kinds: [CatalogEntry] { KindCatalogEntries.all }
 
   func mask(_ options: inout Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
     -> AddressMask
@@ -39,7 +40,8 @@ class PipelineEngine: AnalysisEngine {
     var plan = try plan(options, processEnvironment, patterns)
     plan.leavesOutOlder = true
     // A healthy instance has no finding or operation.
-    plan.status = plan.status ?? options.about.map { StatusQuery(what: InputText($0)) }
+    plan.status =
+      plan.status ?? (options.about ?? options.service).map { StatusQuery(what: InputText($0)) }
     let answers = AnswerMerge(&plan, options, processEnvironment)
     var run = BatchRun(plan, patterns.plan)
     let report = readAll(&run, options, processEnvironment)
@@ -153,11 +155,17 @@ class PipelineEngine: AnalysisEngine {
     guard let subject = options.subject.flatMap(TraceSubject.init) else {
       throw UsageError(RunWords.noSubject)
     }
-    var run = BatchRun(
-      try plan(options, processEnvironment, patterns), patterns.plan, tracing: subject)
-    let report = readAll(&run, options, processEnvironment)
+    let name = InputText(options.subject ?? "")
+    var plan = try plan(options, processEnvironment, patterns)
+    // Only a status has the names of healthy services, which suggestions need.
+    plan.status = StatusQuery(service: name)
+    var run = BatchRun(plan, patterns.plan, tracing: subject)
+    var report = readAll(&run, options, processEnvironment)
     let traced = run.traced(report)
-    return TraceResult(rows: traced.rows, timelines: traced.timelines, report: report)
+    let similarNames = traced.rows.isEmpty ? report.names(similarTo: name) : []
+    report.status = nil
+    return TraceResult(
+      rows: traced.rows, timelines: traced.timelines, report: report, similarNames: similarNames)
   }
 
   func events(

@@ -5,8 +5,13 @@
 # Remarks and errors of the commands.
 RunWords:
   unknownSubject:
-    en: '{about}: no such file or directory, and no finding or operation has this name; ''nacoscope trace {about} …'' searches all log lines'
-    zh: '{about}：没有该文件或目录，日志中发生的事情也与它无关；可用 ''nacoscope trace {about} …'' 逐行查找'
+    en: 'nothing is named ''{about}'': no file or directory, and no instance, finding or operation in the selected input'
+    zh: '找不到 ''{about}''：没有该文件或目录，所选输入中也没有与它有关的实例、发现或操作'
+  similarNames: {en: 'Similar names: {names.en}', zh: '相近的名称：{names.zh}'}
+  maybeServer: {en: 'To ask a running server, write nacos://HOST', zh: '如需询问运行中的服务端，请写 nacos://HOST'}
+  findSubject:
+    en: 'No report was written. ''nacoscope status SOURCE --all'' lists the instances; ''nacoscope trace SOURCE WHAT'' searches all log lines.'
+    zh: '未写出报告。''nacoscope status SOURCE --all'' 列出所有实例；''nacoscope trace SOURCE WHAT'' 在所有日志行中查找。'
   fullReport: {en: "\nFull report: add -o report.html or --format txt", zh: "\n完整报告：加上 -o report.html 或 --format txt"}
   logRead:
     en: '{node} {log}: {files} files, {bytes} bytes, {records} records, {matched} matched, {known} known, {unmatched} unmatched'
@@ -470,6 +475,11 @@ OutputWords:
 # Labels of `patterns show` and `rules show`.
 RuleListingWords:
   rule: {en: 'rule', zh: '规则'}
+  seeExplain: {en: 'Its cause and remedy: nacoscope explain ''LOG LINE''', zh: '原因和处理办法：nacoscope explain ''一行日志'''}
+  nodeProblem: {en: 'node problem', zh: '节点故障'}
+  task: {en: 'task', zh: '待处理事项'}
+  alert: {en: 'alert', zh: '告警'}
+  certainty: {en: 'certainty', zh: '确定程度'}
   log: {en: 'log', zh: '日志'}
   noEvent: {en: 'none: the line is known, but no rule needs it', zh: '无：可识别，但规则用不到'}
   event: {en: 'event', zh: '事件'}
@@ -493,6 +503,243 @@ RuleListingWords:
   limits: {en: "\n  limits ({option})\n", zh: "\n  阈值（{option}）\n"}
   limit: {en: "    {key}: {says.en} ({standard})\n      {says.zh}\n", zh: "    {key}：{says.zh}（{standard}）\n"}
   severities: {en: '  ({names.en})', zh: '（{names.zh}）'}
+
+# The names in brackets that are no rules, for `rules show`. Each has three lines: summary, meaning, advice.
+KindWords:
+  cut-off:
+    en: |-
+      A node kept running, but lost contact with all other nodes
+      Registrations and offline states do not cross the cut, so consumers of this node get other lists than the rest.
+      Test its ports from another node (nc -vz), and check its network and firewall.
+    zh: |-
+      节点仍在运行，但与其他所有节点失去联系
+      注册和下线状态无法在两侧之间同步，该节点的消费者拿到的列表与其他消费者不同。
+      从另一个节点测试它的端口（nc -vz），并检查它的网络和防火墙。
+  link:
+    en: |-
+      Two nodes could not reach each other
+      Requests between them failed or timed out, so each can miss changes of the other. If only one reports it, the other may have been paused.
+      Check the network between them, and whether one was overloaded.
+    zh: |-
+      两个节点互相不可达
+      两者之间的请求失败或超时，可能收不到对方的变更。若只有一方报告，另一方也可能是发生了停顿。
+      检查两者之间的网络，以及是否有一方过载。
+  port-closed:
+    en: |-
+      One port between the nodes was closed, while the others worked
+      From Nacos 2.0 on, the Raft port (usually 7848) carries offline states, weights and metadata: without it a node looks healthy, but keeps listing offline instances. The data port (usually 9849) carries registrations.
+      Test the port in both directions (nc -vz), and open it between all nodes. Raft can need two minutes to catch up.
+    zh: |-
+      节点之间的某个端口不通，其他端口正常
+      从 Nacos 2.0 起，Raft 端口（通常为 7848）传递下线状态、权重和元数据：它不通时节点看似健康，却继续列出已下线的实例。数据端口（通常为 9849）传递注册信息。
+      双向测试该端口（nc -vz），并在所有节点之间放通。Raft 可能需要两分钟才能追上。
+  paused:
+    en: |-
+      A node stood still, and continued without a restart
+      Its JVM (GC), container or host was paused. Meanwhile it wrote no logs, applied no changes and answered nobody.
+      Check its GC log, CPU limit and host.
+    zh: |-
+      节点停顿后继续运行，没有重启
+      它的 JVM（GC）、容器或主机发生了停顿，期间不写日志、不应用变更，也不应答。
+      检查它的 GC 日志、CPU 限额和主机。
+  silent:
+    en: |-
+      The logs of a node stopped, and the other nodes could not reach it
+      Only its later lines can show whether it was paused or down.
+      Check its process and its host.
+    zh: |-
+      节点的日志中断，其他节点也无法访问它
+      只有它之后的日志才能说明是停顿还是宕机。
+      检查它的进程和主机。
+  down:
+    en: |-
+      A node was shut down, was killed or crashed
+      Its clients move to other nodes. From Nacos 2.0 on, these can hold its old connections for about three minutes, and so keep listing an instance that deregisters.
+      Start it if it is still down. Unless the stop was planned, see its nacos.log and start.out, dmesg, or kubectl describe pod.
+    zh: |-
+      节点被关闭、被杀死或崩溃
+      它的客户端会转到其他节点。从 Nacos 2.0 起，其他节点可能将它的旧连接保留约三分钟，从而继续列出期间注销的实例。
+      若仍未运行，请启动它。若不是计划内的停止，请查看它的 nacos.log 和 start.out、dmesg 或 kubectl describe pod。
+  slow:
+    en: |-
+      A node got almost no CPU, and answered late
+      The other nodes still reach it, but requests wait for it, and its consumers can get changes late.
+      Check its CPU limit, GC log and host.
+    zh: |-
+      节点几乎得不到 CPU，应答迟缓
+      其他节点仍能访问它，但请求需要等待，它的消费者可能较晚才收到变更。
+      检查它的 CPU 限额、GC 日志和主机。
+  log-hole:
+    en: |-
+      A node ran, but did not write all its logs
+      A busy log has no lines for a while: the disk was full, or a file was lost. Problems in that time can go unnoticed.
+      Check the free space on its log disk (df -h), and that you have all rotated files.
+    zh: |-
+      节点在运行，但日志没有写全
+      某个繁忙的日志有一段时间没有内容：磁盘已满或文件丢失。这段时间内的问题可能不会被发现。
+      检查日志磁盘的剩余空间（df -h），并确认滚动文件齐全。
+  misconfigured:
+    en: |-
+      The address, member list or identity of a node does not match the cluster
+      The nodes refuse some requests of each other, and some changes never arrive.
+      Give all nodes the same cluster.conf and nacos.core.auth.server.identity settings, and make each use its address from that file.
+    zh: |-
+      节点的地址、成员列表或身份标识与集群不一致
+      节点之间的部分请求被拒绝，部分变更始终无法送达。
+      让所有节点使用相同的 cluster.conf 和 nacos.core.auth.server.identity 配置，并让每个节点使用该文件中自己的地址。
+  unreachable:
+    en: |-
+      A node could not reach several nodes whose logs were not read
+      They were down or overloaded, their port was closed, or this node was cut off.
+      Check that they run, and add their logs, which show which side is at fault.
+    zh: |-
+      节点无法访问多个节点，而这些节点的日志未被读取
+      可能是它们宕机、过载或端口不通，也可能是该节点被隔离。
+      确认它们在运行，并加上它们的日志，以判断问题在哪一侧。
+  outside-raft:
+    en: |-
+      A node is a member of the cluster, but takes no part in a Raft group
+      It gets no changes of that group, so it can keep listing offline instances. This happens after a node was dropped from cluster.conf and put back.
+      Fix any error in its alipay-jraft.log, then restart it: it joins the groups only when it starts. Do not deploy in the next three minutes.
+    zh: |-
+      节点是集群成员，但没有参与某个 Raft 组
+      它收不到该组的变更，可能继续列出已下线的实例。节点从 cluster.conf 中删除后又加回时就会如此。
+      先排除它的 alipay-jraft.log 中的错误，再重启它：节点只在启动时加入 Raft 组。之后三分钟内不要发布。
+  address-changed:
+    en: |-
+      The Raft groups consist of addresses that the nodes no longer have
+      No leader can be elected. From Nacos 2.0 on, an offline, an online and a change of weight fail; ephemeral instances can still register.
+      Follow the task in the answer: the repair depends on the version. Then give each node an address or host name that survives a restart.
+    zh: |-
+      Raft 组里仍是节点已不再使用的旧地址
+      无法选出 leader。从 Nacos 2.0 起，下线、上线和修改权重都会失败；临时实例仍可注册。
+      请按结论中的待处理事项操作：修复方法取决于版本。之后为每个节点配置重启后不变的地址或主机名。
+  leaderless:
+    en: |-
+      No node knows a Raft leader, and nothing shows why
+      From Nacos 2.0 on, an offline, an online and a change of weight fail. The addresses have changed, the Raft port is closed, or the nodes have only just started.
+      Look for "not in conf" in alipay-jraft.log. With that line see address-changed; without it, test the Raft port (usually 7848).
+    zh: |-
+      所有节点都没有 Raft leader，原因不明
+      从 Nacos 2.0 起，下线、上线和修改权重都会失败。可能是地址变了、Raft 端口不通，或节点刚刚启动。
+      在 alipay-jraft.log 中查找“not in conf”。有这行日志请参见 address-changed；没有则测试 Raft 端口（通常为 7848）。
+  missing-copy:
+    en: |-
+      A node lacks many instances that all other nodes list
+      Its consumers do not call them. It has just started, or could not load its copy of the registry.
+      If it has just started, wait a minute. Otherwise look for "load snapshot" in its protocol-distro.log.
+    zh: |-
+      节点缺少许多其他节点都列出的实例
+      它的消费者不会调用这些实例。它刚刚启动，或未能加载注册表副本。
+      若刚启动，请等一分钟；否则在它的 protocol-distro.log 中查找“load snapshot”。
+  still-shown:
+    en: |-
+      An instance is, or may be, still listed after an offline or a removal
+      The request failed, had no effect, did not reach every node, or was undone. Consumers can still call the instance.
+      Do not stop the instance yet. Follow its task, then confirm with 'nacoscope status SOURCE IP:PORT --expect offline'.
+    zh: |-
+      实例在下线或移除后仍被列出，或可能仍被列出
+      请求失败、没有生效、未到达所有节点，或被撤销。消费者仍可能调用该实例。
+      先不要停止该实例。完成对应的待处理事项，再用 'nacoscope status SOURCE IP:PORT --expect offline' 确认。
+  empty:
+    en: |-
+      A service has no listed instance when the logs end
+      Its instances were taken offline, deregistered, lost their connections, or moved to another namespace.
+      Unless the service was retired, start a provider or put an instance online. 'nacoscope status SOURCE SERVICE' has the state of each.
+    zh: |-
+      日志结束时，某个服务没有任何被列出的实例
+      它的实例被下线、已注销、连接中断，或迁到了另一个命名空间。
+      除非该服务已停用，请启动一个提供者或上线一个实例。'nacoscope status SOURCE SERVICE' 会给出各实例的状态。
+  lists-differ:
+    en: |-
+      The saved instance lists of the nodes differ
+      A node has missed a change, or the lists were saved at different moments.
+      Ask all nodes at once with 'nacoscope status nacos://HOST'. Add their logs to find the cause.
+    zh: |-
+      所保存的各节点实例列表不一致
+      某个节点漏掉了变更，或这些列表不是同一时刻保存的。
+      用 'nacoscope status nacos://HOST' 同时询问所有节点；加上日志可以查明原因。
+  unconfirmed:
+    en: |-
+      No instance list confirms the result of a pasted request
+      Nacos can answer "ok" to a request that changes nothing.
+      Check the instance with 'nacoscope status nacos://HOST IP:PORT'.
+    zh: |-
+      没有实例列表能证实所粘贴请求的结果
+      即使请求没有改变任何内容，Nacos 也可能返回“ok”。
+      用 'nacoscope status nacos://HOST IP:PORT' 检查该实例。
+  protected:
+    en: |-
+      A service has reached its protection threshold
+      So few instances are healthy that Nacos lists the unhealthy ones too, and consumers call them.
+      Repair or remove the unhealthy instances, or lower the protectThreshold of the service.
+    zh: |-
+      服务已达到保护阈值
+      健康实例过少，Nacos 会把不健康的实例也列出，消费者会调用它们。
+      修复或移除不健康的实例，或调低该服务的 protectThreshold。
+  not-connected:
+    en: |-
+      nacoscope has lost its connection to a source
+      The node itself may be healthy, but its problems can go unnoticed. nacoscope keeps trying to connect.
+      Check that the address can be reached from this machine, and that the login is still valid.
+    zh: |-
+      nacoscope 与某个来源的连接已中断
+      节点本身可能正常，但它的问题可能不会被发现。nacoscope 会不断重试连接。
+      确认本机能访问该地址，且登录仍然有效。
+  all-clear:
+    en: |-
+      The problems that follow reported are over
+      This alert follows the end of the last open problem.
+      Before you stop an instance, still check it with status --expect offline.
+    zh: |-
+      follow 报告过的问题都已结束
+      最后一个未结束的问题结束后，会发出这条告警。
+      停止实例之前，仍请用 status --expect offline 检查。
+  proved:
+    en: |-
+      A cited line shows every step
+      Clock differences cannot change their order, and no other cause is likely.
+      The full report (--format txt) has the lines.
+    zh: |-
+      每一步都有引用的日志为证
+      时钟偏差不会改变它们的先后顺序，也没有其他很可能的原因。
+      完整报告（--format txt）中有这些日志。
+  likely:
+    en: |-
+      One step is inferred, and nothing contradicts it
+      The logs show the effects, but not every step that led to them.
+      Read the evidence in the full report (--format txt) before a risky repair.
+    zh: |-
+      有一步是推断的，且没有反证
+      日志显示了结果，但没有显示导致结果的每一步。
+      进行有风险的修复之前，请先查看完整报告（--format txt）中的证据。
+  possible:
+    en: |-
+      It fits the logs, but so do other causes
+      The input is not enough to decide between them.
+      Add the logs of all nodes, or the source nacos://HOST.
+    zh: |-
+      与日志相符，但其他原因也相符
+      现有输入不足以判断是哪一个。
+      请加上所有节点的日志，或加上来源 nacos://HOST。
+  ruled-out:
+    en: |-
+      This was not the cause
+      A log line contradicts it, or this version of Nacos cannot do it.
+      See the other causes in the full report (--format txt).
+    zh: |-
+      这不是原因
+      有日志与之矛盾，或该版本的 Nacos 不会如此。
+      请查看完整报告（--format txt）中的其他原因。
+  not-evaluable:
+    en: |-
+      The input cannot show whether it happened
+      Usually the log that would show it is missing. This is no all-clear.
+      Add the logs that the full report (--format txt) names as missing.
+    zh: |-
+      无法根据输入判断是否发生
+      通常是缺少能说明问题的日志。这并不表示没有问题。
+      请加上完整报告（--format txt）指出缺少的日志。
 
 # What a former result is called.
 extension ToolOutputKind:

@@ -9,6 +9,7 @@ HelpWords:
     en: |2-
         nacoscope DIR                     analyse logs (one subdirectory per node)
         nacoscope DIR orders              only one service, instance, IP or node
+        nacoscope DIR --all               every task and incident, without evidence
         nacoscope DIR -o report.html      write a page to share (or .md .json .txt)
         kubectl logs POD | nacoscope      read a pipe; .zip and .tar.gz work too
         nacoscope ssh://HOST/PATH …       fetch the logs; also k8s:// and docker://
@@ -22,11 +23,10 @@ HelpWords:
         --since TIME, --until TIME        '2026-05-20 21:24', 21:24, 15m, yesterday
         --lang en|zh                      the language
         --fail-on LEVEL                   the severity that makes the exit status 1
-
-      More: nacoscope --help, nacoscope help COMMAND, man nacoscope
     zh: |2-
         nacoscope DIR                     分析日志（每个子目录是一个节点）
         nacoscope DIR orders              只看某个服务、实例、IP 或节点
+        nacoscope DIR --all               全部待处理事项和故障，不含证据
         nacoscope DIR -o report.html      生成可转发的网页（或 .md .json .txt）
         kubectl logs POD | nacoscope      读取管道；也支持 .zip 和 .tar.gz
         nacoscope ssh://HOST/PATH …       远程获取日志；也支持 k8s:// 和 docker://
@@ -40,34 +40,43 @@ HelpWords:
         --since TIME, --until TIME        '2026-05-20 21:24'、21:24、15m、yesterday
         --lang en|zh                      语言
         --fail-on LEVEL                   达到该级别时退出状态为 1
-
-      更多：nacoscope --help、nacoscope help COMMAND、man nacoscope
+  moreThanShort:
+    en: 'More: nacoscope --help, nacoscope help COMMAND, man nacoscope'
+    zh: '更多：nacoscope --help、nacoscope help COMMAND、man nacoscope'
+  moreThanOverview:
+    en: |-
+      The options and examples of one command: nacoscope help COMMAND (help analyze)
+      All commands and options: nacoscope help all, or the manual page: man nacoscope
+    zh: |-
+      某个命令的选项和示例：nacoscope help COMMAND（如 help analyze）
+      全部命令和选项：nacoscope help all，或手册页：man nacoscope
+  otherCommands: {en: 'Other commands', zh: '其他命令'}
   epilogue:
     en: |-
       Severities:
-        critical  something is wrong and stays wrong
+        critical  lists were wrong or part of Nacos failed; it may be over by now
         warning   services were affected, or can be
-        notice    something happened, but did no harm
+        notice    usually harmless, but it may explain what you saw
         info      background information
 
       Exit status:
         0    nothing at or above --fail-on
         1    something is left to do, or a finding is at or above --fail-on
-        2    some input could not be read or recognised; the rest was analysed
+        2    incomplete: some input was not read or recognised, or a name is unknown
         64   wrong usage
         70   a bug in nacoscope
         130  interrupted
     zh: |-
       级别：
-        critical  严重：存在问题，且没有恢复
+        critical  严重：实例列表有误或 Nacos 的部分功能失效；可能已经恢复
         warning   警告：服务受到了或可能受到影响
-        notice    提示：发生了一些事，但没有造成影响
+        notice    提示：通常无害，但可能解释你看到的现象
         info      信息：背景信息
 
       退出状态：
         0    没有达到或高于 --fail-on 级别的问题
         1    有待处理事项，或有达到或高于 --fail-on 级别的发现
-        2    部分输入无法读取或无法识别；其余已分析
+        2    结果不完整：部分输入无法读取或识别，或找不到所给名称
         64   用法错误
         70   nacoscope 自身的缺陷
         130  被中断

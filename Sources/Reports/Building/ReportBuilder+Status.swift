@@ -18,6 +18,7 @@ extension ReportBuilder {
     let names = clusterState.names
     for service in states.services {
       let serviceNames = subject(service, .none, .none, persistent: nil).names
+      status.serviceNames.formUnion(serviceNames)
       guard query.service.map(serviceNames.contains) ?? true else { continue }
       var instances = states.instances(of: service)
       if let what = query.what, !serviceNames.contains(what), !status.nodes.contains(what) {

@@ -10,6 +10,28 @@ extension Report {
       || !subjects(named: word).isEmpty
   }
 
+  /// Up to three services, nodes or applications that a mistyped `word` may stand for, nearest first.
+  ///
+  /// An address gets no suggestion, because a similar address is another instance.
+  package func names(similarTo word: InputText) -> [InputText] {
+    let known = (status?.serviceNames ?? []).union(allSubjects.compactMap(\.service))
+      .union(nodes.map(\.id) + applications)
+    let typed = word.unredacted.lowercased()
+    guard !known.contains(word), typed.contains(where: \.isLetter) else { return [] }
+    var candidates = known.sorted().map { (name: $0, text: $0.unredacted.lowercased()) }
+    if !typed.contains("@@") { candidates.removeAll { $0.text.contains("@@") } }
+    var similar: [InputText] = []
+    while similar.count < 3 {
+      let nearest = SpellingSuggestion.name(to: typed, in: candidates.map(\.text))
+      guard
+        let index = candidates.firstIndex(where: { $0.text == nearest })
+          ?? candidates.firstIndex(where: { typed.count >= 3 && $0.text.contains(typed) })
+      else { break }
+      similar.append(candidates.remove(at: index).name)
+    }
+    return similar
+  }
+
   private var allSubjects: Set<Subject> {
     var all = Set(findings.map(\.subject))
     all.formUnion(timelines.map(\.subject))

@@ -8,7 +8,7 @@ import Reports
 struct CatalogCommand {
   /// The noun for an entry in messages: "pattern" or "rule".
   var kind: Bilingual
-  var cards: [CatalogEntry]
+  var entries: [CatalogEntry]
 
   /// Prints one line per entry for `list`, or the full text of the named entry for `show`.
   /// - Throws: `UsageError` with the closest id if there is no such entry.
@@ -18,18 +18,42 @@ struct CatalogCommand {
     let language = processEnvironment.language
     guard parsed.command.words.last == "show" else {
       let lines = TextColumns.table(
-        cards.map { [$0.id, language.pick($0.group), language.pick($0.says)] })
+        entries.map { [$0.id, language.pick($0.group), language.pick($0.says)] })
       for line in lines where !processEnvironment.printOutput(line + "\n") { break }
       return .finished
     }
     let id = parsed.operands.first ?? ""
-    guard let descriptor = cards.first(where: { $0.id == id || $0.aliases.contains(id) }) else {
+    let matches = entries(named: id)
+    guard !matches.isEmpty else {
       throw UsageError(
         RuleListingWords.unknown(kind: kind, id: id),
-        nearest: SpellingSuggestion.name(to: id, in: cards.map(\.id)))
+        nearest: SpellingSuggestion.name(to: id, in: entries.map(\.id)))
     }
-    processEnvironment.printOutput(descriptor.text(language))
+    processEnvironment.printOutput(matches.map { $0.text(language) }.joined(separator: "\n"))
     return .finished
+  }
+
+  /// The entries with this id or alias, which may have been copied with its brackets.
+  ///
+  /// A rule and a task can share a name.
+  func entries(named typed: String) -> [CatalogEntry] {
+    let id = String(typed.trimmingPrefix("[").prefix { !"],，、".contains($0) })
+    return entries.filter { $0.id == id || $0.aliases.contains(id) }
+  }
+}
+
+/// `nacoscope rules list|show`.
+enum RulesCommand {
+  static func run(
+    _ parsed: ParsedArguments, _ options: Options, _ processEnvironment: ProcessEnvironment,
+    _ engine: some AnalysisEngine
+  ) throws(UsageError) -> ExitStatus {
+    var catalog = CatalogCommand(kind: RuleListingWords.rule, entries: engine.rules + engine.kinds)
+    // Patterns are slow to load, and too many to list.
+    if let id = parsed.operands.first, catalog.entries(named: id).isEmpty {
+      catalog.entries += try engine.patterns(options)
+    }
+    return try catalog.run(parsed, processEnvironment)
   }
 }
 
@@ -42,8 +66,8 @@ enum PatternsCommand {
     if parsed.command.words.last == "check" {
       return check(try engine.checkPatterns(parsed.operands, options), options, processEnvironment)
     }
-    let cards = try engine.patterns(options)
-    return try CatalogCommand(kind: RuleListingWords.pattern, cards: cards).run(
+    let entries = try engine.patterns(options)
+    return try CatalogCommand(kind: RuleListingWords.pattern, entries: entries).run(
       parsed, processEnvironment)
   }
 
@@ -92,6 +116,9 @@ extension CatalogEntry {
     // English output includes the Chinese text, as `rules show` does.
     if language == .en { text += "  \(pattern.says.en)\n" }
     text += "  \(pattern.says.zh)\n\n"
+    if pattern.declaredError != nil {
+      text += "  \(language.pick(RuleListingWords.seeExplain))\n\n"
+    }
     row(RuleListingWords.log, logs)
     let none = language.pick(RuleListingWords.noEvent)
     row(RuleListingWords.event, pattern.event ?? none)

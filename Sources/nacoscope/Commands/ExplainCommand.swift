@@ -39,6 +39,7 @@ enum TraceCommand {
     let complete = writing.write { rendering, output in
       rendering.table(trace, answer, of: what.joined(separator: " "), for: output)
     }
+    if options.verbosity != .quiet { processEnvironment.suggest(trace.similarNames) }
     // Only unreadable input affects the exit status of `trace`; findings do not.
     return complete ? ExitStatus(of: trace.report, failOn: nil) : .incomplete
   }

@@ -44,7 +44,12 @@ enum HelpCommand {
     if words.isEmpty {
       processEnvironment.printOutput(
         isShort
-          ? table.shortHelp(in: language, width: width) : table.help(in: language, width: width))
+          ? table.shortHelp(in: language, width: width) : table.overview(in: language, width: width)
+      )
+      return .finished
+    }
+    if words == ["all"] {
+      processEnvironment.printOutput(table.help(in: language, width: width))
       return .finished
     }
     guard let text = table.help(of: words, isShort: isShort, in: language, width: width) else {
@@ -74,11 +79,12 @@ enum CompletionNames {
     _ engine: some AnalysisEngine
   ) -> [Completion.Candidate] {
     let language = processEnvironment.language
-    func words(_ cards: [CatalogEntry]) -> [Completion.Candidate] {
-      cards.map { Completion.Candidate($0.id, language.pick($0.says)) }
+    func words(_ entries: [CatalogEntry]) -> [Completion.Candidate] {
+      entries.map { Completion.Candidate($0.id, language.pick($0.says)) }
     }
     switch kind {
     case .rules: return words(engine.rules)
+    case .rulesAndKinds: return words(engine.rules + engine.kinds)
     case .patterns:
       var options = options
       options.patternDirectories = values(of: "--patterns", in: typed)

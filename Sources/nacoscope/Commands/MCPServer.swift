@@ -235,7 +235,7 @@ struct MCPServer<Reader: AnalysisEngine> {
       words.append(inside.text)
     }
     let (out, remarks) = run(words)
-    // The command would answer about the whole cluster, which an assistant may take for the answer about that name.
+    // The command's own message recommends command lines, which an assistant cannot run.
     let about = arguments["about"]?.string ?? ""
     if remarks.contains(processEnvironment.language.pick(RunWords.unknownSubject(about: about))) {
       return refuse(AssistantWords.unknown(about: about))

@@ -36,6 +36,12 @@ enum StatusCommand {
     try UsageError.check(report, options)
     options.cluster?.complete(&report)
     AnalyzeCommand.printInputProblems(report, options, processEnvironment)
+    if options.api == nil, options.sources.count == 1, options.verbosity != .quiet,
+      case let word = options.sources[0].typed, word != "-", !word.contains(where: "=/".contains),
+      !processEnvironment.exists(word)
+    {
+      processEnvironment.printMessage(RunWords.maybeServer)
+    }
     let verdict = status.verdict(on: report)
     if status.expectation != nil, verdict.outcome == .yes {
       warnOfOldLogs(report, options, processEnvironment)
@@ -45,6 +51,11 @@ enum StatusCommand {
       let document = StatusDocument(report, verdict, renderer.options(for: output.path))
       if output.format == .json { return document.json }
       return Array((output.format == .markdown ? document.markdown : document.text).utf8)
+    }
+    if report.status?.instances.isEmpty == true, options.verbosity != .quiet {
+      for case let name? in [status.query.service, status.query.what] {
+        processEnvironment.suggest(report.names(similarTo: name))
+      }
     }
     guard isWritten else { return .incomplete }
     return switch verdict.outcome {

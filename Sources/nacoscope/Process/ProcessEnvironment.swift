@@ -131,6 +131,12 @@ struct ProcessEnvironment: Sendable {
     err(Array("\(ProcessEnvironment.escapeForTerminal(redactor(message)))\n".utf8))
   }
 
+  /// Writes the names that the user may have meant to stderr, if there are any.
+  func suggest(_ names: [InputText]) {
+    guard !names.isEmpty else { return }
+    printMessage(RunWords.similarNames(names: Language.list(names.map { redactor($0) })))
+  }
+
   func printMessage(_ problem: Report.InputProblem) {
     printMessage("\(problem.source): \(problem.message.text(in: language))" as InputText)
   }

@@ -43,7 +43,7 @@ struct ChineseTests {
     let rules = PipelineEngine().rules
     for rule in rules { #expect(Self.isChinese(rule.says.zh) && Self.isChinese(rule.group.zh)) }
     let desk = FakeProcess()
-    let shown = CatalogCommand(kind: Bilingual("rule", "规则"), cards: rules)
+    let shown = CatalogCommand(kind: Bilingual("rule", "规则"), entries: rules)
     let around = desk.processEnvironment(["rules", "list"], environment: ["LANG": "zh_CN"])
     _ = try shown.run(ReportFormat.table.parse(around.words, exists: around.exists), around)
     let starts = zip(desk.out.split(separator: "\n"), rules).map { line, rule in

@@ -7,7 +7,7 @@ struct CompletionTests {
   private static let names: [CompletionNameKind: [String]] = [
     .rules: ["log-gap", "sync-delay"], .patterns: ["raft.leader"], .limits: ["sync-delay.late="],
     .kinds: ["push", "register"], .logs: ["access"], .zones: ["Asia/Shanghai", "UTC"],
-    .nodes: ["node1", "node2"],
+    .nodes: ["node1", "node2"], .rulesAndKinds: ["log-gap", "sync-delay", "cut-off"],
   ]
 
   private func complete(_ words: String...) -> Completion {

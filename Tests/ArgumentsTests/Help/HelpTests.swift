@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Help is generated from the command table")
 struct HelpTests {
-  @Test("the exact text of the general help") func general() {
+  @Test("the exact text of 'help all'") func general() {
     #expect(
       CommandTable.sample.help(in: .en) == """
         nacoscope reads Nacos logs and explains what happened to an instance, and why
@@ -46,9 +46,8 @@ struct HelpTests {
           patterns show               show one pattern: its expression, meaning, source in Nacos, and
                                       samples
           patterns check              test the built-in patterns and your own against their samples
-          rules list                  list the rules
-          rules show                  show one rule: its meaning, limits, known false positives and
-                                      references
+          rules list                  list the rules and the other kinds of problem
+          rules show                  explain a rule and its limits, or any name in [brackets]
           help                        show help
 
         Output:
@@ -93,7 +92,7 @@ struct HelpTests {
               --about WHAT            only one service, IP, ip:port, application or client id; for analyze
                                       also a node, for events also a minute
               --service NAME          only the instances of this service: NAME or GROUP@@NAME
-              --all                   also list the instances that are online or gone
+              --all                   all tasks and incidents, without evidence; for status, all instances
               --since TIME            start at TIME: '2026-05-20 21:24' or 21:24 (in the time of the logs),
                                       2026-05-20T21:24:00+08:00, 15m (before the logs end), today, yesterday
               --until TIME            stop at TIME
@@ -126,7 +125,7 @@ struct HelpTests {
           -q, --quiet                 write only errors to stderr
           -v, --verbose               list on stderr commands run, logs read and how errors were judged
           -V, --version               show the versions of nacoscope and PCRE2
-          -h, --help                  show help: -h on one screen, --help in full
+          -h, --help                  show help: -h on one screen, --help with more
 
         Setup:
               --man                   print the manual page
@@ -156,15 +155,15 @@ struct HelpTests {
                                       use this
 
         Severities:
-          critical  something is wrong and stays wrong
+          critical  lists were wrong or part of Nacos failed; it may be over by now
           warning   services were affected, or can be
-          notice    something happened, but did no harm
+          notice    usually harmless, but it may explain what you saw
           info      background information
 
         Exit status:
           0    nothing at or above --fail-on
           1    something is left to do, or a finding is at or above --fail-on
-          2    some input could not be read or recognised; the rest was analysed
+          2    incomplete: some input was not read or recognised, or a name is unknown
           64   wrong usage
           70   a bug in nacoscope
           130  interrupted
@@ -269,7 +268,7 @@ struct HelpTests {
           -q, --quiet                 write only errors to stderr
           -v, --verbose               list on stderr commands run, logs read and how errors were judged
           -V, --version               show the versions of nacoscope and PCRE2
-          -h, --help                  show help: -h on one screen, --help in full
+          -h, --help                  show help: -h on one screen, --help with more
 
         Advanced:
               --layout FILE           custom log formats, if they are not detected: a YAML file with logback
@@ -294,13 +293,13 @@ struct HelpTests {
           nacoscope rules show [OPTION…] ID
 
         Commands:
-          rules list                  list the rules
-          rules show                  show one rule: its meaning, limits, known false positives and
-                                      references
+          rules list                  list the rules and the other kinds of problem
+          rules show                  explain a rule and its limits, or any name in [brackets]
 
         Examples:
           nacoscope rules list
           nacoscope rules show sync-delay
+          nacoscope rules show port-closed
 
         Output:
               --lang en|zh            the language of reports, help and messages (default: from LC_ALL,
@@ -312,7 +311,7 @@ struct HelpTests {
           -q, --quiet                 write only errors to stderr
           -v, --verbose               list on stderr commands run, logs read and how errors were judged
           -V, --version               show the versions of nacoscope and PCRE2
-          -h, --help                  show help: -h on one screen, --help in full
+          -h, --help                  show help: -h on one screen, --help with more
 
         """)
   }
@@ -326,6 +325,7 @@ struct HelpTests {
   func width(_ language: Language, _ width: Int) {
     let table = CommandTable.sample
     let general = [
+      table.overview(in: language, width: width),
       table.help(in: language, width: width), table.shortHelp(in: language, width: width),
     ]
     for text in table.commands.map({ table.help(of: $0.words, in: language, width: width) ?? "" })
@@ -333,6 +333,19 @@ struct HelpTests {
     {
       let wide = text.split(separator: "\n").filter { TextColumns.width(String($0)) > width }
       #expect(!text.isEmpty && wide.isEmpty, "\(wide)")
+    }
+  }
+
+  @Test(
+    "--help fits 50 lines, begins with examples and leads to the rest", arguments: Language.allCases
+  )
+  func overview(_ language: Language) {
+    let table = CommandTable.sample
+    let text = table.overview(in: language, width: 80)
+    #expect(text.count { $0 == "\n" } <= 50, "\(text)")
+    #expect(text.split(separator: "\n")[1].hasPrefix("  nacoscope DIR "))
+    for name in table.commands.map(\.name) + ["help COMMAND", "help all", "man nacoscope"] {
+      #expect(text.contains(name), "\(name)")
     }
   }
 

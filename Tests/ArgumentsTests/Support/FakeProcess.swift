@@ -86,6 +86,7 @@ struct FakeEngine: AnalysisEngine {
   {
     AddressMask()
   }
+  var kinds: [CatalogEntry] { [] }
   func registry(_ options: Options, _ processEnvironment: ProcessEnvironment) -> Registry? { nil }
   func files(_ options: Options, _ processEnvironment: ProcessEnvironment) throws(UsageError)
     -> SourceDiscovery

@@ -121,7 +121,7 @@ struct ScopeTests {
         #expect(!found.isEmpty && found.allSatisfy { $0 == service })
       }
       let unknown = try ToolRunner.run([folder.path, "ordesr", "--brief"])
-      #expect(unknown.status == 2 && unknown.err.contains("ordesr: no such file or directory"))
+      #expect(unknown.status == 2 && unknown.err.contains("nothing is named 'ordesr'"))
     }
   }
 

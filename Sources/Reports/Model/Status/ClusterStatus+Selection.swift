@@ -7,8 +7,9 @@ extension ClusterStatus {
   package func selecting(_ query: StatusQuery) -> ClusterStatus {
     var selected = self
     selected.instances = []
+    selected.serviceNames.formUnion(instances.lazy.compactMap(\.subject.service))
     for row in instances where row.matches(query) {
-      let states = row.nodes.values.map(\.state)
+      let states = (row.nodes.isEmpty ? row.consumers : row.nodes).values.map(\.state)
       if !query.listsEveryMatch, row.comparison == .lacking {
         selected.lackingCount += 1
       } else if query.listsEveryMatch || row.needsAttention {

@@ -61,6 +61,8 @@ package struct ClusterStatus: Sendable {
 
   /// The other services that list the address, or may, if the query names both an address and a service.
   package var otherServices: [InputText] = []
+  /// The names of all services, including those that the query left out.
+  var serviceNames: Set<InputText> = []
   /// True if the cluster has 1.x clients, which poll for the changes that no push brought them.
   package var hasPollingClients = false
   /// The logs with lines that were not understood.
