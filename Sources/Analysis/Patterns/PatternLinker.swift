@@ -2,7 +2,7 @@ import Primitives
 
 /// Combines pattern files into one ordered list, applying overrides and resolving references between patterns.
 ///
-/// The result does not depend on the names or the order of the built-in files. docs/patterns.md describes the order.
+/// The result does not depend on the names or the order of the built-in files. docs/contributing/patterns.md describes the order.
 struct PatternLinker {
   /// All patterns in matching order, with the reasons last.
   private(set) var definitions: [PatternDefinition] = []

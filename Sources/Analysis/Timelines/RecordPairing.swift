@@ -6,7 +6,7 @@ import Primitives
 /// bounds the clocks: `clock(t) − clock(s)` lies in `[R − E, R − S]`. The logs do not say which send a receipt belongs
 /// to, so every possible one is a candidate and `ClockOffsetVotes` decides.
 ///
-/// A forwarded request runs within the original request (status 200 only: docs/nacos.md, Responsible node). Failed
+/// A forwarded request runs within the original request (status 200 only: docs/contributing/nacos.md, Responsible node). Failed
 /// sends start and end in the same millisecond and give no bound.
 struct RecordPairing: Sendable {
   /// A possible match of a Distro send and a receipt, kept to measure the sync delay for `SyncDelayMatrix`.

@@ -1,7 +1,7 @@
 import Analysis
 import Primitives
 
-/// Detects `config-fetched-repeatedly`: a client fetches one configuration in an endless loop (docs/nacos.md, Clients).
+/// Detects `config-fetched-repeatedly`: a client fetches one configuration in an endless loop (docs/contributing/nacos.md, Clients).
 ///
 /// A client fetches five times a second if its checksum never matches the node's, and every few seconds if a required
 /// configuration does not exist. A normal start fetches each one once.

@@ -2,7 +2,7 @@ import Analysis
 import Primitives
 
 /// Detects `instance-expired`, `expired-while-beating` and `mass-expiry`: instances removed for missing heartbeats
-/// (docs/nacos.md, Heartbeats).
+/// (docs/contributing/nacos.md, Heartbeats).
 struct ExpiryRules: Detector {
   /// Maximum age of a heartbeat on any node for a client to count as alive, in ms.
   ///

@@ -1,7 +1,7 @@
 import Analysis
 import Primitives
 
-/// Detects `health-check-failing`: a persistent instance fails its health checks and is not removed (docs/nacos.md,
+/// Detects `health-check-failing`: a persistent instance fails its health checks and is not removed (docs/contributing/nacos.md,
 /// Heartbeats).
 ///
 /// Nodes log only changes of the result, so an instance fails until a line shows its recovery or removal. An ephemeral

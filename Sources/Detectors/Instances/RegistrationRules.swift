@@ -4,7 +4,7 @@ import Primitives
 /// Detects `write-not-forwarded` for registrations: a v2/v3 HTTP registration on a node that does not own the instance
 /// stays on that node.
 ///
-/// `DistroFilter` is mapped to `/v1/ns/*` only (docs/nacos.md, Responsible node). Newer releases forward the request;
+/// `DistroFilter` is mapped to `/v1/ns/*` only (docs/contributing/nacos.md, Responsible node). Newer releases forward the request;
 /// if the version is unknown, a forwarded copy shows that.
 struct RegistrationRules: Detector {
   private var done: [InstanceOnNode: Finding] = [:]

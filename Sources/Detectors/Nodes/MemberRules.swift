@@ -3,7 +3,7 @@ import Primitives
 
 /// Detects `member-flapping`: a node loses contact with a cluster member and regains it.
 struct MemberRules: Detector {
-  /// Failed reports further apart than this are two episodes; each peer is reported to every 2–4 s (docs/nacos.md, Members).
+  /// Failed reports further apart than this are two episodes; each peer is reported to every 2–4 s (docs/contributing/nacos.md, Members).
   var maxGapMs: Int64 = 20_000
   /// Minimum number of failed member reports.
   ///

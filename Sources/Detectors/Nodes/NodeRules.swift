@@ -6,7 +6,7 @@ package struct NodeRules: Detector {
   /// Shortest silence to report, in ms.
   ///
   /// Nodes write something every 3 s from 2.0 on (connection check) and at least every
-  /// 4–5 s on 1.x (reports and checksums of the peers); idle 1.4.1 nodes were silent for 7 s and more (docs/nacos.md, Logs).
+  /// 4–5 s on 1.x (reports and checksums of the peers); idle 1.4.1 nodes were silent for 7 s and more (docs/contributing/nacos.md, Logs).
   package var minSilenceMs: Int64 = 9_000
   /// Factor by which a silence must exceed the node's longest normal gap between records to be reported.
   package var times: Int64 = 2
@@ -16,7 +16,7 @@ package struct NodeRules: Detector {
   /// Longest time until peers log that a node is unreachable, in ms.
   ///
   /// Reports go to one member every 2 s and time out after 3 s, two must fail, and a busy host adds delay
-  /// (docs/nacos.md, Members).
+  /// (docs/contributing/nacos.md, Members).
   package var soon: Int64 = 20_000
 
   /// The state of a node at the moment it stopped logging.
@@ -185,7 +185,7 @@ package struct NodeRules: Detector {
 
   /// Records events that show a peer as unreachable.
   ///
-  /// Peers log a paused or dead node within seconds (docs/nacos.md, Members), but not one whose log merely ends.
+  /// Peers log a paused or dead node within seconds (docs/contributing/nacos.md, Members), but not one whose log merely ends.
   private mutating func recordUnreachablePeer(_ event: Event, _ clusterState: ClusterState) {
     switch event.kind {
     case .memberReportFailed, .memberUnhealthy, .distroSyncCancelled, .distroSyncFailed,

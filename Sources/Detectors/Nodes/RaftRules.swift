@@ -4,7 +4,7 @@ import Primitives
 /// Detects `raft-group-stuck`: one node does not follow a raft group that the others follow.
 ///
 /// A node that sends pre-votes has lost its leader. While the others ignore it because the leader's lease is valid, it
-/// misses the group's changes, regardless of Distro health (docs/nacos.md, Raft). Without that node's logs, the
+/// misses the group's changes, regardless of Distro health (docs/contributing/nacos.md, Raft). Without that node's logs, the
 /// leader's replication errors are used.
 struct RaftRules: Detector {
   /// Minimum number of pre-votes to report.

@@ -6,7 +6,7 @@ import Primitives
 /// From 2.0 on a server checks its connections 3 s after the last check ended, from 2.2 on it counts them in the same way
 /// (`ConnectionManager`, `ConnectionControlManager`). On a host with time for it the next one is 1 or 2 ms late. Of nodes that
 /// worked, also under load or while others failed, no more than half of the tasks in half a minute were late; of each that was
-/// starved, seven in ten and more (measured, docs/nacos.md, Logs).
+/// starved, seven in ten and more (measured, docs/contributing/nacos.md, Logs).
 struct SlowNodeRules: UntimedDetector {
   /// Delay from which a timer task counts as late, in ms.
   var late: Int64 = 10

@@ -163,7 +163,7 @@ struct CauseAnalysis {
         .recordExpiredBeforeReturn, node: mark.node,
         evidence: [mark.citation] + backEvidence)
     }
-    // Only one node logs the record's removal (docs/nacos.md, Offline), and its log may not have been read.
+    // Only one node logs the record's removal (docs/contributing/nacos.md, Offline), and its log may not have been read.
     if facts.awayFor >= CauseAnalysis.recordKept {
       return CandidateCause(
         name, sharesAddress ? .possible : .likely, .awayLongerThanKept, number: facts.awayFor,
@@ -178,7 +178,7 @@ struct CauseAnalysis {
     guard isOffline else { return CandidateCause(name, .ruledOut, .removalHasNoMemory) }
     if facts.isV1 { return CandidateCause(name, .ruledOut, .versionHasNoRecord) }
     guard let mark = facts.forgotten.first else {
-      // Only one node logs the expiry (docs/nacos.md, Offline).
+      // Only one node logs the expiry (docs/contributing/nacos.md, Offline).
       return facts.unreadMembers > 0
         ? CandidateCause(name, .notEvaluable, .memberUnread, number: facts.unreadMembers)
         : CandidateCause(name, .ruledOut, .noRecordExpired)
@@ -231,7 +231,7 @@ struct CauseAnalysis {
       }
     }
     if asked {
-      // On 1.x a copy that arrives after a partition heals makes the client register again (docs/nacos.md, Sync).
+      // On 1.x a copy that arrives after a partition heals makes the client register again (docs/contributing/nacos.md, Sync).
       let removedByCopy =
         facts.isV1 && isOffline && facts.expiries.isEmpty && !facts.memberChanges.isEmpty
       return CandidateCause(name, removedByCopy ? .possible : .ruledOut, .postBrought)

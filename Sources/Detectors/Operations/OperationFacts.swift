@@ -56,7 +56,7 @@ final class OperationFacts {
   /// The size of a v2 or v3 response with status 200 that differs from a success body, if no effect was seen; otherwise
   /// nil.
   ///
-  /// `{"code":0,"message":"success","data":"ok"}` has 42 bytes, 53 when chunked (docs/nacos.md, Logs).
+  /// `{"code":0,"message":"success","data":"ok"}` has 42 bytes, 53 when chunked (docs/contributing/nacos.md, Logs).
   var oddAnswer: Int64? {
     let size = operation.opener.responseSize
     guard operation.api >= 2, operation.status == 200, size > 0, size != 42, size != 53,
@@ -73,7 +73,7 @@ final class OperationFacts {
   private(set) var isReturnUnseen = false
   /// Nodes that did not push the change to their subscribers in time, although other nodes show it.
   private(set) var unlisted: [NodeID] = []
-  /// Longest normal delay until a change is visible on all nodes, in ms (docs/nacos.md, Delays).
+  /// Longest normal delay until a change is visible on all nodes, in ms (docs/contributing/nacos.md, Delays).
   var limit: Int64 { isV1 ? 5_000 : 3_000 }
 
   /// Gathers the evidence for an operation from the current history of its service.

@@ -9,7 +9,7 @@ package import Primitives
 package struct OperationRules: Detector {
   /// How long nodes may disagree beyond the protocol's delay before a split view is reported, in ms.
   ///
-  /// Allows one retry and one verification (docs/nacos.md, Delays).
+  /// Allows one retry and one verification (docs/contributing/nacos.md, Delays).
   package var splitLimitV1: Int64 = 12_000
   package var splitLimit: Int64 = 10_000
 
@@ -226,7 +226,7 @@ package struct OperationRules: Detector {
   }
 
   /// Requests on other instances of the service that may have run at the same time: 1.x reads, changes and writes the
-  /// whole list (docs/nacos.md, Storage).
+  /// whole list (docs/contributing/nacos.md, Storage).
   private func parallel(_ facts: OperationFacts, _ clusterState: ClusterState) -> [Citation] {
     guard facts.isV1, facts.operation.kind == .offline else { return [] }
     return clusterState.operations.of(facts.operation.service).filter { other in

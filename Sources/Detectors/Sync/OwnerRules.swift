@@ -39,7 +39,7 @@ struct OwnerRules: Detector {
     guard !event.peer.isNone, clusterState.standalone(event.node) == nil else { return }
     let text = clusterState.names.text(event.peer)
     let peer = clusterState.node(of: text) ?? .none
-    // A node that starts or stops is not in every list yet, or still in some (docs/nacos.md, Logs).
+    // A node that starts or stops is not in every list yet, or still in some (docs/contributing/nacos.md, Logs).
     if clusterState.isStartingOrStopping(event.node, at: event.at) { return }
     if !peer.isNone, clusterState.isStartingOrStopping(peer, at: event.at) { return }
     let key = OwnershipDisputeKey(rule: rule, node: event.node, peer: event.peer)

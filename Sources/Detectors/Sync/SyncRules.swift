@@ -41,7 +41,7 @@ struct SyncRules: UntimedDetector {
       close(pair, episode, clusterState)
       return
     }
-    // Failures during a start or shutdown are transient (docs/nacos.md, Logs).
+    // Failures during a start or shutdown are transient (docs/contributing/nacos.md, Logs).
     guard !clusterState.isStartingOrStopping(event.node, at: event.at) else { return }
     let peer = peerNode(event.peer, clusterState)
     if let peer, clusterState.isStartingOrStopping(peer, at: event.at) { return }

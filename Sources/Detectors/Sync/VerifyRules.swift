@@ -3,7 +3,7 @@ import Primitives
 
 /// Detects `verify-loop`: the verification of one client fails repeatedly on one node.
 ///
-/// Owners verify their clients every 5 s. A client fails once before its first sync (docs/nacos.md, Sync), and once if
+/// Owners verify their clients every 5 s. A client fails once before its first sync (docs/contributing/nacos.md, Sync), and once if
 /// a change races with a verification; failing in every round means that it is never repaired. Consumers are
 /// unaffected, so this is a notice. Other rules report wrongly listed instances.
 struct VerifyRules: Detector {

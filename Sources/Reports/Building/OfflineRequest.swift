@@ -3,7 +3,7 @@ import Primitives
 /// The `curl` command that takes an instance offline, or puts it online again, and keeps its metadata.
 ///
 /// `PATCH /v1/ns/instance` (1.2 to 2.x) and `PUT /v3/admin/ns/instance/partial` (3.x) keep the metadata, which a plain `PUT` drops.
-/// From 2.0 on they can still reset the weight to 1, so the command names it (docs/nacos.md, Offline).
+/// From 2.0 on they can still reset the weight to 1, so the command names it (docs/contributing/nacos.md, Offline).
 struct OfflineRequest {
   enum API {
     /// The API of Nacos 1.x, where a PATCH request keeps the instance's weight.

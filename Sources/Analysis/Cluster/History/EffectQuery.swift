@@ -81,7 +81,7 @@ struct EffectQuery {
     guard !cluster.isDisconnected(node, at: span.from), isCovered(on: index, replay) else {
       return OperationEffect(node, .notEvaluable, .noLog)
     }
-    // An HTTP DELETE never reaches what a gRPC client publishes (docs/nacos.md, Offline).
+    // An HTTP DELETE never reaches what a gRPC client publishes (docs/contributing/nacos.md, Offline).
     let onlyHTTP = operation.kind.isRemoval && operation.via != .grpc
     let own = history.transitions[index].filter {
       !(onlyHTTP && (names.isConnection($0.client) || names.isStandIn($0.client)))

@@ -1,6 +1,6 @@
 package import Primitives
 
-/// The usual delays between a request and its effect on a healthy node, in ms (docs/nacos.md, Delays).
+/// The usual delays between a request and its effect on a healthy node, in ms (docs/contributing/nacos.md, Delays).
 package enum SyncDelays {
   /// A list rebuilt this long after a request includes its change.
   ///

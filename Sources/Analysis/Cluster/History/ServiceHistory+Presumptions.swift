@@ -56,7 +56,7 @@ extension ServiceHistory {
       && !history.ownTracks.contains { $0.last.state == .offline }
   }
 
-  /// False if the only sign of an offline is a list that never had the instance (docs/nacos.md, Pushes).
+  /// False if the only sign of an offline is a list that never had the instance (docs/contributing/nacos.md, Pushes).
   private func isOfflineExplained(_ history: InstanceHistory, on index: Int) -> Bool {
     if let id = lastSwitch(of: history), cluster.operations[id].kind == .offline { return true }
     if cluster.disabledRegistrations.time(of: history.key, names) != nil { return true }

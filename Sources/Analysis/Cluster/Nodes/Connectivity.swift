@@ -25,7 +25,7 @@ package struct Connectivity: Sendable {
   package static let metadataGroup = "naming_instance_metadata"
   /// The only raft group of the naming service of 1.4.
   package static let persistentGroup = "naming_persistent_service"
-  /// Longest gap between repeats of a failing pre-vote or member report (docs/nacos.md, Raft and Members).
+  /// Longest gap between repeats of a failing pre-vote or member report (docs/contributing/nacos.md, Raft and Members).
   private static let maxGapMs: Int64 = 12_000
   /// A follower asks for votes no sooner than this after it last heard from its leader.
   private static let electionTimeoutMs: Int64 = 5_000

@@ -6,7 +6,7 @@ package import Primitives
 package struct IdlePeriods: Sendable {
   /// Minimum length of an idle period, in ms.
   ///
-  /// Even unused servers log every few seconds (docs/nacos.md, Logs).
+  /// Even unused servers log every few seconds (docs/contributing/nacos.md, Logs).
   package static let minDurationMs: Int64 = 60_000
   /// How long nodes need to reconnect to each other after a sleep, in ms.
   private static let reconnectMs: Int64 = 60_000

@@ -385,7 +385,7 @@ package final class NodeState {
 
   /// True if the node served 1.x data at `moment`.
   ///
-  /// 2.0.x serves 1.x data until it logs `Upgrade to 2.0.X`, 25–60 s after its start (docs/nacos.md, Storage).
+  /// 2.0.x serves 1.x data until it logs `Upgrade to 2.0.X`, 25–60 s after its start (docs/contributing/nacos.md, Storage).
   package func isV1(at moment: Instant) -> Bool {
     guard hasDatum else { return false }
     // Before that line both kinds of lines are written.
@@ -481,7 +481,7 @@ package final class NodeState {
 
   /// True if the node is starting (until 30 s after the start line) or shutting down at `at`.
   ///
-  /// Lines from these periods are noise (docs/nacos.md, Logs).
+  /// Lines from these periods are noise (docs/contributing/nacos.md, Logs).
   package func isStartingOrStopping(_ at: Instant) -> Bool {
     if let firstStart, at <= firstStart.upperBound { return true }
     if isComingUp(at) { return true }

@@ -1,6 +1,6 @@
 import Primitives
 
-// Requests that Nacos answers with 200 although the address stays as it was (docs/nacos.md, Offline).
+// Requests that Nacos answers with 200 although the address stays as it was (docs/contributing/nacos.md, Offline).
 extension ClusterState {
   /// The longest time between the requests for the two instances of one address that count as one action, in ms.
   private static let twinRequestMs: Int64 = 5_000

@@ -82,7 +82,7 @@ extension ClusterState {
 
   /// Records a gRPC deregistration: a `Client remove` for a local connection that stays open.
   ///
-  /// The node with the connection logs it at once, the others when the sync reaches them (docs/nacos.md, Delays).
+  /// The node with the connection logs it at once, the others when the sync reaches them (docs/contributing/nacos.md, Delays).
   func grpcRemoval(_ event: Event) {
     let slack = clocks.uncertainty(event.node)
     let span = Operation.ProcessingPeriod(
@@ -128,7 +128,7 @@ extension ClusterState {
 
   /// The string that Nacos hashes to choose an owner: the service name on 1.x, the instance address later.
   ///
-  /// Source: `DistroMapper`; docs/nacos.md, Responsible node.
+  /// Source: `DistroMapper`; docs/contributing/nacos.md, Responsible node.
   package func ownerTag(_ service: ServiceID, _ instance: InstanceID, isV1: Bool) -> String {
     isV1
       ? "\(names.group(service))@@\(names.serviceName(service))"

@@ -131,7 +131,7 @@ package struct Operation: Sendable {
 
   /// True if the request put the instance online implicitly, by omitting `enabled` from an update.
   ///
-  /// The parameter defaults to true (docs/nacos.md, Offline).
+  /// The parameter defaults to true (docs/contributing/nacos.md, Offline).
   package var isImplicitOnline: Bool {
     kind == .online && opener.flags.intersection([.enabled, .bodyHidden]).isEmpty
   }
@@ -187,7 +187,7 @@ package struct ServiceObservation: Sendable {
 
   /// Time of the observation on the reference clock.
   ///
-  /// For a push, this is when the list was rebuilt: the timestamp minus the line's first number (docs/nacos.md,
+  /// For a push, this is when the list was rebuilt: the timestamp minus the line's first number (docs/contributing/nacos.md,
   /// Pushes).
   package var at: Instant
   package var kind: Kind

@@ -3,7 +3,7 @@ package import Primitives
 /// Stores the write operations of a run and joins each request with its forwarded copy.
 ///
 /// The executing node logs the copy and names the forwarder (`Request-Source`, or the remote address). The copy's time
-/// lies within the request's, unless the forwarder timed out first (2 s; docs/nacos.md, Responsible node) or the
+/// lies within the request's, unless the forwarder timed out first (2 s; docs/contributing/nacos.md, Responsible node) or the
 /// executor froze.
 package final class OperationStore {
   /// How long an operation stays open unless another one on the same instance ends it, in ms.

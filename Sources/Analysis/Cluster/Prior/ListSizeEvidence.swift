@@ -50,7 +50,7 @@ private struct ListChange {
 /// Learns from the sizes of pushed lists what no other line shows.
 ///
 /// `originalSize` counts a service's instances on a node and `DataSize` those that are not offline, also if they
-/// registered before the logs or no line shows the request (docs/nacos.md, Pushes).
+/// registered before the logs or no line shows the request (docs/contributing/nacos.md, Pushes).
 final class ListSizeEvidence {
   private let prior: PriorRegistrations
   private let operations: OperationStore

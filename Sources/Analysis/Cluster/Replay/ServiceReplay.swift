@@ -152,7 +152,7 @@ package final class ServiceReplay {
   /// Records the changes that no pushed list confirmed as visible 500–700 ms after their lines.
   ///
   /// Lists without a subscriber are not logged. The delay is that of `PushDelayTask`: 500 ms and a 100 ms tick
-  /// (docs/nacos.md, Pushes).
+  /// (docs/contributing/nacos.md, Pushes).
   func settle(_ names: SymbolTable) {
     guard !state.added.isEmpty || !state.removed.isEmpty else { return }
     let all =

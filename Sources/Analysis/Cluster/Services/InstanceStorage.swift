@@ -36,7 +36,7 @@ final class InstanceStorage {
   }
 
   func applyDatum(_ event: inout Event, _ cluster: ClusterState) {
-    // 2.0.x writes 1.x lines beside the v2 ones, 4 s late: not a sync delay (docs/nacos.md, Storage).
+    // 2.0.x writes 1.x lines beside the v2 ones, 4 s late: not a sync delay (docs/contributing/nacos.md, Storage).
     let node = Int(event.node.rawValue)
     guard !cluster.nodes[node].hasV2Core || cluster.nodes[node].isBeingUpgraded else { return }
     var kind: ServiceObservation.Kind =

@@ -26,7 +26,7 @@ struct PartialLists {
 
   /// True if an offline instance may explain why a new subscriber got a shorter list.
   ///
-  /// Otherwise the subscriber asked for only some clusters (docs/nacos.md, Pushes).
+  /// Otherwise the subscriber asked for only some clusters (docs/contributing/nacos.md, Pushes).
   private func mayBeHidden(_ event: Event, at moment: Instant, _ cluster: ClusterState) -> Bool {
     switched.contains(event.service)
       || cluster.operations.hidden.mayExplain(listsIn: moment...moment, of: event.service)

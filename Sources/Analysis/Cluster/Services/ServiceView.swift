@@ -4,7 +4,7 @@ package import Primitives
 ///
 /// A node's list changes in two steps on 2.x and 3.x: a line says what it holds (`Client change`, `Client remove`, a
 /// disconnect), and up to 600 ms later the list is rebuilt and pushed with its sizes (`PUSH-SUCC originalSize, DataSize`).
-/// The operator's enabled=false has no line at all (docs/nacos.md, Offline): it is the difference of two sizes that no held
+/// The operator's enabled=false has no line at all (docs/contributing/nacos.md, Offline): it is the difference of two sizes that no held
 /// client explains. On 1.x a datum line says both at once.
 ///
 /// `ServiceViews` retains the observations of the last `retentionMs`, and of the whole window of any open operation on the

@@ -120,7 +120,7 @@ package struct ServiceViews {
 
   /// True if a push is redundant: of the lists sent to each subscriber for one change, only the longest is stored.
   ///
-  /// A subscriber with a shorter list asked for only some clusters (docs/nacos.md, Pushes). Shorter lists that were
+  /// A subscriber with a shorter list asked for only some clusters (docs/contributing/nacos.md, Pushes). Shorter lists that were
   /// already stored are discarded.
   private mutating func isRedundantPush(
     _ event: Event, at moment: Instant, _ marks: ObservationFlags, _ view: Int

@@ -52,7 +52,7 @@ package struct ServerVersion: Comparable, Sendable, Hashable {
 
 /// A Nacos behaviour that was introduced in a specific release and affects the analysis.
 ///
-/// Rules and texts take all such facts from here, and bugs from `KnownBug`. A test checks that docs/nacos.md has the
+/// Rules and texts take all such facts from here, and bugs from `KnownBug`. A test checks that docs/contributing/nacos.md has the
 /// same table.
 package enum VersionFact: CaseIterable, Sendable {
   case patchForwarded
@@ -106,7 +106,7 @@ extension ServerVersion {
 
 /// A known Nacos bug that shows in the logs; the raw value is its GitHub issue number.
 ///
-/// Rules and texts take the affected releases from here. A test checks that docs/nacos.md has the same table.
+/// Rules and texts take the affected releases from here. A test checks that docs/contributing/nacos.md has the same table.
 package enum KnownBug: Int, CaseIterable, Sendable {
   case neverRemoved = 4829
   case deadHTTPClient = 7698

@@ -2,7 +2,7 @@ package import Primitives
 
 /// The definition of a known error: its reporting threshold, cause and remedy.
 ///
-/// Read from the `trouble` key of a pattern (see docs/patterns.md).
+/// Read from the `trouble` key of a pattern (see docs/contributing/patterns.md).
 package struct ErrorDefinition: Equatable, Sendable {
   package enum Severity: Int, CaseIterable, Comparable, Sendable {
     /// Only explains another error, and is never reported by itself.
