@@ -75,7 +75,7 @@ package enum ErrorWords {
   package static var `addressGone`: Bilingual { Bilingual("If the old address is gone", "若无法恢复原地址") }
   package static func `notStarted`(exception: some CustomStringConvertible) -> Bilingual { Bilingual("The program did not start: \(exception)", "程序启动失败：\(exception)") }
   package static var `dayUnknown`: Bilingual { Bilingual("Its last line has no date, so this may be over: see when its file was last written. If not:", "该行没有日期，问题可能已经消失：请查看其文件的最后修改时间。否则：") }
-  package static var `untried`: Bilingual { Bilingual("No line shows whether it was mended. If it still fails:", "日志没有显示它是否已经修复。若仍然失败：") }
+  package static var `untried`: Bilingual { Bilingual("No line shows whether it was fixed. If it still fails:", "日志没有显示它是否已经修复。若仍然失败：") }
   package static var `momentary`: Bilingual { Bilingual("It was logged for less than a minute, so the connection may be back. If not:", "该错误出现不足一分钟，连接可能已经恢复。否则：") }
   package static var `endedStart`: Bilingual { Bilingual("That is the innermost exception; the \"at\" lines below it show whose code threw it. If a value is missing or null, check that its setting is there, and that the configuration came from Nacos.", "这是最内层的异常，其下的 at 行指出了抛出它的代码。若某个值缺失或为 null，请确认相应配置项存在，且已从 Nacos 读到配置。") }
   package static var `probe`: Bilingual { Bilingual("nc -vz against that address", "nc -vz 测试该地址") }

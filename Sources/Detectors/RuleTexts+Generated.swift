@@ -530,7 +530,7 @@ references: [])
 summary: Bilingual("An offline instance left, registered again and was online", "已下线的实例离开后重新注册，恢复为上线"),
 variants: ["record", "v1"],
 words: ["record": RuleWords(
-title: Bilingual("{subject} was away so long that Nacos deleted its offline state", "{subject} 离开的时间超过了下线状态的保留时间"),
+title: Bilingual("{subject} came back online: it was away so long that Nacos deleted its offline state", "{subject} 重新上线：离开的时间超过了下线状态的保留时间"),
 text: Bilingual("{subject} was offline when it left. By design, Nacos deletes the offline state 60 s after an instance is gone. So the instance was online when it registered again: {affected} {affected|shows|show} it {backAfterMs} after it was taken offline.", "{subject} 在下线状态下离开。按照设计，实例离开 60 秒后 Nacos 会删除其下线状态，因此它重新注册时即为上线：下线 {backAfterMs} 后出现在 {affected} 上。"),
 advice: [Bilingual("If instances must stay offline during a longer restart, raise nacos.naming.clean.expired-metadata.expired-time (60000 ms by default), or take them offline again after they register.", "若实例需要在更长的重启后保持下线，请调大 nacos.naming.clean.expired-metadata.expired-time（默认 60000 毫秒），或在注册后再次下线。")]),
 "v1": RuleWords(

@@ -184,6 +184,7 @@ package struct WordingAnswer: MessageArgument, Hashable {
   package static func `omitted`(count: any CountedArgument, option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} more: use {option}.", "……另有 {count} 项，用 {option} 查看。"), ["count": count.message, "option": option.message])) }
   package static var `incidents`: Self { Self(message: Message(generated: Bilingual("INCIDENTS", "故障列表"))) }
   package static func `incidentDetails`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For the details of each, use {option}.", "各起故障的详情，用 {option} 查看。"), ["option": option.message])) }
+  package static func `omittedFailures`(count: any CountedArgument, option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} more, including failed requests: use {option}.", "……另有 {count} 项（含失败的请求），用 {option} 查看。"), ["count": count.message, "option": option.message])) }
   package static func `taskDetails`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For what to do, use {option}.", "处理方法，用 {option} 查看。"), ["option": option.message])) }
   package static func `more`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} more, see `-o report.html`.", "……另有 {count} 项，见 `-o report.html`。"), ["count": count.message])) }
   package static var `restarts`: Self { Self(message: Message(generated: Bilingual("Nodes were restarted one by one", "各节点依次重启"))) }
@@ -279,7 +280,7 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static var `listedAgain`: Self { Self(message: Message(generated: Bilingual("It is online again when the logs end", "日志结束时它又处于在线状态"))) }
   package static func `caughtUp`(end: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} caught up at {end}", "{nodes} 于 {end} 生效"), ["end": end.message, "nodes": nodes.message])) }
   package static func `listedUntil`(end: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The wrong listing ended at {end}", "这一状态于 {end} 结束"), ["end": end.message])) }
-  package static func `listedUntilGone`(end: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The wrong listing ended when the instance was gone, at {end}", "直到 {end} 实例离开该节点的列表，这一状态才结束"), ["end": end.message])) }
+  package static func `listedUntilGone`(end: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It stayed listed until it was removed at {end}", "直到 {end} 实例离开该节点的列表，这一状态才结束"), ["end": end.message])) }
   package static func `afterRecovery`(time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, {time} after the fault had ended", "{what}，此时故障已结束 {time}"), ["time": time.message, "what": what.message])) }
   package static var `raftPort`: Self { Self(message: Message(generated: Bilingual("Nacos sends offline states through that port (Raft)", "下线状态经该 Raft 端口同步"))) }
   package static func `otherFailed`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A request for {what} failed, so that instance is still online", "针对 {what} 的请求失败，该实例仍然在线"), ["what": what.message])) }

@@ -294,7 +294,7 @@ offline-forgotten:
   says:
     # It was away for longer than its offline state is kept.
     record:
-      title: {en: '{subject} was away so long that Nacos deleted its offline state', zh: '{subject} 离开的时间超过了下线状态的保留时间'}
+      title: {en: '{subject} came back online: it was away so long that Nacos deleted its offline state', zh: '{subject} 重新上线：离开的时间超过了下线状态的保留时间'}
       text:
         en: '{subject} was offline when it left. By design, Nacos deletes the offline state 60 s after an instance is gone. So the instance was online when it registered again: {affected} {affected|shows|show} it {backAfterMs} after it was taken offline.'
         zh: '{subject} 在下线状态下离开。按照设计，实例离开 60 秒后 Nacos 会删除其下线状态，因此它重新注册时即为上线：下线 {backAfterMs} 后出现在 {affected} 上。'

@@ -188,16 +188,16 @@ enum WordingListing:
     en: '{node} has been paused since {time}.'
     zh: '{node} 自 {time} 起停顿。'
   beforeLogs:
-    en: 'The instance may have registered before the logs of {node} begin, and no line shows it since. The instance list of {node} would.'
+    en: 'The instance may have registered before the logs of {node} begin, and no line shows it since. Ask {node} for its instance list.'
     zh: '该实例可能在 {node} 的日志开始之前就已注册，此后没有日志提及它。{node} 的实例列表可以显示其状态。'
   noList:
-    en: '{node} holds the instance, but has pushed no list that shows whether it is offline. The instance list of {node} would.'
+    en: '{node} holds the instance, but has pushed no list that shows whether it is offline. Ask {node} for its instance list.'
     zh: '{node} 持有该实例，但未推送过能显示其是否下线的列表。{node} 的实例列表可以显示其状态。'
   noEarlierList:
     en: 'The list of {node} leaves out one instance, but no earlier list shows that the request caused that. Send the offline as a PATCH, which Nacos refuses for an unknown instance.'
     zh: '{node} 的列表少了一个实例，但没有更早的列表能证明这是该请求所致。请用 PATCH 发送下线请求：实例不存在时 Nacos 会拒绝它。'
   unnamedDeparture:
-    en: 'An instance of the service left at {time}, and no line shows whether it was this one. The instance list of {node} would.'
+    en: 'An instance of the service left at {time}, and no line shows whether it was this one. Ask {node} for its instance list.'
     zh: '该服务有实例在 {time} 离开，但日志未显示是否就是它。{node} 的实例列表可以显示其状态。'
   changeNotLogged:
     en: 'The naming-server.log of {node} ends before it would show the request of {time}.'

@@ -140,7 +140,7 @@ ErrorWords:
     en: 'Its last line has no date, so this may be over: see when its file was last written. If not:'
     zh: '该行没有日期，问题可能已经消失：请查看其文件的最后修改时间。否则：'
   untried:
-    en: 'No line shows whether it was mended. If it still fails:'
+    en: 'No line shows whether it was fixed. If it still fails:'
     zh: '日志没有显示它是否已经修复。若仍然失败：'
   momentary:
     en: 'It was logged for less than a minute, so the connection may be back. If not:'

@@ -180,6 +180,7 @@ WordingAnswer:
   omitted: {en: '… and {count} more: use {option}.', zh: '……另有 {count} 项，用 {option} 查看。'}
   incidents: {en: 'INCIDENTS', zh: '故障列表'}
   incidentDetails: {en: 'For the details of each, use {option}.', zh: '各起故障的详情，用 {option} 查看。'}
+  omittedFailures: {en: '… and {count} more, including failed requests: use {option}.', zh: '……另有 {count} 项（含失败的请求），用 {option} 查看。'}
   taskDetails: {en: 'For what to do, use {option}.', zh: '处理方法，用 {option} 查看。'}
   more: {en: '… and {count} more, see `-o report.html`.', zh: '……另有 {count} 项，见 `-o report.html`。'}
   restarts: {en: 'Nodes were restarted one by one', zh: '各节点依次重启'}
@@ -280,7 +281,7 @@ WordingSummary:
   listedAgain: {en: 'It is online again when the logs end', zh: '日志结束时它又处于在线状态'}
   caughtUp: {en: '{nodes} caught up at {end}', zh: '{nodes} 于 {end} 生效'}
   listedUntil: {en: 'The wrong listing ended at {end}', zh: '这一状态于 {end} 结束'}
-  listedUntilGone: {en: 'The wrong listing ended when the instance was gone, at {end}', zh: '直到 {end} 实例离开该节点的列表，这一状态才结束'}
+  listedUntilGone: {en: 'It stayed listed until it was removed at {end}', zh: '直到 {end} 实例离开该节点的列表，这一状态才结束'}
   afterRecovery: {en: '{what}, {time} after the fault had ended', zh: '{what}，此时故障已结束 {time}'}
   raftPort: {en: 'Nacos sends offline states through that port (Raft)', zh: '下线状态经该 Raft 端口同步'}
   otherFailed: {en: 'A request for {what} failed, so that instance is still online', zh: '针对 {what} 的请求失败，该实例仍然在线'}

@@ -21,7 +21,7 @@ HelpWords:
         nacoscope diff old.json new.json  check whether the problem is over
 
         --since TIME, --until TIME        '2026-05-20 21:24', 21:24, 15m, yesterday
-        --lang en|zh                      the language
+        --brief, --lang en|zh             the short answer into a pipe; the language
         --fail-on LEVEL                   the severity that makes the exit status 1
     zh: |2-
         nacoscope DIR                     分析日志（每个子目录是一个节点）
@@ -38,7 +38,7 @@ HelpWords:
         nacoscope diff old.json new.json  确认问题是否已恢复
 
         --since TIME, --until TIME        '2026-05-20 21:24'、21:24、15m、yesterday
-        --lang en|zh                      语言
+        --brief, --lang en|zh             管道中也输出简短回答；语言
         --fail-on LEVEL                   达到该级别时退出状态为 1
   moreThanShort:
     en: 'More: nacoscope --help, nacoscope help COMMAND, man nacoscope'

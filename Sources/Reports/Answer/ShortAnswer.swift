@@ -38,6 +38,8 @@ struct ShortAnswer {
     var isWrongListing = false
     /// True for a kill or crash that Kubernetes reports, whose first line is shown even if the entry has no room.
     var isPodFault = false
+    /// True for a request that got an error, which the note on omitted entries mentions.
+    var isFailedRequest = false
     /// Ids of the log lines that support the entry.
     var evidence: [String] = []
   }

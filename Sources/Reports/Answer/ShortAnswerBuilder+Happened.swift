@@ -60,7 +60,8 @@ extension ShortAnswerBuilder {
     return consequences(of: problems).grouped(by: \.kind).prefix(Self.maxNames).map { alike in
       Entry(
         at: alike[0].interval.from ?? 0, time: time(alike[0].interval.from),
-        statements: [Statement(.harm, title(of: alike))], evidence: alike[0].evidence)
+        statements: [Statement(.harm, title(of: alike))],
+        isFailedRequest: alike[0].matches(.operationFailed), evidence: alike[0].evidence)
     }
   }
 
@@ -280,7 +281,7 @@ extension ShortAnswerBuilder {
     let at = operation.began
     return Entry(
       at: at ?? 0, time: time(at), statements: [Statement(.harm, says)], weight: weight,
-      evidence: operation.evidence)
+      isFailedRequest: operation.status ?? 0 >= 400, evidence: operation.evidence)
   }
 
   /// The maximum number of ordinary operations listed individually.

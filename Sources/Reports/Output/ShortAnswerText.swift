@@ -56,8 +56,8 @@ package enum ShortAnswerText {
           && limits.shown(of: part).count < part.entries.count { $0.weight >= .fault }
       }
       let isCluster = sections.report.nodes.count > 1 && sections.report.input.logs != .applications
-      // If all entries fit, each incident has its own, which the list would repeat.
-      if omitsFault || options.showsAll {
+      // The entries of a single server or of applications are already one for each incident.
+      if isCluster || omitsFault || options.showsAll {
         incidents = incidentList(sections, hasLead: !answer.summary.isEmpty, writer)
       }
       // A few events picked from several incidents would read as part of the summary's story.
@@ -115,13 +115,17 @@ package enum ShortAnswerText {
   }
 
   /// The line that counts omitted entries and says how to get them; empty if there are none.
-  static func omissionNote(_ count: Int, _ sections: ReportSections, _ writer: TextWriter)
+  static func omissionNote(
+    _ count: Int, hasFailures: Bool = false, _ sections: ReportSections, _ writer: TextWriter
+  )
     -> [String]
   {
     guard count > 0 else { return [] }
-    return writer.wrapped(
-      sections.words(WordingAnswer.omitted(count: count, option: allOption(sections))), prefix: "  "
-    )
+    let option = allOption(sections)
+    let note: WordingAnswer =
+      hasFailures
+      ? .omittedFailures(count: count, option: option) : .omitted(count: count, option: option)
+    return writer.wrapped(sections.words(note), prefix: "  ")
   }
 
   /// Limits on how much of the answer is shown.
@@ -293,6 +297,9 @@ package enum ShortAnswerText {
       lines += writer.wrapped(
         words(WordingAnswer.taskDetails(option: allOption(sections))), prefix: "  ")
     }
-    return lines + omissionNote(part.entries.count - shown.count, sections, writer)
+    let hasFailures =
+      shown.count(where: \.isFailedRequest) < part.entries.count(where: \.isFailedRequest)
+    return lines
+      + omissionNote(part.entries.count - shown.count, hasFailures: hasFailures, sections, writer)
   }
 }

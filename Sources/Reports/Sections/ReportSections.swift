@@ -93,7 +93,9 @@ struct ReportSections {
       let nodes = roles(other).filter { !roles(first).contains($0) }
       return nodes.isEmpty ? nil : list(nodes)
     }.grouped(by: \.plainText).map { $0[0] }
-    guard !names.isEmpty else { return similarSuffix(others.count) }
+    guard !names.isEmpty, others.allSatisfy({ $0.failedRequest == first.failedRequest }) else {
+      return similarSuffix(others.count)
+    }
     let shown = abbreviatedList(
       names, first.subject.ip == nil ? Self.maxNames : 2, separator: words.listComma)
     return words.gap + words(WordingNote.alsoOf(names: shown))

@@ -204,7 +204,9 @@ extension IncidentSummaryBuilder {
     }
     let mayBeHeartbeat = !main.matches(.offlineInherited) && !main.matches(.offlineForgotten, .v1)
     let result = [dated(request, operation.began), sections.result(of: operation)]
-    let state = open.map { say(.stillOnline(nodes: NameList($0.nodes))) }
+    let state = open.map {
+      $0.nodes.isEmpty ? RichText() : say(.stillOnline(nodes: NameList($0.nodes)))
+    }
     let alike = incident.findings.borrowed.filter { $0.kind == main.kind }
     var statements = [Statement(.harm, result.joined(separator: words.semicolon))]
     statements +=

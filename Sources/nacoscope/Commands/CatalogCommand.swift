@@ -161,9 +161,19 @@ enum RuleCatalogEntries {
     }
     .map { rule in
       CatalogEntry(
-        id: rule.rawValue, group: severities(rule), says: rule.descriptor.texts.summary,
+        id: rule.rawValue, aliases: causes(rule), group: severities(rule),
+        says: rule.descriptor.texts.summary,
         text: { text(rule, $0) })
     }
+
+  /// The causes that reports name in place of the rule.
+  private static func causes(_ rule: Rule) -> [String] {
+    switch rule {
+    case .syncDelay, .syncMissing: [CandidateCause.Name.sync.rawValue]
+    case .failedCalls: FailedCalls.Cause.allCases.map(\.rawValue)
+    default: []
+    }
+  }
 
   private static func severities(_ rule: Rule) -> Bilingual {
     let names = rule.descriptor.severities.map(\.name)

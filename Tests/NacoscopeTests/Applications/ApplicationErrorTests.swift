@@ -56,7 +56,7 @@ struct ApplicationErrorTests {
       ? Logs.launches(at: "11:00:00") + Logs.starts(at: "11:00:09") : Logs.connects(at: "11:00:00")
     let answer = try Self.answer(
       afterStart: Logs.error(at: "09:20:00", "invalid version format: UNSUPPORTED") + later)
-    #expect(answer.contains("whether it was mended") != isRestarted)
+    #expect(answer.contains("whether it was fixed") != isRestarted)
     #expect(answer.contains("The errors are over") == isRestarted)
   }
 

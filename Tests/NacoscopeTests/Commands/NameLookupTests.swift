@@ -16,6 +16,9 @@ struct NameLookupTests {
     let engine = PipelineEngine()
     let catalog = CatalogCommand(kind: RuleListingWords.rule, entries: engine.rules + engine.kinds)
     for rule in Rule.allCases { #expect(!catalog.entries(named: rule.rawValue).isEmpty) }
+    for cause in CandidateCause.Name.allCases.map(\.rawValue) + ["balancer-cache"] {
+      #expect(!catalog.entries(named: cause).isEmpty, "\(cause)")
+    }
     let certainties: [Certainty] = [.proved, .likely, .possible, .ruledOut, .notEvaluable]
     var names = NodeProblem.Kind.allCases.map(\.rawValue)
     names += UnresolvedIssue.Kind.allCases.map(\.rawValue)

@@ -94,7 +94,7 @@ struct TimelineChartTests {
         "  node1               ......=========================...........................................",
         "  node2               ......=========================...........................................",
         "  node3               ......=========================...........................................",
-        "= shown as online   ! still online after offline or removal   . not shown   # cut off",
+        "= listed   ! still listed after offline or removal   . not listed   # cut off",
         "v offline or removed, x failed: marked on the node that got the request",
       ])
   }
@@ -206,7 +206,7 @@ struct TimelineChartTests {
     #expect(said == "True\nTrue\n")
     #expect(page.contains("default-src 'none'"))
     #expect(page.components(separatedBy: "<div class=\"row\"").count == 3)
-    #expect(page.contains("<title>node3: still online after offline or removal, "))
+    #expect(page.contains("<title>node3: still listed after offline or removal, "))
   }
 
   @Test("only a live page shows when it was written and reloads itself")
@@ -255,7 +255,7 @@ struct TimelineChartTests {
   func inWords() {
     let page = HTMLReport.render(Self.report())
     #expect(
-      page.contains("<li>node3: still online after offline or removal, 22:10:39 – 22:11:39</li>"))
-    #expect(page.contains("<title>node3: still online after offline or removal, 22:10:39"))
+      page.contains("<li>node3: still listed after offline or removal, 22:10:39 – 22:11:39</li>"))
+    #expect(page.contains("<title>node3: still listed after offline or removal, 22:10:39"))
   }
 }

@@ -246,15 +246,13 @@ struct ShortAnswerTests {
     #expect(text.contains("--all") != all && (text.ranges(of: "curl ").count == 20) == all)
   }
 
-  @Test("--all lists the incidents in time order")
+  @Test("several incidents have a line each, in time order")
   func incidentList() {
     var report = Self.report()
     report.nodeProblems = [Self.restart(1, after: -50_000)]
     report.unresolvedIssues = [Self.open()]
-    var options = RenderOptions()
-    options.all = true
-    let lines = ShortAnswerText.render(report, options).split(separator: "\n")
-    let list = lines.drop { $0 != "INCIDENTS" }.dropFirst().filter { !$0.hasPrefix("    ") }
+    let lines = ShortAnswerText.render(report).split(separator: "\n")
+    let list = lines.drop { $0 != "INCIDENTS" }.dropFirst()
     #expect(
       list.count == 2 && list.first?.contains(/notice +node1 was restarted/) == true, "\(lines)")
     #expect(list.last?.hasPrefix("  since 06:09:39  ") == true, "\(lines)")
