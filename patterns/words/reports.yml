@@ -723,7 +723,7 @@ WordingTask:
   fixFirst: {en: 'Fix {blocked} first: until then a new request can fail.', zh: '请先恢复 {blocked}：在此之前新的请求可能失败。'}
   retryElsewhere: {en: 'Try again through {through}.', zh: '请经 {through} 重试。'}
   onlineOne: {en: 'The command does that for {instance}, if that is still registered.', zh: '该命令上线的是 {instance}（前提是它仍处于注册状态）。'}
-  weightUnknown: {en: 'The command sets the weight to {weight}; change that number if the instance has a different weight.', zh: '该命令会把权重设为 {weight}；若实例的权重不是这个值，请先修改命令。'}
+  weightUnknown: {en: 'The command sets the weight to {weight}; edit it if yours differs.', zh: '该命令会把权重设为 {weight}；若实际权重不同，请先修改。'}
   connectionExpires: {en: 'Nacos should drop the old connection by {time}.', zh: 'Nacos 预计在 {time} 前清除旧连接。'}
   tryEachNode: {en: 'This version accepts the command only on the responsible node: try each node.', zh: '该版本只有负责该实例的节点接受此命令：请逐个节点尝试。'}
   isCutOffOrPort:

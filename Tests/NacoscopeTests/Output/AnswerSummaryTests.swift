@@ -60,7 +60,7 @@ struct AnswerSummaryTests {
     let first = try #require(report.unresolvedIssues.first)
     report.unresolvedIssues += (0..<20).map { number in
       var issue = first
-      issue.nodes = ["node\(number)"]
+      (issue.nodes, issue.operation) = (["node\(number)"], "op-\(number)")
       return issue
     }
     let text = answer(report, options)

@@ -44,6 +44,7 @@ struct WordingTests {
   private static let uneven = [
     "WordingSummary.emptied", "WordingSummary.stillEmpty", "WordingSummary.emptyTitle",
     "WordingStatusVerdict.stillListed", "WordingTrace.kind", "WordingTrace.possible",
+    "WordingStatusVerdict.alsoListed",
   ]
 
   /// The placeholder names in a template, without plural forms, which Chinese does not need.
