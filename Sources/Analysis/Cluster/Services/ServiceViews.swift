@@ -38,7 +38,7 @@ package struct ServiceViews {
   private var spare = ObservationsByServiceView()
   /// The replay through which all base states are updated.
   private let folder = ServiceReplay()
-  /// The observations that are being folded. Reused to avoid allocations.
+  /// The observations that are being folded; reused to avoid allocations.
   private var folding: [ServiceObservation] = []
   let cache = ReplayCache()
 
