@@ -137,7 +137,7 @@ let package = Package(
     tests("PcreTests", ["Primitives"]),
     tests("SecretsTests", ["ProcessSupport", "Primitives", "Input"]),
     tests("PreprocessingTests", ["ProcessSupport", "Primitives", "Input"]),
-    tests("InputTests", ["Sweeps", "Primitives", "Input"]),
+    tests("InputTests", ["Sweeps", "ProcessSupport", "Primitives", "Input"]),
     tests("RecordsTests", ["Sweeps", "Primitives", "Analysis"]),
     tests("PatternsTests", ["Sweeps", "Primitives", "Analysis", "EmbeddedPatterns"]),
     tests(

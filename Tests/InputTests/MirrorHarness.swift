@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 import Primitives
 import Testing
 
@@ -44,16 +45,7 @@ final class MirrorHarness {
 
   /// Replaces a remote program by a script.
   func install(_ name: String, _ script: String) throws {
-    // A file written here could leak into another test's child, and then fail to start with ETXTBSY.
-    let writer = try ChildProcess(
-      [
-        "sh", "-c", #"printf '#!/bin/sh\n%s\n' "$1" >"$0"; chmod +x "$0"; echo"#,
-        local.path("bin/\(name)"), script,
-      ],
-      input: [], .dialogue(mayPrompt: false))
-    defer { writer.terminate() }
-    let descriptor = try #require(writer.replyDescriptor)
-    try #require(SystemCalls.waitUntilReadable(descriptor, milliseconds: 120_000))
+    try ShellScript.write(script, to: local.path("bin/\(name)"))
   }
 
   func disconnect() { shell = nil }

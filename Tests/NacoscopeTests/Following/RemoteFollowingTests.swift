@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 import Reports
 import Sweeps
 import Testing
@@ -9,7 +10,6 @@ private struct FakeContainers {
   let folder: URL
 
   private static let program = #"""
-    #!/bin/sh
     [ "$1" = get ] && exec cat "$HOSTS/pods"
     while [ "$1" != sh ]; do [ "$1" = -- ] || name=$1; shift; done
     [ -e "$HOSTS/$name.down" ] && { echo 'no route to host' >&2; exit 1; }
@@ -19,10 +19,10 @@ private struct FakeContainers {
   static func with(_ body: (FakeContainers) throws -> Void) throws {
     try ScratchDirectory.with { folder in
       let containers = FakeContainers(folder: folder)
-      try Data(program.utf8).write(to: folder.appendingPathComponent("docker"))
+      try ShellScript.write(program, to: containers.path("docker"))
       try containers.shell(
         """
-        chmod +x docker; cp docker kubectl; mkdir tmp
+        cp docker kubectl; mkdir tmp
         for n in node1 node2 node3; do
           mkdir $n; cp -r '\(fixture.directory.path)'/$n $n/logs; echo pod/$n >>pods
         done

@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 import Reports
 import Sweeps
 import Testing
@@ -8,7 +9,6 @@ private struct FakePods {
   let folder: URL
 
   private static let kubectl = #"""
-    #!/bin/sh
     echo "$*" >>calls
     [ "$1" = --context ] && shift 2
     case "$*" in
@@ -25,10 +25,10 @@ private struct FakePods {
   static func with(_ body: (FakePods) throws -> Void) throws {
     try ScratchDirectory.with { folder in
       let pods = FakePods(folder: folder)
-      try pods.write(kubectl, to: "kubectl")
+      try ShellScript.write(kubectl, to: folder.path + "/kubectl")
       let logs = Fixture("stalled-node").directory.path
       try pods.shell(
-        "chmod +x kubectl; for n in 1 2 3; do mkdir nacos-$n; cp -r '\(logs)'/node$n nacos-$n/logs; done"
+        "for n in 1 2 3; do mkdir nacos-$n; cp -r '\(logs)'/node$n nacos-$n/logs; done"
       )
       for number in 1...3 { try pods.set("nacos-\(number)", to: "sidecar-first") }
       try body(pods)
@@ -185,7 +185,8 @@ struct PodSourceTests {
   @Test("a notice of kubectl is no reason")
   func notice() throws {
     try FakePods.with { pods in
-      try pods.shell(#"printf '#!/bin/sh\necho Defaulted container nacos >&2; exit 137' >kubectl"#)
+      try ShellScript.write(
+        "echo Defaulted container nacos >&2; exit 137", to: pods.folder.path + "/kubectl")
       #expect(try pods.run("k8s://prod/nacos-1").err.contains("the shell in the pod was killed"))
     }
   }

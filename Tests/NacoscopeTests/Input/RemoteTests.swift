@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 import Reports
 import Sweeps
 import Testing
@@ -49,10 +50,8 @@ private struct FakeHosts {
         "mkdir bin; for n in node1 node2 node3; do mkdir $n; cp -r '\(fixture.directory.path)'/$n $n/logs; done"
       )
       for (name, script) in programs {
-        try "#!/bin/sh\n\(common)\n\(script)\n".write(
-          to: folder.appendingPathComponent("bin/\(name)"), atomically: true, encoding: .utf8)
+        try ShellScript.write("\(common)\n\(script)", to: folder.path + "/bin/\(name)")
       }
-      try hosts.shell("chmod +x bin/*")
       try body(hosts)
     }
   }

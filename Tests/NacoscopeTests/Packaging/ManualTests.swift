@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 import Sweeps
 import Testing
 
@@ -76,9 +77,7 @@ struct ManualTests {
         "docker": archive,
       ]
       for (name, script) in programs {
-        let program = try folder("bin").appendingPathComponent(name)
-        try "#!/bin/sh\n\(script)\n".write(to: program, atomically: true, encoding: .utf8)
-        try files.setAttributes([.posixPermissions: 0o755], ofItemAtPath: program.path)
+        try ShellScript.write(script, to: folder("bin").appendingPathComponent(name).path)
       }
       try body(place)
     }

@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 import Testing
 
 @Suite("The checks before a release")
@@ -18,16 +19,15 @@ struct ReleaseCheckTests {
 
   @Test("the compatibility check reports each kind of break, and allows additions")
   func compatibility() throws {
-    let files = [
-      "program": """
-      #!/bin/sh
+    let script = """
       case $1 in
         json) echo '{"count": "3", "added": 1}' ;;
         csv) echo time,added ;;
         follow) echo '{"change": "new", "id": "f-0123456789abcdef"}' ;;
         *) exit 64 ;;
       esac
-      """,
+      """
+    let files = [
       "old/state/nacoscope.state": "f-0123456789abcdef 1 0",
       "old/calls.json": """
       {"tables": ["events.time"], "calls": [
@@ -48,7 +48,7 @@ struct ReleaseCheckTests {
       for (name, text) in files {
         try Data(text.utf8).write(to: folder.appendingPathComponent(name))
       }
-      try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: program)
+      try ShellScript.write(script, to: program)
       let result = try ToolRunner.run(path("compat/check.py"), arguments)
       #expect(result.status == 1, "\(result.err)")
       #expect(

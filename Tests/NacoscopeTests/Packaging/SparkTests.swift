@@ -1,4 +1,5 @@
 import Foundation
+import ProcessSupport
 import Testing
 
 @Suite("packaging/nacoscope-spark.py analyses each cluster separately", .waits)
@@ -104,17 +105,14 @@ struct SparkTests {
     try withClusters { place in
       #expect(try run(place).err.contains("; without a report: 0\n"))
       let tool = place.logs.deletingLastPathComponent().appendingPathComponent("tool")
-      try Data(
+      try ShellScript.write(
         """
-        #!/bin/sh
         case "$*" in
           *pay.tar.gz) echo "no memory" >&2; kill -9 $$ ;;
           *late) exec sleep 100 ;;
         esac
         exec '\(ToolRunner.path)' "$@"
-        """.utf8
-      ).write(to: tool)
-      try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: tool.path)
+        """, to: tool.path)
       let answer = try run(place, ["--seconds", "20"], tool: tool.path)
       #expect(answer.status == 2)
       #expect(answer.err.contains("clusters: 3; new or changed: 3; without a report: 2\n"))
