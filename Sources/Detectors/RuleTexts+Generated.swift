@@ -38,7 +38,7 @@ text: Bilingual("Nodes with different lists disagree about which node is respons
 advice: [Bilingual("Write the same lines into cluster.conf on every node: names or addresses, but not both. Then restart a node that the others did not list: it has left its raft groups.", "让每个节点的 cluster.conf 内容一致，统一用主机名或 IP。之后请重启此前不在其他节点列表中的节点：它已离开 Raft 组。")]),
 "standalone": RuleWords(
 title: Bilingual("{affected} run standalone, each by itself", "{affected} 各自以单机模式运行"),
-text: Bilingual("Standalone nodes do not know each other, even with one database. Each shows only the instances that register with it.", "单机模式的节点彼此不知道对方，共用一个数据库也是如此。每个节点只显示在它上面注册的实例。"),
+text: Bilingual("Standalone nodes do not know each other, even with one database. Each lists only the instances that register with it.", "单机模式的节点彼此不知道对方，共用一个数据库也是如此。每个节点只列出在它上面注册的实例。"),
 advice: [Bilingual("They share no instances. If they should be one cluster, write all of them into conf/cluster.conf and start each without -m standalone (in the image: MODE=cluster and NACOS_SERVERS).", "它们之间不共享实例。若应组成一个集群，请把全部节点写入 conf/cluster.conf，并去掉 -m standalone 后启动（镜像中为 MODE=cluster 和 NACOS_SERVERS）。")]),
 "starting": RuleWords(
 title: Bilingual("{affected} is still starting, in cluster mode and with an empty member list", "{affected} 以集群模式启动但成员列表为空，启动一直未完成"),
@@ -50,7 +50,7 @@ text: Bilingual("The line is missing or mistyped in that cluster.conf, or the no
 advice: [Bilingual("Compare cluster.conf on all nodes: each must list {detail} in the same form. If that address is wrong, set nacos.inetutils.ip-address on the node that uses it.", "对比所有节点的 cluster.conf：每个都应有 {detail}，且写法一致。若它不是集群使用的地址，请在使用它的节点上设置 nacos.inetutils.ip-address。")]),
 "unreadable": RuleWords(
 title: Bilingual("{affected} cannot read its cluster.conf: {detail}", "{affected} 无法读取 cluster.conf：{detail}"),
-text: Bilingual("If one line is wrong, the node reads no members and stays alone. Other nodes do not show the instances that register with it.", "只要有一行写错，就读不到任何成员，该节点会成为孤立节点，在它上面注册的实例不会出现在其他节点。"),
+text: Bilingual("If one line is wrong, the node reads no members and stays alone. Other nodes do not list the instances that register with it.", "只要有一行写错，就读不到任何成员，该节点会成为孤立节点，在它上面注册的实例不会出现在其他节点。"),
 advice: [Bilingual("Write one member per line, as ADDRESS:PORT (10.0.0.1:8848). Use the same lines on every node, and restart {affected}.", "每行写一个成员，格式为 地址:端口（如 10.0.0.1:8848），各节点内容一致，然后重启 {affected}。")]),],
 falsePositives: [
 Bilingual("While members are added or replaced, the lists differ until every node has read the new list.", "增加或替换成员期间，在每个节点读到新列表之前，各节点的列表会不同。"),],
@@ -190,13 +190,13 @@ references: [])
 summary: Bilingual("A node pushed an empty list although the service has instances", "服务仍有实例，节点却推送了空列表"),
 variants: [""],
 words: ["": RuleWords(
-title: Bilingual("{affected} pushed an empty list to subscribers while {from} showed {publishers} {publishers|instance|instances}", "{affected} 向订阅者推送了空列表，而 {from} 仍显示 {publishers} 个实例"),
-text: Bilingual("{affected} pushed {count} empty {count|list|lists} ({services} {services|service|services}), although gRPC clients had registered instances. {from} showed these instances from 15 s before to 15 s after the push. {affected} had not received its copies, or had lost them. A consumer that accepts an empty list has no instance to call.", "{affected} 推送了 {count} 次空列表（涉及 {services} 个服务），而 gRPC 客户端注册的实例依然存在：{from} 在此前后各 15 秒内一直显示它们。{affected} 尚未收到其副本，或已丢失。采用空列表的消费者将没有可用实例。"),
+title: Bilingual("{affected} pushed an empty list to subscribers while {from} listed {publishers} {publishers|instance|instances}", "{affected} 向订阅者推送了空列表，而 {from} 仍列出 {publishers} 个实例"),
+text: Bilingual("{affected} pushed {count} empty {count|list|lists} ({services} {services|service|services}), although gRPC clients had registered instances. {from} listed these instances from 15 s before to 15 s after the push. {affected} had not received its copies, or had lost them. A consumer that accepts an empty list has no instance to call.", "{affected} 推送了 {count} 次空列表（涉及 {services} 个服务），而 gRPC 客户端注册的实例依然存在：{from} 在此前后各 15 秒内一直列出它们。{affected} 尚未收到其副本，或已丢失。采用空列表的消费者将没有可用实例。"),
 advice: [Bilingual("Turn on namingPushEmptyProtection in the clients, and send traffic to a node only when it is ready (readiness probe).", "在客户端开启 namingPushEmptyProtection，并在节点就绪（就绪探针通过）之后再接入流量。"),
 Bilingual("To learn why {affected} had no copies, see the findings on its start, on sync and on members at that time.", "{affected} 缺少副本的原因，可参考当时关于其启动、同步与成员的发现。")]),],
 falsePositives: [
 Bilingual("A subscriber correctly gets an empty list if it asks for a cluster without instances. Before 2.1.1 the line does not show this difference.", "在 2.1.1 之前的版本中，订阅没有实例的集群本来就会得到空列表，而日志无法区分。"),],
-limits: ["settled": Bilingual("how long other nodes must show the instances before and after the push, ms", "其他节点在前后多长时间内一直显示实例，毫秒"),],
+limits: ["settled": Bilingual("how long other nodes must list the instances before and after the push, ms", "其他节点在前后多长时间内一直列出实例，毫秒"),],
 references: ["https://github.com/alibaba/nacos/issues/12160", "https://github.com/alibaba/nacos/issues/10209"])
     case .expiredWhileBeating: RuleTexts(
 summary: Bilingual("A node removed an instance that still sends heartbeats", "节点移除了仍在发送心跳的实例"),
@@ -255,11 +255,11 @@ summary: Bilingual("A node dropped clients that are still connected to another n
 variants: ["", "again"],
 words: ["": RuleWords(
 title: Bilingual("{to} dropped {clients} {clients|client|clients} that {from} still has", "{to} 丢弃了 {from} 仍保持连接的 {clients} 个客户端"),
-text: Bilingual("{clients} {clients|client is|clients are} connected to {from} ({detail}). {to} removed its {clients|copy|copies}, although {from} did not log that the {clients|connection|connections} ended. A node does this after 3 min without a verification. {from} shows the instances, but {to} does not.", "{clients} 个客户端连接在 {from} 上（如 {detail}）。{to} 移除了它们的副本：节点在 3 分钟内没有收到校验时会这样做，而 {from} 并未记录连接断开。这些实例在 {from} 上可见，在 {to} 上缺失。"),
+text: Bilingual("{clients} {clients|client is|clients are} connected to {from} ({detail}). {to} removed its {clients|copy|copies}, although {from} did not log that the {clients|connection|connections} ended. A node does this after 3 min without a verification. {from} lists the instances, but {to} does not.", "{clients} 个客户端连接在 {from} 上（如 {detail}）。{to} 移除了它们的副本：节点在 3 分钟内没有收到校验时会这样做，而 {from} 并未记录连接断开。这些实例在 {from} 上可见，在 {to} 上缺失。"),
 advice: [Bilingual("Check the link from {from} to {to} (port 9849) and the host of the client. 2.2.0 to 2.2.4 do not notice when a client's network is cut (#10773).", "检查 {from} 到 {to} 的链路（9849 端口）以及客户端主机。2.2.0 至 2.2.4 无法察觉客户端断网（#10773）。")]),
 "again": RuleWords(
 title: Bilingual("{to} dropped the client {detail} for a few seconds", "{to} 曾短暂丢弃客户端 {detail}"),
-text: Bilingual("{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not show {clients|its|their} instances.", "{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间不显示它们的实例。"),
+text: Bilingual("{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not list {clients|its|their} instances.", "{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间不列出它们的实例。"),
 advice: [Bilingual("2.1.2 to 2.2.4 do this although the link is fine (#10056). Upgrade to 2.3.0 or later.", "2.1.2 至 2.2.4 即使链路正常也会如此（#10056）。请升级到 2.3.0 或更高版本。")]),],
 falsePositives: [
 Bilingual("2.1.2 to 2.2.4 drop copies every 3 min although the link is fine, and get them back within seconds (#10056, #10693; fixed in 2.3.0).", "2.1.2 至 2.2.4 即使链路正常也会每 3 分钟丢弃一次副本，数秒后恢复（#10056、#10693，2.3.0 修复）。"),],
@@ -296,7 +296,7 @@ title: Bilingual("{subject} kept sending heartbeats while it was offline: this i
 text: Bilingual("{subject} sent {beats} {beats|heartbeat|heartbeats} after it was taken offline. That is normal. On this version a heartbeat cannot put an instance online. It comes back only if somebody puts it online, or removes it and registers it again.", "{subject} 下线后仍有 {beats} 次心跳得到响应，属正常现象。该版本的心跳不会使实例上线：只有执行上线，或删除后重新注册才会。"),
 advice: []),
 "unseen": RuleWords(
-title: Bilingual("A heartbeat brought {subject} back before any node showed its removal", "{subject} 被删除后立即因心跳重新注册，各节点从未显示过删除"),
+title: Bilingual("A heartbeat brought {subject} back before any node applied its removal", "{subject} 被删除后立即因心跳重新注册，删除未在任何节点生效"),
 text: Bilingual("{subject} was removed through {node}. Its next heartbeat got the answer \"unknown instance\", and the client registered again so quickly that no list changed.", "{subject} 经 {node} 删除。下一次心跳得到“实例不存在”的回复，客户端立即重新注册；间隔极短，任何列表都没有变化。"),
 advice: [Bilingual("Deleting an instance does not stop its client. Take {subject} offline instead (the console's Offline button, or PUT with enabled=false): a heartbeat cannot undo that. Or stop the client first.", "删除实例并不会让客户端停止。请改为下线 {subject}（控制台的“下线”按钮，或 PUT enabled=false），心跳无法撤销下线；或者先停止客户端。")]),],
 falsePositives: [
@@ -531,11 +531,11 @@ summary: Bilingual("An offline instance left, registered again and was online", 
 variants: ["record", "v1"],
 words: ["record": RuleWords(
 title: Bilingual("{subject} came back online: it was away so long that Nacos deleted its offline state", "{subject} 重新上线：离开的时间超过了下线状态的保留时间"),
-text: Bilingual("{subject} was offline when it left. By design, Nacos deletes the offline state 60 s after an instance is gone. So the instance was online when it registered again: {affected} {affected|shows|show} it {backAfterMs} after it was taken offline.", "{subject} 在下线状态下离开。按照设计，实例离开 60 秒后 Nacos 会删除其下线状态，因此它重新注册时即为上线：下线 {backAfterMs} 后出现在 {affected} 上。"),
+text: Bilingual("{subject} was offline when it left. By design, Nacos deletes the offline state 60 s after an instance is gone. So the instance was online when it registered again: {affected} {affected|lists|list} it {backAfterMs} after it was taken offline.", "{subject} 在下线状态下离开。按照设计，实例离开 60 秒后 Nacos 会删除其下线状态，因此它重新注册时即为上线：下线 {backAfterMs} 后出现在 {affected} 上。"),
 advice: [Bilingual("If instances must stay offline during a longer restart, raise nacos.naming.clean.expired-metadata.expired-time (60000 ms by default), or take them offline again after they register.", "若实例需要在更长的重启后保持下线，请调大 nacos.naming.clean.expired-metadata.expired-time（默认 60000 毫秒），或在注册后再次下线。")]),
 "v1": RuleWords(
 title: Bilingual("The offline state of {subject} was lost", "{subject} 的下线状态丢失"),
-text: Bilingual("This version stores enabled=false in the instance itself. {subject} left the list and registered again, so it was online: {affected} {affected|shows|show} it again {backAfterMs} after it was taken offline. Nobody clicked Online.", "该版本把 enabled=false 保存在实例自身。{subject} 离开列表后重新注册，随即恢复上线：下线 {backAfterMs} 后重新出现在 {affected} 上，无人执行上线。"),
+text: Bilingual("This version stores enabled=false in the instance itself. {subject} left the list and registered again, so it was online: {affected} {affected|lists|list} it again {backAfterMs} after it was taken offline. Nobody clicked Online.", "该版本把 enabled=false 保存在实例自身。{subject} 离开列表后重新注册，随即恢复上线：下线 {backAfterMs} 后重新出现在 {affected} 上，无人执行上线。"),
 advice: [Bilingual("If {subject} must not get traffic, take it offline again or stop its process. Nacos 2.1 and later keep the offline state (2.0.x after it logs \"Upgrade to 2.0.X\").", "若需保持下线，请再次下线 {subject} 或停止其进程。Nacos 从 2.1 起会记住下线状态（2.0.x 在记录 “Upgrade to 2.0.X” 之后）。")]),],
 falsePositives: [
 Bilingual("It looks the same when a new release starts after a long stop, and that release usually should be online.", "长时间停机后重新投入使用的新版本看起来完全相同，而它通常本来就应当上线。"),],
@@ -546,11 +546,11 @@ summary: Bilingual("A new instance got the offline state of the previous one", "
 variants: ["", "reconnect", "deploy"],
 words: ["": RuleWords(
 title: Bilingual("{subject} was offline from the moment it registered", "{subject} 一注册就处于下线状态"),
-text: Bilingual("{subject} registered while Nacos still kept the offline state of the previous instance. It is registered on {affected}, but not shown.", "{subject} 注册时，此前实例的下线状态仍被保留：它已注册在 {affected} 上，但不会显示。"),
+text: Bilingual("{subject} registered while Nacos still kept the offline state of the previous instance. It is registered on {affected}, but not listed.", "{subject} 注册时，此前实例的下线状态仍被保留：它已注册在 {affected} 上，但不会被列出。"),
 advice: [Bilingual("Put it online if it should get traffic (the console's Online button, or PUT with enabled=true).", "若它应当提供服务，请执行上线（控制台的“上线”按钮，或 PUT enabled=true）。")]),
 "deploy": RuleWords(
 title: Bilingual("{subject} restarted and stayed offline", "{subject} 启动后沿用了之前的下线状态"),
-text: Bilingual("{subject} registered while Nacos still kept the offline state of the previous instance. It is registered on {affected}, but not shown.", "{subject} 注册时，此前实例的下线状态仍被保留：它已注册在 {affected} 上，但不会显示。"),
+text: Bilingual("{subject} registered while Nacos still kept the offline state of the previous instance. It is registered on {affected}, but not listed.", "{subject} 注册时，此前实例的下线状态仍被保留：它已注册在 {affected} 上，但不会被列出。"),
 advice: [Bilingual("Many deployments do this: offline, stop, start, online. Without the last step the instance gets no traffic: put it online.", "许多发布流程都会如此：下线、停止、启动、上线。若之后没有执行上线，该实例不会接收流量，请执行上线。")]),
 "reconnect": RuleWords(
 title: Bilingual("{subject} reconnected and stayed offline on {affected}", "{subject} 重连后在 {affected} 上仍保持下线"),
@@ -565,7 +565,7 @@ summary: Bilingual("A parallel change overwrote the offline state of an instance
 variants: [""],
 words: ["": RuleWords(
 title: Bilingual("Another change of the service overwrote the offline state of {subject}", "{subject} 的下线被该服务的另一次变更覆盖"),
-text: Bilingual("{subject} was taken offline through {node} while another instance of the service was changed. This version always writes the whole list of a service. The other change wrote back an old list, and {affected} showed {subject} again {backAfterMs} later.", "{subject} 经 {node} 下线时，该服务的另一个实例也在变更。该版本总是写入整个服务的列表：另一次变更写回了之前读取的列表，{backAfterMs} 后 {affected} 又显示 {subject}。"),
+text: Bilingual("{subject} was taken offline through {node} while another instance of the service was changed. This version always writes the whole list of a service. The other change wrote back an old list, and {affected} listed {subject} again {backAfterMs} later.", "{subject} 经 {node} 下线时，该服务的另一个实例也在变更。该版本总是写入整个服务的列表：另一次变更写回了之前读取的列表，{backAfterMs} 后 {affected} 又列出 {subject}。"),
 advice: [Bilingual("Take {subject} offline again, and change the instances of a service one by one. Nacos 2.0 and later store each instance separately.", "请再次下线 {subject}，并对同一服务的实例逐个变更。2.0 起各实例分开存储。")]),],
 falsePositives: [
 Bilingual("An older copy from another node can also undo an offline (undone-by-peer). Then the other change of the service is a coincidence.", "其他节点的旧副本同样可能撤销下线（undone-by-peer），此时同时发生的另一个变更只是巧合。"),],
@@ -576,7 +576,7 @@ summary: Bilingual("A node deleted the offline state of a running instance", "�
 variants: ["", "reconnect"],
 words: ["": RuleWords(
 title: Bilingual("The offline state of {subject} was deleted although the instance is alive", "{subject} 仍然存活，但其下线状态已被删除"),
-text: Bilingual("A node deleted the metadata that keeps {subject} offline, although the instance is registered on {affected}. The nodes still show it offline until the next change of the service. Then it goes online, although nobody clicked Online.", "某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍显示下线，之后无人操作也会恢复上线。"),
+text: Bilingual("A node deleted the metadata that keeps {subject} offline, although the instance is registered on {affected}. The nodes keep it offline until the next change of the service. Then it goes online, although nobody clicked Online.", "某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍保持下线，之后无人操作也会恢复上线。"),
 advice: [Bilingual("Take {subject} offline again now, or it will go online by itself.", "请立即再次下线 {subject}，否则它会自动上线。"),
 Bilingual("This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after nacos.naming.clean.expired-metadata.expired-time, 60 s by default). Nacos 2.3.0 fixed it for reconnects (#10975). After a restart of a node it happens up to 3.2.4 (#11890).", "客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 nacos.naming.clean.expired-metadata.expired-time 之后，默认 60 秒）。重连场景在 2.3.0 修复（#10975）；节点重启场景直到 3.2.4 仍存在（#11890）。")]),
 "reconnect": RuleWords(
@@ -596,7 +596,7 @@ text: Bilingual("{node} returned {status}. Nothing was changed.", "{node} 返回
 advice: [Bilingual("400: the service or instance does not exist there, or the nodes have different member lists. 403: no permission. 404: no such API; Nacos 3.2 and later have only v3.", "400：该节点上没有此服务或实例，或各节点的成员列表不一致；403：没有权限；404：没有该接口，3.2 起只有 v3 接口。")]),
 "200": RuleWords(
 title: Bilingual("The operation on {subject} may have failed although it returned 200", "对 {subject} 的操作返回 200，但可能已失败"),
-text: Bilingual("{node} returned 200 with {bytes} bytes; a success has 42 or 53. The v2 and v3 APIs return some errors with status 200, and no node shows the change.", "{node} 返回 200，响应为 {bytes} 字节，而成功时为 42 或 53 字节。v2、v3 接口会把部分错误放在 200 响应内，且没有节点显示该变更。"),
+text: Bilingual("{node} returned 200 with {bytes} bytes; a success has 42 or 53. The v2 and v3 APIs return some errors with status 200, and no node logged the change.", "{node} 返回 200，响应为 {bytes} 字节，而成功时为 42 或 53 字节。v2、v3 接口会把部分错误放在 200 响应内，且没有节点记录该变更。"),
 advice: [Bilingual("Repeat the request and read the code in the response.", "请重新执行，并查看响应中的 code。")]),
 "404": RuleWords(
 title: Bilingual("{node} no longer has the requested API: the operation on {subject} did not happen ({status})", "{node} 已没有所请求的接口，对 {subject} 的操作没有执行（{status}）"),
@@ -612,7 +612,7 @@ text: Bilingual("{node} returned {status}. The change may still have been applie
 advice: [Bilingual("First check whether it took effect. If not, repair the link or the raft group, and try again.", "请先确认是否已生效；若未生效，修复网络或 Raft 组后再重试。")]),
 "5xx-done": RuleWords(
 title: Bilingual("{node} returned {status} for the operation on {subject}, but the change was applied", "{node} 对 {subject} 的操作返回 {status}，但之后仍被执行"),
-text: Bilingual("{node} returned {status}. The request was not lost: the lists showed the change {delayMs} later.", "{node} 返回 {status}，但请求没有丢失：在其后 {delayMs} 起，实例列表已显示该变更。"),
+text: Bilingual("{node} returned {status}. The request was not lost: the change was applied {delayMs} later.", "{node} 返回 {status}，但请求没有丢失：该变更在 {delayMs} 后生效。"),
 advice: [Bilingual("Do not repeat it.", "无需重复执行。")]),
 "5xx-forward": RuleWords(
 title: Bilingual("The operation on {subject} failed on {node} ({status})", "{node} 上对 {subject} 的操作失败（{status}）"),
@@ -676,7 +676,7 @@ title: Bilingual("The responsible node of {subject} changed around the time of t
 text: Bilingual("The healthy member lists of {affected} show that {detail} became responsible for {subject} within half a minute of the operation through {node}. Heartbeats and changes then go to that node. The old and the new node may differ for a while.", "根据 {affected} 的健康成员列表，在经 {node} 的操作前后半分钟内，{subject} 的责任节点变为 {detail}。此后心跳与变更发往该节点，新旧责任节点可能暂时不一致。"),
 advice: [Bilingual("Find out why the list changed (see the findings on members and nodes). When it is stable, check the result of the operation on each node.", "查明列表变化的原因（见关于成员与节点的发现）；列表稳定后，在各节点确认操作结果。")]),],
 falsePositives: [
-Bilingual("Every planned restart of a node also changes the responsible nodes. If all nodes show the result of the operation, there is no problem.", "每次计划内的节点重启也会转移责任节点；若所有节点都显示了操作结果，则没有影响。"),],
+Bilingual("Every planned restart of a node also changes the responsible nodes. If all nodes applied the operation, there is no problem.", "每次计划内的节点重启也会转移责任节点；若操作已在所有节点生效，则没有影响。"),],
 limits: [:],
 references: [])
     case .peersRefuse: RuleTexts(
@@ -870,11 +870,11 @@ summary: Bilingual("An instance registered again after it was taken offline or r
 variants: ["", "address"],
 words: ["": RuleWords(
 title: Bilingual("{subject} registered again after it was {removal}", "{subject} 被{removal}后又重新注册"),
-text: Bilingual("{subject} was {removal} through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. It was registered again, and no heartbeat was refused before that. Common reasons are a restart, a reconnect, or a second process that registers the same address.", "{subject} 经 {node} {removal}，{backAfterMs} 后又出现在 {affected} 上。它被重新注册，且之前没有被拒绝的心跳。常见原因是重启、重连，或另一个进程注册了同一地址。"),
+text: Bilingual("{subject} was {removal} through {node}, but {affected} {affected|lists|list} it again {backAfterMs} later. It was registered again, and no heartbeat was refused before that. Common reasons are a restart, a reconnect, or a second process that registers the same address.", "{subject} 经 {node} {removal}，{backAfterMs} 后又出现在 {affected} 上。它被重新注册，且之前没有被拒绝的心跳。常见原因是重启、重连，或另一个进程注册了同一地址。"),
 advice: [Bilingual("Find out who registers {subject}: the cited registration shows the address. Stop that process. On 2.0 and later you can also take the instance offline (enabled=false) instead of deleting it; a registration does not undo that.", "找出是谁注册了 {subject}（所引注册请求中有来源地址），并停止该进程。2.0 起也可以改为下线（enabled=false）而不是删除，重新注册不会撤销下线。")]),
 "address": RuleWords(
 title: Bilingual("{subject}, or another instance at its address, was registered again", "{subject}（或同一地址的另一个实例）被重新注册"),
-text: Bilingual("{subject} was {removal} through {node}. {backAfterMs} later a gRPC client at the same address registered with the service, and {affected} showed one more instance. The lines of a gRPC client do not name the port: it may be {subject} again, or an instance on another port.", "{subject} 经 {node} {removal}。{backAfterMs} 后，同一地址的 gRPC 客户端向该服务注册，{affected} 上多出一个实例。gRPC 客户端的日志不含端口：可能是 {subject} 再次出现，也可能是另一个端口取代了它。"),
+text: Bilingual("{subject} was {removal} through {node}. {backAfterMs} later a gRPC client at the same address registered with the service, and {affected} listed one more instance. The lines of a gRPC client do not name the port: it may be {subject} again, or an instance on another port.", "{subject} 经 {node} {removal}。{backAfterMs} 后，同一地址的 gRPC 客户端向该服务注册，{affected} 上多出一个实例。gRPC 客户端的日志不含端口：可能是 {subject} 再次出现，也可能是另一个端口取代了它。"),
 advice: [Bilingual("Check which port the page of the service shows. If it is {subject}, take it offline again and find out why the process registered it.", "在该服务的页面查看显示的是哪个端口。若是 {subject}，请再次下线，并查明该进程为何注册它。")]),],
 falsePositives: [
 Bilingual("A planned restart or deployment looks the same: the logs do not show whether the registration was wanted.", "计划内的重启或发布看起来完全相同：日志无法说明这次注册是否符合预期。"),],
@@ -936,11 +936,11 @@ limits: ["apart": Bilingual("an instance must leave again within this time, ms",
 "least": Bilingual("how many times an instance must leave", "实例离开的次数"),],
 references: [])
     case .splitView: RuleTexts(
-summary: Bilingual("The nodes showed different states of an instance", "各节点对同一实例的显示不一致"),
+summary: Bilingual("The nodes had different states of an instance", "同一实例在各节点上的状态不一致"),
 variants: [""],
 words: ["": RuleWords(
-title: Bilingual("The nodes disagreed about {subject} for {differedMs}", "各节点对 {subject} 的显示不一致达 {differedMs}"),
-text: Bilingual("{affected} still showed the old state of {subject} after other nodes had changed.", "其他节点变更之后，{affected} 仍显示 {subject} 的旧状态。"),
+title: Bilingual("The nodes disagreed about {subject} for {differedMs}", "{subject} 在各节点上的状态不一致达 {differedMs}"),
+text: Bilingual("{affected} still had the old state of {subject} after other nodes had changed.", "其他节点变更之后，{affected} 仍保留 {subject} 的旧状态。"),
 advice: [Bilingual("During that time clients that ask {affected} get the old list. See the operation for the possible causes.", "其间向 {affected} 查询的客户端会得到旧列表；可能的原因见该操作的分析。")]),],
 falsePositives: [
 Bilingual("A subscriber that asks for only some clusters gets a shorter list. That list can look like a different state of the service.", "只订阅部分集群的订阅者收到的列表较短，可能被误认为服务处于另一种状态。"),],
@@ -951,12 +951,12 @@ references: ["https://github.com/alibaba/nacos/issues/10259"])
 summary: Bilingual("Somebody read a page before the change appeared on it", "页面在变更生效之前被读取"),
 variants: ["", "same"],
 words: ["": RuleWords(
-title: Bilingual("Somebody read the instance list on {affected} before it showed the change", "有人在变更生效前查看了 {affected} 的实例列表"),
-text: Bilingual("Somebody read the instance list on {affected} after the operation on {subject}, but before that node showed the change. So the page showed the old state. The console does not reload the page by itself.", "有人在操作之后、{affected} 生效之前，读取了该节点上 {subject} 所属服务的列表，页面必然显示旧状态。之后的页面是正确的；控制台不会自动刷新。"),
+title: Bilingual("Somebody read the instance list on {affected} before it applied the change", "有人在变更生效前查看了 {affected} 的实例列表"),
+text: Bilingual("Somebody read the instance list on {affected} after the operation on {subject}, but before that node applied the change. So the page showed the old state. The console does not reload the page by itself.", "有人在操作之后、{affected} 生效之前，读取了该节点上 {subject} 所属服务的列表，页面必然显示旧状态。之后的页面是正确的；控制台不会自动刷新。"),
 advice: [Bilingual("Reload the page after 2 to 3 s.", "请在 2 至 3 秒后刷新页面。")]),
 "same": RuleWords(
-title: Bilingual("Somebody read the instance list on {affected} before it showed the change", "有人在变更生效前查看了 {affected} 的实例列表"),
-text: Bilingual("Somebody read the instance list on {affected} after the operation on {subject}, but before that node showed the change. So the page showed the old state. The console does not reload the page by itself.", "有人在操作之后、{affected} 生效之前，读取了该节点上 {subject} 所属服务的列表，页面必然显示旧状态。之后的页面是正确的；控制台不会自动刷新。"),
+title: Bilingual("Somebody read the instance list on {affected} before it applied the change", "有人在变更生效前查看了 {affected} 的实例列表"),
+text: Bilingual("Somebody read the instance list on {affected} after the operation on {subject}, but before that node applied the change. So the page showed the old state. The console does not reload the page by itself.", "有人在操作之后、{affected} 生效之前，读取了该节点上 {subject} 所属服务的列表，页面必然显示旧状态。之后的页面是正确的；控制台不会自动刷新。"),
 advice: [Bilingual("Reload the page after 2 to 3 s.", "请在 2 至 3 秒后刷新页面。")]),],
 falsePositives: [
 Bilingual("A script or another person may have read the page.", "读取该页面的可能是脚本或其他人，而不是提出疑问的人。"),],
@@ -986,15 +986,15 @@ Bilingual("Somebody may have switched it off on purpose, for maintenance.", "可
 limits: [:],
 references: ["https://github.com/alibaba/nacos/issues/9635"])
     case .syncDelay: RuleTexts(
-summary: Bilingual("A node showed a change late", "节点显示变更滞后"),
+summary: Bilingual("A node applied a change late", "变更在节点上生效滞后"),
 variants: ["distro", "raft"],
 words: ["distro": RuleWords(
-title: Bilingual("{to} showed the change of {subject} late", "{to} 对 {subject} 的变更显示滞后"),
-text: Bilingual("The change was made on {from}, and {to} showed it at least {delayMs} later. One to three seconds are normal.", "变更在 {from} 执行，{to} 至少 {delayMs} 后才显示；正常为 1 至 3 秒。"),
+title: Bilingual("{to} applied the change of {subject} late", "{subject} 的变更在 {to} 上生效滞后"),
+text: Bilingual("The change was made on {from}, and {to} applied it at least {delayMs} later. One to three seconds are normal.", "变更在 {from} 执行，{to} 至少 {delayMs} 后才生效；正常为 1 至 3 秒。"),
 advice: [Bilingual("Check for a slow or broken link, a pause (GC, disk) or an overloaded node at that time.", "检查当时网络是否缓慢或中断，节点是否停顿（GC、磁盘）或过载。")]),
 "raft": RuleWords(
-title: Bilingual("{to} showed the change of {subject} late", "{to} 对 {subject} 的变更显示滞后"),
-text: Bilingual("The operation went through {node}, and {to} showed it at least {delayMs} later. On this version raft, not distro, sends the offline state: {to} had fallen behind the raft group.", "操作经 {node} 执行，{to} 至少 {delayMs} 后才显示。该版本的下线状态由 Raft 而非 Distro 协议传播：{to} 落后于该 Raft 组。"),
+title: Bilingual("{to} applied the change of {subject} late", "{subject} 的变更在 {to} 上生效滞后"),
+text: Bilingual("The operation went through {node}, and {to} applied it at least {delayMs} later. On this version raft, not distro, sends the offline state: {to} had fallen behind the raft group.", "操作经 {node} 执行，{to} 至少 {delayMs} 后才生效。该版本的下线状态由 Raft 而非 Distro 协议传播：{to} 落后于该 Raft 组。"),
 advice: [Bilingual("Check for a slow or broken link, a pause (GC, disk) or an overloaded node at that time.", "检查当时网络是否缓慢或中断，节点是否停顿（GC、磁盘）或过载。")]),],
 falsePositives: [
 Bilingual("If a clock jumps during the incident, it looks like a delay until the new clock difference is measured.", "若时钟在事件期间发生跳变，在重新测得偏差之前看起来就像延迟。"),],
@@ -1021,12 +1021,12 @@ summary: Bilingual("A change never reached one of the nodes", "变更始终没�
 variants: ["distro", "raft", "reconnect"],
 words: ["distro": RuleWords(
 title: Bilingual("The change of {subject} did not reach {to}", "{subject} 的变更没有同步到 {to}"),
-text: Bilingual("The operation went through {node}, and other nodes show it. The later logs of {to} do not show the change.", "操作经 {node} 执行，其他节点已经显示，但 {to} 之后的日志中没有该变更。"),
-advice: [Bilingual("Repeat the operation. If {to} still does not show it, restart that node. For the reason, see the findings on sync and members.", "请重新执行该操作；若 {to} 仍然落后，请重启该节点。原因可参考关于同步与成员的发现。")]),
+text: Bilingual("The operation went through {node}, and other nodes applied it. The later logs of {to} do not show the change.", "操作经 {node} 执行，其他节点已经生效，但 {to} 之后的日志中没有该变更。"),
+advice: [Bilingual("Repeat the operation. If {to} still does not apply it, restart that node. For the reason, see the findings on sync and members.", "请重新执行该操作；若 {to} 仍然落后，请重启该节点。原因可参考关于同步与成员的发现。")]),
 "raft": RuleWords(
 title: Bilingual("The change of {subject} did not reach {to}", "{subject} 的变更没有同步到 {to}"),
-text: Bilingual("The operation went through {node}, and other nodes show it. The later logs of {to} do not show the change.", "操作经 {node} 执行，其他节点已经显示，但 {to} 之后的日志中没有该变更。"),
-advice: [Bilingual("Raft sends this change: check port 7848 between the nodes. Repeat the operation. If {to} still does not show it, restart that node.", "该变更由 Raft 传播：请检查节点之间的 7848 端口。重新执行该操作；若 {to} 仍然落后，请重启该节点。")]),
+text: Bilingual("The operation went through {node}, and other nodes applied it. The later logs of {to} do not show the change.", "操作经 {node} 执行，其他节点已经生效，但 {to} 之后的日志中没有该变更。"),
+advice: [Bilingual("Raft sends this change: check port 7848 between the nodes. Repeat the operation. If {to} still does not apply it, restart that node.", "该变更由 Raft 传播：请检查节点之间的 7848 端口。重新执行该操作；若 {to} 仍然落后，请重启该节点。")]),
 "reconnect": RuleWords(
 title: Bilingual("{to} kept listing {subject} after it had deregistered", "{subject} 注销后，{to} 仍列出它"),
 text: Bilingual("The provider had reconnected when a node failed. {to} kept its earlier connection, so the deregistration removed only one of two copies, and the list did not get shorter.", "提供者在某节点故障时重连过。{to} 保留了其旧连接，因此注销只删除了两份副本中的一份，列表没有变短。"),
@@ -1052,12 +1052,12 @@ summary: Bilingual("An older copy from another node brought an instance back", "
 variants: ["", "raft"],
 words: ["": RuleWords(
 title: Bilingual("An older copy from another node brought {subject} back on {affected}", "其他节点的旧副本使 {subject} 重新出现在 {affected} 上"),
-text: Bilingual("{subject} was {removal} through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. No registration or heartbeat explains that: the old state came from a node that had not received the change.", "{subject} 经 {node} {removal}，{backAfterMs} 后 {affected} 又显示它。没有注册或心跳能够解释：该状态来自尚未收到变更的节点。"),
-advice: [Bilingual("If it is still shown, repeat the operation when the nodes can reach each other again. For the reason, see the findings on sync, members and raft at that time.", "若仍然显示，请在节点恢复互通后重新执行该操作；未能互通的原因见当时关于同步、成员与 Raft 的发现。")]),
+text: Bilingual("{subject} was {removal} through {node}, but {affected} {affected|lists|list} it again {backAfterMs} later. No registration or heartbeat explains that: the old state came from a node that had not received the change.", "{subject} 经 {node} {removal}，{backAfterMs} 后 {affected} 又列出它。没有注册或心跳能够解释：该状态来自尚未收到变更的节点。"),
+advice: [Bilingual("If it is still listed, repeat the operation when the nodes can reach each other again. For the reason, see the findings on sync, members and raft at that time.", "若仍被列出，请在节点恢复互通后重新执行该操作；未能互通的原因见当时关于同步、成员与 Raft 的发现。")]),
 "raft": RuleWords(
-title: Bilingual("{affected} showed {subject} online again: its offline state was missing", "{affected} 缺少 {subject} 的下线状态，又将其显示为在线"),
-text: Bilingual("{subject} was taken offline through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. Nacos copies the instance with distro, and its offline state with raft. Only the instance had reached {affected}.", "{subject} 经 {node} 下线，{backAfterMs} 后 {affected} 又显示它。实例由 Distro 协议同步到 {affected}，而下线状态由 Raft 传播，尚未同步过来。"),
-advice: [Bilingual("Until {affected} {affected|gets|get} raft updates again, clients that ask there still get {subject}. If the instance must not get traffic, stop it. If it is still shown afterwards, take it offline again.", "在 {affected} 重新跟上 Raft 之前，向其查询的客户端仍会得到 {subject}。若必须断流，请直接停止该实例；之后若仍然显示，请再次下线。")]),],
+title: Bilingual("{affected} listed {subject} again: its offline state was missing", "{affected} 缺少 {subject} 的下线状态，又列出了它"),
+text: Bilingual("{subject} was taken offline through {node}, but {affected} {affected|lists|list} it again {backAfterMs} later. Nacos copies the instance with distro, and its offline state with raft. Only the instance had reached {affected}.", "{subject} 经 {node} 下线，{backAfterMs} 后 {affected} 又列出它。实例由 Distro 协议同步到 {affected}，而下线状态由 Raft 传播，尚未同步过来。"),
+advice: [Bilingual("Until {affected} {affected|gets|get} raft updates again, clients that ask there still get {subject}. If the instance must not get traffic, stop it. If it is still listed afterwards, take it offline again.", "在 {affected} 重新跟上 Raft 之前，向其查询的客户端仍会得到 {subject}。若必须断流，请直接停止该实例；之后若仍被列出，请再次下线。")]),],
 falsePositives: [
 Bilingual("It looks the same if the line of a registration was lost, or is in a log that was not read.", "如果注册请求的日志已丢失，或位于未读取的日志中，看起来会完全相同。"),],
 limits: [:],
@@ -1103,7 +1103,7 @@ text: Bilingual("v2 and v3 HTTP writes are not forwarded to the responsible node
 advice: [Bilingual("Use a gRPC client, or send all v2 and v3 HTTP writes of an instance to its responsible node. Nacos 3.2.2 and later forward v3 writes (#14992).", "请使用 gRPC 客户端，或把同一实例的 v2、v3 HTTP 写请求都发往其责任节点。3.2.2 起会转发 v3 写请求（#14992）。")]),
 "register": RuleWords(
 title: Bilingual("{subject} was registered on {node}, which is not responsible for it", "{subject} 注册在非责任节点 {node} 上"),
-text: Bilingual("v2 and v3 HTTP registrations are not forwarded to the responsible node. {subject} exists only on {node}, as long as it sends heartbeats there, and {affected} {affected|does|do} not show it.", "v2、v3 的 HTTP 注册不会转发给责任节点：只要在 {node} 上有心跳，{subject} 就只存在于 {node}，{affected} 不会显示它。"),
+text: Bilingual("v2 and v3 HTTP registrations are not forwarded to the responsible node. {subject} exists only on {node}, as long as it sends heartbeats there, and {affected} {affected|does|do} not list it.", "v2、v3 的 HTTP 注册不会转发给责任节点：只要在 {node} 上有心跳，{subject} 就只存在于 {node}，{affected} 不会列出它。"),
 advice: [Bilingual("Use a gRPC client, or send all v2 and v3 HTTP writes of an instance to its responsible node. Nacos 3.2.2 and later forward v3 writes (#14992).", "请使用 gRPC 客户端，或把同一实例的 v2、v3 HTTP 写请求都发往其责任节点。3.2.2 起会转发 v3 写请求（#14992）。")]),],
 falsePositives: [
 Bilingual("Nacos 3.2.2 and later forward v3 writes. If the logs show neither the version nor a forwarded copy, these writes are still reported, although nothing is wrong.", "从 3.2.2 起 Nacos 会转发 v3 写请求；若既没有读到版本，也没有读到含转发请求的日志，仍会给出此发现，但此时并无问题。"),],

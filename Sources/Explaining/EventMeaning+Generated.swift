@@ -11,7 +11,7 @@ extension EventMeaning {
     case .register:
       return EventMeaning(
 Bilingual("a registration request ended on this node in that second with that status; the user agent shows whether another node forwarded it", "注册请求在该秒于本节点结束，状态码如所示；节点转发的副本可由 User-Agent 识别"),
-not: Bilingual("that other nodes show the instance, or that v2 and v3 accepted it: they can return an error with status 200. gRPC clients register without such a line", "不能证明其他节点已显示该实例，也不能证明 v2/v3 已接受（错误可能藏在 200 里）；gRPC 客户端注册时没有这一行"))
+not: Bilingual("that other nodes list the instance, or that v2 and v3 accepted it: they can return an error with status 200. gRPC clients register without such a line", "不能证明其他节点已列出该实例，也不能证明 v2/v3 已接受（错误可能藏在 200 里）；gRPC 客户端注册时没有这一行"))
     case .deregister:
       return EventMeaning(
 Bilingual("a request to remove the instance ended on this node in that second with that status", "删除实例的请求在该秒于本节点结束，状态码如所示"),
@@ -19,7 +19,7 @@ not: Bilingual("that the instance existed, that it stays removed (a heartbeat or
     case .update:
       return EventMeaning(
 Bilingual("a request to change an instance (online, offline, weight, metadata) ended on this node in that second", "修改实例（上线、下线、权重、元数据）的请求在该秒于本节点结束"),
-not: Bilingual("which instance it was, if the body was not logged, or which nodes show the change", "请求体未记录时不能证明是哪个实例，也不能证明变更在哪些节点可见"))
+not: Bilingual("which instance it was, if the body was not logged, or which nodes applied the change", "请求体未记录时不能证明是哪个实例，也不能证明变更在哪些节点可见"))
     case .beat:
       return EventMeaning(
 Bilingual("the client of this instance was alive and reached this node in that second", "该秒内此实例的客户端存活，且能访问本节点"),
@@ -95,7 +95,7 @@ not: Bilingual("that the instance is gone elsewhere: the request may have gone t
     case .metadataExpired:
       return EventMeaning(
 Bilingual("this node deleted the metadata of the instance or service, including its offline state", "本节点清除了该实例或服务的元数据，包括下线状态"),
-not: Bilingual("that the instance is shown again at once: that happens at the next change of the service", "不能证明实例立即重新可见：要等到该服务下一次变更"))
+not: Bilingual("that the instance is listed again at once: that happens at the next change of the service", "不能证明实例立即重新可见：要等到该服务下一次变更"))
     case .autoDelete:
       return EventMeaning(
 Bilingual("this node removed the instance because its heartbeats had stopped here", "心跳在本节点中断，本节点删除了该实例"),
@@ -123,7 +123,7 @@ not: Bilingual("that it arrived: see [DISTRO-END], or the log of the other node"
     case .distroEnd:
       return EventMeaning(
 Bilingual("this node finished sending a change to the named node; the line says whether it succeeded", "向该对等节点的发送已结束，成败如所示"),
-not: Bilingual("that the other node shows the change: it rebuilds its list up to 600 ms later", "不能证明对方已可见：对方最多在 600 毫秒后重建列表"))
+not: Bilingual("that the other node has applied the change: it rebuilds its list up to 600 ms later", "不能证明对方已可见：对方最多在 600 毫秒后重建列表"))
     case .distroReceive:
       return EventMeaning(
 Bilingual("this node received a change; the address in the line is its own", "本节点收到变更；所示地址是它自己"),
@@ -287,7 +287,7 @@ not: Bilingual("that it has registered anything over this connection", "不能�
     case .registering:
       return EventMeaning(
 Bilingual("this application asks Nacos to register that instance", "本应用请求 Nacos 注册该实例"),
-not: Bilingual("that a server accepted it, or that any node shows it", "不能证明服务端已接受，也不能证明节点已显示该实例"))
+not: Bilingual("that a server accepted it, or that any node lists it", "不能证明服务端已接受，也不能证明节点已列出该实例"))
     case .listReceived:
       return EventMeaning(
 Bilingual("this application got a list with instances of that service", "本应用收到了该服务的非空实例列表"),

@@ -143,7 +143,7 @@ heartbeat-after-offline:
           zh: '删除实例并不会让客户端停止。请改为下线 {subject}（控制台的“下线”按钮，或 PUT enabled=false），心跳无法撤销下线；或者先停止客户端。'
     # It came back so soon that no list ever changed.
     unseen:
-      title: {en: 'A heartbeat brought {subject} back before any node showed its removal', zh: '{subject} 被删除后立即因心跳重新注册，各节点从未显示过删除'}
+      title: {en: 'A heartbeat brought {subject} back before any node applied its removal', zh: '{subject} 被删除后立即因心跳重新注册，删除未在任何节点生效'}
       text:
         en: '{subject} was removed through {node}. Its next heartbeat got the answer "unknown instance", and the client registered again so quickly that no list changed.'
         zh: '{subject} 经 {node} 删除。下一次心跳得到“实例不存在”的回复，客户端立即重新注册；间隔极短，任何列表都没有变化。'
@@ -296,7 +296,7 @@ offline-forgotten:
     record:
       title: {en: '{subject} came back online: it was away so long that Nacos deleted its offline state', zh: '{subject} 重新上线：离开的时间超过了下线状态的保留时间'}
       text:
-        en: '{subject} was offline when it left. By design, Nacos deletes the offline state 60 s after an instance is gone. So the instance was online when it registered again: {affected} {affected|shows|show} it {backAfterMs} after it was taken offline.'
+        en: '{subject} was offline when it left. By design, Nacos deletes the offline state 60 s after an instance is gone. So the instance was online when it registered again: {affected} {affected|lists|list} it {backAfterMs} after it was taken offline.'
         zh: '{subject} 在下线状态下离开。按照设计，实例离开 60 秒后 Nacos 会删除其下线状态，因此它重新注册时即为上线：下线 {backAfterMs} 后出现在 {affected} 上。'
       advice:
         - en: 'If instances must stay offline during a longer restart, raise nacos.naming.clean.expired-metadata.expired-time (60000 ms by default), or take them offline again after they register.'
@@ -305,7 +305,7 @@ offline-forgotten:
     v1:
       title: {en: 'The offline state of {subject} was lost', zh: '{subject} 的下线状态丢失'}
       text:
-        en: 'This version stores enabled=false in the instance itself. {subject} left the list and registered again, so it was online: {affected} {affected|shows|show} it again {backAfterMs} after it was taken offline. Nobody clicked Online.'
+        en: 'This version stores enabled=false in the instance itself. {subject} left the list and registered again, so it was online: {affected} {affected|lists|list} it again {backAfterMs} after it was taken offline. Nobody clicked Online.'
         zh: '该版本把 enabled=false 保存在实例自身。{subject} 离开列表后重新注册，随即恢复上线：下线 {backAfterMs} 后重新出现在 {affected} 上，无人执行上线。'
       advice:
         - en: 'If {subject} must not get traffic, take it offline again or stop its process. Nacos {since:offlineOutlives} and later keep the offline state (2.0.x after it logs "Upgrade to 2.0.X").'
@@ -324,8 +324,8 @@ offline-inherited:
     main:
       title: {en: '{subject} was offline from the moment it registered', zh: '{subject} 一注册就处于下线状态'}
       text:
-        en: '{subject} registered while Nacos still kept the offline state of the previous instance. It is registered on {affected}, but not shown.'
-        zh: '{subject} 注册时，此前实例的下线状态仍被保留：它已注册在 {affected} 上，但不会显示。'
+        en: '{subject} registered while Nacos still kept the offline state of the previous instance. It is registered on {affected}, but not listed.'
+        zh: '{subject} 注册时，此前实例的下线状态仍被保留：它已注册在 {affected} 上，但不会被列出。'
       advice:
         - en: 'Put it online if it should get traffic (the console''s Online button, or PUT with enabled=true).'
           zh: '若它应当提供服务，请执行上线（控制台的“上线”按钮，或 PUT enabled=true）。'
@@ -354,8 +354,8 @@ offline-lost-in-burst:
     main:
       title: {en: 'Another change of the service overwrote the offline state of {subject}', zh: '{subject} 的下线被该服务的另一次变更覆盖'}
       text:
-        en: '{subject} was taken offline through {node} while another instance of the service was changed. This version always writes the whole list of a service. The other change wrote back an old list, and {affected} showed {subject} again {backAfterMs} later.'
-        zh: '{subject} 经 {node} 下线时，该服务的另一个实例也在变更。该版本总是写入整个服务的列表：另一次变更写回了之前读取的列表，{backAfterMs} 后 {affected} 又显示 {subject}。'
+        en: '{subject} was taken offline through {node} while another instance of the service was changed. This version always writes the whole list of a service. The other change wrote back an old list, and {affected} listed {subject} again {backAfterMs} later.'
+        zh: '{subject} 经 {node} 下线时，该服务的另一个实例也在变更。该版本总是写入整个服务的列表：另一次变更写回了之前读取的列表，{backAfterMs} 后 {affected} 又列出 {subject}。'
       advice:
         - en: 'Take {subject} offline again, and change the instances of a service one by one. Nacos {since:instancesApart} and later store each instance separately.'
           zh: '请再次下线 {subject}，并对同一服务的实例逐个变更。{since:instancesApart} 起各实例分开存储。'
@@ -372,8 +372,8 @@ offline-record-expired:
     main:
       title: {en: 'The offline state of {subject} was deleted although the instance is alive', zh: '{subject} 仍然存活，但其下线状态已被删除'}
       text:
-        en: 'A node deleted the metadata that keeps {subject} offline, although the instance is registered on {affected}. The nodes still show it offline until the next change of the service. Then it goes online, although nobody clicked Online.'
-        zh: '某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍显示下线，之后无人操作也会恢复上线。'
+        en: 'A node deleted the metadata that keeps {subject} offline, although the instance is registered on {affected}. The nodes keep it offline until the next change of the service. Then it goes online, although nobody clicked Online.'
+        zh: '某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍保持下线，之后无人操作也会恢复上线。'
       advice:
         - {en: 'Take {subject} offline again now, or it will go online by itself.', zh: '请立即再次下线 {subject}，否则它会自动上线。'}
         - en: 'This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after nacos.naming.clean.expired-metadata.expired-time, 60 s by default). Nacos {fixed:offlineLostByReconnect} fixed it for reconnects (#10975). After a restart of a node it happens up to {last:offlineLostByRestart} (#11890).'
@@ -469,8 +469,8 @@ operation-failed:
         en: '{node} returned {status} for the operation on {subject}, but the change was applied'
         zh: '{node} 对 {subject} 的操作返回 {status}，但之后仍被执行'
       text:
-        en: '{node} returned {status}. The request was not lost: the lists showed the change {delayMs} later.'
-        zh: '{node} 返回 {status}，但请求没有丢失：在其后 {delayMs} 起，实例列表已显示该变更。'
+        en: '{node} returned {status}. The request was not lost: the change was applied {delayMs} later.'
+        zh: '{node} 返回 {status}，但请求没有丢失：该变更在 {delayMs} 后生效。'
       advice:
         - {en: 'Do not repeat it.', zh: '无需重复执行。'}
     # Perhaps an error inside a 200.
@@ -478,8 +478,8 @@ operation-failed:
       case: hidden
       title: {en: 'The operation on {subject} may have failed although it returned 200', zh: '对 {subject} 的操作返回 200，但可能已失败'}
       text:
-        en: '{node} returned 200 with {bytes} bytes; a success has 42 or 53. The v2 and v3 APIs return some errors with status 200, and no node shows the change.'
-        zh: '{node} 返回 200，响应为 {bytes} 字节，而成功时为 42 或 53 字节。v2、v3 接口会把部分错误放在 200 响应内，且没有节点显示该变更。'
+        en: '{node} returned 200 with {bytes} bytes; a success has 42 or 53. The v2 and v3 APIs return some errors with status 200, and no node logged the change.'
+        zh: '{node} 返回 200，响应为 {bytes} 字节，而成功时为 42 或 53 字节。v2、v3 接口会把部分错误放在 200 响应内，且没有节点记录该变更。'
       advice:
         - {en: 'Repeat the request and read the code in the response.', zh: '请重新执行，并查看响应中的 code。'}
   measures:
@@ -621,7 +621,7 @@ reregistered-after-offline:
     main:
       title: {en: '{subject} registered again after it was {removal}', zh: '{subject} 被{removal}后又重新注册'}
       text:
-        en: '{subject} was {removal} through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. It was registered again, and no heartbeat was refused before that. Common reasons are a restart, a reconnect, or a second process that registers the same address.'
+        en: '{subject} was {removal} through {node}, but {affected} {affected|lists|list} it again {backAfterMs} later. It was registered again, and no heartbeat was refused before that. Common reasons are a restart, a reconnect, or a second process that registers the same address.'
         zh: '{subject} 经 {node} {removal}，{backAfterMs} 后又出现在 {affected} 上。它被重新注册，且之前没有被拒绝的心跳。常见原因是重启、重连，或另一个进程注册了同一地址。'
       advice:
         - en: 'Find out who registers {subject}: the cited registration shows the address. Stop that process. On {since:instancesApart} and later you can also take the instance offline (enabled=false) instead of deleting it; a registration does not undo that.'
@@ -630,7 +630,7 @@ reregistered-after-offline:
     address:
       title: {en: '{subject}, or another instance at its address, was registered again', zh: '{subject}（或同一地址的另一个实例）被重新注册'}
       text:
-        en: '{subject} was {removal} through {node}. {backAfterMs} later a gRPC client at the same address registered with the service, and {affected} showed one more instance. The lines of a gRPC client do not name the port: it may be {subject} again, or an instance on another port.'
+        en: '{subject} was {removal} through {node}. {backAfterMs} later a gRPC client at the same address registered with the service, and {affected} listed one more instance. The lines of a gRPC client do not name the port: it may be {subject} again, or an instance on another port.'
         zh: '{subject} 经 {node} {removal}。{backAfterMs} 后，同一地址的 gRPC 客户端向该服务注册，{affected} 上多出一个实例。gRPC 客户端的日志不含端口：可能是 {subject} 再次出现，也可能是另一个端口取代了它。'
       advice:
         - en: 'Check which port the page of the service shows. If it is {subject}, take it offline again and find out why the process registered it.'
@@ -743,20 +743,20 @@ undone-by-peer:
     main:
       title: {en: 'An older copy from another node brought {subject} back on {affected}', zh: '其他节点的旧副本使 {subject} 重新出现在 {affected} 上'}
       text:
-        en: '{subject} was {removal} through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. No registration or heartbeat explains that: the old state came from a node that had not received the change.'
-        zh: '{subject} 经 {node} {removal}，{backAfterMs} 后 {affected} 又显示它。没有注册或心跳能够解释：该状态来自尚未收到变更的节点。'
+        en: '{subject} was {removal} through {node}, but {affected} {affected|lists|list} it again {backAfterMs} later. No registration or heartbeat explains that: the old state came from a node that had not received the change.'
+        zh: '{subject} 经 {node} {removal}，{backAfterMs} 后 {affected} 又列出它。没有注册或心跳能够解释：该状态来自尚未收到变更的节点。'
       advice:
-        - en: 'If it is still shown, repeat the operation when the nodes can reach each other again. For the reason, see the findings on sync, members and raft at that time.'
-          zh: '若仍然显示，请在节点恢复互通后重新执行该操作；未能互通的原因见当时关于同步、成员与 Raft 的发现。'
+        - en: 'If it is still listed, repeat the operation when the nodes can reach each other again. For the reason, see the findings on sync, members and raft at that time.'
+          zh: '若仍被列出，请在节点恢复互通后重新执行该操作；未能互通的原因见当时关于同步、成员与 Raft 的发现。'
     # 2.x and later: the instance comes by distro, that it is offline by raft.
     raft:
-      title: {en: '{affected} showed {subject} online again: its offline state was missing', zh: '{affected} 缺少 {subject} 的下线状态，又将其显示为在线'}
+      title: {en: '{affected} listed {subject} again: its offline state was missing', zh: '{affected} 缺少 {subject} 的下线状态，又列出了它'}
       text:
-        en: '{subject} was taken offline through {node}, but {affected} {affected|shows|show} it again {backAfterMs} later. Nacos copies the instance with distro, and its offline state with raft. Only the instance had reached {affected}.'
-        zh: '{subject} 经 {node} 下线，{backAfterMs} 后 {affected} 又显示它。实例由 Distro 协议同步到 {affected}，而下线状态由 Raft 传播，尚未同步过来。'
+        en: '{subject} was taken offline through {node}, but {affected} {affected|lists|list} it again {backAfterMs} later. Nacos copies the instance with distro, and its offline state with raft. Only the instance had reached {affected}.'
+        zh: '{subject} 经 {node} 下线，{backAfterMs} 后 {affected} 又列出它。实例由 Distro 协议同步到 {affected}，而下线状态由 Raft 传播，尚未同步过来。'
       advice:
-        - en: 'Until {affected} {affected|gets|get} raft updates again, clients that ask there still get {subject}. If the instance must not get traffic, stop it. If it is still shown afterwards, take it offline again.'
-          zh: '在 {affected} 重新跟上 Raft 之前，向其查询的客户端仍会得到 {subject}。若必须断流，请直接停止该实例；之后若仍然显示，请再次下线。'
+        - en: 'Until {affected} {affected|gets|get} raft updates again, clients that ask there still get {subject}. If the instance must not get traffic, stop it. If it is still listed afterwards, take it offline again.'
+          zh: '在 {affected} 重新跟上 Raft 之前，向其查询的客户端仍会得到 {subject}。若必须断流，请直接停止该实例；之后若仍被列出，请再次下线。'
   false-positives:
     - en: 'It looks the same if the line of a registration was lost, or is in a log that was not read.'
       zh: '如果注册请求的日志已丢失，或位于未读取的日志中，看起来会完全相同。'
@@ -770,8 +770,8 @@ write-not-forwarded:
     register:
       title: {en: '{subject} was registered on {node}, which is not responsible for it', zh: '{subject} 注册在非责任节点 {node} 上'}
       text:
-        en: 'v2 and v3 HTTP registrations are not forwarded to the responsible node. {subject} exists only on {node}, as long as it sends heartbeats there, and {affected} {affected|does|do} not show it.'
-        zh: 'v2、v3 的 HTTP 注册不会转发给责任节点：只要在 {node} 上有心跳，{subject} 就只存在于 {node}，{affected} 不会显示它。'
+        en: 'v2 and v3 HTTP registrations are not forwarded to the responsible node. {subject} exists only on {node}, as long as it sends heartbeats there, and {affected} {affected|does|do} not list it.'
+        zh: 'v2、v3 的 HTTP 注册不会转发给责任节点：只要在 {node} 上有心跳，{subject} 就只存在于 {node}，{affected} 不会列出它。'
       advice:
         - en: 'Use a gRPC client, or send all v2 and v3 HTTP writes of an instance to its responsible node. Nacos {since:writesForwarded} and later forward v3 writes (#14992).'
           zh: '请使用 gRPC 客户端，或把同一实例的 v2、v3 HTTP 写请求都发往其责任节点。{since:writesForwarded} 起会转发 v3 写请求（#14992）。'

@@ -16,7 +16,7 @@ cluster-misconfigured:
     unreadable:
       title: {en: '{affected} cannot read its cluster.conf: {detail}', zh: '{affected} 无法读取 cluster.conf：{detail}'}
       text:
-        en: 'If one line is wrong, the node reads no members and stays alone. Other nodes do not show the instances that register with it.'
+        en: 'If one line is wrong, the node reads no members and stays alone. Other nodes do not list the instances that register with it.'
         zh: '只要有一行写错，就读不到任何成员，该节点会成为孤立节点，在它上面注册的实例不会出现在其他节点。'
       advice:
         - en: 'Write one member per line, as ADDRESS:PORT (10.0.0.1:8848). Use the same lines on every node, and restart {affected}.'
@@ -60,8 +60,8 @@ cluster-misconfigured:
         en: '{affected} run standalone, each by itself'
         zh: '{affected} 各自以单机模式运行'
       text:
-        en: 'Standalone nodes do not know each other, even with one database. Each shows only the instances that register with it.'
-        zh: '单机模式的节点彼此不知道对方，共用一个数据库也是如此。每个节点只显示在它上面注册的实例。'
+        en: 'Standalone nodes do not know each other, even with one database. Each lists only the instances that register with it.'
+        zh: '单机模式的节点彼此不知道对方，共用一个数据库也是如此。每个节点只列出在它上面注册的实例。'
       advice:
         - en: 'They share no instances. If they should be one cluster, write all of them into conf/cluster.conf and start each without -m standalone (in the image: MODE=cluster and NACOS_SERVERS).'
           zh: '它们之间不共享实例。若应组成一个集群，请把全部节点写入 conf/cluster.conf，并去掉 -m standalone 后启动（镜像中为 MODE=cluster 和 NACOS_SERVERS）。'
@@ -328,8 +328,8 @@ owner-moved:
   measures:
     changes: {en: 'changes', zh: '变更次数'}
   false-positives:
-    - en: 'Every planned restart of a node also changes the responsible nodes. If all nodes show the result of the operation, there is no problem.'
-      zh: '每次计划内的节点重启也会转移责任节点；若所有节点都显示了操作结果，则没有影响。'
+    - en: 'Every planned restart of a node also changes the responsible nodes. If all nodes applied the operation, there is no problem.'
+      zh: '每次计划内的节点重启也会转移责任节点；若操作已在所有节点生效，则没有影响。'
 
 peers-refuse:
   summary: {en: 'A node refuses the requests of another node', zh: '节点拒绝其他节点的请求'}

@@ -1,14 +1,14 @@
 # What the rules say that are about how a change came to the other nodes. docs/contributing/extending.md explains the keys.
 
 sync-delay:
-  summary: {en: 'A node showed a change late', zh: '节点显示变更滞后'}
+  summary: {en: 'A node applied a change late', zh: '变更在节点上生效滞后'}
   says:
     # What distro spreads.
     distro:
-      title: {en: '{to} showed the change of {subject} late', zh: '{to} 对 {subject} 的变更显示滞后'}
+      title: {en: '{to} applied the change of {subject} late', zh: '{subject} 的变更在 {to} 上生效滞后'}
       text:
-        en: 'The change was made on {from}, and {to} showed it at least {delayMs} later. One to three seconds are normal.'
-        zh: '变更在 {from} 执行，{to} 至少 {delayMs} 后才显示；正常为 1 至 3 秒。'
+        en: 'The change was made on {from}, and {to} applied it at least {delayMs} later. One to three seconds are normal.'
+        zh: '变更在 {from} 执行，{to} 至少 {delayMs} 后才生效；正常为 1 至 3 秒。'
       advice:
         - en: 'Check for a slow or broken link, a pause (GC, disk) or an overloaded node at that time.'
           zh: '检查当时网络是否缓慢或中断，节点是否停顿（GC、磁盘）或过载。'
@@ -16,8 +16,8 @@ sync-delay:
     raft:
       title: distro
       text:
-        en: 'The operation went through {node}, and {to} showed it at least {delayMs} later. On this version raft, not distro, sends the offline state: {to} had fallen behind the raft group.'
-        zh: '操作经 {node} 执行，{to} 至少 {delayMs} 后才显示。该版本的下线状态由 Raft 而非 Distro 协议传播：{to} 落后于该 Raft 组。'
+        en: 'The operation went through {node}, and {to} applied it at least {delayMs} later. On this version raft, not distro, sends the offline state: {to} had fallen behind the raft group.'
+        zh: '操作经 {node} 执行，{to} 至少 {delayMs} 后才生效。该版本的下线状态由 Raft 而非 Distro 协议传播：{to} 落后于该 Raft 组。'
       advice: distro
   measures:
     delayAtMostMs: {en: 'delay at most', zh: '最大延迟'}
@@ -31,17 +31,17 @@ sync-missing:
     distro:
       title: {en: 'The change of {subject} did not reach {to}', zh: '{subject} 的变更没有同步到 {to}'}
       text:
-        en: 'The operation went through {node}, and other nodes show it. The later logs of {to} do not show the change.'
-        zh: '操作经 {node} 执行，其他节点已经显示，但 {to} 之后的日志中没有该变更。'
+        en: 'The operation went through {node}, and other nodes applied it. The later logs of {to} do not show the change.'
+        zh: '操作经 {node} 执行，其他节点已经生效，但 {to} 之后的日志中没有该变更。'
       advice:
-        - en: 'Repeat the operation. If {to} still does not show it, restart that node. For the reason, see the findings on sync and members.'
+        - en: 'Repeat the operation. If {to} still does not apply it, restart that node. For the reason, see the findings on sync and members.'
           zh: '请重新执行该操作；若 {to} 仍然落后，请重启该节点。原因可参考关于同步与成员的发现。'
     # What raft spreads.
     raft:
       title: distro
       text: distro
       advice:
-        - en: 'Raft sends this change: check port 7848 between the nodes. Repeat the operation. If {to} still does not show it, restart that node.'
+        - en: 'Raft sends this change: check port 7848 between the nodes. Repeat the operation. If {to} still does not apply it, restart that node.'
           zh: '该变更由 Raft 传播：请检查节点之间的 7848 端口。重新执行该操作；若 {to} 仍然落后，请重启该节点。'
     # A deregistration over a second connection.
     reconnect:

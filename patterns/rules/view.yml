@@ -1,4 +1,4 @@
-# What the rules say that are about what nodes and subscribers showed. docs/contributing/extending.md explains the keys.
+# What the rules say that are about what nodes and subscribers listed. docs/contributing/extending.md explains the keys.
 
 config-fetched-repeatedly:
   summary: {en: 'A client fetches the same configuration without end', zh: '客户端不停地获取同一份配置'}
@@ -74,11 +74,11 @@ empty-list-pushed:
   says:
     main:
       title:
-        en: '{affected} pushed an empty list to subscribers while {from} showed {publishers} {publishers|instance|instances}'
-        zh: '{affected} 向订阅者推送了空列表，而 {from} 仍显示 {publishers} 个实例'
+        en: '{affected} pushed an empty list to subscribers while {from} listed {publishers} {publishers|instance|instances}'
+        zh: '{affected} 向订阅者推送了空列表，而 {from} 仍列出 {publishers} 个实例'
       text:
-        en: '{affected} pushed {count} empty {count|list|lists} ({services} {services|service|services}), although gRPC clients had registered instances. {from} showed these instances from 15 s before to 15 s after the push. {affected} had not received its copies, or had lost them. A consumer that accepts an empty list has no instance to call.'
-        zh: '{affected} 推送了 {count} 次空列表（涉及 {services} 个服务），而 gRPC 客户端注册的实例依然存在：{from} 在此前后各 15 秒内一直显示它们。{affected} 尚未收到其副本，或已丢失。采用空列表的消费者将没有可用实例。'
+        en: '{affected} pushed {count} empty {count|list|lists} ({services} {services|service|services}), although gRPC clients had registered instances. {from} listed these instances from 15 s before to 15 s after the push. {affected} had not received its copies, or had lost them. A consumer that accepts an empty list has no instance to call.'
+        zh: '{affected} 推送了 {count} 次空列表（涉及 {services} 个服务），而 gRPC 客户端注册的实例依然存在：{from} 在此前后各 15 秒内一直列出它们。{affected} 尚未收到其副本，或已丢失。采用空列表的消费者将没有可用实例。'
       advice:
         - en: 'Turn on namingPushEmptyProtection in the clients, and send traffic to a node only when it is ready (readiness probe).'
           zh: '在客户端开启 namingPushEmptyProtection，并在节点就绪（就绪探针通过）之后再接入流量。'
@@ -91,7 +91,7 @@ empty-list-pushed:
     - en: 'A subscriber correctly gets an empty list if it asks for a cluster without instances. Before {since:publishedSize} the line does not show this difference.'
       zh: '在 {since:publishedSize} 之前的版本中，订阅没有实例的集群本来就会得到空列表，而日志无法区分。'
   limits:
-    settled: {en: 'how long other nodes must show the instances before and after the push, ms', zh: '其他节点在前后多长时间内一直显示实例，毫秒'}
+    settled: {en: 'how long other nodes must list the instances before and after the push, ms', zh: '其他节点在前后多长时间内一直列出实例，毫秒'}
   see:
     - https://github.com/alibaba/nacos/issues/12160
     - https://github.com/alibaba/nacos/issues/10209
@@ -102,7 +102,7 @@ half-open-connection:
     main:
       title: {en: '{to} dropped {clients} {clients|client|clients} that {from} still has', zh: '{to} 丢弃了 {from} 仍保持连接的 {clients} 个客户端'}
       text:
-        en: '{clients} {clients|client is|clients are} connected to {from} ({detail}). {to} removed its {clients|copy|copies}, although {from} did not log that the {clients|connection|connections} ended. A node does this after 3 min without a verification. {from} shows the instances, but {to} does not.'
+        en: '{clients} {clients|client is|clients are} connected to {from} ({detail}). {to} removed its {clients|copy|copies}, although {from} did not log that the {clients|connection|connections} ended. A node does this after 3 min without a verification. {from} lists the instances, but {to} does not.'
         zh: '{clients} 个客户端连接在 {from} 上（如 {detail}）。{to} 移除了它们的副本：节点在 3 分钟内没有收到校验时会这样做，而 {from} 并未记录连接断开。这些实例在 {from} 上可见，在 {to} 上缺失。'
       advice:
         - en: 'Check the link from {from} to {to} (port 9849) and the host of the client. {releases:cutClientStays} do not notice when a client''s network is cut (#10773).'
@@ -111,8 +111,8 @@ half-open-connection:
     again:
       title: {en: '{to} dropped the client {detail} for a few seconds', zh: '{to} 曾短暂丢弃客户端 {detail}'}
       text:
-        en: '{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not show {clients|its|their} instances.'
-        zh: '{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间不显示它们的实例。'
+        en: '{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not list {clients|its|their} instances.'
+        zh: '{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间不列出它们的实例。'
       advice:
         - en: '{releases:verificationFails} do this although the link is fine (#10056). Upgrade to {fixed:verificationFails} or later.'
           zh: '{releases:verificationFails} 即使链路正常也会如此（#10056）。请升级到 {fixed:verificationFails} 或更高版本。'
@@ -215,13 +215,13 @@ lists-differ:
       zh: '过载的集群同步一次变更可能需要不止几秒，此时该问题会自行恢复。'
 
 split-view:
-  summary: {en: 'The nodes showed different states of an instance', zh: '各节点对同一实例的显示不一致'}
+  summary: {en: 'The nodes had different states of an instance', zh: '同一实例在各节点上的状态不一致'}
   says:
     main:
-      title: {en: 'The nodes disagreed about {subject} for {differedMs}', zh: '各节点对 {subject} 的显示不一致达 {differedMs}'}
+      title: {en: 'The nodes disagreed about {subject} for {differedMs}', zh: '{subject} 在各节点上的状态不一致达 {differedMs}'}
       text:
-        en: '{affected} still showed the old state of {subject} after other nodes had changed.'
-        zh: '其他节点变更之后，{affected} 仍显示 {subject} 的旧状态。'
+        en: '{affected} still had the old state of {subject} after other nodes had changed.'
+        zh: '其他节点变更之后，{affected} 仍保留 {subject} 的旧状态。'
       advice:
         - en: 'During that time clients that ask {affected} get the old list. See the operation for the possible causes.'
           zh: '其间向 {affected} 查询的客户端会得到旧列表；可能的原因见该操作的分析。'
@@ -241,9 +241,9 @@ stale-read:
   says:
     # Only its time speaks for it.
     main:
-      title: {en: 'Somebody read the instance list on {affected} before it showed the change', zh: '有人在变更生效前查看了 {affected} 的实例列表'}
+      title: {en: 'Somebody read the instance list on {affected} before it applied the change', zh: '有人在变更生效前查看了 {affected} 的实例列表'}
       text:
-        en: 'Somebody read the instance list on {affected} after the operation on {subject}, but before that node showed the change. So the page showed the old state. The console does not reload the page by itself.'
+        en: 'Somebody read the instance list on {affected} after the operation on {subject}, but before that node applied the change. So the page showed the old state. The console does not reload the page by itself.'
         zh: '有人在操作之后、{affected} 生效之前，读取了该节点上 {subject} 所属服务的列表，页面必然显示旧状态。之后的页面是正确的；控制台不会自动刷新。'
       advice:
         - {en: 'Reload the page after 2 to 3 s.', zh: '请在 2 至 3 秒后刷新页面。'}

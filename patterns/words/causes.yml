@@ -55,15 +55,15 @@ Because:
   versionKeepsInstancesApart:
     en: 'this version stores each instance separately: parallel changes cannot overwrite each other'
     zh: '该版本按实例分别存储，并发变更不会互相覆盖'
-  peerInstalledCopy: {en: 'the node got the old copy from another node just before it showed the instance again', zh: '该节点在恢复显示之前从其他节点取回了旧副本'}
+  peerInstalledCopy: {en: 'the node got the old copy from another node just before it listed the instance again', zh: '该节点在重新列出实例之前从其他节点取回了旧副本'}
   backWithoutRequest: {en: 'it came back, and no registration or heartbeat explains that', zh: '恢复时没有注册，也没有能解释的心跳'}
   anotherAtTheAddress:
-    en: 'the address is shown again, but several instances share it, and the lines of a gRPC client do not name the port'
+    en: 'the address is listed again, but several instances share it, and the lines of a gRPC client do not name the port'
     zh: '同一地址重新出现，但该地址有多个实例，而 gRPC 客户端的日志不含端口'
   noReturnByPeer: {en: 'it did not come back', zh: '没有恢复'}
   shownBeforeRaftCaughtUp:
-    en: 'the node showed the instance again without its offline state: distro brings the instance, but raft brings the state'
-    zh: '该节点重新显示了实例却缺少下线状态：实例由 Distro 同步，状态由 Raft 同步'
+    en: 'the node listed the instance again without its offline state: distro brings the instance, but raft brings the state'
+    zh: '该节点重新列出了实例却缺少下线状态：实例由 Distro 同步，状态由 Raft 同步'
   raftSpreadsIt: {en: 'raft sends enabled=false to all nodes, so any node can execute the request', zh: 'enabled=false 由 Raft 传播，与执行节点无关'}
   notForwardedNonOwner:
     en: 'v2/v3 HTTP writes are not forwarded, and {node} is not responsible for the instance'
@@ -71,18 +71,18 @@ Because:
   wasForwarded: {en: 'it was forwarded to the responsible node', zh: '请求已转发给责任节点'}
   executedByOwner: {en: 'the responsible node executed it', zh: '执行节点就是责任节点'}
   ownerUnknown: {en: 'the responsible node is not known', zh: '责任节点未知'}
-  lateOnNode: {en: '{node} showed it at least {ms} late', zh: '{node} 至少滞后 {ms}'}
+  lateOnNode: {en: '{node} applied it at least {ms} late', zh: '{node} 至少滞后 {ms}'}
   neverOnNode: {en: 'the later logs of {node} do not show the change', zh: '{node} 之后的日志中没有该变更'}
   leftAnotherWay:
     en: 'the instance left the list of {node} for another reason before the change appeared there'
-    zh: '在 {node} 显示变更之前，实例已以其他方式离开其列表'
-  maybeLateOnNode: {en: '{node} may have shown it up to {ms} late', zh: '{node} 可能滞后达 {ms}'}
-  inTimeEverywhere: {en: 'every node showed it within the normal delay of the protocol', zh: '所有节点都在协议自身延迟内显示'}
+    zh: '变更在 {node} 生效之前，实例已以其他方式离开其列表'
+  maybeLateOnNode: {en: '{node} may have applied it up to {ms} late', zh: '{node} 可能滞后达 {ms}'}
+  inTimeEverywhere: {en: 'every node applied it within the normal delay of the protocol', zh: '所有节点都在协议自身延迟内生效'}
   noEvidenceOnNodes: {en: '{node} pushed no list of the service, so the time of the change there is not known', zh: '{node} 上没有该服务的推送，无法得知何时变更'}
   # A node pushed the list before, and did not when the others did.
   noListInTime:
-    en: 'other nodes show the change; {node} had a subscriber, but pushed no list of the service at that time'
-    zh: '其他节点已显示该变更；{node} 有订阅者，却没有推送该服务的列表'
+    en: 'other nodes applied the change; {node} had a subscriber, but pushed no list of the service at that time'
+    zh: '该变更已在其他节点生效；{node} 有订阅者，却没有推送该服务的列表'
   staleReadSeen:
     en: 'somebody read a page on {node} before the change appeared there; the page had the same size as before the operation'
     zh: '{node} 的页面在变更可见之前被读取，大小与操作前相同'
@@ -124,7 +124,7 @@ OperationEffect.Reason:
   absent: {en: 'the instance was not on that node', zh: '实例不在该节点'}
   expired: {en: 'it expired on that node; the expiry is listed separately', zh: '实例在该节点过期，属另一操作'}
   left: {en: 'the instance had already left the list of that node for another reason', zh: '实例先以其他方式离开该节点的列表'}
-  stillShown: {en: 'later lists still show it', zh: '之后重建的列表仍显示它'}
+  stillShown: {en: 'later lists still contain it', zh: '之后重建的列表仍包含它'}
   silent: {en: 'the log of that node continues, but does not show the change', zh: '那里的日志仍在继续，但没有显示该变更的行'}
   overtaken: {en: 'the next operation came before the change appeared', zh: '在可见之前已有下一次操作'}
   failed: {en: 'the request failed', zh: '请求失败'}
@@ -134,9 +134,9 @@ OperationEffect.Reason:
   otherKind: {en: 'nothing was removed, because the request and the instance do not match: one is ephemeral, the other is persistent', zh: '没有移除任何实例：请求针对临时实例而该实例是持久实例，或相反'}
   hiddenBody: {en: 'the parameters are in the request body, which is not logged', zh: '参数在请求体中，而日志不记录请求体'}
 
-# Why it is not known what a node showed.
+# Why it is not known what a node listed.
 WordingDoubt:
-  sharedAddress: {en: 'several instances share that address, and no line names the port of the one that is shown', zh: '多个实例共用该地址，日志中没有说明显示的是哪个端口'}
+  sharedAddress: {en: 'several instances share that address, and no line names the port of the one that is listed', zh: '多个实例共用该地址，日志中没有说明列出的是哪个端口'}
   notNamed: {en: 'no line of the node names the instance', zh: '该节点的日志没有提及该实例'}
   onlySizes: {en: 'an instance changed, and the node logs only the size of the list', zh: '有实例发生变化，而该节点只记录列表的大小'}
   heldTwice: {en: 'the node may still hold an earlier connection of the provider', zh: '该节点可能仍保留着提供者的旧连接'}

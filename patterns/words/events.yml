@@ -6,8 +6,8 @@ register:
     en: 'a registration request ended on this node in that second with that status; the user agent shows whether another node forwarded it'
     zh: '注册请求在该秒于本节点结束，状态码如所示；节点转发的副本可由 User-Agent 识别'
   not:
-    en: 'that other nodes show the instance, or that v2 and v3 accepted it: they can return an error with status 200. gRPC clients register without such a line'
-    zh: '不能证明其他节点已显示该实例，也不能证明 v2/v3 已接受（错误可能藏在 200 里）；gRPC 客户端注册时没有这一行'
+    en: 'that other nodes list the instance, or that v2 and v3 accepted it: they can return an error with status 200. gRPC clients register without such a line'
+    zh: '不能证明其他节点已列出该实例，也不能证明 v2/v3 已接受（错误可能藏在 200 里）；gRPC 客户端注册时没有这一行'
 deregister:
   proves: {en: 'a request to remove the instance ended on this node in that second with that status', zh: '删除实例的请求在该秒于本节点结束，状态码如所示'}
   not:
@@ -17,7 +17,7 @@ update:
   proves:
     en: 'a request to change an instance (online, offline, weight, metadata) ended on this node in that second'
     zh: '修改实例（上线、下线、权重、元数据）的请求在该秒于本节点结束'
-  not: {en: 'which instance it was, if the body was not logged, or which nodes show the change', zh: '请求体未记录时不能证明是哪个实例，也不能证明变更在哪些节点可见'}
+  not: {en: 'which instance it was, if the body was not logged, or which nodes applied the change', zh: '请求体未记录时不能证明是哪个实例，也不能证明变更在哪些节点可见'}
 change-checked:
   proves:
     en: 'this node checked whether the sender may change the named resource; for an offline or online the line names the service'
@@ -83,7 +83,7 @@ remove-unknown-client:
 # Instances
 metadata-expired:
   proves: {en: 'this node deleted the metadata of the instance or service, including its offline state', zh: '本节点清除了该实例或服务的元数据，包括下线状态'}
-  not: {en: 'that the instance is shown again at once: that happens at the next change of the service', zh: '不能证明实例立即重新可见：要等到该服务下一次变更'}
+  not: {en: 'that the instance is listed again at once: that happens at the next change of the service', zh: '不能证明实例立即重新可见：要等到该服务下一次变更'}
 auto-delete:
   proves: {en: 'this node removed the instance because its heartbeats had stopped here', zh: '心跳在本节点中断，本节点删除了该实例'}
   not: {en: 'that the client is dead: it may send its heartbeats to another node', zh: '不能证明客户端已停止：它可能向其他节点发送心跳'}
@@ -150,7 +150,7 @@ distro-start:
   not: {en: 'that it arrived: see [DISTRO-END], or the log of the other node', zh: '不能证明已送达：请看 [DISTRO-END] 或对方日志'}
 distro-end:
   proves: {en: 'this node finished sending a change to the named node; the line says whether it succeeded', zh: '向该对等节点的发送已结束，成败如所示'}
-  not: {en: 'that the other node shows the change: it rebuilds its list up to 600 ms later', zh: '不能证明对方已可见：对方最多在 600 毫秒后重建列表'}
+  not: {en: 'that the other node has applied the change: it rebuilds its list up to 600 ms later', zh: '不能证明对方已可见：对方最多在 600 毫秒后重建列表'}
 distro-receive:
   proves: {en: 'this node received a change; the address in the line is its own', zh: '本节点收到变更；所示地址是它自己'}
   not: {en: 'who sent it, or that it was newer than the data of this node', zh: '不能证明发送者，也不能证明比本地数据更新'}
@@ -257,7 +257,7 @@ timer-ran:
   not: {en: 'anything about instances', zh: '与实例无关'}
 registering:
   proves: {en: 'this application asks Nacos to register that instance', zh: '本应用请求 Nacos 注册该实例'}
-  not: {en: 'that a server accepted it, or that any node shows it', zh: '不能证明服务端已接受，也不能证明节点已显示该实例'}
+  not: {en: 'that a server accepted it, or that any node lists it', zh: '不能证明服务端已接受，也不能证明节点已列出该实例'}
 spring-starting:
   proves: {en: 'this application begins to start', zh: '本应用开始启动'}
   not: {en: 'that the start works', zh: '不能证明启动成功'}

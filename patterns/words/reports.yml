@@ -978,14 +978,14 @@ WordingFollow:
   toCheck: {en: 'to check: {what}', zh: '待确认：{what}'}
   moreTasks: {en: 'and {count} more', zh: '另有 {count} 项'}
 
-# What a node showed, in a trace.
+# What a node listed, in a trace.
 Report.Timeline.State:
   shown: {en: 'online', zh: '上线'}
   offline: {en: 'offline', zh: '下线'}
   gone: {en: 'gone', zh: '不在列表中'}
   unknown: {en: '?', zh: '?'}
 
-# What a node showed, in the picture.
+# What a node listed, in the picture.
 TimelineChart.BarStyle:
   shown: {en: 'listed', zh: '已列出'}
   wrong: {en: 'still listed after offline or removal', zh: '下线或注销后仍被列出'}

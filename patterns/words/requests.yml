@@ -32,7 +32,7 @@ RequestWords:
     en: 'the node answers at once with its own list, without offline instances. With udpPort it also registers the client as a subscriber'
     zh: '被访问的节点立即用自己的列表回答，不含已下线实例；带 udpPort 时还会登记为订阅者'
   catalogRead:
-    en: 'the node answers with its own list, including offline instances: other nodes may show another list'
+    en: 'the node answers with its own list, including offline instances: other nodes may have another list'
     zh: '被访问的节点用本节点视图回答，包含已下线实例；其他节点的视图可能不同'
   peerRequest: {en: 'only nodes send this request to each other; clients and operators do not', zh: '集群节点之间的内部请求，不由客户端或运维发出'}
   switchChanged:

@@ -36,7 +36,7 @@ patterns:
       severity: warning
       about: raftGroup
       title: {en: '{node} could not apply a change of metadata', zh: '一次元数据变更未能在 {node} 上生效'}
-      cause: {en: 'The other nodes applied it: this one may show an offline instance as online, or the other way round.', zh: '该变更已在其他节点生效：本节点显示的上下线状态可能与它们相反。'}
+      cause: {en: 'The other nodes applied it: this one may list an offline instance, or leave out an online one.', zh: '该变更已在其他节点生效：本节点的上下线状态可能与它们相反。'}
       remedy: {en: 'Take the instance offline or online once more; if the line comes back, restart the node.', zh: '请重新执行一次上线或下线；若再次出现该行，请重启该节点。'}
     source: {class: 'InstanceMetadataProcessor, ServiceMetadataProcessor', versions: '>=2.2.1'}
     samples:

@@ -80,7 +80,7 @@ patterns:
       wraps: true
       unless: [starting]
       title: {en: '{node} did not get the registered instances from the other nodes at its start', zh: '{node} 启动时未能从其他节点获取已注册的实例'}
-      cause: {en: 'None of them answered. It tries again every 30 seconds, and meanwhile shows fewer instances.', zh: '没有节点响应。它每 30 秒重试一次，期间显示的实例偏少。'}
+      cause: {en: 'None of them answered. It tries again every 30 seconds, and meanwhile lists fewer instances.', zh: '没有节点响应。它每 30 秒重试一次，期间列出的实例偏少。'}
       remedy: {en: 'Check that the others run and that port 9849 is open between all (1.x: 8848). If all nodes were started together, wait a minute.', zh: '确认其他节点在运行，且彼此 9849 端口互通（1.x 为 8848）。若所有节点同时启动，等待一分钟。'}
     source: {class: 'DistroLoadDataTask', versions: '>=1.3.0', basis: log}
     samples:

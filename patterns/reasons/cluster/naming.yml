@@ -365,7 +365,7 @@ patterns:
       topics: [nacos]
       unless: [starting, disturbed]
       title: {en: '{peer} did not send its instances (code {status})', zh: '{peer} 未提供其实例数据（代码 {status}）'}
-      cause: {en: 'The other node is still starting, or stopped with an internal error. Until then this node may show fewer instances than there are.', zh: '该节点仍在启动或内部出错。在此期间本节点显示的实例可能偏少。'}
+      cause: {en: 'The other node is still starting, or stopped with an internal error. Until then this node may list fewer instances than there are.', zh: '该节点仍在启动或内部出错。在此期间本节点列出的实例可能偏少。'}
       remedy: {en: 'Wait two minutes. If it continues, see logs/protocol-distro.log and logs/remote-digest.log of {peer} and restart it.', zh: '等待两分钟。若持续出现，查看 {peer} 的 logs/protocol-distro.log 和 logs/remote-digest.log，并重启它。'}
     source: {class: 'DistroClientTransportAgent', versions: '>=2.0.0'}
     samples:

@@ -504,7 +504,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'a node was taken out of a raft group', zh: '节点已被移出 Raft 组'}
-      cause: {en: 'That happens when it disappears from the cluster.conf of the others, or by the command removePeer. It then shows old or fewer persistent instances.', zh: '该节点从其他节点的 cluster.conf 中消失，或执行了 removePeer 命令。之后该节点显示的持久化实例会过时或偏少。'}
+      cause: {en: 'That happens when it disappears from the cluster.conf of the others, or by the command removePeer. It then lists old or fewer persistent instances.', zh: '该节点从其他节点的 cluster.conf 中消失，或执行了 removePeer 命令。之后该节点显示的持久化实例会过时或偏少。'}
       remedy: {en: 'If the node still belongs to the cluster, write it into conf/cluster.conf on all nodes and restart it: it joins by itself.', zh: '若该节点仍属于集群，在所有节点的 conf/cluster.conf 中写入它并重启，它会自动加入。'}
       last-resort: {risk: raft-node, en: 'If its data then differ', zh: '若之后其数据仍不一致'}
       see: https://github.com/sofastack/sofa-jraft/issues/1118
