@@ -12,9 +12,7 @@ extension CommandTable {
   package func overview(in language: Language, width: Int = 80) -> String {
     let help = HelpFormatter(language, width)
     let examples = language.pick(summary)
-    let others = commands.filter {
-      $0.name != defaultCommand && !examples.contains("\(program) \($0.name) ")
-    }
+    let others = commands.filter { !commandsInSummary.contains($0.name) }
     return [
       help.paragraphs("\(program) \(language.pick(says))\n\n\(examples)"),
       help.list(HelpWords.otherCommands, others.map { ($0.name, $0.says) }, column: 18),

@@ -109,7 +109,7 @@ package enum ShortAnswerText {
       ? [sections.words(WordingVerdict.exitHealed)] : []
   }
 
-  /// What to type for the whole answer.
+  /// The `--all` option, prefixed with `analyze` if the current command does not have it.
   private static func allOption(_ sections: ReportSections) -> RichText {
     .code(sections.options.all == nil ? "analyze --all" : "--all")
   }

@@ -349,6 +349,15 @@ struct HelpTests {
     }
   }
 
+  @Test("--help omits only the commands that have an example", arguments: Language.allCases)
+  func commandsInSummary(_ language: Language) {
+    let table = CommandTable.sample
+    let named = table.commands.map(\.name).filter {
+      language.pick(table.summary).contains("nacoscope \($0) ")
+    }
+    #expect(table.commandsInSummary == Set(named + [table.defaultCommand]))
+  }
+
   @Test("-h fits on one screen", arguments: Language.allCases)
   func short(_ language: Language) {
     let table = CommandTable.sample
