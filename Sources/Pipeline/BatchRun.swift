@@ -1,6 +1,6 @@
 package import Analysis
 import Input
-import Primitives
+package import Primitives
 package import Reports
 
 /// Analyses a fixed set of logs from start to end and builds the report.
@@ -25,6 +25,16 @@ package struct BatchRun {
 
   /// The namespaces that the logs read so far name.
   package var namespaces: Set<String> { analyzer.clusterState.names.namespaces }
+
+  /// The services that the logs read so far name, each with and without its group.
+  package var serviceNames: [InputText] {
+    let names = analyzer.clusterState.names
+    return (0..<names.serviceCount).flatMap { index in
+      let service = ServiceID(UInt32(index + 1))
+      let (group, name) = (InputText(names.group(service)), InputText(names.serviceName(service)))
+      return [name, "\(group)@@\(name)"]
+    }
+  }
 
   /// Discovers the sources and determines the log kind of each.
   ///

@@ -156,14 +156,12 @@ class PipelineEngine: AnalysisEngine {
       throw UsageError(RunWords.noSubject)
     }
     let name = InputText(options.subject ?? "")
-    var plan = try plan(options, processEnvironment, patterns)
-    // Only a status has the names of healthy services, which suggestions need.
-    plan.status = StatusQuery(service: name)
+    let plan = try plan(options, processEnvironment, patterns)
     var run = BatchRun(plan, patterns.plan, tracing: subject)
-    var report = readAll(&run, options, processEnvironment)
+    let report = readAll(&run, options, processEnvironment)
     let traced = run.traced(report)
-    let similarNames = traced.rows.isEmpty ? report.names(similarTo: name) : []
-    report.status = nil
+    let similarNames =
+      traced.rows.isEmpty ? report.names(similarTo: name, including: run.serviceNames) : []
     return TraceResult(
       rows: traced.rows, timelines: traced.timelines, report: report, similarNames: similarNames)
   }

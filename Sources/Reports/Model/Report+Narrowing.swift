@@ -12,10 +12,12 @@ extension Report {
 
   /// Up to three services, nodes or applications that a mistyped `word` may stand for, nearest first.
   ///
-  /// An address gets no suggestion, because a similar address is another instance.
-  package func names(similarTo word: InputText) -> [InputText] {
+  /// An address gets no suggestion, because a similar address is another instance. A report without a status
+  /// lacks the healthy services, which `services` can supply.
+  package func names(similarTo word: InputText, including services: [InputText] = []) -> [InputText]
+  {
     let known = (status?.serviceNames ?? []).union(allSubjects.compactMap(\.service))
-      .union(nodes.map(\.id) + applications)
+      .union(nodes.map(\.id) + applications + services)
     let typed = word.unredacted.lowercased()
     guard !known.contains(word), typed.contains(where: \.isLetter) else { return [] }
     var candidates = known.sorted().map { (name: $0, text: $0.unredacted.lowercased()) }
