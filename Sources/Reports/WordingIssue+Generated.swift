@@ -6,7 +6,7 @@ import Primitives
 package enum WordingIssue: String, CaseIterable, Sendable { case `apiGone`, `failed`, `offlineFailed`, `apiGoneAndUnknown`, `failedAndUnknown`, `unknown`, `click`, `clickOnService`, `clickOnOne`, `clickOnOneOf`, `offlineWithoutEffect`, `removalWithoutEffect`, `offlineNotApplied`, `removalNotApplied`, `heldTwice`, `nothingRemoved`, `changeNotSeen`, `clickNotApplied`, `clickNotSeen`, `updated`, `otherCluster`, `twin`, `otherKind`, `deregistrationUndone`, `undone`, `maybeUndone`, `deletedAndBack`, `registeredAgain`, `takenOffline`, `deregistered`, `lost`, `moved`, `vanished` }
 
 extension WordingIssue {
-  func texts(candidates: any MessageArgument, from: any MessageArgument, hidden: any CountedArgument, node: any MessageArgument, nodes: any CountedArgument, removal: any MessageArgument, service: any MessageArgument, status: any MessageArgument, subject: any MessageArgument, to: any MessageArgument, who: any MessageArgument) -> ProblemTexts {
+  func texts(candidates: any MessageArgument, failed: any MessageArgument, from: any MessageArgument, hidden: any CountedArgument, node: any MessageArgument, nodes: any CountedArgument, removal: any MessageArgument, service: any MessageArgument, status: any MessageArgument, subject: any MessageArgument, to: any MessageArgument, who: any MessageArgument) -> ProblemTexts {
     switch self {
     case .`apiGone`: return ProblemTexts(
 text: Message(generated: Bilingual("{subject} is still online on {nodes}: {node} no longer has this API ({status}), so nothing was done.", "{subject} 在{nodes}上仍在线：{node} 已没有该接口（{status}），操作没有执行。"), ["node": node.message, "nodes": nodes.message, "status": status.message, "subject": subject.message]),
@@ -51,7 +51,7 @@ advice: [Message(generated: Bilingual("It may still get calls, so keep it runnin
 text: Message(generated: Bilingual("{subject} is still online on {nodes}, which {nodes|has|have} not applied its removal.", "{subject} 在 {nodes} 上仍在线：注销尚未在那里生效。"), ["nodes": nodes.message, "subject": subject.message]),
 advice: [Message(generated: Bilingual("It may still get calls, so keep it running if you can. Check the connections to {nodes}, then repeat the request through another node.", "它可能仍被调用，请尽量保持其运行。请检查通往 {nodes} 的连接，然后经其他节点重试。"), ["nodes": nodes.message])])
     case .`heldTwice`: return ProblemTexts(
-text: Message(generated: Bilingual("{subject} has deregistered, but is still online on {nodes}: it had reconnected when a node failed, and its earlier connection is still held.", "{subject} 已注销，但在 {nodes} 上仍在线：它在某节点故障时重连过，其旧连接仍被保留。"), ["nodes": nodes.message, "subject": subject.message]),
+text: Message(generated: Bilingual("{subject} has deregistered, but is still online on {nodes}: it had reconnected when {failed} failed, and its earlier connection is still held.", "{subject} 已注销，但在 {nodes} 上仍在线：它在 {failed} 故障时重连过，其旧连接仍被保留。"), ["failed": failed.message, "nodes": nodes.message, "subject": subject.message]),
 advice: [Message(generated: Bilingual("Take the instance offline, so that consumers stop calling it.", "请将该实例下线，以免消费者继续调用它。"))])
     case .`nothingRemoved`: return ProblemTexts(
 text: Message(generated: Bilingual("{subject} may still be online: {node} returned 200 for the removal, but removed nothing. An HTTP DELETE cannot remove the instance of a gRPC client.", "{subject} 可能仍在线：经 {node} 的删除返回 200，但没有删除任何实例。HTTP DELETE 无法删除 gRPC 客户端的实例。"), ["node": node.message, "subject": subject.message]),

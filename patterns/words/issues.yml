@@ -84,8 +84,8 @@ removalNotApplied:
   advice: offlineNotApplied
 heldTwice:
   text:
-    en: '{subject} has deregistered, but is still online on {nodes}: it had reconnected when a node failed, and its earlier connection is still held.'
-    zh: '{subject} 已注销，但在 {nodes} 上仍在线：它在某节点故障时重连过，其旧连接仍被保留。'
+    en: '{subject} has deregistered, but is still online on {nodes}: it had reconnected when {failed} failed, and its earlier connection is still held.'
+    zh: '{subject} 已注销，但在 {nodes} 上仍在线：它在 {failed} 故障时重连过，其旧连接仍被保留。'
   advice:
     - en: 'Take the instance offline, so that consumers stop calling it.'
       zh: '请将该实例下线，以免消费者继续调用它。'

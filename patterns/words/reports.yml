@@ -579,8 +579,8 @@ WordingStatusVerdict:
     en: 'Not yet: {address} has the weight 0 in {service}, so it gets no calls.'
     zh: '尚未完成：{address} 在 {service} 中的权重为 0，不会收到调用。'
   heldTwice:
-    en: 'Not yet: after a restart of a node, {address} may be held twice. If it stops now, the old copy is listed again. It is safe from {time}.'
-    zh: '尚未完成：节点重启后，{address} 可能存有两份。若现在停止它，旧的副本会重新出现在列表中。{time} 起才安全。'
+    en: 'Not yet: after a restart of {nodes}, {address} may be held twice. If it stops now, the old copy is listed again. It is safe from {time}.'
+    zh: '尚未完成：{nodes} 重启后，{address} 可能存有两份。若现在停止它，旧的副本会重新出现在列表中。{time} 起才安全。'
   mayBeIncomplete:
     en: '{names} has just started or lacks most services, so its lists prove nothing until {time}.'
     zh: '{names} 刚刚启动或缺少大部分服务，{time} 之前它的列表不能作为依据。'
@@ -709,6 +709,7 @@ ListingState:
 # Parts of tasks that depend on the state of the nodes when the logs end.
 WordingTask:
   allNodes: {en: 'all nodes', zh: '所有节点'}
+  someNode: {en: 'a node', zh: '某节点'}
   portIsClosed: {en: 'Port {port} is closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
   openPort: {en: 'Open port {port} between all nodes.', zh: '请在所有节点之间放通 {port} 端口。'}
   isCutOff: {en: '{nodes} is cut off from {others}', zh: '{nodes} 与 {others} 的网络中断'}

@@ -15,11 +15,16 @@ extension ReportBuilder {
     return issues.map { unresolvedIssue($0, problems, connectionsExpireAt: expiry) }
   }
 
-  /// The time by which the nodes drop the connection that keeps an instance listed; nil if there is none or it is overdue.
-  private func expiryOfOldConnection(_ issue: UnresolvedIssue) -> Instant? {
+  /// When the provider of an instance that is held twice made its new connection; nil for other issues.
+  private func reconnectTime(_ issue: UnresolvedIssue) -> Instant? {
     guard issue.reason == .heldTwice, issue.operation >= 0 else { return nil }
     let client = clusterState.operations[issue.operation].client
-    let reconnect = Instant(clusterState.names.epochMilliseconds(client))
+    return Instant(clusterState.names.epochMilliseconds(client))
+  }
+
+  /// The time by which the nodes drop the connection that keeps an instance listed; nil if there is none or it is overdue.
+  private func expiryOfOldConnection(_ issue: UnresolvedIssue) -> Instant? {
+    guard let reconnect = reconnectTime(issue) else { return nil }
     // A node that starts while its peers still hold the connection loads it, and begins to count again.
     let loads = issue.nodes.compactMap { clusterState.state(of: $0).started.last?.at }
     let expiry = loads.reduce(reconnect, max) + ClusterState.deadConnectionMs
@@ -122,8 +127,10 @@ extension ReportBuilder {
   private func texts(of one: UnresolvedIssue, _ made: Report.UnresolvedIssue) -> ProblemTexts {
     let isEverywhere = one.nodes.count == clusterState.nodeCount && clusterState.nodeCount > 1
     let kind = one.operation < 0 ? nil : clusterState.operations[one.operation].kind
+    let failed = reconnectTime(one).map { report.nodesDown(around: $0.milliseconds) } ?? []
     return WordingIssue.of(one, hasHost: made.subject.ip != nil || one.asked != .offline).texts(
       candidates: one.candidates.map { describe(subject($0)) }.joined(separator: Bilingual(", ")),
+      failed: failed.count == 1 ? failed[0].message : WordingTask.someNode.message,
       from: namespace(one.subject.service), hidden: Int(one.hidden),
       node: node(one.operated) ?? "–",
       nodes: isEverywhere ? Counted(WordingTask.allNodes, one.nodes.count) : NameList(made.nodes),

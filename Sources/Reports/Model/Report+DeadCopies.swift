@@ -9,4 +9,13 @@ extension Report {
   var keepsDeadCopies: Bool {
     nodes.count > 1 && !nodes.contains { $0.version?.value.hasPrefix("1.") == true }
   }
+
+  /// The nodes whose outage can have made a client reconnect at this time, or ended then.
+  func nodesDown(around time: Int64) -> [InputText] {
+    // Clients notice a crash before the peers do, and a host that went silent after up to a minute and a half.
+    nodeProblems.filter {
+      $0.kind == .down && $0.interval.from ?? .min <= time + 15_000
+        && (!$0.isOver || $0.interval.to ?? .max >= time - 90_000)
+    }.flatMap(\.nodes).distinct
+  }
 }

@@ -91,6 +91,13 @@ struct DeployCheck {
     waitingFor = names(where: contradicts)
   }
 
+  /// The nodes whose restart left a second copy, or "a node" if neither logs nor answers name one.
+  private func restartedNodes(copyExpiry: Int64) -> Message {
+    let logged = report.nodesDown(around: copyExpiry - Report.deadCopyMs)
+    if !logged.isEmpty { return NameList(logged).message }
+    return status.restartedNode?.message ?? WordingTask.someNode.message
+  }
+
   func evaluate() -> (
     outcome: StatusVerdict.Outcome, headline: Message, doubts: [Message], heldSince: Int64?
   ) {
@@ -163,7 +170,9 @@ struct DeployCheck {
       return .tooEarly(
         until == .max
           ? text(.heldByTwo(address: address))
-          : text(.heldTwice(address: address, time: time(until))))
+          : text(
+            .heldTwice(
+              address: address, nodes: restartedNodes(copyExpiry: until), time: time(until))))
     case .portsAreKnown:
       let isOpen =
         isOffline && rows.contains { $0.mayHaveOtherPorts && $0.subject.ip == address }

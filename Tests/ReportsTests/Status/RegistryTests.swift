@@ -143,4 +143,31 @@ struct RegistryTests {
     #expect(outcome(changedAtSeconds: [-61, -62, -60]) == .yes)
     #expect(outcome(changedAtSeconds: [-900, -900, -210]) == .yes)
   }
+
+  @Test("the wait for a second copy names the restarted node, if answers or logs show it")
+  func restartedNode() {
+    func headline(changedAtSeconds: [Int64], downAtSecond: Int64? = nil) -> String {
+      var registry = Registry()
+      read(&registry, atSecond: 0) { members in
+        for index in members.indices {
+          members[index].facts.changedAt = Self.start + changedAtSeconds[index] * 1_000
+        }
+      }
+      var report = report(registry)
+      if let from = downAtSecond.map({ Self.start + $0 * 1_000 }) {
+        report.nodeProblems = [
+          .init(
+            kind: .down, nodes: ["west"], interval: .init(from: from, to: from + 30_000),
+            isOver: true)
+        ]
+      }
+      let check = DeployCheck(StatusExpectation(.offline, of: "10.6.1.1:80"), report, service: nil)
+      return Redactor.verbatim.both(check.evaluate().headline).en
+    }
+    #expect(headline(changedAtSeconds: [-900, -900, -60]).contains("restart of 10.0.0.3"))
+    let ambiguous: [Int64] = [-900, -61, -60]
+    #expect(headline(changedAtSeconds: ambiguous).contains("restart of a node,"))
+    #expect(headline(changedAtSeconds: ambiguous, downAtSecond: -90).contains("restart of west,"))
+    #expect(headline(changedAtSeconds: ambiguous, downAtSecond: -900).contains("of a node,"))
+  }
 }

@@ -43,20 +43,36 @@ extension Registry {
   }
 
   /// The time until which the providers of a member that has just restarted may be held twice.
+  var restartExpiry: Int64? { possibleStarts.map(\.at).max().map { $0 + Report.deadCopyMs } }
+
+  /// The address of the member that has just restarted; nil unless the answers single one out.
+  var restartedMember: String? {
+    let recent = possibleStarts.filter { $0.at + Report.deadCopyMs > span.to ?? 0 }
+    let addresses = Set(recent.map(\.address))
+    return addresses.count == 1 ? addresses.first : nil
+  }
+
+  /// The times at which members may have started.
   ///
   /// An election changes the entries of all members. A start changes one, or leaves clients without a responsible node.
-  var restartExpiry: Int64? {
+  private var possibleStarts: [(address: String, at: Int64)] {
     let all = answering.filter { $0.version?.hasPrefix("1.") != true }
-    guard all.count > 1 else { return nil }
-    let changes = all.compactMap(\.facts.changedAt)
+    guard all.count > 1 else { return [] }
+    let firstChange = all.compactMap(\.facts.changedAt).min()
     let counts = all.compactMap(\.facts.connectionCount)
     let hasOrphans =
       counts.count == members.count
       && counts.reduce(0, +) < all.compactMap(\.facts.clientCount).min() ?? 0
-    let starts =
-      changes.filter { hasOrphans || $0 - (changes.min() ?? $0) > Self.togetherMs }
-      + all.filter { $0.wasSilent || $0.facts.view?.hasJustStarted == true }.compactMap(
-        \.answersSince)
-    return starts.max().map { $0 + Report.deadCopyMs }
+    var starts: [(address: String, at: Int64)] = []
+    for member in all {
+      if let at = member.facts.changedAt, hasOrphans || at - (firstChange ?? at) > Self.togetherMs {
+        starts.append((member.address, at))
+      }
+      if let at = member.answersSince, member.wasSilent || member.facts.view?.hasJustStarted == true
+      {
+        starts.append((member.address, at))
+      }
+    }
+    return starts
   }
 }

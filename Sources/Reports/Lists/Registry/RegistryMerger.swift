@@ -30,6 +30,7 @@ struct RegistryMerger {
     silentNodes = registry.failures.map { names[$0.source] }
     incomplete = registry.conditions.faults.first { $0.problem.kind == .missingCopy }?.members
     restartExpiry = registry.restartExpiry
+    status.restartedNode = registry.restartedMember.map { names[$0] }
     let nodes = registry.members.map { names[$0.address] }
     status.nodes += nodes.filter { !logged.nodes.contains($0) }
     status.membersWithoutLogs.removeAll { one in

@@ -63,6 +63,8 @@ package struct ClusterStatus: Sendable {
   package var otherServices: [InputText] = []
   /// The names of all services, including those that the query left out.
   var serviceNames: Set<InputText> = []
+  /// The node that has just restarted, according to the answers of the members.
+  var restartedNode: InputText?
   /// True if the cluster has 1.x clients, which poll for the changes that no push brought them.
   package var hasPollingClients = false
   /// The logs with lines that were not understood.
