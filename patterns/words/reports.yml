@@ -146,6 +146,9 @@ WordingAnswer:
   alsoTrue: {en: 'The same happened to {names}.', zh: '{names} 也是如此。'}
   stillEmpty: {en: '{names} lost {count|its|their} last instance and still {count|has|have} none when the logs end. That matters only if {count|it|they} should run.', zh: '{names}（共 {count} 个服务）失去了最后一个实例，日志结束时仍没有实例。若本就不该运行，则无需处理。'}
   cameBack: {en: '{count|It was|The last of them was} back at {time}.', zh: '这 {count} 个服务最迟于 {time} 重新有了实例。'}
+  allBack: {en: '{count|It was|All were} back by {time}.', zh: '这 {count} 个实例到 {time} 已恢复。'}
+  someBack: {en: 'At least {count} of the {all} came back.', zh: '{all} 个实例中至少 {count} 个已恢复。'}
+  noneBack: {en: 'The logs show no return.', zh: '日志中未见恢复。'}
   mayBeBack: {en: 'The logs that were read do not show whether {count|it|all} came back.', zh: '已读取的日志看不出是否已恢复（{count} 个服务）。'}
   endsInStart: {en: 'The logs end during a start.', zh: '日志结束时节点仍在启动。'}
   notUp: {en: '{node} began to start at {time}, and no line says that it came up. If it does not answer, start it again and read what it prints.', zh: '{node} 于 {time} 开始启动，没有日志表明启动完成。若它没有响应，请重新启动并查看其输出。'}
@@ -321,6 +324,7 @@ WordingSummary:
   repeated: {en: '{what}, {count} times', zh: '{what}，共 {count} 次'}
   droppedRunning: {en: '{count} running {count|instance|instances} of {names} {count|was|were} dropped', zh: '{names} 的 {count} 个仍在运行的实例被移除'}
   emptied: {en: '{names} lost {count|its|their} last instance', zh: '{names} 失去了最后一个实例'}
+  refilled: {en: '{what}, and had one again by {time}', zh: '{what}，到 {time} 重新有了实例'}
   allReturned: {en: '{what}, and came back by {time}', zh: '{what}，到 {time} 已恢复'}
   someReturned: {en: '{what}, of which at least {count} came back', zh: '{what}，其中至少 {count} 个已恢复'}
   noneReturned: {en: '{what}, with no sign of a return', zh: '{what}，未见恢复的迹象'}

@@ -29,7 +29,7 @@ extension ShortAnswerBuilder {
       var effects = selection.selecting(
         blocking.flatMap { sections.missingInstances(.impact, during: $0) })
       effects += consequences(of: group.all).grouped(by: \.kind).prefix(Self.maxNames).map {
-        Statement(.impact, title(of: $0))
+        Statement(.impact, title(of: $0, then: sections.recovery(from: $0)))
       }
       // The operator of a single server already knows about its restarts.
       let isRoutine =
@@ -60,7 +60,7 @@ extension ShortAnswerBuilder {
     return consequences(of: problems).grouped(by: \.kind).prefix(Self.maxNames).map { alike in
       Entry(
         at: alike[0].interval.from ?? 0, time: time(alike[0].interval.from),
-        statements: [Statement(.harm, title(of: alike))],
+        statements: [Statement(.harm, title(of: alike, then: sections.recovery(from: alike)))],
         isFailedRequest: alike[0].matches(.operationFailed), evidence: alike[0].evidence)
     }
   }
@@ -153,16 +153,10 @@ extension ShortAnswerBuilder {
       evidence: last.evidence)
   }
 
-  /// A sentence on whether empty services got instances again; empty for other findings.
+  /// A sentence on whether dropped instances or empty services came back; empty for other findings.
   private func outcome(_ alike: [Report.Finding]) -> RichText {
-    guard alike[0].isEmptyService else { return RichText() }
-    let count = alike.count
-    guard alike.allSatisfy({ $0.healed == true }) else {
-      return words(WordingAnswer.mayBeBack(count: count))
-    }
-    return time(interval(of: alike).to).map {
-      words(WordingAnswer.cameBack(count: count, time: $0))
-    } ?? RichText()
+    alike.contains { $0.isEmptyService && $0.healed != true }
+      ? words(WordingAnswer.mayBeBack(count: alike.count)) : sections.recovery(from: alike)
   }
 
   /// The interval that covers all the findings.

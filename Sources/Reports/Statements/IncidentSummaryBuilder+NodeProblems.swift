@@ -114,19 +114,25 @@ extension IncidentSummaryBuilder {
         && !$0.matches(.offlineRecordExpired)
     }
     let dropped = caused.filter { $0.matches(.expiredWhileBeating) }
-    let emptied = caused.filter { $0.isEmptyService && $0.severity >= .warning }.map(\.subject)
+    let emptied = caused.filter { $0.isEmptyService && $0.severity >= .warning }
     var clauses: [RichText] = []
     var covers = dropped.map(\.id)
     if !dropped.isEmpty { clauses.append(droppedInstances(dropped)) }
-    if !emptied.isEmpty { clauses.append(sayOfServices(emptied, WordingSummary.emptied)) }
+    if !emptied.isEmpty {
+      let what = sayOfServices(emptied.map(\.subject), WordingSummary.emptied)
+      clauses.append(
+        sections.refillTime(of: emptied).map { say(.refilled(time: $0, what: what)) } ?? what)
+    }
     if clauses.isEmpty, let worst = caused.first {
       let others = sections.similarSuffix(worst, in: caused)
       // A notice may only coincide with the problem.
       guard worst.severity >= .warning else {
         return ([Statement(.state, say(.meanwhile(what: clause(worst.title) + others)))], [])
       }
-      clauses = [sections.localized(worst.title) + others]
-      covers = caused.filter { $0.isSameKind(as: worst) }.map(\.id)
+      let alike = caused.filter { $0.isSameKind(as: worst) }
+      let what = sections.asSentence(sections.localized(worst.title) + others)
+      clauses = [[what, sections.recovery(from: alike)].joined(separator: words.gap)]
+      covers = alike.map(\.id)
     }
     guard !clauses.isEmpty else { return ([], []) }
     return ([Statement(.harm, clauses.joined(separator: words.semicolon))], covers)
@@ -134,30 +140,16 @@ extension IncidentSummaryBuilder {
 
   /// Counts the running instances that nodes dropped, and says whether those nodes got them back.
   private func droppedInstances(_ drops: [Report.Finding]) -> RichText {
-    let timelines = Dictionary(firstOf: report.timelines.map { ($0.subject.instanceOnly, $0) })
-    func history(_ drop: Report.Finding) -> Report.Timeline.NodeHistory? {
-      timelines[drop.subject.instanceOnly]?.nodes.first { drop.nodes.affected.contains($0.node) }
-    }
-    func returnTime(_ drop: Report.Finding) -> Int64? {
-      history(drop)?.periods.first {
-        [.shown, .offline].contains($0.state) && $0.from ?? .min > drop.interval.to ?? .max
-      }?.from
-    }
-    let instances = drops.grouped(by: \.subject.instanceOnly)
-    let returns = instances.compactMap { ofInstance -> Int64? in
-      let times = ofInstance.compactMap(returnTime)
-      return times.count == ofInstance.count ? times.max() : nil
-    }
+    let dropped = DroppedInstances(drops, sections)
     let what = sayOfServices(drops.map(\.subject)) {
-      .droppedRunning(count: instances.count, names: $1)
+      .droppedRunning(count: dropped.count, names: $1)
     }
-    guard let end = time(returns.max()) else {
-      let areGone = drops.allSatisfy { history($0)?.periods.last?.state == .gone }
-      return areGone && returns.isEmpty ? say(.noneReturned(what: what)) : what
+    return switch dropped.outcome {
+    case .allBack(let time): say(.allReturned(time: sections.clock.second(time), what: what))
+    case .someBack(let count): say(.someReturned(count: count, what: what))
+    case .noneBack: say(.noneReturned(what: what))
+    case .unknown: what
     }
-    return say(
-      returns.count == instances.count
-        ? .allReturned(time: end, what: what) : .someReturned(count: returns.count, what: what))
   }
 
   /// The first instance that should be offline and is not, or that has lost its offline state.

@@ -207,6 +207,8 @@ struct IncidentSummaryBuilder {
     } else if let reason = incident.findings.borrowed.first(where: main.mayFollow) {
       first = sections.because(first, clause(reason.title), .likely)
     }
+    // The text of an empty service already says how long that lasted.
+    if !main.isEmptyService { text.append(Statement(.state, sections.recovery(from: alike))) }
     let doubt = main.mayBeOver ? words(WordingAnswer.mayBeOver) : RichText()
     return Draft(
       title: title, statements: [Statement(.harm, first)] + text + [Statement(.state, doubt)],

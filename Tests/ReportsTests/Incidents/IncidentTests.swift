@@ -146,6 +146,48 @@ struct IncidentTests {
     }
   }
 
+  @Test(
+    "an entry on dropped instances says whether they returned",
+    arguments: [Rule.expiredWhileBeating, .instanceExpired, .lostInRestart], [false, true])
+  mutating func droppedInEntries(_ rule: Rule, hasCause: Bool) {
+    report.findings = [("cart", 10), ("mail", 11)].map { (service: InputText, second: Int64) in
+      var drop = Self.finding(rule, Self.instance(service), at: second)
+      drop.nodes.affected = ["node2"]
+      return drop
+    }
+    if hasCause {
+      report.nodeProblems = [Self.problem(.cutOff, of: "node2", at: 0)]
+      report.nodeProblems[0].findings = report.findings.map(\.id)
+    }
+    func lastLine() -> String {
+      ShortAnswerBuilder(sections).happened().last?.statements.last?.text.plainText ?? ""
+    }
+    #expect(lastLine().hasSuffix(")."))
+    report.timelines = report.findings.map {
+      Report.Timeline(
+        subject: $0.subject,
+        nodes: [.init(node: "node2", periods: [.init(from: $0.interval.to, state: .gone)])])
+    }
+    #expect(lastLine().hasSuffix("The logs show no return."))
+    for (index, end) in ["At least 1 of the 2 came back.", "All were back by 06:10:24."]
+      .enumerated()
+    {
+      report.timelines[index].nodes[0].periods.append(.init(from: Self.at(45), state: .shown))
+      #expect(lastLine().hasSuffix(end))
+    }
+  }
+
+  @Test(
+    "the summary says when a service that a node problem emptied was back",
+    arguments: [false, true])
+  mutating func refilledService(_ isBack: Bool) throws {
+    report.findings = [Self.finding(.serviceEmpty, Report.Subject(service: "cart"), at: 10)]
+    report.findings[0].healed = isBack
+    report.nodeProblems = [Self.problem(.cutOff, of: "node2", at: 0)]
+    report.nodeProblems[0].findings = report.findings.map(\.id)
+    #expect(try mainSummary().text.contains("had one again by 06:09:54") == isBack)
+  }
+
   @Test("the summary of an error adds who logged it, how often, and its usual cause")
   mutating func loggedError() throws {
     report.nodes[0].logs[0].records = 100_000
