@@ -592,7 +592,7 @@ summary: Bilingual("A node refused an operation, or the operation failed", "操�
 variants: ["", "410", "404", "5xx", "5xx-quick", "5xx-forward", "5xx-raft", "5xx-done", "200"],
 words: ["": RuleWords(
 title: Bilingual("{node} refused the operation on {subject} ({status})", "{node} 拒绝了对 {subject} 的操作（{status}）"),
-text: Bilingual("{node} returned {status}. Nothing was changed.", "{node} 返回 {status}，没有产生任何变更。"),
+text: Bilingual("Nothing was changed.", "没有产生任何变更。"),
 advice: [Bilingual("400: the service or instance does not exist there, or the nodes have different member lists. 403: no permission. 404: no such API; Nacos 3.2 and later have only v3.", "400：该节点上没有此服务或实例，或各节点的成员列表不一致；403：没有权限；404：没有该接口，3.2 起只有 v3 接口。")]),
 "200": RuleWords(
 title: Bilingual("The operation on {subject} may have failed although it returned 200", "对 {subject} 的操作返回 200，但可能已失败"),
@@ -600,31 +600,31 @@ text: Bilingual("{node} returned 200 with {bytes} bytes; a success has 42 or 53.
 advice: [Bilingual("Repeat the request and read the code in the response.", "请重新执行，并查看响应中的 code。")]),
 "404": RuleWords(
 title: Bilingual("{node} no longer has the requested API: the operation on {subject} did not happen ({status})", "{node} 已没有所请求的接口，对 {subject} 的操作没有执行（{status}）"),
-text: Bilingual("{node} returned {status}: Nacos 3.2 and later have no v1 and v2 APIs. Nothing was changed.", "{node} 返回 {status}：Nacos 3.2 起没有 v1 和 v2 接口，没有产生任何变更。"),
+text: Bilingual("Nacos 3.2 and later have no v1 and v2 APIs. Nothing was changed.", "Nacos 3.2 起没有 v1 和 v2 接口，没有产生任何变更。"),
 advice: [Bilingual("Use the v3 API (/nacos/v3/admin/ns/instance), or install the plugin nacos-api-legacy-adapter on all nodes.", "请使用 v3 接口（/nacos/v3/admin/ns/instance），或在所有节点上安装插件 nacos-api-legacy-adapter。")]),
 "410": RuleWords(
 title: Bilingual("{node} no longer has this API: the operation on {subject} did not happen (410)", "{node} 已停用该接口，对 {subject} 的操作没有执行（410）"),
-text: Bilingual("{node} returned 410: on 3.x the old admin and console APIs are switched off. Nothing was changed.", "{node} 返回 410：3.x 默认关闭旧的管理与控制台接口，没有产生任何变更。"),
+text: Bilingual("On 3.x the old admin and console APIs are switched off. Nothing was changed.", "3.x 默认关闭旧的管理与控制台接口，没有产生任何变更。"),
 advice: [Bilingual("Use /nacos/v3/admin/ns/instance, or set nacos.core.api.compatibility.admin.enabled=true.", "请使用 /nacos/v3/admin/ns/instance，或设置 nacos.core.api.compatibility.admin.enabled=true。")]),
 "5xx": RuleWords(
 title: Bilingual("The operation on {subject} failed on {node} ({status})", "{node} 上对 {subject} 的操作失败（{status}）"),
-text: Bilingual("{node} returned {status}. The change may still have been applied later.", "{node} 返回 {status}。该操作之后仍可能被执行。"),
+text: Bilingual("The change may still have been applied later.", "该操作之后仍可能被执行。"),
 advice: [Bilingual("First check whether it took effect. If not, repair the link or the raft group, and try again.", "请先确认是否已生效；若未生效，修复网络或 Raft 组后再重试。")]),
 "5xx-done": RuleWords(
 title: Bilingual("{node} returned {status} for the operation on {subject}, but the change was applied", "{node} 对 {subject} 的操作返回 {status}，但之后仍被执行"),
-text: Bilingual("{node} returned {status}. The request was not lost: the change was applied {delayMs} later.", "{node} 返回 {status}，但请求没有丢失：该变更在 {delayMs} 后生效。"),
+text: Bilingual("The request was not lost: the change was applied {delayMs} later.", "请求没有丢失：该变更在 {delayMs} 后生效。"),
 advice: [Bilingual("Do not repeat it.", "无需重复执行。")]),
 "5xx-forward": RuleWords(
 title: Bilingual("The operation on {subject} failed on {node} ({status})", "{node} 上对 {subject} 的操作失败（{status}）"),
-text: Bilingual("{node} returned {status} after {tookMs}. A failure after 2 or 4 s means that the responsible node did not answer. The change may still have been applied later.", "{node} 在 {tookMs} 后返回 {status}。约 2 或 4 秒表示转发的目标节点没有响应。该操作之后仍可能被执行。"),
+text: Bilingual("{node} answered after {tookMs}. A failure after 2 or 4 s means that the responsible node did not answer. The change may still have been applied later.", "{node} 在 {tookMs} 后应答。约 2 或 4 秒表示转发的目标节点没有响应。该操作之后仍可能被执行。"),
 advice: [Bilingual("First check whether it took effect. If not, repair the link or the raft group, and try again.", "请先确认是否已生效；若未生效，修复网络或 Raft 组后再重试。")]),
 "5xx-quick": RuleWords(
 title: Bilingual("The operation on {subject} failed on {node} ({status})", "{node} 上对 {subject} 的操作失败（{status}）"),
-text: Bilingual("{node} returned {status} after {tookMs}, so nothing timed out.", "{node} 在 {tookMs} 后即返回 {status}，因此并非超时。"),
+text: Bilingual("{node} answered after {tookMs}, so nothing timed out.", "{node} 在 {tookMs} 后即应答，因此并非超时。"),
 advice: [Bilingual("Read the error in the logs of {node} at that time, fix its cause, and try again.", "请查看 {node} 当时记录的错误，排除原因后重试。")]),
 "5xx-raft": RuleWords(
 title: Bilingual("The operation on {subject} failed on {node} ({status})", "{node} 上对 {subject} 的操作失败（{status}）"),
-text: Bilingual("{node} returned {status} after {tookMs}. A failure after 5 to 10 s means that Raft could not write. The change may still have been applied later.", "{node} 在 {tookMs} 后返回 {status}。5 至 10 秒表示 Raft 无法写入。该操作之后仍可能被执行。"),
+text: Bilingual("{node} answered after {tookMs}. A failure after 5 to 10 s means that Raft could not write. The change may still have been applied later.", "{node} 在 {tookMs} 后应答。5 至 10 秒表示 Raft 无法写入。该操作之后仍可能被执行。"),
 advice: [Bilingual("First check whether it took effect. If not, repair the link or the raft group, and try again.", "请先确认是否已生效；若未生效，修复网络或 Raft 组后再重试。")]),],
 falsePositives: [
 Bilingual("A response with status 200 and an unusual size counts as an error. A proxy that changes the response has the same effect.", "大小异常的 200 响应会被视为内含错误；改写响应的代理也会造成同样结果。"),],

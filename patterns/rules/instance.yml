@@ -403,7 +403,7 @@ operation-failed:
     # Refused.
     main:
       title: {en: '{node} refused the operation on {subject} ({status})', zh: '{node} 拒绝了对 {subject} 的操作（{status}）'}
-      text: {en: '{node} returned {status}. Nothing was changed.', zh: '{node} 返回 {status}，没有产生任何变更。'}
+      text: {en: 'Nothing was changed.', zh: '没有产生任何变更。'}
       advice:
         - en: '400: the service or instance does not exist there, or the nodes have different member lists. 403: no permission. 404: no such API; Nacos {since:legacyAPIsGone} and later have only v3.'
           zh: '400：该节点上没有此服务或实例，或各节点的成员列表不一致；403：没有权限；404：没有该接口，{since:legacyAPIsGone} 起只有 v3 接口。'
@@ -414,8 +414,8 @@ operation-failed:
         en: '{node} no longer has this API: the operation on {subject} did not happen (410)'
         zh: '{node} 已停用该接口，对 {subject} 的操作没有执行（410）'
       text:
-        en: '{node} returned 410: on 3.x the old admin and console APIs are switched off. Nothing was changed.'
-        zh: '{node} 返回 410：3.x 默认关闭旧的管理与控制台接口，没有产生任何变更。'
+        en: 'On 3.x the old admin and console APIs are switched off. Nothing was changed.'
+        zh: '3.x 默认关闭旧的管理与控制台接口，没有产生任何变更。'
       advice:
         - en: 'Use /nacos/v3/admin/ns/instance, or set nacos.core.api.compatibility.admin.enabled=true.'
           zh: '请使用 /nacos/v3/admin/ns/instance，或设置 nacos.core.api.compatibility.admin.enabled=true。'
@@ -426,8 +426,8 @@ operation-failed:
         en: '{node} no longer has the requested API: the operation on {subject} did not happen ({status})'
         zh: '{node} 已没有所请求的接口，对 {subject} 的操作没有执行（{status}）'
       text:
-        en: '{node} returned {status}: Nacos {since:legacyAPIsGone} and later have no v1 and v2 APIs. Nothing was changed.'
-        zh: '{node} 返回 {status}：Nacos {since:legacyAPIsGone} 起没有 v1 和 v2 接口，没有产生任何变更。'
+        en: 'Nacos {since:legacyAPIsGone} and later have no v1 and v2 APIs. Nothing was changed.'
+        zh: 'Nacos {since:legacyAPIsGone} 起没有 v1 和 v2 接口，没有产生任何变更。'
       advice:
         - en: 'Use the v3 API (/nacos/v3/admin/ns/instance), or install the plugin nacos-api-legacy-adapter on all nodes.'
           zh: '请使用 v3 接口（/nacos/v3/admin/ns/instance），或在所有节点上安装插件 nacos-api-legacy-adapter。'
@@ -435,7 +435,7 @@ operation-failed:
     5xx:
       case: unfinished
       title: {en: 'The operation on {subject} failed on {node} ({status})', zh: '{node} 上对 {subject} 的操作失败（{status}）'}
-      text: {en: '{node} returned {status}. {later}', zh: '{node} 返回 {status}。{later}'}
+      text: {en: '{later}', zh: '{later}'}
       advice:
         - en: 'First check whether it took effect. If not, repair the link or the raft group, and try again.'
           zh: '请先确认是否已生效；若未生效，修复网络或 Raft 组后再重试。'
@@ -444,23 +444,23 @@ operation-failed:
       case: failedAtOnce
       title: {en: 'The operation on {subject} failed on {node} ({status})', zh: '{node} 上对 {subject} 的操作失败（{status}）'}
       text:
-        en: '{node} returned {status} after {tookMs}, so nothing timed out.'
-        zh: '{node} 在 {tookMs} 后即返回 {status}，因此并非超时。'
+        en: '{node} answered after {tookMs}, so nothing timed out.'
+        zh: '{node} 在 {tookMs} 后即应答，因此并非超时。'
       advice:
         - {en: 'Read the error in the logs of {node} at that time, fix its cause, and try again.', zh: '请查看 {node} 当时记录的错误，排除原因后重试。'}
     5xx-forward:
       case: forwardTimedOut
       title: {en: 'The operation on {subject} failed on {node} ({status})', zh: '{node} 上对 {subject} 的操作失败（{status}）'}
       text:
-        en: '{node} returned {status} after {tookMs}. A failure after 2 or 4 s means that the responsible node did not answer. {later}'
-        zh: '{node} 在 {tookMs} 后返回 {status}。约 2 或 4 秒表示转发的目标节点没有响应。{later}'
+        en: '{node} answered after {tookMs}. A failure after 2 or 4 s means that the responsible node did not answer. {later}'
+        zh: '{node} 在 {tookMs} 后应答。约 2 或 4 秒表示转发的目标节点没有响应。{later}'
       advice: 5xx
     5xx-raft:
       case: raftTimedOut
       title: {en: 'The operation on {subject} failed on {node} ({status})', zh: '{node} 上对 {subject} 的操作失败（{status}）'}
       text:
-        en: '{node} returned {status} after {tookMs}. A failure after 5 to 10 s means that Raft could not write. {later}'
-        zh: '{node} 在 {tookMs} 后返回 {status}。5 至 10 秒表示 Raft 无法写入。{later}'
+        en: '{node} answered after {tookMs}. A failure after 5 to 10 s means that Raft could not write. {later}'
+        zh: '{node} 在 {tookMs} 后应答。5 至 10 秒表示 Raft 无法写入。{later}'
       advice: 5xx
     # The node could not do it at once, and it was done later.
     5xx-done:
@@ -469,8 +469,8 @@ operation-failed:
         en: '{node} returned {status} for the operation on {subject}, but the change was applied'
         zh: '{node} 对 {subject} 的操作返回 {status}，但之后仍被执行'
       text:
-        en: '{node} returned {status}. The request was not lost: the change was applied {delayMs} later.'
-        zh: '{node} 返回 {status}，但请求没有丢失：该变更在 {delayMs} 后生效。'
+        en: 'The request was not lost: the change was applied {delayMs} later.'
+        zh: '请求没有丢失：该变更在 {delayMs} 后生效。'
       advice:
         - {en: 'Do not repeat it.', zh: '无需重复执行。'}
     # Perhaps an error inside a 200.

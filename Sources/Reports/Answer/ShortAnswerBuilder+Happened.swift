@@ -7,12 +7,13 @@ extension ShortAnswerBuilder {
   func happened() -> [Entry] {
     let lagged = (entries: wrongListingEntries(), operations: Set(lags))
     let stated = report.operations.borrowed.indices { selection.has(.item($0.id)) }
-    let reported = faults(besides: lagged.operations.union(stated))
+    let problems =
+      entries(selection.remaining(report.nodeProblems).filter(\.isOver)) + otherConsequences()
+    let reported = faults(
+      besides: lagged.operations.union(stated + problems.flatMap(\.failedOperations)))
     let context = explaining(besides: reported.operations)
     let all =
-      entries(selection.remaining(report.nodeProblems).filter(\.isOver)) + otherConsequences()
-      + lagged.entries + reported.entries
-      + context.entries
+      problems + lagged.entries + reported.entries + context.entries
       + ordinary(besides: reported.operations.union(context.operations))
       + [stillEmpty(), lastOwnError()].compactMap(\.self)
     return (all + pastFailedCalls() + consumerEntries()).sorted { $0.at < $1.at }
@@ -28,7 +29,8 @@ extension ShortAnswerBuilder {
       let blocking = group.all.filter { !$0.missingInstances.isEmpty }.prefix(1)
       var effects = selection.selecting(
         blocking.flatMap { sections.missingInstances(.impact, during: $0) })
-      effects += consequences(of: group.all).grouped(by: \.kind).prefix(Self.maxNames).map {
+      let caused = consequences(of: group.all).grouped(by: \.kind).prefix(Self.maxNames)
+      effects += caused.map {
         Statement(.impact, title(of: $0, then: sections.recovery(from: $0)))
       }
       // The operator of a single server already knows about its restarts.
@@ -42,7 +44,7 @@ extension ShortAnswerBuilder {
         statements: problem + effects, weight: !areOver ? .fault : isRoutine ? .context : .outage,
         commands: group.all.compactMap(\.command).map(words.text),
         isPodFault: group.first.pod != nil && group.first.minSeverity >= .warning,
-        evidence: group.first.evidence)
+        failedOperations: caused.flatMap(failedOperation), evidence: group.first.evidence)
     }
   }
 
@@ -61,7 +63,16 @@ extension ShortAnswerBuilder {
       Entry(
         at: alike[0].interval.from ?? 0, time: time(alike[0].interval.from),
         statements: [Statement(.harm, title(of: alike, then: sections.recovery(from: alike)))],
-        isFailedRequest: alike[0].matches(.operationFailed), evidence: alike[0].evidence)
+        isFailedRequest: alike[0].matches(.operationFailed),
+        failedOperations: failedOperation(alike),
+        evidence: alike[0].evidence)
+    }
+  }
+
+  /// The index of the operation whose failure the title of these findings states, if there is one.
+  private func failedOperation(_ alike: [Report.Finding]) -> [Int] {
+    alike.prefix(1).filter { $0.matches(.operationFailed) }.compactMap {
+      sections.index.operation(of: $0)
     }
   }
 
@@ -121,7 +132,7 @@ extension ShortAnswerBuilder {
       var lines = [Statement(.harm, title(of: alike, then: outcome(alike)))]
       var at = first.interval.from
       if let place = sections.index.operation(of: first), operations.insert(place).inserted,
-        let says = sections.sentence(report.operations[place])
+        !first.matches(.operationFailed), let says = sections.sentence(report.operations[place])
       {
         lines = [Statement(.harm, says), Statement(.impact, lines[0].text)]
         at = report.operations[place].began ?? at

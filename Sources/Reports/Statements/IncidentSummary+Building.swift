@@ -24,5 +24,6 @@ extension IncidentSummary {
     let findings = incident.findings.borrowed.filter { $0.calls != nil || $0.id == main }
     let operations = incident.kind == .operation ? incident.operations : []
     describedIDs = coveredIDs.intersection(findings.map(\.id) + operations.map(\.id))
+      .union(draft.failedOperation.map { [$0] } ?? [])
   }
 }

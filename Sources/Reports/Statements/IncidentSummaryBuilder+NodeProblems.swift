@@ -9,7 +9,9 @@ extension IncidentSummaryBuilder {
     let first =
       restartTimes(alike)
       ?? dated(what, Report.Interval(around: alike.map(\.interval)), isOver: main.isOver)
-    let harm = harm()
+    let failed = failedRequests
+    let failures = failureIDs(of: failed)
+    let harm = harm(besides: failures)
     let effects = [leftOnline?.statement].compactMap(\.self) + harm.statements
     let open = effects.count < 2 ? sections.missingInstances(.state, during: main).prefix(1) : []
     // After its effects, the problem is introduced as their cause.
@@ -49,6 +51,8 @@ extension IncidentSummaryBuilder {
     }
     draft.statements += effects + open
     if let id = leftOnline?.id { draft.covers.append(id) }
+    draft.failedOperation = failed.first?.operation
+    draft.covers += failed.compactMap(\.operation) + failures
     return draft
   }
 
@@ -107,8 +111,8 @@ extension IncidentSummaryBuilder {
   }
 
   /// The worst consequence for instances that the analysis attributes to the problems.
-  private func harm() -> (statements: [Statement], covers: [String]) {
-    let ids = Set(incident.nodeProblems.flatMap(\.findings))
+  private func harm(besides stated: [String]) -> (statements: [Statement], covers: [String]) {
+    let ids = Set(incident.nodeProblems.flatMap(\.findings)).subtracting(stated)
     let caused = incident.findings.borrowed.filter {
       ids.contains($0.id) && $0.severity >= .notice && $0.isAboutInstance && $0.calls == nil
         && !$0.matches(.offlineRecordExpired)
@@ -152,11 +156,36 @@ extension IncidentSummaryBuilder {
     }
   }
 
+  private var firstOpenRequest: Report.UnresolvedIssue? {
+    incident.unresolvedIssues.first { $0.operation != nil }
+  }
+
+  /// The failed requests that `leftOnline` states.
+  private var failedRequests: [Report.UnresolvedIssue] {
+    guard let first = firstOpenRequest, first.reason == .failed else { return [] }
+    return incident.unresolvedIssues.filter {
+      $0.reason == .failed && $0.isCertain == first.isCertain
+    }
+  }
+
+  /// The ids of the findings that report the failure of these requests.
+  private func failureIDs(of issues: [Report.UnresolvedIssue]) -> [String] {
+    let operations = Set(issues.compactMap(\.operation))
+    return ids { one in
+      guard one.matches(.operationFailed), let index = sections.index.operation(of: one) else {
+        return false
+      }
+      return operations.contains(report.operations[index].id)
+    }
+  }
+
   /// The first instance that should be offline and is not, or that has lost its offline state.
   private var leftOnline: (statement: Statement, id: String)? {
-    if let issue = incident.unresolvedIssues.first(where: { $0.operation != nil }) {
+    if let issue = firstOpenRequest {
+      let others = sameFor(failedRequests.map(\.subject), besides: issue.subject).text
+      let text = [sections.localized(issue.text), others].joined(separator: words.gap)
       // A failed click need not have hurt anybody.
-      return (Statement(issue.isUnnamed ? .state : .harm, sections.localized(issue.text)), issue.id)
+      return (Statement(issue.isUnnamed ? .state : .harm, text), issue.id)
     }
     return incident.findings.borrowed.first { $0.matches(.offlineRecordExpired) }.map {
       (

@@ -10,6 +10,8 @@ struct IncidentSummaryBuilder {
     var evidence: [String]
     /// Ids of what the statements describe.
     var covers: [String] = []
+    /// The id of a failed operation that they describe in full.
+    var failedOperation: String?
   }
 
   let incident: Incident
