@@ -3,12 +3,45 @@ import Primitives
 
 /// An incident in one line of the short answer: its start, severity, cause and harm.
 struct IncidentLine {
+  let incident: Incident
   /// Empty if the logs have no times.
   let time: RichText
   let severity: Report.Severity
   let text: RichText
+  /// The text below the line; usually empty.
+  private(set) var detail = RichText()
+  /// Ids of the node problems, findings and operations that need no entry beside this line.
+  private(set) var coveredIDs: [String] = []
 
-  init(_ incident: Incident, _ sections: ReportSections) {
+  /// The number of incidents that get their next step in an answer that has no other advice.
+  private static let maxAdvised = 2
+
+  /// The lines of the `limit` main incidents, in time order; empty unless there are several.
+  ///
+  /// With `--all` every incident is listed, and has its summary unless that opens the answer.
+  static func list(_ sections: ReportSections, lead: AnswerLead?, limit: Int) -> [IncidentLine] {
+    guard sections.report.input.isHistory, sections.incidents.count > 1 else { return [] }
+    let showsAll = sections.options.showsAll
+    let advisedCount = lead == nil && sections.tasks.isEmpty ? maxAdvised : 0
+    return sections.incidents.prefix(showsAll ? .max : limit).enumerated().map { rank, incident in
+      var line = IncidentLine(incident, sections)
+      guard incident.identity != lead?.incident.identity else { return line }
+      let builder = IncidentSummaryBuilder(incident: incident, sections: sections)
+      line.coveredIDs = builder.draft().covers
+      if showsAll {
+        line.detail = builder.details
+      } else if !incident.nodeProblems.isEmpty {
+        // The line names a node problem, but only counts its consequences.
+        line.coveredIDs = incident.problemsLikeMain.map(\.id)
+      } else if rank < advisedCount, case let step = builder.nextStep(), !step.isEmpty {
+        line.detail = sections.asSentence(step)
+      }
+      return line
+    }.sorted(on: { $0.incident.interval.from ?? .max }, by: <)
+  }
+
+  private init(_ incident: Incident, _ sections: ReportSections) {
+    self.incident = incident
     let builder = IncidentSummaryBuilder(incident: incident, sections: sections)
     let start = builder.time(incident.interval.from)
     time =
@@ -25,6 +58,22 @@ struct IncidentLine {
 }
 
 extension IncidentSummaryBuilder {
+  /// The summary, without the step if tasks have that, and with the whole advice for a past error.
+  fileprivate var details: RichText {
+    let summary = IncidentSummary(incident, sections)
+    guard incident.isOver else { return summary.account }
+    guard incident.kind == .loggedError, incident.tasks.isEmpty,
+      let advice = incident.mainFinding?.advice.first
+    else { return summary.text }
+    return summary.account + words.gap + sections.asSentence(sections.localized(advice))
+  }
+
+  private var titleOfErrors: RichText? {
+    guard incident.kind == .loggedError, let main = incident.mainFinding else { return nil }
+    let others = incident.findings.borrowed.filter { $0.isSameKind(as: main) && $0.id != main.id }
+    return sections.title(ofSimilar: [main] + others)
+  }
+
   fileprivate var causeAndHarm: RichText {
     if incident.kind == .failedCalls {
       let cause = incident.mainCalls?.calls.flatMap(mainCause)
@@ -36,7 +85,7 @@ extension IncidentSummaryBuilder {
     }
     let cause =
       incident.mainProblem.map(title(ofProblem:))
-      ?? incident.titleOfDifferences.map(sections.localized) ?? draft().title
+      ?? incident.titleOfDifferences.map(sections.localized) ?? titleOfErrors ?? draft().title
     if incident.mainCalls != nil { return cause + words.semicolon + failedCallCount }
     return incident.countForTitle.map { say(.affected(count: $0, what: cause)) } ?? cause
   }

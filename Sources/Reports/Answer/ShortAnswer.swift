@@ -82,6 +82,8 @@ struct ShortAnswer {
   let summary: RichText
   /// The non-empty parts of the answer, the most important first.
   var parts: [AnswerSection]
+  /// The list of incidents, in time order.
+  let incidentLines: [IncidentLine]
   /// One sentence with all wrong listings, for outputs that omit an entry about one.
   let wrongListings: RichText
   /// The closing sentence, which says whether the problems have ended.
@@ -91,9 +93,10 @@ struct ShortAnswer {
 
   /// Builds the short answer for a report.
   ///
-  /// With a lead, `parts` omits the events that it describes; without one, it has every task and event.
-  init(_ sections: ReportSections, lead: AnswerLead? = nil) {
-    let contents = ShortAnswerBuilder(sections, lead: lead)
+  /// `parts` omits the events that the lead and the incident lines describe; without those, it has every task and event.
+  init(_ sections: ReportSections, lead: AnswerLead? = nil, incidentLines: [IncidentLine] = []) {
+    let contents = ShortAnswerBuilder(sections, lead: lead, incidentLines: incidentLines)
+    self.incidentLines = incidentLines
     header = contents.header()
     summary = lead?.text ?? RichText()
     let tasks = sections.tasks

@@ -55,11 +55,15 @@ extension ShortAnswerBuilder {
     }
   }
 
-  /// Entries for the effects of the lead's past node problems on other instances than the main one.
+  /// Entries for the effects of the past node problems that the lead or an incident line names.
   private func otherConsequences() -> [Entry] {
-    let problems =
-      lead?.incident.nodeProblems.filter { $0.isOver && selection.has(.item($0.id)) } ?? []
-    return consequences(of: problems).grouped(by: \.kind).prefix(Self.maxNames).map { alike in
+    let incidents =
+      incidentLines.isEmpty ? [lead?.incident].compactMap(\.self) : incidentLines.map(\.incident)
+    let groups = incidents.flatMap { incident in
+      let problems = incident.nodeProblems.filter { $0.isOver && selection.has(.item($0.id)) }
+      return consequences(of: problems).grouped(by: \.kind).prefix(Self.maxNames)
+    }
+    return groups.map { alike in
       Entry(
         at: alike[0].interval.from ?? 0, time: time(alike[0].interval.from),
         statements: [Statement(.harm, title(of: alike, then: sections.recovery(from: alike)))],

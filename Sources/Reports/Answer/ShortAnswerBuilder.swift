@@ -7,6 +7,7 @@ struct ShortAnswerBuilder {
 
   let sections: ReportSections
   let lead: AnswerLead?
+  let incidentLines: [IncidentLine]
   let selection: StatementSelection
   /// Findings of at least `notice` severity that no node problem or unresolved issue already covers.
   let standaloneFindings: [Report.Finding]
@@ -20,11 +21,16 @@ struct ShortAnswerBuilder {
 
   static let maxNames = ReportSections.maxNames
 
-  init(_ sections: ReportSections, lead: AnswerLead? = nil) {
+  init(_ sections: ReportSections, lead: AnswerLead? = nil, incidentLines: [IncidentLine] = []) {
     self.sections = sections
     self.lead = lead
     report = sections.report
-    selection = lead?.selection ?? StatementSelection()
+    self.incidentLines = incidentLines
+    var selection = lead?.selection ?? StatementSelection()
+    selection.insert(incidentLines.flatMap(\.coveredIDs).map { .item($0) })
+    let advised = incidentLines.filter { $0.incident.isOver && !$0.detail.isEmpty }
+    selection.insert(advised.flatMap(\.coveredIDs).map { .step(for: $0) })
+    self.selection = selection
     standaloneFindings = sections.report.standaloneFindings
     remainingFindings = selection.remaining(standaloneFindings)
     let operations = report.operations
@@ -224,17 +230,7 @@ struct ShortAnswerBuilder {
 
   /// The title of the first finding with the subjects of the similar ones, and any further sentences.
   func title(of alike: [Report.Finding], then more: RichText...) -> RichText {
-    let title = sections.localized(alike[0].title)
-    var says = title + sections.similarSuffix(alike[0], in: alike)
-    // With several applications, name those that logged the error.
-    let names = alike.flatMap(\.nodes.affected).distinct
-    if report.input.logs == .applications, report.nodes.count > 1, !names.isEmpty,
-      alike[0].isLoggedError && alike[0].titleFields["node"] == nil
-    {
-      let isAlike = alike.allSatisfy { $0.title == alike[0].title }
-      says = sections.abbreviatedList(names, Self.maxNames) + words.colon + (isAlike ? title : says)
-    }
-    return ([sections.asSentence(says)] + more).joined(separator: words.gap)
+    ([sections.asSentence(sections.title(ofSimilar: alike))] + more).joined(separator: words.gap)
   }
 
   /// The formatted time, or nil if it is unknown.

@@ -3,16 +3,12 @@ import Primitives
 
 // The list of incidents in the short answer.
 extension ShortAnswerText {
-  /// The heading and a line for each of the main incidents, in time order.
-  ///
-  /// With `--all` every incident is listed, and has its summary unless that opens the answer.
-  static func incidentList(_ sections: ReportSections, hasLead: Bool, _ writer: TextWriter)
+  /// The heading, a line for each incident, and how to get the rest; empty without incidents.
+  static func incidentList(_ rows: [IncidentLine], _ sections: ReportSections, _ writer: TextWriter)
     -> [String]
   {
-    let (words, showsAll) = (sections.words, sections.options.showsAll)
-    let incidents = Array(sections.incidents.prefix(showsAll ? .max : maxEntries))
-      .sorted(on: { $0.interval.from ?? .max }, by: <)
-    let rows = incidents.map { IncidentLine($0, sections) }
+    guard !rows.isEmpty else { return [] }
+    let words = sections.words
     func column(_ cells: [RichText]) -> [String] {
       let texts = cells.map { writer.line($0) }
       let width = texts.map { TextColumns.width($0) }.max() ?? 0
@@ -22,15 +18,16 @@ extension ShortAnswerText {
     let times = column(rows.map { .toned($0.time, .faint) })
     let severities = column(rows.map { .toned(words($0.severity), tones[$0.severity]) })
     var lines = [writer.line(.strong(words(WordingAnswer.incidents)))]
-    for (index, incident) in incidents.enumerated() {
+    for (index, row) in rows.enumerated() {
       let prefix = "  " + times[index] + severities[index]
-      lines += writer.wrapped(
-        rows[index].text, prefix: prefix, indent: writer.width >= narrow ? nil : 4)
-      if showsAll, !hasLead || incident.identity != sections.incidents.first?.identity {
-        let summary = IncidentSummary(incident, sections)
-        lines += writer.wrapped(incident.isOver ? summary.text : summary.account, prefix: "    ")
-      }
+      lines += writer.wrapped(row.text, prefix: prefix, indent: writer.width >= narrow ? nil : 4)
+      if !row.detail.isEmpty { lines += writer.wrapped(row.detail, prefix: "    ") }
     }
-    return lines + omissionNote(sections.incidents.count - incidents.count, sections, writer)
+    let omitted = sections.incidents.count - rows.count
+    guard omitted == 0, !sections.options.showsAll else {
+      return lines + omissionNote(omitted, sections, writer)
+    }
+    let hint = words(WordingAnswer.incidentDetails(option: allOption(sections)))
+    return lines + writer.wrapped(hint, prefix: "  ")
   }
 }

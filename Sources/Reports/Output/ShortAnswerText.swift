@@ -17,7 +17,7 @@ package enum ShortAnswerText {
   package static func render(_ report: Report, _ options: RenderOptions = .init()) -> String {
     let sections = ReportSections(report, options)
     let lead = AnswerLead(sections)
-    let answer = ShortAnswer(sections, lead: lead)
+    let answer = answer(sections, lead: lead)
     let omitsTask =
       !options.showsAll && answer.parts.contains { $0.hasTasks && $0.entries.count > maxEntries }
     let chart = omitsTask ? nil : sections.worstInstanceChart(of: lead?.incident)
@@ -34,7 +34,12 @@ package enum ShortAnswerText {
 
   /// Renders the short answer without the chart.
   static func text(_ sections: ReportSections, _ options: RenderOptions) -> String {
-    text(ShortAnswer(sections, lead: AnswerLead(sections)), sections, options)
+    text(answer(sections, lead: AnswerLead(sections)), sections, options)
+  }
+
+  private static func answer(_ sections: ReportSections, lead: AnswerLead?) -> ShortAnswer {
+    let lines = IncidentLine.list(sections, lead: lead, limit: maxEntries)
+    return ShortAnswer(sections, lead: lead, incidentLines: lines)
   }
 
   private static func text(
@@ -49,28 +54,17 @@ package enum ShortAnswerText {
         ?? candidates[candidates.count - 1]
     }
     var (answer, limits) = (answer, fitting(answer))
-    var incidents: [String] = []
-    if sections.report.input.isHistory, sections.incidents.count > 1 {
-      let omitsFault = answer.parts.contains { part in
-        part.title == .happened
-          && limits.shown(of: part).count < part.entries.count { $0.weight >= .fault }
-      }
-      let isCluster = sections.report.nodes.count > 1 && sections.report.input.logs != .applications
-      // The entries of a single server or of applications are already one for each incident.
-      if isCluster || omitsFault || options.showsAll {
-        incidents = incidentList(sections, hasLead: !answer.summary.isEmpty, writer)
-      }
-      // A few events picked from several incidents would read as part of the summary's story.
-      if isCluster, omitsFault, !answer.summary.isEmpty {
-        answer.parts.removeAll { $0.title == .happened }
-        if !sections.report.nodeProblems.isEmpty { answer.closing = RichText() }
-        limits = fitting(answer)
-        if sections.incidents.count <= maxEntries {
-          incidents += writer.wrapped(
-            sections.words(WordingAnswer.incidentDetails(option: allOption(sections))), prefix: "  "
-          )
-        }
-      }
+    let incidents = incidentList(answer.incidentLines, sections, writer)
+    let omitsFault = answer.parts.contains { part in
+      part.title == .happened
+        && limits.shown(of: part).count < part.entries.count { $0.weight >= .fault }
+    }
+    let isCluster = sections.report.nodes.count > 1 && sections.report.input.logs != .applications
+    // A few events picked from several incidents would read as part of the summary's story.
+    if !incidents.isEmpty, isCluster, omitsFault, !answer.summary.isEmpty {
+      answer.parts.removeAll { $0.title == .happened }
+      if !sections.report.nodeProblems.isEmpty { answer.closing = RichText() }
+      limits = fitting(answer)
     }
     limits.namesAllTasks = true
     let lines =
@@ -110,7 +104,7 @@ package enum ShortAnswerText {
   }
 
   /// The `--all` option, prefixed with `analyze` if the current command does not have it.
-  private static func allOption(_ sections: ReportSections) -> RichText {
+  static func allOption(_ sections: ReportSections) -> RichText {
     .code(sections.options.all == nil ? "analyze --all" : "--all")
   }
 

@@ -24,6 +24,19 @@ extension ReportSections {
     }
   }
 
+  /// The title of the first finding with the subjects of the others.
+  func title(ofSimilar alike: [Report.Finding]) -> RichText {
+    let title = localized(alike[0].title)
+    let says = title + similarSuffix(alike[0], in: alike)
+    // With several applications, name those that logged the error.
+    let names = alike.flatMap(\.nodes.affected).distinct
+    guard report.input.logs == .applications, report.nodes.count > 1, !names.isEmpty,
+      alike[0].isLoggedError, alike[0].titleFields["node"] == nil
+    else { return says }
+    let isAlike = alike.allSatisfy { $0.title == alike[0].title }
+    return abbreviatedList(names, Self.maxNames) + words.colon + (isAlike ? title : says)
+  }
+
   /// The distinct names in order, as in "node1, node2 and node3".
   func enumeration(_ names: [InputText]) -> NameList { NameList(Set(names).sorted()) }
 

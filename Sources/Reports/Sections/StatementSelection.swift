@@ -4,6 +4,8 @@ struct StatementSelection {
 
   init(stated: [Statement.Topic] = []) { self.stated = Set(stated) }
 
+  mutating func insert(_ topics: [Statement.Topic]) { stated.formUnion(topics) }
+
   func has(_ topic: Statement.Topic) -> Bool { stated.contains(topic) }
 
   /// The statements that say something new, each topic once.

@@ -55,7 +55,7 @@ struct ManyNodesTests {
     report.nodeProblems = (1...4).map { Self.hole($0) }
     let parts = Self.lines(report).split(separator: "INCIDENTS")
     let lines = parts[0]
-    #expect(parts.map { $0.count { $0.contains("did not write all its logs") } } == [4, 4])
+    #expect(parts.map { $0.count { $0.contains("did not write all its logs") } } == [1, 4])
     #expect(lines.joined(separator: " ").contains("To avoid a repeat, check the disk of node1."))
     #expect(lines.dropLast().last == "To avoid a repeat, check the disk of node2.")
   }
@@ -67,10 +67,8 @@ struct ManyNodesTests {
     report.nodeProblems = hours.prefix(2).flatMap { after in
       (1...9).map { Self.hole($0, after: after) }
     }
-    let apart = Self.lines(report).prefix { $0 != "INCIDENTS" }.filter {
-      $0.contains("9 nodes did not")
-    }
-    #expect(apart.count == 2 && apart[0].contains("(07:09:39") && apart[1].hasPrefix("  06:09:39"))
+    let apart = Self.lines(report).filter { $0.contains("9 nodes did not") }
+    #expect(apart.count == 3 && apart[0].contains("(07:09:39") && apart[1].hasPrefix("  06:09:39"))
     report.nodeProblems = hours.flatMap { after in (1...9).map { Self.hole($0, after: after) } }
     let text = Self.lines(report).joined(separator: " ").split(separator: " ")
       .joined(separator: " ")

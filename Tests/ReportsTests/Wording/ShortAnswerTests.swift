@@ -222,6 +222,14 @@ struct ShortAnswerTests {
       one.title = Bilingual(en: "something else \(number)", zh: "其他 \(number)").message
       return one
     }
+    // More faults than the list of incidents has room for.
+    report.findings = (0..<30).map { number in
+      let at = SampleReports.start - Int64(number + 1) * 3_600_000
+      return Report.Finding(
+        id: "f-\(number)", rule: "fault-\(number)", severity: .warning, verdict: .proved,
+        interval: Report.Interval(from: at, to: at), healed: true, title: Message("fault \(number)")
+      )
+    }
     report.operations = [SampleReports.offline()]
     let lines = ShortAnswerText.render(report).split(
       separator: "\n", omittingEmptySubsequences: false)
@@ -252,10 +260,30 @@ struct ShortAnswerTests {
     report.nodeProblems = [Self.restart(1, after: -50_000)]
     report.unresolvedIssues = [Self.open()]
     let lines = ShortAnswerText.render(report).split(separator: "\n")
-    let list = lines.drop { $0 != "INCIDENTS" }.dropFirst()
+    let list = lines.drop { $0 != "INCIDENTS" }.dropFirst().dropLast()
+    #expect(lines.last == "  For the details of each, use --all.")
     #expect(
       list.count == 2 && list.first?.contains(/notice +node1 was restarted/) == true, "\(lines)")
     #expect(list.last?.hasPrefix("  since 06:09:39  ") == true, "\(lines)")
+  }
+
+  @Test(
+    "a listed incident has no second entry, also on a single server", arguments: [1, 3],
+    [false, true])
+  func incidentsOnce(nodeCount: Int, all: Bool) {
+    var (report, options) = (Self.report(), RenderOptions())
+    options.all = all
+    report.nodes.removeLast(3 - nodeCount)
+    var pause = Self.restart(1, after: 500_000)
+    (pause.id, pause.kind, pause.isRestart, pause.wording) = ("d-pause", .paused, false, nil)
+    pause.title = Bilingual("node1 was paused").message
+    var slow = Self.restart(1, after: -50_000)
+    (slow.kind, slow.isRestart, slow.wording) = (.slow, false, nil)
+    slow.title = Bilingual("node1 was slow").message
+    report.nodeProblems = [slow, pause]
+    let text = ShortAnswerText.render(report, options)
+    #expect(text.ranges(of: /notice +node1 was (slow|paused)\n/).count == 2, "\(text)")
+    #expect(!text.contains("WHAT HAPPENED"), "\(text)")
   }
 
   @Test("exit status 1 is explained unless there is a task")
