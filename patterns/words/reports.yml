@@ -149,6 +149,9 @@ WordingAnswer:
   allBack: {en: '{count|It was|All were} back by {time}.', zh: '这 {count} 个实例到 {time} 已恢复。'}
   someBack: {en: 'At least {count} of the {all} came back.', zh: '{all} 个实例中至少 {count} 个已恢复。'}
   noneBack: {en: 'The logs show no return.', zh: '日志中未见恢复。'}
+  redeployed:
+    en: 'Its provider had deregistered in between, as in a deployment, so this is no task. If it must stay offline, take it offline again.'
+    zh: '其提供者在此期间注销过，与正常发布相同，因此不列为事项。若它应保持下线，请再次下线。'
   mayBeBack: {en: 'The logs that were read do not show whether {count|it|all} came back.', zh: '已读取的日志看不出是否已恢复（{count} 个服务）。'}
   endsInStart: {en: 'The logs end during a start.', zh: '日志结束时节点仍在启动。'}
   notUp: {en: '{node} began to start at {time}, and no line says that it came up. If it does not answer, start it again and read what it prints.', zh: '{node} 于 {time} 开始启动，没有日志表明启动完成。若它没有响应，请重新启动并查看其输出。'}

@@ -239,6 +239,7 @@ extension ShortAnswerBuilder {
     }
     let ordered = notices.filter(isPlain) + notices.filter { !isPlain($0) } + remarks
     let reported = ordered.grouped(by: \.kind).prefix(ShortAnswerBuilder.maxNames).map { alike in
+      if let entry = entry(ofRedeployed: alike) { return entry }
       let (first, isSeen) = (alike[0], isPlain(alike[0]))
       // Applications log many minor errors of their own.
       let isWeighty = isSeen && report.input.logs != .applications
@@ -274,6 +275,23 @@ extension ShortAnswerBuilder {
         at: span.from ?? 0, time: clock.span(span), statements: [Statement(.harm, says)],
         weight: .ordinary)
     ]
+  }
+
+  /// The entry for offline instances that are online after a restart of their provider; nil for other notices.
+  private func entry(ofRedeployed alike: [Report.Finding]) -> Entry? {
+    let first = alike[0]
+    guard first.matches(.offlineForgotten, .record), first.isOngoing,
+      let from = first.interval.from, let back = first.measured[.backAfterMs].map({ from + $0 })
+    else { return nil }
+    let hasDeregistered = report.operations.borrowed.contains { one in
+      one.kind == .deregister && one.subject.isSame(as: first.subject)
+        && one.began.map { from <= $0 && $0 <= back } == true
+    }
+    guard hasDeregistered else { return nil }
+    return Entry(
+      at: back, time: time(back),
+      statements: [Statement(.harm, title(of: alike, then: words(WordingAnswer.redeployed)))],
+      weight: .ordinary, evidence: first.evidence)
   }
 
   /// True for a notice that would distract from the rest of the answer.
