@@ -148,6 +148,7 @@ WordingAnswer:
   cameBack: {en: '{count|It was|The last of them was} back at {time}.', zh: '这 {count} 个服务最迟于 {time} 重新有了实例。'}
   allBack: {en: '{count|It was|All were} back by {time}.', zh: '这 {count} 个实例到 {time} 已恢复。'}
   someBack: {en: 'At least {count} of the {all} came back.', zh: '{all} 个实例中至少 {count} 个已恢复。'}
+  askIfBack: {en: 'To see whether {count|it is|they are} back, use `nacoscope status --all`.', zh: '这 {count} 个实例是否已恢复，可用 `nacoscope status --all` 查看。'}
   noneBack: {en: 'The logs show no return.', zh: '日志中未见恢复。'}
   redeployed:
     en: 'Its provider had deregistered in between, as in a deployment, so this is no task. If it must stay offline, take it offline again.'

@@ -41,7 +41,7 @@ struct DroppedInstances {
 }
 
 extension ReportSections {
-  /// A sentence on whether the dropped instances or empty services of similar findings came back; empty if unknown.
+  /// A sentence on whether the dropped instances or empty services of similar findings came back; may be empty.
   func recovery(from alike: [Report.Finding]) -> RichText {
     if let time = refillTime(of: alike) {
       return words(WordingAnswer.cameBack(count: alike.count, time: time))
@@ -53,7 +53,11 @@ extension ReportSections {
       words(WordingAnswer.allBack(count: dropped.count, time: clock.second(time)))
     case .someBack(let count): words(WordingAnswer.someBack(all: dropped.count, count: count))
     case .noneBack: words(WordingAnswer.noneBack)
-    case .unknown: RichText()
+    // The report has the histories of only some instances. One whose heartbeats stopped is not expected back,
+    // and without `--all` the hint would push out facts.
+    case .unknown:
+      !options.showsAll || alike[0].matches(.instanceExpired)
+        ? RichText() : words(WordingAnswer.askIfBack(count: dropped.count))
     }
   }
 

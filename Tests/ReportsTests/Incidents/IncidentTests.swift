@@ -159,10 +159,13 @@ struct IncidentTests {
       report.nodeProblems = [Self.problem(.cutOff, of: "node2", at: 0)]
       report.nodeProblems[0].findings = report.findings.map(\.id)
     }
+    var options = RenderOptions()
+    options.all = true
     func lastLine() -> String {
-      ShortAnswerBuilder(sections).happened().last?.statements.last?.text.plainText ?? ""
+      ShortAnswerBuilder(ReportSections(report, options)).happened().last?.statements.last?.text
+        .plainText ?? ""
     }
-    #expect(lastLine().hasSuffix(")."))
+    #expect(lastLine().hasSuffix(rule == .instanceExpired ? ")." : "use nacoscope status --all."))
     report.timelines = report.findings.map {
       Report.Timeline(
         subject: $0.subject,
