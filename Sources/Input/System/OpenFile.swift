@@ -108,7 +108,11 @@ package struct FileLock: ~Copyable {
     self.descriptor = descriptor
   }
 
-  deinit { close(descriptor) }
+  deinit {
+    // A child that is being spawned shares the descriptor until its exec, and would keep the lock after a close.
+    flock(descriptor, LOCK_UN)
+    close(descriptor)
+  }
 }
 
 /// The device and inode that identify a file while it exists.
