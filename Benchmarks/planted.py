@@ -55,10 +55,12 @@ def main():
     def click(kind, row):
         if row["asked"] != row["owner"]:
             return operation({kind}, row, row[kind])
+        # The lines about a gRPC client do not have the port of its instance.
+        names = (row["instance"], address({"ip": row["instance"].partition(":")[0]}))
         rows = [o for o in unnamed.get((row["asked"], row["by"]), ()) if near(o, row[kind])]
         if not rows:
             wrong.append(f"no request for the {kind} of {row['instance']} at {row[kind]}")
-        elif not any(o["kind"] == "write" or o["kind"] == kind and address(o["subject"]) == row["instance"] for o in rows):
+        elif not any(o["kind"] == "write" or o["kind"] == kind and address(o["subject"]) in names for o in rows):
             wrong.append(f"{kind} of {row['instance']}: told as {rows[0]['kind']} of {address(rows[0]['subject'])}")
 
     def finding(rule, row):

@@ -151,6 +151,53 @@ struct LateLogsTests {
   }
 
   @Test(
+    "A departure does not identify an offline if the same list may show an online",
+    arguments: [nil, 70, 100] as [Double?])
+  func departureBesideOnline(secondClick: Double?) throws {
+    var cluster = Cluster()
+    cluster.scene.hiddenPut(1, at: 40)
+    cluster.push(3, of: 4, on: [1, 2, 3], at: 40.6)
+    if let secondClick { cluster.scene.hiddenPut(1, at: secondClick) }
+    cluster.exit(Cluster.client(), at: 70, leaving: 3)
+    let offline = try #require(cluster.scene.judged(to: 150).operationResults.first)
+    let departed = cluster.scene.client(Cluster.client())
+    #expect(offline.operation.client == (secondClick == 70 ? .none : departed))
+    #expect(cluster.tasks(at: 150).isEmpty)
+  }
+
+  @Test("An instance that is put online is not the one that leaves at the same time")
+  func departureBesideNamedOnline() {
+    var cluster = Cluster()
+    cluster.scene.put(1, "stock", Cluster.address, enabled: false, at: 40)
+    cluster.push(3, of: 4, on: [1, 2, 3], at: 40.6)
+    cluster.scene.put(1, "stock", Cluster.address, enabled: true, at: 70)
+    cluster.exit(Cluster.client("10.4.0.2"), at: 70, leaving: 3)
+    #expect(cluster.cells(of: "10.4.0.2", at: 90) == everywhere("gone"))
+    #expect(cluster.cells(at: 90) == everywhere("?unnamedDeparture"))
+  }
+
+  @Test(
+    "An offline instance that leaves without a removal is not mistaken for a neighbour in the same list",
+    arguments: [true, false])
+  func twoDepartures(logsDisconnect: Bool) {
+    var cluster = Cluster()
+    let neighbour = Cluster.client("10.4.0.2")
+    cluster.scene.put(1, "stock", Cluster.address, enabled: false, at: 40)
+    cluster.push(3, of: 4, on: [1, 2, 3], at: 40.6)
+    for node in 1...3 {
+      if logsDisconnect { cluster.scene.disconnect(node, Cluster.client(), at: 70) }
+      cluster.scene.change(node, "stock", Cluster.client("10.4.0.9", madeAt: 70), at: 70.1)
+      cluster.scene.remove(node, "stock", neighbour, at: 70.2)
+      cluster.push(3, of: 3, on: [node], at: 70.6)
+      cluster.scene.change(node, "stock", neighbour, at: 80)
+      cluster.push(4, of: 4, on: [node], at: 80.6)
+    }
+    #expect(cluster.cells(of: "10.4.0.2", at: 90) == everywhere("online"))
+    #expect(cluster.cells(at: 90) == everywhere(logsDisconnect ? "gone" : "?unnamedDeparture"))
+    #expect(cluster.tasks(at: 90).isEmpty)
+  }
+
+  @Test(
     "A click that is taken back keeps its effects after its lines are old",
     arguments: [100.0, 200, 900])
   func takenBack(end: Double) {

@@ -146,3 +146,16 @@ package struct UnidentifiedWrites: Sendable {
     return writes[first...].prefix { $0.to <= range.upperBound + 60_000 }
   }
 }
+
+extension OperationStore {
+  /// True if a list of `service` rebuilt at `moment` may be the first to have an instance that a request put online.
+  func mayPutOnline(in service: ServiceID, listedAt moment: Instant) -> Bool {
+    let named = switches(of: service).filter { !$0.hides && !$0.hasFailed }.map(\.id)
+    let unidentified = hidden.ids(of: service, around: moment...moment).filter {
+      !self[$0].hidesOne
+    }
+    return (named + unidentified).contains { id in
+      span(of: id).map { UnidentifiedWrites.listWindow(after: $0).contains(moment) } ?? false
+    }
+  }
+}

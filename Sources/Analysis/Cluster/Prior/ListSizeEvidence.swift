@@ -1,52 +1,5 @@
 import Primitives
 
-/// How a node's list of a service differs from its previous one.
-private struct ListChange {
-  /// Longest time from a client's line to the list that shows it, in ms.
-  static let rebuildMs: Int64 = 1_500
-
-  let service: ServiceID
-  let list: ServiceObservation
-  /// The sizes of the node's previous list; nil if it has pushed none since it started.
-  var before: (published: Int32, delivered: Int32)?
-  /// Registrations minus removals that the node has logged since.
-  var growth: Int32 = 0
-  /// The clients that came or went just before the list.
-  var added: [ClientID] = []
-  var removed: [ServiceObservation] = []
-
-  /// Nil if the node has already logged a newer list: a push is logged when its subscriber answers.
-  init?(
-    _ push: Event, _ observations: [ServiceObservation], base: (published: Int32, delivered: Int32)
-  ) {
-    guard let last = observations.lastIndex(where: { $0.kind == .push }),
-      observations[last].event.ref == push.evidence
-    else { return nil }
-    (service, list) = (push.service, observations[last])
-    before = base.delivered >= 0 ? base : nil
-    for one in observations[..<last].reversed() {
-      if one.kind == .push || one.kind == .restart {
-        before = one.kind == .push ? (one.published, one.delivered) : nil
-        break
-      }
-      growth += one.kind == .add ? 1 : -1
-      guard list.at - one.at <= SyncDelays.usual else { continue }
-      if one.kind == .add { added.append(one.client) } else { removed.append(one) }
-    }
-    guard !added.isEmpty, !removed.isEmpty else { return }
-    // A client that came and went is in neither list.
-    let passing = Set(added).intersection(removed.map(\.client))
-    added.removeAll(where: passing.contains)
-    removed.removeAll { passing.contains($0.client) }
-  }
-
-  var node: NodeID { list.event.node }
-  var hidden: Int32 { list.published - list.delivered }
-  var hiddenBefore: Int32? { before.map { $0.published - $0.delivered } }
-  /// How many more instances the node holds than its lines account for, compared with the previous list.
-  var surplus: Int32 { before.map { list.published - $0.published - growth } ?? 0 }
-}
-
 /// Learns from the sizes of pushed lists what no other line shows.
 ///
 /// `originalSize` counts a service's instances on a node and `DataSize` those that are not offline, also if they
@@ -150,11 +103,12 @@ final class ListSizeEvidence {
 
   /// Attributes a list that lost an instance without a removal to the only client that disconnected just before.
   private func findUnloggedDeparture(_ change: inout ListChange, _ cluster: ClusterState) {
-    if change.surplus < 0, change.added.isEmpty {
+    if change.surplus < 0 {
       let standIns = prior.standIns[change.service] ?? []
       let all = disconnects(before: change)
       let fitting = all.filter { client in standIns.contains { $0.host == names.ip(client) } }
-      let found = all.count == -change.surplus ? all : fitting
+      // A registration that the list does not have yet also lowers the surplus, so then the host must fit.
+      let found = all.count == -change.surplus && change.added.isEmpty ? all : fitting
       for client in found where found.count <= -change.surplus {
         prior.addClient(client, of: change.service, cluster)
         var removal = change.list
@@ -291,6 +245,8 @@ final class ListSizeEvidence {
   }
 
   /// Identifies an offline instance when it leaves: the node then holds one instance less, and lists as many as before.
+  ///
+  /// A departure proves nothing if the same list may show an online, or another departure that no line names.
   private func identifyHiddenDeparture(_ change: ListChange, view: Int, _ cluster: ClusterState) {
     let service = change.service
     if !prior.massDepartures.isOngoing(at: change.list.at) {
@@ -315,7 +271,9 @@ final class ListSizeEvidence {
     // A client whose host is known cannot be a stand-in at another one, unless a proxy was not recognised.
     let candidates =
       departed.count == 1 && !names.ip(departed[0]).isNone && unknownCount > 0 ? [] : hiddenStandIns
-    if departed.count == 1, candidates.count + unknownCount == 1 {
+    if departed.count == 1, candidates.count + unknownCount == 1, change.surplus >= 0,
+      !operations.mayPutOnline(in: service, listedAt: change.list.at)
+    {
       if let standIn = candidates.first {
         return prior.replace(standIn, of: service, by: departed[0], cluster)
       }
