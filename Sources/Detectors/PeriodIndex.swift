@@ -1,37 +1,53 @@
 package import Analysis
-import Primitives
+package import Primitives
 
-/// Finds the periods that overlap a time range.
+/// Finds periods by time, without a scan of all of them.
 ///
-/// A search passes only the periods that began since the oldest one that overlaps.
-struct PeriodIndex {
+/// A lookup is a binary search, followed by one step per match and per level of nested periods.
+package struct PeriodIndex {
   private struct Entry {
     var began: Instant
     var ended: Instant
     var index: Int
-    /// The latest end of this period and those that began before it.
-    var latestEnd: Instant
+    /// The nearest earlier entry that ends later; -1 if there is none.
+    var enclosing = -1
   }
 
   /// In order of start time.
-  private let entries: [Entry]
+  private var entries: [Entry]
 
-  init(_ periods: [(began: Instant, ended: Instant)]) {
-    var latestEnd = Instant.distantPast
-    entries = periods.indices.sorted { periods[$0].began < periods[$1].began }.map { index in
-      let (began, ended) = periods[index]
-      latestEnd = max(latestEnd, ended)
-      return Entry(began: began, ended: ended, index: index, latestEnd: latestEnd)
+  package init(_ periods: [(began: Instant, ended: Instant)]) {
+    entries = periods.enumerated().map { Entry(began: $1.began, ended: $1.ended, index: $0) }
+    entries.sort { $0.began < $1.began }
+    for position in entries.indices {
+      var other = position - 1
+      while other >= 0, entries[other].ended <= entries[position].ended {
+        other = entries[other].enclosing
+      }
+      entries[position].enclosing = other
     }
+  }
+
+  /// The indices of the periods that have begun by `start` and last until `end`; the latest start first.
+  package func indices(begunBy start: Instant, lastingUntil end: Instant, limit: Int = .max)
+    -> [Int]
+  {
+    var found: [Int] = []
+    var position = entries.partitioningIndex { $0.began > start } - 1
+    while position >= 0, found.count < limit {
+      if entries[position].ended >= end {
+        found.append(entries[position].index)
+        position -= 1
+      } else {
+        position = entries[position].enclosing
+      }
+    }
+    return found
   }
 
   /// The ascending indices of the periods that end at or after `from` and begin at or before `to`.
   func overlapping(from: Instant, to: Instant) -> [Int] {
-    var found: [Int] = []
-    for entry in entries[entries.partitioningIndex { $0.latestEnd >= from }...] {
-      guard entry.began <= to else { break }
-      if entry.ended >= from { found.append(entry.index) }
-    }
+    var found = indices(begunBy: to, lastingUntil: from)
     found.sort()
     return found
   }
