@@ -55,7 +55,7 @@ struct OfferChanges: Sendable {
     let names = clusterState.names
     let history = ServiceHistory(service, clusterState)
     nodes.formUnion(history.replays.map(\.node))
-    for one in history.histories(of: history.changedKeys) where !one.key.host.isNone {
+    for one in history.changedKeys.map(history.history) where !one.key.host.isNone {
       for (track, transitions) in zip(one.tracks, one.transitions) {
         for transition in transitions where !transition.byRestart {
           let kind: Change.Kind =

@@ -76,12 +76,9 @@ struct MemberRules: Detector {
   ) -> Bool {
     if let owner { peers[peer].node = owner }
     if clusterState.isStartingOrStopping(event.node, at: event.at) { return true }
-    // This test also holds after a sleep, but spares most lines a copy of the node's state.
-    guard let node = peers[peer].node, clusterState.isStartingOrStopping(node, at: event.at) else {
-      return false
-    }
-    return clusterState.restarts(of: node).count < 2
-      && clusterState.state(of: node).isStartingOrStopping(event.at)
+    guard let node = peers[peer].node else { return false }
+    return clusterState.state(of: node).isStartingOrStopping(event.at)
+      && clusterState.restarts(of: node).count < 2
   }
 
   private mutating func listChanged(_ event: Event, _ clusterState: ClusterState) {

@@ -24,8 +24,8 @@ package struct PresentStates {
     let consumers = PresentConsumers(
       service, at: moment < cluster.now ? moment : cluster.latest, cluster)
     let keys = histories.keys.filter { !$0.host.isNone }
-    return histories.histories(of: keys).map { one in
-      var one = one
+    return keys.map { key in
+      var one = histories.history(of: key)
       histories.addAvailability(to: &one)
       let instance = cluster.names.knownInstance(service, one.key.address) ?? .none
       var status = InstanceStatus(service: service, instance: instance, host: one.key.host)

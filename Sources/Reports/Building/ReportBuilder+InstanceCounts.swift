@@ -23,7 +23,7 @@ extension ReportBuilder {
     var counts = InstanceCounts()
     for id in PresentStates(history).services {
       let service = history.of(id)
-      var instances = service.histories(of: service.keys)
+      var instances = service.keys.map(service.history)
       for index in instances.indices { service.addAvailability(to: &instances[index]) }
       var row = InstanceCounts.Service(
         subject: subject(id, .none, .none, persistent: nil).listedService)

@@ -124,3 +124,7 @@ struct ContinuedReplayTests {
     }
   }
 }
+
+extension ServiceView.State {
+  var rememberedHosts: [NameID] { remembered.keys { _, _ in true } }
+}

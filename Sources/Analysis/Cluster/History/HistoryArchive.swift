@@ -277,7 +277,7 @@ package struct HistoryArchive: Sendable {
     var result: [(title: [String], entry: Entry)] = []
     for (service, entries) in Dictionary(grouping: merged.values, by: \.key.service) {
       let history = end.of(service)
-      for (var entry, var latest) in zip(entries, history.histories(of: entries.map(\.key))) {
+      for (var entry, var latest) in zip(entries, entries.map { history.history(of: $0.key) }) {
         Self.extend(&entry, with: latest, cluster)
         latest.tracks = entry.tracks
         history.addAvailability(to: &latest)
@@ -299,7 +299,7 @@ package struct HistoryArchive: Sendable {
     let positions = (ofService[history.service] ?? []).filter {
       all[$0].selectedAt >= recent || all[$0].filterIndex != nil || hosts[all[$0].key.host] != nil
     }
-    let latest = history.histories(of: positions.map { withPort(all[$0].key, history.cluster) })
+    let latest = positions.map { history.history(of: withPort(all[$0].key, history.cluster)) }
     for (position, one) in zip(positions, latest) {
       Self.extend(&all[position], with: one, history.cluster)
       all[position].recordedUntil = max(all[position].recordedUntil, limit)

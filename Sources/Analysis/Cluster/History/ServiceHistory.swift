@@ -101,8 +101,6 @@ package final class ServiceHistory {
     return HostLines.addingClients(at: host, to: indexed, self)
   }
 
-  package func histories(of keys: [InstanceKey]) -> [InstanceHistory] { keys.map(history) }
-
   /// The ids of the writes to known instances at a host, oldest first.
   func writes(to host: NameID) -> [Int] {
     guard queryCount < Self.manyQueries else { return writesByHost[host] ?? [] }

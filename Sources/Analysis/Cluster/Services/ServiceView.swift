@@ -44,8 +44,6 @@ package struct ServiceView: Sendable {
     /// IP addresses that were hidden when they left, so that a new registration from them may start hidden.
     var remembered = SharedIDMap<NameID, Bool>()
 
-    package var rememberedHosts: [NameID] { remembered.keys { _, _ in true } }
-
     /// The number of instances that the last list left out.
     var hiddenCount: Int32 { published >= 0 ? published - delivered : 0 }
   }
