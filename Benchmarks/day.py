@@ -15,6 +15,7 @@ import argparse
 import json
 import re
 import statistics
+import subprocess
 import sys
 import tempfile
 from dataclasses import dataclass
@@ -169,6 +170,9 @@ def table_row(name: str, folder: Path, args: argparse.Namespace) -> dict[str, st
 
 def tenfold_ratio(tool: str, short: Path, long: Path) -> float:
     """Runs the long corpus once, between two runs of the short one, so that a drift in the machine's speed cancels out."""
+    # The first two reads of a new file cost the kernel several times as much as later ones, and the short corpus has had them.
+    for _ in range(2):
+        subprocess.run(["cat", *measure.files_of(long)], stdout=subprocess.DEVNULL, check=True)
     before, tenfold, after = (analyze(tool, folder).cpu_seconds for folder in (short, long, short))
     return tenfold / statistics.mean([before, after])
 
