@@ -26,13 +26,15 @@ struct IncidentLine {
     return sections.incidents.prefix(showsAll ? .max : limit).enumerated().map { rank, incident in
       var line = IncidentLine(incident, sections)
       guard incident.identity != lead?.incident.identity else { return line }
+      guard showsAll || incident.nodeProblems.isEmpty else {
+        // The line names a node problem, but only counts its consequences.
+        line.coveredIDs = incident.problemsLikeMain.map(\.id)
+        return line
+      }
       let builder = IncidentSummaryBuilder(incident: incident, sections: sections)
       line.coveredIDs = builder.draft().covers
       if showsAll {
         line.detail = builder.details
-      } else if !incident.nodeProblems.isEmpty {
-        // The line names a node problem, but only counts its consequences.
-        line.coveredIDs = incident.problemsLikeMain.map(\.id)
       } else if rank < advisedCount, case let step = builder.nextStep(), !step.isEmpty {
         line.detail = sections.asSentence(step)
       }
