@@ -57,8 +57,8 @@ final class Analyzer {
     timeline = Timeline(nodes: nodes, options: setup.options)
     clusterState = ClusterState(nodeCount: nodes.count, nodeNames: timeline.names)
     detectors = DetectorSet(nodeCount: nodes.count, limits: limits, patterns: patterns)
-    for node in nodes where !node.members.isEmpty {
-      clusterState.membership.seed(node.id, members: node.members)
+    for (node, members) in zip(nodes, setup.initialMembers) where !members.isEmpty {
+      clusterState.membership.seed(node.id, members: members)
     }
     setup.nodes[setup.serverCount...].forEach(addApplication)
   }

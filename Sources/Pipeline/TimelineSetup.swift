@@ -8,12 +8,21 @@ struct TimelineSetup {
   /// The servers, followed by the applications.
   var nodes: [NodeConfiguration]
   let serverCount: Int
+  /// The members of each server when its logs begin, in the order of `nodes`; empty without a `cluster.conf`.
+  private(set) var initialMembers: [[String]] = []
   var options = TimelineOptions()
 
   /// Configures the writers in `found`, in which servers come first.
-  init(_ plan: RunOptions, _ found: [DiscoveredNode], isLive: Bool = false) {
+  ///
+  /// `begins` has the local time from which a node's logs are read, if that is not their start.
+  init(
+    _ plan: RunOptions, _ found: [DiscoveredNode], isLive: Bool = false, begins: [String: Int64]? = nil
+  ) {
     serverCount = found.count { $0.role == .server }
     nodes = found.enumerated().map { Self.configuration(of: $1, id: NodeID(UInt16($0 + 1)), plan) }
+    initialMembers = zip(found, nodes[..<serverCount]).map {
+      InitialMembers.of($0, final: $1.members, begin: begins?[$0.name])
+    }
     options.wait = plan.wait
     options.machineZoneMinutes = plan.machineZone
     options.isLive = isLive

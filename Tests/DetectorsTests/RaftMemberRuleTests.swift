@@ -33,6 +33,19 @@ struct RaftMemberRuleTests {
         == [.address])
   }
 
+  @Test("a node that was removed from the members is reported only if it runs on")
+  func leaving() {
+    var scene = Self.excluded(from: [1, 2])
+    scene.members = (1...3).map(Scenario.address)
+    for node in 1...2 {
+      scene.add(node, .memberList, .nacosCluster, at: 5) {
+        $0.name = $1.name("10.77.0.1:8848, 10.77.0.2:8848")
+      }
+    }
+    #expect(scene.judged(to: 30).findings(.raftMemberMissing).isEmpty)
+    #expect(scene.judged(to: 101).findings(.raftMemberMissing).map(\.variant) == [.list])
+  }
+
   @Test("the fault ends when the node follows a leader again")
   func rejoins() {
     var scene = Self.excluded(from: [1, 2])

@@ -13,7 +13,9 @@ extension ClusterState {
 
   /// The number of members that may have received a request at `moment` that no available log shows.
   package func unreadMemberCount(at moment: Instant) -> Int {
-    max(0, membership.maxMemberCount - nodeCount)
+    let members =
+      membership.history.hasChanged ? memberCount(at: moment) : membership.maxMemberCount
+    return max(0, members - readMemberCount(at: moment))
       + disconnectedSince.count { role(of: $0.key) == .server && $0.value < moment }
   }
 }

@@ -136,7 +136,7 @@ package final class ClusterState {
     let node = Int(event.node.rawValue)
     nodes[node].observe(&event, isConnection: isOfConnection(event))
     // Checked here because a call that borrows part of a value under mutation copies that part (Swift 6.3).
-    if event.kind == .healthyListChanged { membership.observe(event, names) }
+    if event.kind == .healthyListChanged { observeMembers(event) }
     if NodeState.mayBegin(event), nodes[node].begins(event) { restart(event) }
     switch event.kind {
     case .register:
@@ -198,10 +198,7 @@ package final class ClusterState {
           at: event.at, node: event.node, instance: event.instance, weight: event.weight,
           formerWeight: event.formerWeight, citation: Citation(event)))
     case .version: recordVersion(event)
-    case .nodeStarting, .memberList:
-      if !event.name.isNone {
-        membership.addConfigured(MemberList.addresses(names.text(event.name)), of: event.node)
-      }
+    case .nodeStarting, .memberList, .nodeStopping: observeMembers(event)
     case .memberLookup:
       nodes[node].standalone =
         names.text(event.name).hasPrefix("Standalone") ? Citation(event) : nil
@@ -299,6 +296,7 @@ package final class ClusterState {
     }
     guard now >= nextSweep else { return }
     nextSweep = now + 10_000
+    membership.history.resolveNodes(nodeNames)
     posts.expire(before: now - 660_000)
     recent.expire(before: now - 660_000)
     prior.expire(at: now)

@@ -197,10 +197,11 @@ struct GhostRules: Detector {
   ///
   /// Any heartbeat or removal would then have been seen.
   private func isCovered(from: Instant, to: Instant, _ clusterState: ClusterState) -> Bool {
-    guard !checksAreOff, clusterState.nodeCount >= max(1, clusterState.membership.maxMemberCount),
+    guard !checksAreOff, clusterState.nodeCount > 0, clusterState.unreadMemberCount(at: from) == 0,
       !clusterState.membership.hasChanged(from: from - 60_000, to: to)
     else { return false }
     return clusterState.servers.allSatisfy { node in
+      if let left = clusterState.departure(of: node), left < from { return true }
       let state = clusterState.state(of: node)
       return state.covers(.access, from: from, to: to - 25_000)
         && state.begin(of: .namingServer) <= from

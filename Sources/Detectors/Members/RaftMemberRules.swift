@@ -11,6 +11,9 @@ struct RaftMemberRules: Detector {
   /// Time without the line after which a node is in its group again, in ms; it repeats with each pre-vote.
   private static let quietMs: Int64 = 20_000
 
+  /// How long a node may run on after it was removed from the members, in ms; until then it is only leaving.
+  private static let leavingMs: Int64 = 60_000
+
   private struct Exclusion: Sendable {
     var address: String
     /// The members of each group that lacks the node.
@@ -67,7 +70,8 @@ struct RaftMemberRules: Detector {
     }
     if event.kind == .raftExcluded {
       let found = exclusions.open[node].map { causes(of: $0.note, on: node, clusterState) }
-      exclusions.open[node]?.note.causes = found ?? []
+      let isLeaving = clusterState.departure(of: node).map { event.at - $0 < Self.leavingMs }
+      exclusions.open[node]?.note.causes = isLeaving == true ? [] : found ?? []
     }
   }
 
@@ -116,7 +120,8 @@ struct RaftMemberRules: Detector {
         own.last(where: list.contains) ?? list.first { clusterState.node(of: $0) == node }
         ?? own.last
       var view = MemberView(address: address ?? (index < names.count ? names[index] : "\(index)"))
-      if !list.isEmpty {
+      // A node that has left keeps its old list.
+      if !list.isEmpty, clusterState.departure(of: node) == nil {
         view.members = Dictionary(list.map { ($0, .unknown) }) { first, _ in first }
       }
       view.groups = groups[node]
@@ -144,9 +149,10 @@ struct RaftMemberRules: Detector {
     findUnjoinedMembers(at: second, clusterState)
   }
 
-  /// The members in any server's list whose raft log was not read, sorted.
+  /// The members in any present member's list whose raft log was not read, sorted.
   private mutating func unreadMembers(_ clusterState: ClusterState) -> [String] {
-    let lists = clusterState.servers.map(clusterState.membership.configuredList)
+    let lists = clusterState.servers.filter { clusterState.departure(of: $0) == nil }
+      .map(clusterState.membership.configuredList)
     if lists != listed.lists {
       listed = (lists, Set(lists.joined().map(MemberPort.main.address)).sorted())
     }

@@ -27,6 +27,10 @@ struct ClusterConfRules: Detector {
     /// The node's member list, and the line that shows it.
     var members: Set<String> = []
     var source: Citation?
+    /// The line at which the list last changed.
+    var change: Citation?
+    /// True if the node's list is out of date, but it has not kept running since the members changed.
+    var hasLeft = false
     /// The members in its cluster.conf, which count if no line shows the list.
     var fileMembers: [String] = []
 
@@ -138,6 +142,8 @@ struct ClusterConfRules: Detector {
     {
       resolve(node, .main, citation)
     }
+    let former = confs[index].knownMembers
+    if !former.isEmpty, former != members { confs[index].change = citation }
     confs[index].members = members
     confs[index].source = citation
   }
@@ -161,10 +167,25 @@ struct ClusterConfRules: Detector {
     return parts.count > 2 ? String(parts[1]) : message
   }
 
-  /// A configured list changes only with events that this detector receives.
-  var isIdle: Bool { confs.allSatisfy { $0.problems[.alone] == nil } }
+  /// A configured list changes only with events that this detector receives; after that, a node may leave.
+  var isIdle: Bool { confs.allSatisfy { $0.problems[.alone] == nil && $0.change == nil } }
+
+  private mutating func findDepartures(_ clusterState: ClusterState) {
+    for index in confs.indices.dropFirst() {
+      let node = NodeID(UInt16(index))
+      let departure = clusterState.departure(of: node)
+      guard let since = departure ?? clusterState.end(ofMembers: confs[index].knownMembers) else {
+        confs[index].hasLeft = false
+        continue
+      }
+      confs[index].hasLeft =
+        departure != nil && clusterState.lastStop(of: node) != nil
+        || (clusterState.state(of: node).lastSeen ?? since) - since < settling
+    }
+  }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    findDepartures(clusterState)
     for index in confs.indices {
       if confs[index].members.isEmpty, index > 0 {
         let file = clusterState.membership.configuredList(of: NodeID(UInt16(index)))
@@ -179,6 +200,7 @@ struct ClusterConfRules: Detector {
 
   mutating func finish(_ clusterState: ClusterState) {
     isFinished = true
+    findDepartures(clusterState)
     let lines = clusterState.servers.compactMap(clusterState.standalone).sorted { $0.at < $1.at }
     guard let last = lines.last else { return }
     sideBySide = lines.filter { line in
@@ -242,7 +264,7 @@ struct ClusterConfRules: Detector {
   /// Reports nodes whose member list differs from the majority; without a majority, all are reported.
   private func differing(except known: Set<NodeID>, at now: Instant) -> [Finding] {
     let comparable = confs.indices.filter {
-      !confs[$0].knownMembers.isEmpty && !known.contains(NodeID(UInt16($0)))
+      !confs[$0].knownMembers.isEmpty && !confs[$0].hasLeft && !known.contains(NodeID(UInt16($0)))
     }
     var counts: [Set<String>: Int] = [:]
     for index in comparable { counts[confs[index].knownMembers, default: 0] += 1 }
@@ -262,7 +284,11 @@ struct ClusterConfRules: Detector {
     }
     // The odd node may have kept its list while the others changed theirs.
     let witnesses = odd.contains { confs[$0].source != nil } ? odd : comparable
-    let sources = witnesses.compactMap { confs[$0].source }.sorted { $0.at < $1.at }
+    var sources = witnesses.compactMap { confs[$0].source }.sorted { $0.at < $1.at }
+    let changes = comparable.compactMap { confs[$0].change }.sorted { $0.at < $1.at }
+    if let own = sources.last, let change = changes.last, change.at > own.at {
+      sources = changes.filter { $0.at > own.at }
+    }
     guard let first = sources.first, !odd.isEmpty, let last = sources.last,
       isFinished || now - last.at >= settling
     else { return [] }

@@ -36,6 +36,8 @@ struct LeaderRules: Detector {
   ///
   /// A majority is needed to decide that a group has no leader.
   private var witnesses: Set<NodeID> = []
+  /// How many of them are no longer members.
+  private var formerWitnesses = 0
   /// The most recently elected leader of each group.
   private var leaders: [NameID: NodeID] = [:]
   /// The highest term that a leader of each group has had.
@@ -129,16 +131,21 @@ struct LeaderRules: Detector {
     let searching = loss.seekers.values.count {
       $0.last > $0.first && $0.last - loss.episode.began >= leaderless
     }
-    return loss.isFelt && (loss.isGroupWide || searching * 2 > witnesses.count)
+    return loss.isFelt && (loss.isGroupWide || searching * 2 > witnesses.count - formerWitnesses)
   }
 
   private func judges(_ clusterState: ClusterState) -> Bool {
-    witnesses.count * 2 > clusterState.nodeCount
+    witnessCount(clusterState) * 2 > clusterState.readMemberCount(at: clusterState.now)
+  }
+
+  private func witnessCount(_ clusterState: ClusterState) -> Int {
+    witnesses.count { clusterState.wasMember($0, at: clusterState.now) }
   }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     isJudged = judges(clusterState)
-    isAlone = witnesses.count * 2 <= clusterState.membership.maxMemberCount
+    formerWitnesses = witnesses.count - witnessCount(clusterState)
+    isAlone = witnessCount(clusterState) * 2 <= clusterState.memberCount(at: second)
     guard !lost.isEmpty else { return }
     idlePeriods = clusterState.idlePeriods
     let over = lost.filter { !$0.value.isGroupWide && second - $0.value.episode.last > quiet }

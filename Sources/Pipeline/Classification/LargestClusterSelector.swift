@@ -1,9 +1,10 @@
+import Analysis
 import Input
 import Primitives
 
 /// Groups nodes into clusters.
 ///
-/// Clusters are distinct if their member lists are disjoint, or if they use the same addresses in sibling directories.
+/// Clusters are distinct if they never had a member in common, or if they use the same addresses in sibling directories.
 /// A run analyses one cluster, since the same service may be registered in several. The others are reported so that the
 /// user can analyse them separately.
 enum LargestClusterSelector {
@@ -75,17 +76,21 @@ enum LargestClusterSelector {
     }
   }
 
-  /// The members that a node lists, as `host:port`.
+  /// The members that a node has had, as `host:port`: those of the first list in each log, and of its `cluster.conf`.
   private static func members(of node: ClassifiedNode) -> Set<String> {
     var members: Set<String> = []
-    for log in node.logs
-    where members.count < minNodes && [.namingServer, .nacos, .nacosCluster].contains(log.kind) {
+    for log in node.logs where [.namingServer, .nacos, .nacosCluster].contains(log.kind) {
+      var listed: Set<String> = []
       log.readMessages(within: reach) { line in
-        if holdsList(line) { members.formUnion(addresses(in: line)) }
-        return members.count < minNodes
+        if holdsList(line) { listed.formUnion(addresses(in: line)) }
+        return listed.count < minNodes
       }
+      members.formUnion(listed)
     }
-    return members.count < minNodes ? Set(TimelineSetup.members(node.found.confFiles)) : members
+    let configured = Set(TimelineSetup.members(node.found.confFiles))
+    guard members.count >= minNodes else { return configured }
+    // A file without any of the logged members is not the one that the node used.
+    return members.isDisjoint(with: configured) ? members : members.union(configured)
   }
 
   private static func holdsList(_ line: ArraySlice<UInt8>) -> Bool {
@@ -94,8 +99,12 @@ enum LargestClusterSelector {
     }
   }
 
-  /// Returns the `host:port` addresses in a line.
+  /// Returns the members in a line, as `host:port`.
   private static func addresses(in line: ArraySlice<UInt8>) -> [String] {
+    // This form gives host and port apart. Its `host:port` words are the raft addresses in each member's metadata.
+    if ByteSearch.find("Member{ip='", in: line.span) != nil {
+      return MemberList.addresses(String(decoding: line, as: UTF8.self))
+    }
     let words = line.split { byte in
       !(byte.isDigit || (byte | 0x20).isLetter || ".:-".utf8.contains(byte))
     }

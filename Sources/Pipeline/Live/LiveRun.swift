@@ -109,7 +109,8 @@ package struct LiveRun: ~Copyable {
     }
     let confFiles = follow.confFiles
     let setup = TimelineSetup(
-      plan, LiveRun.servers(in: logs, named: named, confFiles: confFiles), isLive: true)
+      plan, LiveRun.servers(in: logs, named: named, confFiles: confFiles), isLive: true,
+      begins: begins)
     configured = Set(confFiles.filter { !$0.value.isEmpty }.keys)
     self.probe = probe
     analyzer = Analyzer(

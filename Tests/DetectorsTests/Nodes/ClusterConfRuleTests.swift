@@ -126,6 +126,24 @@ struct ClusterConfRuleTests {
     #expect(Self.found(short, to: 100).isEmpty)
   }
 
+  @Test(
+    "A removed node is reported only if it keeps running, and from its removal on",
+    arguments: [false, true])
+  func removed(_ keepsRunning: Bool) {
+    var scene = Scenario()
+    for node in 1...3 { Self.addEvent(&scene, node, .memberList, Self.members, at: 5) }
+    for node in 1...2 {
+      Self.addEvent(&scene, node, .memberList, "10.77.0.1:8848, 10.77.0.2:8848", at: 200)
+    }
+    if !keepsRunning {
+      scene.life(3, .nodeStopping, at: 210)
+      scene.pauses = [(node: 3, from: 211, to: 500)]
+    }
+    let found = Self.found(scene, to: 400)
+    #expect(found.map(\.affected) == (keepsRunning ? [[NodeID(3)]] : []))
+    #expect(found.allSatisfy { $0.began == Scenario.at(200) })
+  }
+
   @Test("A non-member that keeps sending member reports is reported")
   func stranger() {
     var scene = Scenario(nodes: 1)

@@ -27,16 +27,19 @@ package struct Membership: Sendable {
   /// Entries older than `retentionMs` are dropped.
   package private(set) var changes: [MemberListChange] = []
   private let retentionMs: Int64 = 660_000
+  var history: MemberHistory
 
   package init(nodeCount: Int) {
     lists = Array(repeating: [], count: nodeCount + 1)
     configured = lists
+    history = MemberHistory(nodeCount: nodeCount)
   }
 
-  /// Initialises a node's member list from its `cluster.conf`.
+  /// Sets the members that a node had when its logs began.
   package mutating func seed(_ node: NodeID, members: [String]) {
     if lists[Int(node.rawValue)].isEmpty { lists[Int(node.rawValue)] = members.sorted() }
     addConfigured(members, of: node)
+    history.seed(node, members: members)
     countMembers()
   }
 
@@ -62,12 +65,15 @@ package struct Membership: Sendable {
     defer { countMembers() }
     let members = MemberList.addresses(clusterState.text(event.name))
     if !members.isEmpty || event.memberCount == 0 { lists[Int(event.node.rawValue)] = members }
+    let old =
+      event.flags.contains(.same) ? [] : MemberList.addresses(clusterState.text(event.other))
+    history.recordHealthy(old + members, of: event.node, at: event.at)
     guard !event.flags.contains(.same) else { return }
     changes.append(
       MemberListChange(
         at: event.at, node: event.node, before: Int(event.oldMemberCount),
         after: Int(event.memberCount),
-        old: MemberList.addresses(clusterState.text(event.other)), new: members,
+        old: old, new: members,
         citation: Citation(event)))
     let limit = event.at - retentionMs
     if let first = changes.first, first.at < limit { changes.removeAll { $0.at < limit } }
@@ -89,7 +95,10 @@ package struct Membership: Sendable {
   }
 
   /// The longest list of members that any node has, including unhealthy ones; empty if unknown.
+  ///
+  /// After a change it is the present members, because a node that has left keeps its old list.
   package var largestList: [String] {
+    if history.hasChanged { return history.period(at: .distantFuture).members.sorted() }
     let former = configured.allSatisfy(\.isEmpty) ? changes.map(\.old) : []
     return (configured + lists + former).max { $0.count < $1.count } ?? []
   }

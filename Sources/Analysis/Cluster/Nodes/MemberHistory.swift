@@ -1,0 +1,165 @@
+package import Primitives
+
+/// The configured members of the cluster over time, healthy or not.
+///
+/// Each node has its own list. They differ while a change spreads, a node that has left keeps its old list, and one may
+/// be misconfigured. So the members are those that most of the lists have.
+struct MemberHistory: Sendable {
+  struct Period: Sendable {
+    var from: Instant
+    /// The members as `host:port`.
+    var members: Set<String>
+    /// The nodes that are members in another period, but not in this one.
+    var absentNodes: [NodeID] = []
+  }
+
+  private struct NodeList: Sendable {
+    var members: Set<String> = []
+    /// The members that an earlier list of the node had.
+    var dropped: Set<String> = []
+    /// Whether a line gave the list; otherwise it is from `cluster.conf`, or unknown.
+    var isLogged = false
+    /// A stopped node no longer learns of changes, so only what it has dropped still counts.
+    var isStopped = false
+  }
+
+  private var lists: [NodeList]
+  /// The periods in time order; the first has no beginning, and no members while they are unknown.
+  private(set) var periods = [Period(from: .distantPast, members: [])]
+
+  init(nodeCount: Int) { lists = Array(repeating: NodeList(), count: nodeCount + 1) }
+
+  var hasChanged: Bool { periods.count > 1 }
+
+  func period(at moment: Instant) -> Period {
+    periods.last { $0.from <= moment } ?? periods[0]
+  }
+
+  /// Sets the list that a node had when its logs began; call it before any event.
+  mutating func seed(_ node: NodeID, members: [String]) {
+    lists[Int(node.rawValue)].members = Self.addresses(members)
+    periods[0].members = electMembers(current: Set(lists.flatMap(\.members)))
+  }
+
+  /// Records a list that a node logged.
+  mutating func record(_ members: [String], of node: NodeID, at moment: Instant) {
+    let (index, members) = (Int(node.rawValue), Self.addresses(members))
+    guard !members.isEmpty else { return }
+    let dropped = lists[index].dropped.union(lists[index].members).subtracting(members)
+    lists[index] = NodeList(members: members, dropped: dropped, isLogged: true)
+    if periods[0].members.isEmpty { periods[0].members = members }
+    update(at: moment)
+  }
+
+  mutating func recordStop(of node: NodeID, at moment: Instant) {
+    guard !lists[Int(node.rawValue)].isStopped else { return }
+    lists[Int(node.rawValue)].isStopped = true
+    update(at: moment)
+  }
+
+  /// Records the members that a node has called healthy.
+  ///
+  /// One that no list has had so far was a member from the beginning, and `cluster.conf` is missing or newer.
+  mutating func recordHealthy(_ members: [String], of node: NodeID, at moment: Instant) {
+    let healthy = Self.addresses(members)
+    let known = Set(periods.flatMap(\.members) + lists.flatMap(\.members))
+    let unknown = healthy.subtracting(known)
+    // Without any common member the addresses only have another form, as in masked logs.
+    guard !unknown.isEmpty, known.isEmpty || unknown.count < healthy.count else { return }
+    for index in periods.indices { periods[index].members.formUnion(unknown) }
+    for index in lists.indices where !lists[index].members.isEmpty {
+      if lists[index].isLogged {
+        lists[index].dropped.formUnion(unknown)
+      } else {
+        lists[index].members.formUnion(unknown)
+      }
+    }
+    update(at: moment)
+  }
+
+  /// Finds the nodes that are absent in each period; call it again when more addresses are known.
+  mutating func resolveNodes(_ addresses: NodeAddressMap) {
+    guard hasChanged else { return }
+    let present = periods.map { Set($0.members.compactMap(addresses.node(ofText:))) }
+    let all = Set(present.joined())
+    for index in periods.indices {
+      periods[index].absentNodes = all.subtracting(present[index]).sorted()
+    }
+  }
+
+  private mutating func update(at moment: Instant) {
+    let last = periods[periods.count - 1]
+    let members = electMembers(current: last.members)
+    guard members != last.members, !members.isEmpty else { return }
+    periods.append(Period(from: max(moment, last.from), members: members))
+  }
+
+  /// The members that more lists have than lack; on a tie, a current one stays unless a node has dropped it.
+  private func electMembers(current: Set<String>) -> Set<String> {
+    let running = lists.filter { !$0.isStopped && !$0.members.isEmpty }
+    return current.union(running.flatMap(\.members)).filter { member in
+      let listing = running.count { $0.members.contains(member) }
+      let lacking =
+        running.count - listing + lists.count { $0.isStopped && $0.dropped.contains(member) }
+      guard listing == lacking else { return listing > lacking }
+      return current.contains(member) && !lists.contains { $0.dropped.contains(member) }
+    }
+  }
+
+  private static func addresses(_ members: [String]) -> Set<String> {
+    Set(members.map(MemberPort.main.address))
+  }
+}
+
+extension ClusterState {
+  /// The number of configured members at a moment, healthy or not, and at least that of the nodes that were members.
+  ///
+  /// Where no list of them is known, it is the number that any node has called healthy.
+  /// - Complexity: O(changes of the members)
+  package func memberCount(at moment: Instant) -> Int {
+    let period = membership.history.period(at: moment)
+    return max(period.members.count, nodeCount - period.absentNodes.count)
+  }
+
+  /// False if the member lists show that a server had not joined the cluster yet, or had left it.
+  /// - Complexity: O(changes of the members)
+  package func wasMember(_ node: NodeID, at moment: Instant) -> Bool {
+    !membership.history.period(at: moment).absentNodes.contains(node)
+  }
+
+  /// The number of members at a moment whose logs are among the input.
+  package func readMemberCount(at moment: Instant) -> Int {
+    nodeCount - membership.history.period(at: moment).absentNodes.count
+  }
+
+  /// The time at which a server was removed from the members; nil unless it has been one, and is none now.
+  package func departure(of node: NodeID) -> Instant? {
+    let periods = membership.history.periods
+    guard let last = periods.lastIndex(where: { !$0.absentNodes.contains(node) }),
+      last + 1 < periods.count
+    else { return nil }
+    return periods[last + 1].from
+  }
+
+  /// The time until which these were the members; nil if they are now, or never were.
+  package func end(ofMembers members: Set<String>) -> Instant? {
+    let periods = membership.history.periods
+    guard let last = periods.lastIndex(where: { $0.members == members }), last + 1 < periods.count
+    else { return nil }
+    return periods[last + 1].from
+  }
+
+  /// Applies an event that may show the members.
+  func observeMembers(_ event: Event) {
+    switch event.kind {
+    case .healthyListChanged: membership.observe(event, names)
+    case .nodeStopping: membership.history.recordStop(of: event.node, at: event.at)
+    default:
+      guard !event.name.isNone else { return }
+      let members = MemberList.addresses(names.text(event.name))
+      membership.addConfigured(members, of: event.node)
+      membership.history.record(members, of: event.node, at: event.at)
+    }
+    membership.history.resolveNodes(nodeNames)
+  }
+}

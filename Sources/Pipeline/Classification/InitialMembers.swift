@@ -1,0 +1,98 @@
+import Analysis
+import Input
+import Primitives
+
+/// Finds the members that a node had when its logs began.
+///
+/// `cluster.conf` has those at their end, so the first lists in the logs decide where they differ from it.
+struct InitialMembers {
+  /// The number of bytes searched in a log if `cluster.conf` does not say when it was written.
+  private static let reach = 256 * 1024
+  /// The longest time between a change of the members and the lines about it, in ms; one notification causes them all.
+  private static let notificationMs: Int64 = 1_000
+
+  private let node: DiscoveredNode
+  /// The local time from which the logs are analysed.
+  private let begin: Int64
+  /// The local time at which Nacos wrote `cluster.conf`, which it does at each start and each change of the members.
+  private let written: Int64?
+
+  /// Returns the members at `begin`, a local time, or at the start of the logs; `final` are those of `cluster.conf`.
+  static func of(_ node: DiscoveredNode, final: [String], begin: Int64?) -> [String] {
+    guard !final.isEmpty else { return final }
+    let search = InitialMembers(node: node, begin: begin ?? .min, written: time(of: node.confFiles))
+    return search.members(final: Set(final)).sorted()
+  }
+
+  private func members(final: Set<String>) -> Set<String> {
+    var configured: [(at: Int64, members: Set<String>)] = []
+    readLines(of: .nacosCluster, containing: " to : [Member{") { at, line in
+      configured.append((at, Self.addresses(line)))
+      return true
+    }
+    var first: Set<String>?
+    var added = configured.first.map { final.subtracting($0.members) } ?? []
+    var seen: Set<String> = []
+    readLines(of: .namingServer, containing: "healthy server list changed") { at, line in
+      guard let start = line.firstRange(of: "old: "), let middle = line.firstRange(of: ", new: "),
+        start.upperBound <= middle.lowerBound
+      else { return true }
+      let old = Self.addresses(line[start.upperBound..<middle.lowerBound])
+      let new = Self.addresses(line[middle.upperBound...])
+      guard !old.isEmpty else { return true }
+      first = first ?? old
+      seen.formUnion(old)
+      // A new member counts as healthy at once. One that recovers does not change the configured list.
+      if configured.contains(where: { abs($0.at - at) <= Self.notificationMs }) {
+        added.formUnion(new.subtracting(seen))
+      }
+      seen.formUnion(new)
+      return !seen.isSuperset(of: final)
+    }
+    // Without any common member the addresses only have another form, as in masked logs.
+    let members = final.subtracting(added)
+    guard !members.isEmpty else { return final }
+    guard let first, !first.isDisjoint(with: final) else { return members }
+    return members.union(first)
+  }
+
+  /// Calls `body` with each matching message up to the writing of `cluster.conf`, until it returns false.
+  private func readLines(
+    of kind: LogKind, containing text: StaticString, _ body: (Int64, String) -> Bool
+  ) {
+    let end = written.map { $0 + Self.notificationMs } ?? .max
+    for stream in node.streams
+    where LogKind.of(fileName: stream.name + ".log") == kind && begin < end
+      && !stream.files.contains(where: \.isStandardInput)
+    {
+      var read = 0
+      RawRecordReader.read(stream, readSize: 32 * 1024) { batch in
+        for record in batch.records where record.timestamp != Record.noTimestamp {
+          guard record.timestamp <= end else { return false }
+          read += Int(record.ref.length)
+          let line = batch.buffer[Int(record.message.start)..<Int(record.message.end)]
+          guard record.timestamp >= begin, ByteSearch.find(text, in: line.span) != nil else {
+            continue
+          }
+          guard body(record.timestamp, String(decoding: line, as: UTF8.self)) else { return false }
+        }
+        return written != nil || read < Self.reach
+      }
+    }
+  }
+
+  private static func addresses(_ list: some StringProtocol) -> Set<String> {
+    Set(MemberList.addresses(String(list)).map(MemberPort.main.address))
+  }
+
+  /// Reads the first line of `cluster.conf`, such as `#2027-01-01T17:40:37.505962738` (`MemberUtil.syncToFile`).
+  private static func time(of files: [Path]) -> Int64? {
+    guard let file = files.first(where: { $0.lastComponent.text == "cluster.conf" }),
+      let bytes = SmallFile.bytes(of: file), bytes.starts(with: "#2".utf8)
+    else { return nil }
+    let line = String(decoding: bytes.prefix { $0 != UInt8(ascii: "\n") }, as: UTF8.self)
+    let numbers = line.split { !$0.isNumber }.prefix(6).compactMap { Int($0) }
+    guard numbers.count == 6, let second = CivilCalendar.milliseconds(numbers) else { return nil }
+    return second + 999
+  }
+}
