@@ -76,12 +76,14 @@ extension Report {
   /// - Complexity: O(findings); O(1) where nothing is known
   package var withoutKnown: Report {
     guard known.contains(where: { !$0.matches.isEmpty }) else { return self }
-    func target(_ one: Subject) -> Subject { Subject(ip: one.ip, port: one.port) }
     let ids = Set(known.flatMap(\.matches))
-    let targets = Set(
-      findings.filter { ids.contains($0.id) && $0.subject.ip != nil }.map { target($0.subject) })
+    let targets = Dictionary(
+      grouping: findings.filter { ids.contains($0.id) && $0.subject.ip != nil }.map(\.subject),
+      by: \.address)
     var copy = without(ids)
-    copy.unresolvedIssues.removeAll { targets.contains(target($0.subject)) }
+    copy.unresolvedIssues.removeAll { issue in
+      targets[issue.subject.address]?.contains { $0.coversService(of: issue.subject) } == true
+    }
     // Otherwise the answer would say that all nodes were healthy.
     if copy.nodeProblems.count < nodeProblems.count { copy.includesNodeProblems = false }
     return copy
@@ -115,6 +117,15 @@ extension Report.Finding {
 }
 
 extension Report.Subject {
+  /// Whether `other` is of this subject's service; a subject without one, such as a whole client, covers all.
+  fileprivate func coversService(of other: Self) -> Bool {
+    func agree(_ one: InputText?, _ two: InputText?) -> Bool {
+      one == nil || two == nil || one == two
+    }
+    return service == nil
+      || service == other.service && agree(group, other.group) && agree(namespace, other.namespace)
+  }
+
   /// The names by which a user can select this subject: service, IP, ip:port or client.
   var names: [InputText] {
     let whole: InputText? = service.flatMap { name in group.map { "\($0)@@\(name)" } }
