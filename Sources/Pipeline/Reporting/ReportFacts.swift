@@ -255,7 +255,7 @@ struct ReportFacts {
       log.matched += Int64(run.tally.matched)
       log.known += Int64(run.tally.known)
       log.unmatched += Int64(run.tally.unmatched + run.tally.unread)
-      log.lossy = run.kind == .namingPush || run.kind == .namingEvent
+      log.lossy = run.kind.dropsLinesUnderLoad
       let zone = Int64(analyzer.timeline.zones(of: id).first?.minutes ?? 0) * 60_000
       if coverage.total.firstTimestamp != Record.noTimestamp {
         log.span.from = min(log.span.from ?? Int64.max, coverage.total.firstTimestamp - zone)

@@ -16,6 +16,13 @@ public enum LogKind: UInt8, CaseIterable, Sendable, BitwiseCopyable {
   /// Whether a Nacos server writes this log about its own work; only such logs join the servers' merged timeline.
   package var isServerLog: Bool { self != .unknown && self != .client && self != .jvm }
 
+  /// Whether Nacos discards lines of this log during a burst, so that a missing line proves less.
+  ///
+  /// These have asynchronous appenders with a queue of 1024 (docs/contributing/nacos.md).
+  package var dropsLinesUnderLoad: Bool {
+    self == .namingServer || self == .namingDistro || self == .namingRaft || self == .namingEvent
+  }
+
   /// The raw value as an array index, computed so that other modules can inline it.
   @inline(__always)
   public var index: Int { Int(unsafe unsafeBitCast(self, to: UInt8.self)) }
