@@ -6,6 +6,7 @@ package import Primitives
 /// The stable id of each kind of finding.
 package enum Rule: String, CaseIterable, Sendable {
   case clockSkew = "clock-skew"
+  case clockStep = "clock-step"
   case clusterMisconfigured = "cluster-misconfigured"
   case clusterRisk = "cluster-risk"
   case configFetchedRepeatedly = "config-fetched-repeatedly"
@@ -71,6 +72,7 @@ package enum Rule: String, CaseIterable, Sendable {
   package var descriptor: RuleDescriptor {
     switch self {
     case .clockSkew: .clockSkew
+    case .clockStep: .clockStep
     case .clusterMisconfigured: .clusterMisconfigured
     case .clusterRisk: .clusterRisk
     case .configFetchedRepeatedly: .configFetchedRepeatedly

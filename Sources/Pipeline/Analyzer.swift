@@ -60,6 +60,9 @@ final class Analyzer {
     for (node, members) in zip(nodes, setup.initialMembers) where !members.isEmpty {
       clusterState.membership.seed(node.id, members: members)
     }
+    for node in nodes where !node.clockSteps.isEmpty {
+      clusterState.clocks.steps[node.id] = node.clockSteps
+    }
     setup.nodes[setup.serverCount...].forEach(addApplication)
   }
 

@@ -72,8 +72,10 @@ package struct BatchRun {
     let isShown = subject != nil || eventLog != nil
     self.patterns = isShown ? patterns : patterns.skippingDigests(where: \.isForTimelineOnly)
     let given = Set(plan.sources.compactMap(\.node))
+    var known = firstPassResult ?? FirstPassResult()
+    known.clockChanges.merge(plan.clockSteps.mapValues(ClockChange.removing)) { $1 }
     let logs = SourceClassifier.sort(
-      &discovery, given: given, firstPassResult ?? FirstPassResult(), &probe, patterns.patterns)
+      &discovery, given: given, known, &probe, patterns.patterns)
     if discovery.nodes.allSatisfy({ $0.role == .application }) {
       // The file name of a short paste is not the name of the application.
       let isPasted =
@@ -208,7 +210,7 @@ package struct BatchRun {
       handoff.restore(&analyzer.timeline)
       analyzer.drain(budget: owed)
       ahead.updateZones(analyzer.timeline)
-      guard count > 0 else { break }
+      guard count > 0, newClockStep == nil else { break }
       for slice in round[..<count] {
         analyzer.timeline.learnAddresses(slice.events, analyzer.clusterState.names)
       }
@@ -222,12 +224,26 @@ package struct BatchRun {
     ahead.finish()
     handoff.restore(&analyzer.timeline)
     ahead.stop()
-    analyzer.finish()
-    if let again = secondPass() ?? passUpToRelativeEnd() {
+    if newClockStep == nil { analyzer.finish() }
+    if let again = passWithoutClockStep() ?? secondPass() ?? passUpToRelativeEnd() {
       self = again
       return run(progress: progress)
     }
     return report()
+  }
+
+  /// A step that this pass has found, if the logs can be read again without it.
+  private var newClockStep: (node: NodeID, step: ClockStep)? {
+    firstPass == nil && analyzer.eventLog == nil && onDisk > 0
+      ? analyzer.timeline.newClockStep : nil
+  }
+
+  private func passWithoutClockStep() -> BatchRun? {
+    guard let (node, step) = newClockStep else { return nil }
+    var corrected = plan
+    corrected.addClockStep(step, of: nodeNames[Int(node.rawValue)])
+    var probe = LogKindProbe(patterns.patterns)
+    return BatchRun(corrected, patterns, found, input, &probe, tracing: subject)
   }
 
   /// Returns a second pass if this one found logs out of order or a clock change, otherwise nil.
@@ -241,7 +257,7 @@ package struct BatchRun {
     let isSame =
       again.sources.map(\.stream.files.count) == sources.map(\.stream.files.count)
       && again.discovery.skipped.count == discovery.skipped.count
-      && again.sources.allSatisfy(\.run.reader.clock.steps.isEmpty)
+      && again.sources.allSatisfy { $0.run.reader.clock.steps.allSatisfy(\.setting.isMeasured) }
     return isSame ? nil : again
   }
 
@@ -343,7 +359,8 @@ package struct BatchRun {
       search.scan(
         source.stream, row,
         zoneMinutes: analyzer.timeline.zones(of: source.run.node).last?.minutes ?? 0,
-        ahead: Int64(analyzer.timeline.latestClock(of: source.run.node)?.applied ?? 0))
+        ahead: Int64(analyzer.timeline.latestClock(of: source.run.node)?.applied ?? 0),
+        clock: ClockChangeCorrector(source.run.reader.clock.steps.filter(\.setting.isMeasured)))
     }
     return search.sorted()
   }

@@ -14,6 +14,8 @@ package struct RunOptions: Sendable {
   package var zoneChanges: [String: [UTCOffsetChange]] = [:]
   /// The configured clock offsets by node name, in ms ahead of the reference clock.
   package var clocks: [String: Int32] = [:]
+  /// The steps of the servers' clocks that an earlier reading of the logs found, by node name and in time order.
+  var clockSteps: [String: [ClockStep]] = [:]
   /// This machine's time zone in minutes east of UTC, used if a node's zone cannot be inferred.
   package var machineZone: Int16 = 0
   /// How long to wait for late records, in ms; nil uses the default.

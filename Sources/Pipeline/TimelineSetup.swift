@@ -16,7 +16,8 @@ struct TimelineSetup {
   ///
   /// `begins` has the local time from which a node's logs are read, if that is not their start.
   init(
-    _ plan: RunOptions, _ found: [DiscoveredNode], isLive: Bool = false, begins: [String: Int64]? = nil
+    _ plan: RunOptions, _ found: [DiscoveredNode], isLive: Bool = false,
+    begins: [String: Int64]? = nil
   ) {
     serverCount = found.count { $0.role == .server }
     nodes = found.enumerated().map { Self.configuration(of: $1, id: NodeID(UInt16($0 + 1)), plan) }
@@ -48,6 +49,7 @@ struct TimelineSetup {
       id: id, name: node.name, zoneMinutes: plan.zones[node.name] ?? plan.zones[""],
       clockMilliseconds: plan.clocks[node.name], members: members(node.confFiles))
     made.likelyZone = node.zone
+    made.clockSteps = plan.clockSteps[node.name] ?? []
     if node.role == .application {
       made.applicationClock = ApplicationClock(probing: node.streams)
       if made.applicationClock.zone == nil { made.loggedRange = node.loggedRange }

@@ -11,15 +11,6 @@ clock-skew:
         zh: '{affected} 的时钟比参考节点{ahead|快|慢} {apart}。{pairs} 对日志表明差值在 {low} 至 {high} 毫秒之间。本报告的时间均已修正，日志中的原始时间并列显示。'
       advice:
         - {en: 'Synchronise the clocks (NTP, chrony).', zh: '请同步各节点的时钟（NTP、chrony）。'}
-    # It was set while the node ran.
-    set:
-      title: {en: 'The clock of {affected} was set {ahead|forward|back} by about {apart}', zh: '{affected} 的时钟被{ahead|调快|回拨}了约 {apart}'}
-      text:
-        en: 'The stamps of {affected} jump {ahead|forward|back} by about {apart} while its logs go on. This report counts on as if the clock had not been set, so later times of {affected} may be off by a few seconds.'
-        zh: '{affected} 的日志仍在继续，但时间戳{ahead|向前跳|回退}了约 {apart}。本报告按时钟未被调整来计时，因此 {affected} 此后的时间可能有几秒误差。'
-      advice:
-        - en: 'Let chrony or ntpd correct the clock gradually: Nacos measures heartbeats by it.'
-          zh: '请让 chrony 或 ntpd 平滑地校正时钟：Nacos 依据它判断心跳。'
   measures:
     highMs: {en: 'upper bound', zh: '上限'}
     lowMs: {en: 'lower bound', zh: '下限'}
@@ -28,6 +19,29 @@ clock-skew:
   false-positives:
     - en: 'All clocks are compared with the clock of one node. If that clock is wrong, the other nodes are reported.'
       zh: '所有时钟都与同一个节点比较；若该节点的时钟有误，被列出的会是其他节点。'
+
+clock-step:
+  summary: {en: 'The clock of a node jumped', zh: '节点的时钟发生跳变'}
+  says:
+    # Its timer lines show it, and the records of another node confirm it.
+    main:
+      title: {en: 'The clock of {affected} was set {ahead|forward|back} by {apart}', zh: '{affected} 的时钟被{ahead|调快|回拨}了 {apart}'}
+      text:
+        en: 'The timestamps of {affected} jump {ahead|forward|back} by {apart} between two lines that it writes every 3 s. From then on, the syncs and requests that another node also logged differ by the same amount, so {affected} did not pause and no lines are missing. This report counts on as if the clock had not been set; cited lines keep their timestamps.'
+        zh: '在每 3 秒一条的两条日志之间，{affected} 的时间戳{ahead|向前跳|回退}了 {apart}。此后，另一节点也记录了的同步和请求都相差同样的时间，因此 {affected} 并未停顿，日志也没有缺失。本报告按时钟未被调整来计时；引用的日志保留原始时间戳。'
+      advice:
+        - en: 'Let chrony or ntpd correct the clock gradually: Nacos measures heartbeats by it.'
+          zh: '请让 chrony 或 ntpd 平滑地校正时钟：Nacos 依据它判断心跳。'
+    # Only the node's own timestamps show it.
+    set:
+      title: {en: 'The clock of {affected} was set {ahead|forward|back} by about {apart}', zh: '{affected} 的时钟被{ahead|调快|回拨}了约 {apart}'}
+      text:
+        en: 'The stamps of {affected} jump {ahead|forward|back} by about {apart} while its logs go on. This report counts on as if the clock had not been set, so later times of {affected} may be off by a few seconds.'
+        zh: '{affected} 的日志仍在继续，但时间戳{ahead|向前跳|回退}了约 {apart}。本报告按时钟未被调整来计时，因此 {affected} 此后的时间可能有几秒误差。'
+      advice: main
+  false-positives:
+    - en: 'A step that puts a wrong clock right is reported too, as a notice.'
+      zh: '把错误的时钟调准的跳变也会被报告，级别为提示。'
 
 log-gap:
   summary: {en: 'One log of a node has a gap', zh: '节点的某个日志有缺口'}

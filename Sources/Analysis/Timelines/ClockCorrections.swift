@@ -105,6 +105,11 @@ struct ClockCorrections: Sendable {
     return pieces[index].nodes[node].bound
   }
 
+  /// The latest bounds that a node had in a period that begins before `utc`.
+  func lastBound(_ node: Int, before utc: Int64) -> ClockOffsetBounds? {
+    pieces.last { $0.from <= utc && $0.nodes[node].bound != nil }?.nodes[node].bound
+  }
+
   /// Moves `cursor` to the period that contains `utc`, which must be before `closedUntil`.
   mutating func seek(_ cursor: inout CachedClockCorrection, node: Int, utc: Int64) {
     var index = max(cursor.piece - firstNumber, 0)

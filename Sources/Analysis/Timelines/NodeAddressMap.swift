@@ -256,6 +256,8 @@ package struct NodeConfiguration: Sendable {
   package var likelyZone: Int16?
   /// The offset from the reference clock given with `--clock`, in ms; it overrides the inferred offset.
   package var clockMilliseconds: Int32?
+  /// The steps of the node's clock that are already removed from its timestamps, in time order.
+  package var clockSteps: [ClockStep] = []
   /// The members in the node's `cluster.conf`, each `ip:port` or `ip`; empty if no file was found.
   package var members: [String]
   /// The first and last local timestamp in the node's files, used to guess the time zones of applications.

@@ -33,6 +33,7 @@ extension Timeline {
     // A zone change shifts timestamps, which changes the events that can be released next.
     while learn(until: release()) {}
     closeCorrectionsAfterServers()
+    advanceClockSteps()
     isStale = false
     orderDelivery()
   }
@@ -49,6 +50,7 @@ extension Timeline {
         let passed = onClock(ofSource: i, learntUntil)
         queues[i].release(below: frontier, passed: passed)
         for event in queues[i].late {
+          if !isApplication(event.node) { stepFinder.recordLate(event, offset: queues[i].offset) }
           if options.isLive, isApplication(event.node) {
             history.append(event)
           } else {

@@ -28,6 +28,7 @@ package struct Timeline: Sendable {
   package internal(set) var names: NodeAddressMap
   var pairing: RecordPairing
   var corrections: ClockCorrections
+  var stepFinder: ClockStepFinder
 
   // Merges the events that reveal time zones, addresses and clock offsets, by uncorrected time.
   var clueHeap = LoserTree()
@@ -99,6 +100,7 @@ package struct Timeline: Sendable {
     names = NodeAddressMap(nodes)
     pairing = RecordPairing(slots: slots)
     corrections = ClockCorrections(configured: clocks)
+    stepFinder = ClockStepFinder(nodes, slots: slots)
     firstSeen = ContiguousArray(repeating: nil, count: slots)
     isSettled = ContiguousArray(repeating: false, count: slots)
   }
@@ -171,8 +173,11 @@ package struct Timeline: Sendable {
         queues[index].add(events, first..<i)
         first = i
         recordZoneEvidence(events[i], line: index)
+      } else if events.packed[i].kind == .timerRan, !isApplication(queues[index].node) {
+        stepFinder.observe(events[i])
       }
     }
+    if !stepFinder.suspects.isEmpty { recordForClockSteps(events, of: queues[index].node) }
     queues[index].add(events, first..<events.count)
     queues[index].record(newest: newest)
   }

@@ -1,8 +1,8 @@
 package import Analysis
 package import Primitives
 
-/// Reports problems with the logs themselves: `clock-skew`, `zone-mixed`, `log-missing`, and `log-loss` for truncated
-/// records.
+/// Reports problems with the logs themselves: `clock-skew`, `clock-step`, `zone-mixed`, `log-missing`, and `log-loss`
+/// for truncated records.
 package struct LogQualityRules {
   let nodes: [NodeLogSummary]
   let began: Instant
@@ -57,10 +57,31 @@ package struct LogQualityRules {
     }
   }
 
-  /// A finding that a node's clock was set forward or back by `change` ms.
+  /// Returns a node's clock offset unless its steps explain it: they put the clock right, or it is their error.
+  package static func skew(_ clock: ClockOffsetBounds?, besides steps: [ClockStep])
+    -> ClockOffsetBounds?
+  {
+    guard let clock, !steps.isEmpty else { return clock }
+    let former = Int64(clock.applied)
+    let present = steps.reduce(former) { $0 + $1.sizeMs }
+    return min(abs(former), abs(present)) < ClockStep.minSizeMs ? nil : clock
+  }
+
+  /// The finding about a step of a clock that was `formerOffset` ms ahead of the reference clock.
+  package static func finding(
+    of step: ClockStep, on node: NodeID, at: Instant, formerOffset: Int64, lines: [Citation]
+  ) -> Finding {
+    let isPutRight = abs(formerOffset + step.sizeMs) < ClockStep.minSizeMs
+    return Finding(
+      rule: .clockStep, severity: isPutRight ? .notice : .warning, verdict: .proved, began: at,
+      ended: at + ClockStep.timerIntervalMs, affected: [node], measured: [.offMs: step.sizeMs],
+      evidence: lines, opener: lines.first, key: "\(step.before)")
+  }
+
+  /// A finding that a node's clock was set forward or back by about `change` ms, by its own timestamps alone.
   package static func clock(of node: NodeID, wasSetBy change: Int64, at: Instant) -> Finding {
     Finding(
-      rule: .clockSkew, severity: .notice, verdict: .likely, began: at, ended: at, affected: [node],
+      rule: .clockStep, severity: .notice, verdict: .likely, began: at, ended: at, affected: [node],
       measured: [.offMs: change / 1_000 * 1_000], key: "\(at.milliseconds / 60_000)", variant: .set
     )
   }
@@ -122,6 +143,10 @@ extension RuleDescriptor {
   static let clockSkew = RuleDescriptor(
     .clockSkew, about: .logs, severities: [.notice, .warning], detector: nil,
     events: [.distroStart, .distroEnd, .distroReceive])
+
+  static let clockStep = RuleDescriptor(
+    .clockStep, about: .logs, severities: [.notice, .warning], detector: nil,
+    events: [.timerRan, .distroStart, .distroEnd, .distroReceive])
 
   static let logMissing = RuleDescriptor(
     .logMissing, about: .logs, severities: [.notice], detector: nil, events: [])

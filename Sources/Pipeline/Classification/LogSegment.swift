@@ -109,12 +109,14 @@ struct ClockChange: Equatable {
   var twice: ClosedRange<Int64>
   /// The correction added to timestamps after the jump, in ms.
   var by: Int64
+  /// Whether this is a `ClockStep`; otherwise its size is estimated from the timestamps of one node.
+  var isMeasured = false
 
   static let hour: Int64 = 3_600_000
   /// The largest backward jump, in ms, that counts as a clock adjustment rather than a time zone change.
   static let longest: Int64 = 14 * 60_000
 
-  var endsSummerTime: Bool { by == ClockChange.hour }
+  var endsSummerTime: Bool { by == ClockChange.hour && !isMeasured }
 
   /// A point at which the timestamps of one log jump backward.
   struct BackwardJump {
@@ -174,11 +176,19 @@ struct ClockChangeCorrector {
       guard setting.twice.contains(record.timestamp) else {
         return record.timestamp > setting.twice.upperBound
       }
-      return record.timestamp < max(secondBefore, last - 1_000)
+      return record.timestamp < max(secondBefore, last - maxDisorderMs(of: record))
+    }
+
+    /// How far a record may be out of order without being taken for the first after the change, in ms.
+    private func maxDisorderMs(of record: Record) -> Int64 {
+      guard setting.isMeasured else { return 1_000 }
+      // Only access logs state a zone. They are written densely, and a slow request is far out of order.
+      let limit = record.zoneMinutes == Record.noZone ? RecordScanner.maxDisorderMs : .max
+      return max(1_000, min(setting.by / 2, limit))
     }
   }
 
-  let steps: [CorrectionStep]
+  private(set) var steps: [CorrectionStep]
   private var passed = 0
   /// The correction currently added to timestamps, in ms.
   private(set) var shift: Int64 = 0
@@ -193,19 +203,27 @@ struct ClockChangeCorrector {
 
   init(_ steps: [CorrectionStep] = []) { self.steps = steps }
 
+  /// Updates `shift` for the log's next record, which must have a timestamp.
+  mutating func advance(to record: Record) {
+    while passed < steps.count, steps[passed].hasPassed(at: record, after: last) {
+      shift += steps[passed].setting.by
+      if steps[passed].setting.isMeasured, record.timestamp < last {
+        steps[passed].place = LinePosition(record.ref)
+      }
+      if steps[passed].setting.endsSummerTime {
+        east += 60
+        repeatedHour = (lastZone, last + ClockChange.hour)
+      }
+      passed += 1
+    }
+    last = record.timestamp
+  }
+
   /// Corrects the timestamps of the log's next batch in place.
   mutating func correct(_ batch: inout RecordBatch) {
     guard !steps.isEmpty else { return }
     for i in batch.records.indices where batch.records[i].timestamp != Record.noTimestamp {
-      while passed < steps.count, steps[passed].hasPassed(at: batch.records[i], after: last) {
-        shift += steps[passed].setting.by
-        if steps[passed].setting.endsSummerTime {
-          east += 60
-          repeatedHour = (lastZone, last + ClockChange.hour)
-        }
-        passed += 1
-      }
-      last = batch.records[i].timestamp
+      advance(to: batch.records[i])
       batch.records[i].timestamp += shift
       lastZone = batch.records[i].zoneMinutes
       guard lastZone != Record.noZone else { continue }
@@ -219,8 +237,8 @@ struct ClockChangeCorrector {
 struct FirstPassResult {
   /// Files whose timestamps jump backward.
   var unorderedFiles: Set<Path> = []
-  /// Forward clock jumps, by node name.
-  var setForward: [String: [ClockChange]] = [:]
+  /// The clock changes that need no backward jump to be found, by node name.
+  var clockChanges: [String: [ClockChange]] = [:]
 
   /// The expected maximum difference between the last timestamps of the nodes, in ms.
   private static let maxEndGapMs: Int64 = 8_000
@@ -240,9 +258,9 @@ struct FirstPassResult {
       guard
         let setting = FirstPassResult.setting(silence.since, silence.until, sources, conclusions)
       else { continue }
-      setForward[nodeNames[Int(silence.since.node.rawValue)]] = [setting]
+      clockChanges[nodeNames[Int(silence.since.node.rawValue)]] = [setting]
     }
-    if unorderedFiles.isEmpty, setForward.isEmpty { return nil }
+    if unorderedFiles.isEmpty, clockChanges.isEmpty { return nil }
   }
 
   /// Returns the forward clock jump that explains a gap in a node's logs that no peer noticed, or nil.
@@ -305,10 +323,29 @@ extension ReportFacts {
 
   func clockFindings() -> [Finding] {
     analyzer.clusterState.primaryNodes.flatMap { node in
-      settings(of: node).filter { !$0.setting.endsSummerTime }.map {
-        LogQualityRules.clock(of: node, wasSetBy: -$0.setting.by, at: $0.at)
-      }
+      measuredSteps(of: node)
+        + settings(of: node).filter { !$0.setting.endsSummerTime && !$0.setting.isMeasured }.map {
+          LogQualityRules.clock(of: node, wasSetBy: -$0.setting.by, at: $0.at)
+        }
     }
+  }
+
+  private func measuredSteps(of node: NodeID) -> [Finding] {
+    guard let ahead = analyzer.ahead(node) else { return [] }
+    var offset = ahead.clock
+    return analyzer.timeline.clockSteps(of: node).map { step in
+      defer { offset += step.sizeMs }
+      let lines = analyzer.timeline.lines(around: step, of: node).map { line in
+        var citation = Citation(line)
+        citation.written = line.written - ahead.zone
+        citation.at = citation.written - ahead.clock
+        return citation
+      }
+      return LogQualityRules.finding(
+        of: step, on: node, at: Instant(step.before - ahead.zone - ahead.clock),
+        formerOffset: offset,
+        lines: lines)
+    }.filter { $0.ended >= analyzer.retention.horizon }
   }
 
   /// Restores the time zones that the node really used, since its logs were read as if daylight saving time had not

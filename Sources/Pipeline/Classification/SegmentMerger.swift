@@ -74,9 +74,13 @@ struct SegmentMerger {
           isPasted: given.count == 1 && given[0].stream.isUserExcerpt
         )
       }
-    settings = (ClockChange.all(of: jumps) + known).sorted {
-      $0.twice.lowerBound < $1.twice.lowerBound
+    let estimated = ClockChange.all(of: jumps).filter { one in
+      !known.contains { $0.isMeasured && $0.twice.overlaps(one.twice) }
     }
+    // The known changes are in time order, which their timestamps need not be.
+    settings =
+      estimated.isEmpty
+      ? known : (estimated + known).sorted { $0.twice.lowerBound < $1.twice.lowerBound }
     for (index, var log) in given.enumerated() {
       log.steps = settings.map { SegmentMerger.step($0, of: index, jumps) }
       part(log, pieces.filter { $0.log == index }, isAmongOthers: given.count > 1)

@@ -128,7 +128,7 @@ enum SourceClassifier {
     var node = given
     let merger = SegmentMerger(
       node.logs, tangled: firstPass.unorderedFiles,
-      known: firstPass.setForward[node.found.name] ?? [])
+      known: firstPass.clockChanges[node.found.name] ?? [])
     discovery.skip(merger.repeats, of: node.found.name, .repeated)
     node.logs = merger.logs
     // With several logs, it is unknown which segments belong to the same node.

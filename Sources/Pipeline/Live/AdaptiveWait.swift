@@ -34,6 +34,9 @@ struct AdaptiveWait {
     return true
   }
 
+  /// Forgets the late records so far, once something other than their arrival explains them.
+  mutating func forgetLateRecords() { (count, times) = (0, 0) }
+
   /// Checks the late records and returns true if it increased `wait`.
   mutating func increaseIfNeeded(_ late: LateRecords, wait present: Int64, now: Int64) -> Bool {
     var (records, latest) = (0, Int64(0))

@@ -105,6 +105,8 @@ extension LiveRun {
   mutating func start(_ index: Int) {
     let run = sources[index].run
     sources[index].isRead = true
+    run.reader.clock = ClockChangeCorrector(
+      ClockChange.removing(analyzer.timeline.clockSteps(of: run.node)).map { .init(setting: $0) })
     analyzer.addSource(run.id, node: run.node, log: run.kind)
   }
 
@@ -145,7 +147,9 @@ extension LiveRun {
   /// Reads the remaining input, finishes the analysis and returns the final report.
   package mutating func finish(now: Int64) -> Report {
     if !isOver { plan.streams.poll(now: now, wall: lastPoll.wall) }
-    _ = poll(PollTime(now: now), isLast: true, isPressed: { false })
+    repeat {
+      _ = poll(PollTime(now: now), isLast: true, isPressed: { false })
+    } while restartForClockStep()
     analyzer.timeline.hold(at: nil)
     for index in sources.indices where sources[index].isRead {
       sources[index].run.reader.finish(into: chunk)

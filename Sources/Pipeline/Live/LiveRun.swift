@@ -52,9 +52,13 @@ package struct LiveRun: ~Copyable {
   /// It is set when the analysis reaches that time, or at the latest when new data arrives after the initial content.
   package var checkpointReport: Report?
   private(set) var lastPoll = PollTime(now: 0)
-  private var lateness = AdaptiveWait()
+  var lateness = AdaptiveWait()
   /// The time (UTC, ms) that the analysis had reached before it began to wait for a slow clock.
   private var formerlyReached = Int64.min
+  /// The servers whose timestamps have jumped ahead, each with the monotonic time in ms at which they did.
+  var jumps: [NodeID: Int64] = [:]
+  /// The monotonic time in ms at which records began to be late.
+  var lateSince: Int64?
   var mirrors = MirrorProgress()
   var schedule = ForgetSchedule()
   /// The local time in ms from which each node's logs are read, or nil to read everything.
@@ -152,10 +156,14 @@ package struct LiveRun: ~Copyable {
     let hasGrown = poll(
       PollTime(now: now, wall: wall), written: wasHeld || streams.hasUnread ? nil : written,
       isLast: false, isPressed: isPressed)
+    if lateCount > formerLateCount { recordLateRecords(now: now) }
     if lateCount > formerLateCount, lateness.increaseIfNeeded(skew: analyzer.clockSkew, wait: wait)
     {
       (plan.wait, formerlyReached) = (lateness.wait, reached)
       restart()
+      _ = poll(PollTime(now: now, wall: wall), isLast: false, isPressed: isPressed)
+    }
+    while restartForClockStep() {
       _ = poll(PollTime(now: now, wall: wall), isLast: false, isPressed: isPressed)
     }
     if unread.isEmpty { streams.markRead() }
@@ -167,6 +175,7 @@ package struct LiveRun: ~Copyable {
   /// An earlier report would soon be outdated, or would retract findings that were already reported.
   package func hasSettled(now: Int64) -> Bool {
     now - (caughtUpAt ?? now) > LiveRun.quietMs && reached >= formerlyReached
+      && !awaitsClockStep(now: now)
   }
 
   /// Whether data remains for the next poll even if no log grows.
@@ -201,7 +210,10 @@ package struct LiveRun: ~Copyable {
     let work = grown.map { Int($0.rawValue) }
       .filter { sources[$0].isRead && !sources[$0].run.node.isNone }
     let hasRead = read(work, moment, isPressed)
-    if mayBeginAnew, !isLast, lateness.increaseIfNeeded(analyzer.late, wait: wait, now: now) {
+    if mayBeginAnew, !isLast, !awaitsStepBack(now: now),
+      analyzer.timeline.newClockStep == nil,
+      lateness.increaseIfNeeded(analyzer.late, wait: wait, now: now)
+    {
       plan.wait = lateness.wait
       restart()
       _ = poll(moment, isLast: isLast, mayRestart: false, isPressed: isPressed)
@@ -357,16 +369,19 @@ package struct LiveRun: ~Copyable {
   /// Updates the log clock if the source's newest timestamp has advanced.
   private mutating func updateClock(_ index: Int, from newest: Int64, _ moment: PollTime) {
     let stamp = utc(index)
-    guard hasCaughtUp, setsTime(index), sources[index].newest > newest, stamp != Int64.min else {
-      return
-    }
+    guard hasCaughtUp, setsTime(index), sources[index].newest > newest, stamp != Int64.min,
+      !isDoubtfulJump(index, to: stamp, now: moment.now)
+    else { return }
     clock.observe(stamp, now: moment.now, wall: moment.wall)
   }
 
   /// Returns the latest time up to which events may be analysed, so that a fast clock cannot make other records late.
   private func maxWatermark(_ moment: PollTime) -> Int64 {
     let time = hasCaughtUp ? clock.time(now: moment.now) : moment.wall
-    return time.map { $0 + LogTimeEstimator.maxJumpMs } ?? Int64.max
+    return time.map {
+      $0 + (doubtfulJumps(now: moment.now).isEmpty ? LogTimeEstimator.maxJumpMs : 0)
+    }
+      ?? Int64.max
   }
 
   private func newestTimestamp(_ index: Int) -> Int64 { sources[index].newest }

@@ -156,8 +156,10 @@ struct ReportFacts {
         let (total, before) = (source.run.coverage.total, cut[source.run.kind] ?? (0, 0))
         cut[source.run.kind] = (before.records + total.cutRecords, before.bytes + total.cutBytes)
       }
+      let clock = LogQualityRules.skew(
+        analyzer.timeline.latestClock(of: node), besides: analyzer.timeline.clockSteps(of: node))
       return (
-        node, analyzer.timeline.latestClock(of: node), analyzer.timeline.zones(of: node),
+        node, clock, analyzer.timeline.zones(of: node),
         logKinds(of: node), cut
       )
     }

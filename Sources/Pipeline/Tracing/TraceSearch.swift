@@ -31,21 +31,26 @@ struct TraceSearch {
 
   /// Reads a stream again and adds rows for the records that match the subject.
   ///
-  /// `template` supplies the node and log of each row, and `ahead` is the node's clock offset in ms.
+  /// `template` supplies the node and log of each row, `ahead` is the node's clock offset in ms, and `clock` removes
+  /// its steps.
   /// - Complexity: O(bytes)
   mutating func scan(
-    _ stream: DiscoveredStream, _ template: Report.TraceRow, zoneMinutes: Int16, ahead: Int64
+    _ stream: DiscoveredStream, _ template: Report.TraceRow, zoneMinutes: Int16, ahead: Int64,
+    clock: ClockChangeCorrector
   ) {
     guard !stream.files.contains(where: \.isStandardInput) else { return }
     var count = 0
     var runs: [String: RepeatedLines] = [:]
+    var clock = clock
     RawRecordReader.read(stream) { batch in
       unsafe batch.buffer.withUnsafeBytes { buffer in
-        for record in batch.records where unsafe subject.isIn(record, buffer) {
+        for record in batch.records {
+          if record.timestamp != Record.noTimestamp { clock.advance(to: record) }
+          guard unsafe subject.isIn(record, buffer) else { continue }
           var row = template
           if record.timestamp != Record.noTimestamp {
             let zone = record.zoneMinutes == Record.noZone ? zoneMinutes : record.zoneMinutes
-            let at = record.timestamp - Int64(zone) * 60_000 - ahead
+            let at = record.timestamp + clock.shift - Int64(zone) * 60_000 - ahead
             guard window.contains(Instant(at), local: record.timestamp) else { continue }
             row.at = at
           }

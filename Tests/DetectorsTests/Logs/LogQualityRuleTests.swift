@@ -21,6 +21,23 @@ struct LogQualityRuleTests {
     LogQualityRules.findings(nodes, began: Scenario.at(0), ended: Scenario.at(100))
   }
 
+  @Test("A step that puts a clock right is a notice, and its former offset is no skew")
+  func step() {
+    let step = ClockStep(before: 0, sizeMs: 45_000)
+    let grades = [0, -45_000].map {
+      LogQualityRules.finding(
+        of: step, on: NodeID(1), at: Scenario.at(0), formerOffset: $0, lines: []
+      ).grade
+    }
+    #expect(grades == ["warning proved", "notice proved"])
+    let skews = [-45_000, 210, 4_000].map { (offset: Int32) in
+      LogQualityRules.skew(
+        ClockOffsetBounds(low: offset, high: offset, applied: offset, pairs: 9), besides: [step])?
+        .applied
+    }
+    #expect(skews == [nil, nil, 4_000])
+  }
+
   @Test(
     "Only the certain part of a clock skew counts",
     arguments: [

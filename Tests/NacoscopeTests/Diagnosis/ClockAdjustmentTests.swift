@@ -49,7 +49,7 @@ struct ClockAdjustmentTests {
       )
     }
     let whole = SavedLogs.fixture.report
-    let titles = report.findings.filter { $0.rule == "clock-skew" }.map(\.title.en)
+    let titles = report.findings.filter { $0.rule == "clock-step" }.map(\.title.en)
     #expect(
       titles.count == 1 && titles[0].contains("node2 was set \(change < 0 ? "back" : "forward")"))
     #expect(report.nodeProblems.map(\.kind) == whole.nodeProblems.map(\.kind))

@@ -157,9 +157,11 @@ struct RuleTests {
       .filter { $0.hasSuffix(".swift") }
       .map { try String(contentsOf: scenes.appendingPathComponent($0), encoding: .utf8) }.joined()
     // Logged errors are defined by patterns and covered by `LoggedErrorTests`; `APISourceTests` covers differing lists,
-    // and `RegistryTests` risks.
+    // `RegistryTests` risks, and `ClockStepRunTests` steps of clocks.
     for rule in Rule.allCases
-    where !Self.hasFixture(rule) && ![.loggedError, .listsDiffer, .clusterRisk].contains(rule) {
+    where !Self.hasFixture(rule)
+      && ![.loggedError, .listsDiffer, .clusterRisk, .clockStep].contains(rule)
+    {
       #expect(
         Self.rows.contains { $0.rule == rule.rawValue } || text.contains("findings(.\(rule))"),
         "\(rule)")

@@ -6,6 +6,8 @@ package final class NodeClocks {
   private var zoneMilliseconds: [Int64] = [0]
   /// Nodes whose time zone is known from a log line or an option.
   private var hasZone: [NodeID] = []
+  /// The steps that are removed from each node's timestamps.
+  package var steps: [NodeID: [ClockStep]] = [:]
 
   func addWriter() {
     bounds.append(nil)
@@ -32,7 +34,10 @@ package final class NodeClocks {
   /// Time from an instance's last heartbeat to its removal, in ms; nil if the line does not give it.
   package func silence(_ removal: Event) -> Int64? {
     guard let beat = removal.lastBeat else { return nil }
-    let silence = removal.written - beat
+    // The heartbeat's time is in the message, which no step was removed from.
+    let local = removal.written.milliseconds + zoneMilliseconds[Int(removal.node.rawValue)]
+    let stepped = steps[removal.node]?.reduce(0) { $0 + ($1.before < local ? $1.sizeMs : 0) }
+    let silence = removal.written - beat + (stepped ?? 0)
     if hasZone.contains(removal.node) { return silence >= 0 ? silence : nil }
     // The heartbeat is in UTC and the timestamp in an unknown zone, so discard whole hours.
     let hour: Int64 = 3_600_000

@@ -1,0 +1,31 @@
+import Analysis
+import Primitives
+
+extension ClockChange {
+  /// The resolution of an access log's timestamps, in ms.
+  private static let secondMs: Int64 = 1_000
+
+  /// Returns the changes that remove a node's steps, which are in time order, from its timestamps.
+  static func removing(_ steps: [ClockStep]) -> [ClockChange] {
+    var ahead: Int64 = 0
+    return steps.map { step in
+      defer { ahead += step.sizeMs }
+      // The step came within one interval of the timer after this.
+      let before = step.before + ahead
+      let (firstAfter, lastBefore) = (
+        before + step.sizeMs - secondMs, before + ClockStep.timerIntervalMs
+      )
+      let middle = (firstAfter + lastBefore) / 2
+      return ClockChange(
+        twice: step.sizeMs < 0 ? firstAfter...lastBefore : middle...middle, by: -step.sizeMs,
+        isMeasured: true)
+    }
+  }
+}
+
+extension RunOptions {
+  mutating func addClockStep(_ step: ClockStep, of node: String) {
+    clockSteps[node, default: []].append(step)
+    clockSteps[node]?.sort { $0.before < $1.before }
+  }
+}
