@@ -67,7 +67,7 @@ package struct Finding: Sendable {
   }
 
   /// How long a node must keep logging without a repeating fault for it to count as resolved, in ms.
-  private static let quietMs: Int64 = 60_000
+  private static let quietMs = Tolerance.retryGap
 
   /// Returns the finding marked as healed at its last line if the node has since restarted or kept logging without it.
   package func healedIfQuiet(_ clusterState: ClusterState) -> Finding {

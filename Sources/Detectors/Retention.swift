@@ -5,6 +5,11 @@ package import Primitives
 ///
 /// Old findings are identified by their records, and old operations by their ids. The default value keeps everything.
 package struct Retention: Sendable {
+  /// How far around a node problem a finding may begin for that problem to be kept, in ms.
+  private static let causeMarginMs = (
+    before: OwnDuration.seconds(30), after: OwnDuration.minutes(1)
+  )
+
   /// The time from which reports are complete.
   package private(set) var horizon = Instant.distantPast
   /// The old operations to keep.
@@ -15,7 +20,7 @@ package struct Retention: Sendable {
   private var openers: Set<RecordRef> = []
 
   /// How long data outlives the horizon, in ms, so that a finding near it keeps its explanation.
-  package static let marginMs: Int64 = 900_000
+  package static let marginMs = OwnDuration.minutes(15)
 
   /// The time before which data is dropped.
   package var limit: Instant { horizon - Self.marginMs }
@@ -53,7 +58,10 @@ package struct Retention: Sendable {
     let problems = assessment.problems.filter { problem in
       problem.began < horizon && shows(problem)
         && (next.shows(problem)
-          || starts.contains { problem.lasts(at: $0, before: 30_000, after: 60_000) })
+          || starts.contains {
+            problem.lasts(
+              at: $0, before: Self.causeMarginMs.before, after: Self.causeMarginMs.after)
+          })
     }
     for problem in problems {
       next.keep(problem.evidence)

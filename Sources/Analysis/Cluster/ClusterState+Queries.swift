@@ -22,7 +22,7 @@ extension ClusterState {
   package func isRequested(_ leaving: RecentEvents.InstanceDeparture) -> Bool {
     operations.ids(of: leaving.service).contains { id in
       guard operations[id].kind.hides, operations[id].status < 400, let span = operations[id].span,
-        span.from <= leaving.at, span.to >= leaving.at - 5_000
+        span.from <= leaving.at, span.to >= leaving.at - Tolerance(isV1: true).late
       else { return false }
       let target = operations[id].instance
       if !target.isNone, !leaving.instance.isNone { return target == leaving.instance }
@@ -144,7 +144,7 @@ extension ClusterState {
       guard let replay = replays.first(where: { $0.node == node }), !replay.namesNoPublisher else {
         // The node's log is complete and never mentions this service.
         if state.isLoggedSinceStart(at: moment),
-          state.begin(of: .namingServer) <= state.processStart + NodeState.longestStart
+          state.begin(of: .namingServer) <= state.processStart + Tolerance.longestStart
         {
           held.append((node, []))
         }

@@ -4,6 +4,11 @@ package import Primitives
 ///
 /// It is built only from events, in time order, and never looks ahead.
 package final class ClusterState {
+  /// The time between two sweeps of the tables that expire, in ms.
+  private static let sweepMs = OwnDuration.seconds(10)
+  /// A log that begins at most this long before a start line begins with that start, in ms.
+  private static let bannerMs = OwnDuration.seconds(5)
+
   package let names: SymbolTable
   /// The number of servers.
   package let nodeCount: Int
@@ -29,7 +34,7 @@ package final class ClusterState {
   /// How long a heartbeat is retained, in ms.
   ///
   /// Covers `HeartbeatCollector.settling` plus its polling interval, and the 30–35 s that an expiry looks back.
-  package static let beatMemory: Int64 = 60_000
+  package static let beatMemory = OwnDuration.minutes(1)
 
   var views: ServiceViews
   /// For each service, the indices in `views` of every node's view of it.
@@ -295,10 +300,10 @@ package final class ClusterState {
         before: now - ClusterState.beatMemory + clocks.ahead(routines[index].node))
     }
     guard now >= nextSweep else { return }
-    nextSweep = now + 10_000
+    nextSweep = now + Self.sweepMs
     membership.history.resolveNodes(nodeNames)
-    posts.expire(before: now - 660_000)
-    recent.expire(before: now - 660_000)
+    posts.expire(before: now - RecentEvents.memoryMs)
+    recent.expire(before: now - RecentEvents.memoryMs)
     prior.expire(at: now)
     listSizes.expire(at: now)
     storage.expire(before: now - ClusterState.beatMemory)
@@ -354,7 +359,7 @@ package final class ClusterState {
     }
     let first =
       moment - Int64(Int32(truncatingIfNeeded: moment.milliseconds &- Int64(last.rebuilt)))
-    return PushRepeats(rebuilt: (first - ServiceViews.oneChange)...(first + ServiceViews.oneChange))
+    return PushRepeats(rebuilt: (first - Tolerance.oneChange)...(first + Tolerance.oneChange))
   }
 
   private func push(_ event: inout Event) {
@@ -394,7 +399,8 @@ package final class ClusterState {
 
   private func restart(_ event: Event) {
     let node = Int(event.node.rawValue)
-    guard nodes[node].begin(of: event.log) < event.at - 5_000 || nodes[node].hadEarlierProcess
+    guard
+      nodes[node].begin(of: event.log) < event.at - Self.bannerMs || nodes[node].hadEarlierProcess
     else {
       return
     }

@@ -2,6 +2,11 @@ package import Primitives
 
 /// Recent events that rules look back at, grouped by kind and sorted oldest first.
 package struct RecentEvents: Sendable {
+  /// How long events are kept, in ms: until every operation that they concern is judged.
+  static let memoryMs = OperationStore.window + OwnDuration.minutes(1)
+  /// How long the events that only identify writes are kept, in ms.
+  private static let shortMemoryMs = OwnDuration.minutes(2)
+
   /// Something that a node logged about an instance, a client or a raft group, such as an expiry or a pre-vote.
   package struct LoggedNodeEvent: Sendable {
     package var service: ServiceID
@@ -166,7 +171,7 @@ package struct RecentEvents: Sendable {
 
   /// True if a node removed an instance of `service` for missing heartbeats around `moment`.
   package func hasExpired(_ service: ServiceID, around moment: Instant) -> Bool {
-    expiries.contains { $0.service == service && abs($0.at - moment) <= 15_000 }
+    expiries.contains { $0.service == service && abs($0.at - moment) <= Tolerance.oneExpiry }
   }
 
   mutating func expire(before limit: Instant) {
@@ -185,9 +190,11 @@ package struct RecentEvents: Sendable {
     }
     // Only unidentified writes need these, and their first check comes after a few seconds.
     unexplainedLists.drop(
-      before: unexplainedLists.firstIndex { $0.at >= limit + 540_000 } ?? unexplainedLists.end)
+      before: unexplainedLists.firstIndex { $0.at >= limit + Self.memoryMs - Self.shortMemoryMs }
+        ?? unexplainedLists.end)
     lostForwards.drop(
-      before: lostForwards.firstIndex { $0.at >= limit + 540_000 } ?? lostForwards.end)
+      before: lostForwards.firstIndex { $0.at >= limit + Self.memoryMs - Self.shortMemoryMs }
+        ?? lostForwards.end)
   }
 
   private static func cut<T>(_ rows: inout [T], _ old: (T) -> Bool) {

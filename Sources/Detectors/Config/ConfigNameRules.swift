@@ -7,7 +7,7 @@ import Primitives
 /// Spring asks for `shop`, `shop.yml` and `shop-dev.yml` at each start and needs only one: a miss alone means nothing.
 struct ConfigNameRules: UntimedDetector {
   /// Time in which a starting client requests all of its configuration names, in ms.
-  private static let requestWindowMs: Int64 = 2_000
+  private static let requestWindowMs = OwnDuration.seconds(2)
 
   private struct UnfetchedConfig: Sendable {
     var config: FetchedConfig

@@ -21,9 +21,9 @@ extension ConfigRules {
     private var series = EpisodeTracker<Application, StartSeries>("application-starts")
 
     /// Longest gap between the requests without and with an extension, in ms.
-    private static let requestWindowMs: Int64 = 2_000
-    /// Longest interval between starts of a crashing container, in ms: up to 5 min of back-off plus the time to fail.
-    private static let longestPause: Int64 = 420_000
+    private static let requestWindowMs = OwnDuration.seconds(2)
+    /// Longest interval between starts of a crashing container, including the time to fail, in ms.
+    private static let longestPause = ExternalTiming.containerBackoff + OwnDuration.minutes(2)
     /// Minimum number of evenly spaced starts, high enough to rule out manual restarts.
     private static let minCount: Int64 = 10
 

@@ -12,9 +12,9 @@ struct ConfigRules: Detector {
   var missing: Int64 = 10
 
   /// Minimum duration of a fetch loop, in ms.
-  private static let minDurationMs: Int64 = 60_000
+  private static let minDurationMs = OwnDuration.minutes(1)
   /// Longest gap between fetches of one episode, in ms.
-  private static let maxGapMs: Int64 = 15_000
+  private static let maxGapMs = OwnDuration.seconds(15)
 
   private struct FetchKey: Hashable {
     var node: NodeID

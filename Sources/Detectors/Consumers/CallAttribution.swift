@@ -14,6 +14,9 @@ struct Outage: Sendable {
 
 /// Decides which instance each failed call of one consumer to one service went to.
 struct CallAttribution {
+  /// The longest interval of calls that are frequent enough to date an outage, in ms.
+  private static let frequentCallsMs = OwnDuration.seconds(10)
+
   /// A time in which the errors of any consumer named an instance.
   struct NamedFailure {
     var isSilent: Bool
@@ -49,7 +52,7 @@ struct CallAttribution {
       }
     }
     for alike in unnamed.values {
-      for run in CallRun.split(alike, continues: { $1 <= $0.nextExpected + 10_000 }) {
+      for run in CallRun.split(alike, continues: { $1 <= $0.nextExpected + Self.frequentCallsMs }) {
         for (bucket, fitting) in zip(run.buckets, infer(run)) {
           groups[Origin(listings: fitting), default: []].append(bucket)
         }
@@ -80,7 +83,7 @@ struct CallAttribution {
 
   /// The listing without its end if the calls had stopped failing before, so that the end has another cause.
   private func relevantPart(of listing: Listing, to run: CallRun) -> Listing {
-    let limit = max(run.last.at + (run.intervalMs ?? 0), run.first.at + Listing.noticeMs)
+    let limit = max(run.last.at + (run.intervalMs ?? 0), run.first.at + Tolerance.beatExpiry)
     guard let drop = listing.firstDrop, drop > limit else { return listing }
     return Listing(instance: listing.instance, from: listing.from)
   }
@@ -95,7 +98,7 @@ struct CallAttribution {
     let isSingledOut =
       outage.listings.contains { named[$0.instance] != nil }
       && listings.contains { $0.offers(at: outage.calls.first.at) && named[$0.instance] == nil }
-    return !isSingledOut || outage.calls.intervalMs ?? .max > 10_000
+    return !isSingledOut || outage.calls.intervalMs ?? .max > Self.frequentCallsMs
   }
 
   // MARK: errors without an address
@@ -134,7 +137,7 @@ struct CallAttribution {
   private func candidates(for bucket: CallSeries.Bucket) -> [Int] {
     let (ended, began) = (bucket.first.at, bucket.first.at - bucket.waitMs)
     func isNamed(_ listing: Listing) -> Bool {
-      let margin = bucket.isSilent ? Listing.noticeMs : Listing.spreadMs
+      let margin = bucket.isSilent ? Tolerance.beatExpiry : Listing.spreadMs
       return named[listing.instance]?.contains {
         $0.isSilent == bucket.isSilent && $0.span.overlaps((ended - margin)...(ended + margin))
       } == true
@@ -142,7 +145,7 @@ struct CallAttribution {
     func hasGone(_ listing: Listing) -> Bool {
       let isUnnoticed = bucket.isSilent && listing.deregistration == nil
       return listing.firstDrop.map {
-        ended >= $0 - (isUnnoticed ? Listing.noticeMs : Listing.spreadMs)
+        ended >= $0 - (isUnnoticed ? Tolerance.beatExpiry : Listing.spreadMs)
       } == true
     }
     let all = listings.indices.filter { index in
@@ -175,7 +178,8 @@ struct CallAttribution {
     let bucket = run.buckets[index]
     let limit =
       index + 1 < run.buckets.count
-      ? run.buckets[index + 1].first.at + (bucket.isSilent ? Listing.noticeMs : Listing.spreadMs)
+      ? run.buckets[index + 1].first.at
+        + (bucket.isSilent ? Tolerance.beatExpiry : Listing.spreadMs)
       : run.nextExpected
     return listings.indices.filter {
       // A provider that could deregister had not been silent.
@@ -183,7 +187,7 @@ struct CallAttribution {
         !bucket.isSilent || listings[$0].deregistration == nil
       else { return false }
       // Calls to a silent host still time out after its drop; a long run that ends before is a coincidence.
-      if bucket.isSilent, run.last.at < drop, drop - run.first.at > Listing.noticeMs {
+      if bucket.isSilent, run.last.at < drop, drop - run.first.at > Tolerance.beatExpiry {
         return false
       }
       return bucket.first.at < drop && drop <= limit

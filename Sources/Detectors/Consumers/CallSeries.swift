@@ -3,6 +3,9 @@ import Primitives
 
 /// The recent failed calls of one consumer that name the same target and failed in the same way.
 struct CallSeries: Sendable {
+  /// The time that one bucket covers, in ms; the records of one call may take twice as long.
+  private static let bucketMs = OwnDuration.seconds(1)
+
   struct Key: Hashable, Sendable {
     var consumer: NodeID
     /// The service and the address as logged; one may be absent.
@@ -27,9 +30,14 @@ struct CallSeries: Sendable {
     var waitMs: Int64 {
       switch key.failure {
       case .refused, .reset, .noInstance: 0
-      case .unreachable: 3_000
-      case .connectTimeout: client == .dubbo ? 3_000 : client == .feign ? 10_000 : 30_000
-      case .readTimeout: client == .dubbo ? 3_000 : 60_000
+      case .unreachable: ExternalTiming.hostUnreachable
+      case .connectTimeout:
+        client == .dubbo
+          ? ExternalTiming.dubboTimeout
+          : client == .feign
+            ? ExternalTiming.feignConnectTimeout : ExternalTiming.nettyConnectTimeout
+      case .readTimeout:
+        client == .dubbo ? ExternalTiming.dubboTimeout : ExternalTiming.feignReadTimeout
       }
     }
   }
@@ -42,7 +50,7 @@ struct CallSeries: Sendable {
     }
 
     /// The longest pause between the records of one call, in ms.
-    private static let maxPauseMs: Int64 = 250
+    private static let maxPauseMs = OwnDuration.milliseconds(250)
     private static let maxStatements = 16
 
     private var records: [Statement: Int] = [:]
@@ -70,7 +78,7 @@ struct CallSeries: Sendable {
   mutating func append(_ event: Event, key: Key, isNewCall: Bool) {
     let record = Citation(event)
     guard let index = buckets.indices.last,
-      event.at - buckets[index].first.at < (isNewCall ? 1_000 : 2_000)
+      event.at - buckets[index].first.at < (isNewCall ? 1 : 2) * Self.bucketMs
     else {
       if buckets.count >= Self.maxBuckets { mergeClosestBuckets() }
       buckets.append(
@@ -96,13 +104,18 @@ struct CallSeries: Sendable {
 
 /// Failed calls in time order, never empty.
 struct CallRun: Sendable {
+  /// The shortest pause that separates two outages, in ms.
+  private static let shortestPauseMs = OwnDuration.minutes(2)
+  /// The least time to wait for a further failed call, in ms.
+  private static let shortestWaitMs = OwnDuration.seconds(5)
+
   private(set) var buckets: [CallSeries.Bucket]
   private(set) var last: Citation
   private(set) var count: Int
   var first: Citation { buckets[0].first }
 
   /// The longest pause between rare calls of one outage, in ms.
-  static let longestPauseMs: Int64 = 540_000
+  static let longestPauseMs = OwnDuration.minutes(9)
 
   init(_ bucket: CallSeries.Bucket) {
     (buckets, last, count) = ([bucket], bucket.last, bucket.count)
@@ -115,12 +128,12 @@ struct CallRun: Sendable {
 
   /// The pause after which a further call belongs to another outage, in ms.
   var maxPauseMs: Int64 {
-    min(Self.longestPauseMs, intervalMs.map { max(120_000, 10 * $0) } ?? .max)
+    min(Self.longestPauseMs, intervalMs.map { max(Self.shortestPauseMs, 10 * $0) } ?? .max)
   }
 
   /// The time by which another call would have failed if the fault had lasted.
   var nextExpected: Instant {
-    last.at + min(Listing.noticeMs, intervalMs.map { max(5_000, 3 * $0) } ?? .max)
+    last.at + min(Tolerance.beatExpiry, intervalMs.map { max(Self.shortestWaitMs, 3 * $0) } ?? .max)
   }
 
   /// Groups sorted buckets into runs; `continues` decides whether a bucket at that time extends a run.

@@ -8,9 +8,9 @@ package import Primitives
 package struct FailedCallRules: Detector {
   static let observesApplications = true
   /// The time between reviews while new series begin, in ms.
-  private static let shortIntervalMs: Int64 = 5_000
+  private static let shortIntervalMs = OwnDuration.seconds(5)
   /// The time between other reviews, in ms; shorter than `ServiceView.retentionMs`.
-  private static let longIntervalMs: Int64 = 20_000
+  private static let longIntervalMs = OwnDuration.seconds(20)
 
   /// Each review goes through all series and unhealed findings, so both have lower limits than other tables.
   private var series = BoundedTable<CallSeries.Key, CallSeries>("call-series", maxCount: 100_000)

@@ -3,10 +3,14 @@ import Primitives
 
 // Divides the time of an outage into its stages.
 extension FailedCalls {
+  /// The interval assumed for calls that are too few to show one, in ms.
+  private static let assumedIntervalMs = OwnDuration.minutes(1)
+  /// The shortest time without a failed call that ends an outage, in ms.
+  private static let minQuietMs = OwnDuration.seconds(30)
   /// The shortest stage on the nodes that is longer than usual, in ms.
-  private static let minStageMs: Int64 = 5_000
+  private static let minStageMs = Tolerance(isV1: true).late
   /// The shortest delay of a list that counts without a logged disconnection, in ms.
-  private static let minUnheardMs: Int64 = 8_000
+  private static let minUnheardMs = OwnDuration.seconds(8)
   private static let maxSamples = 120
 
   /// The other writers whose logs can explain an outage.
@@ -84,7 +88,7 @@ extension FailedCalls {
     }
     // A call that timed out after the drop may have begun before it.
     if let droppedAt, let began = run.buckets.map({ $0.last.at - $0.waitMs }).max() {
-      add(.balancerCache, began - droppedAt, atLeast: 1_000)
+      add(.balancerCache, began - droppedAt, atLeast: Tolerance.sameMoment)
     }
   }
 
@@ -157,13 +161,13 @@ extension FailedCalls {
       return listings.contains { $0.dropped?.at ?? $0.supersededAt > last + Listing.spreadMs }
     }
     let now = clusterState.latest
-    let intervalMs = count < 3 ? 60_000 : (last - first) / Int64(count - 1)
+    let intervalMs = count < 3 ? Self.assumedIntervalMs : (last - first) / Int64(count - 1)
     let drop = instance.isNone ? nil : listings.last { $0.instance == instance }?.dropped?.at
     if let expiry = (droppedAt ?? drop).map({ $0 + Listing.cacheMs }), last <= expiry, expiry < now
     {
       return true
     }
-    let quietUntil = last + max(30_000, 5 * intervalMs)
+    let quietUntil = last + max(Self.minQuietMs, 5 * intervalMs)
     guard now > quietUntil else { return false }
     let isDropped = droppedAt != nil || stages.contains { $0.cause == .balancerCache }
     return isDropped || clusterState.state(of: consumer).lastSeen ?? last > quietUntil ? true : nil

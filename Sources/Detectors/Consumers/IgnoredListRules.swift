@@ -20,7 +20,7 @@ private enum ClientLibrary: Int64 {
 /// Detects `empty-list-ignored`: one finding for each instance that consumers keep, or else for the service.
 struct IgnoredListRules: Detector {
   static let observesApplications = true
-  var minDurationMs: Int64 = 15_000
+  var minDurationMs = OwnDuration.seconds(15)
 
   private struct Holders: Sendable {
     /// The address that is kept, or else the name of the service.
@@ -108,7 +108,8 @@ struct IgnoredListRules: Detector {
     // A client logs nothing if the next list equals the one that it kept.
     guard let node = lists.node(usedBy: consumer, at: since),
       clusterState.lastDelivered(of: service, on: node) > 0,
-      let pushed = clusterState.lastList(of: service, on: node), pushed.at > since + 1_000
+      let pushed = clusterState.lastList(of: service, on: node),
+      pushed.at > since + Tolerance.sameMoment
     else { return nil }
     return pushed
   }

@@ -3,12 +3,10 @@ import Primitives
 
 /// A period in which a consumer's list offered an instance, and how that period ended on the nodes.
 struct Listing: Sendable {
-  /// The longest time that healthy nodes need to notice a silent provider, in ms.
-  static let noticeMs: Int64 = 35_000
-  /// The default of `spring.cloud.loadbalancer.cache.ttl` plus a second, in ms; Ribbon refreshes every 30 s.
-  static let cacheMs: Int64 = 36_000
+  /// The longest time that a load balancer calls an address which its client has dropped, in ms.
+  static let cacheMs = ExternalTiming.balancerCache + Tolerance.sameMoment
   /// The usual time from a provider's stop until every list shows it, in ms.
-  static let spreadMs = SyncDelays.usual
+  static let spreadMs = Tolerance.usualSync
 
   var instance: InstanceID
   var from: Instant

@@ -37,7 +37,7 @@ struct OfferChanges: Sendable {
   mutating func record(_ change: Change, host: NameID) {
     let isKnown = byHost[host]?.contains {
       $0.node == change.node && $0.instance == change.instance && $0.kind == change.kind
-        && $0.client == change.client && abs($0.at - change.at) < 1_000
+        && $0.client == change.client && abs($0.at - change.at) < Tolerance.sameMoment
     }
     guard isKnown != true else { return }
     var changes = byHost.removeValue(forKey: host) ?? []
@@ -114,7 +114,7 @@ struct OfferChanges: Sendable {
         // A client that reconnects registers again before its old connection ends.
         let isSuccessor =
           !offer.client.isNone && !change.client.isNone && offer.client != change.client
-          && offer.at > listing.from && change.at - offer.at < Listing.noticeMs
+          && offer.at > listing.from && change.at - offer.at < Tolerance.beatExpiry
         return offer.node == change.node && (offer.at >= change.at || isSuccessor)
       }
     }

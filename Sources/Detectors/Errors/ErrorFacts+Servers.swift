@@ -57,7 +57,7 @@ extension ErrorFacts {
 
 extension NodeProblemFinder {
   /// How long after a node problem applications may still be disconnected, in ms; clients try servers in turn.
-  private static let reconnectingMs: Int64 = 60_000
+  private static let reconnectingMs = OwnDuration.minutes(1)
 
   /// The index of the latest node problem within which an application's error began and ended, or nil.
   static func cause(ofApplicationError error: Finding, among all: [NodeProblem]) -> Int? {

@@ -73,9 +73,7 @@ final class ErrorFacts {
   private static let floodCount: Int64 = 200
 
   /// How long after a network failure its requests may still fail, in ms.
-  ///
-  /// Linux gives up a connection attempt after 127 s, and gRPC waits up to 120 s plus 20 % before it reconnects.
-  private static let aftermathMs: Int64 = 150_000
+  private static let aftermathMs = ExternalTiming.grpcBackoff + OwnDuration.seconds(6)
 
   /// Returns nil for a finding that is not a logged error.
   init?(_ error: Finding, _ context: ErrorContext) {
@@ -105,7 +103,7 @@ final class ErrorFacts {
     guard !logged.callTargets.isEmpty, !logged.callTargets.contains(.none) else { return false }
     let (names, lists) = (context.clusterState.names, context.clusterState.consumers)
     let periods = lists.services(of: state.node).flatMap { lists.periods(of: state.node, $0) }
-    let span = error.began...max(error.began, error.ended) + Listing.noticeMs
+    let span = error.began...max(error.began, error.ended) + Tolerance.beatExpiry
     let drops = logged.callTargets.compactMap { target -> Instant? in
       let address = names.address(names.text(target))
       return periods.filter { $0.end == .dropped && names.address($0.instance) == address }
@@ -141,7 +139,7 @@ final class ErrorFacts {
 
   /// True for a message that a working application causes when it starts, unless the input shows nothing else.
   var isPartOfOrdinaryStart: Bool {
-    guard !logged.isPasted, error.ended - error.began <= NodeState.longestStart else {
+    guard !logged.isPasted, error.ended - error.began <= Tolerance.longestStart else {
       return false
     }
     if logged.isStartNotice { return logged.hasHistory || isMinorInLongLog }
@@ -201,7 +199,7 @@ final class ErrorFacts {
   }
 
   private func mayBeCausedByProblem(at moment: Instant) -> Bool {
-    problems(at: moment, after: LoggedErrorRules.settling).contains {
+    problems(at: moment, after: Tolerance.recovery).contains {
       // A node may be slow all day: that explains no error that is still there.
       ($0.kind != .slow || error.healed == true) && isNear($0)
     }
@@ -254,7 +252,7 @@ final class ErrorFacts {
     guard let first = state.firstSeen, let last = state.lastSeen else { return false }
     guard count > 1 else { return last - first <= LoggedErrorRules.near / 2 }
     // Short logs leave no room for more than the error's own rhythm.
-    let settling = LoggedErrorRules.settling
+    let settling = Tolerance.recovery
     let margin =
       last - first > 2 * settling ? settling : 2 * (error.ended - error.began) / (count - 1)
     let absences = context.nodeProblems.count {

@@ -15,7 +15,7 @@ final class FinalErrorStatus {
   private let latest: Instant
 
   private let near = LoggedErrorRules.near
-  private let settling = LoggedErrorRules.settling
+  private let settling = Tolerance.recovery
   private let quietAfterSingleMs = LoggedErrorRules.quietAfterSingleMs
 
   init(_ facts: ErrorFacts) {
@@ -46,7 +46,7 @@ final class FinalErrorStatus {
   private var hasStarted: Bool {
     if state.started.contains(where: { $0.at > error.ended }) { return true }
     guard isDated else { return false }
-    return state.processStart > error.ended && last - state.processStart > NodeState.longestStart
+    return state.processStart > error.ended && last - state.processStart > Tolerance.longestStart
       || state.failedAgain(after: error.ended) || state.wasLaunched(after: error.ended)
       || logged.isFromApplication && !endedLastStart && !awaitsStart
         && state.stopping.contains { $0.at >= error.ended && last - $0.at > 2 * near }
@@ -143,7 +143,7 @@ final class FinalErrorStatus {
     silence > near
       + (logged.suppressionConditions.contains(.disturbed) ? 0 : logged.repeatIntervalMs)
       // The error needs a restart, but it used to repeat and has stopped.
-      || isDated && logged.repeatIntervalMs >= 1_000
+      || isDated && logged.repeatIntervalMs >= Tolerance.sameMoment
         && last - error.ended > logged.quietMs + quietAfterSingleMs
   }
 

@@ -4,7 +4,7 @@ import Primitives
 // Chooses which error to report when one failure logs several.
 extension LoggedErrorRules {
   /// Errors this close together belong to one failure, in ms.
-  static let moment: Int64 = 2_000
+  static let moment = OwnDuration.seconds(2)
 
   /// Maximum distance in lines between parts of one error that has no timestamps.
   private static let nearLines: Int64 = 15

@@ -7,9 +7,7 @@ package import Primitives
 package struct LoggedErrorRules: UntimedDetector {
   static let observesApplications = true
   /// Longest gap between lines of one episode, in ms.
-  ///
-  /// Retries happen at least every 30 s.
-  package var maxGapMs: Int64 = 60_000
+  package var maxGapMs = Tolerance.retryGap
   /// The patterns that events refer to by index.
   var patterns: PatternSet?
 
@@ -71,7 +69,7 @@ package struct LoggedErrorRules: UntimedDetector {
   /// Series of empty lists that were each too short to report.
   private var flaps = EpisodeTracker<EpisodeKey, ErrorEpisode>("briefly-empty-lists")
   /// The length of a reported series and its longest gap, which a few restarts of the only provider do not reach.
-  private static let flapping: (minCount: Int64, maxGapMs: Int64) = (5, 180_000)
+  private static let flapping: (minCount: Int64, maxGapMs: Int64) = (5, OwnDuration.minutes(3))
   /// The keys of the episodes that each node began; closed ones are removed when they are looked up.
   private var keysByNode: [NodeID: Set<EpisodeKey>] = [:]
   /// The last pause between two episodes, in ms.
@@ -89,13 +87,11 @@ package struct LoggedErrorRules: UntimedDetector {
   /// The last error of an application.
   private var last: (key: EpisodeKey, at: Instant, source: SourceID)?
   /// How long a node must keep logging without a one-off error for it to count as resolved, in ms.
-  static let quietAfterSingleMs: Int64 = 300_000
-  /// How long peers need to settle after a start or a node problem, in ms.
-  static let settling: Int64 = 45_000
+  static let quietAfterSingleMs = OwnDuration.minutes(5)
   /// Longest gap between two events that may be related, in ms.
-  static let near: Int64 = 30_000
+  static let near = OwnDuration.seconds(30)
   /// An application error this long before the end of the other logs may have been fixed, in ms.
-  package static let longBefore: Int64 = 3_600_000
+  package static let longBefore = OwnDuration.hours(1)
   private static let flappingWords = ErrorDefinition.ErrorTexts(
     title: ErrorWords.flappingTitle(name: "{name}"),
     cause: ErrorWords.flappingCause,
@@ -180,7 +176,7 @@ package struct LoggedErrorRules: UntimedDetector {
           && event.at - (clusterState.state(of: event.node).firstSeen ?? event.at)
             > Self.quietAfterSingleMs
         if isPassed && !has(.filled, key)
-          || event.at - episode.last > (isFatal ? LoggedErrorRules.near : NodeState.longestStart)
+          || event.at - episode.last > (isFatal ? LoggedErrorRules.near : Tolerance.longestStart)
         {
           end(key)
         }
@@ -436,7 +432,7 @@ package struct LoggedErrorRules: UntimedDetector {
     if episode.healedAt == nil { finding.healed = episode.count > 1 ? false : nil }
     // The load balancer of Spring keeps an empty list for 35 s.
     if let since = details.fields["name"].flatMap({ offered[$0] }),
-      0...Self.settling ~= episode.last - since, has(.offered, key)
+      0...Tolerance.recovery ~= episode.last - since, has(.offered, key)
     {
       finding.healed = true
     }
@@ -468,8 +464,9 @@ package struct LoggedErrorRules: UntimedDetector {
       episode.count > 1
       || isBrief && (!details.event.isError || finding.logged?.event == .pushFailed)
     let quietTime =
-      wouldRepeat ? 3 * details.longestPause + 60_000 : LoggedErrorRules.quietAfterSingleMs
-    finding.logged?.quietMs = max(quietTime, details.period + 60_000)
+      wouldRepeat
+      ? 3 * details.longestPause + Tolerance.retryGap : LoggedErrorRules.quietAfterSingleMs
+    finding.logged?.quietMs = max(quietTime, details.period + Tolerance.retryGap)
     return finding
   }
 

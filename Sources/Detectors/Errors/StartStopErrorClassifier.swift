@@ -12,8 +12,8 @@ struct StartStopErrorClassifier {
     let periods = errors.map { (node: $0.affected.first, began: $0.began, ended: $0.ended) }
     for error in periods.sorted(by: { $0.began < $1.began }) {
       guard let node = error.node, !node.isNone else { continue }
-      let end = ends[node] ?? clusterState.state(of: node).processStart + LoggedErrorRules.settling
-      ends[node] = error.began <= end ? max(end, error.ended + LoggedErrorRules.settling) : end
+      let end = ends[node] ?? clusterState.state(of: node).processStart + Tolerance.recovery
+      ends[node] = error.began <= end ? max(end, error.ended + Tolerance.recovery) : end
     }
   }
 
@@ -61,7 +61,7 @@ struct StartStopErrorClassifier {
     let state = clusterState.state(of: node)
     let launch = state.launches.began.last { $0 <= to } ?? .distantPast
     return state.stopping.contains {
-      from >= $0.at && to <= $0.at + LoggedErrorRules.settling && launch <= $0.at
+      from >= $0.at && to <= $0.at + Tolerance.recovery && launch <= $0.at
     }
   }
 
@@ -85,16 +85,16 @@ struct StartStopErrorClassifier {
     guard !node.isNone else { return false }
     let state = clusterState.state(of: node)
     // A stop begins just before its first line, unless it aborts a start: then the preceding error is the cause.
-    let early: Int64 = state.launches.isUnderWay(at: from) ? -1 : 1_000
+    let early: Int64 = state.launches.isUnderWay(at: from) ? -1 : Tolerance.sameMoment
     let isOfKnown =
       state.started.contains {
-        from >= $0.at - NodeState.longestStart && to <= $0.at + LoggedErrorRules.settling
+        from >= $0.at - Tolerance.longestStart && to <= $0.at + Tolerance.recovery
       }
       || isStopping(node, from: from + early, to: to)
     // The start is still under way, or its end was not logged.
     return isOfKnown
       || state.processStart > .distantPast && !state.hasComeUp
-        && from >= state.processStart - 1_000
-        && to <= min(state.processStart + NodeState.longestStart, ends[node] ?? .distantFuture)
+        && from >= state.processStart - Tolerance.sameMoment
+        && to <= min(state.processStart + Tolerance.longestStart, ends[node] ?? .distantFuture)
   }
 }

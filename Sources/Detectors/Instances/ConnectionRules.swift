@@ -8,11 +8,9 @@ import Primitives
 /// once a minute (`IpPortBasedClient` of a `PushReceiver`); that is normal and reported once.
 struct ConnectionRules: Detector {
   /// Longest lifetime of a connection that counts as flapping, in ms.
-  var short: Int64 = 60_000
+  var short = OwnDuration.minutes(1)
   /// Longest time until the next connection, in ms.
-  ///
-  /// A client retries at once, then with pauses of up to 5 s (`RpcClient`).
-  var next: Int64 = 15_000
+  var next = Tolerance.reconnect
   /// Minimum number of consecutive short connections to report.
   var minCount: Int64 = 5
 

@@ -6,13 +6,13 @@ import Primitives
 /// A node that just started, lost its copies or was partitioned rebuilds a list before it has its peers' data. An empty
 /// service is normal if all nodes agree, so the check waits until they have had time to.
 struct EmptyListRules: Detector {
-  /// How long other nodes' lists must be unchanged before and after the empty list to rule out a change in transit, in
-  /// ms.
-  ///
-  /// A failed sync is retried every 3 s and a list is rebuilt 0.5 s later, plus delays on a busy host.
-  var settled: Int64 = 15_000
+  /// The most by which a push is dated back to its list, in ms.
+  private static let maxPushLagMs = OwnDuration.minutes(1)
+
+  /// How long other nodes' lists must be unchanged around the empty list to rule out a change in transit, in ms.
+  var settled = Tolerance().split + OwnDuration.seconds(5)
   /// Empty lists of one node further apart than this are two episodes, in ms.
-  var maxGapMs: Int64 = 30_000
+  var maxGapMs = OwnDuration.seconds(30)
 
   /// Maximum number of services checked for recovery per node and second.
   private static let asked = 64
@@ -51,7 +51,7 @@ struct EmptyListRules: Detector {
     else { return }
     waiting.append(
       EmptyPush(
-        at: event.at - min(max(event.sinceRebuilt, 0), 60_000), service: event.service,
+        at: event.at - min(max(event.sinceRebuilt, 0), Self.maxPushLagMs), service: event.service,
         citation: Citation(event)))
   }
 
@@ -113,7 +113,7 @@ struct EmptyListRules: Detector {
   /// True if the list was pushed during a shutdown, when a node drops its clients first.
   private func isStopping(_ empty: EmptyPush, _ clusterState: ClusterState) -> Bool {
     clusterState.state(of: empty.node).stopping.contains {
-      empty.at >= $0.at - 1_000 && empty.at <= $0.at + 15_000
+      empty.at >= $0.at - Tolerance.sameMoment && empty.at <= $0.at + Tolerance.afterStop
     }
   }
 

@@ -4,23 +4,21 @@ import Primitives
 /// Detects `instance-expired`, `expired-while-beating` and `mass-expiry`: instances removed for missing heartbeats
 /// (docs/contributing/nacos.md, Heartbeats).
 struct ExpiryRules: Detector {
+  /// How long after a change of the members a new owner may remove an instance that is alive, in ms.
+  private static let takeoverMs = 3 * NacosTiming.beatExpiry
+
   /// Maximum age of a heartbeat on any node for a client to count as alive, in ms.
-  ///
-  /// Clients beat every 5 s and are unhealthy after three lost beats.
-  var alive: Int64 = 15_000
+  var alive = NacosTiming.beatTimeout
 
   /// Minimum number of live instances that one node must remove in a row to report a mass expiry.
   var minMassExpiryCount: Int64 = 5
   /// Longest gap between removals of one mass expiry, in ms.
   ///
-  /// The check runs every 5 s, and instances taken over by a new owner all reach 30 s without a heartbeat together
-  /// (`ClientBeatCheckTask`, `ClientBeatCheckTaskV2`).
-  var maxGapMs: Int64 = 30_000
+  /// The instances that a new owner takes over all expire within one timeout.
+  var maxGapMs = NacosTiming.beatExpiry
 
   /// Removals of one host's instances within this time form one finding, in ms.
-  ///
-  /// Each instance is checked every 5 s by its owner.
-  var oneHost: Int64 = 6_000
+  var oneHost = NacosTiming.beatCheck + Tolerance.sameMoment
 
   private var done: [Finding] = []
   /// Index in `done` of the finding for each instance and node.
@@ -43,12 +41,12 @@ struct ExpiryRules: Detector {
   /// Lines about the same instance and node within this time are one removal, in ms.
   ///
   /// 1.x logs it up to three times per check.
-  var oneRemoval: Int64 = 10_000
+  var oneRemoval = 2 * NacosTiming.beatCheck
 
   /// Longest gap between a heartbeat and its forwarded copy, in ms.
   ///
   /// Allows for whole-second timestamps and clock uncertainty.
-  private static let oneBeat: Int64 = 1_500
+  private static let oneBeat = NacosTiming.accessLogResolution + OwnDuration.milliseconds(500)
 
   /// Number of stored deregistrations at which those older than any retained heartbeat are dropped.
   ///
@@ -76,7 +74,7 @@ struct ExpiryRules: Detector {
   private mutating func withdrawExpiry(_ event: Event) {
     func isOfIt(_ finding: Finding) -> Bool {
       finding.subject.instance == event.instance && finding.affected == [event.node]
-        && event.at - finding.ended <= 2_000
+        && event.at - finding.ended <= Tolerance.sameRequest
     }
     waiting.removeAll { isOfIt($0.finding) }
     if let last = done.last, last.rule == .expiredWhileBeating, isOfIt(last) { done.removeLast() }
@@ -102,7 +100,7 @@ struct ExpiryRules: Detector {
     var failing = 0
     // A request's timestamp is the second in which it ended.
     let goodbye = deregistrations[event.instance]
-    let left = goodbye.map { $0.at + 1_000 } ?? .distantPast
+    let left = goodbye.map { $0.at + NacosTiming.accessLogResolution } ?? .distantPast
     var isAlive = false
     clusterState.eachBeat(
       of: event.instance, from: event.at - ClusterState.beatMemory, to: event.at
@@ -110,7 +108,7 @@ struct ExpiryRules: Detector {
       node, beat, at in
       last.keepLater(beat, of: node, at: at)
       if !beat.flags.contains(.forwarded) { sent.keepLater(beat, of: node, at: at) }
-      if beat.status >= 500, at > event.at - 30_000 { failing += 1 }
+      if beat.status >= 500, at > event.at - NacosTiming.beatExpiry { failing += 1 }
       if event.at - at < alive, at - Int64(beat.durationMs) >= left { isAlive = true }
     }
     // Prefer the original heartbeat to its forwarded copy on another node.
@@ -129,7 +127,8 @@ struct ExpiryRules: Detector {
     var finding = Finding(
       rule: isAlive ? .expiredWhileBeating : .instanceExpired,
       severity: isAlive ? .critical : .notice, verdict: isAlive ? .likely : .proved,
-      began: min(last?.at ?? event.at - (silence ?? 30_000), event.at), ended: event.at,
+      began: min(last?.at ?? event.at - (silence ?? NacosTiming.beatExpiry), event.at),
+      ended: event.at,
       // Only ephemeral instances expire.
       subject: Finding.Subject(service: event.service, instance: event.instance, persistent: false),
       from: last?.node ?? .none, affected: [event.node], evidence: [Citation(event)],
@@ -144,7 +143,7 @@ struct ExpiryRules: Detector {
       finding.variant = last != nil ? .main : silence != nil ? .told : .unheard
     }
     // A client that tried to deregister and then stopped beating has left, even if the request failed.
-    if !isAlive, let goodbye, let last, goodbye.at + 1_000 >= last.at,
+    if !isAlive, let goodbye, let last, goodbye.at + NacosTiming.accessLogResolution >= last.at,
       event.at - goodbye.at < ClusterState.beatMemory
     {
       finding.variant = .goodbye
@@ -220,8 +219,8 @@ struct ExpiryRules: Detector {
       }
       return
     }
-    // A new owner removes an instance after 30 s without a heartbeat, at most two check rounds later.
-    let moves = clusterState.membership.changed(from: event.at - 90_000, to: event.at)
+
+    let moves = clusterState.membership.changed(from: event.at - Self.takeoverMs, to: event.at)
       .filter { $0.node == event.node }
     sweeps.begin(
       event.node, citation,

@@ -7,28 +7,32 @@ import Primitives
 /// qualify: they send no heartbeats and leave with their connection. Missing lines count only if the access log and
 /// naming-server.log of every member cover the period, since a heartbeat may go to any member.
 struct GhostRules: Detector {
-  /// Time without a heartbeat before an instance is reported, in ms.
-  ///
-  /// This is three times the normal expiry: unhealthy after 15 s, removed after 30 s (`ClientBeatCheckTask`, every 5 s;
-  /// `preserved.*` can raise both).
-  var silent: Int64 = 95_000
+  /// The time between two searches for instances that are due for a check, in ms.
+  private static let pollMs = OwnDuration.seconds(5)
+  /// How long before the last heartbeat the owner must have been the same, in ms.
+  private static let stableMs = 2 * NacosTiming.beatExpiry
+  /// How far the access logs may end before the silence does, in ms.
+  private static let accessMarginMs = 2 * NacosTiming.accessLogFlush + NacosTiming.beatInterval
+  /// The time after the last heartbeat by which a removal must have been logged, in ms.
+  private static let removalDueMs = NacosTiming.beatExpiry + Tolerance.oneExpiry
+
+  /// Time without a heartbeat before an instance is reported, in ms; `preserved.*` can raise the usual expiry.
+  var silent = 3 * NacosTiming.beatExpiry + NacosTiming.beatCheck
   /// Minimum number of repeated removals of one instance by one node to report.
   var removals: Int64 = 5
   /// Removal lines closer together than this count once, in ms.
   ///
   /// 1.x logs up to three per check.
-  var oneRound: Int64 = 4_000
+  var oneRound = NacosTiming.beatCheck - Tolerance.sameMoment
   /// Longest gap between removals of one loop, in ms.
-  ///
-  /// The check runs every 5 s.
-  var maxGapMs: Int64 = 15_000
+  var maxGapMs = 3 * NacosTiming.beatCheck
 
   /// Interval between checks of a watched instance, in ms.
   ///
   /// It is below `ClusterState.beatMemory`, so no heartbeat is missed.
-  private static let checkIntervalMs: Int64 = 50_000
+  private static let checkIntervalMs = OwnDuration.seconds(50)
   /// Silence after which an instance that cannot be evaluated is no longer watched, in ms.
-  private static let patience: Int64 = 600_000
+  private static let patience = OwnDuration.minutes(10)
 
   private struct WatchedInstance: Sendable {
     var instance: InstanceID
@@ -132,7 +136,7 @@ struct GhostRules: Detector {
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     guard !watches.isEmpty, second >= nextPoll else { return }
-    nextPoll = second + 5_000
+    nextPoll = second + Self.pollMs
     var at = 0
     while at < watches.count {
       if watches[at].due > second || checkInstance(at, second, clusterState) {
@@ -174,7 +178,7 @@ struct GhostRules: Detector {
     guard let last else { return second - watches[at].registration.at < silent }
     guard !isNew, second - last.at >= silent else { return true }
     // If a server noticed the silence, a check task exists; its outcome is handled separately.
-    let isNoticed = watches[at].noticed.map { $0 >= last.at - 1_000 } ?? false
+    let isNoticed = watches[at].noticed.map { $0 >= last.at - Tolerance.sameMoment } ?? false
     guard !isNoticed, isCovered(from: last.at, to: second, clusterState) else {
       return second - last.at < GhostRules.patience
     }
@@ -198,16 +202,16 @@ struct GhostRules: Detector {
   /// Any heartbeat or removal would then have been seen.
   private func isCovered(from: Instant, to: Instant, _ clusterState: ClusterState) -> Bool {
     guard !checksAreOff, clusterState.nodeCount > 0, clusterState.unreadMemberCount(at: from) == 0,
-      !clusterState.membership.hasChanged(from: from - 60_000, to: to)
+      !clusterState.membership.hasChanged(from: from - Self.stableMs, to: to)
     else { return false }
     return clusterState.servers.allSatisfy { node in
       if let left = clusterState.departure(of: node), left < from { return true }
       let state = clusterState.state(of: node)
-      return state.covers(.access, from: from, to: to - 25_000)
+      return state.covers(.access, from: from, to: to - Self.accessMarginMs)
         && state.begin(of: .namingServer) <= from
         // The log must continue past the time at which the removal was due.
-        && state.end(of: .namingServer) >= from + 45_000
-        && state.runsContinuously(from: from - 60_000, to: to)
+        && state.end(of: .namingServer) >= from + Self.removalDueMs
+        && state.runsContinuously(from: from - Self.stableMs, to: to)
     }
   }
 

@@ -7,13 +7,16 @@ import Primitives
 /// Nodes log only changes of the result, so an instance fails until a line shows its recovery or removal. An ephemeral
 /// instance is unhealthy only for the 15 s before its removal, and is reported if the logs end in that time.
 struct HealthCheckRules: Detector {
+  /// The time between two checks of the failing instances, in ms.
+  private static let pollMs = OwnDuration.seconds(10)
+
   /// An instance that fails for less than this may only be restarting, in ms.
-  var minDurationMs: Int64 = 60_000
+  var minDurationMs = OwnDuration.minutes(1)
 
   /// Longest delay until a node stores a check result as a client change (2.0 and later), in ms.
-  private static let storing: Int64 = 5_000
+  private static let storing = OwnDuration.seconds(5)
   /// Longest time until an unhealthy ephemeral instance is removed, in ms.
-  private static let removing: Int64 = 20_000
+  private static let removing = Tolerance.beatExpiry - NacosTiming.beatTimeout
 
   private struct FailingInstance: Sendable {
     var subject: Finding.Subject
@@ -85,9 +88,9 @@ struct HealthCheckRules: Detector {
   var isIdle: Bool { failing.isEmpty && silent.isEmpty }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    guard second.milliseconds % 10_000 == 0 else { return }
+    guard second.milliseconds % Self.pollMs == 0 else { return }
     measure(until: second, clusterState)
-    silent.forget { second - $0.began > NodeState.longestStart }
+    silent.forget { second - $0.began > Tolerance.longestStart }
   }
 
   mutating func finish(_ clusterState: ClusterState) {
@@ -102,7 +105,7 @@ struct HealthCheckRules: Detector {
       for (service, one) in services {
         let born = clusterState.state(of: one.episode.latest.node).processStart
         failing[address]?[service]?.lasted =
-          one.episode.last + NodeState.longestStart < born
+          one.episode.last + Tolerance.longestStart < born
           ? nil : max(0, clusterState.idlePeriods.awake(from: one.episode.began, to: end))
       }
     }

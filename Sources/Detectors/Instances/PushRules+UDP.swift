@@ -28,7 +28,7 @@ extension PushRules {
     /// A failure this close to the end of the logs counts as ongoing, in ms.
     ///
     /// The time is long because only changes are pushed.
-    private static let lately: Int64 = 3_600_000
+    private static let lately = OwnDuration.hours(1)
 
     mutating func failed(
       _ event: Event, maxGapMs apart: Int64, lasting: Int64, _ clusterState: ClusterState

@@ -12,29 +12,26 @@ struct PushRules: Detector {
   /// A subscriber that pauses for a moment causes one or two.
   var minCount: Int64 = 3
   /// Failures of one target further apart than this are two episodes, in ms.
-  var maxGapMs: Int64 = 60_000
+  var maxGapMs = Tolerance.retryGap
   /// Longest gap between UDP failures of one episode, in ms.
   ///
   /// Only the next change triggers another push, and an answer ends the episode.
-  var maxUDPGapMs: Int64 = 21_600_000
-  /// Minimum duration of UDP failures to rule out a dead subscriber, in ms.
-  ///
-  /// 1.x drops a subscriber 10 s after its last poll.
-  var minUDPDurationMs: Int64 = 60_000
+  var maxUDPGapMs = OwnDuration.hours(6)
+  /// Minimum duration of UDP failures to rule out a dead subscriber, which 1.x drops when it misses a poll, in ms.
+  var minUDPDurationMs = 6 * NacosTiming.clientPoll
   /// Delay from which a push counts as slow, in ms.
   ///
-  /// The protocol takes 0.5 s (`pushTaskDelay`), a healthy cluster under load 4.6 s (measured), and an unanswered push
-  /// times out after 5 s (`pushTaskTimeout`).
-  var slow: Int64 = 10_000
+  /// A healthy cluster under load comes close to one timeout (4.6 s, measured).
+  var slow = 2 * NacosTiming.pushTimeout
   /// Minimum number of slow pushes for a warning rather than a notice.
   var many: Int64 = 3
 
   /// Time without a retry after which the subscriber is assumed gone, in ms.
   ///
   /// Nacos retries as long as it exists.
-  private static let givenUp: Int64 = 300_000
-  /// How long a closed connection is remembered, in ms: several times `pushTaskTimeout`.
-  private static let disconnectMemoryMs: Int64 = 30_000
+  private static let givenUp = OwnDuration.minutes(5)
+  /// How long a closed connection is remembered, in ms.
+  private static let disconnectMemoryMs = 6 * NacosTiming.pushTimeout
 
   struct PushTarget: Hashable {
     var node: NodeID

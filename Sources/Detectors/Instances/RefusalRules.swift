@@ -9,9 +9,7 @@ struct RefusalRules: Detector {
   /// Minimum number of refusals for one instance to report.
   var minCount: Int64 = 3
   /// Longest gap between refusals of one episode, in ms.
-  ///
-  /// A client beats every 5 s and requests a new token in between.
-  var maxGapMs: Int64 = 60_000
+  var maxGapMs = Tolerance.retryGap
 
   private struct CallerKey: Hashable {
     var instance: InstanceID
@@ -81,12 +79,14 @@ struct RefusalRules: Detector {
   var isIdle: Bool { refusals.open.isEmpty && failures.open.isEmpty }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    // Accepted heartbeats come every 5 s and are not events, so poll for them.
-    guard second.milliseconds % 5_000 == 0 else { return }
+    // Accepted heartbeats are not events, so poll for them.
+    guard second.milliseconds % NacosTiming.beatInterval == 0 else { return }
     func accepted(_ key: CallerKey, behind episode: LogEpisode) -> Citation? {
       guard !key.instance.isNone else { return nil }
       var first: Citation?
-      clusterState.eachBeat(of: key.instance, from: episode.last + 1_000, to: second) {
+      clusterState.eachBeat(
+        of: key.instance, from: episode.last + NacosTiming.accessLogResolution, to: second
+      ) {
         node, beat, at in
         guard beat.status == 200, at < first?.at ?? .distantFuture else { return }
         first = Citation(beat, of: node, at: at)

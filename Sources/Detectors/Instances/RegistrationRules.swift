@@ -7,6 +7,9 @@ import Primitives
 /// `DistroFilter` is mapped to `/v1/ns/*` only (docs/contributing/nacos.md, Responsible node). Newer releases forward the request;
 /// if the version is unknown, a forwarded copy shows that.
 struct RegistrationRules: Detector {
+  /// The time between two checks of the reported instances, in ms.
+  private static let pollMs = OwnDuration.seconds(5)
+
   private var done: [InstanceOnNode: Finding] = [:]
   /// The findings whose instance has reached all nodes or has left.
   private var healed: [Finding] = []
@@ -81,8 +84,8 @@ struct RegistrationRules: Detector {
   /// Ends the findings on which the nodes agree again, as they do once the instance's node becomes responsible for it.
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     guard !done.isEmpty, second >= nextPoll else { return }
-    nextPoll = second + 5_000
-    for (key, var finding) in done where second - finding.ended > SyncDelays.usual {
+    nextPoll = second + Self.pollMs
+    for (key, var finding) in done where second - finding.ended > Tolerance.usualSync {
       let (client, service) = (finding.key + "#true", finding.subject.service)
       let id = clusterState.names.client(client)
       let holders = clusterState.servers.count { clusterState.publishes(id, service, on: $0) }

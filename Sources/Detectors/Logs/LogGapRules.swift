@@ -10,15 +10,13 @@ package struct LogGapRules: Detector {
   /// Shortest gap to report, in ms.
   ///
   /// Equals the longest look-back for heartbeats (`ClusterState.beatMemory`).
-  package var minGapMs: Int64 = 60_000
+  package var minGapMs = OwnDuration.minutes(1)
   /// Shortest gap to report in a log that gets a connection check every 3 s, in ms.
-  package var minCheckGapMs: Int64 = 20_000
+  package var minCheckGapMs = Tolerance.deadNode
   /// Factor by which a gap must exceed the log's longest earlier pause.
   package var times: Int64 = 6
   /// Longest pause for a log to count as continuously written, in ms.
-  ///
-  /// Heartbeats come every 5 s and connection checks every 3 s, plus delays on a busy host.
-  package var ordinary: Int64 = 10_000
+  package var ordinary = 2 * NacosTiming.beatInterval
   /// Number of seconds with a record needed for a log to count as continuously written.
   ///
   /// This is four minutes of heartbeats every 5 s.
@@ -135,7 +133,7 @@ package struct LogGapRules: Detector {
     let state = clusterState.state(of: rhythm.last.node)
     // On a quiet node the other logs can be silent for half of the limit.
     guard (state.lastSeen ?? .distantPast) > second - limit(rhythm) / 2 else { return false }
-    return state.runsContinuously(from: rhythm.last.at - 1_000, to: second)
+    return state.runsContinuously(from: rhythm.last.at - Tolerance.sameMoment, to: second)
   }
 
   /// True if the same log continues on another node, which shows that clients still send requests.

@@ -8,9 +8,7 @@ import Primitives
 /// lost record: the appender drops records in bursts (queue of 1024, neverBlock), or lines were cut out.
 struct LogLossRules: UntimedDetector {
   /// How long after the log's first record a connection must be made to be expected in it, in ms.
-  ///
-  /// The time in a connection id may be a minute off.
-  var settled: Int64 = 120_000
+  var settled = 2 * Tolerance.connectionClock
 
   private struct UnloggedConnections: Sendable {
     var clients: Set<ClientID>

@@ -6,7 +6,7 @@ struct RaftMemberRules: Detector {
   /// How long a leader's group may lack a member whose own raft log was not read, in ms.
   ///
   /// A new node adds itself during its start.
-  var joining: Int64 = NodeState.longestStart
+  var joining: Int64 = Tolerance.longestStart
 
   /// Time without the line after which a node is in its group again, in ms; it repeats with each pre-vote.
   private static let quietMs: Int64 = 20_000
@@ -88,11 +88,11 @@ struct RaftMemberRules: Detector {
   /// Records that a leader with a history fills an empty log, unless the whole cluster is new.
   private mutating func recordRefill(_ event: Event) {
     let isNewCluster = emptyStarts.contains {
-      $0.key != event.node && event.at - $0.value <= 2 * NodeState.longestStart
+      $0.key != event.node && event.at - $0.value <= 2 * Tolerance.longestStart
     }
     // The first entry of a group is its list of members.
     guard event.c > 1, !isNewCluster else { return }
-    refills.extend(event.node, Citation(event), maxGapMs: NodeState.longestStart, or: 0)
+    refills.extend(event.node, Citation(event), maxGapMs: Tolerance.longestStart, or: 0)
     let entries = max(Int64(event.c), refills.open[event.node]?.note ?? 0)
     refills.open[event.node]?.note = entries
   }

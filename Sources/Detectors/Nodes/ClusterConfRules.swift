@@ -82,7 +82,7 @@ struct ClusterConfRules: Detector {
         resolve(event.node, .alone, citation)
       }
       if let unlisted = confs[index].problems[.main],
-        citation.at - unlisted.episode.last > NodeState.longestStart
+        citation.at - unlisted.episode.last > Tolerance.longestStart
       {
         resolve(event.node, .main, citation)
       }

@@ -10,9 +10,9 @@ struct ElectionRules: UntimedDetector {
   /// Minimum number of elections in one group to report.
   var minCount: Int64 = 3
   /// The time window in which elections are counted, in ms.
-  var within: Int64 = 600_000
+  var within = OwnDuration.minutes(10)
   /// Time without an election after which the leadership counts as stable, in ms.
-  var quiet: Int64 = 120_000
+  var quiet = OwnDuration.minutes(2)
 
   /// The elections of one group that are reported together.
   private struct ElectionSeries: Sendable {
@@ -68,7 +68,7 @@ struct ElectionRules: UntimedDetector {
   private func isUnsettled(_ state: NodeState, _ moment: Instant) -> Bool {
     if state.isStartingOrStopping(moment) { return true }
     guard state.started.isEmpty, let first = state.firstSeen else { return false }
-    return moment < first + NodeState.longestStart
+    return moment < first + Tolerance.longestStart
   }
 
   mutating func forget(_ retention: Retention) {

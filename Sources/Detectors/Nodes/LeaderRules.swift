@@ -4,11 +4,9 @@ import Primitives
 /// Detects `raft-no-leader`: a raft group has lost its leader, or nodes cannot find one.
 struct LeaderRules: Detector {
   /// Shortest time without a leader to report, in ms; anything shorter is a normal hand-over.
-  var leaderless: Int64 = 15_000
-  /// Longest gap between the lines of a node that searches for a leader, in ms.
-  ///
-  /// Groups are looked up every few seconds (`JRaftServer`), and 1.x votes every 15 to 20 s (`RaftCore`).
-  var quiet: Int64 = 60_000
+  var leaderless = Tolerance.raftNotice
+  /// Longest gap between the lines of a node that searches for a leader, in ms; the old Raft of 1.x is the slowest.
+  var quiet = 4 * NacosTiming.oldLeaderTimeout
 
   private struct LeaderLoss: Sendable {
     var episode: LogEpisode
@@ -92,7 +90,7 @@ struct LeaderRules: Detector {
     // A node that has just begun its groups knows no leader yet, even if no other line shows its start.
     let isNew =
       !event.isRepeated && event.kind == .raftNoLeader
-      && initialized[event.node].map { event.at - $0 <= NodeState.longestStart } == true
+      && initialized[event.node].map { event.at - $0 <= Tolerance.longestStart } == true
     let isFelt = !isNew && !clusterState.isStartingOrStopping(event.node, at: event.at)
     if groupText[event.name] == nil { groupText[event.name] = clusterState.names.text(event.name) }
     var loss = LeaderLoss(episode: LogEpisode(Citation(event)))

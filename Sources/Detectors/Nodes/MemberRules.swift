@@ -3,8 +3,8 @@ import Primitives
 
 /// Detects `member-flapping`: a node loses contact with a cluster member and regains it.
 struct MemberRules: Detector {
-  /// Failed reports further apart than this are two episodes; each peer is reported to every 2–4 s (docs/contributing/nacos.md, Members).
-  var maxGapMs: Int64 = 20_000
+  /// Failed reports further apart than this are two episodes, in ms.
+  var maxGapMs = Tolerance().detection
   /// Minimum number of failed member reports.
   ///
   /// After a single one Nacos only marks the member suspicious and retries.

@@ -10,14 +10,14 @@ extension NodeProblem {
   func mayBegin(_ finding: Finding) -> Bool {
     lasts(
       at: finding.began, before: NodeProblemFinder.detectionDelayMs,
-      after: NodeProblemFinder.settling)
+      after: Tolerance.recovery)
   }
 
   /// True if a finding ended together with the problem.
   ///
   /// A healed finding gets more time, because raft waits for its next election.
   func mayEnd(_ finding: Finding) -> Bool {
-    let settled = ended + (finding.healed == true ? 2 : 1) * NodeProblemFinder.settling
+    let settled = ended + (finding.healed == true ? 2 : 1) * Tolerance.recovery
     // A fault that is logged again and again is seen only up to its last line.
     let isSeen = finding.healed == false && finding.rule.descriptor.isRepeated
     let last = (isSeen ? finding.evidence.map(\.at).max() : nil) ?? finding.ended
@@ -98,7 +98,8 @@ extension NodeProblemFinder {
     {
       return index
     }
-    let near = problems.lasting(at: finding.began, before: detectionDelayMs, after: settling)
+    let near = problems.lasting(
+      at: finding.began, before: detectionDelayMs, after: Tolerance.recovery)
     guard !near.isEmpty, finding.rule.descriptor.consequence != .none else { return nil }
     // A restart does not explain why a service stays away.
     guard finding.lastTime != .starting else { return nil }

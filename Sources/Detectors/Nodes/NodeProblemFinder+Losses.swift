@@ -14,7 +14,7 @@ extension NodeProblemFinder {
       var group = [first]
       var ended = first.ended
       for loss in losses.dropFirst()
-      where loss.began <= ended + (loss.to == first.to ? NodeProblemFinder.reportIntervalMs : 0)
+      where loss.began <= ended + (loss.to == first.to ? NacosTiming.reportInterval : 0)
         && (loss.began - first.began <= NodeProblemFinder.together
           || group.contains { $0.pair == loss.pair })
       {
@@ -62,13 +62,13 @@ extension NodeProblemFinder {
   {
     let first = losses[0]
     let group = losses.prefix {
-      $0.began <= min(first.ended, first.began + NodeProblemFinder.settling)
+      $0.began <= min(first.ended, first.began + Tolerance.recovery)
     }
     let count = clusterState.nodeCount
     guard count > 2, Set(group.map(\.pair)).count == count * (count - 1) / 2 else { return false }
     var all = makeProblem(.link, clusterState.servers, Array(group))
     let checks = clusterState.servers.compactMap { clusterState.state(of: $0).checksIdentity }
-      .filter { abs($0.at - first.began) <= NodeProblemFinder.settling }
+      .filter { abs($0.at - first.began) <= Tolerance.recovery }
     if !checks.isEmpty, !all.isOver {
       (all.kind, all.isIdentityMismatch, all.verdict) = (.misconfigured, true, .likely)
       all.evidence.insert(contentsOf: checks, at: 0)
@@ -166,7 +166,7 @@ extension NodeProblemFinder {
       state.lastSeen == nil || group.allSatisfy { clusterState.isDisconnected(node, at: $0.began) }
     var signs: [NodeSign: Bool] = [.isMissed: true]
     signs[.lacksLeader] = lacksLeader(node, during: one, clusterState)
-    let isLong = one.ended - one.began >= NodeProblemFinder.stuck
+    let isLong = one.ended - one.began >= Tolerance.elections
     if !missesPeers, hasStarted(state, during: one, at: clusterState.now) {
       (signs[.keepsRunning], signs[.hasNewProcess]) = (false, true)
       one.isStarting = !one.isOver && state.isStarting(at: clusterState.now)
@@ -201,7 +201,7 @@ extension NodeProblemFinder {
   private func hasStarted(_ state: NodeState, during one: NodeProblem, at now: Instant) -> Bool {
     guard state.processStart > one.began else { return false }
     return one.isOver
-      ? state.started.contains { abs($0.at - one.ended) <= NodeProblemFinder.settling }
+      ? state.started.contains { abs($0.at - one.ended) <= Tolerance.recovery }
       : state.isStarting(at: now) || state.firstSeen ?? .distantPast > one.began
   }
 
@@ -211,9 +211,9 @@ extension NodeProblemFinder {
   {
     if hasRaftFailed(node, during: one) { return true }
     let wouldShow =
-      hasDataPort(node, clusterState) && one.ended - one.began >= NodeProblemFinder.stuck
-      && !clusterState.isDisconnected(node, at: one.began + NodeProblemFinder.stuck)
-      && (isWitness(.alipayJraft, of: node, from: one.ended - NodeProblemFinder.stuck, clusterState)
+      hasDataPort(node, clusterState) && one.ended - one.began >= Tolerance.elections
+      && !clusterState.isDisconnected(node, at: one.began + Tolerance.elections)
+      && (isWitness(.alipayJraft, of: node, from: one.ended - Tolerance.elections, clusterState)
         || clusterState.isRaftQuiet(on: node))
     return wouldShow ? false : nil
   }

@@ -50,7 +50,7 @@ extension NodeProblemFinder {
         closed.isPartlyRecovered = !closed.isOver && Self.hasRecoveredGroup(time)
         let signs = signs(of: node, during: closed, findings, clusterState)
         let causes = NodeCause.remaining(given: signs)
-        guard closed.ended - closed.began >= NodeProblemFinder.stuck,
+        guard closed.ended - closed.began >= Tolerance.elections,
           causes == [.raftPort] || causes == [.cut, .raftPort]
         else { continue }
         if causes.count > 1 { (closed.candidates, closed.verdict) = (causes, .possible) }
@@ -89,7 +89,7 @@ extension NodeProblemFinder {
     _ node: NodeID, during problem: NodeProblem, _ findings: [Finding], _ clusterState: ClusterState
   ) -> Bool {
     let state = clusterState.state(of: node)
-    let margin = NodeProblemFinder.stuck
+    let margin = Tolerance.elections
     return state.processStart == .distantPast
       && state.covers(.protocolDistro, from: problem.began + margin, to: problem.ended - margin)
       && !findings.borrowed.contains {

@@ -9,25 +9,15 @@ package struct NodeProblemFinder {
   /// Longest time until peers notice that a node is gone, in ms.
   ///
   /// It takes two member reports, sent every 2–4 s with a 3 s timeout.
-  static let detectionDelayMs: Int64 = 20_000
+  static let detectionDelayMs = Tolerance().detection
   /// Longest time until the first member report to a lost node fails, in ms.
-  static let firstFailure: Int64 = 7_000
-  /// How long peers may still fail to reach a node after it is back, in ms.
-  ///
-  /// They reconnect every few seconds, and a starting node answers slowly on a busy host.
-  static let settling: Int64 = 45_000
-  /// How long a reachable node must fail to follow a raft group to count as a separate problem, in ms.
-  ///
-  /// Elections settle within 20 s.
-  static let stuck: Int64 = 30_000
+  static let firstFailure = Tolerance().firstFailure
   /// Member losses that begin this close together belong to one partition, in ms.
   ///
   /// Each node notices it on its own schedule.
-  static let together: Int64 = 25_000
+  static let together = Tolerance().oneFault
   /// Longest gap between the stops of nodes in one cluster shutdown, in ms.
-  private static let stopping: Int64 = 10_000
-  /// The interval at which a node reports to one of its peers (`ServerMemberManager`).
-  static let reportIntervalMs: Int64 = 2_000
+  private static let stopping = OwnDuration.seconds(10)
 
   var found: [NodeProblem] = []
   /// The findings about stuck or leaderless raft groups.
@@ -97,10 +87,11 @@ package struct NodeProblemFinder {
         ends.first { !state.failedStartStops.contains($0) }
         ?? (clusterState.nodeCount > 1 ? stops.first : nil)
       // A silence that ended while the node still ran was a pause.
-      let gone = stop?.at ?? start.ended - NodeState.longestStart
+      let gone = stop?.at ?? start.ended - Tolerance.longestStart
       let silence = findings.borrowed.first {
         $0.rule == .nodeSilent && $0.affected == [node] && $0.began > before
-          && $0.began < start.ended && $0.ended >= gone && $0.ended <= start.ended + 1_000
+          && $0.began < start.ended && $0.ended >= gone
+          && $0.ended <= start.ended + Tolerance.sameMoment
       }
       let lack =
         silence ?? (stop == nil ? missed(node, until: start, in: findings, clusterState) : nil)
@@ -125,7 +116,7 @@ package struct NodeProblemFinder {
       clusterState.state(of: node).started.last { $0.at < start.ended }?.at ?? .distantPast
     let losses = findings.borrowed.filter {
       $0.rule == .memberFlapping && $0.began > before && $0.began < start.ended
-        && abs($0.ended - start.ended) <= NodeProblemFinder.settling
+        && abs($0.ended - start.ended) <= Tolerance.recovery
     }
     // A node that itself reports lost peers is still running.
     guard !losses.contains(where: { $0.from == node }) else { return nil }
@@ -145,7 +136,7 @@ package struct NodeProblemFinder {
       let goesOn = clusterState.servers.contains { other in
         guard other != node else { return false }
         if let later = clusterState.lastStop(of: other) {
-          return later.at > stop.at + NodeProblemFinder.settling
+          return later.at > stop.at + Tolerance.recovery
         }
         let seen = clusterState.state(of: other).lastSeen ?? .distantPast
         return seen > stop.at + NodeProblemFinder.stopping
@@ -187,7 +178,7 @@ package struct NodeProblemFinder {
       let state = clusterState.state(of: node)
       let isNew =
         state.processStart > silence.began
-        && state.processStart <= silence.ended + NodeState.longestStart
+        && state.processStart <= silence.ended + Tolerance.longestStart
         && !state.stopping.contains { $0.at > silence.began && $0.at < state.processStart }
       var one = NodeProblem(.paused, silence)
       if isNew { one.ended = max(one.ended, state.processStart) }
@@ -248,7 +239,7 @@ package struct NodeProblemFinder {
       let isOfLog = hole.rule == .logGap && hole.variant == .main && hole.verdict == .likely
       let isOfNode =
         hole.rule == .nodeSilent && hole.variant == .unnoticed
-        && hole.ended - hole.began >= NodeProblemFinder.stuck
+        && hole.ended - hole.began >= Tolerance.elections
       guard isOfLog || isOfNode, !isExplained(hole) else { continue }
       var one = NodeProblem(.logHole, hole)
       one.verdict = .likely

@@ -3,21 +3,18 @@ package import Primitives
 
 /// Detects `node-silent` (a node's logs stop while its peers' continue) and `node-restarted`.
 package struct NodeRules: Detector {
+  /// How long after a silence the peers may still log that they missed the node, in ms.
+  private static let lateMissMs = Tolerance().reportGap + NacosTiming.reportTimeout
+
   /// Shortest silence to report, in ms.
-  ///
-  /// Nodes write something every 3 s from 2.0 on (connection check) and at least every
-  /// 4–5 s on 1.x (reports and checksums of the peers); idle 1.4.1 nodes were silent for 7 s and more (docs/contributing/nacos.md, Logs).
-  package var minSilenceMs: Int64 = 9_000
+  package var minSilenceMs = Tolerance.regularPause + Tolerance.sameMoment
   /// Factor by which a silence must exceed the node's longest normal gap between records to be reported.
   package var times: Int64 = 2
   /// Longest gap between records that counts as a node's normal cadence rather than a stall, in ms.
-  package var ordinary: Int64 = 8_000
+  package var ordinary = Tolerance.regularPause
 
   /// Longest time until peers log that a node is unreachable, in ms.
-  ///
-  /// Reports go to one member every 2 s and time out after 3 s, two must fail, and a busy host adds delay
-  /// (docs/contributing/nacos.md, Members).
-  package var soon: Int64 = 20_000
+  package var soon = Tolerance().detection
 
   /// The state of a node at the moment it stopped logging.
   private struct SilenceOnset: Sendable {
@@ -47,7 +44,7 @@ package struct NodeRules: Detector {
     var lastSilence: Int?
 
     mutating func recordMiss(at moment: Instant) {
-      if let missed, missed >= (last?.at ?? .distantPast) - 1_000 { return }
+      if let missed, missed >= (last?.at ?? .distantPast) - Tolerance.sameMoment { return }
       missed = moment
     }
 
@@ -132,7 +129,8 @@ package struct NodeRules: Detector {
       // A silence counts only if the peers kept logging.
       let others = lives.indices.contains {
         $0 != index && $0 > 0
-          && (lives[$0].last?.at ?? .distantPast) > last.at + limit(lives[index]) - 2_000
+          && (lives[$0].last?.at ?? .distantPast) > last.at + limit(lives[index])
+            - Tolerance.sameRequest
       }
       guard others, !isResuming(lives[index], since: last, at: second, clusterState) else {
         continue
@@ -140,7 +138,8 @@ package struct NodeRules: Detector {
       let state = clusterState.state(of: node)
       // Silence and unreachability during a start are part of that start.
       let wasStarting =
-        state.starting != nil || state.started.last.map { last.at - $0.at <= 30_000 } ?? false
+        state.starting != nil
+        || state.started.last.map { last.at - $0.at <= Tolerance.afterStart } ?? false
       lives[index].silent = SilenceOnset(
         since: last, wasStarting: wasStarting,
         hasRhythm: hasRhythm(node, at: last.at, clusterState),
@@ -158,7 +157,7 @@ package struct NodeRules: Detector {
     -> Bool
   {
     let awakeMs = clusterState.idlePeriods.awake(from: last.at, to: second)
-    return awakeMs < min(second - last.at, NodeState.longestStart) && !wasMissed(life, since: last)
+    return awakeMs < min(second - last.at, Tolerance.longestStart) && !wasMissed(life, since: last)
   }
 
   /// True if a continuously written log of the node was read up to `moment`.
@@ -215,8 +214,8 @@ package struct NodeRules: Detector {
     lives[slot].recordMiss(at: moment)
     guard let index = lives[slot].lastSilence else { return }
     let since = silences[index].onset.since.at
-    // A report waits up to 3 s, a change of the list some more.
-    guard moment <= min(silences[index].until.at, since + soon) + 15_000 else { return }
+
+    guard moment <= min(silences[index].until.at, since + soon) + Self.lateMissMs else { return }
     // If the node has stopped since, the failure is due to the stop.
     let stops = clusterState.lastStop(of: node).map { $0.at >= since } ?? false
     if !stops { silences[index].wasMissed = true }
@@ -224,7 +223,7 @@ package struct NodeRules: Detector {
 
   private func wasMissed(_ life: NodeActivity, since: Citation) -> Bool {
     // A later failure may be due to the peers' own shutdown.
-    life.missed.map { $0 >= since.at - 1_000 && $0 <= since.at + soon } ?? false
+    life.missed.map { $0 >= since.at - Tolerance.sameMoment && $0 <= since.at + soon } ?? false
   }
 
   private func limit(_ life: NodeActivity) -> Int64 { max(minSilenceMs, life.longest * times) }

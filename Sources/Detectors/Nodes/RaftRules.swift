@@ -12,11 +12,11 @@ struct RaftRules: Detector {
   /// They repeat every 5 s, the election timeout.
   var minCount: Int64 = 3
   /// Time without a pre-vote after which the node is assumed to have a leader again, in ms.
-  var quiet: Int64 = 12_000
+  var quiet = Tolerance.preVoteGap
   /// How long a peer may fail to answer its leader before it is reported, in ms.
   ///
   /// A restart takes about as long.
-  var unanswered: Int64 = 45_000
+  var unanswered = Tolerance.recovery
 
   private struct GroupOnNode: Hashable {
     var node: NodeID
@@ -39,7 +39,7 @@ struct RaftRules: Detector {
   /// Longest gap between a leader's replication errors, in ms.
   ///
   /// `Replicator` logs only every tenth.
-  private static let betweenErrors: Int64 = 40_000
+  private static let betweenErrors = 8 * NacosTiming.raftRequestTimeout
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     switch event.kind {

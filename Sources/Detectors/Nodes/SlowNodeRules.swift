@@ -9,18 +9,16 @@ import Primitives
 /// starved, seven in ten and more (measured, docs/contributing/nacos.md, Logs).
 struct SlowNodeRules: UntimedDetector {
   /// Delay from which a timer task counts as late, in ms.
-  var late: Int64 = 10
+  var late = OwnDuration.milliseconds(10)
   /// Percentage of late tasks within half a minute that makes a node slow.
   var share: Int64 = 60
   /// Request duration that raises the finding to a warning, in ms.
   ///
   /// A healthy node takes a few ms.
-  var longest: Int64 = 500
+  var longest = OwnDuration.milliseconds(500)
 
-  /// The interval between two runs of a node's timer task, in ms.
-  private static let intervalMs: Int64 = 3_000
   /// Length of the sliding window, in ms: ten runs of each task.
-  private static let windowMs: Int64 = 32_000
+  private static let windowMs = 10 * NacosTiming.connectionCheck + OwnDuration.seconds(2)
   /// Minimum number of timer task runs, and of late runs, needed to call a node slow.
   private static let minRuns = 10
   private static let minLateRuns = 7
@@ -29,15 +27,13 @@ struct SlowNodeRules: UntimedDetector {
   /// The timer resolution of Windows, in ms.
   ///
   /// Tasks are about this late even on an idle host.
-  private static let tick: Int64 = 16
+  private static let tick = OwnDuration.milliseconds(16)
   /// The delay that macOS adds to background timers to save power, in ms: about 5 % of the interval.
   private static let leeway: ClosedRange<Int64> = 130...160
   /// Delay from which the node counts as paused rather than slow, in ms.
   ///
   /// Another rule reports that.
-  private static let pause: Int64 = 30_000
-  /// Longest buffering delay of the access log, in ms.
-  private static let flush: Int64 = 12_000
+  private static let pause = OwnDuration.seconds(30)
 
   private struct TimerRun: Sendable {
     /// The time at which the task was due.
@@ -124,8 +120,8 @@ struct SlowNodeRules: UntimedDetector {
     case .wholeTask: before = rhythms[index].ended.updateValue(event.written, forKey: event.name)
     }
     guard let before, !clusterState.isStartingOrStopping(event.node, at: event.at) else { return }
-    let lateBy = event.written - before - SlowNodeRules.intervalMs
-    guard lateBy > -SlowNodeRules.intervalMs / 2, lateBy < SlowNodeRules.pause else { return }
+    let lateBy = event.written - before - NacosTiming.connectionCheck
+    guard lateBy > -NacosTiming.connectionCheck / 2, lateBy < SlowNodeRules.pause else { return }
     let run = TimerRun(due: event.at - max(lateBy, 0), line: Citation(event), lateBy: lateBy)
     if rhythms[index].append(run, late: late) { judge(index, clusterState) }
   }
@@ -159,7 +155,7 @@ struct SlowNodeRules: UntimedDetector {
       }
       // Up to half of the runs are late on a merely busy host.
       let isOver = lateOnes.count * 2 < runs.count || runs.count < SlowNodeRules.minRuns
-      if isOver || newest.line.at - slow.searched > 2 * SlowNodeRules.flush {
+      if isOver || newest.line.at - slow.searched > 2 * Tolerance.accessLogDelay {
         search(&slow, NodeID(UInt16(index)), isOver: isOver, clusterState)
       }
       rhythms[index].slow = isOver ? nil : slow
@@ -182,7 +178,9 @@ struct SlowNodeRules: UntimedDetector {
   private func search(
     _ slow: inout SlowPeriod, _ node: NodeID, isOver: Bool, _ clusterState: ClusterState
   ) {
-    let until = isOver ? slow.last.at + 1_000 : slow.last.at - SlowNodeRules.flush
+    let until =
+      isOver
+      ? slow.last.at + NacosTiming.accessLogResolution : slow.last.at - Tolerance.accessLogDelay
     guard until > slow.searched else { return }
     if let (beat, at) = clusterState.slowestBeat(on: node, from: slow.searched, to: until),
       Int64(beat.durationMs) > slow.longest

@@ -9,20 +9,20 @@ struct UpgradeRules: Detector {
   /// How long 1.x mode may last after a start, in ms.
   ///
   /// A healthy cluster leaves it 25 to 60 s after the last start.
-  var waiting: Int64 = 90_000
+  var waiting = OwnDuration.seconds(90)
   /// How long versions may differ during a rolling upgrade, in ms.
   ///
   /// At the end of the logs a difference is reported at once.
-  var rolling: Int64 = 600_000
+  var rolling = OwnDuration.minutes(10)
 
   /// Time without an "upgrade pending" line after which a node is no longer waiting, in ms.
-  ///
-  /// It logs one every 5 s.
-  private static let maxGapMs: Int64 = 15_000
+  private static let maxGapMs = 3 * NacosTiming.upgradeCheck
   /// Minimum interval between version comparisons, with and without a new version line, in ms.
   ///
   /// Without one, only nodes that stop or leave change the result.
-  private static let compareIntervalMs = (news: Int64(30_000), quiet: Int64(300_000))
+  private static let compareIntervalMs = (
+    news: OwnDuration.seconds(30), quiet: OwnDuration.minutes(5)
+  )
 
   private struct LoggedVersion: Sendable {
     var version: NameID

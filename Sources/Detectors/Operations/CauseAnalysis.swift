@@ -52,7 +52,9 @@ struct CauseAnalysis {
   /// The last HTTP registration between the operation and the instance's reappearance.
   private var postBeforeReturn: RecentRegistrations.HTTPRegistration? {
     let first = facts.firstReturn ?? facts.end
-    return facts.posts.last { $0.began > facts.span.from && $0.began <= first + 1_500 }
+    return facts.posts.last {
+      $0.began > facts.span.from && $0.began <= first + Tolerance.listRebuild
+    }
   }
 
   func causes() -> [CandidateCause] {
@@ -79,7 +81,9 @@ struct CauseAnalysis {
     guard facts.hasAccess else { return CandidateCause(name, .notEvaluable, .noAccessLog) }
     if operation.status >= 400 { return afterFailure(name, .ruledOut) }
     if let (beat, post) = facts.compensation {
-      let certain = beat.unknown && !returned.isEmpty && beat.from >= facts.span.to - 1_000
+      let certain =
+        beat.unknown && !returned.isEmpty
+        && beat.from >= facts.span.to - NacosTiming.accessLogResolution
       return CandidateCause(
         name, certain ? .proved : .likely, .beatAnsweredUnknownThenPost, node: beat.node,
         evidence: [post.citation] + backEvidence)
@@ -129,10 +133,6 @@ struct CauseAnalysis {
     return CandidateCause(name, .ruledOut, .noRegistration)
   }
 
-  /// How long Nacos keeps a departed instance's metadata by default, in ms
-  /// (`nacos.naming.clean.expired-metadata.expired-time`).
-  static let recordKept: Int64 = 60_000
-
   /// Evaluates whether the offline state was discarded, by design, after the instance left.
   var forgotten: CandidateCause {
     let name = CandidateCause.Name.offlineForgotten
@@ -164,7 +164,7 @@ struct CauseAnalysis {
         evidence: [mark.citation] + backEvidence)
     }
     // Only one node logs the record's removal (docs/contributing/nacos.md, Offline), and its log may not have been read.
-    if facts.awayFor >= CauseAnalysis.recordKept {
+    if facts.awayFor >= NacosTiming.metadataExpiry {
       return CandidateCause(
         name, sharesAddress ? .possible : .likely, .awayLongerThanKept, number: facts.awayFor,
         evidence: backEvidence)
@@ -192,7 +192,7 @@ struct CauseAnalysis {
     if let wasThere { return cause(min(wasThere, certainty), .recordExpiredWhileAlive) }
     if since.contains(where: { $0.kind == .appeared }) {
       // After an absence longer than the retention time, the record expired by design, which is another cause.
-      let isByDesign = facts.awayFor >= CauseAnalysis.recordKept
+      let isByDesign = facts.awayFor >= NacosTiming.metadataExpiry
       return cause(isByDesign ? .ruledOut : .possible, .recordExpiredBeforeReturn)
     }
     return cause(certainty, .recordExpiredInWindow)
@@ -226,7 +226,7 @@ struct CauseAnalysis {
     }
     if isOffline, returned.contains(where: { $0.back?.kind == .shownAgain }) || !asked {
       let evidence = stuck + backEvidence
-      if !facts.isV1, facts.forgotten.isEmpty, facts.awayFor < CauseAnalysis.recordKept {
+      if !facts.isV1, facts.forgotten.isEmpty, facts.awayFor < NacosTiming.metadataExpiry {
         return CandidateCause(name, .likely, .shownBeforeRaftCaughtUp, evidence: evidence)
       }
     }
@@ -290,7 +290,7 @@ extension CauseAnalysis {
         name, .likely, .leftAnotherWay, node: left.node, evidence: left.evidence + stuck)
     }
     if let maybe = facts.effects.first(where: {
-      $0.state == .applied && ($0.delayHigh ?? 0) > facts.limit + 1_500
+      $0.state == .applied && ($0.delayHigh ?? 0) > facts.limit + Tolerance.listRebuild
     }) {
       return CandidateCause(
         name, .possible, .maybeLateOnNode, node: maybe.node, number: maybe.delayHigh ?? 0,
@@ -402,7 +402,8 @@ extension CauseAnalysis {
   var clock: CandidateCause {
     let name = CandidateCause.Name.clockSkew
     guard let largestSkew else { return CandidateCause(name, .notEvaluable, .clockUnknown) }
-    let because: Because = largestSkew >= 1_000 ? .clockSkewCorrected : .clocksBounded
+    let because: Because =
+      largestSkew >= Tolerance.sameMoment ? .clockSkewCorrected : .clocksBounded
     return CandidateCause(name, .ruledOut, because, number: largestSkew)
   }
 }

@@ -3,6 +3,13 @@ import Primitives
 
 /// The log evidence about one operation, gathered once for the cause analysis and the findings.
 final class OperationFacts {
+  /// How far a node's naming-server.log may end before the others, in ms.
+  private static let logEndMarginMs = OwnDuration.minutes(1)
+  /// The longest time from a refused heartbeat to the registration that it causes, in ms.
+  private static let registrationMs = OwnDuration.seconds(3)
+  /// Half the resolution of an access line, in ms.
+  private static let halfStampMs = NacosTiming.accessLogResolution / 2
+
   let operation: Operation
   let span: Operation.ProcessingPeriod
   /// The replay of the operation's service on each node.
@@ -74,7 +81,7 @@ final class OperationFacts {
   /// Nodes that did not push the change to their subscribers in time, although other nodes show it.
   private(set) var unlisted: [NodeID] = []
   /// Longest normal delay until a change is visible on all nodes, in ms (docs/contributing/nacos.md, Delays).
-  var limit: Int64 { isV1 ? 5_000 : 3_000 }
+  var limit: Int64 { Tolerance(isV1: isV1).late }
 
   /// Gathers the evidence for an operation from the current history of its service.
   init?(
@@ -97,9 +104,11 @@ final class OperationFacts {
     effects = clusterState.effects(of: operation, history)
     let lastChange = effects.lazy.compactMap { $0.back?.changedAt }.min() ?? span.to
     unreadMembers = Int64(clusterState.unreadMemberCount(at: lastChange))
-    hasAllAccess = isAccessRead(until: min(end, span.to + 10_000), clusterState)
+    hasAllAccess = isAccessRead(
+      until: min(end, span.to + 2 * NacosTiming.beatInterval), clusterState)
     if !operation.instance.isNone { gather(watch, clusterState) }
-    memberChanges = clusterState.membership.changed(from: span.from - 30_000, to: span.to + 30_000)
+    memberChanges = clusterState.membership.changed(
+      from: span.from - Tolerance.ownerChange, to: span.to + Tolerance.ownerChange)
     if operation.kind.isRemoval { endAtOwnRegistration(clusterState) }
     returned = effects.filter { $0.back != nil }
     late = effects.filter { $0.state == .applied && ($0.delayLow ?? 0) > limit }
@@ -136,7 +145,7 @@ final class OperationFacts {
             && ($0.base.delivered >= 0 || $0.lists.first?.at ?? span.from < span.from)
         }
         && clusterState.state(of: effect.node).covers(
-          .namingPush, from: span.from, to: span.to + limit + 1_000)
+          .namingPush, from: span.from, to: span.to + Tolerance(isV1: isV1).lag)
     }.map(\.node)
   }
 
@@ -146,7 +155,9 @@ final class OperationFacts {
     // All nodes log client changes in naming-server.log within seconds of each other.
     let furthest =
       clusterState.servers.map { clusterState.state(of: $0).end(of: .namingServer) }.max() ?? end
-    if clusterState.state(of: effect.node).end(of: .namingServer) < min(end, furthest) - 60_000 {
+    if clusterState.state(of: effect.node).end(of: .namingServer) < min(end, furthest)
+      - Self.logEndMarginMs
+    {
       return true
     }
     guard operation.kind == .offline, !isV1,
@@ -154,7 +165,7 @@ final class OperationFacts {
       let again = replay.unlisted(operation, clusterState.names)
     else { return false }
     // With a subscriber, a list would have followed within a second.
-    return again > span.to && again < end && clusterState.now - again > 5_000
+    return again > span.to && again < end && clusterState.now - again > NacosTiming.pushTimeout
   }
 
   private func absence(_ clusterState: ClusterState) -> Int64 {
@@ -162,7 +173,8 @@ final class OperationFacts {
       return 0
     }
     // Copies are removed and added a second or two after their original.
-    for replay in replays where replay.held(operation, at: back - 1_000, clusterState.names) {
+    for replay in replays
+    where replay.held(operation, at: back - Tolerance.sameMoment, clusterState.names) {
       return 0
     }
     let left = replays.compactMap { replay in
@@ -188,16 +200,20 @@ final class OperationFacts {
     let instance = operation.instance
     let start = span.from
     var watch = watch ?? HeartbeatCollector(from: start - HeartbeatCollector.before)
-    watch.collect(instance, to: end + 1_001, clusterState)
-    let seen = watch.beats.filter { $0.to <= end + 2_000 }
+    watch.collect(instance, to: end + NacosTiming.accessLogResolution + 1, clusterState)
+    let seen = watch.beats.filter { $0.to <= end + Tolerance.sameRequest }
     // The original and its forwarded copy are one beat: the line of the node that executed it counts, by which the
     // answer was made; copies lie within a second of each other.
     beats = seen.filter { $0.to > start }
-    posts = clusterState.posts.of(instance, from: start - 1_000, to: end + 1_000)
-      .filter { $0.status == 200 }
+    posts = clusterState.posts.of(
+      instance, from: start - NacosTiming.accessLogResolution,
+      to: end + NacosTiming.accessLogResolution
+    )
+    .filter { $0.status == 200 }
     for beat in beats where beat.to >= span.from && wasRefused(beat, among: seen) {
       if let post = posts.first(where: {
-        $0.ended >= beat.from - 1_000 && $0.ended <= beat.to + 3_000
+        $0.ended >= beat.from - NacosTiming.accessLogResolution
+          && $0.ended <= beat.to + Self.registrationMs
       }) {
         compensation = (beat, post)
         break
@@ -224,7 +240,7 @@ final class OperationFacts {
     }
     return seen.contains {
       let gap = beat.beat.written - $0.beat.written
-      return gap >= 3_500 && gap <= 6_500 && $0.from < span.to
+      return abs(gap - NacosTiming.beatInterval) <= HeartbeatCollector.jitterMs && $0.from < span.to
     }
   }
 
@@ -242,14 +258,17 @@ final class OperationFacts {
         }
       }
     } else if operation.kind == .deregister, compensation == nil,
-      let post = posts.first(where: { $0.began > span.to - 1_000 || $0.ended > span.from + 500 })
+      let post = posts.first(where: {
+        $0.began > span.to - NacosTiming.accessLogResolution
+          || $0.ended > span.from + Self.halfStampMs
+      })
     {
-      limit = min(limit, post.began - 500)
+      limit = min(limit, post.began - Self.halfStampMs)
     }
     guard limit < end else { return }
     end = limit
     for index in effects.indices {
-      if let back = effects[index].back, back.changedAt >= limit - 2_000 {
+      if let back = effects[index].back, back.changedAt >= limit - Tolerance.sameRequest {
         effects[index].back = nil
       }
     }
@@ -278,6 +297,9 @@ final class OperationFacts {
 ///
 /// The tables retain one minute, but an operation is evaluated after ten.
 struct HeartbeatCollector: Sendable {
+  /// How far the logged interval of two heartbeats can differ from the real one, in ms.
+  static let jitterMs = NacosTiming.accessLogResolution + OwnDuration.milliseconds(500)
+
   /// One heartbeat, on the reference clock.
   struct ObservedHeartbeat: Sendable {
     var node: NodeID
@@ -295,10 +317,10 @@ struct HeartbeatCollector: Sendable {
   private(set) var until: Instant
   /// Maximum number of stored heartbeats: twelve minutes at one per 5 s, including forwarded copies.
   static let maxCount = 320
-  /// How long before an operation collection begins, in ms: enough for one 5 s heartbeat interval.
-  static let before: Int64 = 6_500
+  /// How long before an operation collection begins, in ms.
+  static let before = NacosTiming.beatInterval + jitterMs
   /// Longest delay until a heartbeat appears in the access log, due to buffering and reordering, in ms.
-  static let settling: Int64 = 30_000
+  static let settling = 3 * NacosTiming.accessLogFlush
 
   init(from: Instant) { until = from }
 
@@ -310,7 +332,7 @@ struct HeartbeatCollector: Sendable {
       guard beat.status == 200 else { return }
       found.append(
         ObservedHeartbeat(
-          node: node, from: at - Int64(beat.durationMs), to: at + 1_000,
+          node: node, from: at - Int64(beat.durationMs), to: at + NacosTiming.accessLogResolution,
           unknown: beat.flags.contains(.unknownInstance), beat: beat))
     }
     until = limit

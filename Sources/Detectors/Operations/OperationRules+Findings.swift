@@ -2,6 +2,13 @@ import Analysis
 import Primitives
 
 extension OperationRules {
+  /// A request that fails sooner has waited for nothing, in ms.
+  private static let atOnceMs = OwnDuration.seconds(1)
+  /// The shortest duration of a request that waited for the responsible node in vain, in ms.
+  private static let forwardTimedOutMs = NacosTiming.forwardTimeout - OwnDuration.milliseconds(100)
+  /// The shortest duration of a request that waited for the Raft leader in vain, in ms.
+  private static let raftTimedOutMs = NacosTiming.raftRequestTimeout - OwnDuration.milliseconds(100)
+
   /// All findings for one operation.
   func findings(
     _ facts: OperationFacts, _ causes: [CandidateCause], _ about: CauseAnalysis, expired: Finding?,
@@ -79,9 +86,11 @@ extension OperationRules {
       finding.variant =
         switch took {
         case _ where !done.isEmpty: .done
-        case 1..<1_000: .failedAtOnce
-        case 1_900..<4_900 where !clusterState.isStandalone: .forwardTimedOut
-        case 4_900..<11_000: .raftTimedOut
+        case 1..<Self.atOnceMs: .failedAtOnce
+        case Self.forwardTimedOutMs..<Self.raftTimedOutMs where !clusterState.isStandalone:
+          .forwardTimedOut
+        case Self.raftTimedOutMs..<(NacosTiming.raftWriteTimeout + Tolerance.sameMoment):
+          .raftTimedOut
         default: .unfinished
         }
       finding.evidence = done.flatMap(\.evidence)
@@ -203,7 +212,7 @@ extension OperationRules {
   /// True if a single in-flight heartbeat brought the instance back, so that it will expire again.
   private func healsAsRace(_ facts: OperationFacts) -> Bool {
     guard let compensation = facts.compensation else { return false }
-    let end = compensation.post.ended + 5_000
+    let end = compensation.post.ended + NacosTiming.beatInterval
     return facts.operation.kind == .deregister
       && facts.beats.filter { $0.beat.flags.contains(.forwarded) == false && $0.from > end }.isEmpty
   }
@@ -288,11 +297,10 @@ extension OperationRules {
       if old == client || names.isStandIn(old) || clusterState.isReconnect(client, replacing: old) {
         return true
       }
-      // The removal that made the record expire was one of this instance. The cleaner runs every 5 s.
-      let kept = CauseAnalysis.recordKept
+      // The removal that made the record expire was one of this instance.
       return names.isConnection(old)
         && names.epochMilliseconds(old) < names.epochMilliseconds(client)
-        && (kept - SyncDelays.usual...kept + 5_000 + SyncDelays.usual).contains(expiry - at)
+        && Tolerance.metadataExpiry.contains(expiry - at)
     }
   }
 
@@ -336,7 +344,9 @@ extension OperationRules {
       births.append((replay.node, birth))
       let before = mine.last { $0.kind == .gone && $0.changedAt < birth.changedAt }
       // The same process on a new connection (redo), its old copy still held or just dropped.
-      if before.map({ $0.byDisconnect && birth.changedAt - $0.changedAt < 10_000 }) ?? true {
+      if before.map({
+        $0.byDisconnect && birth.changedAt - $0.changedAt < 2 * NacosTiming.clientReconnect
+      }) ?? true {
         reconnected = true
       }
       if before?.byDisconnect == false, !facts.expiries.contains(where: { $0.at < birth.changedAt })
@@ -381,7 +391,9 @@ extension OperationRules {
   private func ends(
     _ first: HeartbeatCollector.ObservedHeartbeat, _ last: HeartbeatCollector.ObservedHeartbeat
   ) -> [Citation] {
-    let both = [first, last].map { Citation($0.beat, of: $0.node, at: $0.to - 1_000) }
+    let both = [first, last].map {
+      Citation($0.beat, of: $0.node, at: $0.to - NacosTiming.accessLogResolution)
+    }
     return both[0].ref == both[1].ref ? [both[0]] : both
   }
 
@@ -400,7 +412,7 @@ extension OperationRules {
 extension OperationRules {
   func late(_ facts: OperationFacts) -> [Finding] {
     guard facts.operation.status < 400 else { return [] }
-    let critical: Int64 = facts.isV1 ? 12_000 : 10_000
+    let critical = Tolerance(isV1: facts.isV1).split
     return facts.late.map { effect in
       let delay = effect.delayLow ?? 0
       return facts.finding(
@@ -467,7 +479,8 @@ extension OperationRules {
   func stale(_ facts: OperationFacts, _ reads: [CauseAnalysis.StaleRead]) -> [Finding] {
     reads.prefix(3).map { read in
       facts.finding(
-        .staleRead, .notice, read.same ? .likely : .possible, until: read.citation.at + 1_000,
+        .staleRead, .notice, read.same ? .likely : .possible,
+        until: read.citation.at + NacosTiming.accessLogResolution,
         affected: [read.node], evidence: [read.citation], variant: read.same ? .same : .main)
     }
   }

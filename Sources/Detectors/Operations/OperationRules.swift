@@ -10,8 +10,8 @@ package struct OperationRules: Detector {
   /// How long nodes may disagree beyond the protocol's delay before a split view is reported, in ms.
   ///
   /// Allows one retry and one verification (docs/contributing/nacos.md, Delays).
-  package var splitLimitV1: Int64 = 12_000
-  package var splitLimit: Int64 = 10_000
+  package var splitLimitV1 = Tolerance(isV1: true).split
+  package var splitLimit = Tolerance().split
 
   private var next = 0
   /// The heartbeats collected for the instance of each open operation, by operation id.
@@ -35,7 +35,7 @@ package struct OperationRules: Detector {
         next += 1
         continue
       }
-      guard now - span.to >= OperationStore.window - 2_000 else { return }
+      guard now - span.to >= OperationStore.window - Tolerance.sameRequest else { return }
       let operation = clusterState.operations[next]
       servicesByName.learn(clusterState.names)
       if let operationResult = assess(operation, clusterState, &known) {
@@ -49,7 +49,7 @@ package struct OperationRules: Detector {
   /// Interval between heartbeat collections, in ms.
   ///
   /// A heartbeat is logged within 30 s and dropped from the tables after 60 s.
-  private static let collecting: Int64 = 20_000
+  private static let collecting = OwnDuration.seconds(20)
 
   /// Collects the heartbeats of open operations before the heartbeat tables drop them.
   private mutating func collect(_ now: Instant, _ clusterState: ClusterState) {
@@ -58,7 +58,8 @@ package struct OperationRules: Detector {
     let settled = now - HeartbeatCollector.settling
     for id in next..<clusterState.operations.nextID {
       guard let one = clusterState.operations.watched(id) else { continue }
-      let end = min(one.closedAt.map { $0 + 1_001 } ?? settled, settled)
+      let end = min(
+        one.closedAt.map { $0 + NacosTiming.accessLogResolution + 1 } ?? settled, settled)
       guard now - end <= ClusterState.beatMemory else { continue }
       watches[id, default: HeartbeatCollector(from: one.from - HeartbeatCollector.before)]
         .collect(one.instance, to: end, clusterState)
@@ -186,7 +187,8 @@ package struct OperationRules: Detector {
       updated.evidence.append(mark.citation)
       // If the instance was offline before, the request really was an online.
       let isOnline = clusterState.recent.flips.contains {
-        $0.instance == operation.instance && !$0.disabled && abs($0.at - mark.at) <= 1_000
+        $0.instance == operation.instance && !$0.disabled
+          && abs($0.at - mark.at) <= Tolerance.sameMoment
       }
       guard !isOnline else { return nil }
     } else if operation.kind == .online {
@@ -251,7 +253,8 @@ package struct OperationRules: Detector {
     let address = clusterState.names.address(operation.instance)
     return clusterState.recent.unknownRemovals.first {
       $0.node == span.node && clusterState.names.address($0.client) == address
-        && $0.at >= span.from - 100 && $0.at <= span.to + 100
+        && $0.at >= span.from - 2 * Tolerance.requestLine
+        && $0.at <= span.to + 2 * Tolerance.requestLine
     }?.citation
   }
 
@@ -271,7 +274,7 @@ package struct OperationRules: Detector {
   private func isPublishedByItself(_ facts: OperationFacts, _ clusterState: ClusterState) -> Bool {
     guard let back = facts.firstReturn else { return false }
     // Clock uncertainty can put a copy's timestamp before the original's.
-    let window = facts.span.from...back + 1_500
+    let window = facts.span.from...back + Tolerance.listRebuild
     return clients(of: facts.returned).contains { client in
       if let again = clusterState.republished(client, facts.operation.service),
         window.contains(again)
@@ -298,9 +301,11 @@ package struct OperationRules: Detector {
     facts.returned.flatMap { effect -> [Citation] in
       guard let back = effect.back?.changedAt else { return [] }
       return clusterState.recent.installed.filter {
-        $0.node == effect.node && $0.at >= back - 2_000 && $0.at <= back + 100
+        $0.node == effect.node && $0.at >= back - Tolerance.sameRequest
+          && $0.at <= back + Tolerance.oneChange
           // A newer connection is not a copy of the removed instance.
-          && clusterState.names.epochMilliseconds($0.client) <= facts.span.to.milliseconds + 5_000
+          && clusterState.names.epochMilliseconds($0.client) <= facts.span.to.milliseconds
+            + NacosTiming.clientReconnect
           && facts.operation.isAbout($0.client, clusterState.names)
       }.map(\.citation)
     }
@@ -315,7 +320,7 @@ package struct OperationRules: Detector {
       $0.state == .notApplied || $0.back != nil || ($0.delayLow ?? 0) > facts.limit
     }.map(\.node)
     guard !nodes.isEmpty else { return [] }
-    let (from, to) = (facts.span.from - 15_000, facts.end)
+    let (from, to) = (facts.span.from - Tolerance.raftNotice, facts.end)
     var latest: [Citation] = []
     for vote in clusterState.recent.preVotes.reversed()
     where vote.at >= from && vote.at <= to && nodes.contains(vote.node)
@@ -339,13 +344,13 @@ package struct OperationRules: Detector {
       let reads = pages.filter { $0.node == effect.node }
       guard
         let read = reads.first(where: {
-          $0.began + 1_000 > facts.span.to && $0.began <= visible
-            && $0.ended + 1_000 > facts.span.from
-            && $0.ended >= Instant(facts.span.to.milliseconds - 1_000)
+          $0.began + NacosTiming.accessLogResolution > facts.span.to && $0.began <= visible
+            && $0.ended + NacosTiming.accessLogResolution > facts.span.from
+            && $0.ended >= Instant(facts.span.to.milliseconds - NacosTiming.accessLogResolution)
         })
       else { continue }
       let before = reads.last { $0.ended < facts.span.from }
-      let after = reads.first { $0.began > visible + 1_000 }
+      let after = reads.first { $0.began > visible + NacosTiming.accessLogResolution }
       let same =
         (before.map { $0.size == read.size } ?? false)
         && (after.map { $0.size != read.size } ?? true)
@@ -381,7 +386,7 @@ extension OperationRules {
     let isOdd =
       !facts.late.isEmpty || !facts.missing.isEmpty || !facts.returned.isEmpty
       || operation.status >= 400
-    let until = facts.span.to + (isOdd ? 30_000 : 10_000)
+    let until = facts.span.to + (isOdd ? Tolerance.ownerChange : Tolerance().split)
     var moved: [Membership.MemberListChange] = []
     var owners: (before: String, after: String)?
     for change in facts.memberChanges where change.at <= until {

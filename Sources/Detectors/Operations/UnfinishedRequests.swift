@@ -403,8 +403,8 @@ package struct UnfinishedRequests {
       guard one.reason == .undone else { return one }
       let writes = writes(before: one)
       let together =
-        returns.partitioningIndex { $0 > one.since + UnidentifiedWrites.maxListDelayMs }
-        - returns.partitioningIndex { $0 >= one.since - UnidentifiedWrites.maxListDelayMs }
+        returns.partitioningIndex { $0 > one.since + Tolerance.listAfterWrite }
+        - returns.partitioningIndex { $0 >= one.since - Tolerance.listAfterWrite }
       var one = one
       one.isCertain = one.isCertain && writes == 0
       return writes >= together ? nil : one
@@ -415,7 +415,7 @@ package struct UnfinishedRequests {
   ///
   /// Counts unidentified clicks, and onlines on the same host, which list sizes cannot distinguish.
   private func writes(before one: UnresolvedIssue) -> Int {
-    let time = (one.since - UnresolvedIssues.settling)...(one.since + 1_000)
+    let time = (one.since - UnresolvedIssues.settling)...(one.since + Tolerance.sameMoment)
     let clicks = hidden[hidden.partitioningIndex { $0.span.to >= time.lowerBound }...]
       .prefix { $0.span.to <= time.upperBound + UnresolvedIssues.settling }
       .count {

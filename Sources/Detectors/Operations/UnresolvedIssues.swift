@@ -15,9 +15,9 @@ extension Finding.Subject {
 /// services.
 package enum UnresolvedIssues {
   /// Requests this close to the end of the logs may still be propagating, in ms.
-  static let settling: Int64 = 10_000
+  static let settling = Tolerance().split
   /// Silence before a start that indicates a switched-off machine rather than a restart, in ms.
-  private static let switchedOff: Int64 = 3_600_000
+  private static let switchedOff = OwnDuration.hours(1)
   /// Age after which a missing service or configuration is assumed to be unneeded, in ms.
   static let longAgo = CivilCalendar.day
 

@@ -3,6 +3,11 @@ import Primitives
 
 /// Tracks the periods in which services have no instance.
 struct EmptyServiceTracker: Sendable {
+  /// The time between two checks of the empty services, in ms.
+  private static let pollMs = OwnDuration.seconds(5)
+  /// How long before a service became empty the request for that may have ended, in ms.
+  private static let requestLeadMs = 2 * Tolerance().split
+
   private struct EmptyPeriod: Sendable {
     /// The line at which the service first became empty.
     var opener: Citation
@@ -44,7 +49,7 @@ struct EmptyServiceTracker: Sendable {
   private var nextPoll = Instant.distantPast
 
   /// The longest time with instances between two empty periods of one outage, in ms.
-  private static let maxPauseMs: Int64 = 360_000
+  private static let maxPauseMs = ExternalTiming.containerBackoff + OwnDuration.minutes(1)
 
   mutating func suspect(_ service: ServiceID, at moment: Instant) {
     if suspects[service] == nil, gaps[service].map({ $0.ended != nil }) ?? true {
@@ -59,7 +64,7 @@ struct EmptyServiceTracker: Sendable {
       judge(service, at: second, after: length, clusterState)
     }
     guard second >= nextPoll else { return }
-    nextPoll = second + 5_000
+    nextPoll = second + Self.pollMs
     close(at: second, clusterState)
   }
 
@@ -91,7 +96,7 @@ struct EmptyServiceTracker: Sendable {
     }
     let asked = clusterState.operations.of(service).last {
       guard let span = $0.span, $0.kind.hides, $0.status < 400 else { return false }
-      return span.from <= emptied.last.to && span.to >= emptied.last.from - 20_000
+      return span.from <= emptied.last.to && span.to >= emptied.last.from - Self.requestLeadMs
     }
     let names = clusterState.names
     var detail = names.text(names.address(emptied.last.instance))

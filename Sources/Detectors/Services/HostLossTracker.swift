@@ -10,7 +10,7 @@ struct HostLossTracker: Sendable {
   private(set) var done: [Finding] = []
 
   /// Time in which other nodes log the same departures, in ms.
-  private static let duplicateWindowMs: Int64 = 30_000
+  private static let duplicateWindowMs = OwnDuration.seconds(30)
 
   mutating func record(_ leaving: RecentEvents.InstanceDeparture, atOnce: Int64) {
     if let place = groups.lastIndex(where: {
@@ -35,7 +35,7 @@ struct HostLossTracker: Sendable {
     let unexplained = group.filter { leaving in
       !clusterState.isRequested(leaving)
         && !clusterState.recent.expiries.contains {
-          $0.instance == leaving.instance && abs($0.at - leaving.at) <= 15_000
+          $0.instance == leaving.instance && abs($0.at - leaving.at) <= Tolerance.oneExpiry
         }
     }
     guard Set(unexplained.map(\.instance)).count > 1, let first = unexplained.first,

@@ -9,15 +9,13 @@ struct ServiceRules: Detector {
   /// How long a service must be empty to be reported, in ms.
   ///
   /// A restarted single instance is back sooner.
-  var empty: Int64 = 30_000
+  var empty = OwnDuration.seconds(30)
   /// Minimum number of departures of one instance to report as flapping.
   var minCount: Int64 = 5
   /// Longest gap between departures of a flapping instance, in ms.
-  ///
-  /// Crashed containers are restarted after up to 5 min.
-  var maxGapMs: Int64 = 360_000
+  var maxGapMs = ExternalTiming.containerBackoff + OwnDuration.minutes(1)
   /// Instances of one host that leave within this many ms count as leaving together.
-  var atOnce: Int64 = 2_000
+  var atOnce = OwnDuration.seconds(2)
 
   private var gaps = EmptyServiceTracker()
   private var departures = FlappingTracker()

@@ -16,7 +16,7 @@ struct PresentConsumers {
   }
 
   /// The longest time that an application logs after its naming client has closed in a graceful shutdown, in ms.
-  private static let shutdownMs: Int64 = 45_000
+  private static let shutdownMs = OwnDuration.seconds(45)
 
   private let moment: Instant
   private let names: SymbolTable

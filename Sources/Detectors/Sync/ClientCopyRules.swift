@@ -10,17 +10,15 @@ struct ClientCopyRules: Detector {
   /// How much later than its peers the owner may log a disconnect, in ms.
   ///
   /// Allows for clock uncertainty and busy hosts.
-  var settled: Int64 = 10_000
+  var settled = OwnDuration.seconds(10)
   /// How long to wait for another line in the owner's naming-server.log, which is silent while nothing changes, in ms.
-  var patience: Int64 = 300_000
+  var patience = OwnDuration.minutes(5)
   /// Copies dropped further apart than this are two episodes, in ms.
-  var maxGapMs: Int64 = 60_000
+  var maxGapMs = Tolerance.retryGap
   /// Number of dropped clients from which the owning node, rather than a client, is blamed.
   var many: Int64 = 3
   /// Time without any sync attempt after which a node counts as silent, in ms.
-  ///
-  /// Copies expire after 3 min.
-  var silent: Int64 = 180_000
+  var silent = NacosTiming.clientExpiry
 
   private struct DroppedClientCopy: Sendable {
     var client: ClientID
@@ -132,12 +130,15 @@ struct ClientCopyRules: Detector {
     guard clusterState.clock(one.holder) != nil, clusterState.clock(one.citation.node) != nil else {
       return false
     }
-    guard state.isNative(one.client), (state.lastSeen ?? .distantPast) >= one.citation.at + 5_000,
+    guard state.isNative(one.client),
+      (state.lastSeen ?? .distantPast) >= one.citation.at + NacosTiming.distroVerify,
       !state.isStartingOrStopping(one.citation.at)
     else { return false }
     // Connections from before the owner's last start are gone, even without a line.
     let made = Instant(clusterState.names.epochMilliseconds(one.client))
-    return state.started.allSatisfy { $0.at + 60_000 < made || $0.at > one.citation.at + settled }
+    return state.started.allSatisfy {
+      $0.at + Tolerance.connectionClock < made || $0.at > one.citation.at + settled
+    }
   }
 
   private mutating func record(_ one: DroppedClientCopy, _ clusterState: ClusterState) {

@@ -10,10 +10,10 @@ struct OwnerRules: Detector {
   /// Lines further apart than this are two episodes: beats come every 5 s, checksums too.
   ///
   /// If the two nodes' member lists are unknown, a silence this long is the only evidence of recovery.
-  var maxGapMs: Int64 = 30_000
+  var maxGapMs = 6 * NacosTiming.beatInterval
   /// Time without a refusal that confirms recovery once both member lists are equal, in ms: two heartbeats or
   /// checksums.
-  var agreed: Int64 = 10_000
+  var agreed = 2 * NacosTiming.beatInterval
 
   private struct OwnershipDisputeKey: Hashable {
     var rule: Rule

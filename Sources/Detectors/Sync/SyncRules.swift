@@ -3,8 +3,8 @@ import Primitives
 
 /// Detects `sync-failed`: a node fails to send data to a peer, or to load a peer's snapshot at startup.
 struct SyncRules: UntimedDetector {
-  /// Failures further apart than this are two episodes; retries come every 3 s (2.x) or 5 s (1.x).
-  var maxGapMs: Int64 = 60_000
+  /// Failures further apart than this are two episodes, in ms.
+  var maxGapMs = Tolerance.retryGap
 
   /// Minimum number of failed snapshot loads to report.
   ///

@@ -7,8 +7,8 @@ import Primitives
 /// a change races with a verification; failing in every round means that it is never repaired. Consumers are
 /// unaffected, so this is a notice. Other rules report wrongly listed instances.
 struct VerifyRules: Detector {
-  /// Longest gap between consecutive failures, in ms: two 5 s rounds plus delays on a busy host.
-  var maxGapMs: Int64 = 13_000
+  /// Longest gap between consecutive failures, in ms: two rounds plus delays on a busy host.
+  var maxGapMs = 2 * NacosTiming.distroVerify + OwnDuration.seconds(3)
   /// Minimum number of failed rounds to report; six take half a minute.
   var minCount: Int64 = 6
 
@@ -27,7 +27,9 @@ struct VerifyRules: Detector {
     let key = ClientOnNode(node: event.node, client: event.client)
     if let last = failures.open[key]?.episode.last, event.at - last <= maxGapMs {
       // Two lines of one round are one failure.
-      if event.at - last > 1_000 { failures.open[key]?.episode.append(Citation(event)) }
+      if event.at - last > Tolerance.sameMoment {
+        failures.open[key]?.episode.append(Citation(event))
+      }
     } else {
       failures.begin(key, Citation(event), clusterState.names.text(event.client))
     }

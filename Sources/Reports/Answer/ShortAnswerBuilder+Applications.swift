@@ -1,8 +1,12 @@
+import Analysis
 import Detectors
 import Primitives
 
 /// The parts of the answer for application logs that are longer than an excerpt.
 extension ShortAnswerBuilder {
+  /// An error this close to the end of an application's log may have ended it, in ms.
+  private static let lastLinesMs = OwnDuration.seconds(10)
+
   /// Sentences on whether each application's latest start succeeded; empty if no start was logged.
   func lastStarts() -> [RichText] {
     guard report.input == .history(.applications) else { return [] }
@@ -11,7 +15,7 @@ extension ShortAnswerBuilder {
     let failing = report.nodes.filter { node in
       let end = node.logs.compactMap(\.span.to).max() ?? 0
       return criticalErrors.contains {
-        $0.nodes.affected == [node.id] && end - ($0.interval.to ?? end) < 10_000
+        $0.nodes.affected == [node.id] && end - ($0.interval.to ?? end) < Self.lastLinesMs
       }
     }.map(\.id)
     let failed = report.lastStarts.filter { !$1 }.keys.sorted()
@@ -26,7 +30,7 @@ extension ShortAnswerBuilder {
   }
 
   /// Connection failures that begin within this many ms of each other may share a cause.
-  private static let maxGapMs: Int64 = 120_000
+  private static let maxGapMs = OwnDuration.minutes(2)
 
   /// A hint at a common cause if applications lost several remote hosts or services within `maxGapMs`; otherwise empty.
   func commonCause() -> [RichText] {

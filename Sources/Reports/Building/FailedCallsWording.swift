@@ -82,7 +82,9 @@ struct FailedCallsWording {
     guard let lead = calls.stoppedAt.map({ $0 - dropped }) else {
       return .dropped(nodes: nodes, time: clock.second(dropped), what: what)
     }
-    if lead >= 1_000 { return .droppedBefore(duration: seconds(lead), nodes: nodes, what: what) }
+    if lead >= CivilCalendar.second {
+      return .droppedBefore(duration: seconds(lead), nodes: nodes, what: what)
+    }
     return .droppedSoon(duration: seconds((999 - lead) / 1_000 * 1_000), nodes: nodes, what: what)
   }
 

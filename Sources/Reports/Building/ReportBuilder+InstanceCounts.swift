@@ -4,8 +4,8 @@ import Primitives
 
 // The numbers of instances, for the metrics.
 extension ReportBuilder {
-  /// How long nodes must differ before that counts, in ms; healthy ones need up to 6 s for a change.
-  private static let minDisputeMs: Int64 = 10_000
+  /// How long nodes must differ before that counts, in ms.
+  private static let minDisputeMs = Tolerance().split
 
   /// Counts the last states of the history that `status` shows.
   /// - Complexity: One replay per service and node

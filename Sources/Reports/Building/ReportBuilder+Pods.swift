@@ -5,7 +5,7 @@ import Primitives
 // The outages that the statuses of pods show.
 extension ReportBuilder {
   /// How far back outages are reported if no log was read; as far as logs are fetched.
-  private static let podLookbackMs: Int64 = 6 * 3_600_000
+  private static let podLookbackMs = OwnDuration.hours(6)
 
   /// Joins the problems from the logs with the outages since the logs begin.
   func withPodOutages(_ logged: [NodeProblem]) -> [NodeProblem] {
@@ -13,7 +13,7 @@ extension ReportBuilder {
     let shift = offsetOfAssumedZone(readAt: pods.readAt)
     let now = pods.readAt + shift
     // Logs without a volume begin only after the restart.
-    let start = report.span.from.map { min($0, now) - NodeState.longestStart }
+    let start = report.span.from.map { min($0, now) - Tolerance.longestStart }
     let from = since?.milliseconds ?? start ?? now - Self.podLookbackMs
     // An eviction says more than the creation of the next pod.
     let ordered =
@@ -34,7 +34,7 @@ extension ReportBuilder {
     guard report.nodes.flatMap(\.zone).allSatisfy({ $0.basis == .assumed }),
       let newest = report.nodes.compactMap(\.newest).max()
     else { return 0 }
-    let (stepMs, toleranceMs): (Int64, Int64) = (1_800_000, 120_000)
+    let (stepMs, toleranceMs) = (OwnDuration.minutes(30), OwnDuration.minutes(2))
     let offset = Int64((Double(newest - readAt) / Double(stepMs)).rounded()) * stepMs
     return abs(newest - readAt - offset) <= toleranceMs && abs(offset) < CivilCalendar.day
       ? offset : 0

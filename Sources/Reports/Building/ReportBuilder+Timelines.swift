@@ -86,7 +86,7 @@ extension ReportBuilder {
   }
 
   func usualDelayMs(on node: NodeID) -> Int64 {
-    SyncDelays.lagLimit(isV1: clusterState.state(of: node).isV1(at: clusterState.now))
+    Tolerance(isV1: clusterState.state(of: node).isV1(at: clusterState.now)).lag
   }
 
   /// The periods in which the instance should not be listed: from each removal or offline until it was restored.
@@ -115,7 +115,7 @@ extension ReportBuilder {
       }
       var back = removal.flatMap { registration(after: own[$0], one) }
       if operationResult.operation.kind == .offline, let at = back {
-        let due = at + SyncDelays.lagLimit(isV1: true)
+        let due = at + Tolerance(isV1: true).lag
         let isKept = one.tracks.contains { track in
           track.step(at: at).state == .offline
             || track.steps.contains {

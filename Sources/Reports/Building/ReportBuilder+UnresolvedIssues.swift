@@ -27,7 +27,7 @@ extension ReportBuilder {
     guard let reconnect = reconnectTime(issue) else { return nil }
     // A node that starts while its peers still hold the connection loads it, and begins to count again.
     let loads = issue.nodes.compactMap { clusterState.state(of: $0).started.last?.at }
-    let expiry = loads.reduce(reconnect, max) + ClusterState.deadConnectionMs
+    let expiry = loads.reduce(reconnect, max) + Tolerance.deadConnection
     return expiry > clusterState.closing ? expiry : nil
   }
 

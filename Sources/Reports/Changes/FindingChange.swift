@@ -1,3 +1,4 @@
+import Analysis
 import Primitives
 import Detectors
 
@@ -22,6 +23,9 @@ package enum FindingChange: String, Sendable, CaseIterable {
 
 // Recognises a finding across the reports of a live run.
 extension Report.Finding {
+  /// Findings this close together are near each other by default, in ms.
+  static let nearMs = OwnDuration.seconds(10)
+
   /// Whether two findings describe the same problem, ignoring subject fields that one of them lacks.
   package func isSame(as other: Report.Finding) -> Bool {
     func agree(_ a: InputText?, _ b: InputText?) -> Bool { a == nil || b == nil || a == b }
@@ -42,7 +46,7 @@ extension Report.Finding {
   /// Whether two findings overlap in time or are only seconds apart.
   ///
   /// The estimated time of a node's pause shifts as more of its logs arrive.
-  func isNear(_ other: Report.Finding, withinMs maxGapMs: Int64 = 10_000) -> Bool {
+  func isNear(_ other: Report.Finding, withinMs maxGapMs: Int64 = Self.nearMs) -> Bool {
     guard let begin = interval.from, let otherBegin = other.interval.from else { return false }
     return begin <= (other.interval.to ?? otherBegin) + maxGapMs
       && otherBegin <= (interval.to ?? begin) + maxGapMs

@@ -1,3 +1,4 @@
+import Analysis
 package import Primitives
 
 /// The point of a live run at which a report was made.
@@ -25,7 +26,7 @@ package struct FollowMoment {
     self.retentionMs = retentionMs
   }
 
-  private static let silenceMs: Int64 = 15_000
+  private static let silenceMs = OwnDuration.seconds(15)
 
   /// Whether no log has had a line for a while, so that the end of a problem's lines proves nothing.
   var isSilent: Bool { now - newest >= Self.silenceMs }

@@ -3,6 +3,8 @@ import Primitives
 
 /// Builds the chart of instance visibility over time.
 extension ReportSections {
+  /// The least time that a chart shows on each side of its events, in ms.
+  private static let minMarginMs = OwnDuration.seconds(10)
   /// The maximum number of instances in a chart.
   static let maxChartRows = 12
   /// The maximum number of nodes with a track each; above it, similar nodes share a track.
@@ -121,7 +123,7 @@ extension ReportSections {
       wronglyListedPeriods(of: $0).contains { $0.to == .max && $0.from <= window.upperBound }
     }
     if isOpen { until = end }
-    let margin = max(10_000, (until - first) / 15)
+    let margin = max(Self.minMarginMs, (until - first) / 15)
     first = max(begin, first - margin)
     until = min(end, until + margin)
     return first...max(first + 1, until)

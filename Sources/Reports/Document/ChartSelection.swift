@@ -65,7 +65,7 @@ struct ChartSelection {
   static func fingerprint(_ strip: TimelineChart.NodeTrack, in time: ClosedRange<Int64>)
     -> String
   {
-    let step = max(1_000, (time.upperBound - time.lowerBound) / 40)
+    let step = max(CivilCalendar.second, (time.upperBound - time.lowerBound) / 40)
     let parts = stride(from: time.lowerBound, to: time.upperBound, by: Int64.Stride(step)).map {
       "\(TimelineChart.shade($0, $0 + step, strip.bars))"
     }

@@ -1,3 +1,5 @@
+import Analysis
+
 /// Turns the successive reports of a live run into messages for people.
 ///
 /// These are one entry per cause, a line per operation, and an all-clear. An incident counts as announced only after
@@ -34,7 +36,7 @@ package struct FollowFeed {
   package private(set) var awaitsLines = false
 
   /// How long nothing must be wrong before the all-clear, in ms.
-  private static let allClearDelayMs: Int64 = 10_000
+  private static let allClearDelayMs = OwnDuration.seconds(10)
   /// The maximum number of similar changes in one report that get a message each.
   private static let maxSimilar = 10
   /// The maximum number of past incidents to print individually at the first start.

@@ -53,7 +53,9 @@ struct FollowMessageText {
 
   /// A note with the time of the event, if the line has a later one.
   private func earlier(_ time: Int64?, _ wording: (RichText) -> WordingFollow) -> RichText {
-    guard let time, time != 0, message.at - time >= 1_000, sections.clock.isKnown(time) else {
+    guard let time, time != 0, message.at - time >= CivilCalendar.second,
+      sections.clock.isKnown(time)
+    else {
       return RichText()
     }
     return words(wording(sections.clock.second(time)))

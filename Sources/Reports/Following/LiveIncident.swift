@@ -20,15 +20,13 @@ struct LiveIncident: Trackable {
   private(set) var settlesAt = Int64.min
 
   /// How long a cause may take to show in the logs after its first symptom, in ms.
-  static let causeDelayMs: Int64 = 60_000
+  static let causeDelayMs = OwnDuration.minutes(1)
   /// How long a warning waits for the cause and the worse consequences that usually follow it, in ms.
-  static let onsetMs: Int64 = 15_000
+  static let onsetMs = OwnDuration.seconds(15)
   /// How long an incident that keeps hurting further instances must have stopped doing so, in ms.
-  private static let quietMs: Int64 = 60_000
+  private static let quietMs = OwnDuration.minutes(1)
   /// How long consequences usually outlast their cause, in ms.
-  private static let recoveryMs: Int64 = 30_000
-  /// How long raft errors must continue to be more than one election, in ms.
-  private static let electionMs: Int64 = 5_000
+  private static let recoveryMs = OwnDuration.seconds(30)
 
   /// The incidents of a report, the most severe first.
   /// - Complexity: O(n log n) in the findings and operations
@@ -169,7 +167,7 @@ struct LiveIncident: Trackable {
     guard base.hasOnlyMinorErrors else { return false }
     let lasting = members.filter { $0.isRaftError && $0.isUnsettledError && $0.healed == false }
     return Set(lasting.flatMap(\.nodes.affected)).count > 1
-      && base.interval.to ?? start >= start + Self.electionMs
+      && base.interval.to ?? start >= start + NacosTiming.electionTimeout
   }
 
   /// Whether the incident accounts for a finding that has left the report.

@@ -29,7 +29,7 @@ struct OperationFeed {
   private(set) var isWaiting = false
 
   private static let maxLinesPerWindow = 10
-  private static let windowMs: Int64 = 30_000
+  private static let windowMs = OwnDuration.seconds(30)
 
   /// Marks operations as printed, optionally except those for which a node is waiting.
   mutating func adopt(_ report: Report, at moment: FollowMoment, includingWaiting: Bool) {
@@ -137,7 +137,7 @@ struct OperationFeed {
 extension OperationProgress: Trackable {
   static let merges = false
   /// How far the time of an operation may shift when later lines identify it better, in ms.
-  fileprivate static let maxShiftMs: Int64 = 2_000
+  fileprivate static let maxShiftMs = Tolerance.sameRequest
 
   var memberIDs: [String] { [operation.id] }
   fileprivate var began: Int64 { operation.began ?? 0 }

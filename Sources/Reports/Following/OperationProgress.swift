@@ -20,7 +20,7 @@ struct OperationProgress {
   let isRecent: Bool
 
   /// The longest time that a change takes to reach a healthy node of any version, in ms.
-  static let settlingMs = SyncDelays.lagLimit(isV1: true)
+  static let settlingMs = Tolerance(isV1: true).lag
 
   /// The progress at the log time `now`; nil for routine operations, and for writes that no line identifies.
   init?(_ operation: Report.Operation, now: Int64?) {

@@ -14,7 +14,7 @@ struct RoutineNotices {
   private var counts: Counts?
 
   /// The time between two notices of one rule, and between two lines with counts, in ms.
-  private static let windowMs: Int64 = 600_000
+  private static let windowMs = OwnDuration.minutes(10)
 
   /// Counts the change if it is routine and gets no line, and returns whether it did.
   ///

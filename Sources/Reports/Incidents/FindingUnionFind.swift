@@ -1,3 +1,4 @@
+import Analysis
 import Detectors
 import Primitives
 
@@ -9,7 +10,7 @@ import Primitives
 /// - Complexity: O(n) for n findings with few keys each
 struct FindingUnionFind {
   /// The maximum gap between findings of one incident, in ms.
-  static let incidentGapMs: Int64 = 30_000
+  static let incidentGapMs = OwnDuration.seconds(30)
 
   /// Something that two findings can have in common, such as an instance or a node, and that puts them into one
   /// incident.

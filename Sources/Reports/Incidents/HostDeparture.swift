@@ -1,3 +1,4 @@
+import Analysis
 import Primitives
 
 /// Several instances of one host that left all nodes at once, without a request.
@@ -16,8 +17,8 @@ struct HostDeparture {
 
   var at: Int64 { instances[0].leftAt }
 
-  /// The time within which departures count as simultaneous, in ms; nodes check heartbeats every 5 s.
-  static let windowMs: Int64 = 10_000
+  /// The time within which departures count as simultaneous, in ms.
+  static let windowMs = 2 * NacosTiming.beatCheck
 
   /// The departures that the timelines show, in time order for each host.
   static func all(in timelines: [Report.Timeline]) -> [HostDeparture] {

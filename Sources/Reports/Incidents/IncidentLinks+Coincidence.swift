@@ -6,9 +6,7 @@ import Primitives
 // separate faults.
 extension IncidentLinks {
   /// How long before a node problem shows in the logs it may have consequences, in ms.
-  private static let detectionMs: Int64 = 20_000
-  /// How long after a node problem the nodes may need to reconnect and catch up, in ms.
-  private static let catchUpMs: Int64 = 45_000
+  private static let detectionMs = Tolerance().detection
 
   /// Links the faults that begin during a node problem, or in its wake, to the latest one.
   mutating func linkConsequences() {
@@ -24,7 +22,7 @@ extension IncidentLinks {
       guard let latest = byStart.last(at: one.interval.from, within: Self.detectionMs) else {
         continue
       }
-      var wakeMs = Self.catchUpMs
+      var wakeMs = Tolerance.recovery
       if one.matches(.offlineRecordExpired) {
         wakeMs = Self.recordExpiryMs
       } else if one.isStaleListing, latest.problem.kind == .down, keepsDeadCopies {

@@ -37,14 +37,15 @@ struct IncidentLinks {
   private typealias Period = (interval: Report.Interval, group: Int)
 
   /// The maximum gap between events that count as simultaneous, in ms.
-  private static let marginMs: Int64 = 10_000
+  private static let marginMs = OwnDuration.seconds(10)
   /// The maximum gap between related findings on one instance or service, in ms.
-  static let maxGapMs: Int64 = 60_000
-  /// How long after a reconnect Nacos may delete an offline state, in ms: 3 min for the old client, then its metadata.
-  static let recordExpiryMs: Int64 = 330_000
+  static let maxGapMs = OwnDuration.minutes(1)
+  /// How long after a reconnect Nacos may delete an offline state, in ms: the old client expires, then its metadata.
+  static let recordExpiryMs =
+    Tolerance.reconnectAfterLoss + NacosTiming.clientExpiry + NacosTiming.metadataExpiry
 
   /// The longest pause within one fault, in ms; what begins later is another.
-  static let sameFaultGapMs: Int64 = 120_000
+  static let sameFaultGapMs = OwnDuration.minutes(2)
   /// The number of outages with failed calls from which similar ones are reported as one incident.
   static let manyOutages = 3
 
@@ -353,7 +354,8 @@ struct IncidentLinks {
           host == nil || report.findings[$0].subscriber == host
         }
       } else if one.isLoggedError {
-        push = byNodes[one.nodes.affected]?.last(covering: one.interval, within: 1_000)
+        push = byNodes[one.nodes.affected]?.last(
+          covering: one.interval, within: Tolerance.sameMoment)
       }
       join(.finding(index), push.map(Member.finding))
     }

@@ -13,7 +13,7 @@ struct NodeProblemGroup {
   /// The number of repetitions of a node problem from which the report counts them instead of listing each.
   private static let manyTimes = 9
   /// The maximum gap between problems of one run, in ms; long enough for a rolling restart.
-  private static let maxGapMs: Int64 = 600_000
+  private static let maxGapMs = OwnDuration.minutes(10)
   /// The maximum number of runs of node problems close in time that are reported separately.
   private static let maxSeparateRuns = 3
 

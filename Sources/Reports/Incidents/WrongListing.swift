@@ -36,8 +36,6 @@ extension Report.Timeline.NodeHistory {
 }
 
 extension Report {
-  /// The time before a cluster shutdown that charts omit, in ms, because clients are often stopped first.
-  private static let shutdownMarginMs: Int64 = 15_000
 
   /// The end of the logs, or the last moment before the cluster was shut down.
   var lastMoment: Int64? {

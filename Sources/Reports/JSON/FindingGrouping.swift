@@ -1,9 +1,10 @@
+import Analysis
 import Primitives
 
 /// Gives each incident as a group of findings, for the `incidents` of the JSON report.
 package enum FindingGrouping {
   /// How long after its cause a consequence may end and still extend the incident, in ms.
-  private static let recoveryMs: Int64 = 60_000
+  private static let recoveryMs = OwnDuration.minutes(1)
 
   /// The incidents that have findings, the most important first.
   ///

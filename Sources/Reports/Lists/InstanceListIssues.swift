@@ -8,7 +8,7 @@ struct InstanceListIssues {
   let merger: InstanceListMerger
 
   /// Lists that were taken further apart than this may differ because the instance changed in between.
-  private static let maxSpreadMs: Int64 = 60_000
+  private static let maxSpreadMs = OwnDuration.minutes(1)
 
   var all: [Report.UnresolvedIssue] {
     merger.observations.sorted { $0.key < $1.key }.compactMap {

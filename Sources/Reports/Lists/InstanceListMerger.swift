@@ -145,7 +145,7 @@ struct InstanceListMerger {
       return Self.unknown(.undated(node: list.node, source: list.source))
     }
     // A list that was taken while the change was under way says nothing about the time after it.
-    let settled = changed + SyncDelays.usual
+    let settled = changed + Tolerance.usualSync
     if logged.isInferred, list.time?.upperBound ?? .max < settled, status.at ?? .min > settled {
       return Self.unknown(.tooEarly(node: list.node, source: list.source))
     }

@@ -63,7 +63,9 @@ struct NodeTimeFormatter: Sendable {
   /// The end has a date if it is on another day.
   func span(_ interval: Report.Interval) -> RichText {
     let from = interval.from.map { second($0) } ?? "–"
-    guard let to = interval.to, to - (interval.from ?? to) >= 1_000 else { return from }
+    guard let to = interval.to, to - (interval.from ?? to) >= CivilCalendar.second else {
+      return from
+    }
     // Without the ellipsis, an undated end would seem to be on the start's day.
     if SyntheticTime.isTimeOfDay(to),
       (interval.from ?? to) / CivilCalendar.day != to / CivilCalendar.day

@@ -1,3 +1,4 @@
+import Analysis
 import Detectors
 package import Primitives
 
@@ -25,7 +26,7 @@ extension Report {
   }
 
   /// How long before a client logs a lost connection, and after it reconnects, requests may time out, in ms.
-  private static let disconnectionMarginMs: Int64 = 15_000
+  private static let disconnectionMarginMs = Tolerance.reconnect
   private static let pushTimeout = "reasons-core-naming.push-timeout"
 
   /// Ids of the findings that only repeat a disconnection which made calls fail.

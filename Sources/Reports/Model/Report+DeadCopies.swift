@@ -3,7 +3,7 @@ import Analysis
 
 extension Report {
   /// How long the clients of a node that went down stay on the nodes, in ms: 3 min, and the check for their expiry.
-  static let deadCopyMs = ClusterState.deadConnectionMs
+  static let deadCopyMs = Tolerance.deadConnection
 
   /// Whether nodes copy each other's clients, as they do from 2.0 on.
   var keepsDeadCopies: Bool {
@@ -12,10 +12,10 @@ extension Report {
 
   /// The nodes whose outage can have made a client reconnect at this time, or ended then.
   func nodesDown(around time: Int64) -> [InputText] {
-    // Clients notice a crash before the peers do, and a host that went silent after up to a minute and a half.
+
     nodeProblems.filter {
-      $0.kind == .down && $0.interval.from ?? .min <= time + 15_000
-        && (!$0.isOver || $0.interval.to ?? .max >= time - 90_000)
+      $0.kind == .down && $0.interval.from ?? .min <= time + Tolerance.reconnectBeforeLoss
+        && (!$0.isOver || $0.interval.to ?? .max >= time - Tolerance.reconnectAfterLoss)
     }.flatMap(\.nodes).distinct
   }
 }

@@ -304,9 +304,9 @@ extension Report {
   }
 
   /// The minimum time that logs must cover to show that an error at their end persists, in ms.
-  package static let minCoverageMs: Int64 = 300_000
+  package static let minCoverageMs = OwnDuration.minutes(5)
   /// How long a transient disruption (lost peers, leader election, reconnects) may last, in ms.
-  private static let transientMs: Int64 = 30_000
+  private static let transientMs = Tolerance.elections
 
   /// The things to do followed by the things to check, in the order that every output uses.
   /// - Complexity: O(findings)

@@ -14,7 +14,7 @@ extension Report {
     }
 
     /// The time that a change usually takes to reach all nodes.
-    static let usualDelayMs = SyncDelays.usual
+    static let usualDelayMs = Tolerance.usualSync
 
     /// A period in which an instance's visibility on a node did not change.
     package struct VisibilityPeriod: Sendable, Equatable {

@@ -6,9 +6,9 @@ package enum MetricsReport {
   private typealias Row = MetricsFile.Row
 
   /// How long after its last failed call an outage counts as recent, in ms.
-  private static let recentCallsMs: Int64 = 300_000
+  private static let recentCallsMs = OwnDuration.minutes(5)
   /// How long after its last slow or failed copy a link counts as degraded, in ms; longer than a usual scrape interval.
-  private static let recentSyncMs: Int64 = 60_000
+  private static let recentSyncMs = OwnDuration.minutes(1)
 
   /// Renders the complete metrics file.
   /// - Complexity: O(findings + operations + services), plus sorting the series

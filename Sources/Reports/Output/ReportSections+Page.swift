@@ -10,7 +10,7 @@ extension ReportSections {
   /// The maximum number of incident tracks in the chart.
   private static let maxIncidentTracks = 6
   /// In longer logs an incident is too narrow in the main chart, and gets a chart of its own.
-  private static let maxSingleChartMs: Int64 = 900_000
+  private static let maxSingleChartMs = OwnDuration.minutes(15)
 
   func page() -> HTMLPage {
     let answer = ShortAnswer(self)

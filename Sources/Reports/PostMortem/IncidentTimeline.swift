@@ -4,6 +4,9 @@ import Primitives
 
 /// The course of an incident in a few rows: the start of the cause, the operation, its effects and the recovery.
 struct IncidentTimeline {
+  /// The longest time from the last line of a node to the end of its container, in ms.
+  private static let lastLineMs = OwnDuration.seconds(10)
+
   /// A candidate for a row.
   struct Milestone {
     /// The lowest is omitted first.
@@ -90,8 +93,8 @@ struct IncidentTimeline {
       // The logs of a node that was started again may not show when it had stopped.
       let hasStart = !problem.isOver || problem.interval.from != problem.interval.to
       let from = hasStart ? problem.interval.from : nil
-      // The last line of a node precedes its end by a few seconds.
-      let isEarlier = problem.pod.map { $0.at - (from ?? $0.at) > 10_000 } ?? true
+
+      let isEarlier = problem.pod.map { $0.at - (from ?? $0.at) > Self.lastLineMs } ?? true
       let podRows =
         problem.pod.map { milestone(at: $0.at, .essential, series: "pod", words($0.event)) } ?? []
       return milestone(at: isEarlier ? from : nil, .essential, series: "problem", words(start))
@@ -141,7 +144,7 @@ struct IncidentTimeline {
     guard let first = all.map(\.first).min(), let last = all.map(\.last).max() else { return [] }
     let consumers = sections.enumeration(all.map(\.consumer))
     let (count, services) = (findings.callCount, sections.targets(of: all))
-    let isBrief = last - first < 1_000
+    let isBrief = last - first < CivilCalendar.second
     let start: WordingMilestone =
       isBrief
       ? .callFails(consumers: consumers, count: count, services: services)
@@ -225,7 +228,7 @@ struct IncidentTimeline {
       // The interval of any other ongoing finding ends with the logs.
       let hasEnd = first.isLoggedError || !alike.contains(where: \.isOngoing)
       if !first.isAboutInstance, hasEnd, areMain || first.isReason, let from, !rows.isEmpty,
-        let to = alike.compactMap(\.interval.to).max(), to - from >= 1_000
+        let to = alike.compactMap(\.interval.to).max(), to - from >= CivilCalendar.second
       {
         rows += milestone(
           at: to, index == 0 ? priority : .detail,
@@ -237,7 +240,8 @@ struct IncidentTimeline {
 
   private func endOfLogs(after all: [Milestone]) -> [Milestone] {
     guard !incident.isOver, let first = all.map(\.at).min(), let last = all.map(\.at).max(),
-      sections.report.input != .answers, let end = sections.report.span.to, end - first >= 1_000
+      sections.report.input != .answers, let end = sections.report.span.to,
+      end - first >= CivilCalendar.second
     else { return [] }
     return milestone(
       at: max(end, last), .essential,

@@ -207,7 +207,7 @@ extension FleetSummary {
   /// Problems that begin in different clusters within this many ms of each other may count as one shared problem.
   ///
   /// Cluster clocks differ by seconds, and Nacos timeouts take up to half a minute to fire.
-  static let simultaneousMs: Int64 = 60_000
+  static let simultaneousMs = OwnDuration.minutes(1)
   /// The minimum number of clusters in a shared problem; fewer are a coincidence.
   private static let minClusters = 3
   /// The maximum number of shared problems reported per kind.
@@ -289,7 +289,7 @@ extension Report {
   /// Each kind is listed at most once a minute, and the list has at most `maxOccurrences` elements.
   var problemOccurrences: [(kind: String, interval: Interval)] {
     // A fault already present when the logs begin has no known start time.
-    let start = (span.from ?? .min) &+ 1_000
+    let start = (span.from ?? .min) &+ Tolerance.sameMoment
     let faults = standaloneFindings.filter {
       $0.severity >= .warning && !$0.isStanding && !$0.isAboutLogs
         && $0.interval.from ?? .min > start

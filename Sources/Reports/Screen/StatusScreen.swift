@@ -1,3 +1,4 @@
+import Analysis
 package import Primitives
 
 /// The screen of `status --watch`: the verdict, nodes, instances, open tasks and latest operations.
@@ -27,7 +28,7 @@ package struct StatusScreen {
   }
 
   /// The age from which logs no longer stand for the present, in ms.
-  static let maxAgeMs: Int64 = 60_000
+  static let maxAgeMs = OwnDuration.minutes(1)
   private static let maxOperations = 10
   private static let maxCaveats = 2
 

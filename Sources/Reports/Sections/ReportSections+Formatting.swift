@@ -147,7 +147,7 @@ extension ReportSections {
   /// A note that the errors were intermittent within their time range; empty if they were continuous.
   func pauses(in errors: [Report.Finding]) -> RichText {
     let all = Report.Interval(around: errors.map(\.interval))
-    guard let from = all.from, let to = all.to, to - from > 60_000,
+    guard let from = all.from, let to = all.to, to - from > CivilCalendar.minute,
       errors.contains(where: { $0.measured[.episodes] != nil })
     else { return RichText() }
     let count = errors.reduce(0) { $0 + ($1.measured[.count] ?? 1) }

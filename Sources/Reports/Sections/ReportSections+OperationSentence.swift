@@ -73,7 +73,7 @@ extension ReportSections {
       return resultByNode(of: operation)
     }
     let longest = done.map { $0.delayMs?.high ?? .max }.max() ?? .max
-    guard longest < 60_000 else { return words(WordingAnswer.followed) }
+    guard longest < CivilCalendar.minute else { return words(WordingAnswer.followed) }
     return words(WordingAnswer.followedWithin(seconds: max(1, (longest + 999) / 1_000)))
   }
 

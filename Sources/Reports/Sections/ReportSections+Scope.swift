@@ -30,7 +30,9 @@ extension ReportSections {
       sentences.append(words(WordingScope.rolling(time: clock.second(from))))
     } else if let from = report.older?.from, let to = report.older?.to {
       // The end must be after the last record, even if there is only one.
-      let (from, to) = (TimeFormatter.dateAndTime(from), TimeFormatter.dateAndTime(to + 1_000))
+      let (from, to) = (
+        TimeFormatter.dateAndTime(from), TimeFormatter.dateAndTime(to + CivilCalendar.second)
+      )
       let typed = RichText.code("--since '\(from)' --until '\(to)'")
       sentences.append(words(WordingScope.older(options: typed)))
     }

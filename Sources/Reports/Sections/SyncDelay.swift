@@ -9,7 +9,7 @@ struct SyncDelay {
   /// The maximum number of sentences about slowed links above the table.
   private static let maxSentences = 4
   /// How long before its first logged symptom a node problem may have slowed a link.
-  private static let leadMs: Int64 = 10_000
+  private static let leadMs = OwnDuration.seconds(10)
 
   private let sections: ReportSections
   private var words: Localizer { sections.words }
@@ -122,10 +122,10 @@ extension SyncDelay {
     var isSlow = false
   }
 
-  /// The delay from which a node is marked as slow; about 2 s is normal.
-  private static let slowMs: Int64 = 5_000
+  /// The delay from which a node is marked as slow.
+  private static let slowMs = Tolerance(isV1: true).late
   /// How long after its last slow or failed copy a link still counts as degraded.
-  private static let recentMs: Int64 = 15_000
+  private static let recentMs = OwnDuration.seconds(15)
 
   var currentByNode: [InputText: Current] {
     var nodes: [InputText: Current] = [:]

@@ -264,7 +264,8 @@ struct IncidentImpact {
       one.interval.from.map { (one.interval.to ?? $0) - $0 } ?? 0
     }
     let outages = incident.nodeProblems.filter {
-      [.down, .paused, .silent].contains($0.kind) && (!$0.isOver || length($0) >= 1_000)
+      [.down, .paused, .silent].contains($0.kind)
+        && (!$0.isOver || length($0) >= CivilCalendar.second)
     }
     return outages.grouped(by: \.isOver).map { alike in
       let nodes = sections.enumeration(alike.flatMap(\.nodes))

@@ -177,7 +177,7 @@ extension IncidentSummaryBuilder {
   }
 
   /// The delay between the end of a node problem and the end of its effect from which the summary mentions it.
-  private static let lateRecoveryMs: Int64 = 10_000
+  private static let lateRecoveryMs = OwnDuration.seconds(10)
 
   /// Clears the usual suspect, if heartbeats followed or the instance came back, and the analysis has ruled it out.
   private func heartbeats(after operation: Report.Operation) -> Statement {

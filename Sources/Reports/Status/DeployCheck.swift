@@ -63,10 +63,8 @@ struct DeployCheck {
     case tooEarly(Message)
   }
 
-  /// Tomcat writes its access log every 10 s (`AccessLogValve.buffered`), and its times are whole seconds.
-  private static let accessLogDelayMs: Int64 = 12_000
   /// How long before a state began a node's line may still concern it, in ms.
-  private static let damageMarginMs: Int64 = 60_000
+  private static let damageMarginMs = OwnDuration.minutes(1)
   /// The length of a headline; the table has every service.
   private static let maxSentences = 3
 
@@ -192,7 +190,7 @@ struct DeployCheck {
       guard let start = expectation.waitingSince, rows.contains(where: restsOnRequests) else {
         return nil
       }
-      return status.at ?? start >= start + Self.accessLogDelayMs
+      return status.at ?? start >= start + Tolerance.accessLogDelay
         ? nil : .tooEarly(text(.notConfirmed(address: address)))
     }
   }

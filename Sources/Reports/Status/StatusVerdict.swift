@@ -7,12 +7,6 @@ package struct StatusVerdict: Sendable {
     case yes, no, unknown
   }
 
-  /// How long a load balancer may keep an address that the Nacos client has dropped.
-  ///
-  /// Source: Spring Cloud LoadBalancer, the default of `spring.cloud.loadbalancer.cache.ttl`.
-  private static let balancerCacheMs: Int64 = 35_000
-  /// How late a 1.x client learns of a change without a push (`SwitchDomain.defaultPushCacheMillis`).
-  private static let pollMs: Int64 = 10_000
   private static let maxNames = 8
 
   let query: StatusQuery
@@ -33,7 +27,9 @@ package struct StatusVerdict: Sendable {
   /// The time until which load balancers may still call an instance that nobody lists.
   var callsUntil: Int64? {
     expectation?.goal == .offline
-      ? heldSince.map { $0 + Self.balancerCacheMs + (isPolled ? Self.pollMs : 0) } : nil
+      ? heldSince.map {
+        $0 + ExternalTiming.balancerCache + (isPolled ? NacosTiming.clientPoll : 0)
+      } : nil
   }
 
   /// Judges `report.status`, which `query` selected.

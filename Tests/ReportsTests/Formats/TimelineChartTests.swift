@@ -132,7 +132,7 @@ struct TimelineChartTests {
   @Test("a delay that is usual for the node's version is not a wrong listing")
   func usualDelay() {
     var timeline = Self.timeline("10.0.4.1", "cut-0", gone: [65, 65, 70], away: 60)
-    for index in 1...2 { timeline.nodes[index].usualDelayMs = SyncDelays.lagLimit(isV1: true) }
+    for index in 1...2 { timeline.nodes[index].usualDelayMs = Tolerance(isV1: true).lag }
     let sections = ReportSections(Self.report(), RenderOptions())
     #expect(sections.wrongListings(of: timeline).map(\.node) == ["node1", "node3"])
   }

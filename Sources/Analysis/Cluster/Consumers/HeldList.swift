@@ -56,7 +56,7 @@ package struct HeldList: Sendable {
   private var latestChange = Instant.distantPast
 
   /// The longest time from a change of a list until a framework has handled it, in ms.
-  private static let notificationMs: Int64 = 10_000
+  private static let notificationMs = OwnDuration.seconds(10)
 
   init(first: Citation) {
     self.first = first
@@ -117,7 +117,7 @@ package struct HeldList: Sendable {
   mutating func keepDropped(by line: Citation) {
     guard open.isEmpty, line.at - last.at <= Self.notificationMs else { return }
     let dropped = periods.filter {
-      $0.end == .dropped && $0.until?.at ?? .distantPast >= last.at - 1_000
+      $0.end == .dropped && $0.until?.at ?? .distantPast >= last.at - Tolerance.sameMoment
     }
     if !dropped.isEmpty { ignored = (line, dropped.map(\.instance)) }
   }

@@ -16,8 +16,8 @@ struct NamingConnections: Sendable {
 
   /// The number of connections and of outages that are kept; the oldest give way to new ones.
   private static let maxCount = 256
-  /// The longest pause between failed polls of a 1.x client: 60 s of back-off (`HostReactor.UpdateTask`) plus timeouts.
-  private static let maxPollGapMs: Int64 = 90_000
+  /// The longest pause between failed polls of a 1.x client, including its timeouts, in ms.
+  private static let maxPollGapMs = NacosTiming.clientPollBackoff + OwnDuration.seconds(30)
 
   private(set) var connections: [Connection] = []
   private var outages: [(from: Citation, until: Citation?)] = []

@@ -85,7 +85,7 @@ struct ChangeSpread {
         let span = cluster.operations.span(of: id)
       else { return nil }
       let state: ListingState = cluster.operations[id].kind == .online ? .online : .offline
-      let due = span.to + SyncDelays.usual
+      let due = span.to + Tolerance.usualSync
       // A list dates the change more exactly than the second in the access log.
       var seen: Instant?
       for track in own {
@@ -106,7 +106,7 @@ struct ChangeSpread {
     var all: [Switch] = []
     func add(_ span: Operation.ProcessingPeriod?, _ reason: ListingReason) {
       guard let span else { return }
-      let due = span.to + UnidentifiedWrites.maxListDelayMs
+      let due = span.to + Tolerance.listAfterWrite
       all.append(Switch(at: span.evidence.at, state: .unknown, reason: reason, due: due))
     }
     if let expiry = cluster.marks.metadataExpiries[members.instance], expiry <= moment {
@@ -135,7 +135,7 @@ struct ChangeSpread {
     let isOffline = all.last?.state == .offline
     guard isOffline || next.reason != .offlineMayHaveExpired else { return }
     // A write does not affect an instance that registers long after it.
-    let reach = next.at + SyncDelays.metadataLifetime
+    let reach = next.at + NacosTiming.metadataExpiry
     guard
       isOffline
         || own.contains(where: {
@@ -166,12 +166,12 @@ struct ChangeSpread {
     else { return nil }
     let since = step.push == nil ? time : max(step.from, current?.at ?? step.from)
     let made = Switch(
-      at: min(since, time), state: step.state, reason: step.reason, due: time + SyncDelays.usual)
+      at: min(since, time), state: step.state, reason: step.reason, due: time + Tolerance.usualSync)
     guard let current, current.state != .unknown else { return made }
     guard time >= current.due || !current.isRequest else { return nil }
     func hasShownCurrent(_ other: Int) -> Bool {
       let steps = own[other].steps[own[other].index(at: current.at)...]
-      return steps.contains { $0.state == current.state && $0.from < time + SyncDelays.usual }
+      return steps.contains { $0.state == current.state && $0.from < time + Tolerance.usualSync }
         && history.firstList(on: other, from: current.at) != nil
     }
     if hasShownCurrent(index), step.from > current.at { return made }
@@ -250,7 +250,7 @@ struct ChangeSpread {
       {
         // The node's first list comes after the offline state was deleted, so it does not show that the node missed it.
         infer(change, from: from, to: expiry, was: step.state, on: index)
-        tracks[index].change(from: expiry, to: first - 60) {
+        tracks[index].change(from: expiry, to: first - Tolerance.listBefore) {
           $0.assume(.unknown, because: .offlineMayHaveExpired, since: expiry)
         }
       } else {
@@ -275,7 +275,7 @@ struct ChangeSpread {
     _ change: Switch, from: Instant, to: Instant, by list: Citation?, on index: Int
   ) {
     guard to >= change.due else { return }
-    let outage = outage(on: index, around: change.at, noticedWithin: SyncDelays.raftNotice)
+    let outage = outage(on: index, around: change.at, noticedWithin: Tolerance.raftNotice)
     tracks[index].change(from: from, to: to) {
       ($0.reason, $0.reasonSince) =
         outage.map { (.noLeader, $0.first.at) } ?? (.notApplied, change.at)
@@ -306,7 +306,7 @@ struct ChangeSpread {
     }
     let began = max(change.at, min(cluster.nodes[index + 1].processStart, start))
     let outage = outage(
-      on: index, around: isBehind ? start : began, noticedWithin: SyncDelays.raftNotice)
+      on: index, around: isBehind ? start : began, noticedWithin: Tolerance.raftNotice)
     let recovery = outage?.end(asOf: cluster.observedTime(of: node(index), at: moment))
     if let outage {
       // The node may have lost its leader only after the change, unless it missed a push or had already noticed.
@@ -314,7 +314,8 @@ struct ChangeSpread {
       let hasMissed =
         isBehind || self.outage(on: index, around: began, noticedWithin: 0) != nil
         || hadList && (history.hasSubscriber(on: index) || isShownElsewhere(change))
-          && self.outage(on: index, around: change.due + 1_000, noticedWithin: 0) != nil
+          && self.outage(on: index, around: change.due + Tolerance.sameMoment, noticedWithin: 0)
+            != nil
       let kept: ListingState = change.state == .offline && old != .offline ? .online : old
       set(until: recovery ?? .distantFuture) { step in
         if !hasMissed || step.state != kept { step.assume(hasMissed ? kept : .unknown) }
@@ -330,7 +331,7 @@ struct ChangeSpread {
       change.at, recovery ?? change.at, min(cluster.nodes[index + 1].processStart, to))
     for problem in history.problems
     where problem.nodes.contains(node(index)) && !problem.isDataPort && problem.ended > from
-      && problem.began <= reached + SyncDelays.raftNotice && recovery == nil
+      && problem.began <= reached + Tolerance.raftNotice && recovery == nil
     {
       set(until: problem.isOver ? problem.ended : to) {
         $0.assume(.unknown, because: .nodeProblem, since: problem.began)
@@ -351,9 +352,9 @@ struct ChangeSpread {
   )? {
     let arrival = own[index].step(at: from).from
     let expiry = cluster.marks.metadataExpiries[members.instance] ?? .distantFuture
-    if change.state == .offline, arrival > change.at + SyncDelays.metadataLifetime,
+    if change.state == .offline, arrival > change.at + NacosTiming.metadataExpiry,
       change.at < expiry && expiry < arrival
-        || !own.contains(where: { $0.step(at: arrival + SyncDelays.usual).state == .offline })
+        || !own.contains(where: { $0.step(at: arrival + Tolerance.usualSync).state == .offline })
     {
       return (.offlineMayHaveExpired, arrival)
     }
@@ -375,7 +376,7 @@ struct ChangeSpread {
     // A single server answers a request only after it has applied it.
     guard !cluster.isStandalone else { return nil }
     guard cluster.wouldLogRaftTrouble(node(index)) else { return (.noRaftLog, time) }
-    let due = time + SyncDelays.preVote
+    let due = time + Tolerance.preVote
     return cluster.nodes[index + 1].lastSeen ?? .distantPast >= due ? nil : (.tooRecent, due)
   }
 
@@ -384,7 +385,7 @@ struct ChangeSpread {
     guard tracks[index].last.isRegistered, !tracks[index].last.isBehind,
       let left = own.filter({ $0.last.state == .gone }).compactMap(\.since).min()
     else { return }
-    let due = left + SyncDelays.usual
+    let due = left + Tolerance.usualSync
     guard cluster.nodes[index + 1].begin(of: .namingServer) > due, due <= moment,
       cluster.connectivity.networkOutage(of: node(index), at: due, asOf: moment) == nil
     else { return }
@@ -399,7 +400,7 @@ struct ChangeSpread {
     else { return }
     let track = tracks[index]
     let isV1 = cluster.nodes[index + 1].isV1(at: span.from)
-    let due = span.to + SyncDelays.lagLimit(isV1: isV1)
+    let due = span.to + Tolerance(isV1: isV1).lag
     let first = track.index(at: span.from)
     let isHeldTwice = heldTwiceUntil > due
     let end =
@@ -410,7 +411,7 @@ struct ChangeSpread {
     let to = min(
       isHeldTwice ? max(end, heldTwiceUntil) : end,
       cluster.operations[id].closedAt ?? .distantFuture)
-    guard to > span.to + SyncDelays.usual else { return }
+    guard to > span.to + Tolerance.usualSync else { return }
     // A missing line counts only if the log continues, or if the node was cut off and so had nothing to log.
     let now = cluster.observedTime(of: node(index), at: moment)
     let outage = cluster.connectivity.networkOutage(of: node(index), at: due, asOf: now)

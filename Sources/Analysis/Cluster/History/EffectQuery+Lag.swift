@@ -7,7 +7,7 @@ extension EffectQuery {
     let isDoneSomewhere = effects.contains { $0.state == .applied || $0.reason == .already }
     guard isDoneSomewhere || operation.kind != .write else { return }
     for index in effects.indices {
-      let due = span.to + SyncDelays.lagLimit(isV1: service.replay(on: index)?.isV1 == true)
+      let due = span.to + Tolerance(isV1: service.replay(on: index)?.isV1 == true).lag
       switch effects[index].state {
       case .unchanged: continue
       case .applied:
@@ -61,7 +61,7 @@ extension EffectQuery {
     let outage =
       step.reason == .noLeader
       ? cluster.connectivity.raftOutage(
-        of: effect.node, from: span.from, within: SyncDelays.raftNotice, asOf: now)
+        of: effect.node, from: span.from, within: Tolerance.raftNotice, asOf: now)
       : cluster.connectivity.networkOutage(of: effect.node, at: due, asOf: now)
     effect.evidence += outage.map { [$0.first] } ?? []
   }

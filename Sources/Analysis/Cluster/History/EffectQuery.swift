@@ -39,6 +39,9 @@ extension ClusterState {
 
 /// Reads from an instance's history whether and when each node showed an operation.
 struct EffectQuery {
+  /// How long after the tracked period a removal may still arrive, in ms.
+  private static let removalMarginMs = Tolerance(isV1: true).late
+
   let operation: Operation
   let span: Operation.ProcessingPeriod
   let service: ServiceHistory
@@ -64,11 +67,13 @@ struct EffectQuery {
   private func unnamedEffect(on index: Int, _ node: NodeID) -> OperationEffect {
     guard let step = history.ownTracks[index].steps.first(where: { $0.state == .offline }),
       let push = step.push, cluster.clocks.isOrdered(node, span.node),
-      step.from <= span.to + SyncDelays.usual
+      step.from <= span.to + Tolerance.usualSync
         || push == .change && !service.lackedSubscriber(on: index, at: step.from)
     else { return unseen(on: index, node) }
     var effect = OperationEffect(node, .applied)
-    cluster.clocks.setTime(&effect, from: step.from, to: step.from + 80, after: span)
+    cluster.clocks.setTime(
+      &effect, from: step.from, to: step.from + Tolerance.listBefore + Tolerance.listAfter,
+      after: span)
     (effect.basis, effect.evidence) = (.pushGap, step.evidence)
     return effect
   }
@@ -107,7 +112,7 @@ struct EffectQuery {
     guard let transition = effect.transition else { return effect }
     // A new subscriber's list shows that the node had applied the change, but not when.
     let isUndated = transition.isFirstSight && transition.kind != .gone
-    if transition.kind != .gone, transition.from > span.to + SyncDelays.usual,
+    if transition.kind != .gone, transition.from > span.to + Tolerance.usualSync,
       isUndated
         || transition.basis == .pushGap && service.lackedSubscriber(on: index, at: transition.from)
     {
@@ -117,7 +122,7 @@ struct EffectQuery {
     }
     cluster.clocks.setTime(
       &effect, from: isUndated ? span.from : transition.from, to: transition.to, after: span)
-    if effect.delayLow ?? 0 > SyncDelays.lagLimit(isV1: replay.isV1) {
+    if effect.delayLow ?? 0 > Tolerance(isV1: replay.isV1).lag {
       if !cluster.clocks.isOrdered(node, span.node) {
         return OperationEffect(node, .notEvaluable, .clockUnknown)
       }
@@ -171,7 +176,7 @@ struct EffectQuery {
   private func offline(
     _ after: [VisibilityTransition], _ wasShown: Bool?, on index: Int, _ node: NodeID
   ) -> OperationEffect {
-    let hidden = after.first { $0.kind == .hidden && $0.changedAt <= end + 2_000 }
+    let hidden = after.first { $0.kind == .hidden && $0.changedAt <= end + Tolerance.sameRequest }
     let gone = after.first { $0.kind == .gone }
     if let gone, gone.byRestart, hidden?.changedAt ?? .distantFuture > gone.changedAt {
       return OperationEffect(node, .notEvaluable, .noLog)
@@ -205,7 +210,9 @@ struct EffectQuery {
   private func online(_ after: [VisibilityTransition], on index: Int, _ node: NodeID)
     -> OperationEffect
   {
-    if let shown = after.first(where: { $0.kind == .shownAgain && $0.changedAt <= end + 2_000 }) {
+    if let shown = after.first(where: {
+      $0.kind == .shownAgain && $0.changedAt <= end + Tolerance.sameRequest
+    }) {
       return applied(node, shown)
     }
     let before = history.tracks[index].step(at: span.from)
@@ -222,7 +229,7 @@ struct EffectQuery {
     _ after: [VisibilityTransition], _ wasShown: Bool?, on index: Int, _ node: NodeID
   ) -> OperationEffect {
     let track = history.tracks[index]
-    let due = span.to + SyncDelays.lagLimit(isV1: service.replay(on: index)?.isV1 == true)
+    let due = span.to + Tolerance(isV1: service.replay(on: index)?.isV1 == true).lag
     if case let step = track.step(at: due), step.reason == .heldTwice, step.state == .online {
       return OperationEffect(node, .notApplied, .stillShown)
     }
@@ -231,12 +238,12 @@ struct EffectQuery {
       // The instance left with the process, or returned without a logged departure, so the time is unknown.
       return OperationEffect(node, .notEvaluable, .noLog)
     }
-    if let gone, gone.changedAt <= end + 5_000, isOwn(gone) {
+    if let gone, gone.changedAt <= end + Self.removalMarginMs, isOwn(gone) {
       // A failed request removed nothing; a later expiry did.
       if operation.status >= 400
         ? hasExpired(from: span.from, to: gone.changedAt)
-        : gone.changedAt > span.to + 10_000
-          && hasExpired(from: gone.changedAt - 5_000, to: gone.changedAt)
+        : gone.changedAt > span.to + Tolerance().split
+          && hasExpired(from: gone.changedAt - NacosTiming.beatCheck, to: gone.changedAt)
       {
         return OperationEffect(node, .notApplied, .expired)
       }
@@ -257,7 +264,7 @@ struct EffectQuery {
   /// The effect of an offline or online on a node none of whose lines dates it.
   private func unseen(on index: Int, _ node: NodeID) -> OperationEffect {
     let isV1 = service.replay(on: index)?.isV1 == true
-    let due = span.to + SyncDelays.usual
+    let due = span.to + Tolerance.usualSync
     guard operation.status < 400 else { return OperationEffect(node, .notEvaluable, .failed) }
     guard end >= due else {
       let isListed = isV1 || service.lastList(on: index, in: span.from...max(span.from, end)) != nil
@@ -275,7 +282,7 @@ struct EffectQuery {
     }
     // The node applied the change later, which a new subscriber's list or its raft log shows.
     if !isV1, operation.kind != .online, let next = track.listingEnd(after: due),
-      next.state == .offline, next.from <= end + 2_000
+      next.state == .offline, next.from <= end + Tolerance.sameRequest
     {
       return OperationEffect(node, .notEvaluable, .noPush)
     }
@@ -295,7 +302,7 @@ struct EffectQuery {
     else { return false }
     return replay.transitions.contains {
       $0.kind.isArrival && $0.client != transition.client
-        && abs($0.changedAt - transition.changedAt) <= 1_000
+        && abs($0.changedAt - transition.changedAt) <= Tolerance.sameMoment
     }
   }
 
@@ -309,7 +316,7 @@ struct EffectQuery {
       listsIn: list, of: operation.service, except: operation.id)
       || cluster.operations.switches(of: operation.service).contains {
         $0.id != operation.id && $0.hides == (operation.kind == .offline)
-          && $0.from <= list.upperBound && list.lowerBound <= $0.to + SyncDelays.usual
+          && $0.from <= list.upperBound && list.lowerBound <= $0.to + Tolerance.usualSync
       }
   }
 
@@ -342,14 +349,14 @@ struct EffectQuery {
     guard let closed = operation.closedAt, gone.changedAt >= closed,
       operation.closedBy?.hides == true
     else { return true }
-    return gone.changedAt < span.to + 6_000
+    return gone.changedAt < span.to + Tolerance(isV1: true).lag
   }
 
   /// True if the instance expired for missing heartbeats between `from` and `to`, allowing for clock uncertainty.
   private func hasExpired(from: Instant, to: Instant) -> Bool {
     !operation.instance.isNone
       && cluster.recent.expiries.contains {
-        $0.instance == operation.instance && $0.at >= from && $0.at <= to + 1_000
+        $0.instance == operation.instance && $0.at >= from && $0.at <= to + Tolerance.sameMoment
       }
   }
 }

@@ -15,6 +15,9 @@ package protocol TraceFilter {
 /// The cluster state discards old lines, so a history is stored once per operation, when its window ends and they are
 /// all still available. The cost grows with the number of operations, not records.
 package struct HistoryArchive: Sendable {
+  /// The time between two searches for histories to store, in ms.
+  private static let pollMs = OwnDuration.seconds(5)
+
   package struct Entry: Sendable {
     package var key: InstanceKey
     /// One track per server, in node order; empty until the history is first stored.
@@ -32,9 +35,9 @@ package struct HistoryArchive: Sendable {
   /// Maximum number of archived instances.
   package static let maxCount = 400
   /// How long to wait for late evidence that explains a list, in ms.
-  private static let settling: Int64 = 30_000
+  private static let settling = OwnDuration.seconds(30)
   /// Safety margin for storing a history before the cluster state drops its lines, in ms.
-  private static let ahead: Int64 = 10_000
+  private static let ahead = OwnDuration.seconds(10)
 
   private var all: [Entry] = []
   private var indexByKey: [InstanceKey: Int] = [:]
@@ -210,7 +213,7 @@ package struct HistoryArchive: Sendable {
   ) {
     now = second
     guard second >= nextPoll else { return }
-    nextPoll = second + 5_000
+    nextPoll = second + Self.pollMs
     let limit = second - Self.settling
     func isDue(_ service: ServiceID, since: Instant?) -> Bool {
       cluster.operations.foldLimit(service, at: second + Self.ahead) >= since ?? .distantPast

@@ -1,24 +1,5 @@
 package import Primitives
 
-/// The usual delays between a request and its effect on a healthy node, in ms (docs/contributing/nacos.md, Delays).
-package enum SyncDelays {
-  /// A list rebuilt this long after a request includes its change.
-  ///
-  /// The protocol takes 1.2 s (2.3 s on 1.x); the rest allows for a busy host.
-  package static let usual: Int64 = 3_000
-  /// A follower that hears nothing from its leader logs `start preVote` within this time.
-  ///
-  /// Source: JRaft's `NodeImpl`: the election timeout is 5 s, and is checked every 5 to 6 s.
-  static let preVote: Int64 = 11_000
-  /// Any node that lost its raft leader has logged that after this time: two election timeouts and a failed connect.
-  static let raftNotice: Int64 = 15_000
-  /// Nacos keeps the offline state of an instance that has left for at least this long.
-  static let metadataLifetime: Int64 = 60_000
-
-  /// A node that lacks a change for longer than this is lagging.
-  package static func lagLimit(isV1: Bool) -> Int64 { usual + (isV1 ? 3_000 : 1_000) }
-}
-
 /// The state of an instance on one node from one time until the next step.
 package struct ListingStep: Sendable {
   /// The kind of pushed list in which a step began.

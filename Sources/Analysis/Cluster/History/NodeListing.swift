@@ -28,7 +28,7 @@ struct NodeListing {
   }
 
   /// Longest overlap of an instance's old and new connection when no node has failed, in ms.
-  private static let overlapMs: Int64 = 5_000
+  private static let overlapMs = OwnDuration.seconds(5)
 
   private(set) var track = ListingTrack(unknown: .noNamingLog)
   private(set) var transitions: [VisibilityTransition] = []
@@ -225,7 +225,8 @@ struct NodeListing {
     }
     guard instanceCount > 1, byAddress == nil else {
       let isListed =
-        history.lastList(on: index, in: .distantPast...max(moment + 100, baseTime)) != nil
+        history.lastList(on: index, in: .distantPast...max(moment + Tolerance.oneChange, baseTime))
+        != nil
       return ListingStep(reason: isListed ? .ambiguousList : .noList)
     }
     if connections == instanceCount, unknown == 0, let state = requestedState(hidden, at: moment) {

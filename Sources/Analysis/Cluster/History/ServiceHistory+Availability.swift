@@ -2,8 +2,6 @@ import Primitives
 
 // Adds the state of the nodes and of their logs to a history. Charts and `status` show this result.
 extension ServiceHistory {
-  /// A node whose logs end this long before the others may have died, or been copied too early.
-  private static let maxSilenceMs: Int64 = 20_000
 
   /// Adds the instance's health, and makes its state unknown while a node served no list or its logs do not cover it.
   package func addAvailability(to history: inout InstanceHistory) {
@@ -40,7 +38,7 @@ extension ServiceHistory {
         for other in tracks where other.last.state.isListed == own.last.state.isListed.map({ !$0 })
         {
           guard let changed = other.since, changed > own.since ?? .distantPast,
-            problem.lasts(at: changed, before: SyncDelays.usual, after: SyncDelays.usual)
+            problem.lasts(at: changed, before: Tolerance.usualSync, after: Tolerance.usualSync)
           else { continue }
           gaps.append((changed..<Instant.distantFuture, .logHole, problem.began))
         }
@@ -49,7 +47,9 @@ extension ServiceHistory {
     }
     let place = Int(node.rawValue)
     for muted in cluster.mutedLogs.periods[node] ?? [] {
-      if muted.log == nil, cluster.nodes[place].end(of: .namingServer) > muted.from + 1_000 {
+      if muted.log == nil,
+        cluster.nodes[place].end(of: .namingServer) > muted.from + Tolerance.sameMoment
+      {
         continue
       }
       // Changes in that period are not logged afterwards either.
@@ -58,8 +58,8 @@ extension ServiceHistory {
     }
     if let start = cluster.nodes[place].starting?.at, start <= moment { add(.down, from: start) }
     if let seen = cluster.nodes[place].lastSeen {
-      if seen < moment - Self.maxSilenceMs {
-        gaps.append((seen + 1_000..<Instant.distantFuture, .logsEnd, seen))
+      if seen < moment - Tolerance.deadNode {
+        gaps.append((seen + Tolerance.sameMoment..<Instant.distantFuture, .logsEnd, seen))
       }
     } else {
       add(.noNamingLog, from: .distantPast)

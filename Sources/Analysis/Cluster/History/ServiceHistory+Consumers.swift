@@ -2,8 +2,6 @@ import Primitives
 
 // Nodes log only the size of a list, but its subscribers log which instances it has.
 extension ServiceHistory {
-  /// The largest difference between a node's and a consumer's record of one push, in ms.
-  private static let pushSlackMs: Int64 = 1_000
 
   /// Fills the unknown steps of each node with the lists that its connected subscribers logged.
   func addConsumerLists(of instance: InstanceID, to tracks: inout [ListingTrack], hasWrites: Bool) {
@@ -19,7 +17,8 @@ extension ServiceHistory {
         // The node's step begins with the list that the consumer logged a moment later.
         func pushed(_ at: Instant) -> Instant {
           guard at > .distantPast, at < .distantFuture else { return at }
-          return lastList(on: index, in: (at - Self.pushSlackMs)...(at + 100)).map { $0.at - 60 }
+          return lastList(on: index, in: (at - Tolerance.sameMoment)...(at + Tolerance.oneChange))
+            .map { $0.at - Tolerance.listBefore }
             ?? at
         }
         let start = pushed(period.lowerBound)
@@ -72,14 +71,14 @@ extension ServiceHistory {
   /// True if a consumer's log has the last list that a node pushed; it logs only lists that differ from the previous one.
   private func isCurrent(_ list: HeldList, on index: Int) -> Bool {
     guard let replay = replay(on: index), list.isComplete,
-      list.count(at: max(moment, min(list.last.at, moment + Self.pushSlackMs)))
+      list.count(at: max(moment, min(list.last.at, moment + Tolerance.sameMoment)))
         == replay.state.delivered
     else { return false }
     let visible = replay.transitions.last {
       $0.kind == .gone ? $0.wasShown : $0.kind != .bornHidden
     }
     return [visible?.from, replay.unexplained.last?.at].allSatisfy {
-      list.last.at >= ($0 ?? list.last.at) - Self.pushSlackMs
+      list.last.at >= ($0 ?? list.last.at) - Tolerance.sameMoment
     }
   }
 

@@ -68,7 +68,7 @@ extension ServiceHistory {
       else { return false }
       let (before, after) = (track.steps[position], track.steps[position + 1])
       return before.state == .online && after.push == .change
-        && before.from < after.from - SyncDelays.usual
+        && before.from < after.from - Tolerance.usualSync
     }
   }
 
@@ -80,9 +80,9 @@ extension ServiceHistory {
     let arrivals = history.ownTracks.compactMap { (track: ListingTrack) -> Instant? in
       track.steps.lastIndex { $0.state == .gone }.map(track.end(of:))
     }
-    let isReplaced = arrivals.min().map { $0 > registered + SyncDelays.metadataLifetime } ?? false
+    let isReplaced = arrivals.min().map { $0 > registered + NacosTiming.metadataExpiry } ?? false
     let isListed = replays.contains {
-      $0.state.listedAt > registered + SyncDelays.usual && $0.state.published > 0
+      $0.state.listedAt > registered + Tolerance.usualSync && $0.state.published > 0
         && $0.state.hiddenCount == 0
     }
     let online = lastSwitch(of: history).map(cluster.operations.start(of:))

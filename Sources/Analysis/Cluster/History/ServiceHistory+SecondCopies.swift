@@ -25,8 +25,8 @@ extension ServiceHistory {
     guard let reconnect = reconnects.max().map({ Instant($0) }) else { return nil }
     // A node that starts while its peers still hold the copy loads it, and begins to count again.
     let loads = cluster.servers.compactMap { cluster.state(of: $0).started.last?.at }
-      .filter { $0 <= reconnect + ClusterState.deadConnectionMs }
-    let expiry = loads.reduce(reconnect, max) + ClusterState.deadConnectionMs
+      .filter { $0 <= reconnect + Tolerance.deadConnection }
+    let expiry = loads.reduce(reconnect, max) + Tolerance.deadConnection
     return expiry > moment ? expiry : nil
   }
 }

@@ -27,7 +27,7 @@ extension ServiceHistory {
     let members = InstanceMembers(unnamed: operation, self)
     let nodes = 0..<cluster.nodeCount
     let sizes = nodes.map(listSizes)
-    let due = (operation.span?.to ?? moment) + SyncDelays.usual
+    let due = (operation.span?.to ?? moment) + Tolerance.usualSync
     // When no list leaves out anything, the instance has left or was put online.
     let ends = nodes.compactMap { index in
       sizes[index].first {
@@ -40,9 +40,10 @@ extension ServiceHistory {
       if let step = firstStep(showing: operation, on: index, sizes) { track.append(step) }
       guard end < .distantFuture else { return track }
       let isPushed = sizes[index].contains {
-        !$0.isForSubscriber && ((end - 1_500)...(end + SyncDelays.usual)).contains($0.at)
+        !$0.isForSubscriber
+          && ((end - Tolerance.listRebuild)...(end + Tolerance.usualSync)).contains($0.at)
       }
-      track.change(from: end - 60) {
+      track.change(from: end - Tolerance.listBefore) {
         $0 = ListingStep(from: $0.from, state: .gone, push: isPushed ? .change : nil)
       }
       return track
@@ -77,10 +78,10 @@ extension ServiceHistory {
     }
     // A list that shrinks after the node has caught up shows a later offline.
     if let list = shrunkList(by: operation, on: index),
-      list.at <= max(span.to + SyncDelays.usual, agreeing?.at ?? .distantFuture)
+      list.at <= max(span.to + Tolerance.usualSync, agreeing?.at ?? .distantFuture)
     {
       return ListingStep(
-        from: list.at - 60, state: .offline, evidence: [list.event],
+        from: list.at - Tolerance.listBefore, state: .offline, evidence: [list.event],
         push: list.isForSubscriber ? .firstSight : .change)
     }
     guard let agreeing else { return nil }
@@ -88,7 +89,7 @@ extension ServiceHistory {
       return ListingStep(from: span.to, state: .offline, certainty: .inferred)
     }
     return ListingStep(
-      from: agreeing.at - 60, state: .offline, evidence: [line],
+      from: agreeing.at - Tolerance.listBefore, state: .offline, evidence: [line],
       push: agreeing.isForSubscriber ? .firstSight : .change)
   }
 
@@ -97,8 +98,8 @@ extension ServiceHistory {
     -> Bool
   {
     guard let span = operation.span else { return false }
-    let from = max(list.at - SyncDelays.usual, span.to + SyncDelays.usual)
-    let to = max(list.at, from) + SyncDelays.usual
+    let from = max(list.at - Tolerance.usualSync, span.to + Tolerance.usualSync)
+    let to = max(list.at, from) + Tolerance.usualSync
     return sizes.indices.contains { other in
       let theirs = sizes[other]
       guard other != index, let oldest = theirs.first else { return false }

@@ -74,7 +74,7 @@ package final class ServiceHistory {
       cluster.partialLists.lastChange[$0]
     }
     return cluster.nodes[index + 1].lastDisconnect < listedAt
-      && (partial.map { $0 - ServiceViews.oneChange <= listedAt } ?? true)
+      && (partial.map { $0 - Tolerance.oneChange <= listedAt } ?? true)
       && !lackedSubscriber(on: index, at: moment)
   }
 
@@ -86,7 +86,8 @@ package final class ServiceHistory {
     let before = lastList(on: index, in: .distantPast...time)?.at ?? .distantPast
     let next = transitions.partitioningIndex { $0.changedAt > before }
     return next < transitions.count
-      && transitions[next].changedAt + SyncDelays.usual < firstList(on: index, from: time) ?? moment
+      && transitions[next].changedAt + Tolerance.usualSync < firstList(on: index, from: time)
+        ?? moment
   }
 
   /// The history of an operation's target.

@@ -2,6 +2,9 @@ package import Primitives
 
 /// The starts of an application, as logged by Spring Boot.
 package struct ApplicationStarts: Sendable {
+  /// How long before its first start line an application may read its configuration, in ms.
+  private static let configurationMs = OwnDuration.seconds(10)
+
   /// The time at which each start began.
   package var began: [Instant] = []
   /// The time at which each successful start finished.
@@ -28,7 +31,7 @@ extension NodeState {
       return launches.succeeded.isEmpty ? nil : true
     }
     // If logging continues for long, the application is up, or the log no longer reports starts.
-    return (lastSeen ?? began) - began > 2 * NodeState.longestStart ? nil : false
+    return (lastSeen ?? began) - began > 2 * Tolerance.longestStart ? nil : false
   }
 
   /// Whether the last start of the application had worked by `moment`, and it had not been stopped since.
@@ -47,7 +50,8 @@ extension NodeState {
   package func wasLaunched(after moment: Instant) -> Bool {
     let outcome = max(launches.succeeded.last ?? .distantPast, stopping.last?.at ?? .distantPast)
     // An application reads its configuration just before it logs that it is starting.
-    let end = min(stopping.first { $0.at >= moment }?.at ?? .distantFuture, moment + 10_000)
+    let end = min(
+      stopping.first { $0.at >= moment }?.at ?? .distantFuture, moment + Self.configurationMs)
     return launches.began.contains { end < $0 && $0 < outcome }
   }
 }

@@ -3,11 +3,7 @@ package import Primitives
 // Which nodes still run at the end of the logs, and when that end is.
 extension ClusterState {
   /// Nodes that shut down within this many ms of each other belong to one shutdown of the cluster.
-  private static let oneShutdown: Int64 = 30_000
-  /// Departures of clients this long before a cluster shutdown are ignored, in ms.
-  ///
-  /// Clients are often stopped before their servers.
-  private static let clientsLeave: Int64 = 15_000
+  private static let oneShutdown = OwnDuration.seconds(30)
 
   /// The first line of a node's final shutdown; nil while it runs.
   package func lastStop(of node: NodeID) -> Citation? { nodes[Int(node.rawValue)].lastStop }
@@ -64,19 +60,16 @@ extension ClusterState {
     let writers = role == .server ? servers : applications
     let stops = writers.map { lastStop(of: $0)?.at ?? .distantFuture }
     guard let last = stops.max(), last < .distantFuture else { return now(of: role) }
-    return (shutdown(of: writers) ?? last) - ClusterState.clientsLeave
+    return (shutdown(of: writers) ?? last) - Tolerance.clientsLeave
   }
-
-  /// Silence after which a node that normally logs every few seconds counts as dead, in ms.
-  private static let dead: Int64 = 20_000
 
   /// True if the node had been neither shut down nor killed at `moment`, so that it still served its lists.
   package func isRunning(_ node: NodeID, at moment: Instant) -> Bool {
     let state = nodes[Int(node.rawValue)]
     if (state.lastStop?.at ?? .distantFuture) <= moment { return false }
     if isDisconnected(node, at: moment) { return false }
-    guard let seen = state.lastSeen, seen < moment - ClusterState.dead else { return true }
+    guard let seen = state.lastSeen, seen < moment - Tolerance.deadNode else { return true }
     return !NodeState.connectionCheckLogs.contains(where: state.isSteady)
-      || !nodes[...nodeCount].contains { $0.lastSeen ?? .distantPast > seen + ClusterState.dead }
+      || !nodes[...nodeCount].contains { $0.lastSeen ?? .distantPast > seen + Tolerance.deadNode }
   }
 }

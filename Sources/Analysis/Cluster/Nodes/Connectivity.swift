@@ -26,11 +26,7 @@ package struct Connectivity: Sendable {
   /// The only raft group of the naming service of 1.4.
   package static let persistentGroup = "naming_persistent_service"
   /// Longest gap between repeats of a failing pre-vote or member report (docs/contributing/nacos.md, Raft and Members).
-  private static let maxGapMs: Int64 = 12_000
-  /// A follower asks for votes no sooner than this after it last heard from its leader.
-  private static let electionTimeoutMs: Int64 = 5_000
-  /// A member report waits this long for its answer, so a paused node was silent at least as long.
-  private static let reportTimeoutMs: Int64 = 3_000
+  private static let maxGapMs = Tolerance.preVoteGap
   /// Outages kept per node and kind.
   ///
   /// The oldest are dropped.
@@ -54,7 +50,7 @@ package struct Connectivity: Sendable {
 
   /// Records a failed member report to `peer`, which wrote its own last line at `peerLastSeen`.
   mutating func recordFailedReport(_ event: Event, to peer: NodeID, peerLastSeen: Instant?) {
-    let isActive = peerLastSeen.map { event.at - $0 < Self.reportTimeoutMs } ?? false
+    let isActive = peerLastSeen.map { event.at - $0 < NacosTiming.reportTimeout } ?? false
     Self.extend(&unreachable[peer, default: []], by: event, isActive: isActive)
   }
 
@@ -72,7 +68,7 @@ package struct Connectivity: Sendable {
   /// The period around `moment` in which `node` had no leader for the instance metadata raft group, as known at `now`.
   package func raftOutage(of node: NodeID, at moment: Instant, asOf now: Instant) -> Outage? {
     leaderless[node]?.last {
-      $0.first.at - Self.electionTimeoutMs <= moment && $0.first.at <= now
+      $0.first.at - NacosTiming.electionTimeout <= moment && $0.first.at <= now
         && $0.end(asOf: now) ?? .distantFuture > moment
     }
   }
@@ -82,7 +78,7 @@ package struct Connectivity: Sendable {
     -> Outage?
   {
     leaderless[node]?.first {
-      $0.first.at <= min(now, moment + max(delay, Self.electionTimeoutMs))
+      $0.first.at <= min(now, moment + max(delay, NacosTiming.electionTimeout))
         && $0.end(asOf: now) ?? .distantFuture > moment
     }
   }

@@ -7,9 +7,9 @@ package struct IdlePeriods: Sendable {
   /// Minimum length of an idle period, in ms.
   ///
   /// Even unused servers log every few seconds (docs/contributing/nacos.md, Logs).
-  package static let minDurationMs: Int64 = 60_000
+  package static let minDurationMs = OwnDuration.minutes(1)
   /// How long nodes need to reconnect to each other after a sleep, in ms.
-  private static let reconnectMs: Int64 = 60_000
+  private static let reconnectMs = OwnDuration.minutes(1)
 
   private struct IdlePeriod: Sendable {
     /// Time of the last record before the period.

@@ -2,6 +2,9 @@ package import Primitives
 
 /// The process state of one node: its starts and stops, log coverage and version features.
 package final class NodeState {
+  /// The longest that the 2.x lines of a node that started as 2.0 follow its 1.x lines, in ms.
+  private static let upgradeCopyMs = OwnDuration.seconds(15)
+
   package let node: NodeID
   /// True if the node uses the client model of 2.x and 3.x.
   ///
@@ -55,7 +58,6 @@ package final class NodeState {
   package private(set) var lastDated: Instant?
   /// The latest period in which the node was silent for longer than a running server normally is.
   private var lastSilence: ClosedRange<Instant>?
-  private static let maxLogGapMs: Int64 = 4_000
   /// The line at which the node began to check its peers' identity, as 3.x does once all members run 3.x.
   package private(set) var checksIdentity: Citation?
   /// The line that shows that the node runs standalone; nil for a cluster member or if unknown.
@@ -94,7 +96,7 @@ package final class NodeState {
   ///
   /// A copy is logged as two lines, in either order.
   private var newest: [(client: ClientID, at: Instant)] = []
-  private static let maxCopyGapMs: Int64 = 500
+  private static let maxCopyGapMs = OwnDuration.milliseconds(500)
 
   init(node: NodeID) { self.node = node }
 
@@ -104,7 +106,7 @@ package final class NodeState {
   /// True if the latest process has neither come up nor given up at `now`, and may still be starting.
   package func isStarting(at now: Instant) -> Bool {
     !hasComeUp && stopping.last?.at ?? .distantPast < processStart
-      && (now - processStart <= NodeState.longestStart || unfinishedStart != nil)
+      && (now - processStart <= Tolerance.longestStart || unfinishedStart != nil)
   }
 
   /// Whether `client` is connected to this node, not copied from a peer.
@@ -126,12 +128,12 @@ package final class NodeState {
 
   /// The period without records that ended just before `moment`, if any.
   func silence(before moment: Instant) -> ClosedRange<Instant>? {
-    lastSilence.flatMap { moment - $0.upperBound <= NodeState.maxLogGapMs ? $0 : nil }
+    lastSilence.flatMap { moment - $0.upperBound <= Tolerance.logPause ? $0 : nil }
   }
 
   /// The end of the node's last silence, if a start that began then may still be under way at `moment`.
   func resumption(before moment: Instant) -> Instant? {
-    guard let end = lastSilence?.upperBound, moment - end <= NodeState.longestStart else {
+    guard let end = lastSilence?.upperBound, moment - end <= Tolerance.longestStart else {
       return nil
     }
     return end
@@ -162,11 +164,11 @@ package final class NodeState {
   }
 
   private func isOfNewProcess(_ event: Event) -> Bool {
-    if event.at - processStart > NodeState.longestStart { return true }
+    if event.at - processStart > Tolerance.longestStart { return true }
     // The node was up, fell silent and is starting again: it died soon after its last start.
     guard let gap = lastSilence, let up = started.last?.at else { return false }
     return event.kind != .nodeStarted && processStart <= gap.lowerBound && up <= gap.lowerBound
-      && gap.upperBound - gap.lowerBound > 2 * NodeState.maxLogGapMs
+      && gap.upperBound - gap.lowerBound > 2 * Tolerance.logPause
   }
 
   /// True if `moment` lies within the node's last start and that start succeeded.
@@ -183,7 +185,7 @@ package final class NodeState {
     let lastEvidence = max(end(of: .nacos), lastStillStarting)
     guard ends.allSatisfy({ $0 ?? .distantPast < firstOfProcess }),
       lastEvidence >= firstOfProcess,
-      let lastSeen, lastSeen - lastEvidence <= NodeState.oneStart
+      let lastSeen, lastSeen - lastEvidence <= Tolerance.oneStart
     else { return nil }
     return firstOfProcess
   }
@@ -221,9 +223,9 @@ package final class NodeState {
     if firstSeen == nil { firstSeen = event.at }
     let seen = lastSeen ?? event.at
     let latest = seen.moved(to: event.at)
-    if latest - seen > NodeState.maxLogGapMs {
+    if latest - seen > Tolerance.logPause {
       lastSilence = seen...latest
-      if latest - seen > NodeState.longestStart { writesSince = latest }
+      if latest - seen > Tolerance.longestStart { writesSince = latest }
     }
     lastSeen = latest
     // Nearly every event is the latest of its log, so usually only one field is written.
@@ -280,7 +282,7 @@ package final class NodeState {
     case .nodeStopping:
       starting = nil
       stopping.append(Citation(event))
-      if !hasComeUp, event.at - processStart <= NodeState.longestStart {
+      if !hasComeUp, event.at - processStart <= Tolerance.longestStart {
         failedStartStops.insert(Citation(event))
         if event.log == .nacos, beganAlone { lingers = true }
       }
@@ -288,7 +290,7 @@ package final class NodeState {
       let waited = silence(before: event.at).flatMap { silence in
         stopping.first {
           failedStartStops.contains($0) && $0.at >= firstOfProcess
-            && silence.lowerBound - $0.at <= NodeState.longestStop
+            && silence.lowerBound - $0.at <= Tolerance.longestStop
         }
       }
       lastStop = lastStop ?? waited ?? Citation(event)
@@ -303,7 +305,7 @@ package final class NodeState {
       guard !hasV2Core else { break }
       hasV2Core = true
       // On a node that started as 2.0.x, the copy lags by only a few seconds.
-      isBeingUpgraded = datumSince.map { event.at - $0 > 15_000 } ?? false
+      isBeingUpgraded = datumSince.map { event.at - $0 > Self.upgradeCopyMs } ?? false
     case .push:
       hasPushes = true
     case .pushAnswered: hasPushAnswers = true
@@ -315,28 +317,28 @@ package final class NodeState {
   ///
   /// The node must serve requests, or run longer than a failing start would.
   private func shows(_ event: Event, thatItStartedAfter start: Instant) -> Bool {
-    guard !covers(.nacos, from: start, to: start - NodeState.longestStart) else { return false }
+    guard !covers(.nacos, from: start, to: start - Tolerance.longestStart) else { return false }
     // A line without a date says nothing of how long it ran.
     guard !SyntheticTime.isOrder(event.at.milliseconds) else { return false }
     return (event.log == .access || event.kind == .push) && event.at > start
-      || event.at - max(start, writesSince, lastStillStarting) > NodeState.longestStart
+      || event.at - max(start, writesSince, lastStillStarting) > Tolerance.longestStart
   }
 
   private func comeUp(_ line: Citation, isSaid: Bool) {
     defer { wasStartExplicit = isSaid }
     // This start did not fail: the shutdown lines came from the previous process.
     if isSaid, let up = started.last, up.at < versionLoggedAt,
-      line.at - NodeState.longestStart < versionLoggedAt
+      line.at - Tolerance.longestStart < versionLoggedAt
     {
       failedStartStops = failedStartStops.filter { $0.at < versionLoggedAt }
     }
     let isAgain =
       if let before = started.last {
         line.at - before.at
-          > (isSaid && wasStartExplicit ? NodeState.shortestStart : NodeState.oneStart)
+          > (isSaid && wasStartExplicit ? NodeState.shortestStart : Tolerance.oneStart)
           || stopping.last?.at ?? before.at > before.at
       } else {
-        min(versionLoggedAt, line.at) - (firstSeen ?? line.at) > NodeState.longestStart
+        min(versionLoggedAt, line.at) - (firstSeen ?? line.at) > Tolerance.longestStart
           || !failedStartStops.isEmpty || hadEarlierProcess
           || stopping.first?.at ?? .distantFuture < min(firstOfProcess, line.at)
       }
@@ -366,7 +368,7 @@ package final class NodeState {
     let wasOff =
       Self.connectionCheckLogs.contains { begin(of: $0) < since && $0 != .nacos }
       && started.last?.at ?? .distantPast < since
-    return processStart - since <= NodeState.oneStart && (isFirst || wasOff)
+    return processStart - since <= Tolerance.oneStart && (isFirst || wasOff)
   }
 
   /// True if a line may come from the process whose start failed: no newer process exists and the line shows no client
@@ -380,7 +382,7 @@ package final class NodeState {
   ///
   /// The lines of a failed start end sooner.
   private func end(ofStop stop: Instant) -> Instant {
-    processStart > stop ? processStart + NodeState.longestStart : stop + NodeState.longestStop
+    processStart > stop ? processStart + Tolerance.longestStart : stop + Tolerance.longestStop
   }
 
   /// True if the node served 1.x data at `moment`.
@@ -403,19 +405,19 @@ package final class NodeState {
   ///
   /// Valid only for logs that every start writes to.
   package func isRead(_ log: LogKind) -> Bool {
-    begin(of: log) < .distantFuture && end(of: log) + NodeState.longestStart >= processStart
+    begin(of: log) < .distantFuture && end(of: log) + Tolerance.longestStart >= processStart
   }
 
   /// True if naming-server.log was read up to `moment`.
   ///
   /// Its datum lines come just before the lists in naming-event.log and have more detail.
   package func hasDatumLog(at moment: Instant) -> Bool {
-    end(of: .namingServer) + NodeState.maxLogGapMs >= moment
+    end(of: .namingServer) + Tolerance.logPause >= moment
   }
 
   /// True if the logs would show running clients registering again between the last start and `end`.
   package func wouldShowReregistrations(until end: Instant) -> Bool {
-    guard let up = started.last?.at, hasComeUp, end - up > NodeState.oneStart else { return false }
+    guard let up = started.last?.at, hasComeUp, end - up > Tolerance.oneStart else { return false }
     return hasV2Core
       ? self.end(of: .namingEvent) >= processStart
       : isRead(.namingServer) && hasDatumLog(at: self.end(of: .namingEvent))
@@ -429,7 +431,8 @@ package final class NodeState {
   /// True if `log` gets a record every few seconds regardless of activity.
   package func isSteady(_ log: LogKind) -> Bool {
     let extent = logs[log.index]
-    return extent.seconds >= 20 && extent.last - extent.first <= extent.seconds * 8_000
+    return extent.seconds >= 20
+      && extent.last - extent.first <= extent.seconds * Tolerance.regularPause
   }
 
   /// True if a continuously written log covers the whole period from `from` to `to`.
@@ -457,26 +460,17 @@ package final class NodeState {
     begin(of: log) <= from && end(of: log) >= to
   }
 
-  /// Longest duration of a start on a busy host, in ms.
-  package static let longestStart: Int64 = 180_000
-
   /// "Started" lines this close together belong to one start, in ms.
   ///
   /// Both nacos.log and start.out report it.
-  private static let shortestStart: Int64 = 15_000
-
-  /// Longest gap between two lines of the same start when one only implies success, in ms.
-  private static let oneStart: Int64 = 60_000
-
-  /// Longest time from the first line of a shutdown to the last line of the process, in ms.
-  private static let longestStop: Int64 = 30_000
+  private static let shortestStart = OwnDuration.seconds(15)
 
   /// The period from the node's first line until 30 s after it was up; nil unless its logs begin with a start.
   package var firstStart: ClosedRange<Instant>? {
-    guard let first = firstSeen, let up = started.first, up.at - first < NodeState.longestStart,
+    guard let first = firstSeen, let up = started.first, up.at - first < Tolerance.longestStart,
       restarts.first != up
     else { return nil }
-    return min(first, up.at)...(up.at + 30_000)
+    return min(first, up.at)...(up.at + Tolerance.afterStart)
   }
 
   /// True if the node is starting (until 30 s after the start line) or shutting down at `at`.
@@ -486,17 +480,21 @@ package final class NodeState {
     if let firstStart, at <= firstStart.upperBound { return true }
     if isComingUp(at) { return true }
     // Only the nearest line of each kind counts, and that is nearly always the last one.
-    return started.last { $0.at <= at + 30_000 }.map { at <= $0.at + 30_000 } == true
-      || stopping.last { $0.at <= at + 1_000 }.map { at <= $0.at + 15_000 } == true
+    return started.last { $0.at <= at + Tolerance.afterStart }.map {
+      at <= $0.at + Tolerance.afterStart
+    } == true
+      || stopping.last { $0.at <= at + Tolerance.sameMoment }.map {
+        at <= $0.at + Tolerance.afterStop
+      } == true
   }
 
   /// True if the process had begun at `at` but had not yet logged that it was up.
   private func isComingUp(_ at: Instant) -> Bool {
-    guard processStart > .distantPast, at >= processStart - 1_000,
-      at <= processStart + NodeState.longestStart
+    guard processStart > .distantPast, at >= processStart - Tolerance.sameMoment,
+      at <= processStart + Tolerance.longestStart
     else {
       return false
     }
-    return (started.last?.at ?? .distantPast) < processStart - NodeState.longestStart
+    return (started.last?.at ?? .distantPast) < processStart - Tolerance.longestStart
   }
 }

@@ -3,7 +3,7 @@ import Primitives
 // Requests that Nacos answers with 200 although the address stays as it was (docs/contributing/nacos.md, Offline).
 extension ClusterState {
   /// The longest time between the requests for the two instances of one address that count as one action, in ms.
-  private static let twinRequestMs: Int64 = 5_000
+  private static let twinRequestMs = OwnDuration.seconds(5)
 
   func miss(of request: Event, _ kind: Operation.Kind) -> Operation.Miss? {
     guard !request.instance.isNone else { return nil }

@@ -1,6 +1,9 @@
 package import Primitives
 
 extension ClusterState {
+  /// The longest time from a gRPC deregistration to its line, in ms.
+  private static let removalLineMs = OwnDuration.milliseconds(20)
+
   /// Records a DELETE, PUT or PATCH of an instance as an operation.
   func request(_ event: Event) {
     // 1.x removes an expired instance by a DELETE to itself (`ClientBeatCheckTask`), which is not a user's operation.
@@ -12,7 +15,8 @@ extension ClusterState {
     let slack = clocks.uncertainty(event.node)
     let span = Operation.ProcessingPeriod(
       node: event.node, from: event.at - Int64(event.took) - slack.before,
-      to: event.at + 1_000 + slack.after, evidence: Citation(event), status: event.status,
+      to: event.at + NacosTiming.accessLogResolution + slack.after, evidence: Citation(event),
+      status: event.status,
       forwarder: isCopy ? event.forwarder { node(of: $0) }?.node : nil)
     var operation = Operation(
       id: operations.nextID, kind: kind, via: via(event, agent: agent), service: event.service,
@@ -86,7 +90,8 @@ extension ClusterState {
   func grpcRemoval(_ event: Event) {
     let slack = clocks.uncertainty(event.node)
     let span = Operation.ProcessingPeriod(
-      node: event.node, from: event.at - slack.before - 20, to: event.at + slack.after,
+      node: event.node, from: event.at - slack.before - Self.removalLineMs,
+      to: event.at + slack.after,
       evidence: Citation(event), status: 200)
     let operation = Operation(
       id: operations.nextID, kind: .deregister, via: .grpc, service: event.service,
@@ -100,8 +105,8 @@ extension ClusterState {
   package func weightChange(by operation: Operation) -> RecentEvents.WeightChange? {
     guard let span = operation.span, !operation.instance.isNone else { return nil }
     return recent.weights.first {
-      $0.instance == operation.instance && $0.at >= span.from - 50
-        && $0.at <= span.to + SyncDelays.lagLimit(isV1: true)
+      $0.instance == operation.instance && $0.at >= span.from - Tolerance.requestLine
+        && $0.at <= span.to + Tolerance(isV1: true).lag
     }
   }
 

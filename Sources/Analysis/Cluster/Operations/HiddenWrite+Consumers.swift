@@ -2,8 +2,6 @@ import Primitives
 
 // Servers log only the size of a list that they push, but its consumers log which instance left or came back.
 extension HiddenWrite {
-  /// The largest difference between a node's and a consumer's record of one push, in ms.
-  private static let pushSlackMs: Int64 = 1_000
 
   /// Identifies a write by the only unexplained change in consumers' lists just after it; false if there is none.
   ///
@@ -13,7 +11,7 @@ extension HiddenWrite {
     let service = pushed?.service ?? operation.service
     var window = UnidentifiedWrites.listWindow(after: span)
     if let times = pushed?.evidence.map(\.at), let first = times.min(), let last = times.max() {
-      window = (first - Self.pushSlackMs)...(last + Self.pushSlackMs)
+      window = (first - Tolerance.sameMoment)...(last + Tolerance.sameMoment)
     }
     // Without the nodes' lines about a service, an offline looks like a deregistration.
     let changes = (service.isNone ? Array(cluster.consumers.allServices) : [service])
@@ -43,10 +41,10 @@ extension HiddenWrite {
       names.isConnection(client)
         ? names.ip(client) == names.ip(instance) : names.address(client) == names.address(instance)
     }
-    return cluster.replays(names.service(instance), until: to + Self.pushSlackMs).allSatisfy {
+    return cluster.replays(names.service(instance), until: to + Tolerance.sameMoment).allSatisfy {
       replay in
       let hasChanged = replay.transitions.contains {
-        ($0.kind == .gone || $0.kind.isArrival) && $0.changedAt > from + Self.pushSlackMs
+        ($0.kind == .gone || $0.kind.isArrival) && $0.changedAt > from + Tolerance.sameMoment
           && ($0.instance == instance || publishes($0.client))
       }
       // Transitions are not kept for long. A log that begins late may never name the instance.

@@ -14,9 +14,13 @@ extension HiddenWrite {
   func permissionChecks() -> [RecentEvents.LoggedNodeEvent] {
     guard !cluster.recent.permissionChecks.isEmpty else { return [] }
     let began = operation.opener.at - Int64(operation.opener.took)
-    let first = cluster.recent.permissionChecks.partitioningIndex { $0.at >= began - 50 }
-    return cluster.recent.permissionChecks[first...].prefix { $0.at <= began + 1_050 }
-      .filter { $0.node == span.node && !isOfLoggedRequest($0) }
+    let first = cluster.recent.permissionChecks.partitioningIndex {
+      $0.at >= began - Tolerance.requestLine
+    }
+    return cluster.recent.permissionChecks[first...].prefix {
+      $0.at <= began + NacosTiming.accessLogResolution + Tolerance.requestLine
+    }
+    .filter { $0.node == span.node && !isOfLoggedRequest($0) }
   }
 
   /// True if a permission check belongs to another request whose parameters were logged.
@@ -38,7 +42,8 @@ extension HiddenWrite {
     if marks.count == 1 {
       let slack = cluster.clocks.uncertainty(span.node)
       span.from = max(span.from, mark.at - slack.before)
-      span.to = min(span.to, mark.at + Int64(operation.opener.took) + 50 + slack.after)
+      span.to = min(
+        span.to, mark.at + Int64(operation.opener.took) + Tolerance.requestLine + slack.after)
     }
     operations.setService(operation.id, mark, in: span)
   }
@@ -102,7 +107,8 @@ extension HiddenWrite {
       return OperationEffect(node, .notEvaluable, .clockUnknown)
     }
     var effect = OperationEffect(node, .applied)
-    cluster.clocks.setTime(&effect, from: list.at - 60, to: list.at + 20, after: span)
+    cluster.clocks.setTime(
+      &effect, from: list.at - Tolerance.listBefore, to: list.at + Tolerance.listAfter, after: span)
     effect.basis = .pushGap
     effect.evidence = [list.event]
     return effect
@@ -124,7 +130,7 @@ extension HiddenWrite {
         own.contains(list.at) && !list.isForSubscriber
           && !rivals.contains { window(of: $0, on: node).contains(list.at) }
           && !replay.transitions.contains {
-            $0.changedAt >= list.at - 3_000 && $0.changedAt <= list.at
+            $0.changedAt >= list.at - Tolerance.usualSync && $0.changedAt <= list.at
           }
       }
       guard let list else { continue }
@@ -138,8 +144,10 @@ extension HiddenWrite {
   ///
   /// Only departures before the service's next write count.
   func leftHidden(_ found: ListSizeChange, _ replays: [ServiceReplay]) -> VisibilityTransition? {
-    let others = operations.hidden.ids(of: found.service, around: span.from...span.to + 60_000)
-      .filter { $0 != operation.id }
+    let others = operations.hidden.ids(
+      of: found.service, around: span.from...span.to + UnidentifiedWrites.lastCheckMs
+    )
+    .filter { $0 != operation.id }
     let next =
       (others.compactMap { operations[$0].requested?.from }
       + operations.switches(of: found.service).map(\.from)).filter { $0 > span.to }.min()

@@ -2,6 +2,8 @@ import Primitives
 
 /// One attempt to find the kind and target of a write whose body was not logged.
 struct HiddenWrite {
+  /// How long before a click its console page may have been read, in ms.
+  private static let pageAgeMs = OwnDuration.minutes(5)
   /// Maximum number of candidate instances reported for an unidentified write.
   private static let maxCandidates = 8
 
@@ -25,8 +27,10 @@ struct HiddenWrite {
   }
 
   private func identifyByDatum() -> Bool {
-    let first = cluster.recent.flips.partitioningIndex { $0.at >= span.from - 50 }
-    let flips = cluster.recent.flips[first...].prefix { $0.at <= span.to + 50 }
+    let first = cluster.recent.flips.partitioningIndex {
+      $0.at >= span.from - Tolerance.requestLine
+    }
+    let flips = cluster.recent.flips[first...].prefix { $0.at <= span.to + Tolerance.requestLine }
       .filter { $0.node == span.node }
     guard let only = flips.first, flips.allSatisfy({ $0.instance == only.instance }) else {
       return flips.isEmpty && identifyByWeight()
@@ -40,7 +44,8 @@ struct HiddenWrite {
 
   private func identifyByWeight() -> Bool {
     let marks = cluster.recent.weights.filter {
-      $0.node == span.node && $0.at >= span.from - 50 && $0.at <= span.to + 50
+      $0.node == span.node && $0.at >= span.from - Tolerance.requestLine
+        && $0.at <= span.to + Tolerance.requestLine
     }
     guard let only = marks.first, marks.allSatisfy({ $0.instance == only.instance }) else {
       return false
@@ -61,7 +66,7 @@ struct HiddenWrite {
       // Explained lists stay explained, so other services need no second check.
       operations[operation.id].suspects = changed.map(\.service)
       found = only(changed)
-      let to = span.to + UnidentifiedWrites.maxListDelayMs
+      let to = span.to + Tolerance.listAfterWrite
       hasRivals = operations.hidden.mayExplain(
         listsIn: span.from...to, of: found?.service ?? .none, except: operation.id)
     } else {
@@ -186,7 +191,7 @@ struct HiddenWrite {
 
   /// The last console page that the same caller read before the write, and so probably clicked on.
   private func pageBefore() -> RecentEvents.ConsolePageRead? {
-    let limit = span.from - 300_000
+    let limit = span.from - Self.pageAgeMs
     for number in cluster.recent.reads.indices.reversed() {
       let read = cluster.recent.reads[number]
       if read.ended < limit { break }
@@ -349,7 +354,7 @@ struct HiddenWrite {
   /// Only an instance's owner gets that far.
   private func isRefusedByRaft(_ span: Operation.ProcessingPeriod) -> Bool {
     cluster.recent.refusedByRaft.contains {
-      $0.node == span.node && $0.at >= span.from && $0.at <= span.to + 50
+      $0.node == span.node && $0.at >= span.from && $0.at <= span.to + Tolerance.requestLine
     }
   }
 

@@ -7,9 +7,9 @@ package import Primitives
 /// executor froze.
 package final class OperationStore {
   /// How long an operation stays open unless another one on the same instance ends it, in ms.
-  package static let window: Int64 = 600_000
+  package static let window = OwnDuration.minutes(10)
   /// How long a request and its forwarded copy wait to be joined, in ms.
-  static let joinWindowMs: Int64 = 15_000
+  static let joinWindowMs = NacosTiming.accessLogFlush + OwnDuration.seconds(5)
 
   /// The operations in id order, without those that `forget(before:)` has dropped.
   package private(set) var all: [Operation] = []
@@ -141,7 +141,8 @@ package final class OperationStore {
       let limit = foldLimit(service, at: moment)
       func isDone(_ id: Int) -> Bool {
         guard let span = times[position(id)] else { return true }
-        return moment - span.to > OperationStore.window && span.to + 60_000 < limit
+        return moment - span.to > OperationStore.window
+          && span.to + UnidentifiedWrites.lastCheckMs < limit
       }
       byService[Int(service.rawValue)].removeAll(where: isDone)
       if ids(of: service).isEmpty { services.remove(service) }
@@ -184,7 +185,8 @@ package final class OperationStore {
       // A frozen node executes the requests queued on its connections when it resumes, however late.
       let waited = outer.status >= 500 && pause?.overlaps(outer.from...outer.to) == true
       guard inner.from <= outer.to || waited, inner.to >= outer.from else { continue }
-      let gap = abs(outer.from - inner.from) + (outer.status == inner.status ? 0 : 2_000)
+      let gap =
+        abs(outer.from - inner.from) + (outer.status == inner.status ? 0 : Tolerance.sameRequest)
       if gap < bestGap {
         bestGap = gap
         best = id

@@ -5,6 +5,13 @@ package import Primitives
 /// Each is checked three times: once every list that it could have changed has arrived; once no request waits for its
 /// forwarded copy, which may identify a competing write; and once an instance taken offline has had time to leave.
 package struct UnidentifiedWrites: Sendable {
+  /// The shortest delay from a write to a list, which an earlier change may already have scheduled, in ms.
+  private static let minListDelayMs = NacosTiming.pushDelay - OwnDuration.milliseconds(300)
+  /// The time from a write to its last check, in ms.
+  static let lastCheckMs = OwnDuration.minutes(1)
+  /// How far writes can be out of order through uncertain clocks, in ms.
+  private static let disorderMs = OwnDuration.minutes(1)
+
   private struct PendingWrite: BitwiseCopyable, Sendable {
     let id: Int
     /// The period in which the receiving node processed the request.
@@ -28,19 +35,15 @@ package struct UnidentifiedWrites: Sendable {
     }
   }
 
-  /// Longest delay from a write to the rebuilt instance list, in ms.
-  ///
-  /// It is 1.2 s with a slow follower, and more on a busy host.
-  package static let maxListDelayMs: Int64 = 2_500
   /// The period in which a write can cause an instance list to be rebuilt.
   ///
   /// A write is applied at once and listed 500–700 ms later.
   static func listWindow(after span: Operation.ProcessingPeriod) -> ClosedRange<Instant> {
-    (span.from + 200)...(span.to + maxListDelayMs)
+    (span.from + minListDelayMs)...(span.to + Tolerance.listAfterWrite)
   }
   /// Delay from a write to each of its checks, in ms.
   private static let checkDelaysMs = [
-    maxListDelayMs * 2, OperationStore.joinWindowMs + 2_000, 60_000,
+    Tolerance.listAfterWrite * 2, OperationStore.joinWindowMs + Tolerance.sameRequest, lastCheckMs,
   ]
 
   private var writes: [PendingWrite] = []
@@ -125,7 +128,7 @@ package struct UnidentifiedWrites: Sendable {
   ) -> Bool {
     around(range).contains {
       $0.id != id && $0.mayAffect(of: service) && $0.from <= range.upperBound
-        && $0.to + UnidentifiedWrites.maxListDelayMs >= range.lowerBound
+        && $0.to + Tolerance.listAfterWrite >= range.lowerBound
     }
   }
 
@@ -142,8 +145,8 @@ package struct UnidentifiedWrites: Sendable {
 
   private func around(_ range: ClosedRange<Instant>) -> ArraySlice<PendingWrite> {
     // Writes are sorted by end time, up to clock uncertainty.
-    let first = writes.partitioningIndex { $0.to >= range.lowerBound - 60_000 }
-    return writes[first...].prefix { $0.to <= range.upperBound + 60_000 }
+    let first = writes.partitioningIndex { $0.to >= range.lowerBound - Self.disorderMs }
+    return writes[first...].prefix { $0.to <= range.upperBound + Self.disorderMs }
   }
 }
 

@@ -2,6 +2,11 @@ import Primitives
 
 /// Identifies writes whose body was not logged: console forms that were not forwarded, and all console writes of 3.x.
 final class WriteIdentifier {
+  /// The time between two attempts, in ms.
+  private static let intervalMs = OwnDuration.seconds(2)
+  /// The ages at which a write is checked ahead of time, in ms.
+  private static let earlyCheckAges = OwnDuration.seconds(1)...OwnDuration.seconds(10)
+
   private let operations: OperationStore
   /// Services with a newly logged instance address since the last call of `nameWrites`.
   private var namedLately: Set<ServiceID> = []
@@ -18,7 +23,7 @@ final class WriteIdentifier {
   /// 3.x). Ambiguous writes get a list of candidates.
   func identifyDueWrites(_ cluster: ClusterState) {
     guard cluster.now >= nextResolve else { return }
-    nextResolve = cluster.now + 2_000
+    nextResolve = cluster.now + Self.intervalMs
     resolve(operations.hidden.dequeueDue(at: cluster.now), cluster)
   }
 
@@ -28,7 +33,7 @@ final class WriteIdentifier {
   func identifyWrites(to service: ServiceID, before moment: Instant, _ cluster: ClusterState) {
     let ids = operations.hidden.ids(of: service, around: moment...moment).filter {
       guard let span = operations.span(of: $0), !operations[$0].hidesOne else { return false }
-      return (1_000...10_000).contains(moment - span.to)
+      return Self.earlyCheckAges.contains(moment - span.to)
     }
     if !ids.isEmpty { resolve(ids, cluster) }
   }

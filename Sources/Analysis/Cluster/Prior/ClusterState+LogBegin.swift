@@ -2,14 +2,12 @@ package import Primitives
 
 // Queries about the time before the logs begin.
 extension ClusterState {
-  /// How long the peers of a failed node keep its connections, in ms: `clientExpiredTime`, plus a check round.
-  package static let deadConnectionMs: Int64 = 200_000
 
   /// True if naming-server.log covers the process that runs at `moment` from its start.
   package func isLoggedWhole(_ node: NodeID, at moment: Instant) -> Bool {
     let index = Int(node.rawValue)
     return nodes[index].isLoggedSinceStart(at: moment)
-      && nodes[index].begin(of: .namingServer) <= nodes[index].processStart + NodeState.longestStart
+      && nodes[index].begin(of: .namingServer) <= nodes[index].processStart + Tolerance.longestStart
   }
 
   /// True for a gRPC connection that was made before the logs of some node begin.
@@ -30,7 +28,8 @@ extension ClusterState {
     // Clients notice a crash before the peers do, and a host that went silent after up to a minute and a half.
     let made = Instant(names.epochMilliseconds(client))
     return connectivity.hasLostNode
-      && connectivity.hasLostNode(in: (made - 90_000)...(made + 15_000))
+      && connectivity.hasLostNode(
+        in: (made - Tolerance.reconnectAfterLoss)...(made + Tolerance.reconnectBeforeLoss))
   }
 
   package func isReconnect(_ new: ClientID, replacing old: ClientID) -> Bool {
@@ -39,8 +38,8 @@ extension ClusterState {
     )
     guard before < after, isReconnect(new) else { return false }
     return names.isSecondConnection(new)
-      || connectivity.hasLostNode(in: (before + 1)...(after + 15_000))
-        && after - before > SyncDelays.usual
+      || connectivity.hasLostNode(in: (before + 1)...(after + Tolerance.reconnectBeforeLoss))
+        && after - before > Tolerance.usualSync
   }
 
   /// True for a connection that was made within the logs and replaces no earlier one.
@@ -55,7 +54,7 @@ extension ClusterState {
     guard isReconnect(removal.client), !listSizes.soleConnections.contains(removal.client),
       !isLoggedWhole(removal.cause.node, at: removal.changedAt)
     else { return nil }
-    return Instant(names.epochMilliseconds(removal.client)) + Self.deadConnectionMs
+    return Instant(names.epochMilliseconds(removal.client)) + Tolerance.deadConnection
   }
 
   /// True if the absence of pre-votes shows that a node had a raft leader.

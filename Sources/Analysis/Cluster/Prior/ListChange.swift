@@ -2,8 +2,6 @@ import Primitives
 
 /// How a node's list of a service differs from its previous one.
 struct ListChange {
-  /// Longest time from a client's line to the list that shows it, in ms.
-  static let rebuildMs: Int64 = 1_500
 
   let service: ServiceID
   let list: ServiceObservation
@@ -30,7 +28,7 @@ struct ListChange {
         break
       }
       growth += one.kind == .add ? 1 : -1
-      guard list.at - one.at <= SyncDelays.usual else { continue }
+      guard list.at - one.at <= Tolerance.usualSync else { continue }
       if one.kind == .add { added.append(one.client) } else { removed.append(one) }
     }
     guard !added.isEmpty, !removed.isEmpty else { return }

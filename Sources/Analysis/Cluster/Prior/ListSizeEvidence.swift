@@ -5,6 +5,9 @@ import Primitives
 /// `originalSize` counts a service's instances on a node and `DataSize` those that are not offline, also if they
 /// registered before the logs or no line shows the request (docs/contributing/nacos.md, Pushes).
 final class ListSizeEvidence {
+  /// The longest time from a write to the list of the last node that applies it, in ms.
+  private static let unloggedWriteMs = NacosTiming.pushDelay + OwnDuration.milliseconds(700)
+
   private let prior: PriorRegistrations
   private let operations: OperationStore
   private let names: SymbolTable
@@ -29,7 +32,7 @@ final class ListSizeEvidence {
   }
 
   func expire(at now: Instant) {
-    hostlessDepartures.removeAll { now - $0.at > 2 * SyncDelays.metadataLifetime }
+    hostlessDepartures.removeAll { now - $0.at > 2 * NacosTiming.metadataExpiry }
   }
 
   /// A quick check of whether a push can show anything that the lines about clients and requests do not.
@@ -97,7 +100,7 @@ final class ListSizeEvidence {
 
   private func disconnects(before change: ListChange) -> [ClientID] {
     prior.disconnects.filter {
-      $0.node == change.node && (0...ListChange.rebuildMs).contains(change.list.at - $0.at)
+      $0.node == change.node && (0...Tolerance.listRebuild).contains(change.list.at - $0.at)
     }.map(\.client)
   }
 
@@ -112,7 +115,7 @@ final class ListSizeEvidence {
       for client in found where found.count <= -change.surplus {
         prior.addClient(client, of: change.service, cluster)
         var removal = change.list
-        (removal.client, removal.at) = (client, change.list.at - ListChange.rebuildMs)
+        (removal.client, removal.at) = (client, change.list.at - Tolerance.listRebuild)
         change.removed.append(removal)
         change.growth -= 1
       }
@@ -165,7 +168,7 @@ final class ListSizeEvidence {
       let held = cluster.replays(change.service).filter { $0.node == change.node }.flatMap {
         replay in
         clients.flatMap { replay.state.clients.keys(at: names.ip($0), names) }
-          + replay.transitions.filter { $0.changedAt >= change.list.at - SyncDelays.usual }
+          + replay.transitions.filter { $0.changedAt >= change.list.at - Tolerance.usualSync }
           .map(\.client)
       }
       for client in clients where !soleConnections.contains(client) {
@@ -181,7 +184,7 @@ final class ListSizeEvidence {
   private func findBatches(_ change: ListChange, _ cluster: ClusterState) {
     let again = cluster.recent.republished.filter {
       UInt32(truncatingIfNeeded: $0.key) == change.service.rawValue
-        && change.list.at - $0.value <= SyncDelays.usual
+        && change.list.at - $0.value <= Tolerance.usualSync
     }
     for client in change.added + again.keys.map({ ClientID(UInt32($0 >> 32)) }) {
       batches.insert(client)
@@ -198,7 +201,7 @@ final class ListSizeEvidence {
     }
     guard !offlines.isEmpty else { return }
     let due = offlines.filter {
-      change.list.at <= (operations.span(of: $0)?.to ?? cluster.now) + SyncDelays.usual
+      change.list.at <= (operations.span(of: $0)?.to ?? cluster.now) + Tolerance.usualSync
     }
     lazy var lists = (cluster.viewsOfService[change.service] ?? []).flatMap { view in
       cluster.views.observations(of: Int(view)).filter { $0.kind == .push }
@@ -210,7 +213,7 @@ final class ListSizeEvidence {
       }
       // A list after the request that lacked the change shows that a much later change has another cause.
       let isRefuted =
-        change.list.at - span.to > SyncDelays.raftNotice
+        change.list.at - span.to > Tolerance.raftNotice
         && lists.contains {
           $0.event.node == change.node && span.from <= $0.at && $0.at < change.list.at
         }
@@ -334,13 +337,14 @@ final class ListSizeEvidence {
     let at = change.list.at
     guard !operations.hidden.mayExplain(listsIn: at...at, of: change.service),
       !operations.switches(of: change.service).contains(where: {
-        $0.hides && $0.from <= at && at <= $0.to + SyncDelays.raftNotice
+        $0.hides && $0.from <= at && at <= $0.to + Tolerance.raftNotice
       })
     else { return }
     // A node rebuilds its list 500 to 700 ms after it applies a change, and may be the last to do so.
     let slack = cluster.clocks.uncertainty(change.node)
     let span = Operation.ProcessingPeriod(
-      node: change.node, from: at - 1_200 - slack.before, to: at - 500 + slack.after,
+      node: change.node, from: at - Self.unloggedWriteMs - slack.before,
+      to: at - NacosTiming.pushDelay + slack.after,
       evidence: change.list.event, status: 200)
     let id = operations.nextID
     operations.open(
@@ -353,10 +357,10 @@ final class ListSizeEvidence {
 
   /// Gives its address to the offline instance behind a proxy that left a minute before its metadata expired.
   func learnFromMetadataExpiry(_ event: Event) {
-    let lifetime = SyncDelays.metadataLifetime
+
     let fitting = hostlessDepartures.filter {
       $0.service == event.service
-        && (lifetime - 3_000...lifetime + 8_000).contains(event.at - $0.at)
+        && Tolerance.metadataExpiry.contains(event.at - $0.at)
     }
     guard fitting.count == 1, !event.instance.isNone, names.ip(fitting[0].client).isNone else {
       return

@@ -16,9 +16,9 @@ struct MassDepartures: Sendable {
 
   /// A mass departure begins after this many departures in excess of one per `intervalMs`.
   private static let burst: Int64 = 3
-  private static let intervalMs: Int64 = 500
+  private static let intervalMs = OwnDuration.milliseconds(500)
   /// The most that `busyUntil` is ahead, in ms.
-  private static let memoryMs: Int64 = 6_000
+  private static let memoryMs = OwnDuration.seconds(6)
 
   /// The time at which the recent departures would have ended at one per `intervalMs`.
   private var busyUntil = Instant.distantPast

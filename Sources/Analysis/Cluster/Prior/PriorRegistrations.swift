@@ -20,7 +20,7 @@ final class PriorRegistrations {
   }
 
   /// The longest time from a disconnect to the line that shows which service its client published, in ms.
-  private static let disconnectMemoryMs: Int64 = 10_000
+  private static let disconnectMemoryMs = OwnDuration.seconds(10)
 
   private let names: SymbolTable
   private(set) var massDepartures = MassDepartures()
@@ -124,7 +124,7 @@ final class PriorRegistrations {
     guard massDepartures.isWatching else { return }
     let logging = (1...cluster.nodeCount).lazy.map { NodeID(UInt16($0)) }
       .filter { cluster.begin(of: .namingServer, on: $0) < .distantFuture }
-    let limit = cluster.now - SyncDelays.lagLimit(isV1: false)
+    let limit = cluster.now - Tolerance(isV1: false).lag
     for missed in massDepartures.takeMissed(before: limit, by: logging) {
       let (client, service) = (missed.event.client, missed.event.service)
       let left = Array(logging).filter {
@@ -142,7 +142,7 @@ final class PriorRegistrations {
     if hasStandIns(event.service) { markSuccessor(event.client, of: event.service, cluster) }
     // A restarted node names the services of all clients that it loads from its peers.
     let index = Int(event.node.rawValue)
-    if cluster.nodes[index].processStart > event.at - NodeState.longestStart,
+    if cluster.nodes[index].processStart > event.at - Tolerance.longestStart,
       cluster.predatesLogs(event.client)
     {
       addClient(event.client, of: event.service, cluster)
@@ -254,7 +254,7 @@ final class PriorRegistrations {
     add(
       .init(
         client: .none, address: .none, host: host, isProved: true, hasSuccessor: true,
-        expiry: Instant(names.epochMilliseconds(client)) + ClusterState.deadConnectionMs),
+        expiry: Instant(names.epochMilliseconds(client)) + Tolerance.deadConnection),
       of: service, cluster)
   }
 

@@ -55,7 +55,7 @@ extension ServiceReplay {
   /// An offline that no list has shown yet, and that a list rebuilt at `moment` may be the first to show.
   private func dueOffline(at moment: Instant) -> OpenOperation? {
     firstOperation(usedAt: moment) {
-      $0.hides && !$0.isDone && $0.from <= moment && moment <= $0.to + SyncDelays.usual
+      $0.hides && !$0.isDone && $0.from <= moment && moment <= $0.to + Tolerance.usualSync
     }
   }
 
@@ -212,7 +212,7 @@ extension ServiceReplay {
         let one = open[index]
         guard observation.at >= one.from, !one.explainsNothing(after: observation.at),
           mayHaveFailed || !one.hasFailed,
-          one.hides == (left < 0), (observation.at <= one.to + SyncDelays.usual) == isDue
+          one.hides == (left < 0), (observation.at <= one.to + Tolerance.usualSync) == isDue
         else { continue }
         explain(&left, by: index, isDue: isDue, observation, names)
       }
@@ -344,7 +344,7 @@ extension ServiceReplay.Revision {
 extension ServiceReplay.OpenOperation {
   /// True if the operation cannot explain any list rebuilt at or after `moment`.
   fileprivate func explainsNothing(after moment: Instant) -> Bool {
-    isDone || closedAt < moment - 2_000
+    isDone || closedAt < moment - Tolerance.sameRequest
   }
 }
 

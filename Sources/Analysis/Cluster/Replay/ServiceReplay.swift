@@ -6,6 +6,9 @@ package import Primitives
 /// Any difference left after additions and removals is attributed to the service's open operations in execution order.
 /// The remainder is reported as unexplained.
 package final class ServiceReplay {
+  /// A change that is reverted within this time appears in no list, in ms.
+  private static let betweenListsMs = NacosTiming.pushDelay - OwnDuration.milliseconds(50)
+
   package internal(set) var state: ServiceView.State
   /// The replayed service, or `.none` if the replay only updates base states.
   package let service: ServiceID
@@ -204,7 +207,7 @@ package final class ServiceReplay {
   private func add(_ observation: ServiceObservation, _ names: SymbolTable) {
     confirmStale(before: observation.at, names)
     let client = observation.client
-    if let gone = state.removed[client], observation.at - gone.at < 450 {
+    if let gone = state.removed[client], observation.at - gone.at < Self.betweenListsMs {
       // Removed and added within half a second: never visible.
       state.removed[client] = nil
       state.clients[client] = gone.shown
@@ -226,7 +229,9 @@ package final class ServiceReplay {
     let held = state.clients.remove(client)
     guard let shown = held ?? (observation.isFromBefore ? .unknown : nil) else { return }
     if shown == .hidden { state.remembered[names.ip(client)] = true }
-    if let added = state.added.removeValue(forKey: client), observation.at - added.at < 450 {
+    if let added = state.added.removeValue(forKey: client),
+      observation.at - added.at < Self.betweenListsMs
+    {
       return
     }
     state.pendingSince = min(state.pendingSince, observation.at)
@@ -261,7 +266,7 @@ package final class ServiceReplay {
 
   /// Confirms changes that no pushed list followed within 3 s, which means that the service has no subscriber.
   func confirmStale(before now: Instant, _ names: SymbolTable) {
-    guard state.pendingSince < now - 3_000 else { return }
+    guard state.pendingSince < now - Tolerance.usualSync else { return }
     var stale: [ClientChange] = []
     state.pendingSince = .distantFuture
     for (client, pending) in state.removed {
@@ -284,7 +289,7 @@ package final class ServiceReplay {
     _ pending: ServiceView.PendingChange, of client: ClientID, added: Bool, _ now: Instant,
     _ stale: inout [ClientChange]
   ) {
-    if now - pending.at > 3_000 {
+    if now - pending.at > Tolerance.usualSync {
       stale.append(ClientChange(client: client, pending: pending, added: added))
     } else {
       state.pendingSince = min(state.pendingSince, pending.at)
@@ -306,7 +311,8 @@ package final class ServiceReplay {
       } else {
         var transition = VisibilityTransition(
           kind: .appeared, client: one.client,
-          instance: .none, from: pending.at + 400, to: pending.at + 750, basis: .clientLine,
+          instance: .none, from: pending.at + Tolerance.listWindow.lowerBound,
+          to: pending.at + Tolerance.listWindow.upperBound, basis: .clientLine,
           cause: pending.event, changedAt: pending.at)
         transition.wasShown = false
         recordTransition(transition)
@@ -314,8 +320,9 @@ package final class ServiceReplay {
       return
     }
     var transition = VisibilityTransition(
-      kind: .gone, client: one.client, instance: .none, from: pending.at + 400,
-      to: pending.at + 750, basis: .clientLine,
+      kind: .gone, client: one.client, instance: .none,
+      from: pending.at + Tolerance.listWindow.lowerBound,
+      to: pending.at + Tolerance.listWindow.upperBound, basis: .clientLine,
       cause: pending.event, list: rebuilt?.event,
       changedAt: pending.at)
     // A subscriber that came later does not date the removal; its line does.

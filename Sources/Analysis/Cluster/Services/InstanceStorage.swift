@@ -60,7 +60,9 @@ final class InstanceStorage {
       let isGone = listedUntil.updateValue(
         event.at, forKey: event.instance.key(on: event.node))
       // The line for the single instance may come before or after the list without it.
-      if event.kind == .unlisted, let isGone, event.at - isGone < 1_000, isGone <= event.at {
+      if event.kind == .unlisted, let isGone, event.at - isGone < Tolerance.sameMoment,
+        isGone <= event.at
+      {
         return
       }
     }
@@ -91,7 +93,7 @@ final class InstanceStorage {
   /// Some lines about a removal come after it.
   private func isRecentlyListed(_ instance: InstanceID, on node: NodeID, at moment: Instant) -> Bool
   {
-    listedUntil[instance.key(on: node)].map { moment - $0 <= 15_000 } ?? false
+    listedUntil[instance.key(on: node)].map { moment - $0 <= Tolerance.oneExpiry } ?? false
   }
 
   /// Sets an event's namespace if its node has the instance in exactly one other namespace.

@@ -17,7 +17,7 @@ package struct ServiceView: Sendable {
   /// Age at which observations are folded into the base state if no operation is open, in ms.
   ///
   /// It covers the last check of a write without a logged body, a minute after the write.
-  package static let retentionMs: Int64 = 75_000
+  package static let retentionMs = OwnDuration.seconds(75)
 
   /// The registered instances and their visibility at one moment.
   package struct State: Sendable {
@@ -153,7 +153,7 @@ extension ServiceViews {
         return false
       }
       let gapMs = Int32(bitPattern: UInt32(truncatingIfNeeded: moment.milliseconds) &- rebuilt)
-      return gapMs.magnitude <= ServiceViews.oneChange
+      return gapMs.magnitude <= Tolerance.oneChange
     }
 
     /// True if the lines since the last list account for the sizes of this one.

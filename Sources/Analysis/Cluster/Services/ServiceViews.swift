@@ -12,12 +12,7 @@ package import Primitives
 /// at once would stall processing for several milliseconds.
 package struct ServiceViews {
   /// How far beyond the fold limit the queued observations are scanned for lists that were pushed late, in ms.
-  private static let latePushMarginMs: Int64 = 5_000
-
-  /// Longest gap between the lists that a node rebuilds for one change, in ms.
-  ///
-  /// The next change is pushed at least 500 ms later (`pushTaskDelay`).
-  static let oneChange: Int64 = 100
+  private static let latePushMarginMs = OwnDuration.seconds(5)
 
   package private(set) var views: [ServiceView] = []
   private let nodeCount: Int
@@ -131,7 +126,7 @@ package struct ServiceViews {
     while newest[view].row > rows[part].first {
       let number = newest[view].row - 1
       let last = rows[part][number]
-      guard last.kind == .push, !last.isFolded, abs(moment - last.at) <= ServiceViews.oneChange,
+      guard last.kind == .push, !last.isFolded, abs(moment - last.at) <= Tolerance.oneChange,
         Int32(bitPattern: last.subject) == event.publishedSize,
         last.marks & 3 == marks.rawValue, last.delivered < event.listSize
       else { return false }

@@ -5,10 +5,10 @@ import Analysis
 extension Registry {
   /// How long a member that may have incomplete lists must lack an instance to prove that it has gone, in ms.
   ///
-  /// A node answers before it has its copy of the registry, and retries a failed load after 30 s.
-  private static let reloadMs: Int64 = 60_000
+  /// A node answers before it has its copy of the registry, and its first attempt to load one may fail.
+  private static let reloadMs = 2 * NacosTiming.distroLoadRetry
   /// Raft events change the entries of all members within this time, and a process opens its connections within it.
-  private static let togetherMs: Int64 = 10_000
+  private static let togetherMs = OwnDuration.seconds(10)
 
   mutating func markNearlyEmptyMembers(at time: Int64) {
     let most = answering.map(\.lists.count).max() ?? 0

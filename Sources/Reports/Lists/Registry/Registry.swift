@@ -173,7 +173,7 @@ package struct Registry: Sendable {
   private func waits(_ patience: Patience) -> (ListDifferences.Split.Kind) -> Int64 {
     let isSlow =
       patience.differenceMs > 0 && members.contains { $0.version?.hasPrefix("1.") == true }
-    return { isSlow && $0 == .attributes ? 12_000 : patience.differenceMs }
+    return { isSlow && $0 == .attributes ? Tolerance(isV1: true).split : patience.differenceMs }
   }
 
   // MARK: queries

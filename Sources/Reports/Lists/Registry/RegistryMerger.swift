@@ -20,7 +20,7 @@ struct RegistryMerger {
   private let logShiftMs: Int64?
 
   /// How far the end of the logs may be from the answers for both to describe the same moment, in ms.
-  static let maxLogAgeMs: Int64 = 120_000
+  static let maxLogAgeMs = OwnDuration.minutes(2)
 
   /// `logged` must have a row for every instance.
   init(_ registry: Registry, names: MemberNames, into logged: ClusterStatus) {
