@@ -31,10 +31,6 @@ struct LayerTests {
       $0.append(("Reports/\($1)", Set($0.map(\.0) + earlyLayers.map(\.key))))
     }
 
-  private static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-    .deletingLastPathComponent().deletingLastPathComponent()
-    .appendingPathComponent("Sources")
-
   /// The layer of a file under `Sources`; nil for later modules, and for the texts that a module's layers share.
   private static func layer(of path: String) -> String? {
     let parts = path.split(separator: "/").map(String.init)
@@ -75,13 +71,13 @@ struct LayerTests {
 
   @Test("The sources keep to the table")
   func sources() throws {
-    let files = try FileManager.default.subpathsOfDirectory(atPath: Self.root.path)
+    let files = try FileManager.default.subpathsOfDirectory(atPath: SourceFile.root.path)
       .filter { $0.hasSuffix(".swift") }
       .compactMap { path in
         try Self.layer(of: path).map { layer in
           SourceFile(
             path: path, layer: layer,
-            text: try Data(contentsOf: Self.root.appendingPathComponent(path)))
+            text: try Data(contentsOf: SourceFile.root.appendingPathComponent(path)))
         }
       }
     let (found, listed) = (Set(files.map(\.layer)), Set(Self.layers.map(\.0)))

@@ -2,7 +2,11 @@ import Foundation
 
 /// The types that a formatted Swift file declares and names.
 struct SourceFile {
-  /// Relative to `Sources`.
+  static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+    .deletingLastPathComponent().deletingLastPathComponent()
+    .appendingPathComponent("Sources")
+
+  /// Relative to `root`.
   let path: String
   let layer: String
   private(set) var topLevelTypes: Set<String> = []
