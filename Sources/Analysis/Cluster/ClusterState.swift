@@ -218,9 +218,13 @@ package final class ClusterState {
     case .removeUnknownClient: recent.unknownRemovals.append(RecentEvents.LoggedNodeEvent(event))
     case .raftPreVote:
       recent.preVotes.append(RecentEvents.LoggedNodeEvent(event))
-      if names.text(event.name) == Connectivity.metadataGroup { connectivity.recordPreVote(event) }
+      if let group = RaftGroup(rawValue: names.text(event.name)) {
+        connectivity.recordPreVote(event, in: group)
+      }
     case .raftLeader, .raftBecameLeader:
-      if names.text(event.name) == Connectivity.metadataGroup { connectivity.recordLeader(event) }
+      if let group = RaftGroup(rawValue: names.text(event.name)) {
+        connectivity.recordLeader(event, of: group)
+      }
     case .memberReportFailed:
       guard let peer = self.node(of: event.peer) else { break }
       let lastSeen = nodes[Int(peer.rawValue)].lastSeen

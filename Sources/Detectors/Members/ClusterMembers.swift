@@ -31,8 +31,8 @@ package struct ClusterMembers: Sendable {
 
   /// The group that carries offline states or, on 1.4, persistent instances.
   package var mainGroup: String {
-    views.contains { $0.groups?[Connectivity.metadataGroup] != nil }
-      ? Connectivity.metadataGroup : Connectivity.persistentGroup
+    views.contains { $0.groups?[RaftGroup.instanceMetadata.rawValue] != nil }
+      ? RaftGroup.instanceMetadata.rawValue : RaftGroup.persistentData.rawValue
   }
 
   /// The state of a member in each other node's list; nil where a list lacks it.
@@ -152,7 +152,9 @@ package struct ClusterMembers: Sendable {
     fault.problem.port = MemberPort.raft.number(of: members[0].address)
     fault.problem.candidates = members.count > 1 ? [.raftPort, .changedAddress] : []
     let isOld = members[0].version.flatMap { ServerVersion($0) }?.has(.instancesApart) == false
-    fault.problem.groups = [isOld ? Connectivity.persistentGroup : Connectivity.metadataGroup]
+    fault.problem.groups = [
+      isOld ? RaftGroup.persistentData.rawValue : RaftGroup.instanceMetadata.rawValue
+    ]
     return fault
   }
 

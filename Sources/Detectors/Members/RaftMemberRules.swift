@@ -230,7 +230,7 @@ struct RaftMemberRules: Detector {
     _ episode: LogEpisode, _ exclusion: Exclusion, _ verdict: Certainty, at now: Instant
   ) -> Finding {
     let groups = exclusion.groups.sorted { $0.key < $1.key }
-    let isPersistentOnly = groups.allSatisfy { $0.key == Connectivity.persistentGroup }
+    let isPersistentOnly = groups.allSatisfy { $0.key == RaftGroup.persistentData.rawValue }
     let variant: RuleVariant =
       switch exclusion.causes.first {
       case .changedAddress: .address

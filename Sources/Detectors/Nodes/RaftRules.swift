@@ -167,7 +167,7 @@ struct RaftRules: Detector {
     let refusal = noted ?? lateRefusal(key, episode)
     let group = groupText[key.group] ?? ""
     // The group that carries enabled=false is the one an operator's action waits for.
-    let carries = group == Connectivity.metadataGroup
+    let carries = group == RaftGroup.instanceMetadata.rawValue
     var finding = Finding(
       .raftGroupStuck, carries ? .critical : .warning, refusal == nil ? .likely : .proved, episode,
       at: now, affected: [key.node], key: group, detail: group, variant: carries ? .metadata : .main

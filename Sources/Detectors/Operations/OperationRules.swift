@@ -324,7 +324,7 @@ package struct OperationRules: Detector {
     var latest: [Citation] = []
     for vote in clusterState.recent.preVotes.reversed()
     where vote.at >= from && vote.at <= to && nodes.contains(vote.node)
-      && clusterState.names.text(vote.group) == Connectivity.metadataGroup
+      && clusterState.names.text(vote.group) == RaftGroup.instanceMetadata.rawValue
     {
       latest.insert(vote.citation, at: 0)
       if latest.count == 3 { break }

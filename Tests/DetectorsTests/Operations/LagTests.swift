@@ -25,7 +25,7 @@ struct LagTests {
 
   private func loseLeader(_ scene: inout Scenario, from: Double, to: Double) {
     for second in stride(from: from, to: to, by: 5) {
-      scene.raft(3, .raftPreVote, Connectivity.metadataGroup, at: second)
+      scene.raft(3, .raftPreVote, RaftGroup.instanceMetadata.rawValue, at: second)
     }
   }
 
@@ -98,7 +98,7 @@ struct LagTests {
   func recovers(second: Double) {
     var scene = offline(hasSubscriberOnThird: false)
     loseLeader(&scene, from: 24, to: second)
-    scene.raft(3, .raftLeader, Connectivity.metadataGroup, at: second)
+    scene.raft(3, .raftLeader, RaftGroup.instanceMetadata.rawValue, at: second)
     #expect(tasks(scene, at: second + 5).isEmpty)
   }
 

@@ -46,7 +46,7 @@ struct LateLogsTests {
 
     mutating func loseLeader(on node: Int, from: Double, to: Double) {
       for second in stride(from: from, to: to, by: 5) {
-        scene.raft(node, .raftPreVote, Connectivity.metadataGroup, at: second)
+        scene.raft(node, .raftPreVote, RaftGroup.instanceMetadata.rawValue, at: second)
       }
     }
 

@@ -290,7 +290,7 @@ struct ChangeSpread {
   {
     let now = cluster.observedTime(of: node(index), at: moment)
     return cluster.connectivity.raftOutage(
-      of: node(index), from: min(time, now), within: delay, asOf: now)
+      of: node(index), in: .instanceMetadata, from: min(time, now), within: delay, asOf: now)
   }
 
   /// Sets the state of a node that has pushed no list since `change`, or since a list that lacked it (`isBehind`).

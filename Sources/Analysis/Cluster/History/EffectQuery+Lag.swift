@@ -61,7 +61,8 @@ extension EffectQuery {
     let outage =
       step.reason == .noLeader
       ? cluster.connectivity.raftOutage(
-        of: effect.node, from: span.from, within: Tolerance.raftNotice, asOf: now)
+        of: effect.node, in: .instanceMetadata, from: span.from, within: Tolerance.raftNotice,
+        asOf: now)
       : cluster.connectivity.networkOutage(of: effect.node, at: due, asOf: now)
     effect.evidence += outage.map { [$0.first] } ?? []
   }

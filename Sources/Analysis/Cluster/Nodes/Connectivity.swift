@@ -21,10 +21,6 @@ package struct Connectivity: Sendable {
     }
   }
 
-  /// The raft group that carries `enabled=false` from 2.0 on.
-  package static let metadataGroup = "naming_instance_metadata"
-  /// The only raft group of the naming service of 1.4.
-  package static let persistentGroup = "naming_persistent_service"
   /// Longest gap between repeats of a failing pre-vote or member report (docs/contributing/nacos.md, Raft and Members).
   private static let maxGapMs = Tolerance.preVoteGap
   /// Outages kept per node and kind.
@@ -32,20 +28,27 @@ package struct Connectivity: Sendable {
   /// The oldest are dropped.
   private static let maxOutages = 256
 
-  private var leaderless: [NodeID: [Outage]] = [:]
-  private var unreachable: [NodeID: [Outage]] = [:]
-
-  /// Records a pre-vote in the metadata group.
-  mutating func recordPreVote(_ event: Event) {
-    Self.extend(&leaderless[event.node, default: []], by: event, isActive: true)
+  private struct GroupOnNode: Hashable {
+    var group: RaftGroup
+    var node: NodeID
   }
 
-  /// Records that a node knows the leader of the metadata group.
-  mutating func recordLeader(_ event: Event) {
-    guard let outages = leaderless[event.node], let outage = outages.last,
+  private var leaderless: [GroupOnNode: [Outage]] = [:]
+  private var unreachable: [NodeID: [Outage]] = [:]
+
+  mutating func recordPreVote(_ event: Event, in group: RaftGroup) {
+    Self.extend(
+      &leaderless[GroupOnNode(group: group, node: event.node), default: []], by: event,
+      isActive: true)
+  }
+
+  /// Records that a node knows the leader of a group.
+  mutating func recordLeader(_ event: Event, of group: RaftGroup) {
+    let key = GroupOnNode(group: group, node: event.node)
+    guard let outages = leaderless[key], let outage = outages.last,
       event.at > outage.last, outage.end(asOf: event.at) == nil
     else { return }
-    leaderless[event.node]?[outages.count - 1].recovered = event.at
+    leaderless[key]?[outages.count - 1].recovered = event.at
   }
 
   /// Records a failed member report to `peer`, which wrote its own last line at `peerLastSeen`.
@@ -65,19 +68,24 @@ package struct Connectivity: Sendable {
     if isActive { outages[index].failuresWhileActive += 1 }
   }
 
-  /// The period around `moment` in which `node` had no leader for the instance metadata raft group, as known at `now`.
-  package func raftOutage(of node: NodeID, at moment: Instant, asOf now: Instant) -> Outage? {
-    leaderless[node]?.last {
+  /// The period around `moment` in which `node` had no leader for a group, as known at `now`.
+  package func raftOutage(
+    of node: NodeID, in group: RaftGroup, at moment: Instant, asOf now: Instant
+  ) -> Outage? {
+    leaderless[GroupOnNode(group: group, node: node)]?.last {
       $0.first.at - NacosTiming.electionTimeout <= moment && $0.first.at <= now
         && $0.end(asOf: now) ?? .distantFuture > moment
     }
   }
 
   /// The first period without a leader that had not ended at `moment`, and that includes it or was logged within `delay` ms.
-  func raftOutage(of node: NodeID, from moment: Instant, within delay: Int64, asOf now: Instant)
+  func raftOutage(
+    of node: NodeID, in group: RaftGroup, from moment: Instant, within delay: Int64,
+    asOf now: Instant
+  )
     -> Outage?
   {
-    leaderless[node]?.first {
+    leaderless[GroupOnNode(group: group, node: node)]?.first {
       $0.first.at <= min(now, moment + max(delay, NacosTiming.electionTimeout))
         && $0.end(asOf: now) ?? .distantFuture > moment
     }

@@ -107,7 +107,7 @@ package struct NodeProblem: Sendable {
 
   /// True if only the groups of persistent instances are affected, as on 1.4, so that an offline still works.
   package var sparesOfflines: Bool {
-    !groups.isEmpty && groups.allSatisfy { $0 == Connectivity.persistentGroup }
+    !groups.isEmpty && groups.allSatisfy { $0 == RaftGroup.persistentData.rawValue }
   }
 
   /// True if the node's process did not run, so that it answered nobody.
