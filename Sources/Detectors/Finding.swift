@@ -40,6 +40,8 @@ package struct Finding: Sendable {
   package var calls: FailedCalls?
   /// The Nacos versions in use and their nodes, oldest version first.
   package var releases: [Release] = []
+  /// The channel that carried the operation which the finding is about; nil for other findings.
+  var channel: Channel?
   /// The raft groups that a `raft-member-missing` finding is about.
   var raftGroups: [String] = []
 

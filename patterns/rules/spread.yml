@@ -16,9 +16,11 @@ sync-delay:
     raft:
       title: distro
       text:
-        en: 'The operation went through {node}, and {to} applied it at least {delayMs} later. On this version raft, not distro, sends the offline state: {to} had fallen behind the raft group.'
-        zh: '操作经 {node} 执行，{to} 至少 {delayMs} 后才生效。该版本的下线状态由 Raft 而非 Distro 协议传播：{to} 落后于该 Raft 组。'
-      advice: distro
+        en: 'The operation went through {node}, and {to} applied it at least {delayMs} later. Raft, not Distro, sends this change: {to} had fallen behind its Raft group.'
+        zh: '操作经 {node} 执行，{to} 至少 {delayMs} 后才生效。该变更由 Raft 而非 Distro 协议传播：{to} 落后于其 Raft 组。'
+      advice:
+        - en: 'Check the Raft port (7848 by default) between the nodes, and whether {to} paused (GC, disk) at that time.'
+          zh: '请检查节点之间的 Raft 端口（默认 7848），以及当时 {to} 是否停顿（GC、磁盘）。'
   measures:
     delayAtMostMs: {en: 'delay at most', zh: '最大延迟'}
   false-positives:

@@ -64,7 +64,7 @@ Because:
   shownBeforeRaftCaughtUp:
     en: 'the node listed the instance again without its offline state: distro brings the instance, but raft brings the state'
     zh: '该节点重新列出了实例却缺少下线状态：实例由 Distro 同步，状态由 Raft 同步'
-  raftSpreadsIt: {en: 'raft sends enabled=false to all nodes, so any node can execute the request', zh: 'enabled=false 由 Raft 传播，与执行节点无关'}
+  raftSpreadsIt: {en: 'Raft sends this change to all nodes, so any node can execute the request', zh: '该变更由 Raft 传播，与执行节点无关'}
   notForwardedNonOwner:
     en: 'v2/v3 HTTP writes are not forwarded, and {node} is not responsible for the instance'
     zh: 'v2/v3 的 HTTP 写请求不会转发，而 {node} 不是责任节点'

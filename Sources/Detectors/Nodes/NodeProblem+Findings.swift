@@ -62,7 +62,8 @@ extension NodeProblem {
 extension NodeProblemFinder {
   /// The index of the node problem that kept an operation from reaching `node`; nil if none fits.
   package static func cause(
-    of lag: OperationEffect.Lag, on node: NodeID, after operation: Operation, until end: Instant,
+    of lag: OperationEffect.Lag, on node: NodeID, after operation: Operation,
+    through channel: Channel, until end: Instant,
     among problems: NodeProblemIndex
   ) -> Int? {
     let all = problems.all
@@ -71,9 +72,7 @@ extension NodeProblemFinder {
     let fitting = problems.lasting(at: span.to, before: detectionDelayMs, after: 0).filter {
       index in
       let problem = all[index]
-      return problem.kind != .logHole
-        && problem.began <= end + firstFailure
-        && !(problem.isRaftOnly && operation.kind.isRemoval && !operation.persistent)
+      return problem.blocks(channel) && problem.began <= end + firstFailure
     }
     return fitting.first { all[$0].nodes.contains(node) }
       ?? fitting.first { all[$0].nodes.contains(span.node) && all[$0].blocksSync }
@@ -134,10 +133,9 @@ extension Finding {
   /// Registrations, heartbeats and pushes use other ports.
   fileprivate var goesThroughRaft: Bool {
     switch rule {
-    case .raftElections, .raftGroupStuck, .raftNoLeader, .raftMemberMissing, .operationFailed,
-      .splitView, .staleRead:
+    case .raftElections, .raftGroupStuck, .raftNoLeader, .raftMemberMissing, .operationFailed:
       true
-    default: variant == .raft
+    default: channel?.group != nil
     }
   }
 }

@@ -260,7 +260,7 @@ extension CauseAnalysis {
     if operation.via == .grpc || operation.api < 2 {
       return CandidateCause(name, .ruledOut, .executedByOwner)
     }
-    if isOffline { return CandidateCause(name, .ruledOut, .raftSpreadsIt) }
+    if facts.channel != .distro { return CandidateCause(name, .ruledOut, .raftSpreadsIt) }
     guard let owned = executedByOwner else {
       return CandidateCause(name, .notEvaluable, .ownerUnknown)
     }

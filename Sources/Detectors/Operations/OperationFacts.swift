@@ -46,6 +46,7 @@ final class OperationFacts {
   /// True if any node applied the operation.
   var isApplied: Bool { effects.contains { $0.state == .applied } }
   let isV1: Bool
+  let channel: Channel
   /// True if no line shows the target's registration, which may be older than the logs.
   let mayPredateLogs: Bool
   /// True if the node's Nacos version forwards such writes, even if the forwarded copy was not seen.
@@ -93,6 +94,7 @@ final class OperationFacts {
     self.span = span
     replays = history?.replays ?? []
     isV1 = clusterState.state(of: span.node).isV1(at: span.from)
+    channel = clusterState.channel(of: operation)
     mayPredateLogs =
       !clusterState.consumerNamespaces.wasServed(
         operation.service, at: clusterState.names.ip(operation.instance))

@@ -45,6 +45,7 @@ extension OperationRules {
     var finding = finding
     let operation = facts.operation
     finding.subject = Finding.Subject(operation)
+    if finding.rule.descriptor.consequence == .ofNodes { finding.channel = facts.channel }
     finding.operated = operation.requested?.node ?? .none
     // A successful request that was not forwarded ran on the receiving node.
     finding.executed =
@@ -398,7 +399,7 @@ extension OperationRules {
   }
 
   private func notForwarded(_ facts: OperationFacts, _ about: CauseAnalysis) -> Finding? {
-    guard facts.operation.kind.isRemoval, facts.operation.api >= 2,
+    guard facts.operation.kind.isRemoval, facts.channel == .distro, facts.operation.api >= 2,
       facts.operation.executed == nil, about.executedByOwner == false, !facts.isForwarded,
       facts.operation.miss == nil,
       facts.operation.status < 400
@@ -423,7 +424,7 @@ extension OperationRules {
         affected: [effect.node],
         measured: [.delayMs: delay, .delayAtMostMs: effect.delayHigh ?? delay],
         evidence: effect.evidence,
-        variant: facts.operation.kind.isRemoval || facts.isV1 ? .distro : .raft)
+        variant: facts.channel.variant)
     }
   }
 
@@ -438,7 +439,7 @@ extension OperationRules {
         from: facts.span.node,
         to: effect.node, affected: [effect.node], evidence: effect.evidence,
         variant: effect.lag?.isHeldTwice == true
-          ? .reconnect : facts.operation.kind.isRemoval || facts.isV1 ? .distro : .raft)
+          ? .reconnect : facts.channel.variant)
     }
   }
 
@@ -484,4 +485,9 @@ extension OperationRules {
         affected: [read.node], evidence: [read.citation], variant: read.same ? .same : .main)
     }
   }
+}
+
+extension Channel {
+  /// The texts for a change that this channel delivered late or never.
+  fileprivate var variant: RuleVariant { self == .distro ? .distro : .raft }
 }

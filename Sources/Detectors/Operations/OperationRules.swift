@@ -311,11 +311,9 @@ package struct OperationRules: Detector {
     }
   }
 
-  /// Pre-vote lines of lagging nodes during the operation, in the raft group that carries the offline state.
+  /// Pre-vote lines of lagging nodes during the operation, in the raft group that carries it.
   private func stuck(_ facts: OperationFacts, _ clusterState: ClusterState) -> [Citation] {
-    guard facts.operation.kind == .offline || facts.operation.kind == .online, !facts.isV1 else {
-      return []
-    }
+    guard facts.operation.kind != .write, let group = facts.channel.group else { return [] }
     let nodes = facts.effects.filter {
       $0.state == .notApplied || $0.back != nil || ($0.delayLow ?? 0) > facts.limit
     }.map(\.node)
@@ -324,7 +322,7 @@ package struct OperationRules: Detector {
     var latest: [Citation] = []
     for vote in clusterState.recent.preVotes.reversed()
     where vote.at >= from && vote.at <= to && nodes.contains(vote.node)
-      && clusterState.names.text(vote.group) == RaftGroup.instanceMetadata.rawValue
+      && clusterState.names.text(vote.group) == group.rawValue
     {
       latest.insert(vote.citation, at: 0)
       if latest.count == 3 { break }
@@ -374,12 +372,12 @@ extension OperationRules {
   /// `owner-moved`: another node became responsible for the instance around the operation.
   ///
   /// The owner is a hash over the healthy members (`DistroMapper`), by service on 1.x and by ip:port later; what is
-  /// published over gRPC belongs to the node that holds the connection, and an offline is spread by raft from 2.0 on.
+  /// published over gRPC belongs to the node that holds the connection, and what raft carries has no owner.
   func ownerMoved(_ facts: OperationFacts, _ clusterState: ClusterState) -> Finding? {
     let operation = facts.operation
     guard !facts.memberChanges.isEmpty, !operation.instance.isNone, operation.via != .grpc,
       operation.status < 500,
-      facts.isV1 || operation.kind.isRemoval && !(facts.beats.isEmpty && facts.posts.isEmpty)
+      facts.channel == .distro, facts.isV1 || !(facts.beats.isEmpty && facts.posts.isEmpty)
     else { return nil }
     let tag = clusterState.ownerTag(operation.service, operation.instance, isV1: facts.isV1)
     // A much later owner change is irrelevant if the operation was applied everywhere in time and stayed in force.

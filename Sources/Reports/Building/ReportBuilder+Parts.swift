@@ -58,7 +58,8 @@ extension ReportBuilder {
       let client = one.instance.isNone ? one.client : .none
       return Report.OperationCandidate(
         kind: one.kind,
-        subject: subject(one.service, one.instance, client, persistent: false),
+        subject: subject(
+          one.service, one.instance, client, persistent: clusterState.isPersistent(one.instance)),
         verdict: one.certainty, evidence: evidence.ids(one.evidence))
     }
     var effects: [Report.NodeEffect] = []
@@ -112,7 +113,8 @@ extension ReportBuilder {
       let observed = clusterState.observedTime(of: effect.node, at: clusterState.closing)
       let end = lag.until ?? min(observed, span.to + OperationStore.window)
       let cause = NodeProblemFinder.cause(
-        of: lag, on: effect.node, after: operation, until: end, among: problems)
+        of: lag, on: effect.node, after: operation, through: clusterState.channel(of: operation),
+        until: end, among: problems)
       made.lag = Report.PropagationLag(
         milliseconds: max(0, end - span.to), isOver: lag.until != nil, isCertain: lag.isCertain,
         cause: cause.map { report.nodeProblems[$0].id })

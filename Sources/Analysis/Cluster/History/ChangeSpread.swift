@@ -3,8 +3,8 @@ import Primitives
 /// Completes the tracks of an instance with what requests and other nodes imply for a node that logged nothing.
 ///
 /// From 2.0 on an offline spreads through raft and shows only in pushed lists. A node without a subscriber is taken to
-/// have applied it once raft trouble would have been logged. Removals and 1.x changes spread through Distro, and every
-/// node logs them, so a missing line means that the change is missing.
+/// have applied it once raft trouble would have been logged. Every node logs removals and 1.x changes, whichever
+/// channel carries them, so a missing line means that the change is missing.
 struct ChangeSpread {
   /// A change of the offline state that all nodes should follow.
   private struct Switch {
@@ -392,7 +392,7 @@ struct ChangeSpread {
     tracks[index].change(from: left) { $0.assume(.unknown, because: .noNamingLog) }
   }
 
-  /// Marks the time for which a node kept its state after a request that Distro spreads.
+  /// Marks the time for which a node kept its state after a request whose effect every node logs.
   private mutating func markMissing(_ id: Int, on index: Int, heldTwiceUntil: Instant) {
     let kind = cluster.operations[id].kind
     guard kind.hides || kind == .online, cluster.operations[id].miss == nil,
@@ -414,7 +414,8 @@ struct ChangeSpread {
     guard to > span.to + Tolerance.usualSync else { return }
     // A missing line counts only if the log continues, or if the node was cut off and so had nothing to log.
     let now = cluster.observedTime(of: node(index), at: moment)
-    let outage = cluster.connectivity.networkOutage(of: node(index), at: due, asOf: now)
+    let channel = cluster.channel(of: cluster.operations[id])
+    let outage = cluster.connectivity.outage(of: node(index), on: channel, at: due, asOf: now)
     let isProved =
       cluster.nodes[index + 1].end(of: .namingServer) >= due
       || outage != nil && outage?.end(asOf: now) == nil

@@ -63,7 +63,8 @@ extension EffectQuery {
       ? cluster.connectivity.raftOutage(
         of: effect.node, in: .instanceMetadata, from: span.from, within: Tolerance.raftNotice,
         asOf: now)
-      : cluster.connectivity.networkOutage(of: effect.node, at: due, asOf: now)
+      : cluster.connectivity.outage(
+        of: effect.node, on: cluster.channel(of: operation), at: due, asOf: now)
     effect.evidence += outage.map { [$0.first] } ?? []
   }
 

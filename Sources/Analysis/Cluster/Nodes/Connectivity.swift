@@ -106,6 +106,16 @@ package struct Connectivity: Sendable {
     }
   }
 
+  /// The period in which a channel did not reach `node` at `moment`, as known at `now`.
+  ///
+  /// A node that its peers cannot reach gets nothing through Raft either, even if its own Raft log was not read.
+  func outage(of node: NodeID, on channel: Channel, at moment: Instant, asOf now: Instant)
+    -> Outage?
+  {
+    channel.group.flatMap { raftOutage(of: node, in: $0, at: moment, asOf: now) }
+      ?? networkOutage(of: node, at: moment, asOf: now)
+  }
+
   /// True if `node` kept writing logs while its peers failed to reach it, which rules out a pause.
   package func wasActiveWhileUnreachable(_ node: NodeID, from: Instant, to: Instant) -> Bool {
     // A quiet node writes only every few seconds, and a paused one writes before the last reports time out.

@@ -105,6 +105,12 @@ package struct NodeProblem: Sendable {
     }
   }
 
+  /// True if the problem can keep a change that `channel` carries from a node.
+  package func blocks(_ channel: Channel) -> Bool {
+    guard isRaftOnly else { return kind != .logHole }
+    return channel.group.map { groups.isEmpty || groups.contains($0.rawValue) } ?? false
+  }
+
   /// True if only the groups of persistent instances are affected, as on 1.4, so that an offline still works.
   package var sparesOfflines: Bool {
     !groups.isEmpty && groups.allSatisfy { $0 == RaftGroup.persistentData.rawValue }
