@@ -140,12 +140,9 @@ extension ClusterState {
     let replays = replays(service, until: moment)
     var held: [(node: NodeID, has: Set<ServiceMember>)] = []
     for node in running {
-      let state = nodes[Int(node.rawValue)]
       guard let replay = replays.first(where: { $0.node == node }), !replay.namesNoPublisher else {
         // The node's log is complete and never mentions this service.
-        if state.isLoggedSinceStart(at: moment),
-          state.begin(of: .namingServer) <= state.processStart + Tolerance.longestStart
-        {
+        if coverage.showsAllRegistrations(on: node, at: moment) {
           held.append((node, []))
         }
         continue

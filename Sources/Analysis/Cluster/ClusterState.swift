@@ -6,8 +6,6 @@ package import Primitives
 package final class ClusterState {
   /// The time between two sweeps of the tables that expire, in ms.
   private static let sweepMs = OwnDuration.seconds(10)
-  /// A log that begins at most this long before a start line begins with that start, in ms.
-  private static let bannerMs = OwnDuration.seconds(5)
 
   package let names: SymbolTable
   /// The number of servers.
@@ -99,9 +97,10 @@ package final class ClusterState {
 
   package func state(of node: NodeID) -> NodeState { nodes[Int(node.rawValue)] }
 
-  /// Whether `client` is connected to `node` itself.
+  /// Whether `client` is connected to `node` itself; only naming-distro.log tells a connection from a peer's copy.
+  @inline(__always)
   package func isNative(_ client: ClientID, on node: NodeID) -> Bool {
-    nodes[Int(node.rawValue)].isNative(client)
+    nodes[Int(node.rawValue)].hasUncopied(client) && coverage.has(.namingDistro, on: node)
   }
 
   /// True if `node` has a connection or a synced copy of `client`.
@@ -117,11 +116,6 @@ package final class ClusterState {
   /// Whether `client` publishes `service` now, as the lines of `node` say.
   package func publishes(_ client: ClientID, _ service: ServiceID, on node: NodeID) -> Bool {
     servicesByClient[Int(node.rawValue)].contains(client, service)
-  }
-
-  /// The time at which the first record of `log` was written.
-  package func begin(of log: LogKind, on node: NodeID) -> Instant {
-    nodes[Int(node.rawValue)].begin(of: log)
   }
 
   /// True if `node` is starting, shutting down or waking from a sleep, which all look the same to its peers.
@@ -171,7 +165,7 @@ package final class ClusterState {
       if servicesByClient[node].add(event.client, event.service) {
         recordObservation(&event, .add, service: event.service)
         prior.learnFromRegistration(&event, self)
-      } else if nodes[node].isNative(event.client) {
+      } else if isNative(event.client, on: event.node) {
         recent.republished[event.client.key(with: event.service)] = event.at
       }
     case .clientRemove:
@@ -288,7 +282,7 @@ package final class ClusterState {
     var latest = Instant.distantPast
     for node in 0...nodeCount { latest = max(latest, nodes[node].lastSeen ?? latest) }
     if latest > .distantPast, second - latest > IdlePeriods.minDurationMs {
-      let isSleep = nodes.contains { NodeState.connectionCheckLogs.contains(where: $0.isSteady) }
+      let isSleep = nodes.contains { coverage.hasConnectionChecks(on: $0.node) }
       idlePeriods.record(since: latest, at: second, isSleep: isSleep)
     }
     recent.advance()
@@ -403,11 +397,7 @@ package final class ClusterState {
 
   private func restart(_ event: Event) {
     let node = Int(event.node.rawValue)
-    guard
-      nodes[node].begin(of: event.log) < event.at - Self.bannerMs || nodes[node].hadEarlierProcess
-    else {
-      return
-    }
+    guard nodes[node].followsEarlierProcess(event) else { return }
     let resumed = event.kind == .nodeStarted ? nodes[node].resumption(before: event.at) : nil
     let loaded = loadedClients.remove(of: event.node, since: resumed ?? .distantFuture)
       .filter { !$0.service.isNone && servicesByClient[node].contains($0.client, $0.service) }

@@ -33,7 +33,9 @@ extension ErrorFacts {
 
   /// True if some pushes of the node arrived, and its logs are more than an excerpt that was chosen for the failures.
   private var showsWorkingPushes: Bool {
-    state.hasPushes && NodeState.connectionCheckLogs.contains(where: state.isSteady)
-      || state.hasPushAnswers && (state.hasAccess || state.isRead(.namingServer))
+    let (coverage, node) = (context.clusterState.coverage, state.node)
+    return state.hasPushes && coverage.hasConnectionChecks(on: node)
+      || state.hasPushAnswers
+        && (coverage.has(.access, on: node) || coverage.showsLastStart(in: .namingServer, of: node))
   }
 }

@@ -88,7 +88,9 @@ final class FinalErrorStatus {
     let toMidnight = CivilCalendar.day - (error.ended.milliseconds + zone) % CivilCalendar.day
     let isCutOff =
       logged.isRepeated && toMidnight <= logged.repeatIntervalMs
-      && state.end(of: log) < error.ended + toMidnight
+      && !clusterState.coverage.shows(
+        log, on: state.node, at: error.ended + toMidnight, proof: .end
+      ).isComplete
     return !isCutOff
       && silence > (isAtBeginning ? min(logged.quietMs, 2 * settling) : logged.quietMs)
   }
@@ -135,7 +137,10 @@ final class FinalErrorStatus {
   /// True for a raft data error if the latest process's raft log was not read.
   ///
   /// Such errors survive a restart, and only that log shows recovery.
-  var isUnwitnessed: Bool { logged.isLasting && log == .alipayJraft && !state.isRead(log) }
+  var isUnwitnessed: Bool {
+    logged.isLasting && log == .alipayJraft
+      && !clusterState.coverage.showsLastStart(in: log, of: state.node)
+  }
 
   /// True if an ongoing error would have been logged again by now.
   var isOverdue: Bool {

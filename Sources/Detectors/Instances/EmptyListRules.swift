@@ -93,7 +93,10 @@ struct EmptyListRules: Detector {
     var agreeing = 0
     for node in others {
       // Nothing came or went there: the publishers it shows were there all the while.
-      guard clusterState.state(of: node).begin(of: .namingPush) < empty.at - settled,
+      guard
+        clusterState.coverage.shows(
+          .namingPush, on: node, from: empty.at - settled, to: empty.at, proof: .start
+        ).isYes,
         !history.hasChange(on: node, since: empty.at - settled)
       else { continue }
       // An HTTP instance of v2 and v3 may stay on the node that it was registered on (`write-not-forwarded`).

@@ -206,12 +206,11 @@ struct GhostRules: Detector {
     else { return false }
     return clusterState.servers.allSatisfy { node in
       if let left = clusterState.departure(of: node), left < from { return true }
-      let state = clusterState.state(of: node)
-      return state.covers(.access, from: from, to: to - Self.accessMarginMs)
-        && state.begin(of: .namingServer) <= from
-        // The log must continue past the time at which the removal was due.
-        && state.end(of: .namingServer) >= from + Self.removalDueMs
-        && state.runsContinuously(from: from - Self.stableMs, to: to)
+      let coverage = clusterState.coverage
+      return coverage.shows(.access, on: node, from: from, to: to - Self.accessMarginMs).isComplete
+        && coverage.shows(.namingServer, on: node, from: from, to: from + Self.removalDueMs)
+          .isComplete
+        && clusterState.state(of: node).runsContinuously(from: from - Self.stableMs, to: to)
     }
   }
 

@@ -86,7 +86,7 @@ package struct LogGapRules: Detector {
     guard let last = rhythms[slot]?.last.at else {
       rhythms[slot] = LogActivity(
         first: citation, last: citation,
-        isConnectionCheckLog: NodeState.connectionCheckLogs.contains(event.log))
+        isConnectionCheckLog: Coverage.connectionCheckLogs.contains(event.log))
       return
     }
     guard event.at > last else { return }

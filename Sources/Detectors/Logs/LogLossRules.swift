@@ -16,15 +16,10 @@ struct LogLossRules: UntimedDetector {
   }
   private var losses = EpisodeTracker<NodeID, UnloggedConnections>("log-losses")
 
-  /// A cache of connections made up to `begin`, which are too old to be expected in the log.
+  /// The connections that are too old to be expected in each node's log, indexed by node id.
   ///
   /// They publish repeatedly, and looking up their creation time is a cache miss.
-  private struct PreexistingConnections: Sendable {
-    var begin = Instant.distantFuture
-    var clients = IDSet<ClientID>()
-  }
-  /// The connections that predate each node's log, indexed by node id.
-  private var old: [PreexistingConnections] = []
+  private var old: [IDSet<ClientID>] = []
 
   /// Checks that the connection of each gRPC registration was logged.
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
@@ -33,14 +28,13 @@ struct LogLossRules: UntimedDetector {
     else { return }
     guard !clusterState.knowsClient(event.client, on: event.node) else { return }
     let node = Int(event.node.rawValue)
-    while old.count <= node { old.append(PreexistingConnections()) }
-    let begin = clusterState.begin(of: .namingServer, on: event.node) + settled
-    if old[node].begin != begin { old[node] = PreexistingConnections(begin: begin) }
-    if old[node].clients.contains(event.client) { return }
-    guard
-      clusterState.names.epochMilliseconds(event.client) > begin.milliseconds
-    else {
-      old[node].clients.insert(event.client)
+    while old.count <= node { old.append(IDSet()) }
+    if old[node].contains(event.client) { return }
+    let made = Instant(clusterState.names.epochMilliseconds(event.client))
+    let answer = clusterState.coverage.shows(
+      .namingServer, on: event.node, at: made - settled - 1, proof: .start)
+    guard answer != .missing, answer != .beginsLater else {
+      old[node].insert(event.client)
       return
     }
     if losses.open[event.node]?.note.clients.contains(event.client) == true { return }

@@ -138,7 +138,7 @@ struct RaftMemberRules: Detector {
       exclusions.open[node]?.episode.healedAt = entry.episode.last
       // A raft log that ends with the line may be cut short, which the triage of logged errors judges.
       let last = entry.episode.last
-      if !clusterState.state(of: node).covers(.alipayJraft, from: last, to: last + 1) {
+      if !clusterState.coverage.shows(.alipayJraft, on: node, from: last, to: last + 1).isComplete {
         exclusions.open[node]?.note.causes = []
       }
       exclusions.close(node)
@@ -158,7 +158,7 @@ struct RaftMemberRules: Detector {
     }
     return listed.members.filter { member in
       guard let node = clusterState.node(of: member) else { return true }
-      return clusterState.begin(of: .alipayJraft, on: node) >= .distantFuture
+      return !clusterState.coverage.has(.alipayJraft, on: node)
     }
   }
 

@@ -171,7 +171,10 @@ extension NodeProblemFinder {
       (signs[.keepsRunning], signs[.hasNewProcess]) = (false, true)
       one.isStarting = !one.isOver && state.isStarting(at: clusterState.now)
       one.lacksEarlierLogs = state.firstSeen ?? .distantPast > one.began
-    } else if missesPeers || isLong && state.writesSteadily(from: one.began, to: one.ended) {
+    } else if missesPeers
+      || isLong
+        && clusterState.coverage.showsConnectionChecks(on: node, from: one.began, to: one.ended)
+    {
       signs[.keepsRunning] = true
     } else if clusterState.connectivity.wasActiveWhileUnreachable(
       node, from: one.began, to: one.ended)
@@ -213,8 +216,7 @@ extension NodeProblemFinder {
     let wouldShow =
       hasDataPort(node, clusterState) && one.ended - one.began >= Tolerance.elections
       && !clusterState.isDisconnected(node, at: one.began + Tolerance.elections)
-      && (isWitness(.alipayJraft, of: node, from: one.ended - Tolerance.elections, clusterState)
-        || clusterState.isRaftQuiet(on: node))
+      && showsEnd(of: one, in: .alipayJraft, on: node, last: Tolerance.elections, clusterState)
     return wouldShow ? false : nil
   }
 
@@ -229,15 +231,15 @@ extension NodeProblemFinder {
     raft.borrowed.contains { $0.affected.contains(node) && one.overlaps($0) }
   }
 
-  /// True if missing lines in a log are meaningful from `moment` on, because it begins before then or at the node's
-  /// start.
-  func isWitness(
-    _ log: LogKind, of node: NodeID, from moment: Instant, _ clusterState: ClusterState
-  )
-    -> Bool
-  {
-    let state = clusterState.state(of: node)
-    return state.begin(of: log) <= max(moment, state.started.first?.at ?? moment)
+  /// True if a node's log would show the `last` ms of a problem, or all since the start with which its logs begin.
+  func showsEnd(
+    of problem: NodeProblem, in log: LogKind, on node: NodeID, last: Int64,
+    _ clusterState: ClusterState
+  ) -> Bool {
+    let start = clusterState.state(of: node).started.first?.at ?? .distantPast
+    let from = max(problem.began, problem.ended - last, start)
+    return clusterState.coverage.shows(log, on: node, from: from, to: problem.ended, proof: .start)
+      .isComplete
   }
 
   private func syncPort(of node: NodeID, _ clusterState: ClusterState) -> Int {

@@ -71,10 +71,11 @@ extension NodeProblemFinder {
       $0.rule == .raftMemberMissing && $0.variant != .unseen || $0.logged?.event == .raftExcluded
     }
     // In a cut every report fails, so a log that covers the last of them is enough.
-    let lastReport = max(problem.began, problem.ended - NodeProblemFinder.firstFailure)
+
     if own.contains(where: { $0.rule == .memberFlapping }) {
       signs[.isMissed] = true
-    } else if isWitness(.nacosCluster, of: node, from: lastReport, clusterState)
+    } else if showsEnd(
+      of: problem, in: .nacosCluster, on: node, last: NodeProblemFinder.firstFailure, clusterState)
       || keptSyncing(node, during: problem, findings, clusterState)
     {
       signs[.isMissed] = false
@@ -91,7 +92,9 @@ extension NodeProblemFinder {
     let state = clusterState.state(of: node)
     let margin = Tolerance.elections
     return state.processStart == .distantPast
-      && state.covers(.protocolDistro, from: problem.began + margin, to: problem.ended - margin)
+      && clusterState.coverage.shows(
+        .protocolDistro, on: node, from: problem.began + margin, to: problem.ended - margin
+      ).isComplete
       && !findings.borrowed.contains {
         ($0.rule == .syncFailed || $0.rule == .memberFlapping) && [$0.from, $0.to].contains(node)
           && problem.overlaps($0)

@@ -101,7 +101,10 @@ package struct NodeProblemFinder {
         NodeProblem(
           kind: .down, nodes: [node], began: began, ended: start.ended, isOver: true,
           verdict: .proved, evidence: lines, isOrderly: stop != nil,
-          hadFailed: stop == nil && stops.contains { state.covers(.nacos, from: $0.at, to: before) }
+          hadFailed: stop == nil
+            && stops.contains {
+              clusterState.coverage.shows(.nacos, on: node, from: $0.at, to: before).isComplete
+            }
         ))
     }
   }
@@ -187,7 +190,7 @@ package struct NodeProblemFinder {
       let hasResumed =
         one.isOver && !(isMissed && now - one.ended < NodeProblemFinder.detectionDelayMs)
       var signs: [NodeSign: Bool] = [.isMissed: true, .keepsRunning: false]
-      if isNew || hasResumed && state.wouldShowStart(at: silence.ended) {
+      if isNew || hasResumed && clusterState.coverage.showsStart(of: node, at: silence.ended) {
         signs[.hasNewProcess] = isNew
       }
       one.conclude(NodeCause.remaining(given: signs), likeliest: hasResumed ? .paused : .silent)

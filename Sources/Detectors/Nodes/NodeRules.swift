@@ -35,8 +35,7 @@ package struct NodeRules: Detector {
     var silent: SilenceOnset?
     /// True if a log that would show a network partition begins only after a silence.
     var hasLaterPartitionLog = false
-    /// The time at which the node's access log begins, if one has been read.
-    var requestsSince = Instant.distantPast
+    var hasAccessLog = false
     /// The time at which a peer first failed to reach the node or dropped it from its member list, since the node's
     /// last record.
     var missed: Instant?
@@ -64,6 +63,8 @@ package struct NodeRules: Detector {
     var onset: SilenceOnset
     var until: Citation
     var wasMissed: Bool
+    /// True if the node's access log begins only after the silence.
+    var precedesAccessLog = false
   }
   private var lives: [NodeActivity] = []
   /// Each node's restarts, kept apart so that reading from `lives` needs no reference counting.
@@ -113,15 +114,20 @@ package struct NodeRules: Detector {
 
   package mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     if let silence = silences.last, !silence.onset.wouldShowPartition {
-      lives[Int(silence.node.rawValue)].hasLaterPartitionLog = clusterState.state(of: silence.node)
-        .wouldShowPartition(
-          at: second)
+      lives[Int(silence.node.rawValue)].hasLaterPartitionLog = clusterState.coverage.showsPartition(
+        on: silence.node, at: second)
     }
     for index in 1..<max(lives.count, 1) {
       let node = NodeID(UInt16(index))
       restarts[index] = clusterState.restarts(of: node)
-      let requests = clusterState.begin(of: .access, on: node)
-      if requests < .distantFuture { lives[index].requestsSince = requests }
+      if !lives[index].hasAccessLog, clusterState.coverage.has(.access, on: node) {
+        lives[index].hasAccessLog = true
+        for position in silences.indices where silences[position].node == node {
+          silences[position].precedesAccessLog =
+            clusterState.coverage.shows(
+              .access, on: node, at: silences[position].until.at, proof: .start) == .beginsLater
+        }
+      }
       guard second - (lives[index].last?.at ?? second) > minSilenceMs else { continue }
       guard lives[index].silent == nil, let last = lives[index].last,
         clusterState.lastStop(of: node) == nil, second - last.at > limit(lives[index])
@@ -144,7 +150,7 @@ package struct NodeRules: Detector {
         since: last, wasStarting: wasStarting,
         hasRhythm: hasRhythm(node, at: last.at, clusterState),
         hasWitness: hasWitness(node, clusterState),
-        wouldShowPartition: state.wouldShowPartition(at: last.at))
+        wouldShowPartition: clusterState.coverage.showsPartition(on: node, at: last.at))
     }
   }
 
@@ -165,10 +171,12 @@ package struct NodeRules: Detector {
   /// These are the access log and the connection check logs. If they were truncated, silence in the other logs means
   /// nothing.
   private func hasRhythm(_ node: NodeID, at moment: Instant, _ clusterState: ClusterState) -> Bool {
-    let state = clusterState.state(of: node)
-    let steady = ([.remote] + NodeState.connectionCheckLogs).filter(state.isSteady)
-    return ([.access] + steady).contains {
-      state.begin(of: $0) <= moment && state.end(of: $0) >= moment - 2 * ordinary
+    let coverage = clusterState.coverage
+    let regular = ([.remote] + Coverage.connectionCheckLogs).filter {
+      coverage.isRegular($0, on: node)
+    }
+    return ([.access] + regular).contains {
+      coverage.shows($0, on: node, from: moment, to: moment - 2 * ordinary).isComplete
     }
   }
 
@@ -177,7 +185,7 @@ package struct NodeRules: Detector {
     clusterState.servers.contains { other in
       other != node
         && [.nacosCluster, .namingServer, .protocolDistro, .alipayJraft].contains {
-          clusterState.begin(of: $0, on: other) < .distantFuture
+          clusterState.coverage.has($0, on: other)
         }
     }
   }
@@ -269,8 +277,7 @@ package struct NodeRules: Detector {
         continue
       }
       // The node's only continuous log begins later: `tail` cut off its records from this period.
-      let requests = lives[Int(silence.node.rawValue)].requestsSince
-      if !silence.onset.hasRhythm, requests > silence.until.at { continue }
+      if !silence.onset.hasRhythm, silence.precedesAccessLog { continue }
       // Without peer logs to check, assume that a pause in the log was a pause of the node.
       var one = finding(
         silence.node, silence.onset, until: silence.until.at,

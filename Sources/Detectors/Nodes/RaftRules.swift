@@ -106,7 +106,7 @@ struct RaftRules: Detector {
     let line = LeaderAndPeer(node: event.node, peer: clusterState.names.text(event.peer))
     // The peer's own raft log is better evidence.
     if let node = clusterState.node(of: line.peer),
-      clusterState.begin(of: .alipayJraft, on: node) < .distantFuture
+      clusterState.coverage.has(.alipayJraft, on: node)
     {
       return
     }

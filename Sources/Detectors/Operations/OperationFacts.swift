@@ -98,10 +98,10 @@ final class OperationFacts {
     mayPredateLogs =
       !clusterState.consumerNamespaces.wasServed(
         operation.service, at: clusterState.names.ip(operation.instance))
-      && !clusterState.isLoggedWhole(span.node, at: span.from)
+      && !clusterState.coverage.showsAllRegistrations(on: span.node, at: span.from)
     isForwarded =
       operation.api >= 3 && clusterState.version(of: span.node)?.has(.writesForwarded) == true
-    hasAccess = clusterState.servers.contains { clusterState.state(of: $0).hasAccess }
+    hasAccess = clusterState.servers.contains { clusterState.coverage.has(.access, on: $0) }
     end = min(clusterState.windowEnd(operation), clusterState.now)
     effects = clusterState.effects(of: operation, history)
     let lastChange = effects.lazy.compactMap { $0.back?.changedAt }.min() ?? span.to
@@ -130,7 +130,7 @@ final class OperationFacts {
   private func isAccessRead(until end: Instant, _ clusterState: ClusterState) -> Bool {
     unreadMembers == 0
       && clusterState.servers.allSatisfy {
-        clusterState.state(of: $0).covers(.access, from: span.from, to: end)
+        clusterState.coverage.shows(.access, on: $0, from: span.from, to: end).isComplete
       }
   }
 
@@ -146,8 +146,9 @@ final class OperationFacts {
           $0.node == effect.node
             && ($0.base.delivered >= 0 || $0.lists.first?.at ?? span.from < span.from)
         }
-        && clusterState.state(of: effect.node).covers(
-          .namingPush, from: span.from, to: span.to + Tolerance(isV1: isV1).lag)
+        && clusterState.coverage.shows(
+          .namingPush, on: effect.node, from: span.from, to: span.to + Tolerance(isV1: isV1).lag
+        ).isComplete
     }.map(\.node)
   }
 
@@ -155,10 +156,9 @@ final class OperationFacts {
   /// pushed list.
   private func endsEarly(_ effect: OperationEffect, _ clusterState: ClusterState) -> Bool {
     // All nodes log client changes in naming-server.log within seconds of each other.
-    let furthest =
-      clusterState.servers.map { clusterState.state(of: $0).end(of: .namingServer) }.max() ?? end
-    if clusterState.state(of: effect.node).end(of: .namingServer) < min(end, furthest)
-      - Self.logEndMarginMs
+    let (coverage, margin) = (clusterState.coverage, Self.logEndMarginMs)
+    if coverage.endsBeforePeers(.namingServer, on: effect.node, by: margin),
+      !coverage.shows(.namingServer, on: effect.node, at: end - margin, proof: .end).isComplete
     {
       return true
     }
@@ -191,7 +191,8 @@ final class OperationFacts {
   private func areRequestsKnown(_ clusterState: ClusterState) -> Bool {
     guard let back = firstReturn else { return true }
     if operation.via == .grpc {
-      return clusterState.state(of: span.node).covers(.namingServer, from: span.from, to: back)
+      return clusterState.coverage.shows(.namingServer, on: span.node, from: span.from, to: back)
+        .isComplete
     }
     guard isAccessRead(until: back, clusterState) else { return false }
     return !clusterState.operations.hidden.mayExplain(

@@ -137,8 +137,9 @@ package struct UnfinishedRequests {
   private func isRegisteredAgain(_ operation: Operation) -> Bool {
     guard operation.kind == .deregister, !operation.instance.isNone else { return false }
     return clusterState.registered.contains(operation.instance)
-      || clusterState.servers.map(clusterState.state).allSatisfy {
-        $0.hasAccess && $0.processStart > $0.end(of: .access)
+      || clusterState.servers.allSatisfy {
+        let start = clusterState.state(of: $0).processStart
+        return clusterState.coverage.shows(.access, on: $0, at: start, proof: .end) == .endsEarlier
       }
   }
 

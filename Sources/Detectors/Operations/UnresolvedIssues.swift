@@ -106,9 +106,9 @@ package enum UnresolvedIssues {
     -> UnresolvedIssue.Reason
   {
     let wouldLogExpiry = clusterState.servers.allSatisfy {
-      let state = clusterState.state(of: $0)
-      return state.standalone != nil && state.begin(of: .namingServer) <= moment
-        && state.hasDatumLog(at: moment)
+      clusterState.standalone($0) != nil
+        && clusterState.coverage.shows(.namingServer, on: $0, at: moment, proof: .start).isComplete
+        && clusterState.coverage.showsDatums(on: $0, at: moment)
     }
     return wouldLogExpiry ? .deregistered : .vanished
   }

@@ -149,7 +149,7 @@ struct EmptyServiceTracker: Sendable {
     for (service, gap) in forgotten
     where gaps[service].map({ $0.ended != nil }) ?? true
       && gap.nodes.allSatisfy({
-        clusterState.state(of: $0).wouldShowReregistrations(until: clusterState.closing)
+        clusterState.coverage.showsReregistrations(on: $0, until: clusterState.closing)
       })
     {
       store(gap, of: service)
@@ -164,8 +164,11 @@ struct EmptyServiceTracker: Sendable {
   /// Marks a service's state as unknown if its nodes restarted and no later naming log was read.
   mutating func doubtUnwitnessed(_ clusterState: ClusterState) {
     for (service, gap) in gaps where gap.ended == nil {
-      gaps[service]?.isWitnessed = gap.nodes.map(clusterState.state(of:)).contains {
-        $0.processStart < gap.since || $0.isRead(.namingServer) || $0.isRead(.namingEvent)
+      gaps[service]?.isWitnessed = gap.nodes.contains { node in
+        clusterState.state(of: node).processStart < gap.since
+          || [.namingServer, .namingEvent].contains {
+            clusterState.coverage.showsLastStart(in: $0, of: node)
+          }
       }
     }
   }

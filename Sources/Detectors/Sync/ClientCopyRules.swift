@@ -105,7 +105,10 @@ struct ClientCopyRules: Detector {
         continue
       }
       // The owner's log must continue past the drop; otherwise it may just be truncated.
-      if clusterState.state(of: one.holder).end(of: .namingServer) <= one.citation.at + settled {
+      let (from, to) = (one.citation.at - settled, one.citation.at + settled + 1)
+      if !clusterState.coverage.shows(
+        .namingServer, on: one.holder, from: from, to: to, proof: .end
+      ).isComplete {
         if second - one.citation.at < patience { left.append(one) }
       } else if isHeld(one, clusterState) {
         record(one, clusterState)
@@ -130,7 +133,7 @@ struct ClientCopyRules: Detector {
     guard clusterState.clock(one.holder) != nil, clusterState.clock(one.citation.node) != nil else {
       return false
     }
-    guard state.isNative(one.client),
+    guard clusterState.isNative(one.client, on: one.holder),
       (state.lastSeen ?? .distantPast) >= one.citation.at + NacosTiming.distroVerify,
       !state.isStartingOrStopping(one.citation.at)
     else { return false }
@@ -143,10 +146,12 @@ struct ClientCopyRules: Detector {
 
   private mutating func record(_ one: DroppedClientCopy, _ clusterState: ClusterState) {
     let pair = OwnerAndPeer(holder: one.holder, node: one.citation.node)
-    let state = clusterState.state(of: one.holder)
-    let since = max(sent[Int(one.holder.rawValue)], state.begin(of: .protocolDistro))
+    let since = one.citation.at - silent
     let isSilent =
-      state.begin(of: .protocolDistro) < .distantFuture && one.citation.at - since > silent
+      sent[Int(one.holder.rawValue)] < since
+      && clusterState.coverage.shows(
+        .protocolDistro, on: one.holder, from: since, to: one.citation.at, proof: .start
+      ).isComplete
     let first = DroppedClients(
       clients: [], text: clusterState.names.text(one.client), isSilent: true)
     cases.extend(pair, one.citation, maxGapMs: maxGapMs, or: first)

@@ -188,7 +188,7 @@ struct ChangeSpread {
     let isOnline =
       peers.contains { $0.state == .online } && peers.allSatisfy { $0.state != .offline }
     let end = switches.first?.at ?? .distantFuture
-    let hasAccessLogs = cluster.servers.allSatisfy { cluster.nodes[Int($0.rawValue)].hasAccess }
+    let hasAccessLogs = cluster.coverage.hasAccessLogs
     for (position, step) in own[index].steps.enumerated() where step.from < end {
       let to = min(end, own[index].end(of: position))
       if step.reason == .noList, isOnline {
@@ -217,7 +217,10 @@ struct ChangeSpread {
       let next = position + 1 < track.steps.count ? track.steps[position + 1] : nil
       // A list for all subscribers at the end of the step shows that the node owed one any change, unless that is new.
       let wasWatched =
-        next?.push == .change && cluster.begin(of: .namingPush, on: node(index)) <= change.due
+        next?.push == .change
+        && cluster.coverage.shows(
+          .namingPush, on: node(index), from: change.due, to: to, proof: .start
+        ).isComplete
         && !history.lackedSubscriber(on: index, at: max(from, change.due))
       let confirmed = wasWatched ? to : list.map { min($0.at, to) }
       if step.state == change.state {
@@ -375,9 +378,14 @@ struct ChangeSpread {
   private func raftDoubt(since time: Instant, on index: Int) -> (ListingReason, Instant)? {
     // A single server answers a request only after it has applied it.
     guard !cluster.isStandalone else { return nil }
-    guard cluster.wouldLogRaftTrouble(node(index)) else { return (.noRaftLog, time) }
     let due = time + Tolerance.preVote
-    return cluster.nodes[index + 1].lastSeen ?? .distantPast >= due ? nil : (.tooRecent, due)
+    switch cluster.coverage.shows(
+      .alipayJraft, on: node(index), from: time, to: due, proof: .nodeEnd)
+    {
+    case .yes: return nil
+    case .missing, .beginsLater: return (.noRaftLog, time)
+    case .endsEarlier: return (.tooRecent, due)
+    }
   }
 
   /// Makes the last state unknown if the instance has left other nodes, and this node's log would not show that.
@@ -386,7 +394,8 @@ struct ChangeSpread {
       let left = own.filter({ $0.last.state == .gone }).compactMap(\.since).min()
     else { return }
     let due = left + Tolerance.usualSync
-    guard cluster.nodes[index + 1].begin(of: .namingServer) > due, due <= moment,
+    guard due <= moment,
+      !cluster.coverage.shows(.namingServer, on: node(index), at: due, proof: .start).isComplete,
       cluster.connectivity.networkOutage(of: node(index), at: due, asOf: moment) == nil
     else { return }
     tracks[index].change(from: left) { $0.assume(.unknown, because: .noNamingLog) }
@@ -417,10 +426,13 @@ struct ChangeSpread {
     let channel = cluster.channel(of: cluster.operations[id])
     let outage = cluster.connectivity.outage(of: node(index), on: channel, at: due, asOf: now)
     let isProved =
-      cluster.nodes[index + 1].end(of: .namingServer) >= due
+      cluster.coverage.shows(.namingServer, on: node(index), from: span.from, to: due, proof: .end)
+      .isComplete
       || outage != nil && outage?.end(asOf: now) == nil
     let reason: ListingReason = isHeldTwice ? .heldTwice : isProved ? .notApplied : .changeNotLogged
-    let hasLog = cluster.begin(of: .namingServer, on: node(index)) <= due || outage != nil
+    let hasLog =
+      cluster.coverage.shows(.namingServer, on: node(index), at: due, proof: .start).isComplete
+      || outage != nil
     tracks[index].change(from: min(span.to, moment), to: to) { step in
       guard step.state == (kind == .online ? .offline : .online) else { return }
       if !hasLog, !isHeldTwice { return step.assume(.unknown, because: .noNamingLog) }

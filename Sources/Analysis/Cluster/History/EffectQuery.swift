@@ -135,10 +135,12 @@ struct EffectQuery {
 
   /// False if the node's naming-server.log begins too late to show when the operation was applied.
   private func isCovered(on index: Int, _ replay: ServiceReplay) -> Bool {
-    let begin = cluster.nodes[index + 1].begin(of: .namingServer)
-    if begin <= span.from || begin == .distantFuture && !replay.namesNoPublisher { return true }
+    let answer = cluster.coverage.shows(
+      .namingServer, on: replay.node, at: span.from, proof: .start)
+    guard answer == .missing || answer == .beginsLater else { return answer.isComplete }
+    if answer == .missing, !replay.namesNoPublisher { return true }
     // The log of a node that has run for long is empty until something happens.
-    return cluster.nodes[index + 1].firstSeen ?? begin <= span.from
+    return cluster.nodes[index + 1].firstSeen ?? .distantFuture <= span.from
       && cluster.nodes[index + 1].processStart == .distantPast
   }
 
@@ -148,8 +150,11 @@ struct EffectQuery {
     _ replay: ServiceReplay
   ) -> OperationEffect {
     let isByPush = !replay.isV1 && before?.basis == .pushGap
-    guard cluster.nodes[index + 1].end(of: .namingServer) >= span.from,
-      !isByPush || cluster.nodes[index + 1].end(of: .namingPush) >= span.from,
+    guard
+      cluster.coverage.shows(.namingServer, on: effect.node, at: span.from, proof: .end).isComplete,
+      !isByPush
+        || cluster.coverage.shows(.namingPush, on: effect.node, at: span.from, proof: .end)
+          .isComplete,
       effect.reason != .absent
         || cluster.nodes[index + 1].isLoggedSinceStart(at: span.from)
           && !replay.holdsUnloggedClients
@@ -257,7 +262,7 @@ struct EffectQuery {
     guard wasRegistered(on: index) else { return OperationEffect(node, .unchanged, .absent) }
     guard operation.status < 400 else { return OperationEffect(node, .notEvaluable, .failed) }
     // A missing line counts only if the log continues.
-    return cluster.nodes[index + 1].covers(.namingServer, from: due, to: due)
+    return cluster.coverage.shows(.namingServer, on: node, from: due, to: due).isComplete
       ? OperationEffect(node, .notApplied, .silent) : OperationEffect(node, .notEvaluable, .noLog)
   }
 

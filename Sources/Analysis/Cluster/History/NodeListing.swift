@@ -40,6 +40,7 @@ struct NodeListing {
   private var instanceCount = 1
 
   private var cluster: ClusterState { history.cluster }
+  private var node: NodeID { NodeID(UInt16(index + 1)) }
   private var isDatum: Bool { basis.isDatum }
 
   init(_ members: InstanceMembers, _ lines: HostLines, on index: Int, _ history: ServiceHistory) {
@@ -142,7 +143,7 @@ struct NodeListing {
       first.from = arrival
       let isNew =
         held.keys.compactMap(connection).allSatisfy(cluster.isNewProvider)
-        || cluster.isLoggedWhole(NodeID(UInt16(index + 1)), at: arrival)
+        || cluster.coverage.showsAllRegistrations(on: node, at: arrival)
       track = ListingTrack(
         isNew ? ListingStep(state: .gone, certainty: .inferred) : ListingStep(reason: .beforeLogs))
       track.append(first)
@@ -270,7 +271,7 @@ struct NodeListing {
   /// The state before any retained line has the instance; `next` is the first that does.
   private func absence(before next: Change?) -> ListingStep {
     guard
-      cluster.begin(of: .namingServer, on: NodeID(UInt16(index + 1))) < .distantFuture
+      cluster.coverage.has(.namingServer, on: node)
         || next != nil || history.replay(on: index)?.isV1 == true
     else { return ListingStep(reason: .noNamingLog) }
     guard members.wasRegistered else {
@@ -281,7 +282,7 @@ struct NodeListing {
       let isNew =
         connection(next.member).map(cluster.isNewProvider)
         ?? (isDatum || namesEveryInstance)
-      return isNew || cluster.isLoggedWhole(NodeID(UInt16(index + 1)), at: next.at)
+      return isNew || cluster.coverage.showsAllRegistrations(on: node, at: next.at)
         ? ListingStep(state: .gone) : ListingStep(reason: .beforeLogs)
     }
     if namesEveryInstance { return ListingStep(state: .gone) }
@@ -291,8 +292,10 @@ struct NodeListing {
     // The removal is no longer retained, and Distro has since verified all copies.
     let hasExpired =
       !members.isRetained && members.neighbours.isEmpty && history.replay(on: index) != nil
-      && cluster.nodes[index + 1].begin(of: .namingServer)
-        < history.moment - ServiceView.retentionMs
+      && cluster.coverage.shows(
+        .namingServer, on: node, from: history.moment - ServiceView.retentionMs, to: history.moment,
+        proof: .start
+      ).isComplete
       && history.problems.allSatisfy(\.isOver)
     return hasExpired
       ? ListingStep(state: .gone, certainty: .inferred) : ListingStep(reason: .beforeLogs)
@@ -305,7 +308,7 @@ struct NodeListing {
       if replay.holdsHostlessClients(history.names) { return false }
       if replay.state.published >= 0 || replay.isV1 { return true }
     }
-    return cluster.isLoggedWhole(NodeID(UInt16(index + 1)), at: history.moment)
+    return cluster.coverage.showsAllRegistrations(on: node, at: history.moment)
       && (cluster.nodes[index + 1].hasDatum || cluster.nodes[index + 1].hasV2Core)
   }
 

@@ -48,7 +48,9 @@ extension ServiceHistory {
     let place = Int(node.rawValue)
     for muted in cluster.mutedLogs.periods[node] ?? [] {
       if muted.log == nil,
-        cluster.nodes[place].end(of: .namingServer) > muted.from + Tolerance.sameMoment
+        cluster.coverage.shows(
+          .namingServer, on: node, at: muted.from + Tolerance.sameMoment + 1, proof: .end
+        ).isComplete
       {
         continue
       }

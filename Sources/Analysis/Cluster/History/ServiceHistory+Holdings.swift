@@ -59,7 +59,7 @@ extension ServiceHistory {
     let replay = replay(of: node)
     // A pushed list also counts the instances that registered before the logs, which no line names.
     if let replay, !replay.isV1, replay.state.delivered >= 0 { return Int(replay.state.delivered) }
-    guard replay?.isV1 == true || cluster.isLoggedWhole(node, at: moment),
+    guard replay?.isV1 == true || cluster.coverage.showsAllRegistrations(on: node, at: moment),
       steps.allSatisfy({ $0.state != .unknown || $0.reason == .neverRegistered })
     else { return nil }
     return steps.count { $0.state.isListed == true }

@@ -94,7 +94,7 @@ extension ServiceHistory {
       ]
     let isSure =
       online == nil && unidentified.allSatisfy { $0 < registered }
-      && cluster.servers.allSatisfy { cluster.nodes[Int($0.rawValue)].hasAccess }
+      && cluster.coverage.hasAccessLogs
     history.tracks[index].change(from: history.tracks[index].last.from) {
       $0.assume(isSure ? .offline : .unknown, because: .registeredDisabled, since: registered)
     }
@@ -109,7 +109,7 @@ extension ServiceHistory {
       guard replay.holdsUnloggedClients,
         Int(replay.state.delivered) > clients.count - clients.count(of: .hidden)
       else { return false }
-      let isWhole = cluster.isLoggedWhole(replay.node, at: moment)
+      let isWhole = cluster.coverage.showsAllRegistrations(on: replay.node, at: moment)
       return clients.keys(at: host, names).contains { (client: ClientID) -> Bool in
         names.isConnection(client)
           && (isWhole || cluster.listSizes.batches.contains(client))

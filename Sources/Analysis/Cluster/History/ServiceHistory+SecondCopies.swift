@@ -19,7 +19,7 @@ extension ServiceHistory {
       let isAlone =
         clients.count == 1
         && (cluster.listSizes.soleConnections.contains(newest)
-          || cluster.isLoggedWhole(node, at: moment))
+          || cluster.coverage.showsAllRegistrations(on: node, at: moment))
       return isAlone ? nil : names.epochMilliseconds(newest)
     }
     guard let reconnect = reconnects.max().map({ Instant($0) }) else { return nil }

@@ -18,7 +18,7 @@ extension ClusterState {
   package var showsCluster: Bool {
     let members = servers.count { node in
       standalone(node) == nil
-        && LogKind.allCases.contains { $0.isServerLog && begin(of: $0, on: node) < .distantFuture }
+        && LogKind.allCases.contains { $0.isServerLog && coverage.has($0, on: node) }
     }
     return members > 1 || members == 1 && membership.maxMemberCount > 1
   }
@@ -69,7 +69,7 @@ extension ClusterState {
     if (state.lastStop?.at ?? .distantFuture) <= moment { return false }
     if isDisconnected(node, at: moment) { return false }
     guard let seen = state.lastSeen, seen < moment - Tolerance.deadNode else { return true }
-    return !NodeState.connectionCheckLogs.contains(where: state.isSteady)
+    return !coverage.hasConnectionChecks(on: node)
       || !nodes[...nodeCount].contains { $0.lastSeen ?? .distantPast > seen + Tolerance.deadNode }
   }
 }

@@ -1,7 +1,9 @@
 package import Primitives
 
-/// The process state of one node: its starts and stops, log coverage and version features.
+/// The process state of one node: its starts and stops, the extent of its logs, and version features.
 package final class NodeState {
+  /// A log that begins at most this long before a start line begins with that start, in ms.
+  private static let bannerMs = OwnDuration.seconds(5)
   /// The longest that the 2.x lines of a node that started as 2.0 follow its 1.x lines, in ms.
   private static let upgradeCopyMs = OwnDuration.seconds(15)
 
@@ -68,22 +70,11 @@ package final class NodeState {
   package private(set) var triedShellOnWindows = false
   /// The latest locally connected client for which a peer sent a copy back.
   private var sentBack: (client: ClientID, at: Instant)?
-  /// Times of the first and last record of each log, indexed by `LogKind`.
-  ///
-  /// A missing log has the distant future and the distant past.
-  private var logs = InlineArray<32, LogTimeRange>(
-    repeating: LogTimeRange(first: .distantFuture, last: .distantPast))
-  private struct LogTimeRange: Sendable {
-    var first: Instant
-    var last: Instant
-    /// Number of seconds that have at least one record.
-    var seconds: Int64 = 0
-  }
+  /// Indexed by `LogKind`.
+  private var logs = InlineArray<32, LogExtent>(repeating: LogExtent())
   /// The time at which a client that may have been a subscriber last left this node.
   private(set) var lastDisconnect = Instant.distantPast
   package private(set) var launches = ApplicationStarts()
-  /// True if the node's access log was read.
-  package private(set) var hasAccess = false
   package private(set) var hasPushes = false
   /// True if a subscriber answered a push over UDP.
   package private(set) var hasPushAnswers = false
@@ -109,13 +100,9 @@ package final class NodeState {
       && (now - processStart <= Tolerance.longestStart || unfinishedStart != nil)
   }
 
-  /// Whether `client` is connected to this node, not copied from a peer.
-  ///
-  /// Copies are logged in naming-distro.log, so without that log the result is false.
+  /// Whether the node logged a connection of `client`, and no copy of it from a peer.
   @inline(__always)
-  package func isNative(_ client: ClientID) -> Bool {
-    native.contains(client) && begin(of: .namingDistro) < .distantFuture
-  }
+  func hasUncopied(_ client: ClientID) -> Bool { native.contains(client) }
 
   private func isNew(_ client: ClientID, at moment: Instant) -> Bool {
     newest.contains { $0.client == client && moment - $0.at <= NodeState.maxCopyGapMs }
@@ -181,8 +168,9 @@ package final class NodeState {
   /// The time at which the last start began, if nacos.log or the console shows that start but not its end.
   package var unfinishedStart: Instant? {
     // A node that serves requests is up. A nacos.log that ends long before the other logs was truncated.
-    let ends = [started.last?.at, stopping.last?.at] + [.namingEvent, .access].map(end(of:))
-    let lastEvidence = max(end(of: .nacos), lastStillStarting)
+    let ends =
+      [started.last?.at, stopping.last?.at] + [.namingEvent, .access].map { extent(of: $0).last }
+    let lastEvidence = max(extent(of: .nacos).last, lastStillStarting)
     guard ends.allSatisfy({ $0 ?? .distantPast < firstOfProcess }),
       lastEvidence >= firstOfProcess,
       let lastSeen, lastSeen - lastEvidence <= Tolerance.oneStart
@@ -232,10 +220,7 @@ package final class NodeState {
     let log = event.log.index
     if event.at > logs[log].last { logs[log].last = event.at }
     if event.at < logs[log].first { logs[log].first = event.at }
-    if event.log == .access {
-      hasAccess = true
-      if event.flags.contains(.v3) { hasV3 = true }
-    }
+    if event.log == .access, event.flags.contains(.v3) { hasV3 = true }
     if let starting, shows(event, thatItStartedAfter: starting.at) {
       comeUp(starting, isSaid: false)
     }
@@ -317,7 +302,8 @@ package final class NodeState {
   ///
   /// The node must serve requests, or run longer than a failing start would.
   private func shows(_ event: Event, thatItStartedAfter start: Instant) -> Bool {
-    guard !covers(.nacos, from: start, to: start - Tolerance.longestStart) else { return false }
+    let own = extent(of: .nacos)
+    guard own.first > start || own.last < start - Tolerance.longestStart else { return false }
     // A line without a date says nothing of how long it ran.
     guard !SyntheticTime.isOrder(event.at.milliseconds) else { return false }
     return (event.log == .access || event.kind == .push) && event.at > start
@@ -348,11 +334,16 @@ package final class NodeState {
   }
 
   /// True if the logs begin with a process that was already running: it stopped, or it served clients and fell silent.
-  var hadEarlierProcess: Bool {
-    let served = min(begin(of: .access), begin(of: .namingPush))
+  private var hadEarlierProcess: Bool {
+    let served = min(extent(of: .access).first, extent(of: .namingPush).first)
     guard served < firstOfProcess else { return false }
     return stopping.contains { served < $0.at && $0.at < firstOfProcess }
       || lastSilence.map { served <= $0.lowerBound && $0.lowerBound < firstOfProcess } == true
+  }
+
+  /// True if a line of a start follows those of an earlier process.
+  func followsEarlierProcess(_ start: Event) -> Bool {
+    extent(of: start.log).first < start.at - Self.bannerMs || hadEarlierProcess
   }
 
   /// True if no other process of the node was running when the latest one started.
@@ -366,7 +357,7 @@ package final class NodeState {
     let isFirst = since == firstSeen && started.isEmpty
     // A running server can be silent too, unless it has a log that is written continuously.
     let wasOff =
-      Self.connectionCheckLogs.contains { begin(of: $0) < since && $0 != .nacos }
+      Coverage.connectionCheckLogs.contains { extent(of: $0).first < since && $0 != .nacos }
       && started.last?.at ?? .distantPast < since
     return processStart - since <= Tolerance.oneStart && (isFirst || wasOff)
   }
@@ -395,70 +386,8 @@ package final class NodeState {
     return !hasV2Core || isBeingUpgraded
   }
 
-  /// Time of the first record of `log`, or the distant future if it has none.
-  package func begin(of log: LogKind) -> Instant { logs[log.index].first }
-
-  /// Time of the last record of `log`, or the distant past if it has none.
-  package func end(of log: LogKind) -> Instant { logs[log.index].last }
-
-  /// True if `log` was read and reaches the node's last start.
-  ///
-  /// Valid only for logs that every start writes to.
-  package func isRead(_ log: LogKind) -> Bool {
-    begin(of: log) < .distantFuture && end(of: log) + Tolerance.longestStart >= processStart
-  }
-
-  /// True if naming-server.log was read up to `moment`.
-  ///
-  /// Its datum lines come just before the lists in naming-event.log and have more detail.
-  package func hasDatumLog(at moment: Instant) -> Bool {
-    end(of: .namingServer) + Tolerance.logPause >= moment
-  }
-
-  /// True if the logs would show running clients registering again between the last start and `end`.
-  package func wouldShowReregistrations(until end: Instant) -> Bool {
-    guard let up = started.last?.at, hasComeUp, end - up > Tolerance.oneStart else { return false }
-    return hasV2Core
-      ? self.end(of: .namingEvent) >= processStart
-      : isRead(.namingServer) && hasDatumLog(at: self.end(of: .namingEvent))
-  }
-
-  /// The logs that get a connection check line every 3 s: up to 2.1, in 2.2, and from 2.3 on, respectively.
-  package static let connectionCheckLogs: [LogKind] = [
-    .remoteDigest, .nacos, .pluginControlConnection,
-  ]
-
-  /// True if `log` gets a record every few seconds regardless of activity.
-  package func isSteady(_ log: LogKind) -> Bool {
-    let extent = logs[log.index]
-    return extent.seconds >= 20
-      && extent.last - extent.first <= extent.seconds * Tolerance.regularPause
-  }
-
-  /// True if a continuously written log covers the whole period from `from` to `to`.
-  package func writesSteadily(from: Instant, to: Instant) -> Bool {
-    NodeState.connectionCheckLogs.contains { isSteady($0) && covers($0, from: from, to: to) }
-  }
-
-  /// True if a log that would show a network partition begins at or before `moment`.
-  ///
-  /// A log that begins later may have been truncated, so missing lines prove nothing.
-  package func wouldShowPartition(at moment: Instant) -> Bool {
-    ([.nacosCluster, .alipayJraft, .remote] + NodeState.connectionCheckLogs.filter(isSteady))
-      .contains {
-        begin(of: $0) <= moment
-      } || hasDatum && begin(of: .namingServer) <= moment
-  }
-
-  /// True if a log that records starts begins at or before `moment`.
-  package func wouldShowStart(at moment: Instant) -> Bool {
-    [.nacos, .startOut, .remote, .protocolRaft, .namingServer].contains { begin(of: $0) <= moment }
-  }
-
-  /// Whether `log` was read from `from` or earlier up to `to` or later.
-  package func covers(_ log: LogKind, from: Instant, to: Instant) -> Bool {
-    begin(of: log) <= from && end(of: log) >= to
-  }
+  /// Only `Coverage` may conclude something from this.
+  func extent(of log: LogKind) -> LogExtent { logs[log.index] }
 
   /// "Started" lines this close together belong to one start, in ms.
   ///

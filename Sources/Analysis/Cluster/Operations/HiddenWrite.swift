@@ -233,7 +233,7 @@ struct HiddenWrite {
     pageReplays(of: service).contains { replay in
       guard !replay.holdsUnloggedClients, !replay.holdsHostlessClients(names) else { return false }
       return replay.isV1 || replay.state.published >= 0
-        || cluster.isLoggedWhole(replay.node, at: span.from)
+        || cluster.coverage.showsAllRegistrations(on: replay.node, at: span.from)
         || (0...replay.state.clients.count).contains(Int(replay.state.delivered))
     }
   }

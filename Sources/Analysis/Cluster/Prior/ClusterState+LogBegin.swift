@@ -3,21 +3,16 @@ package import Primitives
 // Queries about the time before the logs begin.
 extension ClusterState {
 
-  /// True if naming-server.log covers the process that runs at `moment` from its start.
-  package func isLoggedWhole(_ node: NodeID, at moment: Instant) -> Bool {
-    let index = Int(node.rawValue)
-    return nodes[index].isLoggedSinceStart(at: moment)
-      && nodes[index].begin(of: .namingServer) <= nodes[index].processStart + Tolerance.longestStart
-  }
-
   /// True for a gRPC connection that was made before the logs of some node begin.
   func predatesLogs(_ client: ClientID) -> Bool {
     guard names.isConnection(client) else { return false }
     let made = Instant(names.epochMilliseconds(client))
     return (1..<nodeCount + 1).contains {
-      let first = nodes[$0].begin(of: .namingServer)
-      return made < (first < .distantFuture ? first : nodes[$0].firstSeen ?? made)
-        && !isLoggedWhole(nodes[$0].node, at: made)
+      let node = nodes[$0].node
+      let answer = coverage.shows(.namingServer, on: node, at: made, proof: .start)
+      let isEarlier =
+        answer == .missing ? made < nodes[$0].firstSeen ?? made : answer == .beginsLater
+      return isEarlier && !coverage.showsAllRegistrations(on: node, at: made)
     }
   }
 
@@ -52,27 +47,9 @@ extension ClusterState {
   /// The time until which a node may still hold an unlogged connection of the provider that left; nil if it has none.
   func expiryOfEarlierConnection(of removal: VisibilityTransition) -> Instant? {
     guard isReconnect(removal.client), !listSizes.soleConnections.contains(removal.client),
-      !isLoggedWhole(removal.cause.node, at: removal.changedAt)
+      !coverage.showsAllRegistrations(on: removal.cause.node, at: removal.changedAt)
     else { return nil }
     return Instant(names.epochMilliseconds(removal.client)) + Tolerance.deadConnection
-  }
-
-  /// True if the absence of pre-votes shows that a node had a raft leader.
-  func wouldLogRaftTrouble(_ node: NodeID) -> Bool {
-    begin(of: .alipayJraft, on: node) < .distantFuture || isRaftQuiet(on: node)
-  }
-
-  /// True if a node has no raft log because nothing happened.
-  ///
-  /// Raft writes nothing while it works, but it does write at a start, and all nodes write when one has trouble.
-  package func isRaftQuiet(on node: NodeID) -> Bool {
-    let index = Int(node.rawValue)
-    return nodes[index].processStart == .distantPast
-      && NodeState.connectionCheckLogs.contains(where: nodes[index].isSteady)
-      && nodes[...nodeCount].allSatisfy {
-        $0.begin(of: .alipayJraft) == .distantFuture
-          && $0.begin(of: .protocolRaft) == .distantFuture
-      }
   }
 
   /// True if a `Client remove` is from a connection whose whole life is in the log and that does not publish the service.
@@ -87,10 +64,12 @@ extension ClusterState {
 
   /// The nodes that may hold clients of which they have logged no registration.
   var nodesWithUnloggedClients: [NodeID] {
-    servers.filter { nodes[Int($0.rawValue)].firstSeen != nil && !isLoggedWhole($0, at: now) }
+    servers.filter {
+      nodes[Int($0.rawValue)].firstSeen != nil && !coverage.showsAllRegistrations(on: $0, at: now)
+    }
   }
 
   var hasAllAccessLogs: Bool {
-    (0..<nodeCount).allSatisfy { nodes[$0 + 1].hasAccess } && unreadMemberCount(at: now) == 0
+    coverage.hasAccessLogs && unreadMemberCount(at: now) == 0
   }
 }

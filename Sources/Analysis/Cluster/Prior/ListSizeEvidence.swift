@@ -55,7 +55,8 @@ final class ListSizeEvidence {
         !prior.massDepartures.isOngoing(at: push.at)
       else { return false }
     }
-    return !cluster.isLoggedWhole(push.node, at: push.at) || !cluster.hasAllAccessLogs
+    return !cluster.coverage.showsAllRegistrations(on: push.node, at: push.at)
+      || !cluster.hasAllAccessLogs
   }
 
   /// Learns from the list just appended to `view`, and returns true if it is a node's first and shows an offline.
@@ -71,7 +72,7 @@ final class ListSizeEvidence {
     let base = (cluster.views.views[view].base.published, cluster.views.views[view].base.delivered)
     guard var change = ListChange(push, cluster.views.latestObservations(of: view), base: base)
     else { return false }
-    let isUnlogged = !cluster.isLoggedWhole(change.node, at: push.at)
+    let isUnlogged = !cluster.coverage.showsAllRegistrations(on: change.node, at: push.at)
     if isUnlogged {
       findUnloggedDeparture(&change, cluster)
       findSecondConnections(change, cluster)

@@ -92,7 +92,7 @@ final class PriorRegistrations {
     }
     if isFirstLine { addClient(client, of: event.service, cluster) }
     return isUnknownOwner
-      || isConnection && isKnown && cluster.nodes[index].isNative(client)
+      || isConnection && isKnown && cluster.isNative(client, on: event.node)
         && !cluster.isOverwritten(event)
   }
 
@@ -102,10 +102,10 @@ final class PriorRegistrations {
   {
     // A peer logs a sync before the removal, or does so after the node with the connection.
     let wouldShowCopy =
-      cluster.begin(of: .namingDistro, on: event.node) < .distantFuture
+      cluster.coverage.has(.namingDistro, on: event.node)
       || cluster.nodeCount > 1 && isFirstLine && cluster.unreadMemberCount(at: event.at) == 0
     let client = event.client
-    return wouldShowCopy && !cluster.isLoggedWhole(event.node, at: event.at)
+    return wouldShowCopy && !cluster.coverage.showsAllRegistrations(on: event.node, at: event.at)
       && !cluster.operations.ids(of: event.service).contains {
         cluster.operations[$0].client == client && cluster.operations[$0].via == .grpc
       }
@@ -123,7 +123,7 @@ final class PriorRegistrations {
   func learnFromMissedDepartures(_ cluster: ClusterState) {
     guard massDepartures.isWatching else { return }
     let logging = (1...cluster.nodeCount).lazy.map { NodeID(UInt16($0)) }
-      .filter { cluster.begin(of: .namingServer, on: $0) < .distantFuture }
+      .filter { cluster.coverage.has(.namingServer, on: $0) }
     let limit = cluster.now - Tolerance(isV1: false).lag
     for missed in massDepartures.takeMissed(before: limit, by: logging) {
       let (client, service) = (missed.event.client, missed.event.service)
@@ -160,7 +160,7 @@ final class PriorRegistrations {
   func learnFromDisconnect(_ event: inout Event, _ cluster: ClusterState) {
     let client = event.client
     massDepartures.confirm(client, on: event.node)
-    guard !cluster.isLoggedWhole(event.node, at: event.at),
+    guard !cluster.coverage.showsAllRegistrations(on: event.node, at: event.at),
       !names.isConnection(client) || cluster.predatesLogs(client)
     else { return }
     defer {

@@ -22,7 +22,7 @@ final class InstanceStorage {
 
   /// Applies a change from naming-event.log, which matters only where the datums do not show it.
   func applyListChange(_ event: inout Event, _ cluster: ClusterState) {
-    let hasDatums = cluster.nodes[Int(event.node.rawValue)].hasDatumLog(at: event.at)
+    let hasDatums = cluster.coverage.showsDatums(on: event.node, at: event.at)
     guard event.kind == .listed, event.isStillListed else {
       let isMissing = event.kind == .unlisted && event.b == 0 && twins.removeAssumed(event)
       return hasDatums && !isMissing ? () : applyDatum(&event, cluster)

@@ -1,0 +1,77 @@
+package import Primitives
+
+// Which logs would show what. Each question is one or several calls of `shows`.
+extension Coverage {
+  /// The logs that get the connection checks: up to 2.1, in 2.2, and from 2.3 on, respectively.
+  package static let connectionCheckLogs: [LogKind] = [
+    .remoteDigest, .nacos, .pluginControlConnection,
+  ]
+  /// The logs that every start writes to.
+  package static let startLogs: [LogKind] = [
+    .nacos, .startOut, .remote, .protocolRaft, .namingServer,
+  ]
+
+  /// True if the node's connection checks were read, so that it is never silent while it runs.
+  package func hasConnectionChecks(on node: NodeID) -> Bool {
+    Self.connectionCheckLogs.contains { isRegular($0, on: node) }
+  }
+
+  /// True if the node logged its connection checks throughout a period.
+  package func showsConnectionChecks(on node: NodeID, from: Instant, to: Instant) -> Bool {
+    Self.connectionCheckLogs.contains {
+      isRegular($0, on: node) && shows($0, on: node, from: from, to: to).isYes
+    }
+  }
+
+  /// True if the node would have kept logging during a network partition that began at `moment`.
+  package func showsPartition(on node: NodeID, at moment: Instant) -> Bool {
+    let regular = Self.connectionCheckLogs.filter { isRegular($0, on: node) }
+    let datums: [LogKind] = cluster.state(of: node).hasDatum ? [.namingServer] : []
+    return ([.nacosCluster, .alipayJraft, .remote] + regular + datums).contains {
+      shows($0, on: node, at: moment, proof: .start).isComplete
+    }
+  }
+
+  /// True if a start of the node at `moment` would have been logged.
+  package func showsStart(of node: NodeID, at moment: Instant) -> Bool {
+    Self.startLogs.contains { shows($0, on: node, at: moment, proof: .start).isComplete }
+  }
+
+  /// True if `log` reaches the node's last start; valid only for a log that every start writes to.
+  package func showsLastStart(in log: LogKind, of node: NodeID) -> Bool {
+    let earliest = cluster.state(of: node).processStart - Tolerance.longestStart
+    return shows(log, on: node, at: earliest, proof: .end).isComplete
+  }
+
+  /// True if naming-server.log has every registration that the process running at `moment` has received.
+  package func showsAllRegistrations(on node: NodeID, at moment: Instant) -> Bool {
+    let state = cluster.state(of: node)
+    guard state.isLoggedSinceStart(at: moment) else { return false }
+    let up = state.processStart + Tolerance.longestStart
+    return shows(.namingServer, on: node, from: up, to: moment, proof: .start).isComplete
+  }
+
+  /// True if naming-server.log has the 1.x datums up to `moment`.
+  ///
+  /// They come just before the lists in naming-event.log, and have more detail.
+  package func showsDatums(on node: NodeID, at moment: Instant) -> Bool {
+    shows(.namingServer, on: node, at: moment - Tolerance.logPause, proof: .end).isComplete
+  }
+
+  /// True if the logs would show running clients registering again between the node's last start and `end`.
+  package func showsReregistrations(on node: NodeID, until end: Instant) -> Bool {
+    let state = cluster.state(of: node)
+    guard let up = state.started.last?.at, state.hasComeUp, end - up > Tolerance.oneStart else {
+      return false
+    }
+    return state.hasV2Core
+      ? shows(.namingEvent, on: node, at: state.processStart, proof: .end).isComplete
+      : showsLastStart(in: .namingServer, of: node)
+        && showsDatums(on: node, at: state.extent(of: .namingEvent).last)
+  }
+
+  /// True if the access log of every server was read, whatever time it covers.
+  package var hasAccessLogs: Bool {
+    (0..<cluster.nodeCount).allSatisfy { has(.access, on: NodeID(UInt16($0 + 1))) }
+  }
+}
