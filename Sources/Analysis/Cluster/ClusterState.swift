@@ -59,6 +59,7 @@ package final class ClusterState {
   private var loadedClients = LoadedClients()
   var disabledRegistrations = DisabledRegistrations()
   private(set) var mutedLogs = MutedLogs()
+  package let interruptions: Interruptions
   package private(set) var requestSettings = RequestSettings()
   /// Instances whose `ip:port` was logged, by service.
   ///
@@ -78,6 +79,7 @@ package final class ClusterState {
     nodes = (0...nodeCount).map { NodeState(node: NodeID(UInt16($0))) }
     for _ in 0..<nodeCount { clocks.addWriter() }
     views = ServiceViews(nodeCount: nodeCount)
+    interruptions = Interruptions(nodeCount: nodeCount)
     prior = PriorRegistrations(names: names)
     listSizes = ListSizeEvidence(prior: prior, operations: operations, names: names)
     writeIdentifier = WriteIdentifier(operations: operations)

@@ -92,6 +92,8 @@ package struct LogGapRules: Detector {
     guard event.at > last else { return }
     if rhythms[slot]?.isOpen == true, let rhythm = rhythms[slot] {
       done.append(gap(rhythm, until: citation))
+      clusterState.interruptions.recordHole(
+        in: event.log, on: event.node, from: last, until: event.at)
     }
     // Time in which the machine slept does not count.
     let gone = event.at - last
@@ -111,6 +113,8 @@ package struct LogGapRules: Detector {
         clusterState.idlePeriods.awake(from: rhythm.last.at, to: second) > limit(rhythm)
       else { continue }
       rhythms[slot]?.isOpen = true
+      clusterState.interruptions.recordHole(
+        in: rhythm.last.log, on: rhythm.last.node, from: rhythm.last.at, until: nil)
     }
   }
 

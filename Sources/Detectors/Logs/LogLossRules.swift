@@ -42,6 +42,11 @@ struct LogLossRules: UntimedDetector {
       event.node, Citation(event),
       or: UnloggedConnections(clients: [], text: clusterState.names.text(event.client)))
     losses.open[event.node]?.note.clients.insert(event.client)
+    // A peer logs a connection together with its first registration, and the node that has it when it is made.
+    let first = max(
+      min(made, event.at - Tolerance.sameMoment), event.at - Tolerance.connectionClock)
+    clusterState.interruptions.recordDrop(
+      in: .namingServer, on: event.node, from: first, until: event.at)
   }
 
   mutating func forEachTable(_ body: (inout TableCapacity) -> Void) {

@@ -65,6 +65,15 @@ package struct NodeRules: Detector {
     var wasMissed: Bool
     /// True if the node's access log begins only after the silence.
     var precedesAccessLog = false
+
+    /// A node that its peers missed stood still; otherwise it may have run, and lost its lines.
+    func record(in interruptions: Interruptions) {
+      if wasMissed {
+        interruptions.recordStall(on: node, from: onset.since.at, until: until.at)
+      } else if onset.hasRhythm {
+        interruptions.recordHole(in: nil, on: node, from: onset.since.at, until: until.at)
+      }
+    }
   }
   private var lives: [NodeActivity] = []
   /// Each node's restarts, kept apart so that reading from `lives` needs no reference counting.
@@ -90,6 +99,7 @@ package struct NodeRules: Detector {
         lives[index].lastSilence = silences.count
         silences.append(
           SilentPeriod(node: event.node, onset: onset, until: citation, wasMissed: wasMissed))
+        silences[silences.count - 1].record(in: clusterState.interruptions)
       } else if event.at - last.at <= ordinary {
         lives[index].longest = max(lives[index].longest, event.at - last.at)
       }
@@ -226,7 +236,9 @@ package struct NodeRules: Detector {
     guard moment <= min(silences[index].until.at, since + soon) + Self.lateMissMs else { return }
     // If the node has stopped since, the failure is due to the stop.
     let stops = clusterState.lastStop(of: node).map { $0.at >= since } ?? false
-    if !stops { silences[index].wasMissed = true }
+    guard !stops, !silences[index].wasMissed else { return }
+    silences[index].wasMissed = true
+    silences[index].record(in: clusterState.interruptions)
   }
 
   private func wasMissed(_ life: NodeActivity, since: Citation) -> Bool {

@@ -123,6 +123,9 @@ struct SlowNodeRules: UntimedDetector {
     let lateBy = event.written - before - NacosTiming.connectionCheck
     guard lateBy > -NacosTiming.connectionCheck / 2, lateBy < SlowNodeRules.pause else { return }
     let run = TimerRun(due: event.at - max(lateBy, 0), line: Citation(event), lateBy: lateBy)
+    if lateBy >= Tolerance.sameMoment {
+      clusterState.interruptions.recordStall(on: event.node, from: run.due, until: event.at)
+    }
     if rhythms[index].append(run, late: late) { judge(index, clusterState) }
   }
 

@@ -11,11 +11,23 @@ package struct Coverage {
     case missing
     case beginsLater
     case endsEarlier
+    /// The connection over which the node's logs are followed was lost.
+    case disconnected
+    /// An operator had raised the level of the log.
+    case muted
+    /// The log has no lines for a time in which the node ran.
+    case hole
+    /// The log dropped lines under load.
+    case droppedLines
+    /// The node did not run for a part of the period.
+    case stoodStill
 
     package var isYes: Bool { self == .yes }
 
     /// True if the log has all that the node did.
-    package var isComplete: Bool { self == .yes }
+    ///
+    /// That proves that the node did nothing, but only `isYes` proves that it had no reason to.
+    package var isComplete: Bool { self == .yes || self == .stoodStill }
   }
 
   /// The lines that must enclose the period. A log without them may be cut short, or may just have had nothing to say.
@@ -43,15 +55,33 @@ package struct Coverage {
     } else if proof.contains(.start), extent.first > from {
       return .beginsLater
     }
-    if proof.contains(.end), extent.last < to { return .endsEarlier }
-    if proof.contains(.nodeEnd), cluster.state(of: node).lastSeen ?? .distantPast < to {
-      return .endsEarlier
+    if proof.contains(.end) && extent.last < to
+      || proof.contains(.nodeEnd) && cluster.state(of: node).lastSeen ?? .distantPast < to
+    {
+      return cluster.isDisconnected(node, at: to) ? .disconnected : .endsEarlier
     }
-    return .yes
+    guard !cluster.interruptions.isEmpty || !cluster.mutedLogs.periods.isEmpty else { return .yes }
+    let isMuted = mutedPeriods(on: node).contains {
+      $0.silences(log) && $0.from < to && from < $0.until ?? .distantFuture
+    }
+    return isMuted
+      ? .muted : cluster.interruptions.last(in: log, on: node, from: from, to: to)?.reason ?? .yes
   }
 
   package func shows(_ log: LogKind, on node: NodeID, at moment: Instant, proof: Proof) -> Answer {
     shows(log, on: node, from: moment, to: moment, proof: proof)
+  }
+
+  /// The end of the hole, loss or stall for which `shows` does not answer yes; the distant future while it lasts.
+  func resumption(of log: LogKind, on node: NodeID, from: Instant, to: Instant) -> Instant? {
+    cluster.interruptions.last(in: log, on: node, from: from, to: to)?.until
+  }
+
+  /// The periods in which a log of the node was muted, or may have been by a request whose parameters are unknown.
+  func mutedPeriods(on node: NodeID) -> [MutedLogs.Period] {
+    (cluster.mutedLogs.periods[node] ?? []).filter {
+      $0.log != nil || extent(of: .namingServer, on: node).last <= $0.from + Tolerance.sameMoment
+    }
   }
 
   /// Whether any line of the log was read.

@@ -9,6 +9,10 @@ struct MutedLogs {
     var log: LogKind?
     var from: Instant
     var until: Instant?
+
+    func silences(_ other: LogKind) -> Bool {
+      log.map { $0 == other } ?? (other == .namingServer || other == .namingPush)
+    }
   }
 
   private static let quietLevels: Set = ["WARN", "ERROR", "OFF"]

@@ -383,8 +383,13 @@ struct ChangeSpread {
       .alipayJraft, on: node(index), from: time, to: due, proof: .nodeEnd)
     {
     case .yes: return nil
-    case .missing, .beginsLater: return (.noRaftLog, time)
-    case .endsEarlier: return (.tooRecent, due)
+    case .missing, .beginsLater, .muted: return (.noRaftLog, time)
+    case .endsEarlier, .disconnected: return (.tooRecent, due)
+    case .hole, .droppedLines, .stoodStill:
+      // Pre-votes repeat, so the time after the interruption shows as much.
+      let resumed = cluster.coverage.resumption(
+        of: .alipayJraft, on: node(index), from: time, to: due)
+      return raftDoubt(since: resumed ?? .distantFuture, on: index)
     }
   }
 
@@ -394,11 +399,18 @@ struct ChangeSpread {
       let left = own.filter({ $0.last.state == .gone }).compactMap(\.since).min()
     else { return }
     let due = left + Tolerance.usualSync
-    guard due <= moment,
-      !cluster.coverage.shows(.namingServer, on: node(index), at: due, proof: .start).isComplete,
+    guard due <= moment, let doubt = doubtAboutLine(from: left, due: due, on: index),
       cluster.connectivity.networkOutage(of: node(index), at: due, asOf: moment) == nil
     else { return }
-    tracks[index].change(from: left) { $0.assume(.unknown, because: .noNamingLog) }
+    tracks[index].change(from: left) { $0.assume(.unknown, because: doubt) }
+  }
+
+  /// The reason why a node's naming-server.log may lack a line that it owed between two times.
+  private func doubtAboutLine(from: Instant, due: Instant, on index: Int) -> ListingReason? {
+    // The log of a node that has run for long may begin with that very line.
+    ListingReason(cluster.coverage.shows(.namingServer, on: node(index), at: due, proof: .start))
+      ?? ListingReason(
+        cluster.coverage.shows(.namingServer, on: node(index), from: from, to: due, proof: []))
   }
 
   /// Marks the time for which a node kept its state after a request whose effect every node logs.
@@ -430,12 +442,10 @@ struct ChangeSpread {
       .isComplete
       || outage != nil && outage?.end(asOf: now) == nil
     let reason: ListingReason = isHeldTwice ? .heldTwice : isProved ? .notApplied : .changeNotLogged
-    let hasLog =
-      cluster.coverage.shows(.namingServer, on: node(index), at: due, proof: .start).isComplete
-      || outage != nil
+    let doubt = outage == nil ? doubtAboutLine(from: span.from, due: due, on: index) : nil
     tracks[index].change(from: min(span.to, moment), to: to) { step in
       guard step.state == (kind == .online ? .offline : .online) else { return }
-      if !hasLog, !isHeldTwice { return step.assume(.unknown, because: .noNamingLog) }
+      if let doubt, !isHeldTwice { return step.assume(.unknown, because: doubt) }
       (step.reason, step.reasonSince) = (reason, span.evidence.at)
       if reason == .changeNotLogged { step.certainty = .presumed }
     }

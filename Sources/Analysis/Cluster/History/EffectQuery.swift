@@ -261,8 +261,12 @@ struct EffectQuery {
     }
     guard wasRegistered(on: index) else { return OperationEffect(node, .unchanged, .absent) }
     guard operation.status < 400 else { return OperationEffect(node, .notEvaluable, .failed) }
-    // A missing line counts only if the log continues.
-    return cluster.coverage.shows(.namingServer, on: node, from: due, to: due).isComplete
+    // A missing line counts only if the log continues, and has lost nothing since the request.
+    let isShown =
+      cluster.coverage.shows(.namingServer, on: node, at: due, proof: [.start, .end]).isComplete
+      && cluster.coverage.shows(.namingServer, on: node, from: span.from, to: due, proof: [])
+        .isComplete
+    return isShown
       ? OperationEffect(node, .notApplied, .silent) : OperationEffect(node, .notEvaluable, .noLog)
   }
 

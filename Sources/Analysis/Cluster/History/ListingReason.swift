@@ -73,6 +73,18 @@ package enum ListingReason: String, CaseIterable, Sendable {
   /// The consumer has lost its connection and keeps its last list.
   case disconnected
 
+  /// The reason for a state that naming-server.log would not have shown; nil if it would have.
+  init?(_ answer: Coverage.Answer) {
+    switch answer {
+    case .yes, .stoodStill: return nil
+    case .missing, .beginsLater: self = .noNamingLog
+    case .endsEarlier: self = .logsEnd
+    case .disconnected: self = .notConnected
+    case .muted: self = .logMuted
+    case .hole, .droppedLines: self = .logHole
+    }
+  }
+
   /// True if there is evidence of a change to this instance, rather than only a lack of logs.
   package var suggestsChange: Bool {
     switch self {

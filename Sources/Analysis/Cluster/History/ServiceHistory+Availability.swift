@@ -46,14 +46,7 @@ extension ServiceHistory {
       }
     }
     let place = Int(node.rawValue)
-    for muted in cluster.mutedLogs.periods[node] ?? [] {
-      if muted.log == nil,
-        cluster.coverage.shows(
-          .namingServer, on: node, at: muted.from + Tolerance.sameMoment + 1, proof: .end
-        ).isComplete
-      {
-        continue
-      }
+    for muted in cluster.coverage.mutedPeriods(on: node) {
       // Changes in that period are not logged afterwards either.
       let next = muted.until.flatMap { end in tracks[index].steps.first { $0.from > end }?.from }
       add(.logMuted, from: muted.from, to: next ?? .distantFuture)
