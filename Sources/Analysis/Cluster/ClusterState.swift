@@ -224,7 +224,8 @@ package final class ClusterState {
     case .memberReportFailed:
       guard let peer = self.node(of: event.peer) else { break }
       let lastSeen = nodes[Int(peer.rawValue)].lastSeen
-      connectivity.recordFailedReport(event, to: peer, peerLastSeen: lastSeen)
+      connectivity.recordFailedReport(
+        event, to: peer, peerLastSeen: lastSeen, tolerance(at: event.at))
     // 3.x writes it to nacos.log.
     case .raftApplyFailed where event.log == .namingServer || event.log == .nacos:
       recent.refusedByRaft.append(RecentEvents.LoggedNodeEvent(event))

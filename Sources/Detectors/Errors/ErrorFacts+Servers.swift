@@ -63,7 +63,7 @@ extension NodeProblemFinder {
   static func cause(ofApplicationError error: Finding, among all: [NodeProblem]) -> Int? {
     func covers(_ problem: NodeProblem, _ moment: Instant) -> Bool {
       problem.kind != .logHole
-        && problem.lasts(at: moment, before: firstFailure, after: reconnectingMs)
+        && problem.lasts(at: moment, before: problem.tolerance.firstFailure, after: reconnectingMs)
     }
     // An error recurs with each node of a rolling restart.
     guard all.contains(where: { covers($0, error.began) }) else { return nil }

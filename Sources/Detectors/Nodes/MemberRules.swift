@@ -3,7 +3,7 @@ import Primitives
 
 /// Detects `member-flapping`: a node loses contact with a cluster member and regains it.
 struct MemberRules: Detector {
-  /// Failed reports further apart than this are two episodes, in ms.
+  /// Failed reports further apart than this are two episodes in a cluster of three, in ms.
   var maxGapMs = Tolerance().detection
   /// Minimum number of failed member reports.
   ///
@@ -146,6 +146,7 @@ struct MemberRules: Detector {
   var isIdle: Bool { losses.open.isEmpty }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    let maxGapMs = maxGapMs + clusterState.tolerance(at: second).extraDetection
     // Without a list change the end of the failures is the only sign of health.
     for (pair, episode, lost) in losses.open.values
     where !lost.byList && second - episode.last > maxGapMs {

@@ -9,7 +9,7 @@ extension NodeProblem {
   /// True if a finding began during the problem, allowing for the delay with which nodes notice its start and end.
   func mayBegin(_ finding: Finding) -> Bool {
     lasts(
-      at: finding.began, before: NodeProblemFinder.detectionDelayMs,
+      at: finding.began, before: tolerance.detection,
       after: Tolerance.recovery)
   }
 
@@ -21,7 +21,7 @@ extension NodeProblem {
     // A fault that is logged again and again is seen only up to its last line.
     let isSeen = finding.healed == false && finding.rule.descriptor.isRepeated
     let last = (isSeen ? finding.evidence.map(\.at).max() : nil) ?? finding.ended
-    return finding.ended >= began - NodeProblemFinder.firstFailure && (!isOver || last <= settled)
+    return finding.ended >= began - tolerance.firstFailure && (!isOver || last <= settled)
   }
 
   /// Sets the kind from the causes that remain; with several it is `likeliest`, and no more than likely.
@@ -69,10 +69,10 @@ extension NodeProblemFinder {
     let all = problems.all
     guard let span = operation.span else { return nil }
     if lag.isHeldTwice { return all.lastIndex { $0.blocksChanges && $0.began <= span.to } }
-    let fitting = problems.lasting(at: span.to, before: detectionDelayMs, after: 0).filter {
+    let fitting = problems.lasting(at: span.to, after: 0).filter {
       index in
       let problem = all[index]
-      return problem.blocks(channel) && problem.began <= end + firstFailure
+      return problem.blocks(channel) && problem.began <= end + problem.tolerance.firstFailure
     }
     return fitting.first { all[$0].nodes.contains(node) }
       ?? fitting.first { all[$0].nodes.contains(span.node) && all[$0].blocksSync }
@@ -92,13 +92,14 @@ extension NodeProblemFinder {
     if finding.logged?.suppressionConditions.contains(.disturbed) == true,
       finding.severity < .critical,
       let index = all.lastIndex(where: {
-        $0.pod != nil && abs(finding.began - $0.began) <= detectionDelayMs && $0.mayEnd(finding)
+        $0.pod != nil && abs(finding.began - $0.began) <= $0.tolerance.detection
+          && $0.mayEnd(finding)
       })
     {
       return index
     }
     let near = problems.lasting(
-      at: finding.began, before: detectionDelayMs, after: Tolerance.recovery)
+      at: finding.began, after: Tolerance.recovery)
     guard !near.isEmpty, finding.rule.descriptor.consequence != .none else { return nil }
     // A restart does not explain why a service stays away.
     guard finding.lastTime != .starting else { return nil }

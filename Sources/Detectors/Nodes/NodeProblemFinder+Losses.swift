@@ -14,8 +14,9 @@ extension NodeProblemFinder {
       var group = [first]
       var ended = first.ended
       for loss in losses.dropFirst()
-      where loss.began <= ended + (loss.to == first.to ? NacosTiming.reportInterval : 0)
-        && (loss.began - first.began <= NodeProblemFinder.together
+      where loss.began <= ended
+        + (loss.to == first.to ? cluster.tolerance(at: first.began).nextReporter : 0)
+        && (loss.began - first.began <= cluster.tolerance(at: first.began).oneFault
           || group.contains { $0.pair == loss.pair })
       {
         group.append(loss)
@@ -36,7 +37,8 @@ extension NodeProblemFinder {
     -> NodeProblem
   {
     let others = unread.filter {
-      link.nodes.contains($0.from) && abs($0.began - link.began) <= NodeProblemFinder.together
+      link.nodes.contains($0.from)
+        && abs($0.began - link.began) <= cluster.tolerance(at: link.began).oneFault
     }
     guard link.kind == .link, let node = others.first?.from, others.allSatisfy({ $0.from == node })
     else { return link }
@@ -64,16 +66,17 @@ extension NodeProblemFinder {
     let group = losses.prefix {
       $0.began <= min(first.ended, first.began + Tolerance.recovery)
     }
-    let count = clusterState.nodeCount
+    let members = clusterState.servers.filter { clusterState.wasMember($0, at: first.began) }
+    let count = members.count
     guard count > 2, Set(group.map(\.pair)).count == count * (count - 1) / 2 else { return false }
-    var all = makeProblem(.link, clusterState.servers, Array(group))
+    var all = makeProblem(.link, members, Array(group))
     let checks = clusterState.servers.compactMap { clusterState.state(of: $0).checksIdentity }
       .filter { abs($0.at - first.began) <= Tolerance.recovery }
     if !checks.isEmpty, !all.isOver {
       (all.kind, all.isIdentityMismatch, all.verdict) = (.misconfigured, true, .likely)
       all.evidence.insert(contentsOf: checks, at: 0)
     }
-    found.append(all)
+    append(all)
     losses.removeFirst(group.count)
     return true
   }
@@ -87,7 +90,9 @@ extension NodeProblemFinder {
     for node in Set(lost.map(\.from)).sorted() {
       let mine = lost.filter { $0.from == node }.sorted { $0.began < $1.began }
       guard let first = mine.first else { continue }
-      let together = mine.filter { $0.began - first.began <= NodeProblemFinder.together }
+      let together = mine.filter {
+        $0.began - first.began <= cluster.tolerance(at: first.began).oneFault
+      }
       let peers = Set(together.map(\.detail))
       guard peers.count > 1,
         !found.contains(where: { $0.nodes == [node] && $0.blocksSync && $0.overlaps(first) })
@@ -107,10 +112,10 @@ extension NodeProblemFinder {
     guard
       let index = found.lastIndex(where: {
         $0.kind == one.kind && $0.nodes == one.nodes
-          && one.began - $0.ended <= NodeProblemFinder.together
+          && one.began - $0.ended <= $0.tolerance.oneFault
       })
     else {
-      found.append(one)
+      append(one)
       return
     }
     found[index].ended = max(found[index].ended, one.ended)

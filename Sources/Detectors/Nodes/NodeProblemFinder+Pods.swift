@@ -23,6 +23,7 @@ extension NodeProblemFinder {
       kind: .down, nodes: node.map { [$0] } ?? [], began: began,
       ended: max(began, isOver ? end : now), isOver: isOver, verdict: .proved,
       evidence: logged.flatMap(\.evidence))
+    one.tolerance = clusterState.tolerance(at: began)
     (one.pod, one.isStarting) = (outage, !isOver && isRunning)
     var merged = problems.filter { !isSame($0) }
     merged.insert(one, at: merged.firstIndex { $0.began > began } ?? merged.count)
@@ -35,15 +36,16 @@ extension NodeProblemFinder {
     let began = Instant(outage.began)
     guard !one.isOver || one.ended >= began else { return false }
     guard outage.cause == .created else {
-      return outage.restartedAt.map { one.began <= Instant($0) + firstFailure } ?? true
+      return outage.restartedAt.map { one.began <= Instant($0) + one.tolerance.firstFailure }
+        ?? true
     }
     // In a new cluster, the first nodes miss the others from their own start on.
     let hasRunBefore = clusterState.servers.contains { node in
       let state = clusterState.state(of: node)
       return state.firstSeen ?? .distantFuture < one.began
-        && !state.started.contains { abs($0.at - one.began) <= detectionDelayMs }
+        && !state.started.contains { abs($0.at - one.began) <= one.tolerance.detection }
     }
-    return hasRunBefore && !one.isOrderly && one.began <= began + firstFailure
+    return hasRunBefore && !one.isOrderly && one.began <= began + one.tolerance.firstFailure
   }
 }
 

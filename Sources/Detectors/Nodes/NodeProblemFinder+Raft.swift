@@ -15,7 +15,7 @@ extension NodeProblemFinder {
       guard one.kind == .addressChanged,
         let index = found.lastIndex(where: { $0.kind == one.kind && $0.overlaps(finding) })
       else {
-        found.append(one)
+        append(one)
         continue
       }
       found[index].nodes = Set(found[index].nodes + one.nodes).sorted()
@@ -36,7 +36,9 @@ extension NodeProblemFinder {
       let mine = stuck.filter { $0.affected == [node] && !follows($0, on: node) }
       var times: [[Finding]] = []
       for one in mine.sorted(by: { $0.began < $1.began }) {
-        if times.last?.contains(where: { one.began - $0.ended <= NodeProblemFinder.together })
+        if times.last?.contains(where: {
+          one.began - $0.ended <= cluster.tolerance(at: one.began).oneFault
+        })
           == true
         {
           times[times.count - 1].append(one)
@@ -54,7 +56,7 @@ extension NodeProblemFinder {
           causes == [.raftPort] || causes == [.cut, .raftPort]
         else { continue }
         if causes.count > 1 { (closed.candidates, closed.verdict) = (causes, .possible) }
-        found.append(closed)
+        append(closed)
       }
     }
   }
@@ -75,7 +77,8 @@ extension NodeProblemFinder {
     if own.contains(where: { $0.rule == .memberFlapping }) {
       signs[.isMissed] = true
     } else if showsEnd(
-      of: problem, in: .nacosCluster, on: node, last: NodeProblemFinder.firstFailure, clusterState)
+      of: problem, in: .nacosCluster, on: node,
+      last: cluster.tolerance(at: problem.began).firstFailure, clusterState)
       || keptSyncing(node, during: problem, findings, clusterState)
     {
       signs[.isMissed] = false
@@ -119,7 +122,7 @@ extension NodeProblemFinder {
       closed.port = Int(finding.measured[.port] ?? 0)
       closed.reporter = finding.from
       closed.peers = [finding.detail]
-      found.append(closed)
+      append(closed)
     }
   }
 

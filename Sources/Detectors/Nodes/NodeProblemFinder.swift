@@ -6,19 +6,10 @@ package import Primitives
 /// It groups the findings in time and gathers the signs of each period; `NodeCause` decides what they mean. This is a
 /// pure function of the findings and the cluster state, so live and batch runs agree.
 package struct NodeProblemFinder {
-  /// Longest time until peers notice that a node is gone, in ms.
-  ///
-  /// It takes two member reports, sent every 2–4 s with a 3 s timeout.
-  static let detectionDelayMs = Tolerance().detection
-  /// Longest time until the first member report to a lost node fails, in ms.
-  static let firstFailure = Tolerance().firstFailure
-  /// Member losses that begin this close together belong to one partition, in ms.
-  ///
-  /// Each node notices it on its own schedule.
-  static let together = Tolerance().oneFault
   /// Longest gap between the stops of nodes in one cluster shutdown, in ms.
   private static let stopping = OwnDuration.seconds(10)
 
+  let cluster: ClusterState
   var found: [NodeProblem] = []
   /// The findings about stuck or leaderless raft groups.
   let raft: [Finding]
@@ -29,6 +20,7 @@ package struct NodeProblemFinder {
     -> [NodeProblem]
   {
     var all = NodeProblemFinder(
+      cluster: clusterState,
       raft: findings.borrowed.filter { $0.rule == .raftGroupStuck || $0.rule == .raftNoLeader })
     // Each restart and loss searches this list, so it must not hold the thousands of findings on instances.
     let absences = findings.borrowed.filter {
@@ -56,6 +48,11 @@ package struct NodeProblemFinder {
     return all.found
   }
 
+  mutating func append(_ problem: NodeProblem) {
+    found.append(problem)
+    found[found.count - 1].tolerance = cluster.tolerance(at: problem.began)
+  }
+
   // MARK: misconfigured
 
   /// Adds a problem for each misconfigured node.
@@ -66,7 +63,7 @@ package struct NodeProblemFinder {
     where finding.rule == .clusterMisconfigured
       && ![.stranger, .standalone].contains(finding.variant)
     {
-      found.append(NodeProblem(.misconfigured, finding))
+      append(NodeProblem(.misconfigured, finding))
     }
   }
 
@@ -97,7 +94,7 @@ package struct NodeProblemFinder {
         silence ?? (stop == nil ? missed(node, until: start, in: findings, clusterState) : nil)
       let began = min(stop?.at ?? start.ended, lack?.began ?? start.ended)
       let lines = [stop ?? lack?.evidence.first].compactMap { $0 } + start.evidence
-      found.append(
+      append(
         NodeProblem(
           kind: .down, nodes: [node], began: began, ended: start.ended, isOver: true,
           verdict: .proved, evidence: lines, isOrderly: stop != nil,
@@ -151,7 +148,7 @@ package struct NodeProblemFinder {
         kind: .down, nodes: [node], began: stop.at, ended: max(now, stop.at), isOver: false,
         verdict: .proved, evidence: [stop], isOrderly: true)
       down.isStarting = clusterState.state(of: node).isStarting(at: now)
-      found.append(down)
+      append(down)
     }
   }
 
@@ -163,7 +160,7 @@ package struct NodeProblemFinder {
       guard loss.rule == .memberFlapping, loss.to == node, loss.healed != true, loss.began <= moment
       else { return false }
       return loss.variant == .list
-        || loss.evidence.contains { now - $0.at <= NodeProblemFinder.firstFailure }
+        || loss.evidence.contains { now - $0.at <= cluster.tolerance(at: now).firstFailure }
     }
   }
 
@@ -188,7 +185,7 @@ package struct NodeProblemFinder {
       let isMissed = isMissed(node, since: one.ended, at: now, findings)
       // The first lines of a new process need not say that it is one, but peers reach a resumed node at once.
       let hasResumed =
-        one.isOver && !(isMissed && now - one.ended < NodeProblemFinder.detectionDelayMs)
+        one.isOver && !(isMissed && now - one.ended < cluster.tolerance(at: now).detection)
       var signs: [NodeSign: Bool] = [.isMissed: true, .keepsRunning: false]
       if isNew || hasResumed && clusterState.coverage.showsStart(of: node, at: silence.ended) {
         signs[.hasNewProcess] = isNew
@@ -200,7 +197,7 @@ package struct NodeProblemFinder {
       if one.isStarting || one.kind == .silent {
         (one.isOver, one.ended) = (false, max(now, one.ended))
       }
-      found.append(one)
+      append(one)
     }
   }
 
@@ -258,7 +255,7 @@ package struct NodeProblemFinder {
       guard !has(.cutOff, during: slow) else { continue }
       var one = NodeProblem(.slow, slow)
       one.longest = slow.measured[.longestMs] ?? 0
-      found.append(one)
+      append(one)
     }
   }
 }

@@ -3,8 +3,6 @@ package import Primitives
 
 /// Detects `node-silent` (a node's logs stop while its peers' continue) and `node-restarted`.
 package struct NodeRules: Detector {
-  /// How long after a silence the peers may still log that they missed the node, in ms.
-  private static let lateMissMs = Tolerance().reportGap + NacosTiming.reportTimeout
 
   /// Shortest silence to report, in ms.
   package var minSilenceMs = Tolerance.regularPause + Tolerance.sameMoment
@@ -13,8 +11,8 @@ package struct NodeRules: Detector {
   /// Longest gap between records that counts as a node's normal cadence rather than a stall, in ms.
   package var ordinary = Tolerance.regularPause
 
-  /// Longest time until peers log that a node is unreachable, in ms.
-  package var soon = Tolerance().detection
+  /// The tolerances for the members at the time of the latest silence.
+  private var tolerance = Tolerance()
 
   /// The state of a node at the moment it stopped logging.
   private struct SilenceOnset: Sendable {
@@ -142,6 +140,7 @@ package struct NodeRules: Detector {
       guard lives[index].silent == nil, let last = lives[index].last,
         clusterState.lastStop(of: node) == nil, second - last.at > limit(lives[index])
       else { continue }
+      tolerance = clusterState.tolerance(at: last.at)
       // A silence counts only if the peers kept logging.
       let others = lives.indices.contains {
         $0 != index && $0 > 0
@@ -233,7 +232,10 @@ package struct NodeRules: Detector {
     guard let index = lives[slot].lastSilence else { return }
     let since = silences[index].onset.since.at
 
-    guard moment <= min(silences[index].until.at, since + soon) + Self.lateMissMs else { return }
+    guard
+      moment <= min(silences[index].until.at, since + tolerance.detection) + tolerance.reportGap
+        + NacosTiming.reportTimeout
+    else { return }
     // If the node has stopped since, the failure is due to the stop.
     let stops = clusterState.lastStop(of: node).map { $0.at >= since } ?? false
     guard !stops, !silences[index].wasMissed else { return }
@@ -243,7 +245,9 @@ package struct NodeRules: Detector {
 
   private func wasMissed(_ life: NodeActivity, since: Citation) -> Bool {
     // A later failure may be due to the peers' own shutdown.
-    life.missed.map { $0 >= since.at - Tolerance.sameMoment && $0 <= since.at + soon } ?? false
+    life.missed.map {
+      $0 >= since.at - Tolerance.sameMoment && $0 <= since.at + tolerance.detection
+    } ?? false
   }
 
   private func limit(_ life: NodeActivity) -> Int64 { max(minSilenceMs, life.longest * times) }

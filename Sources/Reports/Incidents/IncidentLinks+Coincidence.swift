@@ -5,8 +5,6 @@ import Primitives
 // The weakest links, which rest on time alone. Only the start of a finding counts, so one that lasts long cannot chain
 // separate faults.
 extension IncidentLinks {
-  /// How long before a node problem shows in the logs it may have consequences, in ms.
-  private static let detectionMs = Tolerance().detection
 
   /// Links the faults that begin during a node problem, or in its wake, to the latest one.
   mutating func linkConsequences() {
@@ -16,10 +14,11 @@ extension IncidentLinks {
         .map { (problem: $0, group: group) }
     }
     let byStart = IntervalIndex(disruptions) { Report.Interval(from: $0.problem.interval.from) }
+    let detectionMs = Tolerance(memberCount: report.nodes.count).detection
     let keepsDeadCopies = report.keepsDeadCopies
     for index in unexplainedFaults() where report.findings[index].mayFollowNodeProblem {
       let one = report.findings[index]
-      guard let latest = byStart.last(at: one.interval.from, within: Self.detectionMs) else {
+      guard let latest = byStart.last(at: one.interval.from, within: detectionMs) else {
         continue
       }
       var wakeMs = Tolerance.recovery

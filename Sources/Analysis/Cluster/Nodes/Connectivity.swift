@@ -8,6 +8,8 @@ package struct Connectivity: Sendable {
   package struct Outage: Sendable {
     package let first: Citation
     fileprivate var last: Instant
+    /// The longest gap between two of the failures, in ms.
+    fileprivate let maxGapMs: Int64
     /// The time at which a log line showed that the outage was over.
     fileprivate var recovered: Instant?
     fileprivate var failures = 0
@@ -16,13 +18,11 @@ package struct Connectivity: Sendable {
 
     /// The time at which the outage ended, or nil if it continues at `moment`.
     package func end(asOf moment: Instant) -> Instant? {
-      let end = recovered ?? (moment - last > Connectivity.maxGapMs ? last : nil)
+      let end = recovered ?? (moment - last > maxGapMs ? last : nil)
       return end.flatMap { $0 <= moment ? $0 : nil }
     }
   }
 
-  /// Longest gap between repeats of a failing pre-vote or member report (docs/contributing/nacos.md, Raft and Members).
-  private static let maxGapMs = Tolerance.preVoteGap
   /// Outages kept per node and kind.
   ///
   /// The oldest are dropped.
@@ -39,7 +39,7 @@ package struct Connectivity: Sendable {
   mutating func recordPreVote(_ event: Event, in group: RaftGroup) {
     Self.extend(
       &leaderless[GroupOnNode(group: group, node: event.node), default: []], by: event,
-      isActive: true)
+      maxGapMs: Tolerance.preVoteGap, isActive: true)
   }
 
   /// Records that a node knows the leader of a group.
@@ -52,15 +52,20 @@ package struct Connectivity: Sendable {
   }
 
   /// Records a failed member report to `peer`, which wrote its own last line at `peerLastSeen`.
-  mutating func recordFailedReport(_ event: Event, to peer: NodeID, peerLastSeen: Instant?) {
+  mutating func recordFailedReport(
+    _ event: Event, to peer: NodeID, peerLastSeen: Instant?, _ tolerance: Tolerance
+  ) {
     let isActive = peerLastSeen.map { event.at - $0 < NacosTiming.reportTimeout } ?? false
-    Self.extend(&unreachable[peer, default: []], by: event, isActive: isActive)
+    Self.extend(
+      &unreachable[peer, default: []], by: event, maxGapMs: tolerance.reportGap, isActive: isActive)
   }
 
-  private static func extend(_ outages: inout [Outage], by event: Event, isActive: Bool) {
+  private static func extend(
+    _ outages: inout [Outage], by event: Event, maxGapMs: Int64, isActive: Bool
+  ) {
     if outages.last.map({ $0.end(asOf: event.at) != nil }) ?? true {
       if outages.count == maxOutages { outages.removeFirst() }
-      outages.append(Outage(first: Citation(event), last: event.at))
+      outages.append(Outage(first: Citation(event), last: event.at, maxGapMs: maxGapMs))
     }
     let index = outages.count - 1
     outages[index].last = max(outages[index].last, event.at)
@@ -102,7 +107,7 @@ package struct Connectivity: Sendable {
   /// The period in which peers could not reach `node` at `moment`, as known at `now`.
   func networkOutage(of node: NodeID, at moment: Instant, asOf now: Instant) -> Outage? {
     unreachable[node]?.last {
-      $0.first.at - Self.maxGapMs <= moment && $0.end(asOf: now) ?? .distantFuture > moment
+      $0.first.at - $0.maxGapMs <= moment && $0.end(asOf: now) ?? .distantFuture > moment
     }
   }
 

@@ -75,6 +75,8 @@ package struct NodeProblem: Sendable {
   package var groups: [String] = []
   /// The longest time that a request waited for a slow node, in ms; 0 if unknown.
   package var longest: Int64 = 0
+  /// The tolerances for the number of members at the time.
+  package var tolerance = Tolerance()
   /// Indices of the findings that this problem caused.
   package var findings: [Int] = []
 

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// How long nacoscope waits before it concludes something, in ms: Nacos's timers plus our own slack for busy hosts and
 /// uncertain clocks.
 ///
@@ -77,12 +79,16 @@ package struct Tolerance: Sendable {
 
   /// The longest time until the first report to a lost node fails.
   package var firstFailure: Int64 { timing.reportRound + NacosTiming.reportTimeout }
+  /// One peer may notice a short pause this long after another saw it end.
+  package var nextReporter: Int64 { timing.reportRound - NacosTiming.reportInterval }
   /// The longest gap between failed reports to a node that stays lost.
   package var reportGap: Int64 { 3 * timing.reportRound }
   /// The longest time until a node has dropped a lost peer.
   package var detection: Int64 { timing.memberDrop + NacosTiming.reportTimeout + Self.sameMoment }
   /// Losses that begin this close together belong to one fault, since each node notices it on its own schedule.
   package var oneFault: Int64 { detection + 5_000 }
+  /// By how much `detection` exceeds that of three members, for which the limits of rules are given.
+  package var extraDetection: Int64 { detection - Tolerance().detection }
   /// How long peers may still fail to reach a node that is back; a starting node answers slowly on a busy host.
   package static let recovery: Int64 = 45_000
   /// A change of the members this close to a request may have moved its responsible node.
@@ -115,4 +121,11 @@ package struct Tolerance: Sendable {
   package static let longestStop: Int64 = 30_000
   /// Clients are often stopped this long before their servers.
   package static let clientsLeave: Int64 = 15_000
+}
+
+extension ClusterState {
+  /// The tolerances that depend on the number of members at `moment`.
+  package func tolerance(at moment: Instant) -> Tolerance {
+    Tolerance(memberCount: memberCount(at: moment))
+  }
 }
