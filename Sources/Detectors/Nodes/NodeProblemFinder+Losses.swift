@@ -88,23 +88,28 @@ extension NodeProblemFinder {
     let lost = findings.filter { $0.rule == .memberFlapping && $0.to.isNone }.compactMap(
       unexplained)
     for node in Set(lost.map(\.from)).sorted() {
-      let mine = lost.filter { $0.from == node }.sorted { $0.began < $1.began }
-      guard let first = mine.first else { continue }
-      let together = mine.filter {
-        $0.began - first.began <= cluster.tolerance(at: first.began).oneFault
+      var mine = lost.filter { $0.from == node }.sorted { $0.began < $1.began }[...]
+      while let first = mine.first {
+        let window = cluster.tolerance(at: first.began).oneFault
+        let together = mine.prefix { $0.began - first.began <= window }
+        mine.removeFirst(together.count)
+        addUnreachable(node, Array(together))
       }
-      let peers = Set(together.map(\.detail))
-      guard peers.count > 1,
-        !found.contains(where: { $0.nodes == [node] && $0.blocksSync && $0.overlaps(first) })
-      else { continue }
-      var one = NodeProblem(.unreachable, [node], .likely, over: together)
-      (one.peers, one.port) = (peers.sorted(), Int(first.measured[.port] ?? 0))
-      if lacksLeader(node, during: one, clusterState) == false {
-        (one.kind, one.isDataPort) = (.portClosed, true)
-        one.port = syncPort(of: node, clusterState)
-      }
-      join(one)
     }
+  }
+
+  private mutating func addUnreachable(_ node: NodeID, _ losses: [Finding]) {
+    let (first, peers) = (losses[0], Set(losses.map(\.detail)))
+    guard peers.count > 1,
+      !found.contains(where: { $0.nodes == [node] && $0.blocksSync && $0.overlaps(first) })
+    else { return }
+    var one = NodeProblem(.unreachable, [node], .likely, over: losses)
+    (one.peers, one.port) = (peers.sorted(), Int(first.measured[.port] ?? 0))
+    if lacksLeader(node, during: one, cluster) == false {
+      (one.kind, one.isDataPort) = (.portClosed, true)
+      one.port = syncPort(of: node, cluster)
+    }
+    join(one)
   }
 
   /// Adds a problem, merging it with one of the same kind that ended seconds earlier.
