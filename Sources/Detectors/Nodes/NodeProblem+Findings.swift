@@ -24,6 +24,16 @@ extension NodeProblem {
     return finding.ended >= began - tolerance.firstFailure && (!isOver || last <= settled)
   }
 
+  /// True if this node's downtime explains why another node follows no leader.
+  ///
+  /// With a majority left, the others only need an election. `all` has the problems that may take away further nodes.
+  func stopsGroup(_ finding: Finding, among all: [NodeProblem]) -> Bool {
+    guard kind == .down else { return false }
+    if finding.ended - max(began, finding.began) <= Tolerance.elections { return true }
+    let stopped = all.borrowed.filter { $0.isUnresponsive && $0.overlaps(finding) }.flatMap(\.nodes)
+    return 2 * Set(stopped).count >= memberCount
+  }
+
   /// Sets the kind from the causes that remain; with several it is `likeliest`, and no more than likely.
   mutating func conclude(_ causes: [NodeCause], likeliest: Kind) {
     guard causes.count == 1 else {
@@ -107,10 +117,12 @@ extension NodeProblemFinder {
     let isOfCluster = finding.rule.descriptor.consequence == .ofCluster
     let possible = near.filter { position in
       let one = all[position]
-      // A group that loses its majority with the nodes that are down has no leader for the others either.
+
       // Clients that know only that node are lost to all.
       let isLost = finding.variant == .silent && finding.rule == .serviceEmpty
-      let isOfGroup = (finding.rule == .raftGroupStuck || isLost) && one.kind == .down
+      let isOfGroup =
+        isLost && one.kind == .down
+        || finding.rule == .raftGroupStuck && one.stopsGroup(finding, among: all)
       let isOfPod = one.pod?.isAt(finding.key) == true
       return (one.nodes.contains(where: nodes.contains) || isOfPod || isOfCluster || isOfGroup)
         && (!one.isRaftOnly || finding.goesThroughRaft)

@@ -23,7 +23,7 @@ extension NodeProblemFinder {
       kind: .down, nodes: node.map { [$0] } ?? [], began: began,
       ended: max(began, isOver ? end : now), isOver: isOver, verdict: .proved,
       evidence: logged.flatMap(\.evidence))
-    one.tolerance = clusterState.tolerance(at: began)
+    one.memberCount = clusterState.memberCount(at: began)
     (one.pod, one.isStarting) = (outage, !isOver && isRunning)
     var merged = problems.filter { !isSame($0) }
     merged.insert(one, at: merged.firstIndex { $0.began > began } ?? merged.count)

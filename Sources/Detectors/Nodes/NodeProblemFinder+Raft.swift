@@ -129,7 +129,7 @@ extension NodeProblemFinder {
   /// True if another node problem explains the finding.
   private func follows(_ finding: Finding, on node: NodeID) -> Bool {
     found.borrowed.contains {
-      ($0.nodes.contains(node) || $0.kind == .down) && $0.kind != .portClosed
+      ($0.nodes.contains(node) || $0.stopsGroup(finding, among: found)) && $0.kind != .portClosed
         && $0.mayBegin(finding) && $0.mayEnd(finding)
     }
   }

@@ -50,7 +50,7 @@ package struct NodeProblemFinder {
 
   mutating func append(_ problem: NodeProblem) {
     found.append(problem)
-    found[found.count - 1].tolerance = cluster.tolerance(at: problem.began)
+    found[found.count - 1].memberCount = cluster.memberCount(at: problem.began)
   }
 
   // MARK: misconfigured

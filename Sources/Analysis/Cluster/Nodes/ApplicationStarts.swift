@@ -3,7 +3,7 @@ package import Primitives
 /// The starts of an application, as logged by Spring Boot.
 package struct ApplicationStarts: Sendable {
   /// How long before its first start line an application may read its configuration, in ms.
-  private static let configurationMs = OwnDuration.seconds(10)
+  fileprivate static let configurationMs = OwnDuration.seconds(10)
 
   /// The time at which each start began.
   package var began: [Instant] = []
@@ -51,7 +51,7 @@ extension NodeState {
     let outcome = max(launches.succeeded.last ?? .distantPast, stopping.last?.at ?? .distantPast)
     // An application reads its configuration just before it logs that it is starting.
     let end = min(
-      stopping.first { $0.at >= moment }?.at ?? .distantFuture, moment + Self.configurationMs)
+      stopping.first { $0.at >= moment }?.at ?? .distantFuture, moment + ApplicationStarts.configurationMs)
     return launches.began.contains { end < $0 && $0 < outcome }
   }
 }

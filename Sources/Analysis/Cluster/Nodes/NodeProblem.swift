@@ -75,8 +75,8 @@ package struct NodeProblem: Sendable {
   package var groups: [String] = []
   /// The longest time that a request waited for a slow node, in ms; 0 if unknown.
   package var longest: Int64 = 0
-  /// The tolerances for the number of members at the time.
-  package var tolerance = Tolerance()
+  /// The number of members when it began.
+  package var memberCount = 3
   /// Indices of the findings that this problem caused.
   package var findings: [Int] = []
 
@@ -88,6 +88,8 @@ package struct NodeProblem: Sendable {
     (self.isOver, self.verdict, self.evidence) = (isOver, verdict, evidence)
     (self.isOrderly, self.hadFailed) = (isOrderly, hadFailed)
   }
+
+  package var tolerance: Tolerance { Tolerance(memberCount: memberCount) }
 
   /// True if the problem stops registrations from being synchronised between nodes.
   package var blocksSync: Bool {

@@ -1,3 +1,5 @@
+package import Primitives
+
 /// A Raft group of the naming service, by its name in the logs.
 package enum RaftGroup: String, CaseIterable, Sendable {
   /// From 2.0 on: the offline state, weight and metadata that an operator sets.

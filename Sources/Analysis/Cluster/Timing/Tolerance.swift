@@ -58,9 +58,9 @@ package struct Tolerance: Sendable {
   /// The lines about one expiry lie within this time, on all nodes.
   package static let oneExpiry = 3 * NacosTiming.beatCheck
   /// An offline state is deleted within this range after a node logged that its instance left.
-  package static let metadataExpiry =
-    (NacosTiming.metadataExpiry - usualSync)
-    ...(NacosTiming.metadataExpiry + NacosTiming.metadataCheck + usualSync)
+  package static let metadataExpiry = (NacosTiming.metadataExpiry - usualSync)...lastMetadataExpiry
+  private static let lastMetadataExpiry =
+    NacosTiming.metadataExpiry + NacosTiming.metadataCheck + usualSync
   /// Failures that Nacos retries belong to one episode up to this gap; its slowest retry is that of a registry load.
   package static let retryGap = 2 * NacosTiming.distroLoadRetry
 
