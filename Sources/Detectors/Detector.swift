@@ -11,6 +11,8 @@ protocol Detector: Sendable {
   static var observesEvents: Bool { get }
   /// Whether the detector needs `advance`.
   static var observesTime: Bool { get }
+  /// The logs that it asks `Coverage` about, directly or through a history. Its other lines come as its rules' events.
+  static var logs: [LogKind] { get }
   init()
   /// Allocates per-server state before the first event.
   mutating func prepare(nodeCount: Int)
@@ -38,6 +40,7 @@ extension Detector {
   static var observesApplications: Bool { false }
   static var observesEvents: Bool { true }
   static var observesTime: Bool { true }
+  static var logs: [LogKind] { [] }
   mutating func prepare(nodeCount: Int) {}
   mutating func restrict(_ repeats: inout PushRepeats, after push: Event) -> Bool { false }
   var isIdle: Bool { false }

@@ -65,6 +65,11 @@ package struct NodeProblemIndex {
     periods = PeriodIndex(problems.map { ($0.began, $0.ended) })
   }
 
+  /// The ascending indices of the problems for which `NodeProblem.lasts` is true.
+  func lasting(at moment: Instant, before: Int64, after: Int64) -> [Int] {
+    periods.overlapping(from: moment - after, to: moment + before)
+  }
+
   /// The ascending indices of the problems that may have begun unnoticed by `moment`, and ended at most `after` ms before it.
   func lasting(at moment: Instant, after: Int64) -> [Int] {
     periods.overlapping(from: moment - after, to: moment + longestDetection).filter {

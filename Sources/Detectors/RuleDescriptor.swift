@@ -47,6 +47,8 @@ package struct RuleDescriptor: Sendable {
   let detector: (any Detector.Type)?
   /// The event kinds that are evidence for or against the rule, and are dispatched to its detector.
   package let events: [EventKind]
+  /// The logs from whose silence it concludes something.
+  package var logs: [LogKind] { detector?.logs ?? [] }
   package let role: CausalRole
   /// True if the rule describes a permanent behaviour of a Nacos version, reported once however often it occurs.
   package let isStanding: Bool

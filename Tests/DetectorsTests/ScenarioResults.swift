@@ -10,6 +10,7 @@ struct ScenarioResults {
   var operationResults: [OperationResult]
   /// The findings that do not belong to an operation.
   var standing: [Finding]
+  var audit: LogAudit
 
   private var all: [Finding] { operationResults.flatMap(\.findings) + standing }
 
@@ -36,18 +37,26 @@ extension Scenario {
   /// Runs all rules on the scenario, as a batch run does.
   func judged(to end: Double? = nil) -> ScenarioResults {
     var detectors = DetectorSet(nodeCount: nodeCount)
+    var audit = LogAudit(nodeCount: nodeCount)
     let clusterState = play(
-      to: end, second: { detectors.advance(to: $0, $1) },
+      to: end,
+      second: {
+        detectors.advance(to: $0, $1)
+        audit.advance(to: $0, $1)
+      },
       observe: { event, state in
+        defer { audit.observe(event, state) }
         switch state.role(of: event.node) {
         case .server: detectors.observe(event, state)
         case .application: detectors.observeApplication(event, state)
         }
       })
     detectors.finish(clusterState)
+    audit.finish(clusterState)
+    #expect(audit.undeclared.isEmpty, "add them to `logs` of the detector")
     let verdicts = ScenarioResults(
       clusterState: clusterState, operationResults: detectors.operations.results,
-      standing: detectors.standing(at: clusterState.now))
+      standing: detectors.standing(at: clusterState.now), audit: audit)
     for finding in verdicts.findings {
       let descriptor = finding.rule.descriptor
       #expect(

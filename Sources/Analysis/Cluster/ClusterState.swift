@@ -60,6 +60,8 @@ package final class ClusterState {
   var disabledRegistrations = DisabledRegistrations()
   private(set) var mutedLogs = MutedLogs()
   package let interruptions: Interruptions
+  /// One bit for each log that `coverage` was asked about.
+  var askedLogs: UInt32 = 0
   package private(set) var requestSettings = RequestSettings()
   /// Instances whose `ip:port` was logged, by service.
   ///

@@ -6,6 +6,7 @@ package import Primitives
 /// The instance of a call often shows only when a list drops it. So calls are stored, and attributed again at
 /// intervals until their outage has ended. Calls that get no finding remain logged errors.
 package struct FailedCallRules: Detector {
+  static let logs: [LogKind] = Coverage.historyLogs
   static let observesApplications = true
   /// The time between reviews while new series begin, in ms.
   private static let shortIntervalMs = OwnDuration.seconds(5)

@@ -7,6 +7,8 @@ import Primitives
 /// excludes several clients on one host. UDP subscribers appear as clients that publish nothing and come and go about
 /// once a minute (`IpPortBasedClient` of a `PushReceiver`); that is normal and reported once.
 struct ConnectionRules: Detector {
+  static let logs: [LogKind] = [.namingDistro]
+
   /// Longest lifetime of a connection that counts as flapping, in ms.
   var short = OwnDuration.minutes(1)
   /// Longest time until the next connection, in ms.

@@ -6,6 +6,7 @@ import Primitives
 /// A node that just started, lost its copies or was partitioned rebuilds a list before it has its peers' data. An empty
 /// service is normal if all nodes agree, so the check waits until they have had time to.
 struct EmptyListRules: Detector {
+  static let logs: [LogKind] = [.namingPush, .namingDistro]
   /// The most by which a push is dated back to its list, in ms.
   private static let maxPushLagMs = OwnDuration.minutes(1)
 

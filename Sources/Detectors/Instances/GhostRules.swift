@@ -7,6 +7,7 @@ import Primitives
 /// qualify: they send no heartbeats and leave with their connection. Missing lines count only if the access log and
 /// naming-server.log of every member cover the period, since a heartbeat may go to any member.
 struct GhostRules: Detector {
+  static let logs: [LogKind] = [.access, .namingServer]
   /// The time between two searches for instances that are due for a check, in ms.
   private static let pollMs = OwnDuration.seconds(5)
   /// How long before the last heartbeat the owner must have been the same, in ms.

@@ -7,6 +7,8 @@ import Primitives
 /// `ConnectionBasedClientManager`). A registration by an unlogged connection younger than the log therefore proves a
 /// lost record: the appender drops records in bursts (queue of 1024, neverBlock), or lines were cut out.
 struct LogLossRules: UntimedDetector {
+  static let logs: [LogKind] = [.namingServer]
+
   /// How long after the log's first record a connection must be made to be expected in it, in ms.
   var settled = 2 * Tolerance.connectionClock
 

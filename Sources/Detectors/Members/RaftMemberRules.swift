@@ -3,6 +3,8 @@ import Primitives
 
 /// Keeps each node's view of its raft groups, and detects `raft-member-missing` and `raft-data-empty` from them.
 struct RaftMemberRules: Detector {
+  static let logs: [LogKind] = [.alipayJraft]
+
   /// How long a leader's group may lack a member whose own raft log was not read, in ms.
   ///
   /// A new node adds itself during its start.

@@ -7,6 +7,8 @@ import Primitives
 /// misses the group's changes, regardless of Distro health (docs/contributing/nacos.md, Raft). Without that node's logs, the
 /// leader's replication errors are used.
 struct RaftRules: Detector {
+  static let logs: [LogKind] = [.alipayJraft]
+
   /// Minimum number of pre-votes to report.
   ///
   /// They repeat every 5 s, the election timeout.

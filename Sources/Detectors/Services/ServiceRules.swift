@@ -5,6 +5,7 @@ import Primitives
 ///
 /// Every second it reads the new departures, which the cluster state has normalised across Nacos versions.
 struct ServiceRules: Detector {
+  static let logs: [LogKind] = [.namingServer, .namingEvent] + Coverage.connectionCheckLogs
   static let observesEvents = false
   /// How long a service must be empty to be reported, in ms.
   ///

@@ -7,6 +7,8 @@ import Primitives
 /// the owner logs it first, so a copy dropped while the owner still holds the client means that verifications do not
 /// arrive.
 struct ClientCopyRules: Detector {
+  static let logs: [LogKind] = [.namingServer, .namingDistro, .protocolDistro]
+
   /// How much later than its peers the owner may log a disconnect, in ms.
   ///
   /// Allows for clock uncertainty and busy hosts.

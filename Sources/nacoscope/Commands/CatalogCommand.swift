@@ -212,6 +212,10 @@ enum RuleCatalogEntries {
     }
     text += language.pick(RuleListingWords.falsePositives)
     for wrong in descriptor.texts.falsePositives { appendMessage(wrong) }
+    if !descriptor.logs.isEmpty {
+      let names = descriptor.logs.map(\.name).sorted().joined(separator: ", ")
+      text += language.pick(RuleListingWords.silentLogs(names: names))
+    }
     if !descriptor.limits.isEmpty {
       let option = "--limit \(rule.rawValue).KEY=VALUE"
       text += language.pick(RuleListingWords.limits(option: option))

@@ -361,6 +361,45 @@ struct NodeProblemTests {
     #expect(problems(scene.judged(to: 132)).isEmpty)
   }
 
+  @Test("A node's own logs show each of two cuts")
+  func secondCutAlone() {
+    var scene = Scenario(nodes: 1)
+    scene.members = (1...3).map(Scenario.address)
+    for start in [50.0, 400] {
+      for second in stride(from: start, through: start + 60, by: 5) {
+        for peer in [2, 3] { scene.peer(1, .memberReportFailed, peer, at: second) }
+        for group in RaftGroup.allCases { scene.raft(1, .raftPreVote, group.rawValue, at: second) }
+      }
+    }
+    #expect(problems(scene.judged(to: 600)).map(\.kind) == [.unreachable, .unreachable])
+  }
+
+  @Test("Failed reports are one loss if they come once in each round of a large cluster")
+  func longRound() {
+    var scene = Scenario(nodes: 13)
+    for second in stride(from: 50.0, to: 200, by: 24) {
+      scene.peer(1, .memberReportFailed, 2, at: second)
+    }
+    #expect(scene.judged(to: 400).findings(.memberFlapping).count == 1)
+  }
+
+  @Test(
+    "Stopped nodes explain a lasting lack of a leader only if no majority is left",
+    arguments: [1, 3])
+  func majority(stoppedCount: Int) {
+    var scene = Scenario(nodes: 5)
+    scene.add(1, .alive, .nacosCluster, at: 1)
+    for node in (6 - stoppedCount)...5 {
+      scene.life(node, .nodeStopping, at: 45)
+      scene.pauses.append((node: node, from: 46, to: 1_000))
+    }
+    for second in stride(from: 50.0, to: 200, by: 5) {
+      for group in RaftGroup.allCases { scene.raft(1, .raftPreVote, group.rawValue, at: second) }
+    }
+    #expect(
+      problems(scene.judged(to: 200)).contains { $0.kind == .portClosed } == (stoppedCount == 1))
+  }
+
   @Test("A misconfigured node is not reported as cut off")
   func misconfigured() throws {
     var scene = Scenario()

@@ -6,6 +6,10 @@ extension Coverage {
   package static let connectionCheckLogs: [LogKind] = [
     .remoteDigest, .nacos, .pluginControlConnection,
   ]
+  /// The logs whose silence the history of an instance can depend on.
+  package static let historyLogs: [LogKind] =
+    [.access, .namingServer, .namingDistro, .namingPush, .alipayJraft, .protocolRaft]
+    + connectionCheckLogs
   /// The logs that every start writes to.
   package static let startLogs: [LogKind] = [
     .nacos, .startOut, .remote, .protocolRaft, .namingServer,

@@ -84,6 +84,13 @@ package struct Coverage {
     }
   }
 
+  /// The logs that were asked about since the last call; the tests compare them with what each rule declares.
+  package func takeAskedLogs() -> [LogKind] {
+    defer { cluster.askedLogs = 0 }
+    return cluster.askedLogs == 0
+      ? [] : LogKind.allCases.filter { cluster.askedLogs >> $0.rawValue & 1 == 1 }
+  }
+
   /// Whether any line of the log was read.
   @inline(__always)
   package func has(_ log: LogKind, on node: NodeID) -> Bool { !extent(of: log, on: node).isEmpty }
@@ -101,7 +108,8 @@ package struct Coverage {
 
   @inline(__always)
   private func extent(of log: LogKind, on node: NodeID) -> LogExtent {
-    cluster.state(of: node).extent(of: log)
+    cluster.askedLogs |= 1 &<< UInt32(log.rawValue)
+    return cluster.state(of: node).extent(of: log)
   }
 
   /// True if a node has no Raft log because nothing happened.

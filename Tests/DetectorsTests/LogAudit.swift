@@ -1,0 +1,65 @@
+import Analysis
+import Primitives
+
+@testable import Detectors
+
+/// Runs each detector by itself, and records the logs that it asks `Coverage` about.
+struct LogAudit {
+  private struct Entry {
+    var detector: any Detector
+    var events: Set<EventKind>
+    var asked: Set<LogKind> = []
+  }
+
+  private var entries: [Entry] = []
+
+  init(nodeCount: Int) {
+    for descriptor in Rule.allCases.map(\.descriptor) {
+      guard let kind = descriptor.detector else { continue }
+      if let known = entries.firstIndex(where: { type(of: $0.detector) == kind }) {
+        entries[known].events.formUnion(descriptor.events)
+        continue
+      }
+      var detector = kind.init()
+      detector.prepare(nodeCount: nodeCount)
+      // It gets every event, as in a `DetectorSet`.
+      let events = kind == NodeRules.self ? EventKind.allCases : descriptor.events
+      entries.append(Entry(detector: detector, events: Set(events)))
+    }
+  }
+
+  mutating func observe(_ event: Event, _ state: ClusterState) {
+    let isServer = state.role(of: event.node) == .server
+    for index in entries.indices
+    where entries[index].events.contains(event.kind)
+      && (isServer || type(of: entries[index].detector).observesApplications)
+    {
+      record(index, state) { $0.observe(event, state) }
+    }
+  }
+
+  mutating func advance(to second: Instant, _ state: ClusterState) {
+    for index in entries.indices { record(index, state) { $0.advance(to: second, state) } }
+  }
+
+  mutating func finish(_ state: ClusterState) {
+    for index in entries.indices { record(index, state) { $0.finish(state) } }
+  }
+
+  private mutating func record(
+    _ index: Int, _ state: ClusterState, _ body: (inout any Detector) -> Void
+  ) {
+    _ = state.coverage.takeAskedLogs()
+    body(&entries[index].detector)
+    entries[index].asked.formUnion(state.coverage.takeAskedLogs())
+  }
+
+  /// As `Detector: log`.
+  var asked: Set<String> { pairs { $0.asked } }
+  var declared: Set<String> { pairs { Set(type(of: $0.detector).logs) } }
+  var undeclared: Set<String> { asked.subtracting(declared) }
+
+  private func pairs(_ logs: (Entry) -> Set<LogKind>) -> Set<String> {
+    Set(entries.flatMap { entry in logs(entry).map { "\(type(of: entry.detector)): \($0.name)" } })
+  }
+}
