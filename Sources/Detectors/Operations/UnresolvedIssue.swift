@@ -61,6 +61,8 @@ package struct UnresolvedIssue: Sendable {
   package var reason: Reason
   /// True if action is needed regardless of what the operator intended.
   package var isCertain: Bool
+  /// How certain it is that the operation was about this instance.
+  package var identified = Certainty.proved
   /// True if the issue itself is only possible, so that it gets no command.
   package var isGuess = false
   package var subject = Finding.Subject()
@@ -92,7 +94,8 @@ extension UnresolvedIssue {
     since: Instant?
   ) {
     self.init(
-      kind: .stillShown, reason: reason, isCertain: false, subject: Finding.Subject(operation),
+      kind: .stillShown, reason: reason, isCertain: false, identified: operation.identified,
+      subject: Finding.Subject(operation),
       nodes: standings.map(\.node), since: since ?? operation.span?.from ?? operation.opener.at,
       operation: operation.id, asked: operation.kind,
       operated: (operation.requested ?? operation.executed)?.node ?? .none,

@@ -35,7 +35,7 @@ extension ReportBuilder {
     _ one: UnresolvedIssue, _ problems: [NodeProblem], connectionsExpireAt expiry: Instant?
   ) -> Report.UnresolvedIssue {
     var made = Report.UnresolvedIssue(
-      kind: one.kind, reason: one.reason, isCertain: one.isCertain,
+      kind: one.kind, reason: one.reason, isCertain: one.isCertain, verdict: one.identified,
       subject: subject(one.subject), nodes: nodes(one.nodes), since: one.since.milliseconds,
       evidence: evidence.ids(one.evidence))
     let texts = texts(of: one, made)

@@ -208,7 +208,7 @@ extension Report.UnresolvedIssue {
     let key = Array(parts.joined(separator: "\n").utf8)
     var finding = asFinding
     finding.id = Self.idPrefix + SHA256.hexadecimal(key.span).prefix(16)
-    finding.verdict = isCertain ? .proved : .possible
+    finding.verdict = isCertain ? finding.verdict : .possible
     return finding
   }
 }

@@ -166,6 +166,7 @@ extension JSONWriter {
     member("kind", one.kind)
     member("reason", one.reason)
     member("certain", one.isCertain)
+    if one.verdict != .proved { member("verdict", one.verdict) }
     member("subject", one.subject)
     member("nodes", one.nodes)
     member("since", at: one.since)

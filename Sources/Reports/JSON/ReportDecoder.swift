@@ -150,7 +150,8 @@ package enum ReportDecoder {
   private static func unresolvedIssue(_ value: JSONValue) -> Report.UnresolvedIssue {
     Report.UnresolvedIssue(
       kind: value.word(at: "kind") ?? .unconfirmed, reason: value.word(at: "reason") ?? .unknown,
-      isCertain: value["certain"]?.bool ?? false, subject: value["subject"].subject,
+      isCertain: value["certain"]?.bool ?? false, verdict: value.word(at: "verdict") ?? .proved,
+      subject: value["subject"].subject,
       nodes: value["nodes"].names, since: value["since"].time,
       operation: value["operation"]?.string, cause: value["cause"]?.string,
       text: value["text"].text,

@@ -92,6 +92,8 @@ extension Report {
     package var reason = Detectors.UnresolvedIssue.Reason.unknown
     /// True if action is definitely needed, false if that depends on the operator's intent.
     package var isCertain = false
+    /// No surer than the identification of its instance.
+    package var verdict = Verdict.proved
     package var subject = Subject()
     /// The nodes that still list the instance, or that have no instance of the service.
     package var nodes: [InputText] = []
@@ -148,7 +150,7 @@ extension Report.UnresolvedIssue {
     // A script must not take a node that may be lagging for an all-clear.
     Report.Finding(
       id: operation ?? "", rule: kind.rawValue,
-      severity: isCertain ? .critical : isLag ? .warning : .notice, verdict: .proved,
+      severity: isCertain ? .critical : isLag ? .warning : .notice, verdict: verdict,
       subject: subject, nodes: Report.NodeRoles(affected: nodes),
       interval: Report.Interval(from: since), healed: false, title: text, advice: advice,
       evidence: evidence)

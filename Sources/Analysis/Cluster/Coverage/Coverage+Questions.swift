@@ -74,6 +74,19 @@ extension Coverage {
         && showsDatums(on: node, at: state.extent(of: .namingEvent).last)
   }
 
+  /// True if the sizes of a node's lists in a period can show which instance a write was about.
+  ///
+  /// A node that stood still or was cut off applies changes late and together, and drops the connections of clients
+  /// that have moved to its peers.
+  func showsEachChange(on node: NodeID, from: Instant, to: Instant) -> Bool {
+    [.namingServer, .namingPush].allSatisfy {
+      let answer = shows($0, on: node, from: from, to: to, proof: [])
+      return answer == .yes || answer == .missing
+    }
+      && !cluster.connectivity.wasCutOff(
+        node, from: from, to: to, memberCount: cluster.memberCount(at: from))
+  }
+
   /// True if the access log of every server was read, whatever time it covers.
   package var hasAccessLogs: Bool {
     (0..<cluster.nodeCount).allSatisfy { has(.access, on: NodeID(UInt16($0 + 1))) }

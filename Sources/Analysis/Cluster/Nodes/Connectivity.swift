@@ -16,6 +16,9 @@ package struct Connectivity: Sendable {
     /// Failures at which the affected node itself was still writing logs.
     fileprivate var failuresWhileActive = 0
 
+    /// The nodes that logged the failures.
+    fileprivate var reporters: Set<NodeID> = []
+
     /// The time at which the outage ended, or nil if it continues at `moment`.
     package func end(asOf moment: Instant) -> Instant? {
       let end = recovered ?? (moment - last > maxGapMs ? last : nil)
@@ -70,6 +73,7 @@ package struct Connectivity: Sendable {
     let index = outages.count - 1
     outages[index].last = max(outages[index].last, event.at)
     outages[index].failures += 1
+    outages[index].reporters.insert(event.node)
     if isActive { outages[index].failuresWhileActive += 1 }
   }
 
@@ -119,6 +123,17 @@ package struct Connectivity: Sendable {
   {
     channel.group.flatMap { raftOutage(of: node, in: $0, at: moment, asOf: now) }
       ?? networkOutage(of: node, at: moment, asOf: now)
+  }
+
+  /// True if, at some time in a period, `node` had no leader for offline states or was missed by most of its peers.
+  func wasCutOff(_ node: NodeID, from: Instant, to: Instant, memberCount: Int) -> Bool {
+    func overlaps(_ outage: Outage) -> Bool {
+      outage.first.at - NacosTiming.electionTimeout <= to && from <= outage.recovered ?? outage.last
+    }
+    return leaderless[GroupOnNode(group: .instanceMetadata, node: node)]?.contains(where: overlaps)
+      == true
+      || unreachable[node]?.contains { overlaps($0) && 2 * $0.reporters.count >= memberCount }
+        == true
   }
 
   /// True if `node` kept writing logs while its peers failed to reach it, which rules out a pause.

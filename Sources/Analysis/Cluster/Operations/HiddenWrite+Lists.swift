@@ -63,9 +63,14 @@ extension HiddenWrite {
       // If nodes disagree, one of the lists has another cause.
       if let found, found.change != list.change { return nil }
       effects.append(effect(of: list, on: node))
+      guard isReliable(node, until: list.at) else { continue }
       if found == nil { found = ListSizeChange(operation.service, list) } else { found?.add(list) }
     }
-    if found == nil, let unchanged = unchanged(rivals, replays) { effects = unchanged }
+    if !effects.contains(where: { $0.reason != .noPush }),
+      let unchanged = unchanged(rivals, replays)
+    {
+      effects = unchanged
+    }
     let evaluatedCount = effects.count { $0.state != .notEvaluable }
     if evaluatedCount > 0,
       evaluatedCount >= operation.listed.count(where: { $0.state != .notEvaluable })
@@ -73,6 +78,11 @@ extension HiddenWrite {
       operations[operation.id].listed = effects
     }
     return found
+  }
+
+  /// True if nothing between the write and `moment` keeps the lists of a node from identifying its instance.
+  func isReliable(_ node: NodeID, until moment: Instant) -> Bool {
+    cluster.coverage.showsEachChange(on: node, from: span.from, to: moment)
   }
 
   /// The period in which a write can cause `node` to rebuild its list, in that node's timestamps.
@@ -140,6 +150,13 @@ extension HiddenWrite {
     return effects.count { $0.state == .unchanged } > 1 ? effects : nil
   }
 
+  /// True if the provider has another connection on the node, so that losing this one leaves the list as it is.
+  private func hasSuccessor(_ client: ClientID, _ replay: ServiceReplay) -> Bool {
+    replay.state.clients.keys(at: names.ip(client), names).contains {
+      names.isConnection($0) && cluster.isReconnect($0, replacing: client)
+    }
+  }
+
   /// Finds the target of an offline: the client that later left without shrinking the list.
   ///
   /// Only departures before the service's next write count.
@@ -156,6 +173,7 @@ extension HiddenWrite {
       for gone in replay.transitions
       where gone.kind == .gone && !gone.wasShown && gone.changedAt > span.from
         && gone.changedAt < next ?? .distantFuture && found.contains(gone.client)
+        && isReliable(replay.node, until: gone.changedAt) && !hasSuccessor(gone.client, replay)
       {
         if let left, left.client != gone.client { return nil }
         left = left ?? gone

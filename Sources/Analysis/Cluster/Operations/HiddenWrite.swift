@@ -129,7 +129,9 @@ struct HiddenWrite {
     return services.compactMap { service in
       changed(
         service,
-        by: cluster.replays(service).flatMap { $0.unexplained.filter { due.contains($0.at) } })
+        by: cluster.replays(service).flatMap { replay in
+          replay.unexplained.filter { due.contains($0.at) && isReliable(replay.node, until: $0.at) }
+        })
     }
   }
 

@@ -276,6 +276,8 @@ final class ListSizeEvidence {
     let candidates =
       departed.count == 1 && !names.ip(departed[0]).isNone && unknownCount > 0 ? [] : hiddenStandIns
     if departed.count == 1, candidates.count + unknownCount == 1, change.surplus >= 0,
+      cluster.coverage.showsEachChange(
+        on: change.node, from: left - Tolerance.raftNotice, to: change.list.at),
       !operations.mayPutOnline(in: service, listedAt: change.list.at)
     {
       if let standIn = candidates.first {
