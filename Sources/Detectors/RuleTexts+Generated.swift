@@ -1005,8 +1005,8 @@ text: Bilingual("The change was made on {from}, and {to} applied it at least {de
 advice: [Bilingual("Check for a slow or broken link, a pause (GC, disk) or an overloaded node at that time.", "检查当时网络是否缓慢或中断，节点是否停顿（GC、磁盘）或过载。")]),
 "raft": RuleWords(
 title: Bilingual("{to} applied the change of {subject} late", "{subject} 的变更在 {to} 上生效滞后"),
-text: Bilingual("The operation went through {node}, and {to} applied it at least {delayMs} later. On this version raft, not distro, sends the offline state: {to} had fallen behind the raft group.", "操作经 {node} 执行，{to} 至少 {delayMs} 后才生效。该版本的下线状态由 Raft 而非 Distro 协议传播：{to} 落后于该 Raft 组。"),
-advice: [Bilingual("Check for a slow or broken link, a pause (GC, disk) or an overloaded node at that time.", "检查当时网络是否缓慢或中断，节点是否停顿（GC、磁盘）或过载。")]),],
+text: Bilingual("The operation went through {node}, and {to} applied it at least {delayMs} later. Raft, not Distro, sends this change: {to} had fallen behind its Raft group.", "操作经 {node} 执行，{to} 至少 {delayMs} 后才生效。该变更由 Raft 而非 Distro 协议传播：{to} 落后于其 Raft 组。"),
+advice: [Bilingual("Check the Raft port (7848 by default) between the nodes, and whether {to} paused (GC, disk) at that time.", "请检查节点之间的 Raft 端口（默认 7848），以及当时 {to} 是否停顿（GC、磁盘）。")]),],
 falsePositives: [
 Bilingual("If a clock jumps during the incident, it looks like a delay until the new clock difference is measured.", "若时钟在事件期间发生跳变，在重新测得偏差之前看起来就像延迟。"),],
 limits: [:],

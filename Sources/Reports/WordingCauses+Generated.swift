@@ -43,7 +43,7 @@ extension Because {
     case .`anotherAtTheAddress`: return Message(generated: Bilingual("the address is listed again, but several instances share it, and the lines of a gRPC client do not name the port", "同一地址重新出现，但该地址有多个实例，而 gRPC 客户端的日志不含端口"))
     case .`noReturnByPeer`: return Message(generated: Bilingual("it did not come back", "没有恢复"))
     case .`shownBeforeRaftCaughtUp`: return Message(generated: Bilingual("the node listed the instance again without its offline state: distro brings the instance, but raft brings the state", "该节点重新列出了实例却缺少下线状态：实例由 Distro 同步，状态由 Raft 同步"))
-    case .`raftSpreadsIt`: return Message(generated: Bilingual("raft sends enabled=false to all nodes, so any node can execute the request", "enabled=false 由 Raft 传播，与执行节点无关"))
+    case .`raftSpreadsIt`: return Message(generated: Bilingual("Raft sends this change to all nodes, so any node can execute the request", "该变更由 Raft 传播，与执行节点无关"))
     case .`notForwardedNonOwner`: return Message(generated: Bilingual("v2/v3 HTTP writes are not forwarded, and {node} is not responsible for the instance", "v2/v3 的 HTTP 写请求不会转发，而 {node} 不是责任节点"), ["node": node.message])
     case .`wasForwarded`: return Message(generated: Bilingual("it was forwarded to the responsible node", "请求已转发给责任节点"))
     case .`executedByOwner`: return Message(generated: Bilingual("the responsible node executed it", "执行节点就是责任节点"))

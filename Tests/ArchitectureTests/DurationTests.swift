@@ -1,12 +1,12 @@
 import Foundation
 import Testing
 
-@Suite("Durations are defined in Cluster/Timing, or named as our own")
+@Suite("Durations are defined in the Timing layer, or named as our own")
 struct DurationTests {
   private static let folders = ["Analysis/Cluster/", "Detectors/", "Reports/"]
-  /// The definitions, and the files whose large numbers are ports, bytes, pixels or units of time.
+  /// The files whose large numbers are ports, bytes, pixels or units of time.
   private static let exempt = [
-    "Analysis/Cluster/Timing/", "/MemberPort.swift", "/ClientVisibilityMap.swift",
+    "/MemberPort.swift", "/ClientVisibilityMap.swift",
     "/Registry+Conditions.swift", "/RoundedDuration.swift", "/NodeTimeFormatter.swift",
     "Reports/Writers/", "+Generated.swift",
   ]
@@ -61,7 +61,7 @@ struct DurationTests {
 
   @Test("Each timer names its source", arguments: ["NacosTiming", "ExternalTiming"])
   func timerSources(_ type: String) throws {
-    let file = SourceFile.root.appending(path: "Analysis/Cluster/Timing/\(type).swift")
+    let file = SourceFile.root.appending(path: "Analysis/Timing/\(type).swift")
     let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
     let timers = lines.indices.filter { lines[$0].contains(": Int64") }
     #expect(timers.count > 5)

@@ -15,12 +15,15 @@ struct LayerTests {
     "Recognition": ["Bytes", "Pcre"],
     "Preprocessing": ["Bytes", "Pcre", "Yaml", "Recognition"],
     "Input": ["Bytes", "Digest", "Pcre", "Yaml", "Secrets", "Recognition", "Preprocessing"],
+    "Timing": [],
     "Records": ["Bytes", "Pcre", "Secrets", "Recognition"],
     "Patterns": ["Bytes", "Digest", "Pcre", "Yaml", "Recognition", "Records"],
     "Events": ["Bytes", "Pcre", "Recognition", "Records", "Patterns"],
-    "Timelines": ["Bytes", "Recognition", "Records", "Events"],
-    "Cluster": ["Bytes", "Pcre", "Recognition", "Records", "Events", "Timelines"],
-    "Detectors": ["Bytes", "Recognition", "Records", "Patterns", "Events", "Timelines", "Cluster"],
+    "Timelines": ["Bytes", "Timing", "Recognition", "Records", "Events"],
+    "Cluster": ["Bytes", "Timing", "Pcre", "Recognition", "Records", "Events", "Timelines"],
+    "Detectors": [
+      "Bytes", "Timing", "Recognition", "Records", "Patterns", "Events", "Timelines", "Cluster",
+    ],
   ]
 
   /// The folders of `Reports`, each of which may use those before it and every earlier module.

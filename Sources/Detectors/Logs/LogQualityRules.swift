@@ -10,9 +10,9 @@ package struct LogQualityRules {
   /// The nodes whose logs include a finished start.
   let started: Set<NodeID>
   /// Smallest clock skew to report, in ms, beyond the uncertainty of the estimate.
-  private let minSkewMs: Int64 = 200
+  private let minSkewMs = OwnDuration.milliseconds(200)
   /// Clock skew that is large enough to mislead readers of the logs and gets a warning, in ms.
-  private let warningSkewMs: Int64 = 1_000
+  private let warningSkewMs = Tolerance.sameMoment
 
   /// A node's clock skew, time zones and logs at the end of the run.
   ///

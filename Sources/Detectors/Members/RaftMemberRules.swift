@@ -3,6 +3,8 @@ import Primitives
 
 /// Keeps each node's view of its raft groups, and detects `raft-member-missing` and `raft-data-empty` from them.
 struct RaftMemberRules: Detector {
+  /// The time between two checks of the leaders' lists, in ms.
+  private static let pollMs = OwnDuration.seconds(10)
   static let logs: [LogKind] = [.alipayJraft]
 
   /// How long a leader's group may lack a member whose own raft log was not read, in ms.
@@ -11,7 +13,7 @@ struct RaftMemberRules: Detector {
   var joining: Int64 = Tolerance.longestStart
 
   /// Time without the line after which a node is in its group again, in ms; it repeats with each pre-vote.
-  private static let quietMs: Int64 = 20_000
+  private static let quietMs = 4 * NacosTiming.electionTimeout
 
   /// How long a node may run on after it was removed from the members, in ms; until then it is only leaving.
   private static let leavingMs: Int64 = 60_000
@@ -147,7 +149,7 @@ struct RaftMemberRules: Detector {
       for name in entry.note.groups.keys { groups[node]?[name]?.excludesNode = false }
     }
     guard second >= nextCheck, !leadersLists.isEmpty else { return }
-    nextCheck = second + 10_000
+    nextCheck = second + Self.pollMs
     findUnjoinedMembers(at: second, clusterState)
   }
 

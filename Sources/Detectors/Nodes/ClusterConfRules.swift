@@ -7,11 +7,9 @@ import Primitives
 /// One cause is reported per node: for example, an unreadable file also explains why the node has no peers.
 struct ClusterConfRules: Detector {
   /// How long member lists may differ while a cluster starts or grows, in ms.
-  var settling: Int64 = 60_000
+  var settling = OwnDuration.minutes(1)
   /// Time without a "waiting for members" line after which the wait is over, in ms.
-  ///
-  /// `DistroLoadDataTask` logs one every second.
-  private static let waiting: Int64 = 10_000
+  private static let waiting = 10 * NacosTiming.memberWait
 
   private struct ClusterConfProblem: Sendable {
     var episode: LogEpisode
@@ -137,7 +135,8 @@ struct ClusterConfRules: Detector {
     let members = Set(members.map { $0.contains(":") ? $0 : "\($0):8848" })
     // A node missing from its list logs that and adds itself at once. It repeats the list whenever a member changes
     // state.
-    if let unlisted = confs[index].problems[.main], citation.at - unlisted.episode.last > 1_000,
+    if let unlisted = confs[index].problems[.main],
+      citation.at - unlisted.episode.last > Tolerance.sameMoment,
       isOfStart || members != confs[index].members
     {
       resolve(node, .main, citation)

@@ -1,3 +1,4 @@
+import Analysis
 import Detectors
 import Primitives
 
@@ -39,7 +40,7 @@ extension Report {
 
   /// The end of the logs, or the last moment before the cluster was shut down.
   var lastMoment: Int64? {
-    span.to.map { min($0, shutdown.map { $0 - Report.shutdownMarginMs } ?? $0) }
+    span.to.map { min($0, shutdown.map { $0 - Tolerance.clientsLeave } ?? $0) }
   }
 
   /// The nodes that listed the instance between this offline or removal and its next online.

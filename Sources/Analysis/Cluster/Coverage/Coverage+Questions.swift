@@ -79,10 +79,11 @@ extension Coverage {
   /// A node that stood still or was cut off applies changes late and together, and drops the connections of clients
   /// that have moved to its peers.
   func showsEachChange(on node: NodeID, from: Instant, to: Instant) -> Bool {
-    [.namingServer, .namingPush].allSatisfy {
+    let isWhole = [LogKind.namingServer, .namingPush].allSatisfy {
       let answer = shows($0, on: node, from: from, to: to, proof: [])
       return answer == .yes || answer == .missing
     }
+    return isWhole
       && !cluster.connectivity.wasCutOff(
         node, from: from, to: to, memberCount: cluster.memberCount(at: from))
   }

@@ -121,6 +121,11 @@ extension ClusterState {
     return max(period.members.count, nodeCount - period.absentNodes.count)
   }
 
+  /// The tolerances that depend on the number of members at `moment`.
+  package func tolerance(at moment: Instant) -> Tolerance {
+    Tolerance(memberCount: memberCount(at: moment))
+  }
+
   /// False if the member lists show that a server had not joined the cluster yet, or had left it.
   /// - Complexity: O(changes of the members)
   package func wasMember(_ node: NodeID, at moment: Instant) -> Bool {

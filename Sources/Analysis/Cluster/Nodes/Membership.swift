@@ -24,9 +24,9 @@ package struct Membership: Sendable {
   private var configuredHosts: Set<Substring> = []
   /// Changes that altered a member list, newest last.
   ///
-  /// Entries older than `retentionMs` are dropped.
+  /// They are kept as long as recent events.
   package private(set) var changes: [MemberListChange] = []
-  private let retentionMs: Int64 = 660_000
+
   var history: MemberHistory
 
   package init(nodeCount: Int) {
@@ -75,7 +75,7 @@ package struct Membership: Sendable {
         after: Int(event.memberCount),
         old: old, new: members,
         citation: Citation(event)))
-    let limit = event.at - retentionMs
+    let limit = event.at - RecentEvents.memoryMs
     if let first = changes.first, first.at < limit { changes.removeAll { $0.at < limit } }
   }
 

@@ -40,7 +40,7 @@ package final class NodeClocks {
     let silence = removal.written - beat + (stepped ?? 0)
     if hasZone.contains(removal.node) { return silence >= 0 ? silence : nil }
     // The heartbeat is in UTC and the timestamp in an unknown zone, so discard whole hours.
-    let hour: Int64 = 3_600_000
+    let hour = CivilCalendar.hour
     return (silence % hour + hour) % hour
   }
 
@@ -51,9 +51,11 @@ package final class NodeClocks {
 
   package func bounds(of node: NodeID) -> ClockOffsetBounds? { bounds[Int(node.rawValue)] }
 
-  /// Possible error of a corrected timestamp of `node` in each direction, in ms; 500 if its clock skew is unknown.
+  /// Possible error of a corrected timestamp of `node` in each direction, in ms.
   package func uncertainty(_ node: NodeID) -> (before: Int64, after: Int64) {
-    guard let bound = bounds(of: node) else { return (500, 500) }
+    guard let bound = bounds(of: node) else {
+      return (Tolerance.sameMoment / 2, Tolerance.sameMoment / 2)
+    }
     // corrected = written − applied; true = written − offset, offset in low…high.
     return (Int64(bound.high - bound.applied), Int64(bound.applied - bound.low))
   }

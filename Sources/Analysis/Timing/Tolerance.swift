@@ -1,5 +1,3 @@
-package import Primitives
-
 /// How long nacoscope waits before it concludes something, in ms: Nacos's timers plus our own slack for busy hosts and
 /// uncertain clocks.
 ///
@@ -121,11 +119,4 @@ package struct Tolerance: Sendable {
   package static let longestStop: Int64 = 30_000
   /// Clients are often stopped this long before their servers.
   package static let clientsLeave: Int64 = 15_000
-}
-
-extension ClusterState {
-  /// The tolerances that depend on the number of members at `moment`.
-  package func tolerance(at moment: Instant) -> Tolerance {
-    Tolerance(memberCount: memberCount(at: moment))
-  }
 }
