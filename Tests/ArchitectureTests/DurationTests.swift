@@ -11,37 +11,39 @@ struct DurationTests {
     "Reports/Writers/", "+Generated.swift",
   ]
 
-  /// The code of a line, without its comment and the contents of its strings.
-  private static func code(_ line: Substring) -> String {
-    let plain = String(line).replacingOccurrences(
-      of: #""(?:\\.|[^"\\])*""#, with: "\"\"", options: .regularExpression)
-    return plain.components(separatedBy: "//")[0]
-  }
+  private struct Checker {
+    private let text = try? NSRegularExpression(pattern: #""(?:\\.|[^"\\])*"|//.*"#)
+    /// A round number above 999 that converts no unit, a multiple of a unit, or a round number that is added or a time.
+    private let duration = try? NSRegularExpression(
+      pattern: #"(?<![\w.]|[*/%] )\d[\d_]*\d00\b(?<=\d{4}|\d_\d{3})|\b\d+ \* [\d_]+000\b"#
+        + #"|[+-] [2-9]0\b(?!\) /)|(?:[+-]|Int64 =) [1-9][05]0\b"#)
+    private let count = try? NSRegularExpression(
+      pattern: #"^(?!.*Ms\b).*\b(?:max[A-Z]\w*|\w+Size|\w+Count)\b"#)
+    private let declaration = try? NSRegularExpression(pattern: #"^ *(?:\w+ )*(?:let|var) [\w(]"#)
 
-  /// The lines with a number that can only be a duration in ms, and those that use `OwnDuration` without naming it.
-  private func violations(in text: String) -> [String] {
-    var found: [String] = []
-    var isInConstant = false
-    for line in text.split(separator: "\n") {
-      // Regular expressions are slow, and most lines have neither a round number nor a declaration.
-      guard line.utf8.contains(where: "0=".utf8.contains) || line.contains("OwnDuration") else {
-        continue
-      }
-      let code = Self.code(line)
-      func has(_ pattern: String) -> Bool {
-        code.range(of: pattern, options: .regularExpression) != nil
-      }
-      isInConstant =
-        has(#"^ *(?:\w+ )*(?:let|var) [\w(]"#) || isInConstant && has(#"^ *[(\w.]"#) && !has("[{}]")
-      let isCount = has(#"\b(?:max[A-Z]\w*|\w+Size|\w+Count)\b"#) && !has(#"Ms\b"#)
-      let isLarge = has(#"(?<![\w.]|[*/%] )\d[\d_]{1,}[0-9]00\b"#) && has(#"\d{4}|\d_\d{3}"#)
-      let isScaled = has(#"\b\d+ \* [\d_]+000\b"#)
-      let isSmall = has(#"(?:[+-]|Int64 =) (?:[2-9]0|[1-9][05]0)\b(?!\) /)"#)
-      if !isCount && (isLarge || isScaled || isSmall) || has(#"OwnDuration\."#) && !isInConstant {
-        found.append(code.trimmingCharacters(in: .whitespaces))
+    private func has(_ expression: NSRegularExpression?, in line: String) throws -> Bool {
+      try #require(expression).firstMatch(in: line, range: NSRange(line.startIndex..., in: line))
+        != nil
+    }
+
+    /// The lines with a number that can only be a duration in ms, and those that use `OwnDuration` without naming it.
+    func violations(in source: [UInt8]) throws -> [String] {
+      let lines = source.split(separator: UInt8(ascii: "\n"))
+      // Regular expressions are slow, and few lines have a zero or a capital D.
+      return try lines.indices.filter {
+        lines[$0].contains { $0 == UInt8(ascii: "0") || $0 == UInt8(ascii: "D") }
+      }.compactMap { index in
+        let line = String(decoding: lines[index], as: UTF8.self)
+        let code = try #require(text).stringByReplacingMatches(
+          in: line, range: NSRange(line.startIndex..., in: line), withTemplate: "")
+        if try has(duration, in: code), try !has(count, in: code) { return line }
+        guard code.contains("OwnDuration.") else { return nil }
+        // The formatter may have put the value on the next line.
+        let previous = index > 0 ? String(decoding: lines[index - 1], as: UTF8.self) : ""
+        let isContinued = previous.last.map("=(".contains) == true
+        return try has(declaration, in: isContinued ? previous : code) ? nil : line
       }
     }
-    return found
   }
 
   @Test("Cluster, Detectors and Reports have no duration as a bare number")
@@ -52,9 +54,10 @@ struct DurationTests {
           && !Self.exempt.contains(where: path.contains)
       }
     #expect(paths.count > 300)
+    let checker = Checker()
     for path in paths {
-      let text = try String(contentsOf: SourceFile.root.appending(path: path), encoding: .utf8)
-      let violations = violations(in: text)
+      let source = try Data(contentsOf: SourceFile.root.appending(path: path))
+      let violations = try checker.violations(in: Array(source))
       #expect(violations.isEmpty, "\(path): use NacosTiming, Tolerance or a named OwnDuration")
     }
   }
@@ -78,8 +81,8 @@ struct DurationTests {
       "let early = list.at - 60", "  var settled: Int64 = 500", "let day = 6 * 3_600_000",
       "guard now - last > OwnDuration.seconds(5) else { return }", "let maxGapMs = 20_000",
     ])
-  func detection(_ line: String) {
-    #expect(violations(in: line).count == 1)
+  func detection(_ line: String) throws {
+    #expect(try Checker().violations(in: Array(line.utf8)).count == 1)
   }
 
   @Test(
@@ -89,7 +92,7 @@ struct DurationTests {
       "let seconds = (delay + 999) / 1_000", "  private static let pollMs = OwnDuration.seconds(5)",
       "let text = \"30_000\"  // 30_000",
     ])
-  func allowed(_ line: String) {
-    #expect(violations(in: line).isEmpty)
+  func allowed(_ line: String) throws {
+    #expect(try Checker().violations(in: Array(line.utf8)).isEmpty)
   }
 }

@@ -9,9 +9,11 @@ struct LogAudit {
     var detector: any Detector
     var events: Set<EventKind>
     var asked: Set<LogKind> = []
+    var isIdle = false
   }
 
   private var entries: [Entry] = []
+  private var receivers: [EventKind: [Int]] = [:]
 
   init(nodeCount: Int) {
     for descriptor in Rule.allCases.map(\.descriptor) {
@@ -26,20 +28,26 @@ struct LogAudit {
       let events = kind == NodeRules.self ? EventKind.allCases : descriptor.events
       entries.append(Entry(detector: detector, events: Set(events)))
     }
+    for (index, entry) in entries.enumerated() {
+      for kind in entry.events { receivers[kind, default: []].append(index) }
+    }
   }
 
   mutating func observe(_ event: Event, _ state: ClusterState) {
     let isServer = state.role(of: event.node) == .server
-    for index in entries.indices
-    where entries[index].events.contains(event.kind)
-      && (isServer || type(of: entries[index].detector).observesApplications)
-    {
+    for index in receivers[event.kind] ?? []
+    where isServer || type(of: entries[index].detector).observesApplications {
       record(index, state) { $0.observe(event, state) }
+      entries[index].isIdle = false
     }
   }
 
   mutating func advance(to second: Instant, _ state: ClusterState) {
-    for index in entries.indices { record(index, state) { $0.advance(to: second, state) } }
+    for index in entries.indices where !entries[index].isIdle {
+      record(index, state) { $0.advance(to: second, state) }
+      entries[index].isIdle =
+        !type(of: entries[index].detector).observesTime || entries[index].detector.isIdle
+    }
   }
 
   mutating func finish(_ state: ClusterState) {
@@ -51,7 +59,8 @@ struct LogAudit {
   ) {
     _ = state.coverage.takeAskedLogs()
     body(&entries[index].detector)
-    entries[index].asked.formUnion(state.coverage.takeAskedLogs())
+    let asked = state.coverage.takeAskedLogs()
+    if !asked.isEmpty { entries[index].asked.formUnion(asked) }
   }
 
   /// As `Detector: log`.

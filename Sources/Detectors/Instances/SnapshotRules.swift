@@ -4,6 +4,8 @@ import Primitives
 /// Detects `lost-in-restart`: a starting node loads a peer's stale copy of its own client and drops the services that
 /// the copy lacks.
 struct SnapshotRules: Detector {
+  static let logs: [LogKind] = [.namingDistro]
+
   private struct RegistrationKey: Hashable {
     var node: NodeID
     var client: ClientID

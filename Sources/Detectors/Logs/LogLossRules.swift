@@ -16,12 +16,18 @@ struct LogLossRules: UntimedDetector {
     var clients: Set<ClientID>
     var text: String
   }
+  private struct OldConnections: Sendable {
+    var clients = IDSet<ClientID>()
+    /// They are too old as long as the log begins after this time; a late line can move its beginning.
+    var limit = Instant.distantPast
+  }
+
   private var losses = EpisodeTracker<NodeID, UnloggedConnections>("log-losses")
 
   /// The connections that are too old to be expected in each node's log, indexed by node id.
   ///
   /// They publish repeatedly, and looking up their creation time is a cache miss.
-  private var old: [IDSet<ClientID>] = []
+  private var old: [OldConnections] = []
 
   /// Checks that the connection of each gRPC registration was logged.
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
@@ -30,13 +36,18 @@ struct LogLossRules: UntimedDetector {
     else { return }
     guard !clusterState.knowsClient(event.client, on: event.node) else { return }
     let node = Int(event.node.rawValue)
-    while old.count <= node { old.append(IDSet()) }
-    if old[node].contains(event.client) { return }
+    func beginsAfter(_ moment: Instant) -> Bool {
+      clusterState.coverage.shows(.namingServer, on: event.node, at: moment, proof: .start)
+        == .beginsLater
+        || !clusterState.coverage.has(.namingServer, on: event.node)
+    }
+    while old.count <= node { old.append(OldConnections()) }
+    if old[node].clients.contains(event.client), beginsAfter(old[node].limit) { return }
     let made = Instant(clusterState.names.epochMilliseconds(event.client))
-    let answer = clusterState.coverage.shows(
-      .namingServer, on: event.node, at: made - settled - 1, proof: .start)
-    guard answer != .missing, answer != .beginsLater else {
-      old[node].insert(event.client)
+    guard !beginsAfter(made - settled - 1) else {
+      if !beginsAfter(old[node].limit) { old[node] = OldConnections() }
+      old[node].clients.insert(event.client)
+      old[node].limit = max(old[node].limit, made - settled - 1)
       return
     }
     if losses.open[event.node]?.note.clients.contains(event.client) == true { return }

@@ -4,7 +4,7 @@ package import Primitives
 /// Detects `node-silent` (a node's logs stop while its peers' continue) and `node-restarted`.
 package struct NodeRules: Detector {
   static let logs: [LogKind] =
-    [.access, .namingServer, .protocolDistro, .alipayJraft, .nacosCluster, .remote]
+    [.access, .namingServer, .protocolDistro, .alipayJraft, .protocolRaft, .nacosCluster, .remote]
     + Coverage.connectionCheckLogs
 
   /// Shortest silence to report, in ms.

@@ -182,6 +182,8 @@ struct PresentStatesTests {
   @Test("A request for an address that never registered does not make it gone")
   func mistyped() {
     var shop = Shop()
+    // Without these lines the logs would have dropped some.
+    for node in 1...3 { for host in 1...2 { shop.scene.synced(node, Shop.client(host), at: 0.9) } }
     shop.register("10.4.0.3:9000#true", at: 5)
     for address in ["10.4.0.7:9000", "10.4.0.3:900"] {
       shop.scene.put(1, "stock", address, enabled: false, at: 40)

@@ -53,7 +53,9 @@ struct CoverageTests {
   func lateTimer() {
     var scene = Scenario()
     for second in stride(from: 1.0, to: 400, by: 3) {
-      scene.check(2, at: second + (second > 110 ? 4 : 0))
+      scene.add(2, .timerRan, .pluginControlConnection, at: second + (second > 110 ? 4 : 0)) {
+        $0.name = $1.name("ConnectionMetrics")
+      }
     }
     #expect(answer(scene) == .stoodStill)
     #expect(answer(scene, from: 120, to: 160) == .yes)

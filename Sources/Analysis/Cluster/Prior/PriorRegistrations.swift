@@ -298,7 +298,7 @@ final class PriorRegistrations {
   {
     for (index, standIn) in (standIns[service] ?? []).enumerated()
     where standIn.doubtedSince == nil && mayHaveLeft(standIn) {
-      standIns[service]?[index].doubtedSince = list - 60
+      standIns[service]?[index].doubtedSince = list - Tolerance.listBefore
     }
   }
 }

@@ -276,8 +276,9 @@ extension ServiceReplay {
   ) {
     recordTransition(
       VisibilityTransition(
-        kind: isHidden ? .hidden : .shownAgain, client: client, instance: .none, from: list.at - 60,
-        to: list.at + 20, basis: .pushGap, cause: list.event, operation: operation,
+        kind: isHidden ? .hidden : .shownAgain, client: client, instance: .none,
+        from: list.at - Tolerance.listBefore,
+        to: list.at + Tolerance.listAfter, basis: .pushGap, cause: list.event, operation: operation,
         wasShown: isHidden, isFirstSight: list.isForSubscriber, changedAt: list.at))
   }
 
@@ -336,7 +337,7 @@ extension ServiceReplay {
 extension ServiceReplay.Revision {
   fileprivate init(_ visibility: ServiceView.Visibility, by list: ServiceObservation) {
     self.init(
-      at: list.at - 60, visibility: visibility, line: list.event,
+      at: list.at - Tolerance.listBefore, visibility: visibility, line: list.event,
       push: list.isForSubscriber ? .firstSight : .change)
   }
 }

@@ -327,8 +327,8 @@ package final class ServiceReplay {
       changedAt: pending.at)
     // A subscriber that came later does not date the removal; its line does.
     if let rebuilt, !rebuilt.isForSubscriber || rebuilt.at <= transition.to {
-      transition.from = rebuilt.at - 60
-      transition.to = rebuilt.at + 20
+      transition.from = rebuilt.at - Tolerance.listBefore
+      transition.to = rebuilt.at + Tolerance.listAfter
       transition.basis = .pushGap
       transition.isFirstSight = rebuilt.isForSubscriber
     }
@@ -342,7 +342,8 @@ package final class ServiceReplay {
     _ pending: ServiceView.PendingChange, _ names: SymbolTable
   ) {
     var transition = VisibilityTransition(
-      kind: kind, client: client, instance: .none, from: rebuilt.at - 60, to: rebuilt.at + 20,
+      kind: kind, client: client, instance: .none, from: rebuilt.at - Tolerance.listBefore,
+      to: rebuilt.at + Tolerance.listAfter,
       basis: .pushGap, cause: pending.event, list: rebuilt.event, changedAt: pending.at)
     transition.wasShown = false
     recordTransition(transition)
@@ -370,8 +371,9 @@ package final class ServiceReplay {
     let instance = observation.instance
     let before = state.instances[instance]
     var transition = VisibilityTransition(
-      kind: .appeared, client: .none, instance: instance, from: observation.at - 20,
-      to: observation.at + 60, basis: .datum, cause: observation.event,
+      kind: .appeared, client: .none, instance: instance,
+      from: observation.at - Tolerance.listAfter,
+      to: observation.at + Tolerance.listBefore, basis: .datum, cause: observation.event,
       changedAt: observation.at)
     switch observation.kind {
     case .datumAdded:
