@@ -34,7 +34,9 @@ extension ErrorFacts {
   /// True if some pushes of the node arrived, and its logs are more than an excerpt that was chosen for the failures.
   private var showsWorkingPushes: Bool {
     let (coverage, node) = (context.clusterState.coverage, state.node)
-    return state.hasPushes && coverage.hasConnectionChecks(on: node)
+    let isWhole =
+      coverage.hasConnectionChecks(on: node) || coverage.isRegular(.namingServer, on: node)
+    return state.hasPushes && isWhole
       || state.hasPushAnswers
         && (coverage.has(.access, on: node) || coverage.showsLastStart(in: .namingServer, of: node))
   }

@@ -40,6 +40,7 @@ struct MemberRules: Detector {
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     switch event.kind {
     case .healthyListChanged: listChanged(event, clusterState)
+    case .nodeStopping: excuseLosses(before: event, clusterState)
     case .memberReportFailed, .memberUnhealthy, .distroVerifyCancelled:
       guard !event.peer.isNone else { return }
       let peer = peer(named: event.peer, clusterState)
@@ -108,6 +109,19 @@ struct MemberRules: Detector {
       losses.open[pair]?.episode.heal(by: Citation(event))
       losses.open[pair]?.note.listChanges += 1
       close(pair, lost)
+    }
+  }
+
+  /// Excuses the losses that a node logged just before its own shutdown, since nodes are often stopped together.
+  ///
+  /// The logs of a known peer would have shown an earlier stop.
+  private mutating func excuseLosses(before stop: Event, _ clusterState: ClusterState) {
+    for (pair, episode, _) in losses.open.values where pair.node == stop.node {
+      let isRead = peers[pair.peer].node != nil
+      let window = isRead ? clusterState.tolerance(at: stop.at).firstFailure : Tolerance.longestStop
+      guard stop.at - episode.began <= window else { continue }
+      losses.open[pair]?.note.failureCount = 0
+      losses.open[pair]?.note.wasDroppedFromList = false
     }
   }
 
@@ -194,7 +208,10 @@ struct MemberRules: Detector {
 extension RuleDescriptor {
   static let memberFlapping = RuleDescriptor(
     .memberFlapping, about: .nodes, severities: [.warning], detector: MemberRules.self,
-    events: [.healthyListChanged, .memberReportFailed, .memberUnhealthy, .distroVerifyCancelled],
+    events: [
+      .nodeStopping, .healthyListChanged, .memberReportFailed, .memberUnhealthy,
+      .distroVerifyCancelled,
+    ],
     role: .reason, consequence: .ofNodes, isRepeated: true,
     limits: [RuleLimit("apart", \MemberRules.maxGapMs), RuleLimit("least", \MemberRules.minCount)])
 }

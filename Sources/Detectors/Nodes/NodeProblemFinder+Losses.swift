@@ -160,6 +160,10 @@ extension NodeProblemFinder {
       {
         link.verdict = min(link.verdict, .likely)
       }
+      // A member whose logs are missing may have lost one of the two as well.
+      if clusterState.unreadMemberCount(at: link.began) > 0 {
+        link.verdict = min(link.verdict, .likely)
+      }
       return link
     }
   }

@@ -259,10 +259,12 @@ package struct NodeRules: Detector {
     _ node: NodeID, _ onset: SilenceOnset, until: Instant, wasMissed: Bool, ender: Citation?
   ) -> Finding {
     let (since, wasStarting) = (onset.since, onset.wasStarting)
-    // If no peer noticed the silence, the log was truncated or not written.
+    // If no peer noticed the silence, the log was truncated or not written. Without a regular log, a node that only
+    // gets no requests is silent too.
     return Finding(
       rule: .nodeSilent, severity: wasMissed && !wasStarting ? .warning : .notice,
-      verdict: ender == nil || !wasMissed ? .likely : .proved, began: since.at, ended: until,
+      verdict: ender == nil || !wasMissed || !onset.hasRhythm ? .likely : .proved, began: since.at,
+      ended: until,
       healed: ender != nil, affected: [node], measured: [.silentMs: until - since.at],
       evidence: [since] + (ender.map { [$0] } ?? []), opener: since,
       variant: wasStarting ? .starting : wasMissed ? .main : .unnoticed)

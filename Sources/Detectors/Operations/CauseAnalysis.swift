@@ -181,7 +181,9 @@ struct CauseAnalysis {
       // Only one node logs the expiry (docs/contributing/nacos.md, Offline).
       return facts.unreadMembers > 0
         ? CandidateCause(name, .notEvaluable, .memberUnread, number: facts.unreadMembers)
-        : CandidateCause(name, .ruledOut, .noRecordExpired)
+        : facts.showsExpiry
+          ? CandidateCause(name, .ruledOut, .noRecordExpired)
+          : CandidateCause(name, .notEvaluable, .noEvidenceAnywhere)
     }
     func cause(_ verdict: Certainty, _ because: Because) -> CandidateCause {
       CandidateCause(name, verdict, because, node: mark.node, evidence: [mark.citation])
@@ -227,7 +229,9 @@ struct CauseAnalysis {
     if isOffline, returned.contains(where: { $0.back?.kind == .shownAgain }) || !asked {
       let evidence = stuck + backEvidence
       if !facts.isV1, facts.forgotten.isEmpty, facts.awayFor < NacosTiming.metadataExpiry {
-        return CandidateCause(name, .likely, .shownBeforeRaftCaughtUp, evidence: evidence)
+        return CandidateCause(
+          name, facts.showsExpiry ? .likely : .possible, .shownBeforeRaftCaughtUp,
+          evidence: evidence)
       }
     }
     if asked {

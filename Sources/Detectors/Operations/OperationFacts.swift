@@ -43,6 +43,13 @@ final class OperationFacts {
   private(set) var missing: [OperationEffect] = []
   /// The time at which the instance first reappeared, if it did.
   var firstReturn: Instant? { returned.compactMap { $0.back?.changedAt }.min() }
+  /// How certain it is that the effects are those of one instance; a connection's own lines name it exactly.
+  var identified: Certainty {
+    let isExact =
+      operation.via == .grpc && returned.isEmpty
+      && !effects.contains { $0.lag?.isHeldTwice == true }
+    return isHostDoubtful && !isExact ? .possible : operation.identified
+  }
   /// True if any node applied the operation.
   var isApplied: Bool { effects.contains { $0.state == .applied } }
   let isV1: Bool
@@ -59,6 +66,10 @@ final class OperationFacts {
   private(set) var hasAllAccess = false
   /// How long the instance was absent from all nodes before it reappeared, in ms; 0 if some node always held it.
   private(set) var awayFor: Int64 = 0
+  /// True if every node would have logged the deletion of the offline state, up to the instance's return.
+  private(set) var showsExpiry = false
+  /// True if the target is known only by a host that may be a proxy.
+  private(set) var isHostDoubtful = false
   /// Number of cluster members whose logs were not read.
   let unreadMembers: Int64
   /// The size of a v2 or v3 response with status 200 that differs from a success body, if no effect was seen; otherwise
@@ -121,6 +132,16 @@ final class OperationFacts {
     isReturnUnseen =
       returned.isEmpty && !judged.isEmpty && judged.allSatisfy { endsEarly($0, clusterState) }
     if operation.kind == .offline { awayFor = absence(clusterState) }
+    showsExpiry = clusterState.servers.allSatisfy {
+      clusterState.coverage.shows(
+        .namingServer, on: $0, from: span.from, to: firstReturn ?? end, proof: []
+      ).isComplete
+    }
+    if !missing.isEmpty || !returned.isEmpty || effects.contains(where: { $0.lag != nil }) {
+      isHostDoubtful =
+        operation.instance.isNone
+        && clusterState.mayBeProxy(clusterState.names.ip(operation.client))
+    }
     if isApplied { unlisted = withoutList(clusterState) }
   }
 

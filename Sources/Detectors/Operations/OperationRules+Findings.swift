@@ -52,7 +52,13 @@ extension OperationRules {
       operation.executed?.node ?? (operation.status < 400 ? facts.span.node : .none)
     if clusterState.isExecutedByOwner(operation) == true { finding.owner = facts.span.node }
     // A finding is no more certain than the identification of its instance.
-    finding.verdict = min(finding.verdict, operation.identified)
+    finding.verdict = min(finding.verdict, facts.identified)
+    let lagging =
+      finding.rule.descriptor.role == .outcome
+      ? facts.effects.filter { finding.affected.contains($0.node) } : []
+    if !lagging.isEmpty, lagging.allSatisfy(\.restsOnSizes) {
+      finding.verdict = min(finding.verdict, .possible)
+    }
     finding.evidence.insert(Citation(operation.opener), at: 0)
     finding.opener = Citation(operation.opener)
     if !operation.instance.isNone {

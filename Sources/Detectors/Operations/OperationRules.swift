@@ -166,10 +166,12 @@ package struct OperationRules: Detector {
     let isNamed = !operation.instance.isNone || !operation.client.isNone
     var causes = operation.kind.hides && isNamed ? about.causes() : []
     for index in causes.indices where causes[index].verdict > .notEvaluable {
-      causes[index].verdict = min(causes[index].verdict, operation.identified)
+      causes[index].verdict = min(causes[index].verdict, facts.identified)
     }
+    var judged = operation
+    judged.identified = facts.identified
     return OperationResult(
-      operation: operation, effects: facts.effects, differential: causes,
+      operation: judged, effects: facts.effects, differential: causes,
       findings: findings(facts, causes, about, expired: expired, clusterState))
   }
 

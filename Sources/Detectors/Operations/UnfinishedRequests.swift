@@ -187,7 +187,7 @@ package struct UnfinishedRequests {
       let twice = listings.of(operation).filter { $0.isShown == true && $0.reason == .heldTwice }
       if !twice.isEmpty {
         var open = UnresolvedIssue(.heldTwice, of: operation, twice, since: nil)
-        open.isCertain = true
+        open.isCertain = !clusterState.mayBeProxy(clusterState.names.ip(operation.client))
         open.subject.instance =
           clusterState.onlyNamed(operation.service, at: clusterState.names.ip(operation.client))
           ?? .none
@@ -316,6 +316,11 @@ package struct UnfinishedRequests {
     // The request that put it online may be in logs that were not read.
     guard clusterState.unreadMemberCount(at: end) == 0 else { return false }
     if reason == .registeredAgain { return operationResult.operation.kind == .delete }
+    // Only naming-server.log tells a lost offline from one that Nacos deleted after its instance had left.
+    guard
+      operationResult.operation.kind != .offline
+        || back.contains(where: { clusterState.coverage.has(.namingServer, on: $0.node) })
+    else { return false }
     // A reappeared gRPC instance may have another port, unless a line names the cause.
     return !back.contains { $0.back.map { clusterState.names.isConnection($0.client) } ?? false }
       || operationResult.findings.contains { $0.severity == .critical && $0.verdict >= .likely }

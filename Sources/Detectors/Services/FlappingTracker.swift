@@ -85,6 +85,10 @@ struct FlappingTracker: Sendable {
       flappings[place].count += 1
       flappings[place].latest = leaving.citation
     } else if series[index].count >= least {
+      guard !leaving.instance.isNone || !clusterState.mayBeProxy(leaving.host) else {
+        series[index].count = 0
+        return
+      }
       series[index].flappingIndex = Int32(
         join(leaving, series[index], within: apart, clusterState))
     }

@@ -120,4 +120,16 @@ struct MemberRuleTests {
     scene.list(1, [1, 2, 3], from: [1, 2], at: 620)
     #expect(scene.judged().findings(.memberFlapping).count == 1)
   }
+
+  @Test(
+    "A peer without logs that is lost just before the node's own shutdown was stopped with it",
+    arguments: [10.0, 100])
+  func stoppedTogether(lead: Double) {
+    var scene = Scenario(nodes: 1)
+    for second in stride(from: 200 - lead, to: 200, by: 4) {
+      scene.peer(1, .memberReportFailed, 2, at: second)
+    }
+    scene.life(1, .nodeStopping, at: 200)
+    #expect(scene.judged(to: 205).findings(.memberFlapping).count == (lead < 30 ? 0 : 1))
+  }
 }

@@ -68,6 +68,22 @@ extension EffectQuery {
     effect.evidence += outage.map { [$0.first] } ?? []
   }
 
+  /// Makes a node's lag uncertain if its registrations are not logged, and nothing kept the change from it.
+  func doubtListSizes(_ effects: inout [OperationEffect]) {
+    for index in effects.indices
+    where effects[index].lag != nil || effects[index].delayLow ?? 0 > Tolerance.usualSync {
+      let node = effects[index].node
+      guard !cluster.coverage.has(.namingServer, on: node),
+        service.replay(on: index)?.isV1 == false,
+        cluster.connectivity.outage(
+          of: node, on: cluster.channel(of: operation), at: span.to + Tolerance.usualSync,
+          asOf: service.moment) == nil
+      else { continue }
+      effects[index].restsOnSizes = true
+      effects[index].lag?.isCertain = false
+    }
+  }
+
   /// True if a node that has a subscriber or lost its leader has not shown the change.
   private func mayHaveMissedPush(_ step: ListingStep, on index: Int) -> Bool {
     step.state == .unknown && (step.reason == .missedPush || step.reason == .noLeader)

@@ -55,12 +55,14 @@ struct EffectQuery {
     var effects = cluster.servers.enumerated().map { index, node in
       let effect =
         operation.kind == .write ? unnamedEffect(on: index, node) : effect(on: index, node)
-      guard effect.state == .notEvaluable,
+      // A list that changed in time refutes a replay that missed the change.
+      guard effect.state == .notEvaluable || effect.state == .notApplied,
         let listed = operation.listed.first(where: { $0.node == node }), listed.state == .applied
       else { return effect }
       return listed
     }
     addLags(to: &effects)
+    doubtListSizes(&effects)
     return effects
   }
 
