@@ -74,7 +74,7 @@ package struct LogQualityRules {
     let isPutRight = abs(formerOffset + step.sizeMs) < ClockStep.minSizeMs
     return Finding(
       rule: .clockStep, severity: isPutRight ? .notice : .warning, verdict: .proved, began: at,
-      ended: at + ClockStep.timerIntervalMs, affected: [node], measured: [.offMs: step.sizeMs],
+      ended: at + NacosTiming.connectionCheck, affected: [node], measured: [.offMs: step.sizeMs],
       evidence: lines, opener: lines.first, key: "\(step.before)")
   }
 

@@ -2,8 +2,6 @@ import Analysis
 import Primitives
 
 extension ClockChange {
-  /// The resolution of an access log's timestamps, in ms.
-  private static let secondMs: Int64 = 1_000
 
   /// Returns the changes that remove a node's steps, which are in time order, from its timestamps.
   static func removing(_ steps: [ClockStep]) -> [ClockChange] {
@@ -13,7 +11,7 @@ extension ClockChange {
       // The step came within one interval of the timer after this.
       let before = step.before + ahead
       let (firstAfter, lastBefore) = (
-        before + step.sizeMs - secondMs, before + ClockStep.timerIntervalMs
+        before + step.sizeMs - NacosTiming.accessLogResolution, before + NacosTiming.connectionCheck
       )
       let middle = (firstAfter + lastBefore) / 2
       return ClockChange(

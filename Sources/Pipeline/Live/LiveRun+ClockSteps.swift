@@ -33,7 +33,7 @@ extension LiveRun {
     }
     guard let lateSince else { return false }
     // The next timer line shows whether late records come from a step.
-    return now - lateSince <= ClockStep.timerIntervalMs + Self.quietMs + ClockStep.timerJitterMs
+    return now - lateSince <= NacosTiming.connectionCheck + Self.quietMs + ClockStep.timerJitterMs
       || awaitsStepBack(now: now)
   }
 

@@ -10,10 +10,6 @@ package struct ClockStep: Sendable, Equatable {
   /// The size of the step in ms; negative if the clock was set back.
   package let sizeMs: Int64
 
-  /// The delay between two runs of the tasks that log `ConnectionMetrics` and the connection check, in ms.
-  ///
-  /// Source: `ConnectionControlManager`, `ConnectionManager`. Their executors measure it with `System.nanoTime`.
-  package static let timerIntervalMs: Int64 = 3_000
   /// How late a timer of a healthy node may run, in ms: the JVM's pause goal of 200 ms for G1, and a margin.
   package static let timerJitterMs: Int64 = 250
   /// The smallest step that is looked for, in ms; access logs, with their whole seconds, cannot show a smaller one.
@@ -26,7 +22,7 @@ package struct ClockStep: Sendable, Equatable {
 
   /// Whether both begin in the same or adjacent runs of the timers, and so are about the same moment.
   func coincides(with other: ClockStep) -> Bool {
-    abs(before - other.before) <= 2 * Self.timerIntervalMs
+    abs(before - other.before) <= 2 * NacosTiming.connectionCheck
   }
 }
 
@@ -79,7 +75,7 @@ struct ClockStepFinder: Sendable {
     let timer = timers[node][index]
     let step = ClockStep(
       before: timer.last.written.milliseconds,
-      sizeMs: line.written - timer.last.written - ClockStep.timerIntervalMs)
+      sizeMs: line.written - timer.last.written - NacosTiming.connectionCheck)
     timers[node][index] = Timer(last: line, wasOnTime: abs(step.sizeMs) <= ClockStep.timerJitterMs)
     if let same = known[node].first(where: { $0.before == step.before }) {
       lines.append((same, timer.last, line))
@@ -133,6 +129,6 @@ struct ClockStepFinder: Sendable {
     let own = timers[Int(node.rawValue)]
     // Other logs show the jump before the next timer line does.
     return own.contains(where: \.wasOnTime)
-      && own.allSatisfy { newest - $0.last.written.milliseconds > ClockStep.timerIntervalMs }
+      && own.allSatisfy { newest - $0.last.written.milliseconds > NacosTiming.connectionCheck }
   }
 }

@@ -38,8 +38,6 @@ struct SuspectedClockStep: Sendable {
   private static let maxOwnRows = 1_024
   /// The same for its peers, which also log what they exchange with each other.
   private static let maxPeerRows = 4_096
-  /// The resolution of an access log's timestamps, in ms.
-  private static let secondMs: Int64 = 1_000
 
   let node: NodeID
   let step: ClockStep
@@ -66,14 +64,16 @@ struct SuspectedClockStep: Sendable {
   var hasBegun: Bool { !offsets.isEmpty }
 
   /// The time from which the node's timestamps are certainly later than the step.
-  private var unambiguousStart: Int64 { time + ClockStep.timerIntervalMs + max(0, step.sizeMs) }
+  private var unambiguousStart: Int64 { time + NacosTiming.connectionCheck + max(0, step.sizeMs) }
 
   /// Begins to examine `durationMs` after the interval; `offsets` must include that of the node.
   mutating func begin(offsets: [Offset?], durationMs: Int64) {
     self.offsets = offsets
     time = referenceTime(step.before)
-    ownStarts = [time + ClockStep.timerIntervalMs + step.sizeMs, unambiguousStart]
-    peerStarts = ownStarts.flatMap { [$0, $0 - step.sizeMs] }.map { $0 - Self.secondMs }.sorted()
+    ownStarts = [time + NacosTiming.connectionCheck + step.sizeMs, unambiguousStart]
+    peerStarts = ownStarts.flatMap { [$0, $0 - step.sizeMs] }.map {
+      $0 - NacosTiming.accessLogResolution
+    }.sorted()
     end = unambiguousStart + max(0, -step.sizeMs) + durationMs
   }
 
@@ -115,7 +115,7 @@ struct SuspectedClockStep: Sendable {
       guard event.status == 200, !event.instance.isNone else { return }
       key = Key(instance: event.instance, request: event.kind)
       row.role = event.flags.contains(.forwarded) ? .copy : .request
-      (row.from, row.to) = (at - Int64(event.took), at + Self.secondMs)
+      (row.from, row.to) = (at - Int64(event.took), at + NacosTiming.accessLogResolution)
     default: return
     }
     rows[key, default: []].append(row)
