@@ -14,7 +14,7 @@ from .logs import epoch_ms
 from .suite import Context, Options, Result
 from .tally import Tally, over_captures
 from .tool import Json
-from .truth.capture import NODE_NAMES, NODES, Capture
+from .truth.capture import Capture
 from .truth.lists import EDGE_MS
 
 MIN_CALLS = 3
@@ -61,7 +61,7 @@ def _score_capture(context: Context, options: Options, directory: Path) -> Tally
         for name, application in capture.scenario["apps"].items()
         if application["calls"] or not options.get("without-providers")
     ]
-    sources = [directory / name for name in NODES + applications]
+    sources = [directory / name for name in capture.nodes + applications]
     report = tool.report(context, "analyze", *sources, "--fail-on", "never", statuses=(0, 2))
     return check_report(capture, report)
 
@@ -178,12 +178,13 @@ def _set_causes(capture: Capture, episode: Episode, service: str) -> None:
         episode.allowed_causes = {"still-registered", "not-noticed"}
         return
     node_drops = []
-    for node in NODE_NAMES:
+    for node in capture.node_names:
         lists = [row for row in capture.views if row["view"] == node and row["service"] == service]
         if time := _dropped_at(lists, episode.instance, dropped + EDGE_MS):
             node_drops.append(time)
     first_drop = min([dropped, *node_drops])
-    was_disconnected = len(node_drops) == len(NODES) and dropped - max(node_drops) >= STAGE_MS
+    did_all_drop = len(node_drops) == len(capture.nodes)
+    was_disconnected = did_all_drop and dropped - max(node_drops) >= STAGE_MS
     quick_failures = [call["began"] for call in episode.calls if call["t"] - call["began"] < 2000]
     stages_ms = {
         "not-noticed": first_drop - episode.begin,

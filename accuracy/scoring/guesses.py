@@ -89,7 +89,7 @@ def replaced_pod_is_a_restart(context: Context, directory: Path) -> Verdict:
     truth = map(json.loads, (capture / "truth.jsonl").read_bytes().splitlines())
     kill = next(row for row in truth if row.get("op") == "node-kill")
     node, killed = f"node{kill['node'][1]}", datetime.fromtimestamp(kill["t"] / 1000 + 1, CHINA)
-    for folder in capture.glob("node?"):
+    for folder in capture.glob("node*"):
         shutil.copytree(folder, directory / folder.name)
     for log in (directory / node).rglob("*.log"):
         _drop_records_until(log, f"{killed:%H:%M:%S}")

@@ -15,7 +15,6 @@ from . import tool
 from .logs import files_under, read_log, write_unless_empty
 from .suite import Context, Options, Result
 from .tally import Tally, over_captures
-from .truth.capture import NODES
 from .truth.cluster import PROVIDER_STOPS, Operation, Truth
 from .truth.lists import EDGE_MS, Lists
 
@@ -70,7 +69,7 @@ def _draw_moments(lists: Lists, generator: random.Random, count: int) -> list[Mo
     truth = lists.truth
     operations = [one for one in truth.operations if one.is_removal]
     operations += [
-        Operation.from_row(r) for r in truth.actions if r["op"] in ("app-stop", "app-down")
+        Operation.from_row(r, truth) for r in truth.actions if r["op"] in ("app-stop", "app-down")
     ]
     moments = []
     for operation in operations:
@@ -155,7 +154,7 @@ class Snapshot:
         is_gone = all(self._is_listed(one, self.instance, SETTLED_MS) is False for one in holders)
         if any(self._is_listed(holder, self.instance) for holder in holders):
             tally.check("false-go", not passes(), self.instance)
-        elif is_gone and self.nodes == NODES and self._is_named(self.instance):
+        elif is_gone and self.nodes == self.lists.truth.nodes and self._is_named(self.instance):
             tally.check("go", passes(), self.instance)
 
     def _check_states(self, tally: Tally) -> None:

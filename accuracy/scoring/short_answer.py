@@ -18,7 +18,6 @@ from typing import NamedTuple
 from . import tool
 from .suite import Context, Options, Result
 from .tally import Tally, over_captures
-from .truth.capture import NODES
 from .truth.cluster import Operation, Truth
 from .truth.lists import Lists
 
@@ -111,7 +110,7 @@ def _harms_of_removal(truth: Truth, lists: Lists, operation: Operation) -> Itera
         for node in lists.answering(min(applied)):
             if node in lists.answering(until) and keeps(node, until):
                 yield Harm("lag", service, node)
-        if len(applied) == len(NODES) and (until := max(applied) + HARMFUL_MS) < truth.end:
+        if len(applied) == len(truth.nodes) and (until := max(applied) + HARMFUL_MS) < truth.end:
             for consumer in lists.consumers(service):
                 if consumer.startswith("app-") and keeps(consumer, until):
                     yield Harm("stale", service, consumer)
@@ -119,5 +118,5 @@ def _harms_of_removal(truth: Truth, lists: Lists, operation: Operation) -> Itera
     if operation.reply.endswith("ok") and until < superseded:
         if all(keeps(node, until) for node in lists.answering(until)):
             yield Harm("ignored", service)
-    if len(truth.returns(operation)) == len(NODES):
+    if len(truth.returns(operation)) == len(truth.nodes):
         yield Harm("return", service)

@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ..truth.capture import NODES
 from ..truth.cluster import Operation, Truth
 
 # Nodes may differ about an instance for this long.
@@ -38,7 +37,7 @@ def _disagreements(truth: Truth) -> Iterator[Trouble]:
             (change.seen, node, change.is_listed) for change in changes
         )
     for (service, instance), changed in steps.items():
-        listed = dict.fromkeys(NODES, False)
+        listed = dict.fromkeys(truth.nodes, False)
         since: int | None = None
         # The last step ends a disagreement that lasts until the logs end.
         for time, node, is_listed in [*sorted(changed), (truth.end, "", False)]:
@@ -70,7 +69,7 @@ def _failed_removals(truth: Truth) -> Iterator[Trouble]:
 
 def _listed_until(truth: Truth, removal: Operation) -> int:
     """When the last node stopped listing the instance for good."""
-    histories = (truth.history(node, removal.service, removal.instance) for node in NODES)
+    histories = (truth.history(node, removal.service, removal.instance) for node in truth.nodes)
     last = [history[-1] for history in histories if history]
     return max((truth.end if one.is_listed else one.seen for one in last), default=removal.ended)
 

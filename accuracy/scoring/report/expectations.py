@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Set
 from dataclasses import dataclass
 
-from ..truth.capture import NODES
 from ..truth.cluster import Operation, Truth
 from ..truth.faults import VISIBLE_LINK_FAULT_MS, VISIBLE_PAUSE_MS, Fault
 
@@ -105,7 +104,7 @@ def _of_stopped_heartbeats(truth: Truth) -> Iterator[Expectation]:
     rules = {"instance-expired", "mass-expiry", "expired-while-beating"}
     for row in (row for row in truth.actions if row["op"] == "beats-stop"):
         stopped, instance = row["t"], row["instance"]
-        changes = (one for node in NODES for one in truth.history(node, row["service"], instance))
+        changes = (c for node in truth.nodes for c in truth.history(node, row["service"], instance))
         removed = next((c.seen for c in changes if not c.is_listed and c.seen > stopped), None)
         if removed is not None and removed - stopped > 12_000:
             reason = "removed after its heartbeats stopped"

@@ -2,7 +2,6 @@
 
 from ..tally import Tally
 from ..tool import Json
-from ..truth.capture import NODES
 from ..truth.cluster import Truth
 from .expectations import FOREVER
 from .reader import Report, address
@@ -41,10 +40,11 @@ def _is_contradicted(truth: Truth, subject: Subject) -> bool:
     """Whether no node lists the instance at the end, or the service is empty on no node."""
     service, instance = subject
     if instance is not None:
-        return not any(truth.is_listed(node, service, instance, truth.end) for node in NODES)
+        return not any(truth.is_listed(node, service, instance, truth.end) for node in truth.nodes)
     instances = {one for _, its_service, one in truth.changes if its_service == service}
     return all(
-        any(truth.is_listed(node, service, one, truth.end) for one in instances) for node in NODES
+        any(truth.is_listed(node, service, one, truth.end) for one in instances)
+        for node in truth.nodes
     )
 
 
@@ -52,7 +52,7 @@ def check_timelines(tally: Tally, truth: Truth, report: Report) -> None:
     reported = _read_timelines(report)
     removed = {(one.service, one.instance) for one in truth.operations if one.is_removal}
     for service, instance in sorted(removed):
-        for node in NODES:
+        for node in truth.nodes:
             spans = reported.get((node, service, instance), [])
             # Logs without the registration often lack the port.
             if not spans and truth.begins_late:

@@ -8,7 +8,7 @@ from random import Random
 
 from ..logs import ACCESS_FORMAT, ACCESS_STAMP, epoch_ms, is_access_log
 from ..tool import Json
-from ..truth.capture import ADDITIONS, NODE_NAMES, REMOVALS, Capture
+from ..truth.capture import ADDITIONS, REMOVALS, Capture
 from .case import Case, Edit, claims, differences
 from .editing import (
     STAMP_LENGTH,
@@ -54,7 +54,8 @@ def duplicate_services(directory: Path, generator: Random, case: Case) -> Edit |
 
 def remove_dead_node(directory: Path, generator: Random, case: Case) -> Edit | None:
     """Without the logs of the node that died, the same is open and the same services were empty."""
-    dead = {NODE_NAMES[row["node"]] for row in case.capture.actions if row["op"] == "node-kill"}
+    names = case.capture.node_names
+    dead = {names[row["node"]] for row in case.capture.actions if row["op"] == "node-kill"}
     if len(dead) != 1:
         return None
     node = dead.pop()

@@ -6,7 +6,6 @@ from random import Random
 
 from ..logs import ACCESS_STAMP, access_time, is_access_log
 from ..tool import Json
-from ..truth.capture import NODE_NAMES
 from .case import Case, Edit
 from .editing import (
     RECORD_START,
@@ -129,7 +128,8 @@ def reveal_request_bodies(directory: Path, generator: Random, case: Case) -> Edi
     for row in case.capture.actions:
         is_click = row.get("via") == "console" and row["op"] in ("offline", "online")
         if is_click and row.get("status") == 200:
-            files = filter(is_access_log, logs_of(directory / NODE_NAMES[row["node"]]))
+            node = case.capture.node_names[row["node"]]
+            files = filter(is_access_log, logs_of(directory / node))
             count += sum(_reveal_body(file, row) for file in files)
     return Edit(f"{count} requests of the console show their parameters") if count else None
 

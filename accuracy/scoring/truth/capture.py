@@ -8,9 +8,6 @@ from zoneinfo import ZoneInfo
 from ..archives import CaptureError
 from ..tool import Json
 
-# The truth calls a node n1. Its folder, and so the report, calls it node1.
-NODE_NAMES = {"n1": "node1", "n2": "node2", "n3": "node3"}
-NODES = list(NODE_NAMES.values())
 APPLICATION_PREFIXES = ("client-", "app-")
 
 REMOVALS = frozenset({"offline", "delete", "deregister"})
@@ -24,6 +21,9 @@ class Capture:
         self.scenario: Json = json.loads((directory / "scenario.json").read_bytes())
         if self.scenario.get("failed"):
             raise CaptureError(f"the recording of {self.name} failed: {self.scenario['failed']}")
+        # The truth calls a node n1. Its folder, and so the report, calls it node1.
+        self.node_names: dict[str, str] = self.scenario["names"]
+        self.nodes = list(self.node_names.values())
         lines = (directory / "truth.jsonl").read_bytes().splitlines()
         self.rows: list[Json] = [json.loads(line) for line in lines if line.strip()]
         # Requests, faults and other things that were done.
@@ -40,12 +40,12 @@ class Capture:
         self.end: int = next((t for t in ends if t > self.start), self.rows[-1]["t"])
 
         self.clock_offsets_ms: dict[str, int] = {
-            NODE_NAMES[node]: 1000 * seconds
+            self.node_names[node]: 1000 * seconds
             for node, seconds in self.scenario.get("clock_offset_s", {}).items()
         }
         # The nodes that were given another zone than Asia/Shanghai.
         self.unusual_zones: dict[str, str] = {
-            NODE_NAMES[node]: zone for node, zone in self.scenario.get("zones", {}).items()
+            self.node_names[node]: zone for node, zone in self.scenario.get("zones", {}).items()
         }
 
     def sources(self, servers_only: bool = False) -> list[Path]:
@@ -56,7 +56,7 @@ class Capture:
 
     def zone(self, source: str) -> ZoneInfo:
         """The zone in which a node or an application logs."""
-        if source in NODES:
+        if source in self.nodes:
             return ZoneInfo(self.scenario["zone"][source.replace("node", "n")])
         return ZoneInfo(self.scenario.get("app_zones", {}).get(source, "UTC"))
 

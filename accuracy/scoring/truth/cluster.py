@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Literal, NamedTuple
 
 from ..tool import Json
-from .capture import ADDITIONS, NODE_NAMES, NODES, REMOVALS, Capture
+from .capture import ADDITIONS, REMOVALS, Capture
 from .faults import injected_faults
 
 # For rows that have only the time of the answer.
@@ -34,7 +34,7 @@ class Operation:
     client: str | None
 
     @staticmethod
-    def from_row(row: Json) -> "Operation":
+    def from_row(row: Json, capture: Capture) -> "Operation":
         return Operation(
             kind=row["op"],
             service=row["service"],
@@ -43,7 +43,7 @@ class Operation:
             ended=row["t"],
             status=row.get("status"),
             reply=row.get("reply", "ok"),
-            node=NODE_NAMES.get(row.get("node", ""), ""),
+            node=capture.node_names.get(row.get("node", ""), ""),
             via=row.get("via"),
             client=row.get("client"),
         )
@@ -82,7 +82,9 @@ class Truth(Capture):
         # A change that takes longer to reach a node is late.
         self.late_ms = 6500 if self.scenario["version"].startswith("1.") else 4500
         self.faults = injected_faults(self)
-        self.operations = [Operation.from_row(r) for r in self.actions if self._is_operation(r)]
+        self.operations = [
+            Operation.from_row(row, self) for row in self.actions if self._is_operation(row)
+        ]
         # By node, service and instance.
         self.changes: dict[tuple[str, str, str], list[Change]] = {}
         # When a list that once had several instances became empty on a node.
@@ -102,7 +104,7 @@ class Truth(Capture):
         previous: dict[tuple[str, str], dict[str, bool]] = {}
         had_several = set()
         for row in self.views:
-            node, service, hosts = NODE_NAMES[row["view"]], row["service"], row["hosts"]
+            node, service, hosts = self.node_names[row["view"]], row["service"], row["hosts"]
             before = previous.get((node, service), {})
             previous[node, service] = hosts
             if len(hosts) > 1:
@@ -137,12 +139,12 @@ class Truth(Capture):
 
     def _began(self, row: Json) -> int:
         if self._is_operation(row):
-            return Operation.from_row(row).began
+            return Operation.from_row(row, self).began
         return int(row.get("began") or row["t"])
 
     def effects(self, operation: Operation) -> dict[str, Effect]:
         if operation not in self._effects:
-            self._effects[operation] = {node: self._effect(operation, node) for node in NODES}
+            self._effects[operation] = {node: self._effect(operation, node) for node in self.nodes}
         return self._effects[operation]
 
     def _effect(self, operation: Operation, node: str) -> Effect:
@@ -179,7 +181,7 @@ class Truth(Capture):
         if operation.has_failed:
             return {}
         until, returns = self.superseded_at(operation, stops=()), {}
-        for node in NODES:
+        for node in self.nodes:
             was_gone = False
             for change in self.history(node, operation.service, operation.instance):
                 if not operation.began < change.seen <= until:
@@ -198,7 +200,7 @@ class Truth(Capture):
                 lags[node] = None
             elif effect.state == "applied" and effect.earliest - operation.ended > self.late_ms:
                 lags[node] = effect.seen - operation.ended
-        return lags if len(lags) < len(NODES) and not operation.has_failed else {}
+        return lags if len(lags) < len(self.nodes) and not operation.has_failed else {}
 
     def was_slow(self, operation: Operation) -> bool:
         """Whether a report may call it late, though it need not."""
@@ -215,7 +217,7 @@ class Truth(Capture):
             if address == instance
             for change in changes
         )
-        listed, periods = dict.fromkeys(NODES, False), []
+        listed, periods = dict.fromkeys(self.nodes, False), []
         since: int | None = None
         for time, node, is_listed in steps:
             if since and time - since > self.late_ms:
@@ -234,7 +236,7 @@ class Truth(Capture):
             for (service, instance), operation in last.items()
             if operation.is_removal
             and self.end - operation.ended > OPEN_AFTER_MS
-            and any(self.is_listed(node, service, instance, self.end) for node in NODES)
+            and any(self.is_listed(node, service, instance, self.end) for node in self.nodes)
         ]
         for service in sorted({service for _, service, _ in self.changes}):
             rows = [row for row in self.views if row["service"] == service and row["t"] <= self.end]

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from ..tool import Json
-from .capture import NODE_NAMES, NODES, Capture
+from .capture import Capture
 
 # The actions that begin and end a fault of one node, and its kind.
 BEGINNINGS = {"disk-full": "disk", "node-pause": "pause", "node-starved": "starved"}
@@ -41,7 +41,7 @@ def injected_faults(capture: Capture) -> list[Fault]:
     killed: dict[str, int] = {}
 
     def add(kind: str, node: str, begin: int, end: int) -> None:
-        faults.append(Fault(kind, frozenset({NODE_NAMES[node]}), begin, end))
+        faults.append(Fault(kind, frozenset({capture.node_names[node]}), begin, end))
 
     for row in capture.actions:
         action, node, time = row["op"], row.get("node", ""), row["t"]
@@ -76,13 +76,13 @@ def _first_answer(capture: Capture, node: str, after: int) -> int:
 
 def _link_fault(capture: Capture, row: Json, end: int) -> Fault:
     ends = (row["src"], row["dst"])
-    if not all(name in NODE_NAMES for name in ends):
+    if not all(name in capture.node_names for name in ends):
         kind = "client"
     elif row.get("ports"):
         kind = "port"
     else:
         kind = "cut" if row.get("down") else "slow"
-    nodes = frozenset(NODE_NAMES[name] for name in ends if name in NODE_NAMES)
+    nodes = frozenset(capture.node_names[name] for name in ends if name in capture.node_names)
     return Fault(kind, nodes, max(row["t"], capture.start), end)
 
 
@@ -102,7 +102,7 @@ def root_causes(capture: Capture, faults: list[Fault]) -> list[RootCause]:
     for (kind, second, end), group in links.items():
         begin = group[0].begin
         common = frozenset.intersection(*(fault.nodes for fault in group))
-        is_one_node = len(group) >= len(NODES) - 1 and len(common) == 1
+        is_one_node = len(group) >= len(capture.nodes) - 1 and len(common) == 1
         nodes = common if is_one_node else frozenset.union(*(fault.nodes for fault in group))
         is_required = end - begin >= VISIBLE_LINK_FAULT_MS and (
             kind != "slow" or delays.get(second, 0) >= VISIBLE_DELAY_MS

@@ -1,6 +1,6 @@
 """What each node and each consumer listed over time, including the health of instances."""
 
-from .capture import APPLICATION_PREFIXES, NODE_NAMES, NODES
+from .capture import APPLICATION_PREFIXES
 from .cluster import Truth
 
 # How far the time of a change may be off, because lists were polled.
@@ -16,7 +16,7 @@ class Lists:
         self._history: dict[tuple[str, str], list[tuple[int, dict[str, bool]]]] = {}
         for row in truth.rows:
             if "view" in row:
-                key, hosts = (NODE_NAMES[row["view"]], row["service"]), row["hosts"]
+                key, hosts = (truth.node_names[row["view"]], row["service"]), row["hosts"]
             elif "held" in row:
                 key, hosts = (row["held"], row["service"]), row["hosts"]
             elif "client_event" in row and len(row["text"]) < MAX_EVENT_LENGTH:
@@ -48,7 +48,7 @@ class Lists:
             and fault.begin - EDGE_MS <= moment <= fault.end + 2 * EDGE_MS
             for node in fault.nodes
         }
-        return [node for node in NODES if node not in silent]
+        return [node for node in self.truth.nodes if node not in silent]
 
     def consumers(self, service: str) -> list[str]:
         """The subscribers whose logs are in the capture."""
@@ -62,5 +62,6 @@ class Lists:
 
     def instances(self, service: str, moment: int) -> list[str]:
         """Every instance that a node had listed by then."""
-        lists = (entry for node in NODES for entry in self._history.get((node, service), []))
+        nodes = self.truth.nodes
+        lists = (entry for node in nodes for entry in self._history.get((node, service), []))
         return sorted({one for time, hosts in lists if time < moment - EDGE_MS for one in hosts})

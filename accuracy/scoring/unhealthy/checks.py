@@ -63,7 +63,7 @@ def _answers(context: Context, state: Path, expected: Expected) -> None:
 
 
 def _logs(context: Context, directory: Path, expected: Expected) -> None:
-    _judge(context, expected, *map(str, sorted(directory.glob("node?"))))
+    _judge(context, expected, *map(str, sorted(directory.glob("node*"))))
 
 
 def _status(context: Context, cluster: replay.Cluster, *words: str) -> client.Run:
