@@ -2,7 +2,7 @@
 
 import re
 from bisect import bisect_left, bisect_right
-from datetime import datetime
+from datetime import datetime, tzinfo
 from functools import cache
 from itertools import accumulate
 from pathlib import Path
@@ -12,6 +12,10 @@ STAMP = re.compile(rb"^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)[.,](\d{3})", re.M)
 # The time and the zone in a line of an access log.
 ACCESS_STAMP = re.compile(rb"\[(\d\d/\w{3}/\d{4}:\d\d:\d\d:\d\d) ([+-]\d{4})\]")
 ACCESS_FORMAT = "%d/%b/%Y:%H:%M:%S"
+# The time, with its zone, at the start of a line of the JVM's GC log.
+GC_STAMP = re.compile(rb"^\[(\d{4}-\d\d-\d\dT[\d:.]+[+-]\d{4})\]", re.M)
+# The comment with which Nacos begins a cluster.conf that it has written.
+MEMBER_LIST_STAMP = re.compile(rb"#(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)")
 
 
 def epoch_ms(text: str) -> int:
@@ -27,6 +31,14 @@ def access_time(time: bytes, zone: bytes) -> datetime:
 
 def is_access_log(file: Path) -> bool:
     return "access" in file.name
+
+
+def member_list_time(data: bytes, zone: tzinfo) -> int | None:
+    """When Nacos wrote this cluster.conf, in epoch ms by the node's clock."""
+    stamp = MEMBER_LIST_STAMP.match(data)
+    if stamp is None:
+        return None
+    return int(datetime.fromisoformat(stamp[1].decode()).replace(tzinfo=zone).timestamp()) * 1000
 
 
 def files_under(directory: Path) -> list[Path]:

@@ -12,7 +12,9 @@ from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from . import tool
-from .logs import ACCESS_STAMP, STAMP, access_time, files_under
+from .logs import (
+    ACCESS_STAMP, GC_STAMP, STAMP, access_time, epoch_ms, files_under, member_list_time,
+)
 from .suite import Context, Options, Result
 from .tally import Tally, over_captures
 from .tool import Json, ToolError
@@ -46,17 +48,21 @@ def score(context: Context, options: Options) -> Result:
     kills      how often the program is killed, and started again with its state
     tear       whether some records arrive in two writes
     """
-    return over_captures(context, options, _score_capture).result(counts=("differences",))
+    total = over_captures(context, options, _score_capture)
+    return total.result(percentages=("nodes-analyze", "nodes-follow"), counts=("differences",))
 
 
 def _score_capture(context: Context, options: Options, directory: Path) -> Tally:
     capture, tally = Capture(directory), Tally()
     with TemporaryDirectory(prefix="nacoscope-replay-") as temporary:
-        live = _findings(_play(context, options, capture, Path(temporary)))
+        followed = _play(context, options, capture, Path(temporary))
     nodes = [f"{node.name}={node}" for node in capture.sources(servers_only=True)]
-    batch = _findings(
-        tool.report(context, "analyze", *nodes, "--fail-on", "never", statuses=(0, 2))
-    )
+    analysed = tool.report(context, "analyze", *nodes, "--fail-on", "never", statuses=(0, 2))
+    for measure, report in (("nodes-analyze", analysed), ("nodes-follow", followed)):
+        reported = {node["id"] for node in report["nodes"]}
+        for node in capture.nodes:
+            tally.check(measure, node in reported, f"{node} is left out")
+    live, batch = _findings(followed), _findings(analysed)
     for key in sorted(live.keys() | batch.keys()):
         texts = [json.dumps(one.get(key), ensure_ascii=False)[:300] for one in (batch, live)]
         problem = f"{key} (seed {options['seed']})\n  analyze {texts[0]}\n  follow  {texts[1]}"
@@ -146,23 +152,31 @@ def prepare(capture: Capture, work: Path) -> list[Record]:
         for file in files_under(node):
             target = work / file.relative_to(capture.directory)
             target.parent.mkdir(parents=True, exist_ok=True)
-            if file.parent.name == "conf":
-                shutil.copyfile(file, target)
+            if file.parent.name != "conf":
+                records += _read_records(file, capture, node.name, target)
+                continue
+            data = file.read_bytes()
+            written = member_list_time(data, capture.zone(node.name))
+            if capture.members_changed and written:
+                records.append(Record(capture.true_time(node.name, written) / 1000, target, data))
             else:
-                records += _read_records(file, capture.zone(node.name), target)
+                target.write_bytes(data)
     return sorted(records, key=lambda record: record.seconds)
 
 
-def _read_records(file: Path, zone: tzinfo, target: Path) -> list[Record]:
+def _read_records(file: Path, capture: Capture, node: str, target: Path) -> list[Record]:
     """A record is a line with a timestamp, and the lines without one that follow it."""
     pieces: list[tuple[float | None, list[bytes]]] = []
+    zone = capture.zone(node)
     with file.open("rb") as lines:
         for line in lines:
             seconds = _written_at(line, zone)
+            if seconds is not None:
+                seconds = capture.true_time(node, round(seconds * 1000)) / 1000
             if seconds is not None or not pieces:
                 pieces.append((seconds, []))
             pieces[-1][1].append(line)
-    first = next((seconds for seconds, _ in pieces if seconds is not None), 0.0)
+    first = next((seconds for seconds, _ in pieces if seconds is not None), capture.start / 1000)
     return [Record(seconds or first, target, b"".join(text)) for seconds, text in pieces]
 
 
@@ -170,6 +184,8 @@ def _written_at(line: bytes, zone: tzinfo) -> float | None:
     if stamp := STAMP.match(line):
         second = datetime.fromisoformat(f"{stamp[1].decode()} {stamp[2].decode()}")
         return second.replace(tzinfo=zone).timestamp() + int(stamp[3]) / 1000
+    if stamp := GC_STAMP.match(line):
+        return epoch_ms(stamp[1].decode()) / 1000
     if stamp := ACCESS_STAMP.search(line[:200]):
         return access_time(stamp[1], stamp[2]).timestamp()
     return None

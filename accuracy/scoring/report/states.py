@@ -40,11 +40,11 @@ def _is_contradicted(truth: Truth, subject: Subject) -> bool:
     """Whether no node lists the instance at the end, or the service is empty on no node."""
     service, instance = subject
     if instance is not None:
-        return not any(truth.is_listed(node, service, instance, truth.end) for node in truth.nodes)
+        return not truth.is_listed_anywhere(service, instance, truth.end)
     instances = {one for _, its_service, one in truth.changes if its_service == service}
     return all(
         any(truth.is_listed(node, service, one, truth.end) for one in instances)
-        for node in truth.nodes
+        for node in truth.running_nodes(truth.end)
     )
 
 

@@ -3,6 +3,7 @@
 import json
 from datetime import datetime
 from pathlib import Path
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from ..archives import CaptureError
@@ -12,6 +13,13 @@ APPLICATION_PREFIXES = ("client-", "app-")
 
 REMOVALS = frozenset({"offline", "delete", "deregister"})
 ADDITIONS = frozenset({"online", "register"})
+
+
+class ClockStep(NamedTuple):
+    """The clock of a node jumped ahead, and stayed there."""
+
+    moment: int
+    length_ms: int
 
 
 class Capture:
@@ -43,6 +51,12 @@ class Capture:
             self.node_names[node]: 1000 * seconds
             for node, seconds in self.scenario.get("clock_offset_s", {}).items()
         }
+        self.clock_steps: dict[str, ClockStep] = {}
+        for node, seconds in self.scenario.get("clock_step_s", {}).items():
+            moment = next(row["t"] for row in self.rows if row.get("episode") == "clock_step")
+            self.clock_steps[self.node_names[node]] = ClockStep(moment, 1000 * seconds)
+        # Whether nodes left for good, so that cluster.conf holds only the last of several lists.
+        self.members_changed = any(row["op"] == "node-retire" for row in self.actions)
         # The nodes that were given another zone than Asia/Shanghai.
         self.unusual_zones: dict[str, str] = {
             self.node_names[node]: zone for node, zone in self.scenario.get("zones", {}).items()
@@ -62,5 +76,25 @@ class Capture:
 
     def local_time(self, source: str, moment: int) -> datetime:
         """What the clock of a node or an application read at a moment."""
-        seconds = (moment + self.clock_offsets_ms.get(source, 0)) / 1000
-        return datetime.fromtimestamp(seconds, self.zone(source))
+        reading = moment + self.clock_offsets_ms.get(source, 0)
+        if (step := self.clock_steps.get(source)) and moment >= step.moment:
+            reading += step.length_ms
+        return datetime.fromtimestamp(reading / 1000, self.zone(source))
+
+    def true_time(self, source: str, reading: int) -> int:
+        """The moment at which the clock of a node or an application read this, in epoch ms."""
+        moment = reading - self.clock_offsets_ms.get(source, 0)
+        step = self.clock_steps.get(source)
+        # The clock skipped the readings within the step, so its middle separates the two sides.
+        if step and moment > step.moment + step.length_ms // 2:
+            return moment - step.length_ms
+        return moment
+
+    def running_nodes(self, moment: int) -> list[str]:
+        """The nodes that had not been killed or retired, or had been started again."""
+        last = {
+            self.node_names[row["node"]]: row["op"]
+            for row in self.actions
+            if row["op"] in ("node-kill", "node-retire", "node-start") and row["t"] < moment
+        }
+        return [node for node in self.nodes if last.get(node, "node-start") == "node-start"]

@@ -126,6 +126,11 @@ class Truth(Capture):
         changes = reversed(self.history(node, service, instance))
         return next((change.is_listed for change in changes if change.seen <= moment), False)
 
+    def is_listed_anywhere(self, service: str, instance: str, moment: int) -> bool:
+        """A stopped node lists nothing, whatever its last answer to the poller was."""
+        nodes = self.running_nodes(moment)
+        return any(self.is_listed(node, service, instance, moment) for node in nodes)
+
     def superseded_at(self, operation: Operation, stops: Collection[str] = PROVIDER_STOPS) -> int:
         """When the next action on the instance began. A registration does not undo an offline."""
         additions = {"online"} if operation.kind == "offline" else ADDITIONS
@@ -236,14 +241,14 @@ class Truth(Capture):
             for (service, instance), operation in last.items()
             if operation.is_removal
             and self.end - operation.ended > OPEN_AFTER_MS
-            and any(self.is_listed(node, service, instance, self.end) for node in self.nodes)
+            and self.is_listed_anywhere(service, instance, self.end)
         ]
         for service in sorted({service for _, service, _ in self.changes}):
             rows = [row for row in self.views if row["service"] == service and row["t"] <= self.end]
-            final = {row["view"]: row["hosts"] for row in rows}
+            final = {self.node_names[row["view"]]: row["hosts"] for row in rows}
             if (
                 any(len(row["hosts"]) > 1 for row in rows)
-                and not any(final.values())
+                and not any(final.get(node) for node in self.running_nodes(self.end))
                 and self.end - max(row["t"] for row in rows) > OPEN_AFTER_MS
             ):
                 left.append((service, None))
