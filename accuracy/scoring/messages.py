@@ -9,11 +9,12 @@ import re
 import signal
 import subprocess
 import time
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from itertools import groupby
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from .logs import GC_STAMP
 from .replay import EXIT_TIMEOUT_SECONDS, Record, prepare
 from .suite import Context, Options, Result
 from .tool import ToolError
@@ -21,7 +22,7 @@ from .truth.capture import Capture
 
 # The first line of a message: its time, severity and label.
 HEADLINE = re.compile(r"^\S+ +(INFO|NOTICE|WARNING|CRITICAL) +(taken back|\w+).*", re.M)
-NEWEST_LINE = re.compile(rb"^nacoscope_log_newest_seconds\{.*\} (\S+)$", re.M)
+NEWEST_LINE = re.compile(rb"^nacoscope_log_newest_seconds\{(.*)\} (\S+)$", re.M)
 # The first report needs some lines of each node.
 HEAD_START_SECONDS = 30
 POLL_SECONDS = 0.01
@@ -50,15 +51,15 @@ def score(context: Context, options: Options) -> Result:
     )
 
 
-def play(context: Context, capture: Capture, step_seconds: int) -> str:
-    """What `follow` prints while the logs of the capture grow."""
+def play(context: Context, capture: Capture, step_seconds: int, begin: int | None = None) -> str:
+    """What `follow` prints while the logs of the capture grow. It starts at the moment `begin`."""
     with TemporaryDirectory(prefix="nacoscope-messages-") as temporary:
         work = Path(temporary)
         records = prepare(capture, work)
-        start = capture.start / 1000 + HEAD_START_SECONDS
+        start = begin / 1000 if begin else capture.start / 1000 + HEAD_START_SECONDS
         steps = groupby(records, lambda one: max(-1, (one.seconds - start) // step_seconds))
-        newest = _append(next(steps)[1])
-        follower = SteppedFollower(context, work)
+        newest = _append(next(steps)[1], capture.clock_steps)
+        follower = SteppedFollower(context, work, capture.clock_steps)
         try:
             follower.await_report(newest)
             for _, due in steps:
@@ -69,9 +70,13 @@ def play(context: Context, capture: Capture, step_seconds: int) -> str:
 
 
 class SteppedFollower:
-    """A run of `follow` on the node folders in `work`, whose metrics show how far it has read."""
+    """A run of `follow` on the node folders in `work`, whose metrics show how far it has read.
 
-    def __init__(self, context: Context, work: Path):
+    The times of the nodes in `ahead` do not show that, because their clocks jump.
+    """
+
+    def __init__(self, context: Context, work: Path, ahead: Collection[str] = ()):
+        self._ahead = ahead
         self._output, self._errors = work / "follow.out", work / "follow.err"
         self._metrics = work / "live.prom"
         command = [
@@ -88,7 +93,7 @@ class SteppedFollower:
         """Appends the records while the program is stopped, so that it finds them all at once."""
         self._process.send_signal(signal.SIGSTOP)
         os.waitid(os.P_PID, self._process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
-        newest = _append(records)
+        newest = _append(records, self._ahead)
         # SIGHUP asks for a report now; otherwise their rate depends on the time that they take.
         self._process.send_signal(signal.SIGHUP)
         self._process.send_signal(signal.SIGCONT)
@@ -118,20 +123,27 @@ class SteppedFollower:
 
     def _newest_read(self) -> float:
         text = self._metrics.read_bytes() if self._metrics.exists() else b""
-        return max(map(float, NEWEST_LINE.findall(text)), default=0)
+        times = (
+            float(seconds)
+            for labels, seconds in NEWEST_LINE.findall(text)
+            if not any(f'"{node}"'.encode() in labels for node in self._ahead)
+        )
+        return max(times, default=0)
 
     def _failure(self, problem: str) -> ToolError:
         errors = self._errors.read_text(encoding="utf-8", errors="replace")[-500:]
         return ToolError(f"follow {problem} (exit status {self._process.returncode}): {errors}")
 
 
-def _append(records: Iterable[Record]) -> int:
-    """Appends records, which are in time order, and returns the second of the last."""
+def _append(records: Iterable[Record], ahead: Collection[str]) -> int:
+    """Appends records, which are in time order, and returns the second of the last to wait for."""
     parts: dict[Path, list[bytes]] = {}
     newest = 0.0
     for record in records:
         parts.setdefault(record.file, []).append(record.text)
-        newest = record.seconds
+        # The program need not read GC logs.
+        if not GC_STAMP.match(record.text) and not any(one in record.file.parts for one in ahead):
+            newest = record.seconds
     # `follow` takes the last record of a file as complete once the file has been idle for a moment.
     idle_since = time.time() - 1
     for file, texts in parts.items():

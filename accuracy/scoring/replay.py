@@ -47,22 +47,29 @@ def score(context: Context, options: Options) -> Result:
     rotations  how often a random file is renamed, or copied and truncated, in turn
     kills      how often the program is killed, and started again with its state
     tear       whether some records arrive in two writes
+
+    With `late-start`, a second `follow` starts without a state when the logs are complete.
     """
     total = over_captures(context, options, _score_capture)
-    return total.result(percentages=("nodes-analyze", "nodes-follow"), counts=("differences",))
+    percentages = ("nodes-analyze", "nodes-follow", "nodes-late-follow")
+    return total.result(percentages=percentages, counts=("differences",))
 
 
 def _score_capture(context: Context, options: Options, directory: Path) -> Tally:
     capture, tally = Capture(directory), Tally()
     with TemporaryDirectory(prefix="nacoscope-replay-") as temporary:
-        followed = _play(context, options, capture, Path(temporary))
+        reports = {"follow": _play(context, options, capture, Path(temporary))}
+        if options.get("late-start"):
+            reports["late-follow"] = _follow_complete_logs(context, capture)
     nodes = [f"{node.name}={node}" for node in capture.sources(servers_only=True)]
-    analysed = tool.report(context, "analyze", *nodes, "--fail-on", "never", statuses=(0, 2))
-    for measure, report in (("nodes-analyze", analysed), ("nodes-follow", followed)):
+    reports["analyze"] = tool.report(
+        context, "analyze", *nodes, "--fail-on", "never", statuses=(0, 2)
+    )
+    for command, report in reports.items():
         reported = {node["id"] for node in report["nodes"]}
         for node in capture.nodes:
-            tally.check(measure, node in reported, f"{node} is left out")
-    live, batch = _findings(followed), _findings(analysed)
+            tally.check(f"nodes-{command}", node in reported, f"{node} is left out")
+    live, batch = _findings(reports["follow"]), _findings(reports["analyze"])
     for key in sorted(live.keys() | batch.keys()):
         texts = [json.dumps(one.get(key), ensure_ascii=False)[:300] for one in (batch, live)]
         problem = f"{key} (seed {options['seed']})\n  analyze {texts[0]}\n  follow  {texts[1]}"
@@ -143,6 +150,17 @@ def _play(context: Context, options: Options, capture: Capture, work: Path) -> J
         return follower.finish()
     finally:
         follower.kill()
+
+
+def _follow_complete_logs(context: Context, capture: Capture) -> Json:
+    with TemporaryDirectory(prefix="nacoscope-replay-") as temporary:
+        for node in capture.sources(servers_only=True):
+            shutil.copytree(node, Path(temporary, node.name))
+        follower = Follower(context, Path(temporary))
+        try:
+            return follower.finish()
+        finally:
+            follower.kill()
 
 
 def prepare(capture: Capture, work: Path) -> list[Record]:
