@@ -37,7 +37,8 @@ def make_parser() -> argparse.ArgumentParser:
         "--case",
         action="append",
         metavar="TEXT",
-        help="in `traps` and `unhealthy`, only the cases with TEXT in their name; may be repeated",
+        help="in `generated`, `traps` and `unhealthy`, only the cases with TEXT in their name; "
+        "may be repeated",
     )
     parser.add_argument(
         "suites", nargs="*", metavar="SUITE", help=f"sections of {thresholds.FILE}; default: all"

@@ -1,0 +1,124 @@
+"""The servers of a cluster that has run for a long time, and their restart."""
+
+from .members import Members, log_connection
+from .naming import Naming
+from .raft import GROUPS, Group
+from .world import GRPC_PORT, Node, Process, World
+
+CONNECTION_CHECK_MS = 3000
+IDLE_CONNECTION_MS = 20_000
+PROBE_TIMEOUT_MS = 5000
+MONITOR_IP = "10.77.0.101"
+
+
+class Cluster:
+    """A single node runs in standalone mode."""
+
+    def __init__(self, world: World):
+        self.world = world
+        self.members: dict[Node, Members] = {}
+        self.naming: dict[Node, Naming] = {}
+        self.groups = {name: Group(world, name) for name in GROUPS}
+        for node in world.nodes:
+            self._create(node)
+        for node in world.nodes:
+            if world.peers(node):
+                node.files["conf/cluster.conf"] = [f"{one.address}\n" for one in world.nodes]
+            self._start(node)
+            for group in self.groups.values():
+                group.start(node)
+
+    def kill(self, node: Node) -> None:
+        node.run, node.is_listening = node.run + 1, False
+        for peer in self.world.peers(node):
+            self.members[peer].handle_kill(node)
+
+    def restart(self, node: Node) -> Process:
+        world, peers = self.world, self.world.peers(node)
+        began = world.now
+        if peers:
+            addresses = ", ".join(one.address for one in world.nodes)
+            world.log(node, "nacos", f"INFO The server IP list of Nacos is [{addresses}]")
+        world.log(
+            node,
+            "nacos",
+            "INFO Starting Nacos v2.5.1 using Java 17.0.15 with PID 29289 "
+            "(/home/nacos/nacos/target/nacos-server.jar started by root in /home/nacos/nacos/bin)",
+        )
+        for _ in range(world.random.randint(12, 25)):
+            yield 1000
+            if peers:
+                world.log(node, "nacos", "INFO Nacos is starting...")
+        for server, port in (("GrpcSdkServer", 9848), ("GrpcClusterServer", GRPC_PORT)):
+            world.log(node, "remote", f"INFO Nacos {server} Rpc server starting at port {port}")
+        world.log(node, "protocol-raft", "INFO ========= The raft protocol is starting... =========")
+        self._create(node)
+        node.is_listening = True
+        self._start(node)
+        for peer in peers:
+            log_connection(world, peer, self.members[node].outgoing[peer], None)
+        if peers:
+            self.naming[node].load_snapshot(peers[0])
+        for group in self.groups.values():
+            group.restart(node)
+        yield 300
+        seconds = (world.now - began) / 1000
+        text = f"INFO Started Nacos in {seconds:.3f} seconds (JVM running for {seconds + 1:.3f})"
+        world.log(node, "nacos", text)
+        mode = "cluster" if peers else "stand alone"
+        text = f"INFO Nacos started successfully in {mode} mode. use external storage"
+        world.log(node, "nacos", text)
+
+    def _create(self, node: Node) -> None:
+        self.members[node] = Members(self.world, node, self.members)
+        self.naming[node] = Naming(self.world, node, self.members[node], self.naming)
+
+    def _start(self, node: Node) -> None:
+        self.members[node].start()
+        self.naming[node].start()
+        for process in (self._check_connections, self._log_metrics, self._answer_monitor):
+            self.world.spawn(node, process(node), self.world.random.randrange(3000))
+
+    def _log_connections(self, node: Node, text: str) -> None:
+        self.world.log(node, "plugin-control-connection", f"INFO {text}")
+
+    def _check_connections(self, node: Node) -> Process:
+        world, members = self.world, self.members[node]
+        while True:
+            clients, peers = len(self.naming[node].clients), len(members.incoming)
+            for peer, (connection, _) in members.incoming.items():
+                if world.answers(peer, node, GRPC_PORT):
+                    members.accept(peer, connection)
+            idle = {
+                peer: connection
+                for peer, (connection, used) in members.incoming.items()
+                if world.now - used >= IDLE_CONNECTION_MS
+            }
+            self._log_connections(node, "Connection check task start")
+            counts = f"Total count ={clients + peers}, sdkCount={clients},clusterCount={peers}"
+            self._log_connections(node, f"Long connection metrics detail ,{counts}")
+            self._log_connections(node, f"Out dated connection ,size={len(idle)}")
+            if idle:
+                for connection in idle.values():
+                    self._log_connections(node, f"[{connection}]send connection active request ")
+                yield PROBE_TIMEOUT_MS
+                self._log_connections(node, "Out dated connection check successCount=0")
+                for peer, connection in idle.items():
+                    self._log_connections(node, f"[{connection}]Unregister Out dated connection....")
+                    if members.incoming.get(peer, ("", 0))[0] == connection:
+                        members.close_incoming(peer)
+            self._log_connections(node, "Connection check task end")
+            yield CONNECTION_CHECK_MS + world.random.randint(0, 2)
+
+    def _log_metrics(self, node: Node) -> Process:
+        while True:
+            total = len(self.naming[node].clients) + len(self.members[node].incoming)
+            detail = f"detail = {{long_connection={total}, long_polling=0}}"
+            self._log_connections(node, f"ConnectionMetrics, totalCount = {total}, {detail}")
+            yield CONNECTION_CHECK_MS + self.world.random.randint(0, 1)
+
+    def _answer_monitor(self, node: Node) -> Process:
+        while True:
+            request = "GET /nacos/v1/console/health/readiness"
+            self.world.log_request(node, MONITOR_IP, request, "200 2 1 curl/7.88.1 -")
+            yield 10_000
