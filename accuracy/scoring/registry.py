@@ -1,9 +1,10 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
 from . import (
-    api, failed_calls, field, guesses, messages, outside, pager, present_state, replay, report,
-    same_answer, short_answer, traps, unhealthy,
+    api, episodes, failed_calls, field, generated, guesses, messages, outside, pager,
+    present_state, replay, report, same_answer, short_answer, traps, unhealthy, without,
 )
+from .episodes import followed_step
 from .suite import Scorer
 
 SCORERS: dict[str, Scorer] = {
@@ -14,6 +15,10 @@ SCORERS: dict[str, Scorer] = {
     "same-answer": same_answer.score,
     "pager": pager.score,
     "messages": messages.score,
+    "episodes": episodes.score,
+    "followed-step": followed_step.score,
+    "without": without.score,
+    "generated": generated.score,
     "guesses": guesses.score,
     "replay": replay.score,
     "field": field.score,
