@@ -16,7 +16,7 @@ struct RaftMemberRules: Detector {
   private static let quietMs = 4 * NacosTiming.electionTimeout
 
   /// How long a node may run on after it was removed from the members, in ms; until then it is only leaving.
-  private static let leavingMs: Int64 = 60_000
+  private static let leavingMs = OwnDuration.minutes(1)
 
   private struct Exclusion: Sendable {
     var address: String

@@ -207,6 +207,10 @@ extension NodeProblemFinder {
     one.conclude(causes, likeliest: signs[.keepsRunning] == false ? .silent : .cutOff)
     one.isIntermittent = one.kind == .paused && group.count > pairs(of: group)
     if causes.contains(.syncPort) { one.port = syncPort(of: node, clusterState) }
+    // A member whose logs are missing may be on its side.
+    if one.kind == .cutOff, clusterState.unreadMemberCount(at: one.began) > 0 {
+      one.verdict = min(one.verdict, .likely)
+    }
     // That raft kept working is known only from the silence of its log.
     if one.kind == .portClosed { one.verdict = .likely }
     return one

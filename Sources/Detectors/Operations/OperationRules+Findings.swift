@@ -56,7 +56,7 @@ extension OperationRules {
     let lagging =
       finding.rule.descriptor.role == .outcome
       ? facts.effects.filter { finding.affected.contains($0.node) } : []
-    if !lagging.isEmpty, lagging.allSatisfy(\.restsOnSizes) {
+    if !lagging.isEmpty, lagging.allSatisfy(\.isDoubtful) {
       finding.verdict = min(finding.verdict, .possible)
     }
     finding.evidence.insert(Citation(operation.opener), at: 0)

@@ -7,7 +7,7 @@ package import Primitives
 /// The result is a pure function of the operation and the cluster state, so a live run can ask at any time and ends up
 /// with the batch result.
 package struct OperationRules: Detector {
-  static let logs: [LogKind] = Coverage.historyLogs
+  static let logs: [LogKind] = Coverage.historyLogs + [.namingDistro]
 
   /// How long nodes may disagree beyond the protocol's delay before a split view is reported, in ms.
   ///

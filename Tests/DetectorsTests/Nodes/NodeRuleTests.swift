@@ -206,4 +206,14 @@ struct NodeRuleTests {
     #expect(found.findings(.nodeSilent).map(\.grade) == ["warning proved"])
     #expect(found.findings(.nodeRestarted).count == 1)
   }
+
+  @Test("A restart is found even if the start has a silence of its own")
+  func slowRestart() {
+    var scene = Scenario(nodes: 1)
+    scene.isTicking = false
+    for second in stride(from: 0.0, to: 60, by: 3) { scene.add(1, .alive, .access, at: second) }
+    scene.life(1, .nodeStarting, at: 100)
+    scene.life(1, .nodeStarted, at: 115)
+    #expect(scene.judged(to: 120).findings(.nodeRestarted).count == 1)
+  }
 }

@@ -8,7 +8,7 @@ extension Coverage {
   ]
   /// The logs whose silence the history of an instance can depend on.
   package static let historyLogs: [LogKind] =
-    [.access, .namingServer, .namingDistro, .namingPush, .alipayJraft, .protocolRaft]
+    [.access, .namingServer, .namingPush, .alipayJraft, .protocolRaft]
     + connectionCheckLogs
   /// The logs that every start writes to.
   package static let startLogs: [LogKind] = [

@@ -68,20 +68,36 @@ extension EffectQuery {
     effect.evidence += outage.map { [$0.first] } ?? []
   }
 
-  /// Makes a node's lag uncertain if its registrations are not logged, and nothing kept the change from it.
-  func doubtListSizes(_ effects: inout [OperationEffect]) {
+  /// Makes a node's lag uncertain if a log is missing that could refute it.
+  func doubtLags(_ effects: inout [OperationEffect]) {
     for index in effects.indices
     where effects[index].lag != nil || effects[index].delayLow ?? 0 > Tolerance.usualSync {
       let node = effects[index].node
-      guard !cluster.coverage.has(.namingServer, on: node),
-        service.replay(on: index)?.isV1 == false,
-        cluster.connectivity.outage(
-          of: node, on: cluster.channel(of: operation), at: span.to + Tolerance.usualSync,
-          asOf: service.moment) == nil
+      guard service.replay(on: index)?.isV1 == false,
+        mayBeOffset(on: node) || mayHaveBeenHidden(on: index, node)
       else { continue }
-      effects[index].restsOnSizes = true
+      effects[index].isDoubtful = true
       effects[index].lag?.isCertain = false
     }
+  }
+
+  /// True if unlogged registrations may have offset the change in the size of a list, and nothing kept it from the node.
+  private func mayBeOffset(on node: NodeID) -> Bool {
+    guard !cluster.coverage.has(.namingServer, on: node) else { return false }
+    let (channel, due) = (cluster.channel(of: operation), span.to + Tolerance.usualSync)
+    return cluster.connectivity.outage(of: node, on: channel, at: due, asOf: service.moment) == nil
+  }
+
+  /// True if the instance that a node removed late may have been offline, which only its pushes would show.
+  private func mayHaveBeenHidden(on index: Int, _ node: NodeID) -> Bool {
+    guard operation.kind.isRemoval, !cluster.coverage.has(.namingPush, on: node) else {
+      return false
+    }
+    let before = (span.from - OperationStore.window)...span.from
+    return history.writes.contains {
+      cluster.operations[$0].kind == .offline && before.contains(cluster.operations.start(of: $0))
+    }
+      || cluster.operations.hidden.mayExplain(listsIn: before, of: operation.service)
   }
 
   /// True if a node that has a subscriber or lost its leader has not shown the change.

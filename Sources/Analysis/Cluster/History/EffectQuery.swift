@@ -62,7 +62,7 @@ struct EffectQuery {
       return listed
     }
     addLags(to: &effects)
-    doubtListSizes(&effects)
+    doubtLags(&effects)
     return effects
   }
 

@@ -60,6 +60,8 @@ package final class NodeState {
   package private(set) var lastDated: Instant?
   /// The latest period in which the node was silent for longer than a running server normally is.
   private var lastSilence: ClosedRange<Instant>?
+  /// The latest such period before the latest process; a slow start has silences of its own.
+  private var silenceBeforeProcess: ClosedRange<Instant>?
   /// The line at which the node began to check its peers' identity, as 3.x does once all members run 3.x.
   package private(set) var checksIdentity: Citation?
   /// The line that shows that the node runs standalone; nil for a cluster member or if unknown.
@@ -144,7 +146,7 @@ package final class NodeState {
   func begins(_ event: Event) -> Bool {
     guard NodeState.mayBegin(event) else { return false }
     let isNew = isOfNewProcess(event)
-    if isNew { firstOfProcess = event.at }
+    if isNew { (firstOfProcess, silenceBeforeProcess) = (event.at, lastSilence) }
     if event.kind == .version { versionLoggedAt = event.at }
     processStart = max(processStart, event.at)
     return isNew
@@ -338,7 +340,7 @@ package final class NodeState {
     let served = min(extent(of: .access).first, extent(of: .namingPush).first)
     guard served < firstOfProcess else { return false }
     return stopping.contains { served < $0.at && $0.at < firstOfProcess }
-      || lastSilence.map { served <= $0.lowerBound && $0.lowerBound < firstOfProcess } == true
+      || silenceBeforeProcess.map { served <= $0.lowerBound } == true
   }
 
   /// True if a line of a start follows those of an earlier process.

@@ -56,7 +56,7 @@ package struct Operation: Sendable {
   ///
   /// Falls back to the forwarded copy's status if the original line is missing; 200 for gRPC.
   package var status: UInt16
-  /// The member list from which the receiving or executing node chose the owner; empty if unknown.
+  /// The member list of the executing node, or without a forwarded copy of the receiving one; empty if unknown.
   package var members: [String] = []
   /// The event that created the operation.
   package var opener: Event

@@ -70,8 +70,8 @@ package struct OperationEffect: Sendable {
   @Boxed package var backEnded: VisibilityTransition?
   /// Set if the node kept listing the instance for longer than usual.
   package var lag: Lag?
-  /// True if the node seems late only by the sizes of its lists, which other changes that no line shows may have offset.
-  package var restsOnSizes = false
+  /// True if the node seems late, but a log is missing that could show otherwise.
+  package var isDoubtful = false
   /// The transition that the operation caused.
   @Boxed package var transition: VisibilityTransition?
 

@@ -244,6 +244,8 @@ package final class OperationStore {
     var merged = self[id]
     if isCopy {
       merged.executed = operation.executed
+      // The two lines have no order within their second, and the executing node decides who is responsible.
+      if !operation.members.isEmpty { merged.members = operation.members }
       if merged.instance.isNone { merged.instance = operation.instance }
       if merged.kind == .write {
         merged.kind = operation.kind
