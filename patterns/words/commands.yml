@@ -500,7 +500,7 @@ RuleListingWords:
   example: {en: "\n  example\n", zh: "\n  示例\n"}
   otherTitles: {en: "\n  other titles\n", zh: "\n  其他说法\n"}
   falsePositives: {en: "\n  known false positives\n", zh: "\n  已知误报\n"}
-  silentLogs: {en: "\n  logs in which a missing line counts\n    {names}\n", zh: "\n  根据其中缺少的记录作判断的日志\n    {names}\n"}
+  silentLogs: {en: "\n  logs in which a missing line counts: {names}\n", zh: "\n  根据其中缺少的记录作判断的日志：{names}\n"}
   limits: {en: "\n  limits ({option})\n", zh: "\n  阈值（{option}）\n"}
   limit: {en: "    {key}: {says.en} ({standard})\n      {says.zh}\n", zh: "    {key}：{says.zh}（{standard}）\n"}
   severities: {en: '  ({names.en})', zh: '（{names.zh}）'}

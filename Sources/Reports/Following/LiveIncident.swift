@@ -102,7 +102,7 @@ struct LiveIncident: Trackable {
       ?? (last > first + Self.onsetMs)
     if isSpreading { settlesAt = last + Self.quietMs }
     if keepsDeadCopies, let up = base.nodeProblems.filter({ $0.kind == .down }).interval.to {
-      settlesAt = max(settlesAt, up + Report.deadCopyMs)
+      settlesAt = max(settlesAt, up + Tolerance.deadConnection)
     }
   }
 

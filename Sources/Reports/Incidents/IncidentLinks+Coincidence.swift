@@ -25,7 +25,7 @@ extension IncidentLinks {
       if one.matches(.offlineRecordExpired) {
         wakeMs = Self.recordExpiryMs
       } else if one.isStaleListing, latest.problem.kind == .down, keepsDeadCopies {
-        wakeMs = Report.deadCopyMs
+        wakeMs = Tolerance.deadConnection
       }
       if latest.problem.coincides(with: one.start, wakeMs: wakeMs) {
         join(.finding(index), .problems(latest.group))

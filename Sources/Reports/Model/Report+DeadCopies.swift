@@ -2,8 +2,6 @@ import Primitives
 import Analysis
 
 extension Report {
-  /// How long the clients of a node that went down stay on the nodes, in ms: 3 min, and the check for their expiry.
-  static let deadCopyMs = Tolerance.deadConnection
 
   /// Whether nodes copy each other's clients, as they do from 2.0 on.
   var keepsDeadCopies: Bool {

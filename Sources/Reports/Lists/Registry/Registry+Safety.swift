@@ -34,20 +34,20 @@ extension Registry {
       let times = ids.compactMap { Int64($0.prefix { $0 != "_" }) }.filter { 0...1 << 43 ~= $0 }
         .sorted()
       if times.count == ids.count, times[times.count - 1] - times[0] < Self.togetherMs { continue }
-      let expiry = (times.last ?? now) + Report.deadCopyMs
+      let expiry = (times.last ?? now) + Tolerance.deadConnection
       // A node that starts meanwhile loads the copy and counts again; one that outlasts that has no known end.
-      let known = [expiry, expiry + Report.deadCopyMs].first { $0 > now }
+      let known = [expiry, expiry + Tolerance.deadConnection].first { $0 > now }
       return (true, known ?? .max)
     }
     return holders.isEmpty || holders.contains(nil) ? nil : (false, now)
   }
 
   /// The time until which the providers of a member that has just restarted may be held twice.
-  var restartExpiry: Int64? { possibleStarts.map(\.at).max().map { $0 + Report.deadCopyMs } }
+  var restartExpiry: Int64? { possibleStarts.map(\.at).max().map { $0 + Tolerance.deadConnection } }
 
   /// The address of the member that has just restarted; nil unless the answers single one out.
   var restartedMember: String? {
-    let recent = possibleStarts.filter { $0.at + Report.deadCopyMs > span.to ?? 0 }
+    let recent = possibleStarts.filter { $0.at + Tolerance.deadConnection > span.to ?? 0 }
     let addresses = Set(recent.map(\.address))
     return addresses.count == 1 ? addresses.first : nil
   }
