@@ -355,7 +355,7 @@ enum RuleListingWords {
   static var `example`: Bilingual { Bilingual("\n  example\n", "\n  示例\n") }
   static var `otherTitles`: Bilingual { Bilingual("\n  other titles\n", "\n  其他说法\n") }
   static var `falsePositives`: Bilingual { Bilingual("\n  known false positives\n", "\n  已知误报\n") }
-  static func `silentLogs`(names: some CustomStringConvertible) -> Bilingual { Bilingual("\n  logs in which a missing line counts\n    \(names)\n", "\n  根据其中缺少的记录作判断的日志\n    \(names)\n") }
+  static func `silentLogs`(names: some CustomStringConvertible) -> Bilingual { Bilingual("\n  logs in which a missing line counts: \(names)\n", "\n  根据其中缺少的记录作判断的日志：\(names)\n") }
   static func `limits`(option: some CustomStringConvertible) -> Bilingual { Bilingual("\n  limits (\(option))\n", "\n  阈值（\(option)）\n") }
   static func `limit`(key: some CustomStringConvertible, says: Bilingual, standard: some CustomStringConvertible) -> Bilingual { Bilingual("    \(key): \(says.en) (\(standard))\n      \(says.zh)\n", "    \(key)：\(says.zh)（\(standard)）\n") }
   static func `severities`(names: Bilingual) -> Bilingual { Bilingual("  (\(names.en))", "（\(names.zh)）") }

@@ -136,6 +136,13 @@ struct RaftMemberRules: Detector {
   var isIdle: Bool { exclusions.open.isEmpty && leadersLists.isEmpty }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
+    // A node that is shut down right after it left its groups was removed on purpose.
+    for (node, entry) in exclusions.open {
+      guard let stop = clusterState.lastStop(of: node)?.at,
+        stop - entry.episode.began < Self.leavingMs
+      else { continue }
+      exclusions.open[node]?.note.causes = []
+    }
     // A node that logs nothing is down or paused, and still outside its groups.
     for (node, entry) in exclusions.open
     where clusterState.state(of: node).lastSeen ?? second > entry.episode.last + Self.quietMs {

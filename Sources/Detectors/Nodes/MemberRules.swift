@@ -88,7 +88,11 @@ struct MemberRules: Detector {
     // Use the line's old list: the list may have changed without being logged, as at a start.
     let before = Set(MemberList.addresses(clusterState.names.text(event.other)))
     // The only member of a list is the node itself, which 1.x drops when its machine wakes.
+    let configured = clusterState.membership.configuredList(of: event.node).map(
+      MemberPort.main.address)
     for peer in before.subtracting(now).sorted() where before.count > 1 {
+      // A member that an operator has removed is not lost. Without any common member, the lists only differ in form.
+      if !configured.contains(peer), configured.contains(where: now.contains) { continue }
       let pair = NodeAndPeer(node: event.node, peer: self.peer(at: peer))
       let isNoise = isNoise(event, clusterState, pair.peer, owner: clusterState.node(of: peer))
       let isAtBeginning = isNoise && isBeginning(event, clusterState, peer)

@@ -123,7 +123,7 @@ package struct NodeProblemFinder {
     return losses.filter { $0.to == node }.min { $0.began < $1.began }
   }
 
-  /// Adds a problem for each node that shut down for good while another kept running.
+  /// Adds a problem for each member that shut down for good while another kept running.
   private mutating func addStops(
     _ findings: [Finding], at now: Instant, _ clusterState: ClusterState
   ) {
@@ -131,7 +131,8 @@ package struct NodeProblemFinder {
     for node in clusterState.servers {
       // Applications may be stopped at any time.
       guard let stop = clusterState.lastStop(of: node),
-        shutdown == nil || stop.at < shutdown ?? stop.at
+        shutdown == nil || stop.at < shutdown ?? stop.at,
+        clusterState.departure(of: node) ?? .distantFuture > stop.at + Tolerance.sameMoment
       else { continue }
       let goesOn = clusterState.servers.contains { other in
         guard other != node else { return false }
@@ -219,7 +220,7 @@ package struct NodeProblemFinder {
     guard let first = found.borrowed.filter({ $0.mayBegin(finding) }).last(where: isCause) else {
       return finding
     }
-    if first.mayEnd(finding)
+    if first.mayEnd(finding) || finding.ended <= first.began
       || found.borrowed.contains(where: { isCause($0) && $0.mayEnd(finding) })
     {
       return nil

@@ -12,7 +12,8 @@ extension ReportBuilder {
   func instanceCounts(_ history: ClusterHistory) -> InstanceCounts {
     let down = report.nodeProblems.filter { $0.kind == .down && !$0.isOver }.flatMap(\.nodes)
     let servers = clusterState.servers.enumerated().filter { _, id in
-      clusterState.disconnectedSince[id] == nil && node(id).map(down.contains) == false
+      clusterState.disconnectedSince[id] == nil && clusterState.departure(of: id) == nil
+        && node(id).map(down.contains) == false
     }
     // Without access logs a lag shows only in the sizes of lists, and its instance has no history of its own.
     let lagging = report.unresolvedIssues.filter {

@@ -156,7 +156,7 @@ extension ReportBuilder {
     for subject: Finding.Subject, preferring nodes: [NodeID], avoiding blocked: [NodeID]
   ) -> NodeID? {
     let usable = (nodes + clusterState.servers).filter { node in
-      guard !blocked.contains(node) else { return false }
+      guard !blocked.contains(node), clusterState.departure(of: node) == nil else { return false }
       // Up to 2.x the node forwards the request to the one that is responsible for the instance.
       guard api(of: node) != .v3,
         let owner = clusterState.owner(of: subject.instance, seenBy: node)

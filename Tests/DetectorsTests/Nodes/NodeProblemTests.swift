@@ -400,6 +400,26 @@ struct NodeProblemTests {
       problems(scene.judged(to: 200)).contains { $0.kind == .portClosed } == (stoppedCount == 1))
   }
 
+  @Test(
+    "A node that left the members before its shutdown is neither lost nor down",
+    arguments: [false, true])
+  func removedMember(isRemoved: Bool) {
+    var scene = Scenario()
+    for node in 1...2 {
+      if isRemoved {
+        scene.add(node, .memberList, .nacosCluster, at: 99) {
+          $0.name = $1.name("[10.77.0.1:8848, 10.77.0.2:8848]")
+        }
+      }
+      scene.list(node, [1, 2], from: [1, 2, 3], at: 100)
+    }
+    scene.life(3, .nodeStopping, at: 110)
+    scene.pauses = [(node: 3, from: 111, to: 1_000)]
+    let results = scene.judged(to: 300)
+    #expect(results.findings(.memberFlapping).isEmpty == isRemoved)
+    #expect(problems(results).map(\.kind) == (isRemoved ? [] : [.down]))
+  }
+
   @Test("A misconfigured node is not reported as cut off")
   func misconfigured() throws {
     var scene = Scenario()
