@@ -253,6 +253,7 @@ extension OperationRules {
     }
     for mark in facts.forgotten {
       let holders = facts.replays.filter { replay in
+        guard clusterState.wasMember(replay.node, at: mark.at) else { return false }
         // Held when the record went: held now without having been added since, or removed since.
         let next = replay.transitions.first { $0.changedAt > mark.at && isMine($0) }
         return next.map { !$0.kind.isArrival }
