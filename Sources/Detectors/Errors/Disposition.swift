@@ -1,4 +1,5 @@
 import Analysis
+import Primitives
 
 /// The action that a logged error needs from the user.
 package enum Disposition: String, Sendable {
@@ -72,6 +73,7 @@ extension DispositionRule {
       Self("worked-since", .resolved) { $0.hasWorkedSince },
       Self("provider-dropped", .resolved) { $0.isAboutDroppedProviders },
       Self("too-new", .toCheck, severity: .notice, certainty: .likely) { $0.status.isTooNew },
+      Self("left-cluster", .resolved) { $0.departure != nil },
       Self("restarted", .resolved) { $0.status.isRestarted },
       Self("no-longer-logged", .resolved) { $0.status.isSilent && !$0.status.isUntried },
       Self("others-connected", .resolved) { $0.status.isOverForOthers },
@@ -89,6 +91,9 @@ extension DispositionRule {
       Self("start-failure-explained", .explained, omits: true) { $0.isExplainedStartFailure },
       Self("may-block-start", .toCheck, severity: .notice, certainty: .likely) { $0.mayBlockStart },
       Self("start-or-stop", .harmless, omits: true) { $0.isPartOfStartOrStop },
+      Self("leaving-cluster", .harmless, omits: true) {
+        $0.error.began >= $0.departure ?? .distantFuture
+      },
       Self("cluster-shutdown", .harmless, omits: true) { $0.followsClusterShutdown },
       Self("ordinary-start", .harmless, omits: true) { $0.isPartOfOrdinaryStart },
       Self("no-override-rules", .harmless, omits: true) { $0.logged.isAboutOverrides },

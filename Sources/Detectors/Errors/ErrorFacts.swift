@@ -121,6 +121,12 @@ final class ErrorFacts {
 
   // MARK: starts and stops
 
+  /// The time from which the node was no member any more, if it has been shut down since.
+  var departure: Instant? {
+    guard state.lastStop != nil else { return nil }
+    return context.clusterState.departure(of: state.node).map { $0 - Tolerance.sameMoment }
+  }
+
   /// True for a bare "start failed" next to a more specific error.
   var isExplainedStartFailure: Bool {
     let moment = LoggedErrorRules.moment

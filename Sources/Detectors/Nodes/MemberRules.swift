@@ -91,8 +91,10 @@ struct MemberRules: Detector {
     let configured = clusterState.membership.configuredList(of: event.node).map(
       MemberPort.main.address)
     for peer in before.subtracting(now).sorted() where before.count > 1 {
-      // A member that an operator has removed is not lost. Without any common member, the lists only differ in form.
-      if !configured.contains(peer), configured.contains(where: now.contains) { continue }
+      // A member that an operator has removed is not lost. A list that lacks a healthy member is out of date.
+      if !configured.isEmpty, !configured.contains(peer), now.allSatisfy(configured.contains) {
+        continue
+      }
       let pair = NodeAndPeer(node: event.node, peer: self.peer(at: peer))
       let isNoise = isNoise(event, clusterState, pair.peer, owner: clusterState.node(of: peer))
       let isAtBeginning = isNoise && isBeginning(event, clusterState, peer)

@@ -84,6 +84,8 @@ struct DispositionTests {
     case "transient-warning": return application([(500, redis), (900, "INFO sold")])
     case "too-new": return server(repeated(database, 990...1_000), in: "nacos-persistence")
     case "restarted": return server([(300, raftLog)], life: restart)
+    case "left-cluster": return removed(errors: repeated(database, 200...500))
+    case "leaving-cluster": return removed(errors: [(505, unknown)])
     case "no-longer-logged": return server(repeated(database, 200...400), in: "nacos-persistence")
     case "others-connected":
       return both(
@@ -174,6 +176,22 @@ struct DispositionTests {
     case "unconfirmed": return server([(995, unknown)])
     default: return nil
     }
+  }
+
+  /// A third node that its peers drop at second 500, and that is shut down 40 s later.
+  private static func removed(errors: Lines) -> [String: String] {
+    let (two, third) = ("10.0.0.1:8848, 10.0.0.2:8848", ", 10.0.0.3:8848")
+    let changed =
+      "INFO [serverlist] changed to : [Member{ip='10.0.0.1', port=8848, state=UP, extendInfo={}}, Member{ip='10.0.0.2', port=8848, state=UP, extendInfo={}}]"
+    var logs = ["10.0.0.3/nacos-persistence.log": Server.log(errors)]
+    for node in 1...3 {
+      let start = (node, "INFO The server IP list of Nacos is [\(two + third)]")
+      logs["10.0.0.\(node)/nacos.log"] = Server.log([start] + (node == 3 ? [(540, stop)] : []))
+      logs["10.0.0.\(node)/remote-digest.log"] = Server.log(
+        repeated("INFO Connection check task start", node...(node == 3 ? 540 : 700), every: 3))
+      if node < 3 { logs["10.0.0.\(node)/nacos-cluster.log"] = Server.log([(499 + node, changed)]) }
+    }
+    return logs
   }
 
   /// A server whose raft fails until second 980, and that answers an offline at second 990.
