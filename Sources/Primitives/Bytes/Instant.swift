@@ -24,10 +24,13 @@ public struct Instant: Hashable, Comparable, Sendable, BitwiseCopyable {
 ///
 /// Source: Howard Hinnant, "chrono-Compatible Low-Level Date Algorithms", `days_from_civil`, `civil_from_days`.
 public enum CivilCalendar {
-  /// The lengths of the units of time, in ms.
+  /// The length of a second, in ms.
   public static let second: Int64 = 1_000
+  /// The length of a minute, in ms.
   public static let minute: Int64 = 60_000
+  /// The length of an hour, in ms.
   public static let hour: Int64 = 3_600_000
+  /// The length of a day, in ms.
   public static let day: Int64 = 86_400_000
 
   /// Returns the days from 1970-01-01 to a date.

@@ -10,7 +10,9 @@ struct IdentificationTests {
     "1795384800000_10.4.0.\(host)_\(port)"
   }
 
-  /// A click hides one of three instances. Node 2 then drops the first without a change in its list.
+  /// A click hides one of three instances.
+  ///
+  /// Node 2 then drops the first without a change in its list.
   private static func click(isStalled: Bool) -> Scenario {
     var scene = Scenario()
     scene.hasAccessLogs = true

@@ -30,7 +30,9 @@ package struct Coverage {
     package var isComplete: Bool { self == .yes || self == .stoodStill }
   }
 
-  /// The lines that must enclose the period. A log without them may be cut short, or may just have had nothing to say.
+  /// The lines that must enclose the period.
+  ///
+  /// A log without them may be cut short, or may just have had nothing to say.
   package struct Proof: OptionSet, Sendable {
     package let rawValue: UInt8
     package init(rawValue: UInt8) { self.rawValue = rawValue }
@@ -39,7 +41,9 @@ package struct Coverage {
     package static var start: Proof { Proof(rawValue: 1) }
     /// The log has a line at or after its end.
     package static var end: Proof { Proof(rawValue: 2) }
-    /// Some log of the node has a line at or after its end. That must do for a log that is silent while all is well.
+    /// Some log of the node has a line at or after its end.
+    ///
+    /// That must do for a log that is silent while all is well.
     package static var nodeEnd: Proof { Proof(rawValue: 4) }
   }
 

@@ -16,7 +16,9 @@ package final class Interruptions {
   /// The periods that are kept per node and kind.
   private static let maxCount = 256
 
-  /// Indexed by node id. The stalls of a node are sorted, and do not overlap.
+  /// Indexed by node id.
+  ///
+  /// The stalls of a node are sorted, and do not overlap.
   private var losses: [[Period]]
   private var stalls: [[Period]]
   private(set) var isEmpty = true
@@ -26,7 +28,9 @@ package final class Interruptions {
     stalls = losses
   }
 
-  /// Records that a log, or with nil every log, has no lines although the node ran. A second call moves the end.
+  /// Records that a log, or with nil every log, has no lines although the node ran.
+  ///
+  /// A second call moves the end.
   package func recordHole(in log: LogKind?, on node: NodeID, from: Instant, until: Instant?) {
     let hole = Period(log: log, reason: .hole, from: from, until: until ?? .distantFuture)
     losses[Int(node.rawValue)].removeAll { $0.reason == .hole && $0.log == log && $0.from == from }

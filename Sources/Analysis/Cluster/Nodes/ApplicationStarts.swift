@@ -51,7 +51,8 @@ extension NodeState {
     let outcome = max(launches.succeeded.last ?? .distantPast, stopping.last?.at ?? .distantPast)
     // An application reads its configuration just before it logs that it is starting.
     let end = min(
-      stopping.first { $0.at >= moment }?.at ?? .distantFuture, moment + ApplicationStarts.configurationMs)
+      stopping.first { $0.at >= moment }?.at ?? .distantFuture,
+      moment + ApplicationStarts.configurationMs)
     return launches.began.contains { end < $0 && $0 < outcome }
   }
 }

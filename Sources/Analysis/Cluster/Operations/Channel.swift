@@ -15,7 +15,9 @@ package enum Channel: Hashable, Sendable {
   case distro
   case raft(RaftGroup)
 
-  /// The channel of a change of this kind. An unidentified write is taken for an offline or online.
+  /// The channel of a change of this kind.
+  ///
+  /// An unidentified write is taken for an offline or online.
   package init(_ kind: Operation.Kind, isPersistent: Bool, isV1: Bool) {
     switch kind {
     case _ where isV1: self = isPersistent ? .raft(.persistentData) : .distro

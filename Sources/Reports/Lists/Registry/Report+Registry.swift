@@ -199,7 +199,9 @@ extension Report.Finding {
       healed: difference.ended != nil, title: texts.title, text: texts.text,
       advice: texts.advice.map { AdviceFormatter.safe($0) },
       restsOnAnswers: true)
-    if split.kind == .extra, healed == false, (interval.to ?? start) - start > Tolerance.deadConnection {
+    if split.kind == .extra, healed == false,
+      (interval.to ?? start) - start > Tolerance.deadConnection
+    {
       advice.append(
         AdviceFormatter.safe(WordingRegistry.restartRemoves(affected: NameList(affected))))
     }
