@@ -177,9 +177,13 @@ struct ClusterConfRules: Detector {
         confs[index].hasLeft = false
         continue
       }
+      let lastSeen = clusterState.state(of: node).lastSeen ?? since
+      // A removed node that runs until the logs end still serves its clients. It logs each of its pre-votes.
+      let runsOn =
+        isFinished && departure != nil && clusterState.now - lastSeen <= Tolerance.preVoteGap
       confs[index].hasLeft =
         departure != nil && clusterState.lastStop(of: node) != nil
-        || (clusterState.state(of: node).lastSeen ?? since) - since < settling
+        || lastSeen - since < settling && !runsOn
     }
   }
 
