@@ -63,4 +63,14 @@ extension LiveRun {
     jumps[node] = jumps[node] ?? now
     return doubtfulJumps(now: now).contains(node)
   }
+
+  /// Forgets the jumps of servers that are no longer ahead of the log time.
+  ///
+  /// If lines arrive in batches, a server that was paused or restarted seems ahead until the other logs are read.
+  mutating func forgetCaughtUpJumps(now: Int64) {
+    guard !jumps.isEmpty, let time = clock.time(now: now) else { return }
+    let ahead = sources.indices.filter { utc($0) >= time + ClockStep.minSizeMs }
+    let nodes = Set(ahead.map { sources[$0].run.node })
+    jumps = jumps.filter { nodes.contains($0.key) }
+  }
 }

@@ -373,6 +373,7 @@ package struct LiveRun: ~Copyable {
       !isDoubtfulJump(index, to: stamp, now: moment.now)
     else { return }
     clock.observe(stamp, now: moment.now, wall: moment.wall)
+    forgetCaughtUpJumps(now: moment.now)
   }
 
   /// Returns the latest time up to which events may be analysed, so that a fast clock cannot make other records late.
