@@ -28,6 +28,8 @@ HEAD_START_SECONDS = 30
 POLL_SECONDS = 0.01
 REPEAT_REQUEST_SECONDS = 3
 STEP_TIMEOUT_SECONDS = 120
+# `follow` holds its report while it suspects a step of a clock, and only further lines end that.
+HELD_REPORT_SECONDS = 3
 
 
 def score(context: Context, options: Options) -> Result:
@@ -97,14 +99,16 @@ class SteppedFollower:
         # SIGHUP asks for a report now; otherwise their rate depends on the time that they take.
         self._process.send_signal(signal.SIGHUP)
         self._process.send_signal(signal.SIGCONT)
-        self.await_report(newest)
+        self.await_report(newest, may_be_held=bool(self._ahead))
 
-    def await_report(self, newest: int) -> None:
+    def await_report(self, newest: int, may_be_held: bool = False) -> None:
         began = requested = time.monotonic()
         while self._newest_read() < newest:
             now = time.monotonic()
             if self._process.poll() is not None or now - began > STEP_TIMEOUT_SECONDS:
                 raise self._failure(f"did not report on the lines up to {newest}")
+            if may_be_held and now - began > HELD_REPORT_SECONDS:
+                return
             # A request can be answered just before the new lines are noticed.
             if now - requested > REPEAT_REQUEST_SECONDS and self._metrics.exists():
                 self._process.send_signal(signal.SIGHUP)
