@@ -1,0 +1,152 @@
+import Primitives
+
+/// Reads the pauses from a JVM's garbage collection log, in the options that Nacos's `startup.sh` sets.
+///
+///     Java 9 and later, dated at the end:
+///     [2027-01-01T17:34:05.945+0800][gc    ] GC(92) Pause Full (…) 1022M->910M(1024M) 1985.882ms
+///     [2027-01-01T17:34:05.946+0800][gc,cpu] GC(92) User=0.65s Sys=0.01s Real=1.98s
+///
+///     Java 8, dated at the start, and spread over several lines by G1 and CMS:
+///     2021-03-12T10:12:14.123+0800: 2.234: [Full GC (…) […] 12356K->11342K(983040K), 0.0312 secs] [Times: user=0.08 …]
+package struct CollectorLogParser: Sendable {
+  private static let stamp = #"(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)[.,](\d{3})([+-]\d{4})"#
+  private static let heap = #"(\d{1,12})([KMG])->(\d{1,12})([KMG])\((\d{1,12})([KMG])\)"#
+  private static let seconds = #"(\d{1,6}[.,]\d+)"#
+
+  private static let unifiedPause = LineExpression(
+    known: #"\[\#(stamp)\](?:\[[^\]]*\])* GC\(\d+\) Pause (\w+).*? \#(heap) (\d{1,9})[.,]\d+ms"#)
+  private static let unifiedTimes = LineExpression(
+    known: #".*? GC\(\d+\) User=\#(seconds)s Sys=\#(seconds)s Real="#)
+  private static let legacyStart = LineExpression(
+    known: #"\#(stamp): (?:[\d.,]+: )?\[(Full GC|GC(?! concurrent))"#)
+  /// The sizes of the generations follow a colon, and those of the whole heap a bracket.
+  private static let legacyHeap = LineExpression(known: #".*?[\])] +\#(heap)"#)
+  /// The duration of a generation is followed by more, and that of the whole pause only by its times.
+  private static let legacyDuration = LineExpression(
+    known: #"(?!.*concurrent-[\w-]+, [\d.,]+ secs\]\s*$).*, \#(seconds) secs\]\s*(?:\[Times|$)"#)
+  private static let legacyTimes = LineExpression(
+    known: #".*\[Times: user=\#(seconds) sys=\#(seconds),"#)
+  /// A young collection of CMS or the serial collector that had to search the old generation too.
+  private static let legacyFallback = LineExpression(
+    known: #".*?(?:\[CMS: |\[Tenured: |\(concurrent mode (?:failure|interrupted)\))"#)
+
+  /// The pause whose further lines are awaited.
+  private var open: CollectorPause?
+  private var isLegacy = false
+  private var hasDuration = false
+
+  package init() {}
+
+  /// Returns the pauses that a batch shows, in file order.
+  ///
+  /// A pause is returned as soon as its length is known, and again with its CPU time if a later batch has that.
+  /// - Complexity: O(bytes of the batch)
+  package mutating func pauses(in batch: borrowing RecordBatch) -> [CollectorPause] {
+    var found: [CollectorPause] = []
+    let text = batch.buffer.span
+    for index in batch.records.indices {
+      let record = batch.records[index]
+      var (start, ref) = (Int(record.bytes.start), record.ref)
+      while start < Int(record.bytes.end) {
+        let rest = ByteRange(start, Int(record.bytes.end))
+        let end = ByteSearch.find(0x0A, in: text, range: rest) ?? Int(record.bytes.end)
+        ref.offset = record.ref.offset + Int64(start - Int(record.bytes.start))
+        ref.length = UInt32(end - start)
+        if mayMatter(text.extracting(start..<end)), let pause = read(batch.buffer[start..<end], ref)
+        {
+          if found.last?.line == pause.line { found.removeLast() }
+          found.append(pause)
+        }
+        (start, ref.line) = (end + 1, ref.line &+ 1)
+      }
+    }
+    return found
+  }
+
+  /// Skips the lines about phases and regions, which are nine in ten.
+  private func mayMatter(_ line: Span<UInt8>) -> Bool {
+    guard !line.isEmpty else { return false }
+    if line[0] == UInt8(ascii: "[") {
+      return ByteSearch.find(") Pause ", in: line) != nil
+        || ByteSearch.find(") User=", in: line) != nil
+    }
+    return line[0].isDigit || ByteSearch.find(" secs]", in: line) != nil
+  }
+
+  private mutating func read(_ line: ArraySlice<UInt8>, _ ref: RecordRef) -> CollectorPause? {
+    line.first == UInt8(ascii: "[") ? readUnified(line, ref) : readLegacy(line, ref)
+  }
+
+  private mutating func readUnified(_ line: ArraySlice<UInt8>, _ ref: RecordRef) -> CollectorPause?
+  {
+    // The line with which a pause begins has no sizes, and ends the wait for the times of the last one.
+    guard var pause = open.take().flatMap({ isLegacy ? nil : $0 }),
+      let cpuMs = Self.cpuMs(Self.unifiedTimes.captures(in: line))
+    else {
+      let fields = Self.unifiedPause.captures(in: line)
+      guard fields.count == 16, var pause = Self.pause(at: fields, line, ref) else { return nil }
+      pause.isFull = fields[8] == "Full"
+      pause.setHeap(Array(fields[9...14]))
+      pause.durationMs = Int64(fields[15]) ?? 0
+      pause.localStart -= pause.durationMs
+      (open, isLegacy) = (pause, false)
+      return pause
+    }
+    pause.cpuMs = cpuMs
+    return pause
+  }
+
+  private mutating func readLegacy(_ line: ArraySlice<UInt8>, _ ref: RecordRef) -> CollectorPause? {
+    if case let fields = Self.legacyStart.captures(in: line), fields.count == 9 {
+      (open, isLegacy, hasDuration) = (Self.pause(at: fields, line, ref), true, false)
+      open?.isFull = fields[8] == "Full GC"
+    }
+    guard isLegacy, var pause = open else { return nil }
+    if !hasDuration {
+      pause.setHeap(Self.legacyHeap.captures(in: line))
+      if Self.legacyFallback.match(line) != nil { pause.isFull = true }
+      if let duration = Self.legacyDuration.captures(in: line).first {
+        (pause.durationMs, hasDuration) = (Self.milliseconds(duration), true)
+      }
+    }
+    // A concurrent phase may write its own times into the middle of a pause.
+    if hasDuration { pause.cpuMs = Self.cpuMs(Self.legacyTimes.captures(in: line)) }
+    open = pause.cpuMs == nil ? pause : nil
+    return hasDuration ? pause : nil
+  }
+
+  /// A pause at the time that the first eight fields give; nil if that date does not exist.
+  private static func pause(at fields: [String], _ line: ArraySlice<UInt8>, _ ref: RecordRef)
+    -> CollectorPause?
+  {
+    guard let time = CivilCalendar.milliseconds(fields[..<7].compactMap { Int($0) }),
+      let zone = Int(fields[7])
+    else { return nil }
+    var pause = CollectorPause(
+      localStart: time, zoneMinutes: zone / 100 * 60 + zone % 100, line: ref)
+    pause.digest = Fingerprint.of(line.span)
+    return pause
+  }
+
+  /// The sum of the user and system times; nil unless there are both.
+  private static func cpuMs(_ times: [String]) -> Int64? {
+    times.count == 2 ? milliseconds(times[0]) + milliseconds(times[1]) : nil
+  }
+
+  /// Converts seconds with a decimal point or, in some locales, a comma.
+  private static func milliseconds(_ seconds: String) -> Int64 {
+    Int64(((Double(seconds.replacing(",", with: ".")) ?? 0) * 1_000).rounded())
+  }
+}
+
+extension CollectorPause {
+  /// Sets the sizes from three pairs of a number and a unit; does nothing without them.
+  fileprivate mutating func setHeap(_ fields: [String]) {
+    guard fields.count == 6 else { return }
+    func kilobytes(_ index: Int) -> Int64 {
+      let unit: Int64 = fields[index + 1] == "G" ? 1 << 20 : fields[index + 1] == "M" ? 1 << 10 : 1
+      return (Int64(fields[index]) ?? 0) * unit
+    }
+    (usedBeforeKB, usedAfterKB, capacityKB) = (kilobytes(0), kilobytes(2), kilobytes(4))
+  }
+}
