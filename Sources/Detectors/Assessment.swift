@@ -10,12 +10,11 @@ package struct Assessment {
 
   /// Assesses the results of operations and the `standing` findings, which belong to no operation.
   package init(_ results: [OperationResult], standing: [Finding], _ clusterState: ClusterState) {
+    let findings = standing.borrowed.map { $0.healedIfQuiet(clusterState) }
+    problems = NodeProblemFinder.of(findings, at: clusterState.now, clusterState)
     triage = ErrorTriage(
-      standing.borrowed.map { $0.healedIfQuiet(clusterState) },
-      beside: results.flatMap { $0.findings },
-      clusterState)
+      consume findings, beside: results.flatMap { $0.findings }, problems: problems, clusterState)
     requests = UnfinishedRequests(results, clusterState)
     issues = UnresolvedIssues.of(requests, triage.findings, clusterState)
-    problems = NodeProblemFinder.of(triage.findings, at: clusterState.now, clusterState)
   }
 }

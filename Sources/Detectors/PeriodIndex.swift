@@ -1,4 +1,3 @@
-package import Analysis
 package import Primitives
 
 /// Finds periods by time, without a scan of all of them.
@@ -50,30 +49,5 @@ package struct PeriodIndex {
     var found = indices(begunBy: to, lastingUntil: from)
     found.sort()
     return found
-  }
-}
-
-/// Node problems, indexed by time.
-package struct NodeProblemIndex {
-  let all: [NodeProblem]
-  private let periods: PeriodIndex
-  private let longestDetection: Int64
-
-  package init(_ problems: [NodeProblem]) {
-    all = problems
-    longestDetection = problems.map(\.tolerance.detection).max() ?? 0
-    periods = PeriodIndex(problems.map { ($0.began, $0.ended) })
-  }
-
-  /// The ascending indices of the problems for which `NodeProblem.lasts` is true.
-  func lasting(at moment: Instant, before: Int64, after: Int64) -> [Int] {
-    periods.overlapping(from: moment - after, to: moment + before)
-  }
-
-  /// The ascending indices of the problems that may have begun unnoticed by `moment`, and ended at most `after` ms before it.
-  func lasting(at moment: Instant, after: Int64) -> [Int] {
-    periods.overlapping(from: moment - after, to: moment + longestDetection).filter {
-      all[$0].began - all[$0].tolerance.detection <= moment
-    }
   }
 }

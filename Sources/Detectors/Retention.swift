@@ -5,11 +5,6 @@ package import Primitives
 ///
 /// Old findings are identified by their records, and old operations by their ids. The default value keeps everything.
 package struct Retention: Sendable {
-  /// How far around a node problem a finding may begin for that problem to be kept, in ms.
-  private static let causeMarginMs = (
-    before: OwnDuration.seconds(30), after: OwnDuration.minutes(1)
-  )
-
   /// The time from which reports are complete.
   package private(set) var horizon = Instant.distantPast
   /// The old operations to keep.
@@ -58,10 +53,7 @@ package struct Retention: Sendable {
     let problems = assessment.problems.filter { problem in
       problem.began < horizon && shows(problem)
         && (next.shows(problem)
-          || starts.contains {
-            problem.lasts(
-              at: $0, before: Self.causeMarginMs.before, after: Self.causeMarginMs.after)
-          })
+          || starts.contains { problem.blockage.explains(NodeChannel.allCases, at: $0) })
     }
     for problem in problems {
       next.keep(problem.evidence)

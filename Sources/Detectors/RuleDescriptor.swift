@@ -53,6 +53,10 @@ package struct RuleDescriptor: Sendable {
   /// True if the rule describes a permanent behaviour of a Nacos version, reported once however often it occurs.
   package let isStanding: Bool
   package let consequence: NodeProblemScope
+  /// The channels whose blockage can bring about the rule's findings.
+  ///
+  /// Without a `consequence`, a finding that begins at that time only joins the problem's incident.
+  package let needs: [NodeChannel]
   /// True if the finding is a fault only when the operator intended something else, so that its advice begins with
   /// "if".
   package let dependsOnIntent: Bool
@@ -67,7 +71,8 @@ package struct RuleDescriptor: Sendable {
   init(
     _ rule: Rule, about topic: Topic, severities: [Severity], detector: (any Detector.Type)?,
     events: [EventKind], role: CausalRole = .other, isStanding: Bool = false,
-    consequence: NodeProblemScope = .none, dependsOnIntent: Bool = false, isRepeated: Bool = false,
+    consequence: NodeProblemScope = .none, needs: [NodeChannel] = [], dependsOnIntent: Bool = false,
+    isRepeated: Bool = false,
     limits: [RuleLimit] = []
   ) {
     self.topic = topic
@@ -77,6 +82,7 @@ package struct RuleDescriptor: Sendable {
     self.role = role
     self.isStanding = isStanding
     self.consequence = consequence
+    self.needs = needs
     self.dependsOnIntent = dependsOnIntent
     self.isRepeated = isRepeated
     self.limits = limits

@@ -448,6 +448,10 @@ not: Bilingual("that the nodes have the same identity", "不能证明各节点�
       return EventMeaning(
 Bilingual("this node ran a task that it runs every 3 s; on a node that lacks CPU this task is often some tens of milliseconds late", "本节点执行了每 3 秒一次的例行任务：得不到 CPU 的节点会反复迟到几十毫秒"),
 not: Bilingual("anything about instances", "与实例无关"))
+    case .connectionsChecked:
+      return EventMeaning(
+Bilingual("how many gRPC clients this node has, or how many of them have fallen silent", "本节点有多少 gRPC 客户端，或其中有多少已没有消息"),
+not: Bilingual("which clients they are", "不能说明是哪些客户端"))
     case .stillStarting:
       return EventMeaning(
 Bilingual("the server has not finished starting", "服务端尚未完成启动"),

@@ -50,11 +50,13 @@ extension GeneratedFile {
       return all.isEmpty ? "" : opening + switching(entries.map(\.key), values)
     }
     for entry in entries {
-      try reader.file.check(entry.value, ["title", "text", "many", "manyAdvice", "advice"])
+      try reader.file.check(
+        entry.value, ["title", "ongoing", "text", "many", "manyAdvice", "advice"])
     }
     var text = head(reader.file.name, "import Primitives") + enumeration(type, entries.map(\.key))
     text += "\nextension \(type) {\n"
-    text += try function("texts", ["title": "title", "text": "text", "advice": "advice"])
+    text += try function(
+      "texts", ["title": "title", "text": "text", "advice": "advice", "ongoingTitle": "ongoing"])
     text += try function("textsForMany", ["title": "many", "advice": "manyAdvice"])
     return GeneratedFile(path: "Sources/Reports/\(type)+Generated.swift", text: text + "}\n")
   }

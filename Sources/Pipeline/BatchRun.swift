@@ -105,7 +105,9 @@ package struct BatchRun {
       for log in logs[index] {
         let (stream, kind) = (log.stream, log.kind)
         let isStandardInput = stream.files.contains(where: \.isStandardInput)
-        guard isStandardInput || (node.role == .server ? kind.isServerLog : kind == .client) else {
+        // The pauses in a GC log without dates cannot be placed.
+        let isUndated = kind == .jvm && !stream.files.contains(where: \.isCollectorLog)
+        guard isStandardInput || kind.isRead(for: node.role) && !isUndated else {
           discovery.skip(stream.files.filter { $0.size > 0 }, of: node.name, .unrecognised)
           continue
         }
@@ -283,6 +285,7 @@ package struct BatchRun {
       scannedChunk, names: analyzer.clusterState.names,
       routine: &analyzer.clusterState.routines[index],
       into: &slice.events)
+    analyzer.clusterState.observations.record(run.pauses, of: run.node)
     slice.newest = run.newest
     slice.isLast = run.isOver
   }

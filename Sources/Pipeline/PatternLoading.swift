@@ -109,6 +109,9 @@ struct LogKindProbe: ~Copyable {
 
   mutating func verdict(on stream: DiscoveredStream) -> Classification {
     if stream.isClientLog { return Classification(kind: .client, writer: .application) }
+    if stream.files.contains(where: { $0.isCollectorLog && !$0.isExplicit }) {
+      return Classification(kind: .jvm)
+    }
     var isFinal = false
     var vote = LogKindDetector(
       fileName: stream.name + (stream.name.contains(".") ? "" : ".log"),

@@ -588,11 +588,7 @@ package struct WordingTask: MessageArgument, Hashable {
   package let message: Message
   package static var `allNodes`: Self { Self(message: Message(generated: Bilingual("all nodes", "所有节点"))) }
   package static var `someNode`: Self { Self(message: Message(generated: Bilingual("a node", "某节点"))) }
-  package static func `portIsClosed`(nodes: any MessageArgument, port: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message])) }
   package static func `openPort`(port: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Open port {port} between all nodes.", "请在所有节点之间放通 {port} 端口。"), ["port": port.message])) }
-  package static func `isCutOff`(nodes: any MessageArgument, others: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is cut off from {others}", "{nodes} 与 {others} 的网络中断"), ["nodes": nodes.message, "others": others.message])) }
-  package static func `isSilent`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is silent", "{nodes} 无响应"), ["nodes": nodes.message])) }
-  package static func `isUnreachable`(nodes: any MessageArgument, others: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message])) }
   package static func `awaitNode`(blocked: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.", "它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。"), ["blocked": blocked.message])) }
   package static func `awaitRaft`(blocked: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. If that was closed, the change then arrives by itself.", "暂时不要停止它。{blocked} 已失去 Raft Leader：请检查节点之间的 Raft 端口（默认 7848）。若是端口不通，放通后变更会自动到达。"), ["blocked": blocked.message])) }
   package static func `fixFirst`(blocked: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Fix {blocked} first: until then a new request can fail.", "请先恢复 {blocked}：在此之前新的请求可能失败。"), ["blocked": blocked.message])) }
@@ -601,14 +597,6 @@ package struct WordingTask: MessageArgument, Hashable {
   package static func `weightUnknown`(weight: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The command sets the weight to {weight}; edit it if yours differs.", "该命令会把权重设为 {weight}；若实际权重不同，请先修改。"), ["weight": weight.message])) }
   package static func `connectionExpires`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Nacos should drop the old connection by {time}.", "Nacos 预计在 {time} 前清除旧连接。"), ["time": time.message])) }
   package static var `tryEachNode`: Self { Self(message: Message(generated: Bilingual("This version accepts the command only on the responsible node: try each node.", "该版本只有负责该实例的节点接受此命令：请逐个节点尝试。"))) }
-  package static func `isCutOffOrPort`(nodes: any MessageArgument, others: any MessageArgument, port: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is cut off from {others}, or only its port {port} is closed", "{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message])) }
-  package static func `cannotReach`(nodes: any MessageArgument, peers: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} cannot reach {peers}", "{nodes} 无法访问 {peers}"), ["nodes": nodes.message, "peers": peers.message])) }
-  package static func `isOutsideRaft`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is not in its raft groups", "{nodes} 不在自己的 Raft 组中"), ["nodes": nodes.message])) }
-  package static func `isBehind`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} does not follow the present raft leader", "{nodes} 没有跟随当前的 Raft Leader"), ["nodes": nodes.message])) }
-  package static func `hasNewAddress`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft has no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message])) }
-  package static var `hasNoLeader`: Self { Self(message: Message(generated: Bilingual("No node has a raft leader", "所有节点都没有 Raft Leader"))) }
-  package static func `listDiffers`(detail: any MessageArgument, nodes: any MessageArgument, others: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The member lists of {nodes} and of {others} differ: only some have {detail}", "{nodes} 与 {others} 的成员列表不同：只有部分列表含有 {detail}"), ["detail": detail.message, "nodes": nodes.message, "others": others.message])) }
-  package static func `lacksCopy`(detail: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} lacks {detail} instances that the other nodes list", "{nodes} 缺少其他节点都有的 {detail} 个实例"), ["detail": detail.message, "nodes": nodes.message])) }
   package static func `awaitRepair`(blocked: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It may still get calls, so keep it running if you can. Waiting does not help: repair {blocked} first, then check again.", "它可能仍被调用，请尽量保持其运行。等待无济于事：请先修复 {blocked}，再重新检查。"), ["blocked": blocked.message])) }
 }
 
@@ -881,6 +869,9 @@ extension TimelineChart.BarStyle: MessageArgument {
     case .`hidden`: return Message(generated: Bilingual("not listed", "未列出"))
     case .`unknown`: return Message(generated: Bilingual("not known", "未知"))
     case .`disturbed`: return Message(generated: Bilingual("node problem", "节点异常"))
+    case .`stall`: return Message(generated: Bilingual("stall", "卡顿"))
+    case .`collection`: return Message(generated: Bilingual("garbage collection", "垃圾回收"))
+    case .`restart`: return Message(generated: Bilingual("started again", "重新启动"))
     }
   }
 }
@@ -944,6 +935,16 @@ extension NodeProblem.Kind: MessageArgument {
     case .`addressChanged`: return Message(generated: Bilingual("address changed", "地址已变"))
     case .`leaderless`: return Message(generated: Bilingual("no leader", "没有 Leader"))
     case .`missingCopy`: return Message(generated: Bilingual("copy missing", "副本缺失"))
+    case .`split`: return Message(generated: Bilingual("split", "集群分裂"))
+    case .`oneWay`: return Message(generated: Bilingual("one way only", "单向不通"))
+    case .`lossy`: return Message(generated: Bilingual("loses messages", "丢包"))
+    case .`majorityLost`: return Message(generated: Bilingual("no majority", "无多数派"))
+    case .`heapFull`: return Message(generated: Bilingual("heap full", "堆占满"))
+    case .`outOfFiles`: return Message(generated: Bilingual("out of files", "句柄耗尽"))
+    case .`database`: return Message(generated: Bilingual("no database", "数据库不通"))
+    case .`clientsCut`: return Message(generated: Bilingual("clients lost", "客户端失联"))
+    case .`nameLookup`: return Message(generated: Bilingual("no DNS", "解析失败"))
+    case .`unidentified`: return Message(generated: Bilingual("cause unknown", "原因不明"))
     }
   }
 }
@@ -1202,6 +1203,8 @@ package struct WordingMilestone: MessageArgument, Hashable {
   package static func `downEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is up again", "{nodes} 重新启动完成"), ["nodes": nodes.message])) }
   package static func `slow`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} slows down", "{nodes} 开始变慢"), ["nodes": nodes.message])) }
   package static func `slowEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} runs at normal speed again", "{nodes} 恢复正常速度"), ["nodes": nodes.message])) }
+  package static func `problem`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the trouble begins: {what}", "异常开始：{what}"), ["what": what.message])) }
+  package static func `problemEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("that trouble of {nodes} ends", "{nodes} 的该异常结束"), ["nodes": nodes.message])) }
   package static func `logHole`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("a log of {nodes} breaks off", "{nodes} 的一个日志中断"), ["nodes": nodes.message])) }
   package static func `logHoleEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} writes that log again", "{nodes} 恢复写入该日志"), ["nodes": nodes.message])) }
   package static func `misconfigured`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the settings of {nodes} conflict with the cluster", "{nodes} 的配置与集群不符"), ["nodes": nodes.message])) }
@@ -1305,7 +1308,7 @@ package struct WordingFleet: MessageArgument, Hashable {
   package static var `noLogs`: Self { Self(message: Message(generated: Bilingual("no Nacos log was recognised", "没有识别到 Nacos 日志"))) }
 }
 
-package enum WordingEvent: String, CaseIterable, Sendable { case `cut-off`, `link`, `slow`, `port-closed`, `paused`, `silent`, `down`, `log-hole` }
+package enum WordingEvent: String, CaseIterable, Sendable { case `cut-off`, `link`, `slow`, `port-closed`, `paused`, `silent`, `down`, `log-hole`, `split`, `one-way`, `lossy`, `majority-lost`, `heap-full`, `out-of-files`, `database`, `clients-cut`, `name-lookup`, `unidentified` }
 
 extension WordingEvent: MessageArgument {
   package var message: Message {
@@ -1318,6 +1321,16 @@ extension WordingEvent: MessageArgument {
     case .`silent`: return Message(generated: Bilingual("a node was silent", "有节点无响应"))
     case .`down`: return Message(generated: Bilingual("a node was down", "有节点停机"))
     case .`log-hole`: return Message(generated: Bilingual("a node could not write its logs", "有节点无法写日志"))
+    case .`split`: return Message(generated: Bilingual("the cluster was split", "集群分裂"))
+    case .`one-way`: return Message(generated: Bilingual("connections failed in one direction", "节点之间单向不通"))
+    case .`lossy`: return Message(generated: Bilingual("the network lost messages", "网络丢包"))
+    case .`majority-lost`: return Message(generated: Bilingual("the majority was down", "多数节点不可用"))
+    case .`heap-full`: return Message(generated: Bilingual("the heap of a node was full", "有节点堆占满"))
+    case .`out-of-files`: return Message(generated: Bilingual("a node ran out of open files", "有节点文件句柄耗尽"))
+    case .`database`: return Message(generated: Bilingual("the database could not be reached", "数据库无法访问"))
+    case .`clients-cut`: return Message(generated: Bilingual("the clients could not reach the nodes", "客户端无法访问节点"))
+    case .`name-lookup`: return Message(generated: Bilingual("a node could not resolve names", "有节点无法解析主机名"))
+    case .`unidentified`: return Message(generated: Bilingual("nodes had trouble of unknown cause", "节点异常，原因不明"))
     }
   }
 }
@@ -1450,6 +1463,9 @@ package struct WordingMembers: MessageArgument, Hashable {
   package static var `raft`: Self { Self(message: Message(generated: Bilingual("Raft", "Raft"))) }
   package static var `instances`: Self { Self(message: Message(generated: Bilingual("Instances", "实例数"))) }
   package static var `connections`: Self { Self(message: Message(generated: Bilingual("Connections", "连接数"))) }
+  package static var `stall`: Self { Self(message: Message(generated: Bilingual("Longest stall", "最长卡顿"))) }
+  package static var `noStall`: Self { Self(message: Message(generated: Bilingual("none", "无"))) }
+  package static func `longestStall`(node: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} stalled for {time}", "{node} 曾卡顿 {time}"), ["node": node.message, "time": time.message])) }
   package static var `unlisted`: Self { Self(message: Message(generated: Bilingual("not listed", "不在列表中"))) }
   package static var `notMissed`: Self { Self(message: Message(generated: Bilingual("not missed", "未失联"))) }
   package static var `noAnswer`: Self { Self(message: Message(generated: Bilingual("no answer", "无应答"))) }

@@ -184,3 +184,85 @@ package struct WordingNotice: MessageArgument, Hashable {
   package static var `noPushes`: Self { Self(message: Message(generated: Bilingual("no push lines: the logs do not show when an instance went offline or online on this node", "没有推送日志：无法得知上下线何时在该节点生效"))) }
   package static var `pushLog`: Self { Self(message: Message(generated: Bilingual("naming-push.log at INFO (nacos.logging naming-push), and a subscriber of the service connected to this node", "naming-push.log 级别设为 INFO，并且有该服务的订阅者连接到此节点"))) }
 }
+
+extension NodeSign: MessageArgument {
+  package var message: Message {
+    switch self {
+    case .`hasEnded`: return Message(generated: Bilingual("the process ended", "进程终止"))
+    case .`isAbsent`: return Message(generated: Bilingual("the node did nothing for a while", "节点有一段时间没有任何活动"))
+    case .`runsLate`: return Message(generated: Bilingual("timers ran late again and again", "定时任务反复迟到"))
+    case .`hasFullHeap`: return Message(generated: Bilingual("memory ran out", "内存耗尽"))
+    case .`collectsLong`: return Message(generated: Bilingual("garbage collections took long", "垃圾回收耗时很长"))
+    case .`waitsForCPU`: return Message(generated: Bilingual("garbage collections waited for CPU time", "垃圾回收在等待 CPU"))
+    case .`lacksFiles`: return Message(generated: Bilingual("no more files could be opened", "无法再打开文件"))
+    case .`failsLookups`: return Message(generated: Bilingual("the names of peers could not be resolved", "无法解析其他节点的主机名"))
+    case .`lacksDatabase`: return Message(generated: Bilingual("connections to the database failed", "数据库连接失败"))
+    case .`lacksDisk`: return Message(generated: Bilingual("writes to the disk failed", "磁盘写入失败"))
+    case .`losesLines`: return Message(generated: Bilingual("a log lacks lines", "日志缺少内容"))
+    case .`losesClients`: return Message(generated: Bilingual("most clients fell silent", "多数客户端失去消息"))
+    case .`isUnlisted`: return Message(generated: Bilingual("the member lists differ", "成员列表不一致"))
+    case .`isOutsideGroup`: return Message(generated: Bilingual("a Raft group lacks the node", "Raft 组中没有该节点"))
+    case .`hasLostAddresses`: return Message(generated: Bilingual("a Raft group has unknown addresses", "Raft 组中有未知地址"))
+    case .`checksIdentity`: return Message(generated: Bilingual("the nodes began to check their server identity", "节点开始校验服务端身份"))
+    case .`isMissed`: return Message(generated: Bilingual("requests between nodes failed", "节点之间的请求失败"))
+    case .`lacksLeader`: return Message(generated: Bilingual("Raft had no leader there", "该处的 Raft 没有 Leader"))
+    case .`worksSometimes`: return Message(generated: Bilingual("other requests succeeded in between", "其间也有请求成功"))
+    case .`isOneWay`: return Message(generated: Bilingual("the opposite direction worked", "反方向正常"))
+    case .`isOfPair`: return Message(generated: Bilingual("only two nodes were involved", "只涉及两个节点"))
+    case .`isOfGroup`: return Message(generated: Bilingual("the nodes formed groups that did not reach each other", "节点分成了互不可达的几组"))
+    case .`isOfAll`: return Message(generated: Bilingual("no node reached any other", "所有节点互相不可达"))
+    case .`isIrregular`: return Message(generated: Bilingual("some connections kept working, so no node or group was cut off", "部分连接仍然正常，没有节点或分组被完全隔离"))
+    case .`lacksMajority`: return Message(generated: Bilingual("no majority was left", "已没有多数派"))
+    }
+  }
+}
+
+extension NodeCause: MessageArgument {
+  package var message: Message {
+    switch self {
+    case .`restart`: return Message(generated: Bilingual("a restart", "重启"))
+    case .`pause`: return Message(generated: Bilingual("a pause", "停顿"))
+    case .`longCollection`: return Message(generated: Bilingual("a long garbage collection", "长时间的垃圾回收"))
+    case .`cpu`: return Message(generated: Bilingual("a lack of CPU", "CPU 不足"))
+    case .`heapFull`: return Message(generated: Bilingual("a full heap", "堆占满"))
+    case .`outOfFiles`: return Message(generated: Bilingual("the limit of open files", "打开文件数达到上限"))
+    case .`lostLog`: return Message(generated: Bilingual("a lost log", "日志丢失"))
+    case .`database`: return Message(generated: Bilingual("a database outage", "数据库故障"))
+    case .`nameLookup`: return Message(generated: Bilingual("failed name lookups", "域名解析失败"))
+    case .`clientsCut`: return Message(generated: Bilingual("clients being cut off", "客户端网络中断"))
+    case .`majorityLost`: return Message(generated: Bilingual("a lost majority", "失去多数派"))
+    case .`cut`: return Message(generated: Bilingual("one node being cut off", "单个节点被隔离"))
+    case .`split`: return Message(generated: Bilingual("a split", "集群分裂"))
+    case .`link`: return Message(generated: Bilingual("one broken link", "单条链路中断"))
+    case .`allLinks`: return Message(generated: Bilingual("the failure of all links", "所有链路中断"))
+    case .`oneWay`: return Message(generated: Bilingual("a cut in one direction", "单向不通"))
+    case .`lossy`: return Message(generated: Bilingual("packet loss", "丢包"))
+    case .`syncPort`: return Message(generated: Bilingual("a closed sync port", "同步端口不通"))
+    case .`raftPort`: return Message(generated: Bilingual("a closed Raft port", "Raft 端口不通"))
+    case .`identity`: return Message(generated: Bilingual("a wrong server identity", "服务端身份不一致"))
+    case .`outsideGroup`: return Message(generated: Bilingual("a node outside its Raft groups", "节点不在 Raft 组中"))
+    case .`changedAddress`: return Message(generated: Bilingual("changed addresses", "地址变更"))
+    case .`memberList`: return Message(generated: Bilingual("a wrong member list", "成员列表有误"))
+    }
+  }
+}
+
+package struct WordingUnidentified: MessageArgument, Hashable {
+  package let message: Message
+  package static var `ranOnTime`: Self { Self(message: Message(generated: Bilingual("the timers ran on time", "定时任务按时执行"))) }
+  package static func `rulesOut`(causes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("That rules out each of these as the only cause: {causes}.", "因此以下各项都不是唯一的原因：{causes}。"), ["causes": causes.message])) }
+  package static func `checkNode`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Read nacos.log of {nodes} from that time, and check the CPU, memory and disk of the host (vmstat 1, df -h, dmesg -T).", "请查看 {nodes} 在该时间的 nacos.log，并检查主机的 CPU、内存和磁盘（vmstat 1、df -h、dmesg -T）。"), ["nodes": nodes.message])) }
+  package static func `checkPorts`(nodes: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Test the ports {port} and {raftPort} between {nodes} and the other nodes, in both directions (nc -vz).", "请双向测试 {nodes} 与其他节点之间的 {port} 和 {raftPort} 端口（nc -vz）。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])) }
+}
+
+package struct WordingReach: MessageArgument, Hashable {
+  package let message: Message
+  package static var `title`: Self { Self(message: Message(generated: Bilingual("Who reached whom", "节点之间的连通情况"))) }
+  package static var `corner`: Self { Self(message: Message(generated: Bilingual("From → to", "从 → 到"))) }
+  package static var `works`: Self { Self(message: Message(generated: Bilingual("ok", "通"))) }
+  package static var `fails`: Self { Self(message: Message(generated: Bilingual("FAILS", "不通"))) }
+  package static var `sometimes`: Self { Self(message: Message(generated: Bilingual("SOMETIMES", "时通时断"))) }
+  package static var `unknown`: Self { Self(message: Message(generated: Bilingual("unknown", "未知"))) }
+  package static func `onlySync`(state: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("sync {state}", "同步{state}"), ["state": state.message])) }
+  package static func `onlyRaft`(state: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Raft {state}", "Raft {state}"), ["state": state.message])) }
+}

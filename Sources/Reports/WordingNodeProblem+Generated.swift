@@ -3,19 +3,31 @@
 
 import Primitives
 
-package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy` }
+package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `database`, `nameLookup`, `clientsCut`, `allClientsCut`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `unidentified` }
 
 extension WordingNodeProblem {
-  func texts(detail: any MessageArgument, groups: any MessageArgument, longest: any MessageArgument, nodes: any CountedArgument, others: any MessageArgument, peer: any MessageArgument, peers: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument, reporter: any MessageArgument, time: any MessageArgument) -> ProblemTexts {
+  func texts(count: any CountedArgument, detail: any MessageArgument, groups: any MessageArgument, longest: any MessageArgument, nodes: any CountedArgument, observed: any MessageArgument, others: any MessageArgument, peer: any MessageArgument, peers: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument, reporter: any MessageArgument, stall: any MessageArgument, time: any MessageArgument) -> ProblemTexts {
     switch self {
     case .`cutOff`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was cut off from {others}", "{nodes} 与 {others} 的网络中断"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("{nodes} kept running, but for {time} it and the other nodes could not reach each other.", "{nodes} 仍在运行，但在 {time} 内与其他节点互相不可达。"), ["nodes": nodes.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Find out why the network of {nodes} failed.", "请查明 {nodes} 网络中断的原因。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("Find out why the network of {nodes} failed.", "请查明 {nodes} 网络中断的原因。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}", "{nodes} 与 {others} 的网络中断"), ["nodes": nodes.message, "others": others.message]))
     case .`inboundBlocked`: return ProblemTexts(
 title: Message(generated: Bilingual("{others} could not reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("Requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.", "其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。"), ["nodes": nodes.message]),
-advice: [Message(generated: Bilingual("Check the firewall and the network for connections to {nodes}.", "请检查通往 {nodes} 的防火墙规则和网络。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("Check the firewall and the network for connections to {nodes}.", "请检查通往 {nodes} 的防火墙规则和网络。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]))
+    case .`cutOffByAnswers`: return ProblemTexts(
+title: Message(generated: Bilingual("{others} could not reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
+text: Message(generated: Bilingual("Requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.", "其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。"), ["nodes": nodes.message]),
+advice: [Message(generated: Bilingual("Check the firewall and the network for connections to {nodes}.", "请检查通往 {nodes} 的防火墙规则和网络。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}", "{nodes} 与 {others} 的网络中断"), ["nodes": nodes.message, "others": others.message]))
+    case .`inboundOrPort`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was cut off from {others}, or only its port {port} was closed", "{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
+text: Message(generated: Bilingual("The member reports between them failed while {nodes} kept running. Its alipay-jraft.log decides: in a cut, it also loses its raft leader within half a minute.", "{nodes} 仍在运行，但双方的成员上报失败。可由它的 alipay-jraft.log 判定：若是网络中断，它还会在半分钟内失去 Raft Leader。"), ["nodes": nodes.message]),
+advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通它；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])],
+ongoingTitle: Message(generated: Bilingual("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]))
     case .`unreached`: return ProblemTexts(
 title: Message(generated: Bilingual("{reporter} could not reach {peer}", "{reporter} 无法访问 {peer}"), ["peer": peer.message, "reporter": reporter.message]),
 text: Message(generated: Bilingual("For {time} requests from {reporter} to {peer} failed or timed out: the link was broken or slow, or {peer} was paused.", "{time} 内 {reporter} 到 {peer} 的请求失败或超时：网络中断或缓慢，或 {peer} 停顿。"), ["peer": peer.message, "reporter": reporter.message, "time": time.message]),
@@ -34,11 +46,11 @@ text: Message(generated: Bilingual("Once all members run 3.x, they check the ser
 advice: [Message(generated: Bilingual("Set the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value on all nodes, then restart them.", "请在所有节点上设置相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启。"))])
     case .`slow`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was slow", "{nodes} 响应缓慢"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("For {time} {nodes} got almost no CPU: a task that it runs every 3 s was often late. The node kept running, and the other nodes could still reach it.", "{nodes} 在 {time} 内几乎得不到 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行并应答，其他节点没有与它失联。"), ["nodes": nodes.message, "time": time.message]),
+text: Message(generated: Bilingual("For {time} {nodes} probably got too little CPU: a task that it runs every 3 s was often late. The node kept running.", "{nodes} 在 {time} 内很可能得不到足够的 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the CPU limit, the GC log and the host of {nodes}.", "请检查 {nodes} 的 CPU 限额、GC 日志和所在主机。"), ["nodes": nodes.message])])
     case .`slowAndFelt`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was slow: requests waited up to {longest} for it", "{nodes} 响应缓慢：请求最长等待 {longest}"), ["longest": longest.message, "nodes": nodes.message]),
-text: Message(generated: Bilingual("For {time} {nodes} got almost no CPU: a task that it runs every 3 s was often late. The node kept running, and the other nodes could still reach it.", "{nodes} 在 {time} 内几乎得不到 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行并应答，其他节点没有与它失联。"), ["nodes": nodes.message, "time": time.message]),
+text: Message(generated: Bilingual("For {time} {nodes} probably got too little CPU: a task that it runs every 3 s was often late. The node kept running.", "{nodes} 在 {time} 内很可能得不到足够的 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the CPU limit, the GC log and the host of {nodes}.", "请检查 {nodes} 的 CPU 限额、GC 日志和所在主机。"), ["nodes": nodes.message])])
     case .`logHole`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} did not write all its logs", "{nodes} 的日志没有写全"), ["nodes": nodes.message]),
@@ -55,11 +67,13 @@ advice: [Message(generated: Bilingual("Keep port {port} open between all nodes."
     case .`dataPortClosed`: return ProblemTexts(
 title: Message(generated: Bilingual("Port {port} was closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]),
 text: Message(generated: Bilingual("For {time} {nodes} and the other nodes lost contact, but raft kept working. Nodes copy registrations through port {port}, so {nodes} and the other nodes did not get each other's registrations.", "{time} 内 {nodes} 与其他节点互相失联，而 Raft 正常。服务端之间的注册数据经 {port} 端口同步：双方都收不到对方的注册数据。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。"), ["port": port.message])])
+advice: [Message(generated: Bilingual("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。"), ["port": port.message])],
+ongoingTitle: Message(generated: Bilingual("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]))
     case .`portClosed`: return ProblemTexts(
 title: Message(generated: Bilingual("Port {port} was closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]),
 text: Message(generated: Bilingual("For {time} {nodes} got no Raft messages, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.", "{time} 内 {nodes} 收不到 Raft 消息，而各节点之间互相可见。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。"), ["port": port.message])])
+advice: [Message(generated: Bilingual("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。"), ["port": port.message])],
+ongoingTitle: Message(generated: Bilingual("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]))
     case .`raftPortOrCut`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} gets no raft messages: its port {port} is closed, or it is cut off", "{nodes} 收不到 Raft 消息：其 {port} 端口不通，或与其他节点的网络中断"), ["nodes": nodes.message, "port": port.message]),
 text: Message(generated: Bilingual("For {time} {nodes} followed no raft leader, so it got no offline state. Its nacos-cluster.log decides: in a cut, its reports to the other members fail too.", "{time} 内 {nodes} 没有跟随任何 Raft Leader，因此收不到下线状态。其 nacos-cluster.log 可以区分：网络中断时，它向其他成员的上报也会失败。"), ["nodes": nodes.message, "time": time.message]),
@@ -79,7 +93,8 @@ advice: [Message(generated: Bilingual("Check the GC log, the CPU limit and the h
     case .`silent`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was silent", "{nodes} 曾无响应"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("The logs of {nodes} stopped, and for {time} the other nodes could not reach it. Only its later lines can show whether it was paused or down.", "{nodes} 的日志中断，其他节点在 {time} 内无法访问它。是停顿还是已终止，要看它之后的日志。"), ["nodes": nodes.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Check the process and the host of {nodes}.", "请检查 {nodes} 的进程和主机。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("Check the process and the host of {nodes}.", "请检查 {nodes} 的进程和主机。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} is silent", "{nodes} 无响应"), ["nodes": nodes.message]))
     case .`stillDown`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} is down", "{nodes} 已停止"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("{nodes} was shut down and had not started again at the end of its logs.", "{nodes} 被关闭，到日志结束时仍未恢复。"), ["nodes": nodes.message]),
@@ -104,15 +119,18 @@ advice: [Message(generated: Bilingual("Find out why {nodes} died.", "请查明 {
     case .`cutOffOrPort`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was cut off from {others}, or only its port {port} was closed", "{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
 text: Message(generated: Bilingual("The member reports between them failed while {nodes} kept running. Its alipay-jraft.log decides: in a cut, it also loses its raft leader within half a minute.", "{nodes} 仍在运行，但双方的成员上报失败。可由它的 alipay-jraft.log 判定：若是网络中断，它还会在半分钟内失去 Raft Leader。"), ["nodes": nodes.message]),
-advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通它；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])])
+advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通它；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}, or only its port {port} is closed", "{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]))
     case .`missedByPeers`: return ProblemTexts(
 title: Message(generated: Bilingual("{others} could not reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("Their member reports to it failed. It was down, paused or cut off, or one port was closed. Only its own logs show which.", "发往它的成员上报失败。它可能已停止、停顿、网络中断，或某个端口不通。只有它自己的日志能说明是哪一种。")),
-advice: [Message(generated: Bilingual("Check that {nodes} runs and that the other nodes reach it, and add its logs.", "请确认 {nodes} 在运行且其他节点能访问它，并加入它的日志。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("Check that {nodes} runs and that the other nodes reach it, and add its logs.", "请确认 {nodes} 在运行且其他节点能访问它，并加入它的日志。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]))
     case .`unreachable`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not reach {peers}", "{nodes} 无法访问 {peers}"), ["nodes": nodes.message, "peers": peers.message]),
 text: Message(generated: Bilingual("For {time} its member reports to them failed. They were down or overloaded, their port {port} was blocked, or {nodes} was cut off. Only their logs show which.", "{time} 内它发往这些节点的成员上报失败。可能是它们已停止或过载、它们的 {port} 端口不通，或 {nodes} 的网络中断。只有它们的日志能说明是哪一种。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Check that they run, and test their port {port} from {nodes}. Add their logs: these show which side is at fault.", "请确认它们在运行，并在 {nodes} 上测试它们的 {port} 端口。请加入它们的日志，以判断问题在哪一侧。"), ["nodes": nodes.message, "port": port.message])])
+advice: [Message(generated: Bilingual("Check that they run, and test their port {port} from {nodes}. Add their logs: these show which side is at fault.", "请确认它们在运行，并在 {nodes} 上测试它们的 {port} 端口。请加入它们的日志，以判断问题在哪一侧。"), ["nodes": nodes.message, "port": port.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} cannot reach {peers}", "{nodes} 无法访问 {peers}"), ["nodes": nodes.message, "peers": peers.message]))
     case .`pausedOrRestarted`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was paused or restarted", "{nodes} 曾停顿或重启"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("{nodes} wrote no logs for {time} and then continued. Its nacos.log would show whether it started again.", "{nodes} 在 {time} 内没有写日志，之后恢复。它是否重新启动过，要看它的 nacos.log。"), ["nodes": nodes.message, "time": time.message]),
@@ -124,7 +142,8 @@ advice: [Message(generated: Bilingual("Find out why {nodes} stopped (kubectl get
     case .`outsideRaft`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was not in its raft groups", "{nodes} 曾不在自己的 Raft 组中"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("It is a member of the cluster, but the groups consist of the other nodes only, as after it was dropped from cluster.conf and put back. Such a node gets no offline state, so it keeps listing instances that are offline elsewhere.", "它是集群成员，但各 Raft 组只包含其他节点；把它从 cluster.conf 中删除再加回就会如此。这样的节点收不到下线状态，会继续列出在其他节点上已下线的实例。")),
-advice: [Message(generated: Bilingual("Restart {nodes}: it joins the groups only when it starts. For three minutes after that its pods are held twice: do not deploy then, and check that offline instances stay offline.", "请重启 {nodes}：它只在启动时才会加入各组。此后三分钟内它的 Pod 会被保留两份：期间不要发布，并请确认已下线的实例仍处于下线状态。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("Restart {nodes}: it joins the groups only when it starts. For three minutes after that its pods are held twice: do not deploy then, and check that offline instances stay offline.", "请重启 {nodes}：它只在启动时才会加入各组。此后三分钟内它的 Pod 会被保留两份：期间不要发布，并请确认已下线的实例仍处于下线状态。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} is not in its raft groups", "{nodes} 不在自己的 Raft 组中"), ["nodes": nodes.message]))
     case .`wasOutsideRaft`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was not in its raft groups", "{nodes} 曾不在自己的 Raft 组中"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("The groups consisted of the other nodes only, so it got none of their changes until it joined them again.", "当时各组只由其他节点组成，因此在重新加入之前，它收不到这些组的任何变更。")),
@@ -136,7 +155,8 @@ advice: [Message(generated: Bilingual("Give each node an address or host name th
     case .`outsidePersistentRaft`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was not in its raft groups", "{nodes} 曾不在自己的 Raft 组中"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("It is a member of the cluster, but not of the group {groups}, so it gets no changes of persistent instances. An offline of an ephemeral instance still works.", "它是集群成员，却不在 {groups} 组中，因此收不到持久化实例的变更。临时实例的下线不受影响。"), ["groups": groups.message]),
-advice: [Message(generated: Bilingual("Restart {nodes}: it joins the group only when it starts. Until then its persistent instances are out of date.", "请重启 {nodes}：它只在启动时才会加入该组。在此之前，它的持久化实例不会更新。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("Restart {nodes}: it joins the group only when it starts. Until then its persistent instances are out of date.", "请重启 {nodes}：它只在启动时才会加入该组。在此之前，它的持久化实例不会更新。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} is not in its raft groups", "{nodes} 不在自己的 Raft 组中"), ["nodes": nodes.message]))
     case .`groupFailed`: return ProblemTexts(
 title: Message(generated: Bilingual("The raft group {groups} has failed on {nodes}", "Raft 组 {groups} 在 {nodes} 上已失效"), ["groups": groups.message, "nodes": nodes.message]),
 text: Message(generated: Bilingual("The node reports this error: {detail}. It applies no further change of that group.", "该节点报告的错误：{detail}。它不会再应用该组的任何变更。"), ["detail": detail.message]),
@@ -144,39 +164,135 @@ advice: [Message(generated: Bilingual("Fix the cause, which alipay-jraft.log of 
     case .`raftBehind`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} did not follow the present raft leader", "{nodes} 曾未跟随当前的 Raft Leader"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("It answers and its peers see it, but it knows an older raft term than the leader, or none. It gets no offline state. Its raft port {port} is the likely cause; its alipay-jraft.log would prove it.", "它有应答，其他节点也能看到它，但它所知的 Raft 任期比 Leader 旧，或没有任期。它收不到下线状态。原因很可能是它的 Raft 端口 {port}；可由它的 alipay-jraft.log 证实。"), ["port": port.message]),
-advice: [Message(generated: Bilingual("Test the raft port {port} between {nodes} and the other nodes (nc -vz), and open it. Raft can need two minutes to catch up.", "请测试 {nodes} 与其他节点之间的 Raft 端口 {port}（nc -vz）并放通它。Raft 追上进度可能需要两分钟。"), ["nodes": nodes.message, "port": port.message])])
+advice: [Message(generated: Bilingual("Test the raft port {port} between {nodes} and the other nodes (nc -vz), and open it. Raft can need two minutes to catch up.", "请测试 {nodes} 与其他节点之间的 Raft 端口 {port}（nc -vz）并放通它。Raft 追上进度可能需要两分钟。"), ["nodes": nodes.message, "port": port.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} does not follow the present raft leader", "{nodes} 没有跟随当前的 Raft Leader"), ["nodes": nodes.message]))
     case .`addressChanged`: return ProblemTexts(
 title: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft had no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("The raft groups still consist of the old addresses, so nobody can be elected. An offline, an online and a change of weight fail; registrations still work.", "各 Raft 组仍由旧地址组成，无法选出 Leader。下线、上线和修改权重都会失败；注册不受影响。")),
-advice: [Message(generated: Bilingual("Send resetPeers with the same full list to every node. It needs no restart and deletes nothing, but overrides the safety of raft: use it only while there is no leader. Then check that offline instances are still offline. Nacos 2.0 lacks it: there, give the nodes their old addresses back.", "请向每个节点发送 resetPeers，并使用同一份完整列表。它无需重启，也不删除数据，但会绕过 Raft 的安全保护：只能在没有 Leader 时使用。之后请确认已下线的实例仍处于下线状态。Nacos 2.0 没有此命令：请恢复各节点原来的地址。"))])
+advice: [Message(generated: Bilingual("Send resetPeers with the same full list to every node. It needs no restart and deletes nothing, but overrides the safety of raft: use it only while there is no leader. Then check that offline instances are still offline. Nacos 2.0 lacks it: there, give the nodes their old addresses back.", "请向每个节点发送 resetPeers，并使用同一份完整列表。它无需重启，也不删除数据，但会绕过 Raft 的安全保护：只能在没有 Leader 时使用。之后请确认已下线的实例仍处于下线状态。Nacos 2.0 没有此命令：请恢复各节点原来的地址。"))],
+ongoingTitle: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft has no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]))
     case .`singleAddressChanged`: return ProblemTexts(
 title: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft had no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("Its raft groups still consist of its old address, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.", "它的各 Raft 组仍由旧地址组成，它无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。")),
-advice: [Message(generated: Bilingual("Give it back the old address (nacos.server.ip) and port. If that is not possible, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.", "请恢复它原来的地址（nacos.server.ip）和端口。若无法做到，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。"))])
+advice: [Message(generated: Bilingual("Give it back the old address (nacos.server.ip) and port. If that is not possible, stop it, move data/protocol/raft away and start it: that loses persistent instances and weights, and offline instances come back online.", "请恢复它原来的地址（nacos.server.ip）和端口。若无法做到，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。"))],
+ongoingTitle: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft has no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]))
     case .`persistentAddressChanged`: return ProblemTexts(
 title: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft had no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("The raft group still consists of the old addresses. On this release only persistent instances depend on it; an offline of an ephemeral instance still works.", "Raft 组仍由旧地址组成。在该版本上只有持久化实例依赖它；临时实例的下线不受影响。")),
-advice: [Message(generated: Bilingual("If you use persistent instances, give the nodes their old addresses back. resetPeers was not tried on 1.x.", "若使用了持久化实例，请恢复各节点原来的地址。resetPeers 未在 1.x 上验证。"))])
+advice: [Message(generated: Bilingual("If you use persistent instances, give the nodes their old addresses back. resetPeers was not tried on 1.x.", "若使用了持久化实例，请恢复各节点原来的地址。resetPeers 未在 1.x 上验证。"))],
+ongoingTitle: Message(generated: Bilingual("The {nodes|address|addresses} of {nodes} changed, so raft has no leader", "{nodes} 的地址已变更，Raft 因此没有 Leader"), ["nodes": nodes.message]))
     case .`leaderless`: return ProblemTexts(
 title: Message(generated: Bilingual("No node had a raft leader", "所有节点都曾没有 Raft Leader")),
 text: Message(generated: Bilingual("An offline, an online and a change of weight fail; registrations still work. Either the addresses of the nodes have changed, or they do not reach each other's port {port}, or they have only just started.", "下线、上线和修改权重都会失败；注册不受影响。可能是节点地址已变更、彼此的 {port} 端口不通，或它们刚刚启动。"), ["port": port.message]),
-advice: [Message(generated: Bilingual("Add the logs, or look for \"not in conf\" in alipay-jraft.log. With that line the addresses changed, and resetPeers repairs it; without it, test port {port} between the nodes.", "请加入日志，或在 alipay-jraft.log 中查找 \"not in conf\"。有这一行说明地址已变更，可用 resetPeers 修复；没有则请测试节点之间的 {port} 端口。"), ["port": port.message])])
+advice: [Message(generated: Bilingual("Add the logs, or look for \"not in conf\" in alipay-jraft.log. With that line the addresses changed, and resetPeers repairs it; without it, test port {port} between the nodes.", "请加入日志，或在 alipay-jraft.log 中查找 \"not in conf\"。有这一行说明地址已变更，可用 resetPeers 修复；没有则请测试节点之间的 {port} 端口。"), ["port": port.message])],
+ongoingTitle: Message(generated: Bilingual("No node has a raft leader", "所有节点都没有 Raft Leader")))
     case .`singleLeaderless`: return ProblemTexts(
 title: Message(generated: Bilingual("No node had a raft leader", "所有节点都曾没有 Raft Leader")),
 text: Message(generated: Bilingual("An offline, an online and a change of weight fail; registrations still work. Its address has probably changed, unless it has only just started.", "下线、上线和修改权重都会失败；注册不受影响。除非它刚刚启动，否则很可能是它的地址变了。")),
-advice: [Message(generated: Bilingual("Add its logs, or look for \"not in conf\" in alipay-jraft.log: that line has its old address.", "请加入它的日志，或在 alipay-jraft.log 中查找 \"not in conf\"：该行含有它原来的地址。"))])
+advice: [Message(generated: Bilingual("Add its logs, or look for \"not in conf\" in alipay-jraft.log: that line has its old address.", "请加入它的日志，或在 alipay-jraft.log 中查找 \"not in conf\"：该行含有它原来的地址。"))],
+ongoingTitle: Message(generated: Bilingual("No node has a raft leader", "所有节点都没有 Raft Leader")))
     case .`persistentLeaderless`: return ProblemTexts(
 title: Message(generated: Bilingual("No node had a raft leader", "所有节点都曾没有 Raft Leader")),
 text: Message(generated: Bilingual("On this release only persistent instances depend on raft; an offline of an ephemeral instance still works. The addresses of the nodes may have changed.", "在该版本上只有持久化实例依赖 Raft；临时实例的下线不受影响。节点地址可能已变更。")),
-advice: [Message(generated: Bilingual("If you use persistent instances, add the logs, or look for \"not in conf\" in alipay-jraft.log: that line has the old addresses.", "若使用了持久化实例，请加入日志，或在 alipay-jraft.log 中查找 \"not in conf\"：该行含有原来的地址。"))])
+advice: [Message(generated: Bilingual("If you use persistent instances, add the logs, or look for \"not in conf\" in alipay-jraft.log: that line has the old addresses.", "若使用了持久化实例，请加入日志，或在 alipay-jraft.log 中查找 \"not in conf\"：该行含有原来的地址。"))],
+ongoingTitle: Message(generated: Bilingual("No node has a raft leader", "所有节点都没有 Raft Leader")))
     case .`memberListsDiffer`: return ProblemTexts(
 title: Message(generated: Bilingual("The member list of {nodes} differed from that of {others}, by {detail}", "{nodes} 的成员列表曾与 {others} 不同，差异为 {detail}"), ["detail": detail.message, "nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("A node sends registrations and offline states only to the members that it lists, and removes the others from its raft groups.", "节点只向自己列表中的成员发送注册数据和下线状态，并会把其余节点移出 Raft 组。")),
-advice: [Message(generated: Bilingual("Write the same lines into cluster.conf on every node. Then restart a node that the others did not list: it has left its raft groups.", "请在每个节点的 cluster.conf 中写入相同的内容。之后重启此前不在其他节点列表中的节点：它已离开 Raft 组。"))])
+advice: [Message(generated: Bilingual("Write the same lines into cluster.conf on every node. Then restart a node that the others did not list: it has left its raft groups.", "请在每个节点的 cluster.conf 中写入相同的内容。之后重启此前不在其他节点列表中的节点：它已离开 Raft 组。"))],
+ongoingTitle: Message(generated: Bilingual("The member lists of {nodes} and of {others} differ: only some have {detail}", "{nodes} 与 {others} 的成员列表不同：只有部分列表含有 {detail}"), ["detail": detail.message, "nodes": nodes.message, "others": others.message]))
     case .`missingCopy`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} lacked {detail} instances that the other nodes list", "{nodes} 曾缺少其他节点都有的 {detail} 个实例"), ["detail": detail.message, "nodes": nodes.message]),
 text: Message(generated: Bilingual("Its consumers do not call them. It has just started, or could not load its copy of the registry.", "它的消费者不会调用这些实例。它可能刚刚启动，或未能加载注册表副本。")),
-advice: [Message(generated: Bilingual("If it has just started, wait a minute. Otherwise look for \"load snapshot\" in its protocol-distro.log: the registry may be too large for one message.", "若它刚刚启动，请等待一分钟。否则请在它的 protocol-distro.log 中查找 \"load snapshot\"：注册表可能超过了单条消息的上限。"))])
+advice: [Message(generated: Bilingual("If it has just started, wait a minute. Otherwise look for \"load snapshot\" in its protocol-distro.log: the registry may be too large for one message.", "若它刚刚启动，请等待一分钟。否则请在它的 protocol-distro.log 中查找 \"load snapshot\"：注册表可能超过了单条消息的上限。"))],
+ongoingTitle: Message(generated: Bilingual("{nodes} lacks {detail} instances that the other nodes list", "{nodes} 缺少其他节点都有的 {detail} 个实例"), ["detail": detail.message, "nodes": nodes.message]))
+    case .`longCollection`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was paused by garbage collection", "{nodes} 因垃圾回收而停顿"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("A collection stopped {nodes} for {stall}. The collector had enough CPU time, and the heap did not stay full.", "一次垃圾回收使 {nodes} 停顿了 {stall}。回收线程的 CPU 充足，堆也没有持续占满。"), ["nodes": nodes.message, "stall": stall.message]),
+advice: [Message(generated: Bilingual("See in nacos_gc.log of {nodes} what started the collection. G1 (-XX:+UseG1GC) keeps pauses short.", "请在 {nodes} 的 nacos_gc.log 中查看这次回收的起因。使用 G1（-XX:+UseG1GC）可缩短停顿。"), ["nodes": nodes.message])])
+    case .`cpu`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} probably got too little CPU", "{nodes} 很可能得不到足够的 CPU"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} kept stalling, for up to {stall}, and its heap was not full. Swapping looks the same.", "{nodes} 在 {time} 内反复卡顿，最长 {stall}，而它的堆并未占满。内存换页（swap）的表现与此相同。"), ["nodes": nodes.message, "stall": stall.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the CPU limit of {nodes} (nr_throttled in cpu.stat), and the load and swapping of its host (vmstat 1).", "请检查 {nodes} 的 CPU 限额（cpu.stat 中的 nr_throttled），以及所在主机的负载和换页（vmstat 1）。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} probably gets too little CPU", "{nodes} 很可能得不到足够的 CPU"), ["nodes": nodes.message]))
+    case .`cpuOrHeap`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was slow: it got too little CPU, or its heap was full", "{nodes} 响应缓慢：CPU 不足，或堆已占满"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} kept stalling, for up to {stall}. Its nacos_gc.log decides: with a full heap, one full collection follows another.", "{nodes} 在 {time} 内反复卡顿，最长 {stall}。可由它的 nacos_gc.log 判定：堆占满时，Full GC 会接连发生。"), ["nodes": nodes.message, "stall": stall.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Add nacos_gc.log of {nodes}. If it has no series of full collections, check the CPU limit and the swapping of the host.", "请加入 {nodes} 的 nacos_gc.log。若其中没有接连的 Full GC，请检查 CPU 限额和主机的换页。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} is slow: it gets too little CPU, or its heap is full", "{nodes} 响应缓慢：CPU 不足，或堆已占满"), ["nodes": nodes.message]))
+    case .`heapFull`: return ProblemTexts(
+title: Message(generated: Bilingual("The heap of {nodes} was full", "{nodes} 的堆已占满"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("Within {time}, {count} full collections freed almost nothing, and {nodes} stood still for up to {stall}.", "{time} 内 {count} 次 Full GC 几乎没有释放内存，{nodes} 最长停顿 {stall}。"), ["count": count.message, "nodes": nodes.message, "stall": stall.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Restart {nodes} with more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.", "请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可从堆转储中查看是什么在增长。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("The heap of {nodes} is full", "{nodes} 的堆已占满"), ["nodes": nodes.message]))
+    case .`outOfMemory`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} stalled and ran out of memory", "{nodes} 卡顿并耗尽内存"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} answered late or not at all, and it logged an OutOfMemoryError.", "{nodes} 在 {time} 内应答迟缓或没有应答，并记录了 OutOfMemoryError。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Restart {nodes} with more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.", "请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可从堆转储中查看是什么在增长。"), ["nodes": nodes.message])])
+    case .`outOfFiles`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} could not open any more files or connections", "{nodes} 打开的文件或连接曾达到上限"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} was at its limit of open files. Each connection counts as a file, so new ones failed.", "{nodes} 在 {time} 内处于打开文件数的上限。每个连接都占用一个文件句柄，因此新连接会失败。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Compare the entries of /proc/PID/fd with /proc/PID/limits on {nodes}. Raise the limit (ulimit -n, LimitNOFILE), or find the client that holds the connections (ss -tn).", "请在 {nodes} 上比较 /proc/PID/fd 的数量与 /proc/PID/limits。提高上限（ulimit -n、LimitNOFILE），或找出占用连接的客户端（ss -tn）。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} cannot open any more files or connections", "{nodes} 打开的文件或连接已达上限"), ["nodes": nodes.message]))
+    case .`database`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} could not reach the database", "{nodes} 曾无法访问数据库"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} connections to the database failed. Configurations and users need it; instances do not.", "{time} 内到数据库的连接失败。配置和用户依赖数据库，实例不依赖。"), ["time": time.message]),
+advice: [Message(generated: Bilingual("Check that the database runs, and test its address (db.url.0) from {nodes}. Do not restart a node while it fails: it would not start.", "请确认数据库在运行，并在 {nodes} 上测试其地址（db.url.0）。数据库不可用期间不要重启节点，否则它无法启动。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} cannot reach the database", "{nodes} 无法访问数据库"), ["nodes": nodes.message]))
+    case .`nameLookup`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} could not resolve the names of its peers", "{nodes} 曾无法解析其他节点的主机名"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} its lookups failed, although those nodes ran and reached it. It could send them no changes.", "{time} 内它的域名解析失败，而那些节点在运行，也能访问它。它无法向它们发送变更。"), ["time": time.message]),
+advice: [Message(generated: Bilingual("Look up a name from cluster.conf on {nodes} (getent hosts NAME), and check its /etc/resolv.conf and the DNS server.", "请在 {nodes} 上解析 cluster.conf 中的主机名（getent hosts NAME），并检查它的 /etc/resolv.conf 和 DNS 服务器。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} cannot resolve the names of its peers", "{nodes} 无法解析其他节点的主机名"), ["nodes": nodes.message]))
+    case .`clientsCut`: return ProblemTexts(
+title: Message(generated: Bilingual("The clients could not reach {nodes}", "客户端曾无法访问 {nodes}"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{count} gRPC clients fell silent together, and were dropped with their instances. The way to port {port} was blocked, or their hosts were gone.", "{count} 个 gRPC 客户端同时失去消息，连同其实例一起被移除。通往 {port} 端口的网络不通，或它们的主机已不在。"), ["count": count.message, "port": port.message]),
+advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查途中的防火墙和负载均衡。"), ["port": port.message])],
+ongoingTitle: Message(generated: Bilingual("The clients cannot reach {nodes}", "客户端无法访问 {nodes}"), ["nodes": nodes.message]))
+    case .`allClientsCut`: return ProblemTexts(
+title: Message(generated: Bilingual("The clients could not reach any node", "客户端曾无法访问任何节点")),
+text: Message(generated: Bilingual("{count} gRPC clients fell silent together, and were dropped with their instances. The way to port {port} was blocked, or their hosts were gone.", "{count} 个 gRPC 客户端同时失去消息，连同其实例一起被移除。通往 {port} 端口的网络不通，或它们的主机已不在。"), ["count": count.message, "port": port.message]),
+advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查途中的防火墙和负载均衡。"), ["port": port.message])],
+ongoingTitle: Message(generated: Bilingual("The clients cannot reach any node", "客户端无法访问任何节点")))
+    case .`majorityLost`: return ProblemTexts(
+title: Message(generated: Bilingual("The majority was down ({nodes}), so no offline worked", "多数节点（{nodes}）曾不可用，下线无法生效"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} too few nodes ran to elect a Raft leader. An offline, an online and a change of weight need one; ephemeral instances can register without.", "{time} 内运行的节点太少，无法选出 Raft Leader。下线、上线和修改权重都依赖 Leader；临时实例的注册不受影响。"), ["time": time.message]),
+advice: [Message(generated: Bilingual("Keep more than half of the members running, and repeat any offline that failed while they were not.", "请保持半数以上的成员在运行，并重做此期间失败的下线操作。"))],
+ongoingTitle: Message(generated: Bilingual("The majority is down ({nodes}), so no offline works", "多数节点（{nodes}）不可用，下线无法生效"), ["nodes": nodes.message]))
+    case .`split`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} were cut off from the majority", "{nodes} 与多数节点的网络中断"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} kept running, but reached none of {others}. The two sides got no changes of each other, and an offline worked only on the larger one.", "{time} 内 {nodes} 仍在运行，但与 {others} 互相不可达。两侧收不到对方的变更，下线只在较大的一侧生效。"), ["nodes": nodes.message, "others": others.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the network between the two groups, such as the link between their zones.", "请检查两组节点之间的网络，例如可用区之间的链路。"))],
+ongoingTitle: Message(generated: Bilingual("{nodes} are cut off from the majority", "{nodes} 与多数节点的网络中断"), ["nodes": nodes.message]))
+    case .`splitWithoutMajority`: return ProblemTexts(
+title: Message(generated: Bilingual("The cluster was split: {nodes} could not reach {others}", "集群曾分裂：{nodes} 无法访问 {others}"), ["nodes": nodes.message, "others": others.message]),
+text: Message(generated: Bilingual("For {time} the groups kept running, but got no changes of each other. An offline works only in a group that has more than half of all members.", "{time} 内各组仍在运行，但收不到对方的变更。只有拥有半数以上成员的一组才能完成下线。"), ["time": time.message]),
+advice: [Message(generated: Bilingual("Check the network between the two groups, such as the link between their zones.", "请检查两组节点之间的网络，例如可用区之间的链路。"))],
+ongoingTitle: Message(generated: Bilingual("The cluster is split: {nodes} cannot reach {others}", "集群已分裂：{nodes} 无法访问 {others}"), ["nodes": nodes.message, "others": others.message]))
+    case .`splitOrPort`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} were cut off from {others}, or only port {port} was closed", "{nodes} 与 {others} 的网络中断，或只是 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
+text: Message(generated: Bilingual("The member reports between the two groups failed. Their alipay-jraft.log decides: in a split, the smaller group also loses its raft leader within half a minute.", "两组节点之间的成员上报失败。可由它们的 alipay-jraft.log 判定：若是网络中断，较小的一组还会在半分钟内失去 Raft Leader。")),
+advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通它；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} are cut off from {others}, or only port {port} is closed", "{nodes} 与 {others} 的网络中断，或只是 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]))
+    case .`oneWay`: return ProblemTexts(
+title: Message(generated: Bilingual("{others} could not connect to {nodes}, although it reached them", "{others} 曾无法连接 {nodes}，而它能访问它们"), ["nodes": nodes.message, "others": others.message]),
+text: Message(generated: Bilingual("For {time} requests to {nodes} failed, and its own worked. It kept running, but got no changes from the other nodes.", "{time} 内发往 {nodes} 的请求失败，而它发出的请求正常。它仍在运行，但收不到其他节点的变更。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the inbound rules of {nodes}: its firewall, security group or network policy.", "请检查 {nodes} 的入站规则：防火墙、安全组或网络策略。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{others} cannot connect to {nodes}, although it reaches them", "{others} 无法连接 {nodes}，而它能访问它们"), ["nodes": nodes.message, "others": others.message]))
+    case .`outboundBlocked`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} could not connect to {others}, although they reached it", "{nodes} 曾无法连接 {others}，而它们能访问它"), ["nodes": nodes.message, "others": others.message]),
+text: Message(generated: Bilingual("For {time} the requests of {nodes} failed, and those to it worked. The other nodes got no changes from it.", "{time} 内 {nodes} 发出的请求失败，而发往它的请求正常。其他节点收不到它的变更。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the outbound rules and the routes of {nodes}.", "请检查 {nodes} 的出站规则和路由。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} cannot connect to {others}, although they reach it", "{nodes} 无法连接 {others}，而它们能访问它"), ["nodes": nodes.message, "others": others.message]))
+    case .`lossy`: return ProblemTexts(
+title: Message(generated: Bilingual("The network {nodes|of|between} {nodes} was unreliable, and lost messages", "{nodes} 的网络曾不稳定，丢失消息"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} requests failed again and again, while others succeeded. Changes arrived late.", "{time} 内请求时而失败、时而成功，变更因此迟到。"), ["time": time.message]),
+advice: [Message(generated: Bilingual("Measure the packet loss of {nodes} (mtr), and check its interface (ip -s link) and connection tracking table.", "请测量 {nodes} 的丢包率（mtr），并检查网卡（ip -s link）和连接跟踪表。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {nodes} is unreliable, and loses messages", "{nodes} 的网络不稳定，丢失消息"), ["nodes": nodes.message]))
+    case .`unidentified`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} had trouble: cause not identified", "{nodes} 出现异常：原因未能确定"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("Observed within {time}: {observed}.", "{time} 内观察到：{observed}。"), ["observed": observed.message, "time": time.message]),
+ongoingTitle: Message(generated: Bilingual("{nodes} {nodes|has|have} trouble: cause not identified", "{nodes} 出现异常：原因未能确定"), ["nodes": nodes.message]))
     }
   }
   func textsForMany(count: any CountedArgument, port: any MessageArgument) -> ProblemTexts {
@@ -185,6 +301,12 @@ advice: [Message(generated: Bilingual("If it has just started, wait a minute. Ot
 title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Find out why their network failed.", "请查明这些节点网络中断的原因。"))])
     case .`inboundBlocked`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why their network failed.", "请查明这些节点网络中断的原因。"))])
+    case .`cutOffByAnswers`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why their network failed.", "请查明这些节点网络中断的原因。"))])
+    case .`inboundOrPort`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Find out why their network failed.", "请查明这些节点网络中断的原因。"))])
     case .`unreached`: return ProblemTexts(
@@ -273,6 +395,44 @@ advice: [Message(generated: Bilingual("Find out why they died.", "请查明它�
     case .`persistentLeaderless`: return ProblemTexts()
     case .`memberListsDiffer`: return ProblemTexts()
     case .`missingCopy`: return ProblemTexts()
+    case .`longCollection`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were paused", "{count} 个节点暂时无响应"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check their GC logs, CPU limits and hosts.", "请检查这些节点的 GC 日志、CPU 限制和主机。"))])
+    case .`cpu`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were slow", "{count} 个节点响应缓慢"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check their CPU limits, GC logs and hosts.", "请检查这些节点的 CPU 限额、GC 日志和所在主机。"))])
+    case .`cpuOrHeap`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were slow", "{count} 个节点响应缓慢"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check their CPU limits, GC logs and hosts.", "请检查这些节点的 CPU 限额、GC 日志和所在主机。"))])
+    case .`heapFull`: return ProblemTexts(
+title: Message(generated: Bilingual("The heaps of {count} nodes were full", "{count} 个节点的堆已占满"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Restart them one at a time, with more heap.", "请加大堆，并逐个重启这些节点。"))])
+    case .`outOfMemory`: return ProblemTexts(
+title: Message(generated: Bilingual("The heaps of {count} nodes were full", "{count} 个节点的堆已占满"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Restart them one at a time, with more heap.", "请加大堆，并逐个重启这些节点。"))])
+    case .`outOfFiles`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes could not open any more files or connections", "{count} 个节点打开的文件或连接达到上限"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Raise their limits (ulimit -n, LimitNOFILE).", "请提高这些节点的上限（ulimit -n、LimitNOFILE）。"))])
+    case .`database`: return ProblemTexts()
+    case .`nameLookup`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes could not resolve the names of their peers", "{count} 个节点无法解析其他节点的主机名"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check the DNS server.", "请检查 DNS 服务器。"))])
+    case .`clientsCut`: return ProblemTexts()
+    case .`allClientsCut`: return ProblemTexts()
+    case .`majorityLost`: return ProblemTexts()
+    case .`split`: return ProblemTexts()
+    case .`splitWithoutMajority`: return ProblemTexts()
+    case .`splitOrPort`: return ProblemTexts()
+    case .`oneWay`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why their network failed.", "请查明这些节点网络中断的原因。"))])
+    case .`outboundBlocked`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why their network failed.", "请查明这些节点网络中断的原因。"))])
+    case .`lossy`: return ProblemTexts(
+title: Message(generated: Bilingual("The network of {count} nodes was unreliable", "{count} 个节点的网络不稳定"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Measure the packet loss between them (mtr).", "请测量这些节点之间的丢包率（mtr）。"))])
+    case .`unidentified`: return ProblemTexts()
     }
   }
 }

@@ -287,3 +287,79 @@ WordingNotice:
   wholeLines: {en: 'copy whole lines, with their date and time, or give the log file itself', zh: '请复制完整的行（包括行首的日期和时间），或直接提供日志文件'}
   noPushes: {en: 'no push lines: the logs do not show when an instance went offline or online on this node', zh: '没有推送日志：无法得知上下线何时在该节点生效'}
   pushLog: {en: 'naming-push.log at INFO (nacos.logging naming-push), and a subscriber of the service connected to this node', zh: 'naming-push.log 级别设为 INFO，并且有该服务的订阅者连接到此节点'}
+
+# What was observed about nodes whose problem has no known cause.
+NodeSign:
+  hasEnded: {en: 'the process ended', zh: '进程终止'}
+  isAbsent: {en: 'the node did nothing for a while', zh: '节点有一段时间没有任何活动'}
+  runsLate: {en: 'timers ran late again and again', zh: '定时任务反复迟到'}
+  hasFullHeap: {en: 'memory ran out', zh: '内存耗尽'}
+  collectsLong: {en: 'garbage collections took long', zh: '垃圾回收耗时很长'}
+  waitsForCPU: {en: 'garbage collections waited for CPU time', zh: '垃圾回收在等待 CPU'}
+  lacksFiles: {en: 'no more files could be opened', zh: '无法再打开文件'}
+  failsLookups: {en: 'the names of peers could not be resolved', zh: '无法解析其他节点的主机名'}
+  lacksDatabase: {en: 'connections to the database failed', zh: '数据库连接失败'}
+  lacksDisk: {en: 'writes to the disk failed', zh: '磁盘写入失败'}
+  losesLines: {en: 'a log lacks lines', zh: '日志缺少内容'}
+  losesClients: {en: 'most clients fell silent', zh: '多数客户端失去消息'}
+  isUnlisted: {en: 'the member lists differ', zh: '成员列表不一致'}
+  isOutsideGroup: {en: 'a Raft group lacks the node', zh: 'Raft 组中没有该节点'}
+  hasLostAddresses: {en: 'a Raft group has unknown addresses', zh: 'Raft 组中有未知地址'}
+  checksIdentity: {en: 'the nodes began to check their server identity', zh: '节点开始校验服务端身份'}
+  isMissed: {en: 'requests between nodes failed', zh: '节点之间的请求失败'}
+  lacksLeader: {en: 'Raft had no leader there', zh: '该处的 Raft 没有 Leader'}
+  worksSometimes: {en: 'other requests succeeded in between', zh: '其间也有请求成功'}
+  isOneWay: {en: 'the opposite direction worked', zh: '反方向正常'}
+  isOfPair: {en: 'only two nodes were involved', zh: '只涉及两个节点'}
+  isOfGroup: {en: 'the nodes formed groups that did not reach each other', zh: '节点分成了互不可达的几组'}
+  isOfAll: {en: 'no node reached any other', zh: '所有节点互相不可达'}
+  isIrregular: {en: 'some connections kept working, so no node or group was cut off', zh: '部分连接仍然正常，没有节点或分组被完全隔离'}
+  lacksMajority: {en: 'no majority was left', zh: '已没有多数派'}
+
+# The causes of node problems, as the object of "rules out".
+NodeCause:
+  restart: {en: 'a restart', zh: '重启'}
+  pause: {en: 'a pause', zh: '停顿'}
+  longCollection: {en: 'a long garbage collection', zh: '长时间的垃圾回收'}
+  cpu: {en: 'a lack of CPU', zh: 'CPU 不足'}
+  heapFull: {en: 'a full heap', zh: '堆占满'}
+  outOfFiles: {en: 'the limit of open files', zh: '打开文件数达到上限'}
+  lostLog: {en: 'a lost log', zh: '日志丢失'}
+  database: {en: 'a database outage', zh: '数据库故障'}
+  nameLookup: {en: 'failed name lookups', zh: '域名解析失败'}
+  clientsCut: {en: 'clients being cut off', zh: '客户端网络中断'}
+  majorityLost: {en: 'a lost majority', zh: '失去多数派'}
+  cut: {en: 'one node being cut off', zh: '单个节点被隔离'}
+  split: {en: 'a split', zh: '集群分裂'}
+  link: {en: 'one broken link', zh: '单条链路中断'}
+  allLinks: {en: 'the failure of all links', zh: '所有链路中断'}
+  oneWay: {en: 'a cut in one direction', zh: '单向不通'}
+  lossy: {en: 'packet loss', zh: '丢包'}
+  syncPort: {en: 'a closed sync port', zh: '同步端口不通'}
+  raftPort: {en: 'a closed Raft port', zh: 'Raft 端口不通'}
+  identity: {en: 'a wrong server identity', zh: '服务端身份不一致'}
+  outsideGroup: {en: 'a node outside its Raft groups', zh: '节点不在 Raft 组中'}
+  changedAddress: {en: 'changed addresses', zh: '地址变更'}
+  memberList: {en: 'a wrong member list', zh: '成员列表有误'}
+
+# The rest of the answer "cause not identified".
+WordingUnidentified:
+  ranOnTime: {en: 'the timers ran on time', zh: '定时任务按时执行'}
+  rulesOut: {en: 'That rules out each of these as the only cause: {causes}.', zh: '因此以下各项都不是唯一的原因：{causes}。'}
+  checkNode:
+    en: 'Read nacos.log of {nodes} from that time, and check the CPU, memory and disk of the host (vmstat 1, df -h, dmesg -T).'
+    zh: '请查看 {nodes} 在该时间的 nacos.log，并检查主机的 CPU、内存和磁盘（vmstat 1、df -h、dmesg -T）。'
+  checkPorts:
+    en: 'Test the ports {port} and {raftPort} between {nodes} and the other nodes, in both directions (nc -vz).'
+    zh: '请双向测试 {nodes} 与其他节点之间的 {port} 和 {raftPort} 端口（nc -vz）。'
+
+# The table of who reached whom.
+WordingReach:
+  title: {en: 'Who reached whom', zh: '节点之间的连通情况'}
+  corner: {en: 'From → to', zh: '从 → 到'}
+  works: {en: 'ok', zh: '通'}
+  fails: {en: 'FAILS', zh: '不通'}
+  sometimes: {en: 'SOMETIMES', zh: '时通时断'}
+  unknown: {en: 'unknown', zh: '未知'}
+  onlySync: {en: 'sync {state}', zh: '同步{state}'}
+  onlyRaft: {en: 'Raft {state}', zh: 'Raft {state}'}

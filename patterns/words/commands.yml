@@ -563,12 +563,12 @@ KindWords:
       若仍未运行，请启动它。若不是计划内的停止，请查看它的 nacos.log 和 start.out、dmesg 或 kubectl describe pod。
   slow:
     en: |-
-      A node got almost no CPU, and answered late
-      The other nodes still reach it, but requests wait for it, and its consumers can get changes late.
+      A node probably got too little CPU, and answered late
+      Requests wait for it, and its peers and clients may lose it. Swapping looks the same.
       Check its CPU limit, GC log and host.
     zh: |-
-      节点几乎得不到 CPU，应答迟缓
-      其他节点仍能访问它，但请求需要等待，它的消费者可能较晚才收到变更。
+      节点很可能得不到足够的 CPU，应答迟缓
+      请求需要等待，其他节点和客户端可能与它失联。内存换页（swap）的表现与此相同。
       检查它的 CPU 限额、GC 日志和主机。
   log-hole:
     en: |-
@@ -633,6 +633,96 @@ KindWords:
       节点缺少许多其他节点都列出的实例
       它的消费者不会调用这些实例。它刚刚启动，或未能加载注册表副本。
       若刚启动，请等一分钟；否则在它的 protocol-distro.log 中查找“load snapshot”。
+  split:
+    en: |-
+      Several nodes reach each other, but none of the rest
+      The groups get no changes of each other. An offline works only in a group with more than half of all members.
+      Check the network between the groups, such as the link between their zones.
+    zh: |-
+      几个节点彼此可达，但与其余节点互不可达
+      各组收不到对方的变更。只有拥有半数以上成员的一组才能完成下线。
+      检查两组节点之间的网络，例如可用区之间的链路。
+  one-way:
+    en: |-
+      Only the connections to a node fail, or only those from it
+      The node keeps running, but changes travel in one direction only.
+      Check its firewall, security group or network policy.
+    zh: |-
+      只有通往某节点的连接失败，或只有它发出的连接失败
+      该节点仍在运行，但变更只能单向传递。
+      检查它的防火墙、安全组或网络策略。
+  lossy:
+    en: |-
+      Requests between nodes fail again and again, while others succeed
+      Changes arrive late, and Raft elects new leaders.
+      Measure the packet loss (mtr), and check the interface and the connection tracking table.
+    zh: |-
+      节点之间的请求时而失败、时而成功
+      变更会迟到，Raft 会反复选举。
+      测量丢包率（mtr），并检查网卡和连接跟踪表。
+  majority-lost:
+    en: |-
+      So many nodes are away that Raft has no leader
+      From Nacos 2.0 on, an offline, an online and a change of weight fail; ephemeral instances can still register.
+      Bring back more than half of the members, then repeat the offlines that failed.
+    zh: |-
+      不可用的节点过多，Raft 没有 leader
+      从 Nacos 2.0 起，下线、上线和修改权重都会失败；临时实例仍可注册。
+      恢复半数以上的成员，再重做失败的下线操作。
+  heap-full:
+    en: |-
+      The heap of a node was full
+      Full collections freed almost nothing, or it ran out of memory. It stands still for seconds, and its peers and clients lose it.
+      Restart it with more heap. If that fills up again, a heap dump shows what grows.
+    zh: |-
+      节点的堆已占满
+      Full GC 几乎释放不了内存，或内存已耗尽。它会停顿数秒，其他节点和客户端会与它失联。
+      加大堆并重启。若再次占满，可从堆转储中查看是什么在增长。
+  out-of-files:
+    en: |-
+      A node was at its limit of open files
+      Each connection counts as a file, so new ones fail.
+      Raise the limit (ulimit -n, LimitNOFILE), or find the client that holds the connections.
+    zh: |-
+      节点打开的文件数达到上限
+      每个连接都占用一个文件句柄，因此新连接会失败。
+      提高上限（ulimit -n、LimitNOFILE），或找出占用连接的客户端。
+  database:
+    en: |-
+      Running nodes could not reach their database
+      Configurations and users need it; instances do not. A node does not start without it.
+      Check that the database runs, and test its address from the nodes.
+    zh: |-
+      运行中的节点无法访问数据库
+      配置和用户依赖数据库，实例不依赖。没有数据库，节点无法启动。
+      确认数据库在运行，并在节点上测试其地址。
+  clients-cut:
+    en: |-
+      Most gRPC clients of some or all nodes fell silent together
+      The nodes drop them with their instances. The way to the nodes was blocked, or the hosts of the clients were gone.
+      Test the port for clients (usually 9848) from the host of a client.
+    zh: |-
+      部分或全部节点的多数 gRPC 客户端同时失去消息
+      节点会将它们连同实例一起移除。通往节点的网络不通，或客户端的主机已不在。
+      在客户端所在主机上测试客户端端口（通常为 9848）。
+  name-lookup:
+    en: |-
+      A node could not resolve the names of running peers
+      It can send them no changes, although they reach it.
+      Look up a name from cluster.conf on that node, and check its DNS server.
+    zh: |-
+      节点无法解析正在运行的其他节点的主机名
+      其他节点能访问它，但它无法向它们发送变更。
+      在该节点上解析 cluster.conf 中的主机名，并检查它的 DNS 服务器。
+  unidentified:
+    en: |-
+      Nodes had trouble that no known cause explains
+      The text says what was observed, and what that rules out. Nothing at the same time counts as proved.
+      Make the checks that the answer names.
+    zh: |-
+      节点出现异常，但已知的原因都无法解释
+      正文说明观察到了什么、排除了什么。同一时间的其他结论都不算已证实。
+      请按结论中列出的项目检查。
   still-shown:
     en: |-
       An instance is, or may be, still listed after an offline or a removal

@@ -255,6 +255,11 @@ timer-ran:
     en: 'this node ran a task that it runs every 3 s; on a node that lacks CPU this task is often some tens of milliseconds late'
     zh: '本节点执行了每 3 秒一次的例行任务：得不到 CPU 的节点会反复迟到几十毫秒'
   not: {en: 'anything about instances', zh: '与实例无关'}
+connections-checked:
+  proves:
+    en: 'how many gRPC clients this node has, or how many of them have fallen silent'
+    zh: '本节点有多少 gRPC 客户端，或其中有多少已没有消息'
+  not: {en: 'which clients they are', zh: '不能说明是哪些客户端'}
 registering:
   proves: {en: 'this application asks Nacos to register that instance', zh: '本应用请求 Nacos 注册该实例'}
   not: {en: 'that a server accepted it, or that any node lists it', zh: '不能证明服务端已接受，也不能证明节点已列出该实例'}

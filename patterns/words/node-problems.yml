@@ -1,8 +1,10 @@
 # Texts for node problems. `NodeProblemWording` fills the placeholders.
+# An entry that is named after a `NodeCause` is its default. `ongoing` is the title while the problem lasts.
 # `many` is the title when many nodes had the same problem; for links, {count} is the number of node pairs.
 
 cutOff:
   title: {en: '{nodes} was cut off from {others}', zh: '{nodes} 与 {others} 的网络中断'}
+  ongoing: {en: '{nodes} is cut off from {others}', zh: '{nodes} 与 {others} 的网络中断'}
   text: {en: '{nodes} kept running, but for {time} it and the other nodes could not reach each other.', zh: '{nodes} 仍在运行，但在 {time} 内与其他节点互相不可达。'}
   advice:
     - {en: 'Find out why the network of {nodes} failed.', zh: '请查明 {nodes} 网络中断的原因。'}
@@ -10,11 +12,26 @@ cutOff:
   manyAdvice: {en: 'Find out why their network failed.', zh: '请查明这些节点网络中断的原因。'}
 inboundBlocked:
   title: {en: '{others} could not reach {nodes}', zh: '{others} 无法访问 {nodes}'}
+  ongoing: {en: '{others} cannot reach {nodes}', zh: '{others} 无法访问 {nodes}'}
   text:
     en: 'Requests from the other nodes to {nodes} failed. {nodes} kept running, but got no changes from them.'
     zh: '其他节点发往 {nodes} 的请求失败。{nodes} 仍在运行，但收不到它们的变更。'
   advice:
     - {en: 'Check the firewall and the network for connections to {nodes}.', zh: '请检查通往 {nodes} 的防火墙规则和网络。'}
+  many: cutOff
+  manyAdvice: cutOff
+cutOffByAnswers:
+  title: inboundBlocked
+  ongoing: cutOff
+  text: inboundBlocked
+  advice: inboundBlocked
+  many: cutOff
+  manyAdvice: cutOff
+inboundOrPort:
+  title: cutOffOrPort
+  ongoing: inboundBlocked
+  text: cutOffOrPort
+  advice: cutOffOrPort
   many: cutOff
   manyAdvice: cutOff
 unreached:
@@ -50,8 +67,8 @@ identity:
 slow:
   title: {en: '{nodes} was slow', zh: '{nodes} 响应缓慢'}
   text:
-    en: 'For {time} {nodes} got almost no CPU: a task that it runs every 3 s was often late. The node kept running, and the other nodes could still reach it.'
-    zh: '{nodes} 在 {time} 内几乎得不到 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行并应答，其他节点没有与它失联。'
+    en: 'For {time} {nodes} probably got too little CPU: a task that it runs every 3 s was often late. The node kept running.'
+    zh: '{nodes} 在 {time} 内很可能得不到足够的 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行。'
   advice:
     - {en: 'Check the CPU limit, the GC log and the host of {nodes}.', zh: '请检查 {nodes} 的 CPU 限额、GC 日志和所在主机。'}
   many: {en: '{count} nodes were slow', zh: '{count} 个节点响应缓慢'}
@@ -92,6 +109,7 @@ portUnanswered:
   manyAdvice: portClosed
 dataPortClosed:
   title: {en: 'Port {port} was closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
+  ongoing: portClosed
   text:
     en: 'For {time} {nodes} and the other nodes lost contact, but raft kept working. Nodes copy registrations through port {port}, so {nodes} and the other nodes did not get each other''s registrations.'
     zh: '{time} 内 {nodes} 与其他节点互相失联，而 Raft 正常。服务端之间的注册数据经 {port} 端口同步：双方都收不到对方的注册数据。'
@@ -101,6 +119,7 @@ dataPortClosed:
   manyAdvice: portClosed
 portClosed:
   title: {en: 'Port {port} was closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
+  ongoing: {en: 'Port {port} is closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
   text:
     en: 'For {time} {nodes} got no Raft messages, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.'
     zh: '{time} 内 {nodes} 收不到 Raft 消息，而各节点之间互相可见。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。'
@@ -146,6 +165,7 @@ pausedRepeatedly:
   manyAdvice: paused
 silent:
   title: {en: '{nodes} was silent', zh: '{nodes} 曾无响应'}
+  ongoing: {en: '{nodes} is silent', zh: '{nodes} 无响应'}
   text:
     en: 'The logs of {nodes} stopped, and for {time} the other nodes could not reach it. Only its later lines can show whether it was paused or down.'
     zh: '{nodes} 的日志中断，其他节点在 {time} 内无法访问它。是停顿还是已终止，要看它之后的日志。'
@@ -192,6 +212,9 @@ cutOffOrPort:
   title:
     en: '{nodes} was cut off from {others}, or only its port {port} was closed'
     zh: '{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通'
+  ongoing:
+    en: '{nodes} is cut off from {others}, or only its port {port} is closed'
+    zh: '{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通'
   text:
     en: 'The member reports between them failed while {nodes} kept running. Its alipay-jraft.log decides: in a cut, it also loses its raft leader within half a minute.'
     zh: '{nodes} 仍在运行，但双方的成员上报失败。可由它的 alipay-jraft.log 判定：若是网络中断，它还会在半分钟内失去 Raft Leader。'
@@ -204,6 +227,7 @@ missedByPeers:
   title:
     en: '{others} could not reach {nodes}'
     zh: '{others} 无法访问 {nodes}'
+  ongoing: inboundBlocked
   text:
     en: 'Their member reports to it failed. It was down, paused or cut off, or one port was closed. Only its own logs show which.'
     zh: '发往它的成员上报失败。它可能已停止、停顿、网络中断，或某个端口不通。只有它自己的日志能说明是哪一种。'
@@ -216,6 +240,7 @@ unreachable:
   title:
     en: '{nodes} could not reach {peers}'
     zh: '{nodes} 无法访问 {peers}'
+  ongoing: {en: '{nodes} cannot reach {peers}', zh: '{nodes} 无法访问 {peers}'}
   text:
     en: 'For {time} its member reports to them failed. They were down or overloaded, their port {port} was blocked, or {nodes} was cut off. Only their logs show which.'
     zh: '{time} 内它发往这些节点的成员上报失败。可能是它们已停止或过载、它们的 {port} 端口不通，或 {nodes} 的网络中断。只有它们的日志能说明是哪一种。'
@@ -250,6 +275,7 @@ outsideRaft:
   title:
     en: '{nodes} was not in its raft groups'
     zh: '{nodes} 曾不在自己的 Raft 组中'
+  ongoing: {en: '{nodes} is not in its raft groups', zh: '{nodes} 不在自己的 Raft 组中'}
   text:
     en: 'It is a member of the cluster, but the groups consist of the other nodes only, as after it was dropped from cluster.conf and put back. Such a node gets no offline state, so it keeps listing instances that are offline elsewhere.'
     zh: '它是集群成员，但各 Raft 组只包含其他节点；把它从 cluster.conf 中删除再加回就会如此。这样的节点收不到下线状态，会继续列出在其他节点上已下线的实例。'
@@ -272,6 +298,7 @@ addressHadChanged:
     - {en: 'Give each node an address or host name that survives a restart.', zh: '请给每个节点一个重启后不变的地址或主机名。'}
 outsidePersistentRaft:
   title: outsideRaft
+  ongoing: outsideRaft
   text:
     en: 'It is a member of the cluster, but not of the group {groups}, so it gets no changes of persistent instances. An offline of an ephemeral instance still works.'
     zh: '它是集群成员，却不在 {groups} 组中，因此收不到持久化实例的变更。临时实例的下线不受影响。'
@@ -292,6 +319,7 @@ raftBehind:
   title:
     en: '{nodes} did not follow the present raft leader'
     zh: '{nodes} 曾未跟随当前的 Raft Leader'
+  ongoing: {en: '{nodes} does not follow the present raft leader', zh: '{nodes} 没有跟随当前的 Raft Leader'}
   text:
     en: 'It answers and its peers see it, but it knows an older raft term than the leader, or none. It gets no offline state. Its raft port {port} is the likely cause; its alipay-jraft.log would prove it.'
     zh: '它有应答，其他节点也能看到它，但它所知的 Raft 任期比 Leader 旧，或没有任期。它收不到下线状态。原因很可能是它的 Raft 端口 {port}；可由它的 alipay-jraft.log 证实。'
@@ -302,6 +330,9 @@ addressChanged:
   title:
     en: 'The {nodes|address|addresses} of {nodes} changed, so raft had no leader'
     zh: '{nodes} 的地址已变更，Raft 因此没有 Leader'
+  ongoing:
+    en: 'The {nodes|address|addresses} of {nodes} changed, so raft has no leader'
+    zh: '{nodes} 的地址已变更，Raft 因此没有 Leader'
   text:
     en: 'The raft groups still consist of the old addresses, so nobody can be elected. An offline, an online and a change of weight fail; registrations still work.'
     zh: '各 Raft 组仍由旧地址组成，无法选出 Leader。下线、上线和修改权重都会失败；注册不受影响。'
@@ -310,6 +341,7 @@ addressChanged:
       zh: '请向每个节点发送 resetPeers，并使用同一份完整列表。它无需重启，也不删除数据，但会绕过 Raft 的安全保护：只能在没有 Leader 时使用。之后请确认已下线的实例仍处于下线状态。Nacos 2.0 没有此命令：请恢复各节点原来的地址。'
 singleAddressChanged:
   title: addressChanged
+  ongoing: addressChanged
   text:
     en: 'Its raft groups still consist of its old address, so it cannot elect itself. An offline, an online and a change of weight fail; registrations still work.'
     zh: '它的各 Raft 组仍由旧地址组成，它无法选自己为 Leader。下线、上线和修改权重都会失败；注册不受影响。'
@@ -318,6 +350,7 @@ singleAddressChanged:
       zh: '请恢复它原来的地址（nacos.server.ip）和端口。若无法做到，请停止它，移走 data/protocol/raft 后再启动：这会丢失持久化实例和权重，已下线的实例会重新上线。'
 persistentAddressChanged:
   title: addressChanged
+  ongoing: addressChanged
   text:
     en: 'The raft group still consists of the old addresses. On this release only persistent instances depend on it; an offline of an ephemeral instance still works.'
     zh: 'Raft 组仍由旧地址组成。在该版本上只有持久化实例依赖它；临时实例的下线不受影响。'
@@ -328,6 +361,7 @@ leaderless:
   title:
     en: 'No node had a raft leader'
     zh: '所有节点都曾没有 Raft Leader'
+  ongoing: {en: 'No node has a raft leader', zh: '所有节点都没有 Raft Leader'}
   text:
     en: 'An offline, an online and a change of weight fail; registrations still work. Either the addresses of the nodes have changed, or they do not reach each other''s port {port}, or they have only just started.'
     zh: '下线、上线和修改权重都会失败；注册不受影响。可能是节点地址已变更、彼此的 {port} 端口不通，或它们刚刚启动。'
@@ -336,6 +370,7 @@ leaderless:
       zh: '请加入日志，或在 alipay-jraft.log 中查找 "not in conf"。有这一行说明地址已变更，可用 resetPeers 修复；没有则请测试节点之间的 {port} 端口。'
 singleLeaderless:
   title: leaderless
+  ongoing: leaderless
   text:
     en: 'An offline, an online and a change of weight fail; registrations still work. Its address has probably changed, unless it has only just started.'
     zh: '下线、上线和修改权重都会失败；注册不受影响。除非它刚刚启动，否则很可能是它的地址变了。'
@@ -344,6 +379,7 @@ singleLeaderless:
       zh: '请加入它的日志，或在 alipay-jraft.log 中查找 "not in conf"：该行含有它原来的地址。'
 persistentLeaderless:
   title: leaderless
+  ongoing: leaderless
   text:
     en: 'On this release only persistent instances depend on raft; an offline of an ephemeral instance still works. The addresses of the nodes may have changed.'
     zh: '在该版本上只有持久化实例依赖 Raft；临时实例的下线不受影响。节点地址可能已变更。'
@@ -354,6 +390,9 @@ memberListsDiffer:
   title:
     en: 'The member list of {nodes} differed from that of {others}, by {detail}'
     zh: '{nodes} 的成员列表曾与 {others} 不同，差异为 {detail}'
+  ongoing:
+    en: 'The member lists of {nodes} and of {others} differ: only some have {detail}'
+    zh: '{nodes} 与 {others} 的成员列表不同：只有部分列表含有 {detail}'
   text:
     en: 'A node sends registrations and offline states only to the members that it lists, and removes the others from its raft groups.'
     zh: '节点只向自己列表中的成员发送注册数据和下线状态，并会把其余节点移出 Raft 组。'
@@ -364,9 +403,183 @@ missingCopy:
   title:
     en: '{nodes} lacked {detail} instances that the other nodes list'
     zh: '{nodes} 曾缺少其他节点都有的 {detail} 个实例'
+  ongoing: {en: '{nodes} lacks {detail} instances that the other nodes list', zh: '{nodes} 缺少其他节点都有的 {detail} 个实例'}
   text:
     en: 'Its consumers do not call them. It has just started, or could not load its copy of the registry.'
     zh: '它的消费者不会调用这些实例。它可能刚刚启动，或未能加载注册表副本。'
   advice:
     - en: 'If it has just started, wait a minute. Otherwise look for "load snapshot" in its protocol-distro.log: the registry may be too large for one message.'
       zh: '若它刚刚启动，请等待一分钟。否则请在它的 protocol-distro.log 中查找 "load snapshot"：注册表可能超过了单条消息的上限。'
+longCollection:
+  title: {en: '{nodes} was paused by garbage collection', zh: '{nodes} 因垃圾回收而停顿'}
+  text:
+    en: 'A collection stopped {nodes} for {stall}. The collector had enough CPU time, and the heap did not stay full.'
+    zh: '一次垃圾回收使 {nodes} 停顿了 {stall}。回收线程的 CPU 充足，堆也没有持续占满。'
+  advice:
+    - en: 'See in nacos_gc.log of {nodes} what started the collection. G1 (-XX:+UseG1GC) keeps pauses short.'
+      zh: '请在 {nodes} 的 nacos_gc.log 中查看这次回收的起因。使用 G1（-XX:+UseG1GC）可缩短停顿。'
+  many: paused
+  manyAdvice: paused
+cpu:
+  title: {en: '{nodes} probably got too little CPU', zh: '{nodes} 很可能得不到足够的 CPU'}
+  ongoing: {en: '{nodes} probably gets too little CPU', zh: '{nodes} 很可能得不到足够的 CPU'}
+  text:
+    en: 'For {time} {nodes} kept stalling, for up to {stall}, and its heap was not full. Swapping looks the same.'
+    zh: '{nodes} 在 {time} 内反复卡顿，最长 {stall}，而它的堆并未占满。内存换页（swap）的表现与此相同。'
+  advice:
+    - en: 'Check the CPU limit of {nodes} (nr_throttled in cpu.stat), and the load and swapping of its host (vmstat 1).'
+      zh: '请检查 {nodes} 的 CPU 限额（cpu.stat 中的 nr_throttled），以及所在主机的负载和换页（vmstat 1）。'
+  many: slow
+  manyAdvice: slow
+cpuOrHeap:
+  title: {en: '{nodes} was slow: it got too little CPU, or its heap was full', zh: '{nodes} 响应缓慢：CPU 不足，或堆已占满'}
+  ongoing: {en: '{nodes} is slow: it gets too little CPU, or its heap is full', zh: '{nodes} 响应缓慢：CPU 不足，或堆已占满'}
+  text:
+    en: 'For {time} {nodes} kept stalling, for up to {stall}. Its nacos_gc.log decides: with a full heap, one full collection follows another.'
+    zh: '{nodes} 在 {time} 内反复卡顿，最长 {stall}。可由它的 nacos_gc.log 判定：堆占满时，Full GC 会接连发生。'
+  advice:
+    - en: 'Add nacos_gc.log of {nodes}. If it has no series of full collections, check the CPU limit and the swapping of the host.'
+      zh: '请加入 {nodes} 的 nacos_gc.log。若其中没有接连的 Full GC，请检查 CPU 限额和主机的换页。'
+  many: slow
+  manyAdvice: slow
+heapFull:
+  title: {en: 'The heap of {nodes} was full', zh: '{nodes} 的堆已占满'}
+  ongoing: {en: 'The heap of {nodes} is full', zh: '{nodes} 的堆已占满'}
+  text:
+    en: 'Within {time}, {count} full collections freed almost nothing, and {nodes} stood still for up to {stall}.'
+    zh: '{time} 内 {count} 次 Full GC 几乎没有释放内存，{nodes} 最长停顿 {stall}。'
+  advice:
+    - en: 'Restart {nodes} with more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.'
+      zh: '请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可从堆转储中查看是什么在增长。'
+  many: {en: 'The heaps of {count} nodes were full', zh: '{count} 个节点的堆已占满'}
+  manyAdvice: {en: 'Restart them one at a time, with more heap.', zh: '请加大堆，并逐个重启这些节点。'}
+outOfMemory:
+  title: {en: '{nodes} stalled and ran out of memory', zh: '{nodes} 卡顿并耗尽内存'}
+  text:
+    en: 'For {time} {nodes} answered late or not at all, and it logged an OutOfMemoryError.'
+    zh: '{nodes} 在 {time} 内应答迟缓或没有应答，并记录了 OutOfMemoryError。'
+  advice: heapFull
+  many: heapFull
+  manyAdvice: heapFull
+outOfFiles:
+  title: {en: '{nodes} could not open any more files or connections', zh: '{nodes} 打开的文件或连接曾达到上限'}
+  ongoing: {en: '{nodes} cannot open any more files or connections', zh: '{nodes} 打开的文件或连接已达上限'}
+  text:
+    en: 'For {time} {nodes} was at its limit of open files. Each connection counts as a file, so new ones failed.'
+    zh: '{nodes} 在 {time} 内处于打开文件数的上限。每个连接都占用一个文件句柄，因此新连接会失败。'
+  advice:
+    - en: 'Compare the entries of /proc/PID/fd with /proc/PID/limits on {nodes}. Raise the limit (ulimit -n, LimitNOFILE), or find the client that holds the connections (ss -tn).'
+      zh: '请在 {nodes} 上比较 /proc/PID/fd 的数量与 /proc/PID/limits。提高上限（ulimit -n、LimitNOFILE），或找出占用连接的客户端（ss -tn）。'
+  many: {en: '{count} nodes could not open any more files or connections', zh: '{count} 个节点打开的文件或连接达到上限'}
+  manyAdvice: {en: 'Raise their limits (ulimit -n, LimitNOFILE).', zh: '请提高这些节点的上限（ulimit -n、LimitNOFILE）。'}
+database:
+  title: {en: '{nodes} could not reach the database', zh: '{nodes} 曾无法访问数据库'}
+  ongoing: {en: '{nodes} cannot reach the database', zh: '{nodes} 无法访问数据库'}
+  text:
+    en: 'For {time} connections to the database failed. Configurations and users need it; instances do not.'
+    zh: '{time} 内到数据库的连接失败。配置和用户依赖数据库，实例不依赖。'
+  advice:
+    - en: 'Check that the database runs, and test its address (db.url.0) from {nodes}. Do not restart a node while it fails: it would not start.'
+      zh: '请确认数据库在运行，并在 {nodes} 上测试其地址（db.url.0）。数据库不可用期间不要重启节点，否则它无法启动。'
+nameLookup:
+  title: {en: '{nodes} could not resolve the names of its peers', zh: '{nodes} 曾无法解析其他节点的主机名'}
+  ongoing: {en: '{nodes} cannot resolve the names of its peers', zh: '{nodes} 无法解析其他节点的主机名'}
+  text:
+    en: 'For {time} its lookups failed, although those nodes ran and reached it. It could send them no changes.'
+    zh: '{time} 内它的域名解析失败，而那些节点在运行，也能访问它。它无法向它们发送变更。'
+  advice:
+    - en: 'Look up a name from cluster.conf on {nodes} (getent hosts NAME), and check its /etc/resolv.conf and the DNS server.'
+      zh: '请在 {nodes} 上解析 cluster.conf 中的主机名（getent hosts NAME），并检查它的 /etc/resolv.conf 和 DNS 服务器。'
+  many: {en: '{count} nodes could not resolve the names of their peers', zh: '{count} 个节点无法解析其他节点的主机名'}
+  manyAdvice: {en: 'Check the DNS server.', zh: '请检查 DNS 服务器。'}
+clientsCut:
+  title: {en: 'The clients could not reach {nodes}', zh: '客户端曾无法访问 {nodes}'}
+  ongoing: {en: 'The clients cannot reach {nodes}', zh: '客户端无法访问 {nodes}'}
+  text:
+    en: '{count} gRPC clients fell silent together, and were dropped with their instances. The way to port {port} was blocked, or their hosts were gone.'
+    zh: '{count} 个 gRPC 客户端同时失去消息，连同其实例一起被移除。通往 {port} 端口的网络不通，或它们的主机已不在。'
+  advice:
+    - en: 'Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.'
+      zh: '请在客户端所在主机上测试 {port} 端口（nc -vz），并检查途中的防火墙和负载均衡。'
+allClientsCut:
+  title: {en: 'The clients could not reach any node', zh: '客户端曾无法访问任何节点'}
+  ongoing: {en: 'The clients cannot reach any node', zh: '客户端无法访问任何节点'}
+  text: clientsCut
+  advice: clientsCut
+majorityLost:
+  title: {en: 'The majority was down ({nodes}), so no offline worked', zh: '多数节点（{nodes}）曾不可用，下线无法生效'}
+  ongoing: {en: 'The majority is down ({nodes}), so no offline works', zh: '多数节点（{nodes}）不可用，下线无法生效'}
+  text:
+    en: 'For {time} too few nodes ran to elect a Raft leader. An offline, an online and a change of weight need one; ephemeral instances can register without.'
+    zh: '{time} 内运行的节点太少，无法选出 Raft Leader。下线、上线和修改权重都依赖 Leader；临时实例的注册不受影响。'
+  advice:
+    - en: 'Keep more than half of the members running, and repeat any offline that failed while they were not.'
+      zh: '请保持半数以上的成员在运行，并重做此期间失败的下线操作。'
+split:
+  title: {en: '{nodes} were cut off from the majority', zh: '{nodes} 与多数节点的网络中断'}
+  ongoing: {en: '{nodes} are cut off from the majority', zh: '{nodes} 与多数节点的网络中断'}
+  text:
+    en: 'For {time} {nodes} kept running, but reached none of {others}. The two sides got no changes of each other, and an offline worked only on the larger one.'
+    zh: '{time} 内 {nodes} 仍在运行，但与 {others} 互相不可达。两侧收不到对方的变更，下线只在较大的一侧生效。'
+  advice:
+    - en: 'Check the network between the two groups, such as the link between their zones.'
+      zh: '请检查两组节点之间的网络，例如可用区之间的链路。'
+splitWithoutMajority:
+  title: {en: 'The cluster was split: {nodes} could not reach {others}', zh: '集群曾分裂：{nodes} 无法访问 {others}'}
+  ongoing: {en: 'The cluster is split: {nodes} cannot reach {others}', zh: '集群已分裂：{nodes} 无法访问 {others}'}
+  text:
+    en: 'For {time} the groups kept running, but got no changes of each other. An offline works only in a group that has more than half of all members.'
+    zh: '{time} 内各组仍在运行，但收不到对方的变更。只有拥有半数以上成员的一组才能完成下线。'
+  advice: split
+splitOrPort:
+  title:
+    en: '{nodes} were cut off from {others}, or only port {port} was closed'
+    zh: '{nodes} 与 {others} 的网络中断，或只是 {port} 端口不通'
+  ongoing:
+    en: '{nodes} are cut off from {others}, or only port {port} is closed'
+    zh: '{nodes} 与 {others} 的网络中断，或只是 {port} 端口不通'
+  text:
+    en: 'The member reports between the two groups failed. Their alipay-jraft.log decides: in a split, the smaller group also loses its raft leader within half a minute.'
+    zh: '两组节点之间的成员上报失败。可由它们的 alipay-jraft.log 判定：若是网络中断，较小的一组还会在半分钟内失去 Raft Leader。'
+  advice: cutOffOrPort
+oneWay:
+  title: {en: '{others} could not connect to {nodes}, although it reached them', zh: '{others} 曾无法连接 {nodes}，而它能访问它们'}
+  ongoing: {en: '{others} cannot connect to {nodes}, although it reaches them', zh: '{others} 无法连接 {nodes}，而它能访问它们'}
+  text:
+    en: 'For {time} requests to {nodes} failed, and its own worked. It kept running, but got no changes from the other nodes.'
+    zh: '{time} 内发往 {nodes} 的请求失败，而它发出的请求正常。它仍在运行，但收不到其他节点的变更。'
+  advice:
+    - en: 'Check the inbound rules of {nodes}: its firewall, security group or network policy.'
+      zh: '请检查 {nodes} 的入站规则：防火墙、安全组或网络策略。'
+  many: cutOff
+  manyAdvice: cutOff
+outboundBlocked:
+  title: {en: '{nodes} could not connect to {others}, although they reached it', zh: '{nodes} 曾无法连接 {others}，而它们能访问它'}
+  ongoing: {en: '{nodes} cannot connect to {others}, although they reach it', zh: '{nodes} 无法连接 {others}，而它们能访问它'}
+  text:
+    en: 'For {time} the requests of {nodes} failed, and those to it worked. The other nodes got no changes from it.'
+    zh: '{time} 内 {nodes} 发出的请求失败，而发往它的请求正常。其他节点收不到它的变更。'
+  advice:
+    - en: 'Check the outbound rules and the routes of {nodes}.'
+      zh: '请检查 {nodes} 的出站规则和路由。'
+  many: cutOff
+  manyAdvice: cutOff
+lossy:
+  title:
+    en: 'The network {nodes|of|between} {nodes} was unreliable, and lost messages'
+    zh: '{nodes} 的网络曾不稳定，丢失消息'
+  ongoing:
+    en: 'The network {nodes|of|between} {nodes} is unreliable, and loses messages'
+    zh: '{nodes} 的网络不稳定，丢失消息'
+  text:
+    en: 'For {time} requests failed again and again, while others succeeded. Changes arrived late.'
+    zh: '{time} 内请求时而失败、时而成功，变更因此迟到。'
+  advice:
+    - en: 'Measure the packet loss of {nodes} (mtr), and check its interface (ip -s link) and connection tracking table.'
+      zh: '请测量 {nodes} 的丢包率（mtr），并检查网卡（ip -s link）和连接跟踪表。'
+  many: {en: 'The network of {count} nodes was unreliable', zh: '{count} 个节点的网络不稳定'}
+  manyAdvice: {en: 'Measure the packet loss between them (mtr).', zh: '请测量这些节点之间的丢包率（mtr）。'}
+unidentified:
+  title: {en: '{nodes} had trouble: cause not identified', zh: '{nodes} 出现异常：原因未能确定'}
+  ongoing: {en: '{nodes} {nodes|has|have} trouble: cause not identified', zh: '{nodes} 出现异常：原因未能确定'}
+  text: {en: 'Observed within {time}: {observed}.', zh: '{time} 内观察到：{observed}。'}

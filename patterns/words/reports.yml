@@ -718,11 +718,7 @@ ListingState:
 WordingTask:
   allNodes: {en: 'all nodes', zh: '所有节点'}
   someNode: {en: 'a node', zh: '某节点'}
-  portIsClosed: {en: 'Port {port} is closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
   openPort: {en: 'Open port {port} between all nodes.', zh: '请在所有节点之间放通 {port} 端口。'}
-  isCutOff: {en: '{nodes} is cut off from {others}', zh: '{nodes} 与 {others} 的网络中断'}
-  isSilent: {en: '{nodes} is silent', zh: '{nodes} 无响应'}
-  isUnreachable: {en: '{others} cannot reach {nodes}', zh: '{others} 无法访问 {nodes}'}
   awaitNode:
     en: 'It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.'
     zh: '它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。'
@@ -735,20 +731,6 @@ WordingTask:
   weightUnknown: {en: 'The command sets the weight to {weight}; edit it if yours differs.', zh: '该命令会把权重设为 {weight}；若实际权重不同，请先修改。'}
   connectionExpires: {en: 'Nacos should drop the old connection by {time}.', zh: 'Nacos 预计在 {time} 前清除旧连接。'}
   tryEachNode: {en: 'This version accepts the command only on the responsible node: try each node.', zh: '该版本只有负责该实例的节点接受此命令：请逐个节点尝试。'}
-  isCutOffOrPort:
-    en: '{nodes} is cut off from {others}, or only its port {port} is closed'
-    zh: '{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通'
-  cannotReach: {en: '{nodes} cannot reach {peers}', zh: '{nodes} 无法访问 {peers}'}
-  isOutsideRaft: {en: '{nodes} is not in its raft groups', zh: '{nodes} 不在自己的 Raft 组中'}
-  isBehind: {en: '{nodes} does not follow the present raft leader', zh: '{nodes} 没有跟随当前的 Raft Leader'}
-  hasNewAddress:
-    en: 'The {nodes|address|addresses} of {nodes} changed, so raft has no leader'
-    zh: '{nodes} 的地址已变更，Raft 因此没有 Leader'
-  hasNoLeader: {en: 'No node has a raft leader', zh: '所有节点都没有 Raft Leader'}
-  listDiffers:
-    en: 'The member lists of {nodes} and of {others} differ: only some have {detail}'
-    zh: '{nodes} 与 {others} 的成员列表不同：只有部分列表含有 {detail}'
-  lacksCopy: {en: '{nodes} lacks {detail} instances that the other nodes list', zh: '{nodes} 缺少其他节点都有的 {detail} 个实例'}
   awaitRepair:
     en: 'It may still get calls, so keep it running if you can. Waiting does not help: repair {blocked} first, then check again.'
     zh: '它可能仍被调用，请尽量保持其运行。等待无济于事：请先修复 {blocked}，再重新检查。'
@@ -1001,6 +983,9 @@ TimelineChart.BarStyle:
   hidden: {en: 'not listed', zh: '未列出'}
   unknown: {en: 'not known', zh: '未知'}
   disturbed: {en: 'node problem', zh: '节点异常'}
+  stall: {en: 'stall', zh: '卡顿'}
+  collection: {en: 'garbage collection', zh: '垃圾回收'}
+  restart: {en: 'started again', zh: '重新启动'}
 
 # What somebody did, in the picture.
 TimelineChart.MarkerSymbol:
@@ -1055,6 +1040,16 @@ NodeProblem.Kind:
   addressChanged: {en: 'address changed', zh: '地址已变'}
   leaderless: {en: 'no leader', zh: '没有 Leader'}
   missingCopy: {en: 'copy missing', zh: '副本缺失'}
+  split: {en: 'split', zh: '集群分裂'}
+  oneWay: {en: 'one way only', zh: '单向不通'}
+  lossy: {en: 'loses messages', zh: '丢包'}
+  majorityLost: {en: 'no majority', zh: '无多数派'}
+  heapFull: {en: 'heap full', zh: '堆占满'}
+  outOfFiles: {en: 'out of files', zh: '句柄耗尽'}
+  database: {en: 'no database', zh: '数据库不通'}
+  clientsCut: {en: 'clients lost', zh: '客户端失联'}
+  nameLookup: {en: 'no DNS', zh: '解析失败'}
+  unidentified: {en: 'cause unknown', zh: '原因不明'}
 
 # What else stands beside the picture.
 WordingPicture:
@@ -1393,6 +1388,8 @@ WordingMilestone:
   downEnds: {en: '{nodes} is up again', zh: '{nodes} 重新启动完成'}
   slow: {en: '{nodes} slows down', zh: '{nodes} 开始变慢'}
   slowEnds: {en: '{nodes} runs at normal speed again', zh: '{nodes} 恢复正常速度'}
+  problem: {en: 'the trouble begins: {what}', zh: '异常开始：{what}'}
+  problemEnds: {en: 'that trouble of {nodes} ends', zh: '{nodes} 的该异常结束'}
   logHole: {en: 'a log of {nodes} breaks off', zh: '{nodes} 的一个日志中断'}
   logHoleEnds: {en: '{nodes} writes that log again', zh: '{nodes} 恢复写入该日志'}
   misconfigured: {en: 'the settings of {nodes} conflict with the cluster', zh: '{nodes} 的配置与集群不符'}
@@ -1503,6 +1500,16 @@ WordingEvent:
   silent: {en: 'a node was silent', zh: '有节点无响应'}
   down: {en: 'a node was down', zh: '有节点停机'}
   log-hole: {en: 'a node could not write its logs', zh: '有节点无法写日志'}
+  split: {en: 'the cluster was split', zh: '集群分裂'}
+  one-way: {en: 'connections failed in one direction', zh: '节点之间单向不通'}
+  lossy: {en: 'the network lost messages', zh: '网络丢包'}
+  majority-lost: {en: 'the majority was down', zh: '多数节点不可用'}
+  heap-full: {en: 'the heap of a node was full', zh: '有节点堆占满'}
+  out-of-files: {en: 'a node ran out of open files', zh: '有节点文件句柄耗尽'}
+  database: {en: 'the database could not be reached', zh: '数据库无法访问'}
+  clients-cut: {en: 'the clients could not reach the nodes', zh: '客户端无法访问节点'}
+  name-lookup: {en: 'a node could not resolve names', zh: '有节点无法解析主机名'}
+  unidentified: {en: 'nodes had trouble of unknown cause', zh: '节点异常，原因不明'}
 
 # `explain`: labels of its lines, and what they say.
 WordingExplanation:
@@ -1619,6 +1626,9 @@ WordingMembers:
   raft: {en: 'Raft', zh: 'Raft'}
   instances: {en: 'Instances', zh: '实例数'}
   connections: {en: 'Connections', zh: '连接数'}
+  stall: {en: 'Longest stall', zh: '最长卡顿'}
+  noStall: {en: 'none', zh: '无'}
+  longestStall: {en: '{node} stalled for {time}', zh: '{node} 曾卡顿 {time}'}
   unlisted: {en: 'not listed', zh: '不在列表中'}
   notMissed: {en: 'not missed', zh: '未失联'}
   noAnswer: {en: 'no answer', zh: '无应答'}

@@ -60,6 +60,7 @@ package final class ClusterState {
   var disabledRegistrations = DisabledRegistrations()
   private(set) var mutedLogs = MutedLogs()
   package let interruptions: Interruptions
+  package let observations: NodeObservations
   /// One bit for each log that `coverage` was asked about.
   var askedLogs: UInt32 = 0
   package private(set) var requestSettings = RequestSettings()
@@ -82,6 +83,7 @@ package final class ClusterState {
     for _ in 0..<nodeCount { clocks.addWriter() }
     views = ServiceViews(nodeCount: nodeCount)
     interruptions = Interruptions(nodeCount: nodeCount)
+    observations = NodeObservations(nodeCount: nodeCount)
     prior = PriorRegistrations(names: names)
     listSizes = ListSizeEvidence(prior: prior, operations: operations, names: names)
     writeIdentifier = WriteIdentifier(operations: operations)
@@ -223,7 +225,14 @@ package final class ClusterState {
       if let group = RaftGroup(rawValue: names.text(event.name)) {
         connectivity.recordLeader(event, of: group)
       }
+    case .timerRan: observations.recordTimer(event, self)
+    case .connectionsChecked: observations.recordConnections(event)
+    case .distroEnd, .distroSyncFailed, .distroVerifyCancelled, .memberUnhealthy:
+      observations.recordDistro(event, self)
+    case .raftRpcFailed: observations.recordRaftFailure(event, self)
+    case .loggedError where event.log == .alipayJraft: observations.recordRaftFailure(event, self)
     case .memberReportFailed:
+      observations.recordDistro(event, self)
       guard let peer = self.node(of: event.peer) else { break }
       let lastSeen = nodes[Int(peer.rawValue)].lastSeen
       connectivity.recordFailedReport(

@@ -240,7 +240,7 @@ extension EventKind {
     case .listRead, .catalogRead, .switchChanged, .logLevelChanged, .configFetched, .configChanged:
       17
     case .loggedError, .callFailed, .emptyListIgnored: 17
-    case .none, .alive, .timerRan, .stillStarting: 18
+    case .none, .alive, .timerRan, .connectionsChecked, .stillStarting: 18
     }
   }
 

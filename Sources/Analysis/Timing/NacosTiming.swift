@@ -139,6 +139,10 @@ package struct NacosTiming: Sendable {
   ///
   /// Source: `RpcClient.reconnect`.
   package static let clientReconnect: Int64 = 5_000
+  /// A node doubts a gRPC connection that has been silent for this long.
+  ///
+  /// Source: `RuntimeConnectionEjector.KEEP_ALIVE_TIME`, `ConnectionManager` up to 2.1.
+  package static let idleConnection: Int64 = 20_000
 
   // MARK: logs
 

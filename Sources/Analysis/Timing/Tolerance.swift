@@ -72,6 +72,11 @@ package struct Tolerance: Sendable {
   package static let raftNotice = 2 * NacosTiming.electionTimeout + NacosTiming.raftRequestTimeout
   /// Elections settle within this time.
   package static let elections = 2 * raftNotice
+  /// The longest gap between a leader's errors about a lost follower; `Replicator` logs only every tenth.
+  package static let raftErrorGap = 8 * NacosTiming.raftRequestTimeout
+  /// How long Raft may stay broken after the network works again, because its connections back off.
+  package static let raftRecovery =
+    ExternalTiming.grpcBackoff + NacosTiming.electionTimeout + sameMoment
 
   // MARK: members
 
@@ -100,6 +105,9 @@ package struct Tolerance: Sendable {
   package static let reconnectBeforeLoss: Int64 = 15_000
   /// Clients notice a host that went silent up to this long after the peers do.
   package static let reconnectAfterLoss: Int64 = 90_000
+  /// How long after a fault Nacos may delete an offline state: the client moves, its old copy expires, then its state.
+  package static let offlineStateExpiry =
+    reconnectAfterLoss + NacosTiming.clientExpiry + NacosTiming.metadataExpiry
   /// A client that lost its connection has made a new one, or failed again, within this time.
   package static let reconnect = 3 * NacosTiming.clientReconnect
   /// The time in a connection id comes from another clock, and may be off by this much.

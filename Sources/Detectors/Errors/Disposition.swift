@@ -102,7 +102,6 @@ extension DispositionRule {
     .coverage: [
       Self("failed-calls", .explained, omits: true) { $0.isCoveredByFailedCalls },
       Self("node-problem", .explained, omits: true) { $0.isCausedByNodeProblem },
-      Self("after-node-problem", .explained, omits: true) { $0.isAftermathOfNodeProblem },
       Self("other-finding", .explained, omits: true) { $0.isCoveredByOtherFinding },
       Self("push-retried", .harmless, omits: true) { $0.isRoutinePushFailure },
       Self("transient-warning", .harmless, omits: true) { $0.error.isTransientWarning },

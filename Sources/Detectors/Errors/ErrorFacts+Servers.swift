@@ -56,14 +56,10 @@ extension ErrorFacts {
 }
 
 extension NodeProblemFinder {
-  /// How long after a node problem applications may still be disconnected, in ms; clients try servers in turn.
-  private static let reconnectingMs = OwnDuration.minutes(1)
-
   /// The index of the latest node problem within which an application's error began and ended, or nil.
   static func cause(ofApplicationError error: Finding, among all: [NodeProblem]) -> Int? {
     func covers(_ problem: NodeProblem, _ moment: Instant) -> Bool {
-      problem.kind != .logHole
-        && problem.lasts(at: moment, before: problem.tolerance.firstFailure, after: reconnectingMs)
+      problem.blockage.explains([.clients, .distro, .raft], at: moment)
     }
     // An error recurs with each node of a rolling restart.
     guard all.contains(where: { covers($0, error.began) }) else { return nil }

@@ -26,10 +26,12 @@ final class ErrorContext {
   /// The servers' merged errors; set before the last stage.
   var serverErrors: [Finding] = []
 
-  init(_ errors: [Finding], standing: [Finding], judged: [Finding], _ clusterState: ClusterState) {
+  init(
+    _ errors: [Finding], standing: [Finding], judged: [Finding], problems: [NodeProblem],
+    _ clusterState: ClusterState
+  ) {
     self.clusterState = clusterState
-    problemIndex = NodeProblemIndex(
-      NodeProblemFinder.of(standing, at: clusterState.now, clusterState))
+    problemIndex = NodeProblemIndex(problems)
     findings = (standing, judged)
     others = OtherFindingsIndex(
       [standing, judged].flatMap { $0.borrowed.filter { $0.severity >= .warning } })
@@ -71,9 +73,6 @@ final class ErrorFacts {
 
   /// Number of errors of one kind that count as flooding an application's log.
   private static let floodCount: Int64 = 200
-
-  /// How long after a network failure its requests may still fail, in ms.
-  private static let aftermathMs = ExternalTiming.grpcBackoff + OwnDuration.seconds(6)
 
   /// Returns nil for a finding that is not a logged error.
   init?(_ error: Finding, _ context: ErrorContext) {
@@ -191,45 +190,36 @@ final class ErrorFacts {
 
   /// True if the error recurs with each node problem and at shutdown, but does not last from a start to the next stop.
   var isCausedByNodeProblem: Bool {
-    guard logged.suppressionConditions.contains(.disturbed), !mayBlockStart else { return false }
+    let isDisturbed = logged.suppressionConditions.contains(.disturbed)
+    guard isDisturbed || logged.resource.map({ $0 != .memory }) == true, !mayBlockStart,
+      context.problemIndex.shortage(shownBy: error) == nil
+    else { return false }
     let half = (error.ended - error.began) / 2
     let moments =
       [error.began, error.ended]
       + (half > LoggedErrorRules.quietAfterSingleMs ? [error.began + half] : [])
     return moments.allSatisfy { moment in
       !isBesideServers && mayBeCausedByProblem(at: moment)
-        || (error.affected + [error.to]).contains {
-          context.starts.explain(of: $0, from: moment, to: moment)
-        }
+        || isDisturbed
+          && (error.affected + [error.to]).contains {
+            context.starts.explain(of: $0, from: moment, to: moment)
+          }
     }
   }
 
   private func mayBeCausedByProblem(at moment: Instant) -> Bool {
-    problems(at: moment, after: Tolerance.recovery).contains {
+    // Elections involve all nodes, and an unidentified peer may be any of them. A resource is the node's own, but a
+    // name may be that of a peer that is gone.
+    let isOwn = logged.resource.map { $0 != .lookup } == true
+    let nodes = isOwn ? error.affected : error.affected + [error.to]
+    return context.problemIndex.blocking(error.needs, at: moment).contains {
+      let problem = context.nodeProblems[$0]
       // A node may be slow all day: that explains no error that is still there.
-      ($0.kind != .slow || error.healed == true) && isNear($0)
-    }
-  }
-
-  private func problems(at moment: Instant, after marginMs: Int64) -> [NodeProblem] {
-    context.problemIndex.lasting(at: moment, before: LoggedErrorRules.near, after: marginMs).map {
-      context.nodeProblems[$0]
-    }
-  }
-
-  /// Elections involve all nodes, and an unidentified peer may be any of them.
-  private func isNear(_ one: NodeProblem) -> Bool {
-    error.to.isNone || one.nodes.contains { error.affected.contains($0) || $0 == error.to }
-  }
-
-  /// True for late timeouts of a network failure, unless they persist until the logs end.
-  var isAftermathOfNodeProblem: Bool {
-    guard !isBesideServers, logged.isTypicalOfNodeProblem, !isOver,
-      logged.isBrief || status.isOverdue
-    else { return false }
-    return problems(at: error.began, after: Self.aftermathMs).contains { one in
-      [.cutOff, .link, .portClosed, .unreachable].contains(one.kind) && isNear(one)
-        && one.lasts(at: error.ended, before: LoggedErrorRules.near, after: Self.aftermathMs)
+      // Nor does a long recovery explain an error that goes on.
+      let isLate = problem.isOver && moment > problem.ended + Tolerance.recovery
+      return (!problem.isMild || error.healed == true)
+        && (!isLate || error.healed == true || logged.isBrief || status.isOverdue)
+        && (!isOwn && error.to.isNone || problem.involves(anyOf: nodes))
     }
   }
 

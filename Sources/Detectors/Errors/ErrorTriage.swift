@@ -11,11 +11,15 @@ package struct ErrorTriage {
   package private(set) var harmlessPatterns: Set<String> = []
 
   /// Triages the errors among `standing`, the findings without an operation; `judged` holds those about operations.
-  package init(_ standing: [Finding], beside judged: [Finding], _ clusterState: ClusterState) {
+  package init(
+    _ standing: [Finding], beside judged: [Finding], problems: [NodeProblem],
+    _ clusterState: ClusterState
+  ) {
     findings = standing.borrowed.filter { $0.logged == nil }
     var episodes = standing.borrowed.filter { $0.logged != nil }
     guard !episodes.isEmpty else { return }
-    let context = ErrorContext(episodes, standing: findings, judged: judged, clusterState)
+    let context = ErrorContext(
+      episodes, standing: findings, judged: judged, problems: problems, clusterState)
     for index in episodes.indices { decideStatus(&episodes[index], context) }
     context.indexStartFailures(episodes)
     let merged = merge(consume episodes, context)

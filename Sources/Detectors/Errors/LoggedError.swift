@@ -162,6 +162,9 @@ package struct LoggedError: Sendable {
   /// True if the error has no description of its own and only quotes the record.
   private var isQuoted: Bool { definition.hasPlaceholder(LoggedErrorFields.text) }
 
+  /// What the process lacked, according to the reason or else the pattern.
+  var resource: ErrorDefinition.Resource? { reason?.resource ?? definition.resource }
+
   var harmsShutdown: Bool { definition.harmsShutdown || hasReason && reason?.harmsShutdown == true }
 
   /// True if the cause of the failure is known.

@@ -496,5 +496,6 @@ extension RuleDescriptor {
       .reached, .alive,
     ],
     // Errors explained by a node problem are already dropped; the rest may be its cause.
-    consequence: .none, limits: [RuleLimit("apart", \LoggedErrorRules.maxGapMs)])
+    consequence: .none, needs: [.distro, .raft, .clients, .database],
+    limits: [RuleLimit("apart", \LoggedErrorRules.maxGapMs)])
 }

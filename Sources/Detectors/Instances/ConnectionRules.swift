@@ -193,7 +193,7 @@ extension RuleDescriptor {
   static let connectionFlapping = RuleDescriptor(
     .connectionFlapping, about: .nodes, severities: [.info, .warning],
     detector: ConnectionRules.self, events: [.clientConnect, .clientDisconnect],
-    consequence: .ofNodes,
+    consequence: .ofNodes, needs: [.clients, .distro],
     limits: [
       RuleLimit("short", \ConnectionRules.short), RuleLimit("next", \ConnectionRules.next),
       RuleLimit("least", \ConnectionRules.minCount),

@@ -255,16 +255,19 @@ extension RuleDescriptor {
   static let expiredWhileBeating = RuleDescriptor(
     .expiredWhileBeating, about: .instance, severities: [.critical], detector: ExpiryRules.self,
     events: [.autoDelete, .beat, .deregister, .healthyListChanged], role: .outcome,
-    consequence: .ofCluster, limits: [RuleLimit("alive", \ExpiryRules.alive)])
+    consequence: .ofCluster, needs: [.clients, .distro],
+    limits: [RuleLimit("alive", \ExpiryRules.alive)])
 
   static let instanceExpired = RuleDescriptor(
     .instanceExpired, about: .instance, severities: [.notice], detector: ExpiryRules.self,
     events: [.autoDelete, .autoDeleteFailed, .beat, .deregister, .unhealthy, .datumUnhealthy],
-    consequence: .ofNodes, limits: [RuleLimit("one-host", \ExpiryRules.oneHost)])
+    consequence: .ofNodes, needs: [.clients, .distro],
+    limits: [RuleLimit("one-host", \ExpiryRules.oneHost)])
 
   static let massExpiry = RuleDescriptor(
     .massExpiry, about: .instance, severities: [.critical], detector: ExpiryRules.self,
     events: [.autoDelete, .beat, .healthyListChanged], consequence: .ofCluster,
+    needs: [.clients, .distro],
     limits: [
       RuleLimit("least", \ExpiryRules.minMassExpiryCount),
       RuleLimit("together", \ExpiryRules.maxGapMs),

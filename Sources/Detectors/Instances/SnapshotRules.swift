@@ -54,5 +54,5 @@ struct SnapshotRules: Detector {
 extension RuleDescriptor {
   static let lostInRestart = RuleDescriptor(
     .lostInRestart, about: .instance, severities: [.warning, .critical],
-    detector: SnapshotRules.self, events: [.clientRemove])
+    detector: SnapshotRules.self, events: [.clientRemove], needs: [.distro, .raft, .clients])
 }

@@ -218,7 +218,7 @@ package struct LogGapRules: Detector {
 extension RuleDescriptor {
   static let logGap = RuleDescriptor(
     .logGap, about: .logs, severities: [.notice], detector: LogGapRules.self,
-    events: [.alive, .timerRan], consequence: .ofNodes,
+    events: [.alive, .timerRan], consequence: .ofNodes, needs: [.logs, .clients, .distro],
     limits: [
       RuleLimit("least", \LogGapRules.minGapMs), RuleLimit("checks", \LogGapRules.minCheckGapMs),
       RuleLimit("times", \LogGapRules.times), RuleLimit("ordinary", \LogGapRules.ordinary),

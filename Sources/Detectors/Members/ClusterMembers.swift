@@ -60,8 +60,8 @@ package struct ClusterMembers: Sendable {
 
   /// The causes that remain for a running member that is outside a group which consists of `group`.
   package func causes(ofExcluding member: String, from group: [String]) -> [NodeCause] {
-    var signs: [NodeSign: Bool] = [
-      .keepsRunning: true, .lacksLeader: true, .isOutsideGroup: true, .isMissed: false,
+    var signs: NodeSigns = [
+      .isAbsent: false, .lacksLeader: true, .isOutsideGroup: true, .isMissed: false,
     ]
     signs[.isUnlisted] = states(of: member).contains { $0.state == nil }
     let known = listed
@@ -125,7 +125,7 @@ package struct ClusterMembers: Sendable {
       )
     }
     while let view = links.map(\.to).max(by: { weight($0) < weight($1) }) {
-      var signs: [NodeSign: Bool] = [.isMissed: true, .keepsRunning: true]
+      var signs: NodeSigns = [.isMissed: true, .isAbsent: false]
       // A follower without a leader looks healthy, so the answers can show only the opposite.
       if isBehind(view) { signs[.lacksLeader] = true }
       let causes = NodeCause.remaining(given: signs).filter {

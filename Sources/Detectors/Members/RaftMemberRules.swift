@@ -260,11 +260,11 @@ struct RaftMemberRules: Detector {
 extension RuleDescriptor {
   static let raftDataEmpty = RuleDescriptor(
     .raftDataEmpty, about: .nodes, severities: [.notice], detector: RaftMemberRules.self,
-    events: [.raftInitialized, .raftLogEmpty], consequence: .ofNodes)
+    events: [.raftInitialized, .raftLogEmpty], consequence: .ofNodes, needs: [.raft])
 
   static let raftMemberMissing = RuleDescriptor(
     .raftMemberMissing, about: .nodes, severities: [.warning, .critical],
     detector: RaftMemberRules.self,
     events: [.raftExcluded, .raftMembers, .raftLeader, .raftBecameLeader], role: .reason,
-    consequence: .ofNodes, limits: [RuleLimit("joining", \RaftMemberRules.joining)])
+    consequence: .ofNodes, needs: [.raft], limits: [RuleLimit("joining", \RaftMemberRules.joining)])
 }

@@ -4,7 +4,7 @@ import Analysis
 extension RuleDescriptor {
   static let listsDiffer = RuleDescriptor(
     .listsDiffer, about: .view, severities: [.warning, .critical], detector: nil, events: [],
-    role: .outcome)
+    role: .outcome, needs: [.distro, .raft, .copies])
 
   static let clusterRisk = RuleDescriptor(
     .clusterRisk, about: .nodes, severities: [.notice, .warning], detector: nil, events: [])

@@ -91,7 +91,7 @@ struct ElectionRules: UntimedDetector {
 extension RuleDescriptor {
   static let raftElections = RuleDescriptor(
     .raftElections, about: .nodes, severities: [.warning], detector: ElectionRules.self,
-    events: [.raftBecameLeader], consequence: .ofCluster,
+    events: [.raftBecameLeader], consequence: .ofCluster, needs: [.raft],
     limits: [
       RuleLimit("least", \ElectionRules.minCount), RuleLimit("within", \ElectionRules.within),
     ])

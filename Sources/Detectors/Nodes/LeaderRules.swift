@@ -191,6 +191,6 @@ extension RuleDescriptor {
     events: [
       .raftNoLeader, .raftStepDown, .raftLeader, .raftBecameLeader, .raftPreVote,
       .raftPreVoteIgnored, .voteRefused, .raftInitialized, .raftLogEmpty,
-    ], role: .reason, consequence: .ofCluster,
+    ], role: .reason, consequence: .ofCluster, needs: [.raft],
     limits: [RuleLimit("leaderless", \LeaderRules.leaderless)])
 }

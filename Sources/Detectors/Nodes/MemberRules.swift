@@ -218,6 +218,6 @@ extension RuleDescriptor {
       .nodeStopping, .healthyListChanged, .memberReportFailed, .memberUnhealthy,
       .distroVerifyCancelled,
     ],
-    role: .reason, consequence: .ofNodes, isRepeated: true,
+    role: .reason, consequence: .ofNodes, needs: [.distro], isRepeated: true,
     limits: [RuleLimit("apart", \MemberRules.maxGapMs), RuleLimit("least", \MemberRules.minCount)])
 }

@@ -320,7 +320,7 @@ package struct NodeRules: Detector {
 extension RuleDescriptor {
   static let nodeRestarted = RuleDescriptor(
     .nodeRestarted, about: .nodes, severities: [.notice], detector: NodeRules.self,
-    events: [.nodeStarted, .nodeStarting, .nodeStopping], consequence: .ofNodes)
+    events: [.nodeStarted, .nodeStarting, .nodeStopping], consequence: .ofNodes, needs: [.timers])
 
   static let nodeSilent = RuleDescriptor(
     .nodeSilent, about: .nodes, severities: [.notice, .warning], detector: NodeRules.self,
@@ -328,6 +328,6 @@ extension RuleDescriptor {
       .nodeStarting, .nodeStarted, .nodeStopping, .distroEnd, .distroSyncCancelled,
       .distroSyncFailed, .distroVerifyCancelled, .forwardFailed, .healthyListChanged,
       .memberReportFailed, .memberUnhealthy, .raftRpcFailed,
-    ], role: .reason, consequence: .ofNodes,
+    ], role: .reason, consequence: .ofNodes, needs: [.timers, .logs, .clients, .distro],
     limits: [RuleLimit("least", \NodeRules.minSilenceMs), RuleLimit("times", \NodeRules.times)])
 }

@@ -38,10 +38,6 @@ struct RaftRules: Detector {
   }
   /// Episodes of unanswered raft requests, each flagged if the peer was also unreachable on other ports.
   private var silent = EpisodeTracker<LeaderAndPeer, Bool>("silent-raft-peers")
-  /// Longest gap between a leader's replication errors, in ms.
-  ///
-  /// `Replicator` logs only every tenth.
-  private static let betweenErrors = 8 * NacosTiming.raftRequestTimeout
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
     switch event.kind {
@@ -128,7 +124,7 @@ struct RaftRules: Detector {
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     prevotes.closeSilent(at: second, maxGapMs: quiet, minCount: minCount, isHealthy: true)
     for (line, silence) in silent.open
-    where second - silence.episode.last > RaftRules.betweenErrors {
+    where second - silence.episode.last > Tolerance.raftErrorGap {
       let end = silence.episode.last
       silent.open[line]?.episode.healedAt = end
       silent.close(line, minCount: requiredCount(silence, until: end))
@@ -202,7 +198,7 @@ extension RuleDescriptor {
     events: [
       .raftPreVote, .raftPreVoteIgnored, .raftLeader, .raftBecameLeader, .raftRpcFailed,
       .memberReportFailed, .memberUnhealthy, .portUnanswered,
-    ], role: .reason, consequence: .ofNodes,
+    ], role: .reason, consequence: .ofNodes, needs: [.raft],
     limits: [
       RuleLimit("least", \RaftRules.minCount), RuleLimit("unanswered", \RaftRules.unanswered),
     ])

@@ -3,10 +3,8 @@ import Primitives
 
 /// Detects `node-slow`: a node is starved of CPU and runs its 3 s timer tasks late.
 ///
-/// From 2.0 on a server checks its connections 3 s after the last check ended, from 2.2 on it counts them in the same way
-/// (`ConnectionManager`, `ConnectionControlManager`). On a host with time for it the next one is 1 or 2 ms late. Of nodes that
-/// worked, also under load or while others failed, no more than half of the tasks in half a minute were late; of each that was
-/// starved, seven in ten and more (measured, docs/contributing/nacos.md, Logs).
+/// Of nodes that worked, also under load or while others failed, no more than half of the tasks in half a minute were late; of
+/// each that was starved, seven in ten and more (measured, docs/contributing/nacos.md, Logs).
 struct SlowNodeRules: UntimedDetector {
   /// Delay from which a timer task counts as late, in ms.
   var late = OwnDuration.milliseconds(10)
@@ -30,17 +28,7 @@ struct SlowNodeRules: UntimedDetector {
   private static let tick = OwnDuration.milliseconds(16)
   /// The delay that macOS adds to background timers to save power, in ms: about 5 % of the interval.
   private static let leeway: ClosedRange<Int64> = 130...160
-  /// Delay from which the node counts as paused rather than slow, in ms.
-  ///
-  /// Another rule reports that.
-  private static let pause = OwnDuration.seconds(30)
 
-  private struct TimerRun: Sendable {
-    /// The time at which the task was due.
-    var due: Instant
-    var line: Citation
-    var lateBy: Int64
-  }
   private struct SlowPeriod: Sendable {
     var began: Instant
     var first: Citation
@@ -57,15 +45,9 @@ struct SlowNodeRules: UntimedDetector {
     /// On a desktop, late tasks alone only indicate power saving or other load.
     var isAlone: Bool
   }
-  /// The connection check logs when it begins and when it ends; the count is one line.
-  private enum TimerLine { case checkStart, checkEnd, wholeTask }
   private struct NodeTimerDelays: Sendable {
-    /// The time at which the connection check last ended, until it begins again.
-    var checkEnded: Instant?
-    /// The time at which each other timer task last ended, by its logged name.
-    var ended = IDMap<NameID, Instant>()
     /// The runs of the sliding window and, until `trim` is called, older ones.
-    var runs: [TimerRun] = []
+    var runs: [TimerHistory.Run] = []
     /// The number of late ones in `runs`.
     var lateCount = 0
     var slow: SlowPeriod?
@@ -77,10 +59,10 @@ struct SlowNodeRules: UntimedDetector {
     var isCoarse: Bool { ticked >= 2 * SlowNodeRules.minRuns && ticked > punctual }
 
     /// Records a run, and returns false if the node is certainly not slow; otherwise `runs` is trimmed.
-    mutating func append(_ run: TimerRun, late: Int64) -> Bool {
-      if run.lateBy <= 2 {
+    mutating func append(_ run: TimerHistory.Run, late: Int64) -> Bool {
+      if run.lateMs <= 2 {
         punctual += 1
-      } else if run.lateBy <= SlowNodeRules.tick {
+      } else if run.lateMs <= SlowNodeRules.tick {
         ticked += 1
       }
       // A run that is out of order must not move the window back over expired ones.
@@ -90,7 +72,7 @@ struct SlowNodeRules: UntimedDetector {
         trim(at: last, late: late)
       }
       runs.append(run)
-      if run.lateBy >= late { lateCount += 1 }
+      if run.lateMs >= late { lateCount += 1 }
       guard slow != nil || lateCount >= SlowNodeRules.minLateRuns else { return false }
       trim(at: run.line.at, late: late)
       return true
@@ -98,46 +80,23 @@ struct SlowNodeRules: UntimedDetector {
 
     private mutating func trim(at now: Instant, late: Int64) {
       runs.removeAll { now - $0.line.at > SlowNodeRules.windowMs }
-      lateCount = runs.count { $0.lateBy >= late }
+      lateCount = runs.count { $0.lateMs >= late }
     }
   }
 
   private var rhythms: [NodeTimerDelays] = []
   private var done: [SlowPeriod] = []
-  private var linesByName = IDMap<NameID, TimerLine>()
 
   mutating func prepare(nodeCount: Int) {
     rhythms = Array(repeating: NodeTimerDelays(), count: nodeCount + 1)
   }
 
   mutating func observe(_ event: Event, _ clusterState: ClusterState) {
-    guard event.kind == .timerRan else { return }
+    guard event.kind == .timerRan,
+      let run = clusterState.observations.latestTimerRun(of: event.node)
+    else { return }
     let index = Int(event.node.rawValue)
-    let before: Instant?
-    switch line(named: event.name, clusterState) {
-    case .checkEnd: return rhythms[index].checkEnded = event.written
-    case .checkStart: before = rhythms[index].checkEnded.take()
-    case .wholeTask: before = rhythms[index].ended.updateValue(event.written, forKey: event.name)
-    }
-    guard let before, !clusterState.isStartingOrStopping(event.node, at: event.at) else { return }
-    let lateBy = event.written - before - NacosTiming.connectionCheck
-    guard lateBy > -NacosTiming.connectionCheck / 2, lateBy < SlowNodeRules.pause else { return }
-    let run = TimerRun(due: event.at - max(lateBy, 0), line: Citation(event), lateBy: lateBy)
-    if lateBy >= Tolerance.sameMoment {
-      clusterState.interruptions.recordStall(on: event.node, from: run.due, until: event.at)
-    }
     if rhythms[index].append(run, late: late) { judge(index, clusterState) }
-  }
-
-  private mutating func line(named name: NameID, _ clusterState: ClusterState) -> TimerLine {
-    guard !name.isNone else { return .checkStart }
-    if let known = linesByName[name] { return known }
-    let names = clusterState.names
-    let line: TimerLine =
-      names.ends(name, with: "end")
-      ? .checkEnd : names.ends(name, with: "start") ? .checkStart : .wholeTask
-    linesByName[name] = line
-    return line
   }
 
   /// Starts, extends or ends a node's slow period, based on the runs of the last half minute.
@@ -145,14 +104,14 @@ struct SlowNodeRules: UntimedDetector {
     guard let newest = rhythms[index].runs.last else { return }
     let runs = rhythms[index].runs
     let late = late + (rhythms[index].isCoarse ? SlowNodeRules.tick : 0)
-    guard rhythms[index].slow != nil || runs.count(where: { $0.lateBy >= late }) >= Self.minLateRuns
+    guard rhythms[index].slow != nil || runs.count(where: { $0.lateMs >= late }) >= Self.minLateRuns
     else { return }
-    let isSaving = runs.count { SlowNodeRules.leeway.contains($0.lateBy) } * 3 > runs.count
-    let lateOnes = runs.filter { $0.lateBy >= (isSaving ? SlowNodeRules.leeway.upperBound : late) }
+    let isSaving = runs.count { SlowNodeRules.leeway.contains($0.lateMs) } * 3 > runs.count
+    let lateOnes = runs.filter { $0.lateMs >= (isSaving ? SlowNodeRules.leeway.upperBound : late) }
     if var slow = rhythms[index].slow {
       slow.runs += 1
       // A late run after a gap in the log does not show that the node was slow during the gap.
-      if newest.lateBy >= late, runs.count > 1 {
+      if newest.lateMs >= late, runs.count > 1 {
         slow.late += 1
         slow.last = newest.line
       }
@@ -167,8 +126,8 @@ struct SlowNodeRules: UntimedDetector {
     }
     guard runs.count >= SlowNodeRules.minRuns, lateOnes.count >= SlowNodeRules.minLateRuns,
       Int64(lateOnes.count * 100) >= share * Int64(runs.count),
-      lateOnes.count(where: { $0.lateBy > SlowNodeRules.tick }) * 3 >= lateOnes.count,
-      lateOnes.contains(where: { $0.lateBy > SlowNodeRules.tick * 3 / 2 }),
+      lateOnes.count(where: { $0.lateMs > SlowNodeRules.tick }) * 3 >= lateOnes.count,
+      lateOnes.contains(where: { $0.lateMs > SlowNodeRules.tick * 3 / 2 }),
       let first = lateOnes.first, let last = lateOnes.last
     else { return }
     rhythms[index].slow = SlowPeriod(
@@ -231,7 +190,7 @@ struct SlowNodeRules: UntimedDetector {
 extension RuleDescriptor {
   static let nodeSlow = RuleDescriptor(
     .nodeSlow, about: .nodes, severities: [.notice, .warning], detector: SlowNodeRules.self,
-    events: [.timerRan], role: .reason, consequence: .ofNodes,
+    events: [.timerRan], role: .reason, consequence: .ofNodes, needs: [.timers],
     limits: [
       RuleLimit("late", \SlowNodeRules.late), RuleLimit("share", \SlowNodeRules.share),
       RuleLimit("longest", \SlowNodeRules.longest),

@@ -16,11 +16,12 @@ extension RuleDescriptor {
     events: [
       .update, .metadataExpired, .autoDelete, .datumEnabled, .datumDisabled, .version,
       .upgradedToV2,
-    ], dependsOnIntent: true)
+    ], needs: [.distro, .raft, .clients], dependsOnIntent: true)
 
   static let offlineInherited = RuleDescriptor(
     .offlineInherited, about: .instance, severities: [.notice, .warning],
-    detector: OperationRules.self, events: [.register, .clientChange], dependsOnIntent: true)
+    detector: OperationRules.self, events: [.register, .clientChange],
+    needs: [.distro, .raft, .clients], dependsOnIntent: true)
 
   static let offlineLostInBurst = RuleDescriptor(
     .offlineLostInBurst, about: .instance, severities: [.notice, .critical],
@@ -28,12 +29,13 @@ extension RuleDescriptor {
 
   static let offlineRecordExpired = RuleDescriptor(
     .offlineRecordExpired, about: .instance, severities: [.notice, .critical],
-    detector: OperationRules.self, events: [.metadataExpired, .push], dependsOnIntent: true)
+    detector: OperationRules.self, events: [.metadataExpired, .push],
+    needs: [.offlineStates, .raft], dependsOnIntent: true)
 
   static let operationFailed = RuleDescriptor(
     .operationFailed, about: .instance, severities: [.notice, .warning],
     detector: OperationRules.self, events: [.deregister, .update, .forwardFailed], role: .outcome,
-    consequence: .ofCluster)
+    consequence: .ofCluster, needs: [.distro, .raft])
 
   static let operationMissedTarget = RuleDescriptor(
     .operationMissedTarget, about: .instance, severities: [.notice, .warning],
@@ -51,7 +53,7 @@ extension RuleDescriptor {
       .deregister, .clientChange, .clientRemove, .clientAdd, .clientDelete, .datumAdded,
       .datumRemoved, .datumEnabled, .datumDisabled, .distroReceive, .verifyInvalid, .verifyResent,
       .checksumRepair,
-    ], role: .outcome, consequence: .ofNodes)
+    ], role: .outcome, consequence: .ofNodes, needs: [.distro, .raft, .copies])
 
   static let syncDelay = RuleDescriptor(
     .syncDelay, about: .spread, severities: [.warning, .critical], detector: OperationRules.self,
@@ -59,19 +61,19 @@ extension RuleDescriptor {
       .update, .clientChange, .clientRemove, .clientAdd, .clientDelete, .datumAdded, .datumRemoved,
       .datumEnabled, .datumDisabled, .datum, .datumSame, .distroStart, .distroEnd, .distroReceive,
       .push,
-    ], role: .outcome, consequence: .ofNodes)
+    ], role: .outcome, consequence: .ofNodes, needs: [.distro, .raft, .copies])
 
   static let syncMissing = RuleDescriptor(
     .syncMissing, about: .spread, severities: [.critical], detector: OperationRules.self,
     events: [.update, .clientChange, .clientRemove, .checksumRepair, .push], role: .outcome,
-    consequence: .ofNodes)
+    consequence: .ofNodes, needs: [.distro, .raft, .copies])
 
   static let splitView = RuleDescriptor(
     .splitView, about: .view, severities: [.critical], detector: OperationRules.self,
     events: [
       .update, .catalogRead, .clientChange, .clientRemove, .datumAdded, .datumRemoved,
       .datumEnabled, .datumDisabled, .datum, .datumSame, .push, .raftApplyFailed,
-    ], role: .outcome, consequence: .ofNodes,
+    ], role: .outcome, consequence: .ofNodes, needs: [.distro, .raft, .copies],
     limits: [
       RuleLimit("differs", \OperationRules.splitLimit),
       RuleLimit("differs-1x", \OperationRules.splitLimitV1),
@@ -79,9 +81,9 @@ extension RuleDescriptor {
 
   static let staleRead = RuleDescriptor(
     .staleRead, about: .view, severities: [.notice], detector: OperationRules.self,
-    events: [.update, .catalogRead, .push], consequence: .ofNodes)
+    events: [.update, .catalogRead, .push], consequence: .ofNodes, needs: [.distro, .raft, .copies])
 
   static let ownerMoved = RuleDescriptor(
     .ownerMoved, about: .nodes, severities: [.notice], detector: OperationRules.self,
-    events: [.healthyListChanged], consequence: .ofCluster)
+    events: [.healthyListChanged], consequence: .ofCluster, needs: [.distro])
 }

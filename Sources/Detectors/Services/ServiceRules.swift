@@ -88,7 +88,7 @@ struct ServiceRules: Detector {
 extension RuleDescriptor {
   static let hostGone = RuleDescriptor(
     .hostGone, about: .instance, severities: [.notice], detector: ServiceRules.self,
-    events: [.datumRemoved, .unlisted], consequence: .ofNodes,
+    events: [.datumRemoved, .unlisted], consequence: .ofNodes, needs: [.clients, .distro],
     limits: [RuleLimit("at-once", \ServiceRules.atOnce)])
 
   static let serviceEmpty = RuleDescriptor(
@@ -97,12 +97,13 @@ extension RuleDescriptor {
     events: [
       .clientRemove, .clientDisconnect, .datumRemoved, .datumDisabled, .unlisted, .push,
       .serviceCleaned,
-    ], consequence: .ofNodes, limits: [RuleLimit("empty", \ServiceRules.empty)])
+    ], consequence: .ofNodes, needs: [.clients, .distro],
+    limits: [RuleLimit("empty", \ServiceRules.empty)])
 
   static let serviceFlapping = RuleDescriptor(
     .serviceFlapping, about: .instance, severities: [.warning], detector: ServiceRules.self,
     events: [.datumAdded, .datumRemoved, .listed, .unlisted, .clientRemove, .clientDisconnect],
-    consequence: .ofNodes,
+    consequence: .ofNodes, needs: [.clients, .distro],
     limits: [
       RuleLimit("least", \ServiceRules.minCount), RuleLimit("apart", \ServiceRules.maxGapMs),
     ])

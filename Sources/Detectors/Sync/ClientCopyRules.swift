@@ -210,14 +210,15 @@ extension RuleDescriptor {
   static let halfOpenConnection = RuleDescriptor(
     .halfOpenConnection, about: .view, severities: [.notice, .warning],
     detector: ClientCopyRules.self, events: [.clientDisconnect, .clientConnect],
-    consequence: .ofNodes, limits: [RuleLimit("settled", \ClientCopyRules.settled)])
+    consequence: .ofNodes, needs: [.clients, .distro],
+    limits: [RuleLimit("settled", \ClientCopyRules.settled)])
 
   static let syncSilent = RuleDescriptor(
     .syncSilent, about: .nodes, severities: [.critical], detector: ClientCopyRules.self,
     events: [
       .clientDisconnect, .distroEnd, .distroSyncCancelled, .distroSyncFailed,
       .distroVerifyCancelled,
-    ], consequence: .ofNodes,
+    ], consequence: .ofNodes, needs: [.distro],
     limits: [
       RuleLimit("many", \ClientCopyRules.many), RuleLimit("silent", \ClientCopyRules.silent),
     ])

@@ -92,10 +92,10 @@ struct OwnerRules: Detector {
 extension RuleDescriptor {
   static let ownerConflict = RuleDescriptor(
     .ownerConflict, about: .nodes, severities: [.warning], detector: OwnerRules.self,
-    events: [.ownerConflict, .healthyListChanged], consequence: .ofCluster)
+    events: [.ownerConflict, .healthyListChanged], consequence: .ofCluster, needs: [.distro])
 
   static let redirectRefused = RuleDescriptor(
     .redirectRefused, about: .nodes, severities: [.warning], detector: OwnerRules.self,
-    events: [.redirectRefused, .healthyListChanged], consequence: .ofCluster,
+    events: [.redirectRefused, .healthyListChanged], consequence: .ofCluster, needs: [.distro],
     limits: [RuleLimit("apart", \OwnerRules.maxGapMs)])
 }

@@ -100,7 +100,7 @@ extension RuleDescriptor {
   static let syncFailed = RuleDescriptor(
     .syncFailed, about: .nodes, severities: [.warning, .critical], detector: SyncRules.self,
     events: [.distroEnd, .distroSyncCancelled, .distroSyncFailed, .snapshotLoaded], role: .reason,
-    consequence: .ofNodes, isRepeated: true,
+    consequence: .ofNodes, needs: [.distro], isRepeated: true,
     limits: [
       RuleLimit("apart", \SyncRules.maxGapMs), RuleLimit("copies", \SyncRules.minSnapshotFailures),
     ])

@@ -61,5 +61,6 @@ extension RuleDescriptor {
   static let verifyLoop = RuleDescriptor(
     .verifyLoop, about: .nodes, severities: [.notice], detector: VerifyRules.self,
     events: [.verifyDiffers, .verifyInvalid, .verifyResent], consequence: .ofNodes,
+    needs: [.distro],
     limits: [RuleLimit("least", \VerifyRules.minCount)])
 }

@@ -253,6 +253,17 @@ extension DiscoveredFile {
 
   package var isNamedLog: Bool { DiscoveredFile.isNamedLog(path) }
 
+  /// Whether this is a JVM's log of garbage collections with dates, which only its name and first lines show.
+  package var isCollectorLog: Bool {
+    [.text, .server].contains(probe.content) && LogKind.of(fileName: path.text) == .jvm
+      && Self.collectorHead.match(probe.head[...]) != nil
+  }
+
+  /// Java 8 begins each file with its version, and later releases begin each line with the date and the tags.
+  private static let collectorHead = LineExpression(
+    known: #"(?s)(?:.*?\n)??(?:\[\d{4}-\d\d-\d\dT[\d:.,]+[+-]\d{4}\](?:\[| GC\()"#
+      + #"|\d{4}-\d\d-\d\dT[\d:.,]+[+-]\d{4}: |Memory: \d+k page, )"#)
+
   var isNamedServerLog: Bool {
     probe.content == .server && LogKind.of(fileName: path.text).isServerLog
   }

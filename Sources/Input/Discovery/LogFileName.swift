@@ -56,7 +56,9 @@ struct LogFileName: Hashable, Sendable {
     let parts = LogFileName.parts.match(bytes) ?? [nil, nil, nil, nil]
     let stem = parts[1].map { bytes[$0] } ?? bytes
     isAged = parts[2] != nil
-    hasSuffix = isAged || parts[3]?.isEmpty == false
+    // Java 8 marks the active file of its GC log so.
+    let isCurrent = bytes.reversed().starts(with: ".current".utf8.reversed())
+    hasSuffix = isAged || parts[3]?.isEmpty == false && !isCurrent
     let cut = LogFileName.dated.match(stem)?[1]
     isPlain = cut == nil && !hasSuffix
     baseName = String(decoding: cut.map { bytes[$0] } ?? stem, as: UTF8.self) + number

@@ -190,7 +190,9 @@ extension SourceTreeBuilder {
     let isAlone = !files.contains {
       [.server, .client, .undecided].contains($0.probe.content) && !$0.probe.looksAltered
     }
-    for i in files.indices { normalize(&files[i], isWanted: isAlone || files[i].isNamedLog) }
+    for i in files.indices where isAlone || !files[i].isCollectorLog {
+      normalize(&files[i], isWanted: isAlone || files[i].isNamedLog)
+    }
     var parts: [Path]?
     let node = isFetched && NodeDirectories(root, files).holdsNodes(files) ? nil : node
     if node == nil {

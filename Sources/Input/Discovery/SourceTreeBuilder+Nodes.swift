@@ -106,6 +106,7 @@ extension SourceTreeBuilder {
   {
     let files = draft.files.sorted { $0.path < $1.path }
     let groups = Dictionary(grouping: files, by: \.groupKey)
+    let hasServer = files.contains { $0.probe.content == .server }
     var result: [SourceTree.FileGroup] = []
     for key in groups.keys.sorted() {
       let all = groups[key] ?? []
@@ -113,6 +114,7 @@ extension SourceTreeBuilder {
       let isKnown =
         isFollowed
         || all.contains { [.server, .client, .undecided].contains($0.probe.content) }
+        || hasServer && all.contains(where: \.isCollectorLog)
       var kept: [DiscoveredFile] = []
       for file in all {
         guard isFollowed || isLog(file, isKnown, draft.explicit) else {

@@ -235,7 +235,8 @@ struct SourceTreeBuilder: Sendable {
       addArchive(path, named: path, node)
       return
     }
-    normalizeExplicit(&file)
+    // Alone, a GC log is only a few lines to explain.
+    if isAlone || !file.isCollectorLog { normalizeExplicit(&file) }
     let root = path.parent.normalized
     let base = directoryName(root)
     // A lone `error.log` is often in a folder like "Downloads", which is not a node name.
@@ -254,7 +255,7 @@ struct SourceTreeBuilder: Sendable {
   mutating func addExplicitFile(
     _ file: DiscoveredFile, sourceName told: String, _ key: NodeKey, _ draft: CollectedNodeFiles
   ) -> Bool {
-    switch file.probe.content {
+    switch file.isCollectorLog && !isAlone ? .server : file.probe.content {
     case .server, .empty, .undecided:
       drafts[key, default: draft].files.append(file)
       drafts[key]?.explicit.insert(file.path)

@@ -45,3 +45,10 @@ enum WriterAssignment {
     }
   }
 }
+
+extension LogKind {
+  /// Whether a log of this kind is analysed if a writer with this role has it.
+  func isRead(for role: WriterRole) -> Bool {
+    role == .server ? isServerLog || self == .jvm : self == .client
+  }
+}

@@ -392,6 +392,7 @@ package struct LiveRun: ~Copyable {
     run.extractEvents(
       chunk, names: analyzer.clusterState.names, routine: &analyzer.clusterState.routines[index],
       into: &slice.events)
+    analyzer.clusterState.observations.record(run.pauses, of: run.node)
     // Unrecognised logs are just counted.
     guard isAnalysed(sources[index]) else { return }
     if withoutClock.contains(run.node),

@@ -38,6 +38,10 @@ final class SourceProcessor {
   private(set) var timestamps = TimestampCheck()
   /// Nil unless the run is a deploy check.
   private(set) var damage: DamageCheck?
+  /// For a GC log, which has no events, the pauses of the last chunk.
+  private(set) var pauses: [CollectorPause] = []
+  private var collector = CollectorLogParser()
+  private let isUserExcerpt: Bool
 
   /// Creates both processing stages of a source; `isUserExcerpt` marks a short input that the user named or pasted.
   init(
@@ -49,6 +53,7 @@ final class SourceProcessor {
     self.node = node
     self.kind = kind
     self.plan = plan
+    self.isUserExcerpt = isUserExcerpt
     shapes = UnmatchedLineCounter(redacts: redacts)
     reader = SourceReader(
       id: id, kind: kind, plan: plan, readSize: readSize, isUserExcerpt: isUserExcerpt)
@@ -71,6 +76,12 @@ final class SourceProcessor {
     if scanned.kind != kind {
       kind = scanned.kind
       extractor = EventExtractor(plan: plan, kind: kind, node: node)
+    }
+    if kind == .jvm { pauses = collector.pauses(in: scanned.batch) }
+    guard kind != .jvm || isUserExcerpt else {
+      tally.records += scanned.batch.records.count
+      (tally.known, isOver) = (tally.records, isOver || scanned.isLast)
+      return
     }
     extractor.extract(
       scanned.batch, &scanned.found, names: names, routine: &routine, into: &events,

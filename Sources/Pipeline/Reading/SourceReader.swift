@@ -94,7 +94,8 @@ final class SourceReader: @unchecked Sendable {
     }
     scanned.kind = kind
     scanned.isLast = isOver
-    scanned.newest = framer.coverage.total.lastTimestamp
+    // The timeline gets no times from a GC log, and would wait for it until its end.
+    scanned.newest = kind == .jvm ? Record.noTimestamp : framer.coverage.total.lastTimestamp
     if scanned.newest != Record.noTimestamp { scanned.newest += clock.shift }
     scanned.bytes = framer.coverage.total.bytes
   }

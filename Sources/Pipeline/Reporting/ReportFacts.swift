@@ -42,7 +42,7 @@ struct ReportFacts {
       self.run = run
       self.numberedFiles = numberedFiles
       files = numberedFiles.sorted { $0.key < $1.key }.map(\.value)
-      isLog = role == .server ? run.kind.isServerLog : run.kind == .client
+      isLog = run.kind.isRead(for: role)
     }
   }
 

@@ -14,6 +14,8 @@ struct NodeProblemWording {
   /// True if the problem comes from answers, which show a state but no events.
   var isFromAnswers = false
   var isSingleServer = false
+  /// True if the logs of some members were not read.
+  var hasUnreadMembers = false
   /// How long the problem lasted, in ms.
   var durationMs: Int64 = 0
   /// The two ends of a link of which only one has logs.
@@ -29,16 +31,20 @@ struct NodeProblemWording {
   /// The problem with its kind, nodes, state and texts.
   var worded: Report.NodeProblem {
     let texts = templates.texts(
-      detail: detail, groups: NameList(problem.groups.map { InputText($0) }),
-      longest: RoundedDuration(problem.longest), nodes: NameList(nodes), others: otherNames,
+      count: problem.count, detail: detail, groups: NameList(problem.groups.map { InputText($0) }),
+      longest: RoundedDuration(problem.longest), nodes: NameList(nodes), observed: observed,
+      others: otherNames,
       peer: ends.peer, peers: peers, port: problem.port, raftPort: raftPort,
-      reporter: ends.reporter, time: RoundedDuration(durationMs))
+      reporter: ends.reporter, stall: RoundedDuration(problem.longestStallMs),
+      time: RoundedDuration(durationMs))
     var made = Report.NodeProblem(
       kind: problem.kind, nodes: nodes, isOver: problem.isOver, verdict: problem.verdict)
     made.isPortStillClosed =
       problem.kind == .portClosed && !problem.isOver && !problem.isPartlyRecovered && !isFromAnswers
       && problem.candidates.isEmpty
-    (made.title, made.text) = (ongoingTitle?.message ?? texts.title, texts.text)
+    (made.title, made.text) = (
+      (problem.isOver ? nil : texts.ongoingTitle) ?? texts.title, texts.text
+    )
     made.advice =
       made.isPortStillClosed
       ? [WordingTask.openPort(port: problem.port).message]
@@ -46,8 +52,48 @@ struct NodeProblemWording {
     made.wording = (templates, problem.port)
     made.isRestart = problem.kind == .down && problem.isOver && problem.isOrderly
     (made.isIntermittent, made.candidates) = (problem.isIntermittent, problem.candidates)
-    made.isFromAnswers = isFromAnswers
+    (made.isFromAnswers, made.memberCount) = (isFromAnswers, problem.memberCount)
+    if problem.candidates.isEmpty, problem.definition.kind == problem.kind {
+      made.cause = problem.cause
+    }
+    made.minSeverity = minSeverity
+    if problem.kind == .unidentified { describeUnidentified(&made) }
     return made
+  }
+
+  private var minSeverity: Report.Severity {
+    // A slow node without a slow request may be healthy.
+    if problem.isMild, problem.longest == 0 { return .notice }
+    return switch problem.definition.urgency {
+    case .notice: .notice
+    case .warning: .warning
+    case .critical: .critical
+    }
+  }
+
+  private var observed: Message {
+    let signs = NodeSign.allCases.filter { problem.signs[$0] == true }.map(\.message)
+    let onTime = problem.signs[.runsLate] == false ? [WordingUnidentified.ranOnTime.message] : []
+    return (signs + onTime).joined(separator: Bilingual("; ", "；"))
+  }
+
+  /// Adds what the observations exclude, and where to look next.
+  private func describeUnidentified(_ made: inout Report.NodeProblem) {
+    if !problem.excluded.isEmpty {
+      let causes = problem.excluded.map(\.message).joined(separator: Bilingual(", ", "、"))
+      made.text = [made.text, WordingUnidentified.rulesOut(causes: causes).message].joined(
+        separator: Bilingual(" ", ""))
+    }
+    let signs = problem.signs.filter(\.value).keys
+    let port = raftPort - MemberPort.raft.rawValue + MemberPort.sync.rawValue
+    let ofNode = WordingUnidentified.checkNode(nodes: NameList(nodes))
+    let ofNetwork = WordingUnidentified.checkPorts(
+      nodes: NameList(nodes), port: port, raftPort: raftPort)
+    let checks: [WordingUnidentified] =
+      signs.allSatisfy(\.isOwnEvidence)
+      ? [ofNode]
+      : signs.contains(where: \.isOwnEvidence) ? [ofNode, ofNetwork] : [ofNetwork, ofNode]
+    made.advice = checks.map(\.message)
   }
 
   private var isCutOrPort: Bool { problem.candidates == [.cut, .syncPort] }
@@ -55,21 +101,28 @@ struct NodeProblemWording {
   private var templates: WordingNodeProblem {
     let one = problem
     return switch one.kind {
-    case .cutOff where one.isInboundOnly && !(isFromAnswers && isCutOrPort): .inboundBlocked
-    case .cutOff where one.candidates.isEmpty: isFromAnswers ? .inboundBlocked : .cutOff
+    case .cutOff where one.isInboundOnly:
+      isFromAnswers && isCutOrPort ? .inboundOrPort : .inboundBlocked
+    case .cutOff where one.candidates.isEmpty: isFromAnswers ? .cutOffByAnswers : .cutOff
     case .cutOff: isCutOrPort ? .cutOffOrPort : .missedByPeers
     case .link where one.nodes.count > 2: .allLinks
     case .link: one.reporter.isNone ? .link : .unreached
     case .unreachable: .unreachable
-    case .slow: one.longest > 0 ? .slowAndFelt : .slow
+    case .split where !one.candidates.isEmpty: .splitOrPort
+    case .split where one.signs[.lacksMajority] != false: .splitWithoutMajority
+    case .oneWay where !one.isInboundOnly: .outboundBlocked
+    case .clientsCut where others.isEmpty && !hasUnreadMembers: .allClientsCut
+    case .heapFull where one.count < 2: .outOfMemory
+    case .slow where one.longestStallMs == 0: one.longest > 0 ? .slowAndFelt : .slow
+    case .slow where !one.candidates.isEmpty: .cpuOrHeap
     case .logHole: .logHole
     case .misconfigured where isFromAnswers: .memberListsDiffer
-    case .misconfigured: one.isIdentityMismatch ? .identity : .misconfigured
+    case .misconfigured: one.cause == .identity ? .identity : .misconfigured
     case .portClosed where isFromAnswers: .raftBehind
     case .portClosed where !one.candidates.isEmpty: .raftPortOrCut
     case .portClosed where !one.reporter.isNone: .portUnanswered
     case .portClosed where one.isPartlyRecovered: .portPartlyRecovered
-    case .portClosed: one.isDataPort ? .dataPortClosed : .portClosed
+    case .portClosed: one.cause == .syncPort ? .dataPortClosed : .portClosed
     case .outsideRaft where !detail.isEmpty: .groupFailed
     case .outsideRaft where one.isOver: .wasOutsideRaft
     case .outsideRaft: one.sparesOfflines ? .outsidePersistentRaft : .outsideRaft
@@ -80,7 +133,7 @@ struct NodeProblemWording {
     case .leaderless: isSingleServer ? .singleLeaderless : .leaderless
     case .missingCopy: .missingCopy
     case .paused where !one.candidates.isEmpty: .pausedOrRestarted
-    case .paused: one.isIntermittent ? .pausedRepeatedly : .paused
+    case .paused where one.cause == .pause: one.isIntermittent ? .pausedRepeatedly : .paused
     case .silent: .silent
     case .down where one.isStarting: .stillStarting
     case .down where !one.isOver: .stillDown
@@ -88,29 +141,7 @@ struct NodeProblemWording {
     case .down where one.isOrderly: .restarted
     case .down where one.ended > one.began: .down
     case .down: one.hadFailed ? .cameUp : .startedAgain
-    }
-  }
-
-  /// The title in the present tense, for a problem that continues.
-  private var ongoingTitle: WordingTask? {
-    let (one, nodes, others) = (problem, NameList(nodes), otherNames)
-    return switch one.kind {
-    case _ where one.isOver || one.isPartlyRecovered || !one.reporter.isNone: nil
-    case .portClosed where isFromAnswers: .isBehind(nodes: nodes)
-    case .portClosed where one.candidates.isEmpty: .portIsClosed(nodes: nodes, port: one.port)
-    case .cutOff where one.isInboundOnly: .isUnreachable(nodes: nodes, others: others)
-    case .cutOff where one.candidates.isEmpty: .isCutOff(nodes: nodes, others: others)
-    case .cutOff where isCutOrPort: .isCutOffOrPort(nodes: nodes, others: others, port: one.port)
-    case .cutOff: .isUnreachable(nodes: nodes, others: others)
-    case .unreachable: .cannotReach(nodes: nodes, peers: peers)
-    case .silent: .isSilent(nodes: nodes)
-    case .outsideRaft where detail.isEmpty: .isOutsideRaft(nodes: nodes)
-    case .addressChanged: .hasNewAddress(nodes: nodes)
-    case .leaderless: .hasNoLeader
-    case .misconfigured where isFromAnswers:
-      .listDiffers(detail: detail, nodes: nodes, others: others)
-    case .missingCopy: .lacksCopy(detail: detail, nodes: nodes)
-    default: nil
+    default: one.cause.flatMap { WordingNodeProblem(rawValue: "\($0)") } ?? .unidentified
     }
   }
 }

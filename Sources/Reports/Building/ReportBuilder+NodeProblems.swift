@@ -33,13 +33,18 @@ extension ReportBuilder {
     (made.evidence, made.missingInstances) = (evidence.ids(one.evidence), lacking)
     made.findings = one.findings.map { reportedFindings[$0].id }
     made.command = resetPeers(for: one)
+    made.reach = one.reach.map {
+      Report.NodeProblem.Reach(
+        from: node($0.direction.from) ?? "", to: node($0.direction.to) ?? "", distro: $0.distro,
+        raft: $0.raft)
+    }
     if let outage = one.pod { describe(outage, in: &made) }
     return made
   }
 
   private func wording(_ one: NodeProblem) -> NodeProblemWording {
     // A peer that does not answer its leader has no logs, so it goes by its address.
-    let silent = one.kind == .portClosed && !one.isDataPort ? one.peers : []
+    let silent = one.cause == .raftPort ? one.peers : []
     let peer =
       one.nodes.first { $0 != one.reporter }.flatMap { node($0) }
       ?? one.peers.first.map { InputText(String($0.prefix { $0 != ":" })) }
@@ -48,9 +53,13 @@ extension ReportBuilder {
     let address = one.nodes.first.flatMap { clusterState.nodeNames.addresses(of: $0).first }
     return NodeProblemWording(
       problem: one, nodes: nodes(one.nodes) + silent.map { InputText($0) },
-      others: nodes(clusterState.servers.filter { !one.nodes.contains($0) }),
+      others: nodes(
+        clusterState.servers.filter {
+          !one.nodes.contains($0) && clusterState.wasMember($0, at: one.began)
+        }),
       raftPort: MemberPort.raft.number(of: address),
       isSingleServer: clusterState.nodeCount == 1 && ClusterMembers(memberViews).listed.count < 2,
+      hasUnreadMembers: clusterState.unreadMemberCount(at: one.began) > 0,
       durationMs: max(0, end - one.began.milliseconds),
       ends: (node(one.reporter) ?? "–", peer ?? "–"))
   }

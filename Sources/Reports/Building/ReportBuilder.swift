@@ -132,6 +132,7 @@ package final class ReportBuilder {
     report.nodeProblems = shownProblems.map { nodeProblem($0, reportFindings) }
     report.operations = operations(listed, operationResults, shownProblems)
     report.members = members(standing)
+    addActivity(problems)
     report.unreadMemberCount = max(
       0, (memberViews.compactMap(\.members?.count).min() ?? 0) - memberViews.count)
     report.unresolvedIssues = unresolvedIssues(open, shownProblems)

@@ -8,7 +8,7 @@ extension ReportSections {
   /// The maximum number of instances in a chart.
   static let maxChartRows = 12
   /// The maximum number of nodes with a track each; above it, similar nodes share a track.
-  private static let maxSeparateNodes = 5
+  static let maxSeparateNodes = 5
 
   /// The short answer's chart: the instance of the summary or of the first task, or else the first wrongly listed one.
   ///
@@ -36,7 +36,10 @@ extension ReportSections {
       var picture = incident.flatMap({ closeUp(of: timeline, during: $0) }) ?? chart(of: [timeline])
     else { return nil }
     // The answer above the chart already names these nodes.
-    if picture.nodes.count > ReportSections.maxNames { picture.nodes = [] }
+    if picture.nodes.count(where: { !$0.bars.isEmpty }) > Self.maxNames { picture.nodes = [] }
+    if picture.nodes.count > Self.maxSeparateNodes {
+      picture.nodes.removeAll(where: \.bars.isEmpty)
+    }
     (picture.leftOut, picture.nodesLeftOut) = (0, RichText())
     return picture
   }
@@ -67,19 +70,22 @@ extension ReportSections {
   /// The chart of these instances and all node problems, or nil if there is nothing to draw.
   ///
   /// Its time axis also covers `moments`.
-  func chart(of timelines: [Report.Timeline], covering moments: [Int64] = []) -> TimelineChart? {
+  func chart(
+    of timelines: [Report.Timeline], covering moments: [Int64] = [], hasAllLanes: Bool = false
+  ) -> TimelineChart? {
     guard !timelines.isEmpty || !report.nodeProblems.isEmpty else { return nil }
     return time(of: timelines, covering: moments).map {
-      chart(of: timelines, report.nodeProblems, in: $0)
+      chart(of: timelines, report.nodeProblems, in: $0, hasAllLanes: hasAllLanes)
     }
   }
 
   func chart(
-    of timelines: [Report.Timeline], _ problems: [Report.NodeProblem], in time: ClosedRange<Int64>
+    of timelines: [Report.Timeline], _ problems: [Report.NodeProblem], in time: ClosedRange<Int64>,
+    hasAllLanes: Bool = false
   ) -> TimelineChart {
     let drawn = ChartSelection(
       timelines.map { ranked($0, in: time) }, maxCount: ReportSections.maxChartRows)
-    let nodes = nodes(problems, in: time)
+    let nodes = lanes(problems, in: time, withIdle: hasAllLanes)
     let shown = drawn.shown.map(\.timeline)
     return TimelineChart(
       from: time.lowerBound, to: time.upperBound, ticks: clock.ticks(time),
@@ -167,45 +173,6 @@ extension ReportSections {
   }
 
   // MARK: tracks
-
-  /// The tracks that show node problems, and the number of omitted nodes.
-  ///
-  /// A small cluster keeps its node order. A large one sorts the nodes by start time, merges similar ones, and
-  /// keeps the longest problems if there are still too many.
-  private func nodes(_ problems: [Report.NodeProblem], in time: ClosedRange<Int64>) -> (
-    shown: [TimelineChart.NodeTrack], leftOut: Int
-  ) {
-    let all = report.nodes.map { node in
-      TimelineChart.NodeTrack(name: words(node.id), bars: problemBars(node.id, problems, in: time))
-    }
-    if all.count <= ReportSections.maxSeparateNodes { return (all.filter { !$0.bars.isEmpty }, 0) }
-    let strips = ChartSelection.folded(all.filter { !$0.bars.isEmpty }, in: time)
-    func length(_ place: Int) -> Int64 { strips[place].bars.reduce(0) { $0 + $1.to - $1.from } }
-    let longest = strips.indices.sorted { (length($1), $0) < (length($0), $1) }
-    let shown = longest.prefix(ReportSections.maxChartRows).sorted { a, b in
-      (strips[a].bars.first?.from ?? 0, a) < (strips[b].bars.first?.from ?? 0, b)
-    }
-    let left = longest.dropFirst(ReportSections.maxChartRows)
-    return (shown.map { strips[$0] }, left.reduce(0) { $0 + 1 + strips[$1].others })
-  }
-
-  private func problemBars(
-    _ node: InputText, _ problems: [Report.NodeProblem], in time: ClosedRange<Int64>
-  ) -> [TimelineChart.Bar] {
-    var bars: [TimelineChart.Bar] = []
-    for one in problems where one.nodes.contains(node) {
-      let from = max(one.interval.from ?? .min, time.lowerBound, bars.last?.to ?? .min)
-      let to = min(one.interval.to ?? .max, time.upperBound)
-      guard to > from else { continue }
-      let kind = one.kind
-      let label = kind.map { words($0) } ?? words(TimelineChart.BarStyle.disturbed)
-      bars.append(
-        TimelineChart.Bar(
-          from: from, to: to, shade: .disturbed, label: label,
-          tooltip: "\(label)\(words.comma)\(interval(one.interval))"))
-    }
-    return bars
-  }
 
   private func row(
     _ timeline: Report.Timeline, alike: Int, in time: ClosedRange<Int64>

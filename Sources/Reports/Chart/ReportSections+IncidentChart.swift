@@ -11,7 +11,9 @@ extension ReportSections {
       } ?? []
     guard let time = time(of: timelines, during: incident) else { return [] }
     var chart = chart(of: timelines, incident.nodeProblems, in: time)
-    guard !chart.rows.isEmpty || chart.nodes.count > 1 else { return [] }
+    guard !chart.rows.isEmpty || chart.nodes.count > 1 || !chart.activityStyles.isEmpty else {
+      return []
+    }
     chart.leftOut = 0
     return chart.fitted(toLines: Self.maxIncidentChartLines).map { [.picture($0)] } ?? []
   }
@@ -86,6 +88,8 @@ extension TimelineChart {
       }
       if let unaffected, strips[unaffected].isConsumer {
         chart.omittedTracks += 1 + chart.rows[0].strips.remove(at: unaffected).others
+      } else if let idle = chart.nodes.lastIndex(where: \.bars.isEmpty) {
+        chart.omittedTracks += 1 + chart.nodes.remove(at: idle).others
       } else if chart.rows.count > 1 {
         chart.omittedTracks += chart.rows.removeLast().strips.reduce(0) { $0 + 1 + $1.others }
       } else if chart.nodes.count > 1 {

@@ -72,6 +72,7 @@ struct ChartSelection {
     let faults = strip.bars.filter { $0.shade == .wrong || $0.shade == .disturbed }.map { bar in
       "\(bar.label.plainText) \((bar.from + step / 2) / step) \((bar.to + step / 2) / step)"
     }
-    return (parts + faults).joined(separator: " ")
+    let activity = strip.activity.map { "\($0.shade) \(($0.from + step / 2) / step)" }
+    return (parts + faults + activity).joined(separator: " ")
   }
 }

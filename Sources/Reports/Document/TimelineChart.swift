@@ -17,6 +17,11 @@ package struct TimelineChart: Sendable, Equatable {
     case unknown = "?"
     /// The node itself was cut off, paused or down.
     case disturbed = "#"
+    /// The node's timers did not run for a second or more.
+    case stall = "~"
+    /// A full garbage collection, or one of a second or more.
+    case collection = "%"
+    case restart = "|"
   }
 
   /// The operation or failed call that a marker shows; the raw value is its symbol in text charts.
@@ -57,6 +62,8 @@ package struct TimelineChart: Sendable, Equatable {
     /// The number of other nodes that this track also represents because their bars look the same.
     package var others = 0
     package var isConsumer = false
+    /// The stalls, collections and restarts in a node's lane; later ones are drawn over earlier ones and over `bars`.
+    package var activity: [Bar] = []
     /// The track's name, followed by the number of other merged nodes.
     var title: RichText { others > 0 ? "\(name) +\(others)" : name }
   }
@@ -93,6 +100,12 @@ package struct TimelineChart: Sendable, Equatable {
     var options = RenderOptions()
     options.language = language
     return Localizer(Redactor(options))
+  }
+
+  /// The kinds of activity that occur in the lanes of the nodes.
+  var activityStyles: [BarStyle] {
+    let used = Set(nodes.flatMap(\.activity).map(\.shade))
+    return [.stall, .collection, .restart].filter(used.contains)
   }
 
   /// The markers of failed calls that occur in the chart.

@@ -180,15 +180,21 @@ struct LiveIncident: Trackable {
   }
 
   private func explains(symptom: Report.Finding) -> Bool {
-    if symptom.isAboutInstance {
-      return symptom.mayFollowNodeProblem && causes.contains { $0.isNear(symptom) }
-    }
-    return (causes + base.findings.filter(\.isReason)).contains { cause in
+    func isRelated(to cause: Report.Finding) -> Bool {
       // An error does not say which peer it is about, and a node whose logs were missing had only an address.
-      cause.isNear(symptom, withinMs: Self.recoveryMs)
-        && (symptom.isLoggedError || symptom.rule == cause.rule
-          || cause.nodes.affected.contains(where: symptom.nodes.affected.contains))
+      symptom.isLoggedError || symptom.rule == cause.rule
+        || cause.nodes.affected.contains(where: symptom.nodes.affected.contains)
     }
+    let period = Instant(symptom.start)...Instant(max(symptom.start, symptom.interval.to ?? .min))
+    let blocking = zip(causes, base.nodeProblems).filter {
+      $1.blockage.window(for: symptom.isLoggedError ? NodeChannel.allCases : symptom.needs)?
+        .overlaps(period) == true
+    }.map(\.0)
+    if symptom.isAboutInstance { return symptom.mayFollowNodeProblem && !blocking.isEmpty }
+    let reasons = base.findings.filter {
+      $0.isReason && $0.isNear(symptom, withinMs: Self.recoveryMs)
+    }
+    return (blocking + reasons).contains(where: isRelated)
   }
 }
 

@@ -45,10 +45,16 @@ struct Incident {
   /// The IP of the host that left, for `Kind.hostLeft`.
   var host: InputText? { departure?.host }
 
-  /// The node problem that lasted longest, preferring one that continues.
+  /// The node problem that says most: one whose reason is known, a critical one, one that continues, or the longest.
   var mainProblem: Report.NodeProblem? {
-    func weight(_ one: Report.NodeProblem) -> (Int, Int64) {
-      (one.isOver ? 0 : 1, (one.interval.to ?? 0) - (one.interval.from ?? 0))
+    guard nodeProblems.count > 1 else { return nodeProblems.first }
+    let isCritical = nodeProblems.contains { $0.minSeverity == .critical }
+    func weight(_ one: Report.NodeProblem) -> (Int, Int, Int, Int, Int64) {
+      (
+        isCritical && findings.borrowed.contains(where: one.isExplained) ? 1 : 0,
+        one.minSeverity == .critical ? 1 : 0, one.isOver ? 0 : 1, one.minSeverity.rank,
+        (one.interval.to ?? 0) - (one.interval.from ?? 0)
+      )
     }
     return nodeProblems.max { weight($0) < weight($1) }
   }

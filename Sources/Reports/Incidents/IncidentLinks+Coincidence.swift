@@ -5,31 +5,15 @@ import Primitives
 // The weakest links, which rest on time alone. Only the start of a finding counts, so one that lasts long cannot chain
 // separate faults.
 extension IncidentLinks {
-
-  /// Links the faults that begin during a node problem, or in its wake, to the latest one.
+  /// Links the faults that begin while a node problem blocks what they need, or in its wake, to the latest one.
   mutating func linkConsequences() {
     guard report.nodes.count > 1, !problemGroups.isEmpty else { return }
-    let disruptions = problemGroups.enumerated().flatMap { group, problems in
-      problems.filter { ![.logHole, .slow, .misconfigured].contains($0.kind) }
-        .map { (problem: $0, group: group) }
-    }
-    let byStart = IntervalIndex(disruptions) { Report.Interval(from: $0.problem.interval.from) }
-    let detectionMs = Tolerance(memberCount: report.nodes.count).detection
-    let keepsDeadCopies = report.keepsDeadCopies
     for index in unexplainedFaults() where report.findings[index].mayFollowNodeProblem {
       let one = report.findings[index]
-      guard let latest = byStart.last(at: one.interval.from, within: detectionMs) else {
-        continue
+      let latest = problems(blocking: report.needs(of: one), at: one.interval.from).first {
+        !$0.problem.isMild && !$0.problem.isLongUnderWay(at: one.start)
       }
-      var wakeMs = Tolerance.recovery
-      if one.matches(.offlineRecordExpired) {
-        wakeMs = Self.recordExpiryMs
-      } else if one.isStaleListing, latest.problem.kind == .down, keepsDeadCopies {
-        wakeMs = Tolerance.deadConnection
-      }
-      if latest.problem.coincides(with: one.start, wakeMs: wakeMs) {
-        join(.finding(index), .problems(latest.group))
-      }
+      join(.finding(index), latest.map { .problems($0.group) })
     }
   }
 
@@ -67,10 +51,9 @@ extension IncidentLinks {
 }
 
 extension Report.NodeProblem {
-  /// Whether the time lies in the first minutes of the problem, or within `wakeMs` of its end.
-  fileprivate func coincides(with time: Int64, wakeMs: Int64) -> Bool {
-    let isEarly = time - (interval.from ?? time) <= IncidentLinks.recordExpiryMs
-    guard isOver, let end = interval.to else { return isEarly }
-    return time <= end + wakeMs && (isEarly || time >= end - wakeMs)
+  /// Whether the time lies in the middle of a long problem, where a new symptom is probably another fault.
+  fileprivate func isLongUnderWay(at time: Int64) -> Bool {
+    time - (interval.from ?? time) > Tolerance.offlineStateExpiry
+      && !(isOver && time >= (interval.to ?? time) - Tolerance.recovery)
   }
 }

@@ -30,19 +30,17 @@ struct IncidentLinks {
   let findings: [Int]
   private let consequenceIndices: [String: Int]
   private var parents: [Member: Member] = [:]
-  private var problemsByNode: [InputText: IntervalIndex<Period>] = [:]
+  /// The node problems, by the time in which they can have effects.
+  private let blockers: IntervalIndex<Blocker>
   private let applications: Set<InputText>
 
-  /// A period of the node problems with this index in `problemGroups`.
-  private typealias Period = (interval: Report.Interval, group: Int)
+  /// A node problem, and the index of its group in `problemGroups`.
+  typealias Blocker = (problem: Report.NodeProblem, blockage: Blockage, group: Int)
 
   /// The maximum gap between events that count as simultaneous, in ms.
   private static let marginMs = OwnDuration.seconds(10)
   /// The maximum gap between related findings on one instance or service, in ms.
   static let maxGapMs = OwnDuration.minutes(1)
-  /// How long after a reconnect Nacos may delete an offline state, in ms: the old client expires, then its metadata.
-  static let recordExpiryMs =
-    Tolerance.reconnectAfterLoss + NacosTiming.clientExpiry + NacosTiming.metadataExpiry
 
   /// The longest pause within one fault, in ms; what begins later is another.
   static let sameFaultGapMs = OwnDuration.minutes(2)
@@ -55,6 +53,15 @@ struct IncidentLinks {
     consequenceIndices = report.consequenceIndices
     applications = Set(report.applications)
     problemGroups = Self.groups(of: report, foldsRepeats: foldsRepeats)
+    let all = problemGroups.enumerated().flatMap { group, problems in
+      problems.map { Blocker($0, $0.blockage, group) }
+    }
+    blockers = IntervalIndex(all) { one in
+      one.blockage.window(for: NodeChannel.allCases).map {
+        Report.Interval($0.lowerBound, $0.upperBound)
+      }
+        ?? one.problem.interval
+    }
     findings = report.findings.borrowed.indices { $0.severity >= .notice && !$0.isStandingRisk }
       .sorted(on: { report.findings[$0].interval.from ?? 0 }, by: <)
     linkNodeProblems()
@@ -122,22 +129,22 @@ struct IncidentLinks {
   private mutating func linkNodeProblems() {
     guard !problemGroups.isEmpty else { return }
     var causes: [String?: Member] = [:]
-    var periods: [InputText: [Period]] = [:]
     let byNodes = Dictionary(grouping: findings) { report.findings[$0].nodes.affected }
     for (group, problems) in problemGroups.enumerated() {
       for problem in problems {
         causes[problem.id] = .problems(group)
-        for node in problem.nodes {
-          periods[node, default: []].append((problem.interval, group))
+        let candidates =
+          problem.isOver && problem.kind != .heapFull ? [] : byNodes[problem.nodes] ?? []
+        let reasons = candidates.filter { index in
+          let one = report.findings[index]
+          return problem.isExplained(by: one)
+            || one.isLoggedError && one.evidence.contains(where: problem.evidence.contains)
         }
-        let candidates = problem.isOver ? [] : byNodes[problem.nodes] ?? []
-        let reasons = candidates.filter { problem.isExplained(by: report.findings[$0]) }
         for index in problem.findings.compactMap({ consequenceIndices[$0] }) + reasons {
           join(.finding(index), .problems(group))
         }
       }
     }
-    problemsByNode = periods.mapValues { IntervalIndex($0, interval: \.interval) }
     for (index, issue) in report.unresolvedIssues.enumerated() {
       join(.issue(index), causes[issue.cause])
     }
@@ -145,31 +152,44 @@ struct IncidentLinks {
       let operation = report.operations[index]
       for lag in operation.effects.compactMap(\.lag) { join(.operation(index), causes[lag.cause]) }
       if operation.status ?? 0 >= 500, let node = operation.requestedAt?.node {
-        join(.operation(index), problem(of: [node], at: operation.began))
+        join(
+          .operation(index), problem(of: [node], blocking: [.distro, .raft], at: operation.began))
       }
     }
     for index in findings(where: { $0.calls != nil || $0.matches(.offlineInherited) }) {
       let one = report.findings[index]
       if let calls = one.calls, let node = calls.node, calls.has(.nodeBehind) {
-        join(.finding(index), problem(of: [node], at: calls.nodesDroppedAt))
+        join(
+          .finding(index),
+          problem(of: [node], blocking: [.distro, .raft], at: calls.nodesDroppedAt))
       } else if one.matches(.offlineInherited, .reconnect) {
-        join(.finding(index), problem(of: report.nodes.map(\.id), at: one.interval.from))
+        join(.finding(index), problem(blocking: one.needs, at: one.interval.from))
       }
     }
   }
 
-  /// The group of the problem that one of the nodes had at that time.
-  private func problem(of nodes: [InputText], at time: Int64?) -> Member? {
-    nodes.lazy.compactMap { node in
-      problemsByNode[node]?.last(at: time, within: Self.marginMs)
-    }.first.map { .problems($0.group) }
+  /// The node problems that can make something fail at this time that needs one of the channels, the latest first.
+  func problems(blocking needs: [NodeChannel], at time: Int64?) -> [Blocker] {
+    guard let time else { return [] }
+    return blockers.values(at: time, within: 0).filter {
+      $0.blockage.explains(needs, at: Instant(time))
+    }
+  }
+
+  /// The group of the latest such problem of one of the nodes or, with nil, of any node.
+  private func problem(of nodes: [InputText]? = nil, blocking needs: [NodeChannel], at time: Int64?)
+    -> Member?
+  {
+    problems(blocking: needs, at: time).first { one in
+      nodes?.contains(where: one.problem.nodes.contains) != false
+        || one.problem.kind == .majorityLost
+    }.map { .problems($0.group) }
   }
 
   /// Links the latest departure of each host, and earlier ones that left a service empty, to their consequences.
   private mutating func linkDepartures() {
-    let nodes = report.nodes.map(\.id)
     let all = HostDeparture.all(in: report.timelines).filter {
-      problem(of: nodes, at: $0.at) == nil
+      problem(blocking: [.clients, .distro], at: $0.at) == nil
     }
     guard !all.isEmpty else { return }
     let latest = Dictionary(all.map { ($0.host, $0.at) }, uniquingKeysWith: max)
@@ -252,7 +272,7 @@ struct IncidentLinks {
     where report.findings[index].subject.ip != nil && !isSeparate.contains(index) {
       let one = report.findings[index]
       let key = one.subject.instanceOnly
-      let gap = one.matches(.offlineRecordExpired) ? Self.recordExpiryMs : Self.maxGapMs
+      let gap = one.matches(.offlineRecordExpired) ? Tolerance.offlineStateExpiry : Self.maxGapMs
       if let last = latest[key], one.interval.from ?? 0 <= last.end + gap {
         join(.finding(index), last.member)
       }
@@ -404,32 +424,22 @@ struct IncidentLinks {
     }
   }
 
-  /// Links faults of a node's links, and its stray errors, to a problem of the cluster whose consequences still last.
+  /// Links faults of a node's links, and its stray errors, to a past problem from which the cluster was still recovering.
   private mutating func linkAftereffects() {
     guard report.nodes.count > 1, !problemGroups.isEmpty else { return }
-    var periods: [InputText: [Period]] = [:]
-    for (group, problems) in problemGroups.enumerated() {
-      for problem in problems where problem.isOver && problem.kind != .logHole {
-        let healed = problem.findings.compactMap { consequenceIndices[$0] }
-          .filter { report.findings[$0].healed == true }.map { report.findings[$0].interval }
-        let interval = Report.Interval(around: [problem.interval] + healed)
-        for node in problem.nodes { periods[node, default: []].append((interval, group)) }
-      }
-    }
-    let byNode = periods.mapValues { IntervalIndex($0, interval: \.interval) }
-    let ofAnyNode = IntervalIndex(
-      periods.sorted { $0.key < $1.key }.flatMap(\.value), interval: \.interval)
     let strays = findings { $0.isLoggedError ? $0.isUnsettledError : $0.isReason && !$0.isOngoing }
     for index in strays {
       let one = report.findings[index]
       guard !one.nodes.affected.contains(where: applications.contains) else { continue }
       let nodes = one.nodes.affected + [one.nodes.to].compactMap(\.self)
-      // An error does not say which peer it is about.
-      let candidates = one.isLoggedError ? [ofAnyNode] : nodes.compactMap { byNode[$0] }
-      let period = candidates.compactMap {
-        $0.last(covering: one.interval, within: FindingUnionFind.incidentGapMs)
-      }.last
-      join(.finding(index), period.map { .problems($0.group) })
+      // A request that hung during the fault fails minutes later, when TCP gives up.
+      let needs = one.needs + (one.needs.contains(.distro) ? [.raft] : [])
+      let cause = problems(blocking: needs, at: one.interval.from).first {
+        // An error does not say which peer it is about.
+        $0.problem.isOver && (one.isLoggedError || $0.problem.nodes.contains(where: nodes.contains))
+          && $0.blockage.explains(needs, at: Instant(one.interval.to ?? one.start))
+      }
+      join(.finding(index), cause.map { .problems($0.group) })
     }
   }
 

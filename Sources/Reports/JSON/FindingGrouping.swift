@@ -72,7 +72,8 @@ package enum FindingGrouping {
       title = WordingSummary.affected(count: count, what: title).message
     }
     let made = Report.FindingGroup(
-      id: "i-" + String(SHA256.hexadecimal(text.span).prefix(16)), severity: sorted[0].severity,
+      id: "i-" + String(SHA256.hexadecimal(text.span).prefix(16)),
+      severity: incident.nodeProblems.map(\.minSeverity).reduce(sorted[0].severity, max),
       interval: interval(of: incident), title: title, subjects: subjects(sorted),
       findings: sorted.map(\.id))
     return (sorted[0], made)

@@ -150,7 +150,16 @@ extension JSONWriter {
     member("interval", one.interval)
     member("over", one.isOver)
     member("verdict", one.verdict)
+    if let cause = one.cause { member("cause", cause.rawValue) }
     if !one.candidates.isEmpty { member("candidates", one.candidates.map(\.rawValue)) }
+    if !one.reach.isEmpty {
+      objects("reach", one.reach) { json, link in
+        json.member("from", link.from)
+        json.member("to", link.to)
+        json.member("distro", link.distro.rawValue)
+        json.member("raft", link.raft.rawValue)
+      }
+    }
     member("title", one.title)
     member("text", one.text)
     member(advice: one.advice)

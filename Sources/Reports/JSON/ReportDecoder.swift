@@ -144,7 +144,7 @@ package enum ReportDecoder {
       interval: value["interval"].interval, isOver: value["over"]?.bool ?? false,
       verdict: value.verdict, title: value["title"].text, text: value["text"].text,
       advice: value["advice"].texts, evidence: value["evidence"].strings,
-      findings: value["findings"].strings)
+      findings: value["findings"].strings, cause: value.word(at: "cause"))
   }
 
   private static func unresolvedIssue(_ value: JSONValue) -> Report.UnresolvedIssue {

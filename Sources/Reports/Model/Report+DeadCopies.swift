@@ -8,12 +8,15 @@ extension Report {
     nodes.count > 1 && !nodes.contains { $0.version?.value.hasPrefix("1.") == true }
   }
 
+  /// The channels of this cluster whose blockage can bring about a finding.
+  func needs(of finding: Finding) -> [NodeChannel] {
+    finding.needs.filter { $0 != .copies || keepsDeadCopies }
+  }
+
   /// The nodes whose outage can have made a client reconnect at this time, or ended then.
   func nodesDown(around time: Int64) -> [InputText] {
-
     nodeProblems.filter {
-      $0.kind == .down && $0.interval.from ?? .min <= time + Tolerance.reconnectBeforeLoss
-        && (!$0.isOver || $0.interval.to ?? .max >= time - Tolerance.reconnectAfterLoss)
+      $0.kind == .down && $0.blockage.explains([.clients], at: Instant(time))
     }.flatMap(\.nodes).distinct
   }
 }

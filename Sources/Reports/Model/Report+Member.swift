@@ -43,6 +43,11 @@ extension Report {
     }
   }
 
+  /// The longest recent stall of a member in ms; nil without logs that would show one.
+  func longestRecentStallMs(of member: Member) -> Int64? {
+    nodes.first { $0.id == member.node }?.longestRecentStallMs
+  }
+
   /// True if only answers were read, and they show no fault of the members of a cluster.
   var leavesRaftUnproved: Bool { !input.hasRecords && members.count > 1 && memberProblems.isEmpty }
 

@@ -40,6 +40,37 @@ extension Report {
     package var minSeverity = Severity.notice
     /// Set if the status of a pod shows the problem; not part of the JSON report.
     var pod: PodEvent?
+    /// The cause, if only one remains.
+    package var cause: NodeCause?
+    /// Who reached whom; empty unless the problem is one of the network of three to nine nodes.
+    package var reach: [Reach] = []
+    /// The number of members when it began; not part of the JSON report.
+    var memberCount = 3
+
+    /// The state of both channels from one node to another.
+    package struct Reach: Sendable {
+      var from: InputText
+      var to: InputText
+      var distro: LinkState
+      var raft: LinkState
+    }
+
+    /// The channels that the problem blocked, and when.
+    var blockage: Blockage {
+      let began = interval.from.map(Instant.init) ?? .distantPast
+      return Blockage(
+        (cause ?? kind?.usualCause)?.definition ?? .unknown, began: began,
+        ended: isOver ? interval.to.map(Instant.init) ?? began : nil, memberCount: memberCount)
+    }
+
+    /// True for a pause whose reason the logs do not show.
+    var isPlainPause: Bool { kind == .paused && candidates.isEmpty && cause != .longCollection }
+
+    /// True if the title says "probably" itself, so that a sentence around it needs no word of doubt.
+    var isHedged: Bool { wording?.texts == .cpu }
+
+    /// True for a slow node that has hurt nobody so far.
+    var isMild: Bool { kind == .slow && minSeverity < .warning }
 
     struct PodEvent: Sendable {
       var cause: PodOutage.Cause
@@ -173,6 +204,9 @@ extension Report.Finding {
 
   /// The sort rank among findings of equal severity; topics that readers ask about first are lowest.
   var topic: Int { descriptor?.topic.rawValue ?? 0 }
+
+  /// The channels whose blockage can bring about the finding; any, for a node problem or issue as a finding.
+  var needs: [NodeChannel] { isRaftSymptom ? [.raft] : descriptor?.needs ?? NodeChannel.allCases }
 
   /// True for a permanent limitation of the Nacos version, as opposed to the result of a request.
   var isStanding: Bool { descriptor?.isStanding ?? false }
@@ -363,7 +397,7 @@ extension Report {
     let certain = tasks.filter(\.isCertain).map { $0.severity(in: self) }
     let all =
       findings.filter { !$0.isRisk }.map(\.severity) + certain
-      + nodeProblems.filter { $0.isFromAnswers || $0.pod != nil }.map(\.minSeverity)
+      + nodeProblems.filter { $0.pod != nil || $0.minSeverity >= .warning }.map(\.minSeverity)
       + unresolvedIssues.filter(\.isLag).map(\.asFinding.severity)
     return (all.max(), tasks.map { $0.severity(in: self) }.max())
   }
@@ -382,14 +416,14 @@ extension Report {
         && nodes.flatMap(\.logs).contains { $0.log == LogKind.namingServer.name }
   }
 
-  /// True if the node problem is confirmed to persist; a "slow" node without a slow request may be healthy.
+  /// True if the node problem is confirmed to persist, and there is more to do than to look for its cause.
   private func isConfirmed(_ one: NodeProblem) -> Bool {
     if one.pod?.isStuck == true { return true }
     if one.pod != nil, one.evidence.isEmpty { return false }
     if one.isFromAnswers { return one.verdict == .proved || !one.findings.isEmpty }
     // Raft logs these only while they last, and neither ends by itself.
     if one.kind == .outsideRaft || one.kind == .addressChanged { return true }
-    return hasLasted(since: one.interval.from) && (one.kind != .slow || one.verdict == .proved)
+    return hasLasted(since: one.interval.from) && !one.isMild && one.kind != .unidentified
   }
 
   /// True if a problem began long enough before the logs end that it is not transient.

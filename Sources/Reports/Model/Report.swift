@@ -155,7 +155,19 @@ package struct Report: Sendable {
     package var logs: [LogCoverage] = []
     /// The time of the newest line, on the node's own clock; not part of the JSON report.
     package var newest: Int64?
+    /// What the node's lane in a chart shows, by kind and then by time; not part of the JSON report.
+    var activity: [Activity] = []
+    /// The longest stall of a second or more in the last 15 minutes, or 0; nil if the logs would not show one.
+    package var longestRecentStallMs: Int64?
     package init() {}
+
+    struct Activity: Sendable {
+      enum Kind: Sendable { case stall, collection, restart }
+
+      var kind: Kind
+      var from: Int64
+      var to: Int64
+    }
   }
 
   package struct Zone: Sendable {

@@ -87,6 +87,12 @@ package enum MetricsReport {
     file.add(
       "member_connections", "Clients that the member is responsible for.", ["node"],
       rows(\.connectionCount))
+    file.add(
+      "member_stall_seconds", "Longest stall of the last 15 minutes; 0 if none lasted a second.",
+      ["node"],
+      report.nodes.compactMap { node in node.longestRecentStallMs.map { ([node.id], seconds($0)) }
+      },
+      merge: .highest)
   }
 
   private static func addSync(of report: Report, since: Int64, to file: inout MetricsFile) {

@@ -170,7 +170,7 @@ extension ReportSections {
     }
     let changes = report.operations.compactMap(\.began)
     let ends = spans.flatMap { [$0.from, min($0.to, lastMoment ?? .max)] }
-    let chart = chart(of: report.timelines, covering: ends + changes)
+    let chart = chart(of: report.timelines, covering: ends + changes, hasAllLanes: true)
     guard let from = chart?.from ?? report.span.from, let to = chart?.to ?? report.span.to,
       from < to, chart != nil || clock.isKnown(from) && spans.count + changes.count > 1
     else { return [] }

@@ -1,3 +1,4 @@
+import Analysis
 import Primitives
 
 /// Renders the short answer as a few lines of plain text and a chart, for a terminal or chat.
@@ -21,8 +22,15 @@ package enum ShortAnswerText {
     let omitsTask =
       !options.showsAll && answer.parts.contains { $0.hasTasks && $0.entries.count > maxEntries }
     let chart = omitsTask ? nil : sections.worstInstanceChart(of: lead?.incident)
+    // Of three nodes, the title of a known cause says as much as the table.
+    let table = lead.flatMap {
+      report.nodes.count > 3 || $0.incident.mainProblem?.kind == .unidentified
+        ? sections.reachTable(of: $0.incident) : nil
+    }
+    let blocks = [table.map(DocumentBlock.table), chart.map(DocumentBlock.picture)].compactMap(
+      \.self)
     return text(answer, sections, options)
-      + (chart.map { "\n" + TextWriter(options).text([.picture($0)]) } ?? "")
+      + (blocks.isEmpty ? "" : "\n" + TextWriter(options).text(blocks))
   }
 
   /// Renders only the verdict and the note on the exit status, without a newline.

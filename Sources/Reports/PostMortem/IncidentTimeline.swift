@@ -123,6 +123,7 @@ struct IncidentTimeline {
     case .logHole: (.logHole(nodes: nodes), .logHoleEnds(nodes: nodes))
     case .misconfigured: (.misconfigured(nodes: nodes), .misconfiguredEnds(nodes: nodes))
     case nil: nil
+    default: (.problem(what: sections.words.clause(problem.title)), .problemEnds(nodes: nodes))
     }
   }
 

@@ -2,7 +2,7 @@
 struct PostMortem {
   /// The number of incidents that get a part; the others are only rows of the overview.
   static let maxParts = 5
-  /// The Markdown lines that an incident may use before its chart moves to the appendix.
+  /// The Markdown lines that an incident may use before its table of connections, and then its chart, moves to the appendix.
   private static let maxLines = 60
   private static let maxOverviewRows = 50
   /// The maximum number of events listed in a report without an incident.
@@ -27,12 +27,18 @@ struct PostMortem {
     let ending = standingRisks + routineEvents + closing
     let described = incidents.prefix(Self.maxParts)
     var freeLines = Self.maxLines * described.count - MarkdownReport.lineCount(body + ending)
-    var movedCharts: [DocumentBlock] = []
+    var (movedCharts, movedTables): ([DocumentBlock], [DocumentBlock]) = ([], [])
     for (index, incident) in described.enumerated() {
       let heading: RichText = "\(index + 1). \(IncidentSummary(incident, sections).title)"
       let opening: [DocumentBlock] = incidents.count > 1 ? [.heading(heading, level: 2)] : []
       var blocks = opening + parts(of: incident, level: 2 + opening.count)
       let share = freeLines / (described.count - index)
+      if MarkdownReport.lineCount(blocks) > min(share, Self.maxLines),
+        let table = reach(of: incident).first
+      {
+        movedTables += (incidents.count > 1 ? [.paragraph(heading)] : []) + [table]
+        blocks.removeAll { $0 == table }
+      }
       if MarkdownReport.lineCount(blocks) > min(share, Self.maxLines) {
         movedCharts += blocks.filter(\.isChart)
         blocks.removeAll(where: \.isChart)
@@ -41,7 +47,7 @@ struct PostMortem {
       body += blocks
     }
     body += remainingTasks + ending + sections.known(sections.fullReport)
-    return appendingAppendix(to: body, charts: movedCharts)
+    return appendingAppendix(to: body, charts: movedCharts, tables: movedTables)
   }
 
   // MARK: opening
@@ -117,11 +123,15 @@ struct PostMortem {
     }
     let parts: [(WordingHeading, [DocumentBlock])] = [
       (.summary, [.paragraph(sections.paragraph(statements.filter { $0.role <= .step }))]),
-      (.impact, list(.impact) + chart), (.cause, list(.explanation)),
+      (.impact, list(.impact) + chart), (.cause, list(.explanation) + reach(of: incident)),
       (.timeline, IncidentTimeline(incident, sections).blocks),
       (.actions, withTasks ? IncidentActions(incident, sections).blocks : list(.action)),
     ]
     return parts.flatMap { sections.section($0, level: level, $1) }
+  }
+
+  private func reach(of incident: Incident) -> [DocumentBlock] {
+    sections.reachTable(of: incident).map { [.table($0)] } ?? []
   }
 
   /// The open tasks of the incidents that have no part.
@@ -169,13 +179,16 @@ struct PostMortem {
 
   // MARK: appendix
 
-  private func appendingAppendix(to body: [DocumentBlock], charts: [DocumentBlock])
+  private func appendingAppendix(
+    to body: [DocumentBlock], charts: [DocumentBlock], tables: [DocumentBlock]
+  )
     -> [DocumentBlock]
   {
     let actions = incidents.prefix(Self.maxParts).flatMap { IncidentActions($0, sections).deferred }
     let overflow: [DocumentBlock] = [
       .part(words(WordingHeading.moreActions), level: 3, actions),
       .part(words(WordingHeading.picture), level: 3, charts),
+      .part(words(WordingReach.title), level: 3, tables),
     ]
     let parts = overflow + Appendix(sections).parts
     let numbering = CitationNumbering(body + parts)

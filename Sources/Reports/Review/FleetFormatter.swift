@@ -166,7 +166,7 @@ private struct FleetFormatter {
         count: event.clusters.count, kinds: kinds.joined(separator: words.comma),
         names: names(event.clusters)))
     let isOfNetwork = event.kinds.contains {
-      [.cutOff, .link, .portClosed, .unreachable].contains(NodeProblem.Kind(rawValue: $0.kind))
+      NodeProblem.Kind(rawValue: $0.kind)?.isOfNetwork == true
     }
     let time = RichText.strong(sections.clock.span(event.interval))
     return "\(time) \(says)\(words.gap)\(words(isOfNetwork ? WordingFleet.network : .shared))"

@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 // The table of members, and the line that stands for it while all is well.
 extension ReportSections {
@@ -15,7 +16,7 @@ extension ReportSections {
     let all: [MemberColumn] = [
       (.version, { $0.version.map { words($0) } }), (.seenAs, seenAs), (.raft, role),
       (.instances, { $0.instanceCount.map { "\($0)" } }),
-      (.connections, { $0.connectionCount.map { "\($0)" } }),
+      (.connections, { $0.connectionCount.map { "\($0)" } }), (.stall, stall),
     ]
     return all.filter { column in report.members.contains { column.cell($0) != nil } }
   }
@@ -46,7 +47,24 @@ extension ReportSections {
     if case let counts = members.compactMap(\.connectionCount), counts.count == members.count {
       parts.append(words(WordingMembers.connectionCount(count: counts.reduce(0, +))))
     }
+    parts += stalledNodes.prefix(Self.maxNames).map {
+      words(WordingMembers.longestStall(node: $0.node, time: RoundedDuration($0.durationMs)))
+    }
     return parts.joined(separator: " · ")
+  }
+
+  /// The nodes that stalled recently, the longest stall first.
+  private var stalledNodes: [(node: InputText, durationMs: Int64)] {
+    report.nodes.map { (node: $0.id, durationMs: $0.longestRecentStallMs ?? 0) }
+      .filter { $0.durationMs > 0 }.sorted(on: \.durationMs, by: >)
+  }
+
+  private func stall(_ member: Report.Member) -> RichText? {
+    guard let durationMs = report.longestRecentStallMs(of: member), !stalledNodes.isEmpty else {
+      return nil
+    }
+    return durationMs == 0
+      ? words(WordingMembers.noStall) : .toned(words(RoundedDuration(durationMs)), .warning)
   }
 
   /// The title and the first advice of a risk or a node problem.

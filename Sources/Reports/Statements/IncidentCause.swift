@@ -96,7 +96,7 @@ struct IncidentCause {
       switch problem.kind {
       case .cutOff: problem.candidates.isEmpty ? .networkUnknown(nodes: nodes) : nil
       case .down: hasCrashed || problem.pod != nil ? nil : .stopUnknown(nodes: nodes)
-      case .paused, .slow: problem.candidates.isEmpty ? .stallUnknown(nodes: nodes) : nil
+      case .paused: problem.isPlainPause ? .stallUnknown(nodes: nodes) : nil
       default: nil
       }
     var more = alike.count > 1 ? [] : [sections.statement(.explanation, textOf: problem)]
@@ -114,14 +114,11 @@ struct IncidentCause {
     switch problem.kind {
     case .down where problem.pod != nil: nil
     case .down: problem.isRestart ? .restart(nodes: nodes) : .outage(nodes: nodes)
-    case .paused: problem.candidates.isEmpty ? .pause(nodes: nodes) : nil
-    case .slow: .slowdown(nodes: nodes)
+    case .paused: problem.isPlainPause ? .pause(nodes: nodes) : nil
+    case .slow: problem.isMild ? .slowdown(nodes: nodes) : nil
     case .cutOff, .link, .unreachable: .lostContact(nodes: nodes)
     case .portClosed: problem.isFromAnswers ? nil : .blockedPort(nodes: nodes)
-    case .silent, .logHole, .misconfigured, .outsideRaft, .addressChanged, .leaderless,
-      .missingCopy,
-      nil:
-      nil
+    default: nil
     }
   }
 

@@ -119,8 +119,8 @@ extension IncidentSummaryBuilder {
   {
     if let problem {
       let explainsAll = lagging.allSatisfy { $0.lag?.cause == problem.id }
-      return sections.because(
-        missed, cause(problem), min(problem.verdict, explainsAll ? .proved : .likely))
+      let verdict = min(problem.verdict, explainsAll ? .proved : .likely)
+      return sections.because(missed, cause(problem), problem.isHedged ? .proved : verdict)
     }
     let nodes = lagging.map(\.node)
     let reason = incident.findings.borrowed.first { one in

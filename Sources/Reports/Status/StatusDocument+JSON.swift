@@ -20,7 +20,10 @@ extension StatusDocument {
       if let context = sections.report.context { json.member("context", context) }
       json.member("nodes", status.nodes)
       json.member("membersWithoutLogs", status.membersWithoutLogs)
-      json.objects("members", sections.report.members) { $0.member($1) }
+      json.objects("members", sections.report.members) { json, member in
+        json.member(member)
+        json.member("longestStallMs", sections.report.longestRecentStallMs(of: member))
+      }
       json.member("warnings", warnings.map(\.plainText))
       json.objects("instances", status.instances) { write($1, to: &$0) }
       json.member("others", status.otherCount)

@@ -6,6 +6,8 @@ package struct ProblemTexts {
   package var title = Message()
   package var text = Message()
   package var advice: [Message] = []
+  /// The title in the present tense, for a problem that continues.
+  package var ongoingTitle: Message?
 }
 
 extension ProblemTexts {

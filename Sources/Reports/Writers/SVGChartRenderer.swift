@@ -1,9 +1,13 @@
+import Primitives
+
 /// Renders charts for the HTML report as a grid, with names on the left and one SVG per track on the right.
 ///
 /// Positions are percentages, so a chart fits any width without scaling its text.
 enum SVGChartRenderer {
   /// The full width of the time axis, in hundredths of a percent.
   private static let fullWidth: Int64 = 10_000
+  /// The width of a character of a label on a wide screen.
+  private static let columnWidth: Int64 = 85
   /// The lines of a chart that fit on the first screen, below the verdict, the key figures and the members.
   private static let maxOpenLines = 17
 
@@ -99,7 +103,8 @@ enum SVGChartRenderer {
     let words = picture.words
     func item(_ name: String, _ strips: [TimelineChart.NodeTrack]) -> String {
       let says = strips.flatMap { strip in
-        strip.bars.map { tooltip(of: $0, strip, picture) } + markerTexts(of: strip, words)
+        (strip.bars + strip.activity).map { tooltip(of: $0, strip, picture) }
+          + markerTexts(of: strip, words)
       }
       guard !says.isEmpty else { return "" }
       let lines = says.map { "<li>\(html($0))</li>\n" }.joined()
@@ -155,7 +160,7 @@ enum SVGChartRenderer {
 
   private static func shapes(_ strip: TimelineChart.NodeTrack, _ picture: TimelineChart) -> String {
     let time = picture.from...picture.to
-    var text = ""
+    var (text, labels, labelsEnd) = ("", "", Int64.min)
     if strip.bars.first?.shade == .disturbed || strip.bars.isEmpty {
       text += rect("hidden", 0, fullWidth, y: 8, height: 2, RichText())
     }
@@ -167,14 +172,29 @@ enum SVGChartRenderer {
       text += rect(
         "\(bar.shade)", from, length, y: 9 - height / 2, height: height,
         tooltip(of: bar, strip, picture))
-      if bar.shade == .disturbed { text += word(bar.label, beside: from, length) }
+      if bar.shade == .disturbed {
+        labels += word(bar.label, beside: from, length, after: &labelsEnd)
+      }
     }
+    for bar in strip.activity {
+      let (from, place) = (position(bar.from, time), place(of: bar.shade))
+      text += rect(
+        "\(bar.shade)", from, max(25, position(bar.to, time) - from), y: place.y,
+        height: place.height,
+        tooltip(of: bar, strip, picture))
+    }
+    text += labels
     for mark in strip.marks {
       text +=
         "<svg x=\"\(percent(position(mark.at, time)))\">\(path(mark.sign))"
         + "<title>\(Escaping.html(mark.tooltip.plainText))</title></svg>"
     }
     return text
+  }
+
+  /// Collections lie above the middle of a lane and stalls below it, so that both show at the same time.
+  private static func place(of activity: TimelineChart.BarStyle) -> (y: Int, height: Int) {
+    activity == .restart ? (1, 16) : (activity == .stall ? 12 : 1, 5)
   }
 
   /// The SVG path of a marker, centred on x = 0.
@@ -189,11 +209,19 @@ enum SVGChartRenderer {
   }
 
   /// Renders a node problem's label on the side of its bar that has space, or else inside it.
-  private static func word(_ label: RichText, beside from: Int64, _ length: Int64) -> String {
-    let (x, side) =
+  ///
+  /// A label that would begin before `end`, the end of the last one, is left to the tooltip.
+  private static func word(
+    _ label: RichText, beside from: Int64, _ length: Int64, after end: inout Int64
+  ) -> String {
+    let width = Int64(TextColumns.width(label.plainText) + 1) * columnWidth
+    let (x, side, left) =
       from + length < fullWidth * 7 / 10
-      ? (from + length, #"dx="5""#)
-      : (from, from < fullWidth * 3 / 10 ? #"dx="12""# : #"dx="-5" text-anchor="end""#)
+      ? (from + length, #"dx="5""#, from + length)
+      : from < fullWidth * 3 / 10
+        ? (from, #"dx="12""#, from) : (from, #"dx="-5" text-anchor="end""#, from - width)
+    guard left >= end else { return "" }
+    end = left + width
     return "<text class=\"said\" x=\"\(percent(x))\" \(side) y=\"13\">\(html(label))</text>"
   }
 
@@ -220,6 +248,13 @@ enum SVGChartRenderer {
       (#"<path class="mark" d="M7 10H17L12 1Z"/>"#, TimelineChart.MarkerSymbol.broughtBack),
       (#"<path class="failed" d="M8 1L16 9M16 1L8 9"/>"#, TimelineChart.MarkerSymbol.failed),
     ]
+    for style in picture.activityStyles {
+      let size =
+        style == .restart
+        ? #"x="11" width="3" height="12""#
+        : #"y="\#(style == .stall ? 7 : 0)" width="24" height="5""#
+      shapes.append((#"<rect class="\#(style)" \#(size)/>"#, style))
+    }
     for symbol in picture.callSymbols {
       shapes.append((#"<svg x="12" y="-3" overflow="visible">\#(path(symbol))</svg>"#, symbol))
     }

@@ -50,6 +50,10 @@ struct TextChartRenderer {
       let all = labels.joined(separator: words.listComma)
       key.append("# " + (labels.count > 2 ? words(TimelineChart.BarStyle.disturbed) : all))
     }
+    let inLanes = Set(picture.nodes.flatMap(symbols))
+    key += picture.activityStyles.filter { inLanes.contains($0.rawValue) }.map {
+      RichText(own: $0.rawValue + " ") + words($0)
+    }
     key += picture.callSymbols.map { RichText(own: $0.rawValue + " ") + words($0) }
     let marked = Set(strips.flatMap(\.marks).map(\.sign))
     let signs = TimelineChart.MarkerSymbol.allCases.filter { !$0.isCall && marked.contains($0) }
@@ -86,7 +90,7 @@ struct TextChartRenderer {
   private func line(_ strip: TimelineChart.NodeTrack, indent: Int) -> RichText {
     let name = fitting(Escaping.visible(strip.title.plainText), margin - indent - 1)
     let blanks = margin - indent - TextColumns.width(name)
-    var signs = strip.bars.isEmpty ? Array(repeating: ".", count: cells) : self.symbols(of: strip)
+    var signs = symbols(of: strip)
     for mark in strip.marks {
       var at = columnIndex(mark.at)
       // Put nearly simultaneous requests side by side.
@@ -117,6 +121,9 @@ struct TextChartRenderer {
     let ending = strip.bars.suffix(2).map(\.shade)
     if ending == [.wrong, .hidden] || ending == [.wrong, .unknown] {
       signs[cells - 1] = ending[1].rawValue
+    }
+    for bar in strip.activity {
+      for cell in columnIndex(bar.from)...columnIndex(bar.to) { signs[cell] = bar.shade.rawValue }
     }
     for bar in strip.bars where bar.shade == .disturbed {
       // A Chinese character fills its own column and the next.

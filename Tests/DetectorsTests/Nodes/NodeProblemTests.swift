@@ -217,7 +217,7 @@ struct NodeProblemTests {
     let found = problems(scene.judged(to: 200))
     let one = try #require(found.first)
     #expect(found.count == 1 && one.nodes.count == 3 && !one.isOver)
-    #expect(one.isIdentityMismatch == checksIdentity)
+    #expect(one.cause == (checksIdentity ? .identity : .allLinks))
   }
 
   @Test("An unreachable node whose logs stop is paused")
@@ -326,7 +326,7 @@ struct NodeProblemTests {
     }
     let one = try #require(problems(scene.judged(to: 112)).first)
     #expect(one.kind == .portClosed && one.nodes == [NodeID(3)])
-    #expect(one.port == 9849 && one.isDataPort)
+    #expect(one.port == 9849 && one.cause == .syncPort)
   }
 
   @Test(

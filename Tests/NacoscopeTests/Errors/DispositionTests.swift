@@ -154,7 +154,6 @@ struct DispositionTests {
       return both(server([], life: restart), ["node2/nacos.log": peer]).mapValues {
         $0.replacing("stand alone", with: "cluster")
       }
-    case "after-node-problem": return cutOff(late: [(400, noLeader)])
     case "likely-mistaken": return unversioned(from: 5)
     case "not-about-nacos": return both(server([]), application(repeated(column, 900...1_000)))
     case "other-finding": return server(repeated(push, 500...1_000, every: 4), in: "naming-push")
@@ -330,6 +329,12 @@ struct DispositionTests {
       Self.server([(100, "INFO received beat")], in: "naming-server", life: life)
     ) { $1 }
     #expect(try Self.report(logs).tasks.isEmpty == othersAnswer)
+  }
+
+  @Test("A late error of Raft belongs to the cut from which it was still recovering")
+  func lateAfterCut() throws {
+    let report = try Self.report(Self.cutOff(late: [(400, Self.noLeader)]))
+    #expect(report.errorDecisions.contains { $0.rule == "node-problem" } && report.tasks.isEmpty)
   }
 
   @Test("An error that goes on after a cut is a task")

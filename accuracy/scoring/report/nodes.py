@@ -18,7 +18,7 @@ ACCEPTED_KINDS = {
     "kill": {"down"},
     "cut-off": {"cut-off"},
     "link": {"link"},
-    "slow": {"cut-off", "link", "slow"},
+    "slow": {"cut-off", "link", "slow", "lossy"},
     "starved": {"slow", "paused", "cut-off"},
     "port": {"port-closed"},
     "disk": {"log-hole"},

@@ -79,11 +79,13 @@ patterns:
     says: {en: 'the periodic check of the connections counts them', zh: '周期性连接检查的计数'}
     level: INFO
     log: [plugin-control-connection, nacos]
-    match: '^(?:Long connection metrics detail ,Total count =\d+, sdkCount=\d+,clusterCount=\d++.*|Fail to find connection runtime ejector for name \S+,use default)$'
+    match: '^(?:Long connection metrics detail ,Total count =\d+, sdkCount=(?<clients>\d+),clusterCount=\d++.*|Fail to find connection runtime ejector for name \S+,use default)$'
+    event: connections-checked
     source: {class: 'ConnectionManager', versions: '>=2.2.0'}
     samples:
       - line: 'Fail to find connection runtime ejector for name nacos,use default'
       - line: 'Long connection metrics detail ,Total count =0, sdkCount=0,clusterCount=0'
+        fields: {clients: '0'}
   - id: remote.check-count
     says: {en: 'the connections are counted, as every 3 s', zh: '每 3 秒统计一次连接数'}
     level: INFO
@@ -98,11 +100,13 @@ patterns:
     says: {en: 'the periodic check of the connections counts them', zh: '周期性连接检查的计数'}
     level: INFO
     log: [remote-digest]
-    match: '^(?:Check over limit for ip limit rule, over limit ip count=\d+|Total count =\d+, sdkCount=\d+,clusterCount=\d+(?!, currentLimit=\d{1,2},).*)$'
+    match: '^(?:Check over limit for ip limit rule, over limit ip count=\d+|Total count =\d+, sdkCount=(?<clients>\d+),clusterCount=\d+(?!, currentLimit=\d{1,2},).*)$'
+    event: connections-checked
     source: {class: 'ConnectionManager', versions: '2.0.0–2.1.2'}
     samples:
       - line: 'Check over limit for ip limit rule, over limit ip count=0'
       - line: 'Total count =0, sdkCount=0,clusterCount=0, currentLimit=-1, toExpelCount=0'
+        fields: {clients: '0'}
   - id: remote.limit-tiny
     says: {en: 'the node takes only very few connections', zh: '节点只接受很少的连接'}
     level: INFO
@@ -125,11 +129,23 @@ patterns:
     says: {en: 'the periodic check of the connections', zh: '周期性连接检查'}
     level: INFO
     log: [remote-digest, plugin-control-connection, nacos]
-    match: '^Out dated connection(?: ,size=\d+| check successCount=\d+)$'
+    match: '^Out dated connection(?: ,size=0| check successCount=\d+)$'
     source: {class: 'ConnectionManager', versions: '>=2.0.0'}
     samples:
       - line: 'Out dated connection ,size=0'
       - line: 'Out dated connection check successCount=0'
+  - id: remote.check-silent
+    says: {en: 'some gRPC clients have been silent for 20 s', zh: '部分 gRPC 客户端已有 20 秒没有消息'}
+    level: INFO
+    log: [remote-digest, plugin-control-connection, nacos]
+    match: '^Out dated connection ,size=(?<silentClients>[1-9]\d*)$'
+    event: connections-checked
+    source: {class: 'ConnectionManager', versions: '>=2.0.0'}
+    samples:
+      - line: 'Out dated connection ,size=25'
+        fields: {silentClients: '25'}
+    refuses:
+      - 'Out dated connection ,size=0'
   - id: remote.check-task
     says: {en: 'the periodic check of the connections begins or ends', zh: '周期性连接检查开始或结束'}
     level: INFO

@@ -307,6 +307,7 @@ patterns:
     reason: '^.*\bat com\.zaxxer\.hikari\.(?:pool\.HikariPool\.(?:createTimeoutException|throwPoolInitializationException|checkFailFast)|pool\.PoolBase\.newConnection)\('
     trouble:
       severity: critical
+      topics: [database]
       wraps: true
       title: {en: 'the program gets no connection to its database', zh: '程序无法获得数据库连接'}
       cause: {en: 'The database does not answer or refuses the login, or all connections are in use.', zh: '数据库没有响应、拒绝登录，或连接已全部占用。'}
@@ -594,6 +595,7 @@ patterns:
     reason: '^.*(?:[Cc]ommunications link failure|Could not create connection to database server|Could not get JDBC Connection|Failed to obtain JDBC Connection|Connection is not available, request timed out after|CannotGetJdbcConnectionException\W{0,8}$|CommunicationsException\W{0,8}$|The last packet sent successfully\W{0,8}$|Connection is not available, request timed out\W{0,8}$)'
     trouble:
       severity: critical
+      topics: [database]
       follows: [reasons-database.kind-unknown, reasons-database.kind-missing, reasons-database.plugin-old,
         reasons-database.settings-missing, reasons-database.column-default, reasons-database.column-unknown, reasons-database.text-too-long,
         reasons-database.missing, reasons-database.too-many-connections, reasons-database.host-blocked, reasons-database.host-refused,

@@ -725,6 +725,7 @@ patterns:
     reason: '^.*\bat com\.mysql\.(?:cj\.protocol|jdbc)\.StandardSocketFactory\.connect\('
     trouble:
       severity: critical
+      topics: [database]
       wraps: true
       title: {en: 'the program gets no connection to its MySQL', zh: '程序无法连接到 MySQL'}
       cause: {en: 'The driver failed while it opened the connection. The reason is in the last line that begins with "Caused by".', zh: '这些行是驱动建立连接的位置，连接在此失败。具体原因见最后一个以 Caused by 开头的行。'}
@@ -796,6 +797,7 @@ patterns:
     reason: '^.*Statement cancelled due to timeout or client request'
     trouble:
       severity: warning
+      topics: [stall]
       title: {en: 'the database took too long for a query', zh: '数据库查询超时'}
       cause: {en: 'A Nacos server gives each query 3 seconds. The database is slow, or another transaction holds the table.', zh: 'Nacos 服务端的查询超时为 3 秒。数据库过慢，或其他事务锁住了表。'}
       remedy: {en: 'Check what is running in the database: SHOW FULL PROCESSLIST. Stop the statement that blocks the others. -DQUERYTIMEOUT=10 in JAVA_OPT gives queries 10 seconds.', zh: '在数据库中执行 SHOW FULL PROCESSLIST，结束造成阻塞的语句。在 JAVA_OPT 中加入 -DQUERYTIMEOUT=10 可把超时改为 10 秒。'}
@@ -912,6 +914,7 @@ patterns:
     reason: '^.*The driver has not received any packets from the server'
     trouble:
       severity: critical
+      topics: [database]
       follows: [reasons-database.kind-unknown, reasons-database.kind-missing, reasons-database.plugin-old,
         reasons-database.settings-missing, reasons-database.column-default, reasons-database.column-unknown, reasons-database.text-too-long,
         reasons-database.missing, reasons-database.too-many-connections, reasons-database.host-blocked, reasons-database.host-refused,

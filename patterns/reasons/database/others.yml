@@ -514,6 +514,7 @@ patterns:
     reason: '^.*(?:Connection to \S{1,200} refused\. Check that|PSQLException: The connection attempt failed|尝试连线已失败|连线被拒|DMException: 网络通信异常|The TCP/IP connection to the host |The Network Adapter could not establish the connection)'
     trouble:
       severity: critical
+      topics: [database]
       title: {en: 'the database does not answer at its address', zh: '数据库地址没有响应'}
       cause: {en: 'The database is not running, listens only on localhost, or is blocked by a firewall. The address is db.url.0 on a Nacos server and spring.datasource.url in an application.', zh: '数据库没有运行、只监听本机，或被防火墙拦截。Nacos 服务端的地址为 db.url.0，应用中为 spring.datasource.url。'}
       remedy: {en: 'Check that the database runs, and try its address from {this-host}: nc -vz HOST PORT. If it is PostgreSQL, set listen_addresses to ''*'' and allow the host in pg_hba.conf.', zh: '请确认数据库在运行，并在{this-host}测试其地址：nc -vz HOST PORT。若是 PostgreSQL，需把 listen_addresses 设为 ''*''，并在 pg_hba.conf 中允许该主机。'}

@@ -104,6 +104,7 @@ patterns:
     reason: '^.*(?:lookup \S{1,200} on \S{1,64}: (?:server misbehaving|read udp|dial udp|write udp)|Temporary failure in name resolution|域名解析暂时失败|域名解析出现暂时性错误|server can''t find \S{1,200}: (?:SERVFAIL|REFUSED))'
     trouble:
       severity: critical
+      topics: [lookup]
       title: {en: 'a name cannot be resolved: DNS gave no usable answer', zh: '无法解析域名：DNS 没有给出有效应答'}
       cause: {en: 'The DNS server is down or refuses, or a firewall stops port 53; in Kubernetes it is CoreDNS. The name of a container fails this way too if that container is stopped or in another network.', zh: 'DNS 服务器故障、拒绝查询，或防火墙拦截了 53 端口（Kubernetes 中为 CoreDNS）。若名称是容器名，该容器已停止或不在同一网络时也会这样报错。'}
       remedy: {en: 'Try again: if it fails only just after a start, let the program wait and retry. For the name of a container, start it and put both into one Docker network; outside of Docker use the IP address. For other names see /etc/resolv.conf in the same container or host and try its server: nslookup NAME SERVER. In Kubernetes: kubectl get pods -n kube-system -l k8s-app=kube-dns', zh: '先重试：若只在刚启动时失败，让程序等待后重试即可。若是 nacos、mysql 这类容器名，请启动该容器并让两者加入同一 Docker 网络；在 Docker 之外请改用 IP。否则在同一容器或主机中查看 /etc/resolv.conf，并执行 nslookup 域名 DNS服务器 测试。Kubernetes 中执行 kubectl get pods -n kube-system -l k8s-app=kube-dns。'}
@@ -361,6 +362,7 @@ patterns:
     reason: '^.*Thread starvation or clock leap detected \(housekeeper delta=(?<name>[^)]{1,40})\)'
     trouble:
       severity: warning
+      topics: [stall]
       follows: [reasons-operating.slept]
       title: {en: 'the process was paused or the clock jumped', zh: '进程停顿或系统时钟跳变'}
       cause: {en: 'A long garbage collection, a host that ran out of memory and swapped, a machine that slept or got no CPU, or a clock correction. Connections may break during the pause. The first pause took {name}.', zh: '可能是长时间 GC、主机内存耗尽而频繁换页、机器休眠或得不到 CPU，或校正了时钟。期间连接可能断开。第一次停顿持续了 {name}。'}
@@ -558,6 +560,7 @@ patterns:
     reason: '^.*(?:No space left on device|Disk quota exceeded)'
     trouble:
       severity: critical
+      topics: [disk]
       title: {en: 'the disk of {node} is full', zh: '{node} 磁盘已满'}
       cause: {en: 'The node cannot write any more: logging stops, and raft and configurations fail.', zh: '无法再写入任何内容：日志中断，Raft 与配置写入失败。'}
       remedy: {en: 'See what is large: du -sh logs/* data/*. {server-only}On a Nacos server it is mostly the access log: move old files away, and set server.tomcat.accesslog.max-days or server.tomcat.accesslog.enabled=false. If heartbeats fill it, check their interval in the clients: it counts milliseconds. Then restart the node.', zh: '用 du -sh logs/* data/* 查看占用。{server-only}在 Nacos 服务端，多为 access log：移走旧文件，并设置 server.tomcat.accesslog.max-days 或 server.tomcat.accesslog.enabled=false。若其中多是心跳，检查客户端的心跳间隔，其单位是毫秒。然后重启该节点。'}
@@ -586,6 +589,7 @@ patterns:
     reason: '^.*[Tt]oo many open files in system'
     trouble:
       severity: critical
+      topics: [files]
       title: {en: 'the whole machine of {node} has no file handles left', zh: '{node} 所在机器的文件句柄已用尽'}
       cause: {en: 'The limit for all processes together (fs.file-max) was reached, not the limit for Nacos. Any program on that machine may have used them up.', zh: '这是所有进程合计的上限（fs.file-max），不是 Nacos 进程自身的上限。可能是该机器上的任一程序耗尽了句柄。'}
       remedy: {en: 'Find the program that holds them and restart it: for p in /proc/[0-9]*; do echo "$(ls $p/fd 2>/dev/null | wc -l) $p"; done | sort -rn | head. "cat /proc/sys/fs/file-nr" shows how many are in use.', zh: '找出占用最多的程序并重启：for p in /proc/[0-9]*; do echo "$(ls $p/fd 2>/dev/null | wc -l) $p"; done | sort -rn | head。用 cat /proc/sys/fs/file-nr 查看已用数量。'}
@@ -598,6 +602,7 @@ patterns:
     reason: '^.*[Tt]oo many open files'
     trouble:
       severity: critical
+      topics: [files]
       title: {en: '{node} cannot open any more files or connections', zh: '{node} 打开的文件或连接已达上限'}
       cause: {en: 'The process reached its limit of open files. Each client connection counts as a file. New clients are refused.', zh: '每个客户端连接都占用一个文件句柄。新客户端会被拒绝。'}
       remedy: {en: 'Raise the limit of the process (ulimit -n, LimitNOFILE of systemd), then restart the node.', zh: '提高进程的上限（ulimit -n、systemd 的 LimitNOFILE），然后重启该节点。'}
@@ -628,6 +633,7 @@ patterns:
     reason: '^.*(?:UnknownHostException: |dial tcp: lookup |getaddrinfo (?:ENOTFOUND|EAI_AGAIN) )(?<name>[^\s:\]]{1,200}+)'
     trouble:
       severity: warning
+      topics: [lookup]
       group: host-unknown
       after: {count: 3, seconds: 60}
       about: name

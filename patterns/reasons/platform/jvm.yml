@@ -497,6 +497,7 @@ patterns:
     reason: '^.*(?:(?<!On)OutOfMemoryError(?!: unable to create)|(?<!.)Java heap space\W{0,8}$|(?<!.)GC overhead limit exceeded\W{0,8}$)'
     trouble:
       severity: critical
+      topics: [memory]
       lasting: true
       title: {en: '{node} ran out of memory', zh: '{node} 内存耗尽'}
       cause: {en: 'Java could not get more memory. Any part of the server may have stopped while other parts keep running: it may answer, but no longer sync or push.', zh: '此后服务的某些部分可能已终止而其他部分仍在运行：它可能仍能响应，却不再同步或推送。'}

@@ -88,6 +88,11 @@ package final class Interruptions {
     return lastStall(on: node, from: from, to: to).map { (.stoodStill, $0.upperBound) }
   }
 
+  /// The times for which a server stood still, in order.
+  package func stalls(on node: NodeID) -> [ClosedRange<Instant>] {
+    stalls[Int(node.rawValue)].map { $0.from...max($0.from, $0.until) }
+  }
+
   /// The last time within a period for which a server stood still.
   func lastStall(on node: NodeID, from: Instant, to: Instant) -> ClosedRange<Instant>? {
     let own = stalls[Int(node.rawValue)]

@@ -333,7 +333,8 @@ struct ChangeSpread {
     var reached = max(
       change.at, recovery ?? change.at, min(cluster.nodes[index + 1].processStart, to))
     for problem in history.problems
-    where problem.nodes.contains(node(index)) && !problem.isDataPort && problem.ended > from
+    where problem.nodes.contains(node(index)) && problem.ended > from
+      && (problem.blocks(.raft) || problem.blocks(.logs))
       && problem.began <= reached + Tolerance.raftNotice && recovery == nil
     {
       set(until: problem.isOver ? problem.ended : to) {

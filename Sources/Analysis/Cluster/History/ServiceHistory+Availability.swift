@@ -38,11 +38,12 @@ extension ServiceHistory {
         for other in tracks where other.last.state.isListed == own.last.state.isListed.map({ !$0 })
         {
           guard let changed = other.since, changed > own.since ?? .distantPast,
-            problem.lasts(at: changed, before: Tolerance.usualSync, after: Tolerance.usualSync)
+            problem.lasts(at: changed, within: Tolerance.usualSync)
           else { continue }
           gaps.append((changed..<Instant.distantFuture, .logHole, problem.began))
         }
-      default: break
+      default:
+        if problem.signs[.isAbsent] == true { add(.paused, from: problem.began, to: end) }
       }
     }
     let place = Int(node.rawValue)
@@ -87,7 +88,7 @@ extension ServiceHistory {
   /// True if a change of health was made during a partition, and did not reach `node` or was overwritten after it.
   private func isIsolated(_ mark: InstanceMarks.Health, from node: NodeID) -> Bool {
     problems.contains { problem in
-      guard problem.blocksSync, problem.lasts(at: mark.since, before: 0, after: 0) else {
+      guard problem.blocksSync, problem.lasts(at: mark.since) else {
         return false
       }
       return problem.isOver

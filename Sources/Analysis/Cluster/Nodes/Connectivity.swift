@@ -136,6 +136,15 @@ package struct Connectivity: Sendable {
         == true
   }
 
+  /// True if `node` asked for votes in any group during a period.
+  func lackedLeader(_ node: NodeID, in period: ClosedRange<Instant>) -> Bool {
+    RaftGroup.allCases.contains { group in
+      leaderless[GroupOnNode(group: group, node: node)]?.contains {
+        $0.first.at <= period.upperBound && period.lowerBound <= $0.last
+      } == true
+    }
+  }
+
   /// True if `node` kept writing logs while its peers failed to reach it, which rules out a pause.
   package func wasActiveWhileUnreachable(_ node: NodeID, from: Instant, to: Instant) -> Bool {
     // A quiet node writes only every few seconds, and a paused one writes before the last reports time out.

@@ -3,6 +3,8 @@ package enum MemberPort: Int, Sendable {
   case main = 0
   /// Source: `MemberUtil.calculateRaftPort`.
   case raft = -1_000
+  /// Source: `GrpcSdkServer`.
+  case clients = 1_000
   /// Carries registrations from 2.0 on, and member reports where they use gRPC (`GrpcClusterServer`).
   case sync = 1_001
 

@@ -44,6 +44,19 @@ package final class NodeClocks {
     return (silence % hour + hour) % hour
   }
 
+  /// Converts a local time from a log that is not part of the timeline, as the timeline converts those of events.
+  func times(ofLocal local: Int64, zoneMinutes: Int, on node: NodeID) -> (
+    written: Instant, at: Instant
+  ) {
+    let zone = zoneMilliseconds[Int(node.rawValue)]
+    // While the node's zone is only assumed, all its times must be off by the same amount.
+    var time = hasZone.contains(node) ? local - Int64(zoneMinutes) * 60_000 : local - zone
+    for step in steps[node] ?? [] where time + zone - max(0, step.sizeMs) > step.before {
+      time -= step.sizeMs
+    }
+    return (Instant(time), Instant(time - Int64(bounds(of: node)?.applied ?? 0)))
+  }
+
   /// Offset of a node's written timestamps from reference time, in ms: time zone plus clock skew.
   func ahead(_ node: NodeID) -> Int64 {
     zoneMilliseconds[Int(node.rawValue)] + Int64(bounds[Int(node.rawValue)]?.applied ?? 0)

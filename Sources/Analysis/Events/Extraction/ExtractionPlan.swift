@@ -93,6 +93,7 @@ package struct ExtractionPlan: Sendable {
         && steps[Int(entry.first)...].allSatisfy { EventDraft.supports($0.place) }
       // A push without `originalSize` stores -1, not 0.
       if entry.kind == .push { entry.d = -1 }
+      if entry.kind == .connectionsChecked { entry.c = -1 }
       for constant in definition.constants {
         switch constant.name {
         case "a": entry.a = constant.value

@@ -220,6 +220,12 @@ extension Event {
   @inlinable public var oldMemberCount: Int64 { b }
   /// The size of the raft group that the node now leads, or 0 if it was not logged.
   @inlinable public var groupSize: Int64 { b }
+  /// The number of requests in a row that have failed, up to that of a `raftRpcFailed` event.
+  var consecutiveErrorCount: Int64 { a }
+  /// The gRPC clients that a `connectionsChecked` event counts; nil if its line has no count.
+  var clientCount: Int? { c < 0 ? nil : Int(c) }
+  /// The gRPC clients that a `connectionsChecked` event calls silent.
+  var silentClientCount: Int { Int(d) }
   /// Whether the node repeats this `raftNoLeader` line for as long as it sees no leader.
   @inlinable public var isRepeated: Bool { b == 1 }
   /// Whether a standalone node also logs this line.

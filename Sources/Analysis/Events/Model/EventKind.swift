@@ -416,6 +416,10 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: name = `ConnectionMetrics`, `Connection check task start` or `… end`.
   case timerRan = "timer-ran"
+  /// The periodic check of the gRPC connections counted the clients, or those that have fallen silent.
+  ///
+  /// Fields: c = the clients or -1, d = the silent ones.
+  case connectionsChecked = "connections-checked"
   /// The node is still starting; in cluster mode it logs `Nacos is starting...` every second.
   case stillStarting = "still-starting"
 
@@ -443,6 +447,7 @@ extension EventKind {
   /// Whether the event serves only to tell the rules that a node is running, and is of no interest to users.
   package var isPulse: Bool {
     self == .alive || self == .zoneSeen || self == .timerRan || self == .stillStarting
+      || self == .connectionsChecked
   }
 
   /// Whether the event describes the instance list that an application holds.

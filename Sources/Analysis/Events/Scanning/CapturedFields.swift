@@ -45,8 +45,8 @@ struct CapturedFields {
       case .revision: self = .revision
       case .term, .ms, .errors, .status, .lastBeat: self = .a
       case .totalMs: self = .b
-      case .size: self = .c
-      case .originalSize: self = .d
+      case .size, .clients: self = .c
+      case .originalSize, .silentClients: self = .d
       case .result: self = .result
       }
     }

@@ -90,6 +90,10 @@ package enum EventField: String, CaseIterable, Sendable {
   case size
   /// The number of instances before filtering, stored in `Event.d`.
   case originalSize
+  /// The number of gRPC clients, stored in `Event.c`.
+  case clients
+  /// The number of gRPC clients that have fallen silent, stored in `Event.d`.
+  case silentClients
   /// An operation's result; `true` sets `flags.ok`.
   case result
 }

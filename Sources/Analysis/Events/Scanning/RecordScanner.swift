@@ -77,6 +77,8 @@ package struct RecordScanner: ~Copyable {
       for i in batch.records.indices {
         trackTimestamp(batch.records[i].timestamp, at: i, into: &found)
       }
+    // `CollectorLogParser` reads a whole GC log; the patterns only explain a few lines of one.
+    case .jvm where !isUserExcerpt: break
     case .access: scanRequests(batch, into: &found)
     default: scanMessages(batch, into: &found)
     }

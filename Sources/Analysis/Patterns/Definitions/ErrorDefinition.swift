@@ -37,6 +37,13 @@ package struct ErrorDefinition: Equatable, Sendable {
     case thrown
   }
 
+  /// What a process lacks when it logs an error.
+  package enum Resource: String, CaseIterable, Sendable {
+    case memory, files, disk, lookup, database
+    /// The process noticed that it had not run for a while.
+    case stall
+  }
+
   package struct ErrorTexts: Equatable, Sendable {
     package var title: Bilingual
     package var cause: Bilingual
@@ -83,6 +90,7 @@ package struct ErrorDefinition: Equatable, Sendable {
   package var isAboutPeer = false
   /// Whether the error ends a graceful shutdown early, so that the shutdown does not excuse it.
   package var harmsShutdown = false
+  package var resource: Resource?
   /// A name shared by patterns for the same error, whose lines form one finding; empty if there is none.
   package var group = ""
   /// Whether the texts were replaced by those of a notice.
@@ -212,7 +220,10 @@ extension ErrorDefinition {
     var flags = (isWrapper ? 1 : 0) | (isAboutNacos ? 2 : 0)
     if harmsShutdown { flags |= 16 }
     flags |= (isAboutPeer ? 4 : 0) | (group.isEmpty ? 0 : 8)
+    let resources = [nil] + Resource.allCases.map(Optional.some)
+    flags |= (resources.firstIndex(of: resource) ?? 0) << 5
     text.code(&flags)
+    resource = resources.dropFirst(max(0, flags >> 5)).first ?? nil
     (isWrapper, isAboutNacos, isAboutPeer) = (flags & 1 != 0, flags & 2 != 0, flags & 4 != 0)
     harmsShutdown = flags & 16 != 0
     text.code(&suppressionConditions, of: .starting) { text, excuse in

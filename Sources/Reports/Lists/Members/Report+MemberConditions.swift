@@ -8,7 +8,9 @@ extension Report {
   mutating func add(
     _ periods: [MemberConditions.Period], of members: ClusterMembers, name: (String) -> InputText
   ) {
-    let logged = nodeProblems.filter { !$0.isOver && $0.kind != .logHole && $0.kind != .slow }
+    let logged = nodeProblems.filter {
+      !$0.isOver && !$0.isMild && $0.blockage.window(for: [.distro, .raft]) != nil
+    }
     let hasLoggedSwitch = findings.contains { $0.matches(.switchChanged) && $0.isOngoing }
     var risks: [Finding] = []
     for period in periods {

@@ -24,6 +24,7 @@ extension NodeProblemFinder {
       ended: max(began, isOver ? end : now), isOver: isOver, verdict: .proved,
       evidence: logged.flatMap(\.evidence))
     one.memberCount = clusterState.memberCount(at: began)
+    one.signs = [.hasEnded: true, .isAbsent: true]
     (one.pod, one.isStarting) = (outage, !isOver && isRunning)
     var merged = problems.filter { !isSame($0) }
     merged.insert(one, at: merged.firstIndex { $0.began > began } ?? merged.count)

@@ -32,10 +32,53 @@ package struct NodeProblem: Sendable {
     case leaderless
     /// A node lacks many of the instances that all others list.
     case missingCopy = "missing-copy"
+    /// Several nodes reach each other, but none of the rest.
+    case split
+    /// Only the connections to a node fail, or only those from it.
+    case oneWay = "one-way"
+    /// Some requests between nodes fail, and others succeed.
+    case lossy
+    /// So many nodes are away that Raft has no leader.
+    case majorityLost = "majority-lost"
+    case heapFull = "heap-full"
+    case outOfFiles = "out-of-files"
+    /// Nodes cannot reach their database.
+    case database
+    /// Most clients no longer reach the nodes.
+    case clientsCut = "clients-cut"
+    /// A node cannot resolve the names of its peers.
+    case nameLookup = "name-lookup"
+    /// No known cause fits what was observed.
+    case unidentified
+
+    package var isOfNetwork: Bool {
+      self != .leaderless && usualCause?.definition.place == .network
+    }
+
+    /// The cause that stands for the kind where no signs are known.
+    package var usualCause: NodeCause? {
+      switch self {
+      case .silent: .pause
+      case .unreachable: .cut
+      case .portClosed, .leaderless: .raftPort
+      case .misconfigured: .memberList
+      default: NodeCause.allCases.first { $0.definition.kind == self }
+      }
+    }
   }
 
   package var kind: Kind
-  /// The failed node, or both ends of a broken link.
+  /// The only cause that remains or, of several `candidates`, the likeliest; nil if none does.
+  package var cause: NodeCause? { didSet { definition = cause?.definition ?? .unknown } }
+  /// The row of `cause` in the table of causes.
+  package private(set) var definition: NodeCause.Definition
+  /// What was observed.
+  package var signs: NodeSigns = [:]
+  /// For a problem without a cause, the causes that would be suspected but do not fit.
+  package var excluded: [NodeCause] = []
+  /// Who reached whom; empty unless connections between more than two nodes are in question.
+  package var reach: [LinkReach] = []
+  /// The failed nodes, or both ends of a broken link.
   package var nodes: [NodeID]
   /// Start and end on the reference clock; an ongoing problem ends with the logs.
   package var began: Instant
@@ -55,16 +98,14 @@ package struct NodeProblem: Sendable {
   package var peers: [String] = []
   /// The number of the closed port; 0 for other kinds of problem.
   package var port = 0
-  /// True if the closed port carries instance synchronisation, false if it carries raft.
-  package var isDataPort = false
   /// True if one raft group has a leader again while others stay stuck, so the port may be open by now.
   package var isPartlyRecovered = false
   /// True for a cut that only the other nodes noticed: connections to the node failed while it kept running.
   package var isInboundOnly = false
   /// True if a paused node answered a peer between its pauses.
   package var isIntermittent = false
-  /// True if the misconfigured nodes reject each other's server identity.
-  package var isIdentityMismatch = false
+  /// True for a slow node that never stood still and that no peer lost.
+  package var isMild = false
   /// The causes that nothing excludes, if there are several; `kind` is then the likeliest.
   package var candidates: [NodeCause] = []
   /// True if the logs of a node that was down begin with its start, as those of a replaced pod do.
@@ -75,6 +116,10 @@ package struct NodeProblem: Sendable {
   package var groups: [String] = []
   /// The longest time that a request waited for a slow node, in ms; 0 if unknown.
   package var longest: Int64 = 0
+  /// The longest time for which the node stood still, in ms; 0 if unknown.
+  package var longestStallMs: Int64 = 0
+  /// The number of collections that left the heap full, or of the clients that were lost.
+  package var count = 0
   /// The number of members when it began.
   package var memberCount = 3
   /// Indices of the findings that this problem caused.
@@ -87,31 +132,32 @@ package struct NodeProblem: Sendable {
     (self.kind, self.nodes, self.began, self.ended) = (kind, nodes, began, ended)
     (self.isOver, self.verdict, self.evidence) = (isOver, verdict, evidence)
     (self.isOrderly, self.hadFailed) = (isOrderly, hadFailed)
+    let usualCause = kind.usualCause
+    (cause, definition) = (usualCause, usualCause?.definition ?? .unknown)
   }
 
   package var tolerance: Tolerance { Tolerance(memberCount: memberCount) }
 
-  /// True if the problem stops registrations from being synchronised between nodes.
-  package var blocksSync: Bool {
-    switch kind {
-    case .cutOff, .link, .unreachable: true
-    case .portClosed: isDataPort
-    default: false
-    }
+  package var blockage: Blockage {
+    Blockage(definition, began: began, ended: isOver ? ended : nil, memberCount: memberCount)
   }
+
+  package func blocks(_ channel: NodeChannel) -> Bool { definition.blocks[channel] != nil }
+
+  /// True if the problem concerns one of these nodes; a lost majority concerns all.
+  package func involves(anyOf others: [NodeID]) -> Bool {
+    signs[.lacksMajority] == true || nodes.contains(where: others.contains)
+  }
+
+  /// True if running nodes do not get each other's registrations because of the network.
+  package var blocksSync: Bool { definition.place == .network && cause != nil && blocks(.distro) }
 
   /// True if the problem stops only what goes through raft.
-  package var isRaftOnly: Bool {
-    switch kind {
-    case .outsideRaft, .addressChanged, .leaderless: true
-    case .portClosed: !isDataPort
-    default: false
-    }
-  }
+  package var isRaftOnly: Bool { blocks(.raft) && !blocks(.distro) }
 
   /// True if the problem can keep a change that `channel` carries from a node.
-  package func blocks(_ channel: Channel) -> Bool {
-    guard isRaftOnly else { return kind != .logHole }
+  package func canDelay(_ channel: Channel) -> Bool {
+    guard isRaftOnly else { return blocks(.distro) }
     return channel.group.map { groups.isEmpty || groups.contains($0.rawValue) } ?? false
   }
 
@@ -120,14 +166,19 @@ package struct NodeProblem: Sendable {
     !groups.isEmpty && groups.allSatisfy { $0 == RaftGroup.persistentData.rawValue }
   }
 
-  /// True if the node's process did not run, so that it answered nobody.
-  package var isUnresponsive: Bool { kind == .down || kind == .paused || kind == .silent }
+  /// True if the node's process did not run at all, so that it answered nobody.
+  package var isUnresponsive: Bool {
+    kind == .down || kind == .paused || kind == .silent
+      || cause == nil && signs[.isAbsent] == true
+  }
 
   /// True if the affected nodes cannot reliably make or receive changes to instances.
-  package var blocksChanges: Bool { kind != .slow && kind != .logHole && !sparesOfflines }
+  package var blocksChanges: Bool {
+    (blocks(.distro) || blocks(.raft)) && !isMild && !sparesOfflines
+  }
 
-  /// True if `moment` lies within the problem's duration, extended by the given margins in ms.
-  package func lasts(at moment: Instant, before: Int64, after behind: Int64) -> Bool {
-    moment >= began - before && moment <= ended + behind
+  /// True if `moment` lies within the problem's duration, extended on both sides by a margin in ms.
+  package func lasts(at moment: Instant, within margin: Int64 = 0) -> Bool {
+    moment >= began - margin && moment <= ended + margin
   }
 }

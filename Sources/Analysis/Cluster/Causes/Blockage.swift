@@ -1,0 +1,57 @@
+package import Primitives
+
+/// Something that a node needs to work, and that a fault can block.
+package enum NodeChannel: CaseIterable, Sendable {
+  /// Member reports, forwarded requests and the copies of registrations.
+  case distro
+  case raft
+  /// The connections, heartbeats and pushes of clients.
+  case clients
+  case database
+  /// The lookup of host names.
+  case names
+  case files
+  case disk
+  /// The node's own threads running on time.
+  case timers
+  /// Lines reaching the log files.
+  case logs
+  /// The peers' copies of a node's clients being current; they outlive the node.
+  case copies
+  /// Offline states staying with their instances; they expire minutes after a client has moved.
+  case offlineStates
+
+  /// True for an effect that comes so late that it is only a hint at its cause.
+  package var isLingering: Bool { self == .copies || self == .offlineStates }
+}
+
+/// The channels that a fault blocked, and when.
+///
+/// This is the only place that decides whether something happened because of a fault, as far as time can show that.
+package struct Blockage: Sendable {
+  private let recoveryMs: [NodeChannel: Int64]
+  private let began: Instant
+  /// Nil while the fault lasts.
+  private let ended: Instant?
+  private let tolerance: Tolerance
+
+  package init(
+    _ definition: NodeCause.Definition, began: Instant, ended: Instant?, memberCount: Int
+  ) {
+    (recoveryMs, self.began, self.ended) = (definition.blocks, began, ended)
+    tolerance = Tolerance(memberCount: memberCount)
+  }
+
+  /// The period in which something that needs any of these channels can fail; nil if the fault blocks none of them.
+  ///
+  /// It begins before the fault was noticed, and ends when the slowest of the channels has recovered.
+  package func window(for needs: [NodeChannel]) -> ClosedRange<Instant>? {
+    guard let longest = needs.lazy.compactMap({ recoveryMs[$0] }).max() else { return nil }
+    return
+      (began - tolerance.detection)...(ended.map { max($0, began) + longest } ?? .distantFuture)
+  }
+
+  package func explains(_ needs: [NodeChannel], at moment: Instant) -> Bool {
+    window(for: needs)?.contains(moment) == true
+  }
+}

@@ -1,0 +1,126 @@
+package import Primitives
+
+/// How the requests of one direction fared in a period.
+package enum LinkState: String, CaseIterable, Sendable {
+  case works, fails
+  case worksSometimes = "works-sometimes"
+  case unknown
+}
+
+/// The state of both channels in one direction.
+package struct LinkReach: Sendable {
+  package var direction: Direction
+  /// Member reports and the copies of registrations.
+  package var distro: LinkState
+  package var raft: LinkState
+}
+
+// Who reached whom in a period.
+extension ClusterState {
+  /// The time in which a link that works only sometimes fails again at least once, in ms.
+  private static let relapseMs = OwnDuration.minutes(1)
+
+  /// The directions in which a member report or a sync failed.
+  package func failingDirections(in period: ClosedRange<Instant>) -> [Direction] {
+    observations.distroLinks.filter { !$0.value.outages(in: period).isEmpty }.map(\.key)
+  }
+
+  /// True if requests kept failing again after others had succeeded.
+  ///
+  /// A clean cut has one such failure for each election that follows it, and may have one at its end.
+  package func worksSometimes(_ direction: Direction, in period: ClosedRange<Instant>) -> Bool {
+    let settled = period.lowerBound + Tolerance.raftNotice
+    let needed = max(2, (period.upperBound - period.lowerBound) / Self.relapseMs)
+    return [observations.distroLinks[direction], observations.raftLinks[direction]].contains {
+      Int64($0?.outages(in: period).count { $0.isRelapse && $0.from > settled } ?? 0) >= needed
+    }
+  }
+
+  package func distroState(_ direction: Direction, in period: ClosedRange<Instant>) -> LinkState {
+    let history = observations.distroLinks[direction]
+    if history?.outages(in: period).isEmpty == false {
+      return worksSometimes(direction, in: period) ? .worksSometimes : .fails
+    }
+    // A success at either end may lie outside the fault.
+    let slack = (period.upperBound - period.lowerBound) / 4
+    if history?.hasSuccess(in: (period.lowerBound + slack)...(period.upperBound - slack)) == true {
+      return .works
+    }
+    let wouldFail =
+      period.upperBound - period.lowerBound >= tolerance(at: period.lowerBound).detection
+    return wouldFail && wouldShowFailures(in: .nacosCluster, on: direction.from, period)
+      ? .works : .unknown
+  }
+
+  /// Raft logs no success, so it counts as working while both ends have a leader and complain of nothing.
+  package func raftState(_ direction: Direction, in period: ClosedRange<Instant>) -> LinkState {
+    func fails(_ direction: Direction) -> Bool {
+      observations.raftLinks[direction]?.outages(in: period).isEmpty == false
+    }
+    if fails(direction) { return worksSometimes(direction, in: period) ? .worksSometimes : .fails }
+    let isQuiet = [direction.from, direction.to].allSatisfy {
+      wouldShowFailures(in: .alipayJraft, on: $0, period)
+        && !connectivity.lackedLeader($0, in: period)
+    }
+    let wouldFail = period.upperBound - period.lowerBound >= Tolerance.raftNotice
+    return wouldFail && isQuiet && !fails(direction.reversed) ? .works : .unknown
+  }
+
+  /// The states of all directions between some servers.
+  package func reach(among nodes: [NodeID], in period: ClosedRange<Instant>) -> [LinkReach] {
+    nodes.flatMap { from in
+      nodes.filter { $0 != from }.map { to in
+        let direction = Direction(from: from, to: to)
+        return LinkReach(
+          direction: direction, distro: distroState(direction, in: period),
+          raft: raftState(direction, in: period))
+      }
+    }
+  }
+
+  private func wouldShowFailures(in log: LogKind, on node: NodeID, _ period: ClosedRange<Instant>)
+    -> Bool
+  {
+    let end = max(period.lowerBound, period.upperBound - Tolerance.regularPause)
+    return coverage.shows(
+      log, on: node, from: period.lowerBound, to: end, proof: [.start, .nodeEnd]
+    ).isYes
+  }
+}
+
+/// The groups into which lost connections divide some nodes.
+package struct NodeGroups: Sendable {
+  /// No node reaches one of another group; the largest group comes first.
+  package private(set) var groups: [[NodeID]] = []
+
+  /// Two nodes are apart if either direction between them is in `lost`.
+  /// - Complexity: O(nodes²)
+  package init(of nodes: [NodeID], lost: Set<Direction>) {
+    var rest = nodes.sorted()
+    while !rest.isEmpty {
+      var group = [rest.removeFirst()]
+      var next = 0
+      while next < group.count {
+        let reached = rest.filter {
+          let direction = Direction(from: group[next], to: $0)
+          return !lost.contains(direction) && !lost.contains(direction.reversed)
+        }
+        rest.removeAll(where: reached.contains)
+        group += reached
+        next += 1
+      }
+      groups.append(group.sorted())
+    }
+    groups.sort { ($1.count, $0[0]) < ($0.count, $1[0]) }
+  }
+
+  /// The nodes outside the largest group.
+  package var minority: [NodeID] { groups.dropFirst().joined().sorted() }
+
+  /// Whether the largest group can elect a leader; nil if that depends on members that are neither in a group nor away.
+  package func hasMajority(of memberCount: Int, awayCount: Int) -> Bool? {
+    let largest = groups.first?.count ?? 0
+    if 2 * largest > memberCount { return true }
+    return 2 * (memberCount - minority.count - awayCount) > memberCount ? nil : false
+  }
+}

@@ -1,0 +1,93 @@
+package import Primitives
+
+/// The long and the full garbage collections of one node.
+///
+/// They are no events: the log has times of its own, is silent for minutes, and goes on in a JVM that no longer serves.
+struct CollectorHistory: Sendable {
+  /// The length from which a young collection is kept, in ms; G1 aims at 200 ms.
+  private static let longMs = OwnDuration.milliseconds(500)
+  private static let maxPauseCount = 16_384
+
+  /// Sorted by their start.
+  private(set) var pauses: [CollectorPause] = []
+  /// The first and the last pause of any length, between which `pauses` is complete.
+  private(set) var extent: (first: CollectorPause, last: CollectorPause)?
+
+  /// Records a pause or completes a known one, and returns whether it is kept.
+  ///
+  /// Rotated files may come in any order, because the JVM reuses their numbers.
+  mutating func record(_ pause: CollectorPause) -> Bool {
+    let (first, last) = extent ?? (pause, pause)
+    extent = (pause.start < first.start ? pause : first, pause.start > last.start ? pause : last)
+    guard pause.isFull || pause.durationMs >= Self.longMs else { return false }
+    let index = pauses.partitioningIndex { $0.start >= pause.start }
+    if index < pauses.count, pauses[index].start == pause.start {
+      pauses[index] = pause
+    } else {
+      pauses.insert(pause, at: index)
+    }
+    if pauses.count > Self.maxPauseCount {
+      pauses.removeFirst(Self.maxPauseCount / 4)
+      extent?.first = pauses[0]
+    }
+    return true
+  }
+}
+
+extension CollectorPause {
+  fileprivate var start: Int64 { localStart - Int64(zoneMinutes) * 60_000 }
+}
+
+/// A long or full garbage collection, on the reference clock.
+package struct GarbageCollection: Sendable {
+  /// The part of the heap in percent from which it counts as full.
+  ///
+  /// G1 holds a tenth in reserve (`G1ReservePercent`), and the other collectors leave a survivor space empty.
+  package static let fullPercent: Int64 = 85
+
+  package var pause: CollectorPause
+  /// The line, dated at the start of the pause.
+  package var line: Citation
+
+  package var from: Instant { line.at }
+  package var until: Instant { line.at + pause.durationMs }
+
+  /// True for a full collection that found little to free.
+  package var leavesHeapFull: Bool {
+    pause.isFull && pause.capacityKB > 0
+      && pause.usedAfterKB * 100 >= pause.capacityKB * Self.fullPercent
+  }
+
+  /// Whether the collector mostly waited; with a core for itself it uses at least as much CPU time as real time.
+  package var waitedForCPU: Bool? { pause.cpuMs.map { 2 * $0 < pause.durationMs } }
+}
+
+extension ClusterState {
+  /// How long a server may go without any collection, in ms; an idle one with a large young generation does so.
+  private static let longestWithoutCollection = OwnDuration.hours(1)
+
+  /// The long and the full collections of a server that had ended by now, in time order.
+  package func collections(on node: NodeID) -> [GarbageCollection] {
+    observations.collectors[Int(node.rawValue)].pauses.map { collection($0, on: node) }
+      .filter { $0.until <= now + Tolerance.sameMoment }
+  }
+
+  /// True if the GC log would show the collections from `moment` on.
+  package func showsCollections(on node: NodeID, from moment: Instant) -> Bool {
+    guard let (first, last) = observations.collectors[Int(node.rawValue)].extent else {
+      return false
+    }
+    return collection(first, on: node).from <= moment
+      && collection(last, on: node).from >= moment - Self.longestWithoutCollection
+  }
+
+  private func collection(_ pause: CollectorPause, on node: NodeID) -> GarbageCollection {
+    let (written, at) = clocks.times(
+      ofLocal: pause.localStart, zoneMinutes: pause.zoneMinutes, on: node)
+    return GarbageCollection(
+      pause: pause,
+      line: Citation(
+        ref: pause.line, digest: pause.digest, at: at, written: written, node: node, log: .jvm,
+        ordinal: 0))
+  }
+}

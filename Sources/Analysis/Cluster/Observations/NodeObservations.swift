@@ -1,0 +1,97 @@
+package import Primitives
+
+/// What each server and each direction between two servers did over time, without any conclusion about causes.
+///
+/// Every history has a fixed size, and drops its oldest entries.
+package final class NodeObservations {
+  /// Indexed by node id.
+  private var timers: [TimerHistory]
+  private var clients: [ClientHistory]
+  private(set) var collectors: [CollectorHistory]
+  private(set) var distroLinks: [Direction: LinkHistory] = [:]
+  private(set) var raftLinks: [Direction: LinkHistory] = [:]
+  /// Changes whenever something remarkable is recorded.
+  package private(set) var revision = 0
+  private var timerLines = IDMap<NameID, TimerHistory.Line>()
+  private var lastDistroFailure = Instant.distantPast
+
+  init(nodeCount: Int) {
+    timers = Array(repeating: TimerHistory(), count: nodeCount + 1)
+    clients = Array(repeating: ClientHistory(), count: nodeCount + 1)
+    collectors = Array(repeating: CollectorHistory(), count: nodeCount + 1)
+  }
+
+  package func timers(of node: NodeID) -> TimerHistory { timers[Int(node.rawValue)] }
+
+  /// The run that a server's latest timer line shows; nil if that line measures none.
+  package func latestTimerRun(of node: NodeID) -> TimerHistory.Run? {
+    timers[Int(node.rawValue)].latest
+  }
+
+  package func clientLosses(of node: NodeID) -> [ClientHistory.Loss] {
+    clients[Int(node.rawValue)].losses
+  }
+
+  /// The gRPC clients of a server at its last count.
+  package func clientCount(of node: NodeID) -> Int { clients[Int(node.rawValue)].count }
+
+  /// Records the pauses in a GC log; those of an application are ignored.
+  package func record(_ pauses: [CollectorPause], of node: NodeID) {
+    guard collectors.indices.contains(Int(node.rawValue)) else { return }
+    for pause in pauses where collectors[Int(node.rawValue)].record(pause) { revision += 1 }
+  }
+
+  func recordTimer(_ event: Event, _ cluster: ClusterState) {
+    let stall = timers[Int(event.node.rawValue)].record(
+      event, as: timerLine(named: event.name, cluster.names),
+      isStartingOrStopping: cluster.isStartingOrStopping(event.node, at: event.at))
+    guard let stall else { return }
+    cluster.interruptions.recordStall(on: event.node, from: stall.due, until: event.at)
+    revision += 1
+  }
+
+  private func timerLine(named name: NameID, _ names: SymbolTable) -> TimerHistory.Line {
+    guard !name.isNone else { return .checkStart }
+    if let known = timerLines[name] { return known }
+    let line: TimerHistory.Line =
+      names.ends(name, with: "end")
+      ? .checkEnd : names.ends(name, with: "start") ? .checkStart : .wholeTask
+    timerLines[name] = line
+    return line
+  }
+
+  func recordConnections(_ event: Event) {
+    if clients[Int(event.node.rawValue)].record(event) { revision += 1 }
+  }
+
+  /// Records the outcome of a member report, a sync or a verification.
+  func recordDistro(_ event: Event, _ cluster: ClusterState) {
+    let isSuccess = event.kind == .distroEnd && event.flags.contains(.ok)
+    // Successes are most lines of a healthy cluster, and say something only beside a failure.
+    if isSuccess, event.at - Tolerance.retryGap > lastDistroFailure { return }
+    guard let direction = direction(of: event, cluster) else { return }
+    guard !isSuccess else {
+      return distroLinks[direction, default: LinkHistory()].recordSuccess(at: event.at)
+    }
+    lastDistroFailure = max(lastDistroFailure, event.at)
+    let isNew = distroLinks[direction, default: LinkHistory()].recordFailure(
+      at: event.at, maxGapMs: cluster.tolerance(at: event.at).reportGap, followsSuccess: false)
+    if isNew { revision += 1 }
+  }
+
+  /// Records a Raft request that failed, or an error about a peer in the Raft log.
+  func recordRaftFailure(_ event: Event, _ cluster: ClusterState) {
+    guard let direction = direction(of: event, cluster) else { return }
+    let isNew = raftLinks[direction, default: LinkHistory()].recordFailure(
+      at: event.at, maxGapMs: Tolerance.raftErrorGap,
+      followsSuccess: event.kind == .raftRpcFailed && event.consecutiveErrorCount == 1)
+    if isNew { revision += 1 }
+  }
+
+  private func direction(of event: Event, _ cluster: ClusterState) -> Direction? {
+    guard !event.peer.isNone, let peer = cluster.node(of: event.peer), peer != event.node else {
+      return nil
+    }
+    return Direction(from: event.node, to: peer)
+  }
+}

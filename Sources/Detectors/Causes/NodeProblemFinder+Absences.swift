@@ -1,0 +1,199 @@
+import Analysis
+import Primitives
+
+// The times in which a node's process did not run.
+extension NodeProblemFinder {
+  // MARK: down
+
+  /// Adds the downtime before each restart.
+  mutating func addRestarts() {
+    for start in absences where start.rule == .nodeRestarted {
+      guard let node = start.affected.first else { continue }
+      let state = cluster.state(of: node)
+      // The previous start, or the beginning of the log.
+      let before = state.started.last { $0.at < start.ended }?.at ?? state.firstSeen ?? .distantPast
+      let stops = state.stopping.filter { $0.at > before && $0.at < start.ended }
+      // A start that failed stopped nothing, but it explains why peers missed the node from then on.
+      // Later stops do not count either if the node was never seen up.
+      let ends = state.started.first?.at == start.ended ? stops.prefix(1) : stops[...]
+      let stop =
+        ends.first { !state.failedStartStops.contains($0) }
+        ?? (cluster.nodeCount > 1 ? stops.first : nil)
+      // A silence that ended while the node still ran was a pause.
+      let gone = stop?.at ?? start.ended - Tolerance.longestStart
+      let silence = absences.borrowed.first {
+        $0.rule == .nodeSilent && $0.affected == [node] && $0.began > before
+          && $0.began < start.ended && $0.ended >= gone
+          && $0.ended <= start.ended + Tolerance.sameMoment
+      }
+      let lack =
+        silence ?? (stop == nil ? missed(node, until: start) : nil)
+      let began = min(stop?.at ?? start.ended, lack?.began ?? start.ended)
+      let lines = [stop ?? lack?.evidence.first].compactMap { $0 } + start.evidence
+      let down = NodeProblem(
+        kind: .down, nodes: [node], began: began, ended: start.ended, isOver: true,
+        verdict: .proved, evidence: lines, isOrderly: stop != nil,
+        hadFailed: stop == nil
+          && stops.contains {
+            cluster.coverage.shows(.nacos, on: node, from: $0.at, to: before).isComplete
+          })
+      append(concluded(down, from: [.hasEnded: true, .isAbsent: true]))
+    }
+  }
+
+  /// The earliest member loss that lasted until the node restarted.
+  ///
+  /// It dates the downtime when the node's own logs do not.
+  private func missed(_ node: NodeID, until start: Finding) -> Finding? {
+    let before =
+      cluster.state(of: node).started.last { $0.at < start.ended }?.at ?? .distantPast
+    let losses = absences.borrowed.filter {
+      $0.rule == .memberFlapping && $0.began > before && $0.began < start.ended
+        && abs($0.ended - start.ended) <= Tolerance.recovery
+    }
+    // A node that itself reports lost peers is still running.
+    guard !losses.contains(where: { $0.from == node }) else { return nil }
+    return losses.filter { $0.to == node }.min { $0.began < $1.began }
+  }
+
+  /// Adds a problem for each member that shut down for good while another kept running.
+  mutating func addStops() {
+    let shutdown = cluster.shutdown
+    for node in cluster.servers {
+      // Applications may be stopped at any time.
+      guard let stop = cluster.lastStop(of: node),
+        shutdown == nil || stop.at < shutdown ?? stop.at,
+        cluster.departure(of: node) ?? .distantFuture > stop.at + Tolerance.sameMoment
+      else { continue }
+      let goesOn = cluster.servers.contains { other in
+        guard other != node else { return false }
+        if let later = cluster.lastStop(of: other) {
+          return later.at > stop.at + Tolerance.recovery
+        }
+        let seen = cluster.state(of: other).lastSeen ?? .distantPast
+        return seen > stop.at + Self.stoppingMs
+      }
+      guard
+        goesOn || cluster.failedToStart(node) || isMissed(node, since: now)
+      else { continue }
+      var down = NodeProblem(
+        kind: .down, nodes: [node], began: stop.at, ended: max(now, stop.at), isOver: false,
+        verdict: .proved, evidence: [stop], isOrderly: true)
+      down.isStarting = cluster.state(of: node).isStarting(at: now)
+      append(concluded(down, from: [.hasEnded: true, .isAbsent: true]))
+    }
+  }
+
+  /// True if a peer lost `node` at or before `moment`, and at `now` still does not list it or keeps failing to reach it.
+  private func isMissed(_ node: NodeID, since moment: Instant) -> Bool {
+    absences.borrowed.contains { loss in
+      guard loss.rule == .memberFlapping, loss.to == node, loss.healed != true, loss.began <= moment
+      else { return false }
+      return loss.variant == .list
+        || loss.evidence.contains { now - $0.at <= cluster.tolerance(at: now).firstFailure }
+    }
+  }
+
+  // MARK: silent, paused
+
+  /// The findings about nodes that stopped logging while their peers missed them, unless known downtime explains that.
+  var silences: [Finding] {
+    absences.borrowed.filter { silence in
+      silence.rule == .nodeSilent && silence.variant == .main && !silence.affected.isEmpty
+        && !found.borrowed.contains {
+          $0.signs[.isAbsent] == true && $0.nodes == silence.affected && $0.overlaps(silence)
+            && ($0.signs[.hasEnded] == true
+              || $0.began <= silence.began && silence.ended <= $0.ended)
+        }
+    }
+  }
+
+  /// True if a new process ended the silence; the logs may end before it is up.
+  func endsWithNewProcess(_ silence: Finding) -> Bool {
+    let state = cluster.state(of: silence.affected[0])
+    return state.processStart > silence.began
+      && state.processStart <= silence.ended + Tolerance.longestStart
+      && !state.stopping.contains { $0.at > silence.began && $0.at < state.processStart }
+  }
+
+  mutating func addSilences() {
+    for silence in silences {
+      let (node, isNew) = (silence.affected[0], endsWithNewProcess(silence))
+      let state = cluster.state(of: node)
+      var one = NodeProblem(silence)
+      if isNew { one.ended = max(one.ended, state.processStart) }
+      let isMissed = isMissed(node, since: one.ended)
+      // The first lines of a new process need not say that it is one, but peers reach a resumed node at once.
+      let hasResumed =
+        one.isOver && !(isMissed && now - one.ended < cluster.tolerance(at: now).detection)
+      var signs: NodeSigns = [.isMissed: true, .isAbsent: true]
+      if isNew || hasResumed && cluster.coverage.showsStart(of: node, at: silence.ended) {
+        signs[.hasEnded] = isNew
+      }
+      if hasResumed, !isNew { observeCollector(on: node, during: one.period, &signs, &one) }
+      one = concluded(one, from: signs, likeliest: .pause)
+      if !hasResumed, !one.candidates.isEmpty { one.kind = .silent }
+      if isNew {
+        one.isStarting = state.isStarting(at: now) && (isMissed || state.unfinishedStart != nil)
+      }
+      if one.isStarting || !hasResumed && !isNew {
+        (one.isOver, one.ended) = (false, max(now, one.ended))
+      }
+      append(one)
+    }
+  }
+
+  // MARK: majority
+
+  /// Adds the times in which so many members were away that the running ones could not elect a leader.
+  ///
+  /// On 1.x an offline does not need Raft.
+  mutating func addLostMajorities() {
+    let away = found.borrowed.filter { $0.isUnresponsive && $0.nodes.count == 1 }
+    let changes = away.indices.flatMap { index in
+      [(at: away[index].began, index: index, isStart: true)]
+        + (away[index].isOver ? [(max(away[index].began, away[index].ended), index, false)] : [])
+    }
+    var current: Set<Int> = []
+    var loss: (began: Instant, parts: Set<Int>)?
+    // A member that an operator removes no longer counts.
+    let departures = cluster.servers.compactMap(cluster.departure).map { ($0, -1, false) }
+    for (at, index, isStart) in (changes + departures).sorted(by: { $0.0 < $1.0 }) {
+      if isStart { current.insert(index) } else { current.remove(index) }
+      let members = current.filter { cluster.wasMember(away[$0].nodes[0], at: at) }
+      if leavesNoMajority(Set(members.map { away[$0].nodes[0] }).count, at: at) {
+        loss = (loss?.began ?? at, members.union(loss?.parts ?? []))
+      } else if let (began, parts) = loss.take() {
+        addLostMajority(parts.sorted().map { away[$0] }, from: began, until: at)
+      }
+    }
+    if let (began, parts) = loss {
+      addLostMajority(parts.sorted().map { away[$0] }, from: began, until: nil)
+    }
+  }
+
+  private func leavesNoMajority(_ awayCount: Int, at moment: Instant) -> Bool {
+    let count = cluster.memberCount(at: moment)
+    // Two nodes are usually a part of a cluster whose list of members was not read.
+    return count > 2 && 2 * awayCount >= count
+  }
+
+  private mutating func addLostMajority(_ parts: [NodeProblem], from: Instant, until: Instant?) {
+    let nodes = Set(parts.flatMap(\.nodes)).sorted()
+    let noticed = from + Tolerance.raftNotice
+    let hasWitness = cluster.servers.contains {
+      !nodes.contains($0) && cluster.wasMember($0, at: from) && hasDataPort($0)
+        && !cluster.state(of: $0).isV1(at: from)
+        && cluster.state(of: $0).lastSeen ?? .distantPast >= noticed
+    }
+    guard hasWitness, until ?? now >= noticed else { return }
+    let problem = NodeProblem(
+      kind: .unidentified, nodes: nodes, began: from, ended: until ?? now, isOver: until != nil,
+      verdict: .proved)
+    var one = concluded(problem, from: [.lacksMajority: true])
+    let symptoms = raft.borrowed.filter { one.overlaps($0) }.compactMap(\.evidence.first)
+    one.evidence = Array(symptoms.prefix(2)) + parts.compactMap(\.evidence.first)
+    if symptoms.isEmpty { one.verdict = min(one.verdict, .likely) }
+    append(one)
+  }
+}

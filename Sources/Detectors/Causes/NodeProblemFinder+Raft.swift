@@ -1,0 +1,157 @@
+import Analysis
+import Primitives
+
+// The causes of raft problems between nodes that reach each other.
+extension NodeProblemFinder {
+  /// Adds the nodes that are outside their raft groups; those whose addresses changed together are one problem.
+  mutating func addExclusions(_ findings: [Finding]) {
+    let all = findings.borrowed.filter { $0.rule == .raftMemberMissing && $0.variant != .unseen }
+    for finding in all.inOrder() {
+      // While the peers do not list the node, that is the cause.
+      let isMoved = finding.variant == .address
+      guard let own = isMoved ? finding : unexplained(finding, needing: .distro) else { continue }
+      let signs: NodeSigns = [
+        .isOutsideGroup: true, .lacksLeader: true, .hasLostAddresses: isMoved,
+        .isUnlisted: finding.variant == .list,
+      ]
+      var one = concluded(NodeProblem(own), from: signs)
+      one.groups = finding.raftGroups
+      guard isMoved,
+        let index = found.lastIndex(where: { $0.kind == one.kind && $0.overlaps(finding) })
+      else {
+        append(one)
+        continue
+      }
+      found[index].nodes = Set(found[index].nodes + one.nodes).sorted()
+      found[index].groups = Set(found[index].groups + one.groups).sorted()
+      found[index].ended = max(found[index].ended, one.ended)
+      found[index].isOver = found[index].isOver && one.isOver
+      found[index].evidence += one.evidence
+    }
+  }
+
+  /// Adds a problem for each node that stops following its raft groups although all nodes see each other.
+  mutating func addStuckGroups(_ findings: [Finding]) {
+    let stuck = raft.filter { $0.rule == .raftGroupStuck && $0.variant != .unanswered }
+    // A single server has no peers.
+    let nodes = Set(stuck.flatMap(\.affected)).sorted().filter {
+      cluster.servers.count > 1 || cluster.membership.list(of: $0).count > 1
+    }
+    let runs = nodes.flatMap { node in
+      Self.runs(
+        of: stuck.filter { $0.affected == [node] && !follows($0, on: node) },
+        maxGapMs: cluster.tolerance(at: now).oneFault)
+    }
+    // A node that is stuck for long can take the majority away from one that is stuck briefly.
+    for run in runs.sorted(by: { Self.durationMs($0) > Self.durationMs($1) }) {
+      let node = run[0].affected[0]
+      let own = run.filter { !follows($0, on: node) }
+      guard own.count > 1, Self.durationMs(own) >= Tolerance.elections,
+        !isAheadOfUpgrade(node, at: own[0].began)
+      else { continue }
+      var one = NodeProblem(of: [node], .likely, over: own)
+      let signs = signs(of: node, during: one, findings)
+      // These have a problem of their own, if they last.
+      guard signs[.isMissed] != true, signs[.isOutsideGroup] != true else { continue }
+      one.port = Int(own[0].measured[.port] ?? 0)
+      one.isPartlyRecovered = !one.isOver && Self.hasRecoveredGroup(own)
+      one = concluded(one, from: signs, likeliest: .raftPort)
+      if !one.candidates.isEmpty { one.verdict = .possible }
+      append(one)
+    }
+  }
+
+  /// True if most members still run 1.x, and so lack the raft groups of a node that has been upgraded.
+  private func isAheadOfUpgrade(_ node: NodeID, at moment: Instant) -> Bool {
+    !cluster.state(of: node).isV1(at: moment)
+      && 2 * cluster.servers.count { cluster.state(of: $0).isV1(at: moment) }
+        >= cluster.memberCount(at: moment)
+  }
+
+  private static func durationMs(_ findings: [Finding]) -> Int64 {
+    guard let from = findings.map(\.began).min(), let to = findings.map(\.ended).max() else {
+      return 0
+    }
+    return to - from
+  }
+
+  /// The signs of a node that does not follow its raft groups.
+  private func signs(of node: NodeID, during problem: NodeProblem, _ findings: [Finding])
+    -> NodeSigns
+  {
+    let near = findings.borrowed.filter { problem.overlaps($0) && !isAboutAbsentPeer($0, of: node) }
+    let own = near.filter { $0.opener?.node == node }
+    var signs: NodeSigns = [.isAbsent: false, .lacksLeader: true]
+    // The log with the pre-votes would have this line beside each.
+    signs[.isOutsideGroup] = own.contains {
+      $0.rule == .raftMemberMissing && $0.variant != .unseen || $0.logged?.event == .raftExcluded
+    }
+    // In a cut every report fails, so a log that covers the last of them is enough.
+    let lastReportsMs = cluster.tolerance(at: problem.began).firstFailure
+    if own.contains(where: { $0.rule == .memberFlapping }) {
+      signs[.isMissed] = true
+    } else if showsEnd(of: problem, in: .nacosCluster, on: node, last: lastReportsMs)
+      || keptSyncing(node, during: problem, near)
+    {
+      signs[.isMissed] = false
+    }
+    return signs
+  }
+
+  /// True if `node` only lost a peer that had a fault of its own.
+  private func isAboutAbsentPeer(_ finding: Finding, of node: NodeID) -> Bool {
+    guard finding.rule == .memberFlapping || finding.rule == .syncFailed else { return false }
+    let peer = finding.from == node ? finding.to : finding.from
+    return found.borrowed.contains {
+      $0.nodes == [peer] && $0.blockage.explains([.distro], at: finding.began)
+        && $0.mayEnd(finding, [.distro])
+    }
+  }
+
+  /// True if a node exchanged instances with its peers throughout a problem.
+  ///
+  /// That shows that it still reached them when nacos-cluster.log has no line, as it has none while all is well.
+  private func keptSyncing(_ node: NodeID, during problem: NodeProblem, _ findings: [Finding])
+    -> Bool
+  {
+    let margin = Tolerance.elections
+    return cluster.state(of: node).processStart == .distantPast
+      && cluster.coverage.shows(
+        .protocolDistro, on: node, from: problem.began + margin, to: problem.ended - margin
+      ).isComplete
+      && !findings.borrowed.contains {
+        ($0.rule == .syncFailed || $0.rule == .memberFlapping) && [$0.from, $0.to].contains(node)
+      }
+  }
+
+  /// True if a group recovered for good after all the groups that are still stuck had lost their leader.
+  private static func hasRecoveredGroup(_ findings: [Finding]) -> Bool {
+    let open = findings.borrowed.filter { $0.healed != true }
+    return findings.borrowed.contains { one in
+      one.healed == true && open.allSatisfy { $0.key != one.key && $0.began < one.ended }
+    }
+  }
+
+  /// Adds a closed port for each peer without logs that does not answer a raft leader.
+  mutating func addUnansweredPorts() {
+    for finding in raft
+    where finding.rule == .raftGroupStuck && finding.variant == .unanswered
+      && !follows(finding, on: finding.from)
+    {
+      var closed = NodeProblem(finding)
+      closed.port = Int(finding.measured[.port] ?? 0)
+      (closed.reporter, closed.peers) = (finding.from, [finding.detail])
+      append(concluded(closed, from: [.isMissed: false, .isAbsent: false, .lacksLeader: true]))
+    }
+  }
+
+  /// True if another node problem explains the finding.
+  private func follows(_ finding: Finding, on node: NodeID) -> Bool {
+    found.borrowed.contains {
+      // The closed Raft port of one node says nothing about that of another.
+      $0.signs[.isMissed] != false && !$0.isMild && $0.blockage.explains([.raft], at: finding.began)
+        && $0.mayEnd(finding, [.raft])
+        && ($0.involves(anyOf: [node]) || $0.stopsGroup(finding, among: found))
+    }
+  }
+}

@@ -1,0 +1,171 @@
+import Analysis
+import Primitives
+
+// The times in which a running node lacked something: files, names, its database, its clients or its logs.
+extension NodeProblemFinder {
+  /// The time for which errors must recur to be more than one failed request, in ms.
+  private static let lastingMs = OwnDuration.seconds(5)
+  /// The fewest clients whose silence says more about the network than about one of their hosts.
+  private static let minLostClientCount = 10
+
+  /// The errors in which a server says that it lacks a resource.
+  func errors(_ resource: ErrorDefinition.Resource, on node: NodeID) -> [Finding] {
+    shortages.borrowed.filter { $0.logged?.resource == resource && $0.affected == [node] }
+  }
+
+  /// Adds a problem for each time in which running members of a cluster kept logging the lack of a resource.
+  ///
+  /// The errors of a single server are the better answer, because they say more than a problem does.
+  mutating func addShortages(of resources: [ErrorDefinition.Resource], _ findings: [Finding]) {
+    guard cluster.nodeCount > 1, !shortages.isEmpty else { return }
+    let others = findings.borrowed.filter {
+      $0.logged.map { $0.isSevere && $0.resource == nil && !$0.isFromApplication } == true
+    }
+    for resource in resources {
+      guard let (sign, channel) = resource.observation else { continue }
+      let errors = shortages.borrowed.filter {
+        $0.logged?.resource == resource && isOwnFault($0, channel, besides: others)
+      }
+      // All nodes share the database.
+      let groups = Dictionary(grouping: errors) { resource == .database ? [] : $0.affected }
+      for (_, group) in groups.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) }) {
+        for run in Self.runs(of: group, maxGapMs: Tolerance.retryGap) {
+          addShortage(run, sign: sign)
+        }
+      }
+    }
+  }
+
+  /// True if a running node logged the error, and neither another problem nor a more specific error explains it.
+  private func isOwnFault(_ error: Finding, _ channel: NodeChannel, besides others: [Finding])
+    -> Bool
+  {
+    guard let node = error.affected.first, let logged = error.logged, error.severity > .info,
+      wasUp(node, at: error.ended)
+    else { return false }
+    let isExplained = found.borrowed.contains { problem in
+      problem.nodes.contains(node)
+        && [error.began, error.ended].allSatisfy { problem.blockage.explains([channel], at: $0) }
+    }
+    let hasReason = others.contains {
+      $0.began <= error.ended && error.began <= $0.ended && $0.logged.map(logged.follows) == true
+    }
+    return !isExplained && !hasReason && (channel != .names || failsToFindPeers(error, on: node))
+  }
+
+  private func wasUp(_ node: NodeID, at moment: Instant) -> Bool {
+    let state = cluster.state(of: node)
+    return !cluster.isStartingOrStopping(node, at: moment)
+      && moment < min(state.unfinishedStart ?? .distantFuture, state.lastStop?.at ?? .distantFuture)
+      && !state.failedStartStops.contains { abs($0.at - moment) <= Tolerance.longestStart }
+  }
+
+  /// True if failed lookups keep a node from running peers that do reach it.
+  ///
+  /// The name of a pod is gone while the pod is, and a node that is cut off does not reach its name server either.
+  private func failsToFindPeers(_ error: Finding, on node: NodeID) -> Bool {
+    func isRunning(_ peer: NodeID) -> Bool {
+      cluster.isRunning(peer, at: error.ended) && cluster.wasMember(peer, at: error.ended)
+        && !found.borrowed.contains {
+          $0.isUnresponsive && $0.nodes == [peer] && $0.blockage.explains([.names], at: error.ended)
+        }
+    }
+    let from = error.ended - cluster.tolerance(at: error.ended).firstFailure
+    let failing = cluster.failingDirections(in: from...error.ended)
+    return failing.contains { $0.from == node && isRunning($0.to) }
+      && !failing.contains {
+        $0.to == node && isRunning($0.from) && errors(.lookup, on: $0.from).isEmpty
+      }
+  }
+
+  private mutating func addShortage(_ errors: [Finding], sign: NodeSign) {
+    var one = NodeProblem(of: Array(Set(errors.flatMap(\.affected))), .proved, over: errors)
+    guard one.ended - one.began >= Self.lastingMs else { return }
+    one.isOver = errors.allSatisfy { error in
+      let state = cluster.state(of: error.affected[0])
+      return error.healed == true || state.processStart > error.ended
+        || state.lastStop != nil || now - error.ended > error.logged?.quietMs ?? 0
+    }
+    if !one.isOver { one.ended = max(one.ended, now) }
+    one.evidence = one.nodes.flatMap { node in
+      errors.first { $0.affected == [node] }?.evidence ?? []
+    }
+    append(concluded(one, from: [sign: true]))
+  }
+
+  /// Splits findings wherever more than `maxGapMs` lie between them.
+  static func runs(of findings: [Finding], maxGapMs: Int64) -> [[Finding]] {
+    var runs: [[Finding]] = []
+    var end = Instant.distantPast
+    for one in findings.sorted(by: { $0.began < $1.began }) {
+      if runs.isEmpty || one.began > end + maxGapMs { runs.append([]) }
+      runs[runs.count - 1].append(one)
+      end = max(end, one.ended)
+    }
+    return runs
+  }
+
+  // MARK: clients
+
+  /// Adds a problem for each time at which nodes lost their clients, and nothing else about them explains that.
+  mutating func addClientLosses() {
+    let losses = cluster.servers.flatMap(cluster.observations.clientLosses).filter { loss in
+      let node = loss.doubt.node
+      return !cluster.isStartingOrStopping(node, at: loss.doubt.at)
+        && !found.borrowed.contains {
+          $0.nodes.contains(node) && $0.blockage.explains([.clients], at: loss.began)
+        }
+    }
+    var rest = losses.sorted { $0.began < $1.began }[...]
+    while let first = rest.first {
+      let group = rest.prefix { $0.began - first.began <= NacosTiming.idleConnection }
+      rest.removeFirst(group.count)
+      let (nodes, count) = (Set(group.map(\.doubt.node)), group.reduce(0) { $0 + $1.lostCount })
+      guard count >= Self.minLostClientCount else { continue }
+      // Clients move to a node that they still reach, and do not come back.
+      let isLeft = cluster.servers.contains {
+        !nodes.contains($0) && cluster.observations.clientCount(of: $0) > 0
+          && cluster.isRunning($0, at: now)
+      }
+      let end = isLeft ? group.map(\.fall.at).max() : group.compactMap(\.recovery?.at).min()
+      var one = NodeProblem(
+        kind: .unidentified, nodes: nodes.sorted(), began: first.began, ended: end ?? now,
+        isOver: end != nil, verdict: .proved, evidence: group.flatMap { [$0.doubt, $0.fall] })
+      one.count = count
+      one.port = MemberPort.clients.number(
+        of: cluster.nodeNames.addresses(of: first.doubt.node).first)
+      append(concluded(one, from: [.losesClients: true]))
+    }
+  }
+
+  // MARK: logs
+
+  /// Adds a problem for each gap in a continuously written log, or in all logs of a node that stayed reachable.
+  mutating func addLogHoles(_ findings: [Finding]) {
+    for hole in findings where hole.healed == true {
+      let isOfLog = hole.rule == .logGap && hole.variant == .main && hole.verdict == .likely
+      let isOfNode =
+        hole.rule == .nodeSilent && hole.variant == .unnoticed
+        && hole.ended - hole.began >= Tolerance.elections
+      guard isOfLog || isOfNode, unexplained(hole, needing: .logs) != nil else { continue }
+      var one = NodeProblem(hole)
+      one.verdict = .likely
+      join(concluded(one, from: [.losesLines: true]))
+    }
+  }
+}
+
+extension ErrorDefinition.Resource {
+  /// The sign that errors about it give, and the channel whose blockage explains them.
+  ///
+  /// Nil for memory, whose lack can outlast any problem, and for a stall, which the timers show better.
+  var observation: (sign: NodeSign, channel: NodeChannel)? {
+    switch self {
+    case .files: (.lacksFiles, .files)
+    case .disk: (.lacksDisk, .disk)
+    case .lookup: (.failsLookups, .names)
+    case .database: (.lacksDatabase, .database)
+    case .memory, .stall: nil
+    }
+  }
+}

@@ -1,0 +1,197 @@
+package import Analysis
+package import Primitives
+
+/// Finds the periods in which nodes had trouble, and gathers the signs of each; `NodeCause` decides what they mean.
+///
+/// This is a pure function of the findings and the cluster state, so live and batch runs agree.
+package struct NodeProblemFinder {
+  /// Longest gap between the stops of nodes in one cluster shutdown, in ms.
+  static let stoppingMs = OwnDuration.seconds(10)
+  /// The most members for which it is recorded who reached whom.
+  private static let maxReachCount = 9
+
+  let cluster: ClusterState
+  let now: Instant
+  /// The causes that may be concluded.
+  private let causes: [NodeCause]
+  var found: [NodeProblem] = []
+  /// The findings about restarts, silent nodes and lost members.
+  ///
+  /// Each of them searches this list, so it must not hold the thousands of findings on instances.
+  let absences: [Finding]
+  /// The findings about stuck or leaderless raft groups.
+  let raft: [Finding]
+  /// The errors in which a server says what it lacks.
+  let shortages: [Finding]
+  /// The long and the full garbage collections of each server.
+  let collections: [NodeID: [GarbageCollection]]
+
+  /// The node problems that `findings` and the cluster's observations indicate, sorted by start time.
+  ///
+  /// Logged errors must not have been triaged yet. Tests pass fewer `causes`, to see what happens to an unknown one.
+  package static func of(
+    _ findings: [Finding], at now: Instant, _ cluster: ClusterState,
+    among causes: [NodeCause] = NodeCause.allCases
+  ) -> [NodeProblem] {
+    var all = NodeProblemFinder(
+      cluster: cluster, now: now, causes: causes,
+      absences: findings.borrowed.filter {
+        $0.rule == .nodeRestarted || $0.rule == .nodeSilent || $0.rule == .memberFlapping
+      },
+      raft: findings.borrowed.filter { $0.rule == .raftGroupStuck || $0.rule == .raftNoLeader },
+      shortages: findings.borrowed.filter {
+        $0.logged.map { $0.resource != nil && !$0.isFromApplication && !$0.isPasted } == true
+      },
+      collections: Dictionary(
+        uniqueKeysWithValues: cluster.servers.map { ($0, cluster.collections(on: $0)) }))
+    // Each step sees only what the earlier ones leave unexplained, so a node's own evidence comes before the network.
+    all.addMisconfigured(findings)
+    all.addExclusions(findings)
+    all.addRestarts()
+    all.addStops()
+    all.addSlowSpells(findings)
+    all.addSilences()
+    all.addStallsBeforeLosses(findings)
+    all.addShortages(of: [.files, .lookup, .disk], findings)
+    all.addLostMajorities()
+    all.addMemberLosses()
+    all.addShortages(of: [.database], findings)
+    all.addClientLosses()
+    all.addLogHoles(findings)
+    all.addSlowNodes(findings)
+    all.addStuckGroups(findings)
+    all.addUnansweredPorts()
+    return all.finished()
+  }
+
+  private func finished() -> [NodeProblem] {
+    // Nodes that lose each other just before the logs end may simply have been stopped one after another, and not all
+    // of them have noticed yet.
+    var all = found.filter {
+      $0.isOver || $0.definition.place != .network || $0.signs.contains { $1 && $0.isOwnEvidence }
+        || now - $0.began >= max(Self.stoppingMs, $0.tolerance.firstFailure)
+    }
+    let unexplained = all.filter { $0.cause == nil }
+    for index in all.indices {
+      let one = all[index]
+      if one.verdict == .proved, one.kind != .down,
+        unexplained.contains(where: { $0.began <= one.ended && one.began <= $0.ended })
+          || one.definition.place == .network && one.nodes.contains(where: { wasLate($0, in: one) })
+      {
+        all[index].verdict = .likely
+      }
+      let members = cluster.servers.filter { cluster.wasMember($0, at: one.began) }
+      if one.definition.place == .network, (3...Self.maxReachCount).contains(members.count) {
+        all[index].reach = cluster.reach(among: members, in: one.period)
+      }
+    }
+    return all.sorted {
+      ($0.began, $0.nodes.first?.rawValue ?? 0, $0.kind.rawValue)
+        < ($1.began, $1.nodes.first?.rawValue ?? 0, $1.kind.rawValue)
+    }
+  }
+
+  /// Returns the problem with the cause that its signs leave.
+  ///
+  /// Of several causes it gets `likeliest`, and is no more than likely. A single one needs all its evidence, because
+  /// the table cannot know every fault.
+  func concluded(_ problem: NodeProblem, from signs: NodeSigns, likeliest: NodeCause? = nil)
+    -> NodeProblem
+  {
+    // On 1.x, data, member reports and clients share the main port, so Raft decides nothing about them.
+    let hasOnePort = problem.nodes.first.map { !hasDataPort($0) } ?? false
+    let possible = causes.filter { !hasOnePort || $0 != .syncPort }
+    let remaining = NodeCause.remaining(given: signs, among: possible)
+    var one = problem
+    one.signs = signs
+    one.cause = remaining.first { $0 == likeliest } ?? remaining.first
+    let isComplete = one.definition.evidence.keys.allSatisfy {
+      signs[$0] != nil || hasOnePort && $0 == .lacksLeader
+    }
+    if remaining.count > 1 {
+      (one.candidates, one.verdict) = (remaining, min(one.verdict, .likely))
+    } else if remaining.isEmpty || !isComplete {
+      one.cause = nil
+      one.excluded = NodeCause.suggested(by: signs, among: possible).filter {
+        !remaining.contains($0)
+      }
+    }
+    (one.kind, one.verdict) = (one.definition.kind, min(one.verdict, one.definition.certainty))
+    return one
+  }
+
+  /// True if the node has a separate port for synchronisation.
+  func hasDataPort(_ node: NodeID) -> Bool {
+    cluster.version(of: node)?.has(.instancesApart) ?? true
+  }
+
+  mutating func append(_ problem: NodeProblem) {
+    found.append(problem)
+    found[found.count - 1].memberCount = cluster.memberCount(at: problem.began)
+  }
+
+  /// Adds a problem, merging it with one of the same kind that ended seconds earlier.
+  mutating func join(_ one: NodeProblem) {
+    guard
+      let index = found.lastIndex(where: {
+        $0.kind == one.kind && $0.cause == one.cause && $0.nodes == one.nodes
+          && one.began - $0.ended <= $0.tolerance.oneFault && $0.began <= one.ended
+      })
+    else { return append(one) }
+    found[index].ended = max(found[index].ended, one.ended)
+    found[index].isOver = found[index].isOver && one.isOver
+    found[index].verdict = max(found[index].verdict, one.verdict)
+    found[index].evidence += one.evidence
+    if one.candidates.isEmpty { found[index].candidates = [] }
+    if found[index].reporter != one.reporter { found[index].reporter = .none }
+  }
+
+  /// The part of a finding that no problem found so far explains by blocking `channel`; nil if it is fully explained.
+  ///
+  /// A finding that outlasts such a problem has its own cause from then on. A fault of the network explains only the
+  /// findings that it was made from, since another may follow it at once.
+  func unexplained(_ finding: Finding, needing channel: NodeChannel) -> Finding? {
+    let nodes = finding.affected + [finding.from]
+    let fitting = found.borrowed.filter {
+      $0.blocks(channel) && $0.nodes.contains(where: nodes.contains) && !$0.isMild
+        && ($0.definition.place != .network || $0.signs.contains { $1 && $0.isOwnEvidence })
+    }
+    guard let first = fitting.last(where: { $0.blockage.explains([channel], at: finding.began) })
+    else { return finding }
+    if finding.ended <= first.began || fitting.contains(where: { $0.mayEnd(finding, [channel]) }) {
+      return nil
+    }
+    var remainder = finding
+    remainder.began = max(finding.began, first.ended)
+    return remainder
+  }
+
+  /// Adds a problem for each misconfigured node.
+  ///
+  /// A peer missing from the others' lists is skipped, since the lists may be at fault.
+  private mutating func addMisconfigured(_ findings: [Finding]) {
+    for finding in findings
+    where finding.rule == .clusterMisconfigured
+      && ![.stranger, .standalone].contains(finding.variant)
+    {
+      append(concluded(NodeProblem(finding), from: [.isUnlisted: true, .hasLostAddresses: false]))
+    }
+  }
+}
+
+extension NodeProblem {
+  /// Creates a problem without a cause that has the duration, nodes and evidence of one finding.
+  init(_ finding: Finding) { self.init(of: finding.affected, finding.verdict, over: [finding]) }
+
+  /// Creates a problem without a cause that spans all the given findings.
+  init(of nodes: [NodeID], _ verdict: Certainty, over findings: [Finding]) {
+    self.init(
+      kind: .unidentified, nodes: nodes.sorted(),
+      began: findings.map(\.began).min() ?? .distantPast,
+      ended: findings.map(\.ended).max() ?? .distantPast,
+      isOver: findings.allSatisfy { $0.healed == true }, verdict: verdict,
+      evidence: findings.flatMap(\.evidence))
+  }
+
+  var period: ClosedRange<Instant> { began...max(began, ended) }
+}

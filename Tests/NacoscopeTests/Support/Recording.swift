@@ -1,0 +1,56 @@
+import Analysis
+import Detectors
+import Foundation
+import Input
+import Reports
+import Testing
+
+@testable import Pipeline
+
+/// The logs of a cluster with a fault: a capture in `accuracy/`, or lines written by a test.
+enum Recording: Sendable {
+  case packed(archive: String, directory: String)
+  case written([String: String])
+
+  /// The capture `SET/VERSION/NAME`.
+  static func capture(_ set: String, _ version: String, _ name: String) -> Recording {
+    .packed(archive: "captures/\(set)/\(version)-\(name)", directory: "\(version)/\(name)")
+  }
+
+  /// The report, and the node problems that would be found with only some of the causes.
+  func analysed() throws -> (report: Report, problems: ([NodeCause]) -> [NodeProblem]) {
+    try ScratchDirectory.with { folder in
+      let root = try write(to: folder)
+      var options = RunOptions()
+      options.sources = Fixture.names(in: root).filter {
+        $0.hasPrefix("node") || $0.hasPrefix("10.")
+      }
+      .map { SourceArgument(path: root.appendingPathComponent($0).path) }
+      var run = BatchRun(options, Analysis.patterns)
+      let report = run.run()
+      let cluster = run.analyzer.clusterState
+      let findings = run.analyzer.standing.map { $0.healedIfQuiet(cluster) }
+      return (report, { NodeProblemFinder.of(findings, at: cluster.now, cluster, among: $0) })
+    }
+  }
+
+  /// Writes the logs below `folder`, and returns the directory of the nodes.
+  private func write(to folder: URL) throws -> URL {
+    switch self {
+    case .packed(let archive, let directory):
+      let file = Fixture.package.appendingPathComponent("accuracy/\(archive).tar.xz")
+      let result = try ToolRunner.run(
+        "/usr/bin/python3", ["-m", "tarfile", "-e", file.path, folder.path])
+      try #require(result.status == 0, "\(result.err)")
+      return folder.appendingPathComponent(directory)
+    case .written(let logs):
+      for (name, text) in logs {
+        let file = folder.appendingPathComponent(name)
+        try FileManager.default.createDirectory(
+          at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+        try text.write(to: file, atomically: true, encoding: .utf8)
+      }
+      return folder
+    }
+  }
+}
