@@ -943,6 +943,7 @@ extension NodeProblem.Kind: MessageArgument {
     case .`outOfFiles`: return Message(generated: Bilingual("out of files", "句柄耗尽"))
     case .`database`: return Message(generated: Bilingual("no database", "数据库不通"))
     case .`clientsCut`: return Message(generated: Bilingual("clients lost", "客户端失联"))
+    case .`diskFull`: return Message(generated: Bilingual("disk full", "磁盘已满"))
     case .`nameLookup`: return Message(generated: Bilingual("no DNS", "解析失败"))
     case .`unidentified`: return Message(generated: Bilingual("cause unknown", "原因不明"))
     }
@@ -1308,7 +1309,7 @@ package struct WordingFleet: MessageArgument, Hashable {
   package static var `noLogs`: Self { Self(message: Message(generated: Bilingual("no Nacos log was recognised", "没有识别到 Nacos 日志"))) }
 }
 
-package enum WordingEvent: String, CaseIterable, Sendable { case `cut-off`, `link`, `slow`, `port-closed`, `paused`, `silent`, `down`, `log-hole`, `split`, `one-way`, `lossy`, `majority-lost`, `heap-full`, `out-of-files`, `database`, `clients-cut`, `name-lookup`, `unidentified` }
+package enum WordingEvent: String, CaseIterable, Sendable { case `cut-off`, `link`, `slow`, `port-closed`, `paused`, `silent`, `down`, `log-hole`, `split`, `one-way`, `lossy`, `majority-lost`, `heap-full`, `out-of-files`, `database`, `clients-cut`, `disk-full`, `name-lookup`, `unidentified` }
 
 extension WordingEvent: MessageArgument {
   package var message: Message {
@@ -1329,6 +1330,7 @@ extension WordingEvent: MessageArgument {
     case .`out-of-files`: return Message(generated: Bilingual("a node ran out of open files", "有节点文件句柄耗尽"))
     case .`database`: return Message(generated: Bilingual("the database could not be reached", "数据库无法访问"))
     case .`clients-cut`: return Message(generated: Bilingual("the clients could not reach the nodes", "客户端无法访问节点"))
+    case .`disk-full`: return Message(generated: Bilingual("the disk of a node was full", "有节点磁盘写满"))
     case .`name-lookup`: return Message(generated: Bilingual("a node could not resolve names", "有节点无法解析主机名"))
     case .`unidentified`: return Message(generated: Bilingual("nodes had trouble of unknown cause", "节点异常，原因不明"))
     }

@@ -226,6 +226,7 @@ extension NodeCause: MessageArgument {
     case .`cpu`: return Message(generated: Bilingual("a lack of CPU", "CPU 不足"))
     case .`heapFull`: return Message(generated: Bilingual("a full heap", "堆占满"))
     case .`outOfFiles`: return Message(generated: Bilingual("the limit of open files", "打开文件数达到上限"))
+    case .`diskFull`: return Message(generated: Bilingual("a full disk", "磁盘写满"))
     case .`lostLog`: return Message(generated: Bilingual("a lost log", "日志丢失"))
     case .`database`: return Message(generated: Bilingual("a database outage", "数据库故障"))
     case .`nameLookup`: return Message(generated: Bilingual("failed name lookups", "域名解析失败"))

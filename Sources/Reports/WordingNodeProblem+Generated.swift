@@ -3,7 +3,7 @@
 
 import Primitives
 
-package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `database`, `nameLookup`, `clientsCut`, `allClientsCut`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `unidentified` }
+package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `nameLookup`, `clientsCut`, `allClientsCut`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `unidentified` }
 
 extension WordingNodeProblem {
   func texts(count: any CountedArgument, detail: any MessageArgument, groups: any MessageArgument, longest: any MessageArgument, nodes: any CountedArgument, observed: any MessageArgument, others: any MessageArgument, peer: any MessageArgument, peers: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument, reporter: any MessageArgument, stall: any MessageArgument, time: any MessageArgument) -> ProblemTexts {
@@ -234,6 +234,11 @@ title: Message(generated: Bilingual("{nodes} could not open any more files or co
 text: Message(generated: Bilingual("For {time} {nodes} was at its limit of open files. Each connection counts as a file, so new ones failed.", "{nodes} 在 {time} 内处于打开文件数的上限。每个连接都占用一个文件句柄，因此新连接会失败。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Compare the entries of /proc/PID/fd with /proc/PID/limits on {nodes}. Raise the limit (ulimit -n, LimitNOFILE), or find the client that holds the connections (ss -tn).", "请在 {nodes} 上比较 /proc/PID/fd 的数量与 /proc/PID/limits。提高上限（ulimit -n、LimitNOFILE），或找出占用连接的客户端（ss -tn）。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} cannot open any more files or connections", "{nodes} 打开的文件或连接已达上限"), ["nodes": nodes.message]))
+    case .`diskFull`: return ProblemTexts(
+title: Message(generated: Bilingual("The disk of {nodes} was full", "{nodes} 的磁盘曾被写满"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} could not write to its disk. Raft stores each offline there, and the logs may lack lines.", "{nodes} 在 {time} 内无法写入磁盘。Raft 会把每次下线写到磁盘上，日志也可能缺少内容。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("See what is large on {nodes} (du -sh logs/* data/*); usually it is the access log. Free some space, then restart the node.", "请查看 {nodes} 上的空间占用（du -sh logs/* data/*），通常是访问日志。腾出空间后重启该节点。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("The disk of {nodes} is full", "{nodes} 的磁盘已满"), ["nodes": nodes.message]))
     case .`database`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not reach the database", "{nodes} 曾无法访问数据库"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} connections to the database failed. Configurations and users need it; instances do not.", "{time} 内到数据库的连接失败。配置和用户依赖数据库，实例不依赖。"), ["time": time.message]),
@@ -413,6 +418,9 @@ advice: [Message(generated: Bilingual("Restart them one at a time, with more hea
     case .`outOfFiles`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes could not open any more files or connections", "{count} 个节点打开的文件或连接达到上限"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Raise their limits (ulimit -n, LimitNOFILE).", "请提高这些节点的上限（ulimit -n、LimitNOFILE）。"))])
+    case .`diskFull`: return ProblemTexts(
+title: Message(generated: Bilingual("The disks of {count} nodes were full", "{count} 个节点的磁盘已满"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Free some space, then restart them one at a time.", "请腾出空间，再逐个重启这些节点。"))])
     case .`database`: return ProblemTexts()
     case .`nameLookup`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes could not resolve the names of their peers", "{count} 个节点无法解析其他节点的主机名"), ["count": count.message]),

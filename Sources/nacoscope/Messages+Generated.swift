@@ -384,6 +384,7 @@ enum KindWords {
   static var `out-of-files`: Bilingual { Bilingual("A node was at its limit of open files\nEach connection counts as a file, so new ones fail.\nRaise the limit (ulimit -n, LimitNOFILE), or find the client that holds the connections.", "节点打开的文件数达到上限\n每个连接都占用一个文件句柄，因此新连接会失败。\n提高上限（ulimit -n、LimitNOFILE），或找出占用连接的客户端。") }
   static var `database`: Bilingual { Bilingual("Running nodes could not reach their database\nConfigurations and users need it; instances do not. A node does not start without it.\nCheck that the database runs, and test its address from the nodes.", "运行中的节点无法访问数据库\n配置和用户依赖数据库，实例不依赖。没有数据库，节点无法启动。\n确认数据库在运行，并在节点上测试其地址。") }
   static var `clients-cut`: Bilingual { Bilingual("Most gRPC clients of some or all nodes fell silent together\nThe nodes drop them with their instances. The way to the nodes was blocked, or the hosts of the clients were gone.\nTest the port for clients (usually 9848) from the host of a client.", "部分或全部节点的多数 gRPC 客户端同时失去消息\n节点会将它们连同实例一起移除。通往节点的网络不通，或客户端的主机已不在。\n在客户端所在主机上测试客户端端口（通常为 9848）。") }
+  static var `disk-full`: Bilingual { Bilingual("A node could not write to its disk\nRaft stores each offline there, and its logs may lack lines.\nFree some space (du -sh logs/* data/*), then restart the node.", "节点无法写入磁盘\nRaft 会把每次下线写到磁盘上，它的日志也可能缺少内容。\n腾出空间（du -sh logs/* data/*），再重启该节点。") }
   static var `name-lookup`: Bilingual { Bilingual("A node could not resolve the names of running peers\nIt can send them no changes, although they reach it.\nLook up a name from cluster.conf on that node, and check its DNS server.", "节点无法解析正在运行的其他节点的主机名\n其他节点能访问它，但它无法向它们发送变更。\n在该节点上解析 cluster.conf 中的主机名，并检查它的 DNS 服务器。") }
   static var `unidentified`: Bilingual { Bilingual("Nodes had trouble that no known cause explains\nThe text says what was observed, and what that rules out. Nothing at the same time counts as proved.\nMake the checks that the answer names.", "节点出现异常，但已知的原因都无法解释\n正文说明观察到了什么、排除了什么。同一时间的其他结论都不算已证实。\n请按结论中列出的项目检查。") }
   static var `still-shown`: Bilingual { Bilingual("An instance is, or may be, still listed after an offline or a removal\nThe request failed, had no effect, did not reach every node, or was undone. Consumers can still call the instance.\nDo not stop the instance yet. Follow its task, then confirm with 'nacoscope status SOURCE IP:PORT --expect offline'.", "实例在下线或移除后仍被列出，或可能仍被列出\n请求失败、没有生效、未到达所有节点，或被撤销。消费者仍可能调用该实例。\n先不要停止该实例。完成对应的待处理事项，再用 'nacoscope status SOURCE IP:PORT --expect offline' 确认。") }
@@ -421,6 +422,7 @@ enum KindWords {
 "out-of-files": Self.`out-of-files`,
 "database": Self.`database`,
 "clients-cut": Self.`clients-cut`,
+"disk-full": Self.`disk-full`,
 "name-lookup": Self.`name-lookup`,
 "unidentified": Self.`unidentified`,
 "still-shown": Self.`still-shown`,

@@ -324,6 +324,7 @@ NodeCause:
   cpu: {en: 'a lack of CPU', zh: 'CPU 不足'}
   heapFull: {en: 'a full heap', zh: '堆占满'}
   outOfFiles: {en: 'the limit of open files', zh: '打开文件数达到上限'}
+  diskFull: {en: 'a full disk', zh: '磁盘写满'}
   lostLog: {en: 'a lost log', zh: '日志丢失'}
   database: {en: 'a database outage', zh: '数据库故障'}
   nameLookup: {en: 'failed name lookups', zh: '域名解析失败'}

@@ -705,6 +705,15 @@ KindWords:
       部分或全部节点的多数 gRPC 客户端同时失去消息
       节点会将它们连同实例一起移除。通往节点的网络不通，或客户端的主机已不在。
       在客户端所在主机上测试客户端端口（通常为 9848）。
+  disk-full:
+    en: |-
+      A node could not write to its disk
+      Raft stores each offline there, and its logs may lack lines.
+      Free some space (du -sh logs/* data/*), then restart the node.
+    zh: |-
+      节点无法写入磁盘
+      Raft 会把每次下线写到磁盘上，它的日志也可能缺少内容。
+      腾出空间（du -sh logs/* data/*），再重启该节点。
   name-lookup:
     en: |-
       A node could not resolve the names of running peers

@@ -472,6 +472,17 @@ outOfFiles:
       zh: '请在 {nodes} 上比较 /proc/PID/fd 的数量与 /proc/PID/limits。提高上限（ulimit -n、LimitNOFILE），或找出占用连接的客户端（ss -tn）。'
   many: {en: '{count} nodes could not open any more files or connections', zh: '{count} 个节点打开的文件或连接达到上限'}
   manyAdvice: {en: 'Raise their limits (ulimit -n, LimitNOFILE).', zh: '请提高这些节点的上限（ulimit -n、LimitNOFILE）。'}
+diskFull:
+  title: {en: 'The disk of {nodes} was full', zh: '{nodes} 的磁盘曾被写满'}
+  ongoing: {en: 'The disk of {nodes} is full', zh: '{nodes} 的磁盘已满'}
+  text:
+    en: 'For {time} {nodes} could not write to its disk. Raft stores each offline there, and the logs may lack lines.'
+    zh: '{nodes} 在 {time} 内无法写入磁盘。Raft 会把每次下线写到磁盘上，日志也可能缺少内容。'
+  advice:
+    - en: 'See what is large on {nodes} (du -sh logs/* data/*); usually it is the access log. Free some space, then restart the node.'
+      zh: '请查看 {nodes} 上的空间占用（du -sh logs/* data/*），通常是访问日志。腾出空间后重启该节点。'
+  many: {en: 'The disks of {count} nodes were full', zh: '{count} 个节点的磁盘已满'}
+  manyAdvice: {en: 'Free some space, then restart them one at a time.', zh: '请腾出空间，再逐个重启这些节点。'}
 database:
   title: {en: '{nodes} could not reach the database', zh: '{nodes} 曾无法访问数据库'}
   ongoing: {en: '{nodes} cannot reach the database', zh: '{nodes} 无法访问数据库'}

@@ -1048,6 +1048,7 @@ NodeProblem.Kind:
   outOfFiles: {en: 'out of files', zh: '句柄耗尽'}
   database: {en: 'no database', zh: '数据库不通'}
   clientsCut: {en: 'clients lost', zh: '客户端失联'}
+  diskFull: {en: 'disk full', zh: '磁盘已满'}
   nameLookup: {en: 'no DNS', zh: '解析失败'}
   unidentified: {en: 'cause unknown', zh: '原因不明'}
 
@@ -1508,6 +1509,7 @@ WordingEvent:
   out-of-files: {en: 'a node ran out of open files', zh: '有节点文件句柄耗尽'}
   database: {en: 'the database could not be reached', zh: '数据库无法访问'}
   clients-cut: {en: 'the clients could not reach the nodes', zh: '客户端无法访问节点'}
+  disk-full: {en: 'the disk of a node was full', zh: '有节点磁盘写满'}
   name-lookup: {en: 'a node could not resolve names', zh: '有节点无法解析主机名'}
   unidentified: {en: 'nodes had trouble of unknown cause', zh: '节点异常，原因不明'}
 

@@ -46,6 +46,14 @@ struct RecordedCauseTests {
     return logs.recording
   }
 
+  private static var fullDisk: Recording {
+    var logs = WrittenCluster()
+    logs.add(
+      "ERROR request failed\njava.io.IOException: No space left on device", to: "nacos", of: 3,
+      at: stride(from: 420, through: 445, by: 5))
+    return logs.recording
+  }
+
   static let cases = [
     Case(
       description: "partial faults", recording: .capture("wild", "3.3.0", "partial-faults"),
@@ -85,6 +93,9 @@ struct RecordedCauseTests {
     Case(
       description: "member lists", recording: unhealthy("member-lists-differ"),
       titles: [.memberList: "node3 did not match the cluster"]),
+    Case(
+      description: "full disk", recording: fullDisk,
+      titles: [.diskFull: "The disk of 10.0.0.3 is full"]),
     Case(
       description: "all links", recording: allLinks(checksIdentity: false),
       titles: [.allLinks: "each other"]),

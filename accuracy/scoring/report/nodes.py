@@ -21,7 +21,7 @@ ACCEPTED_KINDS = {
     "slow": {"cut-off", "link", "slow", "lossy"},
     "starved": {"slow", "paused", "cut-off"},
     "port": {"port-closed"},
-    "disk": {"log-hole"},
+    "disk": {"log-hole", "disk-full"},
     "misconfigured": {"misconfigured"},
 }
 

@@ -8,6 +8,7 @@ package enum NodeCause: String, CaseIterable, Sendable {
   case cpu
   case heapFull = "heap-full"
   case outOfFiles = "out-of-files"
+  case diskFull = "disk-full"
   case lostLog = "lost-log"
   case database
   case nameLookup = "name-lookup"
@@ -79,6 +80,11 @@ package enum NodeCause: String, CaseIterable, Sendable {
       Definition(
         kind: .outOfFiles, place: .process, evidence: [.lacksFiles: true],
         explains: [.isMissed, .lacksLeader], blocks: Blocked.network.adding(.files).adding(.logs),
+        urgency: .critical)
+    case .diskFull:
+      Definition(
+        kind: .diskFull, place: .process, evidence: [.lacksDisk: true],
+        explains: [.losesLines, .lacksLeader], blocks: Blocked.raft.adding(.disk).adding(.logs),
         urgency: .critical)
     case .lostLog:
       Definition(

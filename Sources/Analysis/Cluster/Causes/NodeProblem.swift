@@ -42,6 +42,7 @@ package struct NodeProblem: Sendable {
     case majorityLost = "majority-lost"
     case heapFull = "heap-full"
     case outOfFiles = "out-of-files"
+    case diskFull = "disk-full"
     /// Nodes cannot reach their database.
     case database
     /// Most clients no longer reach the nodes.
