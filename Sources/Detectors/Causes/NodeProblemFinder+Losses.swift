@@ -200,10 +200,9 @@ extension NodeProblemFinder {
   private func observeDirections(
     of node: NodeID, _ losses: [Finding], _ signs: inout NodeSigns, _ problem: inout NodeProblem
   ) {
-    let period = problem.period
     let peers = runningMembers(during: problem).filter { $0 != node }
-    let outbound = peers.map { cluster.distroState(Direction(from: node, to: $0), in: period) }
-    let inbound = peers.map { cluster.distroState(Direction(from: $0, to: node), in: period) }
+    let outbound = peers.map { distroState(Direction(from: node, to: $0), during: problem) }
+    let inbound = peers.map { distroState(Direction(from: $0, to: node), during: problem) }
     // Each peer notices a fault on its own schedule.
     guard !peers.isEmpty,
       problem.ended - problem.began >= cluster.tolerance(at: problem.began).detection
@@ -215,6 +214,16 @@ extension NodeProblemFinder {
     } else if !losses.contains(where: { $0.from == node }) {
       problem.verdict = min(problem.verdict, .likely)
     }
+  }
+
+  /// The state of a direction; a node that fails to reach an address of no known node may mean any of its peers.
+  func distroState(_ direction: Direction, during problem: NodeProblem) -> LinkState {
+    let state = cluster.distroState(direction, in: problem.period)
+    let hasUnnamedLoss = absences.borrowed.contains {
+      $0.rule == .memberFlapping && $0.from == direction.from && $0.to.isNone
+        && problem.overlaps($0)
+    }
+    return state == .works && hasUnnamedLoss ? .unknown : state
   }
 
   /// Adds a problem for each node that lost several peers at once whose logs were not read, or cannot be told apart.
@@ -268,6 +277,9 @@ extension NodeProblemFinder {
       cluster.coverage.showsConnectionChecks(on: $0, from: problem.began, to: end)
     }) {
       signs[.runsLate] = false
+    } else if problem.nodes.contains(where: { starvedCollection(on: $0, in: problem.period) != nil }
+    ) {
+      signs[.waitsForCPU] = true
     }
     return signs
   }

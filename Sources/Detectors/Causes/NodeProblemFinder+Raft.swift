@@ -63,9 +63,12 @@ extension NodeProblemFinder {
 
   /// True if most members still run 1.x, and so lack the raft groups of a node that has been upgraded.
   private func isAheadOfUpgrade(_ node: NodeID, at moment: Instant) -> Bool {
-    !cluster.state(of: node).isV1(at: moment)
-      && 2 * cluster.servers.count { cluster.state(of: $0).isV1(at: moment) }
-        >= cluster.memberCount(at: moment)
+    // Only the last version of a node is known, and an upgrade needs a restart.
+    let old = cluster.servers.filter { peer in
+      peer != node && cluster.state(of: peer).isV1(at: moment)
+        && (!hasDataPort(peer) || cluster.restarts(of: peer).contains { $0.at > moment })
+    }
+    return hasDataPort(node) && 2 * old.count >= cluster.memberCount(at: moment)
   }
 
   private static func durationMs(_ findings: [Finding]) -> Int64 {

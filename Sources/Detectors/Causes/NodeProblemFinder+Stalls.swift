@@ -93,8 +93,7 @@ extension NodeProblemFinder {
       evidence: spell.evidence + errors.compactMap(\.evidence.first))
     observeCollector(on: node, during: spell.longest, &signs, &one)
     if signs[.collectsLong] != true,
-      let starved = collections(on: node, in: spell.period).first(where: { $0.waitedForCPU == true }
-      )
+      let starved = starvedCollection(on: node, in: spell.period)
     {
       signs[.waitsForCPU] = true
       if !one.evidence.contains(starved.line) { one.evidence.append(starved.line) }
@@ -112,6 +111,13 @@ extension NodeProblemFinder {
     let all = collections[node, default: []]
     return all[all.partitioningIndex { $0.until > period.lowerBound }...].prefix {
       $0.from < period.upperBound
+    }
+  }
+
+  /// The first long collection of a period that mostly waited for the CPU.
+  func starvedCollection(on node: NodeID, in period: ClosedRange<Instant>) -> GarbageCollection? {
+    collections(on: node, in: period).first {
+      $0.waitedForCPU == true && $0.pause.durationMs >= Tolerance.sameMoment
     }
   }
 

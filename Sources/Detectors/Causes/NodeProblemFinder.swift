@@ -82,7 +82,11 @@ package struct NodeProblemFinder {
       }
       let members = cluster.servers.filter { cluster.wasMember($0, at: one.began) }
       if one.definition.place == .network, (3...Self.maxReachCount).contains(members.count) {
-        all[index].reach = cluster.reach(among: members, in: one.period)
+        all[index].reach = cluster.reach(among: members, in: one.period).map {
+          var link = $0
+          link.distro = distroState(link.direction, during: one)
+          return link
+        }
       }
     }
     return all.sorted {

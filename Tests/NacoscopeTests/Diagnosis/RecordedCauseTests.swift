@@ -138,6 +138,12 @@ struct RecordedCauseTests {
     }
   }
 
+  @Test("the first node of an upgrade, whose peers lack its Raft groups, has no closed port")
+  func upgrade() throws {
+    let report = try Recording.capture("genuine", "1.4.7", "upgrade").analysed().report
+    #expect(report.nodeProblems.map(\.cause) == [.restart, .restart, .restart])
+  }
+
   @Test("a collection that waited for the CPU is not the cause of a pause")
   func starvedCollection() throws {
     let report = try Self.collection(cpuSeconds: 1).analysed().report
