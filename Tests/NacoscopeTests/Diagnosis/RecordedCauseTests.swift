@@ -48,6 +48,7 @@ struct RecordedCauseTests {
 
   private static var fullDisk: Recording {
     var logs = WrittenCluster()
+    logs.add("INFO Nacos started successfully in cluster mode.", to: "nacos", of: 3, at: [6])
     logs.add(
       "ERROR request failed\njava.io.IOException: No space left on device", to: "nacos", of: 3,
       at: stride(from: 420, through: 445, by: 5))
