@@ -68,7 +68,7 @@ package struct NodeProblemFinder {
     // Nodes that lose each other just before the logs end may simply have been stopped one after another, and not all
     // of them have noticed yet.
     var all = found.filter {
-      $0.isOver || $0.definition.place != .network || $0.signs.contains { $1 && $0.isOwnEvidence }
+      $0.isOver || !$0.isOnlyOfNetwork
         || now - $0.began >= max(Self.stoppingMs, $0.tolerance.firstFailure)
     }
     let unexplained = all.filter { $0.cause == nil }
@@ -158,7 +158,7 @@ package struct NodeProblemFinder {
     let nodes = finding.affected + [finding.from]
     let fitting = found.borrowed.filter {
       $0.blocks(channel) && $0.nodes.contains(where: nodes.contains) && !$0.isMild
-        && ($0.definition.place != .network || $0.signs.contains { $1 && $0.isOwnEvidence })
+        && !$0.isOnlyOfNetwork
     }
     guard let first = fitting.last(where: { $0.blockage.explains([channel], at: finding.began) })
     else { return finding }
@@ -197,5 +197,10 @@ extension NodeProblem {
       evidence: findings.flatMap(\.evidence))
   }
 
-  var period: ClosedRange<Instant> { began...max(began, ended) }
+  package var period: ClosedRange<Instant> { began...max(began, ended) }
+
+  /// True for a fault of the network for which no node has evidence of its own.
+  fileprivate var isOnlyOfNetwork: Bool {
+    definition.place == .network && !signs.contains { $1 && $0.isOwnEvidence }
+  }
 }

@@ -25,9 +25,7 @@ extension ReportBuilder {
       node.activity =
         activity(.stall, unexplained) + activity(.collection, collections)
         + activity(.restart, clusterState.restarts(of: id).map { $0.at...$0.at })
-      let silences = absences.filter { $0.kind == .silent }.map {
-        $0.began...max($0.began, $0.ended)
-      }
+      let silences = absences.filter { $0.kind == .silent }.map(\.period)
       node.longestRecentStallMs = longestRecent(stalls + collections + silences, on: id)
       return node
     }
