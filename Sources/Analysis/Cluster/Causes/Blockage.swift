@@ -27,7 +27,7 @@ package enum NodeChannel: CaseIterable, Sendable {
 
 /// The channels that a fault blocked, and when.
 ///
-/// This is the only place that decides whether something happened because of a fault, as far as time can show that.
+/// It decides whether something can have happened because of a fault, as far as time can show that.
 package struct Blockage: Sendable {
   private let recoveryMs: [NodeChannel: Int64]
   private let began: Instant
