@@ -51,10 +51,16 @@ def _disagreements(truth: Truth) -> Iterator[Trouble]:
 
 
 def _faults(truth: Truth) -> Iterator[Trouble]:
-    for kind, nodes, begin, end in truth.faults:
-        must_page = kind in ("port", "cut", "kill", "pause") and end - begin >= PAGE_MS
+    """An orderly stop may explain findings, but only the harm that it does must page."""
+    for kind, nodes, begin, end, is_orderly in truth.faults:
+        is_lasting = kind in ("port", "cut", "kill", "pause") and end - begin >= PAGE_MS
+        must_page = is_lasting and not is_orderly
         aftermath = DEAD_CONNECTIONS_MS if kind == "kill" else 0
         yield Trouble(begin, end + aftermath, f"{kind} {' '.join(sorted(nodes))}", must_page)
+    for row in truth.actions:
+        if row["op"] == "node-retire":
+            description = f"retire {truth.node_names[row['node']]}"
+            yield Trouble(row["t"], row["t"] + DEAD_CONNECTIONS_MS, description)
 
 
 def _failed_removals(truth: Truth) -> Iterator[Trouble]:

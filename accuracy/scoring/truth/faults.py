@@ -22,6 +22,8 @@ class Fault(NamedTuple):
     nodes: frozenset[str]
     begin: int
     end: int
+    # Of a kill: the node was shut down in good order.
+    is_orderly: bool = False
 
 
 class RootCause(NamedTuple):
@@ -38,10 +40,13 @@ def injected_faults(capture: Capture) -> list[Fault]:
     faults: list[Fault] = []
     links: list[Json] = []
     began: dict[tuple[str, str], int] = {}
-    killed: dict[str, int] = {}
+    killed: dict[str, Json] = {}
 
-    def add(kind: str, node: str, begin: int, end: int) -> None:
-        faults.append(Fault(kind, frozenset({capture.node_names[node]}), begin, end))
+    def add(kind: str, node: str, begin: int, end: int, is_orderly: bool = False) -> None:
+        faults.append(Fault(kind, frozenset({capture.node_names[node]}), begin, end, is_orderly))
+
+    def add_kill(stop: Json, end: int) -> None:
+        add("kill", stop["node"], stop["t"], end, is_orderly=stop["op"] == "node-restart")
 
     for row in capture.actions:
         action, node, time = row["op"], row.get("node", ""), row["t"]
@@ -55,11 +60,11 @@ def injected_faults(capture: Capture) -> list[Fault]:
         elif action in ENDINGS and (node, ENDINGS[action]) in began:
             add(ENDINGS[action], node, began.pop((node, ENDINGS[action])), time)
         elif action in ("node-kill", "node-restart") and time < capture.end:
-            killed[node] = time
+            killed[node] = row
         elif action == "node-start" and node in killed:
-            add("kill", node, killed.pop(node), _first_answer(capture, node, time))
-    for node, time in killed.items():
-        add("kill", node, time, capture.end)
+            add_kill(killed.pop(node), _first_answer(capture, node, time))
+    for stop in killed.values():
+        add_kill(stop, capture.end)
     faults += [_link_fault(capture, link, capture.end) for link in links]
     for setting in ("cluster_conf", "java_opts"):
         for node in capture.scenario.get(setting, {}):
@@ -96,7 +101,7 @@ def root_causes(capture: Capture, faults: list[Fault]) -> list[RootCause]:
         elif fault.kind != "client" and not (fault.kind == "kill" and fault.begin < capture.start):
             shortest = VISIBLE_PAUSE_MS if fault.kind == "pause" else 1000
             is_required = fault.kind != "starved" and fault.end - fault.begin >= shortest
-            causes.append(RootCause(*fault, is_required))
+            causes.append(RootCause(fault.kind, fault.nodes, fault.begin, fault.end, is_required))
 
     delays = {r["t"] // 1000: r.get("delay_ms", 0) for r in capture.actions if r["op"] == "link"}
     for (kind, second, end), group in links.items():
