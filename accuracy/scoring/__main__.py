@@ -37,8 +37,8 @@ def make_parser() -> argparse.ArgumentParser:
         "--case",
         action="append",
         metavar="TEXT",
-        help="in `generated`, `traps` and `unhealthy`, only the cases with TEXT in their name; "
-        "may be repeated",
+        help="in `generated`, `traps`, `unhealthy` and `followed-answers`, only the cases with "
+        "TEXT in their name; may be repeated",
     )
     parser.add_argument(
         "suites", nargs="*", metavar="SUITE", help=f"sections of {thresholds.FILE}; default: all"

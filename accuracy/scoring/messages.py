@@ -55,18 +55,33 @@ def score(context: Context, options: Options) -> Result:
 
 def play(context: Context, capture: Capture, step_seconds: int, begin: int | None = None) -> str:
     """What `follow` prints while the logs of the capture grow. It starts at the moment `begin`."""
+    return "".join(text for _, text in play_timed(context, capture, step_seconds, begin))
+
+
+def play_timed(
+    context: Context,
+    capture: Capture,
+    step_seconds: int,
+    begin: int | None = None,
+    omitted_files: Collection[str] = (),
+) -> list[tuple[int, str]]:
+    """Like `play`, in pieces of whole lines, each with the true time at which its step ended."""
     with TemporaryDirectory(prefix="nacoscope-messages-") as temporary:
         work = Path(temporary)
-        records = prepare(capture, work)
+        records = [one for one in prepare(capture, work) if one.file.name not in omitted_files]
         start = begin / 1000 if begin else capture.start / 1000 + HEAD_START_SECONDS
         steps = groupby(records, lambda one: max(-1, (one.seconds - start) // step_seconds))
         newest = _append(next(steps)[1], capture.clock_steps)
         follower = SteppedFollower(context, work, capture.clock_steps)
         try:
             follower.await_report(newest)
-            for _, due in steps:
+            pieces = [(round(1000 * start), follower.new_lines())]
+            for step, due in steps:
                 follower.feed(due)
-            return follower.finish()
+                moment = round(1000 * (start + (step + 1) * step_seconds))
+                pieces.append((moment, follower.new_lines()))
+            follower.finish()
+            return [*pieces, (pieces[-1][0], follower.new_lines())]
         finally:
             follower.kill()
 
@@ -81,6 +96,7 @@ class SteppedFollower:
         self._ahead = ahead
         self._output, self._errors = work / "follow.out", work / "follow.err"
         self._metrics = work / "live.prom"
+        self._returned_bytes = 0
         command = [
             *(str(context.tool), "follow"),
             *(f"{node.name}={node}" for node in sorted(work.glob("node*"))),
@@ -115,11 +131,17 @@ class SteppedFollower:
                 requested = now
             time.sleep(POLL_SECONDS)
 
-    def finish(self) -> str:
+    def new_lines(self) -> str:
+        """The complete lines that were printed since the last call."""
+        data = self._output.read_bytes()[self._returned_bytes :]
+        lines = data[: data.rfind(b"\n") + 1]
+        self._returned_bytes += len(lines)
+        return lines.decode()
+
+    def finish(self) -> None:
         self._process.terminate()
         if self._process.wait(EXIT_TIMEOUT_SECONDS) != 0:
             raise self._failure("failed")
-        return self._output.read_text(encoding="utf-8")
 
     def kill(self) -> None:
         self._process.kill()

@@ -4,7 +4,8 @@ from . import (
     api, episodes, failed_calls, field, generated, guesses, messages, outside, pager,
     present_state, replay, report, same_answer, short_answer, traps, unhealthy, without,
 )
-from .episodes import followed_step
+from .api import followed
+from .episodes import followed_messages, followed_step
 from .suite import Scorer
 
 SCORERS: dict[str, Scorer] = {
@@ -17,6 +18,7 @@ SCORERS: dict[str, Scorer] = {
     "messages": messages.score,
     "episodes": episodes.score,
     "followed-step": followed_step.score,
+    "episode-messages": followed_messages.score,
     "without": without.score,
     "generated": generated.score,
     "guesses": guesses.score,
@@ -24,6 +26,7 @@ SCORERS: dict[str, Scorer] = {
     "field": field.score,
     "outside": outside.score,
     "api": api.score,
+    "followed-answers": followed.score,
     "traps": traps.score,
     "unhealthy": unhealthy.score,
 }

@@ -1,4 +1,4 @@
-"""Replays what the three nodes of a real cluster answered."""
+"""Replays what the nodes of a real cluster answered."""
 
 import json
 import re
@@ -46,10 +46,13 @@ def _selection(path: str, parameters: dict[str, str]) -> tuple[str, ...]:
 
 
 class Cluster:
-    """Three nodes and a load balancer. The settings may be changed while they run."""
+    """The nodes and a load balancer. The settings may be changed while they run."""
 
-    def __init__(self, network: Network, root: Path, version: str, state: str = "agree") -> None:
+    def __init__(
+        self, network: Network, root: Path, version: str, state: str = "agree", size: int = 3
+    ) -> None:
         self.network = network
+        self.nodes = range(1, size + 1)
         self.version = version
         self._rows: dict[str, list[Json]] = {}
         for name in STATES:
@@ -71,17 +74,31 @@ class Cluster:
 
         self.requests: list[ReceivedRequest] = []
         self.unrecorded: list[str] = []
-        for number in (1, 2, 3, BALANCER):
+        for number in (*self.nodes, BALANCER):
             network.serve(number, partial(self._respond, number))
 
     def add_state(self, name: str, rows: list[Json]) -> None:
         """Adds another recording of this version. Logins and refusals still come from `agree`."""
         self._rows[name] = rows
 
+    def enter(self, state: str) -> None:
+        """Changes the state. Nodes whose rows in it have the status 0 refuse connections."""
+        refused = {row["node"] for row in self._rows[state] if row["status"] == 0}
+        before = self.stopped
+        after = {number for number in self.nodes if f"{RECORDED_PREFIX}{number}" in refused}
+        # No request may reach a row without an answer while the state changes.
+        self.stopped = before | after
+        self.state = state
+        self.stopped = after
+        for number in after - before:
+            self.network.stop(number)
+        for number in before - after:
+            self.network.serve(number, partial(self._respond, number))
+
     def _respond(self, node: int, request: Request) -> Response:
         stopped = {STOPPED_NODE} if self.state == "node-down" else self.stopped
         if node == BALANCER:
-            running = [number for number in (1, 2, 3) if number not in stopped]
+            running = [number for number in self.nodes if number not in stopped]
             node = running[len(self.requests) % len(running)]
         self.requests.append(ReceivedRequest(node, request.method, request.target))
         if node in self.hanging:
@@ -96,7 +113,7 @@ class Cluster:
         body = row["body"]
         if row["status"] == 200 and "pageNo" in row["query"]:
             body = self._page(body, request.parameters)
-        member = re.escape(RECORDED_PREFIX) + r"(?=[123]\b)"
+        member = re.escape(RECORDED_PREFIX) + rf"(?=[1-{len(self.nodes)}]\b)"
         return row["status"], re.sub(member, self.member_prefix, body)
 
     def _login_row(self, request: Request) -> Json | None:

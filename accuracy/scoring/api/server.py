@@ -112,6 +112,13 @@ class Network:
         threading.Thread(target=server.serve_forever, args=(0.2,), daemon=True).start()
         self._servers.append(server)
 
+    def stop(self, number: int) -> None:
+        """Refuses new connections to a host. Open ones still go to its responder."""
+        for server in [one for one in self._servers if one.server_address[0] == self.host(number)]:
+            self._servers.remove(server)
+            server.shutdown()
+            server.server_close()
+
     def close(self) -> None:
         self.closed.set()
         for server in self._servers:
