@@ -99,7 +99,14 @@ let package = Package(
     module("EmbeddedPatterns", ["Primitives", "Analysis", "CPatterns"]),
 
     module("Explaining", ["Primitives", "Input", "Analysis", "Detectors"]),
-    module("Reports", ["Primitives", "Input", "Analysis", "Detectors", "Explaining", "CJansson"]),
+    module("Messages", ["Primitives"]),
+    module("Assessing", ["Primitives", "Analysis", "Detectors", "Messages"]),
+    module(
+      "Reports",
+      [
+        "Primitives", "Input", "Analysis", "Detectors", "Explaining", "Messages", "Assessing",
+        "CJansson",
+      ]),
     module("Export", ["Primitives", "Analysis", "Reports", "CSQLite"]),
     module("Alerts", ["Primitives", "Input", "Reports"]),
     module(
@@ -145,7 +152,7 @@ let package = Package(
       ["Scenarios", "Primitives", "Analysis", "EmbeddedPatterns", "generate-patterns"]),
     tests("TimelinesTests", ["Sweeps", "Primitives", "Analysis"]),
     tests("ClusterTests", ["Scenarios", "Primitives", "Analysis"]),
-    tests("DetectorsTests", ["Scenarios", "Primitives", "Analysis", "Detectors"]),
+    tests("DetectorsTests", ["Scenarios", "Primitives", "Analysis", "Detectors", "Assessing"]),
     tests(
       "ExplainingTests", ["Primitives", "Input", "Analysis", "EmbeddedPatterns", "Explaining"]),
     tests("ExportTests", ["Primitives", "Analysis", "Reports", "Export"]),
@@ -154,8 +161,7 @@ let package = Package(
       "ReportsTests",
       [
         "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors",
-        "EmbeddedPatterns",
-        "Reports",
+        "EmbeddedPatterns", "Messages", "Assessing", "Reports",
       ]),
     tests(
       "ArgumentsTests",

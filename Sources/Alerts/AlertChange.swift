@@ -1,3 +1,4 @@
+import Detectors
 import Input
 package import Primitives
 package import Reports

@@ -1,3 +1,4 @@
+import Detectors
 package import Primitives
 internal import Reports
 

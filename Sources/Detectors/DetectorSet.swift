@@ -21,11 +21,7 @@ package struct DetectorSet {
   private var active = DetectorIndices()
   private let asksGaps: EventKindSet
   /// The first start of each node whose logs begin with it, which may be recognised only by its last line.
-  private var firstStarts: [NodeID: ClosedRange<Instant>] = [:]
-  /// The rules whose symptoms every start has.
-  private static let startSymptoms: Set<Rule> = [
-    .raftNoLeader, .raftGroupStuck, .raftElections, .memberFlapping, .syncFailed,
-  ]
+  package private(set) var firstStarts: [NodeID: ClosedRange<Instant>] = [:]
   /// The detectors that come first, so that a node problem lists sync failures before its other findings.
   private static let first: [any Detector.Type] = [
     SyncRules.self, ClientCopyRules.self, PushRules.self, EmptyListRules.self, LogLossRules.self,
@@ -183,23 +179,9 @@ package struct DetectorSet {
   ///
   /// `now` is the end of the servers' logs, and `latest` that of all logs.
   package func standing(at now: Instant, latest: Instant = .distantPast) -> [Finding] {
-    var all = ([gaps, nodes] + others.map { $0.detector }).flatMap {
+    ([gaps, nodes] + others.map { $0.detector }).flatMap {
       $0.findings(at: type(of: $0).observesApplications ? max(now, latest) : now)
     }
-    let strangers = all.filter { $0.rule == .clusterMisconfigured && $0.variant == .stranger }
-    all.removeAll { finding in
-      // A peer that keeps reporting was not lost, but removed from the list.
-      if finding.rule == .memberFlapping, finding.variant == .list, finding.to.isNone,
-        strangers.contains(where: {
-          $0.detail == finding.detail && $0.ended >= finding.began && $0.began <= finding.ended
-        })
-      {
-        return true
-      }
-      guard let start = firstStarts[finding.opener?.node ?? .none] else { return false }
-      return finding.ended <= start.upperBound && Self.startSymptoms.contains(finding.rule)
-    }
-    return all
   }
 }
 

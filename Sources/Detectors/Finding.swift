@@ -147,8 +147,18 @@ package struct CandidateCause: Sendable, Hashable {
 }
 
 /// How bad a finding is.
-package enum Severity: Int, Comparable, Sendable, CaseIterable {
+package enum Severity: String, Comparable, Sendable, CaseIterable {
   case info, notice, warning, critical
-  package static func < (a: Severity, b: Severity) -> Bool { a.rawValue < b.rawValue }
-  package var name: String { "\(self)" }
+
+  /// The index in `allCases`, without a search: sorts compare severities often.
+  package var rank: Int {
+    switch self {
+    case .info: 0
+    case .notice: 1
+    case .warning: 2
+    case .critical: 3
+    }
+  }
+
+  package static func < (a: Severity, b: Severity) -> Bool { a.rank < b.rank }
 }

@@ -20,14 +20,19 @@ package struct Retention: Sendable {
   /// The time before which data is dropped.
   package var limit: Instant { horizon - Self.marginMs }
 
+  /// What the assessment of the logs has concluded, which tells what is still open.
+  package typealias Conclusions = (
+    findings: [Finding], problems: [NodeProblem], requests: UnfinishedRequests,
+    issues: [UnresolvedIssue]
+  )
+
   package init() {}
 
   /// Moves the horizon; what is hidden already stays hidden, even if it seems open now that its context is gone.
   package func advanced(
-    to horizon: Instant, _ results: [OperationResult], standing: [Finding],
+    to horizon: Instant, _ results: [OperationResult], _ assessment: Conclusions,
     _ clusterState: ClusterState
   ) -> Retention {
-    let assessment = Assessment(results, standing: standing, clusterState)
     var next = Retention()
     next.horizon = horizon
     next.operations = Set(assessment.issues.map(\.operation).filter { $0 >= 0 })
@@ -44,7 +49,7 @@ package struct Retention: Sendable {
       for finding in findings { next.keep(finding) }
       next.keep(result.operation.evidence + [Citation(result.operation.opener)])
     }
-    let findings = assessment.triage.findings.filter(shows)
+    let findings = assessment.findings.filter(shows)
     for finding in findings {
       let isOpen = finding.isOpen(clusterState)
       if isOpen, finding.rule.descriptor.topic == .instance { starts.append(finding.began) }

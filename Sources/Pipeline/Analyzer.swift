@@ -1,6 +1,7 @@
 import Analysis
 import Detectors
 import Primitives
+import Reports
 
 /// Merges events into one timeline and feeds them to the cluster state and the rules.
 ///
@@ -85,10 +86,8 @@ final class Analyzer {
 
   /// The current findings that do not belong to an operation.
   var standing: [Finding] {
-    let current = detectors.standing(at: lastAt ?? Instant(0), latest: clusterState.latest)
-    guard !frozenFindings.isEmpty else { return current }
-    return current.filter { frozenFindings[$0.opener?.node ?? .none] == nil }
-      + frozenFindings.sorted { $0.key < $1.key }.flatMap(\.value)
+    LogAssessment.standing(
+      of: detectors, at: lastAt ?? Instant(0), latest: clusterState.latest, frozen: frozenFindings)
   }
 
   /// Declares a node's logs unavailable from `time` on, for the rest of this analysis.
@@ -279,7 +278,8 @@ final class Analyzer {
   /// Drops what was over before `horizon`, which must be older than the window of an operation.
   func forget(before horizon: Instant) {
     let results = detectors.operations.results + detectors.operations.pending(clusterState)
-    retention = retention.advanced(to: horizon, results, standing: standing, clusterState)
+    let assessment = LogAssessment(results, standing: standing, clusterState)
+    retention = retention.advanced(to: horizon, results, assessment.conclusions, clusterState)
     let unarchivedCount = detectors.operations.results.count - archivedCount
     detectors.forget(retention)
     archivedCount = detectors.operations.results.count - unarchivedCount

@@ -850,6 +850,14 @@ package struct WordingFollow: MessageArgument, Hashable {
   package static func `moreTasks`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("and {count} more", "另有 {count} 项"), ["count": count.message])) }
 }
 
+package struct WordingMaintenance: MessageArgument, Hashable {
+  package let message: Message
+  package static func `rollingRestart`(done: any MessageArgument, total: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Rolling restart: {done} of {total} nodes done", "滚动重启：{total} 个节点已完成 {done} 个"), ["done": done.message, "total": total.message])) }
+  package static func `leaving`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|is|are} leaving the cluster", "{nodes} 正在退出集群"), ["nodes": nodes.message])) }
+  package static func `left`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} left the cluster", "{nodes} 已退出集群"), ["nodes": nodes.message])) }
+  package static func `safeFrom`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Deploys are safe again from {time}.", "{time} 起可以恢复发布。"), ["time": time.message])) }
+}
+
 extension Report.Timeline.State: MessageArgument {
   package var message: Message {
     switch self {

@@ -3,7 +3,7 @@
 
 import Primitives
 
-package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `nameLookup`, `clientsCut`, `allClientsCut`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `unidentified` }
+package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `shutDown`, `left`, `leaving`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `nameLookup`, `clientsCut`, `allClientsCut`, `instancesVanished`, `instancesStayedAway`, `linkByAnswers`, `outboundByAnswers`, `splitByAnswers`, `majoritySilent`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `unidentified` }
 
 extension WordingNodeProblem {
   func texts(count: any CountedArgument, detail: any MessageArgument, groups: any MessageArgument, longest: any MessageArgument, nodes: any CountedArgument, observed: any MessageArgument, others: any MessageArgument, peer: any MessageArgument, peers: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument, reporter: any MessageArgument, stall: any MessageArgument, time: any MessageArgument) -> ProblemTexts {
@@ -103,6 +103,17 @@ advice: [Message(generated: Bilingual("Start {nodes}.", "请启动 {nodes}。"),
 title: Message(generated: Bilingual("{nodes} is down", "{nodes} 已停止"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("{nodes} has been down for {time}. It is starting again, but was not up at the end of its logs.", "{nodes} 已停止 {time}。它正在重新启动，到日志结束时尚未就绪。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Wait for its start. If that takes more than three minutes, see nacos.log and start.out of {nodes}.", "请等待启动完成。若超过三分钟，请查看 {nodes} 的 nacos.log 和 start.out。"), ["nodes": nodes.message])])
+    case .`shutDown`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was shut down", "{nodes} 已正常关闭"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was shut down normally {time} ago, and is not up again yet.", "{nodes} 在 {time} 前正常关闭，尚未重新就绪。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check that {nodes} comes up again, or remove it from cluster.conf if it is to stay away. Do not deploy meanwhile.", "请确认 {nodes} 重新启动；若不再使用，请将其从 cluster.conf 中移除。在此期间请勿发布。"), ["nodes": nodes.message])])
+    case .`left`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} left the cluster", "{nodes} 已退出集群"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was removed from the members.", "{nodes} 已从成员列表中移除。"), ["nodes": nodes.message]))
+    case .`leaving`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} is leaving the cluster", "{nodes} 正在退出集群"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was removed from the members {time} ago, and still runs.", "{nodes} 已在 {time} 前从成员列表中移除，但仍在运行。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Stop {nodes}, or add it to cluster.conf again if it is to stay. Its clients no longer get changes.", "请停止 {nodes}；若仍要使用，请将其重新加入 cluster.conf。它的客户端已收不到变更。"), ["nodes": nodes.message])])
     case .`restarted`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was restarted", "{nodes} 重启"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("{nodes} was shut down normally and was up again {time} later.", "{nodes} 正常关闭，{time} 后重新启动完成。"), ["nodes": nodes.message, "time": time.message]))
@@ -259,6 +270,34 @@ title: Message(generated: Bilingual("The clients could not reach any node", "客
 text: Message(generated: Bilingual("{count} gRPC clients fell silent together, and were dropped with their instances. The way to port {port} was blocked, or their hosts were gone.", "{count} 个 gRPC 客户端同时失去消息，连同其实例一起被移除。通往 {port} 端口的网络不通，或它们的主机已不在。"), ["count": count.message, "port": port.message]),
 advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查途中的防火墙和负载均衡。"), ["port": port.message])],
 ongoingTitle: Message(generated: Bilingual("The clients cannot reach any node", "客户端无法访问任何节点")))
+    case .`instancesVanished`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} of {detail} instances had vanished from all nodes", "{detail} 个实例中曾有 {count} 个从所有节点上消失"), ["count": count.message, "detail": detail.message]),
+text: Message(generated: Bilingual("The answers do not show why. The clients may have lost the way to port {port}, or their applications or hosts have stopped.", "节点的应答看不出原因。可能是客户端通往 {port} 端口的网络不通，也可能是它们的应用或主机已停止。"), ["port": port.message]),
+advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查途中的防火墙和负载均衡。"), ["port": port.message])],
+ongoingTitle: Message(generated: Bilingual("{count} of {detail} instances have vanished from all nodes", "{detail} 个实例中有 {count} 个从所有节点上消失"), ["count": count.message, "detail": detail.message]))
+    case .`instancesStayedAway`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} of {detail} instances did not come back within a day, so the smaller registry now counts as intended", "{detail} 个实例中有 {count} 个在一天内没有恢复，此后按较小的注册表规模视为正常"), ["count": count.message, "detail": detail.message]),
+text: Message(generated: Bilingual("The answers do not show why. The clients may have lost the way to port {port}, or their applications or hosts have stopped.", "节点的应答看不出原因。可能是客户端通往 {port} 端口的网络不通，也可能是它们的应用或主机已停止。"), ["port": port.message]),
+advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查途中的防火墙和负载均衡。"), ["port": port.message])])
+    case .`linkByAnswers`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} could not reach each other", "{nodes} 之间的网络不通"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("The member reports between {nodes} failed, while the other nodes reached both. The answers do not show which end is at fault.", "{nodes} 之间的成员上报失败，而其他节点能访问这两个节点。从应答看不出是哪一端的问题。"), ["nodes": nodes.message]),
+advice: [Message(generated: Bilingual("Check the network between {nodes}.", "请检查 {nodes} 之间的网络。"), ["nodes": nodes.message])])
+    case .`outboundByAnswers`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} could not connect to {others}, although they reached it", "{nodes} 曾无法连接 {others}，而它们能访问它"), ["nodes": nodes.message, "others": others.message]),
+text: Message(generated: Bilingual("The member reports of {nodes} to them failed, while theirs arrived. Its outbound rules, its routes or its name lookups may be at fault.", "{nodes} 发往这些节点的成员上报失败，而对方的上报能够送达。问题可能出在它的出站规则、路由或域名解析。"), ["nodes": nodes.message]),
+advice: [Message(generated: Bilingual("Check the outbound rules and the routes of {nodes}.", "请检查 {nodes} 的出站规则和路由。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} cannot connect to {others}, although they reach it", "{nodes} 无法连接 {others}，而它们能访问它"), ["nodes": nodes.message, "others": others.message]))
+    case .`splitByAnswers`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} were cut off from the majority", "{nodes} 与多数节点的网络中断"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("The member reports between {nodes} and {others} failed. The two sides got no changes of each other.", "{nodes} 与 {others} 之间的成员上报失败，两侧收不到对方的变更。"), ["nodes": nodes.message, "others": others.message]),
+advice: [Message(generated: Bilingual("Check the network between the two groups, such as the link between their zones.", "请检查两组节点之间的网络，例如可用区之间的链路。"))],
+ongoingTitle: Message(generated: Bilingual("{nodes} are cut off from the majority", "{nodes} 与多数节点的网络中断"), ["nodes": nodes.message]))
+    case .`majoritySilent`: return ProblemTexts(
+title: Message(generated: Bilingual("The majority was down ({nodes}), so no offline worked", "多数节点（{nodes}）曾不可用，下线无法生效"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("Too few members answered to elect a Raft leader. An offline, an online and a change of weight need one; ephemeral instances can register without.", "有应答的成员太少，无法选出 Raft Leader。下线、上线和修改权重都依赖 Leader；临时实例的注册不受影响。")),
+advice: [Message(generated: Bilingual("Keep more than half of the members running, and repeat any offline that failed while they were not.", "请保持半数以上的成员在运行，并重做此期间失败的下线操作。"))],
+ongoingTitle: Message(generated: Bilingual("The majority is down ({nodes}), so no offline works", "多数节点（{nodes}）不可用，下线无法生效"), ["nodes": nodes.message]))
     case .`majorityLost`: return ProblemTexts(
 title: Message(generated: Bilingual("The majority was down ({nodes}), so no offline worked", "多数节点（{nodes}）曾不可用，下线无法生效"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} too few nodes ran to elect a Raft leader. An offline, an online and a change of weight need one; ephemeral instances can register without.", "{time} 内运行的节点太少，无法选出 Raft Leader。下线、上线和修改权重都依赖 Leader；临时实例的注册不受影响。"), ["time": time.message]),
@@ -364,6 +403,12 @@ advice: [Message(generated: Bilingual("Start them.", "请启动这些节点。")
     case .`stillStarting`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes are down", "{count} 个节点已停止"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Wait for their starts. If those take more than three minutes, see their nacos.log and start.out.", "请等待启动完成。若超过三分钟，请查看这些节点的 nacos.log 和 start.out。"))])
+    case .`shutDown`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were shut down", "{count} 个节点已正常关闭"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check that they come up again, and do not deploy meanwhile.", "请确认这些节点重新启动，在此期间请勿发布。"))])
+    case .`left`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes left the cluster", "{count} 个节点已退出集群"), ["count": count.message]))
+    case .`leaving`: return ProblemTexts()
     case .`restarted`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes were restarted", "{count} 个节点重启"), ["count": count.message]))
     case .`cameUp`: return ProblemTexts(
@@ -427,6 +472,16 @@ title: Message(generated: Bilingual("{count} nodes could not resolve the names o
 advice: [Message(generated: Bilingual("Check the DNS server.", "请检查 DNS 服务器。"))])
     case .`clientsCut`: return ProblemTexts()
     case .`allClientsCut`: return ProblemTexts()
+    case .`instancesVanished`: return ProblemTexts()
+    case .`instancesStayedAway`: return ProblemTexts()
+    case .`linkByAnswers`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} pairs of nodes could not reach each other", "{count} 对节点之间的网络不通"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check the network between them, and whether they were overloaded.", "请检查这些节点之间的网络，以及它们是否过载。"))])
+    case .`outboundByAnswers`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why their network failed.", "请查明这些节点网络中断的原因。"))])
+    case .`splitByAnswers`: return ProblemTexts()
+    case .`majoritySilent`: return ProblemTexts()
     case .`majorityLost`: return ProblemTexts()
     case .`split`: return ProblemTexts()
     case .`splitWithoutMajority`: return ProblemTexts()

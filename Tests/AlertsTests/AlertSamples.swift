@@ -1,6 +1,8 @@
+import Detectors
 import Primitives
 
 @testable import Alerts
+@testable import Assessing
 @testable import Reports
 
 /// Sample changes and receivers for tests.

@@ -1,8 +1,10 @@
+import Detectors
 import Input
 import Primitives
 import Testing
 
 @testable import Alerts
+@testable import Assessing
 @testable import Reports
 
 @Suite("Alert queues are rate-limited, bounded and persistent")

@@ -3,11 +3,11 @@ import Testing
 
 @Suite("Durations are defined in the Timing layer, or named as our own")
 struct DurationTests {
-  private static let folders = ["Analysis/Cluster/", "Detectors/", "Reports/"]
+  private static let folders = ["Analysis/Cluster/", "Detectors/", "Assessing/", "Reports/"]
   /// The files whose large numbers are ports, bytes, pixels or units of time.
   private static let exempt = [
     "/MemberPort.swift", "/ClientVisibilityMap.swift",
-    "/Registry+Conditions.swift", "/RoundedDuration.swift", "/NodeTimeFormatter.swift",
+    "/Registry+Conditions.swift", "/NodeTimeFormatter.swift",
     "Reports/Writers/", "+Generated.swift",
   ]
 
@@ -46,7 +46,7 @@ struct DurationTests {
     }
   }
 
-  @Test("Cluster, Detectors and Reports have no duration as a bare number")
+  @Test("Cluster, Detectors, Assessing and Reports have no duration as a bare number")
   func sources() throws {
     let paths = try FileManager.default.subpathsOfDirectory(atPath: SourceFile.root.path)
       .filter { path in

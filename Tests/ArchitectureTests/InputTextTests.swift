@@ -22,8 +22,8 @@ struct InputTextTests {
   @Test("Only code that parses, hashes or opens files reads unredacted text")
   func unredacted() throws {
     let allowed = """
-      /InputText. /Redactor. /AdviceFormatter. Reports/Text/ Reports/Model/ Reports/Building/ Reports/Lists/ Pipeline/
-      /LiveIncident. /LiveSession. /FollowLoop. /FleetReader. /ReviewCommands.
+      /InputText. /Redactor. /AdviceFormatter. Messages/ Assessing/Model/ Reports/Model/ Reports/Building/
+      Reports/Lists/ Assessing/Answers/ Pipeline/ /LiveIncident. /LiveSession. /FollowLoop. /FleetReader. /ReviewCommands.
       """
     #expect(try users(of: "unredacted", besides: allowed) == [])
   }
@@ -36,7 +36,7 @@ struct InputTextTests {
 
   @Test("No logic reads English")
   func english() throws {
-    let localisation = "/Bilingual. /Language. GeneratePatterns/ Reports/Text/ /Localizer."
+    let localisation = "/Bilingual. /Language. GeneratePatterns/ Messages/ /Localizer."
     let defaults = "/RenderOptions. /Options. /AlertReceiver. /Completion."
     let writers =
       "/JSONWriter. /EventDatabase. /AlertChange. /CatalogCommand. /YamlFile. /LineFormat."

@@ -24,12 +24,17 @@ struct LayerTests {
     "Detectors": [
       "Bytes", "Timing", "Recognition", "Records", "Patterns", "Events", "Timelines", "Cluster",
     ],
+    "Messages": ["Bytes", "Secrets"],
+    "Assessing": [
+      "Bytes", "Digest", "Secrets", "Timing", "Recognition", "Events", "Cluster", "Detectors",
+      "Messages",
+    ],
   ]
 
   /// The folders of `Reports`, each of which may use those before it and every earlier module.
   private static let reportLayers = """
-    Escaping Masking Text Model Localization Document Writers JSONSyntax Building Lists Incidents Sections Chart
-    Statements Answer Appendix PostMortem Status Changes Following Screen JSON Output Review
+    Escaping Masking Model Localization Document Writers JSONSyntax Building Lists Incidents Sections Chart
+    Statements Answer Appendix PostMortem Status Following Screen JSON Output Review
     """.split(whereSeparator: \.isWhitespace).reduce(into: [(String, Set<String>)]()) {
       $0.append(("Reports/\($1)", Set($0.map(\.0) + earlyLayers.map(\.key))))
     }
@@ -40,7 +45,7 @@ struct LayerTests {
     switch parts[0] {
     case "Primitives", "Analysis": return parts.count > 2 ? parts[1] : nil
     case "Input": return parts.count == 2 ? nil : parts[1] == "Preprocessing" ? parts[1] : parts[0]
-    case "Detectors": return parts[0]
+    case "Detectors", "Messages", "Assessing": return parts[0]
     case "Reports": return parts.count > 2 ? "Reports/" + parts[1] : nil
     default: return nil
     }

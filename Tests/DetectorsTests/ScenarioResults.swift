@@ -1,3 +1,4 @@
+import Assessing
 import Analysis
 import Detectors
 import Primitives
@@ -56,7 +57,7 @@ extension Scenario {
     #expect(audit.undeclared.isEmpty, "add them to `logs` of the detector")
     let verdicts = ScenarioResults(
       clusterState: clusterState, operationResults: detectors.operations.results,
-      standing: detectors.standing(at: clusterState.now), audit: audit)
+      standing: LogAssessment.standing(of: detectors, at: clusterState.now), audit: audit)
     for finding in verdicts.findings {
       let descriptor = finding.rule.descriptor
       #expect(
@@ -72,6 +73,6 @@ extension Scenario {
 extension Finding {
   /// The finding's severity, verdict and variant as text.
   var grade: String {
-    "\(severity.name) \(verdict.rawValue)" + (variant == .main ? "" : " \(variant.rawValue)")
+    "\(severity.rawValue) \(verdict.rawValue)" + (variant == .main ? "" : " \(variant.rawValue)")
   }
 }

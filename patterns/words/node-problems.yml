@@ -187,6 +187,24 @@ stillStarting:
     - {en: 'Wait for its start. If that takes more than three minutes, see nacos.log and start.out of {nodes}.', zh: '请等待启动完成。若超过三分钟，请查看 {nodes} 的 nacos.log 和 start.out。'}
   many: stillDown
   manyAdvice: {en: 'Wait for their starts. If those take more than three minutes, see their nacos.log and start.out.', zh: '请等待启动完成。若超过三分钟，请查看这些节点的 nacos.log 和 start.out。'}
+shutDown:
+  title: {en: '{nodes} was shut down', zh: '{nodes} 已正常关闭'}
+  text: {en: '{nodes} was shut down normally {time} ago, and is not up again yet.', zh: '{nodes} 在 {time} 前正常关闭，尚未重新就绪。'}
+  advice:
+    - en: 'Check that {nodes} comes up again, or remove it from cluster.conf if it is to stay away. Do not deploy meanwhile.'
+      zh: '请确认 {nodes} 重新启动；若不再使用，请将其从 cluster.conf 中移除。在此期间请勿发布。'
+  many: {en: '{count} nodes were shut down', zh: '{count} 个节点已正常关闭'}
+  manyAdvice: {en: 'Check that they come up again, and do not deploy meanwhile.', zh: '请确认这些节点重新启动，在此期间请勿发布。'}
+left:
+  title: {en: '{nodes} left the cluster', zh: '{nodes} 已退出集群'}
+  text: {en: '{nodes} was removed from the members.', zh: '{nodes} 已从成员列表中移除。'}
+  many: {en: '{count} nodes left the cluster', zh: '{count} 个节点已退出集群'}
+leaving:
+  title: {en: '{nodes} is leaving the cluster', zh: '{nodes} 正在退出集群'}
+  text: {en: '{nodes} was removed from the members {time} ago, and still runs.', zh: '{nodes} 已在 {time} 前从成员列表中移除，但仍在运行。'}
+  advice:
+    - en: 'Stop {nodes}, or add it to cluster.conf again if it is to stay. Its clients no longer get changes.'
+      zh: '请停止 {nodes}；若仍要使用，请将其重新加入 cluster.conf。它的客户端已收不到变更。'
 restarted:
   title: {en: '{nodes} was restarted', zh: '{nodes} 重启'}
   text: {en: '{nodes} was shut down normally and was up again {time} later.', zh: '{nodes} 正常关闭，{time} 后重新启动完成。'}
@@ -517,6 +535,50 @@ allClientsCut:
   ongoing: {en: 'The clients cannot reach any node', zh: '客户端无法访问任何节点'}
   text: clientsCut
   advice: clientsCut
+instancesVanished:
+  title: {en: '{count} of {detail} instances had vanished from all nodes', zh: '{detail} 个实例中曾有 {count} 个从所有节点上消失'}
+  ongoing: {en: '{count} of {detail} instances have vanished from all nodes', zh: '{detail} 个实例中有 {count} 个从所有节点上消失'}
+  text:
+    en: 'The answers do not show why. The clients may have lost the way to port {port}, or their applications or hosts have stopped.'
+    zh: '节点的应答看不出原因。可能是客户端通往 {port} 端口的网络不通，也可能是它们的应用或主机已停止。'
+  advice: clientsCut
+instancesStayedAway:
+  title:
+    en: '{count} of {detail} instances did not come back within a day, so the smaller registry now counts as intended'
+    zh: '{detail} 个实例中有 {count} 个在一天内没有恢复，此后按较小的注册表规模视为正常'
+  text: instancesVanished
+  advice: clientsCut
+linkByAnswers:
+  title: link
+  text:
+    en: 'The member reports between {nodes} failed, while the other nodes reached both. The answers do not show which end is at fault.'
+    zh: '{nodes} 之间的成员上报失败，而其他节点能访问这两个节点。从应答看不出是哪一端的问题。'
+  advice: link
+  many: link
+  manyAdvice: link
+outboundByAnswers:
+  title: outboundBlocked
+  ongoing: outboundBlocked
+  text:
+    en: 'The member reports of {nodes} to them failed, while theirs arrived. Its outbound rules, its routes or its name lookups may be at fault.'
+    zh: '{nodes} 发往这些节点的成员上报失败，而对方的上报能够送达。问题可能出在它的出站规则、路由或域名解析。'
+  advice: outboundBlocked
+  many: cutOff
+  manyAdvice: cutOff
+splitByAnswers:
+  title: split
+  ongoing: split
+  text:
+    en: 'The member reports between {nodes} and {others} failed. The two sides got no changes of each other.'
+    zh: '{nodes} 与 {others} 之间的成员上报失败，两侧收不到对方的变更。'
+  advice: split
+majoritySilent:
+  title: majorityLost
+  ongoing: majorityLost
+  text:
+    en: 'Too few members answered to elect a Raft leader. An offline, an online and a change of weight need one; ephemeral instances can register without.'
+    zh: '有应答的成员太少，无法选出 Raft Leader。下线、上线和修改权重都依赖 Leader；临时实例的注册不受影响。'
+  advice: majorityLost
 majorityLost:
   title: {en: 'The majority was down ({nodes}), so no offline worked', zh: '多数节点（{nodes}）曾不可用，下线无法生效'}
   ongoing: {en: 'The majority is down ({nodes}), so no offline works', zh: '多数节点（{nodes}）不可用，下线无法生效'}

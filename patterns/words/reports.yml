@@ -969,6 +969,13 @@ WordingFollow:
   toCheck: {en: 'to check: {what}', zh: '待确认：{what}'}
   moreTasks: {en: 'and {count} more', zh: '另有 {count} 项'}
 
+# Orderly stops.
+WordingMaintenance:
+  rollingRestart: {en: 'Rolling restart: {done} of {total} nodes done', zh: '滚动重启：{total} 个节点已完成 {done} 个'}
+  leaving: {en: '{nodes} {nodes|is|are} leaving the cluster', zh: '{nodes} 正在退出集群'}
+  left: {en: '{nodes} left the cluster', zh: '{nodes} 已退出集群'}
+  safeFrom: {en: 'Deploys are safe again from {time}.', zh: '{time} 起可以恢复发布。'}
+
 # What a node listed, in a trace.
 Report.Timeline.State:
   shown: {en: 'online', zh: '上线'}

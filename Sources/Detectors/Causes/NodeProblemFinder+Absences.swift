@@ -63,7 +63,7 @@ extension NodeProblemFinder {
       // Applications may be stopped at any time.
       guard let stop = cluster.lastStop(of: node),
         shutdown == nil || stop.at < shutdown ?? stop.at,
-        cluster.departure(of: node) ?? .distantFuture > stop.at + Tolerance.sameMoment
+        cluster.departure(of: node) == nil
       else { continue }
       let goesOn = cluster.servers.contains { other in
         guard other != node else { return false }
@@ -172,7 +172,7 @@ extension NodeProblemFinder {
     }
   }
 
-  private func leavesNoMajority(_ awayCount: Int, at moment: Instant) -> Bool {
+  func leavesNoMajority(_ awayCount: Int, at moment: Instant) -> Bool {
     let count = cluster.memberCount(at: moment)
     // Two nodes are usually a part of a cluster whose list of members was not read.
     return count > 2 && 2 * awayCount >= count

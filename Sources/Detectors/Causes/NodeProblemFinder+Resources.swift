@@ -83,8 +83,10 @@ extension NodeProblemFinder {
     guard one.ended - one.began >= Self.lastingMs else { return }
     one.isOver = errors.allSatisfy { error in
       let state = cluster.state(of: error.affected[0])
+      // Every node checks its database every 10 s (`ExternalDataSourceServiceImpl`), and logs each failure.
+      let quietMs = sign == .lacksDatabase ? Tolerance.retryGap : error.logged?.quietMs ?? 0
       return error.healed == true || state.processStart > error.ended
-        || state.lastStop != nil || now - error.ended > error.logged?.quietMs ?? 0
+        || state.lastStop != nil || now - error.ended > quietMs
     }
     if !one.isOver { one.ended = max(one.ended, now) }
     one.evidence = one.nodes.flatMap { node in

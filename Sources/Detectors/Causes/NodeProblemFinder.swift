@@ -48,6 +48,7 @@ package struct NodeProblemFinder {
     all.addMisconfigured(findings)
     all.addExclusions(findings)
     all.addRestarts()
+    all.addDepartures(findings)
     all.addStops()
     all.addSlowSpells(findings)
     all.addSilences()
@@ -74,6 +75,7 @@ package struct NodeProblemFinder {
     let unexplained = all.filter { $0.cause == nil }
     for index in all.indices {
       let one = all[index]
+      all[index].isPlanned = isPlanned(one)
       if one.verdict == .proved, one.kind != .down,
         unexplained.contains(where: { $0.began <= one.ended && one.began <= $0.ended })
           || one.definition.place == .network && one.nodes.contains(where: { wasLate($0, in: one) })

@@ -112,6 +112,8 @@ extension DispositionRule {
     .action: [
       Self("other-error", .explained, omits: true) { $0.logged.hasRootCause },
       Self("ended-with-node-problem", .explained) { $0.isConsequenceOfNodeProblem },
+      Self("ended-with-fault", .resolved) { $0.hasEndedWithNodeProblem || $0.hasEndedWithBurst },
+      Self("evidence-of-fault", .explained) { $0.isEvidenceOfNodeProblem },
       Self(
         "likely-mistaken", .harmless, severity: .notice, certainty: .likely,
         context: .likelyMistaken

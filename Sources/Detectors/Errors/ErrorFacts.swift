@@ -25,6 +25,10 @@ final class ErrorContext {
   private(set) var lastUpdates: [NodeID: Instant] = [:]
   /// The servers' merged errors; set before the last stage.
   var serverErrors: [Finding] = []
+  /// The number of `serverErrors` that began in each span of `Tolerance.retryGap`.
+  private lazy var serverErrorCounts = Dictionary(
+    serverErrors.borrowed.map { ($0.began.milliseconds / Tolerance.retryGap, 1) },
+    uniquingKeysWith: +)
 
   init(
     _ errors: [Finding], standing: [Finding], judged: [Finding], problems: [NodeProblem],
@@ -51,6 +55,12 @@ final class ErrorContext {
       guard let period = operation.executed ?? operation.requested else { continue }
       lastUpdates[period.node] = max(period.from, lastUpdates[period.node] ?? .distantPast)
     }
+  }
+
+  /// The number of `serverErrors` that began within about a minute of this moment.
+  func serverErrorCount(near moment: Instant) -> Int {
+    let span = moment.milliseconds / Tolerance.retryGap
+    return (span - 1...span + 1).reduce(0) { $0 + serverErrorCounts[$1, default: 0] }
   }
 
   /// Fills `startFailures` from errors whose final status is known.

@@ -28,7 +28,8 @@ struct ErrorMerger {
     if let index = indices[kind],
       !logged.isBrief && !starts.isGivenUp(of: error)
         || !starts.separate(errors[index], from: error),
-      !Self.isNewOccurrence(error, after: errors[index], clusterState)
+      !Self.isNewOccurrence(error, after: errors[index], clusterState),
+      !Self.isOfAnotherFault(error, than: errors[index], context)
     {
       if Self.goesOn(errors[index], with: error, clusterState) { error.verdict = .proved }
       errors[index].join(error)
@@ -50,6 +51,24 @@ struct ErrorMerger {
     return !isOfOneRun && error.began - earlier.began > 6 * LoggedErrorRules.quietAfterSingleMs
   }
 
+  /// True if two episodes of a server's error do not lie within the same node problem, and one lies within another.
+  private static func isOfAnotherFault(
+    _ error: Finding, than earlier: Finding, _ context: ErrorContext
+  ) -> Bool {
+    guard error.logged?.isFromApplication == false, earlier.healed == true,
+      !context.nodeProblems.isEmpty, error.logged?.mayBeMistaken == false
+    else { return false }
+    func problem(around episode: Finding) -> Int? {
+      context.problemIndex.blocking(NodeChannel.immediate, at: episode.began).last {
+        let one = context.nodeProblems[$0]
+        // Errors that a node logs at every start are one matter, however often it was started.
+        return !one.isMild && !(one.kind == .down && one.nodes == episode.affected)
+          && one.blockage.explains(NodeChannel.immediate, at: episode.ended)
+      }
+    }
+    return problem(around: earlier) != problem(around: error)
+  }
+
   /// True if a proved fault resumes after a short pause at the end of the logs, so that it needs no new proof of
   /// persisting.
   private static func goesOn(_ fault: Finding, with last: Finding, _ clusterState: ClusterState)
@@ -64,7 +83,6 @@ struct ErrorMerger {
       && clusterState.now(of: clusterState.role(of: node)) - last.ended < LoggedErrorRules.near
       && clusterState.state(of: node).runsContinuously(from: fault.ended, to: last.ended)
   }
-
 }
 
 extension Finding {
@@ -88,6 +106,7 @@ extension Finding {
     }
     logged?.isRepeated = true
     logged?.earlier = earlier
+    logged?.recurredAt = later.began
     decidedBy = later.decidedBy
     logged?.doubt = later.logged?.doubt
     logged?.isOld = later.logged?.isOld == true

@@ -74,6 +74,8 @@ package struct LoggedError: Sendable {
   var isPasted = false
   /// For a recurring error, the end time and measurements of all occurrences before the last.
   var earlier: (ended: Instant, measured: [Measure: Int64])?
+  /// For a recurring error, the start of the last occurrence.
+  package internal(set) var recurredAt: Instant?
   /// An explanation of why the error may already be over, shown before the advice.
   package internal(set) var doubt: Bilingual?
   /// True if the error was, or may have been, last logged a day or more before the logs end.

@@ -409,7 +409,7 @@ package struct LoggedErrorRules: UntimedDetector {
       && (isPasted || details.event.isError || all.contains { $0.severity > .notice })
     let severity =
       isBrief || isHarmless
-      ? Severity.notice : Severity(rawValue: highestSeverity.rawValue) ?? .info
+      ? Severity.notice : Severity.allCases[highestSeverity.rawValue]
     // Uncertain cases: too few lines, an unknown error, or one that some versions log by mistake while the version is
     // unknown. A line that is known to be harmless needs no repetition.
     let isUnsettled =

@@ -110,38 +110,6 @@ package struct ClusterMembers: Sendable {
     return fault
   }
 
-  /// The running members that their peers miss.
-  ///
-  /// A member that misses its peers too is the common end of the broken links, so it is blamed first.
-  private var missedMembers: [Fault] {
-    let running = views.filter { $0.members != nil && !$0.hasJustStarted }
-    var links = running.flatMap { view in
-      states(of: view.address).filter { $0.state == .down }.map { (from: $0.observer, to: view) }
-    }
-    var faults: [Fault] = []
-    func weight(_ view: MemberView) -> (Int, Int) {
-      (
-        links.count { $0.to == view || $0.from == view.address }, links.count { $0.to == view }
-      )
-    }
-    while let view = links.map(\.to).max(by: { weight($0) < weight($1) }) {
-      var signs: NodeSigns = [.isMissed: true, .isAbsent: false]
-      // A follower without a leader looks healthy, so the answers can show only the opposite.
-      if isBehind(view) { signs[.lacksLeader] = true }
-      let causes = NodeCause.remaining(given: signs).filter {
-        view.reportsByGRPC || $0 != .syncPort
-      }
-      var fault = Fault(.cutOff, .likely, members: [view.address])
-      fault.problem.candidates = causes.count > 1 ? causes : []
-      fault.problem.port = (view.reportsByGRPC ? MemberPort.sync : .main).number(of: view.address)
-      fault.observers = links.filter { $0.to == view }.map(\.from)
-      fault.problem.isInboundOnly = !links.contains { $0.from == view.address }
-      faults.append(fault)
-      links.removeAll { $0.to == view || $0.from == view.address }
-    }
-    return faults
-  }
-
   /// The fault of a cluster in which no node has ever had a leader.
   private var leaderless: Fault? {
     let members = views.filter { listed.contains($0.address) }
@@ -159,7 +127,7 @@ package struct ClusterMembers: Sendable {
   }
 
   /// Whether a node knows an older term than the leader of some group, or has never had a leader.
-  private func isBehind(_ view: MemberView) -> Bool {
+  func isBehind(_ view: MemberView) -> Bool {
     guard let own = view.groups else { return false }
     return Set(views.compactMap(\.groups).flatMap(\.keys)).contains { group in
       guard let term = leadersView(of: group)?.term else { return false }

@@ -42,6 +42,14 @@ struct OwnerRules: Detector {
     // A node that starts or stops is not in every list yet, or still in some (docs/contributing/nacos.md, Logs).
     if clusterState.isStartingOrStopping(event.node, at: event.at) { return }
     if !peer.isNone, clusterState.isStartingOrStopping(peer, at: event.at) { return }
+    // So may be a member whose logs are missing. That the node has lost it is reported anyway.
+    func has(_ list: [String]) -> Bool { list.contains { $0.hasPrefix(text + ":") } }
+    let (membership, node) = (clusterState.membership, event.node)
+    if peer.isNone, has(membership.configuredList(of: node)), !membership.list(of: node).isEmpty,
+      !has(membership.list(of: node))
+    {
+      return
+    }
     let key = OwnershipDisputeKey(rule: rule, node: event.node, peer: event.peer)
     let claim = OwnershipDispute(peer: peer, peerText: text, service: event.service)
     claims.extend(key, Citation(event), maxGapMs: maxGapMs, or: claim)

@@ -365,9 +365,9 @@ extension ReportFacts {
     return zones
   }
 
-  /// Downgrades a finding to a possible one if it cites a timestamp that a clock change made ambiguous.
-  func downgradedIfAmbiguous(_ finding: Finding) -> Finding {
-    let isGuessed = finding.evidence.contains { line in
+  /// True if the finding cites a timestamp that a clock change made ambiguous.
+  func hasGuessedTime(_ finding: Finding) -> Bool {
+    finding.evidence.contains { line in
       let steps = sources.first { $0.run.id == line.ref.source }?.run.reader.clock.steps ?? []
       guard !steps.isEmpty else { return false }
       return zip(steps, settings(of: line.node)).contains { step, one in
@@ -375,9 +375,5 @@ extension ReportFacts {
           && line.at > one.at - step.setting.by
       }
     }
-    guard isGuessed else { return finding }
-    var doubted = finding
-    (doubted.verdict, doubted.severity) = (.possible, min(finding.severity, .notice))
-    return doubted
   }
 }

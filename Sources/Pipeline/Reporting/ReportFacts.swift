@@ -126,15 +126,14 @@ struct ReportFacts {
     } else {
       operationResults = []
     }
-    var standing =
-      detected.borrowed.map(downgradedIfAmbiguous) + (evidenceFindings() + clockFindings())
-    if !rejected.problems.isEmpty { standing.removeAll { !rejected.allows($0) } }
+    reportBuilder.context.isDoubtful = hasGuessedTime
+    reportBuilder.context.comparesNodes = rejected.allowsComparingNodes
+    if !rejected.problems.isEmpty { reportBuilder.context.isRejected = { !rejected.allows($0) } }
+    let standing = detected + evidenceFindings() + clockFindings()
     var report = reportBuilder.build(
       operationResults: operationResults, standing: standing, texts: texts)
     if !rejected.allowsComparingNodes {
-      (report.nodeProblems, report.unresolvedIssues, report.sync, report.shutdown) = (
-        [], [], [], nil
-      )
+      (report.sync, report.shutdown) = ([], nil)
       if plan.status != nil { report.status = ClusterStatus() }
     }
     report.status?.damagedLogs = damagedLogs()

@@ -6,7 +6,7 @@ struct IncidentLine {
   let incident: Incident
   /// Empty if the logs have no times.
   let time: RichText
-  let severity: Report.Severity
+  var severity: Report.Severity { incident.severity }
   let text: RichText
   /// The text below the line; usually empty.
   private(set) var detail = RichText()
@@ -49,12 +49,6 @@ struct IncidentLine {
     time =
       start.map { incident.isOver ? $0 : sections.words(WordingNote.opened(time: $0)) }
       ?? RichText()
-    let ofTasks = incident.tasks.filter(\.isCertain).map { $0.severity(in: sections.report) }
-    let ofLags = incident.unresolvedIssues.filter(\.isLag).map(\.asFinding.severity)
-    let all = [
-      incident.findings.map(\.severity), incident.nodeProblems.map(\.minSeverity), ofTasks, ofLags,
-    ]
-    severity = all.joined().reduce(.notice, max)
     text = builder.causeAndHarm
   }
 }

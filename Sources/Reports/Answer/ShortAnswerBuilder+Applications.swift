@@ -35,7 +35,7 @@ extension ShortAnswerBuilder {
   /// A hint at a common cause if applications lost several remote hosts or services within `maxGapMs`; otherwise empty.
   func commonCause() -> [RichText] {
     guard report.input == .history(.applications) else { return [] }
-    let lost = sections.tasks.map { $0.asFinding(of: report) }.filter {
+    let lost = sections.tasks.map { $0.asFinding(among: report.findings) }.filter {
       $0.lost != nil && !$0.isOld
     }
     let isShared = lost.contains { one in

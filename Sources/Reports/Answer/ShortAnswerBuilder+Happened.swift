@@ -107,7 +107,7 @@ extension ShortAnswerBuilder {
   /// Entries for faults that have ended, one per kind, each preceded by the operation that caused it.
   private func faults(besides described: Set<Int>) -> (entries: [Entry], operations: Set<Int>) {
     var operations = described
-    let symptoms = report.disconnectionSymptoms(among: standaloneFindings)
+    let symptoms = sections.assessment.disconnectionSymptoms(among: standaloneFindings)
     let over = remainingFindings.borrowed.filter {
       $0.severity >= .warning && !$0.isOngoing && $0.calls == nil && !repeatsLag($0)
         && !symptoms.contains($0.id)

@@ -1,3 +1,4 @@
+import Detectors
 import Analysis
 import Primitives
 
@@ -87,7 +88,7 @@ extension ShortAnswerBuilder {
       let isOpen = !problems.contains { $0.isLeftToDo || $0.isUnsettledError && !$0.mayBeBug }
       let mayBeBug = hasTasks && isAboutErrors && isOpen
       let version = mayBeBug ? words(WordingAnswer.suspectVersion) + words.gap : RichText()
-      if let from = report.span.from, let to = report.span.to, to - from < Report.minCoverageMs,
+      if let from = report.span.from, let to = report.span.to, to - from < Assessment.minCoverageMs,
         report.shutdown == nil, problems.contains(where: \.isUnsettledError)
       {
         return version + words(WordingAnswer.tooShort)

@@ -31,7 +31,7 @@ struct ShortAnswerBuilder {
     let advised = incidentLines.filter { $0.incident.isOver && !$0.detail.isEmpty }
     selection.insert(advised.flatMap(\.coveredIDs).map { .step(for: $0) })
     self.selection = selection
-    standaloneFindings = sections.report.standaloneFindings
+    standaloneFindings = sections.assessment.standaloneFindings
     remainingFindings = selection.remaining(standaloneFindings)
     let operations = report.operations
     let lags = operations.borrowed.indices { $0.hasLag }.compactMap { index in
@@ -111,7 +111,7 @@ struct ShortAnswerBuilder {
     guard !report.starting.isEmpty, report.input.isHistory, report.inputProblems.isEmpty else {
       return []
     }
-    let tasks = sections.tasks.filter(\.isCertain).map { $0.asFinding(of: report) }
+    let tasks = sections.tasks.filter(\.isCertain).map { $0.asFinding(among: report.findings) }
     let reportedNodes = Set(tasks.flatMap(\.nodes.affected))
     return report.starting.filter { !reportedNodes.contains($0.node) }.prefix(
       ShortAnswerBuilder.maxNames

@@ -17,7 +17,7 @@ extension ReportSections {
     let independent = report.independentFindings.map { report.findings[$0] }.borrowed.filter {
       $0.severity >= .notice && (!caused.contains($0.id) || $0.healed == false || $0.calls != nil)
     }
-    let explained = ReportIndex.worstFirst(independent).grouped(by: \.kind)
+    let explained = independent.worstFirst.grouped(by: \.kind)
       .prefix(Self.maxExplainedKinds)
     let ids = Set(explained.joined().map(\.id))
     let others = findingTable(report.findings.borrowed.filter { !ids.contains($0.id) })
@@ -97,7 +97,7 @@ extension ReportSections {
 
   /// A table with a row for each kind of finding, the most severe first.
   private func findingTable(_ findings: [Report.Finding]) -> [DocumentBlock] {
-    let kinds = kinds(of: ReportIndex.worstFirst(findings))
+    let kinds = kinds(of: findings.worstFirst)
     let rows = kinds.prefix(Self.maxFindingRows).map { first, count -> [RichText] in
       [
         chip(first.severity), localized(first.title) + similarSuffix(count - 1),
@@ -166,7 +166,7 @@ extension ReportSections {
     guard !whole.known.isEmpty else { return [] }
     let details = Dictionary(
       firstOf: whole.findings.map { ($0.id, $0) }
-        + whole.nodeProblems.map { ($0.id, $0.asFinding(of: whole)) })
+        + whole.nodeProblems.map { ($0.id, $0.asFinding(among: whole.findings)) })
     let items = whole.known.flatMap { entry -> [RichText] in
       guard !entry.matches.isEmpty else {
         let name = codes([InputText(entry.rule), entry.about].compactMap(\.self), separator: " ")

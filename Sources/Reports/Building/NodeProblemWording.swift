@@ -37,11 +37,7 @@ struct NodeProblemWording {
       peer: ends.peer, peers: peers, port: problem.port, raftPort: raftPort,
       reporter: ends.reporter, stall: RoundedDuration(problem.longestStallMs),
       time: RoundedDuration(durationMs))
-    var made = Report.NodeProblem(
-      kind: problem.kind, nodes: nodes, isOver: problem.isOver, verdict: problem.verdict)
-    made.isPortStillClosed =
-      problem.kind == .portClosed && !problem.isOver && !problem.isPartlyRecovered && !isFromAnswers
-      && problem.candidates.isEmpty
+    var made = Report.NodeProblem(problem, nodes: nodes, isFromAnswers: isFromAnswers)
     (made.title, made.text) = (
       (problem.isOver ? nil : texts.ongoingTitle) ?? texts.title, texts.text
     )
@@ -49,26 +45,9 @@ struct NodeProblemWording {
       made.isPortStillClosed
       ? [WordingTask.openPort(port: problem.port).message]
       : texts.advice.map { AdviceFormatter.safe($0) }
-    made.wording = (templates, problem.port)
-    made.isRestart = problem.kind == .down && problem.isOver && problem.isOrderly
-    (made.isIntermittent, made.candidates) = (problem.isIntermittent, problem.candidates)
-    (made.isFromAnswers, made.memberCount) = (isFromAnswers, problem.memberCount)
-    if problem.candidates.isEmpty, problem.definition.kind == problem.kind {
-      made.cause = problem.cause
-    }
-    made.minSeverity = minSeverity
+    made.wording = (templates.rawValue, problem.port)
     if problem.kind == .unidentified { describeUnidentified(&made) }
     return made
-  }
-
-  private var minSeverity: Report.Severity {
-    // A slow node without a slow request may be healthy.
-    if problem.isMild, problem.longest == 0 { return .notice }
-    return switch problem.definition.urgency {
-    case .notice: .notice
-    case .warning: .warning
-    case .critical: .critical
-    }
   }
 
   private var observed: Message {
@@ -105,12 +84,18 @@ struct NodeProblemWording {
       isFromAnswers && isCutOrPort ? .inboundOrPort : .inboundBlocked
     case .cutOff where one.candidates.isEmpty: isFromAnswers ? .cutOffByAnswers : .cutOff
     case .cutOff: isCutOrPort ? .cutOffOrPort : .missedByPeers
+    case .link where isFromAnswers: .linkByAnswers
     case .link where one.nodes.count > 2: .allLinks
     case .link: one.reporter.isNone ? .link : .unreached
     case .unreachable: .unreachable
     case .split where !one.candidates.isEmpty: .splitOrPort
     case .split where one.signs[.lacksMajority] != false: .splitWithoutMajority
-    case .oneWay where !one.isInboundOnly: .outboundBlocked
+    case .split where isFromAnswers: .splitByAnswers
+    case .oneWay where !one.isInboundOnly: isFromAnswers ? .outboundByAnswers : .outboundBlocked
+    case .clientsCut where isFromAnswers:
+      one.isOver && durationMs >= RegistrySize.acceptanceMs
+        ? .instancesStayedAway : .instancesVanished
+    case .majorityLost where isFromAnswers: .majoritySilent
     case .clientsCut where others.isEmpty && !hasUnreadMembers: .allClientsCut
     case .heapFull where one.count < 2: .outOfMemory
     case .slow where one.longestStallMs == 0: one.longest > 0 ? .slowAndFelt : .slow
@@ -135,6 +120,8 @@ struct NodeProblemWording {
     case .paused where !one.candidates.isEmpty: .pausedOrRestarted
     case .paused where one.cause == .pause: one.isIntermittent ? .pausedRepeatedly : .paused
     case .silent: .silent
+    case .down where one.hasLeft: one.isOver ? .left : .leaving
+    case .down where one.isPlanned && !one.isOver: .shutDown
     case .down where one.isStarting: .stillStarting
     case .down where !one.isOver: .stillDown
     case .down where one.lacksEarlierLogs: .replaced

@@ -8,11 +8,8 @@ extension ReportBuilder {
   ///
   /// Problems are derived from all node and link findings, including those that filters exclude.
   func nodeProblems(_ problems: [NodeProblem], _ reportedFindings: [Finding]) -> [NodeProblem] {
-    var all = problems.filter { isInSpan($0.began, $0.ended) }
-    let index = NodeProblemIndex(all)
-    let causes = reportedFindings.borrowed.map { NodeProblemFinder.cause(of: $0, among: index) }
-    for case (let place, let cause?) in causes.enumerated() { all[cause].findings.append(place) }
-    return all
+    LogAssessment.attributing(
+      reportedFindings, to: problems.filter { isInSpan($0.began, $0.ended) })
   }
 
   /// Converts a node problem for the report, resolving its finding indices to ids.
@@ -27,8 +24,10 @@ extension ReportBuilder {
           subject: subject($0.service, $0.instance, $0.client, persistent: nil))
       }
     var made = wording(one).worded
+    // A lost majority cites the lines of the outages that make it up.
+    let parts = one.kind == .majorityLost ? [one.kind.rawValue] : []
     (made.id, made.interval) = (
-      id("d-", [], opener: first), Report.Interval(one.began, one.ended)
+      id("d-", parts, opener: first), Report.Interval(one.began, one.ended)
     )
     (made.evidence, made.missingInstances) = (evidence.ids(one.evidence), lacking)
     made.findings = one.findings.map { reportedFindings[$0].id }

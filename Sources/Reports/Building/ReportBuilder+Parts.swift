@@ -164,7 +164,7 @@ extension ReportBuilder {
       id: id("f-", key, opener: finding.opener), rule: finding.rule.rawValue,
       variant: finding.logged?.pattern ?? finding.variant.rawValue,
       reason: finding.logged?.cause ?? "", disposition: finding.disposition,
-      severity: Report.Severity.allCases[finding.severity.rawValue], verdict: finding.verdict,
+      severity: finding.severity, verdict: finding.verdict,
       subject: subject, nodes: nodes, interval: Report.Interval(finding.began, finding.ended),
       healed: finding.healed, measured: finding.measured,
       // Mark uncertainty in the title, since some outputs show nothing else.

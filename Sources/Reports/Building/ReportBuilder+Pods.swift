@@ -8,23 +8,21 @@ extension ReportBuilder {
   private static let podLookbackMs = OwnDuration.hours(6)
 
   /// Joins the problems from the logs with the outages since the logs begin.
-  func withPodOutages(_ logged: [NodeProblem]) -> [NodeProblem] {
-    guard let pods else { return logged }
+  func problemsWithPodOutages(_ assessment: LogAssessment) -> [NodeProblem] {
+    guard let pods else { return assessment.problems }
     let shift = offsetOfAssumedZone(readAt: pods.readAt)
     let now = pods.readAt + shift
     // Logs without a volume begin only after the restart.
     let start = report.span.from.map { min($0, now) - Tolerance.longestStart }
     let from = since?.milliseconds ?? start ?? now - Self.podLookbackMs
-    // An eviction says more than the creation of the next pod.
-    let ordered =
-      pods.outages.filter { $0.cause != .created } + pods.outages.filter { $0.cause == .created }
-    return ordered.map { $0.shifted(byMs: shift) }.reduce(logged) { problems, outage in
-      guard outage.ended ?? .max >= from, Instant(outage.began) <= until ?? .distantFuture
-      else { return problems }
-      return NodeProblemFinder.merging(
-        outage, of: clusterState.servers.first { node($0) == InputText(outage.node) },
-        into: problems, at: Instant(max(now, report.span.to ?? now)), clusterState)
+    let outages = pods.outages.map { $0.shifted(byMs: shift) }.filter {
+      $0.ended ?? .max >= from && Instant($0.began) <= until ?? .distantFuture
     }
+    return assessment.problems(
+      with: outages.map { one in
+        (one, clusterState.servers.first { node($0) == InputText(one.node) })
+      },
+      at: Instant(max(now, report.span.to ?? now)), clusterState)
   }
 
   /// How far the times of logs in an unknown zone are ahead of UTC, if they were being written at `readAt`.
@@ -47,10 +45,8 @@ extension ReportBuilder {
     made.id = Self.id("d-", [outage.node, String(outage.began), String(outage.cause == .created)])
     made.nodes = [InputText(outage.node)]
     (made.title, made.text, made.advice) = (wording.title, wording.text, wording.advice)
-    let isStuck = outage.isFault && (outage.isRepeated || outage.restartedAt == nil)
     made.pod = .init(
       cause: outage.cause, at: outage.stoppedAt ?? outage.began, event: wording.event.message,
-      isStuck: isStuck)
-    if outage.isFault { made.minSeverity = isStuck && outage.isRepeated ? .critical : .warning }
+      isStuck: outage.isStuck)
   }
 }

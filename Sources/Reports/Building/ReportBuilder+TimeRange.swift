@@ -5,12 +5,13 @@ import Detectors
 // What `--since` and `--until` leave out of a report.
 extension ReportBuilder {
   /// Records the effect of the requested time range on the finished report.
-  func applyTimeRange(_ results: [OperationResult], _ assessment: Assessment) {
+  func applyTimeRange(_ results: [OperationResult], _ assessment: LogAssessment) {
     guard since != nil || until != nil else { return }
-    let all = assessment.triage.findings + results.flatMap { assessment.requests.findings(of: $0) }
+    let all = assessment.findings + results.flatMap { assessment.requests.findings(of: $0) }
     let hidden = all.filter { !isInSpan($0.began, $0.ended) }
     report.showsAllOpenFindings =
       !hidden.contains { $0.isOpen(clusterState) }
+      && assessment.issues.allSatisfy { $0.since <= until ?? .distantFuture }
       && assessment.problems.allSatisfy { $0.isOver || isInSpan($0.began, $0.ended) }
     // A bound outside the logs is no filter.
     if let since, since.milliseconds <= report.span.from ?? .min,

@@ -67,9 +67,7 @@ extension ReportBuilder {
         }
       } else if !blocked.isEmpty {
         let toFix = waiting.isEmpty ? blocked : waiting
-        let cause = problems.lastIndex {
-          !$0.isOver && $0.blocksChanges && $0.nodes.contains(where: toFix.contains)
-        }
+        let cause = LogAssessment.obstacle(on: toFix, among: problems)
         made.cause = cause.map { report.nodeProblems[$0].id }
         let names = NameList(nodes(toFix))
         if waiting.isEmpty {
@@ -127,7 +125,8 @@ extension ReportBuilder {
   private func texts(of one: UnresolvedIssue, _ made: Report.UnresolvedIssue) -> ProblemTexts {
     let isEverywhere = one.nodes.count == clusterState.nodeCount && clusterState.nodeCount > 1
     let kind = one.operation < 0 ? nil : clusterState.operations[one.operation].kind
-    let failed = reconnectTime(one).map { report.nodesDown(around: $0.milliseconds) } ?? []
+    let failed =
+      reconnectTime(one).map { report.nodeProblems.nodesDown(around: $0.milliseconds) } ?? []
     return WordingIssue.of(one, hasHost: made.subject.ip != nil || one.asked != .offline).texts(
       candidates: one.candidates.map { describe(subject($0)) }.joined(separator: Bilingual(", ")),
       failed: failed.count == 1 ? failed[0].message : WordingTask.someNode.message,

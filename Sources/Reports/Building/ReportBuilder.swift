@@ -17,6 +17,7 @@ package final class ReportBuilder {
   /// The instances whose present state to report; nil for none.
   package var statusQuery: StatusQuery?
   package var countsInstances = false
+  package var context = LogAssessment.Context()
   package var only: Set<String> = []
   package var skip: Set<String> = []
   /// An example record for each group of similar lines that matched no pattern, by index in `Report.unmatched`.
@@ -74,9 +75,11 @@ package final class ReportBuilder {
   package func build(
     operationResults: [OperationResult], standing: [Finding], texts: some EvidenceLoader
   ) -> Report {
-    let assessment = Assessment(operationResults, standing: standing, clusterState)
-    let (triage, requests, open) = (assessment.triage, assessment.requests, assessment.issues)
-    let standing = triage.findings.borrowed.filter(retention.shows)
+    let assessment = LogAssessment(operationResults, standing: standing, clusterState, context)
+    let (triage, requests) = (assessment.triage, assessment.requests)
+    // An issue lasts until the logs end, so only its start can lie outside the time range.
+    let open = assessment.issues.filter { $0.since <= until ?? .distantFuture }
+    let standing = assessment.findings.borrowed.filter(retention.shows)
     report.listCommand = listCommand
     report.errorDecisions = errorDecisions(triage)
     report.harmless =
@@ -95,9 +98,10 @@ package final class ReportBuilder {
       findings += own
     }
     findings += standing.borrowed.filter(isWanted)
-    truncate(&findings, "findings", on: { (-$0.severity.rawValue, $0.began) }, by: <)
+    truncate(&findings, "findings", on: { (-$0.severity.rank, $0.began) }, by: <)
     let problems = assessment.problems
-    let shownProblems = nodeProblems(withPodOutages(problems).filter(retention.shows), findings)
+    let shownProblems = nodeProblems(
+      problemsWithPodOutages(assessment).filter(retention.shows), findings)
     let cited = Set(findings.compactMap { $0.opener?.ref })
     for place in shown {
       if operationResults.borrowed.withElement(at: place, { isListed($0.operation, cited) }) {
@@ -319,6 +323,7 @@ package final class ReportBuilder {
     return findings.borrowed.map { finding in
       var made = self.finding(finding)
       if finding.rule == .pushFailed { made.subscriber = InputText(finding.key) }
+      made.recurredAt = finding.logged?.recurredAt?.milliseconds
       if let calls = finding.calls { addFailedCalls(calls, to: &made) }
       addCommand(to: &made, for: finding, problems)
       // Two findings of one rule from one record about different nodes.

@@ -17,7 +17,7 @@ extension ReportSections {
   func worstInstanceChart(of summarized: Incident?) -> TimelineChart? {
     let incident = narrowedTo == nil ? summarized : nil
     let candidates = incident.map(timelines(inSummaryOf:)) ?? report.timelines
-    let subjects = tasks.map { $0.asFinding(of: report).subject }
+    let subjects = tasks.map { $0.asFinding(among: report.findings).subject }
     let ofTask = subjects.lazy.compactMap { subject in
       candidates.first { $0.subject.isSame(as: subject) }
     }.first
@@ -100,7 +100,7 @@ extension ReportSections {
   // MARK: time range
 
   /// The end of the logs, or the last moment before the cluster was shut down.
-  var lastMoment: Int64? { report.lastMoment }
+  var lastMoment: Int64? { assessment.lastMoment }
 
   /// The chart's time range: from the first to the last change in `window` plus a margin.
   ///

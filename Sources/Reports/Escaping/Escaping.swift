@@ -122,12 +122,6 @@ extension Escaping {
 }
 
 extension String {
-  /// Formats a non-negative number, zero-padded to `width` digits.
-  init(_ number: some BinaryInteger, radix: Int = 10, width: Int) {
-    let digits = String(number, radix: radix)
-    self = String(repeating: "0", count: Swift.max(0, width - digits.utf8.count)) + digits
-  }
-
   /// The text with URLs broken up, so that a chat does not turn them into links.
   fileprivate var withoutLinks: String { replacing("://", with: ": //") }
 }

@@ -55,8 +55,7 @@ package struct FindingFeed {
     for (finding, saved) in zip(findings, earlier) {
       var entry = entry(finding, after: saved, report)
       entry.wasPrinted = saved != nil || !wasComplete
-      if let saved, saved.phase == .over { entry.phase = .over }
-      entry.severity = max(entry.severity, saved?.severity ?? .info)
+      if let saved { entry.adopt(saved) }
       tracker.replace([], with: entry)
     }
   }
@@ -66,7 +65,8 @@ package struct FindingFeed {
     let reported = tracker.reportedSeverities
     for problem in report.nodeProblems
     where reported[problem.id] == nil && problem.findings.contains(where: { reported[$0] != nil }) {
-      tracker.replace([], with: entry(problem.asFinding(of: report), after: nil, report))
+      tracker.replace(
+        [], with: entry(problem.asFinding(among: report.findings), after: nil, report))
     }
   }
 
@@ -95,6 +95,7 @@ package struct FindingFeed {
   ) -> Bool {
     tracker.forget(known)
     let (findings, earlier, missing) = match(report)
+    let scope = report.scope
     let changes = zip(findings, earlier).map { change($0, after: $1, isLast: moment.isLast) }
     // Read all evidence in one call: a compressed file must be decompressed from its start.
     let lines = report.evidence.read(
@@ -114,7 +115,7 @@ package struct FindingFeed {
       // Later lines will show whether the error persists and what caused it.
       if change == .new, !moment.isLast, finding.isUnsettledError { continue }
       let entry = entry(finding, after: before, report)
-      if change != .new || !isHistory(finding) && !finding.isBeforeRetention(of: report) {
+      if change != .new || !isHistory(finding) && !finding.isBeforeRetention(of: scope) {
         let evidence = finding.evidence.compactMap { cited[$0] }
         guard deliver(Message(id: entry.id, finding: finding, change: change, evidence: evidence))
         else { return true }
@@ -123,7 +124,7 @@ package struct FindingFeed {
     }
     // The findings of a node that has never been connected are still to come.
     let absent = missing.filter { $0.lead != nil || moment.disconnected.isEmpty }
-    for entry in tracker.disproved(among: absent, in: report, at: moment) {
+    for entry in tracker.disproved(among: absent, in: scope, at: moment) {
       if entry.wasPrinted, let finding = entry.lead,
         !deliver(Message(id: entry.id, finding: finding, change: .takenBack))
       {
@@ -175,7 +176,7 @@ package struct FindingFeed {
     let over = Set(report.nodeProblems.filter(\.isOver).flatMap(\.findings))
     let (caused, reported) = (report.consequenceIDs, tracker.reportedSeverities)
     let all =
-      report.nodeProblems.map { $0.asFinding(of: report) }
+      report.nodeProblems.map { $0.asFinding(among: report.findings) }
       + report.findings.reversed().filter { finding in
         !caused.contains(finding.id) || reported[finding.id] != nil || finding.calls != nil
           || over.contains(finding.id) && finding.isAboutInstance && finding.healed == false

@@ -1,23 +1,20 @@
 import Analysis
+import Detectors
+import Primitives
 
 /// Turns the successive reports of a live run into messages for people.
 ///
-/// These are one entry per cause, a line per operation, and an all-clear. An incident counts as announced only after
+/// These are a few per incident, a line per operation, and an all-clear. An incident counts as announced only after
 /// its message is delivered. All times are log times, which the caller passes in.
 package struct FollowFeed {
-  /// A change of the entries, to apply once its message is delivered.
-  private struct Update {
-    var replaced: [ChangeTracker.Entry]
-    var entry: ChangeTracker.Entry?
-    var change: IncidentChange?
-  }
+  private typealias Update = IncidentTracker.Update
 
   private struct Pending {
     var message: FollowMessage
     var updates: [Update] = []
   }
 
-  private var incidents: ChangeTracker
+  private var incidents: IncidentTracker
   private var operations = OperationFeed()
   private var routine = RoutineNotices()
   private var queue: ArraySlice<Pending> = []
@@ -43,9 +40,9 @@ package struct FollowFeed {
   private static let maxPastIncidents = 5
 
   /// Continues from the `encoded` state of a previous run, if any.
-  package init(_ saved: SavedChanges? = nil) { incidents = ChangeTracker(saved) }
+  package init(_ saved: SavedChanges? = nil) { incidents = IncidentTracker(saved) }
 
-  package var encoded: [UInt8] { incidents.encoded }
+  package var encoded: [UInt8] { incidents.tracker.encoded }
 
   /// Whether a message was delivered or `encoded` has changed since the caller last reset this flag.
   package var isChanged: Bool {
@@ -56,26 +53,10 @@ package struct FollowFeed {
   // MARK: the past
 
   /// Treats a report as already announced, and the operations before `horizon` too.
-  ///
-  /// A saved incident keeps its phase, so that its end is announced exactly once. If the report `lacksOldLogs`, an open
-  /// one may only seem to be over, and is closed without a message.
   package mutating func adopt(
     _ report: Report, at moment: FollowMoment, horizon: Int64? = nil, lacksOldLogs: Bool = false
   ) {
-    for var update in updates(for: report, at: moment) {
-      let saved = update.replaced
-      let seemsOver = lacksOldLogs && update.entry?.phase == .over
-      update.entry?.wasPrinted = !saved.isEmpty
-      if !saved.isEmpty {
-        // The previous run has seen a later or a final report, which is more complete than this one.
-        update.entry?.members.merge(saved.flatMap(\.members), uniquingKeysWith: max)
-        update.entry?.phase = .over
-      }
-      if !seemsOver, let open = saved.first(where: { $0.phase != .over }) {
-        update.entry?.phase = open.phase
-      }
-      incidents.replace(saved.map(\.id), with: update.entry)
-    }
+    incidents.adopt(report.assessment, at: moment, lacksOldLogs: lacksOldLogs)
     operations.adopt(report, at: moment, includingWaiting: true)
     operations.horizon = horizon ?? operations.horizon
   }
@@ -83,37 +64,14 @@ package struct FollowFeed {
   /// Skips the completed operations, and the incidents that are over if there are many; returns their severities.
   package mutating func skipPast(_ report: Report, at moment: FollowMoment) -> [Report.Severity] {
     operations.adopt(report, at: moment, includingWaiting: false)
-    let past = updates(for: report, at: moment).filter { $0.entry?.phase == .over }
+    let past = incidents.updates(for: report.assessment, tasks: report.tasks, at: moment)
+      .filter { $0.entry?.phase == .over }
     guard past.count > Self.maxPastIncidents else { return [] }
     for var update in past {
-      update.entry?.wasPrinted = false
-      incidents.replace(update.replaced.map(\.id), with: update.entry)
+      update.silence()
+      incidents.apply(update)
     }
     return past.compactMap(\.entry?.severity)
-  }
-
-  private func updates(for report: Report, at moment: FollowMoment) -> [Update] {
-    let present = LiveIncident.all(in: report, tasks: report.tasks)
-    return updates(for: present, after: incidents.match(present).earlier, at: moment)
-  }
-
-  private func updates(
-    for present: [LiveIncident], after earlier: [[ChangeTracker.Entry]], at moment: FollowMoment
-  ) -> [Update] {
-    let reported = incidents.reportedSeverities
-    var newIDs: Set<String> = []
-    return zip(present, earlier).compactMap { incident, earlier in
-      let announcement = IncidentAnnouncement(
-        incident, after: earlier, reported: reported, at: moment)
-      guard announcement.isNeeded else { return nil }
-      let change = announcement.change
-      let kept = change?.kind == .new ? nil : announcement.previous?.id
-      let id = kept ?? incidents.unusedID(like: (change?.lead ?? incident.lead).id, besides: newIDs)
-      newIDs.insert(id)
-      return Update(
-        replaced: earlier, entry: announcement.entry(id: id, isPrinted: change != nil),
-        change: change)
-    }
   }
 
   // MARK: messages
@@ -133,31 +91,24 @@ package struct FollowFeed {
   ) -> Bool {
     guard drain(deliver) else { return true }
     incidents.forget(known)
-    for (id, severity) in printedEntries where incidents.entries[id] == nil {
+    for (id, severity) in printedEntries where incidents.tracker.entries[id] == nil {
       printedEntries[id] = nil
       formerCounts[severity, default: 0] += 1
     }
     raiseAlarmLevel()
-    let tasks = tasks ?? report.tasks
-    let present = LiveIncident.all(in: report, tasks: tasks)
+    let assessment = report.assessment
+    let tasks = tasks ?? assessment.tasks
     var announced: [Update] = []
-    let (earlier, missing) = incidents.match(present)
-    let changed = updates(for: present, after: earlier, at: moment)
-    let disproved = incidents.disproved(
-      among: moment.isBlind ? [] : missing, in: report, at: moment
-    )
-    .map { Update(replaced: [$0], change: IncidentChange(disproved: $0, in: report, at: moment)) }
-    for var update in disproved + changed {
-      let wasOpen = update.replaced.contains { $0.phase == .ongoing }
-      if let change = update.change, change.kind != .takenBack, change.kind != .healed, !wasOpen,
-        isHistory(change.lead) || change.lead.isBeforeRetention(of: report)
+    for var update in incidents.advance(
+      to: assessment, tasks: tasks, at: moment, dispositions: report.dispositions)
+    {
+      if let change = update.change, update.replaced.isEmpty,
+        isHistory(change.lead) || change.lead.isBeforeRetention(of: assessment.scope)
       {
-        update.change = nil
-        update.entry?.wasPrinted = false
+        update.silence()
       }
       if let change = update.change, routine.count(change) {
-        update.change = nil
-        update.entry?.wasPrinted = false
+        update.silence()
         formerCounts[change.severity, default: 0] += 1
       }
       if update.change == nil { apply(update) } else { announced.append(update) }
@@ -174,18 +125,9 @@ package struct FollowFeed {
     guard drain(deliver) else { return true }
     queueAllClear(source, hasTasks: !tasks.isEmpty, at: moment)
     needsUpdates =
-      operations.hasDeferredLines || clearSince != nil
-      || present.contains { mayChange($0, at: moment.now) }
+      operations.hasDeferredLines || clearSince != nil || incidents.mayChange
     awaitsLines = moment.isBlind && (alarmLevel != nil || operations.isWaiting)
-    return !drain(deliver) || !moment.isBlind && incidents.awaitsConfirmation
-  }
-
-  /// Whether an incident may become due, get its cause or end without a change of its findings.
-  private func mayChange(_ incident: LiveIncident, at now: Int64) -> Bool {
-    if now < incident.settlesAt || incident.isUnfolding(at: now) { return true }
-    return incident.causes.isEmpty
-      ? !incident.lead.isStandingRisk && now < incident.start + 2 * LiveIncident.causeDelayMs
-      : incident.phase(at: now) == .ongoing
+    return !drain(deliver) || !moment.isBlind && incidents.tracker.awaitsConfirmation
   }
 
   /// One message per update, except that a storm of similar ones shares a message.
@@ -206,7 +148,7 @@ package struct FollowFeed {
 
   /// Records the severity of the open incidents, and returns whether there are any.
   @discardableResult private mutating func raiseAlarmLevel() -> Bool {
-    guard let open = incidents.openSeverity, open >= .warning else { return false }
+    guard let open = incidents.tracker.openSeverity, open >= .warning else { return false }
     alarmLevel = max(open, alarmLevel ?? open)
     return true
   }
@@ -216,6 +158,7 @@ package struct FollowFeed {
   ) {
     let report = source.report
     guard !raiseAlarmLevel(), let level = alarmLevel, !hasTasks, !operations.isWaiting,
+      !incidents.hasOpenCause,
       !moment.isBlind, report.isFullyRead, report.starting.isEmpty,
       report.shutdown == nil
     else {
@@ -245,7 +188,7 @@ package struct FollowFeed {
   }
 
   private mutating func apply(_ update: Update) {
-    incidents.replace(update.replaced.map(\.id), with: update.entry)
+    incidents.apply(update)
     guard update.entry != nil || update.change?.kind == .takenBack else { return }
     let wasPrinted = update.replaced.count { printedEntries.removeValue(forKey: $0.id) != nil } > 0
     if let entry = update.entry, wasPrinted || update.change != nil {
@@ -270,6 +213,13 @@ package struct FollowFeed {
 }
 
 extension Report {
+  /// What was decided about the errors of the same pattern on the same node.
+  fileprivate func dispositions(of error: Finding) -> [Disposition] {
+    errorDecisions.filter {
+      error.isLoggedError && $0.patterns.first == error.variant && error.nodes.affected == [$0.node]
+    }.map(\.disposition)
+  }
+
   fileprivate var isFullyRead: Bool {
     inputProblems.isEmpty && unreadNodes.isEmpty && (input.hasRecords || registry != nil)
   }

@@ -40,7 +40,7 @@ package struct FollowMessage {
     func sections(_ options: RenderOptions, of incident: Incident? = nil) -> ReportSections {
       var part = Report()
       (part.nodes, part.span, part.shutdown) = (report.nodes, report.span, report.shutdown)
-      part.skipped = skippedWithErrors
+      (part.skipped, part.registry) = (skippedWithErrors, report.registry)
       if let incident {
         (part.applications, part.filters) = (report.applications, report.filters)
         (part.nodeProblems, part.findings) = (incident.nodeProblems, incident.findings)
@@ -111,8 +111,7 @@ package struct FollowMessage {
       let title = Redactor(options).both(WordingFollow.allClear.message)
       return Alert(finding: finding, title: title, change: .healed, time: time)
     case .incident(let change, let id):
-      var finding = change.lead
-      (finding.id, finding.severity) = (id, change.severity)
+      var finding = change.asFinding(id: id)
       let title = both { $0.chatTitle(of: change) }
       let text = both { $0.summary(of: change) }
       let summary = text.isEmpty ? nil : AlertSummary(incidentID: id, text: text)
@@ -138,4 +137,16 @@ extension IncidentChange.Kind {
 extension IncidentChange {
   /// An early warning has no advice, because its cause is not known yet.
   var hasAdvice: Bool { kind.basic.hasAdvice(for: lead) && incident?.isEarlyWarning != true }
+}
+
+extension FollowMoment {
+  /// The moment of a report; `reached` is the log time up to which everything was analysed.
+  package init(
+    of report: Report, reached: Int64? = nil, isLast: Bool = false, disconnected: [InputText] = [],
+    retentionMs: Int64 = CivilCalendar.day
+  ) {
+    self.init(
+      span: report.span, reached: reached, isLast: isLast, disconnected: disconnected,
+      retentionMs: retentionMs)
+  }
 }

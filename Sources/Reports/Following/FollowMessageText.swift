@@ -99,18 +99,24 @@ struct FollowMessageText {
   }
 
   private func title(of change: IncidentChange) -> RichText {
-    let headline = words.text(change.lead.headline)
+    let isLead = change.incident?.lead.id == change.lead.id
+    let causeTitle = isLead ? change.incident?.base.causeTitle : nil
+    let headline = words.text(causeTitle ?? change.lead.headline)
     var title = RichText(Sentences.withoutStop(headline))
     var similar = change.similarCount
     if let incident = change.incident?.base {
-      if incident.kind == .loggedError { similar += incident.findings.count - 1 }
-      if change.lead.isEmptyService {
-        similar += incident.findings.count(where: \.isEmptyService) - 1
+      // The number of instances is given apart.
+      let isCounted =
+        change.lead.calls == nil && (change.lead.subject.ip == nil || incident.countForTitle == nil)
+      let alike = incident.findings.count {
+        incident.kind == .loggedError || $0.isSameKind(as: change.lead)
+          || $0.isEmptyService && change.lead.isEmptyService
       }
+      if isCounted, change.kind != .remains { similar += max(0, alike - 1) }
     }
-    title += sections.similarSuffix(similar)
-    if let incident = change.incident, incident.lead.id == change.lead.id,
-      change.lead.calls == nil, let count = incident.base.countForTitle
+    if causeTitle == nil { title += sections.similarSuffix(similar) }
+    if let incident = change.incident, isLead, change.lead.calls == nil,
+      let count = incident.base.countForTitle
     {
       title = words(WordingSummary.affected(count: count, what: title))
     }
@@ -145,7 +151,8 @@ struct FollowMessageText {
 
   /// The report's paragraph on the incident; empty if the title and its advice say as much.
   func summary(of change: IncidentChange) -> RichText {
-    guard let incident = change.incident, incident.members.count > 1,
+    guard let incident = change.incident,
+      incident.causes.count + incident.base.findings.count > 1 || incident.base.maintenance != nil,
       incident.base.kind != .loggedError, change.lead.calls == nil
     else { return RichText() }
     let own = message.source.sections(options, of: incident.base)
@@ -178,7 +185,7 @@ struct FollowMessageText {
       sentences.append(words(tasks.isEmpty ? WordingFollow.nothingOpen : .stillOpen))
     }
     var items = tasks.prefix(Self.maxTasks).map { alike in
-      let title = alike[0].asFinding(of: report).title
+      let title = alike[0].asFinding(among: report.findings).title
       let what =
         RichText(Sentences.withoutStop(words.text(title)))
         + sections.similarSuffix(alike.count - 1)

@@ -1,3 +1,4 @@
+import Detectors
 import Analysis
 
 /// Decides which operations get a line: once when their result is known or overdue, and again when they complete.
@@ -15,7 +16,7 @@ struct OperationFeed {
     case folded(Folded)
   }
 
-  private var tracker = ChangeTracker()
+  private var tracker = ChangeTracker(nil)
   /// Operations that began before this log time are no longer tracked, unless a node is waiting.
   var horizon = Int64.min
   /// The times of the latest lines; operations with trouble have an allowance of their own.

@@ -1,24 +1,25 @@
 import Analysis
 import Detectors
+import Primitives
 
 extension Incident {
-  /// The instances that were listed wrongly, dropped or could not be changed, the worst first.
-  /// - Complexity: O(findings + operations)
-  var hurtInstances: [Report.Subject] {
-    let faults = findings.borrowed.filter {
-      $0.severity >= .warning && $0.verdict >= .likely && $0.isAboutInstance
+  /// The best cause, or else what several instances have in common; nil if the main finding says it all.
+  var causeTitle: Message? {
+    guard let main = mainProblem else { return titleOfDifferences }
+    if let title = maintenance?.title { return title }
+    let names = NodeProblemGroup.names(problemsLikeMain)
+    guard names.count > 1, !main.sharedTitle.isEmpty else { return main.title }
+    return [main.texts(forNodes: names.count).title, NameList(names).message]
+      .joined(separator: Bilingual(": ", "："))
+  }
+
+  /// The main problem, and those in which the same happened to other nodes or at other times.
+  var problemsLikeMain: [Assessment.NodeProblem] {
+    guard let main = mainProblem else { return [] }
+    return nodeProblems.filter {
+      $0.kind == main.kind && $0.isOver == main.isOver && $0.isRestart == main.isRestart
+        && $0.sharedTitle == main.sharedTitle
     }
-    let lagging = operations.filter { $0.effects.contains { $0.lag?.isCertain == true } }
-    let subjects = [
-      faults.map(\.subject), lagging.map(\.subject),
-      unresolvedIssues.filter(\.isCertain).map(\.subject),
-    ]
-    // The lines of a gRPC client do not name the port.
-    return subjects.joined().filter { $0.ip != nil }.grouped { [$0.service, $0.ip] }
-      .flatMap { atAddress -> [Report.Subject] in
-        let withPort = atAddress.filter { $0.port != nil }.grouped(by: \.port).map { $0[0] }
-        return withPort.isEmpty ? [atAddress[0]] : withPort
-      }
   }
 
   /// The title for several instances about which the members answer differently; nil for other incidents.
@@ -38,5 +39,19 @@ extension Incident {
   var countForTitle: Int? {
     let count = hurtInstances.count
     return count > (nodeProblems.isEmpty ? 1 : 0) ? count : nil
+  }
+}
+
+extension Maintenance {
+  /// Nil where the title of the node problems says as much.
+  var title: Message? {
+    if isLeaving {
+      let names = NameList(nodes)
+      let title: WordingMaintenance =
+        doneCount < nodes.count ? .leaving(nodes: names) : .left(nodes: names)
+      return title.message
+    }
+    return isRollingRestart
+      ? WordingMaintenance.rollingRestart(done: doneCount, total: memberCount).message : nil
   }
 }

@@ -89,10 +89,3 @@ struct NodeProblemGroup {
     return times
   }
 }
-
-extension [Report.NodeProblem] {
-  /// The interval that covers all problems, which must be sorted by start time.
-  var interval: Report.Interval {
-    Report.Interval(from: first?.interval.from, to: compactMap(\.interval.to).max())
-  }
-}

@@ -41,26 +41,9 @@ final class ReportIndex: Sendable {
     finding.evidence.compactMap { firstOperation[$0] }.min()
   }
 
-  /// The findings, worst first.
-  static func worstFirst(_ findings: [Report.Finding]) -> [Report.Finding] {
-    findings.sorted(on: weight, by: isWorse)
-  }
-
-  private typealias SortKey = (
-    severity: Report.Severity, verdict: Report.Verdict, from: Int64?, id: String
-  )
-
-  private static func isWorse(_ a: SortKey, _ b: SortKey) -> Bool {
-    (b.severity, b.verdict, a.from ?? .min, a.id) < (a.severity, a.verdict, b.from ?? .min, b.id)
-  }
-
   /// Given the indices of two findings, returns that of the worse one.
   private static func worse(_ one: Int, _ other: Int?, _ findings: [Report.Finding]) -> Int {
     guard let other else { return one }
-    return isWorse(weight(findings[one]), weight(findings[other])) ? one : other
-  }
-
-  private static func weight(_ finding: Report.Finding) -> SortKey {
-    (finding.severity, finding.verdict, finding.interval.from, finding.id)
+    return findings[one].isWorse(than: findings[other]) ? one : other
   }
 }

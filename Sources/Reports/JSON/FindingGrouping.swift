@@ -1,3 +1,4 @@
+import Detectors
 import Analysis
 import Primitives
 
@@ -10,8 +11,8 @@ package enum FindingGrouping {
   ///
   /// Unlike the report for people, this lists each recurrence of a fault, and notices too.
   package static func incidents(of report: Report) -> [Report.FindingGroup] {
-    let all = IncidentGrouping.occurrences(in: report, tasks: []).filter { !$0.findings.isEmpty }
-    return mergeSimilar(all).map { incident in
+    let all = IncidentGrouping.occurrences(in: report.assessment).filter { !$0.findings.isEmpty }
+    return all.map { incident in
       let (main, made) = group(incident)
       let key = (importance(main), -made.severity.rank, made.interval.from ?? 0, made.id)
       return (key: key, made)
@@ -28,36 +29,6 @@ package enum FindingGrouping {
     return isAsked ? 2 : 3
   }
 
-  /// Merges the incidents without a node problem that begin close together and differ only in their subject.
-  private static func mergeSimilar(_ incidents: [Incident]) -> [Incident] {
-    let alike = incidents.indices.grouped { index -> AnyHashable in
-      kind(of: incidents[index]).map(AnyHashable.init) ?? AnyHashable(index)
-    }
-    return alike.flatMap {
-      $0.runs(within: FindingUnionFind.incidentGapMs) { incidents[$0].findings[0].start }
-    }.map { run in
-      run.count == 1
-        ? incidents[run[0]]
-        : Incident(kind: .other, findings: run.flatMap { incidents[$0].findings })
-    }
-  }
-
-  /// The grouping key of findings that differ only in their subject.
-  private struct SimilarityKey: Hashable {
-    var rule: String
-    var variant: String
-    var severity: Report.Severity
-  }
-
-  /// The kind shared by all findings of at least `notice` severity; nil if they differ, or have a node problem.
-  private static func kind(of incident: Incident) -> SimilarityKey? {
-    guard incident.nodeProblems.isEmpty else { return nil }
-    let kinds = incident.findings.filter { $0.severity >= .notice }.map {
-      SimilarityKey(rule: $0.rule, variant: $0.variant, severity: $0.severity)
-    }
-    return kinds.allSatisfy { $0 == kinds[0] } ? kinds.first : nil
-  }
-
   /// Builds the group for an incident and returns it with its main finding.
   private static func group(_ incident: Incident) -> (main: Report.Finding, Report.FindingGroup) {
     func key(_ one: Report.Finding) -> (Int, Int, Int64, InputText, String) {
@@ -67,13 +38,16 @@ package enum FindingGrouping {
     // The first finding gives the id, so that it stays the same while the incident grows.
     let first = sorted.lazy.map { ($0.start, $0.id) }.min { $0 < $1 }
     let text = Array((first?.1 ?? "").utf8)
-    var title = incident.mainProblem?.title ?? incident.titleOfDifferences ?? sorted[0].title
+    let main = incident.mainFinding
+    var title =
+      incident.causeTitle ?? (main?.severity == sorted[0].severity ? main : nil)?.title
+      ?? sorted[0].title
     if let count = incident.countForTitle {
       title = WordingSummary.affected(count: count, what: title).message
     }
     let made = Report.FindingGroup(
       id: "i-" + String(SHA256.hexadecimal(text.span).prefix(16)),
-      severity: incident.nodeProblems.map(\.minSeverity).reduce(sorted[0].severity, max),
+      severity: incident.severity,
       interval: interval(of: incident), title: title, subjects: subjects(sorted),
       findings: sorted.map(\.id))
     return (sorted[0], made)

@@ -188,7 +188,7 @@ extension JSONWriter {
   }
 
   mutating func task(_ task: Report.Task, of report: Report) {
-    let one = task.asFinding(of: report)
+    let one = task.asFinding(among: report.findings)
     member("kind", one.rule)
     member("certain", task.isCertain)
     member("of", one.id.isEmpty ? nil : one.id)

@@ -113,15 +113,8 @@ package enum ReportDecoder {
       interval: value["interval"].interval, healed: value["healed"]?.bool,
       title: value["title"].text, text: value["text"].text, advice: value["advice"].texts,
       evidence: value["evidence"].strings)
-    if finding.isLoggedError { finding.disposition = disposition(of: finding) }
+    finding.restoreDisposition()
     return finding
-  }
-
-  /// Decodes an error's disposition, which the JSON report expresses through `healed`, `verdict` and `severity`.
-  private static func disposition(of error: Report.Finding) -> Disposition {
-    if error.healed == true { return .resolved }
-    if error.verdict != .proved { return .toCheck }
-    return error.severity >= .warning ? .toDo : .harmless
   }
 
   private static func failedCalls(_ value: JSONValue) -> Report.FailedCalls {

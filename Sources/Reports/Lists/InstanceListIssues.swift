@@ -7,9 +7,6 @@ struct InstanceListIssues {
   let reader: InstanceListReader
   let merger: InstanceListMerger
 
-  /// Lists that were taken further apart than this may differ because the instance changed in between.
-  private static let maxSpreadMs = OwnDuration.minutes(1)
-
   var all: [Report.UnresolvedIssue] {
     merger.observations.sorted { $0.key < $1.key }.compactMap {
       difference(in: merger.status.instances[$0.key], $0.value)
@@ -19,10 +16,11 @@ struct InstanceListIssues {
 
   private func protected(_ lists: [InstanceList]) -> Report.UnresolvedIssue {
     let (service, nodes) = (lists[0].service, lists.map(\.node).distinct)
-    return Report.UnresolvedIssue(
-      kind: .protected, isCertain: true, subject: service, nodes: nodes,
-      text: WordingList.protected(nodes: NameList(nodes), subject: service.service ?? "?").message,
-      advice: [WordingList.checkRealHealth.message])
+    var issue = Report.UnresolvedIssue.protected(service, on: nodes)
+    issue.text =
+      WordingList.protected(nodes: NameList(nodes), subject: service.service ?? "?").message
+    issue.advice = [WordingList.checkRealHealth.message]
+    return issue
   }
 
   private func difference(
@@ -31,9 +29,8 @@ struct InstanceListIssues {
     guard !seen.isEmpty else { return nil }
     let listing = merger.status.nodes.filter { row.nodes[$0]?.state.isListed == true }
     let others = merger.status.nodes.filter { row.nodes[$0]?.state.isListed == false }
-    let times = seen.values.compactMap(\.at).sorted()
-    var issue = Report.UnresolvedIssue(
-      kind: .listsDiffer, reason: .unknown, subject: row.subject, nodes: listing)
+    var issue = Report.UnresolvedIssue.listsDiffer(
+      about: row.subject, listedBy: listing, notBy: others, askedAt: seen.mapValues(\.at))
     let subject = Self.name(row.subject)
     guard !listing.isEmpty, !others.isEmpty else {
       let asked = listing.filter { seen[$0] != nil }
@@ -51,9 +48,6 @@ struct InstanceListIssues {
     }
     let (nodes, rest) = (NameList(listing), NameList(others))
     let isOffline = others.allSatisfy { row.nodes[$0]?.state == .offline }
-    issue.isCertain =
-      [listing, others].allSatisfy { $0.contains { seen[$0] != nil } }
-      && (times.last ?? 0) - (times.first ?? 0) <= Self.maxSpreadMs
     let text: WordingList =
       isOffline
       ? .offlineOnSome(nodes: nodes, others: rest, subject: subject)

@@ -18,7 +18,9 @@ extension Report {
     let issues = InstanceListIssues(reader: reader, merger: merger).all.filter {
       !covered.contains([$0.subject.service, $0.subject.address])
     }
-    for issue in issues.prefix(Self.maxListIssues) { add(issue) }
+    var assessed = assessment
+    for issue in issues.prefix(Self.maxListIssues) { assessed.add(fromLists: issue) }
+    assessment = assessed
     if issues.count > Self.maxListIssues {
       omittedCounts["open", default: 0] += issues.count - Self.maxListIssues
     }
@@ -40,18 +42,4 @@ extension Report {
     }
     status = merger.status
   }
-
-  /// Adds an issue from lists, or uses it to name the instance of a lag that the logs already show.
-  private mutating func add(_ issue: UnresolvedIssue) {
-    let same = unresolvedIssues.firstIndex {
-      $0.isLag && $0.nodes == issue.nodes && $0.subject.port == nil
-        && [nil, issue.subject.ip].contains($0.subject.ip)
-        && $0.subject.listedService == issue.subject.listedService
-    }
-    guard let same, issue.isCertain else { return unresolvedIssues.append(issue) }
-    unresolvedIssues[same].subject = issue.subject
-    unresolvedIssues[same].text = issue.text
-    unresolvedIssues[same].isCertain = true
-  }
-
 }

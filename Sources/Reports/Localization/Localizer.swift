@@ -5,15 +5,21 @@ struct Localizer {
   let language: Language
   let redactor: Redactor
 
-  init(_ redactor: Redactor) {
+  /// What to call the members whose name is their whole address.
+  let shortNames: [InputText: InputText]
+
+  init(_ redactor: Redactor, shortNames: [InputText: InputText] = [:]) {
+    // A mask would not recognise a part of a host name.
+    self.shortNames = redactor.options.mask == nil ? shortNames : [:]
     language = redactor.options.language
     self.redactor = redactor
   }
 
   /// The plain text, redacted as a whole; the other language stands in if this one has none.
   func text(_ value: some MessageArgument) -> String {
-    let text = value.message.text(in: language)
-    return redactor(text.isEmpty ? value.message.text(in: language == .en ? .zh : .en) : text)
+    let message = shortNames.isEmpty ? value.message : value.message.renaming(shortNames)
+    let text = message.text(in: language)
+    return redactor(text.isEmpty ? message.text(in: language == .en ? .zh : .en) : text)
   }
 
   /// A name or command that is shown verbatim as code.

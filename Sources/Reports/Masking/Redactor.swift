@@ -33,4 +33,9 @@ package final class Redactor {
     if isCached { cache[input] = text }
     return text
   }
+
+  /// The plain text of a message in both languages.
+  package func both(_ message: Message) -> Bilingual {
+    Bilingual { self(message.text(in: $0)) }
+  }
 }

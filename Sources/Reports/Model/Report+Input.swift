@@ -147,6 +147,8 @@ extension Report {
     /// The node name of each member, with the time since which it has not answered.
     var members: [(node: InputText, silentSince: Int64?)] = []
     var instanceCount = 0
+    /// What texts for people call the members whose name is a host name and a port.
+    package var shortNames: [InputText: InputText] = [:]
     /// Sentences about what was left out of the read.
     var notes: [Message] = []
 

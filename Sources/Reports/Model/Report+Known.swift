@@ -115,20 +115,3 @@ extension Report.Finding {
     return nodes.affected + named.compactMap(\.self) + subject.names
   }
 }
-
-extension Report.Subject {
-  /// Whether `other` is of this subject's service; a subject without one, such as a whole client, covers all.
-  fileprivate func coversService(of other: Self) -> Bool {
-    func agree(_ one: InputText?, _ two: InputText?) -> Bool {
-      one == nil || two == nil || one == two
-    }
-    return service == nil
-      || service == other.service && agree(group, other.group) && agree(namespace, other.namespace)
-  }
-
-  /// The names by which a user can select this subject: service, IP, ip:port or client.
-  var names: [InputText] {
-    let whole: InputText? = service.flatMap { name in group.map { "\($0)@@\(name)" } }
-    return [ip, service, client, address, whole].compactMap(\.self)
-  }
-}

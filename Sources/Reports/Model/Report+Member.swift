@@ -51,6 +51,12 @@ extension Report {
   /// True if only answers were read, and they show no fault of the members of a cluster.
   var leavesRaftUnproved: Bool { !input.hasRecords && members.count > 1 && memberProblems.isEmpty }
 
+  /// The findings that have `calls`, ordered by their first failed call.
+  /// - Complexity: O(findings), plus sorting the result
+  package var failedCalls: [Finding] {
+    findings.filter { $0.calls != nil }.sorted(on: { ($0.calls?.first ?? 0, $0.id) }, by: <)
+  }
+
   /// The warnings about what can break later, the worst first.
   var risks: [Finding] {
     findings.filter { $0.isRisk && $0.isOngoing }.sorted(on: \.severity, by: >)

@@ -3,6 +3,11 @@ package import Primitives
 
 // Narrows a report to one instance, service, client, node or application.
 extension Report {
+  /// The names of the consumers that the report is narrowed to.
+  var askedConsumers: Set<InputText> { Set(askedName.map(consumers(named:))?.map(\.name) ?? []) }
+
+  func consumers(named word: InputText) -> [Consumer] { consumers.named(word) }
+
   /// True if the report has an ip, ip:port, service, client, node or application of that name.
   package func mentions(_ word: InputText) -> Bool {
     nodes.contains { $0.id == word } || findings.contains { $0.names.contains(word) }

@@ -1,5 +1,5 @@
 package import Analysis
-package import Detectors
+import Detectors
 package import Primitives
 
 /// The result of an analysis, as described by the schema `nacoscope.report/1`.
@@ -118,23 +118,6 @@ package struct Report: Sendable {
 
   package init() {}
 
-  /// A time range in ms since the epoch; a nil end is unbounded.
-  package struct Interval: Sendable, Equatable {
-    package var from: Int64?
-    package var to: Int64?
-    package init(from: Int64? = nil, to: Int64? = nil) {
-      self.from = from
-      self.to = to
-    }
-    /// Creates the interval from the earliest known start to the latest known end.
-    init(around all: [Interval]) {
-      self.init(from: all.compactMap(\.from).min(), to: all.compactMap(\.to).max())
-    }
-    package init(_ from: Instant, _ to: Instant) {
-      self.init(from: from.milliseconds, to: to.milliseconds)
-    }
-  }
-
   package struct ToolInfo: Sendable {
     package var name = "nacoscope"
     package var version = ""
@@ -212,165 +195,6 @@ package struct Report: Sendable {
     package init() {}
   }
 
-  package struct Subject: Sendable, Hashable, NeedsRedaction {
-    package var namespace: InputText?
-    package var group: InputText?
-    package var service: InputText?
-    package var cluster: InputText?
-    package var ip: InputText?
-    package var port: Int?
-    package var ephemeral: Bool?
-    package var client: InputText?
-
-    /// `ip:port`, or only the IP if the port is unknown; nil if the IP is unknown.
-    package var address: InputText? {
-      guard let ip, let port else { return self.ip }
-      return ip.unredacted.contains(":") ? "[\(ip)]:\(port)" : "\(ip):\(port)"
-    }
-  }
-
-  package typealias Verdict = Certainty
-
-  package enum Severity: String, Sendable, CaseIterable, Comparable {
-    case info, notice, warning, critical
-
-    /// The index in `allCases`, without the search of `CaseIterable.rank`: sorts compare severities often.
-    package var rank: Int {
-      switch self {
-      case .info: 0
-      case .notice: 1
-      case .warning: 2
-      case .critical: 3
-      }
-    }
-
-    package static func < (a: Severity, b: Severity) -> Bool { a.rank < b.rank }
-  }
-
-  package struct NodeInterval: Sendable {
-    package var node: InputText
-    package var interval: Interval
-  }
-
-  package struct Operation: Sendable {
-    package typealias Kind = Analysis.Operation.Kind
-    package typealias Channel = Analysis.Operation.RequestChannel
-
-    package var id = ""
-    package var kind = Kind.write
-    package var subject = Subject()
-    /// The certainty with which the operation's subject was identified.
-    package var identified = Verdict.proved
-    package var requestedAt: NodeInterval?
-    package var executedAt: NodeInterval?
-    package var by: (address: InputText, agent: InputText)?
-    /// Nil if no log has the request.
-    package var via: Channel?
-    package var status: Int?
-    /// The previous weight (if known) and the new one, for an `update` that set the weight.
-    package var weight: (from: Double?, to: Double)?
-    package var effects: [NodeEffect] = []
-    package var differential: [Cause] = []
-    /// Up to eight guesses at what an unidentified `write` request did, best first.
-    package var candidates: [OperationCandidate] = []
-    package var evidence: [String] = []
-  }
-
-  package struct NodeEffect: Sendable {
-    package var node: InputText = ""
-    package var state = OperationEffect.State.notEvaluable
-    package var interval: Interval?
-    package var delayMs: (low: Int, high: Int)?
-    /// The kind of evidence for `state`: push-gap, datum or client-line; nil if the effect cannot be evaluated.
-    package var basis: String?
-    package var reason: OperationEffect.Reason?
-    package var evidence: [String] = []
-    package var lag: PropagationLag?
-  }
-
-  /// How long a node kept listing an instance after its offline or removal, if that was longer than usual.
-  package struct PropagationLag: Sendable {
-    /// How long the node kept listing the instance, in ms; if it still lists it, only the time observed so far.
-    package var milliseconds: Int64
-    package var isOver: Bool
-    package var isCertain: Bool
-    /// Id of the node problem that caused the lag.
-    package var cause: String?
-  }
-
-  package struct Cause: Sendable {
-    package var cause: CandidateCause.Name
-    package var verdict = Verdict.notEvaluable
-    package var because = Message()
-    package var evidence: [String] = []
-  }
-
-  package struct OperationCandidate: Sendable {
-    package var kind = Operation.Kind.write
-    package var subject = Subject()
-    package var verdict = Verdict.possible
-    package var evidence: [String] = []
-  }
-
-  package struct Finding: Sendable {
-    package var id = ""
-    /// The id of a `Rule`, also of a later release, or the kind of the node problem or issue that this stands for.
-    package var rule = ""
-    /// Selects one of the rule's message variants; not part of the JSON report.
-    package var variant = ""
-    /// The pattern that says why an error was logged; not part of the JSON report.
-    package var reason = ""
-    /// The action that a logged error needs; nil for other findings.
-    package var disposition: Disposition?
-    package var severity = Severity.info
-    package var verdict = Verdict.possible
-    package var subject = Subject()
-    package var nodes = NodeRoles()
-    package var interval = Interval()
-    package var healed: Bool?
-    /// Measurements by name; outputs sort them by name.
-    package var measured: [Measure: Int64] = [:]
-    package var title = Message()
-    package var text = Message()
-    /// The part of a logged error's text that explains it without quoting the log; not part of the JSON report.
-    package var usualCause: Message?
-    package var advice: [Message] = []
-    package var alternatives: [Cause] = []
-    package var evidence: [String] = []
-    package var references: [String] = []
-    /// True for a logged error that may be a bug although its advice does not say so; not part of the JSON report.
-    package var mayBeBug = false
-    /// The values that the title names besides subject and nodes, by field; not part of the JSON report.
-    package var titleFields: [String: InputText] = [:]
-    /// The kind of request that the title names as failed; not part of the JSON report.
-    package var failedRequest: Operation.Kind?
-    /// True if the logs do not show whether the problem has ended; not part of the JSON report.
-    package var mayBeOver = false
-    /// True for an error last logged long before the logs end (`LoggedError.isOld`); not part of the JSON report.
-    package var isOld = false
-    /// True for a logged error about Nacos or an instance; not part of the JSON report.
-    package var isAboutNacos = false
-    /// The remote host or service that an application cannot reach (`LoggedError.lost`); not part of the JSON report.
-    package var lost: InputText?
-    /// The IP that a `push-failed` finding could not reach; not part of the JSON report.
-    package var subscriber: InputText?
-    /// The details of a `failed-calls` finding; the JSON report lists them under `failedCalls`.
-    package var calls: FailedCalls?
-    /// The request that the advice asks for, as a shell command; the JSON report has it under `tasks`.
-    package var command: InputText?
-    /// True if answers of the members show it, so that it can end without a log line; not part of the JSON report.
-    package var restsOnAnswers = false
-  }
-
-  package struct NodeRoles: Sendable {
-    package var operated: InputText?
-    package var executed: InputText?
-    package var owner: InputText?
-    package var from: InputText?
-    package var to: InputText?
-    package var affected: [InputText] = []
-  }
-
   package struct SyncStatistics: Sendable {
     package var from: InputText = ""
     package var to: InputText = ""
@@ -418,6 +242,8 @@ package struct Report: Sendable {
     package var isUnreadNode = false
     /// True if the input was read, but a table of the analysis was full; not part of the JSON report.
     package var isFullTable = false
+    /// True if every member answered, but the answers may lack instances; not part of the JSON report.
+    package var isDoubt = false
   }
 
   package struct Evidence: Sendable {

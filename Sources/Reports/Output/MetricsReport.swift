@@ -1,3 +1,4 @@
+import Detectors
 import Analysis
 import Primitives
 
@@ -44,7 +45,7 @@ package enum MetricsReport {
         let healed = InputText(one.healed?.description ?? "")
         return ([InputText(one.rule), InputText(one.severity.rawValue), nodes, healed], 1)
       })
-    let tasks = report.tasks.map { $0.severity(in: report) }
+    let tasks = report.tasks.map { $0.severity(among: report.findings) }
     file.add("open", "Tasks: what is left to do or to check.", Double(tasks.count))
     file.add(
       "tasks", "Open tasks by severity.", ["severity"],

@@ -1,3 +1,4 @@
+import Detectors
 import Primitives
 import Analysis
 
@@ -90,13 +91,13 @@ extension ReportSections {
   /// One card per task entry, listing each affected instance with its command.
   private func cards(_ tasks: [Report.Task]) -> [HTMLPage.TaskCard] {
     tasks.grouped(by: \.group).flatMap { alike in
-      let subjects = alike.map { $0.asFinding(of: report).subject }
+      let subjects = alike.map { $0.asFinding(among: report.findings).subject }
       // The card states the problem, so an item repeats it only if its name does not distinguish it.
       let areNamesEnough = Set(subjects).count == alike.count
       let items = alike.compactMap { task -> HTMLPage.CardItem? in
         if case .nodeProblem = task.source, task.command == nil { return nil }
         guard alike.count > 1 || task.command != nil else { return nil }
-        let one = task.asFinding(of: report)
+        let one = task.asFinding(among: report.findings)
         let name = task.command != nil || areNamesEnough ? name(one.subject) : nil
         return HTMLPage.CardItem(
           name: name ?? localized(one.title), command: task.command.map { words.text($0) })

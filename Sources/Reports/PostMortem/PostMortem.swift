@@ -215,7 +215,7 @@ extension StandingRisks {
   func title(_ sections: ReportSections) -> RichText? {
     guard let first = tasks.first else { return nil }
     let count = Set(tasks.map(\.group)).count
-    let risk = sections.words.clause(first.asFinding(of: sections.report).title)
+    let risk = sections.words.clause(first.asFinding(among: sections.report.findings).title)
     return sections.words(
       count == 1 ? WordingReport.riskTitle(risk: risk) : .risksTitle(count: count, risk: risk))
   }

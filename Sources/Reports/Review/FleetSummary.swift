@@ -1,3 +1,4 @@
+import Detectors
 import Analysis
 package import Primitives
 
@@ -80,7 +81,7 @@ package struct FleetSummary: Sendable {
     let place = clusters.count
     let tasks = report.fleetTasks
     let missing = report.missing
-    let severities = report.severities
+    let severities = report.assessment.severities
     let state: ClusterHealth =
       tasks.first.map { $0.isUrgent ? .leftToDo : .toCheck }
       ?? (missing == nil ? .well : .inputMissing)
@@ -148,7 +149,7 @@ extension Report {
     let tasks = tasks.enumerated().grouped { place, task -> [AnyHashable] in
       if case .finding = task.source { [task.isCertain, task.group] } else { [place] }
     }.map { alike in
-      let (task, one) = (alike[0].element, alike[0].element.asFinding(of: self))
+      let (task, one) = (alike[0].element, alike[0].element.asFinding(among: findings))
       return FleetSummary.ClusterTask(
         kind: one.rule, severity: one.severity, isUrgent: task.isCertain,
         since: one.interval.from, text: one.title, advice: one.advice.first ?? Message(),
@@ -290,7 +291,7 @@ extension Report {
   var problemOccurrences: [(kind: String, interval: Interval)] {
     // A fault already present when the logs begin has no known start time.
     let start = (span.from ?? .min) &+ Tolerance.sameMoment
-    let faults = standaloneFindings.filter {
+    let faults = assessment.standaloneFindings.filter {
       $0.severity >= .warning && !$0.isStanding && !$0.isAboutLogs
         && $0.interval.from ?? .min > start
     }

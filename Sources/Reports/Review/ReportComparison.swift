@@ -1,3 +1,4 @@
+import Detectors
 package import Primitives
 
 /// The differences between the problems of an old and a new report.
@@ -203,6 +204,6 @@ extension Report {
     let findings = findings.map { item($0, .finding) }
     guard isWhole else { return findings }
     return unresolvedIssues.map { item($0.asFinding, .open) }
-      + nodeProblems.map { item($0.asFinding(of: self), .nodeProblem) } + findings
+      + nodeProblems.map { item($0.asFinding(among: self.findings), .nodeProblem) } + findings
   }
 }

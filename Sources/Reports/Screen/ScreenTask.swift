@@ -14,7 +14,7 @@ struct ScreenTask {
   /// Those to do before those to check, each in the order in which they began, so that new ones do not move the others.
   static func all(_ sections: ReportSections) -> [ScreenTask] {
     func order(_ alike: [Report.Task]) -> (Int, Int64, String) {
-      let starts = alike.compactMap { $0.asFinding(of: sections.report).interval.from }
+      let starts = alike.compactMap { $0.asFinding(among: sections.report.findings).interval.from }
       return (alike[0].isCertain ? 0 : 1, starts.min() ?? .min, id(of: alike[0]))
     }
     return sections.tasks.grouped(by: id(of:)).sorted(on: order, by: <).map {
@@ -32,7 +32,7 @@ struct ScreenTask {
 
   private init(_ alike: [Report.Task], _ sections: ReportSections) {
     let (words, isCertain) = (sections.words, alike[0].isCertain)
-    let findings = alike.map { $0.asFinding(of: sections.report) }
+    let findings = alike.map { $0.asFinding(among: sections.report.findings) }
     let services = findings.compactMap(\.subject.service).distinct
     let nodes = Set(findings.flatMap(\.nodes.affected)).sorted()
     let (count, nodeList) = (alike.count, sections.abbreviatedList(nodes, ReportSections.maxNames))
@@ -72,7 +72,7 @@ struct ScreenTask {
     }
     if tasks.count > 1 || tasks[0].command != nil { lines.append("") }
     for task in tasks where tasks.count > 1 || task.command != nil {
-      let one = task.asFinding(of: sections.report)
+      let one = task.asFinding(among: sections.report.findings)
       let name = sections.name(one.subject.short).map {
         [$0, sections.list(one.nodes.affected)].joined(separator: " · ")
       }

@@ -4,11 +4,11 @@ import Primitives
 extension ReportSections {
   /// The nodes that listed the instance at any time at which it should not have been listed.
   func wrongListings(of timeline: Report.Timeline) -> [WrongListing] {
-    report.wrongListings(of: timeline, during: timeline.removalPeriods)
+    assessment.wrongListings(of: timeline, during: timeline.removalPeriods)
   }
 
   func wrongListings(after operation: Report.Operation) -> [WrongListing] {
-    report.wrongListings(after: operation)
+    assessment.wrongListings(after: operation)
   }
 
   /// True if the node applied a change late because it was paused, during which it gave its old list to nobody.
@@ -24,7 +24,7 @@ extension ReportSections {
     let silent = operation.effects.filter { $0.state == .notEvaluable && $0.lag == nil }
     let applied = operation.effects.filter { $0.state == .applied && $0.lag == nil }
     guard !silent.isEmpty, let moment = applied.compactMap(\.interval?.to).max(),
-      let timeline = report.removal(by: operation)?.timeline
+      let timeline = assessment.removal(by: operation)?.timeline
     else { return [] }
     return timeline.nodes.filter { history in
       silent.contains { $0.node == history.node }

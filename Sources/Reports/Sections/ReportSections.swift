@@ -7,6 +7,7 @@ struct ReportSections {
   let fullReport: Report
   /// The report without the problems acknowledged in `--known`.
   let report: Report
+  let assessment: Assessment
   let tasks: [Report.Task]
   /// The incidents as users see them, the main one first.
   let incidents: [Incident]
@@ -24,20 +25,23 @@ struct ReportSections {
   init(_ whole: Report, _ options: RenderOptions) {
     fullReport = whole
     report = fullReport.withoutKnown
-    tasks = report.tasks
-    let grouping = IncidentGrouping(report, tasks: tasks)
+    assessment = report.assessment
+    tasks = assessment.tasks
+    let grouping = IncidentGrouping(assessment, tasks: tasks)
     (incidents, standingRisks) = (grouping.incidents, grouping.standingRisks)
     index = ReportIndex(report, rated: report.independentFindings)
-    words = Localizer(Redactor(options))
+    words = Localizer(Redactor(options), shortNames: whole.registry?.shortNames ?? [:])
     clock = NodeTimeFormatter(fullReport)
     self.options = options
-    consequenceIndices = report.consequenceIndices
+    consequenceIndices = assessment.consequenceIndices
   }
 
   func translated(to language: Language) -> Self {
     var copy = self
     copy.options.language = language
-    (copy.words, copy.statementCache) = (Localizer(Redactor(copy.options)), StatementCache())
+    (copy.words, copy.statementCache) = (
+      Localizer(Redactor(copy.options), shortNames: words.shortNames), StatementCache()
+    )
     return copy
   }
 
@@ -64,8 +68,7 @@ struct ReportSections {
 
   /// The findings caused by a node problem, worst first.
   func consequences(of one: Report.NodeProblem) -> [Report.Finding] {
-    ReportIndex.worstFirst(
-      one.findings.compactMap { consequenceIndices[$0] }.map { report.findings[$0] })
+    one.findings.compactMap { consequenceIndices[$0] }.map { report.findings[$0] }.worstFirst
   }
 
   /// The first finding of each kind, with the number of findings of that kind.

@@ -40,9 +40,10 @@ extension Report {
   /// The delays of the successful operations, in node order; empty if none was measured.
   var visibilityDelays: [VisibilityDelay] {
     var delays: [VisibilityDelay] = []
+    let assessment = assessment
     operations.borrowed.visit { operation in
       guard operation.isAsked || operation.hasLag else { return }
-      let listings = operation.hasLag ? wrongListings(after: operation) : []
+      let listings = operation.hasLag ? assessment.wrongListings(after: operation) : []
       operation.effects.borrowed.visit { effect in
         let sample = sample(effect, listings.first { $0.node == effect.node })
         guard sample != nil || effect.state == .notEvaluable || effect.state == .applied else {
@@ -69,7 +70,7 @@ extension Report {
     let isMissed = effect.state == .notApplied
     // A node that dropped the instance for another reason may list it again before the change arrives.
     guard isMissed, let periods = listing?.periods, periods.count > 1, let from = periods[0].from,
-      let to = periods.last?.to ?? lastMoment
+      let to = periods.last?.to ?? assessment.lastMoment
     else { return .init(milliseconds: lag.milliseconds, isLowerBound: isMissed || !lag.isOver) }
     return .init(milliseconds: to - from, isLowerBound: true)
   }

@@ -24,7 +24,8 @@ struct FollowUpSteps {
       Sentences.withoutStop(investigations.joined(separator: words.gap).plainText))
     let timed = check.isEmpty ? [] : [Statement(.action, sections.dated(check, period))]
     // The checklist begins with the advice of the tasks.
-    let given = Set(incident.tasks.compactMap { $0.asFinding(of: sections.report).advice.first })
+    let given = Set(
+      incident.tasks.compactMap { $0.asFinding(among: sections.report.findings).advice.first })
     func statements(_ advice: [Message]) -> [Statement] {
       advice.filter { !given.contains($0) }.map {
         Statement(.action, sections.localized($0), topic: .advice($0))

@@ -13,8 +13,11 @@ extension IncidentSummary {
   private init(building incident: Incident, _ sections: ReportSections, isLive: Bool) {
     let builder = IncidentSummaryBuilder(incident: incident, sections: sections, isLive: isLive)
     let draft = builder.draft()
-    title = builder.titleByCause ?? draft.title
-    statements = (builder.failedCalls() + draft.statements + [.init(.step, builder.nextStep())])
+    title = builder.title(draft)
+    statements =
+      (builder.failedCalls() + draft.statements + [
+        builder.safeToDeploy, .init(.step, builder.nextStep()),
+      ])
       .filter { !$0.text.isEmpty }.sorted(on: \.role, by: <)
     text = sections.paragraph(statements)
     account = sections.paragraph(statements.filter { $0.role < .step && !$0.quotesTask })

@@ -5,10 +5,11 @@ import Detectors
 extension IncidentSummaryBuilder {
   func nodeProblem(_ main: Report.NodeProblem) -> Draft {
     let alike = incident.problemsLikeMain
-    let what = describe(alike)
+    let named = incident.maintenance?.title == nil ? alike : incident.nodeProblems
     let first =
-      restartTimes(alike)
-      ?? dated(what, Report.Interval(around: alike.map(\.interval)), isOver: main.isOver)
+      restartTimes
+      ?? dated(
+        describeProblems, Report.Interval(around: named.map(\.interval)), isOver: main.isOver)
     let failed = failedRequests
     let failures = failureIDs(of: failed)
     let harm = harm(besides: failures)
@@ -22,7 +23,7 @@ extension IncidentSummaryBuilder {
     }
     var draft = Draft(
       title: title(ofProblem: main), statements: [], evidence: main.evidence,
-      covers: alike.map(\.id) + harm.covers)
+      covers: named.map(\.id) + harm.covers)
     if let error = incident.findings.borrowed.first(where: main.isExplained) {
       let others = sections.similarSuffix(error, in: incident.findings)
       draft.evidence = error.evidence + main.evidence
@@ -59,7 +60,19 @@ extension IncidentSummaryBuilder {
   /// The title of the error that explains the main problem, or else of all problems like it.
   func title(ofProblem main: Report.NodeProblem) -> RichText {
     incident.findings.borrowed.first(where: main.isExplained).map { sections.localized($0.title) }
-      ?? describe(incident.problemsLikeMain)
+      ?? describeProblems
+  }
+
+  private var describeProblems: RichText {
+    incident.maintenance?.title.map(sections.localized) ?? describe(incident.problemsLikeMain)
+  }
+
+  /// From when deploys are safe after maintenance; empty while a node is away or something is left to do.
+  var safeToDeploy: Statement {
+    guard incident.isOver, report.nodes.count > 1, let from = incident.maintenance?.safeFrom,
+      let time = time(from)
+    else { return Statement(.state, RichText()) }
+    return Statement(.state, words(WordingMaintenance.safeFrom(time: time)))
   }
 
   /// The problem with its times, as the clause after "because".
@@ -79,18 +92,13 @@ extension IncidentSummaryBuilder {
       .cause, links.first ?? RichText(), topic: .slowedLink(of: incident.mainProblem?.id))
   }
 
-  private func isRollingRestart(_ alike: [Report.NodeProblem]) -> Bool {
-    alike[0].isRestart && NodeProblemGroup.names(alike).count > 1
-      && zip(alike, alike.dropFirst()).allSatisfy {
-        $0.interval.to ?? .max <= $1.interval.from ?? .min
-      }
-  }
-
   /// A rolling restart with the downtime of each node; nil for other problems, and for too many to list.
-  private func restartTimes(_ alike: [Report.NodeProblem]) -> RichText? {
-    guard alike.count < NodeProblemGroup.manyNodes, isRollingRestart(alike) else { return nil }
-    return words(WordingAnswer.restarts) + words.colon
-      + alike.map { dated(words(NameList($0.nodes)), $0.interval) }.joined(
+  private var restartTimes: RichText? {
+    let all = incident.nodeProblems
+    guard incident.maintenance?.isRollingRestart == true, all.count < NodeProblemGroup.manyNodes
+    else { return nil }
+    return describeProblems + words.semicolon
+      + all.map { dated(words(NameList($0.nodes)), $0.interval, isOver: $0.isOver) }.joined(
         separator: words.listComma)
   }
 
@@ -102,9 +110,7 @@ extension IncidentSummaryBuilder {
     guard names.count > 1, !first.sharedTitle.isEmpty else {
       return say(.repeated(count: alike.count, what: title))
     }
-    let all =
-      isRollingRestart(alike)
-      ? words(WordingAnswer.restarts) : words(first.texts(forNodes: names.count).title)
+    let all = words(first.texts(forNodes: names.count).title)
     let times = alike.grouped(by: \.nodes).map(\.count).min() ?? 1
     let counted = times > 1 ? say(.repeated(count: times, what: all)) : all
     return counted + words.colon + words(NameList(names))

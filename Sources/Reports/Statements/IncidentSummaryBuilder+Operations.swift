@@ -251,20 +251,20 @@ extension IncidentSummaryBuilder {
   private func explanation(of finding: Report.Finding) -> RichText? {
     let back = finding.measured[.backAfterMs].map { say(.backAfter(time: duration($0))) }
     var result = back ?? say(.back)
-    let cause: WordingSummary
+    let reason: WordingSummary
     switch (finding.knownRule, RuleVariant(rawValue: finding.variant)) {
-    case (.heartbeatAfterOffline, .main), (.heartbeatAfterOffline, .unseen): cause = .byHeartbeat
-    case (.offlineForgotten, .record): cause = .byLongAbsence
-    case (.offlineForgotten, .v1): cause = .byForgetting
-    case (.reregisteredAfterOffline, .main): cause = .byRegistration
-    case (.undoneByPeer, .main): cause = .byOldCopy
-    case (.undoneByPeer, .raft): cause = .byMissingState
-    case (.offlineLostInBurst, _): cause = .byParallelChange
-    case (.deleteHadNoEffect, _): (result, cause) = (say(.notRemoved), .byGrpcClient)
+    case (.heartbeatAfterOffline, .main), (.heartbeatAfterOffline, .unseen): reason = .byHeartbeat
+    case (.offlineForgotten, .record): reason = .byLongAbsence
+    case (.offlineForgotten, .v1): reason = .byForgetting
+    case (.reregisteredAfterOffline, .main): reason = .byRegistration
+    case (.undoneByPeer, .main): reason = .byOldCopy
+    case (.undoneByPeer, .raft): reason = .byMissingState
+    case (.offlineLostInBurst, _): reason = .byParallelChange
+    case (.deleteHadNoEffect, _): (result, reason) = (say(.notRemoved), .byGrpcClient)
     case (.offlineInherited, .main):
-      (result, cause) = (dated(say(.registeredOffline), finding.interval.from), .byKeptState)
+      (result, reason) = (dated(say(.registeredOffline), finding.interval.from), .byKeptState)
     default: return nil
     }
-    return sections.because(result, say(cause), finding.verdict)
+    return sections.because(result, say(reason), finding.verdict)
   }
 }

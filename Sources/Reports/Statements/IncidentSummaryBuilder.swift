@@ -36,13 +36,15 @@ struct IncidentSummaryBuilder {
       ?? incident.findings.first.map(finding) ?? unknownOperation()
   }
 
-  /// The cause and the number of instances that it hurt; nil unless there are several, so that none can stand for all.
-  var titleByCause: RichText? {
-    guard case let count = incident.hurtInstances.count, count > 1,
+  /// The cause followed by the harm: the number of instances that it hurt, or what happened to the only one.
+  func title(_ draft: Draft) -> RichText {
+    guard
       let cause = incident.mainProblem.map(title(ofProblem:))
         ?? incident.titleOfDifferences.map(sections.localized)
-    else { return nil }
-    return say(.affected(count: count, what: cause))
+    else { return draft.title }
+    let count = incident.hurtInstances.count
+    if count > 1 { return say(.affected(count: count, what: cause)) }
+    return draft.title == cause ? cause : cause + words.semicolon + draft.title
   }
 
   /// The log messages and notices that are symptoms of the incident, and so need no mention of their own.

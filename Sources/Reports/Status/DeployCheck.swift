@@ -91,7 +91,7 @@ struct DeployCheck {
 
   /// The nodes whose restart left a second copy, or "a node" if neither logs nor answers name one.
   private func restartedNodes(copyExpiry: Int64) -> Message {
-    let logged = report.nodesDown(around: copyExpiry - Tolerance.deadConnection)
+    let logged = report.nodeProblems.nodesDown(around: copyExpiry - Tolerance.deadConnection)
     if !logged.isEmpty { return NameList(logged).message }
     return status.restartedNode?.message ?? WordingTask.someNode.message
   }

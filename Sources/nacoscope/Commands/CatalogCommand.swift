@@ -176,7 +176,7 @@ enum RuleCatalogEntries {
   }
 
   private static func severities(_ rule: Rule) -> Bilingual {
-    let names = rule.descriptor.severities.map(\.name)
+    let names = rule.descriptor.severities.map(\.rawValue)
     let words = names.compactMap(Report.Severity.init).map { Redactor.verbatim.both($0.message).zh }
     return Bilingual(names.joined(separator: ", "), words.joined(separator: "、"))
   }

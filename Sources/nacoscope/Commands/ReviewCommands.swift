@@ -1,3 +1,4 @@
+import Detectors
 import Arguments
 import Glibc
 import Input

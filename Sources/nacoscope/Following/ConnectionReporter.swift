@@ -58,7 +58,10 @@ struct ConnectionReporter {
     } else {
       state = NacosAddress.hasScheme(connection.address) ? APIWords.memberLeft : FetchWords.podGone
     }
-    finding.title = Message(RunWords.at(place: connection.node, reason: state))
+    // A mask would not recognise a part of a host name.
+    let shortNames = session.processEnvironment.mask == nil ? report.registry?.shortNames : nil
+    let name = shortNames?[InputText(connection.node)] ?? InputText(connection.node)
+    finding.title = [name.message, state.message].joined(separator: Bilingual(": ", "："))
     finding.text = finding.title
     return finding
   }

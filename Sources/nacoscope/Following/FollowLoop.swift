@@ -221,7 +221,7 @@ struct FollowLoop: ~Copyable {
     awaitedReport = reporter.needsUpdate(hasNewLines: false) ? analyzed : nil
     if let tasks, let end = report.span.to {
       openAgeMs =
-        end - (tasks.compactMap { $0.asFinding(of: report).interval.from }.min() ?? end)
+        end - (tasks.compactMap { $0.asFinding(among: report.findings).interval.from }.min() ?? end)
     }
     save(now, isNews: reporter.isChanged)
     session.publish(whole)
@@ -229,11 +229,11 @@ struct FollowLoop: ~Copyable {
     hasLeftovers = true
   }
 
-  /// Warns once about each rejected input and incomplete copy, whose lack of findings would look like a healthy cluster.
+  /// Warns once about each rejected input and incomplete copy or answer, whose lack of findings would look like a healthy cluster.
   private mutating func warnOfRejectedInput(in report: Report) {
     for problem in report.inputProblems
     where
-      (problem.isRejection || problem.isFullTable
+      (problem.isRejection || problem.isFullTable || problem.isDoubt
       || RemoteSource.isAddress(problem.source.unredacted))
       && rejectedInputs.insert(problem.source).inserted
     {

@@ -1,3 +1,4 @@
+import Detectors
 import Input
 import Pipeline
 import Arguments

@@ -1,3 +1,4 @@
+import Detectors
 import Pipeline
 import Arguments
 import Glibc

@@ -27,7 +27,7 @@ enum ExitStatus: Int32, Sendable {
       || report.nodes.contains { $0.logs.contains { $0.matched > 0 || $0.known > 0 } }
     if !report.inputProblems.isEmpty || !recognised {
       self = .incomplete
-    } else if let failOn, case let (all, open) = report.withoutKnown.severities,
+    } else if let failOn, case let (all, open) = report.withoutKnown.assessment.severities,
       let worst = ignoresHealed ? open : all, worst >= failOn
     {
       self = .findings

@@ -1,3 +1,4 @@
+import Detectors
 import Arguments
 import Primitives
 import Reports

@@ -1,9 +1,11 @@
+import Detectors
 import Arguments
 import Foundation
 import Primitives
 import Synchronization
 import Testing
 
+@testable import Assessing
 @testable import Reports
 @testable import nacoscope
 

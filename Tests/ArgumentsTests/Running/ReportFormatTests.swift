@@ -1,7 +1,9 @@
+import Detectors
 import Input
 import Primitives
 import Testing
 
+@testable import Assessing
 @testable import Reports
 @testable import nacoscope
 

@@ -401,7 +401,7 @@ struct NodeProblemTests {
   }
 
   @Test(
-    "A node that left the members before its shutdown is neither lost nor down",
+    "A node that left the members before its shutdown is not lost, and needs no start",
     arguments: [false, true])
   func removedMember(isRemoved: Bool) {
     var scene = Scenario()
@@ -417,7 +417,8 @@ struct NodeProblemTests {
     scene.pauses = [(node: 3, from: 111, to: 1_000)]
     let results = scene.judged(to: 300)
     #expect(results.findings(.memberFlapping).isEmpty == isRemoved)
-    #expect(problems(results).map(\.kind) == (isRemoved ? [] : [.down]))
+    let states = problems(results).map { [$0.hasLeft, $0.isOver] }
+    #expect(states == [[isRemoved, isRemoved]])
   }
 
   @Test("A misconfigured node is not reported as cut off")

@@ -112,7 +112,7 @@ struct OfflineV1Tests {
     for node in [1, 2] { scene.datum(node, .datumDisabled, "orders", Self.a, at: 30.4) }
     scene.datum(3, .datumDisabled, "orders", Self.a, at: at)
     let found = scene.judged(to: 100).findings(.syncDelay)
-    #expect(found.map(\.severity.name) == (severity.isEmpty ? [] : [severity]))
+    #expect(found.map(\.severity.rawValue) == (severity.isEmpty ? [] : [severity]))
   }
 
   @Test("The receiving node lags by 2 s on 1.x and serves a stale page")

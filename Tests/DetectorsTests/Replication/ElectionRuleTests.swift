@@ -1,3 +1,4 @@
+import Assessing
 import Analysis
 import Primitives
 import Scenarios
@@ -88,7 +89,9 @@ struct ElectionRuleTests {
     var rules = ElectionRules()
     let state = scene.play(observe: { rules.observe($0, $1) })
     #expect(rules.findings(at: state.now).count == 2)
-    rules.forget(Retention().advanced(to: Scenario.at(1_100), [], standing: [], state))
+    rules.forget(
+      Retention().advanced(
+        to: Scenario.at(1_100), [], LogAssessment([], standing: [], state).conclusions, state))
     #expect(rules.findings(at: state.now).map(\.began) == [Scenario.at(1_100)])
   }
 }

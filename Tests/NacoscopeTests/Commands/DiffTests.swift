@@ -1,7 +1,9 @@
+import Detectors
 import Analysis; import Primitives
 import Foundation
 import Testing
 
+@testable import Assessing
 @testable import Reports
 
 @Suite("nacoscope diff shows whether problems are resolved")

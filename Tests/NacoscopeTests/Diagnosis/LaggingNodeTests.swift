@@ -28,7 +28,7 @@ struct LaggingNodeTests {
     let whole = Fixture("clicked-node-behind-\(version)").report
     #expect(whole.mentions("10.77.0.112:8080") && !whole.mentions("10.77.0.99:8080"))
     let report = whole.about("10.77.0.112:8080")
-    let tasks = report.tasks.filter(\.isCertain).map { $0.asFinding(of: report) }
+    let tasks = report.tasks.filter(\.isCertain).map { $0.asFinding(among: report.findings) }
     #expect(tasks.map(\.rule) == [problem, "still-shown"], "\(answer(report))")
     #expect(tasks.allSatisfy { $0.nodes.affected == ["node3"] })
     #expect(report.tasks.allSatisfy { $0.command == nil } && !answer(whole).contains("paused"))

@@ -164,6 +164,13 @@ struct DispositionTests {
       return both(
         server([], life: restart),
         application(repeated(disconnected, 415...505) + [(1_000, "INFO sold")]))
+    case "ended-with-fault":
+      return server(["shelf", "ladder", "kettle"].map { (850, "ERROR The \($0) is stuck") })
+    case "evidence-of-fault":
+      let peer = Server.log(Server.run(until: 900) + [(910, Server.stop)])
+      return both(server([(950, column)]), ["node2/nacos.log": peer]).mapValues {
+        $0.replacing("stand alone", with: "cluster")
+      }
     case "floods-log":
       return application(repeated("ERROR Request method 'GET' not supported", 400...900, every: 2))
     case "minor":
@@ -175,6 +182,15 @@ struct DispositionTests {
     case "unconfirmed": return server([(995, unknown)])
     default: return nil
     }
+  }
+
+  @Test("errors that recur together every five minutes are not over between their repeats")
+  func periodicBurst() throws {
+    let lines = ["shelf", "ladder", "kettle"].flatMap {
+      Self.repeated("ERROR The \($0) is stuck", 250...850, every: 300)
+    }
+    let log = Server.log((Server.run(until: 1_000) + lines).sorted { $0.0 < $1.0 })
+    #expect(try LoggedErrorTests.report(["nacos.log": log]).tasks.count == 3)
   }
 
   /// A third node that its peers drop at second 500, and that is shut down 40 s later.
@@ -285,7 +301,7 @@ struct DispositionTests {
     // A later rule always omits the warnings of an exited subscriber, once they count as over.
     let expected = name == "subscriber-exited" ? "transient-warning" : name
     #expect(rules.contains(expected))
-    let tasks = report.tasks.filter { $0.asFinding(of: report).isLoggedError }
+    let tasks = report.tasks.filter { $0.asFinding(among: report.findings).isLoggedError }
     let dispositions = report.errorDecisions.map { $0.disposition }
     #expect(tasks.contains { $0.isCertain } == dispositions.contains(.toDo))
     #expect(tasks.contains { !$0.isCertain } == dispositions.contains(.toCheck))
@@ -313,7 +329,7 @@ struct DispositionTests {
   @Test("A raft failure stays a task if the next offline failed too")
   func stillFailing() throws {
     let report = try Self.report(Self.failedCleanup(updateStatus: 500))
-    #expect(report.tasks.contains { $0.asFinding(of: report).isLoggedError })
+    #expect(report.tasks.contains { $0.asFinding(among: report.findings).isLoggedError })
   }
 
   @Test(

@@ -83,7 +83,9 @@ extension LoggedErrorTests {
       "start.out": #"nohup: failed to run command 'D:\my': No such file or directory"# + "\n",
     ]
     let report = try Self.report(logs)
-    #expect(report.tasks.contains { $0.asFinding(of: report).rule == "cluster-misconfigured" })
+    #expect(
+      report.tasks.contains { $0.asFinding(among: report.findings).rule == "cluster-misconfigured" }
+    )
   }
 
   @Test("A standalone server's unreachable member is identified as itself")
@@ -194,7 +196,7 @@ extension LoggedErrorTests {
     let refused = "|1|403|10.0.0.5|get|shop.yml|DEFAULT_GROUP|||unknown\n"
     let log = (0..<90).map { Self.line(5 * $0, "").dropLast(3) + refused }.joined()
     let report = try Self.report(["config-client-request.log": log])
-    let titles = report.tasks.map { $0.asFinding(of: report).title.en }
+    let titles = report.tasks.map { $0.asFinding(among: report.findings).title.en }
     #expect(titles == ["node1 refuses the requests of 10.0.0.5 for configurations (403)"])
   }
 
@@ -389,7 +391,7 @@ extension LoggedErrorTests {
         "nacos.log": StandaloneServerLogs.log(StandaloneServerLogs.run(until: 400)),
         "config-client-request.log": log,
       ])
-      return report.tasks.map { $0.asFinding(of: report).title.en }
+      return report.tasks.map { $0.asFinding(among: report.findings).title.en }
     }
     let published = (50, "true|10.0.0.5|publish|shop.yml|DEFAULT_GROUP||5d41")
     let misses = ["shop.properties", "shop"].map { (90, "null|10.0.0.5|get|\($0)|DEFAULT_GROUP||") }

@@ -172,7 +172,7 @@ extension LoggedErrorTests {
     for var logs in [old, new] {
       logs["nacos-cluster.log"] = Self.line(1, Self.alone)
       let report = try Self.report(logs)
-      let titles = report.tasks.map { $0.asFinding(of: report).title.en }
+      let titles = report.tasks.map { $0.asFinding(among: report.findings).title.en }
       #expect(
         titles.map { $0.contains(/calls itself 10.0.0.2|address of \S+ changed/) } == [true],
         "\(titles)")
@@ -249,7 +249,7 @@ extension LoggedErrorTests {
       (82, Self.stop),
     ]
     let report = try Self.report(["nacos.log": Self.log(lines)])
-    let titles = report.tasks.map { $0.asFinding(of: report).title.en }
+    let titles = report.tasks.map { $0.asFinding(among: report.findings).title.en }
     #expect(titles.map { $0.contains("port") } == [true], "\(titles)")
   }
 

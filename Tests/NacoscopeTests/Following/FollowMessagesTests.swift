@@ -58,7 +58,7 @@ struct FollowMessagesTests {
       all.first { $0.text.contains("10.78.31.43:8009") && $0.text.contains("node1 waiting") })
     #expect(TimeFormatter.time(kept.reached, offsetMinutes: 480) < "14:47:32")
     let warning = try #require(
-      all.first { $0.text.contains("10.78.31.43:8009") && $0.text.contains("CRITICAL") })
+      all.first { $0.text.contains("CRITICAL") && $0.text.contains("node1") })
     #expect(TimeFormatter.time(warning.reached, offsetMinutes: 480) < "14:47:32")
   }
 

@@ -69,7 +69,7 @@ struct RetentionTests {
 
   private func tasks(of report: Report) -> [String] {
     report.tasks.map {
-      "\($0.isCertain) \($0.asFinding(of: report).id) \($0.command?.unredacted ?? "")"
+      "\($0.isCertain) \($0.asFinding(among: report.findings).id) \($0.command?.unredacted ?? "")"
     }
   }
 

@@ -4,6 +4,7 @@ import Foundation
 import Primitives
 import Testing
 
+@testable import Assessing
 @testable import Reports
 
 @Suite("The short answer leads with the summary that the other outputs share")
@@ -76,7 +77,7 @@ struct AnswerSummaryTests {
     let start = try #require(report.span.from)
     var earlier = Report.NodeProblem()
     (earlier.id, earlier.kind, earlier.nodes) = ("d-earlier", .down, ["node1"])
-    (earlier.isOver, earlier.isRestart) = (true, true)
+    (earlier.isOver, earlier.isOrderly) = (true, true)
     earlier.interval = Report.Interval(from: start - 3_600_000, to: start - 3_580_000)
     report.span.from = earlier.interval.from
     report.nodeProblems.insert(earlier, at: 0)

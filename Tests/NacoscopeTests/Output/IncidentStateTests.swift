@@ -78,7 +78,9 @@ struct IncidentStateTests {
   func filters() throws {
     let text = try analyze(
       "orders", "--until", "05:04:50", "--skip", "raft-group-stuck", "--mask", "addresses")
-    #expect(text.hasPrefix("# node3 kept listing `ip-") && !text.contains("10.77."), "\(text)")
+    #expect(
+      text.prefix { $0 != "\n" }.contains("; node3 kept listing `ip-") && !text.contains("10.77."),
+      "\(text)")
     #expect(["not over", "7848", "05:05:11"].allSatisfy { text.contains($0) }, "\(text)")
   }
 

@@ -13,7 +13,7 @@ struct ReportFieldTests {
     Cause.evidence ErrorDecision.patterns ErrorDecision.rule Evidence.id Evidence.sha256 Evidence.written
     FailedCalls.client FailedCalls.failure Finding.evidence Finding.id Finding.reason Finding.references Finding.rule
     Finding.titleFields Finding.variant LogCoverage.log NodeEffect.basis NodeEffect.evidence NodeProblem.evidence
-    NodeProblem.findings NodeProblem.id Operation.evidence Operation.id PropagationLag.cause Report.filters
+    NodeProblem.findings NodeProblem.id NodeProblem.wording Operation.evidence Operation.id PropagationLag.cause Report.filters
     Report.harmless Report.meanings Report.omittedCounts SyncStatistics.kind ToolInfo.name ToolInfo.patterns
     ToolInfo.pcre2 ToolInfo.version UnevaluatedRule.rule UnresolvedIssue.cause UnresolvedIssue.evidence
     UnresolvedIssue.operation VisibilityPeriod.evidence Zone.offset

@@ -21,12 +21,7 @@ enum Recording: Sendable {
   func analysed() throws -> (report: Report, problems: ([NodeCause]) -> [NodeProblem]) {
     try ScratchDirectory.with { folder in
       let root = try write(to: folder)
-      var options = RunOptions()
-      options.sources = Fixture.names(in: root).filter {
-        $0.hasPrefix("node") || $0.hasPrefix("10.")
-      }
-      .map { SourceArgument(path: root.appendingPathComponent($0).path) }
-      var run = BatchRun(options, Analysis.patterns)
+      var run = BatchRun(Self.options(for: root), Analysis.patterns)
       let report = run.run()
       let cluster = run.analyzer.clusterState
       let findings = run.analyzer.standing.map { $0.healedIfQuiet(cluster) }
@@ -34,8 +29,27 @@ enum Recording: Sendable {
     }
   }
 
+  /// The report on the logs in `root` as they were at a time of the nodes, such as `2026-11-23 07:21:00`.
+  static func report(of root: URL, until time: String? = nil) -> Report {
+    var options = options(for: root)
+    if let time {
+      let date = ISO8601DateFormatter().date(from: time.replacing(" ", with: "T") + "Z")
+      options.until = date.map { .local(Int64($0.timeIntervalSince1970) * 1_000) }
+      options.stopsAtUntil = true
+    }
+    var run = BatchRun(options, Analysis.patterns)
+    return run.run()
+  }
+
+  private static func options(for root: URL) -> RunOptions {
+    var options = RunOptions()
+    options.sources = Fixture.names(in: root).filter { $0.hasPrefix("node") || $0.hasPrefix("10.") }
+      .map { SourceArgument(path: root.appendingPathComponent($0).path) }
+    return options
+  }
+
   /// Writes the logs below `folder`, and returns the directory of the nodes.
-  private func write(to folder: URL) throws -> URL {
+  func write(to folder: URL) throws -> URL {
     switch self {
     case .packed(let archive, let directory):
       let file = Fixture.package.appendingPathComponent("accuracy/\(archive).tar.xz")

@@ -2,12 +2,20 @@
 struct WrittenCluster {
   /// The seconds in which a node writes nothing.
   var pause: (node: Int, seconds: Range<Int>)?
+  /// The second at which each stopped node was shut down.
+  private var stops: [Int: Int] = [:]
   private var lines: [String: [(Int, String)]] = [:]
   private var files: [String: String] = [:]
 
   /// Adds a line to a log of a node at each of these seconds.
   mutating func add(_ text: String, to log: String, of node: Int, at seconds: some Sequence<Int>) {
     lines["10.0.0.\(node)/\(log).log", default: []] += seconds.map { ($0, text) }
+  }
+
+  /// Shuts a node down in good order.
+  mutating func stop(_ node: Int, at second: Int) {
+    stops[node] = second
+    add("WARN [NotifyCenter] Start destroying Publisher", to: "nacos", of: node, at: [second])
   }
 
   /// Makes the member reports from one node to another fail.
@@ -36,7 +44,7 @@ struct WrittenCluster {
       all.add(
         "INFO The server IP list of Nacos is [10.0.0.1:8848, 10.0.0.2:8848, 10.0.0.3:8848]",
         to: "nacos", of: node, at: [node])
-      let ticks = stride(from: node, through: 450, by: 3).filter {
+      let ticks = stride(from: node, through: stops[node] ?? 450, by: 3).filter {
         pause?.node != node || pause?.seconds.contains($0) == false
       }
       for edge in ["start", "end"] {

@@ -1,8 +1,11 @@
+import Detectors
 import Primitives
 import Analysis
 import Reports
 import Sweeps
 import Testing
+
+@testable import Assessing
 
 @Suite("Reports agree with what the clusters really did", .notRepeated)
 struct TruthTests {

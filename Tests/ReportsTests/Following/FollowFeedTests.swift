@@ -3,6 +3,7 @@ import Analysis
 import Detectors
 import Testing
 
+@testable import Assessing
 @testable import Reports
 
 /// A report that a test edits between the updates of a feed; times are seconds after 10:00:00 UTC.
@@ -107,16 +108,17 @@ struct FollowFeedTests {
     #expect(run.alerts.first?.finding.advice.isEmpty == true)
     run.report.findings.append(Scenario.finding("f-1", .raftGroupStuck, at: 14))
     #expect(run.step(25).isEmpty && run.feed.needsUpdates)
-    #expect(run.step(29) == ["10:00:29 WARNING worse title of f-1 (began at 10:00:14)"])
+    #expect(run.step(29) == ["10:00:29 WARNING worse title of f-1 (began at 10:00:10)"])
     run.report.findings.append(Scenario.finding("f-2", .raftGroupStuck, at: 16))
     #expect(run.step(32).isEmpty)
     run.report.findings.removeFirst(2)
     run.cut(at: 12)
-    #expect(run.step(50) == ["10:00:50 CRITICAL cause b cut off (began at 10:00:12)"])
-    #expect(run.step(55).isEmpty)
-    run.heal(at: 85)
-    #expect(run.step(90) == ["10:01:25 CRITICAL healed at 10:01:25 after 73 s: b cut off"])
-    #expect(run.step(101) == ["10:01:41 All clear: nothing is left to do or to check."])
+    #expect(run.step(50).isEmpty && run.feed.needsUpdates)
+    #expect(run.step(89) == ["10:01:29 CRITICAL cause b cut off (began at 10:00:10)"])
+    run.heal(at: 95)
+    #expect(run.step(100).isEmpty)
+    #expect(run.step(140) == ["10:01:35 CRITICAL healed at 10:01:35 after 85 s: b cut off"])
+    #expect(run.step(151) == ["10:02:31 All clear: nothing is left to do or to check."])
     #expect(run.step(300).isEmpty && !run.feed.needsUpdates)
     #expect(run.alerts.map(\.finding.id) == ["e-1", "e-1", "e-1", "e-1", "all-clear"])
     let summary = run.feed.summary(of: run.report, at: FollowMoment(of: run.report))
@@ -131,10 +133,10 @@ struct FollowFeedTests {
   func vanished(isExplained: Bool) {
     var run = Scenario()
     run.report.findings = [Scenario.finding("e-1", .loggedError, at: 10)]
-    #expect(run.step(15).count == 1)
+    #expect(run.step(25).count == 1)
     run.report.findings = []
     if isExplained { run.cut(at: 12) }
-    let lines = run.step(40) + run.step(41)
+    let lines = run.step(90) + run.step(91)
     #expect(lines.count == 1 && lines[0].contains(isExplained ? " cause " : " taken back "))
   }
 
@@ -153,17 +155,17 @@ struct FollowFeedTests {
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
     run.report.nodeProblems[0].kind = .down
-    #expect((run.step(60) + run.step(70)).map { $0.prefix(23) } == ["10:01:00 CRITICAL cause"])
+    #expect((run.step(100) + run.step(170)).map { $0.prefix(23) } == ["10:01:40 CRITICAL cause"])
   }
 
-  @Test("services that one line emptied share an entry") func sameLine() {
+  @Test("services that became empty together share an entry") func emptiedTogether() {
     var run = Scenario()
     run.report.findings = ["e1", "e1", "e1", "e2"].enumerated().map { number, line in
       var finding = Scenario.finding("f-\(number)", .serviceEmpty, at: 10)
       (finding.subject.service, finding.evidence) = ("service-\(number)", [line])
       return finding
     }
-    #expect(run.step(40).map { $0.hasSuffix("(and 2 similar)") } == [true, false])
+    #expect(run.step(40).map { $0.hasSuffix("(and 3 similar)") } == [true])
   }
 
   @Test("each outage has its own messages, although the service keeps becoming empty")
@@ -256,7 +258,7 @@ struct FollowFeedTests {
     run.report.findings = [error]
     #expect(run.step(30).isEmpty && run.feed.needsUpdates)
     if isExplained { run.cut(at: 10) }
-    let lines = run.step(70)
+    let lines = run.step(72)
     #expect(lines.count == 1 && lines[0].contains(isExplained ? "b cut off" : "title of e-1"))
   }
 
@@ -278,7 +280,7 @@ struct FollowFeedTests {
     #expect(run.feed.needsUpdates)
     lines += run.step(250)
     #expect(
-      lines.map { $0.split(separator: " ")[2] } == ["new", "remains", "healed"], "\(lines)")
+      lines.map { $0.split(separator: " ")[2] } == ["new", "healed"], "\(lines)")
     #expect(lines.last?.hasSuffix("b down; 3 instances affected") == true)
     #expect(Set(run.alerts.map(\.finding.id)).count == 1)
     #expect(run.alerts.last?.summary?.text.en.contains("10.0.0.3") == true)
@@ -291,6 +293,7 @@ struct FollowFeedTests {
     for (host, start): (Int, Int64) in [(1, 10), (2, 40), (3, 90)] {
       run.report.findings.append(
         Scenario.finding("f-\(host)", .listsDiffer, .critical, at: start, ip: "10.0.0.\(host)"))
+      run.report.findings[host - 1].restsOnAnswers = true
       lines += run.step(start + 5)
       guard host > 1 else { continue }
       run.heal(at: start + 10)
@@ -343,7 +346,7 @@ struct FollowFeedTests {
       run.cut("d-\(start)", at: start)
       #expect(run.step(start + 30).map { $0.dropFirst(9) } == ["CRITICAL new b cut off"])
       run.heal(at: start + 44)
-      #expect(run.step(start + 50).first?.contains("after 44 s") == true)
+      #expect(run.step(start + 90).first?.contains("after 44 s") == true)
     }
   }
 
@@ -358,7 +361,7 @@ struct FollowFeedTests {
     #expect(run.step(40).count == 1)
     run.heal(at: 50)
     #expect(run.step(55).isEmpty && run.feed.needsUpdates)
-    #expect(run.step(90) == ["10:01:30 CRITICAL remains pay is still online (began at 10:00:20)"])
+    #expect(run.step(100) == ["10:01:40 CRITICAL remains pay is still online (began at 10:00:20)"])
     #expect(run.step(110).isEmpty)
     let summary = run.feed.summary(of: run.report, at: FollowMoment(of: run.report))
     #expect(
@@ -373,9 +376,9 @@ struct FollowFeedTests {
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
     run.heal(at: 50)
-    #expect(run.step(60, disconnected: ["b"]).isEmpty)
-    #expect(run.step(70, disconnected: ["c"]).count == 1)
-    #expect(run.step(100, disconnected: ["c"]).isEmpty)
+    #expect(run.step(95, disconnected: ["b"]).isEmpty)
+    #expect(run.step(96, disconnected: ["c"]).count == 1)
+    #expect(run.step(107, disconnected: ["c"]).isEmpty)
     run.report.operations = [Scenario.offline(1, at: 100, isLagging: true)]
     #expect((run.step(110) + run.step(140)).count == 1)
     run.report.operations = [Scenario.offline(1, at: 100)]
@@ -436,7 +439,7 @@ struct FollowFeedTests {
     #expect(run.step(45).isEmpty)
     run.heal(at: 50)
     #expect(
-      (run.step(60) + run.step(75)).map { $0.dropFirst(9).prefix(15) } == [
+      (run.step(95) + run.step(110)).map { $0.dropFirst(9).prefix(15) } == [
         "CRITICAL healed", "All clear: noth",
       ])
   }
@@ -449,19 +452,114 @@ struct FollowFeedTests {
     run.feed = FollowFeed(.current(run.feed.encoded))
     run.heal(at: 35)
     run.feed.adopt(run.report, at: FollowMoment(of: run.report), lacksOldLogs: lacksOldLogs)
-    #expect((run.step(45) + run.step(60)).isEmpty == lacksOldLogs)
+    #expect((run.step(85) + run.step(100)).isEmpty == lacksOldLogs)
   }
 
-  @Test("failed calls that join a cause are announced once") func failedCalls() {
+  @Test("an incident gets at most one message a minute, and none for more of the same")
+  func pause() {
+    var run = Scenario()
+    run.report.findings = [Scenario.finding("f-1", .memberFlapping, at: 10)]
+    var times: [Int64] = []
+    for now in stride(from: 30, through: 400, by: 10) as StrideThrough<Int64> {
+      if now == 40 { run.cut(at: 10) }
+      // The analysis keeps changing its mind.
+      if now >= 40 { run.report.nodeProblems[0].kind = now % 20 == 0 ? .lossy : .oneWay }
+      run.report.findings.append(
+        Scenario.finding("f-\(now)", .syncDelay, at: 25, ip: "10.0.0.\(now)"))
+      times += run.step(now).map { _ in now }
+    }
+    #expect(times == [40, 110])
+  }
+
+  @Test("a further node that fails hours later is announced, although it joins the incident")
+  func furtherNode() {
+    var run = Scenario()
+    var lines: [String] = []
+    for (node, start): (InputText, Int64) in [("a", 10), ("b", 7_000)] {
+      run.report.nodeProblems.append(
+        Report.NodeProblem(
+          id: "d-\(start)", kind: .down, nodes: [node],
+          interval: Report.Interval(from: Scenario.time(start), to: Scenario.time(start + 1)),
+          verdict: .proved, title: Message("\(node.unredacted) is down")))
+      lines += run.step(start + 40) + run.step(start + 200)
+    }
+    #expect(lines.count == 2 && lines[1].contains("WARNING cause b is down"), "\(lines)")
+  }
+
+  @Test("an incident that has ended is not reopened, renamed or taken back")
+  func ended() {
     var run = Scenario()
     run.cut(at: 10)
     #expect(run.step(40).count == 1)
-    for number in 1...2 {
-      var calls = Scenario.finding("calls-\(number)", .failedCalls, at: 45)
-      calls.calls = Report.FailedCalls(count: 7)
-      run.report.findings.append(calls)
-      run.report.nodeProblems[0].findings.append(calls.id)
-      #expect(run.step(50).count { $0.contains("title of calls") } == (number == 1 ? 1 : 0))
+    run.heal(at: 50)
+    #expect((run.step(100) + run.step(110)).count == 2)
+    run.report.nodeProblems[0].kind = .lossy
+    run.report.findings.append(
+      Scenario.finding("f-late", .syncMissing, .critical, at: 30, ip: "10.0.0.1", healed: true))
+    #expect((run.step(200) + run.step(300)).isEmpty)
+    run.feed = FollowFeed(.current(run.feed.encoded))
+    #expect(run.step(310).isEmpty)
+    (run.report.nodeProblems, run.report.findings) = ([], [])
+    #expect((run.step(400) + run.step(401)).isEmpty)
+  }
+
+  @Test("late harm after the end is a new incident, although the analysis adds it to the old one")
+  func lateHarm() {
+    var run = Scenario()
+    run.cut(at: 10)
+    #expect(run.step(40).count == 1)
+    run.heal(at: 50)
+    #expect((run.step(100) + run.step(110)).count == 2)
+    run.report.findings.append(
+      Scenario.finding("f-late", .offlineForgotten, .critical, at: 200, ip: "10.0.0.1"))
+    #expect(IncidentGrouping.occurrences(in: run.report.assessment).count == 1)
+    #expect(run.step(220) == ["10:03:20 CRITICAL new title of f-late"])
+    #expect(run.alerts.map(\.finding.id) == ["d-1", "d-1", "all-clear", "f-late"])
+  }
+
+  @Test("an error that comes back is a new incident") func recurringError() {
+    var run = Scenario()
+    var error = Scenario.finding("e-1", .loggedError, at: 10)
+    error.disposition = .toDo
+    run.report.findings = [error]
+    var lines = run.step(30)
+    (run.report.findings[0].healed, run.report.findings[0].disposition) = (true, .resolved)
+    lines += run.step(100) + run.step(110)
+    (error.recurredAt, error.interval.to) = (Scenario.time(1_800), Scenario.time(1_810))
+    run.report.findings = [error]
+    lines += run.step(1_820) + run.step(1_900)
+    #expect(lines.map { $0.split(separator: " ")[2] } == ["new", "healed", "clear:", "new"])
+    #expect(lines.last == "10:30:00 WARNING new title of e-1")
+    #expect(run.alerts.map(\.finding.id) == ["e-1", "e-1", "all-clear", "e-1+"])
+  }
+
+  @Test(
+    "a rolling restart is one notice and its end, unless it does harm", arguments: [false, true])
+  func rollingRestart(doesHarm: Bool) {
+    var run = Scenario()
+    var lines: [String] = []
+    for (node, start): (InputText, Int64) in [("a", 100), ("b", 250), ("c", 650)] {
+      run.report.nodeProblems.append(
+        Report.NodeProblem(
+          id: "d-\(start)", kind: .down, nodes: [node],
+          interval: Report.Interval(from: Scenario.time(start)), verdict: .proved,
+          title: Message("a node was shut down"), isOrderly: true, isPlanned: true))
+      lines += run.step(start + 10)
+      run.heal(at: start + 60)
+      if doesHarm, node == "b" {
+        run.report.findings = [
+          Scenario.finding("f-1", .syncMissing, .critical, at: 320, ip: "10.0.0.1")
+        ]
+      }
+      lines += run.step(start + 90) + run.step(start + 140)
     }
+    lines += run.step(910)
+    let labels = lines.map { $0.split(separator: " ")[1...2].joined(separator: " ") }
+    #expect(
+      labels == ["NOTICE new"]
+        + (doesHarm ? ["CRITICAL worse", "CRITICAL healed"] : ["NOTICE healed"]))
+    #expect(lines.last?.contains("Rolling restart: 3 of 3 nodes done") == true)
+    #expect(
+      run.alerts.last?.summary?.text.en.contains("Deploys are safe again from 10:15:10") == true)
   }
 }

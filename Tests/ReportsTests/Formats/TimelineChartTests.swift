@@ -4,6 +4,7 @@ import Primitives
 import ProcessSupport
 import Testing
 
+@testable import Assessing
 @testable import Reports
 
 @Suite("The chart shows instance visibility per node, the most important first")

@@ -1,7 +1,9 @@
+import Detectors
 import Primitives
 import Analysis
 import Testing
 
+@testable import Assessing
 @testable import Reports
 
 @Suite("Grouping and ordering of incidents")
@@ -53,13 +55,20 @@ struct GroupingTests {
     #expect(Self.rules(always).isEmpty)
   }
 
-  @Test("an incident with findings of other kinds is not merged")
-  func unlike() {
-    var findings = [8_080, 8_081].map {
-      Self.finding("instance-expired", .notice, at: 10, port: $0)
-    }
-    findings.append(Self.finding("stale-read", .notice, at: 11, port: 8_081))
-    #expect(Self.rules(findings).map(\.count).sorted() == [1, 2])
+  @Test(
+    "warnings of any kind at the same time are one incident, but notices and mistakes are not part of it"
+  )
+  func simultaneous() {
+    var findings = [
+      Self.finding("sync-failed", .warning, at: 10),
+      Self.finding("node-slow", .warning, at: 50, affected: ["node1"]),
+      Self.finding("expired-while-beating", .critical, at: 90, port: 1, affected: ["node2"]),
+      Self.finding("stale-read", .notice, at: 11, port: 2),
+      Self.finding("heartbeat-after-offline", .critical, at: 12, port: 3),
+    ]
+    #expect(Self.rules(findings).map(\.count).sorted() == [1, 1, 3])
+    findings.append(Self.finding("sync-failed", .warning, at: 160))
+    #expect(Self.rules(findings).map(\.count).sorted() == [1, 1, 1, 3])
   }
 
   @Test("mutual loss of contact is one incident")

@@ -3,6 +3,7 @@ import Analysis
 import Detectors
 import Testing
 
+@testable import Assessing
 @testable import Reports
 
 @Suite("The impact, cause, timeline and actions of made incidents")

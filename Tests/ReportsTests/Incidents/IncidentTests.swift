@@ -3,6 +3,7 @@ import Analysis
 import Detectors
 import Testing
 
+@testable import Assessing
 @testable import Reports
 
 @Suite("An incident is one cause with its consequences, and its summary names both")
@@ -32,8 +33,7 @@ struct IncidentTests {
       isOver: true, verdict: .proved,
       title: Message("\(node) was \(kind)"),
       advice: kind == .down ? [] : [Bilingual(en: "Check \(node). Then relax.", zh: "检查。").message],
-      wording: WordingNodeProblem(rawValue: "\(kind)").map { ($0, 7_848) },
-      isRestart: kind == .down)
+      wording: ("\(kind)", 7_848), isOrderly: kind == .down)
   }
 
   private static func finding(_ rule: Rule, _ subject: Report.Subject, at start: Int64)
@@ -84,7 +84,8 @@ struct IncidentTests {
     ]
     #expect(sections.incidents.map(\.operations.count) == [1, 0])
     let (title, text) = try mainSummary()
-    #expect(title == "node2 learned late that 172.20.0.9:9000 (cart) was taken offline")
+    #expect(
+      title == "node2 was paused; node2 learned late that 172.20.0.9:9000 (cart) was taken offline")
     #expect(
       text.contains(
         "but node2 got the change 31 s late, because node2 was paused"
@@ -238,7 +239,7 @@ struct IncidentTests {
     var error = Self.finding(.loggedError, .init(), at: 20)
     (error.nodes.affected, error.lost, error.isAboutNacos) = (["web"], "Nacos", true)
     error.title = Bilingual(en: "The client lost Nacos", zh: "客户端断开").message
-    report.findings = [push, error]
+    (report.findings, report.applications) = ([push, error], ["web"])
     #expect(sections.incidents.count == 1)
     #expect(try mainSummary().text.contains("probably because the client lost Nacos"))
     report.consumers = [Report.Consumer(name: "web", host: "172.20.0.7")]
@@ -316,9 +317,7 @@ struct IncidentTests {
         (all[$0].from!...all[$0].to!).overlaps(time - 2_000...time + 2_000)
       }
       #expect(index.values(at: time, within: 2_000) == expected.reversed())
-      #expect(index.last(at: time, within: 2_000) == expected.last)
     }
-    #expect(index.last(covering: Self.during(10, 100), within: 0) == nil)
   }
 
   @Test("the orderly restart of a single server and a notice are no incident")
@@ -398,7 +397,7 @@ struct IncidentTests {
   @Test("a failed start explains why its node is down, and gives the next step")
   mutating func failedStart() throws {
     report.nodeProblems = [Self.problem(.down, of: "node2", at: 0)]
-    (report.nodeProblems[0].isOver, report.nodeProblems[0].isRestart) = (false, false)
+    (report.nodeProblems[0].isOver, report.nodeProblems[0].isOrderly) = (false, false)
     var error = Self.finding(.loggedError, .init(), at: 20)
     (error.severity, error.disposition, error.nodes.affected) = (.critical, .toDo, ["node2"])
     error.title = Bilingual(en: "MySQL refused the login", zh: "MySQL 拒绝登录").message

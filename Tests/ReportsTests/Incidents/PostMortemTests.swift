@@ -4,6 +4,7 @@ import Input
 import Primitives
 import Testing
 
+@testable import Assessing
 @testable import Reports
 
 @Suite("The incident report has a part for each of the first incidents, and loses no task")

@@ -3,6 +3,7 @@ import Analysis
 import Detectors
 import Testing
 
+@testable import Assessing
 @testable import Reports
 
 @Suite("Faults that are minutes apart are separate incidents, titled by their cause")
@@ -65,6 +66,16 @@ struct SeparateFaultsTests {
     add(.slow, 0, 900)
     add(.paused, 400, 430)
     #expect(groups.count == 2 && titles.count == 2)
+  }
+
+  @Test(
+    "problems of two nodes at the same time stay apart only if both causes are known",
+    arguments: [(NodeProblem.Kind.paused, 2), (.unidentified, 1), (.portClosed, 1)])
+  mutating func twoCauses(kind: NodeProblem.Kind, count: Int) {
+    add(.portClosed, 0, 100)
+    add(kind, 40, 60)
+    report.nodeProblems[1].nodes = ["node3"]
+    #expect(groups.count == count)
   }
 
   @Test("without a cause, lags are one incident only if they begin together")

@@ -5,6 +5,7 @@ import Foundation
 import ProcessSupport
 import Testing
 
+@testable import Assessing
 @testable import Reports
 
 @Suite("Every JSON report validates against the schema that ships with it")

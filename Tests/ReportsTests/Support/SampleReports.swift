@@ -2,6 +2,7 @@ import Primitives
 import Analysis
 import Detectors
 
+@testable import Assessing
 @testable import Reports
 
 /// Reports made by hand from what servers of 2.3.2 logged: a deregistration on node1 that a

@@ -1,6 +1,8 @@
+import Detectors
 import Primitives
 import Testing
 
+@testable import Assessing
 @testable import Reports
 
 @Suite("A report of thousands of findings is as readable as one of ten")

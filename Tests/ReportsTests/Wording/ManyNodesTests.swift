@@ -30,7 +30,7 @@ struct ManyNodesTests {
     one.advice = [
       Bilingual(en: "Check the disk of node\(node).", zh: "请检查 node\(node) 的磁盘。").message
     ]
-    one.wording = (.logHole, 0)
+    one.wording = ("logHole", 0)
     return one
   }
 
@@ -49,15 +49,15 @@ struct ManyNodesTests {
         """)
   }
 
-  @Test("problems of a few nodes are listed individually")
+  @Test("problems of a few nodes at different times are listed individually")
   func few() {
     var report = Self.report()
-    report.nodeProblems = (1...4).map { Self.hole($0) }
+    report.nodeProblems = (1...4).map { Self.hole($0, after: Int64(4 - $0) * 100) }
     let parts = Self.lines(report).split(separator: "INCIDENTS")
     let lines = parts[0]
     #expect(parts.map { $0.count { $0.contains("did not write all its logs") } } == [1, 4])
     #expect(lines.joined(separator: " ").contains("To avoid a repeat, check the disk of node1."))
-    #expect(lines.dropLast().last == "To avoid a repeat, check the disk of node2.")
+    #expect(lines.dropLast().last == "To avoid a repeat, check the disk of node4.")
   }
 
   @Test("a few incidents get an entry each, and many are counted")

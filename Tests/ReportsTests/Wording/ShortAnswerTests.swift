@@ -3,6 +3,7 @@ import Detectors
 import Primitives
 import Testing
 
+@testable import Assessing
 @testable import Reports
 
 @Suite("The short answer says what is left to do, what happened, and whether it is over")
@@ -23,9 +24,9 @@ struct ShortAnswerTests {
     one.interval = Report.Interval(
       from: SampleReports.start + after, to: SampleReports.start + after + 20_000)
     one.isOver = true
-    one.isRestart = true
+    one.isOrderly = true
     one.title = Bilingual(en: "node\(node) was restarted", zh: "node\(node) 重启").message
-    one.wording = (.restarted, 0)
+    one.wording = ("restarted", 0)
     return one
   }
 
@@ -74,8 +75,8 @@ struct ShortAnswerTests {
         ● Nothing to do now. 1 incident, over since 06:10:59.
         3 nodes of Nacos 2.3.2 · 2026-11-23 06:08 – 06:19 (+08:00)
 
-        Nodes were restarted one by one: node1 (06:09:39 – 06:09:59), node2 (06:10:39 – 06:10:59); the logs show no
-        effect on instances.
+        Rolling restart: 2 of 3 nodes done; node1 (06:09:39 – 06:09:59), node2 (06:10:39 – 06:10:59); the logs show no
+        effect on instances. Deploys are safe again from 06:14:19.
         No access log was read, so a lost offline request may not show. Look in logs and bin/logs.
 
         """)
@@ -127,7 +128,7 @@ struct ShortAnswerTests {
   @Test("the verdict counts the tasks, and does not call it over while one is open")
   func verdict() {
     var report = Self.report()
-    report.nodeProblems = [Self.restart(1, after: 0)]
+    report.nodeProblems = [Self.restart(1, after: -400_000)]
     report.unresolvedIssues = [Self.open(), Self.open()]
     report.unresolvedIssues[1].isCertain = false
     let text = ShortAnswerText.render(report)
@@ -159,7 +160,7 @@ struct ShortAnswerTests {
     var report = Self.report()
     report.nodeProblems = (0..<20).map { number in
       var one = Self.restart(1, after: Int64(number) * 20_000)
-      (one.isRestart, one.title) = (
+      (one.isOrderly, one.title) = (
         false, Bilingual("something else \(number)", one.title.zh).message
       )
       return one
@@ -218,7 +219,7 @@ struct ShortAnswerTests {
     report.unresolvedIssues = [Self.open()]
     report.nodeProblems = (0..<20).map { number in
       var one = Self.restart(1 + number % 3, after: Int64(number) * 20_000)
-      (one.isRestart, one.wording) = (false, nil)
+      (one.isOrderly, one.wording) = (false, nil)
       one.title = Bilingual(en: "something else \(number)", zh: "其他 \(number)").message
       return one
     }
@@ -257,7 +258,7 @@ struct ShortAnswerTests {
   @Test("several incidents have a line each, in time order")
   func incidentList() {
     var report = Self.report()
-    report.nodeProblems = [Self.restart(1, after: -50_000)]
+    report.nodeProblems = [Self.restart(1, after: -400_000)]
     report.unresolvedIssues = [Self.open()]
     let lines = ShortAnswerText.render(report).split(separator: "\n")
     let list = lines.drop { $0 != "INCIDENTS" }.dropFirst().dropLast()
@@ -275,10 +276,10 @@ struct ShortAnswerTests {
     options.all = all
     report.nodes.removeLast(3 - nodeCount)
     var pause = Self.restart(1, after: 500_000)
-    (pause.id, pause.kind, pause.isRestart, pause.wording) = ("d-pause", .paused, false, nil)
+    (pause.id, pause.kind, pause.isOrderly, pause.wording) = ("d-pause", .paused, false, nil)
     pause.title = Bilingual("node1 was paused").message
     var slow = Self.restart(1, after: -50_000)
-    (slow.kind, slow.isRestart, slow.wording) = (.slow, false, nil)
+    (slow.kind, slow.isOrderly, slow.wording) = (.slow, false, nil)
     slow.title = Bilingual("node1 was slow").message
     report.nodeProblems = [slow, pause]
     let text = ShortAnswerText.render(report, options)

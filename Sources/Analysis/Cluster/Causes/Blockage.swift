@@ -23,6 +23,9 @@ package enum NodeChannel: CaseIterable, Sendable {
 
   /// True for an effect that comes so late that it is only a hint at its cause.
   package var isLingering: Bool { self == .copies || self == .offlineStates }
+
+  /// The channels that are not lingering.
+  package static let immediate = allCases.filter { !$0.isLingering }
 }
 
 /// The channels that a fault blocked, and when.

@@ -89,6 +89,10 @@ package struct NodeProblem: Sendable {
   package var evidence: [Citation]
   /// True if a node that was down had been shut down cleanly.
   package var isOrderly: Bool
+  /// True if a node that is down was removed from the members, which ends the problem once it has stopped.
+  package var hasLeft = false
+  /// True for maintenance that has gone as it should so far.
+  package var isPlanned = false
   /// True if a node that was down failed to start before it came up.
   package var hadFailed: Bool
   /// True if a node that is down has begun to start again.

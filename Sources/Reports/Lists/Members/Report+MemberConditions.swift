@@ -8,11 +8,9 @@ extension Report {
   mutating func add(
     _ periods: [MemberConditions.Period], of members: ClusterMembers, name: (String) -> InputText
   ) {
-    let logged = nodeProblems.filter {
-      !$0.isOver && !$0.isMild && $0.blockage.window(for: [.distro, .raft]) != nil
-    }
     let hasLoggedSwitch = findings.contains { $0.matches(.switchChanged) && $0.isOngoing }
     var risks: [Finding] = []
+    var faults: [(problem: NodeProblem, details: Analysis.NodeProblem)] = []
     for period in periods {
       let end = period.began.map { period.ended ?? max($0, span.to ?? 0) }
       let interval = Interval(from: period.began, to: end)
@@ -24,10 +22,6 @@ extension Report {
         risks.append(risk.finding(during: interval, isOver: period.ended != nil, name: name))
       case .fault(var fault):
         let nodes = fault.members.map(name)
-        // Logs show more signs, so their cause is the better one.
-        guard !logged.contains(where: { $0.nodes.contains(where: nodes.contains) }) else {
-          continue
-        }
         fault.problem.isOver = period.ended != nil
         let others =
           fault.observers.isEmpty
@@ -36,45 +30,16 @@ extension Report {
           problem: fault.problem, nodes: nodes, others: others.map(name),
           raftPort: MemberPort.raft.number(of: fault.members.first),
           detail: InputText(fault.details.joined(separator: ", ")), isFromAnswers: true,
-          isSingleServer: members.listed.count == 1
+          isSingleServer: members.listed.count == 1,
+          durationMs: (end ?? 0) - (period.began ?? 0)
         ).worded
         problem.id = ReportBuilder.id("d-", [period.condition.key, String(period.began ?? 0)])
         problem.interval = interval
-        let stopsOfflines = fault.problem.isRaftOnly && !fault.problem.sparesOfflines
-        problem.minSeverity = stopsOfflines ? .critical : .warning
-        problem.findings = consequences(of: problem, fault.problem).map(\.id)
-        nodeProblems.append(problem)
+        faults.append((problem, fault.problem))
       }
     }
-    nodeProblems = nodeProblems.sorted(on: { $0.interval.from ?? .max }, by: <)
+    assessment.add(fromAnswers: faults)
     if !risks.isEmpty { setFindings(findings + risks) }
-  }
-
-  /// Attributes the differences between the lists to the problems that the logs show.
-  mutating func explainDifferences() {
-    for (index, problem) in nodeProblems.enumerated()
-    where !problem.isOver && !problem.isFromAnswers {
-      guard problem.kind == .outsideRaft else { continue }
-      let details = ClusterMembers.Fault(.outsideRaft, problem.verdict, members: []).problem
-      nodeProblems[index].findings += consequences(of: problem, details).map(\.id)
-    }
-  }
-
-  /// The differences between the lists that a problem explains, and no other has.
-  private func consequences(of problem: NodeProblem, _ details: Analysis.NodeProblem) -> [Finding] {
-    let explained = consequenceIDs
-    return findings.filter { one in
-      guard one.isFromAnswers, !explained.contains(one.id), !details.sparesOfflines,
-        one.healed != true || one.interval.to ?? .max >= problem.interval.from ?? .min,
-        !problem.isOver || one.healed == true && one.start <= problem.interval.to ?? .max
-      else { return false }
-      // Offline states and weights travel through raft, and registrations do not.
-      let isOfRaft = one.matches(.listsDiffer, .offline) || one.matches(.listsDiffer, .differing)
-      let isOnNodes = one.nodes.affected.allSatisfy(problem.nodes.contains)
-      if details.kind == .missingCopy { return isOnNodes && one.matches(.listsDiffer, .missing) }
-      if details.isRaftOnly { return isOfRaft && isOnNodes }
-      return details.kind == .misconfigured || !isOfRaft || !problem.candidates.contains(.syncPort)
-    }
   }
 
   /// Adds the member lists among the responses of transcripts, and returns their number.

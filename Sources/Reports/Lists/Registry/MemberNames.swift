@@ -33,6 +33,22 @@ struct MemberNames {
   /// The node name of the member with this address.
   subscript(address: String) -> InputText { InputText(names[address] ?? address) }
 
+  /// The fewest leading labels that tell each host name from the others, by address; IP addresses stay whole.
+  static func shortened(_ addresses: [String]) -> [InputText: InputText] {
+    let labels = addresses.map { host($0).split(separator: ".") }
+    var short: [InputText: InputText] = [:]
+    for (address, own) in zip(addresses, labels) {
+      guard own.count > 1, own[0].contains(where: \.isLetter), !address.hasPrefix("[") else {
+        continue
+      }
+      let count = (1...own.count).first { count in
+        labels.count { $0.starts(with: own.prefix(count)) } == 1
+      }
+      short[InputText(address)] = count.map { InputText(own.prefix($0).joined(separator: ".")) }
+    }
+    return short
+  }
+
   /// Pairs the members and servers that fit each other and nothing else.
   private mutating func match(
     _ members: [Registry.Member], where fits: (Registry.Member, Report.Node) -> Bool

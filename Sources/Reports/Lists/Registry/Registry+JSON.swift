@@ -118,10 +118,7 @@ extension Registry {
         isLasting: try need(one["lasting"]?.bool))
     }
     for element in try need(parts[8]).elements() { try add(element.value()) }
-    if !members.isEmpty {
-      conditions.update(presentConditions, during: time...time, isComplete: isComplete) { _ in .max
-      }
-    }
+    if !members.isEmpty { updateConditions(during: time...time) { _ in .max } }
   }
 
   private mutating func add(_ row: JSONValue) throws(JSONError) {

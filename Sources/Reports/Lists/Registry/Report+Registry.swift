@@ -37,14 +37,14 @@ extension Report {
     if !answers.answering.isEmpty { shutdown = nil }
     let lasting = answers.differences.lasting
     let shown = lasting.prefix(ListDifferences.maxCount).map { Finding($0, names, at: span.to) }
-    if answers.isComplete { settleIssues(answers, differences: shown) }
+    assessment.settleIssues(by: answers, differences: shown)
     if withFindings {
       let ended = answers.differences.ended.map { Finding($0, names, at: span.to) }
       setFindings(findings + withDeadCopyAdvice(shown, answers) + ended)
       if lasting.count > shown.count {
         omittedCounts["findings", default: 0] += lasting.count - shown.count
       }
-      explainDifferences()
+      assessment.explainDifferences()
     }
     add(answers.conditions.lasting, of: answers.clusterMembers) { names[$0] }
   }
@@ -64,6 +64,7 @@ extension Report {
   private mutating func addNodes(of answers: Registry, _ names: MemberNames) {
     var summary = RegistrySummary()
     summary.instanceCount = answers.services.reduce(0) { $0 + answers.addresses(of: $1).count }
+    summary.shortNames = MemberNames.shortened(answers.members.map(\.address))
     let hasLogs = input.hasRecords
     if !hasLogs { span = answers.span }
     for member in answers.members {
@@ -83,32 +84,12 @@ extension Report {
     summary.notes = answers.notes.map(\.message)
     registry = summary
     if !answers.members.isEmpty { members = answers.memberRows(names) }
-    inputProblems += answers.doubts.map { InputProblem(InputText($0.source), $0.reason) }
+    inputProblems += answers.doubts.map {
+      InputProblem(source: InputText($0.source), message: $0.reason.message, isDoubt: true)
+    }
     inputProblems += answers.failures.map { InputProblem(names[$0.source], $0.reason) }
     guard !answers.members.isEmpty else { return }
     inputProblems += names.unmatched.map { InputProblem($0.id, WordingRegistry.noMember) }
-  }
-
-  /// Removes the issues that the answers refute, and names the instance of a lag that they confirm.
-  private mutating func settleIssues(_ answers: Registry, differences: [Finding]) {
-    unresolvedIssues = unresolvedIssues.compactMap { logged in
-      guard !answers.refutes(logged) else { return nil }
-      let service = Registry.Service(logged.subject)
-      let same = differences.first {
-        $0.nodes.affected.sorted() == logged.nodes.sorted() && $0.severity == .critical
-          && !$0.matches(.listsDiffer, .missing)
-          && [nil, Registry.Service($0.subject)].contains(service)
-          && [nil, $0.subject.ip].contains(logged.subject.ip)
-          && [nil, $0.subject.port].contains(logged.subject.port)
-      }
-      guard logged.isLag, let same, !logged.isCertain || logged.subject.port == nil else {
-        return logged
-      }
-      var issue = logged
-      (issue.subject, issue.text, issue.isCertain) = (same.subject, same.title, true)
-      if !logged.isCertain, logged.cause == nil { issue.advice = same.advice }
-      return issue
-    }
   }
 }
 
@@ -149,22 +130,6 @@ extension Registry {
     }
     return ports
   }
-
-  /// Whether complete answers show that an issue from the logs is over.
-  fileprivate func refutes(_ issue: Report.UnresolvedIssue) -> Bool {
-    guard let service = Service(issue.subject) else {
-      return issue.isLag && differences.open.isEmpty
-    }
-    guard namespaces[service.namespace] != nil else { return false }
-    let lists = members.map { $0.lists[service] ?? [:] }
-    if issue.kind == .empty {
-      return lists.allSatisfy { $0.values.contains { $0.state == .online } }
-    }
-    guard let address = issue.subject.listedAddress else {
-      return issue.isLag && !differences.services.contains(service)
-    }
-    return lists.allSatisfy { $0[address]?.state.isListed != true }
-  }
 }
 
 extension Report.Finding {
@@ -192,7 +157,7 @@ extension Report.Finding {
     self.init(
       id: ReportBuilder.id("f-", parts.compactMap { $0?.unredacted } + [String(difference.began)]),
       rule: Rule.listsDiffer.rawValue, variant: variant.rawValue,
-      severity: split.kind == .attributes ? .warning : .critical, verdict: .proved,
+      severity: difference.severity, verdict: difference.verdict,
       subject: subject, nodes: Report.NodeRoles(affected: affected),
       interval: Report.Interval(
         from: difference.began, to: difference.ended ?? max(difference.began, end ?? 0)),

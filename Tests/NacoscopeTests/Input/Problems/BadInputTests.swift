@@ -1,3 +1,4 @@
+import Detectors
 import Foundation; import Primitives
 import Glibc
 import Reports

@@ -1,0 +1,63 @@
+import Analysis
+package import Detectors
+import Messages
+import Primitives
+
+extension Registry {
+  package struct Member: Sendable {
+    /// The host and port, as the cluster names the member.
+    package let address: String
+    package var version: String?
+    /// The node name that the user gave.
+    package var name: String?
+    /// The time of the first answer since the last failure; nil while `lists` is not current.
+    package var answersSince: Int64?
+    package var facts = MemberFacts()
+    package var lists: Lists = [:]
+    /// True if the member failed to answer earlier in the run.
+    var wasSilent = false
+    /// Since when the member may have had incomplete lists: it had just started, or lacked most services.
+    var doubtfulSince: Int64?
+    var lacksMost = false
+
+    package init(address: String, version: String?) {
+      (self.address, self.version) = (address, version)
+    }
+
+    package func hasOnlineInstance(of service: Service) -> Bool {
+      lists[service]?.values.contains { $0.state == .online } == true
+    }
+
+    package var instanceCount: Int {
+      lists.values.reduce(0) { $0 + $1.values.count { $0.state != .gone } }
+    }
+  }
+
+  /// A member's own state in the last full read; a field is nil if the member did not return it.
+  package struct MemberFacts: Sendable {
+    package var view: MemberView?
+    /// True if raft groups name the node and no member list does.
+    package var isUnlisted = false
+    /// When the node's own entry in its member list last changed, on this machine's clock.
+    package var changedAt: Int64?
+    /// The clients whose instances it holds.
+    package var clientCount: Int?
+    /// The clients that it is responsible for.
+    package var connectionCount: Int?
+    /// The size of its answers with all instances.
+    package var listBytes = 0
+    package var switches = Switches()
+
+    package init() {}
+  }
+
+  /// The switches of the naming module that can keep an instance listed.
+  package struct Switches: Sendable {
+    package var pushes = true
+    package var checksHealth = true
+    package var usesDistro = true
+    package var overriddenStatus: String?
+
+    package init() {}
+  }
+}

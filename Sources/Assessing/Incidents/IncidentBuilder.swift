@@ -1,0 +1,161 @@
+import Analysis
+import Detectors
+import Messages
+import Primitives
+
+/// Completes an incident from its parts: its kind, subjects, tasks, severity and end.
+struct IncidentBuilder {
+  let assessment: Assessment
+  let tasks: [Assessment.Task]
+  /// The indices in `tasks` by the id of their source.
+  private let taskOrder: [String: [Int]]
+
+  /// How long an incident that keeps hurting further instances must have stopped doing so, in ms.
+  private static let quietMs = Trouble.gapMs
+  /// How long the first symptoms of a fault usually precede its cause and its worst consequences, in ms.
+  static let unfoldingMs = OwnDuration.seconds(15)
+
+  init(_ assessment: Assessment, tasks: [Assessment.Task]) {
+    (self.assessment, self.tasks) = (assessment, tasks)
+    taskOrder = Dictionary(grouping: tasks.indices) { tasks[$0].id }
+  }
+
+  /// One incident for each time that something happened, however minor, in no particular order.
+  var occurrences: [Incident] {
+    var links = IncidentLinks(assessment)
+    return links.sets().map { members in
+      var made = Incident(kind: .other)
+      for member in members {
+        switch member {
+        case .problems(let index): made.nodeProblems = links.problemGroups[index]
+        case .departure(let index): made.departure = links.departures[index]
+        case .finding(let index): made.findings.append(assessment.findings[index])
+        case .operation(let index): made.operations.append(assessment.operations[index])
+        case .issue(let index): made.unresolvedIssues.append(assessment.unresolvedIssues[index])
+        }
+      }
+      return completed(made)
+    }
+  }
+
+  /// One incident with the parts of all these.
+  func merged(_ all: [Incident]) -> Incident {
+    guard all.count > 1 else { return all[0] }
+    return completed(
+      Incident(
+        kind: .other, nodeProblems: all.flatMap(\.nodeProblems).sorted(on: \.start, by: <),
+        operations: all.flatMap(\.operations), findings: all.flatMap(\.findings),
+        unresolvedIssues: all.flatMap(\.unresolvedIssues),
+        departure: all.lazy.compactMap(\.departure).first))
+  }
+
+  /// Decides everything about an incident that follows from its problems, departure, findings, operations and issues.
+  func completed(_ parts: Incident) -> Incident {
+    var made = parts
+    made.findings = made.findings.worstFirst
+    made.operations = mainFirst(operationsOf: made)
+    made.kind = kind(of: made)
+    let subjects = [
+      made.operations.prefix(made.kind == .failedCalls ? 0 : 1).map(\.subject),
+      made.departure?.instances.map(\.subject) ?? [], made.unresolvedIssues.map(\.subject),
+      made.findings.borrowed.filter { $0.isAboutInstance }.map(\.subject),
+      made.operations.map(\.subject),
+    ]
+    made.subjects = subjects.joined().filter { $0.service != nil || $0.ip != nil }
+      .grouped(by: \.instanceOnly).map { $0[0].short }
+    made.tasks = taskIndices(of: made).map { tasks[$0] }
+    made.isOver = made.nodeProblems.allSatisfy(\.isOver) && made.openTasks.isEmpty
+    made.interval = interval(of: made)
+    made.severity = severity(of: made)
+    made.maintenance = Maintenance(made.nodeProblems, assessment)
+    return made
+  }
+
+  func taskIndices(of incident: Incident) -> [Int] {
+    guard !tasks.isEmpty else { return [] }
+    let ids = incident.nodeProblems.map(\.id) + incident.findings.borrowed.map { $0.id }
+    return Set(ids + incident.unresolvedIssues.map(\.id)).flatMap { taskOrder[$0] ?? [] }.sorted()
+  }
+
+  /// The time until which further consequences are to be expected, so that the end is not announced before it.
+  func settlement(of incident: Incident) -> Int64 {
+    let settled = assessment.settlement(of: incident.nodeProblems)
+    let starts = incident.harm.filter { $0.calls == nil && !$0.isEmptyService }.map(\.start)
+    guard let first = starts.min(), let last = starts.max(),
+      last > (incident.nodeProblems.interval.to ?? first) + Self.unfoldingMs
+    else { return settled }
+    return max(settled, last + Self.quietMs)
+  }
+
+  private func severity(of incident: Incident) -> Severity {
+    let ofTasks = incident.tasks.filter(\.isCertain).map { $0.severity(among: incident.findings) }
+    let ofLags = incident.unresolvedIssues.filter(\.isLag).map(\.severity)
+    let all = incident.nodeProblems.map(\.minSeverity) + ofTasks + ofLags
+    return all.reduce(incident.findings.first?.severity ?? .notice, max)
+  }
+
+  /// Orders the operations: those that a node missed, those that left a task, then by their worst finding.
+  private func mainFirst(operationsOf incident: Incident) -> [Assessment.Operation] {
+    guard incident.operations.count > 1 else { return incident.operations }
+    let open = Set(incident.unresolvedIssues.filter { !$0.isUnnamed }.map(\.operation))
+    let severities = Dictionary(
+      firstOf: incident.findings.flatMap { one in one.evidence.map { ($0, one.severity.rank) } })
+    // Failed calls open the summary, so it should go on with an instance of the same service.
+    let called = Set(incident.findings.compactMap(\.calls?.service))
+    func weight(_ one: Assessment.Operation) -> (Int, Int, Int, Int, Int64, Int) {
+      let lags = one.effects.compactMap(\.lag)
+      let certain = lags.filter(\.isCertain)
+      let wasCalled = !certain.isEmpty && one.subject.service.map(called.contains) == true
+      return (
+        certain.contains { $0.cause != nil } ? 2 : certain.isEmpty ? 0 : 1,
+        open.contains(one.id) ? 1 : 0, wasCalled ? 1 : 0, !lags.isEmpty && one.isOffline ? 1 : 0,
+        lags.map(\.milliseconds).max() ?? 0, one.evidence.compactMap { severities[$0] }.max() ?? 0
+      )
+    }
+    return incident.operations.sorted(on: weight, by: >)
+  }
+
+  private func kind(of incident: Incident) -> Incident.Kind {
+    if !incident.nodeProblems.isEmpty { return .nodeProblem }
+    if incident.departure != nil { return .hostLeft }
+    let faults = incident.findings.borrowed.filter { $0.severity >= .warning && !$0.isEmptyService }
+    let hasFailed =
+      incident.operations.contains(where: \.hasLag)
+      || incident.unresolvedIssues.contains { $0.operation != nil }
+      || faults.contains(where: \.isAboutOperation)
+    if hasFailed, !incident.operations.isEmpty { return .operation }
+    if incident.findings.borrowed.contains(where: { $0.calls != nil }) { return .failedCalls }
+    let isEmpty =
+      incident.unresolvedIssues.contains { $0.kind == .empty }
+      || incident.findings.borrowed.contains { $0.isEmptyService }
+    if isEmpty, faults.isEmpty { return .emptyService }
+    let isError =
+      incident.findings.first?.isLoggedError == true && faults.allSatisfy(\.isLoggedError)
+    return isError ? .loggedError : .other
+  }
+
+  private func interval(of incident: Incident) -> Assessment.Interval {
+    var all = incident.nodeProblems.map(\.interval)
+    all += (incident.departure?.instances ?? []).map {
+      Assessment.Interval(from: $0.leftAt, to: $0.returnedAt ?? $0.leftAt)
+    }
+    all += incident.unresolvedIssues.map { Assessment.Interval(from: $0.since, to: $0.since) }
+    all += incident.operations.map { one in
+      let lag = one.effects.compactMap(\.lag?.milliseconds).max() ?? 0
+      return Assessment.Interval(from: one.began, to: one.began.map { $0 + lag })
+    }
+    if let main = incident.operations.first, incident.kind == .operation || main.hasLag {
+      all += assessment.wrongListings(after: main).filter(\.isOver).flatMap(\.periods)
+    }
+    // A consequence that never heals, such as repeated elections, lasts as long as the logs.
+    all += incident.findings.borrowed.filter {
+      $0.severity >= .warning && (incident.nodeProblems.isEmpty || $0.healed != false)
+    }.map(\.interval)
+    var interval = Assessment.Interval(
+      around: all.isEmpty ? incident.findings.map(\.interval) : all)
+    if !incident.isOver, incident.kind != .loggedError {
+      interval.to = assessment.scope.shutdown ?? assessment.scope.span.to ?? interval.to
+    }
+    return interval
+  }
+}

@@ -1,0 +1,132 @@
+package import Analysis
+package import Detectors
+import Messages
+package import Primitives
+
+/// The first step of an assessment: the conclusions that need all findings and the cluster state at once.
+///
+/// After a rule has made a finding, only this type changes or drops it.
+package struct LogAssessment {
+  /// What the run knows about its input besides the lines.
+  package struct Context {
+    /// Whether a finding cites a line whose time is a guess.
+    package var isDoubtful: (Finding) -> Bool = { _ in false }
+    /// Whether a finding rests on a log that failed a check.
+    package var isRejected: (Finding) -> Bool = { _ in false }
+    /// False if a log mixes the lines of several nodes.
+    package var comparesNodes = true
+
+    package init() {}
+  }
+
+  package let triage: ErrorTriage
+  package let requests: UnfinishedRequests
+  package let issues: [UnresolvedIssue]
+  /// Sorted by start time.
+  package let problems: [NodeProblem]
+  /// The findings to report that belong to no operation.
+  package let findings: [Finding]
+
+  /// The rules whose symptoms every start has.
+  private static let startSymptoms: Set<Rule> = [
+    .raftNoLeader, .raftGroupStuck, .raftElections, .memberFlapping, .syncFailed,
+  ]
+
+  /// Assesses the results of operations and the `standing` findings, which belong to no operation.
+  package init(
+    _ results: [OperationResult], standing: [Finding], _ clusterState: ClusterState,
+    _ context: Context = Context()
+  ) {
+    var settled = standing.borrowed.map { finding in
+      var one = finding.healedIfQuiet(clusterState)
+      if context.isDoubtful(finding) {
+        (one.verdict, one.severity) = (.possible, min(one.severity, .notice))
+      }
+      return one
+    }
+    settled.removeAll(where: context.isRejected)
+    let found = NodeProblemFinder.of(settled, at: clusterState.now, clusterState)
+    triage = ErrorTriage(
+      consume settled, beside: results.flatMap { $0.findings }, problems: found, clusterState)
+    requests = UnfinishedRequests(results, clusterState)
+    findings = Self.excusingMaintenance(triage.findings, found)
+    problems = context.comparesNodes ? found : []
+    issues = context.comparesNodes ? UnresolvedIssues.of(requests, findings, clusterState) : []
+  }
+
+  package var conclusions: Retention.Conclusions { (findings, problems, requests, issues) }
+
+  /// The current findings of the detectors, without those that a start or a changed member list always brings.
+  ///
+  /// The findings in `frozen` replace those of a node whose logs no longer arrive.
+  package static func standing(
+    of detectors: DetectorSet, at now: Instant, latest: Instant = .distantPast,
+    frozen: [NodeID: [Finding]] = [:]
+  ) -> [Finding] {
+    var all = detectors.standing(at: now, latest: latest)
+    let strangers = all.filter { $0.rule == .clusterMisconfigured && $0.variant == .stranger }
+    let firstStarts = detectors.firstStarts
+    all.removeAll { finding in
+      let node = finding.opener?.node ?? .none
+      if frozen[node] != nil { return true }
+      // A peer that keeps reporting was not lost, but removed from the list.
+      if finding.rule == .memberFlapping, finding.variant == .list, finding.to.isNone,
+        strangers.contains(where: {
+          $0.detail == finding.detail && $0.ended >= finding.began && $0.began <= finding.ended
+        })
+      {
+        return true
+      }
+      guard let start = firstStarts[node] else { return false }
+      return finding.ended <= start.upperBound && startSymptoms.contains(finding.rule)
+    }
+    return frozen.isEmpty ? all : all + frozen.sorted { $0.key < $1.key }.flatMap(\.value)
+  }
+
+  /// Lowers to a notice what the nodes log about each other during maintenance; harm to instances keeps its severity.
+  private static func excusingMaintenance(_ findings: [Finding], _ problems: [NodeProblem])
+    -> [Finding]
+  {
+    guard problems.borrowed.contains(where: { $0.isPlanned }) else { return findings }
+    let index = NodeProblemIndex(problems)
+    return findings.borrowed.map { finding in
+      var one = finding
+      if finding.severity > .notice, finding.isSideEffectOfMaintenance(among: index) {
+        one.severity = .notice
+      }
+      return one
+    }
+  }
+
+  /// The problems, with the outages of pods in place of those that they explain.
+  package func problems(
+    with outages: [(outage: PodOutage, node: NodeID?)], at now: Instant,
+    _ clusterState: ClusterState
+  ) -> [NodeProblem] {
+    // An eviction says more than the creation of the next pod.
+    let ordered =
+      outages.filter { $0.outage.cause != .created }
+      + outages.filter { $0.outage.cause == .created }
+    return ordered.reduce(problems) {
+      NodeProblemFinder.merging($1.outage, of: $1.node, into: $0, at: now, clusterState)
+    }
+  }
+
+  /// Gives each problem the indices of the findings that it caused.
+  package static func attributing(_ findings: [Finding], to problems: [NodeProblem])
+    -> [NodeProblem]
+  {
+    var all = problems
+    let index = NodeProblemIndex(problems)
+    let causes = findings.borrowed.map { NodeProblemFinder.cause(of: $0, among: index) }
+    for case (let place, let cause?) in causes.enumerated() { all[cause].findings.append(place) }
+    return all
+  }
+
+  /// The index of the problem that must end before a request can take effect on these nodes.
+  package static func obstacle(on nodes: [NodeID], among problems: [NodeProblem]) -> Int? {
+    problems.lastIndex {
+      !$0.isOver && $0.blocksChanges && $0.nodes.contains(where: nodes.contains)
+    }
+  }
+}

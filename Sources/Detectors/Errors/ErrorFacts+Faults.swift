@@ -1,0 +1,57 @@
+import Analysis
+import Primitives
+
+// The conditions under which a server's error is evidence of a fault, and ends with it.
+extension ErrorFacts {
+  /// The number of kinds of error, on all nodes, from which those that begin together are one burst.
+  private static let burstCount = 3
+
+  /// True if the error stopped with the node problem during which it began.
+  var hasEndedWithNodeProblem: Bool {
+    guard let problem = simultaneousProblem, problem.isOver else { return false }
+    // The silence of the problem's own error is what has ended it.
+    return error.ended <= problem.ended + Tolerance.recovery
+      && (hasMissedRepeats || context.problemIndex.shortage(shownBy: error) != nil)
+  }
+
+  /// True for a single line during a node problem that goes on.
+  var isEvidenceOfNodeProblem: Bool {
+    !logged.isRepeated && simultaneousProblem?.isOver == false
+  }
+
+  /// True for an unknown error that began together with others, and has not been logged for minutes.
+  ///
+  /// Alone it would have to stay away for longer, because nothing says what triggers it.
+  var hasEndedWithBurst: Bool {
+    isOpenServerError && !logged.shape.isEmpty && !logged.isLasting && hasMissedRepeats
+      && silenceMs > 2 * Tolerance.retryGap
+      && context.serverErrorCount(near: error.began) >= Self.burstCount
+  }
+
+  private var isOpenServerError: Bool {
+    !isOver && !logged.isFromApplication && !logged.isPasted
+      && !SyntheticTime.holds(error.ended.milliseconds)
+  }
+
+  private var silenceMs: Int64 { (state.lastSeen ?? error.ended) - error.ended }
+
+  private var hasMissedRepeats: Bool {
+    !logged.isRepeated || silenceMs > 2 * logged.repeatIntervalMs
+  }
+
+  /// The problem that the error shows, or else the latest during which it began.
+  private var simultaneousProblem: NodeProblem? {
+    guard isOpenServerError else { return nil }
+    let index = context.problemIndex
+    if let shown = index.shortage(shownBy: error) { return index.all[shown] }
+    return index.blocking(NodeChannel.immediate, at: error.began).map { index.all[$0] }.last {
+      if $0.kind == .heapFull, logged.resource == .memory { return $0.nodes == error.affected }
+      // A lasting error needs a restart, and one of a node's own start may be why it is not up.
+      return !logged.isLasting && !$0.isMild && $0.kind != .logHole
+        && $0.definition.place != .configuration
+        && !($0.kind == .down && $0.nodes == error.affected)
+        && (!$0.isOver || error.began <= $0.ended + Tolerance.recovery)
+        && error.began - $0.began <= Tolerance.offlineStateExpiry
+    }
+  }
+}

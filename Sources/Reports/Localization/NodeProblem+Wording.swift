@@ -1,0 +1,28 @@
+import Analysis
+import Primitives
+
+extension Report.NodeProblem {
+  private var templates: WordingNodeProblem? { wording.flatMap { .init(rawValue: $0.key) } }
+
+  /// True if the title says "probably" itself, so that a sentence around it needs no word of doubt.
+  var isHedged: Bool { templates == .cpu }
+
+  /// The title and advice for `count` nodes that had this problem; empty if it has none.
+  func texts(forNodes count: Int) -> ProblemTexts {
+    if let cause = pod?.cause {
+      let title: WordingPod =
+        switch cause {
+        case .created: .manyReplaced(count: count)
+        case .outOfMemory: .manyOutOfMemory(count: count)
+        case .exited: .manyExited(count: count)
+        case .evicted: .manyEvicted(count: count)
+        case .unschedulable, .initializing, .initFailed, .waiting: .manyWaiting(count: count)
+        }
+      return ProblemTexts(title: title.message, advice: advice)
+    }
+    return templates?.textsForMany(count: count, port: wording?.port ?? 0) ?? ProblemTexts()
+  }
+
+  /// A key that is equal for problems that one title can describe, and empty if there is no such title.
+  var sharedTitle: Message { texts(forNodes: 0).title }
+}
