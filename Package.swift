@@ -156,7 +156,7 @@ let package = Package(
     tests(
       "ExplainingTests", ["Primitives", "Input", "Analysis", "EmbeddedPatterns", "Explaining"]),
     tests("ExportTests", ["Primitives", "Analysis", "Reports", "Export"]),
-    tests("AlertsTests", ["Primitives", "Input", "Reports", "Alerts"]),
+    tests("AlertsTests", ["Primitives", "Input", "Assessing", "Reports", "Alerts"]),
     tests(
       "ReportsTests",
       [
@@ -166,15 +166,14 @@ let package = Package(
     tests(
       "ArgumentsTests",
       [
-        "ProcessSupport", "Primitives", "Input", "Explaining", "Reports", "Export", "Pipeline",
-        "Arguments", "nacoscope",
+        "ProcessSupport", "Primitives", "Input", "Explaining", "Assessing", "Reports", "Export",
+        "Pipeline", "Arguments", "nacoscope",
       ]),
     tests(
       "NacoscopeTests",
       [
-        "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Reports",
-        "Export",
-        "Pipeline", "Arguments", "nacoscope",
+        "Sweeps", "ProcessSupport", "Primitives", "Input", "Analysis", "Detectors", "Assessing",
+        "Reports", "Export", "Pipeline", "Arguments", "nacoscope",
       ]),
   ]
 )

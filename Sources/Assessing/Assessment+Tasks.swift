@@ -1,6 +1,5 @@
 import Analysis
 package import Detectors
-import Messages
 import Primitives
 
 extension Assessment {

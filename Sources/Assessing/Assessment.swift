@@ -1,6 +1,5 @@
 import Analysis
 import Detectors
-import Messages
 package import Primitives
 
 /// Decides what is left to do, and which troubles are one incident, how severe it is, what caused it and when it ends.

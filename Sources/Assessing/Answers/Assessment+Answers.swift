@@ -1,6 +1,5 @@
 package import Analysis
 import Detectors
-import Messages
 package import Primitives
 
 // What the answers of the members and pasted lists change about the conclusions from the logs.

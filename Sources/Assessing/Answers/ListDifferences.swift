@@ -1,6 +1,5 @@
 package import Analysis
 package import Detectors
-import Messages
 import Primitives
 
 /// Tracks the instances about which the members answer differently.

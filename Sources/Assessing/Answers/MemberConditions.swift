@@ -1,6 +1,5 @@
 import Analysis
 package import Detectors
-import Messages
 import Primitives
 
 /// Tracks the faults and risks that successive answers of the members show.

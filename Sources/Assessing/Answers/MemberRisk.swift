@@ -1,7 +1,5 @@
 package import Analysis
 package import Detectors
-import Messages
-import Primitives
 
 /// Something in the answers of the members that has broken nothing yet.
 package struct MemberRisk: Sendable, Equatable {

@@ -1,7 +1,5 @@
 import Analysis
 package import Detectors
-import Messages
-import Primitives
 
 // What the answers show about the members themselves.
 extension Registry {

@@ -1,7 +1,5 @@
 import Analysis
 package import Detectors
-import Messages
-import Primitives
 
 extension Registry {
   package struct Member: Sendable {

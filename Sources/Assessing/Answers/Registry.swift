@@ -1,6 +1,5 @@
-package import Analysis
 import Detectors
-import Messages
+package import Analysis
 package import Primitives
 
 /// The instance lists that the members of a cluster have returned during a run.

@@ -1,7 +1,4 @@
-import Analysis
 import Detectors
-import Messages
-import Primitives
 
 /// The saved form of a `ChangeTracker`, in the current format or in one of an earlier release.
 package enum SavedChanges {

@@ -1,7 +1,4 @@
-import Analysis
 package import Detectors
-import Messages
-import Primitives
 
 /// Something that a `ChangeTracker` recognises in successive reports: a finding, an incident or an operation.
 package protocol Trackable {

@@ -1,6 +1,4 @@
 import Analysis
-import Detectors
-import Messages
 package import Primitives
 
 /// The point of a live run at which a report was made.

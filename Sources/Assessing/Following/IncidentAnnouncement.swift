@@ -1,7 +1,5 @@
 import Analysis
 import Detectors
-import Messages
-import Primitives
 
 /// Decides what to say about an incident, given the open entries under which its members were announced.
 ///

@@ -1,7 +1,4 @@
-import Analysis
 package import Detectors
-import Messages
-import Primitives
 
 /// A change of an incident that users should hear of.
 package struct IncidentChange {

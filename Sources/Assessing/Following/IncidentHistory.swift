@@ -1,7 +1,4 @@
-import Analysis
 import Detectors
-import Messages
-import Primitives
 
 /// Compares the incidents of a report with those that were announced.
 ///

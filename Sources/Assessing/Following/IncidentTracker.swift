@@ -1,7 +1,4 @@
-import Analysis
 package import Detectors
-import Messages
-import Primitives
 
 /// Remembers which incidents people have heard of, and decides which changes they hear of next.
 ///

@@ -1,6 +1,5 @@
 import Analysis
 package import Detectors
-import Messages
 import Primitives
 
 /// An incident, or a finding that stands alone, as of one report of a live run.

@@ -1,8 +1,3 @@
-import Analysis
-import Detectors
-import Messages
-import Primitives
-
 /// Pairs the items of two evaluations: by a shared id, and otherwise by likeness.
 ///
 /// Ids are not enough, because a later line can refine the subject from which one is derived.

@@ -1,7 +1,5 @@
 import Analysis
 import Detectors
-import Messages
-import Primitives
 
 // Decides which node problems are one incident, and for how long after them trouble is to be expected.
 extension Assessment {

@@ -1,8 +1,3 @@
-import Analysis
-import Detectors
-import Messages
-import Primitives
-
 /// Finds the troubles that share something at the same time, in one pass in time order.
 ///
 /// - Complexity: O(n log n) in the added entries

@@ -1,7 +1,5 @@
 import Analysis
 package import Detectors
-import Messages
-import Primitives
 
 extension Incident {
   /// The findings of these rules that are more than a remark or a guess, worst first.

@@ -1,6 +1,4 @@
-import Analysis
 package import Detectors
-import Messages
 package import Primitives
 
 /// One cause with all its consequences.

@@ -1,7 +1,5 @@
 import Analysis
 import Detectors
-import Messages
-import Primitives
 
 /// Completes an incident from its parts: its kind, subjects, tasks, severity and end.
 struct IncidentBuilder {

@@ -1,6 +1,5 @@
 import Analysis
 import Detectors
-import Messages
 import Primitives
 
 /// The incidents and standing risks as a report for people has them: recurrences are folded, and the main one is first.

@@ -1,6 +1,4 @@
 import Analysis
-import Detectors
-import Messages
 import Primitives
 
 /// Decides which node problems, findings, operations and unresolved issues belong together.

@@ -1,6 +1,4 @@
-import Analysis
 import Detectors
-import Messages
 import Primitives
 
 /// Finds the values of a report whose interval covers a time.

@@ -1,6 +1,3 @@
-import Analysis
-import Detectors
-import Messages
 package import Primitives
 
 /// The orderly stops that make up an incident: a restart, a rolling restart, or members that leave.

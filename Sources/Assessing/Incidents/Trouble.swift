@@ -1,6 +1,5 @@
 import Analysis
 import Detectors
-import Messages
 import Primitives
 
 /// A finding, an operation or an unresolved issue, reduced to what decides its incident.

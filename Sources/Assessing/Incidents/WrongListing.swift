@@ -1,6 +1,5 @@
 import Analysis
 import Detectors
-import Messages
 package import Primitives
 
 /// The time for which one node listed an instance that had been taken offline or removed.

@@ -1,6 +1,5 @@
 package import Analysis
 package import Detectors
-import Messages
 package import Primitives
 
 /// The first step of an assessment: the conclusions that need all findings and the cluster state at once.

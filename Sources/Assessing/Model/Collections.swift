@@ -1,7 +1,4 @@
-import Analysis
 import Detectors
-import Messages
-import Primitives
 
 extension Array {
   /// Sorts by a key that is computed once per element; large elements are moved only once.

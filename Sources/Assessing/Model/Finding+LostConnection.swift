@@ -1,6 +1,5 @@
 import Analysis
 import Detectors
-import Messages
 package import Primitives
 
 extension Assessment.Finding {

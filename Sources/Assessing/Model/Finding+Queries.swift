@@ -1,7 +1,5 @@
 import Analysis
 package import Detectors
-import Messages
-import Primitives
 
 extension Assessment.Finding {
   /// True if the finding is of that rule and, if one is given, that variant.

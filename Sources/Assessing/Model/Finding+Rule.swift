@@ -1,7 +1,5 @@
 package import Analysis
 package import Detectors
-import Messages
-import Primitives
 
 // Properties from the rule's descriptor. A rule unknown to this release gets neutral defaults.
 extension Assessment.Finding {

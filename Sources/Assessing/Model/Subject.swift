@@ -1,6 +1,3 @@
-import Analysis
-import Detectors
-import Messages
 package import Primitives
 
 extension Assessment {

@@ -1,5 +1,4 @@
 package import Analysis
-import Detectors
 package import Messages
 package import Primitives
 
