@@ -36,7 +36,8 @@ extension ErrorFacts {
   private var silenceMs: Int64 { (state.lastSeen ?? error.ended) - error.ended }
 
   private var hasMissedRepeats: Bool {
-    !logged.isRepeated || silenceMs > 2 * logged.repeatIntervalMs
+    let pauseMs = logged.earlier.flatMap { earlier in logged.recurredAt.map { $0 - earlier.ended } }
+    return !logged.isRepeated || silenceMs > 2 * max(logged.repeatIntervalMs, pauseMs ?? 0)
   }
 
   /// The problem that the error shows, or else the latest during which it began.
