@@ -95,7 +95,7 @@ struct IncidentHistory {
         && (owner == nil || !wasSevere && owner?.members[one.id] != one.severity)
       if one.isStandingRisk { return one.healed == false && isBack || isWorse }
       return one.latestStart > endedAt || isOpen.contains(one.id) && isBack
-        || isWorse && !causeIDs.contains(one.id)
+        || isWorse && (owner == nil || !causeIDs.contains(one.id))
     }
     let news = Set(incident.members.borrowed.filter(isNews).map(\.id))
     for one in incident.members where endedOwners[one.id] == nil && !news.contains(one.id) {
