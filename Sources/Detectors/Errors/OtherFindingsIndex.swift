@@ -39,9 +39,23 @@ final class OtherFindingsIndex {
     }
   }
 
+  /// True for an error that is over, and only says that a member without logs was away while the node had lost it.
+  private func repeatsPastLoss(_ error: Finding, _ logged: LoggedError) -> Bool {
+    guard error.healed == true, logged.suppressionConditions.contains(.disturbed),
+      let node = error.affected.first
+    else { return false }
+    let hosts = [error.detail, error.key, logged.peer].map { $0.prefix { $0 != ":" } }
+    return !findings(on: node, around: error) { loss in
+      loss.rule == .memberFlapping && loss.to.isNone && loss.healed == true && !loss.detail.isEmpty
+        && hosts.contains(loss.detail.prefix { $0 != ":" })
+        && error.began >= loss.began - LoggedErrorRules.near && error.ended <= loss.ended
+    }.isEmpty
+  }
+
   /// True if another finding covers the error: it cites the line, or its rule handles such lines for the same node
   /// and peer.
   func includeReport(of error: Finding, _ logged: LoggedError) -> Bool {
+    if repeatsPastLoss(error, logged) { return true }
     // Other findings would omit the reason, but that of a member report would be advice for applications.
     guard !logged.hasReason || logged.isMemberReportWithClientReason else { return false }
     if error.evidence.contains(where: { citing[$0.ref] ?? .info >= error.severity }) {
