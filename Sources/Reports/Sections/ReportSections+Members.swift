@@ -82,7 +82,8 @@ extension ReportSections {
         case .unknown: words(WordingMembers.notMissed)
         case let state?: RichText(own: state.rawValue)
         }
-      let text = groups.count == 1 ? name : name + words.colon + list(group.map(\.observer))
+      let text =
+        groups.count == 1 ? name : name + words.colon + abbreviatedNodes(group.map(\.observer))
       return .toned(text, state?.isMissed == false ? nil : .critical)
     }
     if member.isSilent { parts.append(.toned(words(WordingMembers.noAnswer), .critical)) }

@@ -1,3 +1,5 @@
+import Primitives
+
 import Detectors
 
 /// Texts about groups of node problems.
@@ -18,8 +20,14 @@ extension ReportSections {
 
   /// The first few affected nodes, followed by the number of remaining ones.
   func abbreviatedNames(of problems: NodeProblemGroup) -> RichText {
-    let names = problems.names
-    return abbreviatedList(
+    abbreviatedNodes(problems.names)
+  }
+
+  /// All names of a usual cluster's nodes.
+  ///
+  /// Of many, only the first few and the number of remaining ones.
+  func abbreviatedNodes(_ names: [InputText]) -> RichText {
+    abbreviatedList(
       names, names.count > NodeProblemGroup.manyNodes ? ReportSections.maxNames : names.count)
   }
 
