@@ -71,6 +71,7 @@ struct PrefilterTests {
     "A user's pattern matches whatever its literals",
     arguments: [
       #"^\d+ parcels"#, #"^\d+ p"#, #"^.*s\tleft$"#, "^(?i).*PARCELS", "^.*(?:letters|parcels)",
+      #"^(?:1|2)* parcels"#,
     ])
   func userPattern(expression: String) throws {
     var matcher = PatternMatcher(

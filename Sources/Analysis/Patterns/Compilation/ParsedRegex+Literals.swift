@@ -41,7 +41,9 @@ extension ParsedRegex {
     case .group(_, let inner): extend(&all, with: inner)
     case .repeated(let inner, let times):
       if times.minCount == 0 {
-        branch(&all, [.empty, inner])
+        // After one of several possible repetitions, the next byte is not known.
+        let isOptional = times.symbol == UInt8(ascii: "?")
+        branch(&all, [.empty, isOptional ? inner : .sequence([inner, .unknown])])
       } else {
         extend(&all, with: inner)
         close(&all)
