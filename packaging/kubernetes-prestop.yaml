@@ -19,9 +19,10 @@ items:
 
         # set_enabled true|false. The password and the token go through pipes, so that ps does not show them.
         set_enabled() {
-          case $NACOS_API in
-            v3) login=v3/auth/user/login method=PUT instance=v3/admin/ns/instance/partial ;;
-            *) login=v1/auth/login method=PATCH instance=v1/ns/instance ;;
+          # Releases before 3.0 answer a v3 path with 404.
+          case ${NACOS_API:-$(request -o /dev/null -w '%{http_code}' "$NACOS_URL/v3/admin/core/state" 2>/dev/null)} in
+            v1 | 404) login=v1/auth/login method=PATCH instance=v1/ns/instance ;;
+            *) login=v3/auth/user/login method=PUT instance=v3/admin/ns/instance/partial ;;
           esac
           token='' result=0
           if [ -n "${NACOS_PASSWORD:-}" ]; then
@@ -104,8 +105,7 @@ items:
                   valueFrom:
                     fieldRef: {fieldPath: status.podIP}
                 - {name: NACOS_URL, value: "http://nacos-cs:8848/nacos"}
-                # v1 for Nacos 1.4.1 to 2.x, v3 for 3.x.
-                - {name: NACOS_API, value: v1}
+                # The hook finds the API itself. To fix it, set NACOS_API to v1 (Nacos 1.4.1 to 2.x) or v3.
                 # Every service that the application registers, separated by spaces.
                 - {name: INSTANCE_SERVICES, value: orders}
                 - {name: INSTANCE_PORT, value: "8080"}
@@ -113,7 +113,7 @@ items:
                 - {name: INSTANCE_PARAMETERS, value: "weight=1"}
                 - {name: SETTLE_SECONDS, value: "45"}
                 - {name: TIMEOUT_SECONDS, value: "90"}
-                # If Nacos needs a login: an account that may read everything, and write these services.
+                # An account that may read everything, and write these services. 3.x always needs one.
                 - name: NACOS_USERNAME
                   valueFrom:
                     secretKeyRef: {name: orders-nacos, key: username, optional: true}

@@ -23,7 +23,7 @@ api:
   port: 8848
   # Replaces the service and the port, for example nacos+https://nacos.example:8848/registry.
   address: ""
-  # The login. If Nacos needs none, the Secret need not exist.
+  # The login. Nacos 3.x, which the official chart installs, always needs one; create the account first.
   secret: nacoscope-login
   usernameKey: username
   passwordKey: password
@@ -43,7 +43,7 @@ logs:
   mirrorMiB: 1024
 tmpSize: 4Gi
 
-# The time zone of Nacos. Default: found from the logs. The official image runs in Asia/Shanghai.
+# The time zone of Nacos. Default: found from the logs, and UTC without them. The official image runs in Asia/Shanghai.
 zone: ""
 # en or zh. Default: en.
 language: ""

@@ -62,10 +62,16 @@ def refuse_wrong_password(_: mock.Node, request: Request) -> mock.Answer | None:
     return (403, "user not found!") if request.path.endswith("/login") and login != (USERNAME, PASSWORD) else None
 
 
+def refuse_every_login(_: mock.Node, request: Request) -> mock.Answer | None:
+    return (403, "user not found!") if request.path.endswith("/login") else None
+
+
 class Nacos:
     """Three ready pods. Their API needs a login, and has `mock.EXAMPLE_IP` offline."""
 
-    def __init__(self, namespace: Namespace, sidecars: Sequence[Json] = (), version: str = "2.5.1") -> None:
+    def __init__(
+        self, namespace: Namespace, sidecars: Sequence[Json] = (), version: str = "2.5.1", has_account: bool = True
+    ) -> None:
         self.namespace = namespace
         network = namespace.resources.enter_context(closing(NodeNetwork()))
         self.api = mock.Cluster(network, *[version] * len(PODS))
@@ -73,7 +79,8 @@ class Nacos:
         for pod, node in zip(PODS, self.api.nodes):
             node.host = f"{pod}.nacos-hs.{namespace.name}.svc.cluster.local"
             node.address = f"{node.host}:{PORT}"
-            node.requires_login, node.token_key, node.intercept = True, TOKEN_KEY, refuse_wrong_password
+            node.requires_login, node.token_key = True, TOKEN_KEY
+            node.intercept = refuse_wrong_password if has_account else refuse_every_login
         service = {"selector": LABELS, "ports": [{"name": "http", "port": PORT}]}
         namespace.create("v1", "Service", "nacos-cs", spec=service)
         namespace.create("v1", "Service", "nacos-hs", spec={**service, "clusterIP": "None"})

@@ -1,5 +1,6 @@
 """The Helm chart, from its installation to the first alert."""
 
+import re
 import threading
 import time
 from http.server import BaseHTTPRequestHandler
@@ -14,11 +15,13 @@ from ..isolation import NODE_IP
 from ..namespace import Namespace, require_text
 from ..programs import ROOT, run, wait_for
 from ..recording import INCIDENT, INSTANCE, Replay
-from ..standin import PASSWORD, SIDECAR, TOKEN_KEY, USERNAME, Nacos
+from ..standin import PASSWORD, PODS, SIDECAR, TOKEN_KEY, USERNAME, Nacos, refuse_wrong_password
 from .access import require_clean_audit
 
 # Three periods of the readiness probe.
 PROBED_SECONDS = 15
+# Longer than the minute after which a lost connection is an alert.
+SLOW_START_SECONDS = 70
 
 
 def _install(namespace: Namespace, *values: str, release: str = "nacoscope") -> str:
@@ -72,6 +75,49 @@ def chart_api(namespace: Namespace) -> None:
     for node in nacos.api.nodes:
         node.is_down = True
     wait_for("the pod to be unready without Nacos", lambda: not namespace.is_ready(pod))
+
+
+def chart_before_nacos(namespace: Namespace) -> None:
+    """Installed with Nacos, the chart first finds no server, and then one without its account."""
+
+    def wait_for_log(text: str) -> None:
+        def all_logs() -> str:
+            has_restarted = namespace.container_status(pod, "nacoscope")["restartCount"] > 0
+            previous = namespace.kubectl("logs", pod, "--previous", "--ignore-errors") if has_restarted else ""
+            return previous + namespace.kubectl("logs", pod)
+
+        wait_for(f"'{text}' in the log of {pod}", lambda: text in all_logs())
+
+    namespace.create("v1", "Secret", "nacoscope-login", stringData={"username": USERNAME, "password": PASSWORD})
+    pod = _install(namespace)
+    wait_for_log("not connected")
+    nacos = Nacos(namespace, version="3.0.3", has_account=False)
+    wait_for_log("the login was refused")
+    require(not namespace.is_ready(pod), f"{pod} is ready, although it reads nothing")
+    for node in nacos.api.nodes:
+        node.intercept = refuse_wrong_password
+    namespace.wait_until_ready(pod)
+    wait_for_metric(namespace, pod, r"nacoscope_readable_nodes\S* 3")
+
+
+def chart_rollout(namespace: Namespace) -> None:
+    """Each pod is replaced in turn, and its peers miss it meanwhile."""
+    nacos, alerts = Nacos(namespace, version="3.0.3"), _start_receiver(namespace)
+    namespace.create("v1", "Secret", "nacoscope-login", stringData={"username": USERNAME, "password": PASSWORD})
+    pod = _install(namespace, "alerts.secret=alerts", "extraArgs={--interval,2s}")
+    namespace.wait_until_ready(pod)
+    for name, node, seconds in zip(reversed(PODS), reversed(nacos.api.nodes), (SLOW_START_SECONDS, 15, 15)):
+        node.is_down = True
+        nacos.replace(name)
+        time.sleep(seconds)
+        node.is_down, node.started_epoch_seconds = False, time.time()
+        wait_for_metric(namespace, pod, r"nacoscope_readable_nodes\S* 3")
+    # The end is announced when the copies of the last node's clients have expired.
+    wait_for("the end of the rollout", lambda: "3 of 3 nodes done" in namespace.kubectl("logs", pod), 300)
+    log = namespace.kubectl("logs", pod)
+    require_text("the log", log, never=["WARNING", "CRITICAL", "exclude-member"])
+    require(len(re.findall(r"NOTICE +new", log)) == 1, "the rollout is not one notice", log)
+    require(not alerts, "the rollout caused an alert", "".join(alerts))
 
 
 def chart_logs(namespace: Namespace) -> None:

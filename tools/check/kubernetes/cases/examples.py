@@ -22,6 +22,8 @@ from .chart import wait_for_metric
 SETTLE_SECONDS = 3
 # Long enough to tell a hook that waits for the last node from one that only sleeps.
 LAG_SECONDS = 12
+V1_UPDATE = "PATCH", "/nacos/v1/ns/instance"
+V3_UPDATE = "PUT", "/nacos/v3/admin/ns/instance/partial"
 
 
 def _manifest(name: str, replacements: dict[str, str]) -> str:
@@ -45,7 +47,7 @@ def plain_manifest(namespace: Namespace) -> None:
     require_clean_audit(namespace, "exec")
 
 
-def _delete_while_a_node_lags(nacos: Nacos) -> tuple[str, Json]:
+def _delete_while_a_node_lags(nacos: Nacos, update: tuple[str, str] = V1_UPDATE) -> tuple[str, Json]:
     """Returns the application's pod and its instance, once the hook has taken it offline on two of three nodes."""
     namespace = nacos.namespace
     pod = namespace.pod_with("app=orders")
@@ -56,7 +58,7 @@ def _delete_while_a_node_lags(nacos: Nacos) -> tuple[str, Json]:
     applied: list[Request] = []
 
     def take_offline(node: mock.Node, request: Request) -> mock.Answer | None:
-        if (request.method, request.path) != ("PATCH", "/nacos/v1/ns/instance"):
+        if (request.method, request.path) != update:
             return refuse_wrong_password(node, request)
         if TOKEN_KEY not in request.token or not wanted.items() <= request.parameters.items():
             return mock.DENIED
@@ -72,32 +74,44 @@ def _delete_while_a_node_lags(nacos: Nacos) -> tuple[str, Json]:
     return pod, offline
 
 
-def hook(namespace: Namespace) -> None:
-    def failed_hooks() -> set[str]:
-        events = namespace.get("events?fieldSelector=reason=FailedPreStopHook")["items"]
-        return {event["involvedObject"]["name"] for event in events}
+def _failed_hooks(namespace: Namespace) -> set[str]:
+    events = namespace.get("events?fieldSelector=reason=FailedPreStopHook")["items"]
+    return {event["involvedObject"]["name"] for event in events}
 
-    nacos = Nacos(namespace)
+
+def _require_hook_to_wait(nacos: Nacos, update: tuple[str, str]) -> None:
+    """Deploys the example, and deletes its pod."""
+    namespace = nacos.namespace
     namespace.create("v1", "Secret", "orders-nacos", stringData={"username": USERNAME, "password": PASSWORD})
     namespace.kubectl("apply", "-f", "-", stdin=_manifest("kubernetes-prestop.yaml", {
         "nacoscope:latest": images.NACOSCOPE, "orders:latest": images.APPLICATION,
         r'(?<=SETTLE_SECONDS, value: ")\d+': str(SETTLE_SECONDS),
     }))
-    pod, offline = _delete_while_a_node_lags(nacos)
+    pod, offline = _delete_while_a_node_lags(nacos, update)
     first_log = ThreadPoolExecutor(1).submit(namespace.kubectl, "logs", "--follow", pod)
     time.sleep(LAG_SECONDS)
     state = namespace.container_status(pod, "orders").get("state", {})
     require("running" in state, "the application stopped while a node still listed it")
     nacos.api.put("orders", offline)
     wait_for(f"the end of {pod}", lambda: not namespace.status(pod))
-    require(not failed_hooks(), "the hook failed, although all nodes agreed", first_log.result())
+    require(not _failed_hooks(namespace), "the hook failed, although all nodes agreed", first_log.result())
+
+
+def hook_v3(namespace: Namespace) -> None:
+    """The example names no API, and Nacos has only that of 3.x."""
+    _require_hook_to_wait(Nacos(namespace, version="3.0.3"), V3_UPDATE)
+
+
+def hook(namespace: Namespace) -> None:
+    nacos = Nacos(namespace)
+    _require_hook_to_wait(nacos, V1_UPDATE)
 
     # This time the node never catches up. The hook fails, and the pod is deleted all the same.
     pod, _ = _delete_while_a_node_lags(nacos)
     log = namespace.kubectl("logs", "--follow", pod)
     require_text("the application's log", log, ["nacos-2"], [PASSWORD, TOKEN_KEY])
     wait_for(f"the end of {pod}", lambda: not namespace.status(pod))
-    require(failed_hooks() == {pod}, "the failed hook left no event")
+    require(_failed_hooks(namespace) == {pod}, "the failed hook left no event")
 
 
 def _run_job(namespace: Namespace, manifest: str, step: str) -> Json:
