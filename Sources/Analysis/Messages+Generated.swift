@@ -50,6 +50,21 @@ package enum PatternWords {
   package static func `fieldNotNamed`(name: some CustomStringConvertible, captured: some CustomStringConvertible) -> Bilingual { Bilingual("field '\(name)' is captured as '\(captured)' and missing under 'fields'", "取到了字段 '\(name)'，值为 '\(captured)'，但 'fields' 中没有写") }
 }
 
+package enum AdviceWords {
+  package static func `before`(version: some CustomStringConvertible) -> Bilingual { Bilingual("Before \(version): ", "\(version) 之前：") }
+  package static func `since`(version: some CustomStringConvertible) -> Bilingual { Bilingual("From \(version) on: ", "\(version) 起：") }
+  package static func `earlierName`(version: some CustomStringConvertible, names: some CustomStringConvertible) -> Bilingual { Bilingual("before \(version): \(names)", "\(version) 之前为 \(names)") }
+  package static func `laterName`(version: some CustomStringConvertible, names: some CustomStringConvertible) -> Bilingual { Bilingual("from \(version): \(names)", "\(version) 起为 \(names)") }
+  package static func `nameInMajor`(major: some CustomStringConvertible, names: some CustomStringConvertible) -> Bilingual { Bilingual("\(major).x: \(names)", "\(major).x 为 \(names)") }
+  package static func `formerName`(names: some CustomStringConvertible) -> Bilingual { Bilingual("formerly \(names)", "原名 \(names)") }
+  package static func `badCondition`(text: some CustomStringConvertible) -> Bilingual { Bilingual("'\(text)' is not a condition; write pod, !pod, or a range of versions such as <3, >=2.1 or >=2 <2.2", "'\(text)' 不是条件；请写 pod、!pod 或版本范围，如 <3、>=2.1、>=2 <2.2") }
+  package static func `badLabel`(text: some CustomStringConvertible) -> Bilingual { Bilingual("'on \(text)' needs a range with one bound, such as <3; use 'if' for others", "'on \(text)' 需要只有一个边界的范围，如 <3；其他条件请用 'if'") }
+  package static func `neverApplies`(text: some CustomStringConvertible) -> Bilingual { Bilingual("'\(text)' excludes every version here", "'\(text)' 在此处排除了所有版本") }
+  package static var `unbalanced`: Bilingual { Bilingual("each condition needs one end, which is a slash in braces", "每个条件都需要一个结束标记，即花括号中的斜杠") }
+  package static func `unknownTerm`(text: some CustomStringConvertible) -> Bilingual { Bilingual("there is no '\(text)'", "没有 '\(text)'") }
+  package static func `needsRange`(text: some CustomStringConvertible) -> Bilingual { Bilingual("some versions have no '\(text)'; put it under a condition that excludes them", "部分版本没有 '\(text)'；请将它放在排除这些版本的条件中") }
+}
+
 package enum ErrorWords {
   package static func `title`(node: some CustomStringConvertible, text: some CustomStringConvertible) -> Bilingual { Bilingual("\(node) logged an error: \(text)", "\(node) 记录了错误：\(text)") }
   package static func `pasted`(text: some CustomStringConvertible) -> Bilingual { Bilingual("An error was logged: \(text)", "日志中有错误：\(text)") }
@@ -110,7 +125,7 @@ package enum RiskWords {
   package static func `raftNode`(condition: Bilingual, loss: Bilingual, reset: Bilingual) -> Bilingual { Bilingual("\(condition.en), reset raft on that node. It gets its data back only from a healthy majority of other nodes; without one it \(loss.en). Never reset most nodes of a cluster: an embedded database loses its configurations. \(reset.en)", "\(condition.zh)，可重置该节点的 Raft。只有多数其他节点正常时才能取回数据，否则\(loss.zh)。切勿重置集群的多数节点：内置数据库会丢失配置。\(reset.zh)") }
   package static func `raftAll`(condition: Bilingual, loss: Bilingual, reset: Bilingual) -> Bilingual { Bilingual("\(condition.en), reset raft on all nodes at once. That \(loss.en); a cluster with the embedded database also loses its configurations, so export them first. \(reset.en)", "\(condition.zh)，可同时重置所有节点的 Raft。这\(loss.zh)；使用内置数据库的集群还会丢失配置，请先导出。\(reset.zh)") }
   package static func `raftStandalone`(condition: Bilingual, loss: Bilingual, reset: Bilingual) -> Bilingual { Bilingual("\(condition.en), a single server can reset raft. It \(loss.en). \(reset.en)", "\(condition.zh)，单机可重置 Raft。这\(loss.zh)。\(reset.zh)") }
-  package static func `raftPeers`(condition: Bilingual) -> Bilingual { Bilingual("\(condition.en) and the group has no leader, POST the command resetPeers with the same full list A:7848,B:7848,C:7848 to /nacos/v1/core/ops/raft (3.x: /nacos/v3/admin/core/ops/raft) on every node. That overrides the safety of raft, but needs no restart and deletes nothing. It was tried on clusters of 2.2 and later; elsewhere, give the nodes their old addresses back.", "\(condition.zh)且该组没有 Leader，请向每个节点的 /nacos/v1/core/ops/raft（3.x：/nacos/v3/admin/core/ops/raft）POST 命令 resetPeers，取值均为同一份完整列表 A:7848,B:7848,C:7848。这会绕过 Raft 自身的安全保护，但无需重启，也不删除数据。该方法已在 2.2 及以上的集群中验证；其他情况请恢复各节点原来的地址。") }
+  package static func `raftPeers`(condition: Bilingual) -> Bilingual { Bilingual("\(condition.en) and the group has no leader, POST the command resetPeers with the same full list A:7848,B:7848,C:7848 to {path:raft} on every node. {if >=3}3.x answers \"success\" even if that fails, so check the leaders with nacoscope status.{/} The command overrides the safety of raft, but needs no restart and deletes nothing. It was tried on clusters of 2.2 and later; elsewhere, give the nodes their old addresses back.", "\(condition.zh)且该组没有 Leader，请向每个节点的 {path:raft} POST 命令 resetPeers，取值均为同一份完整列表 A:7848,B:7848,C:7848。{if >=3}3.x 即使失败也返回 success，请用 nacoscope status 核对 Leader。{/}该命令会绕过 Raft 自身的安全保护，但无需重启，也不删除数据。该方法已在 2.2 及以上的集群中验证；其他情况请恢复各节点原来的地址。") }
 }
 
 extension ErrorHeuristics.Family {

@@ -90,9 +90,14 @@ package struct RuleDescriptor: Sendable {
   }
 
   /// The texts of a variant, or of the main variant if the name is unknown.
-  package func words(_ variant: String) -> RuleWords {
-    guard let words = texts.words[variant] ?? texts.words[variants[0]] else {
+  package func words(_ variant: String, for scope: @autoclosure () -> AdviceScope = AdviceScope())
+    -> RuleWords
+  {
+    guard var words = texts.words[variant] ?? texts.words[variants[0]] else {
       preconditionFailure("patterns/rules has no words for the variant '\(variant)'")
+    }
+    if words.advice.contains(where: { $0.contains(where: AdviceTemplate.hasDirective) }) {
+      words.advice = words.advice.map(scope().advice).filter { !$0.isEmpty }
     }
     return words
   }

@@ -38,7 +38,7 @@ variants: ["", "unreadable", "alone", "differing", "stranger", "standalone", "st
 words: ["": RuleWords(
 title: Bilingual("{affected} uses the address {detail}, which is not in its cluster.conf", "{affected} 对外使用的地址 {detail} 不在它的 cluster.conf 中"),
 text: Bilingual("The other nodes know it by another address, so they refuse its reports and its forwarded requests. It also disagrees with them about which node is responsible.", "其他节点以另一地址认识它：它的上报和转发会被拒绝，它计算出的责任节点也与其他节点不同。"),
-advice: [Bilingual("Set nacos.inetutils.ip-address of {affected} to its address in cluster.conf (for host names: nacos.inetutils.prefer-hostname-over-ip=true), and restart it. If {detail} is right, write it into cluster.conf on every node.", "把 {affected} 的 nacos.inetutils.ip-address 设为 cluster.conf 中它的地址（若其中写的是主机名，则设置 nacos.inetutils.prefer-hostname-over-ip=true），然后重启。若 {detail} 才是正确地址，请写入每个节点的 cluster.conf。")]),
+advice: [Bilingual("Set {setting:inetutils.ip-address} of {affected} to its address in cluster.conf (for host names: {setting:inetutils.prefer-hostname-over-ip}=true), and restart it. If {detail} is right, write it into cluster.conf on every node.", "把 {affected} 的 {setting:inetutils.ip-address} 设为 cluster.conf 中它的地址（若其中写的是主机名，则设置 {setting:inetutils.prefer-hostname-over-ip}=true），然后重启。若 {detail} 才是正确地址，请写入每个节点的 cluster.conf。")]),
 "alone": RuleWords(
 title: Bilingual("{affected} runs in cluster mode but has no other member in its cluster.conf", "{affected} 以集群模式运行，但 cluster.conf 中没有其他成员"),
 text: Bilingual("The file is empty, names only this node, or is in the wrong place. The node keeps waiting for other members and gets no data from them.", "该文件为空、只写了本节点，或不在节点读取的位置。它会一直等待其他成员，也得不到任何数据。"),
@@ -58,7 +58,7 @@ advice: [Bilingual("Write all members into conf/cluster.conf on every node, one 
 "stranger": RuleWords(
 title: Bilingual("{detail} reports to {affected} as a member, but is not in its cluster.conf", "{detail} 以成员身份向 {affected} 上报，但不在其 cluster.conf 中"),
 text: Bilingual("The line is missing or mistyped in that cluster.conf, or the node at {detail} uses a wrong address. The requests that it forwards are refused.", "要么该处缺少或写错了这一行，要么 {detail} 背后的节点使用了错误的地址。它转发的请求会被拒绝。"),
-advice: [Bilingual("Compare cluster.conf on all nodes: each must list {detail} in the same form. If that address is wrong, set nacos.inetutils.ip-address on the node that uses it.", "对比所有节点的 cluster.conf：每个都应有 {detail}，且写法一致。若它不是集群使用的地址，请在使用它的节点上设置 nacos.inetutils.ip-address。")]),
+advice: [Bilingual("Compare cluster.conf on all nodes: each must list {detail} in the same form. If that address is wrong, set {setting:inetutils.ip-address} on the node that uses it.", "对比所有节点的 cluster.conf：每个都应有 {detail}，且写法一致。若它不是集群使用的地址，请在使用它的节点上设置 {setting:inetutils.ip-address}。")]),
 "unreadable": RuleWords(
 title: Bilingual("{affected} cannot read its cluster.conf: {detail}", "{affected} 无法读取 cluster.conf：{detail}"),
 text: Bilingual("If one line is wrong, the node reads no members and stays alone. Other nodes do not list the instances that register with it.", "只要有一行写错，就读不到任何成员，该节点会成为孤立节点，在它上面注册的实例不会出现在其他节点。"),
@@ -85,7 +85,7 @@ advice: [Bilingual("Unless that is intended, set the switch pushEnabled to true 
 "size": RuleWords(
 title: Bilingual("The registry has {detail}, so a node may not get its copy at the next restart", "注册表已达 {detail}，节点下次重启时可能取不到副本"),
 text: Bilingual("A starting node fetches all instances in one gRPC message, which may have 10 MiB. Without it the node lacks instances, and its consumers do not call them.", "节点启动时用一条 gRPC 消息获取全部实例，该消息上限为 10 MiB。取不到时节点会缺少实例，它的消费者不会调用这些实例。"),
-advice: [Bilingual("Before a restart, make the metadata smaller, or start the servers with a higher -Dnacos.remote.client.grpc.maxinbound.message.size. 2.5.1 ignores that setting (#13913); 3.0.3 loaded 12 MB without it.", "重启之前请减小元数据，或以更大的 -Dnacos.remote.client.grpc.maxinbound.message.size 启动服务端。2.5.1 不读取该配置（#13913）；3.0.3 无需设置即可加载 12 MB。")]),
+advice: [Bilingual("Before a restart, make the metadata smaller, or start the servers with a higher -D{setting:remote.client.grpc.maxinbound.message.size}. 2.5.1 ignores that setting (#13913); 3.0.3 loaded 12 MB without it.", "重启之前请减小元数据，或以更大的 -D{setting:remote.client.grpc.maxinbound.message.size} 启动服务端。2.5.1 不读取该配置（#13913）；3.0.3 无需设置即可加载 12 MB。")]),
 "status": RuleWords(
 title: Bilingual("The status of {affected} is overridden with {detail}", "{affected} 的状态被强制设为 {detail}"),
 text: Bilingual("The node accepts or refuses HTTP requests by that status, whatever its real state is.", "无论实际状态如何，该节点都按这个状态接受或拒绝 HTTP 请求。"),
@@ -242,7 +242,7 @@ variants: ["", "loop", "deadClient", "refused"],
 words: ["": RuleWords(
 title: Bilingual("{subject} has sent no heartbeat for {silentMs}, but no node removes it", "{subject} 已有 {silentMs} 没有心跳，却没有节点移除它"),
 text: Bilingual("{from} got the last heartbeat of {subject}; no access log shows a later one. The instance should become unhealthy after 15 s and be removed after 30 s. But no node logged that, and {affected} still {affected|has|have} it. It seems that no node checks its heartbeats. Consumers still call it.", "{subject} 的最后一次心跳发往 {from}，此后所有节点的访问日志中都没有它的心跳。它本应在 15 秒后变为不健康、30 秒后被移除，但没有节点记录这些操作，{affected} 仍保留它：似乎没有检查其心跳的任务。消费者会继续调用它。"),
-advice: [Bilingual("Register {subject} again (POST /nacos/v1/ns/instance, ephemeral=true) and then remove it. If it stays, restart its responsible node. Upgrade 1.x to 1.4.2 or later.", "将 {subject} 重新注册一次（POST /nacos/v1/ns/instance，ephemeral=true）再注销；若仍存在，请重启其责任节点。1.x 请升级到 1.4.2 或更高版本。")]),
+advice: [Bilingual("Register {subject} again (POST {path:instance}, ephemeral=true) and then remove it. If it stays, restart its responsible node. Upgrade 1.x to 1.4.2 or later.", "将 {subject} 重新注册一次（POST {path:instance}，ephemeral=true）再注销；若仍存在，请重启其责任节点。1.x 请升级到 1.4.2 或更高版本。")]),
 "deadClient": RuleWords(
 title: Bilingual("{affected} cannot remove {subject}: its own HTTP client has stopped", "{affected} 无法移除 {subject}：其自身的 HTTP 客户端已停止"),
 text: Bilingual("{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. This request fails, because the I/O reactor of its HTTP client has stopped. So the node removes nothing and syncs nothing to other nodes, and consumers still call {subject}.", "{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求失败：其 HTTP 客户端的 I/O reactor 已停止。因此它无法移除任何实例，也无法向其他节点同步，消费者会继续调用 {subject}。"),
@@ -250,11 +250,11 @@ advice: [Bilingual("Restart {affected}: the client does not start again by itsel
 "loop": RuleWords(
 title: Bilingual("{affected} removes {subject} again and again, but it stays", "{affected} 反复移除 {subject}，但它始终存在"),
 text: Bilingual("{affected} removed {subject} {count} times in a row because no heartbeat arrived. Each time the removal failed, or something brought the instance back.", "{affected} 因没有收到心跳，连续 {count} 次移除 {subject}：每次移除本身失败，或实例又被恢复。"),
-advice: [Bilingual("Register {subject} again (POST /nacos/v1/ns/instance, ephemeral=true) and then remove it. If it stays, restart its responsible node. Upgrade 1.x to 1.4.2 or later.", "将 {subject} 重新注册一次（POST /nacos/v1/ns/instance，ephemeral=true）再注销；若仍存在，请重启其责任节点。1.x 请升级到 1.4.2 或更高版本。")]),
+advice: [Bilingual("Register {subject} again (POST {path:instance}, ephemeral=true) and then remove it. If it stays, restart its responsible node. Upgrade 1.x to 1.4.2 or later.", "将 {subject} 重新注册一次（POST {path:instance}，ephemeral=true）再注销；若仍存在，请重启其责任节点。1.x 请升级到 1.4.2 或更高版本。")]),
 "refused": RuleWords(
 title: Bilingual("{affected} cannot remove the expired instance {subject}: it refuses its own request", "{affected} 无法移除已过期的实例 {subject}：它拒绝了自己的请求"),
 text: Bilingual("{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. Authentication is on and rejects that request, so the instance stays in the list.", "{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求未通过鉴权，因此实例仍在列表中。"),
-advice: [Bilingual("Set nacos.core.auth.server.identity.key and .value to the same values on all nodes, and restart them one by one. If they are set already, or the version is older than 1.4.1, upgrade Nacos. Until then, remove {subject} with a user who may write to its namespace.", "在所有节点上把 nacos.core.auth.server.identity.key 和 .value 设为相同的值，然后逐个重启。若已设置，或版本低于 1.4.1，请升级 Nacos。在此之前，请用对该命名空间有写权限的用户注销 {subject}。")]),],
+advice: [Bilingual("Set {setting:auth.server.identity.key} and .value to the same values on all nodes, and restart them one by one. If they are set already, or the version is older than 1.4.1, upgrade Nacos. Until then, remove {subject} with a user who may write to its namespace.", "在所有节点上把 {setting:auth.server.identity.key} 和 .value 设为相同的值，然后逐个重启。若已设置，或版本低于 1.4.1，请升级 Nacos。在此之前，请用对该命名空间有写权限的用户注销 {subject}。")]),],
 falsePositives: [
 Bilingual("The Go client puts the parameters of a heartbeat into the request body. If such heartbeats go directly to the responsible node, no line names the instance.", "Go 客户端把心跳参数放在请求体中；这类心跳直接到达责任节点后，日志中便不再出现该实例。"),
 Bilingual("An instance can set longer timeouts (preserved.heart.beat.timeout, preserved.ip.delete.timeout). Then it is correct that it stays longer.", "自行设置了更长超时（preserved.heart.beat.timeout、preserved.ip.delete.timeout）的实例，本来就会保留更久。"),],
@@ -543,7 +543,7 @@ variants: ["record", "v1"],
 words: ["record": RuleWords(
 title: Bilingual("{subject} came back online: it was away so long that Nacos deleted its offline state", "{subject} 重新上线：离开的时间超过了下线状态的保留时间"),
 text: Bilingual("{subject} was offline when it left. By design, Nacos deletes the offline state 60 s after an instance is gone. So the instance was online when it registered again: {affected} {affected|lists|list} it {backAfterMs} after it was taken offline.", "{subject} 在下线状态下离开。按照设计，实例离开 60 秒后 Nacos 会删除其下线状态，因此它重新注册时即为上线：下线 {backAfterMs} 后出现在 {affected} 上。"),
-advice: [Bilingual("If instances must stay offline during a longer restart, raise nacos.naming.clean.expired-metadata.expired-time (60000 ms by default), or take them offline again after they register.", "若实例需要在更长的重启后保持下线，请调大 nacos.naming.clean.expired-metadata.expired-time（默认 60000 毫秒），或在注册后再次下线。")]),
+advice: [Bilingual("If instances must stay offline during a longer restart, raise {setting:naming.clean.expired-metadata.expired-time} (60000 ms by default), or take them offline again after they register.", "若实例需要在更长的重启后保持下线，请调大 {setting:naming.clean.expired-metadata.expired-time}（默认 60000 毫秒），或在注册后再次下线。")]),
 "v1": RuleWords(
 title: Bilingual("The offline state of {subject} was lost", "{subject} 的下线状态丢失"),
 text: Bilingual("This version stores enabled=false in the instance itself. {subject} left the list and registered again, so it was online: {affected} {affected|lists|list} it again {backAfterMs} after it was taken offline. Nobody clicked Online.", "该版本把 enabled=false 保存在实例自身。{subject} 离开列表后重新注册，随即恢复上线：下线 {backAfterMs} 后重新出现在 {affected} 上，无人执行上线。"),
@@ -589,7 +589,7 @@ words: ["": RuleWords(
 title: Bilingual("The offline state of {subject} was deleted although the instance is alive", "{subject} 仍然存活，但其下线状态已被删除"),
 text: Bilingual("A node deleted the metadata that keeps {subject} offline, although the instance is registered on {affected}. The nodes keep it offline until the next change of the service. Then it goes online, although nobody clicked Online.", "某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍保持下线，之后无人操作也会恢复上线。"),
 advice: [Bilingual("Take {subject} offline again now, or it will go online by itself.", "请立即再次下线 {subject}，否则它会自动上线。"),
-Bilingual("This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after nacos.naming.clean.expired-metadata.expired-time, 60 s by default). Nacos 2.3.0 fixed it for reconnects (#10975). After a restart of a node it happens up to 3.2.4 (#11890).", "客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 nacos.naming.clean.expired-metadata.expired-time 之后，默认 60 秒）。重连场景在 2.3.0 修复（#10975）；节点重启场景直到 3.2.4 仍存在（#11890）。")]),
+Bilingual("This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after {setting:naming.clean.expired-metadata.expired-time}, 60 s by default). Nacos 2.3.0 fixed it for reconnects (#10975). After a restart of a node it happens up to 3.2.4 (#11890).", "客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 {setting:naming.clean.expired-metadata.expired-time} 之后，默认 60 秒）。重连场景在 2.3.0 修复（#10975）；节点重启场景直到 3.2.4 仍存在（#11890）。")]),
 "reconnect": RuleWords(
 title: Bilingual("The offline state of {subject} was deleted while its earlier connection was still held", "{subject} 的旧连接尚未清除，其下线状态已被删除"),
 text: Bilingual("{subject} had reconnected when a node failed, and has deregistered since. Its offline state was then deleted while {affected} still held the earlier connection. The stopped instance can be listed again until that connection is dropped.", "{subject} 在节点故障时重连过，之后已注销。随后其下线状态被删除，而 {affected} 仍保留着它的旧连接：在旧连接被清除之前，这个已停止的实例可能再次出现在列表中。"),
@@ -612,11 +612,11 @@ advice: [Bilingual("Repeat the request and read the code in the response.", "请
 "404": RuleWords(
 title: Bilingual("{node} no longer has the requested API: the operation on {subject} did not happen ({status})", "{node} 已没有所请求的接口，对 {subject} 的操作没有执行（{status}）"),
 text: Bilingual("Nacos 3.2 and later have no v1 and v2 APIs. Nothing was changed.", "Nacos 3.2 起没有 v1 和 v2 接口，没有产生任何变更。"),
-advice: [Bilingual("Use the v3 API (/nacos/v3/admin/ns/instance), or install the plugin nacos-api-legacy-adapter on all nodes.", "请使用 v3 接口（/nacos/v3/admin/ns/instance），或在所有节点上安装插件 nacos-api-legacy-adapter。")]),
+advice: [Bilingual("{if >=3}Use the v3 API ({path:instance}), or install the plugin nacos-api-legacy-adapter on all nodes.{/}", "{if >=3}请使用 v3 接口（{path:instance}），或在所有节点上安装插件 nacos-api-legacy-adapter。{/}")]),
 "410": RuleWords(
 title: Bilingual("{node} no longer has this API: the operation on {subject} did not happen (410)", "{node} 已停用该接口，对 {subject} 的操作没有执行（410）"),
 text: Bilingual("On 3.x the old admin and console APIs are switched off. Nothing was changed.", "3.x 默认关闭旧的管理与控制台接口，没有产生任何变更。"),
-advice: [Bilingual("Use /nacos/v3/admin/ns/instance, or set nacos.core.api.compatibility.admin.enabled=true.", "请使用 /nacos/v3/admin/ns/instance，或设置 nacos.core.api.compatibility.admin.enabled=true。")]),
+advice: [Bilingual("{if >=3}Use {path:instance}, or set {setting:api.compatibility.admin.enabled}=true.{/}", "{if >=3}请使用 {path:instance}，或设置 {setting:api.compatibility.admin.enabled}=true。{/}")]),
 "5xx": RuleWords(
 title: Bilingual("The operation on {subject} failed on {node} ({status})", "{node} 上对 {subject} 的操作失败（{status}）"),
 text: Bilingual("The change may still have been applied later.", "该操作之后仍可能被执行。"),
@@ -696,7 +696,7 @@ variants: [""],
 words: ["": RuleWords(
 title: Bilingual("{to} refuses the requests of {from}", "{to} 拒绝 {from} 的请求"),
 text: Bilingual("{from} sent requests as a member of the cluster, and {to} answered with {status}: the two do not trust each other. Nothing that they send over HTTP arrives. On 1.x that is all data; on later versions it is the member reports.", "{from} 以集群成员身份发出的请求被 {to} 以 {status} 拒绝：两者互不信任。它们之间经 HTTP 传递的内容都无法送达：1.x 为全部数据，之后的版本为成员上报。"),
-advice: [Bilingual("Set nacos.core.auth.server.identity.key, nacos.core.auth.server.identity.value and the token secret key to the same values on all nodes. Then restart the nodes one by one.", "在所有节点上把 nacos.core.auth.server.identity.key、nacos.core.auth.server.identity.value 以及令牌密钥设为一致，然后逐个重启。")]),],
+advice: [Bilingual("Set {setting:auth.server.identity.key}, {setting:auth.server.identity.value} and the token secret key to the same values on all nodes. Then restart the nodes one by one.", "在所有节点上把 {setting:auth.server.identity.key}、{setting:auth.server.identity.value} 以及令牌密钥设为一致，然后逐个重启。")]),],
 falsePositives: [
 Bilingual("A scanner or a script that runs on the host of a node is refused in the same way.", "在某节点主机上运行的扫描程序或脚本也会以同样方式被拒绝。"),],
 limits: [:],
@@ -808,7 +808,7 @@ words: ["": RuleWords(
 title: Bilingual("The raft group {detail} had no leader", "Raft 组 {detail} 没有 Leader"),
 text: Bilingual("For {leaderlessMs} nothing could be written to {detail}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work.", "{detail} 有 {leaderlessMs} 无法写入。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。"),
 advice: [Bilingual("Start a majority of the nodes. A node that is listed as UP may not have started its raft groups yet.", "请恢复多数节点。列表中显示为 UP 的节点，其 Raft 组可能尚未启动。"),
-Bilingual("On 3.2.4 and later raft also needs the same nacos.core.auth.server.identity.key and .value on all nodes, even with logins off.", "3.2.4 起，即使未开启鉴权，Raft 也要求所有节点的 nacos.core.auth.server.identity.key 和 .value 一致。"),
+Bilingual("On 3.2.4 and later raft also needs the same {setting:auth.server.identity.key} and .value on all nodes, even with logins off.", "3.2.4 起，即使未开启鉴权，Raft 也要求所有节点的 {setting:auth.server.identity.key} 和 .value 一致。"),
 Bilingual("If the addresses of the nodes have changed, alipay-jraft.log says that they are \"not in conf\". Then give the old addresses back or, in a cluster of 2.2 or later, send resetPeers with the new ones to every node; it needs no restart and deletes nothing.", "若节点地址已变更，alipay-jraft.log 中会出现 \"not in conf\"。此时请恢复原来的地址；2.2 及以上的集群也可以向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。")]),
 "alone": RuleWords(
 title: Bilingual("{affected} knew no leader of the raft group {detail}", "{affected} 不知道 Raft 组 {detail} 的 Leader"),
@@ -849,7 +849,7 @@ words: ["": RuleWords(
 title: Bilingual("{node} refuses the requests of {subject} ({status})", "{node} 拒绝 {subject} 的请求（{status}）"),
 text: Bilingual("{node} answered {count} heartbeats or registrations of {subject} with {status}. They come from {detail}. If its heartbeats are refused, an instance is removed after 30 s. If its registration is refused, it is never listed.", "{node} 对 {subject} 的 {count} 次心跳或注册返回 {status}，请求来自 {detail}。心跳被拒绝的实例会在 30 秒后被移除，无法注册的实例不会出现在列表中。"),
 advice: [Bilingual("Check which user the client on {detail} logs in as, and whether that user may write to its namespace. If authentication was just switched on, the client may not log in at all.", "请检查 {detail} 上的客户端以哪个用户登录，以及该用户是否有其命名空间的写权限。若刚开启鉴权，客户端可能根本没有登录。"),
-Bilingual("On 3.3.0 and later clients must log in unless nacos.core.auth.enabled=false is set. An upgrade alone can lock them out.", "3.3.0 起，除非设置 nacos.core.auth.enabled=false，客户端都必须登录：仅升级版本就可能使其被拒绝。")]),
+Bilingual("On 3.3.0 and later clients must log in unless {setting:auth.enabled}=false is set. An upgrade alone can lock them out.", "3.3.0 起，除非设置 {setting:auth.enabled}=false，客户端都必须登录：仅升级版本就可能使其被拒绝。")]),
 "404": RuleWords(
 title: Bilingual("{node} no longer has the API by which {key} registers ({status})", "{node} 已没有 {key} 注册所用的接口（{status}）"),
 text: Bilingual("{node} answered {count} heartbeats or registrations from {detail} with {status}, so the client cannot keep its instance listed. Nacos 3.2 and later have no v1 and v2 APIs. Clients of 1.x need them.", "{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}，该客户端的实例无法保留在列表中。Nacos 3.2 起没有 v1 和 v2 接口，而 1.x 客户端依赖这些接口。"),
@@ -857,7 +857,7 @@ advice: [Bilingual("Upgrade the client on {detail} to 2.x or later, or install t
 "410": RuleWords(
 title: Bilingual("{node} has switched off the API by which {key} registers (410)", "{node} 已停用 {key} 注册所用的接口（410）"),
 text: Bilingual("{node} answered {count} heartbeats or registrations from {detail} with {status}, so the client cannot keep its instance listed. The v1 and v2 APIs for clients are switched off.", "{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}，该客户端的实例无法保留在列表中。面向客户端的 v1 和 v2 接口已停用。"),
-advice: [Bilingual("Upgrade the client on {detail} to 2.x or later, or set nacos.core.api.compatibility.client.enabled=true on all nodes.", "请将 {detail} 上的客户端升级到 2.x 或更高版本，或在所有节点上设置 nacos.core.api.compatibility.client.enabled=true。")]),
+advice: [Bilingual("Upgrade the client on {detail} to 2.x or later, or set {setting:api.compatibility.client.enabled}=true on all nodes.", "请将 {detail} 上的客户端升级到 2.x 或更高版本，或在所有节点上设置 {setting:api.compatibility.client.enabled}=true。")]),
 "failed": RuleWords(
 title: Bilingual("{node} could not register {key} ({status})", "{node} 未能注册 {key}（{status}）"),
 text: Bilingual("{node} answered {count} registrations from {detail} with {status}. No later one worked in the logs that were read.", "{node} 对来自 {detail} 的 {count} 次注册返回 {status}。已读取的日志中此后没有成功的注册。"),
@@ -870,7 +870,7 @@ advice: [Bilingual("Compare the context path of the client on {detail} with that
 title: Bilingual("{node} refuses the registrations and heartbeats of {detail} ({status})", "{node} 拒绝 {detail} 的注册与心跳（{status}）"),
 text: Bilingual("{node} answered {count} heartbeats or registrations from {detail} with {status}. The log does not name the instances. They are removed after 30 s, or never listed.", "{node} 对来自 {detail} 的 {count} 次心跳或注册返回 {status}。涉及哪些实例写在未记录的请求体中；它们会在 30 秒后被移除，或不会出现在列表中。"),
 advice: [Bilingual("Check which user the client on {detail} logs in as, and whether that user may write to its namespace. If authentication was just switched on, the client may not log in at all.", "请检查 {detail} 上的客户端以哪个用户登录，以及该用户是否有其命名空间的写权限。若刚开启鉴权，客户端可能根本没有登录。"),
-Bilingual("On 3.3.0 and later clients must log in unless nacos.core.auth.enabled=false is set. An upgrade alone can lock them out.", "3.3.0 起，除非设置 nacos.core.auth.enabled=false，客户端都必须登录：仅升级版本就可能使其被拒绝。")]),],
+Bilingual("On 3.3.0 and later clients must log in unless {setting:auth.enabled}=false is set. An upgrade alone can lock them out.", "3.3.0 起，除非设置 {setting:auth.enabled}=false，客户端都必须登录：仅升级版本就可能使其被拒绝。")]),],
 falsePositives: [
 Bilingual("Somebody may be trying the API by hand, without a login.", "可能有人在未登录的情况下手动调用接口。"),],
 limits: ["apart": Bilingual("refusals further apart than this are reported separately, ms", "间隔超过此值视为两次事件，毫秒"),
@@ -979,19 +979,19 @@ variants: ["distro", "check", "pushEnabled", "debug"],
 words: ["check": RuleWords(
 title: Bilingual("Somebody switched off the heartbeat checks", "有人关闭了心跳检查（开关 check）"),
 text: Bilingual("{detail}=false was set through {affected}. Since then no node marks instances unhealthy or removes them when their heartbeats stop.", "经 {affected} 设置了 {detail}=false。此后实例停止心跳时，所有节点都不会将其标记为不健康或移除。"),
-advice: [Bilingual("Set it back: PUT /nacos/v1/ns/operator/switches?entry={detail}&value=true (v2: /nacos/v2/ns/operator/switches, 3.x: /nacos/v3/admin/ns/ops/switches).", "恢复设置：PUT /nacos/v1/ns/operator/switches?entry={detail}&value=true（v2 为 /nacos/v2/ns/operator/switches，3.x 为 /nacos/v3/admin/ns/ops/switches）。")]),
+advice: [Bilingual("Set it back: PUT {path:switches}?entry={detail}&value=true.", "恢复设置：PUT {path:switches}?entry={detail}&value=true。")]),
 "debug": RuleWords(
 title: Bilingual("Somebody switched off {detail} on {affected}", "有人在 {affected} 上关闭了开关 {detail}"),
 text: Bilingual("{detail}=false was set only on {affected} (debug=true). That node behaves differently from the other nodes until the switch is set back.", "{detail}=false 仅在 {affected} 上生效（debug=true）：恢复之前，该节点的行为与其他节点不同。"),
-advice: [Bilingual("Set it back: PUT /nacos/v1/ns/operator/switches?entry={detail}&value=true (v2: /nacos/v2/ns/operator/switches, 3.x: /nacos/v3/admin/ns/ops/switches).", "恢复设置：PUT /nacos/v1/ns/operator/switches?entry={detail}&value=true（v2 为 /nacos/v2/ns/operator/switches，3.x 为 /nacos/v3/admin/ns/ops/switches）。")]),
+advice: [Bilingual("Set it back: PUT {path:switches}?entry={detail}&value=true.", "恢复设置：PUT {path:switches}?entry={detail}&value=true。")]),
 "distro": RuleWords(
 title: Bilingual("Somebody switched off distro, the sync between nodes", "有人关闭了节点间同步（开关 Distro）"),
 text: Bilingual("{detail}=false was set through {affected}. Since then every node thinks that it is responsible for everything and forwards nothing. The lists of the nodes become more and more different.", "经 {affected} 设置了 {detail}=false。此后每个节点都认为自己负责全部数据且不再转发请求，各节点的列表会逐渐不一致。"),
-advice: [Bilingual("Set it back: PUT /nacos/v1/ns/operator/switches?entry={detail}&value=true (v2: /nacos/v2/ns/operator/switches, 3.x: /nacos/v3/admin/ns/ops/switches).", "恢复设置：PUT /nacos/v1/ns/operator/switches?entry={detail}&value=true（v2 为 /nacos/v2/ns/operator/switches，3.x 为 /nacos/v3/admin/ns/ops/switches）。")]),
+advice: [Bilingual("Set it back: PUT {path:switches}?entry={detail}&value=true.", "恢复设置：PUT {path:switches}?entry={detail}&value=true。")]),
 "pushEnabled": RuleWords(
 title: Bilingual("Somebody switched off pushes to subscribers", "有人关闭了向订阅者的推送（开关 pushEnabled）"),
 text: Bilingual("{detail}=false was set through {affected}. Since then no node pushes changes to subscribers. They see a change only when they ask for the list.", "经 {affected} 设置了 {detail}=false。此后所有节点都不再向订阅者推送变更，订阅者只能靠主动拉取得知。"),
-advice: [Bilingual("Set it back: PUT /nacos/v1/ns/operator/switches?entry={detail}&value=true (v2: /nacos/v2/ns/operator/switches, 3.x: /nacos/v3/admin/ns/ops/switches).", "恢复设置：PUT /nacos/v1/ns/operator/switches?entry={detail}&value=true（v2 为 /nacos/v2/ns/operator/switches，3.x 为 /nacos/v3/admin/ns/ops/switches）。")]),],
+advice: [Bilingual("Set it back: PUT {path:switches}?entry={detail}&value=true.", "恢复设置：PUT {path:switches}?entry={detail}&value=true。")]),],
 falsePositives: [
 Bilingual("Somebody may have switched it off on purpose, for maintenance.", "可能是为了维护而有意关闭。"),],
 limits: [:],
@@ -1080,7 +1080,7 @@ words: ["": RuleWords(
 title: Bilingual("The upgrade is not finished: 1.x mode continues on {affected}", "升级尚未完成：{affected} 仍以 1.x 模式运行"),
 text: Bilingual("{releases}. For {longestMs} they kept logging that some members are not ready. Until then the cluster works like 1.x: it refuses gRPC clients, and an offline state is lost when its instance leaves.", "{releases}。它们在 {longestMs} 内反复记录并非所有成员都已就绪。在此之前集群按 1.x 方式工作：拒绝使用 gRPC 的客户端，下线状态会随实例一起丢失。"),
 advice: [Bilingual("If it lasts, turn off double writing (doubleWriteEnabled=false); then you cannot go back to 1.x.", "如果一直如此，请关闭双写（doubleWriteEnabled=false）；关闭后无法再降级到 1.x。"),
-Bilingual("curl -X PUT 'http://NODE:8848/nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false'", "curl -X PUT 'http://节点:8848/nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false'")]),
+Bilingual("{if <3}curl -X PUT 'http://NODE:8848{path:switches}?entry=doubleWriteEnabled&value=false'{/}", "{if <3}curl -X PUT 'http://节点:8848{path:switches}?entry=doubleWriteEnabled&value=false'{/}")]),
 "halfway": RuleWords(
 title: Bilingual("The upgrade is not finished: {releases}", "升级尚未完成：{releases}"),
 text: Bilingual("The 2.x nodes wait until all nodes are upgraded. Until then the cluster works like 1.x: it refuses gRPC clients, and an offline state is lost when its instance leaves.", "2.x 节点会等待所有节点完成升级。在此之前集群按 1.x 方式工作：拒绝使用 gRPC 的客户端，下线状态会随实例一起丢失。"),

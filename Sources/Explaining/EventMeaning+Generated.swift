@@ -288,6 +288,10 @@ not: Bilingual("that it has registered anything over this connection", "不能�
       return EventMeaning(
 Bilingual("this application asks Nacos to register that instance", "本应用请求 Nacos 注册该实例"),
 not: Bilingual("that a server accepted it, or that any node lists it", "不能证明服务端已接受，也不能证明节点已列出该实例"))
+    case .subscribing:
+      return EventMeaning(
+Bilingual("this application asks Nacos for the instances of that service", "本应用向 Nacos 订阅该服务的实例"),
+not: Bilingual("that it got a list", "不能证明已收到列表"))
     case .listReceived:
       return EventMeaning(
 Bilingual("this application got a list with instances of that service", "本应用收到了该服务的非空实例列表"),
@@ -412,6 +416,10 @@ not: Bilingual("that other nodes failed too", "不能证明其他节点也失败
       return EventMeaning(
 Bilingual("the server process is starting or has started", "服务进程开始启动或启动完成"),
 not: Bilingual("why it had stopped before", "不能证明此前为何停止"))
+    case .partStarted:
+      return EventMeaning(
+Bilingual("the HTTP API or the console of the server answers from now on", "服务端的 HTTP 接口或控制台从此开始应答"),
+not: Bilingual("that the node has loaded all instances", "不能证明节点已加载全部实例"))
     case .nodeStarting:
       return EventMeaning(
 Bilingual("the server process is starting or has started", "服务进程开始启动或启动完成"),

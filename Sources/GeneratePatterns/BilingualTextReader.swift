@@ -8,6 +8,8 @@ struct BilingualTextReader {
   private var parts: [String: Bilingual] = [:]
   /// The placeholders that may remain in a text; nil allows all.
   private let placeholders: [String]?
+  /// True if the texts get an `AdviceScope` when they are shown; otherwise they are written for an unknown version.
+  var keepsDirectives = false
 
   init(_ file: YamlFile, parts: YamlNode?, placeholders: [String]? = nil) throws(YamlFileError) {
     (self.file, self.placeholders) = (file, placeholders)
@@ -50,7 +52,9 @@ struct BilingualTextReader {
 
   func text(_ node: YamlNode) throws(YamlFileError) -> Bilingual {
     try file.check(node, ["en", "zh"])
-    return Bilingual(try filled(node, .en), try filled(node, .zh))
+    let text = Bilingual(try filled(node, .en), try filled(node, .zh))
+    try AdviceTemplate.check(text, in: file, at: node)
+    return keepsDirectives ? text : AdviceScope().advice(text)
   }
 
   /// Returns one language of a text, with shared fragments and Nacos release numbers substituted.
@@ -71,6 +75,8 @@ struct BilingualTextReader {
       let after = piece[piece.index(after: end)...]
       if let part = parts[name] {
         filled += language.pick(part) + after
+      } else if AdviceTemplate.isDirective(name) {
+        filled += "{" + piece
       } else if name.contains(":") {
         guard let release = Self.release(name, language) else {
           throw file.failure(

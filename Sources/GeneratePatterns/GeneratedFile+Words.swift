@@ -17,7 +17,9 @@ extension GeneratedFile {
   /// Generates the Swift source for one file in patterns/words.
   static func words(of file: (name: String, text: String)) throws -> GeneratedFile {
     let yaml = try YamlFile(name: file.name, text: file.text)
-    let reader = try BilingualTextReader(yaml, parts: yaml.root["parts"])
+    var reader = try BilingualTextReader(yaml, parts: yaml.root["parts"])
+    // These words become a part of the advice of patterns.
+    reader.keepsDirectives = file.name == "patterns/words/patterns.yml"
     let (primitives, rules) = (
       "import Primitives", "package import Analysis\npackage import Detectors"
     )

@@ -277,6 +277,7 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `missed`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it", "{nodes} 仍列出该实例"), ["nodes": nodes.message])) }
   package static func `missedFor`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it for {time}", "{nodes} 仍列出该实例，持续 {time}"), ["nodes": nodes.message, "time": time.message])) }
   package static func `atLeast`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("at least {time}", "至少 {time}"), ["time": time.message])) }
+  package static func `upTo`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("up to {time}", "最长 {time}"), ["time": time.message])) }
   package static func `onAndOff`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{time} in all, on and off", "累计 {time}（断断续续）"), ["time": time.message])) }
   package static func `mayHaveMissed`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} may have missed the change", "{nodes} 可能没有收到该变更"), ["nodes": nodes.message])) }
   package static func `stillListed`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still listed it {time} later, when the logs end", "{time} 后日志结束时，{nodes} 仍列出该实例"), ["nodes": nodes.message, "time": time.message])) }
@@ -392,6 +393,7 @@ package struct WordingList: MessageArgument, Hashable {
   package static func `noService`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the response of {node} does not identify its service and namespace, so it must be saved with its command", "{node} 的响应无法确定服务和命名空间，需要连同命令一起保存"), ["node": node.message])) }
   package static func `tooManyNodes`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("only the responses of the first {count} nodes were compared", "只比较了前 {count} 个节点的响应"), ["count": count.message])) }
   package static func `noList`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("No log line and no current list shows the state on {node}.", "没有日志或最新的列表能说明 {node} 上的状态。"), ["node": node.message])) }
+  package static func `onlyDefault`(node: any MessageArgument, source: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The list of {node} ({source}) may cover only the Nacos cluster DEFAULT, and this instance may be in another. Add its clusterName to the request, or ask all nodes with nacos://.", "{node} 的列表（{source}）可能只包含 Nacos 集群 DEFAULT，而该实例可能属于其他集群。请在请求中加上它的 clusterName，或用 nacos:// 询问所有节点。"), ["node": node.message, "source": source.message])) }
   package static func `partial`(node: any MessageArgument, source: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The list of {node} ({source}) may be paged or filtered, so it does not show that an instance is absent. Save the whole list together with its command.", "{node} 的列表（{source}）可能经过分页或过滤，不能说明某个实例不存在。请把完整列表连同命令一起保存。"), ["node": node.message, "source": source.message])) }
   package static func `undated`(node: any MessageArgument, source: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The list of {node} ({source}) contradicts its logs, and it is not known which is newer.", "{node} 的列表（{source}）与其日志矛盾，且无法确定哪个更新。"), ["node": node.message, "source": source.message])) }
   package static func `tooEarly`(node: any MessageArgument, source: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The list of {node} ({source}) lacks the last change, but was taken just after it.", "{node} 的列表（{source}）未反映最近一次变更，但它是在变更后立即获取的。"), ["node": node.message, "source": source.message])) }
@@ -586,6 +588,7 @@ extension ListingState: MessageArgument {
 
 package struct WordingTask: MessageArgument, Hashable {
   package let message: Message
+  package static var `successProvesNothing`: Self { Self(message: Message(generated: Bilingual("Nacos 3.x answers \"success\" even if the command fails, so check that status shows a leader.", "Nacos 3.x 即使命令失败也返回 success，请确认 status 显示有 Leader。"))) }
   package static var `allNodes`: Self { Self(message: Message(generated: Bilingual("all nodes", "所有节点"))) }
   package static var `someNode`: Self { Self(message: Message(generated: Bilingual("a node", "某节点"))) }
   package static func `openPort`(port: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Open port {port} between all nodes.", "请在所有节点之间放通 {port} 端口。"), ["port": port.message])) }
@@ -1153,6 +1156,7 @@ package struct WordingRootCause: MessageArgument, Hashable {
 
 package struct WordingPod: MessageArgument, Hashable {
   package let message: Message
+  package static func `earlierFile`(location: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{location} (an earlier file of that name, such as that of the previous pod)", "{location}（同名的较早文件，例如上一个 Pod 的）"), ["location": location.message])) }
   package static func `context`(name: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("context {name}", "上下文 {name}"), ["name": name.message])) }
   package static var `unreadable`: Self { Self(message: Message(generated: Bilingual("the stored status of the pods is damaged, or from a later release", "保存的 Pod 状态已损坏，或来自更新的版本"))) }
   package static func `replaced`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} was down while its pod was replaced", "{node} 因 Pod 被替换而中断"), ["node": node.message])) }
@@ -1175,7 +1179,7 @@ package struct WordingPod: MessageArgument, Hashable {
   package static func `manyWaiting`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The pods of {count} nodes did not start", "{count} 个节点的 Pod 未能启动"), ["count": count.message])) }
   package static var `newPod`: Self { Self(message: Message(generated: Bilingual("Kubernetes created a new pod in that time. Without a persistent volume, the logs of the old one are gone.", "Kubernetes 在此期间创建了新的 Pod。若没有持久卷，旧 Pod 的日志已丢失。"))) }
   package static var `notStarted`: Self { Self(message: Message(generated: Bilingual("Kubernetes did not start the Nacos container in that time.", "在此期间 Kubernetes 没有启动 Nacos 容器。"))) }
-  package static func `limit`(size: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Kubernetes reports OOMKilled, and the limit is {size}.", "Kubernetes 报告 OOMKilled，限额为 {size}。"), ["size": size.message])) }
+  package static func `limit`(size: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Kubernetes reports OOMKilled, and the limit is now {size}.", "Kubernetes 报告 OOMKilled，当前限额为 {size}。"), ["size": size.message])) }
   package static var `noLimit`: Self { Self(message: Message(generated: Bilingual("Kubernetes reports OOMKilled, and the container has no limit of its own.", "Kubernetes 报告 OOMKilled，而该容器自身没有内存限额。"))) }
   package static var `sigkill`: Self { Self(message: Message(generated: Bilingual("That code means SIGKILL, and Kubernetes does not say who sent it.", "该退出码表示 SIGKILL，Kubernetes 没有说明信号来自何处。"))) }
   package static func `restarts`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The container has had {count} {count|restart|restarts}.", "该容器已重启 {count} 次。"), ["count": count.message])) }

@@ -97,6 +97,7 @@ extension OperationEffect.Reason: MessageArgument {
     case .`failed`: return Message(generated: Bilingual("the request failed", "请求失败"))
     case .`clockUnknown`: return Message(generated: Bilingual("the clock difference of that node is not known, so its times cannot be compared", "该节点的时钟无从校准，时间不可比较"))
     case .`otherCluster`: return Message(generated: Bilingual("nothing changed, because the request named another Nacos cluster", "没有任何变化：请求指定了其他 Nacos 集群"))
+    case .`secondCopy`: return Message(generated: Bilingual("it removed one connection, but may hold an earlier one from before a node restarted", "它移除了一个连接，但可能仍持有节点重启之前的旧连接"))
     case .`twin`: return Message(generated: Bilingual("the address stays listed, because it has a second instance", "该地址还有另一个实例，因此仍在列表中"))
     case .`otherKind`: return Message(generated: Bilingual("nothing was removed, because the request and the instance do not match: one is ephemeral, the other is persistent", "没有移除任何实例：请求针对临时实例而该实例是持久实例，或相反"))
     case .`hiddenBody`: return Message(generated: Bilingual("the parameters are in the request body, which is not logged", "参数在请求体中，而日志不记录请求体"))

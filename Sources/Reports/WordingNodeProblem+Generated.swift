@@ -3,7 +3,7 @@
 
 import Primitives
 
-package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `shutDown`, `left`, `leaving`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `nameLookup`, `clientsCut`, `allClientsCut`, `instancesVanished`, `instancesStayedAway`, `linkByAnswers`, `outboundByAnswers`, `splitByAnswers`, `majoritySilent`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `unidentified` }
+package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `shutDown`, `podStillDown`, `podShutDown`, `restartedByAnswers`, `downByAnswers`, `left`, `leaving`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `nameLookup`, `clientsCut`, `allClientsCut`, `instancesVanished`, `instancesStayedAway`, `linkByAnswers`, `outboundByAnswers`, `splitByAnswers`, `majoritySilent`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `unidentified` }
 
 extension WordingNodeProblem {
   func texts(count: any CountedArgument, detail: any MessageArgument, groups: any MessageArgument, longest: any MessageArgument, nodes: any CountedArgument, observed: any MessageArgument, others: any MessageArgument, peer: any MessageArgument, peers: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument, reporter: any MessageArgument, stall: any MessageArgument, time: any MessageArgument) -> ProblemTexts {
@@ -107,6 +107,24 @@ advice: [Message(generated: Bilingual("Wait for its start. If that takes more th
 title: Message(generated: Bilingual("{nodes} was shut down", "{nodes} 已正常关闭"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("{nodes} was shut down normally {time} ago, and is not up again yet.", "{nodes} 在 {time} 前正常关闭，尚未重新就绪。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check that {nodes} comes up again, or remove it from cluster.conf if it is to stay away. Do not deploy meanwhile.", "请确认 {nodes} 重新启动；若不再使用，请将其从 cluster.conf 中移除。在此期间请勿发布。"), ["nodes": nodes.message])])
+    case .`podStillDown`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} is down", "{nodes} 已停止"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was shut down and had not started again at the end of its logs.", "{nodes} 被关闭，到日志结束时仍未恢复。"), ["nodes": nodes.message]),
+advice: [Message(generated: Bilingual("Find out why the pod of {nodes} does not come back (kubectl describe pod).", "请查明 {nodes} 的 Pod 为何没有恢复（kubectl describe pod）。"), ["nodes": nodes.message])])
+    case .`podShutDown`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was shut down", "{nodes} 已正常关闭"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was shut down normally {time} ago, and is not up again yet.", "{nodes} 在 {time} 前正常关闭，尚未重新就绪。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check that the next pod of {nodes} becomes ready, and do not deploy meanwhile.", "请确认 {nodes} 的新 Pod 变为就绪，在此期间请勿发布。"), ["nodes": nodes.message])])
+    case .`restartedByAnswers`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was restarted", "{nodes} 重启"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} refused connections, and the other members missed it. Only its logs show whether it was shut down or crashed.", "{time} 内 {nodes} 拒绝连接，其他成员也无法访问它。它是被关闭还是崩溃，只有其日志能够说明。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Unless this is maintenance, find out why {nodes} stopped.", "若不是计划内的维护，请查明 {nodes} 停止的原因。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} has stopped, and may be restarting", "{nodes} 已停止，可能正在重启"), ["nodes": nodes.message]))
+    case .`downByAnswers`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was down", "{nodes} 宕机"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} refused connections, and the other members missed it. Only its logs show whether it was shut down or crashed.", "{time} 内 {nodes} 拒绝连接，其他成员也无法访问它。它是被关闭还是崩溃，只有其日志能够说明。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Find out why {nodes} stopped, and what keeps it from starting.", "请查明 {nodes} 停止的原因，以及它为何迟迟未能启动。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} is down", "{nodes} 已停止"), ["nodes": nodes.message]))
     case .`left`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} left the cluster", "{nodes} 已退出集群"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("{nodes} was removed from the members.", "{nodes} 已从成员列表中移除。"), ["nodes": nodes.message]))
@@ -406,6 +424,17 @@ advice: [Message(generated: Bilingual("Wait for their starts. If those take more
     case .`shutDown`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes were shut down", "{count} 个节点已正常关闭"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Check that they come up again, and do not deploy meanwhile.", "请确认这些节点重新启动，在此期间请勿发布。"))])
+    case .`podStillDown`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes are down", "{count} 个节点已停止"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why their pods do not come back (kubectl describe pod).", "请查明这些 Pod 为何没有恢复（kubectl describe pod）。"))])
+    case .`podShutDown`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were shut down", "{count} 个节点已正常关闭"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check that they come up again, and do not deploy meanwhile.", "请确认这些节点重新启动，在此期间请勿发布。"))])
+    case .`restartedByAnswers`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were restarted", "{count} 个节点重启"), ["count": count.message]))
+    case .`downByAnswers`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were down", "{count} 个节点宕机"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why they died.", "请查明它们终止的原因。"))])
     case .`left`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes left the cluster", "{count} 个节点已退出集群"), ["count": count.message]))
     case .`leaving`: return ProblemTexts()

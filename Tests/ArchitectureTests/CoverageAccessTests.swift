@@ -10,6 +10,9 @@ struct CoverageAccessTests {
       try $0.hasSuffix(".swift")
         && String(contentsOf: folder.appending(path: $0), encoding: .utf8).contains("extent(of:")
     }
-    #expect(readers.filter { !$0.hasPrefix("Coverage/") } == ["Nodes/NodeState.swift"])
+    #expect(
+      readers.filter { !$0.hasPrefix("Coverage/") }.sorted() == [
+        "Nodes/NodeState+Serving.swift", "Nodes/NodeState.swift",
+      ])
   }
 }

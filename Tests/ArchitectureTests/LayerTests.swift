@@ -26,7 +26,8 @@ struct LayerTests {
     ],
     "Messages": ["Bytes", "Secrets"],
     "Assessing": [
-      "Bytes", "Digest", "Secrets", "Timing", "Recognition", "Events", "Cluster", "Detectors",
+      "Bytes", "Digest", "Secrets", "Timing", "Recognition", "Records", "Events", "Cluster",
+      "Detectors",
       "Messages",
     ],
   ]

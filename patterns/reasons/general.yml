@@ -9,7 +9,7 @@ patterns:
       severity: warning
       title: {en: 'a program expected JSON and got a web page', zh: '程序期望 JSON，得到的却是网页'}
       cause: {en: 'Something other than Nacos answered: a proxy with its error or login page, or the console port of Nacos 3 (8080).', zh: '应答来自其他程序：代理的错误页或登录页，或 Nacos 3 的控制台端口 8080。'}
-      remedy: {en: 'Call the same URL yourself and read the page: curl -i http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness). Clients need the main port, 8848.', zh: '手动访问同一地址查看页面内容：curl -i http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness）。客户端应使用主端口 8848。'}
+      remedy: {en: 'Call the same URL yourself and read the page: curl -i http://HOST:8848{path:readiness}. Clients need the main port, 8848.', zh: '手动访问同一地址查看页面内容：curl -i http://HOST:8848{path:readiness}。客户端应使用主端口 8848。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/4525
     source: {class: 'Jackson', versions: 'all'}
@@ -227,7 +227,7 @@ patterns:
       severity: info
       title: {en: 'the request failed on all servers of the client', zh: '请求在客户端的所有服务端上都失败了'}
       cause: {en: 'The client tried {name} in turn, and each request failed.', zh: '它依次尝试了 {name}。'}
-      remedy: {en: 'If a status such as 403, 500 or 503 follows "tried:", a server answered, and its text says why. Otherwise try from that host: curl http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness), and for clients from 2.0 on nc -vz HOST 9848 (main port + 1000). If one fails, start Nacos or open the port (firewall, security group, NetworkPolicy).', zh: '若 tried: 之后有 403、500、503 等状态码，说明服务端有响应，其内容即原因。否则在该主机执行 curl http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness），2.0 起的客户端还要执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或开放端口（防火墙、安全组、NetworkPolicy）。'}
+      remedy: {en: 'If a status such as 403, 500 or 503 follows "tried:", a server answered, and its text says why. Otherwise try from that host: curl http://HOST:8848{path:readiness}, and for clients from 2.0 on nc -vz HOST 9848 (main port + 1000). If one fails, start Nacos or open the port (firewall, security group, NetworkPolicy).', zh: '若 tried: 之后有 403、500、503 等状态码，说明服务端有响应，其内容即原因。否则在该主机执行 curl http://HOST:8848{path:readiness}，2.0 起的客户端还要执行 nc -vz HOST 9848（主端口 + 1000）。不通则启动 Nacos 或开放端口（防火墙、安全组、NetworkPolicy）。'}
     source: {class: 'NamingHttpClientProxy', versions: 'all'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: failed to req API:/nacos/v1/ns/instance/list after all servers([10.0.0.1:8848]) tried: a'
@@ -243,7 +243,7 @@ patterns:
       wraps: true
       title: {en: 'the program did not start, and this line does not say why', zh: '程序启动失败，但该行没有说明原因'}
       cause: {en: 'Spring writes this message for nearly every failed start. The reason is in the last "Caused by:" of the same stack trace.', zh: '几乎每次启动失败 Spring 都会写下这样的外层信息，真正的原因在同一堆栈最后一个 “Caused by:” 中。'}
-      remedy: {en: 'Read the last "Caused by:", or the end of this line if it is long. An application has it in its console output: often a setting that did not come from Nacos, or a service that it needs at start. {server-only}A Nacos server has it in logs/nacos.log and logs/start.out: usually the database (db.url.0, or no "-m standalone"), the token key (nacos.core.auth.plugin.nacos.token.secret.key) or a port in use.', zh: '查看最后一个 "Caused by:"；若该行很长，看行尾。应用见控制台输出，常见原因是未从 Nacos 取到配置，或启动时依赖的服务不可用。{server-only}在 Nacos 服务端，见 logs/nacos.log 和 logs/start.out，通常是数据库（db.url.0，或未加 -m standalone）、token 密钥（nacos.core.auth.plugin.nacos.token.secret.key）或端口被占用。'}
+      remedy: {en: 'Read the last "Caused by:", or the end of this line if it is long. An application has it in its console output: often a setting that did not come from Nacos, or a service that it needs at start. {server-only}A Nacos server has it in logs/nacos.log and logs/start.out: usually the database ({setting:db.url.0}, or no "-m standalone"), the token key ({setting:token-key}) or a port in use.', zh: '查看最后一个 "Caused by:"；若该行很长，看行尾。应用见控制台输出，常见原因是未从 Nacos 取到配置，或启动时依赖的服务不可用。{server-only}在 Nacos 服务端，见 logs/nacos.log 和 logs/start.out，通常是数据库（{setting:db.url.0}，或未加 -m standalone）、token 密钥（{setting:token-key}）或端口被占用。'}
     source: {class: 'Spring', versions: 'all', basis: log}
     samples:
       - line: 'Nacos failed to start'
@@ -688,8 +688,8 @@ patterns:
       wraps: true
       title: {en: 'Nacos could not set up its database connection', zh: 'Nacos 无法建立数据库连接'}
       cause: {en: 'A setting is missing, or the database refuses or does not answer.', zh: '缺少配置项，或数据库拒绝连接、没有响应。'}
-      remedy: {en: 'Set db.num, db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*), and log in with them by hand. Without a database start with -m standalone.', zh: '设置 db.num、db.url.0、db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*），并用它们手工登录验证。不使用数据库时请加 -m standalone 启动。'}
-      in-cluster: {en: 'Set db.num, db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*), and log in with them by hand.', zh: '设置 db.num、db.url.0、db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*），并用它们手工登录验证。'}
+      remedy: {en: 'Set {setting:db.num}, {setting:db.url.0}, {setting:db.user.0} and {setting:db.password.0} (in containers MYSQL_SERVICE_*), and log in with them by hand. Without a database start with -m standalone.', zh: '设置 {setting:db.num}、{setting:db.url.0}、{setting:db.user.0} 和 {setting:db.password.0}（容器中为 MYSQL_SERVICE_*），并用它们手工登录验证。不使用数据库时请加 -m standalone 启动。'}
+      in-cluster: {en: 'Set {setting:db.num}, {setting:db.url.0}, {setting:db.user.0} and {setting:db.password.0} (in containers MYSQL_SERVICE_*), and log in with them by hand.', zh: '设置 {setting:db.num}、{setting:db.url.0}、{setting:db.user.0} 和 {setting:db.password.0}（容器中为 MYSQL_SERVICE_*），并用它们手工登录验证。'}
     source: {class: 'ExternalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: '[db-load-error]'
@@ -701,7 +701,7 @@ patterns:
       wraps: true
       title: {en: 'the server no longer has that API', zh: '服务端已不再提供该接口'}
       cause: {en: 'Nacos 3.x has switched off or removed old APIs.', zh: 'Nacos 3.x 关闭或移除了旧接口。'}
-      remedy: {en: 'If Nacos answered, upgrade the client or use the paths below /nacos/v3. In 3.0 and 3.1 nacos.core.api.compatibility.admin.enabled=true and nacos.core.api.compatibility.console.enabled=true bring old paths back.', zh: '若由 Nacos 返回，请升级客户端或改用 /nacos/v3 下的路径。3.0 和 3.1 可用 nacos.core.api.compatibility.admin.enabled=true 和 nacos.core.api.compatibility.console.enabled=true 恢复旧路径。'}
+      remedy: {en: 'If Nacos answered, upgrade the client or use the paths below /nacos/v3. In 3.0 and 3.1 {setting:api.compatibility.admin.enabled}=true and {setting:api.compatibility.console.enabled}=true bring old paths back.', zh: '若由 Nacos 返回，请升级客户端或改用 /nacos/v3 下的路径。3.0 和 3.1 可用 {setting:api.compatibility.admin.enabled}=true 和 {setting:api.compatibility.console.enabled}=true 恢复旧路径。'}
     source: {class: 'HTTP', versions: 'all'}
     samples:
       - line: '410 Gone'
@@ -879,7 +879,7 @@ patterns:
       wraps: true
       title: {en: 'the database refuses the user', zh: '数据库拒绝了该用户'}
       cause: {en: 'The password is wrong, or the user has no rights from this host.', zh: '密码错误，或该用户没有从这台主机访问的权限。'}
-      remedy: {en: 'Log in by hand from the same host with db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*; in an application spring.datasource.*). If that fails, correct them or grant the user access from {this-host}.', zh: '在同一主机上用 db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*，应用为 spring.datasource.*）手工登录。失败则改正它们，或授权该用户从这台主机访问。'}
+      remedy: {en: 'Log in by hand from the same host with {setting:db.user.0} and {setting:db.password.0} (in containers MYSQL_SERVICE_*; in an application spring.datasource.*). If that fails, correct them or grant the user access from {this-host}.', zh: '在同一主机上用 {setting:db.user.0} 和 {setting:db.password.0}（容器中为 MYSQL_SERVICE_*，应用为 spring.datasource.*）手工登录。失败则改正它们，或授权该用户从这台主机访问。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'Access denied for user'
@@ -891,7 +891,7 @@ patterns:
       wraps: true
       title: {en: 'the tables of the database do not fit the program', zh: '数据库表结构与程序不匹配'}
       cause: {en: 'The schema was not imported, or belongs to another version.', zh: '没有导入表结构，或表结构属于其他版本。'}
-      remedy: {en: 'On a Nacos server import conf/mysql-schema.sql of exactly this version into the empty database. If it already has data, back it up and add the missing tables and columns from that file: encrypted_data_key came with 2.1, config_info_gray with 2.5.', zh: 'Nacos 服务端请把同一版本的 conf/mysql-schema.sql 导入空库。若库中已有数据，先备份，再按该文件补上缺少的表和列：encrypted_data_key 自 2.1 起需要，config_info_gray 自 2.5 起需要。'}
+      remedy: {en: 'On a Nacos server import conf/{setting:mysql-schema} of exactly this version into the empty database. If it already has data, back it up and add the missing tables and columns from that file: encrypted_data_key came with 2.1, config_info_gray with 2.5.', zh: 'Nacos 服务端请把同一版本的 conf/{setting:mysql-schema} 导入空库。若库中已有数据，先备份，再按该文件补上缺少的表和列：encrypted_data_key 自 2.1 起需要，config_info_gray 自 2.5 起需要。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'Unknown column ''encrypted_data_key'''

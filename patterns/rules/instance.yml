@@ -64,8 +64,8 @@ ghost-instance:
         en: '{from} got the last heartbeat of {subject}; no access log shows a later one. The instance should become unhealthy after 15 s and be removed after 30 s. But no node logged that, and {affected} still {affected|has|have} it. It seems that no node checks its heartbeats. Consumers still call it.'
         zh: '{subject} 的最后一次心跳发往 {from}，此后所有节点的访问日志中都没有它的心跳。它本应在 15 秒后变为不健康、30 秒后被移除，但没有节点记录这些操作，{affected} 仍保留它：似乎没有检查其心跳的任务。消费者会继续调用它。'
       advice:
-        - en: 'Register {subject} again (POST /nacos/v1/ns/instance, ephemeral=true) and then remove it. If it stays, restart its responsible node. Upgrade 1.x to {fixed:neverRemoved} or later.'
-          zh: '将 {subject} 重新注册一次（POST /nacos/v1/ns/instance，ephemeral=true）再注销；若仍存在，请重启其责任节点。1.x 请升级到 {fixed:neverRemoved} 或更高版本。'
+        - en: 'Register {subject} again (POST {path:instance}, ephemeral=true) and then remove it. If it stays, restart its responsible node. Upgrade 1.x to {fixed:neverRemoved} or later.'
+          zh: '将 {subject} 重新注册一次（POST {path:instance}，ephemeral=true）再注销；若仍存在，请重启其责任节点。1.x 请升级到 {fixed:neverRemoved} 或更高版本。'
     # It is removed again and again.
     loop:
       title: {en: '{affected} removes {subject} again and again, but it stays', zh: '{affected} 反复移除 {subject}，但它始终存在'}
@@ -89,8 +89,8 @@ ghost-instance:
         en: '{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. Authentication is on and rejects that request, so the instance stays in the list.'
         zh: '{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求未通过鉴权，因此实例仍在列表中。'
       advice:
-        - en: 'Set nacos.core.auth.server.identity.key and .value to the same values on all nodes, and restart them one by one. If they are set already, or the version is older than 1.4.1, upgrade Nacos. Until then, remove {subject} with a user who may write to its namespace.'
-          zh: '在所有节点上把 nacos.core.auth.server.identity.key 和 .value 设为相同的值，然后逐个重启。若已设置，或版本低于 1.4.1，请升级 Nacos。在此之前，请用对该命名空间有写权限的用户注销 {subject}。'
+        - en: 'Set {setting:auth.server.identity.key} and .value to the same values on all nodes, and restart them one by one. If they are set already, or the version is older than 1.4.1, upgrade Nacos. Until then, remove {subject} with a user who may write to its namespace.'
+          zh: '在所有节点上把 {setting:auth.server.identity.key} 和 .value 设为相同的值，然后逐个重启。若已设置，或版本低于 1.4.1，请升级 Nacos。在此之前，请用对该命名空间有写权限的用户注销 {subject}。'
   measures:
     silentMs: {en: 'silent for', zh: '静默时长'}
   false-positives:
@@ -299,8 +299,8 @@ offline-forgotten:
         en: '{subject} was offline when it left. By design, Nacos deletes the offline state 60 s after an instance is gone. So the instance was online when it registered again: {affected} {affected|lists|list} it {backAfterMs} after it was taken offline.'
         zh: '{subject} 在下线状态下离开。按照设计，实例离开 60 秒后 Nacos 会删除其下线状态，因此它重新注册时即为上线：下线 {backAfterMs} 后出现在 {affected} 上。'
       advice:
-        - en: 'If instances must stay offline during a longer restart, raise nacos.naming.clean.expired-metadata.expired-time (60000 ms by default), or take them offline again after they register.'
-          zh: '若实例需要在更长的重启后保持下线，请调大 nacos.naming.clean.expired-metadata.expired-time（默认 60000 毫秒），或在注册后再次下线。'
+        - en: 'If instances must stay offline during a longer restart, raise {setting:naming.clean.expired-metadata.expired-time} (60000 ms by default), or take them offline again after they register.'
+          zh: '若实例需要在更长的重启后保持下线，请调大 {setting:naming.clean.expired-metadata.expired-time}（默认 60000 毫秒），或在注册后再次下线。'
     # 1.x, which keeps the state in the instance only.
     v1:
       title: {en: 'The offline state of {subject} was lost', zh: '{subject} 的下线状态丢失'}
@@ -376,8 +376,8 @@ offline-record-expired:
         zh: '某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍保持下线，之后无人操作也会恢复上线。'
       advice:
         - {en: 'Take {subject} offline again now, or it will go online by itself.', zh: '请立即再次下线 {subject}，否则它会自动上线。'}
-        - en: 'This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after nacos.naming.clean.expired-metadata.expired-time, 60 s by default). Nacos {fixed:offlineLostByReconnect} fixed it for reconnects (#10975). After a restart of a node it happens up to {last:offlineLostByRestart} (#11890).'
-          zh: '客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 nacos.naming.clean.expired-metadata.expired-time 之后，默认 60 秒）。重连场景在 {fixed:offlineLostByReconnect} 修复（#10975）；节点重启场景直到 {last:offlineLostByRestart} 仍存在（#11890）。'
+        - en: 'This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after {setting:naming.clean.expired-metadata.expired-time}, 60 s by default). Nacos {fixed:offlineLostByReconnect} fixed it for reconnects (#10975). After a restart of a node it happens up to {last:offlineLostByRestart} (#11890).'
+          zh: '客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 {setting:naming.clean.expired-metadata.expired-time} 之后，默认 60 秒）。重连场景在 {fixed:offlineLostByReconnect} 修复（#10975）；节点重启场景直到 {last:offlineLostByRestart} 仍存在（#11890）。'
     # The provider has deregistered; only the connection that it had to a failed node is left.
     reconnect:
       title: {en: 'The offline state of {subject} was deleted while its earlier connection was still held', zh: '{subject} 的旧连接尚未清除，其下线状态已被删除'}
@@ -417,8 +417,8 @@ operation-failed:
         en: 'On 3.x the old admin and console APIs are switched off. Nothing was changed.'
         zh: '3.x 默认关闭旧的管理与控制台接口，没有产生任何变更。'
       advice:
-        - en: 'Use /nacos/v3/admin/ns/instance, or set nacos.core.api.compatibility.admin.enabled=true.'
-          zh: '请使用 /nacos/v3/admin/ns/instance，或设置 nacos.core.api.compatibility.admin.enabled=true。'
+        - en: '{if >=3}Use {path:instance}, or set {setting:api.compatibility.admin.enabled}=true.{/}'
+          zh: '{if >=3}请使用 {path:instance}，或设置 {setting:api.compatibility.admin.enabled}=true。{/}'
     # 3.2 and later have no API of that version.
     404:
       case: legacy
@@ -429,8 +429,8 @@ operation-failed:
         en: 'Nacos {since:legacyAPIsGone} and later have no v1 and v2 APIs. Nothing was changed.'
         zh: 'Nacos {since:legacyAPIsGone} 起没有 v1 和 v2 接口，没有产生任何变更。'
       advice:
-        - en: 'Use the v3 API (/nacos/v3/admin/ns/instance), or install the plugin nacos-api-legacy-adapter on all nodes.'
-          zh: '请使用 v3 接口（/nacos/v3/admin/ns/instance），或在所有节点上安装插件 nacos-api-legacy-adapter。'
+        - en: '{if >=3}Use the v3 API ({path:instance}), or install the plugin nacos-api-legacy-adapter on all nodes.{/}'
+          zh: '{if >=3}请使用 v3 接口（{path:instance}），或在所有节点上安装插件 nacos-api-legacy-adapter。{/}'
     # The node could not do it.
     5xx:
       case: unfinished
@@ -565,8 +565,8 @@ requests-refused:
       advice:
         - en: 'Check which user the client on {detail} logs in as, and whether that user may write to its namespace. If authentication was just switched on, the client may not log in at all.'
           zh: '请检查 {detail} 上的客户端以哪个用户登录，以及该用户是否有其命名空间的写权限。若刚开启鉴权，客户端可能根本没有登录。'
-        - en: 'On 3.3.0 and later clients must log in unless nacos.core.auth.enabled=false is set. An upgrade alone can lock them out.'
-          zh: '3.3.0 起，除非设置 nacos.core.auth.enabled=false，客户端都必须登录：仅升级版本就可能使其被拒绝。'
+        - en: 'On 3.3.0 and later clients must log in unless {setting:auth.enabled}=false is set. An upgrade alone can lock them out.'
+          zh: '3.3.0 起，除非设置 {setting:auth.enabled}=false，客户端都必须登录：仅升级版本就可能使其被拒绝。'
     # Only who asks is known.
     unnamed:
       title: {en: '{node} refuses the registrations and heartbeats of {detail} ({status})', zh: '{node} 拒绝 {detail} 的注册与心跳（{status}）'}
@@ -599,8 +599,8 @@ requests-refused:
       title: {en: '{node} has switched off the API by which {key} registers (410)', zh: '{node} 已停用 {key} 注册所用的接口（410）'}
       text: {en: '{unserved} The v1 and v2 APIs for clients are switched off.', zh: '{unserved}面向客户端的 v1 和 v2 接口已停用。'}
       advice:
-        - en: 'Upgrade the client on {detail} to 2.x or later, or set nacos.core.api.compatibility.client.enabled=true on all nodes.'
-          zh: '请将 {detail} 上的客户端升级到 2.x 或更高版本，或在所有节点上设置 nacos.core.api.compatibility.client.enabled=true。'
+        - en: 'Upgrade the client on {detail} to 2.x or later, or set {setting:api.compatibility.client.enabled}=true on all nodes.'
+          zh: '请将 {detail} 上的客户端升级到 2.x 或更高版本，或在所有节点上设置 {setting:api.compatibility.client.enabled}=true。'
     # The path is not found, and the version is unknown or should have it.
     missing:
       title: {en: '{node} does not serve the path by which {key} registers ({status})', zh: '{node} 不提供 {key} 注册所用的路径（{status}）'}

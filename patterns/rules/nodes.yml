@@ -10,8 +10,8 @@ cluster-misconfigured:
         en: 'The other nodes know it by another address, so they refuse its reports and its forwarded requests. It also disagrees with them about which node is responsible.'
         zh: '其他节点以另一地址认识它：它的上报和转发会被拒绝，它计算出的责任节点也与其他节点不同。'
       advice:
-        - en: 'Set nacos.inetutils.ip-address of {affected} to its address in cluster.conf (for host names: nacos.inetutils.prefer-hostname-over-ip=true), and restart it. If {detail} is right, write it into cluster.conf on every node.'
-          zh: '把 {affected} 的 nacos.inetutils.ip-address 设为 cluster.conf 中它的地址（若其中写的是主机名，则设置 nacos.inetutils.prefer-hostname-over-ip=true），然后重启。若 {detail} 才是正确地址，请写入每个节点的 cluster.conf。'
+        - en: 'Set {setting:inetutils.ip-address} of {affected} to its address in cluster.conf (for host names: {setting:inetutils.prefer-hostname-over-ip}=true), and restart it. If {detail} is right, write it into cluster.conf on every node.'
+          zh: '把 {affected} 的 {setting:inetutils.ip-address} 设为 cluster.conf 中它的地址（若其中写的是主机名，则设置 {setting:inetutils.prefer-hostname-over-ip}=true），然后重启。若 {detail} 才是正确地址，请写入每个节点的 cluster.conf。'
     # Its list cannot be read.
     unreadable:
       title: {en: '{affected} cannot read its cluster.conf: {detail}', zh: '{affected} 无法读取 cluster.conf：{detail}'}
@@ -52,8 +52,8 @@ cluster-misconfigured:
         en: 'The line is missing or mistyped in that cluster.conf, or the node at {detail} uses a wrong address. The requests that it forwards are refused.'
         zh: '要么该处缺少或写错了这一行，要么 {detail} 背后的节点使用了错误的地址。它转发的请求会被拒绝。'
       advice:
-        - en: 'Compare cluster.conf on all nodes: each must list {detail} in the same form. If that address is wrong, set nacos.inetutils.ip-address on the node that uses it.'
-          zh: '对比所有节点的 cluster.conf：每个都应有 {detail}，且写法一致。若它不是集群使用的地址，请在使用它的节点上设置 nacos.inetutils.ip-address。'
+        - en: 'Compare cluster.conf on all nodes: each must list {detail} in the same form. If that address is wrong, set {setting:inetutils.ip-address} on the node that uses it.'
+          zh: '对比所有节点的 cluster.conf：每个都应有 {detail}，且写法一致。若它不是集群使用的地址，请在使用它的节点上设置 {setting:inetutils.ip-address}。'
     # Several nodes run at one time, each by itself.
     standalone:
       title:
@@ -92,8 +92,8 @@ cluster-risk:
         en: 'A starting node fetches all instances in one gRPC message, which may have 10 MiB. Without it the node lacks instances, and its consumers do not call them.'
         zh: '节点启动时用一条 gRPC 消息获取全部实例，该消息上限为 10 MiB。取不到时节点会缺少实例，它的消费者不会调用这些实例。'
       advice:
-        - en: 'Before a restart, make the metadata smaller, or start the servers with a higher -Dnacos.remote.client.grpc.maxinbound.message.size. 2.5.1 ignores that setting (#13913); 3.0.3 loaded 12 MB without it.'
-          zh: '重启之前请减小元数据，或以更大的 -Dnacos.remote.client.grpc.maxinbound.message.size 启动服务端。2.5.1 不读取该配置（#13913）；3.0.3 无需设置即可加载 12 MB。'
+        - en: 'Before a restart, make the metadata smaller, or start the servers with a higher -D{setting:remote.client.grpc.maxinbound.message.size}. 2.5.1 ignores that setting (#13913); 3.0.3 loaded 12 MB without it.'
+          zh: '重启之前请减小元数据，或以更大的 -D{setting:remote.client.grpc.maxinbound.message.size} 启动服务端。2.5.1 不读取该配置（#13913）；3.0.3 无需设置即可加载 12 MB。'
     pushEnabled:
       title: {en: 'Pushes are switched off on {affected}', zh: '{affected} 已关闭推送'}
       text: {en: 'Consumers are not sent changes, so they keep calling instances that are offline or gone.', zh: '消费者收不到变更，会继续调用已下线或已注销的实例。'}
@@ -340,8 +340,8 @@ peers-refuse:
         en: '{from} sent requests as a member of the cluster, and {to} answered with {status}: the two do not trust each other. Nothing that they send over HTTP arrives. On 1.x that is all data; on later versions it is the member reports.'
         zh: '{from} 以集群成员身份发出的请求被 {to} 以 {status} 拒绝：两者互不信任。它们之间经 HTTP 传递的内容都无法送达：1.x 为全部数据，之后的版本为成员上报。'
       advice:
-        - en: 'Set nacos.core.auth.server.identity.key, nacos.core.auth.server.identity.value and the token secret key to the same values on all nodes. Then restart the nodes one by one.'
-          zh: '在所有节点上把 nacos.core.auth.server.identity.key、nacos.core.auth.server.identity.value 以及令牌密钥设为一致，然后逐个重启。'
+        - en: 'Set {setting:auth.server.identity.key}, {setting:auth.server.identity.value} and the token secret key to the same values on all nodes. Then restart the nodes one by one.'
+          zh: '在所有节点上把 {setting:auth.server.identity.key}、{setting:auth.server.identity.value} 以及令牌密钥设为一致，然后逐个重启。'
   false-positives:
     - {en: 'A scanner or a script that runs on the host of a node is refused in the same way.', zh: '在某节点主机上运行的扫描程序或脚本也会以同样方式被拒绝。'}
   see:
@@ -483,8 +483,8 @@ raft-no-leader:
       advice:
         - en: 'Start a majority of the nodes. A node that is listed as UP may not have started its raft groups yet.'
           zh: '请恢复多数节点。列表中显示为 UP 的节点，其 Raft 组可能尚未启动。'
-        - en: 'On 3.2.4 and later raft also needs the same nacos.core.auth.server.identity.key and .value on all nodes, even with logins off.'
-          zh: '3.2.4 起，即使未开启鉴权，Raft 也要求所有节点的 nacos.core.auth.server.identity.key 和 .value 一致。'
+        - en: 'On 3.2.4 and later raft also needs the same {setting:auth.server.identity.key} and .value on all nodes, even with logins off.'
+          zh: '3.2.4 起，即使未开启鉴权，Raft 也要求所有节点的 {setting:auth.server.identity.key} 和 .value 一致。'
         - {en: '{stored}', zh: '{stored}'}
     # Too few members' logs were read.
     alone:
@@ -560,8 +560,8 @@ switch-changed:
         en: '{detail}=false was set through {affected}. Since then every node thinks that it is responsible for everything and forwards nothing. The lists of the nodes become more and more different.'
         zh: '经 {affected} 设置了 {detail}=false。此后每个节点都认为自己负责全部数据且不再转发请求，各节点的列表会逐渐不一致。'
       advice:
-        - en: 'Set it back: PUT /nacos/v1/ns/operator/switches?entry={detail}&value=true (v2: /nacos/v2/ns/operator/switches, 3.x: /nacos/v3/admin/ns/ops/switches).'
-          zh: '恢复设置：PUT /nacos/v1/ns/operator/switches?entry={detail}&value=true（v2 为 /nacos/v2/ns/operator/switches，3.x 为 /nacos/v3/admin/ns/ops/switches）。'
+        - en: 'Set it back: PUT {path:switches}?entry={detail}&value=true.'
+          zh: '恢复设置：PUT {path:switches}?entry={detail}&value=true。'
     # The checks of heartbeats.
     check:
       title: {en: 'Somebody switched off the heartbeat checks', zh: '有人关闭了心跳检查（开关 check）'}
@@ -652,8 +652,8 @@ upgrade-unfinished:
       advice:
         - en: 'If it lasts, turn off double writing (doubleWriteEnabled=false); then you cannot go back to 1.x.'
           zh: '如果一直如此，请关闭双写（doubleWriteEnabled=false）；关闭后无法再降级到 1.x。'
-        - en: 'curl -X PUT ''http://NODE:8848/nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false'''
-          zh: 'curl -X PUT ''http://节点:8848/nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false'''
+        - en: '{if <3}curl -X PUT ''http://NODE:8848{path:switches}?entry=doubleWriteEnabled&value=false''{/}'
+          zh: '{if <3}curl -X PUT ''http://节点:8848{path:switches}?entry=doubleWriteEnabled&value=false''{/}'
     # Some nodes are of 1.x, and those of 2.x work as they do.
     halfway:
       title: {en: 'The upgrade is not finished: {releases}', zh: '升级尚未完成：{releases}'}

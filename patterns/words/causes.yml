@@ -130,6 +130,7 @@ OperationEffect.Reason:
   failed: {en: 'the request failed', zh: '请求失败'}
   clockUnknown: {en: 'the clock difference of that node is not known, so its times cannot be compared', zh: '该节点的时钟无从校准，时间不可比较'}
   otherCluster: {en: 'nothing changed, because the request named another Nacos cluster', zh: '没有任何变化：请求指定了其他 Nacos 集群'}
+  secondCopy: {en: 'it removed one connection, but may hold an earlier one from before a node restarted', zh: '它移除了一个连接，但可能仍持有节点重启之前的旧连接'}
   twin: {en: 'the address stays listed, because it has a second instance', zh: '该地址还有另一个实例，因此仍在列表中'}
   otherKind: {en: 'nothing was removed, because the request and the instance do not match: one is ephemeral, the other is persistent', zh: '没有移除任何实例：请求针对临时实例而该实例是持久实例，或相反'}
   hiddenBody: {en: 'the parameters are in the request body, which is not logged', zh: '参数在请求体中，而日志不记录请求体'}

@@ -205,11 +205,11 @@ APIWords:
     en: 'it needs a login; set NACOS_USERNAME and NACOS_PASSWORD, or NACOS_ACCESS_TOKEN'
     zh: '需要登录；请设置 NACOS_USERNAME 和 NACOS_PASSWORD，或 NACOS_ACCESS_TOKEN'
   wrongLogin:
-    en: 'the login was refused (HTTP {status}) and is not tried again; check NACOS_USERNAME and NACOS_PASSWORD'
-    zh: '登录被拒绝（HTTP {status}），不会重试；请核对 NACOS_USERNAME 和 NACOS_PASSWORD'
+    en: 'the login was refused (HTTP {status}) and is not tried again for five minutes; check NACOS_USERNAME and NACOS_PASSWORD'
+    zh: '登录被拒绝（HTTP {status}），五分钟内不会重试；请核对 NACOS_USERNAME 和 NACOS_PASSWORD'
   forbidden:
-    en: 'it refuses {path} to this account. Name the members with --member, or let an administrator grant read access: curl -X POST ''http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'' (on 3.x /v3/auth/permission)'
-    zh: '该账号无权访问 {path}。请用 --member 给出成员，或请管理员授予只读权限：curl -X POST ''http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN''（3.x 为 /v3/auth/permission）'
+    en: 'it refuses {path} to this account. Name the members with --member, or let an administrator grant read access: curl -X POST ''http://NODE:8848{path:permission}?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'''
+    zh: '该账号无权访问 {path}。请用 --member 给出成员，或请管理员授予只读权限：curl -X POST ''http://NODE:8848{path:permission}?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'''
   redirect: {en: 'it answers with a redirect (HTTP {status}), which is not followed; give the target address', zh: '返回了重定向（HTTP {status}），不会跟随；请给出目标地址'}
   noAPI:
     en: 'it has no Nacos API at {path} (HTTP {status}); check the port (usually 8848) and the context path'
@@ -221,11 +221,11 @@ APIWords:
   tooManyNamespaces: {en: 'there are more than {count} namespaces', zh: '命名空间超过 {count} 个'}
   tooManyInstances: {en: 'it has more than {count} services and instances', zh: '其服务和实例超过 {count} 个'}
   memberLeft: {en: 'it is no longer a member of the cluster', zh: '它已不再是集群成员'}
-  watching: {en: 'watching the cluster, asking the nodes every {seconds} s', zh: '正在跟踪集群，每 {seconds} 秒询问一次节点'}
+  watching: {en: 'watching the cluster, asking the nodes every {seconds} s, with times in {zone}', zh: '正在跟踪集群，每 {seconds} 秒询问一次节点，时间按 {zone} 显示'}
   collected: {en: 'the answers of the nodes are in {file}', zh: '各节点的应答保存在 {file} 中'}
   forbiddenNamespace:
-    en: 'this account may not read the namespace {namespace}. Use --only-namespace, or let an administrator grant read access: curl -X POST ''http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'' (on 3.x /v3/auth/permission)'
-    zh: '该账号无权读取命名空间 {namespace}。请使用 --only-namespace，或请管理员授予只读权限：curl -X POST ''http://NODE:8848/nacos/v1/auth/permissions?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN''（3.x 为 /v3/auth/permission）'
+    en: 'this account may not read the namespace {namespace}. Use --only-namespace, or let an administrator grant read access: curl -X POST ''http://NODE:8848{path:permission}?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'''
+    zh: '该账号无权读取命名空间 {namespace}。请使用 --only-namespace，或请管理员授予只读权限：curl -X POST ''http://NODE:8848{path:permission}?role=ROLE&resource=*&action=r&accessToken=ADMIN_TOKEN'''
   wrongToken:
     en: 'it refuses NACOS_ACCESS_TOKEN, which has expired or lacks the permission resource=*&action=r'
     zh: 'NACOS_ACCESS_TOKEN 被拒绝：已过期，或缺少 resource=*&action=r 权限'

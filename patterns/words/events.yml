@@ -260,6 +260,9 @@ connections-checked:
     en: 'how many gRPC clients this node has, or how many of them have fallen silent'
     zh: '本节点有多少 gRPC 客户端，或其中有多少已没有消息'
   not: {en: 'which clients they are', zh: '不能说明是哪些客户端'}
+subscribing:
+  proves: {en: 'this application asks Nacos for the instances of that service', zh: '本应用向 Nacos 订阅该服务的实例'}
+  not: {en: 'that it got a list', zh: '不能证明已收到列表'}
 registering:
   proves: {en: 'this application asks Nacos to register that instance', zh: '本应用请求 Nacos 注册该实例'}
   not: {en: 'that a server accepted it, or that any node lists it', zh: '不能证明服务端已接受，也不能证明节点已列出该实例'}
@@ -370,6 +373,9 @@ still-starting:
 node-started:
   proves: node-starting
   not: node-starting
+part-started:
+  proves: {en: 'the HTTP API or the console of the server answers from now on', zh: '服务端的 HTTP 接口或控制台从此开始应答'}
+  not: {en: 'that the node has loaded all instances', zh: '不能证明节点已加载全部实例'}
 node-stopping:
   proves: {en: 'the server process is shutting down normally', zh: '服务进程正在自行关闭'}
   not: {en: 'who asked for it', zh: '不能证明由谁发起'}

@@ -195,6 +195,37 @@ shutDown:
       zh: '请确认 {nodes} 重新启动；若不再使用，请将其从 cluster.conf 中移除。在此期间请勿发布。'
   many: {en: '{count} nodes were shut down', zh: '{count} 个节点已正常关闭'}
   manyAdvice: {en: 'Check that they come up again, and do not deploy meanwhile.', zh: '请确认这些节点重新启动，在此期间请勿发布。'}
+podStillDown:
+  title: stillDown
+  text: stillDown
+  advice:
+    - {en: 'Find out why the pod of {nodes} does not come back (kubectl describe pod).', zh: '请查明 {nodes} 的 Pod 为何没有恢复（kubectl describe pod）。'}
+  many: stillDown
+  manyAdvice: {en: 'Find out why their pods do not come back (kubectl describe pod).', zh: '请查明这些 Pod 为何没有恢复（kubectl describe pod）。'}
+podShutDown:
+  title: shutDown
+  text: shutDown
+  advice:
+    - {en: 'Check that the next pod of {nodes} becomes ready, and do not deploy meanwhile.', zh: '请确认 {nodes} 的新 Pod 变为就绪，在此期间请勿发布。'}
+  many: shutDown
+  manyAdvice: shutDown
+restartedByAnswers:
+  title: restarted
+  ongoing: {en: '{nodes} has stopped, and may be restarting', zh: '{nodes} 已停止，可能正在重启'}
+  text:
+    en: 'For {time} {nodes} refused connections, and the other members missed it. Only its logs show whether it was shut down or crashed.'
+    zh: '{time} 内 {nodes} 拒绝连接，其他成员也无法访问它。它是被关闭还是崩溃，只有其日志能够说明。'
+  advice:
+    - {en: 'Unless this is maintenance, find out why {nodes} stopped.', zh: '若不是计划内的维护，请查明 {nodes} 停止的原因。'}
+  many: restarted
+downByAnswers:
+  title: down
+  ongoing: {en: '{nodes} is down', zh: '{nodes} 已停止'}
+  text: restartedByAnswers
+  advice:
+    - {en: 'Find out why {nodes} stopped, and what keeps it from starting.', zh: '请查明 {nodes} 停止的原因，以及它为何迟迟未能启动。'}
+  many: down
+  manyAdvice: down
 left:
   title: {en: '{nodes} left the cluster', zh: '{nodes} 已退出集群'}
   text: {en: '{nodes} was removed from the members.', zh: '{nodes} 已从成员列表中移除。'}

@@ -92,6 +92,27 @@ PatternWords:
     zh: '取到了字段 ''{name}''，值为 ''{captured}''，但 ''fields'' 中没有写'
 
 # What is said of a logged error, around the words of its pattern.
+# Advice whose Nacos version is not known, and mistakes in its conditions.
+AdviceWords:
+  before: {en: 'Before {version}: ', zh: '{version} 之前：'}
+  since: {en: 'From {version} on: ', zh: '{version} 起：'}
+  earlierName: {en: 'before {version}: {names}', zh: '{version} 之前为 {names}'}
+  laterName: {en: 'from {version}: {names}', zh: '{version} 起为 {names}'}
+  nameInMajor: {en: '{major}.x: {names}', zh: '{major}.x 为 {names}'}
+  formerName: {en: 'formerly {names}', zh: '原名 {names}'}
+  badCondition:
+    en: "'{text}' is not a condition; write pod, !pod, or a range of versions such as <3, >=2.1 or >=2 <2.2"
+    zh: "'{text}' 不是条件；请写 pod、!pod 或版本范围，如 <3、>=2.1、>=2 <2.2"
+  badLabel:
+    en: "'on {text}' needs a range with one bound, such as <3; use 'if' for others"
+    zh: "'on {text}' 需要只有一个边界的范围，如 <3；其他条件请用 'if'"
+  neverApplies: {en: "'{text}' excludes every version here", zh: "'{text}' 在此处排除了所有版本"}
+  unbalanced: {en: 'each condition needs one end, which is a slash in braces', zh: '每个条件都需要一个结束标记，即花括号中的斜杠'}
+  unknownTerm: {en: "there is no '{text}'", zh: "没有 '{text}'"}
+  needsRange:
+    en: "some versions have no '{text}'; put it under a condition that excludes them"
+    zh: "部分版本没有 '{text}'；请将它放在排除这些版本的条件中"
+
 ErrorWords:
   title: {en: '{node} logged an error: {text}', zh: '{node} 记录了错误：{text}'}
   pasted: {en: 'An error was logged: {text}', zh: '日志中有错误：{text}'}
@@ -210,8 +231,8 @@ RiskWords:
     en: '{condition.en}, a single server can reset raft. It {loss.en}. {reset.en}'
     zh: '{condition.zh}，单机可重置 Raft。这{loss.zh}。{reset.zh}'
   raftPeers:
-    en: '{condition.en} and the group has no leader, POST the command resetPeers with the same full list A:7848,B:7848,C:7848 to /nacos/v1/core/ops/raft (3.x: /nacos/v3/admin/core/ops/raft) on every node. That overrides the safety of raft, but needs no restart and deletes nothing. It was tried on clusters of 2.2 and later; elsewhere, give the nodes their old addresses back.'
-    zh: '{condition.zh}且该组没有 Leader，请向每个节点的 /nacos/v1/core/ops/raft（3.x：/nacos/v3/admin/core/ops/raft）POST 命令 resetPeers，取值均为同一份完整列表 A:7848,B:7848,C:7848。这会绕过 Raft 自身的安全保护，但无需重启，也不删除数据。该方法已在 2.2 及以上的集群中验证；其他情况请恢复各节点原来的地址。'
+    en: '{condition.en} and the group has no leader, POST the command resetPeers with the same full list A:7848,B:7848,C:7848 to {path:raft} on every node. {if >=3}3.x answers "success" even if that fails, so check the leaders with nacoscope status.{/} The command overrides the safety of raft, but needs no restart and deletes nothing. It was tried on clusters of 2.2 and later; elsewhere, give the nodes their old addresses back.'
+    zh: '{condition.zh}且该组没有 Leader，请向每个节点的 {path:raft} POST 命令 resetPeers，取值均为同一份完整列表 A:7848,B:7848,C:7848。{if >=3}3.x 即使失败也返回 success，请用 nacoscope status 核对 Leader。{/}该命令会绕过 Raft 自身的安全保护，但无需重启，也不删除数据。该方法已在 2.2 及以上的集群中验证；其他情况请恢复各节点原来的地址。'
 
 # What to do about an error that no pattern explains, by the family that its words put it in.
 extension ErrorHeuristics.Family:

@@ -280,6 +280,7 @@ WordingSummary:
   missed: {en: '{nodes} kept listing it', zh: '{nodes} 仍列出该实例'}
   missedFor: {en: '{nodes} kept listing it for {time}', zh: '{nodes} 仍列出该实例，持续 {time}'}
   atLeast: {en: 'at least {time}', zh: '至少 {time}'}
+  upTo: {en: 'up to {time}', zh: '最长 {time}'}
   onAndOff: {en: '{time} in all, on and off', zh: '累计 {time}（断断续续）'}
   mayHaveMissed: {en: '{nodes} may have missed the change', zh: '{nodes} 可能没有收到该变更'}
   stillListed: {en: '{nodes} still listed it {time} later, when the logs end', zh: '{time} 后日志结束时，{nodes} 仍列出该实例'}
@@ -431,6 +432,9 @@ WordingList:
   noList:
     en: 'No log line and no current list shows the state on {node}.'
     zh: '没有日志或最新的列表能说明 {node} 上的状态。'
+  onlyDefault:
+    en: 'The list of {node} ({source}) may cover only the Nacos cluster DEFAULT, and this instance may be in another. Add its clusterName to the request, or ask all nodes with nacos://.'
+    zh: '{node} 的列表（{source}）可能只包含 Nacos 集群 DEFAULT，而该实例可能属于其他集群。请在请求中加上它的 clusterName，或用 nacos:// 询问所有节点。'
   partial:
     en: 'The list of {node} ({source}) may be paged or filtered, so it does not show that an instance is absent. Save the whole list together with its command.'
     zh: '{node} 的列表（{source}）可能经过分页或过滤，不能说明某个实例不存在。请把完整列表连同命令一起保存。'
@@ -716,6 +720,9 @@ ListingState:
 
 # Parts of tasks that depend on the state of the nodes when the logs end.
 WordingTask:
+  successProvesNothing:
+    en: 'Nacos 3.x answers "success" even if the command fails, so check that status shows a leader.'
+    zh: 'Nacos 3.x 即使命令失败也返回 success，请确认 status 显示有 Leader。'
   allNodes: {en: 'all nodes', zh: '所有节点'}
   someNode: {en: 'a node', zh: '某节点'}
   openPort: {en: 'Open port {port} between all nodes.', zh: '请在所有节点之间放通 {port} 端口。'}
@@ -1254,6 +1261,9 @@ WordingRootCause:
 
 # What the status of a pod shows: titles, details, advice and rows of the timeline.
 WordingPod:
+  earlierFile:
+    en: '{location} (an earlier file of that name, such as that of the previous pod)'
+    zh: '{location}（同名的较早文件，例如上一个 Pod 的）'
   context:
     en: 'context {name}'
     zh: '上下文 {name}'
@@ -1321,8 +1331,8 @@ WordingPod:
     en: 'Kubernetes did not start the Nacos container in that time.'
     zh: '在此期间 Kubernetes 没有启动 Nacos 容器。'
   limit:
-    en: 'Kubernetes reports OOMKilled, and the limit is {size}.'
-    zh: 'Kubernetes 报告 OOMKilled，限额为 {size}。'
+    en: 'Kubernetes reports OOMKilled, and the limit is now {size}.'
+    zh: 'Kubernetes 报告 OOMKilled，当前限额为 {size}。'
   noLimit:
     en: 'Kubernetes reports OOMKilled, and the container has no limit of its own.'
     zh: 'Kubernetes 报告 OOMKilled，而该容器自身没有内存限额。'

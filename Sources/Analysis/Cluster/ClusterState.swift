@@ -141,7 +141,10 @@ package final class ClusterState {
     let node = Int(event.node.rawValue)
     nodes[node].observe(&event, isConnection: isOfConnection(event))
     // Checked here because a call that borrows part of a value under mutation copies that part (Swift 6.3).
-    if event.kind == .healthyListChanged { observeMembers(event) }
+    if event.kind == .healthyListChanged {
+      observeMembers(event)
+      if event.dropsMember, nodes[node].starting == nil { connectivity.recordDrop(at: event.at) }
+    }
     if NodeState.mayBegin(event), nodes[node].begins(event) { restart(event) }
     switch event.kind {
     case .register:

@@ -205,12 +205,14 @@ extension EventKind {
   private var causalRank: UInt8 {
     switch self {
     case .zoneSeen: 0
-    case .nodeStopping, .nodeStarting, .nodeStarted, .selfAddress, .version, .upgradedToV2,
+    case .nodeStopping, .nodeStarting, .nodeStarted, .partStarted, .selfAddress, .version,
+      .upgradedToV2,
       .upgradePending, .identityChecked, .shellOnWindows:
       1
     case .memberReportFailed, .memberUnhealthy, .memberState, .memberList, .healthyListChanged,
       .memberLookup, .membersAwaited, .membersUnreadable, .selfUnlisted, .strangerReported,
-      .portUnanswered, .connected, .registering, .listReceived, .listEmptied, .consumerAdded,
+      .portUnanswered, .connected, .registering, .subscribing, .listReceived, .listEmptied,
+      .consumerAdded,
       .consumerChanged, .consumerDropped, .pushReceived, .connectionLost, .springStarting,
       .springStarted, .failoverSwitched, .clientStarted,
       .reached,

@@ -5,8 +5,13 @@ package import Primitives
 // What the answers of the members and pasted lists change about the conclusions from the logs.
 extension Assessment {
   /// Removes the issues that complete answers refute, and names the instance of a lag that their differences confirm.
-  package mutating func settleIssues(by answers: Registry, differences: [Finding]) {
-    guard answers.isComplete else { return }
+  package mutating func settleIssues(
+    by answers: Registry, differences: [Finding], name: (String) -> InputText
+  ) {
+    guard answers.isComplete else {
+      // An instance that each lagging node has dropped needs no answer from the others.
+      return unresolvedIssues.removeAll { $0.isLag && answers.showsRemoval(of: $0, name: name) }
+    }
     unresolvedIssues = unresolvedIssues.compactMap { logged in
       guard !answers.refutes(logged) else { return nil }
       let service = Registry.Service(logged.subject)
@@ -48,16 +53,41 @@ extension Assessment {
       !$0.isOver && !$0.isMild && $0.blockage.window(for: [.distro, .raft]) != nil
     }
     for (problem, details) in faults {
+      if problem.kind == .down { extendLoggedOutage(by: problem) }
       let isLogged =
-        problem.kind == .majorityLost || problem.kind == .clientsCut
-        ? nodeProblems.contains { $0.kind == problem.kind && $0.accounts(for: problem) }
-        : logged.contains { $0.nodes.contains(where: problem.nodes.contains) }
+        switch problem.kind {
+        case .majorityLost, .clientsCut:
+          nodeProblems.contains { $0.kind == problem.kind && $0.accounts(for: problem) }
+        case .down:
+          nodeProblems.contains {
+            !$0.isFromAnswers && $0.nodes == problem.nodes && !$0.isMinor
+              && $0.accounts(for: problem)
+          }
+        default: logged.contains { $0.nodes.contains(where: problem.nodes.contains) }
+        }
       guard !isLogged else { continue }
       var added = problem
       added.findings = differences(explainedBy: problem, details).map(\.id)
       nodeProblems.append(added)
     }
     nodeProblems = nodeProblems.sorted(on: { $0.interval.from ?? .max }, by: <)
+  }
+
+  /// Reopens the outage of a node whose logs say that it is up, while it still refuses connections.
+  private mutating func extendLoggedOutage(by refusal: NodeProblem) {
+    guard !refusal.isOver,
+      let index = nodeProblems.lastIndex(where: {
+        $0.kind == .down && !$0.isFromAnswers && !$0.hasLeft && $0.nodes == refusal.nodes
+          && $0.isOver && $0.end >= refusal.start
+      })
+    else { return }
+    let logged = nodeProblems[index]
+    nodeProblems[index].isOver = false
+    nodeProblems[index].interval.to = max(logged.end, refusal.end)
+    (nodeProblems[index].title, nodeProblems[index].text) = (refusal.title, refusal.text)
+    (nodeProblems[index].advice, nodeProblems[index].wording) = (refusal.advice, refusal.wording)
+    nodeProblems[index].isPlanned = logged.isPlanned && refusal.isPlanned
+    nodeProblems[index].minSeverity = max(logged.minSeverity, refusal.minSeverity)
   }
 
   /// Attributes the differences between the lists to the problems that the logs show.
@@ -125,6 +155,15 @@ extension Assessment.UnresolvedIssue {
 }
 
 extension Registry {
+  /// Whether all nodes of an issue have answered, and none of them lists its instance.
+  fileprivate func showsRemoval(of issue: Assessment.UnresolvedIssue, name: (String) -> InputText)
+    -> Bool
+  {
+    let asked = answering.filter { issue.nodes.contains(name($0.address)) }
+    return !asked.isEmpty && asked.count == issue.nodes.count
+      && asked.allSatisfy { lists(issue.subject, on: $0) == false }
+  }
+
   /// Whether complete answers show that an issue from the logs is over.
   fileprivate func refutes(_ issue: Assessment.UnresolvedIssue) -> Bool {
     guard let service = Service(issue.subject) else {

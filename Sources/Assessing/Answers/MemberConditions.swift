@@ -17,6 +17,7 @@ package struct MemberConditions: Sendable {
       case .fault(let fault) where fault.problem.kind == .missingCopy: 0
       // No restart takes away a majority, unless it is a fault too.
       case .fault(let fault) where fault.problem.kind == .majorityLost: patience.differenceMs
+      case .fault(let fault) where fault.problem.kind == .down: patience.differenceMs
       case .fault: patience.faultMs
       case .risk(let risk): risk.variant == .unhealthy ? patience.healthMs : 0
       }
@@ -61,6 +62,11 @@ package struct MemberConditions: Sendable {
     open.sorted { $0.key < $1.key }.map(\.value).filter(\.isLasting) + ended
   }
   var hasUnconfirmed: Bool { open.values.contains { !$0.isLasting } }
+
+  /// When a condition that is still open was first seen, in this run or an earlier one.
+  func start(of condition: Condition) -> Int64? {
+    open[condition.key]?.began ?? resumed[condition.key]
+  }
 
   /// The lasting faults that continue.
   package var faults: [ClusterMembers.Fault] {

@@ -9,7 +9,7 @@ extension Registry {
   package var clusterMembers: ClusterMembers { ClusterMembers(answering.compactMap(\.facts.view)) }
 
   var presentConditions: [MemberConditions.Condition] {
-    (faults + [lostMajority, lostInstances].compactMap(\.self)).map(
+    (faults + stoppedMembers + [lostMajority, lostInstances].compactMap(\.self)).map(
       MemberConditions.Condition.fault)
       + risks.map(MemberConditions.Condition.risk)
   }
@@ -18,20 +18,58 @@ extension Registry {
   package func isHidden(_ condition: MemberConditions.Condition) -> Bool {
     let heard = Set(answering.map(\.address))
     guard case .fault(let fault) = condition, !heard.isEmpty else { return true }
-    if [.majorityLost, .clientsCut].contains(fault.problem.kind) { return false }
+    if [.majorityLost, .clientsCut, .down].contains(fault.problem.kind) { return false }
     return fault.problem.isRaftOnly || !heard.isSuperset(of: fault.members + fault.observers)
   }
 
-  /// So many members do not answer that Raft has no leader; on 1.x an offline does not need one.
+  /// The lasting conditions; a member that stopped and is no longer listed has left.
+  package var lastingConditions: [MemberConditions.Period] {
+    conditions.lasting.map { period in
+      guard case .fault(var fault) = period.condition, fault.problem.kind == .down,
+        period.ended != nil,
+        !members.contains(where: { fault.members.contains($0.address) })
+      else { return period }
+      var departure = period
+      fault.problem.hasLeft = true
+      departure.condition = .fault(fault)
+      return departure
+    }
+  }
+
+  /// Whether the other members miss one that does not answer, or show no member lists.
   ///
   /// A member that its peers still reach is silent only to us.
+  private func isAway(_ member: Member, _ views: ClusterMembers) -> Bool {
+    let states = views.states(of: member.address).map(\.state)
+    return member.answersSince == nil
+      && (states.isEmpty || states.contains { $0?.isMissed == true })
+  }
+
+  /// The members whose process has ended during this run, and does not answer again yet.
+  ///
+  /// Answers cannot tell a shutdown from a crash, so each is maintenance while it takes no longer and leaves a majority.
+  private var stoppedMembers: [ClusterMembers.Fault] {
+    let (views, hasMajority) = (clusterMembers, 2 * answering.count > members.count)
+    return members.filter { $0.answersSince == nil }.compactMap { member in
+      var fault = ClusterMembers.Fault(.down, .proved, members: [member.address])
+      // Its peers see it back some time before it answers.
+      let began = conditions.start(of: .fault(fault))
+      guard
+        began != nil
+          || member.hasAnswered && member.hasRefused && hasMajority && isAway(member, views)
+      else { return nil }
+      let now = span.to ?? 0
+      fault.problem.isOrderly = true
+      fault.problem.isPlanned = hasMajority && now - (began ?? now) <= NodeProblemFinder.plannedMs
+      fault.problem.memberCount = members.count
+      return fault
+    }
+  }
+
+  /// So many members do not answer that Raft has no leader; on 1.x an offline does not need one.
   private var lostMajority: ClusterMembers.Fault? {
     let (views, listed) = (clusterMembers, members.filter { !$0.facts.isUnlisted })
-    let away = listed.filter { member in
-      let states = views.states(of: member.address).map(\.state)
-      return member.answersSince == nil
-        && (states.isEmpty || states.contains { $0?.isMissed == true })
-    }
+    let away = listed.filter { isAway($0, views) }
     guard listed.count > 2, 2 * away.count >= listed.count, away.count < listed.count,
       !answering.isEmpty, !members.contains(where: { $0.version?.hasPrefix("1.") == true })
     else { return nil }

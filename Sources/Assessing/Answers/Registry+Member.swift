@@ -14,6 +14,9 @@ extension Registry {
     package var lists: Lists = [:]
     /// True if the member failed to answer earlier in the run.
     var wasSilent = false
+    package internal(set) var hasAnswered = false
+    /// True if the member has refused a connection since its last answer, as one does whose process has ended.
+    var hasRefused = false
     /// Since when the member may have had incomplete lists: it had just started, or lacked most services.
     var doubtfulSince: Int64?
     var lacksMost = false

@@ -81,14 +81,17 @@ package struct Registry: Sendable {
     }.sorted(on: { ($0.address.utf8.count, $0.address) }, by: <)
   }
 
-  /// Replaces the failures with those of the latest read.
-  package mutating func setFailures(_ reasons: [String: Bilingual], at time: Int64) {
+  /// Replaces the failures with those of the latest read; `refusing` are the members that rejected the connection.
+  package mutating func setFailures(
+    _ reasons: [String: Bilingual], refusing: Set<String> = [], at time: Int64
+  ) {
     failures = reasons.sorted { $0.key < $1.key }.map { source, reason in
       let since = failures.first { $0.source == source }?.since
       return Failure(source: source, reason: reason, since: since ?? time)
     }
     for index in members.indices where reasons[members[index].address] != nil {
       (members[index].answersSince, members[index].wasSilent) = (nil, true)
+      if refusing.contains(members[index].address) { members[index].hasRefused = true }
     }
   }
 
@@ -102,6 +105,7 @@ package struct Registry: Sendable {
     guard let index = members.firstIndex(where: { $0.address == address }) else { return }
     let hasAnswered = members[index].answersSince != nil
     members[index].answersSince = members[index].answersSince ?? time
+    (members[index].hasAnswered, members[index].hasRefused) = (true, false)
     if !hasAnswered, members[index].wasSilent || members[index].facts.view?.hasJustStarted == true {
       members[index].doubtfulSince = time
     }
@@ -153,10 +157,12 @@ package struct Registry: Sendable {
     let loading = members.filter {
       $0.wasSilent && provesAbsence(from: $0) ?? .min > read.lowerBound
     }.map(\.address)
+    // The others take some seconds to miss a member, and only then is a lost majority known to be the cause.
+    let mayLackMajority = 2 * answering.count <= members.count
     differences.update(
       members, services: services ?? self.services.union(differences.services), during: read
     ) {
-      $0.kind == .missing && $0.affected.contains(where: loading.contains)
+      mayLackMajority || $0.kind == .missing && $0.affected.contains(where: loading.contains)
         ? patience.faultMs : waits($0.kind)
     }
     if services == nil, !answering.isEmpty {
@@ -213,7 +219,9 @@ package struct Registry: Sendable {
 
   /// A hash that changes when a lasting difference, a condition or a failure begins, changes or ends.
   package var fingerprint: Int {
-    let keys = failures.map(\.source) + conditions.starts.keys.sorted()
+    let keys =
+      failures.map(\.source) + conditions.starts.keys.sorted()
+      + conditions.faults.filter(\.problem.isPlanned).flatMap(\.members)
     return (differences.lasting + differences.ended).reduce(keys.hashValue) { $0 &+ $1.hashValue }
   }
 

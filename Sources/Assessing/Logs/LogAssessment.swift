@@ -97,18 +97,13 @@ package struct LogAssessment {
     }
   }
 
-  /// The problems, with the outages of pods in place of those that they explain.
-  package func problems(
+  /// The findings and problems, with the outages of pods in place of the problems that they explain.
+  package func conclusions(
     with outages: [(outage: PodOutage, node: NodeID?)], at now: Instant,
     _ clusterState: ClusterState
-  ) -> [NodeProblem] {
-    // An eviction says more than the creation of the next pod.
-    let ordered =
-      outages.filter { $0.outage.cause != .created }
-      + outages.filter { $0.outage.cause == .created }
-    return ordered.reduce(problems) {
-      NodeProblemFinder.merging($1.outage, of: $1.node, into: $0, at: now, clusterState)
-    }
+  ) -> (findings: [Finding], problems: [NodeProblem]) {
+    let merged = NodeProblemFinder.merging(outages, into: problems, at: now, clusterState)
+    return (Self.excusingMaintenance(triage.findings, merged), merged)
   }
 
   /// Gives each problem the indices of the findings that it caused.

@@ -40,7 +40,11 @@ extension NodeProblemFinder {
   ) -> Int? {
     let all = problems.all
     guard let span = operation.span else { return nil }
-    if lag.isHeldTwice { return all.lastIndex { $0.blocksChanges && $0.began <= span.to } }
+    if let reconnectedAt = lag.reconnectedAt {
+      let earlier = all.indices.filter { all[$0].blocksChanges && all[$0].began <= span.to }
+      return earlier.last { all[$0].began <= reconnectedAt + Tolerance.reconnectBeforeLoss }
+        ?? earlier.last
+    }
     // A lag is the fault itself, and no effect of its recovery.
     let fitting = problems.blocking([.distro, .raft], at: span.to).filter { index in
       let problem = all[index]

@@ -41,6 +41,21 @@ extension NodeProblemFinder {
     }
   }
 
+  /// Makes an outage last until the node answers over HTTP, which on 3.x is later than its peers see it back.
+  func extendUntilServing(_ one: inout NodeProblem) {
+    guard one.kind == .down, one.isOver, !one.hasLeft, one.ended > one.began,
+      let node = one.nodes.first,
+      case let state = cluster.state(of: node),
+      let up = state.started.first(where: {
+        $0.at > one.began && abs($0.at - one.ended) <= Tolerance.recovery
+      })?.at
+    else { return }
+    let serving = state.servingTime(afterStartAt: up, asOf: now)
+    guard serving != up else { return }
+    (one.isOver, one.isStarting) = (serving != nil, serving == nil)
+    one.ended = max(one.ended, serving ?? now)
+  }
+
   /// The earliest member loss that lasted until the node restarted.
   ///
   /// It dates the downtime when the node's own logs do not.
@@ -161,7 +176,7 @@ extension NodeProblemFinder {
     for (at, index, isStart) in (changes + departures).sorted(by: { $0.0 < $1.0 }) {
       if isStart { current.insert(index) } else { current.remove(index) }
       let members = current.filter { cluster.wasMember(away[$0].nodes[0], at: at) }
-      if leavesNoMajority(Set(members.map { away[$0].nodes[0] }).count, at: at) {
+      if cluster.leavesNoMajority(Set(members.map { away[$0].nodes[0] }).count, at: at) {
         loss = (loss?.began ?? at, members.union(loss?.parts ?? []))
       } else if let (began, parts) = loss.take() {
         addLostMajority(parts.sorted().map { away[$0] }, from: began, until: at)
@@ -170,12 +185,6 @@ extension NodeProblemFinder {
     if let (began, parts) = loss {
       addLostMajority(parts.sorted().map { away[$0] }, from: began, until: nil)
     }
-  }
-
-  func leavesNoMajority(_ awayCount: Int, at moment: Instant) -> Bool {
-    let count = cluster.memberCount(at: moment)
-    // Two nodes are usually a part of a cluster whose list of members was not read.
-    return count > 2 && 2 * awayCount >= count
   }
 
   private mutating func addLostMajority(_ parts: [NodeProblem], from: Instant, until: Instant?) {
@@ -195,5 +204,13 @@ extension NodeProblemFinder {
     one.evidence = Array(symptoms.prefix(2)) + parts.compactMap(\.evidence.first)
     if symptoms.isEmpty { one.verdict = min(one.verdict, .likely) }
     append(one)
+  }
+}
+
+extension ClusterState {
+  func leavesNoMajority(_ awayCount: Int, at moment: Instant) -> Bool {
+    let count = memberCount(at: moment)
+    // Two nodes are usually a part of a cluster whose list of members was not read.
+    return count > 2 && 2 * awayCount >= count
   }
 }

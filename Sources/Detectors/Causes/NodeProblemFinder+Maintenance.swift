@@ -4,7 +4,7 @@ import Primitives
 // Members that leave, and the orderly stops that are no fault.
 extension NodeProblemFinder {
   /// The longest time that a restart takes on a busy host, or that lies between a member's removal and its stop, in ms.
-  private static let plannedMs = Tolerance.longestStop + Tolerance.longestStart
+  package static let plannedMs = Tolerance.longestStop + Tolerance.longestStart
   /// The longest pause between two nodes of a rolling restart, in ms.
   package static let rolloutPauseMs = OwnDuration.minutes(10)
 
@@ -44,7 +44,9 @@ extension NodeProblemFinder {
   /// True for an orderly stop that takes no longer than it should, has no failed start, and leaves a majority.
   ///
   /// A member that has left no longer counts for the majority.
-  func isPlanned(_ one: NodeProblem) -> Bool {
+  static func isPlanned(_ one: NodeProblem, among found: [NodeProblem], _ cluster: ClusterState)
+    -> Bool
+  {
     guard one.isOrderly, cluster.nodeCount > 1, let node = one.nodes.first,
       one.ended - one.began <= Self.plannedMs,
       !cluster.state(of: node).failedStartStops.contains(where: { one.period.contains($0.at) })
@@ -52,7 +54,7 @@ extension NodeProblemFinder {
     let away = found.borrowed.filter {
       $0.isUnresponsive && !$0.hasLeft && $0.began < one.ended && one.began < $0.ended
     }
-    return one.hasLeft || !leavesNoMajority(Set(away.flatMap(\.nodes)).count, at: one.began)
+    return one.hasLeft || !cluster.leavesNoMajority(Set(away.flatMap(\.nodes)).count, at: one.began)
   }
 }
 

@@ -3,8 +3,51 @@ package import Primitives
 
 // Joins what Kubernetes says about a pod with what the logs show of the same outage.
 extension NodeProblemFinder {
-  /// The problems with one for `outage`, in place of those that it explains; `node` is nil for a pod without logs.
+  /// The problems, with the outages of pods in place of those that they explain; a node is nil for a pod without logs.
   package static func merging(
+    _ outages: [(outage: PodOutage, node: NodeID?)], into problems: [NodeProblem], at now: Instant,
+    _ clusterState: ClusterState
+  ) -> [NodeProblem] {
+    // An eviction says more than the creation of the next pod.
+    let creations = outages.filter { $0.outage.cause == .created }
+    var all = (outages.filter { $0.outage.cause != .created } + creations).reduce(problems) {
+      merging($1.outage, of: $1.node, into: $0, at: now, clusterState)
+    }
+    for case (let outage, let node?) in creations.sorted(by: { $0.outage.began > $1.outage.began })
+    {
+      guard let one = unloggedReplacement(outage, of: node, among: all, at: now, clusterState)
+      else { continue }
+      all.insert(one, at: all.firstIndex { $0.began > one.began } ?? all.count)
+    }
+    for index in all.indices where all[index].pod != nil {
+      all[index].isPlanned = isPlanned(all[index], among: all, clusterState)
+    }
+    return all
+  }
+
+  /// The replacement of a pod at the beginning of a rollout, whose witnesses have since lost their own logs.
+  private static func unloggedReplacement(
+    _ creation: PodOutage, of node: NodeID, among problems: [NodeProblem], at now: Instant,
+    _ clusterState: ClusterState
+  ) -> NodeProblem? {
+    let (began, state) = (Instant(creation.began), clusterState.state(of: node))
+    guard let start = state.started.first, start.at >= began, !state.restarts.contains(start),
+      let end = state.servingTime(afterStartAt: start.at, asOf: now), end - began <= plannedMs,
+      !problems.contains(where: { $0.kind == .down && $0.nodes == [node] && $0.began <= end }),
+      problems.contains(where: {
+        $0.pod?.cause == .created && $0.nodes != [node]
+          && (end...end + rolloutPauseMs).contains($0.began)
+      })
+    else { return nil }
+    var one = NodeProblem(
+      kind: .down, nodes: [node], began: began, ended: end, isOver: true, verdict: .proved,
+      evidence: [start], isOrderly: true)
+    (one.pod, one.memberCount) = (creation, clusterState.memberCount(at: end))
+    one.signs = [.hasEnded: true, .isAbsent: true]
+    return one
+  }
+
+  private static func merging(
     _ outage: PodOutage, of node: NodeID?, into problems: [NodeProblem], at now: Instant,
     _ clusterState: ClusterState
   ) -> [NodeProblem] {
@@ -22,7 +65,9 @@ extension NodeProblemFinder {
     var one = NodeProblem(
       kind: .down, nodes: node.map { [$0] } ?? [], began: began,
       ended: max(began, isOver ? end : now), isOver: isOver, verdict: .proved,
-      evidence: logged.flatMap(\.evidence))
+      evidence: logged.flatMap(\.evidence),
+      // Kubernetes stops a pod with SIGTERM before it creates the next.
+      isOrderly: !outage.isFault && outage.cause != .exited && !logged.isEmpty)
     one.memberCount = clusterState.memberCount(at: began)
     one.signs = [.hasEnded: true, .isAbsent: true]
     (one.pod, one.isStarting) = (outage, !isOver && isRunning)

@@ -66,6 +66,7 @@ extension NodeProblemFinder {
   private func failsToFindPeers(_ error: Finding, on node: NodeID) -> Bool {
     func isRunning(_ peer: NodeID) -> Bool {
       cluster.isRunning(peer, at: error.ended) && cluster.wasMember(peer, at: error.ended)
+        && !cluster.isStartingOrStopping(peer, at: error.ended)
         && !found.borrowed.contains {
           $0.isUnresponsive && $0.nodes == [peer] && $0.blockage.explains([.names], at: error.ended)
         }

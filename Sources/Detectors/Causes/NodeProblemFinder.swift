@@ -74,8 +74,9 @@ package struct NodeProblemFinder {
     }
     let unexplained = all.filter { $0.cause == nil }
     for index in all.indices {
+      extendUntilServing(&all[index])
       let one = all[index]
-      all[index].isPlanned = isPlanned(one)
+      all[index].isPlanned = Self.isPlanned(one, among: found, cluster)
       if one.verdict == .proved, one.kind != .down,
         unexplained.contains(where: { $0.began <= one.ended && one.began <= $0.ended })
           || one.definition.place == .network && one.nodes.contains(where: { wasLate($0, in: one) })

@@ -1,4 +1,4 @@
-import Analysis
+package import Analysis
 package import Primitives
 
 /// The details of a logged error, combining its pattern's definition with its context to produce the user-facing text.
@@ -82,6 +82,8 @@ package struct LoggedError: Sendable {
   package internal(set) var isOld = false
   /// The Nacos version of the server that logged the error, if known.
   var version: ServerVersion?
+  /// The Nacos that runs now, for which the advice is written.
+  package var scope = AdviceScope()
   /// A conclusion from the other logs that changes the error's texts.
   var context: Context?
   private let definitions: Definitions
@@ -337,12 +339,12 @@ package struct LoggedError: Sendable {
   /// The opening of the text, which explains the error and quotes no exception.
   package var usualCause: Bilingual {
     // A reason replaces the "unexplained" text, and a specific reason replaces the pattern's guess.
-    var parts = reason != nil && isQuoted || hasReason && !isWrapper ? [] : [definition.cause]
+    var parts = reason != nil && isQuoted || hasReason && !isWrapper ? [] : [cause(of: definition)]
     if let reason {
       let title = Self.named(reason.title)
       // The title already includes every reason except an informational one.
       if isQuoted, !hasReason { parts.append(title.capitalised + Bilingual(".", "。")) }
-      parts.insert(Self.named(reason.cause), at: hasReason ? 0 : parts.count)
+      parts.insert(Self.named(cause(of: reason)), at: hasReason ? 0 : parts.count)
     }
     // A pattern gives the usual cause, which may not be the actual one.
     if reason != nil || !isQuoted { parts[0] = ErrorWords.usualCause(cause: parts[0]) }
@@ -369,7 +371,7 @@ package struct LoggedError: Sendable {
     {
       let reset = LastResortRemedy(
         risk: .raftStandalone, text: ErrorWords.addressGone)
-      advice.append(Bilingual(sentences: [ErrorWords.leadsItself, reset.words]))
+      advice.append(Bilingual(sentences: [ErrorWords.leadsItself, scope.advice(reset.words)]))
     }
     // A stack trace that shows whose code failed is better than a fallback pattern.
     let isPlaced = isQuoted && placeholders[LoggedErrorFields.place] != nil
@@ -390,16 +392,19 @@ package struct LoggedError: Sendable {
     if let port = unusualPort, let first = advice.first, AdviceAddress.assumesUsualPorts(first) {
       advice[0] = Bilingual(sentences: [first, ErrorWords.otherPorts(port: "\(port)")])
     }
-    if let version { advice = advice.map { LegacySettingNames.rewrite($0, for: version) } }
     let writer: WriterRole? = isPasted ? nil : isFromApplication ? .application : .server
     advice = advice.map(address.fill).map { AdvicePlaceholder.fill($0, for: writer) }
     if let doubt { advice[0] = Bilingual(sentences: [doubt, advice[0]]) }
     let fixed = [definition, reason].compactMap { $0?.fixed }.filter { !$0.isEmpty }
-    return advice + fixed.map { ErrorWords.fixed(version: $0) }
+    return advice.filter { !$0.isEmpty } + fixed.map { ErrorWords.fixed(version: $0) }
   }
 
   private func remedy(of fault: ErrorDefinition) -> Bilingual {
-    fault.remedy(inCluster: isInCluster && !isStandalone)
+    scope.advice(fault.remedy(inCluster: isInCluster && !isStandalone))
+  }
+
+  private func cause(of fault: ErrorDefinition) -> Bilingual {
+    scope.explanation(fault.words.cause)
   }
 
   /// The address that the advice should test.

@@ -216,8 +216,7 @@ package struct NodeRules: Detector {
         return
       }
       miss(node, at: event.at, clusterState)
-    case .healthyListChanged
-    where !event.flags.contains(.same) && event.memberCount < event.oldMemberCount:
+    case .healthyListChanged where event.dropsMember:
       let list = clusterState.membership.list(of: event.node).compactMap {
         clusterState.node(of: $0)
       }

@@ -126,7 +126,9 @@ final class OperationFacts {
     returned = effects.filter { $0.back != nil }
     late = effects.filter { $0.state == .applied && ($0.delayLow ?? 0) > limit }
     let isChanged = effects.contains { $0.state == .applied || $0.state == .unchanged }
-    missing = effects.filter { $0.isBehind && (isChanged || $0.isLagging) }
+    missing = effects.filter {
+      $0.isBehind && (isChanged || $0.isLagging || $0.lag?.isHeldTwice == true)
+    }
     requestsAreKnown = areRequestsKnown(clusterState)
     let judged = effects.filter { $0.state != .notEvaluable }
     isReturnUnseen =

@@ -171,18 +171,15 @@ final class MirrorStore {
     let used = Set(matches.map(\.file.name))
     for file in files where names[file.number] == nil {
       let name = file.name ?? Path(file.log.bytes + ".log".utf8)
-      names[file.number] = file.name == nil || used.contains(name) ? oldName(name, file) : name
+      names[file.number] =
+        file.name == nil || used.contains(name)
+        ? ReplacedFileName.of(name, number: file.number) : name
     }
     for number in hidden { names[number] = nil }
     do throws(SystemError) {
       try rename(to: names, empty: matches.filter { $0.copy == nil }.map(\.file))
     } catch { throw .notWritten(error) }
     statistics.publications += 1
-  }
-
-  /// A name that the tailer reads as a rotated file of the same log.
-  private func oldName(_ name: Path, _ file: MirroredFile) -> Path {
-    Path(name.bytes + ".\(file.number).old".utf8)
   }
 
   private func rename(to names: [Int: Path], empty: [RemoteFile]) throws(SystemError) {
@@ -257,7 +254,7 @@ final class MirrorStore {
   /// Makes the stored bytes of `file` a rotated file of their own.
   private func split(_ file: MirroredFile) throws(SystemError) {
     let part = add(log: file.log)
-    part.name = file.name.map { oldName($0, part) }
+    part.name = file.name.map { ReplacedFileName.of($0, number: part.number) }
     try SystemCalls.rename(path(of: file), to: path(of: part))
     (part.size, part.modified) = (file.size, file.modified.nextDown)
     swap(&part.storedBytes, &file.storedBytes)

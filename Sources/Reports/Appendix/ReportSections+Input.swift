@@ -216,7 +216,8 @@ extension ReportSections {
   func citedLines(in blocks: [DocumentBlock]) -> [CitedLine] {
     report.evidence.read(blocks.flatMap(\.phrases).flatMap(\.evidence)).map { item in
       CitedLine(
-        id: item.id, location: "\(words(item.node)) \(words.code(item.location))",
+        id: item.id,
+        location: "\(words(item.node)) \(words.location(words.code(item.location), of: item))",
         text: words.text(item.text).clipped(to: ReportSections.maxLineLength))
     }
   }

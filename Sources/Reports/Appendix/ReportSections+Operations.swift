@@ -190,8 +190,3 @@ extension ReportSections {
       .joined(separator: words.comma)
   }
 }
-
-extension Report.Evidence {
-  /// The record's location as `file:line`, or `archive!member:line`.
-  var location: InputText { "\([file, member].compactMap(\.self).joined(separator: "!")):\(line)" }
-}

@@ -14,6 +14,7 @@ struct NodeProblemWording {
   /// True if the problem comes from answers, which show a state but no events.
   var isFromAnswers = false
   var isSingleServer = false
+  var isInPod = false
   /// True if the logs of some members were not read.
   var hasUnreadMembers = false
   /// How long the problem lasted, in ms.
@@ -121,14 +122,29 @@ struct NodeProblemWording {
     case .paused where one.cause == .pause: one.isIntermittent ? .pausedRepeatedly : .paused
     case .silent: .silent
     case .down where one.hasLeft: one.isOver ? .left : .leaving
-    case .down where one.isPlanned && !one.isOver: .shutDown
+    case .down where isFromAnswers: one.isPlanned ? .restartedByAnswers : .downByAnswers
+    case .down where one.isPlanned && !one.isOver: isInPod ? .podShutDown : .shutDown
     case .down where one.isStarting: .stillStarting
-    case .down where !one.isOver: .stillDown
+    case .down where !one.isOver: isInPod ? .podStillDown : .stillDown
     case .down where one.lacksEarlierLogs: .replaced
     case .down where one.isOrderly: .restarted
     case .down where one.ended > one.began: .down
     case .down: one.hadFailed ? .cameUp : .startedAgain
     default: one.cause.flatMap { WordingNodeProblem(rawValue: "\($0)") } ?? .unidentified
     }
+  }
+}
+
+extension Report.NodeProblem {
+  /// Replaces the texts of an outage whose end the logs do not show yet.
+  mutating func rewordAsEnded() {
+    guard pod == nil else { return }
+    let ended = Analysis.NodeProblem(
+      kind: .down, nodes: [], began: Instant(start), ended: Instant(end), isOver: true,
+      verdict: verdict, isOrderly: isOrderly)
+    let worded = NodeProblemWording(
+      problem: ended, nodes: nodes, others: [], raftPort: 0, durationMs: end - start
+    ).worded
+    (title, text, advice, wording) = (worded.title, worded.text, worded.advice, worded.wording)
   }
 }

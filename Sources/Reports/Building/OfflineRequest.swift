@@ -1,3 +1,4 @@
+import Analysis
 import Primitives
 
 /// The `curl` command that takes an instance offline, or puts it online again, and keeps its metadata.
@@ -48,8 +49,6 @@ struct OfflineRequest {
     ]
     let url = NacosURL(
       host: host, contextPath: contextPath, isV3: api == .v3, needsLogin: needsLogin || api == .v3)
-    return api == .v3
-      ? "curl -X PUT \(url.argument("/v3/admin/ns/instance/partial", fields))"
-      : "curl -X PATCH \(url.argument("/v1/ns/instance", fields))"
+    return "curl -X \(api == .v3 ? "PUT" : "PATCH") \(url.argument(.instanceUpdate, fields))"
   }
 }

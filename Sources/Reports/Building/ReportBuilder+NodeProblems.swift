@@ -31,7 +31,12 @@ extension ReportBuilder {
     )
     (made.evidence, made.missingInstances) = (evidence.ids(one.evidence), lacking)
     made.findings = one.findings.map { reportedFindings[$0].id }
-    made.command = resetPeers(for: one)
+    if let request = resetPeers(for: one), let command = request.command {
+      made.command = command
+      if request.api.isV3 {
+        made.advice = made.advice.map { [$0, WordingTask.successProvesNothing.message].paragraph }
+      }
+    }
     made.reach = one.reach.map {
       Report.NodeProblem.Reach(
         from: node($0.direction.from) ?? "", to: node($0.direction.to) ?? "", distro: $0.distro,
@@ -58,13 +63,13 @@ extension ReportBuilder {
         }),
       raftPort: MemberPort.raft.number(of: address),
       isSingleServer: clusterState.nodeCount == 1 && ClusterMembers(memberViews).listed.count < 2,
-      hasUnreadMembers: clusterState.unreadMemberCount(at: one.began) > 0,
+      isInPod: isInPod, hasUnreadMembers: clusterState.unreadMemberCount(at: one.began) > 0,
       durationMs: max(0, end - one.began.milliseconds),
       ends: (node(one.reporter) ?? "–", peer ?? "–"))
   }
 
   /// The command that repairs changed addresses, if all nodes agree on the list that it sends.
-  private func resetPeers(for one: NodeProblem) -> InputText? {
+  private func resetPeers(for one: NodeProblem) -> ResetPeersRequest? {
     let lists = Set(memberViews.compactMap { $0.members?.keys.sorted() })
     // 2.0.4 does not know the command.
     let isTooOld = report.nodes.contains { $0.version?.value.hasPrefix("2.0.") == true }
@@ -75,7 +80,7 @@ extension ReportBuilder {
     var api = listCommand
     // Only 3.x has this group.
     if one.groups.contains("lock_acquire_service_v2") { api.isV3 = true }
-    return lists.first.flatMap { ResetPeersRequest(members: $0, api: api).command }
+    return lists.first.map { ResetPeersRequest(members: $0, api: api) }
   }
 
   /// The rows of the member table; logs show which peers miss a node only by the failures that still go on.

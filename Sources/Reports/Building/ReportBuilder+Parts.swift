@@ -144,7 +144,9 @@ extension ReportBuilder {
     let descriptor = finding.rule.descriptor
     var logged = finding.logged
     logged?.isInCluster = clusterState.showsCluster
-    let words = logged?.words ?? descriptor.words(finding.variant.rawValue)
+    var scope: AdviceScope { adviceScope(of: finding.affected.first ?? .none) }
+    logged?.scope = scope
+    let words = logged?.words ?? descriptor.words(finding.variant.rawValue, for: scope)
     let fields = logged?.placeholders ?? [:]
     func fill(_ template: Bilingual) -> Message {
       Message(template, placeholders(of: template)) {

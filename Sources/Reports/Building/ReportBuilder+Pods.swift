@@ -8,8 +8,9 @@ extension ReportBuilder {
   private static let podLookbackMs = OwnDuration.hours(6)
 
   /// Joins the problems from the logs with the outages since the logs begin.
-  func problemsWithPodOutages(_ assessment: LogAssessment) -> [NodeProblem] {
-    guard let pods else { return assessment.problems }
+  func withPodOutages(_ assessment: LogAssessment) -> (findings: [Finding], problems: [NodeProblem])
+  {
+    guard let pods else { return (assessment.findings, assessment.problems) }
     let shift = offsetOfAssumedZone(readAt: pods.readAt)
     let now = pods.readAt + shift
     // Logs without a volume begin only after the restart.
@@ -18,7 +19,7 @@ extension ReportBuilder {
     let outages = pods.outages.map { $0.shifted(byMs: shift) }.filter {
       $0.ended ?? .max >= from && Instant($0.began) <= until ?? .distantFuture
     }
-    return assessment.problems(
+    return assessment.conclusions(
       with: outages.map { one in
         (one, clusterState.servers.first { node($0) == InputText(one.node) })
       },

@@ -206,33 +206,7 @@ extension ReportBuilder {
     return command
   }
 
-  var listCommand: InstanceListCommand {
-    let settings = clusterState.requestSettings
-    return InstanceListCommand(
-      isV3: !clusterState.servers.isEmpty && clusterState.servers.allSatisfy { api(of: $0) == .v3 },
-      contextPath: InputText(settings.contextPath), needsLogin: settings.needsLogin)
-  }
-
   private func addresses(of id: NodeID) -> [InputText] {
     report.nodes.first { $0.id == node(id) }?.addresses ?? []
-  }
-
-  /// The node's release, or that of another node if its own logs do not name one.
-  private func version(of id: NodeID) -> ServerVersion? {
-    (report.nodes.filter { $0.id == node(id) } + report.nodes).lazy
-      .compactMap { $0.version.flatMap { ServerVersion($0.value.unredacted) } }.first
-  }
-
-  private func api(of node: NodeID) -> OfflineRequest.API {
-    let version = version(of: node)
-    if version?.has(.operatorAPIsOff)
-      ?? clusterState.servers.contains(where: { clusterState.state(of: $0).hasV3 })
-    {
-      return .v3
-    }
-    let isV1 =
-      version?.has(.instancesApart) == false
-      || clusterState.state(of: node).isV1(at: clusterState.now)
-    return isV1 ? .v1KeepingWeight : .v1
   }
 }

@@ -79,7 +79,8 @@ package final class ReportBuilder {
     let (triage, requests) = (assessment.triage, assessment.requests)
     // An issue lasts until the logs end, so only its start can lie outside the time range.
     let open = assessment.issues.filter { $0.since <= until ?? .distantFuture }
-    let standing = assessment.findings.borrowed.filter(retention.shows)
+    let concluded = withPodOutages(assessment)
+    let standing = concluded.findings.borrowed.filter(retention.shows)
     report.listCommand = listCommand
     report.errorDecisions = errorDecisions(triage)
     report.harmless =
@@ -101,7 +102,7 @@ package final class ReportBuilder {
     truncate(&findings, "findings", on: { (-$0.severity.rank, $0.began) }, by: <)
     let problems = assessment.problems
     let shownProblems = nodeProblems(
-      problemsWithPodOutages(assessment).filter(retention.shows), findings)
+      concluded.problems.filter(retention.shows), findings)
     let cited = Set(findings.compactMap { $0.opener?.ref })
     for place in shown {
       if operationResults.borrowed.withElement(at: place, { isListed($0.operation, cited) }) {

@@ -16,14 +16,17 @@ struct ResetPeersRequest {
     }
     let peers = members.map(MemberPort.raft.address).joined(separator: ",")
     let context = NacosURL.escaped(api.contextPath)
-    let path = api.isV3 ? "/v3/admin/core/ops/raft" : "/v1/core/ops/raft"
+    let path = NacosPath.raft.path(isV3: api.isV3)
     let needsLogin = api.needsLogin || api.isV3
-    let login = api.isV3 ? "/v3/auth/user/login" : "/v1/auth/login"
+    let login = NacosPath.login.path(isV3: api.isV3)
     let comment: InputText = needsLogin ? " # *** is what POST \(context)\(login) gives" : ""
+    // 3.x answers "success" whatever happened (`CoreOpsControllerV3`), and an election takes some time.
+    let source = api.source(addresses: members.map { InputText($0) })
+    let check: InputText = api.isV3 ? "; sleep 40; nacoscope status '\(source)'" : ""
     return """
       for node in \(members.map { Escaping.shell($0) }.joined(separator: " ")); do \
       curl -X POST "http://$node\(context)\(path)\(needsLogin ? "?accessToken=***" : "")" \
-      -H 'Content-Type: application/json' -d '{"command":"resetPeers","value":"\(peers)"}'; done\(comment)
+      -H 'Content-Type: application/json' -d '{"command":"resetPeers","value":"\(peers)"}'; done\(check)\(comment)
       """
   }
 }

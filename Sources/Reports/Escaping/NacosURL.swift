@@ -1,3 +1,4 @@
+import Analysis
 import Primitives
 
 /// Writes the URL of a Nacos API as the last argument of a shell command.
@@ -16,13 +17,14 @@ struct NacosURL {
   }
 
   /// The quoted URL without the nil fields, followed by a comment on how to log in if that is needed.
-  func argument(_ path: String, _ fields: [(String, InputText?)]) -> InputText {
+  func argument(_ api: NacosPath, _ fields: [(String, InputText?)]) -> InputText {
     let query = fields.compactMap { name, value -> InputText? in
       value.map { "\(name)=\($0.transformed(Escaping.urlComponent))" }
     }.joined(separator: "&")
     let base: InputText = "http://\(host)\(Self.escaped(contextPath))"
+    let path = api.path(isV3: isV3)
     guard needsLogin else { return "'\(base)\(path)?\(query)'" }
-    let login = isV3 ? "/v3/auth/user/login" : "/v1/auth/login"
+    let login = NacosPath.login.path(isV3: isV3)
     return "'\(base)\(path)?\(query)&accessToken=***' # *** is what POST \(base)\(login) gives"
   }
 }

@@ -141,7 +141,7 @@ struct FollowMessageText {
     guard change.kind != .healed || change.hasAdvice else { return [summary] }
     var parts: [RichText] = []
     if let line = change.lead.evidence.first.flatMap({ message.source.cited[$0] }) {
-      parts.append("\(Escaping.fileName(words.text(line.location)))")
+      parts.append(words.location("\(Escaping.fileName(words.text(line.location)))", of: line))
     }
     if summary.isEmpty, change.hasAdvice, let advice = change.lead.advice.first {
       parts.append(sections.localized(advice))

@@ -32,11 +32,22 @@ struct InstanceList {
   /// The Nacos clusters that were requested; empty for all.
   private var clusters: Set<String> = []
   private var includesOffline = false
+  /// True for a v3 list for which no Nacos cluster was named, and that has no instance outside `DEFAULT`.
+  private var mayBeOnlyDefault = false
 
   /// The state of an instance that is not in the list; nil if the request may have excluded it.
-  func stateIfAbsent(cluster: String?) -> ListingState? {
-    guard !isPartial, clusters.isEmpty || cluster.map(clusters.contains) == true else { return nil }
+  ///
+  /// `version` is that of the node, if known.
+  func stateIfAbsent(cluster: String?, version: ServerVersion?) -> ListingState? {
+    guard !isPartial, cluster == "DEFAULT" || !isOnlyOfDefault(on: version),
+      clusters.isEmpty || cluster.map(clusters.contains) == true
+    else { return nil }
     return includesOffline ? .gone : .hidden
+  }
+
+  /// Whether a node of this version may have left out all Nacos clusters but `DEFAULT` (`InstanceListForm`).
+  func isOnlyOfDefault(on version: ServerVersion?) -> Bool {
+    mayBeOnlyDefault && version?.has(.listHasAllClusters) != true
   }
 
   /// Reads a response; nil if it is not a list of instances.
@@ -64,6 +75,9 @@ struct InstanceList {
       // These APIs return one cluster, or may have been asked for one.
       clusters = entries.isEmpty ? ["DEFAULT"] : Set(entries.values.compactMap(\.cluster))
     }
+    mayBeOnlyDefault =
+      clusters.isEmpty && data["hosts"] == nil
+      && entries.values.allSatisfy { $0.cluster ?? "DEFAULT" == "DEFAULT" }
     let total = (data["count"] ?? data["totalCount"])?.integer
     // Nacos never returns a bare array, so a tool has extracted it.
     isPartial =

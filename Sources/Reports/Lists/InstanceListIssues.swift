@@ -69,7 +69,7 @@ struct InstanceListIssues {
     let states =
       row?.nodes.values.map(\.state.isListed)
       ?? reader.lists.filter { $0.service == subject.listedService }.map {
-        $0.stateIfAbsent(cluster: write["clusterName"] ?? "DEFAULT")?.isListed
+        $0.stateIfAbsent(cluster: write["clusterName"] ?? "DEFAULT", version: nil)?.isListed
       }
     guard states.isEmpty || states.contains(where: { $0 != shouldBeListed }) else { return nil }
     let mayReturn = isDelete && write["ephemeral"] != "false"

@@ -97,9 +97,16 @@ struct InstanceListMerger {
       {
         continue
       }
-      guard let state = entry?.state ?? list.stateIfAbsent(cluster: cluster) else {
+      let version = report.nodes.first { $0.id == list.node }?.version.flatMap {
+        ServerVersion($0.value.unredacted)
+      }
+      guard let state = entry?.state ?? list.stateIfAbsent(cluster: cluster, version: version)
+      else {
         if row.nodes[list.node]?.state.isListed == nil {
-          row.nodes[list.node] = Self.unknown(.partial(node: list.node, source: list.source))
+          row.nodes[list.node] = Self.unknown(
+            list.isOnlyOfDefault(on: version) && !list.isPartial
+              ? .onlyDefault(node: list.node, source: list.source)
+              : .partial(node: list.node, source: list.source))
         }
         continue
       }

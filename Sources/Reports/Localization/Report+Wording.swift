@@ -64,3 +64,10 @@ extension SemanticColor {
     }
   }
 }
+
+extension Localizer {
+  /// The place of a cited record, with a remark if its node now has another file of that name.
+  func location(_ place: RichText, of record: Report.Evidence) -> RichText {
+    record.replacedFile == nil ? place : self(WordingPod.earlierFile(location: place))
+  }
+}

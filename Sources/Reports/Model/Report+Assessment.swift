@@ -37,7 +37,8 @@ extension Report {
     }
     set {
       (findings, nodeProblems) = (newValue.findings, newValue.nodeProblems)
-      unresolvedIssues = newValue.unresolvedIssues
+      (operations, unresolvedIssues) = (newValue.operations, newValue.unresolvedIssues)
+      timelines = newValue.timelines
     }
   }
 

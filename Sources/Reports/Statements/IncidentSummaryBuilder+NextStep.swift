@@ -62,6 +62,7 @@ extension IncidentSummaryBuilder {
       return step(for: error)
     }
     if problem.isPortStillClosed { return say(.openPort) }
+    if problem.isOver, incident.maintenance?.isRollingRestart == true { return nil }
     let alike = incident.nodeProblems.filter { $0.sharedTitle == problem.sharedTitle }
     let count = NodeProblemGroup.names(alike).count
     return firstSentence(

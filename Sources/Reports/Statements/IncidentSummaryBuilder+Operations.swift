@@ -162,7 +162,11 @@ extension IncidentSummaryBuilder {
     }?.periods.first { $0.from == end }
     // A listing that ends in an unknown state, such as a pause, does not show when the node caught up.
     if next?.state == .unknown { return (say(.atLeast(time: length)), RichText()) }
-    if ended?.periods.count ?? 0 > 1 { length = say(.onAndOff(time: length)) }
+    if ended?.periods.count ?? 0 > 1 {
+      length = say(.onAndOff(time: length))
+    } else if let ended, listings.contains(where: { 2 * $0.milliseconds < ended.milliseconds }) {
+      length = say(.upTo(time: length))
+    }
     let wording: WordingSummary =
       operation.isOffline && next?.state == .gone
       ? .listedUntilGone(end: until)

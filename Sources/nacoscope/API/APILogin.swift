@@ -28,7 +28,7 @@ final class APILogin {
   private let key: String
 
   /// The refused logins of this process, in which the MCP server makes many runs.
-  private static let refusals = Mutex<[String: Bilingual]>([:])
+  private static let refusals = Mutex<[String: (reason: Bilingual, at: Int64)]>([:])
   /// The age from which a refused token may have been revoked, rather than lack a permission, in ms.
   private static let revocableMs: Int64 = 60_000
   private static let pausesMs: ClosedRange<Int64> = 5_000...300_000
@@ -53,15 +53,15 @@ final class APILogin {
 
   var hasCredentials: Bool { form != nil || shared.text != nil }
 
-  /// Whether requests will be refused for the rest of the run.
-  var isImpossible: Bool { isNeeded && (!hasCredentials || finalRefusal != nil) }
+  /// Whether requests will be refused for minutes to come.
+  var isImpossible: Bool { isNeeded && (!hasCredentials || firstRefusal != nil) }
 
   func token(for host: String) -> String? { isNeeded ? (own[host] ?? shared).text : nil }
 
   /// Why no request can be sent to this host now.
   func refusal(for host: String) -> Bilingual? {
     guard isNeeded else { return nil }
-    return finalRefusal ?? (isPaused && token(for: host) == nil ? pause?.reason : nil)
+    return firstRefusal ?? (isPaused && token(for: host) == nil ? pause?.reason : nil)
   }
 
   /// Whether the next request to this host has to wait for a new token.
@@ -80,7 +80,7 @@ final class APILogin {
   func refuse(status: Int) {
     guard hasWorked else {
       let reason = status == 200 ? APIWords.noToken : APIWords.wrongLogin(status: status)
-      return Self.refusals.withLock { $0[key] = reason }
+      return Self.refusals.withLock { $0[key] = (reason, MonotonicClock.milliseconds) }
     }
     let length = min(
       pause.map { 2 * $0.length } ?? Self.pausesMs.lowerBound, Self.pausesMs.upperBound)
@@ -111,7 +111,14 @@ final class APILogin {
     return secrets.contains { text.contains($0) } ? "" : text
   }
 
-  private var finalRefusal: Bilingual? { Self.refusals.withLock { $0[key] } }
+  /// The reason why a password that has never worked was refused.
+  ///
+  /// Its account may be created later.
+  private var firstRefusal: Bilingual? {
+    Self.refusals.withLock { $0[key] }.flatMap {
+      MonotonicClock.milliseconds - $0.at < Self.pausesMs.upperBound ? $0.reason : nil
+    }
+  }
   private var isPaused: Bool { WallClock.milliseconds < pause?.until ?? .min }
 
   private func set(_ token: Token, for host: String) {

@@ -1,3 +1,4 @@
+import Analysis
 import Reports
 
 /// The generation of the HTTP API of Nacos.
@@ -56,23 +57,22 @@ enum APIQuestion: Equatable {
   }
 
   func path(_ api: APIVersion) -> String {
-    let paths: (v1: String, v3: String) =
+    let known: NacosPath =
       switch self {
-      case .login: ("v1/auth/login", "auth/user/login")
-      case .members: ("v1/core/cluster/nodes", "admin/core/cluster/node/list")
-      case .ownAddress: ("v1/core/cluster/self", "admin/core/cluster/node/self")
-      case .mode: ("v1/console/server/state", "admin/core/state")
-      case .namespaces: ("v1/console/namespaces", "admin/core/namespace/list")
-      case .serviceNames: ("v1/ns/service/names", "admin/core/namespace/list")
-      case .metrics: ("v1/ns/operator/metrics", "admin/ns/ops/metrics")
-      case .switches: ("v1/ns/operator/switches", "admin/ns/ops/switches")
-      case .page: ("v1/ns/catalog/services", "admin/ns/service/list")
-      case .clusters: ("v1/ns/catalog/service", "admin/ns/service")
-      case .instances: ("v1/ns/catalog/instances", "admin/ns/instance/list")
-      case .publishers:
-        ("v2/ns/client/service/publisher/list", "admin/ns/client/service/publisher/list")
+      case .login: .login
+      case .members: .members
+      case .ownAddress: .ownAddress
+      case .mode: .mode
+      case .namespaces: .namespaces
+      case .serviceNames: .serviceNames
+      case .metrics: .metrics
+      case .switches: .switches
+      case .page: .services
+      case .clusters: .serviceDetails
+      case .instances: .allInstances
+      case .publishers: .publishers
       }
-    return api == .v1 ? "/" + paths.v1 : "/v3/" + paths.v3
+    return known.path(isV3: api == .v3)
   }
 
   /// The query with its question mark; empty if there are no parameters.

@@ -29,6 +29,8 @@ final class ClusterReader {
   private var readers: [(member: String, reader: NodeReader)] = []
   private var overviews: [String: NodeAnswers] = [:]
   private var failures: [String: Bilingual] = [:]
+  /// The members among `failures` that rejected the connection.
+  private var refusing: Set<String> = []
   /// The start of the read and of its requests for lists, in ms since the epoch.
   private var (began, listsBegan): (Int64, Int64) = (0, 0)
   private var namespaces: Set<String> = []
@@ -99,7 +101,7 @@ final class ClusterReader {
       members[index].name = name(of: members[index].address)
     }
     registry.setMembers(members)
-    if members.contains(where: { search.failures[$0.address]?.cause != .unreachable }) {
+    if members.contains(where: { search.failures[$0.address]?.cause.isWithoutResponse != true }) {
       hasReachedMember = true
     }
     for (source, failure) in search.failures { fail(source, failure) }
@@ -150,12 +152,15 @@ final class ClusterReader {
 
   private func fail(_ source: String, _ failure: (reason: Bilingual, cause: NodeReader.Cause)) {
     let reason = failure.reason
-    guard failure.cause == .unreachable, registry.members.contains(where: { $0.address == source })
+    guard failure.cause.isWithoutResponse,
+      let member = registry.members.first(where: { $0.address == source })
     else {
       return failures[source] = failure.reason
     }
+    if failure.cause == .unreachable { refusing.insert(source) }
+    // A member that has answered in this run is more likely restarting than retired.
     failures[source] =
-      search.isCalledDown(source)
+      search.isCalledDown(source) && !member.hasAnswered
       ? APIWords.downMember(reason: reason, address: source)
       : hasReachedMember || proxy != nil ? reason : APIWords.unreachableMember(reason: reason)
   }
@@ -167,7 +172,8 @@ final class ClusterReader {
         reader.answers.lists, of: address, about: services, at: reader.answeredAt, watched: watched)
     }
     let ended = max(began, WallClock.milliseconds)
-    registry.setFailures(failures, at: began)
+    registry.setFailures(failures, refusing: refusing, at: began)
+    refusing = []
     if services == nil {
       registry.setNamespaces(Array(namespaces), at: ended)
       recordCoverage(Dictionary(firstOf: answered.map { ($0.member, $0.reader.answers) }))

@@ -7,11 +7,14 @@ import Primitives
 final class NodeReader {
   /// The kind of a failure, where the caller adds to its reason.
   enum Cause {
-    /// No HTTP response arrived.
+    /// The connection was refused or closed, or the host does not exist.
     case unreachable
+    case timedOut
     /// The login is missing, or lacks a permission.
     case denied
     case other
+
+    var isWithoutResponse: Bool { self == .unreachable || self == .timedOut }
   }
 
   let node: APINode
@@ -126,7 +129,7 @@ final class NodeReader {
     case (.tooLarge, _): fail(APIWords.tooLarge(size: APIRequest.maxBytes >> 20))
     case (.noTLS, _): fail(APIWords.noTLS(host: node.host))
     case (.timedOut, _):
-      fail(WordingAlert.noAnswer.text, .unreachable)
+      fail(WordingAlert.noAnswer.text, .timedOut)
     case (.unreachable(let reason), _): fail(reason, .unreachable)
     }
   }

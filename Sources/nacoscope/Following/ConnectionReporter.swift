@@ -1,3 +1,4 @@
+import Analysis
 import Input
 import Primitives
 import Reports
@@ -6,10 +7,20 @@ import Reports
 struct ConnectionReporter {
   private let session: FollowSession
   private var messages = ConnectionNotices(delayMs: 0)
-  /// Replacing a pod usually needs less time than this.
+  /// A connection that is only interrupted comes back in less time than this.
   private var alerts = ConnectionNotices(delayMs: 60_000)
 
+  /// The names and addresses of the nodes whose outage the last report shows, and so has its own messages.
+  private var downNodes: Set<InputText> = []
+
   init(_ session: FollowSession) { self.session = session }
+
+  mutating func recordOutages(in report: Report) {
+    let names = report.nodeProblems.filter {
+      !$0.isOver && [.down, .majorityLost].contains($0.kind)
+    }.flatMap(\.nodes)
+    downNodes = Set(names + report.nodes.filter { names.contains($0.id) }.flatMap(\.addresses))
+  }
 
   /// Reports the changes since the last call, and returns whether a connection was lost or restored.
   ///
@@ -17,7 +28,10 @@ struct ConnectionReporter {
   mutating func update(
     disconnected: [NodeConnection], among all: [NodeConnection], wall: Int64, report: () -> Report
   ) -> Bool {
-    let printed = messages.changes(disconnected: disconnected, wall: wall)
+    let printed =
+      messages.changes(disconnected: disconnected, wall: wall)
+      + messages.newReasons(among: disconnected)
+    alerts.excuse(disconnected.filter { downNodes.contains(InputText($0.node)) }, wall: wall)
     let alerted = alerts.changes(disconnected: disconnected, wall: wall)
     guard !printed.isEmpty || !alerted.isEmpty else { return false }
     let report = report()

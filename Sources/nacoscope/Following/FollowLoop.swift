@@ -48,8 +48,8 @@ struct FollowLoop: ~Copyable {
   private var hasPendingChanges = false
   private var connectionReporter: ConnectionReporter
   private var announcedWaitMs: Int64?
-  /// The number of reads of the registry at the last check, and the hash of their result.
-  private var answers = (readCount: 0, fingerprint: 0)
+  /// The number of reads of the registry at the last check, the hash of their result, and whether any had an answer.
+  private var answers = (readCount: 0, fingerprint: 0, hasAny: false)
   private(set) var isOver = false
 
   private static let position = "told-position/1"
@@ -93,7 +93,8 @@ struct FollowLoop: ~Copyable {
     let isService = options.runsAsService(session.processEnvironment)
     if session.processEnvironment.errIsTerminal || isService, options.verbosity != .quiet {
       let count = live.run.nodeCount
-      let asking = options.api.map { APIWords.watching(seconds: $0.intervalMs / 1_000) }
+      let zone = RFC3339.offset(minutes: live.monitor?.registry.zoneMinutes ?? 0)
+      let asking = options.api.map { APIWords.watching(seconds: $0.intervalMs / 1_000, zone: zone) }
       let activity =
         count == 0
         ? asking ?? RunWords.waiting
@@ -130,8 +131,11 @@ struct FollowLoop: ~Copyable {
       isOver = true
     }
     if live.run.isOver || session.shouldStop() { isOver = true }
-    // A monitor that could never log in has nothing to watch; one that is refused later raises an alert.
-    if options.sources.isEmpty, answers.readCount == 1, live.monitor?.isLoginImpossible == true {
+    // A monitor that could never log in has nothing to watch, and only a restart gives it a new Secret.
+    // One that is refused later raises an alert.
+    if options.sources.isEmpty, !answers.hasAny, answers.readCount > 0,
+      live.monitor?.isBusy == false, live.monitor?.isLoginImpossible == true
+    {
       isOver = true
     }
     guard !isOver, !live.run.hasMore else { return }
@@ -168,7 +172,8 @@ struct FollowLoop: ~Copyable {
     if let monitor = live.monitor, monitor.readCount != answers.readCount {
       let fingerprint = monitor.registry.fingerprint
       if fingerprint != answers.fingerprint { reported = nil }
-      (answers, isDirty) = ((monitor.readCount, fingerprint), true)
+      let hasAny = answers.hasAny || !monitor.registry.answering.isEmpty
+      (answers, isDirty) = ((monitor.readCount, fingerprint, hasAny), true)
     }
     if let wait = live.run.raisedWait, wait != announcedWaitMs {
       announcedWaitMs = wait
@@ -208,6 +213,7 @@ struct FollowLoop: ~Copyable {
     reported = present.hash
     reportedEventCount = analyzedEventCount
     warnOfRejectedInput(in: whole)
+    connectionReporter.recordOutages(in: whole)
     adoptPast(beside: report)
     let moment = moment(of: report, reached: live.run.reached)
     reporter.summarizePast(report, at: moment)

@@ -13,6 +13,28 @@ struct ConnectionReporterTests {
     #expect(notices.changes(disconnected: [pod], wall: 25_000).map(\.isOver) == [false])
   }
 
+  @Test("a new reason for a lost connection is printed, but each only once")
+  func newReason() {
+    var notices = ConnectionNotices(delayMs: 0)
+    let printed = ["no answer", "no answer", "login refused", "no answer"].map { reason in
+      let lost = [
+        NodeConnection(node: "b", address: "nacos://b", state: .lost, since: 0, reason: reason)
+      ]
+      return (notices.changes(disconnected: lost, wall: 1) + notices.newReasons(among: lost)).map(
+        \.connection.reason)
+    }
+    #expect(printed == [["no answer"], [], ["login refused"], []])
+  }
+
+  @Test("the delay of an alert starts again while an outage of the node explains the loss")
+  func excused() {
+    var notices = ConnectionNotices(delayMs: 60_000)
+    let lost = [NodeConnection(node: "b", address: "nacos://b", state: .lost, since: 0)]
+    notices.excuse(lost, wall: 100_000)
+    #expect(notices.changes(disconnected: lost, wall: 159_000).isEmpty)
+    #expect(notices.changes(disconnected: lost, wall: 160_000).count == 1)
+  }
+
   @Test(
     "a loss is printed once, and alerted only if it lasts",
     arguments: [(20, []), (300, [false, true])] as [(Int64, [Bool?])])

@@ -333,6 +333,27 @@ struct LateLogsTests {
     #expect(cluster.lags(at: 220) == [161, 161, 161])
   }
 
+  @Test(
+    "A node that is shut down during a removal does not lag, and one that stops later lags until then",
+    arguments: [(30.0, nil), (60, 20)] as [(Double, Int?)])
+  func stoppedNode(stop: Double, lag: Int?) {
+    var cluster = Cluster()
+    let client = Cluster.client(madeAt: 5)
+    cluster.scene.connect(2, client, at: 5)
+    for node in 1...3 { cluster.scene.change(node, "stock", client, at: 6) }
+    cluster.scene.pushAll("stock", 5, of: 5, at: 6.6)
+    cluster.scene.remove(2, "stock", client, at: 40)
+    for node in 1...2 {
+      cluster.scene.disconnect(node, client, at: 41)
+      cluster.push(4, of: 4, on: [node], at: 41.6)
+    }
+    if stop > 50 { cluster.push(5, of: 5, on: [3], at: 50) }
+    cluster.scene.life(3, .nodeStopping, at: stop)
+    cluster.scene.life(3, .nodeStarting, at: stop + 20)
+    cluster.scene.life(3, .nodeStarted, at: stop + 60)
+    #expect(cluster.lags(at: 200) == [nil, nil, lag])
+  }
+
   @Test("The task for an old connection that no line names ends when that must have expired")
   func unloggedExpiry() {
     var cluster = Cluster()

@@ -127,6 +127,8 @@ struct ConsumerListTests {
     #expect(namespaces([registers] + lists, [("dev", "10.5.0.2"), ("qa", "10.5.0.2")]) == ["dev"])
     #expect(namespaces([registers] + lists, [("dubbo", "10.5.0.2")]) == ["dubbo"])
     #expect(namespaces(lists, []) == ["public"])
+    let subscribes = "[GRPC-SUBSCRIBE] qa service:stock, group:SHOP, cluster: "
+    #expect(namespaces([subscribes] + lists, [("public", "10.5.0.2")]) == ["qa"])
   }
 
   @Test("A list supplies a port only for its own group")

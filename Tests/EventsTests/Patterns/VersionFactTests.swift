@@ -67,6 +67,8 @@ extension VersionFact {
       "the v1 and v2 APIs are gone: v1 paths return 501, v2 paths return 404"
     case .writesForwarded:
       "v3 registrations and removals over HTTP are forwarded to the responsible node"
+    case .listHasAllClusters:
+      "a v3 request for instances without `clusterName` gives all Nacos clusters, not only `DEFAULT`"
     }
   }
 }

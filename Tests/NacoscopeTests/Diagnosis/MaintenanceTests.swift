@@ -32,13 +32,18 @@ struct MaintenanceTests {
   }
 
   @Test(
-    "members that leave are one notice, also before they are stopped; a restart that hurts is critical"
+    "members that leave are one notice until an instance is hurt; a restart that hurts is critical"
   )
   func scaleIn() throws {
     try ScratchDirectory.with { folder in
       let root = try Recording.capture("wild", "2.5.1", "five-nodes").write(to: folder)
-      let all = titles(Recording.report(of: root, until: "2027-01-01 17:40:45"))
-      #expect(all.contains("notice node5 and node4 are leaving the cluster"), "\(all)")
+      let all = titles(Recording.report(of: root, until: "2027-01-01 17:40:15"))
+      #expect(all.contains("notice node5 left the cluster"), "\(all)")
+      // At 17:40:16 a former client of node5 deregisters, and all nodes keep its earlier connection.
+      let later = titles(Recording.report(of: root, until: "2027-01-01 17:40:45"))
+      #expect(
+        later.contains("critical node5 and node4 are leaving the cluster; 1 instance affected"),
+        "\(later)")
       #expect(!all.contains { $0.contains("raft group") || $0.contains("refused") }, "\(all)")
       #expect(all.count { $0.hasPrefix("critical Rolling restart: 5 of 5 nodes done; ") } == 1)
     }

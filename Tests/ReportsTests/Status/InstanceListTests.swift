@@ -82,6 +82,7 @@ struct InstanceListTests {
     ("v1/ns/catalog/instances?", #"{"list":[\#(item(1))],"count":2}"#, .unknown),
     ("v3/admin/ns/instance/list?", #"{"code":0,"data":[]}"#, .gone),
     ("v3/admin/ns/instance/list?clusterName=east&", #"{"code":0,"data":[]}"#, .unknown),
+    ("v3/admin/ns/instance/list?clusterName=DEFAULT&", #"{"code":0,"data":[]}"#, .gone),
     ("v3/client/ns/instance/list?", #"{"code":0,"data":[\#(item(1))]}"#, .hidden),
     ("v1/ns/instance/list?healthyOnly=true&", short, .unknown),
     ("v1/ns/instance/list?namespaceId=test&", short, .unknown),
@@ -92,6 +93,19 @@ struct InstanceListTests {
     let report = try report("\(Self.curl("n1", path))\n\(body)\n\(Self.curl("n2"))\n\(Self.long)")
     #expect(states(report) == [state, .online])
     #expect(!ShortAnswerText.render(report).contains("the same instances"))
+  }
+
+  @Test(
+    "A v3 list for no named Nacos cluster says nothing about an instance outside DEFAULT",
+    arguments: ["v3/client/ns/instance/list?", "v3/admin/ns/instance/list?"])
+  func onlyDefault(path: String) throws {
+    let other = Self.long.replacing("DEFAULT", with: "east")
+    let body = #"{"code":0,"data":[]}"#
+    let unnamed = try report("\(Self.curl("n1", path))\n\(body)\n\(Self.curl("n2"))\n\(other)")
+    #expect(states(unnamed) == [.unknown, .online])
+    let named = try report(
+      "\(Self.curl("n1", path + "clusterName=east&"))\n\(body)\n\(Self.curl("n2"))\n\(other)")
+    #expect(states(named).map(\.isListed) == [false, true])
   }
 
   private static let failures: [(body: String, advice: String)] = [

@@ -12,10 +12,18 @@ private struct AskedCluster {
   var feed = FollowFeed()
   var second: Int64 = 0
   var silent: Set<Int> = []
+  /// True if the silent members refuse the connection, as a stopped process does.
+  var isRefused = false
   /// The members that each one calls down.
   var down: [Int: Set<Int>] = [:]
   /// The hosts of the instances that each member lists.
   var hosts = Array(repeating: Set(1...40), count: 5)
+
+  /// Stops one member, which all others miss; nil starts it again.
+  mutating func stop(_ member: Int?) {
+    (silent, isRefused) = (member.map { [$0] } ?? [], true)
+    down = Dictionary(firstOf: (0..<5).map { ($0, silent) })
+  }
 
   static func address(_ member: Int) -> String {
     "nacos-\(member).nacos-headless.default.svc.cluster.local:8848"
@@ -69,7 +77,8 @@ private struct AskedCluster {
         watched: nil)
     }
     registry.setFailures(
-      Dictionary(firstOf: silent.map { (Self.address($0), Bilingual("no answer")) }), at: time)
+      Dictionary(firstOf: silent.map { (Self.address($0), Bilingual("no answer")) }),
+      refusing: isRefused ? Set(silent.map(Self.address)) : [], at: time)
     registry.setNamespaces(["public"], at: time)
     registry.finishRead(
       of: nil, during: time...time, .init(differenceMs: 5_000, faultMs: 30_000, healthMs: 30_000))
@@ -136,6 +145,31 @@ struct RegistryFaultTests {
     #expect(cluster.read(2).map { $0.hasPrefix(title) } == [true])
     (cluster.silent, cluster.down) = ([4], [0: [4], 1: [4], 2: [4], 3: [4]])
     #expect(cluster.read(6).map { $0.hasPrefix("CRITICAL healed") } == [true])
+  }
+
+  @Test("a rollout is one notice, which ends")
+  mutating func rollout() {
+    var lines: [String] = []
+    for member in (0..<5).reversed() {
+      cluster.stop(member)
+      lines += cluster.read(8)
+      cluster.stop(nil)
+      lines += cluster.read(2)
+    }
+    lines += cluster.read(20)
+    let notices = lines.filter { !$0.hasPrefix("All clear") }
+    #expect(notices.allSatisfy { $0.hasPrefix("NOTICE") }, "\(lines)")
+    #expect(notices.count { $0.contains(" new ") } == 1, "\(lines)")
+    #expect(notices.last?.contains(/healed.*Rolling restart: 5 of 5/) == true, "\(lines)")
+  }
+
+  @Test("a stopped member becomes a warning once it stays away longer than a start takes")
+  mutating func staysAway() {
+    cluster.stop(2)
+    let first = cluster.read(13)
+    #expect(first.count == 1 && first[0].hasPrefix("NOTICE new nacos-2"), "\(first)")
+    let later = cluster.read(8)
+    #expect(later.count == 1 && later[0].hasPrefix("WARNING"), "\(later)")
   }
 
   @Test("most instances vanishing on all members is a warning until they are back")

@@ -54,7 +54,7 @@ struct AdviceTests {
   func placeholders() throws {
     let placeholder = LineExpression(known: #"(?s).*?(?:\bHOST\b|\bPORT\b|[=<]IP\b)"#)
     for (id, fault) in try Self.faults() {
-      let advice = AdviceAddress().fill(fault.remedy(inCluster: true))
+      let advice = AdviceAddress().fill(AdviceScope().advice(fault.remedy(inCluster: true)))
       let text = advice.en + " " + advice.zh + " " + fault.remedy.en + " " + fault.remedy.zh
       #expect(placeholder.match(Array(text.utf8)[...]) == nil, "\(id)")
     }
@@ -92,11 +92,14 @@ struct AdviceTests {
   @Test("A step that loses data or weakens security is a last resort with a warning")
   func lastResorts() throws {
     for (id, fault) in try Self.faults() {
-      for steps in [fault.words.remedy, fault.words.clusterRemedy, fault.mistaken?.words.remedy] {
+      for template in [fault.words.remedy, fault.words.clusterRemedy, fault.mistaken?.words.remedy]
+      {
+        let steps = template.map(AdviceScope().advice)
         #expect(Self.dangerous.match(Array((steps?.en ?? "").utf8)[...]) == nil, "\(id)")
       }
       guard let last = fault.words.lastResort?.words else { continue }
-      #expect(fault.remedy.en.hasSuffix(last.en) && fault.remedy.zh.hasSuffix(last.zh), "\(id)")
+      let whole = fault.remedy(inCluster: false)
+      #expect(whole.en.hasSuffix(last.en) && whole.zh.hasSuffix(last.zh), "\(id)")
       #expect(last.en.contains(/loses|weakens security|overrides the safety/), "\(id)")
       #expect(last.zh.contains(/丢失|降低安全性|安全保护/), "\(id)")
     }

@@ -171,7 +171,7 @@ patterns:
       after: {count: 3, seconds: 10}
       title: {en: 'the console on {node} cannot reach the servers', zh: '{node} 上的控制台无法访问服务端'}
       cause: {en: 'A server did not answer, or refused. Until it answers, the console cannot show or change anything; clients and servers are not affected.', zh: '某个服务端没有响应或拒绝了请求。期间控制台无法查看和修改；客户端和服务端不受影响。'}
-      remedy: {en: 'Check the server that the line names, and that nacos.core.auth.server.identity.key and .value are the same on console and servers.', zh: '检查该行所指的服务端，并确认控制台与服务端的 nacos.core.auth.server.identity.key 和 .value 一致。'}
+      remedy: {en: 'Check the server that the line names, and that {setting:auth.server.identity.key} and .value are the same on console and servers.', zh: '检查该行所指的服务端，并确认控制台与服务端的 {setting:auth.server.identity.key} 和 .value 一致。'}
     source: {class: 'ClientHttpProxy', versions: '>=3.0.0'}
     samples:
       - line: '[NACOS Exception] Server address: 10.0.0.2:8848, Error: java.net.ConnectException: Connection refused'

@@ -142,15 +142,24 @@ patterns:
     samples:
       - line: '[NamingHttpClientManager] Start destroying NacosRestTemplate'
       - line: '[NamingHttpClientManager] Destruction of the end'
+  - id: client-naming.subscribes
+    says: {en: 'this application subscribes to a service in its namespace', zh: '本应用订阅其命名空间中的一个服务'}
+    match: '^\[GRPC-SUBSCRIBE\] (?<namespace>\S*+) service:(?<service>[^\s,]++), group:(?<group>[^\s,]++), cluster:.*$'
+    event: subscribing
+    source: {class: 'NamingGrpcClientProxy', versions: '>=3.3.0', basis: source}
+    samples:
+      - line: '[GRPC-SUBSCRIBE] prod service:order-svc, group:DEFAULT_GROUP, cluster: '
+        fields: {namespace: 'prod', service: 'order-svc', group: 'DEFAULT_GROUP'}
   - id: client-naming.grpc
     says: {en: 'an instance is registered, removed or subscribed over gRPC', zh: '通过 gRPC 注册、注销或订阅'}
-    match: '^(?:\[DEREGISTER-SERVICE\] .*|\[REGISTER-SERVICE\] .* registering service [^\s]*+ with instance (?!Instance\{instanceId=[^,]*+, ip=).*|\[GRPC-SUBSCRIBE\] service:.*|\[GRPC-UNSUBSCRIBE\] service:.*|Create naming rpc client for uuid->.*|Shutdown naming grpc client proxy for  uuid->.*|shutdown and remove naming rpc client  for uuid ->.*|\[SUBSCRIBE-SERVICE\] service:.*|\[UNSUBSCRIBE-SERVICE\] service:.*|batchRegisterInstance instances: .*|batch DeregisterInstance instances: .*)$'
+    match: '^(?:\[DEREGISTER-SERVICE\] .*|\[REGISTER-SERVICE\] .* registering service [^\s]*+ with instance (?!Instance\{instanceId=[^,]*+, ip=).*|\[GRPC-SUBSCRIBE\] service:.*|\[GRPC-UNSUBSCRIBE\] (?:\S* )?service:.*|Create naming rpc client for uuid->.*|Shutdown naming grpc client proxy for  uuid->.*|shutdown and remove naming rpc client  for uuid ->.*|\[SUBSCRIBE-SERVICE\] service:.*|\[UNSUBSCRIBE-SERVICE\] service:.*|batchRegisterInstance instances: .*|batch DeregisterInstance instances: .*)$'
     source: {class: 'NamingGrpcClientProxy, NamingHttpClientProxy, NamingProxy, NamingClientProxyDelegate', versions: 'all'}
     samples:
       - line: '[DEREGISTER-SERVICE] public deregistering service DEFAULT_GROUP@@order-svc with instance: 10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT'
       - line: '[REGISTER-SERVICE] public registering service DEFAULT_GROUP@@order-svc with instance 10.1.1.5:8080:unknown:DEFAULT_1.0_true_false_DEFAULT'
       - line: '[GRPC-SUBSCRIBE] service:DEFAULT_GROUP@@order-svc, group:DEFAULT_GROUP, cluster:DEFAULT '
       - line: '[GRPC-UNSUBSCRIBE] service:DEFAULT_GROUP@@order-svc, group:DEFAULT_GROUP, cluster:DEFAULT '
+      - line: '[GRPC-UNSUBSCRIBE] prod service:order-svc, group:DEFAULT_GROUP, cluster: '
       - line: 'Create naming rpc client for uuid->8a53825b-3bf6-4141-99c1-b8daeec47fc3'
       - line: 'Shutdown naming grpc client proxy for  uuid->8a53825b-3bf6-4141-99c1-b8daeec47fc3'
       - line: 'shutdown and remove naming rpc client  for uuid ->8a53825b-3bf6-4141-99c1-b8daeec47fc3'

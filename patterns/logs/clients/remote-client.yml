@@ -366,7 +366,7 @@ patterns:
       severity: warning
       title: {en: '{node} uses TLS, but the other side does not', zh: '{node} 要求 TLS，而对端未启用'}
       cause: {en: 'No connection is made. Nodes that do not agree on TLS do not share their registered instances.', zh: '连接不会建立。TLS 设置不一致的节点之间不会同步注册数据。'}
-      remedy: {en: 'Give all nodes the same nacos.remote.peer.rpc.tls settings, and give clients the same settings as the servers (nacos.remote.server.rpc.tls).', zh: '在所有节点上使用相同的 nacos.remote.peer.rpc.tls 设置，客户端与服务端的 nacos.remote.server.rpc.tls 保持一致。'}
+      remedy: {en: 'Give all nodes the same nacos.remote.peer.rpc.tls settings, and give clients the same settings as the servers ({setting:remote.server.rpc.tls}).', zh: '在所有节点上使用相同的 nacos.remote.peer.rpc.tls 设置，客户端与服务端的 {setting:remote.server.rpc.tls} 保持一致。'}
     source: {class: 'GrpcClient', versions: '>=2.3.0'}
     samples:
       - line: 'current client is require tls encrypted ,server must support tls ,please check'

@@ -53,7 +53,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} gave up leading the raft group {raftGroup}: most nodes do not answer', zh: '{node} 放弃了 Raft 组 {raftGroup} 的 Leader：多数节点没有响应'}
       cause: {en: 'Without a majority of its nodes, a group accepts no changes to configurations in an embedded database, persistent instances or switches.', zh: '没有多数节点时该组无法写入：内嵌数据库的配置、持久化实例和开关都不能修改。'}
-      remedy: {en: 'Start the missing nodes, and check port 7848 between all of them: nc -vz HOST 7848. More than half of the nodes must be running.', zh: '启动缺少的节点，并检查所有节点之间的 7848 端口：nc -vz HOST 7848。必须有多数节点在运行。'}
+      remedy: {en: '{if !pod}Start the missing nodes{/}{if pod}Find out why pods are not ready (kubectl get pods){/}, and check port 7848 between all of them: nc -vz HOST 7848. More than half of the nodes must be running.', zh: '{if !pod}启动缺少的节点{/}{if pod}查明 Pod 未就绪的原因（kubectl get pods）{/}，并检查所有节点之间的 7848 端口：nc -vz HOST 7848。必须有多数节点在运行。'}
     source: {class: 'NodeImpl', versions: 'all'}
     samples:
       - line: 'Node <nacos_config/10.77.0.2:7848> steps down when alive nodes don''t satisfy quorum, term=2, deadNodes=10.77.0.3:7848,10.77.0.1:7848, conf=10.77.0.2:7848,10.77.0.3:7848,10.77.0.1:7848.'
@@ -74,7 +74,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} finds no majority to elect a leader of {raftGroup}', zh: '{node} 选举 {raftGroup} 的 Leader 时得不到多数票'}
       cause: {en: 'Too few nodes are running or can reach each other, or their member lists differ.', zh: '在运行或能互相访问的节点不足，或各节点的成员列表不同。'}
-      remedy: {en: 'Start the missing nodes, check port 7848 between all of them (nc -vz HOST 7848), and make cluster.conf the same everywhere.', zh: '启动缺少的节点，检查所有节点之间的 7848 端口（nc -vz HOST 7848），并使各节点的 cluster.conf 一致。'}
+      remedy: {en: '{if !pod}Start the missing nodes{/}{if pod}Find out why pods are not ready (kubectl get pods){/}, check port 7848 between all of them (nc -vz HOST 7848), and make cluster.conf the same everywhere.', zh: '{if !pod}启动缺少的节点{/}{if pod}查明 Pod 未就绪的原因（kubectl get pods）{/}，检查所有节点之间的 7848 端口（nc -vz HOST 7848），并使各节点的 cluster.conf 一致。'}
     source: {class: 'NodeImpl', versions: 'all'}
     samples:
       - line: 'Candidate node <naming_persistent_service/10.77.0.1:7848> term 1 steps down when election reaching vote timeout: fail to get quorum vote-granted.'
@@ -413,7 +413,7 @@ patterns:
       unless: [disturbed]
       title: {en: '{node} is not in its raft group: that consists of {members}, and the node calls itself {address}', zh: '{node} 不在自己的 Raft 组中：该组由 {members} 组成，而它自称 {address}'}
       cause: {en: 'Either its address changed, or it was removed from the group. It gets no offline state or weight; if most addresses changed, there is no leader and nobody can set them. Ephemeral instances still register.', zh: '要么它的地址变了，要么它被移出了该组。它收不到下线状态和权重；若多数地址都变了，则没有 Leader，这些内容都无法修改。临时实例仍可注册。'}
-      remedy: {en: 'Compare those addresses with conf/cluster.conf. If they belong to the other nodes, restart {node}: it then joins again. If they are old, give back the old address (nacos.server.ip) and port (server.port, the raft port + 1000); in a cluster of 2.2 or later, resetPeers on every node also works.', zh: '请将这些地址与 conf/cluster.conf 对照。若它们属于其他节点，重启 {node} 即可重新加入。若是旧地址，请恢复原来的地址（nacos.server.ip）和端口（server.port，即 Raft 端口 + 1000）；2.2 及以上的集群也可以在每个节点上执行 resetPeers。'}
+      remedy: {en: 'Compare those addresses with conf/cluster.conf. If they belong to the other nodes, restart {node}: it then joins again. If they are old, give back the old address ({setting:server.ip}) and port (server.port, the raft port + 1000); in a cluster of 2.2 or later, resetPeers on every node also works.', zh: '请将这些地址与 conf/cluster.conf 对照。若它们属于其他节点，重启 {node} 即可重新加入。若是旧地址，请恢复原来的地址（{setting:server.ip}）和端口（server.port，即 Raft 端口 + 1000）；2.2 及以上的集群也可以在每个节点上执行 resetPeers。'}
       last-resort: {risk: raft-standalone, en: 'If that is not possible', zh: '若无法做到'}
       see: https://github.com/alibaba/nacos/issues/9700
     source: {class: 'NodeImpl', versions: '>=1.3.0'}

@@ -148,7 +148,7 @@ patterns:
       severity: critical
       title: {en: '{node} is not in its own member list', zh: '{node} 不在自己的成员列表中'}
       cause: {en: 'The address that it announces is not in cluster.conf: it belongs to another network card, or the entry is written differently. Peers do not accept it as a member.', zh: '它对外宣告的地址不在 cluster.conf 中：取自另一块网卡，或条目写法不同。其他节点不承认它是成员。'}
-      remedy: {en: 'Set nacos.server.ip (in containers NACOS_SERVER_IP) to the address that is in cluster.conf, then restart it.', zh: '把 nacos.server.ip（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址，然后重启。'}
+      remedy: {en: 'Set {setting:server.ip} (in containers NACOS_SERVER_IP) to the address that is in cluster.conf, then restart it.', zh: '把 {setting:server.ip}（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址，然后重启。'}
     source: {class: 'ServerMemberManager', versions: '>=1.3.0'}
     samples:
       - line: '[serverlist] self ip 10.0.0.1:8848 not in serverlist []'
@@ -232,7 +232,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'a node reports to {node} and is not in its member list', zh: '有节点向 {node} 上报，但不在其成员列表中'}
       cause: {en: 'It announces an address that is not in cluster.conf, often the address of the wrong network card or of Docker.', zh: '它宣告的地址不在 cluster.conf 中，常因选错网卡或使用了 Docker 内部地址。'}
-      remedy: {en: 'On the node that reports, set nacos.server.ip (in containers NACOS_SERVER_IP) to the address that is in cluster.conf. Or add its address to cluster.conf on all nodes.', zh: '在上报的节点上把 nacos.server.ip（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址；或在所有节点的 cluster.conf 中加入该地址。'}
+      remedy: {en: 'On the node that reports, set {setting:server.ip} (in containers NACOS_SERVER_IP) to the address that is in cluster.conf. Or add its address to cluster.conf on all nodes.', zh: '在上报的节点上把 {setting:server.ip}（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址；或在所有节点的 cluster.conf 中加入该地址。'}
     source: {class: 'ServerMemberManager', versions: '>=2.0.4'}
     samples:
       - line: 'address 172.17.0.1:8848 want to update Member, but not in member list!'

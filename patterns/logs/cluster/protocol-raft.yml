@@ -248,7 +248,7 @@ patterns:
       severity: notice
       title: {en: '{node} got raft requests with a missing or wrong server identity', zh: '{node} 收到服务端身份缺失或错误的 Raft 请求'}
       cause: {en: 'This is normal during an upgrade. Once all members can check the identity, raft refuses such requests permanently, even with logins off.', zh: '升级期间属于正常现象。所有成员都支持校验后，即使未开启鉴权，Raft 也会永久拒绝此类请求。'}
-      remedy: {en: 'Before you upgrade the last node, give all nodes the same nacos.core.auth.server.identity.key and .value.', zh: '升级最后一个节点之前，请为所有节点设置相同的 nacos.core.auth.server.identity.key 和 .value。'}
+      remedy: {en: 'Before you upgrade the last node, give all nodes the same {setting:auth.server.identity.key} and .value.', zh: '升级最后一个节点之前，请为所有节点设置相同的 {setting:auth.server.identity.key} 和 .value。'}
     source: {class: 'JRaftServer', versions: '>=3.2.4'}
     samples:
       - line: 'Allowed a JRaft request with missing or invalid server identity during a rolling upgrade'

@@ -152,7 +152,7 @@ patterns:
   - id: naming-push.fuzzy-told
     says: {en: 'services that match a pattern are sent to a client', zh: '模糊订阅匹配的服务已通知客户端'}
     level: INFO
-    match: '^(?:\[fuzzy watch\] change notify success ,clientId .*|\[fuzzy watch\] init notify all batch finish ,clientId=.*|\[fuzzy watch\] init notify finish push success  ,clientId=.*|\[fuzzy watch\] init notify push success  ,clientId=.*|\[fuzzy watch\] sync notify task success, pattern .*|\[FUZZY-WATCH-INIT-PUSH\] Task merge for pattern .*)$'
+    match: '^(?:\[fuzzy watch\] change notify success ,clientId .*|\[fuzzy watch\] init notify all batch finish ?, ?clientId=.*|\[fuzzy watch\] init notify finish push success *+, ?clientId=.*|\[fuzzy watch\] init notify push success *+, ?clientId=.*|\[fuzzy watch\] sync notify task success, pattern[ =].*|\[FUZZY-WATCH-INIT-PUSH\] Task merge for pattern .*)$'
     source: {class: 'FuzzyWatchChangeNotifyExecuteTask, FuzzyWatchSyncNotifyCallback, FuzzyWatchSyncNotifyTask', versions: '>=3.0.0'}
     samples:
       - line: '[fuzzy watch] change notify success ,clientId 1695112233445_10.1.1.5_54321, serviceKey {] ,changedType 1695112233445_10.1.1.5_54321 '
@@ -160,6 +160,10 @@ patterns:
       - line: '[fuzzy watch] init notify finish push success  ,clientId=1695112233445_10.1.1.5_54321, pattern =public>>DEFAULT_GROUP>>order-*,total cost time=12ms'
       - line: '[fuzzy watch] init notify push success  ,clientId=1695112233445_10.1.1.5_54321, pattern =public>>DEFAULT_GROUP>>order-* ,currentBatch=12,totalBatch=12'
       - line: '[fuzzy watch] sync notify task success, pattern public>>DEFAULT_GROUP>>order-*, syncType=Nacos:Naming:v2:ClientData,clientId=1695112233445_10.1.1.5_54321,current batch size public@@DEFAULT_GROUP@@order-svc,currentBatch=12,totalBatch={}'
+      - line: '[fuzzy watch] init notify all batch finish, clientId=1695112233445_10.1.1.5_54321, pattern=public>>DEFAULT_GROUP>>order-*, start notify init finish task'
+      - line: '[fuzzy watch] init notify finish push success, clientId=1695112233445_10.1.1.5_54321, pattern=public>>DEFAULT_GROUP>>order-*, total cost time=12ms'
+      - line: '[fuzzy watch] init notify push success, clientId=1695112233445_10.1.1.5_54321, pattern =public>>DEFAULT_GROUP>>order-*, currentBatch=1, totalBatch=2'
+      - line: '[fuzzy watch] sync notify task success, pattern=public>>DEFAULT_GROUP>>order-*, syncType=FUZZY_WATCH_INIT_NOTIFY, clientId=1695112233445_10.1.1.5_54321, current batch size=1, currentBatch=1, totalBatch=2'
       - line: '[FUZZY-WATCH-INIT-PUSH] Task merge for pattern public>>DEFAULT_GROUP>>order-*'
   - id: naming-push.clients
     says: {en: 'book-keeping of UDP subscribers', zh: 'UDP 订阅者的内部记录'}

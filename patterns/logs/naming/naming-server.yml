@@ -253,7 +253,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} cannot reach {peer}', zh: '{node} 无法访问 {peer}'}
       cause: {en: 'A request to it failed: it is down, overloaded, or cut off.', zh: '发往它的请求失败：它未运行、过载或网络不通。'}
-      remedy: {en: 'Check that {peer} runs, and try it from {node}: curl http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness)', zh: '确认 {peer} 在运行，并在 {node} 上执行 curl http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness）'}
+      remedy: {en: 'Check that {peer} runs, and try it from {node}: curl http://HOST:8848{path:readiness}', zh: '确认 {peer} 在运行，并在 {node} 上执行 curl http://HOST:8848{path:readiness}'}
     source: {class: 'HttpClient', versions: 'all'}
     samples:
       - line: 'Exception while request: http://10.77.0.3:8848/nacos/v1/ns/instance, caused: {}'
@@ -854,7 +854,7 @@ patterns:
       severity: warning
       title: {en: '{node} does not send clients all changes of the services that they watch by a pattern', zh: '{node} 未将模糊订阅的服务的全部变更通知客户端'}
       cause: {en: 'More services match a pattern, or there are more patterns, than the node''s limit allows. Clients are not notified of the rest; services that they subscribe to by name are not affected.', zh: '匹配某个模式的服务数或模式数超过了节点上限，其余服务的变更不会通知客户端；按名称订阅的服务不受影响。'}
-      remedy: {en: 'Let clients watch narrower patterns, or raise nacos.naming.fuzzy.watch.max.pattern.match.service.count (500) or nacos.naming.fuzzy.watch.max.pattern.count (20) on all nodes.', zh: '缩小客户端订阅的模式，或在所有节点上调大 nacos.naming.fuzzy.watch.max.pattern.match.service.count（默认 500）或 nacos.naming.fuzzy.watch.max.pattern.count（默认 20）。'}
+      remedy: {en: 'Let clients watch narrower patterns, or raise {setting:naming.fuzzy.watch.max.pattern.match.service.count} (500) or nacos.naming.fuzzy.watch.max.pattern.count (20) on all nodes.', zh: '缩小客户端订阅的模式，或在所有节点上调大 {setting:naming.fuzzy.watch.max.pattern.match.service.count}（默认 500）或 nacos.naming.fuzzy.watch.max.pattern.count（默认 20）。'}
     source: {class: 'NamingFuzzyWatchContextService', versions: '>=3.0.0'}
     samples:
       - line: 'FUZZY_WATCH: fuzzy watch pattern count is over limit ,pattern public>>DEFAULT_GROUP>>order-* init fail,current count is public@@DEFAULT_GROUP@@order-svc'
@@ -870,7 +870,7 @@ patterns:
       severity: notice
       title: {en: 'the number of services that match a watched pattern is near the limit of {node}', zh: '{node} 上匹配某个模糊订阅模式的服务数接近上限'}
       cause: {en: 'The number is over 80 % of the limit. Above the limit, clients are no longer notified of new services.', zh: '已超过上限的 80%。超过上限后，新服务不再通知客户端。'}
-      remedy: {en: 'Let clients watch narrower patterns, or raise nacos.naming.fuzzy.watch.max.pattern.match.service.count (500) on all nodes.', zh: '缩小客户端订阅的模式，或在所有节点上调大 nacos.naming.fuzzy.watch.max.pattern.match.service.count（默认 500）。'}
+      remedy: {en: 'Let clients watch narrower patterns, or raise {setting:naming.fuzzy.watch.max.pattern.match.service.count} (500) on all nodes.', zh: '缩小客户端订阅的模式，或在所有节点上调大 {setting:naming.fuzzy.watch.max.pattern.match.service.count}（默认 500）。'}
     source: {class: 'NamingFuzzyWatchContextService', versions: '>=3.0.0'}
     samples:
       - line: '[fuzzy-watch] pattern public>>DEFAULT_GROUP>>order-* matched serviceKey count has reached to 80% of the upper limit public@@DEFAULT_GROUP@@order-svc ,it may has a risk of notify suppressed in the near further'
@@ -967,8 +967,8 @@ patterns:
       topics: [peer]
       title: {en: '{node} is not in its own member list: it now calls itself {peer}', zh: '{node} 不在自己的成员列表中：它现在的地址是 {peer}'}
       cause: {en: 'The machine got another address while Nacos ran, or the address that it announces is not in cluster.conf: it belongs to another network card, or the entry is written differently.', zh: 'Nacos 运行期间机器地址变了，或它通告的地址不在 cluster.conf 中：该地址属于另一块网卡，或写法不同。'}
-      remedy: {en: 'A single server only needs a restart; a fixed address in nacos.inetutils.ip-address keeps this from happening again. In a cluster set nacos.server.ip (in containers NACOS_SERVER_IP) to the address that is in cluster.conf, then restart it.', zh: '单机模式重启即可；用 nacos.inetutils.ip-address 固定地址可避免再次发生。集群中请把 nacos.server.ip（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址，然后重启。'}
-      in-cluster: {en: 'In a cluster set nacos.server.ip (in containers NACOS_SERVER_IP) to the address that is in cluster.conf, then restart it.', zh: '集群中请把 nacos.server.ip（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址，然后重启。'}
+      remedy: {en: 'A single server only needs a restart; a fixed address in {setting:inetutils.ip-address} keeps this from happening again. In a cluster set {setting:server.ip} (in containers NACOS_SERVER_IP) to the address that is in cluster.conf, then restart it.', zh: '单机模式重启即可；用 {setting:inetutils.ip-address} 固定地址可避免再次发生。集群中请把 {setting:server.ip}（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址，然后重启。'}
+      in-cluster: {en: 'In a cluster set {setting:server.ip} (in containers NACOS_SERVER_IP) to the address that is in cluster.conf, then restart it.', zh: '集群中请把 {setting:server.ip}（容器中为 NACOS_SERVER_IP）设为 cluster.conf 中的地址，然后重启。'}
     source: {class: 'ServerListManager', versions: '<=2.1.2'}
     samples:
       - line: 'local ip is not in serverlist, ip: 10.0.0.2:8848, serverlist: [10.0.0.1:8848, 10.0.0.2:8848]'

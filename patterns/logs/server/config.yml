@@ -441,7 +441,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'the list of listeners that {node} showed is not complete', zh: '{node} 显示的配置监听者列表不完整'}
       cause: {en: 'Each node is asked which clients listen to a configuration; one did not answer, or refused.', zh: '查询监听者时会逐个询问节点，其中一个没有响应或拒绝了请求。'}
-      remedy: {en: 'If the request was refused, set the same nacos.core.auth.server.identity.key and .value on all nodes. Otherwise check the node at that address.', zh: '若被拒绝，请在所有节点上设置相同的 nacos.core.auth.server.identity.key 和 .value；否则检查地址所指的节点。'}
+      remedy: {en: 'If the request was refused, set the same {setting:auth.server.identity.key} and .value on all nodes. Otherwise check the node at that address.', zh: '若被拒绝，请在所有节点上设置相同的 {setting:auth.server.identity.key} 和 .value；否则检查地址所指的节点。'}
     source: {class: 'RemoteConfigListenerStateServiceImpl', versions: '>=3.0.0'}
     samples:
       - line: 'Invoke remote server config listener state by url http://10.0.0.2:8848/nacos/v1/ns/raft/vote failed with code 12, msg java.net.ConnectException: Connection refused'
@@ -496,7 +496,7 @@ patterns:
       severity: warning
       title: {en: '{node} does not send clients all changes of the configurations that they watch by a pattern', zh: '{node} 未将模糊订阅的配置的全部变更通知客户端'}
       cause: {en: 'More configurations match a pattern, or there are more patterns, than the node''s limit allows. Clients are not notified of the rest; configurations that they listen to by name are not affected.', zh: '匹配某个模式的配置数或模式数超过了节点上限，其余配置的变更不会通知客户端；按名称监听的配置不受影响。'}
-      remedy: {en: 'Let clients watch narrower patterns, or raise nacos.config.fuzzy.watch.max.pattern.match.config.count (500) or nacos.config.fuzzy.watch.max.pattern.count (20) on all nodes.', zh: '缩小客户端订阅的模式，或在所有节点上调大 nacos.config.fuzzy.watch.max.pattern.match.config.count（默认 500）或 nacos.config.fuzzy.watch.max.pattern.count（默认 20）。'}
+      remedy: {en: 'Let clients watch narrower patterns, or raise {setting:config.fuzzy.watch.max.pattern.match.config.count} (500) or {setting:config.fuzzy.watch.max.pattern.count} (20) on all nodes.', zh: '缩小客户端订阅的模式，或在所有节点上调大 {setting:config.fuzzy.watch.max.pattern.match.config.count}（默认 500）或 {setting:config.fuzzy.watch.max.pattern.count}（默认 20）。'}
     source: {class: 'ConfigFuzzyWatchContextService', versions: '>=3.0.3'}
     samples:
       - line: '[fuzzy-watch] pattern app.yml+DEFAULT_GROUP matched config count has reached to upper limit app.yml+DEFAULT_GROUP, fuzzy watch has been suppressed '
@@ -512,7 +512,7 @@ patterns:
       severity: notice
       title: {en: 'the number of configurations that match a watched pattern is near the limit of {node}', zh: '{node} 上匹配某个模糊订阅模式的配置数接近上限'}
       cause: {en: 'The number is over 80 % of the limit. Above the limit, clients are no longer notified of new configurations.', zh: '已超过上限的 80%。超过上限后，新配置不再通知客户端。'}
-      remedy: {en: 'Let clients watch narrower patterns, or raise nacos.config.fuzzy.watch.max.pattern.match.config.count (500) on all nodes.', zh: '缩小客户端订阅的模式，或在所有节点上调大 nacos.config.fuzzy.watch.max.pattern.match.config.count（默认 500）。'}
+      remedy: {en: 'Let clients watch narrower patterns, or raise {setting:config.fuzzy.watch.max.pattern.match.config.count} (500) on all nodes.', zh: '缩小客户端订阅的模式，或在所有节点上调大 {setting:config.fuzzy.watch.max.pattern.match.config.count}（默认 500）。'}
     source: {class: 'ConfigFuzzyWatchContextService', versions: '>=3.0.0'}
     samples:
       - line: '[fuzzy-watch] pattern app.yml+DEFAULT_GROUP matched config count has reached to 80% of the upper limit app.yml+DEFAULT_GROUP ,it may has a risk of notify suppressed in the near further'

@@ -43,8 +43,8 @@ patterns:
       after: {count: 2, seconds: 0}
       about: peer
       title: {en: '{node} does not accept {peer} as a node: its requests lack the right server identity', zh: '{node} 不认可 {peer} 为集群节点：其请求没有正确的服务端身份'}
-      cause: {en: 'Nodes identify each other by nacos.core.auth.server.identity.key and .value, which must be the same on all.', zh: '节点通过 nacos.core.auth.server.identity.key 和 .value 互相识别，所有节点必须相同。'}
-      remedy: {en: 'If {peer} is not in cluster.conf, it is a client and only needs a login. If it is a member, set nacos.core.auth.server.identity.key and .value to the same values on all nodes (in containers NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE), then restart them one after the other.', zh: '若 {peer} 不在 cluster.conf 中，它是客户端，只需登录即可。若它是集群成员，请在所有节点上把 nacos.core.auth.server.identity.key 和 .value 设为相同的值（容器中为 NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE），然后逐个重启。'}
+      cause: {en: 'Nodes identify each other by {setting:auth.server.identity.key} and .value, which must be the same on all.', zh: '节点通过 {setting:auth.server.identity.key} 和 .value 互相识别，所有节点必须相同。'}
+      remedy: {en: 'If {peer} is not in cluster.conf, it is a client and only needs a login. If it is a member, set {setting:auth.server.identity.key} and .value to the same values on all nodes (in containers NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE), then restart them one after the other.', zh: '若 {peer} 不在 cluster.conf 中，它是客户端，只需登录即可。若它是集群成员，请在所有节点上把 {setting:auth.server.identity.key} 和 .value 设为相同的值（容器中为 NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE），然后逐个重启。'}
     source: {class: 'AuthFilter', versions: '1.4.1–2.4.3'}
     samples:
       - line: 'Invalid server identity value for 10.0.0.2:8848 from 10.0.0.2:8848'
@@ -62,7 +62,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} cannot read users and roles', zh: '{node} 无法读取用户和角色'}
       cause: {en: 'The database cannot be reached or lacks the tables users, roles and permissions. Meanwhile the node uses the users and roles that it already has.', zh: '数据库不可达，或缺少 users、roles、permissions 表。在此期间节点沿用已加载的用户和角色。'}
-      remedy: {en: 'Log in to the database of db.url.0 from {this-host} and run SELECT COUNT(*) FROM users. If the table is missing, create it from conf/mysql-schema.sql. With the embedded database in a cluster, check that most nodes run.', zh: '在{this-host}登录 db.url.0 指向的数据库，执行 SELECT COUNT(*) FROM users。若缺少该表，按 conf/mysql-schema.sql 创建。使用内嵌数据库的集群请确认多数节点在运行。'}
+      remedy: {en: 'Log in to the database of {setting:db.url.0} from {this-host} and run SELECT COUNT(*) FROM users. If the table is missing, create it from conf/{setting:mysql-schema}. With the embedded database in a cluster, check that most nodes run.', zh: '在{this-host}登录 {setting:db.url.0} 指向的数据库，执行 SELECT COUNT(*) FROM users。若缺少该表，按 conf/{setting:mysql-schema} 创建。使用内嵌数据库的集群请确认多数节点在运行。'}
     source: {class: 'NacosUserServiceImpl, NacosRoleServiceImpl', versions: 'all'}
     samples:
       - line: '[LOAD-USERS] load failed'

@@ -140,7 +140,7 @@ patterns:
       unless: [starting]
       title: {en: '{node} had an error in its registry of AI services', zh: '{node} 的 AI 服务注册出错'}
       cause: {en: 'The database did not answer, or the description of an MCP server could not be read or stored. Clients may get an older description; discovery of other services is not affected.', zh: '数据库没有响应，或某个 MCP 服务的描述无法读取或保存。客户端可能得到较旧的描述；其他服务的发现不受影响。'}
-      remedy: {en: 'The end of the line, or the exception below it, says why. If the module is not used, nacos.extension.ai.enabled=false switches it off.', zh: '行尾或下方的异常说明了原因。若不使用该模块，可设置 nacos.extension.ai.enabled=false 关闭。'}
+      remedy: {en: 'The end of the line, or the exception below it, says why. If the module is not used, {setting:extension.ai.enabled}=false switches it off.', zh: '行尾或下方的异常说明了原因。若不使用该模块，可设置 {setting:extension.ai.enabled}=false 关闭。'}
     source: {class: 'AiEnabledFilter, CachedMcpServerIndex, ReleaseMcpServerRequestHandler, McpServerOperationService, McpRequestUtil', versions: '>=3.0.3'}
     samples:
       - line: 'Error during cache sync task'

@@ -89,7 +89,7 @@ patterns:
       mistaken:
         versions: ['2.5.1']
         title: {en: 'this version wrongly reports the database {name} as down: it looks for the table config_info_beta', zh: '该版本误报数据库 {name} 不可用：它在查找表 config_info_beta'}
-        cause: {en: 'The check in 2.5.1 reads the table config_info_beta, but the mysql-schema.sql of that version does not create it. The database is healthy if no other database error is logged.', zh: '2.5.1 的检查会读取 config_info_beta，而同版本的 mysql-schema.sql 并不创建该表。只要没有其他数据库错误，数据库就是正常的。'}
+        cause: {en: 'The check in 2.5.1 reads the table config_info_beta, but the {setting:mysql-schema} of that version does not create it. The database is healthy if no other database error is logged.', zh: '2.5.1 的检查会读取 config_info_beta，而同版本的 {setting:mysql-schema} 并不创建该表。只要没有其他数据库错误，数据库就是正常的。'}
         remedy: {en: 'You need not do anything. To stop the messages, create config_info_beta from the 2.5.0 schema, or upgrade to 2.5.2.', zh: '无需处理。若要消除这些日志，可用 2.5.0 的建表语句创建 config_info_beta，或升级到 2.5.2。'}
       see: https://github.com/alibaba/nacos/issues/13538
     source: {class: 'ExternalDataSourceServiceImpl', versions: 'all'}
@@ -109,8 +109,8 @@ patterns:
       severity: critical
       wraps: true
       title: {en: '{node} cannot open its database', zh: '{node} 无法打开数据库'}
-      cause: {en: 'The database in db.url.0 did not accept a connection when this node started. If an external database is configured, Nacos does not start without it.', zh: '启动时 db.url.0 指向的数据库无法连接。配置了外部数据库时，连不上数据库 Nacos 就不能启动。'}
-      remedy: {en: 'Check that the database runs and that {this-host} can reach it with db.url.0, db.user.0 and db.password.0 from conf/application.properties. Then start this node again.', zh: '确认数据库正在运行，且{this-host}能用 conf/application.properties 中的 db.url.0、db.user.0、db.password.0 连上，然后重新启动本节点。'}
+      cause: {en: 'The database in {setting:db.url.0} did not accept a connection when this node started. If an external database is configured, Nacos does not start without it.', zh: '启动时 {setting:db.url.0} 指向的数据库无法连接。配置了外部数据库时，连不上数据库 Nacos 就不能启动。'}
+      remedy: {en: 'Check that the database runs and that {this-host} can reach it with {setting:db.url.0}, {setting:db.user.0} and {setting:db.password.0} from conf/application.properties. Then start this node again.', zh: '确认数据库正在运行，且{this-host}能用 conf/application.properties 中的 {setting:db.url.0}、{setting:db.user.0}、{setting:db.password.0} 连上，然后重新启动本节点。'}
     source: {class: 'ExternalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: '[db-load-error]load jdbc.properties error'
@@ -168,7 +168,7 @@ patterns:
         reasons.host-unknown, reasons-server.pool-connection-closed, reasons.no-data-source]
       title: {en: '{node} finds no database that it can write to', zh: '{node} 找不到可写的数据库'}
       cause: {en: 'The database cannot be reached, is read-only, or has no tables. Nacos tests it with a harmless delete; while that fails, configurations, namespaces and users cannot be changed.', zh: '数据库不可达、只读，或缺少表。Nacos 用一条无害的删除语句测试数据库；测试失败期间无法修改配置、命名空间和用户。'}
-      remedy: {en: 'Log in to the database of db.url.0 from {this-host}, and check that it is not read-only and has the tables of Nacos.', zh: '在{this-host}登录 db.url.0 指向的数据库，确认它不是只读的，且已有 Nacos 的表。'}
+      remedy: {en: 'Log in to the database of {setting:db.url.0} from {this-host}, and check that it is not read-only and has the tables of Nacos.', zh: '在{this-host}登录 {setting:db.url.0} 指向的数据库，确认它不是只读的，且已有 Nacos 的表。'}
     source: {class: 'ExternalDataSourceServiceImpl', versions: 'all'}
     samples:
       - line: '[master-db] master db not found.'

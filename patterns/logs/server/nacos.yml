@@ -55,6 +55,7 @@ patterns:
     level: INFO
     log: [nacos, start-out]
     match: '^Nacos (?:Server API|Console) started successfully in .*$'
+    event: part-started
     source: {class: 'NacosWebStartUp', versions: '>=3.0.0'}
     samples:
       - line: 'Nacos Console started successfully in 2340 ms'
@@ -383,7 +384,7 @@ patterns:
       severity: critical
       title: {en: '{node} does not start: configurations of the public namespace exist twice', zh: '{node} 无法启动：public 命名空间的配置存在两份'}
       cause: {en: 'Up to 2.x the public namespace had no id in the database. Since 3.0 its id is public. Configurations with the same name exist under both ids with different content, and Nacos does not choose between them.', zh: '2.x 及以前 public 命名空间在数据库中的 ID 为空，3.0 起为 public。两处有同名但内容不同的配置，Nacos 不会自行取舍。'}
-      remedy: {en: 'Find them in the table config_info (or config_info_gray): the same data_id and group_id, once with tenant_id public and once with an empty one. With nacos.config.namespace.compatible.mode=false only those under public are used.', zh: '在表 config_info（或 config_info_gray）中查找 data_id 和 group_id 相同、tenant_id 分别为 public 和空的记录。设置 nacos.config.namespace.compatible.mode=false 后只使用 public 下的配置。'}
+      remedy: {en: 'Find them in the table config_info (or config_info_gray): the same data_id and group_id, once with tenant_id public and once with an empty one. With {setting:config.namespace.compatible.mode}=false only those under public are used.', zh: '在表 config_info（或 config_info_gray）中查找 data_id 和 group_id 相同、tenant_id 分别为 public 和空的记录。设置 {setting:config.namespace.compatible.mode}=false 后只使用 public 下的配置。'}
       last-resort: {risk: data, en: 'delete the row that is out of date, and start {node} again.', zh: '删除过期的一条后重新启动 {node}。'}
     source: {class: 'ConfigMigrateService', versions: '>=3.0.0'}
     samples:
@@ -397,7 +398,7 @@ patterns:
       severity: warning
       title: {en: '{node} could not copy configurations of the public namespace', zh: '{node} 未能复制 public 命名空间的配置'}
       cause: {en: 'Since 3.0 the public namespace has an id in the database. For nodes and programs that still look for it without one, Nacos keeps both copies the same, and that failed. Nodes of different versions may return different content.', zh: '3.0 起 public 命名空间在数据库中有了 ID。为兼容仍按空 ID 读取的节点和程序，Nacos 会保持两份一致，此次复制失败。不同版本的节点可能给出不同的内容。'}
-      remedy: {en: 'The end of the line, or the exception below it, says why: mostly the database. When all nodes run 3.x, nacos.config.namespace.compatible.mode=false ends the copying.', zh: '行尾或下方的异常说明了原因，多为数据库问题。所有节点都是 3.x 后，可设置 nacos.config.namespace.compatible.mode=false 停止复制。'}
+      remedy: {en: 'The end of the line, or the exception below it, says why: mostly the database. When all nodes run 3.x, {setting:config.namespace.compatible.mode}=false ends the copying.', zh: '行尾或下方的异常说明了原因，多为数据库问题。所有节点都是 3.x 后，可设置 {setting:config.namespace.compatible.mode}=false 停止复制。'}
     source: {class: 'ConfigMigrateService', versions: '>=3.0.0'}
     samples:
       - line: '[migrate] namespace migrate pre check failed, retry times=0, error=Connection refused'
@@ -546,9 +547,42 @@ patterns:
     says: {en: 'the MCP registry of this node is up', zh: '本节点 MCP 注册中心启动完成'}
     level: INFO
     log: [nacos, start-out]
-    match: '^Nacos Mcp Registry (?:Started\.|is starting\.\.\.|started successfully in .*)$'
+    match: '^Nacos (?:Mcp|AI) Registry (?:Started\.|is starting\.\.\.|started successfully in .*)$'
     source: {class: 'NacosMcpRegistryStartUp', versions: '>=3.0.0'}
     samples:
       - line: 'Nacos Mcp Registry Started.'
+      - line: 'Nacos AI Registry Started.'
       - line: 'Nacos Mcp Registry is starting...'
       - line: 'Nacos Mcp Registry started successfully in 2340 ms'
+  - id: nacos.plugin-snapshot
+    says: {en: 'the state of the plugins was saved in a raft snapshot', zh: '插件状态已保存到 Raft 快照'}
+    level: INFO
+    match: '^\[PluginStateSnapshotOperation\] Snapshot saved: \d++ states, \d++ configs, success=true$'
+    source: {class: 'PluginStateSnapshotOperation', versions: '>=3.2.0', basis: log}
+    samples:
+      - line: '[PluginStateSnapshotOperation] Snapshot saved: 0 states, 0 configs, success=true'
+  - id: nacos.stream-after-close
+    says: {en: 'a gRPC client sent data over a connection that this node had closed', zh: 'gRPC 客户端在本节点已关闭的连接上发送了数据'}
+    level: INFO
+    match: '^(?:\[id: 0x\w++, L:\S++ [-!] R:\S+\] ignoring DATA frame for stream \d++\. Stream sent after GOAWAY sent|Transport failed)$'
+    source: {class: 'DefaultHttp2ConnectionDecoder, NettyServerTransport', versions: '>=2.0.0', basis: log}
+    samples:
+      - line: '[id: 0x0a71d88b, L:/10.77.0.2:9848 - R:/10.78.32.76:36023] ignoring DATA frame for stream 35. Stream sent after GOAWAY sent'
+      - line: 'Transport failed'
+  - id: nacos.connection-failed
+    says: {en: 'this node could not accept or serve a connection', zh: '本节点未能接受或处理一个连接', errors: true}
+    match: '^(?:Socket accept failed|An exceptionCaught\(\) event was fired, and it reached at the tail of the pipeline\..*|Exception while executing runnable io\.grpc\.\S++)$'
+    source: {class: 'Acceptor, DefaultChannelPipeline, SerializingExecutor', versions: 'all', basis: log}
+    samples:
+      - line: 'Socket accept failed'
+      - line: 'An exceptionCaught() event was fired, and it reached at the tail of the pipeline. It usually means the last handler in the pipeline did not handle the exception.'
+      - line: 'Exception while executing runnable io.grpc.internal.ServerImpl$ServerTransportListenerImpl$1HandleServerCall@4b09b4b4'
+  - id: nacos.pool-warning
+    says: {en: 'the pool of database connections lost a connection, or ran late', zh: '数据库连接池丢失了连接，或其任务执行延迟', errors: true}
+    level: WARN
+    match: '^HikariPool-\d++ - (?:Failed to validate connection |Connection \S++ marked as broken |Thread starvation or clock leap detected ).*$'
+    source: {class: 'PoolBase, ProxyConnection, HikariPool', versions: '>=1.3.0', basis: log}
+    samples:
+      - line: 'HikariPool-1 - Failed to validate connection com.mysql.cj.jdbc.ConnectionImpl@6799dbcc (Communications link failure'
+      - line: 'HikariPool-1 - Connection com.mysql.cj.jdbc.ConnectionImpl@6791008e marked as broken because of SQLSTATE(null), ErrorCode(0)'
+      - line: 'HikariPool-1 - Thread starvation or clock leap detected (housekeeper delta=45s568ms880µs682ns).'

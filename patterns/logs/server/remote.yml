@@ -176,7 +176,7 @@ patterns:
   - id: remote.invalid-connection
     says: {en: 'a request came over an unknown connection', zh: '请求来自未知连接'}
     log: [remote-digest]
-    match: '^\[\w+\] Invalid connection Id ,connection \[[^\]]+\] is un registered ,$'
+    match: '^\[\w+\] Invalid connection Id ,connection \[[^\]]+\] is un ?registered ,$'
     trouble:
       severity: notice
       after: {count: 30, seconds: 180}
@@ -187,6 +187,7 @@ patterns:
     source: {class: 'GrpcRequestAcceptor', versions: '>=2.0.0'}
     samples:
       - line: '[grpc] Invalid connection Id ,connection [1695112233445_10.1.1.5_54321] is un registered ,'
+      - line: '[grpc] Invalid connection Id ,connection [1695112233445_10.1.1.5_54321] is unregistered ,'
   - id: remote.server-stopping
     says: {en: 'the gRPC server of this node stops', zh: '本节点 gRPC 服务停止'}
     level: INFO

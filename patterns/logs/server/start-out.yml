@@ -126,7 +126,7 @@ patterns:
       severity: critical
       title: {en: 'the start script waits for {name}', zh: '启动脚本在等待输入 {name}'}
       cause: {en: 'The script asks in the terminal for values that are missing from conf/application.properties. If a service or another script started it, it waits forever.', zh: 'conf/application.properties 中没有该配置，脚本会在终端询问。由服务或脚本启动时会一直等待。'}
-      remedy: {en: 'Set nacos.core.auth.plugin.nacos.token.secret.key (openssl rand -base64 32), nacos.core.auth.server.identity.key and .value (any words) in conf/application.properties, the same on all nodes.', zh: '在 conf/application.properties 中设置 nacos.core.auth.plugin.nacos.token.secret.key（用 openssl rand -base64 32 生成）、nacos.core.auth.server.identity.key 和 .value（任意字符串），所有节点保持一致。'}
+      remedy: {en: 'Set {setting:token-key} (openssl rand -base64 32), {setting:auth.server.identity.key} and .value (any words) in conf/application.properties, the same on all nodes.', zh: '在 conf/application.properties 中设置 {setting:token-key}（用 openssl rand -base64 32 生成）、{setting:auth.server.identity.key} 和 .value（任意字符串），所有节点保持一致。'}
     source: {class: 'startup.sh', versions: '>=3.0.0'}
     samples:
       - line: '`nacos.core.auth.plugin.nacos.token.secret.key` is missing, please set with Base64 string: '
@@ -140,7 +140,7 @@ patterns:
       severity: critical
       title: {en: 'the key for login tokens is too short or not Base64', zh: '令牌密钥过短或不是 Base64'}
       cause: {en: 'The key must have at least 32 characters before it is encoded in Base64.', zh: '密钥在 Base64 编码之前至少需要 32 个字符。'}
-      remedy: {en: 'Make one with: openssl rand -base64 32. Set it as nacos.core.auth.plugin.nacos.token.secret.key in conf/application.properties (in containers NACOS_AUTH_TOKEN), the same on all nodes.', zh: '用 openssl rand -base64 32 生成，写入 conf/application.properties 的 nacos.core.auth.plugin.nacos.token.secret.key（容器中为 NACOS_AUTH_TOKEN），所有节点保持一致。'}
+      remedy: {en: 'Make one with: openssl rand -base64 32. Set it as {setting:token-key} in conf/application.properties (in containers NACOS_AUTH_TOKEN), the same on all nodes.', zh: '用 openssl rand -base64 32 生成，写入 conf/application.properties 的 {setting:token-key}（容器中为 NACOS_AUTH_TOKEN），所有节点保持一致。'}
     source: {class: 'startup.sh', versions: '>=3.0.0'}
     samples:
       - line: 'Invalid Base64 string: abc, please input again.'

@@ -174,7 +174,7 @@ patterns:
       wraps: true
       title: {en: 'viper got no configuration from its remote source, and hides why', zh: 'viper 没有从远程配置源取得配置，且未说明原因'}
       cause: {en: 'viper reports the same error for a wrong dataId, group or namespace, a refused login and a server that does not answer.', zh: 'dataId、group、namespace 错误、登录被拒绝或服务端无响应时，都会输出这一句。'}
-      remedy: {en: 'Ask by hand: curl "http://HOST:8848/nacos/v1/cs/configs?dataId=ID&group=DEFAULT_GROUP&tenant=NAMESPACE_ID". If that answers, open nacos-sdk.log beside the program: it has the real error. The client also needs port 9848.', zh: '手工请求 curl "http://主机:8848/nacos/v1/cs/configs?dataId=ID&group=DEFAULT_GROUP&tenant=命名空间ID"。若有返回，查看程序旁的 nacos-sdk.log，其中有真正的错误。客户端还需要 9848 端口。'}
+      remedy: {en: '{on <3}Ask with curl "http://HOST:8848{path:read-config}?dataId=ID&group=DEFAULT_GROUP&tenant=NAMESPACE_ID".{/} {on >=3}Ask with curl "http://HOST:8848{path:read-config}?dataId=ID&groupName=DEFAULT_GROUP&namespaceId=NAMESPACE_ID".{/} If that answers, open nacos-sdk.log beside the program: it has the real error. The client also needs port 9848.', zh: '{on <3}手工请求 curl "http://主机:8848{path:read-config}?dataId=ID&group=DEFAULT_GROUP&tenant=命名空间ID"。{/}{on >=3}手工请求 curl "http://主机:8848{path:read-config}?dataId=ID&groupName=DEFAULT_GROUP&namespaceId=命名空间ID"。{/}若有返回，查看程序旁的 nacos-sdk.log，其中有真正的错误。客户端还需要 9848 端口。'}
       see: https://github.com/spf13/viper/issues/391
     source: {class: 'viper', versions: 'all'}
     samples:

@@ -230,7 +230,7 @@ patterns:
       topics: [nacos]
       title: {en: 'this version of Nacos cuts an IPv6 address at its first colon', zh: '该版本的 Nacos 在第一个冒号处截断了 IPv6 地址'}
       cause: {en: 'Clients and servers before 2.1.2 do not understand such addresses.', zh: '2.1.2 以前的客户端和服务端不能正确处理 IPv6 地址。'}
-      remedy: {en: 'Update both to 2.1.2 or later, and write addresses with brackets: [2001:db8::2]:8848. Or use a host name or IPv4. Set nacos.inetutils.ip-address on each server, with brackets too.', zh: '双方升级到 2.1.2 及以后版本，并用方括号书写地址：[2001:db8::2]:8848；或改用主机名、IPv4。服务端的 nacos.inetutils.ip-address 也要带方括号。'}
+      remedy: {en: 'Update both to 2.1.2 or later, and write addresses with brackets: [2001:db8::2]:8848. Or use a host name or IPv4. Set {setting:inetutils.ip-address} on each server, with brackets too.', zh: '双方升级到 2.1.2 及以后版本，并用方括号书写地址：[2001:db8::2]:8848；或改用主机名、IPv4。服务端的 {setting:inetutils.ip-address} 也要带方括号。'}
       see: https://github.com/alibaba/nacos/issues/9269
     source: {class: 'GrpcClient, NamingProxy', versions: '<2.1.2'}
     samples:

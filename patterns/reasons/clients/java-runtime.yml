@@ -202,7 +202,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the Nacos client cannot set up its own log files, which stops the start', zh: 'Nacos 客户端初始化自身日志失败，导致应用无法启动'}
       cause: {en: 'Its adapter for Logback does not fit the Logback of the application. nacos-client 2.4.0 and 2.4.1 are affected most often.', zh: '其 Logback 适配器与应用的 Logback 版本不兼容，nacos-client 2.4.0 和 2.4.1 最常见。'}
-      remedy: {en: 'Start the application with -Dnacos.logging.default.config.enabled=false: the client then writes into the log of the application. nacos-client 2.4.2 has a newer adapter.', zh: '启动时加上 -Dnacos.logging.default.config.enabled=false，客户端日志将写入应用日志。nacos-client 2.4.2 已更新适配器。'}
+      remedy: {en: 'Start the application with -D{setting:logging.default.config.enabled}=false: the client then writes into the log of the application. nacos-client 2.4.2 has a newer adapter.', zh: '启动时加上 -D{setting:logging.default.config.enabled}=false，客户端日志将写入应用日志。nacos-client 2.4.2 已更新适配器。'}
       see: https://github.com/alibaba/nacos/issues/12387
     source: {class: 'LogbackNacosLoggingAdapter', versions: 'all'}
     samples:
@@ -216,7 +216,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the Nacos client does not write log files of its own', zh: 'Nacos 客户端没有单独的日志文件'}
       cause: {en: 'nacos-client 2.2 has no adapter for Logback 1.3 and later, which Spring Boot 3 brings.', zh: 'nacos-client 2.2 没有适配 Spring Boot 3 自带的 Logback 1.3 以上版本。'}
-      remedy: {en: 'It does no harm: the client writes into the log of the application. -Dnacos.logging.default.config.enabled=false silences it.', zh: '可以忽略，客户端日志会写入应用日志。加上 -Dnacos.logging.default.config.enabled=false 后不再提示。'}
+      remedy: {en: 'It does no harm: the client writes into the log of the application. -D{setting:logging.default.config.enabled}=false silences it.', zh: '可以忽略，客户端日志会写入应用日志。加上 -D{setting:logging.default.config.enabled}=false 后不再提示。'}
       see: https://github.com/alibaba/nacos/issues/10580
     source: {class: 'NacosLogging', versions: '2.2.0–2.3.2'}
     samples:
@@ -230,7 +230,7 @@ patterns:
       group: own-log
       title: {en: 'the Nacos client cannot set up its own log files', zh: 'Nacos 客户端初始化自身日志失败'}
       cause: {en: 'Its adapter does not fit the log library of the application, e.g. nacos-client 2.2 with the Logback of Spring Boot 3.', zh: '其适配器与应用的日志框架版本不兼容，如 nacos-client 2.2 搭配 Spring Boot 3 的 Logback。'}
-      remedy: {en: 'If the application starts, it does no harm to registration or configurations. To remove the error, start with -Dnacos.logging.default.config.enabled=false, or use a newer nacos-client.', zh: '若应用能正常启动，则不影响服务注册和配置读取。启动时加上 -Dnacos.logging.default.config.enabled=false 或升级 nacos-client 即可消除。'}
+      remedy: {en: 'If the application starts, it does no harm to registration or configurations. To remove the error, start with -D{setting:logging.default.config.enabled}=false, or use a newer nacos-client.', zh: '若应用能正常启动，则不影响服务注册和配置读取。启动时加上 -D{setting:logging.default.config.enabled}=false 或升级 nacos-client 即可消除。'}
     source: {class: 'NacosLogging', versions: 'all'}
     samples:
       - line: 'Could not initialize Logback Nacos logging from classpath:shop-logback.xml'
@@ -243,7 +243,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Log4j2 warns about a logging configuration, probably that of the Nacos client', zh: 'Log4j2 对某个日志配置发出警告，很可能是 Nacos 客户端自带的配置'}
       cause: {en: 'The Nacos client loads its own nacos-log4j2.xml, which uses "packages" and has no root logger. Newer versions of Log4j2 warn about both. Your own log4j2.xml can cause the same warnings.', zh: 'Nacos 客户端会加载自带的 nacos-log4j2.xml，其中使用了 packages 且没有 root logger，较新的 Log4j2 会对此告警。应用自己的 log4j2.xml 也可能引起同样的警告。'}
-      remedy: {en: 'Start the application with -Dnacos.logging.default.config.enabled=false, or update nacos-client. If the warnings stay, remove "packages" from your own log4j2.xml and give it a Root logger.', zh: '启动时加上 -Dnacos.logging.default.config.enabled=false，或升级 nacos-client。若警告仍在，删除自己 log4j2.xml 中的 packages，并配置 Root logger。'}
+      remedy: {en: 'Start the application with -D{setting:logging.default.config.enabled}=false, or update nacos-client. If the warnings stay, remove "packages" from your own log4j2.xml and give it a Root logger.', zh: '启动时加上 -D{setting:logging.default.config.enabled}=false，或升级 nacos-client。若警告仍在，删除自己 log4j2.xml 中的 packages，并配置 Root logger。'}
       see: https://github.com/alibaba/nacos/issues/12102
     source: {class: 'Log4j2 StatusLogger', versions: 'all'}
     samples:
@@ -258,7 +258,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the log files of the Nacos client are set up twice', zh: 'Nacos 客户端的日志文件被重复配置'}
       cause: {en: 'The Nacos client sets up its logs a second time, for example beside Dubbo or with a logback-spring.xml. Logback reports an error. Spring Boot may stop because of it; otherwise only log lines are lost.', zh: 'Nacos 客户端重复初始化了日志，例如同时使用 Dubbo 或 logback-spring.xml。Logback 会报错，Spring Boot 可能因此启动失败；否则只是丢失部分日志。'}
-      remedy: {en: 'If the application starts, this is harmless. To get rid of the error, start it with -Dnacos.logging.default.config.enabled=false. The client then writes to the log of the application.', zh: '应用能正常启动则可以忽略。要消除该报错，启动时加上 -Dnacos.logging.default.config.enabled=false，客户端日志会写入应用日志。'}
+      remedy: {en: 'If the application starts, this is harmless. To get rid of the error, start it with -D{setting:logging.default.config.enabled}=false. The client then writes to the log of the application.', zh: '应用能正常启动则可以忽略。要消除该报错，启动时加上 -D{setting:logging.default.config.enabled}=false，客户端日志会写入应用日志。'}
       see: https://github.com/alibaba/nacos/issues/11781
     source: {class: 'Logback', versions: 'all'}
     samples:
@@ -354,7 +354,7 @@ patterns:
       wraps: true
       title: {en: 'the client could not get a new list of {name}', zh: '客户端无法获取 {name} 的最新列表'}
       cause: {en: 'It continues with the old list. The lines below have the reason.', zh: '客户端继续使用旧列表，原因见下方的行。'}
-      remedy: {en: 'Read the lines below. If it continues, try: curl "http://HOST:8848/nacos/v1/ns/instance/list?serviceName=NAME".', zh: '查看下方内容。若持续出现，手动查询 curl "http://HOST:8848/nacos/v1/ns/instance/list?serviceName=服务名"。'}
+      remedy: {en: 'Read the lines below. If it continues, try: curl "http://HOST:8848{path:instance-list}?serviceName=NAME".', zh: '查看下方内容。若持续出现，手动查询 curl "http://HOST:8848{path:instance-list}?serviceName=服务名"。'}
       see: https://github.com/alibaba/nacos/issues/1252
     source: {class: 'HostReactor', versions: '<2.0', basis: log}
     samples:
@@ -474,7 +474,7 @@ patterns:
       wraps: true
       title: {en: 'the Nacos client cannot set up its own log files', zh: 'Nacos 客户端无法初始化自己的日志文件'}
       cause: {en: 'This client does not fit the logging library of the application. Clients before 2.4.0 do not support Logback 1.3 and later, which Spring Boot 3 brings. Only logging is affected.', zh: '该客户端与应用的日志库不匹配。2.4.0 之前的客户端不支持 Spring Boot 3 自带的 Logback 1.3 及以上版本。只影响日志。'}
-      remedy: {en: 'If the application starts, it does no harm: the client writes into the log of the application. To end it, upgrade nacos-client to 2.4.0 or later, or start with -Dnacos.logging.default.config.enabled=false. If it ends without a word, broken logging may hide the error: give logback-core and logback-classic the same version, and print what SpringApplication.run throws.', zh: '可以忽略，客户端日志会写入应用日志。若要消除，把 nacos-client 升级到 2.4.0 及以上，或启动时加上 -Dnacos.logging.default.config.enabled=false。若应用无任何提示就退出，可能是日志故障掩盖了错误：请统一 logback-core 与 logback-classic 的版本，并打印 SpringApplication.run 抛出的异常。'}
+      remedy: {en: 'If the application starts, it does no harm: the client writes into the log of the application. To end it, upgrade nacos-client to 2.4.0 or later, or start with -D{setting:logging.default.config.enabled}=false. If it ends without a word, broken logging may hide the error: give logback-core and logback-classic the same version, and print what SpringApplication.run throws.', zh: '可以忽略，客户端日志会写入应用日志。若要消除，把 nacos-client 升级到 2.4.0 及以上，或启动时加上 -D{setting:logging.default.config.enabled}=false。若应用无任何提示就退出，可能是日志故障掩盖了错误：请统一 logback-core 与 logback-classic 的版本，并打印 SpringApplication.run 抛出的异常。'}
       see: https://github.com/alibaba/nacos/issues/9860
     source: {class: 'NacosLogging', versions: 'all'}
     samples:

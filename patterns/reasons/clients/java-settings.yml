@@ -377,7 +377,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the service discovery for Prometheus is not switched on in Nacos', zh: 'Nacos 未开启 Prometheus 服务发现'}
       cause: {en: '/nacos/prometheus lists instances for http_sd_configs and is off by default. The metrics of Nacos itself are at /nacos/actuator/prometheus.', zh: '/nacos/prometheus 为 http_sd_configs 提供实例列表，默认关闭。Nacos 自身的指标在 /nacos/actuator/prometheus。'}
-      remedy: {en: 'Set nacos.prometheus.metrics.enabled=true on all nodes and restart them. If it is set, check its spelling, that no # stands before it, and that the server reads this file.', zh: '在所有节点设置 nacos.prometheus.metrics.enabled=true 并重启。若已设置，检查拼写、行首是否有 #，以及服务端读取的是否是该文件。'}
+      remedy: {en: 'Set {setting:prometheus.metrics.enabled}=true on all nodes and restart them. If it is set, check its spelling, that no # stands before it, and that the server reads this file.', zh: '在所有节点设置 {setting:prometheus.metrics.enabled}=true 并重启。若已设置，检查拼写、行首是否有 #，以及服务端读取的是否是该文件。'}
     source: {class: 'PrometheusController', versions: '>=2.2.0'}
     samples:
       - line: '{"status":404,"error":"Not Found","path":"/nacos/prometheus/namespaceId/dev"}'
@@ -450,7 +450,7 @@ patterns:
       severity: warning
       title: {en: 'a client of Consul or Eureka asks a server that does not have their API', zh: 'Consul 或 Eureka 的客户端访问了不提供其接口的服务端'}
       cause: {en: 'Nacos does not speak these protocols by itself.', zh: 'Nacos 自身不支持这两种协议。'}
-      remedy: {en: 'In an application replace that starter by spring-cloud-starter-alibaba-nacos-discovery. In Prometheus use http_sd_configs with http://nacos.example:8848/nacos/prometheus, and set nacos.prometheus.metrics.enabled=true in Nacos.', zh: '应用中把对应的 starter 换成 spring-cloud-starter-alibaba-nacos-discovery。Prometheus 改用 http_sd_configs 访问 http://nacos.example:8848/nacos/prometheus，并在 Nacos 设置 nacos.prometheus.metrics.enabled=true。'}
+      remedy: {en: 'In an application replace that starter by spring-cloud-starter-alibaba-nacos-discovery. In Prometheus use http_sd_configs with http://nacos.example:8848/nacos/prometheus, and set {setting:prometheus.metrics.enabled}=true in Nacos.', zh: '应用中把对应的 starter 换成 spring-cloud-starter-alibaba-nacos-discovery。Prometheus 改用 http_sd_configs 访问 http://nacos.example:8848/nacos/prometheus，并在 Nacos 设置 {setting:prometheus.metrics.enabled}=true。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '{"status":404,"error":"Not Found","path":"/v1/agent/self"}'
@@ -463,7 +463,7 @@ patterns:
       severity: warning
       title: {en: 'the server does not have the requested API', zh: '服务端没有所请求的接口'}
       cause: {en: 'In 3.x the console has its own port (8080) without /nacos, and old APIs are switched off or gone. Before 3.0 a changed context path has the same effect.', zh: '3.x 控制台使用独立端口 8080 且路径没有 /nacos，旧接口已关闭或移除。3.0 以前修改了上下文路径也会这样。'}
-      remedy: {en: 'Point clients and tools at the server, http://nacos.example:8848/nacos, with /nacos only once; port 8080 of 3.x is the console, for browsers. On 3.x use /nacos/v3/admin for operations and /nacos/v3/client for clients, or update the client. In 3.0 and 3.1 nacos.core.api.compatibility.admin.enabled=true brings old paths back. Before 3.0 leave server.servlet.contextPath at /nacos.', zh: '客户端和工具应访问服务端 http://nacos.example:8848/nacos，/nacos 只写一次；3.x 的 8080 端口是供浏览器访问的控制台。3.x 的运维接口为 /nacos/v3/admin，客户端接口为 /nacos/v3/client，也可升级客户端。3.0 和 3.1 可用 nacos.core.api.compatibility.admin.enabled=true 恢复旧接口。3.0 之前请保持 server.servlet.contextPath 为 /nacos。'}
+      remedy: {en: 'Point clients and tools at the server, http://nacos.example:8848/nacos, with /nacos only once; port 8080 of 3.x is the console, for browsers. On 3.x use /nacos/v3/admin for operations and /nacos/v3/client for clients, or update the client. In 3.0 and 3.1 {setting:api.compatibility.admin.enabled}=true brings old paths back. Before 3.0 leave server.servlet.contextPath at /nacos.', zh: '客户端和工具应访问服务端 http://nacos.example:8848/nacos，/nacos 只写一次；3.x 的 8080 端口是供浏览器访问的控制台。3.x 的运维接口为 /nacos/v3/admin，客户端接口为 /nacos/v3/client，也可升级客户端。3.0 和 3.1 可用 {setting:api.compatibility.admin.enabled}=true 恢复旧接口。3.0 之前请保持 server.servlet.contextPath 为 /nacos。'}
       see: https://github.com/alibaba/nacos/issues/13898
     source: {class: 'DistroFilter, ApiCompatibilityFilter', versions: 'all'}
     samples:
@@ -499,7 +499,7 @@ patterns:
       group: no-endpoint
       title: {en: 'the server has nothing at {name}', zh: '服务端没有路径 {name}'}
       cause: {en: 'The path is mistyped, belongs to another version, or its module is switched off. In 3.x 8848 serves clients and 8080 the console.', zh: '路径写错、属于其他版本，或对应模块未开启。3.x 中 8848 供客户端使用，8080 供控制台使用。'}
-      remedy: {en: 'Compare the path with the API of your server version: /nacos/v1 or /nacos/v2 before 3.0, /nacos/v3 in 3.x. If a client sent it, use one that fits the server. If the path is right, check nacos.server.contextPath (contextPath in the client), any proxy, and that the server was not started with -f config or -f naming.', zh: '对照服务端版本的接口文档核对路径：3.0 以前为 /nacos/v1 或 /nacos/v2，3.x 为 /nacos/v3。若由客户端发出，请换用配套的客户端。若路径无误，检查 nacos.server.contextPath（客户端为 contextPath）、代理，以及启动时是否带了 -f config 或 -f naming。'}
+      remedy: {en: 'Compare the path with the API of your server version: /nacos/v1 or /nacos/v2 before 3.0, /nacos/v3 in 3.x. If a client sent it, use one that fits the server. If the path is right, check {setting:server.contextPath} (contextPath in the client), any proxy, and that the server was not started with -f config or -f naming.', zh: '对照服务端版本的接口文档核对路径：3.0 以前为 /nacos/v1 或 /nacos/v2，3.x 为 /nacos/v3。若由客户端发出，请换用配套的客户端。若路径无误，检查 {setting:server.contextPath}（客户端为 contextPath）、代理，以及启动时是否带了 -f config 或 -f naming。'}
       see: https://github.com/alibaba/nacos/issues/13477
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
@@ -529,7 +529,7 @@ patterns:
       severity: warning
       title: {en: 'the cluster is still in 1.x mode and does not accept 2.x clients', zh: '集群仍处于 1.x 模式，不接受 2.x 客户端'}
       cause: {en: 'A cluster of 2.0 or 2.1 can start in 1.x mode, also when it is new or was restarted. It switches over only when every member is up and runs 2.x.', zh: '2.0、2.1 的集群可能以 1.x 模式启动，新建或重启后也是如此；所有成员都在线且都是 2.x 时才会切换。'}
-      remedy: {en: 'Check that every member in cluster.conf (every pod) is up: start or remove a missing one, and upgrade any that runs 1.x. If the error stays after a few minutes, turn off double write; run on one node: curl -X PUT "http://127.0.0.1:8848/nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false"', zh: '确认 cluster.conf 中的每个成员（每个 Pod）都在线：启动或移除缺失的成员，升级仍是 1.x 的节点。几分钟后仍报错则关闭双写，在任一节点执行：curl -X PUT "http://127.0.0.1:8848/nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false"'}
+      remedy: {en: 'Check that every member in cluster.conf (every pod) is up: start or remove a missing one, and upgrade any that runs 1.x. {if <2.2}If the error stays after a few minutes, turn off double write; run on one node: curl -X PUT "http://127.0.0.1:8848{path:switches}?entry=doubleWriteEnabled&value=false"{/}', zh: '确认 cluster.conf 中的每个成员（每个 Pod）都在线：启动或移除缺失的成员，升级仍是 1.x 的节点。{if <2.2}几分钟后仍报错则关闭双写，在任一节点执行：curl -X PUT "http://127.0.0.1:8848{path:switches}?entry=doubleWriteEnabled&value=false"{/}'}
     source: {class: 'GrpcRequestFilter', versions: '2.0.0–2.1.2'}
     samples:
       - line: 'running with 1.X mode'

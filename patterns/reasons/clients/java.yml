@@ -86,7 +86,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'a request of an old client failed, usually because the server or a proxy answered with an error and no text', zh: '旧版客户端的请求失败，通常是服务端或代理返回了没有内容的错误'}
       cause: {en: 'nacos-client before 1.3.2 cannot cope with that and reports a NullPointerException instead of the HTTP status.', zh: '1.3.2 以前的 nacos-client 无法处理这种响应，报出 NullPointerException 而不是 HTTP 状态码。'}
-      remedy: {en: 'See the real status: curl -i http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness) from the host of the application. Update nacos-client to 1.4.x or 2.x.', zh: '在应用所在主机执行 curl -i http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness） 查看实际状态码。将 nacos-client 升级到 1.4.x 或 2.x。'}
+      remedy: {en: 'See the real status: curl -i http://HOST:8848{path:readiness} from the host of the application. Update nacos-client to 1.4.x or 2.x.', zh: '在应用所在主机执行 curl -i http://HOST:8848{path:readiness} 查看实际状态码。将 nacos-client 升级到 1.4.x 或 2.x。'}
       see: https://github.com/alibaba/nacos/issues/10503
     source: {class: 'HttpSimpleClient', versions: '<1.3.2'}
     samples:
@@ -187,7 +187,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'the client gave up after several failed requests to Nacos', zh: '客户端多次请求 Nacos 失败后放弃'}
       cause: {en: 'Every try ended with an error or without an answer.', zh: '每次尝试都出错或没有响应。'}
-      remedy: {en: 'The lines above ("currentServerAddr", "httpCode") name the server and the error. Test it from that host: curl http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness)', zh: '上方的 “currentServerAddr”、“httpCode” 给出了服务端和错误。在该主机测试：curl http://HOST:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness）'}
+      remedy: {en: 'The lines above ("currentServerAddr", "httpCode") name the server and the error. Test it from that host: curl http://HOST:8848{path:readiness}', zh: '上方的 “currentServerAddr”、“httpCode” 给出了服务端和错误。在该主机测试：curl http://HOST:8848{path:readiness}'}
     source: {class: 'ServerHttpAgent', versions: 'all'}
     samples:
       - line: 'NACOS HTTP-POST ... error'
@@ -356,7 +356,7 @@ patterns:
       title: {en: 'the gRPC connection was cut', zh: 'gRPC 连接被断开'}
       cause: {en: 'A proxy that speaks only HTTP, a firewall or a server that was stopping closed it, or only one side uses TLS. Docker also does this when it publishes a port with no gRPC server behind it.', zh: '只支持 HTTP 的代理、防火墙或正在停止的服务端关闭了连接，或只有一端启用了 TLS。Docker 映射的端口后面没有 gRPC 服务时也会如此。'}
       remedy: {en: 'If it happens now and then, the client connects again by itself: look for a restart of the server, and for the idle timeout of a proxy or firewall. If no connection ever works, forward the gRPC port as plain TCP (nginx "stream"), and check that the server listens there (9848 for clients, 9849 for nodes). If the server has TLS on, every caller needs it.', zh: '若只是偶尔出现，客户端会自动重连：请排查服务端是否重启，以及代理或防火墙的空闲超时。若一直连不上，请按 TCP 转发 gRPC 端口（nginx 用 stream），并确认服务端在该端口监听（客户端 9848，节点间 9849）。若服务端启用了 TLS，所有调用方都要启用。'}
-      last-resort: {risk: security, en: 'nacos.remote.server.rpc.tls.compatibility=true also lets unencrypted clients in.', zh: 'nacos.remote.server.rpc.tls.compatibility=true 可同时接受未加密的客户端。'}
+      last-resort: {risk: security, en: '{setting:remote.server.rpc.tls.compatibility}=true also lets unencrypted clients in.', zh: '{setting:remote.server.rpc.tls.compatibility}=true 可同时接受未加密的客户端。'}
     source: {class: 'gRPC', versions: 'all', basis: log}
     samples:
       - line: 'Caused by: com.alibaba.nacos.shaded.io.grpc.StatusRuntimeException: UNAVAILABLE: Network closed for unknown reason'
@@ -399,7 +399,7 @@ patterns:
       severity: warning
       title: {en: '{name} accepted the login request but did not answer in time', zh: '{name} 收到了登录请求，但没有及时响应'}
       cause: {en: 'The port is open, and the login was not refused. The server is slow: it has just started, is short of CPU, or waits for its database or LDAP. Without a token, later requests get 403 even with the right password.', zh: '端口可达，密码也没有被拒绝，是服务端响应慢：刚启动、CPU 不足，或在等待数据库、LDAP。没有令牌时，即使密码正确，后续请求也会返回 403。'}
-      remedy: {en: 'Time a login from {this-host}: time curl -X POST {name}/nacos/v1/auth/login -d "username=USER&password=***". If it takes seconds, check CPU, garbage collection and the database of the server. If it is quick, look for a proxy, or a client that is short of CPU while it starts. The client tries again by itself. If the application failed to start meanwhile (403, missing settings), start it again.', zh: '在{this-host}测量登录耗时：time curl -X POST {name}/nacos/v1/auth/login -d "username=USER&password=***"。若需要数秒，检查服务端的 CPU、GC 和数据库；若很快，排查代理或客户端启动时 CPU 不足。客户端会自动重试。若应用因此启动失败（403、缺少配置），请重新启动应用。'}
+      remedy: {en: 'Time a login from {this-host}: time curl -X POST {name}{path:login} -d "username=USER&password=***". If it takes seconds, check CPU, garbage collection and the database of the server. If it is quick, look for a proxy, or a client that is short of CPU while it starts. The client tries again by itself. If the application failed to start meanwhile (403, missing settings), start it again.', zh: '在{this-host}测量登录耗时：time curl -X POST {name}{path:login} -d "username=USER&password=***"。若需要数秒，检查服务端的 CPU、GC 和数据库；若很快，排查代理或客户端启动时 CPU 不足。客户端会自动重试。若应用因此启动失败（403、缺少配置），请重新启动应用。'}
     source: {class: 'HttpLoginProcessor', versions: 'all'}
     samples:
       - line: '[NacosClientAuthServiceImpl] login http request failed url: http://10.0.0.5:8848/nacos/v1/auth/users/login, params: {username=app}, bodyMap: {password=x}, errorMsg: Read timed out'
@@ -451,7 +451,7 @@ patterns:
       wraps: true
       title: {en: 'the login of the client got the answer {status}', zh: '客户端登录时收到 {status}'}
       cause: {en: 'The server failed while it handled the login: its token key may be missing or invalid, or its database does not answer. Some versions also answer 500 to a wrong user or password. 502 and 504 come from a proxy.', zh: '服务端处理登录时出错：可能是令牌密钥缺失或无效，或数据库没有响应。部分版本在用户名或密码错误时也返回 500。502 和 504 来自代理。'}
-      remedy: {en: 'Log in to the console as the same user. If that fails, read logs/nacos.log of the server at that time, and check nacos.core.auth.plugin.nacos.token.secret.key (Base64 of 32 bytes or more). If it works, compare address, username and password in the client, and check the proxy. If the server asks for no login, remove username and password from the client.', zh: '用同一账号登录控制台。若失败，查看服务端 logs/nacos.log 中该时刻的报错，并检查 nacos.core.auth.plugin.nacos.token.secret.key（至少 32 字节，Base64 编码）；若成功，核对客户端的地址、用户名和密码，并排查代理。若服务端未开启鉴权，删除客户端的用户名和密码。'}
+      remedy: {en: 'Log in to the console as the same user. If that fails, read logs/nacos.log of the server at that time, and check {setting:token-key} (Base64 of 32 bytes or more). If it works, compare address, username and password in the client, and check the proxy. If the server asks for no login, remove username and password from the client.', zh: '用同一账号登录控制台。若失败，查看服务端 logs/nacos.log 中该时刻的报错，并检查 {setting:token-key}（至少 32 字节，Base64 编码）；若成功，核对客户端的地址、用户名和密码，并排查代理。若服务端未开启鉴权，删除客户端的用户名和密码。'}
     source: {class: 'HttpLoginProcessor', versions: 'all'}
     samples:
       - line: 'login failed: {"code":500,"message":"caused: null;"}'
@@ -468,7 +468,7 @@ patterns:
       severity: warning
       title: {en: 'the login request of the client to {name} failed', zh: '客户端向 {name} 发起的登录请求失败'}
       cause: {en: 'The request for a token goes to port 8848 over HTTP. The text after "errorMsg" is the reason. Without a token, later requests get 403 or "unknown user!" even with the right password.', zh: '获取令牌的请求通过 HTTP 发往 8848 端口，“errorMsg” 后面是原因。没有令牌时，即使密码正确，后续请求也会返回 403 或 “unknown user!”。'}
-      remedy: {en: 'Read the text after "errorMsg". Then test from {this-host}: curl -X POST "{name}/nacos/v1/auth/login" -d "username=USER&password=***". If it gets no answer, check address and port. If it works, look for a proxy or a slow start of the application.', zh: '查看 errorMsg 之后的内容，再在{this-host}测试：curl -X POST "{name}/nacos/v1/auth/login" -d "username=USER&password=***"。无响应则检查地址和端口；若正常，排查代理或应用启动过慢。'}
+      remedy: {en: 'Read the text after "errorMsg". Then test from {this-host}: curl -X POST "{name}{path:login}" -d "username=USER&password=***". If it gets no answer, check address and port. If it works, look for a proxy or a slow start of the application.', zh: '查看 errorMsg 之后的内容，再在{this-host}测试：curl -X POST "{name}{path:login}" -d "username=USER&password=***"。无响应则检查地址和端口；若正常，排查代理或应用启动过慢。'}
     source: {class: 'NacosClientAuthServiceImpl', versions: 'all'}
     samples:
       - line: '[SecurityProxy] login http request failed url: [http://10.0.0.6:8848/nacos/v1/auth/users/login](http://10.0.0.6:8848/), errorMsg: null'
@@ -538,7 +538,7 @@ patterns:
       severity: critical
       title: {en: 'the server no longer offers the API that this old client uses (status {status})', zh: '服务端不再提供旧客户端使用的接口（状态 {status}）'}
       cause: {en: 'Nacos 3 can switch off the interfaces of version 1.', zh: 'Nacos 3 可以关闭 v1 接口。'}
-      remedy: {en: 'Use nacos-client 2.x or later. Until then set nacos.core.api.compatibility.client.enabled=true on all servers and restart them.', zh: '升级到 nacos-client 2.x 或更高版本。临时办法：在所有服务端设置 nacos.core.api.compatibility.client.enabled=true 并重启。'}
+      remedy: {en: 'Use nacos-client 2.x or later. Until then set {setting:api.compatibility.client.enabled}=true on all servers and restart them.', zh: '升级到 nacos-client 2.x 或更高版本。临时办法：在所有服务端设置 {setting:api.compatibility.client.enabled}=true 并重启。'}
     source: {class: 'NamingHttpClientProxy', versions: 'all'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: failed to req API:/nacos/v1/ns/instance after all servers([10.0.0.5:8848]) tried: ErrCode:410, ErrMsg:gone'
@@ -603,7 +603,7 @@ patterns:
       unless: [reconnected]
       title: {en: 'the client did not get the configuration {name} from the server', zh: '客户端未能从服务端获取配置 {name}'}
       cause: {en: '"code=" or the exception below says why: 403 is usually a missing or refused login, and without a code there was usually no connection.', zh: '“code=” 或下方的异常说明了原因：403 多为未登录或登录被拒，没有状态码多为无法连接。'}
-      remedy: {en: 'Test from that host: curl "http://HOST:8848/nacos/v1/cs/configs?dataId=NAME&group=DEFAULT_GROUP"', zh: '在该主机测试 curl "http://HOST:8848/nacos/v1/cs/configs?dataId=名称&group=DEFAULT_GROUP"'}
+      remedy: {en: 'Test from that host: curl "http://HOST:8848{path:read-config}?dataId=NAME&group=DEFAULT_GROUP&groupName=DEFAULT_GROUP"', zh: '在该主机测试 curl "http://HOST:8848{path:read-config}?dataId=名称&group=DEFAULT_GROUP&groupName=DEFAULT_GROUP"'}
     source: {class: 'ClientWorker', versions: '<2'}
     samples:
       - line: '[fixed-10.0.0.5_8848] [sub-server-error]  dataId=orders.yml, group=DEFAULT_GROUP, tenant=dev, code=409'

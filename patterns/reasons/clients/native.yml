@@ -320,7 +320,7 @@ patterns:
       wraps: true
       title: {en: 'the C++ client cannot log in to Nacos', zh: 'C++ 客户端无法登录 Nacos'}
       cause: {en: 'Username or password is wrong, or no server was reached.', zh: '用户名或密码错误，或没有连上服务端。'}
-      remedy: {en: 'Set PropertyKeyConst::AUTH_USERNAME and AUTH_PASSWORD. Try the login by hand: curl -X POST "http://HOST:8848/nacos/v1/auth/users/login" -d "username=USER&password=***"', zh: '设置 PropertyKeyConst::AUTH_USERNAME 和 AUTH_PASSWORD，并手动测试登录：curl -X POST "http://HOST:8848/nacos/v1/auth/users/login" -d "username=USER&password=***"'}
+      remedy: {en: 'Set PropertyKeyConst::AUTH_USERNAME and AUTH_PASSWORD. Try the login by hand: curl -X POST "http://HOST:8848{path:login}" -d "username=USER&password=***"', zh: '设置 PropertyKeyConst::AUTH_USERNAME 和 AUTH_PASSWORD，并手动测试登录：curl -X POST "http://HOST:8848{path:login}" -d "username=USER&password=***"'}
     source: {class: 'nacos-sdk-cpp', versions: 'all'}
     samples:
       - line: 'Login failed after all servers are tried'

@@ -133,7 +133,7 @@ patterns:
       severity: critical
       title: {en: 'the client wants an encrypted connection and the server offers none', zh: '客户端要求加密连接，但服务端没有开启 TLS'}
       cause: {en: 'TLS is on in the settings of the client only.', zh: '只有客户端开启了 TLS。'}
-      remedy: {en: 'Switch TLS on at the server with nacos.remote.server.rpc.tls.enableTls=true, a certificate and a key.', zh: '在服务端设置 nacos.remote.server.rpc.tls.enableTls=true 并配置证书和私钥。'}
+      remedy: {en: 'Switch TLS on at the server with {setting:remote.server.rpc.tls.enableTls}=true, a certificate and a key.', zh: '在服务端设置 {setting:remote.server.rpc.tls.enableTls}=true 并配置证书和私钥。'}
       last-resort: {risk: security, en: 'switch TLS off in the client.', zh: '关闭客户端的 TLS。'}
     source: {class: 'nacos-sdk-python', versions: '>=2.0.0'}
     samples:
@@ -592,7 +592,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the Python client cannot log in to Nacos', zh: 'Python 客户端无法登录 Nacos'}
       cause: {en: 'Username or password may be wrong, the server does not answer, or the address is not its main port, e.g. the console (8080 in 3.x).', zh: '可能是用户名或密码错误、服务端没有响应，或地址不是其主端口，如写成了控制台端口（3.x 为 8080）。'}
-      remedy: {en: 'Try from {this-host}: curl -X POST "http://HOST:8848/nacos/v1/auth/users/login" -d "username=USER&password=***". Without an answer, check address and port. If it is refused, correct the login. If it works, give the client the same values and bypass HTTP_PROXY. If it answers 404, the server has another context path: some versions of this client always log in below /nacos, so go back to that path or update the client.', zh: '在{this-host}执行 curl -X POST "http://HOST:8848/nacos/v1/auth/users/login" -d "username=USER&password=***"。无响应则检查地址和端口；被拒绝则修正账号密码；若成功，在客户端使用相同的值，并绕过 HTTP_PROXY。若返回 404，说明服务端改了 context path：该客户端的部分版本固定在 /nacos 下登录，请改回 /nacos 或升级客户端。'}
+      remedy: {en: 'Try from {this-host}: curl -X POST "http://HOST:8848{path:login}" -d "username=USER&password=***". Without an answer, check address and port. If it is refused, correct the login. If it works, give the client the same values and bypass HTTP_PROXY. If it answers 404, the server has another context path: some versions of this client always log in below /nacos, so go back to that path or update the client.', zh: '在{this-host}执行 curl -X POST "http://HOST:8848{path:login}" -d "username=USER&password=***"。无响应则检查地址和端口；被拒绝则修正账号密码；若成功，在客户端使用相同的值，并绕过 HTTP_PROXY。若返回 404，说明服务端改了 context path：该客户端的部分版本固定在 /nacos 下登录，请改回 /nacos 或升级客户端。'}
       see: https://github.com/nacos-group/nacos-sdk-python/issues/241
     source: {class: 'nacos-sdk-python', versions: '>=2.0.0'}
     samples:

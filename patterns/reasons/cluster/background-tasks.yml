@@ -22,7 +22,7 @@ patterns:
       severity: warning
       title: {en: 'the server refuses its own request, because logins are on and the server identity is not set', zh: '已开启鉴权但未配置服务端身份，服务端拒绝了自己的请求'}
       cause: {en: 'To delete an expired instance a node calls its own port 8848, and has no login for it.', zh: '删除过期实例时，节点会访问自身的 8848 端口，但没有登录信息。'}
-      remedy: {en: 'Set nacos.core.auth.server.identity.key and .value to the same values (any text) on all nodes, nacos.core.auth.enable.userAgentAuthWhite=false, and restart them. That needs 1.4.1 or later.', zh: '在所有节点设置相同的 nacos.core.auth.server.identity.key 和 .value（任意值）以及 nacos.core.auth.enable.userAgentAuthWhite=false，然后重启。需要 1.4.1 及以后版本。'}
+      remedy: {en: 'Set {setting:auth.server.identity.key} and .value to the same values (any text) on all nodes, nacos.core.auth.enable.userAgentAuthWhite=false, and restart them. That needs 1.4.1 or later.', zh: '在所有节点设置相同的 {setting:auth.server.identity.key} 和 .value（任意值）以及 nacos.core.auth.enable.userAgentAuthWhite=false，然后重启。需要 1.4.1 及以后版本。'}
     source: {class: 'ClientBeatCheckTask', versions: '1.2–2.1.x'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR [IP-DEAD] failed to delete ip automatically, ip: {"ip":"10.0.0.9","port":8080}, caused unknown user!, resp code: 403'
@@ -557,7 +557,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{peer} refuses data of another node (HTTP status {status})', zh: '{peer} 拒绝了另一个节点的数据（HTTP 状态 {status}）'}
       cause: {en: '403: logins are on and the server identity differs. 404 or 501: the versions are too different, or the context path differs.', zh: '403：开启了鉴权且服务端身份不一致。404 或 501：版本差异过大或上下文路径不同。'}
-      remedy: {en: 'Use the same version, the same nacos.core.auth.server.identity.key and .value, and the same context path on all nodes.', zh: '所有节点使用相同版本、相同的 nacos.core.auth.server.identity.key 和 .value，以及相同的上下文路径。'}
+      remedy: {en: 'Use the same version, the same {setting:auth.server.identity.key} and .value, and the same context path on all nodes.', zh: '所有节点使用相同版本、相同的 {setting:auth.server.identity.key} 和 .value，以及相同的上下文路径。'}
     source: {class: 'NamingProxy', versions: '1.x–2.1.x'}
     samples:
       - line: 'java.io.IOException: failed to req API:http://10.0.0.5:8848/nacos/v1/ns/distro/datum. code:403 msg: unknown user!'

@@ -23,7 +23,7 @@ patterns:
       severity: warning
       title: {en: 'a client speaks TLS to the gRPC port of {node}, which expects plain text', zh: '客户端以 TLS 访问 {node} 的 gRPC 端口，而该端口为明文'}
       cause: {en: 'TLS is on in the client, or a proxy in front encrypts, and on the server it is off. Scanners cause the same line.', zh: '客户端开启了 TLS 或前置代理做了加密，而服务端没有开启。端口扫描也会产生该行。'}
-      remedy: {en: 'Switch TLS on at both ends or at none: nacos.remote.server.rpc.tls.enableTls on the server, nacos.remote.client.rpc.tls.enable in the client. If no client has trouble, it was a scanner.', zh: '两端同时开启或同时关闭 TLS：服务端 nacos.remote.server.rpc.tls.enableTls，客户端 nacos.remote.client.rpc.tls.enable。若客户端均正常，则是端口扫描。'}
+      remedy: {en: 'Switch TLS on at both ends or at none: {setting:remote.server.rpc.tls.enableTls} on the server, {setting:remote.client.rpc.tls.enable} in the client. If no client has trouble, it was a scanner.', zh: '两端同时开启或同时关闭 TLS：服务端 {setting:remote.server.rpc.tls.enableTls}，客户端 {setting:remote.client.rpc.tls.enable}。若客户端均正常，则是端口扫描。'}
       unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
@@ -281,7 +281,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos cannot open the file that the TLS setting {name} names', zh: '无法打开 TLS 配置 {name} 指定的文件'}
       cause: {en: 'A path without file: in front is looked up in the class path. Or the path is wrong, or the user of Nacos may not read the file.', zh: '不带 file: 前缀的路径会在类路径中查找。也可能是路径错误，或运行 Nacos 的用户无权读取。'}
-      remedy: {en: 'Write the whole path, e.g. nacos.remote.server.rpc.tls.{name}=file:/home/nacos/conf/server.crt, and try "ls -l" on it as the user of Nacos.', zh: '填写完整路径，例如 nacos.remote.server.rpc.tls.{name}=file:/home/nacos/conf/server.crt，并以运行 Nacos 的用户执行 ls -l 验证。'}
+      remedy: {en: 'Write the whole path, e.g. {setting:remote.server.rpc.tls}.{name}=file:/home/nacos/conf/server.crt, and try "ls -l" on it as the user of Nacos.', zh: '填写完整路径，例如 {setting:remote.server.rpc.tls}.{name}=file:/home/nacos/conf/server.crt，并以运行 Nacos 的用户执行 ls -l 验证。'}
     source: {class: 'DefaultTlsContextBuilder', versions: '>=2.2.1'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.runtime.NacosRuntimeException: errCode: 500, errMsg: certChainFile load fail'
@@ -563,7 +563,7 @@ patterns:
       severity: warning
       title: {en: 'the two ends speak different protocols on this port', zh: '两端在该端口上使用了不同的协议'}
       cause: {en: 'One end encrypts and the other does not, or one speaks HTTP where the other expects gRPC: the address names the wrong port, or a proxy is between them.', zh: '一端加密而另一端没有，或一端使用 HTTP 而另一端期望 gRPC：地址中的端口错误，或中间有代理。'}
-      remedy: {en: 'Give clients port 8848, never 9848: they find 9848 by themselves. Check that TLS (nacos.remote.client.rpc.tls.enable, nacos.remote.server.rpc.tls.enableTls) is on at both ends or at neither.', zh: '客户端配置 8848，会自动使用 9848，不要直接填写 9848。确认两端的 TLS（nacos.remote.client.rpc.tls.enable、nacos.remote.server.rpc.tls.enableTls）同时开启或同时关闭。'}
+      remedy: {en: 'Give clients port 8848, never 9848: they find 9848 by themselves. Check that TLS ({setting:remote.client.rpc.tls.enable}, {setting:remote.server.rpc.tls.enableTls}) is on at both ends or at neither.', zh: '客户端配置 8848，会自动使用 9848，不要直接填写 9848。确认两端的 TLS（{setting:remote.client.rpc.tls.enable}、{setting:remote.server.rpc.tls.enableTls}）同时开启或同时关闭。'}
     source: {class: 'Netty, gRPC, JVM', versions: 'all'}
     samples:
       - line: 'io.netty.handler.ssl.NotSslRecordException: not an SSL/TLS record: 485454502f312e31'
@@ -633,7 +633,7 @@ patterns:
       severity: warning
       title: {en: 'gRPC refused a message that claims to be larger than its limit', zh: 'gRPC 拒绝了一条声称超过大小上限的消息'}
       cause: {en: 'Either the message is really that large (very many instances, much metadata, a huge configuration), or its bytes were garbled and its size is nonsense. By default the limit is 10 MB, and 4 MB for raft.', zh: '可能消息确实很大（实例极多、元数据或配置很大），也可能是数据损坏导致长度失真。默认上限为 10 MB，Raft 为 4 MB。'}
-      remedy: {en: 'With Nacos 3.1.1 on either side, upgrade server and client to 3.1.2 or later: its gRPC library has a bug that garbles messages. Otherwise check whether your data can really be that large. Only then raise nacos.remote.server.grpc.sdk.max-inbound-message-size and nacos.remote.server.grpc.cluster.max-inbound-message-size on the servers, and -Dnacos.remote.client.grpc.maxinbound.message.size on clients and servers.', zh: '若任一端是 Nacos 3.1.1，请把服务端和客户端升级到 3.1.2 及以上：该版本的 gRPC 库有缺陷，会损坏消息。其他版本先确认数据是否真有这么大；确实如此再调大服务端的 nacos.remote.server.grpc.sdk.max-inbound-message-size 和 nacos.remote.server.grpc.cluster.max-inbound-message-size，以及客户端和服务端的 -Dnacos.remote.client.grpc.maxinbound.message.size。'}
+      remedy: {en: 'With Nacos 3.1.1 on either side, upgrade server and client to 3.1.2 or later: its gRPC library has a bug that garbles messages. Otherwise check whether your data can really be that large. Only then raise {setting:remote.server.grpc.sdk.max-inbound-message-size} and {setting:remote.server.grpc.cluster.max-inbound-message-size} on the servers, and -D{setting:remote.client.grpc.maxinbound.message.size} on clients and servers.', zh: '若任一端是 Nacos 3.1.1，请把服务端和客户端升级到 3.1.2 及以上：该版本的 gRPC 库有缺陷，会损坏消息。其他版本先确认数据是否真有这么大；确实如此再调大服务端的 {setting:remote.server.grpc.sdk.max-inbound-message-size} 和 {setting:remote.server.grpc.cluster.max-inbound-message-size}，以及客户端和服务端的 -D{setting:remote.client.grpc.maxinbound.message.size}。'}
       see: https://github.com/alibaba/nacos/issues/15175
     source: {class: 'grpc-java MessageDeframer', versions: 'all'}
     samples:
@@ -647,7 +647,7 @@ patterns:
       severity: warning
       title: {en: 'a message is larger than gRPC accepts', zh: '消息超过 gRPC 允许的大小'}
       cause: {en: 'By default the limit is 10 MB, and 4 MB for raft. Very many instances, much metadata or a huge configuration exceed it. A node that fetches data from another node uses the client limit. Because of a bug, 2.5.1 ignores that setting.', zh: '默认上限为 10 MB，Raft 为 4 MB。实例极多、元数据或配置很大时会超过它。节点从其他节点拉取数据时使用客户端的上限；2.5.1 存在缺陷，不读取该配置。'}
-      remedy: {en: 'Make the metadata smaller, or raise -Dnacos.remote.client.grpc.maxinbound.message.size in clients and on servers, which 2.5.1 ignores. On all servers also raise nacos.remote.server.grpc.sdk.max-inbound-message-size and nacos.remote.server.grpc.cluster.max-inbound-message-size. If the line still shows the old limit, upgrade Nacos.', zh: '减小元数据，或在客户端和服务端调大 -Dnacos.remote.client.grpc.maxinbound.message.size（2.5.1 不读取该配置）。同时在所有服务端调大 nacos.remote.server.grpc.sdk.max-inbound-message-size 和 nacos.remote.server.grpc.cluster.max-inbound-message-size。若报错中仍是原来的上限，请升级 Nacos。'}
+      remedy: {en: 'Make the metadata smaller, or raise -D{setting:remote.client.grpc.maxinbound.message.size} in clients and on servers, which 2.5.1 ignores. On all servers also raise {setting:remote.server.grpc.sdk.max-inbound-message-size} and {setting:remote.server.grpc.cluster.max-inbound-message-size}. If the line still shows the old limit, upgrade Nacos.', zh: '减小元数据，或在客户端和服务端调大 -D{setting:remote.client.grpc.maxinbound.message.size}（2.5.1 不读取该配置）。同时在所有服务端调大 {setting:remote.server.grpc.sdk.max-inbound-message-size} 和 {setting:remote.server.grpc.cluster.max-inbound-message-size}。若报错中仍是原来的上限，请升级 Nacos。'}
     source: {class: 'gRPC', versions: '>=2.0.0'}
     samples:
       - line: 'io.grpc.StatusRuntimeException: RESOURCE_EXHAUSTED: gRPC message exceeds maximum size 10485760: 12345678'

@@ -59,7 +59,7 @@ patterns:
       severity: critical
       title: {en: '{node} cannot find out its own address', zh: '{node} 无法获取自身地址'}
       cause: {en: 'The host has no network card except lo, or its name is not in /etc/hosts.', zh: '主机除 lo 外没有可用网卡，或主机名不在 /etc/hosts 中。'}
-      remedy: {en: 'Start Nacos with -Dnacos.server.ip (in containers NACOS_SERVER_IP), and add "IP HOSTNAME" to /etc/hosts.', zh: '以 -Dnacos.server.ip（容器中为 NACOS_SERVER_IP）启动，并在 /etc/hosts 中加入“IP 主机名”。'}
+      remedy: {en: 'Start Nacos with -D{setting:server.ip} (in containers NACOS_SERVER_IP), and add "IP HOSTNAME" to /etc/hosts.', zh: '以 -D{setting:server.ip}（容器中为 NACOS_SERVER_IP）启动，并在 /etc/hosts 中加入“IP 主机名”。'}
       unless: [application]
     source: {class: 'InetUtils', versions: '>=1.3.0'}
     samples:
@@ -73,7 +73,7 @@ patterns:
       severity: warning
       title: {en: '{node} could not check whether its address changed', zh: '{node} 未能检查自身地址是否变化'}
       cause: {en: 'Its network card was gone for a moment, as after a new DHCP lease or in a container that ends.', zh: '网卡短暂不可用，例如 DHCP 续租后，或容器正在停止。'}
-      remedy: {en: 'Fix the address so that it cannot change: -Dnacos.server.ip, in containers NACOS_SERVER_IP.', zh: '固定地址以避免变化：-Dnacos.server.ip，容器中为 NACOS_SERVER_IP。'}
+      remedy: {en: 'Fix the address so that it cannot change: -D{setting:server.ip}, in containers NACOS_SERVER_IP.', zh: '固定地址以避免变化：-D{setting:server.ip}，容器中为 NACOS_SERVER_IP。'}
     source: {class: 'InetUtils', versions: '>=2.1.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR refresh ip error'
@@ -139,7 +139,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos 3 has switched off {name}, an old API of the console', zh: 'Nacos 3 关闭了旧版控制台接口 {name}'}
       cause: {en: 'The caller was written for Nacos 2.x.', zh: '调用方是按 Nacos 2.x 编写的。'}
-      remedy: {en: 'Update the library or tool that calls it. Until then, in 3.0 and 3.1, set nacos.core.api.compatibility.console.enabled=true in conf/application.properties of all nodes and restart them.', zh: '升级发起调用的库或工具。在此之前，3.0 和 3.1 可在所有节点的 conf/application.properties 中设置 nacos.core.api.compatibility.console.enabled=true 并重启。'}
+      remedy: {en: 'Update the library or tool that calls it. Until then, in 3.0 and 3.1, set {setting:api.compatibility.console.enabled}=true in conf/application.properties of all nodes and restart them.', zh: '升级发起调用的库或工具。在此之前，3.0 和 3.1 可在所有节点的 conf/application.properties 中设置 {setting:api.compatibility.console.enabled}=true 并重启。'}
     source: {class: 'ApiCompatibilityFilter', versions: '>=3.0.0'}
     samples:
       - line: '[410] during [GET] to [http://10.0.0.1:8848/nacos/v2/console/namespace/list]'
@@ -158,7 +158,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos 3 has switched off {name}', zh: 'Nacos 3 关闭了 {name}'}
       cause: {en: 'The caller was written for Nacos 2.x.', zh: '调用方是按 Nacos 2.x 编写的。'}
-      remedy: {en: 'Update the caller, or use the paths below /nacos/v3. Send the same request with curl: the answer names the new path and the setting that brings the old one back in 3.0 and 3.1, usually nacos.core.api.compatibility.admin.enabled=true.', zh: '升级调用方，或改用 /nacos/v3 下的路径。用 curl 发送同样的请求，响应会给出新路径，以及在 3.0 和 3.1 中恢复旧接口的配置，通常是 nacos.core.api.compatibility.admin.enabled=true。'}
+      remedy: {en: 'Update the caller, or use the paths below /nacos/v3. Send the same request with curl: the answer names the new path and the setting that brings the old one back in 3.0 and 3.1, usually {setting:api.compatibility.admin.enabled}=true.', zh: '升级调用方，或改用 /nacos/v3 下的路径。用 curl 发送同样的请求，响应会给出新路径，以及在 3.0 和 3.1 中恢复旧接口的配置，通常是 {setting:api.compatibility.admin.enabled}=true。'}
     source: {class: 'ApiCompatibilityFilter', versions: '>=3.0.0'}
     samples:
       - line: '{"status":410,"error":"Gone","path":"/nacos/v1/cs/history"}'
@@ -229,7 +229,7 @@ patterns:
       severity: warning
       title: {en: 'another node reported itself without an address', zh: '某节点上报自身信息时缺少地址'}
       cause: {en: 'Its version is too different, or something other than Nacos called this interface.', zh: '该节点版本差异过大，或调用方不是 Nacos。'}
-      remedy: {en: 'Bring all nodes to one version. On the other node check that nacos.server.ip is right.', zh: '让所有节点使用同一版本，并确认对方节点的 nacos.server.ip 正确。'}
+      remedy: {en: 'Bring all nodes to one version. On the other node check that {setting:server.ip} is right.', zh: '让所有节点使用同一版本，并确认对方节点的 {setting:server.ip} 正确。'}
     source: {class: 'NacosClusterController', versions: '>=1.3.0'}
     samples:
       - line: '{"code":400,"message":"Node information is illegal","data":null}'
@@ -314,7 +314,7 @@ patterns:
     trouble:
       severity: notice
       title: {en: '{node} does not limit connections or requests, as the plugin for it is missing', zh: '{node} 缺少限流插件，不会限制连接数和请求数'}
-      cause: {en: 'nacos.plugin.control.manager.type or the rule storage names a plugin that cannot be loaded. Everything else works.', zh: 'nacos.plugin.control.manager.type 或规则存储指定的插件无法加载。其他功能不受影响。'}
+      cause: {en: '{setting:control-type} or the rule storage names a plugin that cannot be loaded. Everything else works.', zh: '{setting:control-type} 或规则存储指定的插件无法加载。其他功能不受影响。'}
       remedy: {en: 'If you do not need limits, remove the setting. Otherwise put the jar into plugins/ and write its name exactly; "nacos" is built in.', zh: '不需要限流则删除该配置；否则把 jar 放入 plugins/ 并准确填写名称，内置名称为 nacos。'}
     source: {class: 'ControlManagerCenter, RuleStorageProxy', versions: '>=2.3.0'}
     samples:
@@ -349,7 +349,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos refuses a request because its login is not valid', zh: '登录信息无效，Nacos 拒绝了请求'}
       cause: {en: 'The token has expired or is from another server, or user and password are wrong.', zh: 'token 已过期或来自其他服务端，或用户名密码错误。'}
-      remedy: {en: 'Log in again. In clients set username and password; all nodes need the same nacos.core.auth.plugin.nacos.token.secret.key.', zh: '重新登录。客户端需配置 username 和 password；所有节点的 nacos.core.auth.plugin.nacos.token.secret.key 必须一致。'}
+      remedy: {en: 'Log in again. In clients set username and password; all nodes need the same {setting:token-key}.', zh: '重新登录。客户端需配置 username 和 password；所有节点的 {setting:token-key} 必须一致。'}
     source: {class: 'AuthFilter', versions: '2.1–2.5'}
     samples:
       - line: 'com.alibaba.nacos.plugin.auth.exception.AccessException: Validate Identity failed.'
@@ -423,7 +423,7 @@ patterns:
       severity: notice
       title: {en: '"{state}" is not a valid node state', zh: '“{state}”不是有效的节点状态'}
       cause: {en: 'Nodes are STARTING, UP, SUSPICIOUS, DOWN or ISOLATION.', zh: '节点状态只有 STARTING、UP、SUSPICIOUS、DOWN 和 ISOLATION。'}
-      remedy: {en: 'Send for example: GET /nacos/v2/core/cluster/node/list?state=UP', zh: '例如发送：GET /nacos/v2/core/cluster/node/list?state=UP'}
+      remedy: {en: '{on <3}Send for example GET /nacos/v2/core/cluster/node/list?state=UP.{/} {on >=3}Send for example GET {path:members}?state=UP.{/}', zh: '{on <3}例如发送 GET /nacos/v2/core/cluster/node/list?state=UP。{/}{on >=3}例如发送 GET {path:members}?state=UP。{/}'}
     source: {class: 'NacosClusterController', versions: '>=2.2'}
     samples:
       - line: '{"code":23000,"message":"illegal state","data":"Illegal state: running"}'
@@ -452,7 +452,7 @@ patterns:
       unless: [application]
       title: {en: 'a node uses the address {ip}, which no other host reaches', zh: '节点使用了地址 {ip}，其他主机无法访问'}
       cause: {en: 'Nacos used the first network card that it found, and that card has only a self-assigned address.', zh: 'Nacos 选择了第一块网卡，而该网卡只有系统自动分配的地址。'}
-      remedy: {en: 'Set -Dnacos.server.ip (in containers NACOS_SERVER_IP) on that node, remove the line with {ip} from conf/cluster.conf on all nodes, and restart it.', zh: '在该节点设置 -Dnacos.server.ip（容器中为 NACOS_SERVER_IP），从所有节点的 conf/cluster.conf 删除含 {ip} 的行，然后重启该节点。'}
+      remedy: {en: 'Set -D{setting:server.ip} (in containers NACOS_SERVER_IP) on that node, remove the line with {ip} from conf/cluster.conf on all nodes, and restart it.', zh: '在该节点设置 -D{setting:server.ip}（容器中为 NACOS_SERVER_IP），从所有节点的 conf/cluster.conf 删除含 {ip} 的行，然后重启该节点。'}
       see: https://github.com/alibaba/nacos/issues/11742
     source: {class: 'InetUtils', versions: 'all'}
     samples:

@@ -269,7 +269,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos refuses the new value of a switch', zh: 'Nacos 拒绝了开关的新值'}
       cause: {en: 'A value given to /ns/operator/switches is too small or has the wrong format for that switch.', zh: '通过 /ns/operator/switches 设置的值过小，或格式不符合该开关的要求。'}
-      remedy: {en: 'The message names the limit. See the present values with: curl "http://HOST:8848/nacos/v1/ns/operator/switches" (3.x: /nacos/v3/admin/ns/ops/switches).', zh: '提示中给出了下限。用 curl "http://HOST:8848/nacos/v1/ns/operator/switches" 查看当前值（3.x 为 /nacos/v3/admin/ns/ops/switches）。'}
+      remedy: {en: 'The message names the limit. See the present values with: curl "http://HOST:8848{path:switches}".', zh: '提示中给出了下限。用 curl "http://HOST:8848{path:switches}" 查看当前值。'}
     source: {class: 'SwitchManager', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: min check time for http or tcp is too small(<500)'
@@ -314,7 +314,7 @@ patterns:
       severity: warning
       title: {en: 'one address registers both as persistent and as ephemeral', zh: '同一地址同时以持久化和临时方式注册'}
       cause: {en: 'Nacos keeps the two apart, and this address is known as a persistent one.', zh: 'Nacos 将两者分开管理，该地址已作为持久化实例存在。'}
-      remedy: {en: 'Delete the persistent instance in the console or by DELETE /nacos/v1/ns/instance with ephemeral=false, then register again; or set ephemeral to false in the application (spring.cloud.nacos.discovery.ephemeral).', zh: '在控制台或通过 DELETE /nacos/v1/ns/instance（带 ephemeral=false）删除持久化实例后重新注册；或在应用中把 ephemeral 设为 false（spring.cloud.nacos.discovery.ephemeral）。'}
+      remedy: {en: 'Delete the persistent instance in the console or by DELETE {path:instance} with ephemeral=false and its namespaceId and groupName, then register again; or set ephemeral to false in the application (spring.cloud.nacos.discovery.ephemeral).', zh: '在控制台或通过 DELETE {path:instance}（带 ephemeral=false 及其 namespaceId 和 groupName）删除持久化实例，然后重新注册；或在应用中把 ephemeral 设为 false（spring.cloud.nacos.discovery.ephemeral）。'}
     source: {class: 'EphemeralClientOperationServiceImpl', versions: '>=2.1.0'}
     samples:
       - line: 'errCode: 400, errMsg: Current client [10.0.0.9:8080#false] is persistent client, can''t register ephemeral instance.'
@@ -326,7 +326,7 @@ patterns:
       severity: warning
       title: {en: 'a persistent client tried to subscribe to a service', zh: '持久化客户端尝试订阅服务'}
       cause: {en: 'Only clients with a connection (or with heartbeats) can be notified of changes.', zh: '只有保持连接（或发送心跳）的客户端才能接收变更通知。'}
-      remedy: {en: 'Subscribe with the SDK (NamingService.subscribe), or ask for the list now and then: GET /nacos/v1/ns/instance/list', zh: '使用 SDK 订阅（NamingService.subscribe），或定期查询列表：GET /nacos/v1/ns/instance/list'}
+      remedy: {en: 'Subscribe with the SDK (NamingService.subscribe), or ask for the list now and then: GET {path:instance-list}', zh: '使用 SDK 订阅（NamingService.subscribe），或定期查询列表：GET {path:instance-list}'}
     source: {class: 'PersistentClientOperationServiceImpl', versions: '>=2.0.0'}
     samples:
       - line: 'java.lang.UnsupportedOperationException: No persistent subscribers'
@@ -337,7 +337,7 @@ patterns:
       severity: notice
       title: {en: 'this node has no client with that id', zh: '本节点没有该 ID 的客户端'}
       cause: {en: 'The client has gone, or it is connected to another node: each one lists only what it knows.', zh: '客户端已断开，或连接在其他节点上；每个节点只列出自己知道的客户端。'}
-      remedy: {en: 'Ask for the list of ids first, on each node: GET /nacos/v2/ns/client/list (3.x: /nacos/v3/admin/ns/client/list).', zh: '先在各节点查询 ID 列表：GET /nacos/v2/ns/client/list（3.x 为 /nacos/v3/admin/ns/client/list）。'}
+      remedy: {en: 'Ask for the list of ids first, on each node: GET {path:clients}.', zh: '先在各节点查询 ID 列表：GET {path:clients}。'}
     source: {class: 'ClientServiceImpl', versions: '>=2.2'}
     samples:
       - line: '{"code":20004,"message":"resource not found","data":"clientId [ 10.0.0.9:8080#true ] not exist"}'
@@ -399,7 +399,7 @@ patterns:
       unless: [starting]
       title: {en: '{ip} is not in the member list of this node', zh: '{ip} 不在本节点的成员列表中'}
       cause: {en: 'cluster.conf differs from node to node, or names that node by another address.', zh: '各节点的 cluster.conf 不一致，或该节点使用了另一个地址。'}
-      remedy: {en: 'One such line during a start does no harm. If it continues: write the same lines into conf/cluster.conf on all nodes, each with the address that the node itself uses (nacos.server.ip).', zh: '启动期间出现一次没有影响。若持续出现：在所有节点的 conf/cluster.conf 中写入相同内容，每个节点使用其自身的地址（nacos.server.ip）。'}
+      remedy: {en: 'One such line during a start does no harm. If it continues: write the same lines into conf/cluster.conf on all nodes, each with the address that the node itself uses ({setting:server.ip}).', zh: '启动期间出现一次没有影响。若持续出现：在所有节点的 conf/cluster.conf 中写入相同内容，每个节点使用其自身的地址（{setting:server.ip}）。'}
     source: {class: 'ServerListManager, ServiceController', versions: '1.x'}
     samples:
       - line: 'java.lang.IllegalArgumentException: server: 10.0.0.6:8848 is not in serverlist'
@@ -447,7 +447,7 @@ patterns:
       topics: [nacos]
       title: {en: 'an API of Nacos 1.1 and earlier requires a service token', zh: 'Nacos 1.1 及以前的接口要求提供服务的 token'}
       cause: {en: 'These old addresses (/nacos/v1/ns/api/…) are for clients before 0.8.', zh: '这些旧地址（/nacos/v1/ns/api/…）供 0.8 以前的客户端使用。'}
-      remedy: {en: 'Use /nacos/v1/ns/instance and /nacos/v1/ns/service, and a newer client.', zh: '改用 /nacos/v1/ns/instance 和 /nacos/v1/ns/service，并使用较新的客户端。'}
+      remedy: {en: 'Use {path:instance} and {path:service}, and a newer client.', zh: '改用 {path:instance} 和 {path:service}，并使用较新的客户端。'}
     source: {class: 'AuthChecker', versions: '<1.2.0'}
     samples:
       - line: 'java.lang.IllegalArgumentException: provide ''authInfo'' or ''token'' to access this service'
@@ -682,7 +682,7 @@ patterns:
       topics: [nacos]
       title: {en: 'a service cannot be deleted while it has instances', zh: '服务下仍有实例，无法删除'}
       cause: {en: 'Ephemeral instances disappear when their application stops. Persistent ones stay until somebody deregisters them.', zh: '临时实例会随应用停止而消失，持久化实例需手动注销。'}
-      remedy: {en: 'Stop the applications. For a persistent instance run: curl -X DELETE "http://HOST:8848/nacos/v1/ns/instance?serviceName=NAME&ip=192.0.2.1&port=8080&ephemeral=false"', zh: '停止相关应用。持久化实例执行：curl -X DELETE "http://HOST:8848/nacos/v1/ns/instance?serviceName=NAME&ip=192.0.2.1&port=8080&ephemeral=false"'}
+      remedy: {en: 'Stop the applications. For a persistent instance run: curl -X DELETE "http://HOST:8848{path:instance}?namespaceId=NAMESPACE_ID&groupName=GROUP&serviceName=NAME&clusterName=DEFAULT&ip=192.0.2.1&port=8080&ephemeral=false"', zh: '停止相关应用。持久化实例执行：curl -X DELETE "http://HOST:8848{path:instance}?namespaceId=NAMESPACE_ID&groupName=GROUP&serviceName=NAME&clusterName=DEFAULT&ip=192.0.2.1&port=8080&ephemeral=false"'}
       see: https://github.com/alibaba/nacos/issues/6699
     source: {class: 'ServiceOperatorV2Impl', versions: 'all'}
     samples:
@@ -776,7 +776,7 @@ patterns:
       severity: warning
       title: {en: 'a node refuses requests that another one forwards: they disagree about which node is responsible', zh: '节点拒绝了其他节点转发的请求：两者对责任节点的判断不同'}
       cause: {en: 'Their member lists differ, or during an upgrade some nodes work as 1.x and others as 2.x.', zh: '各节点的成员列表不同，或升级期间部分节点按 1.x、部分按 2.x 工作。'}
-      remedy: {en: 'Make cluster.conf the same on all nodes. After an upgrade from 1.x, once all nodes run 2.x, turn off double writing (there is no way back to 1.x then): curl -X PUT "http://127.0.0.1:8848/nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false"', zh: '使所有节点的 cluster.conf 一致。若是从 1.x 升级，待所有节点都运行 2.x 后关闭双写（之后无法再降级到 1.x）：curl -X PUT "http://127.0.0.1:8848/nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false"'}
+      remedy: {en: 'Make cluster.conf the same on all nodes. {if <2.2}After an upgrade from 1.x, once all nodes run 2.x, turn off double writing (there is no way back to 1.x then): curl -X PUT "http://127.0.0.1:8848{path:switches}?entry=doubleWriteEnabled&value=false"{/}', zh: '使所有节点的 cluster.conf 一致。{if <2.2}若是从 1.x 升级，待所有节点都运行 2.x 后关闭双写（之后无法再降级到 1.x）：curl -X PUT "http://127.0.0.1:8848{path:switches}?entry=doubleWriteEnabled&value=false"{/}'}
     source: {class: 'DistroFilter', versions: 'all'}
     samples:
       - line: 'shop: receive invalid redirect request'
@@ -790,7 +790,7 @@ patterns:
       wraps: true
       title: {en: 'the cluster has not finished its upgrade from 1.x', zh: '集群从 1.x 的升级尚未完成'}
       cause: {en: 'While double writing is on, a node of 2.0 or 2.1 starts in 1.x mode, and leaves it only when the data of all nodes agree.', zh: '双写开启时，2.0 或 2.1 的节点以 1.x 模式启动，所有节点的数据一致后才会切换。'}
-      remedy: {en: 'Once all nodes run 2.x, turn off double writing (there is no way back to 1.x then): curl -X PUT "http://127.0.0.1:8848/nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false"', zh: '待所有节点都运行 2.x 后关闭双写（之后无法再降级到 1.x）：curl -X PUT "http://127.0.0.1:8848/nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false"'}
+      remedy: {en: '{if <2.2}Once all nodes run 2.x, turn off double writing (there is no way back to 1.x then): curl -X PUT "http://127.0.0.1:8848{path:switches}?entry=doubleWriteEnabled&value=false"{/}', zh: '{if <2.2}待所有节点都运行 2.x 后关闭双写（之后无法再降级到 1.x）：curl -X PUT "http://127.0.0.1:8848{path:switches}?entry=doubleWriteEnabled&value=false"{/}'}
     source: {class: 'UpgradeJudgement', versions: '2.0.0–2.1.2'}
     samples:
       - line: 'shop-1: upgrade check fails'

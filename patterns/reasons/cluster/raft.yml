@@ -9,7 +9,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'the embedded database of the cluster has no leader (raft group nacos_config), so configurations cannot be read from it or changed', zh: '集群的内嵌数据库没有 Leader（Raft 组 nacos_config），无法从中读取或修改配置'}
       cause: {en: 'The election is not over yet, or most nodes are down or do not reach port 7848. At its start 3.x converts stored configurations and waits only a few seconds for a leader, so the start can fail although nothing is broken.', zh: '选主尚未完成，或多数节点未运行、7848 端口不通。3.x 启动时会迁移已有配置，且只等待 Leader 几秒，因此即使一切正常也可能启动失败。'}
-      remedy: {en: 'Start all nodes at the same time, and check that they have the same cluster.conf and reach each other: nc -vz NODE 7848. If a new cluster of 3.x fails at its start, set nacos.config.namespace.compatible.mode=false to skip the conversion. Do not delete data/protocol: in this mode it holds your configurations.', zh: '同时启动所有节点，确认 cluster.conf 一致且彼此互通：nc -vz 节点 7848。若是新建的 3.x 集群启动失败，设置 nacos.config.namespace.compatible.mode=false 跳过迁移。不要删除 data/protocol：该模式下配置数据保存在其中。'}
+      remedy: {en: 'Start all nodes at the same time, and check that they have the same cluster.conf and reach each other: nc -vz NODE 7848. If a new cluster of 3.x fails at its start, set {setting:config.namespace.compatible.mode}=false to skip the conversion. Do not delete data/protocol: in this mode it holds your configurations. Under the Nacos operator, never restart all pods together: its hook deletes their raft data.', zh: '同时启动所有节点，确认 cluster.conf 一致且彼此互通：nc -vz 节点 7848。若是新建的 3.x 集群启动失败，设置 {setting:config.namespace.compatible.mode}=false 跳过迁移。不要删除 data/protocol：该模式下配置数据保存在其中。使用 Nacos Operator 时切勿同时重启所有 Pod：它的钩子会删除 Raft 数据。'}
     source: {class: 'JRaftServer', versions: '>=1.3.0', basis: log}
     samples:
       - line: 'ConsistencyException: The Raft Group [nacos_config] did not find the Leader node'
@@ -23,7 +23,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'the raft group {name} of Nacos has no leader, so nothing can be taken offline or changed', zh: 'Nacos 的 Raft 组 {name} 没有 Leader，无法执行下线或修改'}
       cause: {en: 'During a start the election may simply not be over. Later on, in a cluster, most nodes are down or do not reach port 7848. On a single server its address has usually changed (another network, a new container), and raft still waits for the old one.', zh: '启动期间可能只是选主尚未完成。若持续出现，集群中多为多数节点未运行或 7848 端口不通；单机多为 IP 变化（换了网络、重建了容器），而 Raft 仍在等待旧地址。'}
-      remedy: {en: 'Just after a start, wait a minute. In a cluster check that most nodes run and reach each other: nc -vz NODE 7848. Give each node a fixed address with nacos.inetutils.ip-address.', zh: '刚启动时请等待一分钟。集群请确认多数节点在运行且互通：nc -vz 节点 7848。用 nacos.inetutils.ip-address 固定各节点的地址。'}
+      remedy: {en: 'Just after a start, wait a minute. In a cluster check that most nodes run and reach each other: nc -vz NODE 7848. Give each node a fixed address with {setting:inetutils.ip-address}.', zh: '刚启动时请等待一分钟。集群请确认多数节点在运行且互通：nc -vz 节点 7848。用 {setting:inetutils.ip-address} 固定各节点的地址。'}
       last-resort: {risk: raft-peers, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/JavaLionLi/plus-doc
     source: {class: 'JRaftServer', versions: '>=1.4.0'}
@@ -41,8 +41,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'a Nacos 1.x cluster could not save a change, usually because it has no leader', zh: 'Nacos 1.x 集群未能保存变更，通常是没有 Leader'}
       cause: {en: 'Most of its nodes do not run, or they do not reach each other at port 8848.', zh: '多数节点未运行，或节点间无法访问 8848 端口。'}
-      remedy: {en: 'Check curl http://HOST:8848/nacos/v1/ns/raft/leader on each node. Start the missing nodes, and write the same members into conf/cluster.conf of all. A single server needs "-m standalone".', zh: '在每个节点执行 curl http://HOST:8848/nacos/v1/ns/raft/leader 查看。启动缺失的节点，并保证所有节点的 conf/cluster.conf 一致。单机请用 -m standalone 启动。'}
-      in-cluster: {en: 'Check curl http://HOST:8848/nacos/v1/ns/raft/leader on each node. Start the missing nodes, and write the same members into conf/cluster.conf of all.', zh: '在每个节点执行 curl http://HOST:8848/nacos/v1/ns/raft/leader 查看。启动缺失的节点，并保证所有节点的 conf/cluster.conf 一致。'}
+      remedy: {en: '{if <2.2}Check curl http://HOST:8848{path:old-raft-leader} on each node.{/} {if !pod}Start the missing nodes{/}{if pod}Find out why pods are not ready (kubectl get pods){/}, and write the same members into conf/cluster.conf of all. A single server needs "-m standalone".', zh: '{if <2.2}在每个节点执行 curl http://HOST:8848{path:old-raft-leader} 查看。{/}{if !pod}启动缺失的节点{/}{if pod}查明 Pod 未就绪的原因（kubectl get pods）{/}，并保证所有节点的 conf/cluster.conf 一致。单机请用 -m standalone 启动。'}
+      in-cluster: {en: '{if <2.2}Check curl http://HOST:8848{path:old-raft-leader} on each node.{/} {if !pod}Start the missing nodes{/}{if pod}Find out why pods are not ready (kubectl get pods){/}, and write the same members into conf/cluster.conf of all.', zh: '{if <2.2}在每个节点执行 curl http://HOST:8848{path:old-raft-leader} 查看。{/}{if !pod}启动缺失的节点{/}{if pod}查明 Pod 未就绪的原因（kubectl get pods）{/}，并保证所有节点的 conf/cluster.conf 一致。'}
       see: https://github.com/alibaba/nacos/issues/181
     source: {class: 'RaftCore, RaftPeerSet', versions: '1.x'}
     samples:
@@ -117,7 +117,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'raft does not start because the server calls itself 0.0.0.0', zh: '服务端地址为 0.0.0.0，Raft 无法启动'}
-      cause: {en: 'nacos.server.ip (in containers NACOS_SERVER_IP) says 0.0.0.0. Other nodes could never reach this one by that address.', zh: 'nacos.server.ip（容器中为 NACOS_SERVER_IP）填写了 0.0.0.0，其他节点无法用该地址访问本节点。'}
+      cause: {en: '{setting:server.ip} (in containers NACOS_SERVER_IP) says 0.0.0.0. Other nodes could never reach this one by that address.', zh: '{setting:server.ip}（容器中为 NACOS_SERVER_IP）填写了 0.0.0.0，其他节点无法用该地址访问本节点。'}
       remedy: {en: 'Set it to the real address of {this-host}, the same as in cluster.conf, or remove the setting. Then restart.', zh: '改为{this-host}真实地址（与 cluster.conf 一致），或删除该配置，然后重启。'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
@@ -130,7 +130,7 @@ patterns:
       unless: [starting]
       title: {en: 'the raft group {raftGroup} finds no leader; on a single server usually because its address changed', zh: 'Raft 组 {raftGroup} 没有 Leader；若是单机，多因自身地址已变更'}
       cause: {en: 'The group still knows the address of an earlier start, which a container or DHCP has replaced. Registering persistent instances, online, offline and weights fail until then.', zh: '该组仍记录着上次启动时的地址，而容器或 DHCP 已分配了新地址。在此期间，注册持久化实例、上下线和修改权重都会失败。'}
-      remedy: {en: 'One such line during a start is normal. To keep the address fixed, set NACOS_SERVER_IP, or -Dnacos.server.ip without containers. In a cluster check cluster.conf and port 7848.', zh: '启动时出现一次属正常。为固定地址，容器设置 NACOS_SERVER_IP，非容器使用 -Dnacos.server.ip。集群请检查 cluster.conf 和 7848 端口。'}
+      remedy: {en: 'One such line during a start is normal. To keep the address fixed, set NACOS_SERVER_IP, or -D{setting:server.ip} without containers. In a cluster check cluster.conf and port 7848.', zh: '启动时出现一次属正常。为固定地址，容器设置 NACOS_SERVER_IP，非容器使用 -D{setting:server.ip}。集群请检查 cluster.conf 和 7848 端口。'}
       last-resort: {risk: raft-standalone, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/11468
     source: {class: 'JRaftServer', versions: '>=1.3.0', basis: log}
@@ -160,7 +160,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'a server has no raft group {raftGroup}', zh: '某个服务端上没有 Raft 组 {raftGroup}'}
       cause: {en: 'The server is still starting, runs another version, or was started with another mode: with -f naming or -f config a node has only some of the groups.', zh: '该节点仍在启动、版本不同，或启动模式不同：使用 -f naming 或 -f config 启动的节点只有部分组。'}
-      remedy: {en: 'Wait two minutes. If it continues, start all nodes with the same version and the same options (-f, -p), and look for the first ERROR in logs/alipay-jraft.log.', zh: '等待两分钟。若持续出现，让所有节点使用相同版本和相同启动参数（-f、-p），并查看 logs/alipay-jraft.log 中的第一个 ERROR。'}
+      remedy: {en: 'Wait two minutes. If it continues, start all nodes with the same version and the same options (-f, -p), and look for the first ERROR in logs/alipay-jraft.log. Under the Nacos operator, never restart all pods together: its hook deletes their raft data.', zh: '等待两分钟。若持续出现，让所有节点使用相同版本和相同启动参数（-f、-p），并查看 logs/alipay-jraft.log 中的第一个 ERROR。使用 Nacos Operator 时切勿同时重启所有 Pod：它的钩子会删除 Raft 数据。'}
     source: {class: 'JRaft', versions: '>=1.3.0', basis: log}
     samples:
       - line: 'Status[UNKNOWN<-1>: Unknown leader, No nodes in group nacos_config, Unknown leader]'
@@ -756,7 +756,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'raft cannot reach one of its members', zh: 'Raft 无法访问某个成员'}
       cause: {en: 'That node is down, or its raft port (main port minus 1000, by default 7848) is closed. Raft also remembers its members in data/protocol, so it keeps calling a node that was removed or has a new address.', zh: '该节点未运行，或其 Raft 端口（主端口 -1000，默认 7848）不通。Raft 还会把成员记在 data/protocol 中，因此会一直访问已下线或已换地址的节点。'}
-      remedy: {en: 'If that node belongs to the cluster, start it and test its raft port with nc -vz. If not, take it out of every cluster.conf, and out of raft: POST the command removePeer with the value IP:7848 as JSON to /nacos/v1/core/ops/raft (3.x: /nacos/v3/admin/core/ops/raft).', zh: '若该节点属于集群，请启动它并用 nc -vz 测试其 Raft 端口。若不属于，请从所有 cluster.conf 中删除，并从 Raft 中移除：向 /nacos/v1/core/ops/raft（3.x：/nacos/v3/admin/core/ops/raft）POST 一个 JSON，command 为 removePeer，value 为 IP:7848。'}
+      remedy: {en: 'If that node belongs to the cluster, {if !pod}start it{/}{if pod}find out why its pod is not ready{/} and test its raft port with nc -vz. If not, take it out of every cluster.conf, and out of raft: POST the command removePeer with the value IP:7848 as JSON to {path:raft}. {if >=3}3.x answers "success" even if that fails, so check the members with nacoscope status.{/}', zh: '若该节点属于集群，请{if !pod}启动它{/}{if pod}查明其 Pod 未就绪的原因{/}并用 nc -vz 测试其 Raft 端口。若不属于，请从所有 cluster.conf 中删除，并从 Raft 中移除：向 {path:raft} POST 一个 JSON，command 为 removePeer，value 为 IP:7848。{if >=3}3.x 即使失败也返回 success，请用 nacoscope status 核对成员。{/}'}
       last-resort: {risk: raft-peers, en: 'If that is not possible', zh: '若无法做到'}
       see: https://github.com/sofastack/sofa-jraft/issues/1146
     source: {class: 'jraft ReplicatorGroupImpl, GrpcClient', versions: 'all', basis: log}
@@ -803,7 +803,7 @@ patterns:
       unless: [starting]
       title: {en: '{peer} has an empty member list for the raft of 1.x', zh: '{peer} 的 1.x Raft 成员列表为空'}
       cause: {en: 'The cluster may not have formed: the node uses an address that differs from the one in cluster.conf, or cannot reach the others. In a healthy 2.0 or 2.1 cluster it only means that {peer} has left the 1.x mode and something still sends 1.x requests.', zh: '可能是集群没有组建成功：节点自身地址与 cluster.conf 不一致，或连不上其他节点。若 2.0、2.1 集群运行正常，则只表示 {peer} 已退出 1.x 兼容模式，而仍有调用方使用旧接口。'}
-      remedy: {en: 'Check that {peer} is in cluster.conf of all nodes, spelled the same. If not, correct it or set nacos.inetutils.ip-address. If it is, test ports 7848 and 9849 between the nodes. Only if all are UP and 2.x, end the 1.x mode: PUT /nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false', zh: '确认所有节点的 cluster.conf 中都有 {peer} 且写法一致。若没有，修正该文件或设置 nacos.inetutils.ip-address；若有，测试节点间的 7848 和 9849 端口。仅当所有节点均为 UP 且都是 2.x 时，才关闭双写：PUT /nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false'}
+      remedy: {en: 'Check that {peer} is in cluster.conf of all nodes, spelled the same. If not, correct it or set {setting:inetutils.ip-address}. If it is, test ports 7848 and 9849 between the nodes. {if <2.2}Only if all are UP and 2.x, end the 1.x mode: PUT {path:switches}?entry=doubleWriteEnabled&value=false{/}', zh: '确认所有节点的 cluster.conf 中都有 {peer} 且写法一致。若没有，修正该文件或设置 {setting:inetutils.ip-address}；若有，测试节点间的 7848 和 9849 端口。{if <2.2}仅当所有节点均为 UP 且都是 2.x 时，才关闭双写：PUT {path:switches}?entry=doubleWriteEnabled&value=false{/}'}
       see: https://github.com/alibaba/nacos/issues/10163
     source: {class: 'RaftPeerSet', versions: '2.0.0–2.1.2', basis: log}
     samples:
@@ -817,7 +817,7 @@ patterns:
       severity: critical
       title: {en: '{peer} does not find itself in its own member list', zh: '{peer} 在自己的成员列表中找不到自身'}
       cause: {en: 'The address that it announces is not in its cluster.conf, or is written there differently.', zh: '它对外宣告的地址不在其 cluster.conf 中，或写法不同。'}
-      remedy: {en: 'List {peer} in cluster.conf on all nodes exactly as it announces itself, or set nacos.server.ip on it to the address in that file.', zh: '在所有节点的 cluster.conf 中按它宣告的地址列出 {peer}，或在该节点上把 nacos.server.ip 设为列表中的地址。'}
+      remedy: {en: 'List {peer} in cluster.conf on all nodes exactly as it announces itself, or set {setting:server.ip} on it to the address in that file.', zh: '在所有节点的 cluster.conf 中按它宣告的地址列出 {peer}，或在该节点上把 {setting:server.ip} 设为列表中的地址。'}
     source: {class: 'RaftPeerSet', versions: '<2.2.0'}
     samples:
       - line: 'java.lang.IllegalStateException: unable to find local peer: 10.0.0.7:8848'

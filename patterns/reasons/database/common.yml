@@ -50,7 +50,7 @@ patterns:
       severity: notice
       title: {en: 'the database returned {name} rows where one was expected', zh: '预期返回 1 行，实际返回 {name} 行'}
       cause: {en: '0: what was asked for does not exist, which is often harmless. 2 or more: a unique index is missing, so rows are there twice.', zh: '0 表示查询的数据不存在，通常无害；2 行及以上表示缺少唯一索引，数据重复。'}
-      remedy: {en: 'For more than one row find the double rows and remove them. In Nacos look at users and config_info, and add the keys that conf/mysql-schema.sql has (uk_configinfo_datagrouptenant). In an application narrow the query or read a list; for 0 rows catch EmptyResultDataAccessException.', zh: '多于一行时，找出并删除重复数据。Nacos 中检查 users 和 config_info，并补上 conf/mysql-schema.sql 中的键（uk_configinfo_datagrouptenant）。应用中请收紧查询条件或改为查询列表；0 行时捕获 EmptyResultDataAccessException。'}
+      remedy: {en: 'For more than one row find the double rows and remove them. In Nacos look at users and config_info, and add the keys that conf/{setting:mysql-schema} has (uk_configinfo_datagrouptenant). In an application narrow the query or read a list; for 0 rows catch EmptyResultDataAccessException.', zh: '多于一行时，找出并删除重复数据。Nacos 中检查 users 和 config_info，并补上 conf/{setting:mysql-schema} 中的键（uk_configinfo_datagrouptenant）。应用中请收紧查询条件或改为查询列表；0 行时捕获 EmptyResultDataAccessException。'}
     source: {class: 'Spring JDBC', versions: 'all'}
     samples:
       - line: 'org.springframework.dao.EmptyResultDataAccessException: Incorrect result size: expected 1, actual 0'
@@ -78,8 +78,8 @@ patterns:
       severity: critical
       topics: [nacos]
       title: {en: 'Nacos has no plugin for the database {name}', zh: 'Nacos 没有数据库 {name} 的插件'}
-      cause: {en: 'Since 2.2 spring.sql.init.platform names the kind of database. Nacos itself knows mysql and derby, the others need a plugin.', zh: '2.2 起由 spring.sql.init.platform 指定数据库类型。Nacos 自带 mysql 和 derby，其他数据库需要插件。'}
-      remedy: {en: 'Set spring.sql.init.platform=mysql in conf/application.properties (in containers SPRING_DATASOURCE_PLATFORM=mysql). For another database put its datasource plugin and its driver into the plugins/ directory.', zh: '在 conf/application.properties 中设置 spring.sql.init.platform=mysql（容器中为 SPRING_DATASOURCE_PLATFORM=mysql）。使用其他数据库时，把对应的数据源插件和驱动放入 plugins/ 目录。'}
+      cause: {en: 'Since 2.2 {setting:database-kind} names the kind of database. Nacos itself knows mysql and derby, the others need a plugin.', zh: '2.2 起由 {setting:database-kind} 指定数据库类型。Nacos 自带 mysql 和 derby，其他数据库需要插件。'}
+      remedy: {en: 'Set {setting:database-kind}=mysql in conf/application.properties (in containers SPRING_DATASOURCE_PLATFORM=mysql). For another database put its datasource plugin and its driver into the plugins/ directory.', zh: '在 conf/application.properties 中设置 {setting:database-kind}=mysql（容器中为 SPRING_DATASOURCE_PLATFORM=mysql）。使用其他数据库时，把对应的数据源插件和驱动放入 plugins/ 目录。'}
       see: https://github.com/nacos-group/nacos-k8s/issues/369
     source: {class: 'MapperManager', versions: '>=2.2.0'}
     samples:
@@ -94,7 +94,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the settings do not say which kind of database the Nacos server uses', zh: '配置中没有指明 Nacos 服务端使用哪种数据库'}
       cause: {en: 'Since 2.2 a server with an external database does not start without this setting.', zh: '2.2 起使用外部数据库时必须配置数据库类型，否则无法启动。'}
-      remedy: {en: 'Set spring.sql.init.platform=mysql in conf/application.properties (up to 2.2 spring.datasource.platform; in containers SPRING_DATASOURCE_PLATFORM=mysql).', zh: '在 conf/application.properties 中设置 spring.sql.init.platform=mysql（2.2 及以前为 spring.datasource.platform；容器中为 SPRING_DATASOURCE_PLATFORM=mysql）。'}
+      remedy: {en: 'Set {setting:database-kind all}=mysql in conf/application.properties (in containers SPRING_DATASOURCE_PLATFORM=mysql).', zh: '在 conf/application.properties 中设置 {setting:database-kind all}=mysql（容器中为 SPRING_DATASOURCE_PLATFORM=mysql）。'}
     source: {class: 'MapperManager', versions: '>=2.2.0'}
     samples:
       - line: 'errCode: 102, errMsg: dataSource or tableName is null '
@@ -123,8 +123,8 @@ patterns:
       severity: critical
       title: {en: 'the setting {name} of the database is missing', zh: '缺少数据库配置 {name}'}
       cause: {en: 'Nacos is set to use an external database, but conf/application.properties does not say which. In cluster mode it needs one, unless it starts with -p embedded.', zh: 'Nacos 需要使用外部数据库，但 conf/application.properties 中没有配置。集群模式必须配置，除非以 -p embedded 启动。'}
-      remedy: {en: 'Start a single server with -m standalone: then it needs no database. To use one, set db.num=1, db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_HOST, MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD).', zh: '单机运行时请以 -m standalone 启动，无需外部数据库。若要使用数据库，请设置 db.num=1、db.url.0、db.user.0、db.password.0（容器中为 MYSQL_SERVICE_HOST、MYSQL_SERVICE_DB_NAME、MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。'}
-      in-cluster: {en: 'Set db.num=1, db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_HOST, MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD).', zh: '若要使用数据库，请设置 db.num=1、db.url.0、db.user.0、db.password.0（容器中为 MYSQL_SERVICE_HOST、MYSQL_SERVICE_DB_NAME、MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。'}
+      remedy: {en: 'Start a single server with -m standalone: then it needs no database. To use one, set {setting:db.num}=1, {setting:db.url.0}, {setting:db.user.0} and {setting:db.password.0} (in containers MYSQL_SERVICE_HOST, MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD).', zh: '单机运行时请以 -m standalone 启动，无需外部数据库。若要使用数据库，请设置 {setting:db.num}=1、{setting:db.url.0}、{setting:db.user.0}、{setting:db.password.0}（容器中为 MYSQL_SERVICE_HOST、MYSQL_SERVICE_DB_NAME、MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。'}
+      in-cluster: {en: 'Set {setting:db.num}=1, {setting:db.url.0}, {setting:db.user.0} and {setting:db.password.0} (in containers MYSQL_SERVICE_HOST, MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD).', zh: '若要使用数据库，请设置 {setting:db.num}=1、{setting:db.url.0}、{setting:db.user.0}、{setting:db.password.0}（容器中为 MYSQL_SERVICE_HOST、MYSQL_SERVICE_DB_NAME、MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。'}
     source: {class: 'ExternalDataSourceProperties', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: db.num is null'
@@ -143,7 +143,7 @@ patterns:
       severity: warning
       title: {en: 'a value is too long for its column in the database ({name})', zh: '写入的内容超过数据库列的长度（{name}）'}
       cause: {en: 'The program writes a longer value than the column allows. The table may come from an older version of the program.', zh: '程序写入的值超出了列的长度。表结构可能来自该程序的旧版本。'}
-      remedy: {en: 'Widen the column, or shorten what is written. {server-only}On a Nacos server conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql) says how wide it must be.', zh: '加宽该列，或缩短写入的内容。{server-only}在 Nacos 服务端，列宽以所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）为准。'}
+      remedy: {en: 'Widen the column, or shorten what is written. {server-only}On a Nacos server conf/{setting:mysql-schema all} of the installed version says how wide it must be.', zh: '加宽该列，或缩短写入的内容。{server-only}在 Nacos 服务端，列宽以所装版本的 conf/{setting:mysql-schema all} 为准。'}
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.jdbc.exceptions.MysqlDataTruncation: Data truncation: Data too long for column ''content'' at row 1'
@@ -159,7 +159,7 @@ patterns:
       until: [client-reached.database]
       title: {en: 'the database that the JDBC address names does not exist', zh: 'JDBC 地址中指定的数据库不存在'}
       cause: {en: 'The database server was reached, but has no database of that name.', zh: '数据库服务器可达，但其中没有该名称的数据库。'}
-      remedy: {en: 'Create it (CREATE DATABASE … DEFAULT CHARACTER SET utf8mb4) and run the SQL script of the program in it, or correct its name in the address. {server-only}On a Nacos server the address is db.url.0, and the script is conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql).', zh: '创建该数据库（CREATE DATABASE … DEFAULT CHARACTER SET utf8mb4）并在其中执行程序的 SQL 脚本，或修正地址中的名称。{server-only}在 Nacos 服务端，地址为 db.url.0，脚本为所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）。'}
+      remedy: {en: 'Create it (CREATE DATABASE … DEFAULT CHARACTER SET utf8mb4) and run the SQL script of the program in it, or correct its name in the address. {server-only}On a Nacos server the address is {setting:db.url.0}, and the script is conf/{setting:mysql-schema all} of the installed version.', zh: '创建该数据库（CREATE DATABASE … DEFAULT CHARACTER SET utf8mb4）并在其中执行程序的 SQL 脚本，或修正地址中的名称。{server-only}在 Nacos 服务端，地址为 {setting:db.url.0}，脚本为所装版本的 conf/{setting:mysql-schema all}。'}
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLSyntaxErrorException: Unknown database ''nacos_config'''
@@ -176,7 +176,7 @@ patterns:
       until: [client-reached.database]
       title: {en: 'the database has no free connection left', zh: '数据库连接数已用尽'}
       cause: {en: 'All programs that use this database together opened as many connections as it allows.', zh: '使用该数据库的各程序合计占满了它允许的连接数。'}
-      remedy: {en: 'Check who holds the connections (SHOW PROCESSLIST) and close those that are not needed, or raise max_connections. Each Nacos node opens up to 20; db.pool.config.maximumPoolSize lowers that.', zh: '用 SHOW PROCESSLIST 查看占用者，结束不需要的连接，或提高 max_connections。每个 Nacos 节点最多打开 20 个连接，可用 db.pool.config.maximumPoolSize 降低。'}
+      remedy: {en: 'Check who holds the connections (SHOW PROCESSLIST) and close those that are not needed, or raise max_connections. Each Nacos node opens up to 20; {setting:db.pool.config.maximumPoolSize} lowers that.', zh: '用 SHOW PROCESSLIST 查看占用者，结束不需要的连接，或提高 max_connections。每个 Nacos 节点最多打开 20 个连接，可用 {setting:db.pool.config.maximumPoolSize} 降低。'}
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
       - line: 'Too many connections'
@@ -240,8 +240,8 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'there is no driver for the database', zh: '没有该数据库的驱动'}
-      cause: {en: 'The address db.url.0 is empty or mistyped, or the driver is not there. Nacos includes only the MySQL driver. In an application it often means that its configuration did not come from Nacos.', zh: 'db.url.0 为空或写错，或没有驱动。Nacos 只自带 MySQL 驱动。若是应用，通常说明没有从 Nacos 读到配置。'}
-      remedy: {en: 'In an application, spring.datasource.url is usually missing because its configuration did not come from Nacos: check dataId, group, namespace, and spring.config.import or bootstrap.yml. {server-only}On a Nacos server check db.url.0; for a database other than MySQL put its driver into plugins/ and name its class in db.pool.config.driverClassName.', zh: '应用中多是没有从 Nacos 读到配置，导致缺少 spring.datasource.url：请检查 dataId、group、命名空间，以及 spring.config.import 或 bootstrap.yml。{server-only}在 Nacos 服务端，请检查 db.url.0；使用 MySQL 以外的数据库时，把驱动放入 plugins/，并在 db.pool.config.driverClassName 中写明类名。'}
+      cause: {en: 'The address {setting:db.url.0} is empty or mistyped, or the driver is not there. Nacos includes only the MySQL driver. In an application it often means that its configuration did not come from Nacos.', zh: '{setting:db.url.0} 为空或写错，或没有驱动。Nacos 只自带 MySQL 驱动。若是应用，通常说明没有从 Nacos 读到配置。'}
+      remedy: {en: 'In an application, spring.datasource.url is usually missing because its configuration did not come from Nacos: check dataId, group, namespace, and spring.config.import or bootstrap.yml. {server-only}On a Nacos server check {setting:db.url.0}; for a database other than MySQL put its driver into plugins/ and name its class in {setting:db.pool.config.driverClassName}.', zh: '应用中多是没有从 Nacos 读到配置，导致缺少 spring.datasource.url：请检查 dataId、group、命名空间，以及 spring.config.import 或 bootstrap.yml。{server-only}在 Nacos 服务端，请检查 {setting:db.url.0}；使用 MySQL 以外的数据库时，把驱动放入 plugins/，并在 {setting:db.pool.config.driverClassName} 中写明类名。'}
     source: {class: 'HikariCP, Spring Boot', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: No suitable driver'
@@ -254,7 +254,7 @@ patterns:
       severity: critical
       title: {en: 'the database is read-only', zh: '数据库处于只读状态'}
       cause: {en: 'Nacos is connected to a replica, or the database was switched to read-only, e.g. after a failover or because its disk is full.', zh: 'Nacos 连接的是从库，或数据库被切换为只读，例如主从切换后或磁盘已满。'}
-      remedy: {en: 'Point db.url.0 to the primary, then restart the nodes one after the other. In an application the address is spring.datasource.url; for "read-only transaction" first check that the write does not run under @Transactional(readOnly = true).', zh: '把 db.url.0 指向主库，然后逐个重启节点。应用中的地址为 spring.datasource.url；若报 read-only transaction，先确认写操作不在 @Transactional(readOnly = true) 之下。'}
+      remedy: {en: 'Point {setting:db.url.0} to the primary, then restart the nodes one after the other. In an application the address is spring.datasource.url; for "read-only transaction" first check that the write does not run under @Transactional(readOnly = true).', zh: '把 {setting:db.url.0} 指向主库，然后逐个重启节点。应用中的地址为 spring.datasource.url；若报 read-only transaction，先确认写操作不在 @Transactional(readOnly = true) 之下。'}
       unless: [unattributed]
     source: {class: 'MySQL, PostgreSQL', versions: 'all'}
     samples:
@@ -283,7 +283,7 @@ patterns:
       title: {en: 'database and driver do not agree on how to encrypt', zh: '数据库与驱动的加密方式不一致'}
       cause: {en: 'Newer versions of Java refuse TLS 1.0 and 1.1, and old databases support nothing newer.', zh: '较新的 Java 禁用了 TLS 1.0 和 1.1，而旧数据库只支持它们。'}
       remedy: {en: 'Enable TLS 1.2 in the database. If the stack trace names a mail client or another library, set that to TLSv1.2.', zh: '让数据库支持 TLS 1.2。若堆栈中是邮件客户端或其他库，请把它的协议设为 TLSv1.2。'}
-      last-resort: {risk: security, en: 'go without encryption: add useSSL=false (PostgreSQL: sslmode=disable) to db.url.0, in an application to spring.datasource.url.', zh: '放弃加密：在 db.url.0（应用中为 spring.datasource.url）中加上 useSSL=false（PostgreSQL 为 sslmode=disable）。'}
+      last-resort: {risk: security, en: 'go without encryption: add useSSL=false (PostgreSQL: sslmode=disable) to {setting:db.url.0}, in an application to spring.datasource.url.', zh: '放弃加密：在 {setting:db.url.0}（应用中为 spring.datasource.url）中加上 useSSL=false（PostgreSQL 为 sslmode=disable）。'}
     source: {class: 'MySQL Connector/J, PostgreSQL', versions: 'all'}
     samples:
       - line: 'javax.net.ssl.SSLHandshakeException: No appropriate protocol (protocol is disabled or cipher suites are inappropriate)'
@@ -327,7 +327,7 @@ patterns:
       wraps: true
       title: {en: 'an SQL statement failed', zh: 'SQL 语句执行失败'}
       cause: {en: 'These lines do not say why. Often a table or column is missing, a value does not fit, or a permission is missing. The driver or the connection can also fail here.', zh: '这些行没有说明原因。常见的是缺少表或列、值不合法或权限不足；驱动或连接出错时也会经过这里。'}
-      remedy: {en: 'Read the last "Caused by" of this stack trace. If it names a table or column of Nacos, compare the tables with the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin).', zh: '查看该堆栈最后一个 Caused by。若提到 Nacos 的表或列，对照所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）检查表结构。'}
+      remedy: {en: 'Read the last "Caused by" of this stack trace. If it names a table or column of Nacos, compare the tables with the schema of the installed version (MySQL: conf/{setting:mysql-schema}; Derby: conf/{setting:derby-schema}; other databases: the file of their plugin).', zh: '查看该堆栈最后一个 Caused by。若提到 Nacos 的表或列，对照所装版本的建表脚本（MySQL：conf/{setting:mysql-schema}；Derby：conf/{setting:derby-schema}；其他数据库：其插件自带的脚本）检查表结构。'}
     source: {class: 'Spring JDBC', versions: 'all', basis: log}
     samples:
       - line: 'at com.mysql.cj.jdbc.exceptions.SQLError.createSQLException(SQLError.java:120)'
@@ -340,7 +340,7 @@ patterns:
       severity: critical
       title: {en: 'the password of the database user has expired', zh: '数据库用户的密码已过期'}
       cause: {en: 'The database refuses this user until somebody sets a new password.', zh: '修改密码之前，数据库拒绝登录。'}
-      remedy: {en: 'Change it in the database, e.g. ALTER USER ''nacos''@''%'' IDENTIFIED BY ''…'', write it into db.password.0 (in an application spring.datasource.password) and restart.', zh: '在数据库中修改密码，例如 ALTER USER ''nacos''@''%'' IDENTIFIED BY ''…''，写入 db.password.0（应用中为 spring.datasource.password）后重启。'}
+      remedy: {en: 'Change it in the database, e.g. ALTER USER ''nacos''@''%'' IDENTIFIED BY ''…'', write it into {setting:db.password.0} (in an application spring.datasource.password) and restart.', zh: '在数据库中修改密码，例如 ALTER USER ''nacos''@''%'' IDENTIFIED BY ''…''，写入 {setting:db.password.0}（应用中为 spring.datasource.password）后重启。'}
     source: {class: 'MySQL, Oracle', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: ORA-28001: the password has expired'
@@ -370,7 +370,7 @@ patterns:
       severity: critical
       title: {en: 'the disk of the database is full', zh: '数据库所在磁盘已满'}
       cause: {en: 'The database cannot store anything more. The full disk is on the database host, not on the host of the program that wrote this line.', zh: '数据库无法再写入。这是数据库的磁盘，而不是输出该行的程序所在的磁盘。'}
-      remedy: {en: 'Make room on the host of the database. In Nacos the table his_config_info grows most: nacos.config.retention.days (30) says for how long it is kept.', zh: '清理数据库所在主机的磁盘。Nacos 中增长最快的是 his_config_info 表，其保留天数由 nacos.config.retention.days 决定（默认 30）。'}
+      remedy: {en: 'Make room on the host of the database. In Nacos the table his_config_info grows most: {setting:config.retention.days} (30) says for how long it is kept.', zh: '清理数据库所在主机的磁盘。Nacos 中增长最快的是 his_config_info 表，其保留天数由 {setting:config.retention.days} 决定（默认 30）。'}
     source: {class: 'MySQL, PostgreSQL, Oracle', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: The table ''his_config_info'' is full'
@@ -402,8 +402,8 @@ patterns:
       severity: critical
       unless: [application]
       title: {en: 'the class name of the database driver is written with quotes or another invalid character', zh: '数据库驱动类名前有多余的符号'}
-      cause: {en: 'db.pool.config.driverClassName is read literally: quotes or a second = become part of the name.', zh: 'db.pool.config.driverClassName 按原样读取，引号或多余的等号会成为类名的一部分。'}
-      remedy: {en: 'Write it without quotes: db.pool.config.driverClassName=dm.jdbc.driver.DmDriver', zh: '去掉引号：db.pool.config.driverClassName=dm.jdbc.driver.DmDriver'}
+      cause: {en: '{setting:db.pool.config.driverClassName} is read literally: quotes or a second = become part of the name.', zh: '{setting:db.pool.config.driverClassName} 按原样读取，引号或多余的等号会成为类名的一部分。'}
+      remedy: {en: 'Write it without quotes: {setting:db.pool.config.driverClassName}=dm.jdbc.driver.DmDriver', zh: '去掉引号：{setting:db.pool.config.driverClassName}=dm.jdbc.driver.DmDriver'}
       see: https://github.com/nacos-group/nacos-plugin/issues/59
     source: {class: 'HikariCP', versions: 'all'}
     samples:
@@ -415,7 +415,7 @@ patterns:
       severity: critical
       title: {en: 'the driver {name} does not fit the address of the database', zh: '驱动 {name} 与数据库地址不匹配'}
       cause: {en: 'Class and address belong to different databases, or the address is mistyped. If no class is set, or under a key that this version does not read, Nacos uses the MySQL driver.', zh: '驱动类与地址属于不同的数据库，或地址写错。未设置驱动类，或所用的配置项不被该版本识别时，Nacos 默认使用 MySQL 驱动。'}
-      remedy: {en: 'Make db.pool.config.driverClassName and db.url.0 agree, e.g. org.postgresql.Driver with jdbc:postgresql://db.example:5432/nacos. In an application these are driver-class-name and url.', zh: '使 db.pool.config.driverClassName 与 db.url.0 一致，例如 org.postgresql.Driver 对应 jdbc:postgresql://db.example:5432/nacos。应用中为 driver-class-name 和 url。'}
+      remedy: {en: 'Make {setting:db.pool.config.driverClassName} and {setting:db.url.0} agree, e.g. org.postgresql.Driver with jdbc:postgresql://db.example:5432/nacos. In an application these are driver-class-name and url.', zh: '使 {setting:db.pool.config.driverClassName} 与 {setting:db.url.0} 一致，例如 org.postgresql.Driver 对应 jdbc:postgresql://db.example:5432/nacos。应用中为 driver-class-name 和 url。'}
     source: {class: 'HikariCP', versions: 'all'}
     samples:
       - line: 'java.lang.RuntimeException: Driver com.mysql.cj.jdbc.Driver claims to not accept jdbcUrl, jdbc:postgresql://10.0.0.3:5432/nacos'
@@ -429,7 +429,7 @@ patterns:
       follows: [nacos-persistence.master-down]
       title: {en: 'a connection to the database was found closed', zh: '发现数据库连接已被关闭'}
       cause: {en: 'The pool kept the connection longer than the other end allows. The pool opens a new one, so a single line does no harm.', zh: '连接池保留连接的时间超过了对端限制。它会新建连接，偶尔出现无害。'}
-      remedy: {en: 'Check that the database runs and that {this-host} reaches it. If so, it or a firewall closes idle connections: set db.pool.config.maxLifetime=600000 in conf/application.properties, less than wait_timeout of the database. In an application that is spring.datasource.hikari.max-lifetime.', zh: '请先确认数据库在运行且{this-host}可以访问。若是，则是数据库或防火墙关闭了空闲连接：请在 conf/application.properties 中设置 db.pool.config.maxLifetime=600000，使其小于数据库的 wait_timeout。应用中对应的是 spring.datasource.hikari.max-lifetime。'}
+      remedy: {en: 'Check that the database runs and that {this-host} reaches it. If so, it or a firewall closes idle connections: set {setting:db.pool.config.maxLifetime}=600000 in conf/application.properties, less than wait_timeout of the database. In an application that is spring.datasource.hikari.max-lifetime.', zh: '请先确认数据库在运行且{this-host}可以访问。若是，则是数据库或防火墙关闭了空闲连接：请在 conf/application.properties 中设置 {setting:db.pool.config.maxLifetime}=600000，使其小于数据库的 wait_timeout。应用中对应的是 spring.datasource.hikari.max-lifetime。'}
       see: https://github.com/alibaba/nacos/issues/11317
     source: {class: 'HikariCP, MySQL Connector/J', versions: 'all'}
     samples:
@@ -450,8 +450,8 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the log of the datasource plugin keeps {node} from starting', zh: '数据源插件的日志功能导致 {node} 无法启动'}
-      cause: {en: 'With nacos.plugin.datasource.log.enabled=true Nacos wraps each part of the plugin, which fails with plugins that inherit from the one for MySQL.', zh: '开启 nacos.plugin.datasource.log.enabled 后 Nacos 会包装插件的各个类，而继承自 MySQL 实现的插件无法被包装。'}
-      remedy: {en: 'Set nacos.plugin.datasource.log.enabled=false in conf/application.properties and start again.', zh: '在 conf/application.properties 中设置 nacos.plugin.datasource.log.enabled=false，然后重新启动。'}
+      cause: {en: 'With {setting:plugin.datasource.log.enabled}=true Nacos wraps each part of the plugin, which fails with plugins that inherit from the one for MySQL.', zh: '开启 {setting:plugin.datasource.log.enabled} 后 Nacos 会包装插件的各个类，而继承自 MySQL 实现的插件无法被包装。'}
+      remedy: {en: 'Set {setting:plugin.datasource.log.enabled}=false in conf/application.properties and start again.', zh: '在 conf/application.properties 中设置 {setting:plugin.datasource.log.enabled}=false，然后重新启动。'}
       see: https://github.com/alibaba/nacos/issues/12022
     source: {class: 'MapperProxy', versions: '>=2.2.0'}
     samples:
@@ -497,7 +497,7 @@ patterns:
       unless: [starting]
       title: {en: 'a connection to the database was used after it had been closed', zh: '使用了已关闭的数据库连接'}
       cause: {en: 'The database or a firewall ended it, or the pool was closed because the program stops.', zh: '数据库或防火墙断开了连接，或程序停止时连接池已关闭。'}
-      remedy: {en: 'If it happens after idle time, set db.pool.config.maxLifetime=600000 on a Nacos server, spring.datasource.hikari.max-lifetime=600000 in an application: less than wait_timeout of the database.', zh: '若在空闲一段时间后出现，Nacos 服务端设置 db.pool.config.maxLifetime=600000，应用设置 spring.datasource.hikari.max-lifetime=600000，应小于数据库的 wait_timeout。'}
+      remedy: {en: 'If it happens after idle time, set {setting:db.pool.config.maxLifetime}=600000 on a Nacos server, spring.datasource.hikari.max-lifetime=600000 in an application: less than wait_timeout of the database.', zh: '若在空闲一段时间后出现，Nacos 服务端设置 {setting:db.pool.config.maxLifetime}=600000，应用设置 spring.datasource.hikari.max-lifetime=600000，应小于数据库的 wait_timeout。'}
     source: {class: 'HikariCP', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Connection is closed'
@@ -507,8 +507,8 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the server fails when it logs its database statements', zh: '服务端在记录数据库语句时出错'}
-      cause: {en: 'nacos.plugin.datasource.log.enabled=true does not work with the database plugin of this version.', zh: 'nacos.plugin.datasource.log.enabled=true 与该版本的数据源插件不兼容。'}
-      remedy: {en: 'Set nacos.plugin.datasource.log.enabled=false in conf/application.properties and restart. Nacos 2.4.0 and later does not need that.', zh: '在 conf/application.properties 中设置 nacos.plugin.datasource.log.enabled=false 后重启。2.4.0 及以后版本无此问题。'}
+      cause: {en: '{setting:plugin.datasource.log.enabled}=true does not work with the database plugin of this version.', zh: '{setting:plugin.datasource.log.enabled}=true 与该版本的数据源插件不兼容。'}
+      remedy: {en: 'Set {setting:plugin.datasource.log.enabled}=false in conf/application.properties and restart. Nacos 2.4.0 and later does not need that.', zh: '在 conf/application.properties 中设置 {setting:plugin.datasource.log.enabled}=false 后重启。2.4.0 及以后版本无此问题。'}
       see: https://github.com/alibaba/nacos/issues/11474
     source: {class: 'MapperProxy', versions: '2.2.0–2.3.2'}
     samples:
@@ -550,7 +550,7 @@ patterns:
       group: table-missing
       title: {en: 'the table {name} is missing in the database', zh: '数据库中缺少表 {name}'}
       cause: {en: 'The schema was not imported, or is that of an older version: Nacos does not add tables by itself.', zh: '没有导入建表脚本，或导入的是旧版本的脚本：Nacos 不会自动补建表。'}
-      remedy: {en: 'Create {name} from the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin), then start the node again; into an empty database import the whole file. Before 2.1.2 the file for MySQL is conf/nacos-mysql.sql. If the table is there, check that the URL names that database and schema. A table that is not in those files belongs to your application.', zh: '按所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）创建 {name}，然后重新启动节点；若是空库，请导入整个脚本。2.1.2 之前 MySQL 的脚本为 conf/nacos-mysql.sql。若表已存在，确认 URL 指向的库和 schema 正确。脚本中没有的表属于应用自身。'}
+      remedy: {en: 'Create {name} from the schema of the installed version (MySQL: conf/{setting:mysql-schema all}; Derby: conf/{setting:derby-schema}; other databases: the file of their plugin), then start the node again; into an empty database import the whole file. If the table is there, check that the URL names that database and schema. A table that is not in those files belongs to your application.', zh: '按所装版本的建表脚本（MySQL：conf/{setting:mysql-schema all}；Derby：conf/{setting:derby-schema}；其他数据库：其插件自带的脚本）创建 {name}，然后重新启动节点；若是空库，请导入整个脚本。若表已存在，确认 URL 指向的库和 schema 正确。脚本中没有的表属于应用自身。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/13952
     source: {class: 'MySQL, Derby, PostgreSQL', versions: 'all', basis: log}
@@ -575,7 +575,7 @@ patterns:
       until: [client-reached.database]
       title: {en: 'the name {name} of the database cannot be resolved', zh: '无法解析数据库的主机名 {name}'}
       cause: {en: 'The container of the database does not run or is in another Docker network or Kubernetes namespace, or the name is mistyped. The name of a container is not known outside of its network.', zh: '数据库容器未运行，或位于另一个 Docker 网络、Kubernetes 命名空间；也可能是名称写错。容器名在其网络之外无法解析。'}
-      remedy: {en: 'With Docker, start the database and put both containers into one network ("docker network inspect NETWORK" lists its members). Otherwise write an address that {this-host} knows into db.url.0 (image of Nacos: MYSQL_SERVICE_HOST; application: spring.datasource.url); in Kubernetes that is SERVICE.NAMESPACE.', zh: '使用 Docker 时，启动数据库，并把两个容器加入同一网络（docker network inspect 网络名 可列出成员）。否则在 db.url.0（Nacos 镜像为 MYSQL_SERVICE_HOST，应用为 spring.datasource.url）中填写{this-host}可解析的地址；Kubernetes 中为 服务名.命名空间。'}
+      remedy: {en: 'With Docker, start the database and put both containers into one network ("docker network inspect NETWORK" lists its members). Otherwise write an address that {this-host} knows into {setting:db.url.0} (image of Nacos: MYSQL_SERVICE_HOST; application: spring.datasource.url); in Kubernetes that is SERVICE.NAMESPACE.', zh: '使用 Docker 时，启动数据库，并把两个容器加入同一网络（docker network inspect 网络名 可列出成员）。否则在 {setting:db.url.0}（Nacos 镜像为 MYSQL_SERVICE_HOST，应用为 spring.datasource.url）中填写{this-host}可解析的地址；Kubernetes 中为 服务名.命名空间。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.net.UnknownHostException: mariadb'
@@ -643,7 +643,7 @@ patterns:
       until: [client-reached.database]
       title: {en: 'the program gets no working connection to the database', zh: '程序无法获得可用的数据库连接'}
       cause: {en: 'The database is not running, or this host cannot reach it. Other causes: the TLS handshake fails, an idle connection was closed, or all connections are in use.', zh: '数据库未运行或本机访问不到；也可能是 TLS 握手失败、空闲连接被断开，或连接已用尽。'}
-      remedy: {en: 'Check that the database runs, and try the address in db.url.0 (application: spring.datasource.url) from {this-host} with its own client. If both start together, start the program only when the database is ready. If that works, read the last "Caused by"; MySQL 8 needs Connector/J 8, which Nacos before 1.3.1 lacks. "Connection is not available" without one means that the pool is used up: look for slow statements (SHOW PROCESSLIST). If it happens only after idle time, set maxLifetime of the pool below wait_timeout.', zh: '确认数据库在运行，并在{this-host}用数据库客户端连接 db.url.0（应用为 spring.datasource.url）中的地址。若两者同时启动，请等数据库就绪后再启动程序。若能连上，查看最后一个 Caused by；MySQL 8 需要 Connector/J 8，1.3.1 之前的 Nacos 不带该驱动。若只有 Connection is not available 而没有 Caused by，说明连接池已用尽，请排查慢语句（SHOW PROCESSLIST）。若只在空闲后出现，把连接池的 maxLifetime 设得小于 wait_timeout。'}
+      remedy: {en: 'Check that the database runs, and try the address in {setting:db.url.0} (application: spring.datasource.url) from {this-host} with its own client. If both start together, start the program only when the database is ready. If that works, read the last "Caused by"; MySQL 8 needs Connector/J 8, which Nacos before 1.3.1 lacks. "Connection is not available" without one means that the pool is used up: look for slow statements (SHOW PROCESSLIST). If it happens only after idle time, set maxLifetime of the pool below wait_timeout.', zh: '确认数据库在运行，并在{this-host}用数据库客户端连接 {setting:db.url.0}（应用为 spring.datasource.url）中的地址。若两者同时启动，请等数据库就绪后再启动程序。若能连上，查看最后一个 Caused by；MySQL 8 需要 Connector/J 8，1.3.1 之前的 Nacos 不带该驱动。若只有 Connection is not available 而没有 Caused by，说明连接池已用尽，请排查慢语句（SHOW PROCESSLIST）。若只在空闲后出现，把连接池的 maxLifetime 设得小于 wait_timeout。'}
     source: {class: 'MySQL Connector/J, HikariCP', versions: 'all'}
     samples:
       - line: 'Connection is not available, request timed out'
@@ -768,8 +768,8 @@ patterns:
         reasons.derby-start, reasons.derby-table-missing, reasons.derby-taken, reasons.table-missing, reasons.column-missing,
         reasons.host-unknown]
       title: {en: 'no database could be opened', zh: '没有可用的数据源'}
-      cause: {en: 'This line hides the real error. The database was not reachable or not ready when Nacos started, it refused the login, or it lacks the tables. In a container, 127.0.0.1 is the container itself. A database other than MySQL needs its driver and its datasource plugin for this version in plugins/, and db.pool.config.driverClassName.', zh: '这一行掩盖了真正的错误：Nacos 启动时数据库不可达或尚未就绪、登录被拒，或缺少表。容器中的 127.0.0.1 是容器自身。MySQL 以外的数据库需要在 plugins/ 中放入驱动和对应版本的数据源插件，并设置 db.pool.config.driverClassName。'}
-      remedy: {en: 'The first database error in logs/nacos.log says why. Without one: 1. From the Nacos host, log in with db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*). 2. Check that the database named in the URL has the tables of conf/mysql-schema.sql. 3. Set spring.sql.init.platform=mysql, and start Nacos after the database.', zh: '原因见 logs/nacos.log 中第一条数据库错误。若没有：1. 在 Nacos 所在主机用 db.url.0、db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_*）登录。2. 确认 URL 中的库已导入 conf/mysql-schema.sql。3. 设置 spring.sql.init.platform=mysql，并在数据库就绪后再启动 Nacos。'}
+      cause: {en: 'This line hides the real error. The database was not reachable or not ready when Nacos started, it refused the login, or it lacks the tables. In a container, 127.0.0.1 is the container itself. A database other than MySQL needs its driver and its datasource plugin for this version in plugins/, and {setting:db.pool.config.driverClassName}.', zh: '这一行掩盖了真正的错误：Nacos 启动时数据库不可达或尚未就绪、登录被拒，或缺少表。容器中的 127.0.0.1 是容器自身。MySQL 以外的数据库需要在 plugins/ 中放入驱动和对应版本的数据源插件，并设置 {setting:db.pool.config.driverClassName}。'}
+      remedy: {en: 'The first database error in logs/nacos.log says why. Without one: 1. From the Nacos host, log in with {setting:db.url.0}, {setting:db.user.0} and {setting:db.password.0} (in containers MYSQL_SERVICE_*). 2. Check that the database named in the URL has the tables of conf/{setting:mysql-schema}. 3. Set {setting:database-kind}=mysql, and start Nacos after the database.', zh: '原因见 logs/nacos.log 中第一条数据库错误。若没有：1. 在 Nacos 所在主机用 {setting:db.url.0}、{setting:db.user.0} 和 {setting:db.password.0}（容器中为 MYSQL_SERVICE_*）登录。2. 确认 URL 中的库已导入 conf/{setting:mysql-schema}。3. 设置 {setting:database-kind}=mysql，并在数据库就绪后再启动 Nacos。'}
       last-resort: {risk: security, en: 'add allowPublicKeyRetrieval=true to the URL (MySQL 8 without TLS); a forged server can then read the password.', zh: '在 URL 中加上 allowPublicKeyRetrieval=true（MySQL 8 且未用 TLS）；伪造的服务端可借此获取密码。'}
       unless: [application]
       see: https://github.com/alibaba/nacos/issues/8753

@@ -37,7 +37,7 @@ patterns:
       severity: warning
       title: {en: 'the embedded database is busy: a change waited too long for another', zh: '内嵌数据库繁忙：修改等待超时'}
       cause: {en: 'Derby is made for few writers. Many publications at once, an import or a slow disk hold it up.', zh: 'Derby 不适合大量并发写入。同时发布过多、导入或磁盘过慢都会造成等待。'}
-      remedy: {en: 'Publish again. If it happens often, move to MySQL: set spring.sql.init.platform=mysql and db.url.0, and move the configurations by export and import.', zh: '重新发布。若经常出现，请迁移到 MySQL：设置 spring.sql.init.platform=mysql 和 db.url.0，并通过导出、导入迁移配置。'}
+      remedy: {en: 'Publish again. If it happens often, move to MySQL: set {setting:database-kind}=mysql and {setting:db.url.0}, and move the configurations by export and import.', zh: '重新发布。若经常出现，请迁移到 MySQL：设置 {setting:database-kind}=mysql 和 {setting:db.url.0}，并通过导出、导入迁移配置。'}
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'java.sql.SQLTransactionRollbackException: A lock could not be obtained within the time requested'
@@ -141,8 +141,8 @@ patterns:
       topics: [nacos]
       unless: [unattributed]
       title: {en: 'the embedded database refuses the login of Nacos', zh: '内嵌数据库拒绝 Nacos 登录'}
-      cause: {en: 'Nacos always uses "nacos" for it, as user name and as password. A derby.properties beside the start script, or a setting db.pool.config.*, asks for others.', zh: 'Nacos 固定使用 nacos 作为用户名和密码。启动目录下的 derby.properties 或 db.pool.config.* 设置要求了其他账号。'}
-      remedy: {en: 'Move derby.properties away. Delete db.pool.config.username and db.pool.config.password in conf/application.properties.', zh: '移走 derby.properties，并从 conf/application.properties 中删除 db.pool.config.username 和 .password。'}
+      cause: {en: 'Nacos always uses "nacos" for it, as user name and as password. A derby.properties beside the start script, or a setting {setting:db.pool.config}.*, asks for others.', zh: 'Nacos 固定使用 nacos 作为用户名和密码。启动目录下的 derby.properties 或 {setting:db.pool.config}.* 设置要求了其他账号。'}
+      remedy: {en: 'Move derby.properties away. Delete {setting:db.pool.config.username} and {setting:db.pool.config.password} in conf/application.properties.', zh: '移走 derby.properties，并从 conf/application.properties 中删除 {setting:db.pool.config.username} 和 .password。'}
     source: {class: 'Derby', versions: 'all'}
     samples:
       - line: 'java.sql.SQLNonTransientConnectionException: Connection authentication failure occurred.  Reason: Invalid authentication..'
@@ -154,7 +154,7 @@ patterns:
       severity: critical
       title: {en: 'the embedded database got a statement that was made for MySQL', zh: '内嵌数据库收到了为 MySQL 编写的语句'}
       cause: {en: 'The kind of the database is set to mysql, but Nacos opened Derby because the address of MySQL is missing or it runs with -p embedded.', zh: '数据库类型设为 mysql，但因缺少 MySQL 地址或使用了 -p embedded，Nacos 打开的是 Derby。'}
-      remedy: {en: 'Set both: spring.sql.init.platform=mysql and db.num, db.url.0, db.user.0, db.password.0. For Derby take all of them out.', zh: '两者都要设置：spring.sql.init.platform=mysql 以及 db.num、db.url.0、db.user.0、db.password.0。若使用 Derby，则全部去掉。'}
+      remedy: {en: 'Set both: {setting:database-kind}=mysql and {setting:db.num}, {setting:db.url.0}, {setting:db.user.0}, {setting:db.password.0}. For Derby take all of them out.', zh: '两者都要设置：{setting:database-kind}=mysql 以及 {setting:db.num}、{setting:db.url.0}、{setting:db.user.0}、{setting:db.password.0}。若使用 Derby，则全部去掉。'}
       unless: [unattributed]
     source: {class: 'Derby', versions: 'all'}
     samples:
@@ -168,7 +168,7 @@ patterns:
       severity: warning
       title: {en: 'the embedded database of a cluster accepts only certain statements', zh: '集群内嵌数据库只接受部分语句'}
       cause: {en: 'Nacos allows only changes to rows and to its own tables.', zh: 'Nacos 只允许修改数据以及对自身表的部分结构变更。'}
-      remedy: {en: 'Leave other statements out of the imported file. For more freedom use MySQL: spring.sql.init.platform=mysql', zh: '从导入的文件中去掉其他语句。如需执行更多语句，请改用 MySQL：spring.sql.init.platform=mysql'}
+      remedy: {en: 'Leave other statements out of the imported file. For more freedom use MySQL: {setting:database-kind}=mysql', zh: '从导入的文件中去掉其他语句。如需执行更多语句，请改用 MySQL：{setting:database-kind}=mysql'}
     source: {class: 'Nacos', versions: '>=2.2.0'}
     samples:
       - line: 'java.sql.SQLException: Unsupported SQL: CREATE USER ops. Nacos only support DML and some DDL SQL.'
@@ -195,7 +195,7 @@ patterns:
       unless: [unattributed]
       title: {en: 'the embedded database did not open in time', zh: '内嵌数据库未能及时打开'}
       cause: {en: 'The disk may be slow, often a folder that is mounted into a container. Or another Nacos holds the database, or it repairs itself after a hard stop.', zh: '可能是磁盘过慢（常见于挂载进容器的目录），也可能被另一个 Nacos 占用，或异常终止后正在自我修复。'}
-      remedy: {en: 'End any old Nacos process (jps -l) or container that uses this data directory. If there is none, set db.pool.config.connectionTimeout=60000 and check that data/ is writable; in Docker use a named volume. If it still fails, stop Nacos and delete db.lck in data/derby-data.', zh: '结束仍在使用该数据目录的旧进程（jps -l）或容器。若没有，设置 db.pool.config.connectionTimeout=60000，并确认 data/ 可写；Docker 中改用命名卷。若仍失败，停止 Nacos 后删除 data/derby-data 中的 db.lck。'}
+      remedy: {en: 'End any old Nacos process (jps -l) or container that uses this data directory. If there is none, set {setting:db.pool.config.connectionTimeout}=60000 and check that data/ is writable; in Docker use a named volume. If it still fails, stop Nacos and delete db.lck in data/derby-data.', zh: '结束仍在使用该数据目录的旧进程（jps -l）或容器。若没有，设置 {setting:db.pool.config.connectionTimeout}=60000，并确认 data/ 可写；Docker 中改用命名卷。若仍失败，停止 Nacos 后删除 data/derby-data 中的 db.lck。'}
       last-resort: {risk: derby, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/9742
     source: {class: 'Derby', versions: 'all'}
@@ -211,7 +211,7 @@ patterns:
       wraps: true
       title: {en: 'an error came up in the embedded database of Nacos (Derby)', zh: 'Nacos 的内嵌数据库（Derby）中出现错误'}
       cause: {en: 'These lines do not say why. A statement may have failed. If Nacos does not start, usually another one still runs in the same directory, or data/ is not writable.', zh: '这些行没有说明原因，可能只是某条语句失败。若 Nacos 无法启动，通常是同一目录下另一个 Nacos 仍在运行，或 data/ 不可写。'}
-      remedy: {en: 'Read the last "Caused by" and derby.log. If Nacos does not start, see "jps -l" and "ls -ld data". Keep data/derby-data: it holds all configurations and users. If you meant to use MySQL, set spring.sql.init.platform=mysql.', zh: '查看最后一个 Caused by 和 derby.log。若 Nacos 无法启动，用 jps -l 和 ls -ld data 检查。请保留 data/derby-data：其中保存着全部配置和用户。若本想使用 MySQL，请设置 spring.sql.init.platform=mysql。'}
+      remedy: {en: 'Read the last "Caused by" and derby.log. If Nacos does not start, see "jps -l" and "ls -ld data". Keep data/derby-data: it holds all configurations and users. If you meant to use MySQL, set {setting:database-kind}=mysql.', zh: '查看最后一个 Caused by 和 derby.log。若 Nacos 无法启动，用 jps -l 和 ls -ld data 检查。请保留 data/derby-data：其中保存着全部配置和用户。若本想使用 MySQL，请设置 {setting:database-kind}=mysql。'}
       unless: [unattributed]
     source: {class: 'Derby', versions: 'all'}
     samples:
@@ -226,7 +226,7 @@ patterns:
       unless: [unattributed]
       title: {en: 'the embedded database lacks the column {name}', zh: '内嵌数据库缺少列 {name}'}
       cause: {en: 'Its tables were made by an older version, and Nacos does not add this column by itself.', zh: '表由旧版本创建，Nacos 不会自动补上该列。'}
-      remedy: {en: 'Add a line at the end of conf/derby-schema.sql (up to 2.1.1 conf/schema.sql), e.g. ALTER TABLE config_info ADD encrypted_data_key LONG VARCHAR DEFAULT NULL; and the same for his_config_info. Then restart: Nacos runs that file at each start.', zh: '在 conf/derby-schema.sql（2.1.1 及以前为 conf/schema.sql）末尾添加，例如 ALTER TABLE config_info ADD encrypted_data_key LONG VARCHAR DEFAULT NULL; his_config_info 同样处理。然后重启，Nacos 每次启动都会执行该文件。'}
+      remedy: {en: 'Add a line at the end of conf/{setting:derby-schema all}, e.g. ALTER TABLE config_info ADD encrypted_data_key LONG VARCHAR DEFAULT NULL; and the same for his_config_info. Then restart: Nacos runs that file at each start.', zh: '在 conf/{setting:derby-schema all} 末尾添加，例如 ALTER TABLE config_info ADD encrypted_data_key LONG VARCHAR DEFAULT NULL; his_config_info 同样处理。然后重启，Nacos 每次启动都会执行该文件。'}
       see: https://github.com/alibaba/nacos/issues/10635
     source: {class: 'Derby', versions: 'all'}
     samples:
@@ -257,7 +257,7 @@ patterns:
       severity: critical
       title: {en: 'the embedded database has no tables', zh: '内嵌数据库中没有表'}
       cause: {en: 'An earlier start ended before the tables were created, or Nacos could not read the schema file.', zh: '上次启动在建表之前中断，或 Nacos 无法读取建表文件。'}
-      remedy: {en: 'Check that conf/derby-schema.sql (up to 2.1.1 conf/schema.sql) exists and is readable.', zh: '确认 conf/derby-schema.sql（2.1.1 及以前为 conf/schema.sql）存在且可读。'}
+      remedy: {en: 'Check that conf/{setting:derby-schema all} exists and is readable.', zh: '确认 conf/{setting:derby-schema all} 存在且可读。'}
       last-resort: {risk: derby, en: 'If the error comes back', zh: '若错误再次出现'}
       see: https://github.com/alibaba/nacos/issues/2121
     source: {class: 'Derby', versions: 'all'}
@@ -287,7 +287,7 @@ patterns:
       severity: critical
       title: {en: 'the embedded database (Derby) has no table {name}', zh: '内置数据库（Derby）中没有表 {name}'}
       cause: {en: 'Nacos creates the tables only when it creates data/derby-data. That first start was interrupted, or did not find the schema file.', zh: 'Nacos 只在创建 data/derby-data 时建表。首次启动被中断，或没有找到建表脚本。'}
-      remedy: {en: 'If you meant to use MySQL, set spring.sql.init.platform=mysql. Otherwise check that conf/derby-schema.sql (up to 2.1 conf/schema.sql) is there, and restart.', zh: '若本想使用 MySQL，请设置 spring.sql.init.platform=mysql。否则确认 conf/derby-schema.sql（2.1 及以前为 conf/schema.sql）存在后重启。'}
+      remedy: {en: 'If you meant to use MySQL, set {setting:database-kind}=mysql. Otherwise check that conf/{setting:derby-schema all} is there, and restart.', zh: '若本想使用 MySQL，请设置 {setting:database-kind}=mysql。否则确认 conf/{setting:derby-schema all} 存在后重启。'}
       last-resort: {risk: derby, en: 'Only if the table is still missing', zh: '仅当表仍然缺失时'}
     source: {class: 'LocalDataSourceServiceImpl', versions: 'all'}
     samples:
@@ -326,7 +326,7 @@ patterns:
         reasons-config-database.derby-statement-of-mysql, reasons-config-database.derby-table-there, reasons.derby-schema]
       title: {en: 'the embedded database could not create its tables', zh: '内嵌数据库无法建表'}
       cause: {en: 'Another Nacos uses data/derby-data, a hard stop left it damaged, or it is not writable. On a slow machine Derby may take longer to start than the pool waits for it.', zh: '另一个 Nacos 正在使用 data/derby-data，或该目录因强制停止而损坏，或不可写。机器较慢时，Derby 的启动时间也可能超过连接池的等待时间。'}
-      remedy: {en: 'Give Derby more time: start with -Ddb.pool.config.connectionTimeout=60000. Stop any other Nacos that uses the same data directory (jps -l).', zh: '给 Derby 更多时间：启动时加上 -Ddb.pool.config.connectionTimeout=60000。若有其他 Nacos 使用同一数据目录（jps -l），请停止它。'}
+      remedy: {en: 'Give Derby more time: start with -D{setting:db.pool.config.connectionTimeout}=60000. Stop any other Nacos that uses the same data directory (jps -l).', zh: '给 Derby 更多时间：启动时加上 -D{setting:db.pool.config.connectionTimeout}=60000。若有其他 Nacos 使用同一数据目录（jps -l），请停止它。'}
       last-resort: {risk: derby, en: 'If it still fails, or this is the first start', zh: '若仍然失败，或是首次启动'}
       unless: [application]
     source: {class: 'LocalDataSourceServiceImpl', versions: 'all'}

@@ -8,7 +8,7 @@ patterns:
       topics: [nacos]
       title: {en: 'MySQL refuses the login of Nacos (error 1045)', zh: 'MySQL 拒绝用户名或密码（错误 1045）'}
       cause: {en: 'The password is wrong, or the user may not log in from this host. A # or $ in it can get lost in env files.', zh: '该用户不允许从本机登录，或密码不正确。密码中的 # 或 $ 在环境变量文件中可能丢失。'}
-      remedy: {en: 'From the host or container of Nacos try a login by hand: mysql -p -u USER -h db.example. Then set db.user.0 and db.password.0 (in containers MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD). In MySQL the user has to be ''USER''@''%''.', zh: '在 Nacos 所在主机或容器中手工登录测试：mysql -p -u 用户 -h 主机，再设置 db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。MySQL 中的用户应为 ''用户''@''%''。'}
+      remedy: {en: 'From the host or container of Nacos try a login by hand: mysql -p -u USER -h db.example. Then set {setting:db.user.0} and {setting:db.password.0} (in containers MYSQL_SERVICE_USER, MYSQL_SERVICE_PASSWORD). In MySQL the user has to be ''USER''@''%''.', zh: '在 Nacos 所在主机或容器中手工登录测试：mysql -p -u 用户 -h 主机，再设置 {setting:db.user.0} 和 {setting:db.password.0}（容器中为 MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD）。MySQL 中的用户应为 ''用户''@''%''。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/6994
     source: {class: 'MySQL driver', versions: 'all'}
@@ -21,7 +21,7 @@ patterns:
       severity: critical
       title: {en: 'the database address says characterEncoding={name}, which Java does not know', zh: '数据库连接串中写了 characterEncoding={name}，Java 无法识别'}
       cause: {en: '{name} is MySQL''s name for the character set. The driver wants the name that Java uses.', zh: '{name} 是 MySQL 的名称，而驱动需要 Java 的字符集名称。'}
-      remedy: {en: 'Write characterEncoding=UTF-8 in db.url.0 (in an application spring.datasource.url) and restart. The driver then uses utf8mb4 by itself.', zh: '把 db.url.0（应用中为 spring.datasource.url）里的参数改为 characterEncoding=UTF-8 并重启，驱动会自动使用 utf8mb4。'}
+      remedy: {en: 'Write characterEncoding=UTF-8 in {setting:db.url.0} (in an application spring.datasource.url) and restart. The driver then uses utf8mb4 by itself.', zh: '把 {setting:db.url.0}（应用中为 spring.datasource.url）里的参数改为 characterEncoding=UTF-8 并重启，驱动会自动使用 utf8mb4。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Unsupported character encoding ''utf8mb4''.'
@@ -61,7 +61,7 @@ patterns:
       severity: critical
       title: {en: 'the database accepts encrypted connections only', zh: '数据库只接受加密连接'}
       cause: {en: 'require_secure_transport is ON in this MySQL, and the address says useSSL=false or nothing.', zh: '该 MySQL 开启了 require_secure_transport，而连接串中为 useSSL=false 或未设置。'}
-      remedy: {en: 'Write useSSL=true&requireSSL=true (driver 8: sslMode=REQUIRED) instead of useSSL=false into db.url.0 and restart. In an application the address is spring.datasource.url.', zh: '在 db.url.0 中把 useSSL=false 改为 useSSL=true&requireSSL=true（驱动 8 也可用 sslMode=REQUIRED），然后重启。应用中对应的地址是 spring.datasource.url。'}
+      remedy: {en: 'Write useSSL=true&requireSSL=true (driver 8: sslMode=REQUIRED) instead of useSSL=false into {setting:db.url.0} and restart. In an application the address is spring.datasource.url.', zh: '在 {setting:db.url.0} 中把 useSSL=false 改为 useSSL=true&requireSSL=true（驱动 8 也可用 sslMode=REQUIRED），然后重启。应用中对应的地址是 spring.datasource.url。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Connections using insecure transport are prohibited while --require_secure_transport=ON.'
@@ -73,7 +73,7 @@ patterns:
       severity: critical
       title: {en: 'the driver is not allowed to fetch the key that encrypts the MySQL password', zh: '驱动无法获取 MySQL 用于接收密码的公钥'}
       cause: {en: 'The user logs in by caching_sha2_password or sha256_password. Without TLS the driver needs the public key of the database.', zh: '该用户的登录方式为 caching_sha2_password（或 sha256_password），未启用 TLS 时驱动需要数据库的公钥。'}
-      remedy: {en: 'Use TLS: sslMode=REQUIRED in db.url.0 (in an application spring.datasource.url).', zh: '使用 TLS：在 db.url.0（应用中为 spring.datasource.url）中设置 sslMode=REQUIRED。'}
+      remedy: {en: 'Use TLS: sslMode=REQUIRED in {setting:db.url.0} (in an application spring.datasource.url).', zh: '使用 TLS：在 {setting:db.url.0}（应用中为 spring.datasource.url）中设置 sslMode=REQUIRED。'}
       last-resort: {risk: security, en: 'add allowPublicKeyRetrieval=true to the URL (MySQL 8 without TLS); a forged server can then read the password.', zh: '在 URL 中加上 allowPublicKeyRetrieval=true（MySQL 8 且未用 TLS）；伪造的服务端可借此获取密码。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
@@ -85,7 +85,7 @@ patterns:
       severity: critical
       title: {en: 'host or port of the database address cannot be read: {name}', zh: '数据库连接串中的主机或端口无法解析：{name}'}
       cause: {en: 'The address has an extra bracket or a second port, or a variable was not replaced. In Kubernetes variables such as MYSQL_PORT hold a whole address (tcp://…).', zh: '多写了括号或端口，或变量没有被替换。Kubernetes 中 MYSQL_PORT 这类变量的值是完整地址（tcp://…）。'}
-      remedy: {en: 'Write it as jdbc:mysql://db.example:3306/nacos?… in db.url.0. In containers set MYSQL_SERVICE_HOST and MYSQL_SERVICE_PORT=3306 yourself. In an application the address is spring.datasource.url.', zh: 'db.url.0 应写成 jdbc:mysql://主机:3306/nacos?…。容器中请自行设置 MYSQL_SERVICE_HOST 和 MYSQL_SERVICE_PORT=3306。应用中对应的地址是 spring.datasource.url。'}
+      remedy: {en: 'Write it as jdbc:mysql://db.example:3306/nacos?… in {setting:db.url.0}. In containers set MYSQL_SERVICE_HOST and MYSQL_SERVICE_PORT=3306 yourself. In an application the address is spring.datasource.url.', zh: '{setting:db.url.0} 应写成 jdbc:mysql://主机:3306/nacos?…。容器中请自行设置 MYSQL_SERVICE_HOST 和 MYSQL_SERVICE_PORT=3306。应用中对应的地址是 spring.datasource.url。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.exceptions.InvalidConnectionAttributeException: Illegal connection port value ''3306}'''
@@ -123,7 +123,7 @@ patterns:
       severity: warning
       title: {en: 'a number is too large for the column {name}', zh: '数值超出列 {name} 的范围'}
       cause: {en: 'The column was made for smaller numbers than the program writes. In Nacos it happens when the tables were not made by its own script.', zh: '该列的类型小于程序写入的数值。在 Nacos 中，通常是因为没有用自带脚本建表。'}
-      remedy: {en: 'Correct the value, or widen the column: ALTER TABLE … MODIFY {name} bigint(20) …. {server-only}On a Nacos server compare it with conf/mysql-schema.sql (ids are bigint).', zh: '请修正该值，或加宽该列：ALTER TABLE … MODIFY {name} bigint(20) …。{server-only}在 Nacos 服务端，与 conf/mysql-schema.sql 对照（id 均为 bigint）。'}
+      remedy: {en: 'Correct the value, or widen the column: ALTER TABLE … MODIFY {name} bigint(20) …. {server-only}On a Nacos server compare it with conf/{setting:mysql-schema} (ids are bigint).', zh: '请修正该值，或加宽该列：ALTER TABLE … MODIFY {name} bigint(20) …。{server-only}在 Nacos 服务端，与 conf/{setting:mysql-schema} 对照（id 均为 bigint）。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.jdbc.exceptions.MysqlDataTruncation: Data truncation: Out of range value for column ''id'' at row 1'
@@ -227,7 +227,7 @@ patterns:
       unless: [application]
       title: {en: 'MySQL did not make or change a table: its rows are too long', zh: 'MySQL 建表或改表失败：行过长'}
       cause: {en: 'The table has an old row format, or the character set takes more bytes per character than the one of the script.', zh: '表使用旧的行格式，或所用字符集每个字符占用的字节数多于脚本原定的字符集。'}
-      remedy: {en: 'Run conf/mysql-schema.sql as it is. If that fails too, add ROW_FORMAT=DYNAMIC after ENGINE=InnoDB in the statement.', zh: '请原样执行 conf/mysql-schema.sql。仍失败时，在语句的 ENGINE=InnoDB 后加上 ROW_FORMAT=DYNAMIC。'}
+      remedy: {en: 'Run conf/{setting:mysql-schema} as it is. If that fails too, add ROW_FORMAT=DYNAMIC after ENGINE=InnoDB in the statement.', zh: '请原样执行 conf/{setting:mysql-schema}。仍失败时，在语句的 ENGINE=InnoDB 后加上 ROW_FORMAT=DYNAMIC。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 1118 (42000) at line 5: Row size too large (> 8126). Changing some columns to TEXT or BLOB may help.'
@@ -251,7 +251,7 @@ patterns:
       unless: [application]
       title: {en: 'this MySQL refuses tables without a primary key', zh: '该 MySQL 不允许没有主键的表'}
       cause: {en: 'Managed databases and group replication demand one for each table. The tables roles and permissions of Nacos have none.', zh: '云数据库和组复制要求每张表都有主键，而 Nacos 的 roles 和 permissions 表没有。'}
-      remedy: {en: 'Add them in conf/mysql-schema.sql: PRIMARY KEY (username, role) in roles, PRIMARY KEY (role, resource, action) in permissions. Nacos works with them.', zh: '在 conf/mysql-schema.sql 中补上主键：roles 为 PRIMARY KEY (username, role)，permissions 为 PRIMARY KEY (role, resource, action)，不影响 Nacos 运行。'}
+      remedy: {en: 'Add them in conf/{setting:mysql-schema}: PRIMARY KEY (username, role) in roles, PRIMARY KEY (role, resource, action) in permissions. Nacos works with them.', zh: '在 conf/{setting:mysql-schema} 中补上主键：roles 为 PRIMARY KEY (username, role)，permissions 为 PRIMARY KEY (role, resource, action)，不影响 Nacos 运行。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 3750 (HY000): Unable to create or change a table without a primary key, when the system variable ''sql_require_primary_key'' is set.'
@@ -276,7 +276,7 @@ patterns:
       unless: [application]
       title: {en: 'a table of the database is damaged', zh: '数据库中有一张表已损坏'}
       cause: {en: 'The database crashed or its disk was full. It happens to tables of the kind MyISAM.', zh: '数据库异常终止或磁盘写满。这种情况见于 MyISAM 表。'}
-      remedy: {en: 'In the database: REPAIR TABLE config_info (the table that the line names). Then ALTER TABLE config_info ENGINE=InnoDB, as conf/mysql-schema.sql has it.', zh: '在数据库中执行 REPAIR TABLE config_info（换成该行所示的表），再执行 ALTER TABLE config_info ENGINE=InnoDB，与 conf/mysql-schema.sql 一致。'}
+      remedy: {en: 'In the database: REPAIR TABLE config_info (the table that the line names). Then ALTER TABLE config_info ENGINE=InnoDB, as conf/{setting:mysql-schema} has it.', zh: '在数据库中执行 REPAIR TABLE config_info（换成该行所示的表），再执行 ALTER TABLE config_info ENGINE=InnoDB，与 conf/{setting:mysql-schema} 一致。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Table ''./nacos/config_info'' is marked as crashed and should be repaired'
@@ -289,7 +289,7 @@ patterns:
       severity: critical
       title: {en: 'the files of a database table are missing or left over', zh: '数据库表的数据文件缺失或残留'}
       cause: {en: 'Somebody copied or removed files of the data directory of MySQL by hand.', zh: '有人手工复制或删除了 MySQL 数据目录中的文件。'}
-      remedy: {en: 'Restore the database from a dump (mysqldump), not from copied files. For an empty start keep the old one, create a database of another name, run conf/mysql-schema.sql in it and change db.url.0.', zh: '用 mysqldump 导出的备份恢复，不要复制数据文件。若要重新开始，请保留旧库，另建一个库并执行 conf/mysql-schema.sql，再修改 db.url.0。'}
+      remedy: {en: 'Restore the database from a dump (mysqldump), not from copied files. For an empty start keep the old one, create a database of another name, run conf/{setting:mysql-schema} in it and change {setting:db.url.0}.', zh: '用 mysqldump 导出的备份恢复，不要复制数据文件。若要重新开始，请保留旧库，另建一个库并执行 conf/{setting:mysql-schema}，再修改 {setting:db.url.0}。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Tablespace is missing for table `nacos`.`config_info`.'
@@ -303,7 +303,7 @@ patterns:
       unless: [application]
       title: {en: 'the table {name} already exists', zh: '表 {name} 已存在'}
       cause: {en: 'The script was run on a database that has tables of Nacos. mysql stops at the first error, so what follows in the file was not done.', zh: '在已有 Nacos 表的数据库上再次执行了脚本。mysql 遇到第一个错误即停止，文件中后面的语句没有执行。'}
-      remedy: {en: 'For an upgrade run the new statements of conf/mysql-schema.sql only, or continue in spite of errors: mysql --force nacos < conf/mysql-schema.sql', zh: '升级时只执行 conf/mysql-schema.sql 中新增的语句，或忽略错误继续执行：mysql --force nacos < conf/mysql-schema.sql'}
+      remedy: {en: 'For an upgrade run the new statements of conf/{setting:mysql-schema} only, or continue in spite of errors: mysql --force nacos < conf/{setting:mysql-schema}', zh: '升级时只执行 conf/{setting:mysql-schema} 中新增的语句，或忽略错误继续执行：mysql --force nacos < conf/{setting:mysql-schema}'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 1050 (42S01) at line 20: Table ''config_info'' already exists'
@@ -330,7 +330,7 @@ patterns:
       unless: [application]
       title: {en: 'the statement does not name a database', zh: '语句没有指明使用哪个数据库'}
       cause: {en: 'The script of Nacos makes tables, not the database; or the address ends without a name after the port.', zh: 'Nacos 的脚本只建表不建库；或连接串的端口后面没有写库名。'}
-      remedy: {en: 'Create it and name it: mysql -u root -p -e ''CREATE DATABASE nacos CHARACTER SET utf8mb4'', then mysql -u root -p nacos < conf/mysql-schema.sql. db.url.0 has to hold …:3306/nacos?…', zh: '先建库再指定库名：mysql -u root -p -e ''CREATE DATABASE nacos CHARACTER SET utf8mb4''，然后 mysql -u root -p nacos < conf/mysql-schema.sql。db.url.0 应为 …:3306/nacos?…'}
+      remedy: {en: 'Create it and name it: mysql -u root -p -e ''CREATE DATABASE nacos CHARACTER SET utf8mb4'', then mysql -u root -p nacos < conf/{setting:mysql-schema}. {setting:db.url.0} has to hold …:3306/nacos?…', zh: '先建库再指定库名：mysql -u root -p -e ''CREATE DATABASE nacos CHARACTER SET utf8mb4''，然后 mysql -u root -p nacos < conf/{setting:mysql-schema}。{setting:db.url.0} 应为 …:3306/nacos?…'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 1046 (3D000) at line 20: No database selected'
@@ -394,7 +394,7 @@ patterns:
       severity: warning
       title: {en: 'the database had closed a connection that was idle for long', zh: '数据库关闭了长时间空闲的连接'}
       cause: {en: 'wait_timeout of MySQL, a firewall or a proxy ends idle connections sooner than the program does.', zh: 'MySQL 的 wait_timeout、防火墙或代理先于程序关闭了空闲连接。'}
-      remedy: {en: 'Let the program close them first: on a Nacos server db.pool.config.maxLifetime=600000 (ms), in an application spring.datasource.hikari.max-lifetime. It has to be less than wait_timeout (SHOW VARIABLES LIKE ''wait_timeout'', in seconds).', zh: '让程序先关闭连接：Nacos 服务端设置 db.pool.config.maxLifetime=600000（毫秒），应用为 spring.datasource.hikari.max-lifetime，且小于 wait_timeout（SHOW VARIABLES LIKE ''wait_timeout''，单位秒）。'}
+      remedy: {en: 'Let the program close them first: on a Nacos server {setting:db.pool.config.maxLifetime}=600000 (ms), in an application spring.datasource.hikari.max-lifetime. It has to be less than wait_timeout (SHOW VARIABLES LIKE ''wait_timeout'', in seconds).', zh: '让程序先关闭连接：Nacos 服务端设置 {setting:db.pool.config.maxLifetime}=600000（毫秒），应用为 spring.datasource.hikari.max-lifetime，且小于 wait_timeout（SHOW VARIABLES LIKE ''wait_timeout''，单位秒）。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'com.mysql.cj.jdbc.exceptions.CommunicationsException: The client was disconnected by the server because of inactivity. See wait_timeout and interactive_timeout for configuring this behavior.'
@@ -405,7 +405,7 @@ patterns:
       severity: warning
       title: {en: 'MySQL ended a query that took too long', zh: 'MySQL 终止了耗时过长的查询'}
       cause: {en: 'max_execution_time is set in this database, and the query ran longer.', zh: '该数据库设置了 max_execution_time，查询超过了这个时间。'}
-      remedy: {en: 'Check the size of the tables: SELECT COUNT(*) FROM his_config_info. Lower nacos.config.retention.days (30), or raise the limit: SET GLOBAL max_execution_time=10000', zh: '查看表的大小：SELECT COUNT(*) FROM his_config_info。调低 nacos.config.retention.days（默认 30），或调大上限：SET GLOBAL max_execution_time=10000'}
+      remedy: {en: 'Check the size of the tables: SELECT COUNT(*) FROM his_config_info. Lower {setting:config.retention.days} (30), or raise the limit: SET GLOBAL max_execution_time=10000', zh: '查看表的大小：SELECT COUNT(*) FROM his_config_info。调低 {setting:config.retention.days}（默认 30），或调大上限：SET GLOBAL max_execution_time=10000'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Query execution was interrupted, maximum statement execution time exceeded'
@@ -417,7 +417,7 @@ patterns:
       severity: warning
       title: {en: 'MySQL got a statement that was made for another database', zh: 'MySQL 收到了为其他数据库编写的语句'}
       cause: {en: 'Nacos writes OFFSET … FETCH NEXT for Derby and Oracle. It does so when the kind of its database is not set, or a datasource plugin of another database is in plugins/.', zh: 'Nacos 为 Derby 和 Oracle 生成 OFFSET … FETCH NEXT 语句。数据库类型未设置，或 plugins/ 中有其他数据库的数据源插件时会出现。'}
-      remedy: {en: 'Set spring.sql.init.platform=mysql (before 2.3 spring.datasource.platform=mysql) in conf/application.properties, in containers SPRING_DATASOURCE_PLATFORM=mysql, and restart.', zh: '在 conf/application.properties 中设置 spring.sql.init.platform=mysql（2.3 以前为 spring.datasource.platform=mysql），容器中为 SPRING_DATASOURCE_PLATFORM=mysql，然后重启。'}
+      remedy: {en: 'Set {setting:database-kind all}=mysql in conf/application.properties, in containers SPRING_DATASOURCE_PLATFORM=mysql, and restart.', zh: '在 conf/application.properties 中设置 {setting:database-kind all}=mysql，容器中为 SPRING_DATASOURCE_PLATFORM=mysql，然后重启。'}
       unless: [unattributed]
     source: {class: 'MySQL', versions: 'all'}
     samples:
@@ -441,7 +441,7 @@ patterns:
       severity: warning
       title: {en: 'MySQL does not understand a statement', zh: 'MySQL 无法识别某条语句'}
       cause: {en: 'The words after "near" are where it stopped. In a script a semicolon or a bracket is missing there, or MySQL is older than the script. In an application its own SQL is wrong.', zh: 'near 后面的文字是出错位置。脚本中通常是该处缺少分号或括号，或 MySQL 比脚本旧；应用中则是其自身的 SQL 有误。'}
-      remedy: {en: 'Correct the statement that the log shows beside this line, at the place behind "near": often an empty IN (), or a reserved word as a name. {server-only}On a Nacos server run conf/mysql-schema.sql of its own version unchanged, with MySQL 5.7 or 8.', zh: '请修正日志里该行附近的 SQL，出错位置在 near 之后：常见的是空的 IN ()，或用保留字作名称。{server-only}在 Nacos 服务端，建表请用对应版本自带的 conf/mysql-schema.sql，不做修改，数据库为 MySQL 5.7 或 8。'}
+      remedy: {en: 'Correct the statement that the log shows beside this line, at the place behind "near": often an empty IN (), or a reserved word as a name. {server-only}On a Nacos server run conf/{setting:mysql-schema} of its own version unchanged, with MySQL 5.7 or 8.', zh: '请修正日志里该行附近的 SQL，出错位置在 near 之后：常见的是空的 IN ()，或用保留字作名称。{server-only}在 Nacos 服务端，建表请用对应版本自带的 conf/{setting:mysql-schema}，不做修改，数据库为 MySQL 5.7 或 8。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 1064 (42000) at line 31: You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '')'' at line 4'
@@ -454,7 +454,7 @@ patterns:
       severity: warning
       title: {en: 'all {name} connections to the database are in use', zh: '{name} 个数据库连接已全部占用'}
       cause: {en: 'The database answers, but so slowly or to so many queries that no connection becomes free. It may also be that code does not give connections back.', zh: '数据库可以访问，但响应慢或查询过多，没有空闲连接；也可能是代码没有归还连接。'}
-      remedy: {en: 'See what runs: SHOW FULL PROCESSLIST. To see who keeps connections, set spring.datasource.hikari.leak-detection-threshold=60000. Then raise the pool: on a Nacos server db.pool.config.maximumPoolSize (20), in an application spring.datasource.hikari.maximum-pool-size (10).', zh: '用 SHOW FULL PROCESSLIST 查看正在执行的语句。设置 spring.datasource.hikari.leak-detection-threshold=60000 可查出谁占着连接。之后再调大连接池：Nacos 服务端为 db.pool.config.maximumPoolSize（20），应用为 spring.datasource.hikari.maximum-pool-size（10）。'}
+      remedy: {en: 'See what runs: SHOW FULL PROCESSLIST. To see who keeps connections, set spring.datasource.hikari.leak-detection-threshold=60000. Then raise the pool: on a Nacos server {setting:db.pool.config.maximumPoolSize} (20), in an application spring.datasource.hikari.maximum-pool-size (10).', zh: '用 SHOW FULL PROCESSLIST 查看正在执行的语句。设置 spring.datasource.hikari.leak-detection-threshold=60000 可查出谁占着连接。之后再调大连接池：Nacos 服务端为 {setting:db.pool.config.maximumPoolSize}（20），应用为 spring.datasource.hikari.maximum-pool-size（10）。'}
     source: {class: 'Hikari', versions: 'all'}
     samples:
       - line: 'java.sql.SQLTransientConnectionException: HikariPool-1 - Connection is not available, request timed out after 30005ms (total=20, active=20, idle=0, waiting=31)'
@@ -469,8 +469,8 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the connection pool has no address of a database', zh: '连接池没有配置数据库地址'}
-      cause: {en: 'In an application with more than one database Hikari wants jdbc-url, not url. On a Nacos server db.url.0 is empty.', zh: '多数据源的应用中，Hikari 需要的配置项是 jdbc-url 而不是 url；Nacos 服务端则是 db.url.0 为空。'}
-      remedy: {en: 'Name the setting jdbc-url (e.g. spring.datasource.first.jdbc-url), or set db.url.0=jdbc:mysql://db.example:3306/nacos?… on the server.', zh: '把配置项改为 jdbc-url（例如 spring.datasource.first.jdbc-url）；服务端设置 db.url.0=jdbc:mysql://主机:3306/nacos?…'}
+      cause: {en: 'In an application with more than one database Hikari wants jdbc-url, not url. On a Nacos server {setting:db.url.0} is empty.', zh: '多数据源的应用中，Hikari 需要的配置项是 jdbc-url 而不是 url；Nacos 服务端则是 {setting:db.url.0} 为空。'}
+      remedy: {en: 'Name the setting jdbc-url (e.g. spring.datasource.first.jdbc-url), or set {setting:db.url.0}=jdbc:mysql://db.example:3306/nacos?… on the server.', zh: '把配置项改为 jdbc-url（例如 spring.datasource.first.jdbc-url）；服务端设置 {setting:db.url.0}=jdbc:mysql://主机:3306/nacos?…'}
     source: {class: 'Hikari', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: jdbcUrl is required with driverClassName.'
@@ -482,7 +482,7 @@ patterns:
       severity: critical
       title: {en: 'the setting {name} of the connection pool is too small', zh: '连接池的 {name} 设置过小'}
       cause: {en: 'Times are in milliseconds: 30 means 30 ms, not 30 seconds.', zh: '时间单位是毫秒：30 表示 30 毫秒而不是 30 秒。'}
-      remedy: {en: 'On a Nacos server correct db.pool.config.{name} (e.g. connectionTimeout=30000, maximumPoolSize=20), in an application spring.datasource.hikari.*, then restart.', zh: 'Nacos 服务端修正 db.pool.config.{name}（例如 connectionTimeout=30000、maximumPoolSize=20），应用修正 spring.datasource.hikari.*，然后重启。'}
+      remedy: {en: 'On a Nacos server correct {setting:db.pool.config}.{name} (e.g. connectionTimeout=30000, maximumPoolSize=20), in an application spring.datasource.hikari.*, then restart.', zh: 'Nacos 服务端修正 {setting:db.pool.config}.{name}（例如 connectionTimeout=30000、maximumPoolSize=20），应用修正 spring.datasource.hikari.*，然后重启。'}
     source: {class: 'Hikari', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: connectionTimeout cannot be less than 250ms'
@@ -536,7 +536,7 @@ patterns:
       severity: critical
       title: {en: 'the driver got a time that does not exist in its time zone', zh: '驱动读到了所设时区中不存在的时间'}
       cause: {en: 'The address names another time zone than the database uses, and there that hour was skipped when the clocks went forward.', zh: '连接串中的时区与数据库不一致，而该时刻在所设时区的夏令时切换中被跳过。'}
-      remedy: {en: 'Write the zone of the database into db.url.0: serverTimezone=Asia/Shanghai (or GMT%2B8), and restart. In an application the address is spring.datasource.url.', zh: '在 db.url.0 中写明数据库的时区：serverTimezone=Asia/Shanghai（或 GMT%2B8），然后重启。应用中对应的地址是 spring.datasource.url。'}
+      remedy: {en: 'Write the zone of the database into {setting:db.url.0}: serverTimezone=Asia/Shanghai (or GMT%2B8), and restart. In an application the address is spring.datasource.url.', zh: '在 {setting:db.url.0} 中写明数据库的时区：serverTimezone=Asia/Shanghai（或 GMT%2B8），然后重启。应用中对应的地址是 spring.datasource.url。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: HOUR_OF_DAY: 2 -> 3'
@@ -549,7 +549,7 @@ patterns:
       severity: critical
       title: {en: 'the program logs in to MySQL as "{name}" without a password', zh: '程序以用户“{name}”连接 MySQL 时没有带密码'}
       cause: {en: 'The setting or variable for it is empty or misspelt, so no password was sent.', zh: '密码的配置项或环境变量为空或名称写错，因此没有发送密码。'}
-      remedy: {en: 'On a Nacos server set db.user.0 and db.password.0 (in containers MYSQL_SERVICE_USER and MYSQL_SERVICE_PASSWORD), in an application spring.datasource.password, and restart. On the command line add the option -p to be asked for it.', zh: 'Nacos 服务端设置 db.user.0 和 db.password.0（容器中为 MYSQL_SERVICE_USER 和 MYSQL_SERVICE_PASSWORD），应用设置 spring.datasource.password，然后重启。命令行中请加上 -p 选项。'}
+      remedy: {en: 'On a Nacos server set {setting:db.user.0} and {setting:db.password.0} (in containers MYSQL_SERVICE_USER and MYSQL_SERVICE_PASSWORD), in an application spring.datasource.password, and restart. On the command line add the option -p to be asked for it.', zh: 'Nacos 服务端设置 {setting:db.user.0} 和 {setting:db.password.0}（容器中为 MYSQL_SERVICE_USER 和 MYSQL_SERVICE_PASSWORD），应用设置 spring.datasource.password，然后重启。命令行中请加上 -p 选项。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Access denied for user ''root''@''10.0.0.5'' (using password: NO)'
@@ -603,7 +603,7 @@ patterns:
       severity: critical
       title: {en: 'the column {name} of the database needs a value, and the program sends none', zh: '数据库的列 {name} 必须有值，而程序没有提供'}
       cause: {en: 'The tables are those of another version, older or newer, the column was added by hand as NOT NULL, or it was copied without AUTO_INCREMENT. Configurations cannot be published.', zh: '表结构属于其他版本（更旧或更新）、该列是手动以 NOT NULL 添加的，或复制时丢失了 AUTO_INCREMENT。配置无法发布。'}
-      remedy: {en: 'If {name} is an id, give it AUTO_INCREMENT; otherwise let it be NULL or give it a default, in every table that has it. An application can also set the value before it inserts the row. {server-only}On a Nacos server compare the tables with conf/mysql-schema.sql of the installed version (before 2.1.2 conf/nacos-mysql.sql).', zh: '若 {name} 是 id 列，加上 AUTO_INCREMENT；否则在所有含该列的表中允许它为 NULL 或设置默认值。应用也可以在插入前给该字段赋值。{server-only}在 Nacos 服务端，对照所装版本的 conf/mysql-schema.sql（2.1.2 之前为 conf/nacos-mysql.sql）核对表结构。'}
+      remedy: {en: 'If {name} is an id, give it AUTO_INCREMENT; otherwise let it be NULL or give it a default, in every table that has it. An application can also set the value before it inserts the row. {server-only}On a Nacos server compare the tables with conf/{setting:mysql-schema all} of the installed version.', zh: '若 {name} 是 id 列，加上 AUTO_INCREMENT；否则在所有含该列的表中允许它为 NULL 或设置默认值。应用也可以在插入前给该字段赋值。{server-only}在 Nacos 服务端，对照所装版本的 conf/{setting:mysql-schema all} 核对表结构。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/10712
     source: {class: 'MySQL', versions: 'all'}
@@ -630,7 +630,7 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'the database refuses a statement because of its size', zh: '数据库因语句过大而拒绝执行'}
-      cause: {en: 'A configuration is larger than max_allowed_packet of the database. A wrong port in db.url.0 causes the same error.', zh: '配置内容超过数据库的 max_allowed_packet。db.url.0 中端口写错时也会出现该错误。'}
+      cause: {en: 'A configuration is larger than max_allowed_packet of the database. A wrong port in {setting:db.url.0} causes the same error.', zh: '配置内容超过数据库的 max_allowed_packet。{setting:db.url.0} 中端口写错时也会出现该错误。'}
       remedy: {en: 'Raise it in the database: SET GLOBAL max_allowed_packet=67108864, and in my.cnf. Or make the configuration smaller.', zh: '在数据库中调大：SET GLOBAL max_allowed_packet=67108864，并写入 my.cnf；或缩小配置内容。'}
       unless: [unattributed]
     source: {class: 'MySQL Connector/J', versions: 'all'}
@@ -645,7 +645,7 @@ patterns:
       severity: critical
       title: {en: 'the program writes through a database connection that is read-only', zh: '程序通过只读的数据库连接执行写操作'}
       cause: {en: 'In an application the write runs in a transaction that is marked read-only. On a Nacos server the database is a replica or was switched to read-only.', zh: '应用中是写操作运行在标记为只读的事务里。Nacos 服务端则是数据库为从库或被切换成了只读。'}
-      remedy: {en: 'In an application look for @Transactional(readOnly = true) on the method, its class and its callers, or a rule that makes methods such as get* read-only. Otherwise check SELECT @@read_only. Point db.url.0 to the primary, then restart the nodes one after the other.', zh: '应用中检查该方法、所在类和调用方上的 @Transactional(readOnly = true)，或把 get* 等方法设为只读的事务规则。否则执行 SELECT @@read_only 检查，把 db.url.0 指向主库，然后逐个重启节点。'}
+      remedy: {en: 'In an application look for @Transactional(readOnly = true) on the method, its class and its callers, or a rule that makes methods such as get* read-only. Otherwise check SELECT @@read_only. Point {setting:db.url.0} to the primary, then restart the nodes one after the other.', zh: '应用中检查该方法、所在类和调用方上的 @Transactional(readOnly = true)，或把 get* 等方法设为只读的事务规则。否则执行 SELECT @@read_only 检查，把 {setting:db.url.0} 指向主库，然后逐个重启节点。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Connection is read-only. Queries leading to data modification are not allowed.'
@@ -729,7 +729,7 @@ patterns:
       wraps: true
       title: {en: 'the program gets no connection to its MySQL', zh: '程序无法连接到 MySQL'}
       cause: {en: 'The driver failed while it opened the connection. The reason is in the last line that begins with "Caused by".', zh: '这些行是驱动建立连接的位置，连接在此失败。具体原因见最后一个以 Caused by 开头的行。'}
-      remedy: {en: 'Try from {this-host}: nc -vz HOST 3306. The address is db.url.0 on a Nacos server (in containers MYSQL_SERVICE_HOST), spring.datasource.url in an application.', zh: '在{this-host}测试 nc -vz 主机 3306。地址在 Nacos 服务端为 db.url.0（容器中为 MYSQL_SERVICE_HOST），应用中为 spring.datasource.url。'}
+      remedy: {en: 'Try from {this-host}: nc -vz HOST 3306. The address is {setting:db.url.0} on a Nacos server (in containers MYSQL_SERVICE_HOST), spring.datasource.url in an application.', zh: '在{this-host}测试 nc -vz 主机 3306。地址在 Nacos 服务端为 {setting:db.url.0}（容器中为 MYSQL_SERVICE_HOST），应用中为 spring.datasource.url。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'at com.mysql.cj.protocol.StandardSocketFactory.connect(StandardSocketFactory.java:153)'
@@ -769,7 +769,7 @@ patterns:
       severity: critical
       title: {en: 'MySQL refuses the default value of the column {name}', zh: 'MySQL 不接受字段 {name} 的默认值'}
       cause: {en: 'MySQL before 5.6.5 cannot fill it with the current time. A newer one refuses a date of zeros if sql_mode has NO_ZERO_DATE.', zh: '5.6.5 之前的 MySQL 不支持以当前时间为默认值；较新版本在 sql_mode 含 NO_ZERO_DATE 时不接受全零日期。'}
-      remedy: {en: 'Run SELECT VERSION(). If it is older than 5.6.5, use MySQL 5.7 or 8. Otherwise write DEFAULT CURRENT_TIMESTAMP for that column. Then run the script again; for Nacos it is conf/mysql-schema.sql.', zh: '执行 SELECT VERSION()。低于 5.6.5 则改用 MySQL 5.7 或 8；否则把该字段改为 DEFAULT CURRENT_TIMESTAMP。然后重新执行建表脚本，Nacos 为 conf/mysql-schema.sql。'}
+      remedy: {en: 'Run SELECT VERSION(). If it is older than 5.6.5, use MySQL 5.7 or 8. Otherwise write DEFAULT CURRENT_TIMESTAMP for that column. Then run the script again; for Nacos it is conf/{setting:mysql-schema}.', zh: '执行 SELECT VERSION()。低于 5.6.5 则改用 MySQL 5.7 或 8；否则把该字段改为 DEFAULT CURRENT_TIMESTAMP。然后重新执行建表脚本，Nacos 为 conf/{setting:mysql-schema}。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR 1067 (42000) at line 20: Invalid default value for ''gmt_create'''
@@ -826,7 +826,7 @@ patterns:
       severity: critical
       title: {en: 'the column {name} is missing in the database', zh: '数据库缺少列 {name}'}
       cause: {en: 'The tables come from an older version.', zh: '数据库的表结构属于旧版本。'}
-      remedy: {en: 'Compare the tables with the SQL script of the program and add what is missing. {server-only}On a Nacos server that is conf/mysql-schema.sql of the installed version.', zh: '对照程序的 SQL 脚本，补上缺少的列。{server-only}在 Nacos 服务端，脚本为所装版本的 conf/mysql-schema.sql。'}
+      remedy: {en: 'Compare the tables with the SQL script of the program and add what is missing. {server-only}On a Nacos server that is conf/{setting:mysql-schema} of the installed version.', zh: '对照程序的 SQL 脚本，补上缺少的列。{server-only}在 Nacos 服务端，脚本为所装版本的 conf/{setting:mysql-schema}。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLSyntaxErrorException: Unknown column ''encrypted_data_key'' in ''field list'''
@@ -861,8 +861,8 @@ patterns:
       group: login-other
       until: [client-reached.database]
       title: {en: 'the database refuses user or password', zh: '数据库拒绝用户名或密码'}
-      cause: {en: 'db.user.0 and db.password.0 do not match the database account, or that user is not allowed to connect from this host.', zh: 'db.user.0 与 db.password.0 不正确，或该用户不允许从本机连接。'}
-      remedy: {en: 'Try the same user and password with the mysql client on {this-host}; grant the user access from it. If that works, the program sends other values: check db.user.0 and db.password.0 (containers: MYSQL_SERVICE_*; application: spring.datasource.username and .password). In YAML put the password in quotes.', zh: '在{this-host}用 mysql 客户端以相同用户名和密码测试，并授权该用户从{this-host}访问。若能登录，说明程序发送的值不同：检查 db.user.0 和 db.password.0（容器：MYSQL_SERVICE_*；应用：spring.datasource.username 和 .password）。YAML 中的密码请加引号。'}
+      cause: {en: '{setting:db.user.0} and {setting:db.password.0} do not match the database account, or that user is not allowed to connect from this host.', zh: '{setting:db.user.0} 与 {setting:db.password.0} 不正确，或该用户不允许从本机连接。'}
+      remedy: {en: 'Try the same user and password with the mysql client on {this-host}; grant the user access from it. If that works, the program sends other values: check {setting:db.user.0} and {setting:db.password.0} (containers: MYSQL_SERVICE_*; application: spring.datasource.username and .password). In YAML put the password in quotes.', zh: '在{this-host}用 mysql 客户端以相同用户名和密码测试，并授权该用户从{this-host}访问。若能登录，说明程序发送的值不同：检查 {setting:db.user.0} 和 {setting:db.password.0}（容器：MYSQL_SERVICE_*；应用：spring.datasource.username 和 .password）。YAML 中的密码请加引号。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Access denied for user ''nacos''@''10.77.0.1'' (using password: YES)'
@@ -874,7 +874,7 @@ patterns:
       severity: critical
       title: {en: 'the connection to the database needs its public key', zh: '连接数据库需要获取其公钥'}
       cause: {en: 'MySQL 8 encrypts passwords with a key that the driver does not fetch by default.', zh: 'MySQL 8 用公钥加密密码，驱动默认不会获取它。'}
-      remedy: {en: 'Use TLS: sslMode=REQUIRED in db.url.0 (in an application spring.datasource.url).', zh: '使用 TLS：在 db.url.0（应用中为 spring.datasource.url）中设置 sslMode=REQUIRED。'}
+      remedy: {en: 'Use TLS: sslMode=REQUIRED in {setting:db.url.0} (in an application spring.datasource.url).', zh: '使用 TLS：在 {setting:db.url.0}（应用中为 spring.datasource.url）中设置 sslMode=REQUIRED。'}
       last-resort: {risk: security, en: 'add allowPublicKeyRetrieval=true to the URL (MySQL 8 without TLS); a forged server can then read the password.', zh: '在 URL 中加上 allowPublicKeyRetrieval=true（MySQL 8 且未用 TLS）；伪造的服务端可借此获取密码。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
@@ -887,7 +887,7 @@ patterns:
       severity: critical
       title: {en: 'the driver does not understand the time zone of the database', zh: '驱动无法识别数据库的时区'}
       cause: {en: 'The database gives its time zone as an abbreviation that has several meanings.', zh: '数据库的时区缩写有多种含义。'}
-      remedy: {en: 'Add serverTimezone=Asia/Shanghai (or your zone) to db.url.0. In an application the address is spring.datasource.url.', zh: '在 db.url.0 中加上 serverTimezone=Asia/Shanghai（或实际时区）。应用中对应的地址是 spring.datasource.url。'}
+      remedy: {en: 'Add serverTimezone=Asia/Shanghai (or your zone) to {setting:db.url.0}. In an application the address is spring.datasource.url.', zh: '在 {setting:db.url.0} 中加上 serverTimezone=Asia/Shanghai（或实际时区）。应用中对应的地址是 spring.datasource.url。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'The server time zone value'
@@ -902,7 +902,7 @@ patterns:
       severity: warning
       title: {en: 'the database did not answer within the socketTimeout', zh: '数据库未在 socketTimeout 内响应'}
       cause: {en: 'The database is slow, is waiting for a lock, or went down at that moment. The connection was open, and the driver gave up after the timeout in the URL (3 s in the Nacos example).', zh: '连接已建立，但驱动在连接串允许的时间（Nacos 示例为 3 秒）后放弃等待。数据库较慢、在等待锁，或恰在此时不可用。'}
-      remedy: {en: 'Look at the load and the slow statements of the database, and raise socketTimeout in db.url.0. In an application the address is spring.datasource.url.', zh: '检查数据库的负载和慢查询，并调大 db.url.0 中的 socketTimeout。应用中对应的地址是 spring.datasource.url。'}
+      remedy: {en: 'Look at the load and the slow statements of the database, and raise socketTimeout in {setting:db.url.0}. In an application the address is spring.datasource.url.', zh: '检查数据库的负载和慢查询，并调大 {setting:db.url.0} 中的 socketTimeout。应用中对应的地址是 spring.datasource.url。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'The last packet successfully received from the server was 3,002 milliseconds ago.'
@@ -961,7 +961,7 @@ patterns:
       until: [client-reached.database]
       title: {en: 'the database does not accept a new connection', zh: '无法与数据库建立新连接'}
       cause: {en: 'The database is not running or not ready yet, or host or port in its address is wrong. In a container 127.0.0.1 is the container itself.', zh: '数据库未运行或尚未就绪，或地址中的主机、端口有误。容器内的 127.0.0.1 指容器自身。'}
-      remedy: {en: 'Check that the database runs at the host and port of db.url.0 (application: spring.datasource.url): nc -vz HOST PORT from {this-host} or container. "Connection refused" means that nothing listens there: start it or correct the address. A timeout means a firewall or a wrong host. Only if the port answers, look at the TLS settings (useSSL).', zh: '确认数据库运行在 db.url.0（应用为 spring.datasource.url）所写的主机和端口上：在{this-host}或容器内执行 nc -vz 主机 端口。Connection refused 表示该端口没有监听，请启动数据库或修正地址；超时表示有防火墙或主机有误。端口能通时再检查 TLS 设置（useSSL）。'}
+      remedy: {en: 'Check that the database runs at the host and port of {setting:db.url.0} (application: spring.datasource.url): nc -vz HOST PORT from {this-host} or container. "Connection refused" means that nothing listens there: start it or correct the address. A timeout means a firewall or a wrong host. Only if the port answers, look at the TLS settings (useSSL).', zh: '确认数据库运行在 {setting:db.url.0}（应用为 spring.datasource.url）所写的主机和端口上：在{this-host}或容器内执行 nc -vz 主机 端口。Connection refused 表示该端口没有监听，请启动数据库或修正地址；超时表示有防火墙或主机有误。端口能通时再检查 TLS 设置（useSSL）。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'The last packet sent successfully to the server was 0 milliseconds ago. The driver has not received any packets from the server.'

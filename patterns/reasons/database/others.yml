@@ -6,7 +6,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the database does not know the user {name}', zh: '数据库中没有用户 {name}'}
-      cause: {en: 'The user of db.user.0 (in an application spring.datasource.username) was not created in this database, or its name is written with capitals.', zh: 'db.user.0（应用中为 spring.datasource.username）所写的用户没有在该数据库中创建，或用户名大小写不一致。'}
+      cause: {en: 'The user of {setting:db.user.0} (in an application spring.datasource.username) was not created in this database, or its name is written with capitals.', zh: '{setting:db.user.0}（应用中为 spring.datasource.username）所写的用户没有在该数据库中创建，或用户名大小写不一致。'}
       remedy: {en: 'Create it in the database: CREATE USER {name} WITH PASSWORD ''***'', then give it the rights on the tables.', zh: '在数据库中创建：CREATE USER {name} WITH PASSWORD ''***''，再授予表的权限。'}
     source: {class: 'PostgreSQL, Kingbase', versions: 'all'}
     samples:
@@ -21,7 +21,7 @@ patterns:
       severity: critical
       title: {en: 'the schema that the address names does not exist', zh: '连接串所指的 schema 不存在'}
       cause: {en: 'Its name is misspelt, written in the wrong case, or the schema was not created. In Dameng a schema has the name of its user, in capitals.', zh: '名称写错、大小写不符，或没有创建该 schema。达梦中 schema 与用户同名且为大写。'}
-      remedy: {en: 'Check currentSchema (Dameng: schema=) in db.url.0. List what there is: SELECT schema_name FROM information_schema.schemata. In an application the address is spring.datasource.url.', zh: '检查 db.url.0 中的 currentSchema（达梦为 schema=）。查看现有 schema：SELECT schema_name FROM information_schema.schemata。应用中对应的地址是 spring.datasource.url。'}
+      remedy: {en: 'Check currentSchema (Dameng: schema=) in {setting:db.url.0}. List what there is: SELECT schema_name FROM information_schema.schemata. In an application the address is spring.datasource.url.', zh: '检查 {setting:db.url.0} 中的 currentSchema（达梦为 schema=）。查看现有 schema：SELECT schema_name FROM information_schema.schemata。应用中对应的地址是 spring.datasource.url。'}
     source: {class: 'PostgreSQL, Kingbase, Dameng', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: ERROR: schema "nacos" does not exist'
@@ -34,7 +34,7 @@ patterns:
       severity: critical
       title: {en: 'the database that the address names does not exist, or the user may not open it', zh: '连接串所指的数据库不存在，或该用户无权打开'}
       cause: {en: 'Nacos creates no database by itself. The database must exist, with the tables of the datasource plugin.', zh: 'Nacos 不会自行建库，需要事先创建并执行数据源插件的建表脚本。'}
-      remedy: {en: 'Create it, run the schema file of the plugin in it, and give the user of db.user.0 the rights on it.', zh: '创建该数据库，在其中执行插件自带的建表脚本，并授予 db.user.0 所写用户相应权限。'}
+      remedy: {en: 'Create it, run the schema file of the plugin in it, and give the user of {setting:db.user.0} the rights on it.', zh: '创建该数据库，在其中执行插件自带的建表脚本，并授予 {setting:db.user.0} 所写用户相应权限。'}
     source: {class: 'Kingbase, SQL Server', versions: 'all'}
     samples:
       - line: 'com.kingbase8.util.KSQLException: 致命错误: 数据库 "nacos" 不存在'
@@ -45,7 +45,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the database wants a password, and none is set', zh: '数据库要求密码，但没有配置'}
-      cause: {en: 'db.password.0 (in an application spring.datasource.password) is empty, or the variable for it did not reach the program.', zh: 'db.password.0（应用中为 spring.datasource.password）为空，或相应的环境变量没有传入。'}
+      cause: {en: '{setting:db.password.0} (in an application spring.datasource.password) is empty, or the variable for it did not reach the program.', zh: '{setting:db.password.0}（应用中为 spring.datasource.password）为空，或相应的环境变量没有传入。'}
       remedy: {en: 'Set it and restart. In containers see what arrived: docker exec CONTAINER env | grep -i password', zh: '设置后重启。容器中可查看实际传入的值：docker exec 容器 env | grep -i password'}
     source: {class: 'PostgreSQL', versions: 'all'}
     samples:
@@ -82,8 +82,8 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'openGauss does not let its first user log in from other hosts', zh: 'openGauss 禁止初始用户远程登录'}
-      cause: {en: 'db.user.0 names the user with whom the database was installed (omm, gaussdb).', zh: 'db.user.0 使用了安装数据库时的初始用户（omm、gaussdb）。'}
-      remedy: {en: 'Make another one: CREATE USER nacos WITH PASSWORD ''***''; GRANT ALL PRIVILEGES TO nacos; and write it into db.user.0.', zh: '新建用户：CREATE USER nacos WITH PASSWORD ''***''; GRANT ALL PRIVILEGES TO nacos; 并写入 db.user.0。'}
+      cause: {en: '{setting:db.user.0} names the user with whom the database was installed (omm, gaussdb).', zh: '{setting:db.user.0} 使用了安装数据库时的初始用户（omm、gaussdb）。'}
+      remedy: {en: 'Make another one: CREATE USER nacos WITH PASSWORD ''***''; GRANT ALL PRIVILEGES TO nacos; and write it into {setting:db.user.0}.', zh: '新建用户：CREATE USER nacos WITH PASSWORD ''***''; GRANT ALL PRIVILEGES TO nacos; 并写入 {setting:db.user.0}。'}
     source: {class: 'openGauss', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: FATAL: Forbid remote connection with initial user.'
@@ -95,7 +95,7 @@ patterns:
       severity: critical
       title: {en: 'the account of the database user is locked', zh: '数据库用户已被锁定'}
       cause: {en: 'Too many logins with a wrong password. Some program still tries the old one again and again.', zh: '错误密码登录次数过多：某个程序仍在用旧密码反复重试。'}
-      remedy: {en: 'Correct db.password.0 everywhere first, then unlock: ALTER USER nacos ACCOUNT UNLOCK', zh: '先在所有地方改正 db.password.0，再解锁：ALTER USER nacos ACCOUNT UNLOCK'}
+      remedy: {en: 'Correct {setting:db.password.0} everywhere first, then unlock: ALTER USER nacos ACCOUNT UNLOCK', zh: '先在所有地方改正 {setting:db.password.0}，再解锁：ALTER USER nacos ACCOUNT UNLOCK'}
     source: {class: 'openGauss, MySQL', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: FATAL: The account has been locked.'
@@ -110,7 +110,7 @@ patterns:
       severity: critical
       title: {en: 'PostgreSQL refuses a text where it wants a time or a number', zh: 'PostgreSQL 拒绝用文本写入时间或数字列'}
       cause: {en: 'Nacos passes values in the form that MySQL accepts. PostgreSQL and Kingbase are stricter.', zh: 'Nacos 按 MySQL 的习惯传值，PostgreSQL 和 Kingbase 更严格。'}
-      remedy: {en: 'Add stringtype=unspecified to db.url.0, e.g. jdbc:postgresql://db.example:5432/nacos?stringtype=unspecified, and restart. In an application the address is spring.datasource.url.', zh: '在 db.url.0 中加上 stringtype=unspecified，例如 jdbc:postgresql://主机:5432/nacos?stringtype=unspecified，然后重启。应用中对应的地址是 spring.datasource.url。'}
+      remedy: {en: 'Add stringtype=unspecified to {setting:db.url.0}, e.g. jdbc:postgresql://db.example:5432/nacos?stringtype=unspecified, and restart. In an application the address is spring.datasource.url.', zh: '在 {setting:db.url.0} 中加上 stringtype=unspecified，例如 jdbc:postgresql://主机:5432/nacos?stringtype=unspecified，然后重启。应用中对应的地址是 spring.datasource.url。'}
       unless: [unattributed]
     source: {class: 'PostgreSQL, Kingbase', versions: 'all'}
     samples:
@@ -168,7 +168,7 @@ patterns:
       severity: warning
       title: {en: 'PostgreSQL has no function {name}', zh: 'PostgreSQL 没有函数 {name}'}
       cause: {en: 'The statement was made for another database. On a Nacos server the datasource plugin for PostgreSQL is missing, not chosen, or of another version.', zh: '语句是为其他数据库编写的。Nacos 服务端则是 PostgreSQL 数据源插件缺失、未启用或版本不符。'}
-      remedy: {en: 'Put the plugin of this Nacos version into plugins/, set spring.sql.init.platform=postgresql and restart. An application has to correct its own SQL.', zh: '把与 Nacos 版本对应的插件放入 plugins/，设置 spring.sql.init.platform=postgresql 并重启。应用则需修正自身的 SQL。'}
+      remedy: {en: 'Put the plugin of this Nacos version into plugins/, set {setting:database-kind}=postgresql and restart. An application has to correct its own SQL.', zh: '把与 Nacos 版本对应的插件放入 plugins/，设置 {setting:database-kind}=postgresql 并重启。应用则需修正自身的 SQL。'}
     source: {class: 'PostgreSQL', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: ERROR: function sysdate() does not exist'
@@ -208,7 +208,7 @@ patterns:
       severity: warning
       title: {en: 'a text is too long for its column in the database', zh: '文本超出数据库列的长度'}
       cause: {en: 'Name, description or content of a configuration is longer than the table allows. Oracle and Dameng may count bytes: a Chinese character takes three.', zh: '配置的名称、描述或内容超出表定义的长度。Oracle 和达梦可能按字节计算，一个汉字占三个字节。'}
-      remedy: {en: 'Shorten it, or make the column wider as in conf/mysql-schema.sql (data_id 255, c_desc 256, content without a limit: CLOB). For the database of an application use its own SQL script.', zh: '缩短内容，或按 conf/mysql-schema.sql 加宽列（data_id 为 255，c_desc 为 256，content 不限长度，用 CLOB）。若是应用的数据库，以应用自己的 SQL 脚本为准。'}
+      remedy: {en: 'Shorten it, or make the column wider as in conf/{setting:mysql-schema} (data_id 255, c_desc 256, content without a limit: CLOB). For the database of an application use its own SQL script.', zh: '缩短内容，或按 conf/{setting:mysql-schema} 加宽列（data_id 为 255，c_desc 为 256，content 不限长度，用 CLOB）。若是应用的数据库，以应用自己的 SQL 脚本为准。'}
       unless: [unattributed]
     source: {class: 'Dameng, Oracle, SQL Server, Derby', versions: 'all'}
     samples:
@@ -277,7 +277,7 @@ patterns:
       severity: critical
       title: {en: 'the database user may not use {name}', zh: '数据库用户没有 {name} 的权限'}
       cause: {en: 'The tables belong to another user.', zh: '表属于其他用户。'}
-      remedy: {en: 'As the owner of the tables: GRANT ALL ON {name} TO the user of db.user.0. Or make the tables as that user.', zh: '以表的所有者执行 GRANT ALL ON {name} TO db.user.0 所写的用户，或用该用户建表。'}
+      remedy: {en: 'As the owner of the tables: GRANT ALL ON {name} TO the user of {setting:db.user.0}. Or make the tables as that user.', zh: '以表的所有者执行 GRANT ALL ON {name} TO {setting:db.user.0} 所写的用户，或用该用户建表。'}
     source: {class: 'Dameng', versions: 'all'}
     samples:
       - line: 'dm.jdbc.driver.DMException: 第1 行附近出现错误: 没有[NACOS.CONFIG_INFO]对象的查询权限'
@@ -330,7 +330,7 @@ patterns:
       severity: notice
       title: {en: 'Oracle had closed a connection of this program', zh: 'Oracle 关闭了程序的一个连接'}
       cause: {en: 'It was idle or open for too long, or a firewall cut it.', zh: '连接空闲或存在时间过长，或被防火墙切断。'}
-      remedy: {en: 'If the program works, once is harmless. Otherwise let the pool close connections sooner: db.pool.config.maxLifetime=600000 (ms) on a Nacos server, below IDLE_TIME of the Oracle profile.', zh: '若程序运行正常，偶尔出现无害。否则让连接池更早关闭连接：Nacos 服务端设置 db.pool.config.maxLifetime=600000（毫秒），小于 Oracle profile 的 IDLE_TIME。'}
+      remedy: {en: 'If the program works, once is harmless. Otherwise let the pool close connections sooner: {setting:db.pool.config.maxLifetime}=600000 (ms) on a Nacos server, below IDLE_TIME of the Oracle profile.', zh: '若程序运行正常，偶尔出现无害。否则让连接池更早关闭连接：Nacos 服务端设置 {setting:db.pool.config.maxLifetime}=600000（毫秒），小于 Oracle profile 的 IDLE_TIME。'}
     source: {class: 'Oracle', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: ORA-02396: exceeded maximum idle time, please connect again'
@@ -344,7 +344,7 @@ patterns:
       severity: critical
       title: {en: 'Oracle has no sequence for the numbers of new rows', zh: 'Oracle 中缺少生成编号的序列'}
       cause: {en: 'The schema file of the datasource plugin was run in part, or by another user.', zh: '数据源插件的建表脚本只执行了一部分，或由其他用户执行。'}
-      remedy: {en: 'Run the whole file as the user of db.user.0, then see: SELECT sequence_name FROM user_sequences', zh: '以 db.user.0 的用户完整执行该脚本，然后用 SELECT sequence_name FROM user_sequences 确认。'}
+      remedy: {en: 'Run the whole file as the user of {setting:db.user.0}, then see: SELECT sequence_name FROM user_sequences', zh: '以 {setting:db.user.0} 的用户完整执行该脚本，然后用 SELECT sequence_name FROM user_sequences 确认。'}
     source: {class: 'Oracle', versions: 'all'}
     samples:
       - line: 'java.sql.SQLSyntaxErrorException: ORA-02289: sequence does not exist'
@@ -452,7 +452,7 @@ patterns:
       severity: critical
       group: login-other
       title: {en: 'the database refuses user or password', zh: '数据库拒绝用户名或密码'}
-      cause: {en: 'db.user.0 and db.password.0 do not match the database account, or the account is locked.', zh: 'db.user.0 与 db.password.0 不正确，或账号被锁定。'}
+      cause: {en: '{setting:db.user.0} and {setting:db.password.0} do not match the database account, or the account is locked.', zh: '{setting:db.user.0} 与 {setting:db.password.0} 不正确，或账号被锁定。'}
       remedy: {en: 'On {this-host}, log in with the database client and the same user and password, then correct them in the settings of the program. {server-only}A Nacos server has them in conf/application.properties.', zh: '在{this-host}用数据库客户端以相同的用户名和密码登录，然后修正程序的配置。{server-only}在 Nacos 服务端，配置在 conf/application.properties 中。'}
     source: {class: 'PostgreSQL, Oracle, SQL Server', versions: 'all'}
     samples:
@@ -472,7 +472,7 @@ patterns:
       unless: [application]
       title: {en: 'Oracle does not know the service in db.url.0', zh: 'Oracle 不识别 db.url.0 中的服务'}
       cause: {en: 'Nothing listens at that address, or it has no service of that name.', zh: '该地址没有监听，或没有该名称的服务。'}
-      remedy: {en: 'Compare db.url.0 with what "lsnrctl status" shows on the database host.', zh: '将 db.url.0 与数据库主机上 lsnrctl status 的输出核对。'}
+      remedy: {en: 'Compare {setting:db.url.0} with what "lsnrctl status" shows on the database host.', zh: '将 {setting:db.url.0} 与数据库主机上 lsnrctl status 的输出核对。'}
     source: {class: 'Oracle', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: ORA-12505, TNS:listener does not currently know of SID'
@@ -486,7 +486,7 @@ patterns:
       severity: critical
       title: {en: 'a table is missing in the database', zh: '数据库缺少一张表'}
       cause: {en: 'The schema of this version (or of the database plugin) was not run, or the user sees another schema.', zh: '没有执行当前版本（或数据源插件）的建表脚本，或该用户看到的是另一个 schema。'}
-      remedy: {en: 'Run the schema file that comes with the database plugin (MySQL: conf/mysql-schema.sql) as the user of db.user.0, then start the node again. A table that is not in that file belongs to your application.', zh: '以 db.user.0 的用户执行数据源插件自带的建表脚本（MySQL 为 conf/mysql-schema.sql），然后重新启动节点。脚本中没有的表属于应用自身。'}
+      remedy: {en: 'Run the schema file that comes with the database plugin (MySQL: conf/{setting:mysql-schema}) as the user of {setting:db.user.0}, then start the node again. A table that is not in that file belongs to your application.', zh: '以 {setting:db.user.0} 的用户执行数据源插件自带的建表脚本（MySQL 为 conf/{setting:mysql-schema}），然后重新启动节点。脚本中没有的表属于应用自身。'}
     source: {class: 'Oracle, SQL Server, Dameng', versions: 'all'}
     samples:
       - line: 'java.sql.SQLSyntaxErrorException: ORA-00942: table or view does not exist'
@@ -516,7 +516,7 @@ patterns:
       severity: critical
       topics: [database]
       title: {en: 'the database does not answer at its address', zh: '数据库地址没有响应'}
-      cause: {en: 'The database is not running, listens only on localhost, or is blocked by a firewall. The address is db.url.0 on a Nacos server and spring.datasource.url in an application.', zh: '数据库没有运行、只监听本机，或被防火墙拦截。Nacos 服务端的地址为 db.url.0，应用中为 spring.datasource.url。'}
+      cause: {en: 'The database is not running, listens only on localhost, or is blocked by a firewall. The address is {setting:db.url.0} on a Nacos server and spring.datasource.url in an application.', zh: '数据库没有运行、只监听本机，或被防火墙拦截。Nacos 服务端的地址为 {setting:db.url.0}，应用中为 spring.datasource.url。'}
       remedy: {en: 'Check that the database runs, and try its address from {this-host}: nc -vz HOST PORT. If it is PostgreSQL, set listen_addresses to ''*'' and allow the host in pg_hba.conf.', zh: '请确认数据库在运行，并在{this-host}测试其地址：nc -vz HOST PORT。若是 PostgreSQL，需把 listen_addresses 设为 ''*''，并在 pg_hba.conf 中允许该主机。'}
     source: {class: 'PostgreSQL, Kingbase, Dameng, SQL Server, Oracle', versions: 'all'}
     samples:
@@ -550,7 +550,7 @@ patterns:
       group: table-missing
       title: {en: 'the table {name} is missing in the database', zh: '数据库缺少表 {name}'}
       cause: {en: 'The schema file of the datasource plugin was not run, or the user sees another schema.', zh: '没有执行数据源插件自带的建表脚本，或该用户看到的是另一个 schema。'}
-      remedy: {en: 'Run the schema file of the plugin as the user of db.user.0. If the table is there, name its schema in db.url.0: ?currentSchema=nacos', zh: '以 db.user.0 的用户执行插件自带的建表脚本。若表已存在，在 db.url.0 中指定其 schema：?currentSchema=nacos'}
+      remedy: {en: 'Run the schema file of the plugin as the user of {setting:db.user.0}. If the table is there, name its schema in {setting:db.url.0}: ?currentSchema=nacos', zh: '以 {setting:db.user.0} 的用户执行插件自带的建表脚本。若表已存在，在 {setting:db.url.0} 中指定其 schema：?currentSchema=nacos'}
     source: {class: 'PostgreSQL, Kingbase', versions: 'all'}
     samples:
       - line: 'com.kingbase8.util.KSQLException: 错误: 关系 "config_info" 不存在'
@@ -632,7 +632,7 @@ patterns:
       severity: warning
       title: {en: 'the database does not understand a statement', zh: '数据库无法识别某条语句'}
       cause: {en: 'If a Nacos server wrote this, the statement was usually made for MySQL: the datasource plugin for this database is missing, not chosen, or of another version. An application has to correct its own SQL.', zh: '若由 Nacos 服务端输出，通常说明语句是为 MySQL 编写的：该数据库的数据源插件缺失、未启用或版本不符。若由应用输出，则需修正应用自身的 SQL。'}
-      remedy: {en: 'On a Nacos server set spring.sql.init.platform to the name of the plugin, e.g. postgresql, and keep only its release for this version of Nacos in plugins/ (https://github.com/nacos-group/nacos-plugin). If that is so already, try the latest patch release of Nacos: some statements do not go through the plugin. In an application correct the statement.', zh: 'Nacos 服务端：把 spring.sql.init.platform 设为插件名（如 postgresql），并在 plugins/ 中只保留与当前 Nacos 版本对应的插件（https://github.com/nacos-group/nacos-plugin）。若已如此，请尝试 Nacos 的最新补丁版本：有些语句不经过插件。应用：请修正该语句。'}
+      remedy: {en: 'On a Nacos server set {setting:database-kind} to the name of the plugin, e.g. postgresql, and keep only its release for this version of Nacos in plugins/ (https://github.com/nacos-group/nacos-plugin). If that is so already, try the latest patch release of Nacos: some statements do not go through the plugin. In an application correct the statement.', zh: 'Nacos 服务端：把 {setting:database-kind} 设为插件名（如 postgresql），并在 plugins/ 中只保留与当前 Nacos 版本对应的插件（https://github.com/nacos-group/nacos-plugin）。若已如此，请尝试 Nacos 的最新补丁版本：有些语句不经过插件。应用：请修正该语句。'}
       see: https://github.com/alibaba/nacos/issues/12554
     source: {class: 'PostgreSQL, Kingbase, Oracle, Dameng, SQL Server', versions: 'all'}
     samples:
@@ -702,7 +702,7 @@ patterns:
       severity: warning
       title: {en: 'Oracle has this configuration already and refuses to add it', zh: 'Oracle 中已有该配置，拒绝重复新增'}
       cause: {en: 'Oracle stores an empty text as NULL. Nacos looks for a row with an empty tenant_id, does not find it, and adds it again. 3.x writes such a copy of each configuration in the namespace public, for 2.x.', zh: 'Oracle 把空字符串存为 NULL。Nacos 按空的 tenant_id 查找记录，查不到便再次新增。3.x 为兼容 2.x，会给 public 命名空间的每条配置写入这样一份副本。'}
-      remedy: {en: 'If only the namespace public fails: on 3.x set nacos.config.namespace.compatible.mode=false on all nodes and restart them, provided that none runs 2.x and you will not go back to it; on 2.x use a namespace with an id. If other namespaces fail too, put the Oracle plugin for exactly this version into plugins/, and check that the unique index of config_info holds data_id, group_id and tenant_id.', zh: '若只有 public 命名空间出错：3.x 在所有节点设置 nacos.config.namespace.compatible.mode=false 并重启（前提是没有 2.x 节点，也不再回退到 2.x）；2.x 请改用带 ID 的命名空间。若其他命名空间也出错，把与当前版本一致的 Oracle 插件放入 plugins/，并确认 config_info 的唯一索引包含 data_id、group_id 和 tenant_id。'}
+      remedy: {en: 'If only the namespace public fails: on 3.x set {setting:config.namespace.compatible.mode}=false on all nodes and restart them, provided that none runs 2.x and you will not go back to it; on 2.x use a namespace with an id. If other namespaces fail too, put the Oracle plugin for exactly this version into plugins/, and check that the unique index of config_info holds data_id, group_id and tenant_id.', zh: '若只有 public 命名空间出错：3.x 在所有节点设置 {setting:config.namespace.compatible.mode}=false 并重启（前提是没有 2.x 节点，也不再回退到 2.x）；2.x 请改用带 ID 的命名空间。若其他命名空间也出错，把与当前版本一致的 Oracle 插件放入 plugins/，并确认 config_info 的唯一索引包含 data_id、group_id 和 tenant_id。'}
     source: {class: 'Oracle, ConfigMigrateService', versions: 'all'}
     samples:
       - line: 'ORA-00001: unique constraint (NACOS.UK_CONFIGINFO) violated'
@@ -713,7 +713,7 @@ patterns:
       severity: warning
       title: {en: 'an SQL statement got more values than it has parameters', zh: 'SQL 语句收到的值多于其参数个数'}
       cause: {en: 'On a Nacos server the datasource plugin is usually made for another version.', zh: '在 Nacos 服务端，通常是数据源插件与当前版本不匹配。'}
-      remedy: {en: 'In an application count the ? in the statement; one inside quotes or a comment does not count. {server-only}On a Nacos server: take the plugin that was made for this version, put it into plugins/ in place of the old one, and restart all nodes.', zh: '若在应用中，请核对语句中 ? 的个数，引号或注释中的不算。{server-only}在 Nacos 服务端，使用与当前版本对应的插件替换 plugins/ 中的旧插件，并重启所有节点。'}
+      remedy: {en: 'In an application count the ? in the statement; one inside quotes or a comment does not count. {server-only}On a Nacos server: take the plugin that was made for this version, put it into plugins/ in place of the old one, and restart all nodes. Under the Nacos operator, never restart all pods together: its hook deletes their raft data.', zh: '若在应用中，请核对语句中 ? 的个数，引号或注释中的不算。{server-only}在 Nacos 服务端，使用与当前版本对应的插件替换 plugins/ 中的旧插件，并重启所有节点。使用 Nacos Operator 时切勿同时重启所有 Pod：它的钩子会删除 Raft 数据。'}
     source: {class: 'PostgreSQL', versions: 'all'}
     samples:
       - line: 'org.postgresql.util.PSQLException: The column index is out of range: 3, number of columns: 2.'

@@ -193,7 +193,7 @@ patterns:
       severity: notice
       title: {en: 'mysql does not find the script {name}', zh: 'mysql 找不到脚本 {name}'}
       cause: {en: '"source" looks in the directory where mysql was started.', zh: 'source 命令在启动 mysql 的目录中查找。'}
-      remedy: {en: 'Write the whole path. From Nacos 2.1.2 on it is conf/mysql-schema.sql, before conf/nacos-mysql.sql.', zh: '写明完整路径。Nacos 2.1.2 起为 conf/mysql-schema.sql，更早为 conf/nacos-mysql.sql。'}
+      remedy: {en: 'Write the whole path. It is conf/{setting:mysql-schema all}.', zh: '写明完整路径。脚本为 conf/{setting:mysql-schema all}。'}
     source: {class: 'MySQL', versions: 'all'}
     samples:
       - line: 'ERROR: Failed to open file ''mysql-schema.sql'', error: 2'

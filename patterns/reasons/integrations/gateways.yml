@@ -160,7 +160,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the settings for Nacos in the config.yaml of APISIX are not valid', zh: 'APISIX 的 config.yaml 中 Nacos 配置无效'}
       cause: {en: '"host" has to be a list, each entry on its own line after "- ", and the prefix begins and ends with a slash.', zh: 'host 必须是列表，每项单独一行并以 “- ” 开头；prefix 以斜杠开头和结尾。'}
-      remedy: {en: 'Write below discovery: nacos: host: the line - "http://10.0.0.2:8848", and prefix: "/nacos/v1/". Then apisix test.', zh: '在 discovery: nacos: host: 下写一行 - "http://10.0.0.2:8848"，并设置 prefix: "/nacos/v1/"，然后执行 apisix test 检查。'}
+      remedy: {en: 'Write below discovery: nacos: host: the line - "http://10.0.0.2:8848". Then apisix test.', zh: '在 discovery: nacos: host: 下写一行 - "http://10.0.0.2:8848"，然后执行 apisix test 检查。'}
     source: {class: 'APISIX', versions: 'all'}
     samples:
       - line: 'invalid discovery nacos configuration: property "host" validation failed: wrong type: expected array, got string'
@@ -494,7 +494,7 @@ patterns:
       severity: warning
       title: {en: 'HAProxy considers the server {name} dead: {state}', zh: 'HAProxy 认为后端 {name} 不可用：{state}'}
       cause: {en: '"Layer4": the port is not reached. "Layer7": it answered, but not as the check wants.', zh: 'Layer4 表示端口无法连接；Layer7 表示有响应但不符合检查要求。'}
-      remedy: {en: 'Try the address on the host of HAProxy. For Nacos check with "option httpchk GET /nacos/v1/console/health/readiness" (3.x: /nacos/v3/admin/core/state/readiness), for port 9848 with a plain "check".', zh: '在 HAProxy 所在主机测试该地址。检查 Nacos 使用 option httpchk GET /nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness），9848 端口只用 check。'}
+      remedy: {en: 'Try the address on the host of HAProxy. {on <3}Check Nacos with "option httpchk GET {path:readiness}".{/} {on >=3}Check Nacos with "option httpchk GET {path:console-readiness}" and "check port 8080". Without a console, ask {path:readiness} and add "http-check expect string ok", because its status is always 200.{/} For port 9848 use a plain "check".', zh: '在 HAProxy 所在主机测试该地址。{on <3}检查 Nacos 使用 option httpchk GET {path:readiness}。{/}{on >=3}检查 Nacos 使用 option httpchk GET {path:console-readiness} 和 check port 8080。没有控制台时请访问 {path:readiness} 并加上 http-check expect string ok，因为它的状态码总是 200。{/}9848 端口只用 check。'}
     source: {class: 'HAProxy', versions: 'all'}
     samples:
       - line: '[WARNING] 005/100000 (7) : Server nacos/nacos1 is DOWN, reason: Layer4 connection problem, info: "Connection refused", check duration: 0ms.'

@@ -73,7 +73,7 @@ patterns:
       severity: critical
       title: {en: 'the sidecar of Istio has no complete configuration, so the pod does not get ready', zh: 'Istio sidecar 没有收到完整配置，Pod 无法就绪'}
       cause: {en: 'istiod is not reached, or it waits for Nacos itself: with configSources it sends nothing before all sources have answered.', zh: '无法连接 istiod，或 istiod 正在等待 Nacos：配置了 configSources 时，所有来源都响应后才会下发。'}
-      remedy: {en: 'Read the log of istiod. With Nacos the mesh configuration needs both sources: address: xds://NACOS:18848 and address: k8s://. On Nacos set nacos.istio.mcp.server.enabled=true and open port 18848.', zh: '查看 istiod 日志。使用 Nacos 时网格配置需要两个来源：address: xds://NACOS:18848 和 address: k8s://。Nacos 端设置 nacos.istio.mcp.server.enabled=true 并开放 18848 端口。'}
+      remedy: {en: 'Read the log of istiod. With Nacos the mesh configuration needs both sources: address: xds://NACOS:18848 and address: k8s://. On Nacos set {setting:istio.mcp.server.enabled}=true and open port 18848.', zh: '查看 istiod 日志。使用 Nacos 时网格配置需要两个来源：address: xds://NACOS:18848 和 address: k8s://。Nacos 端设置 {setting:istio.mcp.server.enabled}=true 并开放 18848 端口。'}
       see: https://github.com/alibaba/nacos/issues/7275
     source: {class: 'Istio', versions: 'all'}
     samples:
@@ -116,7 +116,7 @@ patterns:
       topics: [peer]
       title: {en: 'Istio cannot reach the source {peer}', zh: 'Istio 无法连接服务来源 {peer}'}
       cause: {en: 'For Nacos this is port 18848. Its Istio module is off by default, or the port is not open.', zh: 'Nacos 使用 18848 端口。其 Istio 模块默认关闭，或端口没有开放。'}
-      remedy: {en: 'On Nacos set nacos.istio.mcp.server.enabled=true, restart it and open port 18848. In the mesh configuration list both sources: address: xds://NACOS:18848 and address: k8s://.', zh: '在 Nacos 设置 nacos.istio.mcp.server.enabled=true，重启并开放 18848 端口。网格配置的 configSources 同时填写 address: xds://NACOS:18848 和 address: k8s://。'}
+      remedy: {en: 'On Nacos set {setting:istio.mcp.server.enabled}=true, restart it and open port 18848. In the mesh configuration list both sources: address: xds://NACOS:18848 and address: k8s://.', zh: '在 Nacos 设置 {setting:istio.mcp.server.enabled}=true，重启并开放 18848 端口。网格配置的 configSources 同时填写 address: xds://NACOS:18848 和 address: k8s://。'}
       see: https://github.com/alibaba/nacos/issues/8151
     source: {class: 'Istio, Nacos', versions: 'all'}
     samples:

@@ -124,7 +124,7 @@ patterns:
       topics: [nacos]
       title: {en: '@NacosInjected cannot give a {name}, because that part is not switched on', zh: '@NacosInjected 无法注入 {name}，对应功能未启用'}
       cause: {en: 'nacos-config-spring-boot-starter gives ConfigService, nacos-discovery-spring-boot-starter gives NamingService. The one for this type is missing.', zh: 'nacos-config-spring-boot-starter 提供 ConfigService，nacos-discovery-spring-boot-starter 提供 NamingService，此处缺少对应的依赖。'}
-      remedy: {en: 'For NamingService add nacos-discovery-spring-boot-starter and set nacos.discovery.server-addr, for ConfigService add nacos-config-spring-boot-starter and set nacos.config.server-addr.', zh: '注入 NamingService：添加 nacos-discovery-spring-boot-starter 并设置 nacos.discovery.server-addr。注入 ConfigService：添加 nacos-config-spring-boot-starter 并设置 nacos.config.server-addr。'}
+      remedy: {en: 'For NamingService add nacos-discovery-spring-boot-starter and set {setting:discovery.server-addr}, for ConfigService add nacos-config-spring-boot-starter and set {setting:config.server-addr}.', zh: '注入 NamingService：添加 nacos-discovery-spring-boot-starter 并设置 {setting:discovery.server-addr}。注入 ConfigService：添加 nacos-config-spring-boot-starter 并设置 {setting:config.server-addr}。'}
       see: https://github.com/alibaba/nacos/issues/1266
     source: {class: 'AnnotationNacosInjectedBeanPostProcessor', versions: 'all'}
     samples:
@@ -686,8 +686,8 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'a value that the code needs is missing; with nacos-config-spring-boot-starter it is often the dataId', zh: '代码需要的某个值缺失；使用 nacos-config-spring-boot-starter 时常是 dataId'}
-      cause: {en: 'That starter reads nacos.config.server-addr and data-id from application.yml. It does not know bootstrap.yml or spring.cloud.nacos.', zh: '该 starter 从 application.yml 读取 nacos.config.server-addr 和 data-id，不识别 bootstrap.yml 和 spring.cloud.nacos。'}
-      remedy: {en: 'The first frames below name the code. If it is that starter: write into application.yml: nacos.config.server-addr=nacos.example:8848, nacos.config.data-id=NAME, nacos.config.bootstrap.enable=true.', zh: '下方最前面的堆栈指出了相关代码。若是该 starter：在 application.yml 中写入 nacos.config.server-addr=nacos.example:8848、nacos.config.data-id=名称、nacos.config.bootstrap.enable=true。'}
+      cause: {en: 'That starter reads {setting:config.server-addr} and data-id from application.yml. It does not know bootstrap.yml or spring.cloud.nacos.', zh: '该 starter 从 application.yml 读取 {setting:config.server-addr} 和 data-id，不识别 bootstrap.yml 和 spring.cloud.nacos。'}
+      remedy: {en: 'The first frames below name the code. If it is that starter: write into application.yml: {setting:config.server-addr}=nacos.example:8848, nacos.config.data-id=NAME, nacos.config.bootstrap.enable=true.', zh: '下方最前面的堆栈指出了相关代码。若是该 starter：在 application.yml 中写入 {setting:config.server-addr}=nacos.example:8848、nacos.config.data-id=名称、nacos.config.bootstrap.enable=true。'}
       unless: [unattributed]
       see: https://github.com/nacos-group/nacos-spring-boot-project/issues/247
     source: {class: 'nacos-spring-boot-project', versions: 'all'}
@@ -1073,7 +1073,7 @@ patterns:
       wraps: true
       title: {en: 'the Nacos client for a field with @NacosInjected could not be created', zh: '无法为带 @NacosInjected 的字段创建 Nacos 客户端'}
       cause: {en: 'The server address is not set for this kind of client, or the starter does not fit this Spring Boot. A native image may lack the reflection hints for the client.', zh: '未为这类客户端设置服务端地址，或 starter 与当前 Spring Boot 不匹配。原生镜像中也可能缺少该客户端的反射配置。'}
-      remedy: {en: 'Read the last "Caused by". Set nacos.config.server-addr for a ConfigService and nacos.discovery.server-addr for a NamingService. If only the native image fails, run the jar once with the native-image agent and build with the hints that it writes.', zh: '查看最后一个 Caused by。ConfigService 需设置 nacos.config.server-addr，NamingService 需设置 nacos.discovery.server-addr。若只有原生镜像失败，请带 native-image agent 运行一次 jar，再用生成的配置重新构建。'}
+      remedy: {en: 'Read the last "Caused by". Set {setting:config.server-addr} for a ConfigService and {setting:discovery.server-addr} for a NamingService. If only the native image fails, run the jar once with the native-image agent and build with the hints that it writes.', zh: '查看最后一个 Caused by。ConfigService 需设置 {setting:config.server-addr}，NamingService 需设置 {setting:discovery.server-addr}。若只有原生镜像失败，请带 native-image agent 运行一次 jar，再用生成的配置重新构建。'}
     source: {class: 'nacos-spring-context', versions: 'all'}
     samples:
       - line: 'Error creating bean with name ''basket'': Injection of @NacosInjected dependencies is failed'

@@ -429,7 +429,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: '{node} cannot use a network address that it was given', zh: '{node} 无法使用所配置的网络地址'}
-      cause: {en: 'server.address or nacos.inetutils.ip-address names an address that no interface of this host or container has. If an outgoing connection fails with this error, all local ports are in use.', zh: 'server.address 或 nacos.inetutils.ip-address 指定的地址不在本机或容器的网卡上。若出现在建立连接时，则是本地端口已用尽。'}
+      cause: {en: 'server.address or {setting:inetutils.ip-address} names an address that no interface of this host or container has. If an outgoing connection fails with this error, all local ports are in use.', zh: 'server.address 或 {setting:inetutils.ip-address} 指定的地址不在本机或容器的网卡上。若出现在建立连接时，则是本地端口已用尽。'}
       remedy: {en: 'If it happens at the start, compare the address to listen on with "ip addr"; in containers leave server.address empty. If it happens on connecting, check the target (localhost in a container, 0.0.0.0) and whether local ports have run out (ss -s).', zh: '若发生在启动时，用 ip addr 核对监听地址；容器中请将 server.address 留空。若发生在发起连接时，检查目标地址（容器中的 localhost、0.0.0.0），以及本地端口是否耗尽（ss -s）。'}
       unless: [unattributed]
     source: {class: 'JVM', versions: 'all'}
@@ -444,7 +444,7 @@ patterns:
       severity: critical
       title: {en: '{node} is not allowed to listen on its port', zh: '{node} 没有监听该端口的权限'}
       cause: {en: 'Only root can use ports below 1024.', zh: '1024 以下的端口只有 root 可以使用。'}
-      remedy: {en: 'Choose a higher port: server.port, in 3.x nacos.server.main.port and nacos.console.port.', zh: '改用更大的端口：server.port，3.x 为 nacos.server.main.port 和 nacos.console.port。'}
+      remedy: {en: 'Choose a higher port: server.port, in 3.x {setting:server.main.port} and {setting:console.port}.', zh: '改用更大的端口：server.port，3.x 为 {setting:server.main.port} 和 {setting:console.port}。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'java.net.BindException: Permission denied'
@@ -617,7 +617,7 @@ patterns:
       severity: critical
       title: {en: 'a port that the program needs is taken', zh: '程序需要的端口已被占用'}
       cause: {en: 'An earlier run of the same program is still there, or another program uses the port. A Nacos server uses 8848 and three ports derived from it: 7848, 9848 and 9849. 3.x also uses 8080 for the console.', zh: '同一程序上次启动的进程仍在运行，或端口被其他程序占用。Nacos 服务端使用 8848，以及由它推算的 7848、9848、9849；3.x 还使用控制台端口 8080。'}
-      remedy: {en: 'Find the process that listens on the port (ss -ltnp; Windows: netstat -ano). Stop it, or change server.port: every instance of an application needs its own. If you never chose that port, look for SERVER_PORT or a similar environment variable, and for -Dserver.port. If Windows shows none, the port may be reserved: netsh int ipv4 show excludedportrange protocol=tcp. On Nacos 3.x remove server.port, which gives server and console one port, and set nacos.server.main.port or nacos.console.port. With several servers on one host, use main ports such as 8848, 8858 and 8868.', zh: '查看谁在监听（ss -ltnp；Windows：netstat -ano），结束该进程或修改 server.port：应用的每个实例都需要各自的端口。若从未配置过该端口，检查 SERVER_PORT 之类的环境变量和 -Dserver.port。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp。Nacos 3.x 请去掉 server.port（它会让服务端和控制台使用同一端口），改设 nacos.server.main.port 或 nacos.console.port；同一主机上多个服务可用 8848、8858、8868 作主端口。'}
+      remedy: {en: 'Find the process that listens on the port (ss -ltnp; Windows: netstat -ano). Stop it, or change server.port: every instance of an application needs its own. If you never chose that port, look for SERVER_PORT or a similar environment variable, and for -Dserver.port. If Windows shows none, the port may be reserved: netsh int ipv4 show excludedportrange protocol=tcp. On Nacos 3.x remove server.port, which gives server and console one port, and set {setting:server.main.port} or {setting:console.port}. With several servers on one host, use main ports such as 8848, 8858 and 8868.', zh: '查看谁在监听（ss -ltnp；Windows：netstat -ano），结束该进程或修改 server.port：应用的每个实例都需要各自的端口。若从未配置过该端口，检查 SERVER_PORT 之类的环境变量和 -Dserver.port。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp。Nacos 3.x 请去掉 server.port（它会让服务端和控制台使用同一端口），改设 {setting:server.main.port} 或 {setting:console.port}；同一主机上多个服务可用 8848、8858、8868 作主端口。'}
     source: {class: 'JVM, Tomcat', versions: 'all'}
     samples:
       - line: 'Failed to bind ... 9848'

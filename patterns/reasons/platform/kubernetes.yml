@@ -209,7 +209,7 @@ patterns:
       severity: critical
       title: {en: 'the probe of Kubernetes asks for a path that the server does not have', zh: 'Kubernetes 探针访问的路径不存在'}
       cause: {en: 'The paths changed with Nacos 3.x, and its console has its own port.', zh: 'Nacos 3.x 的健康检查路径有变化，且控制台使用独立端口。'}
-      remedy: {en: '3.x: port 8848, /nacos/v3/admin/core/state/readiness (and liveness). 2.x: port 8848, /nacos/v1/console/health/readiness. If the pod is an application, add spring-boot-starter-actuator and compare the path of the probe with its context path.', zh: '3.x：端口 8848，路径 /nacos/v3/admin/core/state/readiness（存活为 liveness）。2.x：端口 8848，路径 /nacos/v1/console/health/readiness。若 Pod 是应用，请引入 spring-boot-starter-actuator，并核对探针路径与其 context path。'}
+      remedy: {en: '{on >=3}Probe port 8080 at {path:console-readiness} and {path:console-liveness}.{/} {on <3}Probe port 8848 at {path:readiness}.{/} If the pod is an application, add spring-boot-starter-actuator and compare the path of the probe with its context path.', zh: '{on >=3}探针使用 8080 端口的 {path:console-readiness} 和 {path:console-liveness}。{/}{on <3}探针使用 8848 端口的 {path:readiness}。{/}若 Pod 是应用，请引入 spring-boot-starter-actuator，并核对探针路径与其 context path。'}
       see: https://github.com/alibaba/nacos/issues/13820
     source: {class: 'kubelet', versions: 'all'}
     samples:
@@ -223,7 +223,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the probe of Kubernetes asks for an old path that Nacos 3.x has switched off', zh: 'Kubernetes 探针访问的旧路径已被 Nacos 3.x 关闭'}
       cause: {en: 'The chart or manifest was written for 2.x.', zh: 'Chart 或清单是为 2.x 编写的。'}
-      remedy: {en: 'Let the probes ask port 8848 for /nacos/v3/admin/core/state/readiness and /nacos/v3/admin/core/state/liveness.', zh: '把探针改为访问 8848 端口的 /nacos/v3/admin/core/state/readiness 和 /nacos/v3/admin/core/state/liveness。'}
+      remedy: {en: '{if >=3}Let the probes ask port 8080 for {path:console-readiness} and {path:console-liveness}. Without a console, use an exec probe that tests the body of {path:readiness} on port 8848: its status is 200 even if the node is not ready.{/}', zh: '{if >=3}把探针改为访问 8080 端口的 {path:console-readiness} 和 {path:console-liveness}。没有控制台时，请用 exec 探针检查 8848 端口 {path:readiness} 的响应体：节点未就绪时它的状态码也是 200。{/}'}
     source: {class: 'kubelet', versions: '>=3.0.0'}
     samples:
       - line: 'Readiness probe failed: HTTP probe failed with statuscode: 410'
@@ -545,7 +545,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the Nacos operator reports a wrong number of nodes', zh: 'Nacos operator 统计的节点数与预期不符'}
       cause: {en: 'The operator calls an API whose answer changed in 2.2, so it marks a healthy Nacos as "Failed".', zh: '它查询的接口在 2.2 及以后版本返回不同内容，会把正常的 Nacos 标为 Failed。'}
-      remedy: {en: 'Check the nodes themselves: curl http://POD:8848/nacos/v1/core/cluster/nodes. If all are UP nothing is wrong. For new clusters take the Helm chart of nacos-k8s.', zh: '直接查看节点：curl http://POD:8848/nacos/v1/core/cluster/nodes，若全部为 UP 则无问题。新集群建议使用 nacos-k8s 的 Helm chart。'}
+      remedy: {en: 'Check the nodes themselves: curl http://POD:8848{path:members}. If all are UP nothing is wrong. For new clusters take the Helm chart of nacos-k8s.', zh: '直接查看节点：curl http://POD:8848{path:members}，若全部为 UP 则无问题。新集群建议使用 nacos-k8s 的 Helm chart。'}
       see: https://github.com/alibaba/nacos/issues/13198
     source: {class: 'nacos-operator', versions: 'all'}
     samples:

@@ -194,7 +194,7 @@ patterns:
       severity: warning
       title: {en: 'a proxy has no server to which it could forward the request', zh: '代理没有可用的后端服务（503）'}
       cause: {en: 'Its list of servers is empty, or none passes its health check. In Kubernetes no pod behind the service is ready.', zh: '后端列表为空，或全部未通过健康检查。在 Kubernetes 中是 Service 后没有就绪的 Pod。'}
-      remedy: {en: 'Check the health of the servers in the proxy or load balancer, in Kubernetes: kubectl get endpoints SERVICE. The check for Nacos is http://nacos.example:8848/nacos/v1/console/health/readiness, in 3.x http://nacos.example:8080/v3/console/health/readiness.', zh: '在代理或负载均衡中查看后端健康状态，Kubernetes 执行 kubectl get endpoints SERVICE。Nacos 的健康检查地址为 http://nacos.example:8848/nacos/v1/console/health/readiness，3.x 为 http://nacos.example:8080/v3/console/health/readiness。'}
+      remedy: {en: 'Check the health of the servers in the proxy or load balancer, in Kubernetes: kubectl get endpoints SERVICE. {on <3}The check for Nacos is http://nacos.example:8848{path:readiness}.{/} {on >=3}The check for Nacos is http://nacos.example:8080{path:console-readiness}.{/}', zh: '在代理或负载均衡中查看后端健康状态，Kubernetes 执行 kubectl get endpoints SERVICE。{on <3}Nacos 的健康检查地址为 http://nacos.example:8848{path:readiness}。{/}{on >=3}Nacos 的健康检查地址为 http://nacos.example:8080{path:console-readiness}。{/}'}
     source: {class: 'nginx, APISIX', versions: 'all'}
     samples:
       - line: '<head><title>503 Service Temporarily Unavailable</title></head>'

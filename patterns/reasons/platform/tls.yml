@@ -21,7 +21,7 @@ patterns:
       severity: warning
       title: {en: 'the encrypted connection to the directory {peer} fails', zh: '与目录服务 {peer} 的加密连接失败'}
       cause: {en: 'Java does not trust the certificate of the directory, or it is made for another host name.', zh: 'Java 不信任目录服务的证书，或证书的主机名不符。'}
-      remedy: {en: 'Import the CA: keytool -importcert -cacerts -storepass changeit -file ca.crt, name the host in nacos.core.auth.ldap.url as the certificate does, and restart.', zh: '导入 CA：keytool -importcert -cacerts -storepass changeit -file ca.crt；nacos.core.auth.ldap.url 中的主机名与证书一致；然后重启。'}
+      remedy: {en: 'Import the CA: keytool -importcert -cacerts -storepass changeit -file ca.crt, name the host in {setting:ldap.url} as the certificate does, and restart.', zh: '导入 CA：keytool -importcert -cacerts -storepass changeit -file ca.crt；{setting:ldap.url} 中的主机名与证书一致；然后重启。'}
     source: {class: 'LDAP', versions: 'all'}
     samples:
       - line: 'javax.naming.CommunicationException: simple bind failed: ldap.example.com:636'
@@ -101,7 +101,7 @@ patterns:
       severity: warning
       title: {en: 'the certificate of the other end is not trusted', zh: '对端证书不受信任'}
       cause: {en: 'It was issued by an authority that this program does not know, often a company''s internal authority.', zh: '证书由本程序不认识的机构签发，常见于公司自建 CA。'}
-      remedy: {en: 'Give the client the certificate of that authority: in Java keytool -importcert, or for the gRPC port of Nacos nacos.remote.client.rpc.tls.trustCollectionChainPath. For Go, Python and Docker add it to the system (update-ca-certificates) and restart the program.', zh: '把该机构的证书交给客户端：Java 用 keytool -importcert，Nacos 的 gRPC 端口也可设置 nacos.remote.client.rpc.tls.trustCollectionChainPath。Go、Python 和 Docker 请把证书加入系统（update-ca-certificates）后重启程序。'}
+      remedy: {en: 'Give the client the certificate of that authority: in Java keytool -importcert, or for the gRPC port of Nacos {setting:remote.client.rpc.tls.trustCollectionChainPath}. For Go, Python and Docker add it to the system (update-ca-certificates) and restart the program.', zh: '把该机构的证书交给客户端：Java 用 keytool -importcert，Nacos 的 gRPC 端口也可设置 {setting:remote.client.rpc.tls.trustCollectionChainPath}。Go、Python 和 Docker 请把证书加入系统（update-ca-certificates）后重启程序。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'sun.security.validator.ValidatorException: PKIX path building failed: sun.security.provider.certpath.SunCertPathBuilderException'
@@ -171,7 +171,7 @@ patterns:
       title: {en: 'the other node closes the connection to its port 9849 at once', zh: '对端节点立即关闭到其 9849 端口的连接'}
       cause: {en: 'The port is open. Usually that node accepts only encrypted connections, and this one sends plain ones.', zh: '端口是通的。通常是对端只接受 TLS 连接，而本节点使用明文。'}
       remedy: {en: 'Switch TLS on for all nodes, and restart them one after the other.', zh: '在所有节点启用 TLS，然后逐个重启。'}
-      last-resort: {risk: security, en: 'accept plain connections too, with nacos.remote.peer.rpc.tls.compatibility=true (before 2.4.0 nacos.remote.server.rpc.tls.compatibility) on all nodes.', zh: '在所有节点设置 nacos.remote.peer.rpc.tls.compatibility=true（2.4.0 之前为 nacos.remote.server.rpc.tls.compatibility），同时接受明文连接。'}
+      last-resort: {risk: security, en: 'accept plain connections too, with nacos.remote.peer.rpc.tls.compatibility=true (before 2.4.0 {setting:remote.server.rpc.tls.compatibility}) on all nodes.', zh: '在所有节点设置 nacos.remote.peer.rpc.tls.compatibility=true（2.4.0 之前为 {setting:remote.server.rpc.tls.compatibility}），同时接受明文连接。'}
       see: https://github.com/alibaba/nacos/issues/11456
     source: {class: 'GrpcClient', versions: '>=2.2.0'}
     samples:
@@ -202,7 +202,7 @@ patterns:
       severity: critical
       title: {en: 'encryption (TLS) is on, but its certificates are not set', zh: '已开启 TLS，但没有配置证书'}
       cause: {en: 'Server and clients need the paths of their files.', zh: '服务端和客户端都需要配置证书文件路径。'}
-      remedy: {en: 'On servers set nacos.remote.server.rpc.tls.certChainFile and .certPrivateKey, in clients nacos.remote.client.rpc.tls.trustCollectionChainPath.', zh: '服务端设置 nacos.remote.server.rpc.tls.certChainFile 和 .certPrivateKey，客户端设置 nacos.remote.client.rpc.tls.trustCollectionChainPath。'}
+      remedy: {en: 'On servers set nacos.remote.server.rpc.tls.certChainFile and .certPrivateKey, in clients {setting:remote.client.rpc.tls.trustCollectionChainPath}.', zh: '服务端设置 nacos.remote.server.rpc.tls.certChainFile 和 .certPrivateKey，客户端设置 {setting:remote.client.rpc.tls.trustCollectionChainPath}。'}
       last-resort: {risk: security, en: 'switch TLS off on both sides; all traffic is then readable.', zh: '在两端关闭 TLS，此后流量均为明文。'}
     source: {class: 'DefaultTlsContextBuilder, GrpcClient', versions: '>=2.2.1'}
     samples:

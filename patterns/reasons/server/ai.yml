@@ -8,7 +8,7 @@ patterns:
       severity: critical
       title: {en: 'the client has no gRPC connection, or the server is too old for this ({name})', zh: '客户端没有 gRPC 连接，或服务端版本过旧，不支持该功能（{name}）'}
       cause: {en: 'The client also says "version is too low" when it is not connected, or when the AI module of the server is off.', zh: '客户端未连接或服务端 AI 模块关闭时，同样会报 "version is too low"。'}
-      remedy: {en: 'MCP servers need Nacos 3.0, agents (A2A) 3.1. If yours is new enough, run on the client host: nc -vz HOST 9848 (main port + 1000), and open that port, also in Docker or the Kubernetes service. Then check that nacos.extension.ai.enabled is not false and that the server runs without -f.', zh: 'MCP 需要 Nacos 3.0，Agent（A2A）需要 3.1。若版本已满足，在客户端主机执行 nc -vz HOST 9848（主端口 + 1000）并开放该端口，包括 Docker 或 Kubernetes Service。再确认 nacos.extension.ai.enabled 不是 false，且服务端启动时未加 -f。'}
+      remedy: {en: 'MCP servers need Nacos 3.0, agents (A2A) 3.1. If yours is new enough, run on the client host: nc -vz HOST 9848 (main port + 1000), and open that port, also in Docker or the Kubernetes service. Then check that {setting:extension.ai.enabled} is not false and that the server runs without -f.', zh: 'MCP 需要 Nacos 3.0，Agent（A2A）需要 3.1。若版本已满足，在客户端主机执行 nc -vz HOST 9848（主端口 + 1000）并开放该端口，包括 Docker 或 Kubernetes Service。再确认 {setting:extension.ai.enabled} 不是 false，且服务端启动时未加 -f。'}
     source: {class: 'Nacos client', versions: '>=3.0.0'}
     samples:
       - line: 'com.alibaba.nacos.api.exception.runtime.NacosRuntimeException: errCode: 501, errMsg: Request Nacos server version is too low, not support mcp registry feature.'
@@ -28,8 +28,8 @@ patterns:
       severity: notice
       topics: [nacos]
       title: {en: 'the part of Nacos for MCP and agents is off', zh: 'Nacos 的 AI 模块（MCP、Agent）未启用'}
-      cause: {en: 'nacos.extension.ai.enabled is false, or the node runs with part of its functions; AI needs configurations and naming both.', zh: 'nacos.extension.ai.enabled 为 false，或节点只启用了部分功能。AI 模块同时依赖配置和服务发现。'}
-      remedy: {en: 'There is nothing to do if nobody needs it. Otherwise set nacos.extension.ai.enabled=true, start without -f and restart.', zh: '若不使用可忽略。否则设置 nacos.extension.ai.enabled=true，去掉 -f 参数后重启。'}
+      cause: {en: '{setting:extension.ai.enabled} is false, or the node runs with part of its functions; AI needs configurations and naming both.', zh: '{setting:extension.ai.enabled} 为 false，或节点只启用了部分功能。AI 模块同时依赖配置和服务发现。'}
+      remedy: {en: 'There is nothing to do if nobody needs it. Otherwise set {setting:extension.ai.enabled}=true, start without -f and restart.', zh: '若不使用可忽略。否则设置 {setting:extension.ai.enabled}=true，去掉 -f 参数后重启。'}
     source: {class: 'Nacos', versions: '>=3.0.0'}
     samples:
       - line: 'AI module disabled because set nacos.extension.ai.enabled as false'
@@ -220,8 +220,8 @@ patterns:
       severity: warning
       topics: [nacos]
       title: {en: 'Nacos does not show the skill {name}', zh: 'Nacos 中找不到 Skill {name}'}
-      cause: {en: 'It does not exist in this namespace, or belongs to another user. In 3.2.1 it also happens to new skills when nacos.console.contextPath is set.', zh: '该命名空间中不存在，或属于其他用户。3.2.1 中设置了 nacos.console.contextPath 时，新建的 Skill 也会这样。'}
-      remedy: {en: 'Check the other namespaces and log in as its owner. With a context path in 3.2.1 take nacos.console.contextPath out, or update Nacos.', zh: '查看其他命名空间，或以其所有者登录。3.2.1 中请去掉 nacos.console.contextPath，或升级 Nacos。'}
+      cause: {en: 'It does not exist in this namespace, or belongs to another user. In 3.2.1 it also happens to new skills when {setting:console.contextPath} is set.', zh: '该命名空间中不存在，或属于其他用户。3.2.1 中设置了 {setting:console.contextPath} 时，新建的 Skill 也会这样。'}
+      remedy: {en: 'Check the other namespaces and log in as its owner. With a context path in 3.2.1 take {setting:console.contextPath} out, or update Nacos.', zh: '查看其他命名空间，或以其所有者登录。3.2.1 中请去掉 {setting:console.contextPath}，或升级 Nacos。'}
       see: https://github.com/alibaba/nacos/issues/15166
     source: {class: 'Nacos', versions: '>=3.2.0'}
     samples:

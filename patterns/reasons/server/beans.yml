@@ -10,7 +10,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos stopped while it converted stored configurations to the format of the new version', zh: 'Nacos 在把已有配置迁移到新版本格式时中止'}
       cause: {en: 'The database does not answer, lacks a table or column of this version (config_info_gray), or has a plugin of another version. An embedded database in a cluster may not have elected its leader yet.', zh: '数据库没有响应、缺少当前版本的表或列（config_info_gray），或数据源插件版本不符。集群中的内嵌数据库也可能尚未选出 Leader。'}
-      remedy: {en: 'With an external database, check that it answers, that its tables match the schema of this version (MySQL: conf/mysql-schema.sql), and that any datasource plugin was made for this version. In a cluster with the embedded database, start all nodes together and check port 7848 between them. In 3.x nacos.config.namespace.compatible.mode=false skips the conversion of the public namespace; use it only if there are no configurations from 2.x.', zh: '使用外部数据库时，确认其可访问、表结构与当前版本的脚本一致（MySQL：conf/mysql-schema.sql），且数据源插件与当前版本匹配。使用内嵌数据库的集群请同时启动所有节点，并检查节点间的 7848 端口。3.x 可设置 nacos.config.namespace.compatible.mode=false 跳过 public 命名空间的迁移，仅适用于没有 2.x 遗留配置的情况。'}
+      remedy: {en: 'With an external database, check that it answers, that its tables match the schema of this version (MySQL: conf/{setting:mysql-schema}), and that any datasource plugin was made for this version. In a cluster with the embedded database, start all nodes together and check port 7848 between them. In 3.x {setting:config.namespace.compatible.mode}=false skips the conversion of the public namespace; use it only if there are no configurations from 2.x.', zh: '使用外部数据库时，确认其可访问、表结构与当前版本的脚本一致（MySQL：conf/{setting:mysql-schema}），且数据源插件与当前版本匹配。使用内嵌数据库的集群请同时启动所有节点，并检查节点间的 7848 端口。3.x 可设置 {setting:config.namespace.compatible.mode}=false 跳过 public 命名空间的迁移，仅适用于没有 2.x 遗留配置的情况。'}
     source: {class: 'Nacos', versions: '>=2.5.0'}
     samples:
       - line: 'org.springframework.beans.factory.UnsatisfiedDependencyException: Error creating bean with name ''configChangeClusterSyncRequestHandler'' defined in URL [jar:nested:/opt/nacos/target/nacos-server.jar/!x.class]: Unsatisfied dependency expressed through constructor parameter 0: Error creating bean with name ''configMigrateService'': Invocation of init method failed'
@@ -25,7 +25,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos could not open its embedded database', zh: 'Nacos 无法打开内嵌数据库'}
       cause: {en: 'An old server still runs, data/ is not writable, or its files are damaged. In a cluster the nodes may not have found a leader. The real cause is in the last "Caused by" below.', zh: '旧进程仍在运行、data/ 不可写，或数据文件损坏；集群中也可能是没有选出 Leader。真正原因见下方最后一个 Caused by。'}
-      remedy: {en: 'See "jps -l" and "ls -ld data". If you meant to use MySQL, set spring.sql.init.platform=mysql and db.url.0 in conf/application.properties.', zh: '用 jps -l 和 ls -ld data 检查。若本应使用 MySQL，说明没有配置生效：请在 conf/application.properties 中设置 spring.sql.init.platform=mysql 和 db.url.0。'}
+      remedy: {en: 'See "jps -l" and "ls -ld data". If you meant to use MySQL, set {setting:database-kind}=mysql and {setting:db.url.0} in conf/application.properties.', zh: '用 jps -l 和 ls -ld data 检查。若本应使用 MySQL，说明没有配置生效：请在 conf/application.properties 中设置 {setting:database-kind}=mysql 和 {setting:db.url.0}。'}
     source: {class: 'Nacos', versions: '>=1.3.0'}
     samples:
       - line: 'org.springframework.beans.factory.BeanCreationException: Error creating bean with name ''embeddedDumpService'' defined in URL [jar:nested:/opt/nacos/target/nacos-server.jar/!x.class]: Invocation of init method failed'
@@ -44,7 +44,7 @@ patterns:
       wraps: true
       title: {en: 'the external database of Nacos could not be set up', zh: 'Nacos 的外部数据库初始化失败'}
       cause: {en: 'Address, user, password or driver are wrong, the database does not answer, or it or its tables were never created. The last "Caused by" in the full log says which.', zh: '地址、用户、密码或驱动有误，数据库没有响应，或尚未建库建表。完整日志中最后一个 Caused by 会说明是哪一种。'}
-      remedy: {en: 'See logs/config-fatal.log. Try from {this-host}: mysql -h db.example -P 3306 -u USER -p nacos -e ''SHOW TABLES''. For other databases set db.pool.config.driverClassName too. If you meant the embedded one, set spring.sql.init.platform=derby.', zh: '查看 logs/config-fatal.log，并在{this-host}测试 mysql -h 主机 -P 3306 -u 用户 -p nacos -e ''SHOW TABLES''。其他数据库还需设置 db.pool.config.driverClassName。若本想使用内置数据库，请设置 spring.sql.init.platform=derby。'}
+      remedy: {en: 'See logs/config-fatal.log. Try from {this-host}: mysql -h db.example -P 3306 -u USER -p nacos -e ''SHOW TABLES''. For other databases set {setting:db.pool.config.driverClassName} too. If you meant the embedded one, set {setting:database-kind}=derby.', zh: '查看 logs/config-fatal.log，并在{this-host}测试 mysql -h 主机 -P 3306 -u 用户 -p nacos -e ''SHOW TABLES''。其他数据库还需设置 {setting:db.pool.config.driverClassName}。若本想使用内置数据库，请设置 {setting:database-kind}=derby。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'load jdbc.properties error'
@@ -120,7 +120,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos cannot make login tokens: its secret key is missing or wrong', zh: '密钥缺失或格式错误，Nacos 无法生成登录令牌'}
       cause: {en: 'Since 2.2.0.1 there is no default key. It has to be Base64 of at least 32 characters.', zh: '从 2.2.0.1 起没有默认密钥，且必须是至少 32 个字符的 Base64。'}
-      remedy: {en: 'openssl rand -base64 48 | tr -d ''\n'' makes one. Write it into nacos.core.auth.plugin.nacos.token.secret.key (in containers NACOS_AUTH_TOKEN), the same on all nodes.', zh: '用 openssl rand -base64 48 | tr -d ''\n'' 生成，写入所有节点的 nacos.core.auth.plugin.nacos.token.secret.key（容器中为 NACOS_AUTH_TOKEN）。'}
+      remedy: {en: 'openssl rand -base64 48 | tr -d ''\n'' makes one. Write it into {setting:token-key} (in containers NACOS_AUTH_TOKEN), the same on all nodes.', zh: '用 openssl rand -base64 48 | tr -d ''\n'' 生成，写入所有节点的 {setting:token-key}（容器中为 NACOS_AUTH_TOKEN）。'}
     source: {class: 'Nacos', versions: '>=2.1.0'}
     samples:
       - line: 'Failed to instantiate [com.alibaba.nacos.plugin.auth.impl.token.TokenManager]: Factory method ''tokenManager'' threw exception'
@@ -137,7 +137,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos did not start, most often because a setting of its login is missing', zh: 'Nacos 没有启动，最常见的原因是缺少鉴权配置'}
       cause: {en: 'Since 2.2.1 the secret key and the identity of the servers have no defaults any more.', zh: '从 2.2.1 起，token 密钥和服务端身份标识不再有默认值。'}
-      remedy: {en: 'Read the last "Caused by" first. If there is none: in conf/application.properties set nacos.core.auth.plugin.nacos.token.secret.key to the output of "openssl rand -base64 32", and nacos.core.auth.server.identity.key and .value to words of your own, the same on all nodes. In Docker: NACOS_AUTH_TOKEN, NACOS_AUTH_IDENTITY_KEY, NACOS_AUTH_IDENTITY_VALUE.', zh: '请先看最后一个 Caused by。若没有：在 conf/application.properties 中把 nacos.core.auth.plugin.nacos.token.secret.key 设为 openssl rand -base64 32 的输出，并自定义 nacos.core.auth.server.identity.key 和 .value，各节点一致。Docker 中为 NACOS_AUTH_TOKEN、NACOS_AUTH_IDENTITY_KEY、NACOS_AUTH_IDENTITY_VALUE。'}
+      remedy: {en: 'Read the last "Caused by" first. If there is none: in conf/application.properties set {setting:token-key} to the output of "openssl rand -base64 32", and {setting:auth.server.identity.key} and .value to words of your own, the same on all nodes. In Docker: NACOS_AUTH_TOKEN, NACOS_AUTH_IDENTITY_KEY, NACOS_AUTH_IDENTITY_VALUE.', zh: '请先看最后一个 Caused by。若没有：在 conf/application.properties 中把 {setting:token-key} 设为 openssl rand -base64 32 的输出，并自定义 {setting:auth.server.identity.key} 和 .value，各节点一致。Docker 中为 NACOS_AUTH_TOKEN、NACOS_AUTH_IDENTITY_KEY、NACOS_AUTH_IDENTITY_VALUE。'}
       see: https://github.com/alibaba/nacos/issues/10705
     source: {class: 'Nacos', versions: '>=2.2.0'}
     samples:
@@ -161,7 +161,7 @@ patterns:
       topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start, most often because it cannot reach its database', zh: 'Nacos 没有启动，最常见的原因是无法连接数据库'}
-      cause: {en: 'One of the settings db.url.0, db.user and db.password is wrong, or the tables are missing. Without MySQL it is a damaged or locked data/derby-data.', zh: '数据库设置有误（db.url.0、db.user、db.password），或缺少数据表。未使用 MySQL 时，是 data/derby-data 损坏或被占用。'}
+      cause: {en: 'One of the settings {setting:db.url.0}, {setting:db.user} and {setting:db.password} is wrong, or the tables are missing. Without MySQL it is a damaged or locked data/derby-data.', zh: '数据库设置有误（{setting:db.url.0}、{setting:db.user}、{setting:db.password}），或缺少数据表。未使用 MySQL 时，是 data/derby-data 损坏或被占用。'}
       remedy: {en: 'Read logs/config-fatal.log (since 2.3 logs/nacos-persistence.log): it names the error of the database. Try it by hand: mysql -h db.example -u USER -p DATABASE -e "select count(*) from config_info"', zh: '查看 logs/config-fatal.log（2.3 起为 logs/nacos-persistence.log），其中写有数据库错误。手动测试：mysql -h db.example -u 用户 -p 数据库 -e "select count(*) from config_info"'}
       see: https://github.com/alibaba/nacos/issues/8744
     source: {class: 'Nacos', versions: 'all'}
@@ -212,7 +212,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos did not start, most often because it could not find out its own address or the members', zh: 'Nacos 没有启动，最常见的原因是无法确定自身地址或集群成员'}
       cause: {en: 'conf/cluster.conf is missing or has a wrong line, or the name of this host cannot be resolved. A single node without "-m standalone" has the same trouble.', zh: '缺少 conf/cluster.conf 或其中有错误的行，或本机主机名无法解析。单机启动时没有加 -m standalone 也会这样。'}
-      remedy: {en: 'Read the last "Caused by" first. If there is none: for one node alone start with "sh startup.sh -m standalone" (Docker: MODE=standalone). For a cluster write one line ADDRESS:8848 for each node into conf/cluster.conf, and set nacos.inetutils.ip-address to the address of this one.', zh: '请先看最后一个 Caused by。若没有：单机请用 sh startup.sh -m standalone 启动（Docker 为 MODE=standalone）。集群在 conf/cluster.conf 中每个节点写一行 地址:8848，并把 nacos.inetutils.ip-address 设为本节点地址。'}
+      remedy: {en: 'Read the last "Caused by" first. If there is none: for one node alone start with "sh startup.sh -m standalone" (Docker: MODE=standalone). For a cluster write one line ADDRESS:8848 for each node into conf/cluster.conf, and set {setting:inetutils.ip-address} to the address of this one.', zh: '请先看最后一个 Caused by。若没有：单机请用 sh startup.sh -m standalone 启动（Docker 为 MODE=standalone）。集群在 conf/cluster.conf 中每个节点写一行 地址:8848，并把 {setting:inetutils.ip-address} 设为本节点地址。'}
       in-cluster: {en: 'List all members in conf/cluster.conf on every node (in containers NACOS_SERVERS), each with the address that it announces.', zh: '在每个节点的 conf/cluster.conf（容器中为 NACOS_SERVERS）中列出全部成员，地址须与各节点自报的一致。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
@@ -234,7 +234,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos did not start, most often because port 9848 or 9849 is taken', zh: 'Nacos 没有启动，最常见的原因是 9848 或 9849 端口被占用'}
       cause: {en: 'Nacos 2.x and 3.x listen there too: 1,000 and 1,001 above the main port. Often an earlier process still runs.', zh: 'Nacos 2.x 和 3.x 还会监听主端口加 1000 和 1001 的端口。常见原因是旧进程仍在运行。'}
-      remedy: {en: 'Read the last "Caused by" first. If there is none: ss -ltnp | grep -E "9848|9849" shows who has it (Windows: netstat -ano | findstr 9848). End the old process, or give this node another server.port (3.x: nacos.server.main.port), at least 2 apart from others on the same host.', zh: '请先看最后一个 Caused by。若没有：用 ss -ltnp | grep -E "9848|9849"（Windows 为 netstat -ano | findstr 9848）查看占用者。结束旧进程，或为该节点换一个 server.port（3.x 为 nacos.server.main.port），同一主机上各节点端口至少相差 2。'}
+      remedy: {en: 'Read the last "Caused by" first. If there is none: ss -ltnp | grep -E "9848|9849" shows who has it (Windows: netstat -ano | findstr 9848). End the old process, or give this node another server.port (3.x: {setting:server.main.port}), at least 2 apart from others on the same host.', zh: '请先看最后一个 Caused by。若没有：用 ss -ltnp | grep -E "9848|9849"（Windows 为 netstat -ano | findstr 9848）查看占用者。结束旧进程，或为该节点换一个 server.port（3.x 为 {setting:server.main.port}），同一主机上各节点端口至少相差 2。'}
     source: {class: 'Nacos', versions: '>=2.0'}
     samples:
       - line: 'Error creating bean with name ''grpcSdkServer''; nested exception is java.lang.reflect.UndeclaredThrowableException'
@@ -252,7 +252,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos did not start, most often because its built-in database could not be opened', zh: 'Nacos 没有启动，最常见的原因是无法打开内置数据库'}
       cause: {en: 'Another Nacos uses the same data/derby-data, the files are damaged after a power cut, or are not writable.', zh: '另一个 Nacos 正在使用同一 data/derby-data、断电导致文件损坏，或没有写权限。'}
-      remedy: {en: 'End other Nacos processes (jps -l). If none runs, delete data/derby-data/db.lck and check the owner of the directory. If you meant to use MySQL, spring.sql.init.platform=mysql (before 2.2 spring.datasource.platform=mysql) is missing.', zh: '结束其他 Nacos 进程（jps -l）。若没有，删除 data/derby-data/db.lck 并检查目录所有者。若本应使用 MySQL，则缺少 spring.sql.init.platform=mysql（2.2 以前为 spring.datasource.platform=mysql）。'}
+      remedy: {en: 'End other Nacos processes (jps -l). If none runs, delete data/derby-data/db.lck and check the owner of the directory. If you meant to use MySQL, {setting:database-kind all}=mysql is missing.', zh: '结束其他 Nacos 进程（jps -l）。若没有，删除 data/derby-data/db.lck 并检查目录所有者。若本应使用 MySQL，则缺少 {setting:database-kind all}=mysql。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'Error creating bean with name ''embeddedDumpService'' defined in URL'
@@ -271,7 +271,7 @@ patterns:
       topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start, most often because its settings for MySQL are wrong or missing', zh: 'Nacos 没有启动，最常见的原因是 MySQL 配置错误或缺失'}
-      cause: {en: 'db.num, db.url.0, db.user.0 or db.password.0 is not there or has a space, or the database does not answer.', zh: '缺少 db.num、db.url.0、db.user.0、db.password.0 或其中有空格，或数据库没有响应。'}
+      cause: {en: '{setting:db.num}, {setting:db.url.0}, {setting:db.user.0} or {setting:db.password.0} is not there or has a space, or the database does not answer.', zh: '缺少 {setting:db.num}、{setting:db.url.0}、{setting:db.user.0}、{setting:db.password.0} 或其中有空格，或数据库没有响应。'}
       remedy: {en: 'Read the last "Caused by" first. If there is none: correct them in conf/application.properties, in Docker MYSQL_SERVICE_HOST, MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_USER and MYSQL_SERVICE_PASSWORD. The error of the database is in logs/nacos-persistence.log or config-fatal.log.', zh: '请先看最后一个 Caused by。若没有：在 conf/application.properties 中改正；Docker 中为 MYSQL_SERVICE_HOST、MYSQL_SERVICE_DB_NAME、MYSQL_SERVICE_USER、MYSQL_SERVICE_PASSWORD。数据库错误见 logs/nacos-persistence.log 或 config-fatal.log。'}
       see: https://github.com/jeecgboot/JeecgBoot/issues/7731
     source: {class: 'Nacos', versions: 'all'}
@@ -293,7 +293,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos did not start, most often because the key for its login tokens is missing or too short', zh: 'Nacos 没有启动，最常见的原因是 token 密钥缺失或过短'}
       cause: {en: 'The key has to be Base64 text made of at least 32 bytes.', zh: '密钥必须是至少 32 字节内容的 Base64 文本。'}
-      remedy: {en: 'Read the last "Caused by" first. If there is none: set nacos.core.auth.plugin.nacos.token.secret.key (Docker: NACOS_AUTH_TOKEN) to the output of: openssl rand -base64 32. The same on all nodes.', zh: '请先看最后一个 Caused by。若没有：把 nacos.core.auth.plugin.nacos.token.secret.key（Docker 为 NACOS_AUTH_TOKEN）设为 openssl rand -base64 32 的输出，各节点一致。'}
+      remedy: {en: 'Read the last "Caused by" first. If there is none: set {setting:token-key} (Docker: NACOS_AUTH_TOKEN) to the output of: openssl rand -base64 32. The same on all nodes.', zh: '请先看最后一个 Caused by。若没有：把 {setting:token-key}（Docker 为 NACOS_AUTH_TOKEN）设为 openssl rand -base64 32 的输出，各节点一致。'}
     source: {class: 'Nacos', versions: '>=2.1'}
     samples:
       - line: 'Error creating bean with name ''jwtTokenManager'' defined in URL'
@@ -314,7 +314,7 @@ patterns:
       topics: [nacos]
       wraps: true
       title: {en: 'Nacos did not start: the part that reads the database failed', zh: 'Nacos 启动失败：读取数据库的模块出错'}
-      cause: {en: 'The database does not answer at db.url.0, refuses the user, or lacks the tables.', zh: 'db.url.0 的数据库无响应、拒绝登录或缺少表。'}
+      cause: {en: 'The database does not answer at {setting:db.url.0}, refuses the user, or lacks the tables.', zh: '{setting:db.url.0} 的数据库无响应、拒绝登录或缺少表。'}
       remedy: {en: 'Try from {this-host}: mysql -h db.example -P 3306 -u USER -p DATABASE -e "select count(*) from config_info". The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '在{this-host}执行 mysql -h db.example -P 3306 -u USER -p 库名 -e "select count(*) from config_info" 测试。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
       see: https://github.com/alibaba/nacos/issues/7868
     source: {class: 'DumpService', versions: 'all'}
@@ -335,7 +335,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos did not start: its embedded database failed', zh: 'Nacos 启动失败：内嵌数据库出错'}
       cause: {en: 'Another Nacos still runs in this directory, the disk is full, or data/ belongs to another user. In a cluster the nodes may not reach each other at port 7848.', zh: '该目录下已有 Nacos 在运行、磁盘已满或 data/ 属于其他用户。集群模式下也可能是节点间 7848 端口不通。'}
-      remedy: {en: 'Run ps -ef | grep nacos-server and df -h. If you have a MySQL, set spring.sql.init.platform=mysql: then this part is not used. The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '执行 ps -ef | grep nacos-server 和 df -h。若有 MySQL，设置 spring.sql.init.platform=mysql，就不会使用该模块。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
+      remedy: {en: 'Run ps -ef | grep nacos-server and df -h. If you have a MySQL, set {setting:database-kind}=mysql: then this part is not used. The last "Caused by" in logs/nacos.log (3.x: logs/startup.log) has the exact reason.', zh: '执行 ps -ef | grep nacos-server 和 df -h。若有 MySQL，设置 {setting:database-kind}=mysql，就不会使用该模块。 具体原因见 logs/nacos.log（3.x 为 logs/startup.log）中最后一个 “Caused by”。'}
       see: https://github.com/alibaba/nacos/issues/10603
     source: {class: 'EmbeddedDumpService', versions: 'all'}
     samples:

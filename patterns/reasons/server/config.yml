@@ -8,7 +8,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos failed while it saved a configuration to its database', zh: 'Nacos 向数据库保存配置时失败'}
       cause: {en: 'The column encrypted_data_key must not be empty, and Nacos 2.0 does not fill it. Nacos then tries to update the configuration and finds none.', zh: 'encrypted_data_key 列不允许为空，而 Nacos 2.0 不写入该列。随后 Nacos 改为更新该配置，却找不到它。'}
-      remedy: {en: 'Read the error of the database in logs/config-fatal.log. If it names encrypted_data_key, run in MySQL: ALTER TABLE config_info MODIFY encrypted_data_key text; and the same for his_config_info. Otherwise compare all columns with the schema of the installed version (MySQL: conf/mysql-schema.sql; other databases: the file of their plugin).', zh: '在 logs/config-fatal.log 中查看数据库的报错。若提到 encrypted_data_key，请在 MySQL 中执行 ALTER TABLE config_info MODIFY encrypted_data_key text; 并对 his_config_info 做同样修改。否则对照所装版本的建表脚本（MySQL：conf/mysql-schema.sql；其他数据库：其插件自带的脚本）检查各列。'}
+      remedy: {en: 'Read the error of the database in logs/config-fatal.log. If it names encrypted_data_key, run in MySQL: ALTER TABLE config_info MODIFY encrypted_data_key text; and the same for his_config_info. Otherwise compare all columns with the schema of the installed version (MySQL: conf/{setting:mysql-schema}; other databases: the file of their plugin).', zh: '在 logs/config-fatal.log 中查看数据库的报错。若提到 encrypted_data_key，请在 MySQL 中执行 ALTER TABLE config_info MODIFY encrypted_data_key text; 并对 his_config_info 做同样修改。否则对照所装版本的建表脚本（MySQL：conf/{setting:mysql-schema}；其他数据库：其插件自带的脚本）检查各列。'}
       see: https://github.com/alibaba/nacos/issues/8079
     source: {class: 'ExternalStoragePersistServiceImpl, ExternalConfigInfoPersistServiceImpl', versions: '2.0–2.2'}
     samples:
@@ -23,7 +23,7 @@ patterns:
       severity: warning
       title: {en: 'the configuration {name} was not saved: the database refused it', zh: '配置 {name} 没有保存：数据库拒绝写入'}
       cause: {en: 'Nacos could not add it, then tried to update it and found none. Usually a column of config_info does not fit this version, or the datasource plugin is for another version.', zh: 'Nacos 新增失败后改为更新，却找不到该配置。多因 config_info 的某列或数据源插件与当前版本不匹配。'}
-      remedy: {en: 'logs/config-fatal.log has the database error. Compare the tables with the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin), above all the column encrypted_data_key, which needs a default or has to allow NULL.', zh: '数据库的原始报错见 logs/config-fatal.log。对照所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）检查表结构，尤其是 encrypted_data_key 列：必须有默认值或允许为 NULL。'}
+      remedy: {en: 'logs/config-fatal.log has the database error. Compare the tables with the schema of the installed version (MySQL: conf/{setting:mysql-schema}; Derby: conf/{setting:derby-schema}; other databases: the file of their plugin), above all the column encrypted_data_key, which needs a default or has to allow NULL.', zh: '数据库的原始报错见 logs/config-fatal.log。对照所装版本的建表脚本（MySQL：conf/{setting:mysql-schema}；Derby：conf/{setting:derby-schema}；其他数据库：其插件自带的脚本）检查表结构，尤其是 encrypted_data_key 列：必须有默认值或允许为 NULL。'}
     source: {class: 'ExternalConfigInfoPersistServiceImpl', versions: '>=2.2.0'}
     samples:
       - line: 'expected config info[dataid:app.yaml, group:DEFAULT_GROUP, tenent:] but not found.'
@@ -128,8 +128,8 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'Nacos does not reach the member {peer}', zh: 'Nacos 无法访问成员 {peer}'}
       cause: {en: 'Nacos up to 1.2 checks each member every 5 s. A single server checks itself, at the address that it had when it started. While this fails, clients do not get changed configurations.', zh: '1.2 及之前的 Nacos 每 5 秒检查一次各成员。单机节点按启动时的地址检查自己。检查失败期间，客户端收不到配置变更。'}
-      remedy: {en: 'While this lasts, the clients of that member get no changed configurations. If it is another node, start it or take it out of cluster.conf. A single server checks itself: if the machine has another address now, restart Nacos, and set a fixed one with nacos.inetutils.ip-address. Otherwise try curl http://{peer}/nacos/v1/cs/health on this machine, and look for a proxy, firewall or VPN.', zh: '在此期间，该成员的客户端收不到配置变更。若它是另一个节点，请启动它或将其从 cluster.conf 中移除。单机服务端检查的是自己：若机器地址已变，请重启 Nacos，并用 nacos.inetutils.ip-address 固定地址。否则在本机执行 curl http://{peer}/nacos/v1/cs/health，并检查代理、防火墙或 VPN。'}
-      in-cluster: {en: 'While this lasts, the clients of that member get no changed configurations. If it is another node, start it or take it out of cluster.conf. Otherwise try curl http://{peer}/nacos/v1/cs/health on this machine, and look for a proxy, firewall or VPN.', zh: '在此期间，该成员的客户端收不到配置变更。若它是另一个节点，请启动它或将其从 cluster.conf 中移除。否则在本机执行 curl http://{peer}/nacos/v1/cs/health，并检查代理、防火墙或 VPN。'}
+      remedy: {en: 'While this lasts, the clients of that member get no changed configurations. If it is another node, {if !pod}start it{/}{if pod}find out why its pod is not ready,{/} or take it out of cluster.conf. A single server checks itself: if the machine has another address now, restart Nacos, and set a fixed one with {setting:inetutils.ip-address}. Otherwise try curl http://{peer}{path:readiness} on this machine, and look for a proxy, firewall or VPN.', zh: '在此期间，该成员的客户端收不到配置变更。若它是另一个节点，请{if !pod}启动它{/}{if pod}查明其 Pod 未就绪的原因{/}或将其从 cluster.conf 中移除。单机服务端检查的是自己：若机器地址已变，请重启 Nacos，并用 {setting:inetutils.ip-address} 固定地址。否则在本机执行 curl http://{peer}{path:readiness}，并检查代理、防火墙或 VPN。'}
+      in-cluster: {en: 'While this lasts, the clients of that member get no changed configurations. If it is another node, {if !pod}start it{/}{if pod}find out why its pod is not ready,{/} or take it out of cluster.conf. Otherwise try curl http://{peer}{path:readiness} on this machine, and look for a proxy, firewall or VPN.', zh: '在此期间，该成员的客户端收不到配置变更。若它是另一个节点，请{if !pod}启动它{/}{if pod}查明其 Pod 未就绪的原因{/}或将其从 cluster.conf 中移除。否则在本机执行 curl http://{peer}{path:readiness}，并检查代理、防火墙或 VPN。'}
     source: {class: 'ServerListService', versions: 'all'}
     samples:
       - line: 'unhealthIp:10.0.0.7:8848, unhealthCount:13'
@@ -165,7 +165,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos could not count the configurations for its quotas', zh: 'Nacos 统计配置数量失败'}
       cause: {en: 'The database refused a statement; the lines below say why. Publishing continues without the check.', zh: '数据库拒绝了某条语句，原因见下方各行。发布配置不受影响，只是跳过了检查。'}
-      remedy: {en: 'If it happens often, check that the tables group_capacity and tenant_capacity are there as in conf/mysql-schema.sql, or set isManageCapacity=false.', zh: '若经常出现，确认 group_capacity 和 tenant_capacity 表与 conf/mysql-schema.sql 一致，或设置 isManageCapacity=false。'}
+      remedy: {en: 'If it happens often, check that the tables group_capacity and tenant_capacity are there as in conf/{setting:mysql-schema}, or set isManageCapacity=false.', zh: '若经常出现，确认 group_capacity 和 tenant_capacity 表与 conf/{setting:mysql-schema} 一致，或设置 isManageCapacity=false。'}
       wraps: true
     source: {class: 'Nacos', versions: 'all'}
     samples:
@@ -181,7 +181,7 @@ patterns:
       severity: notice
       title: {en: 'the setting nacos.config.retention.days is not a number', zh: '配置项 nacos.config.retention.days 不是数字'}
       cause: {en: 'Nacos uses 30 days instead.', zh: 'Nacos 改用 30 天。'}
-      remedy: {en: 'Write a number without a unit, e.g. nacos.config.retention.days=30', zh: '填写不带单位的数字，例如 nacos.config.retention.days=30'}
+      remedy: {en: 'Write a number without a unit, e.g. {setting:config.retention.days}=30', zh: '填写不带单位的数字，例如 {setting:config.retention.days}=30'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'ERROR read nacos.config.retention.days wrong'
@@ -233,7 +233,7 @@ patterns:
     trouble:
       severity: notice
       title: {en: 'a login by the directory (LDAP) failed', zh: '通过目录服务（LDAP）登录失败'}
-      cause: {en: 'The lines below say why: mostly a wrong password, or a wrong nacos.core.auth.ldap.* setting if nobody can log in.', zh: '原因见下方各行：多为密码错误；若所有人都无法登录，则是 nacos.core.auth.ldap.* 配置有误。'}
+      cause: {en: 'The lines below say why: mostly a wrong password, or a wrong {setting:ldap}.* setting if nobody can log in.', zh: '原因见下方各行：多为密码错误；若所有人都无法登录，则是 {setting:ldap}.* 配置有误。'}
       remedy: {en: 'Test the same user: ldapsearch -x -H ldap://ldap.example:389 -D USER-DN -W -b BASE-DN', zh: '用同一用户测试：ldapsearch -x -H ldap://主机:389 -D 用户DN -W -b 根DN'}
       unless: [application]
       wraps: true
@@ -247,8 +247,8 @@ patterns:
       severity: warning
       unless: [application]
       title: {en: 'the directory (LDAP) does not answer or closes the connection', zh: '目录服务（LDAP）没有响应或关闭了连接'}
-      cause: {en: 'The address or port is wrong, a firewall is in the way, or it is busy. Nacos waits nacos.core.auth.ldap.timeout (3000 ms).', zh: '地址或端口有误、被防火墙拦截或服务繁忙。Nacos 的等待时间为 nacos.core.auth.ldap.timeout（3000 毫秒）。'}
-      remedy: {en: 'nc -vz HOST 389. Port 636 needs ldaps:// in nacos.core.auth.ldap.url.', zh: '测试 nc -vz 主机 389。使用 636 端口时，nacos.core.auth.ldap.url 需写 ldaps://。'}
+      cause: {en: 'The address or port is wrong, a firewall is in the way, or it is busy. Nacos waits {setting:ldap.timeout} (3000 ms).', zh: '地址或端口有误、被防火墙拦截或服务繁忙。Nacos 的等待时间为 {setting:ldap.timeout}（3000 毫秒）。'}
+      remedy: {en: 'nc -vz HOST 389. Port 636 needs ldaps:// in {setting:ldap.url}.', zh: '测试 nc -vz 主机 389。使用 636 端口时，{setting:ldap.url} 需写 ldaps://。'}
     source: {class: 'LDAP', versions: 'all'}
     samples:
       - line: 'java.lang.RuntimeException: LDAP Service connect timeout'
@@ -341,7 +341,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos wanted to change a configuration that it does not find', zh: 'Nacos 要修改的配置在数据库中查不到'}
       cause: {en: 'The database refused to add it (most often because a table does not match this version), so Nacos tried to change it instead.', zh: '数据库拒绝新增（通常因表结构与当前版本不符），Nacos 随后尝试修改，却查不到该配置。'}
-      remedy: {en: 'Read logs/config-fatal.log for what the database said, and compare its tables with the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin).', zh: '在 logs/config-fatal.log 中查看数据库返回的信息，并对照所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）检查表结构。'}
+      remedy: {en: 'Read logs/config-fatal.log for what the database said, and compare its tables with the schema of the installed version (MySQL: conf/{setting:mysql-schema}; Derby: conf/{setting:derby-schema}; other databases: the file of their plugin).', zh: '在 logs/config-fatal.log 中查看数据库返回的信息，并对照所装版本的建表脚本（MySQL：conf/{setting:mysql-schema}；Derby：conf/{setting:derby-schema}；其他数据库：其插件自带的脚本）检查表结构。'}
     source: {class: 'Nacos', versions: '<=2.4.x'}
     samples:
       - line: 'java.lang.NullPointerException: Cannot invoke "com.alibaba.nacos.config.server.model.ConfigInfo.getAppName()" because "oldConfigInfo" is null'
@@ -353,7 +353,7 @@ patterns:
       severity: notice
       title: {en: 'the console could not publish a configuration; this message does not say why', zh: '控制台发布配置失败，该提示没有说明原因'}
       cause: {en: 'After an upgrade most often a column is missing in the database (encrypted_data_key since 2.1, config_info_gray since 2.5). Otherwise the database does not answer or is read-only.', zh: '升级之后最常见的原因是数据库缺少列或表（2.1 起 encrypted_data_key，2.5 起 config_info_gray），其次是数据库无响应或只读。'}
-      remedy: {en: 'Read the reason on the server: tail -n 100 logs/nacos.log logs/config-fatal.log. If it names a table or column, compare the tables with the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin).', zh: '在服务端查看原因：tail -n 100 logs/nacos.log logs/config-fatal.log。若提到表或列，对照所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）检查表结构。'}
+      remedy: {en: 'Read the reason on the server: tail -n 100 logs/nacos.log logs/config-fatal.log. If it names a table or column, compare the tables with the schema of the installed version (MySQL: conf/{setting:mysql-schema}; Derby: conf/{setting:derby-schema}; other databases: the file of their plugin).', zh: '在服务端查看原因：tail -n 100 logs/nacos.log logs/config-fatal.log。若提到表或列，对照所装版本的建表脚本（MySQL：conf/{setting:mysql-schema}；Derby：conf/{setting:derby-schema}；其他数据库：其插件自带的脚本）检查表结构。'}
       unless: [thrown]
       wraps: true
     source: {class: 'Nacos console', versions: 'all'}
@@ -581,7 +581,7 @@ patterns:
       severity: notice
       title: {en: 'a request about quotas lacks a parameter', zh: '容量接口缺少参数'}
       cause: {en: 'It has to name a group or a namespace, and for a change the new value.', zh: '需要指定分组或命名空间，修改时还要给出新值。'}
-      remedy: {en: 'curl -X POST ''http://127.0.0.1:8848/nacos/v1/cs/capacity?group=DEFAULT_GROUP&quota=500''', zh: '示例：curl -X POST ''http://127.0.0.1:8848/nacos/v1/cs/capacity?group=DEFAULT_GROUP&quota=500'''}
+      remedy: {en: '{on <3}curl -X POST ''http://127.0.0.1:8848{path:capacity}?group=DEFAULT_GROUP&quota=500''.{/} {on >=3}curl -X POST ''http://127.0.0.1:8848{path:capacity}?groupName=DEFAULT_GROUP&quota=500&accessToken=***''.{/}', zh: '{on <3}curl -X POST ''http://127.0.0.1:8848{path:capacity}?group=DEFAULT_GROUP&quota=500''。{/}{on >=3}curl -X POST ''http://127.0.0.1:8848{path:capacity}?groupName=DEFAULT_GROUP&quota=500&accessToken=***''。{/}'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '{"code":500,"message":"The parameter group and tenant cannot be empty at the same time","data":null}'
@@ -605,8 +605,8 @@ patterns:
     trouble:
       severity: notice
       title: {en: 'the version {name} is no longer in the history', zh: '历史版本 {name} 已不存在'}
-      cause: {en: 'Nacos deletes old versions after 30 days (nacos.config.retention.days).', zh: 'Nacos 会删除 30 天以前的历史版本（nacos.config.retention.days）。'}
-      remedy: {en: 'Look for it in a backup of the table his_config_info. To keep versions longer set nacos.config.retention.days=180 and restart.', zh: '可在 his_config_info 表的备份中查找。如需保留更久，设置 nacos.config.retention.days=180 并重启。'}
+      cause: {en: 'Nacos deletes old versions after 30 days ({setting:config.retention.days}).', zh: 'Nacos 会删除 30 天以前的历史版本（{setting:config.retention.days}）。'}
+      remedy: {en: 'Look for it in a backup of the table his_config_info. To keep versions longer set {setting:config.retention.days}=180 and restart.', zh: '可在 his_config_info 表的备份中查找。如需保留更久，设置 {setting:config.retention.days}=180 并重启。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'certain config history for nid = 42 not exist'
@@ -738,7 +738,7 @@ patterns:
       topics: [nacos]
       title: {en: 'a client watches more configurations or services than Nacos allows', zh: '客户端模糊监听的数量超过 Nacos 上限'}
       cause: {en: 'It watches by a pattern such as *, and too many names match, or there are too many patterns.', zh: '客户端使用 * 等模式监听，匹配的名称或模式数量过多。'}
-      remedy: {en: 'Watch by a narrower pattern, e.g. one group. On the server nacos.config.fuzzy.watch.max.pattern.count and nacos.config.fuzzy.watch.max.pattern.match.config.count raise the limits.', zh: '缩小匹配范围，例如限定分组。服务端可调大 nacos.config.fuzzy.watch.max.pattern.count 和 nacos.config.fuzzy.watch.max.pattern.match.config.count。'}
+      remedy: {en: 'Watch by a narrower pattern, e.g. one group. On the server {setting:config.fuzzy.watch.max.pattern.count} and {setting:config.fuzzy.watch.max.pattern.match.config.count} raise the limits.', zh: '缩小匹配范围，例如限定分组。服务端可调大 {setting:config.fuzzy.watch.max.pattern.count} 和 {setting:config.fuzzy.watch.max.pattern.match.config.count}。'}
     source: {class: 'Nacos', versions: '>=3.0.0'}
     samples:
       - line: '{"code":50310,"message":"fuzzy watch pattern over limit"}'
@@ -751,7 +751,7 @@ patterns:
       topics: [nacos]
       title: {en: 'a statement to the database of Nacos failed', zh: 'Nacos 执行数据库语句失败'}
       cause: {en: 'What the database said is in the log of the server. After an upgrade it is most often a missing column or table.', zh: '数据库返回的信息在服务端日志中，升级后通常是缺少列或表。'}
-      remedy: {en: 'Read logs/config-fatal.log on the server. If it names a table or column, compare the tables with the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin).', zh: '查看服务端 logs/config-fatal.log。若提到表或列，对照所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）检查表结构。'}
+      remedy: {en: 'Read logs/config-fatal.log on the server. If it names a table or column, compare the tables with the schema of the installed version (MySQL: conf/{setting:mysql-schema}; Derby: conf/{setting:derby-schema}; other databases: the file of their plugin).', zh: '查看服务端 logs/config-fatal.log。若提到表或列，对照所装版本的建表脚本（MySQL：conf/{setting:mysql-schema}；Derby：conf/{setting:derby-schema}；其他数据库：其插件自带的脚本）检查表结构。'}
       wraps: true
     source: {class: 'Nacos', versions: '>=2.2.0'}
     samples:
@@ -764,7 +764,7 @@ patterns:
       severity: warning
       title: {en: 'the database refuses a row of the history, so the configuration was not published', zh: '数据库拒绝写入历史记录，配置没有发布'}
       cause: {en: 'The table his_config_info does not fit this version, was converted from another database, or its counter is broken.', zh: 'his_config_info 表与当前版本不符、由其他数据库转换而来，或自增值异常。'}
-      remedy: {en: 'Rename the table his_config_info and create it again from conf/mysql-schema.sql: RENAME TABLE his_config_info TO his_config_info_old. Only the history is lost.', zh: '把 his_config_info 表重命名后用 conf/mysql-schema.sql 重建：RENAME TABLE his_config_info TO his_config_info_old，只会丢失历史记录。'}
+      remedy: {en: 'Rename the table his_config_info and create it again from conf/{setting:mysql-schema}: RENAME TABLE his_config_info TO his_config_info_old. Only the history is lost.', zh: '把 his_config_info 表重命名后用 conf/{setting:mysql-schema} 重建：RENAME TABLE his_config_info TO his_config_info_old，只会丢失历史记录。'}
       see: https://github.com/alibaba/nacos/issues/13082
     source: {class: 'Spring JDBC', versions: 'all'}
     samples:
@@ -778,7 +778,7 @@ patterns:
       wraps: true
       title: {en: 'a Nacos server failed while it opened its database or copied configurations from it', zh: 'Nacos 服务端在打开数据库或从中转储配置时失败'}
       cause: {en: 'The database does not answer, refuses the login, or lacks tables or columns of this version. The reason is in the last "Caused by".', zh: '数据库没有响应、拒绝登录，或缺少当前版本的表或列。具体原因见最后一个 Caused by。'}
-      remedy: {en: 'Read logs/config-fatal.log on the server. With an external database, log in by hand with db.url.0, db.user.0 and db.password.0 (in containers MYSQL_SERVICE_*). Then compare the tables with the schema of the installed version (MySQL: conf/mysql-schema.sql; Derby: conf/derby-schema.sql; other databases: the file of their plugin).', zh: '在服务端查看 logs/config-fatal.log。使用外部数据库时，用 db.url.0、db.user.0、db.password.0（容器中为 MYSQL_SERVICE_*）手工登录验证，再对照所装版本的建表脚本（MySQL：conf/mysql-schema.sql；Derby：conf/derby-schema.sql；其他数据库：其插件自带的脚本）检查表结构。'}
+      remedy: {en: 'Read logs/config-fatal.log on the server. With an external database, log in by hand with {setting:db.url.0}, {setting:db.user.0} and {setting:db.password.0} (in containers MYSQL_SERVICE_*). Then compare the tables with the schema of the installed version (MySQL: conf/{setting:mysql-schema}; Derby: conf/{setting:derby-schema}; other databases: the file of their plugin).', zh: '在服务端查看 logs/config-fatal.log。使用外部数据库时，用 {setting:db.url.0}、{setting:db.user.0}、{setting:db.password.0}（容器中为 MYSQL_SERVICE_*）手工登录验证，再对照所装版本的建表脚本（MySQL：conf/{setting:mysql-schema}；Derby：conf/{setting:derby-schema}；其他数据库：其插件自带的脚本）检查表结构。'}
     source: {class: 'Nacos', versions: 'all', basis: log}
     samples:
       - line: 'at com.alibaba.nacos.config.server.service.dump.ExternalDumpService.init(ExternalDumpService.java:52)'
@@ -806,7 +806,7 @@ patterns:
       severity: critical
       title: {en: 'the namespace public could not be converted for version 3', zh: 'public 命名空间迁移到 3.x 失败'}
       cause: {en: 'The database does not answer, lacks a table or column of this version (config_info_gray), or has a plugin of another version. An embedded database in a cluster may not have elected its leader yet. Lines with "[migrate]" in the logs of the server say which.', zh: '数据库没有响应、缺少当前版本的表或列（config_info_gray），或数据源插件版本不符。集群中的内嵌数据库也可能尚未选出 Leader。具体原因见服务端日志中带 [migrate] 的行。'}
-      remedy: {en: 'With an external database, check that it answers, that its tables match the schema of this version (MySQL: conf/mysql-schema.sql), and that any datasource plugin was made for this version. In a cluster with the embedded database, start all nodes together and check port 7848 between them. In 3.x nacos.config.namespace.compatible.mode=false skips the conversion of the public namespace; use it only if there are no configurations from 2.x.', zh: '使用外部数据库时，确认其可访问、表结构与当前版本的脚本一致（MySQL：conf/mysql-schema.sql），且数据源插件与当前版本匹配。使用内嵌数据库的集群请同时启动所有节点，并检查节点间的 7848 端口。3.x 可设置 nacos.config.namespace.compatible.mode=false 跳过 public 命名空间的迁移，仅适用于没有 2.x 遗留配置的情况。'}
+      remedy: {en: 'With an external database, check that it answers, that its tables match the schema of this version (MySQL: conf/{setting:mysql-schema}), and that any datasource plugin was made for this version. In a cluster with the embedded database, start all nodes together and check port 7848 between them. In 3.x {setting:config.namespace.compatible.mode}=false skips the conversion of the public namespace; use it only if there are no configurations from 2.x.', zh: '使用外部数据库时，确认其可访问、表结构与当前版本的脚本一致（MySQL：conf/{setting:mysql-schema}），且数据源插件与当前版本匹配。使用内嵌数据库的集群请同时启动所有节点，并检查节点间的 7848 端口。3.x 可设置 {setting:config.namespace.compatible.mode}=false 跳过 public 命名空间的迁移，仅适用于没有 2.x 遗留配置的情况。'}
       see: https://github.com/alibaba/nacos/issues/13488
     source: {class: 'ConfigMigrateService', versions: '>=3.0.0'}
     samples:
@@ -968,7 +968,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'the server could not read the configurations from its database', zh: '服务端未能从数据库读取配置'}
       cause: {en: 'The database does not answer, or its tables are those of another version. Clients get the configurations as they were read last.', zh: '数据库没有响应，或表结构属于其他版本。客户端拿到的是上次读取的配置。'}
-      remedy: {en: 'The exception below the line says which. Log in to the database of db.url.0 from {this-host}, and compare its tables with conf/mysql-schema.sql of the installed version.', zh: '具体原因见该行下方的异常。在{this-host}登录 db.url.0 指向的数据库，并对照所装版本的 conf/mysql-schema.sql 核对表结构。'}
+      remedy: {en: 'The exception below the line says which. Log in to the database of {setting:db.url.0} from {this-host}, and compare its tables with conf/{setting:mysql-schema} of the installed version.', zh: '具体原因见该行下方的异常。在{this-host}登录 {setting:db.url.0} 指向的数据库，并对照所装版本的 conf/{setting:mysql-schema} 核对表结构。'}
     source: {class: 'DumpService', versions: 'all'}
     samples:
       - line: 'Check changed gray configs error'
@@ -995,7 +995,7 @@ patterns:
       wraps: true
       title: {en: 'the Nacos server could not read the configurations from its database, so it did not start', zh: 'Nacos 服务端 无法从数据库读取配置，因此没有启动'}
       cause: {en: 'This line only wraps the real error. Most often the database does not answer, refuses the login, or lacks the tables of this version. With the embedded database it can be a missing raft leader or a bug of Nacos.', zh: '这一行只是外层异常。最常见的是数据库无响应、拒绝登录或表结构与版本不符；使用内嵌数据库时，也可能是 Raft 没有 Leader 或 Nacos 自身的缺陷。'}
-      remedy: {en: 'Read the next line and the last "Caused by": they name the error. With MySQL, try the login of db.url.0 from {this-host} and compare the tables with conf/mysql-schema.sql. With the embedded database in a cluster, read logs/alipay-jraft.log.', zh: '查看下一行和最后一个 Caused by，那里有具体错误。使用 MySQL 时，在{this-host}用 db.url.0 的账号登录验证，并对照 conf/mysql-schema.sql 核对表结构；集群使用内嵌数据库时查看 logs/alipay-jraft.log。'}
+      remedy: {en: 'Read the next line and the last "Caused by": they name the error. With MySQL, try the login of {setting:db.url.0} from {this-host} and compare the tables with conf/{setting:mysql-schema}. With the embedded database in a cluster, read logs/alipay-jraft.log.', zh: '查看下一行和最后一个 Caused by，那里有具体错误。使用 MySQL 时，在{this-host}用 {setting:db.url.0} 的账号登录验证，并对照 conf/{setting:mysql-schema} 核对表结构；集群使用内嵌数据库时查看 logs/alipay-jraft.log。'}
     source: {class: 'DumpService', versions: 'all', basis: log}
     samples:
       - line: 'com.alibaba.nacos.api.exception.NacosException: Nacos Server did not start because dumpservice bean construction failure :'

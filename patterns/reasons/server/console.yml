@@ -19,8 +19,8 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'the console is switched off on this node', zh: '本节点已关闭控制台'}
-      cause: {en: 'nacos.console.ui.enabled is false in its settings.', zh: '配置中 nacos.console.ui.enabled 为 false。'}
-      remedy: {en: 'Set nacos.console.ui.enabled=true in conf/application.properties and restart, or open the console of another node.', zh: '在 conf/application.properties 中设置 nacos.console.ui.enabled=true 并重启，或访问其他节点的控制台。'}
+      cause: {en: '{setting:console.ui.enabled} is false in its settings.', zh: '配置中 {setting:console.ui.enabled} 为 false。'}
+      remedy: {en: 'Set {setting:console.ui.enabled}=true in conf/application.properties and restart, or open the console of another node.', zh: '在 conf/application.properties 中设置 {setting:console.ui.enabled}=true 并重启，或访问其他节点的控制台。'}
     source: {class: 'Nacos console', versions: 'all'}
     samples:
       - line: '当前节点已关闭Nacos开源控制台使用，请修改application.properties中的nacos.console.ui.enabled参数为true打开开源控制台使用'
@@ -31,8 +31,8 @@ patterns:
       severity: notice
       topics: [nacos]
       title: {en: 'everybody can change this Nacos without a login', zh: '任何人无需登录即可修改此 Nacos'}
-      cause: {en: 'nacos.core.auth.enabled is false. Nacos works, but anyone who reaches its port can read all configurations with their passwords.', zh: 'nacos.core.auth.enabled 为 false。Nacos 可以正常工作，但能访问其端口的人都可以读取所有配置和其中的密码。'}
-      remedy: {en: 'First give all clients a password and a user name. Then set nacos.core.auth.enabled=true on all nodes (in containers NACOS_AUTH_ENABLE=true).', zh: '先为所有客户端配置用户名和密码，再在所有节点设置 nacos.core.auth.enabled=true（容器中为 NACOS_AUTH_ENABLE=true）。'}
+      cause: {en: '{setting:auth.enabled} is false. Nacos works, but anyone who reaches its port can read all configurations with their passwords.', zh: '{setting:auth.enabled} 为 false。Nacos 可以正常工作，但能访问其端口的人都可以读取所有配置和其中的密码。'}
+      remedy: {en: 'First give all clients a password and a user name. Then set {setting:auth.enabled}=true on all nodes (in containers NACOS_AUTH_ENABLE=true).', zh: '先为所有客户端配置用户名和密码，再在所有节点设置 {setting:auth.enabled}=true（容器中为 NACOS_AUTH_ENABLE=true）。'}
     source: {class: 'Nacos console', versions: 'all'}
     samples:
       - line: '当前集群没有开启鉴权，请参考文档开启鉴权~'
@@ -266,7 +266,7 @@ patterns:
       severity: warning
       title: {en: 'Tomcat refused the request with 400 before the program saw it', zh: '请求在到达程序之前就被 Tomcat 以 400 拒绝'}
       cause: {en: 'A header or the address is not valid. Between Nacos nodes it is usually the server identity: its key is sent as the name of a header. Other causes are a host name with an underscore and headers that are too large.', zh: '请求头或地址不合法。Nacos 节点之间通常是服务端身份标识的问题：其 key 会作为请求头名称发送。其他原因还有主机名含下划线、请求头过大。'}
-      remedy: {en: 'In a cluster let nacos.core.auth.server.identity.key (NACOS_AUTH_IDENTITY_KEY) have only letters and digits, no "=" or space, the same on all nodes. Try an IP address in place of the host name. The server that answered logs the exact reason, often only the first time (Nacos: logs/nacos.log).', zh: '集群中 nacos.core.auth.server.identity.key（NACOS_AUTH_IDENTITY_KEY）只用字母和数字，不要含 = 或空格，且各节点一致。试用 IP 代替主机名。返回响应的服务端会记录具体原因，通常只记录第一次（Nacos：logs/nacos.log）。'}
+      remedy: {en: 'In a cluster let {setting:auth.server.identity.key} (NACOS_AUTH_IDENTITY_KEY) have only letters and digits, no "=" or space, the same on all nodes. Try an IP address in place of the host name. The server that answered logs the exact reason, often only the first time (Nacos: logs/nacos.log).', zh: '集群中 {setting:auth.server.identity.key}（NACOS_AUTH_IDENTITY_KEY）只用字母和数字，不要含 = 或空格，且各节点一致。试用 IP 代替主机名。返回响应的服务端会记录具体原因，通常只记录第一次（Nacos：logs/nacos.log）。'}
       unless: [application]
       see: https://github.com/alibaba/nacos/issues/12782
     source: {class: 'Tomcat ErrorReportValve', versions: 'all'}
@@ -337,8 +337,8 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'the request has no login, and this API wants one', zh: '请求没有登录信息，而该接口要求登录'}
-      cause: {en: 'In Nacos 3.x the APIs for administration (/v3/admin, /v3/console) want one even if nacos.core.auth.enabled is false.', zh: 'Nacos 3.x 的管理接口（/v3/admin、/v3/console）即使 nacos.core.auth.enabled 为 false 也要求登录。'}
-      remedy: {en: 'Get a token by /nacos/v3/auth/user/login and send it as header accessToken. Or use /nacos/v3/client, which clients use.', zh: '通过 /nacos/v3/auth/user/login 获取令牌，并放入请求头 accessToken；或改用客户端接口 /nacos/v3/client。'}
+      cause: {en: 'In Nacos 3.x the APIs for administration (/v3/admin, /v3/console) want one even if {setting:auth.enabled} is false.', zh: 'Nacos 3.x 的管理接口（/v3/admin、/v3/console）即使 {setting:auth.enabled} 为 false 也要求登录。'}
+      remedy: {en: '{if >=3}Get a token by {path:login} and send it as header accessToken. Or use /nacos/v3/client, which clients use.{/}', zh: '{if >=3}通过 {path:login} 获取令牌，并放入请求头 accessToken；或改用客户端接口 /nacos/v3/client。{/}'}
       unless: [unattributed]
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
@@ -351,7 +351,7 @@ patterns:
       topics: [peer]
       title: {en: 'the console gets no valid answer from the server {peer}', zh: '控制台未能从服务端 {peer} 得到正常响应'}
       cause: {en: 'The text after "last errMsg" is what the server said. If there is no such text, the server did not answer at all.', zh: '“last errMsg” 之后是服务端返回的内容；若没有，则服务端完全没有响应。'}
-      remedy: {en: 'If the console runs separately, list the servers in its conf/cluster.conf. Give it the same nacos.core.auth.server.identity.key and .value as the servers have, and their context path in nacos.console.remote.server.context-path.', zh: '独立部署的控制台需在其 conf/cluster.conf 中列出服务端，并使用与服务端相同的 nacos.core.auth.server.identity.key 和 .value，以及用 nacos.console.remote.server.context-path 指定服务端的上下文路径。'}
+      remedy: {en: 'If the console runs separately, list the servers in its conf/cluster.conf. Give it the same {setting:auth.server.identity.key} and .value as the servers have, and their context path in nacos.console.remote.server.context-path.', zh: '独立部署的控制台需在其 conf/cluster.conf 中列出服务端，并使用与服务端相同的 {setting:auth.server.identity.key} 和 .value，以及用 nacos.console.remote.server.context-path 指定服务端的上下文路径。'}
       see: https://github.com/alibaba/nacos/issues/13950
     source: {class: 'ClientHttpProxy', versions: '>=3.0.0'}
     samples:
@@ -426,7 +426,7 @@ patterns:
       group: password-wrong
       title: {en: 'a login was refused: the name or the password is wrong', zh: '登录被拒绝：用户名或密码错误'}
       cause: {en: 'Since 2.4.0 Nacos has no built-in password. You set one at the first login.', zh: 'Nacos 2.4.0 起不再有默认密码，需在首次登录时设置。'}
-      remedy: {en: 'If this is the login of your own application, check its user there. For the console of Nacos the default before 2.4 is nacos/nacos; with MySQL the table users must have that user. Later, if no password was set yet, run: curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***" (2.4 and 2.5: /nacos/v1/auth/users/admin). An old page may also be at fault: Ctrl+Shift+R.', zh: '若是应用自己的登录，请在应用中检查该用户。若是 Nacos 控制台：2.4 以前默认为 nacos/nacos，使用 MySQL 时 users 表中须有该用户。之后的版本尚未设置密码时，执行 curl -X POST "http://HOST:8848/nacos/v3/auth/user/admin" -d "password=***"（2.4 和 2.5 为 /nacos/v1/auth/users/admin）。也可能是页面缓存，按 Ctrl+Shift+R。'}
+      remedy: {en: 'If this is the login of your own application, check its user there. For the console of Nacos the default before 2.4 is nacos/nacos; with MySQL the table users must have that user. Later, if no password was set yet, run: curl -X POST "http://HOST:8848{path:first-password}" -d "password=***". An old page may also be at fault: Ctrl+Shift+R.', zh: '若是应用自己的登录，请在应用中检查该用户。若是 Nacos 控制台：2.4 以前默认为 nacos/nacos，使用 MySQL 时 users 表中须有该用户。之后的版本尚未设置密码时，执行 curl -X POST "http://HOST:8848{path:first-password}" -d "password=***"。也可能是页面缓存，按 Ctrl+Shift+R。'}
       last-resort: {risk: data, en: 'if nobody can log in any more, delete the user from the tables users and roles, and set a new one at once.', zh: '忘记密码时，从 users 和 roles 表中删除该用户，并立即设置新密码。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/14612

@@ -46,7 +46,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the context path has to begin with / and must not end with it', zh: '上下文路径必须以 / 开头，且不能以 / 结尾'}
-      cause: {en: 'The setting is server.servlet.contextPath on Nacos 1.x and 2.x, nacos.server.contextPath on 3.x, and SERVER_SERVLET_CONTEXTPATH in containers.', zh: 'Nacos 1.x、2.x 中为 server.servlet.contextPath，3.x 中为 nacos.server.contextPath，容器中为 SERVER_SERVLET_CONTEXTPATH。'}
+      cause: {en: 'The setting is server.servlet.contextPath on Nacos 1.x and 2.x, {setting:server.contextPath} on 3.x, and SERVER_SERVLET_CONTEXTPATH in containers.', zh: 'Nacos 1.x、2.x 中为 server.servlet.contextPath，3.x 中为 {setting:server.contextPath}，容器中为 SERVER_SERVLET_CONTEXTPATH。'}
       remedy: {en: 'Write /nacos. For no path at all leave the value empty, not "/". Clients then need the same contextPath.', zh: '填写 /nacos。若不需要路径，值留空而不是写 /。客户端的 contextPath 需保持一致。'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
@@ -327,7 +327,7 @@ patterns:
       title: {en: 'Nacos refuses the instance because its metadata is too long', zh: '实例的元数据过长，被 Nacos 拒绝'}
       cause: {en: 'Since 2.3 servers limit all keys and values together, by default to 1024 characters. Dubbo interfaces with many methods often exceed that.', zh: '2.3 起服务端限制所有 key 和 value 的总长度，默认 1024 个字符。方法较多的 Dubbo 接口经常超限。'}
       remedy: {en: 'Shorten the metadata (1024 characters in total by default). Or raise the limit on all servers with the variable NACOS_NAMING_SERVICE_METADATA_LENGTH (2.4.1 and later).', zh: '缩短元数据（默认总长 1024 个字符），或在所有服务端用环境变量 NACOS_NAMING_SERVICE_METADATA_LENGTH 调大上限（2.4.1 及以上）。'}
-      last-resort: {risk: security, en: 'set nacos.core.param.check.enabled=false on all servers, which turns off all parameter checks.', zh: '在所有服务端设置 nacos.core.param.check.enabled=false，这会关闭全部参数校验。'}
+      last-resort: {risk: security, en: 'set {setting:param.check.enabled}=false on all servers, which turns off all parameter checks.', zh: '在所有服务端设置 {setting:param.check.enabled}=false，这会关闭全部参数校验。'}
       see: https://github.com/alibaba/nacos/issues/12466
     source: {class: 'DefaultParamChecker', versions: '>=2.3.0'}
     samples:
@@ -342,7 +342,7 @@ patterns:
       title: {en: 'Nacos refuses the parameter {name}: it is too long', zh: '参数 {name} 过长，被 Nacos 拒绝'}
       cause: {en: 'Since 2.3 servers check the length of names.', zh: '2.3 起服务端会校验名称长度。'}
       remedy: {en: 'Shorten it to the length at the end of the line.', zh: '缩短到该行末尾给出的长度以内。'}
-      last-resort: {risk: security, en: 'set nacos.core.param.check.enabled=false on all servers, which turns off all parameter checks.', zh: '在所有服务端设置 nacos.core.param.check.enabled=false，这会关闭全部参数校验。'}
+      last-resort: {risk: security, en: 'set {setting:param.check.enabled}=false on all servers, which turns off all parameter checks.', zh: '在所有服务端设置 {setting:param.check.enabled}=false，这会关闭全部参数校验。'}
     source: {class: 'DefaultParamChecker', versions: '>=2.3.0'}
     samples:
       - line: 'Param ''namespaceId/tenant'' is illegal, the param length should not exceed 64.'
@@ -369,7 +369,7 @@ patterns:
       title: {en: 'Nacos refuses the parameter {name}: it has characters that are not allowed', zh: '参数 {name} 含有不允许的字符，被 Nacos 拒绝'}
       cause: {en: 'Since 2.3 servers check names. Chinese characters and spaces are never allowed; groups, dataIds and clusters allow letters, digits, - and _. Groups and dataIds also allow . and :', zh: '2.3 起服务端会检查名称。不允许中文和空格；group、dataId 和 cluster 只能包含字母、数字、- 和 _，前两者还可以包含 . 和 :。'}
       remedy: {en: 'Look for spaces, Chinese characters or an unfilled placeholder in the value, and rename it.', zh: '检查该值是否含空格、中文或未替换的占位符，并改名。'}
-      last-resort: {risk: security, en: 'set nacos.core.param.check.enabled=false on all servers, which turns off all parameter checks.', zh: '在所有服务端设置 nacos.core.param.check.enabled=false，这会关闭全部参数校验。'}
+      last-resort: {risk: security, en: 'set {setting:param.check.enabled}=false on all servers, which turns off all parameter checks.', zh: '在所有服务端设置 {setting:param.check.enabled}=false，这会关闭全部参数校验。'}
     source: {class: 'DefaultParamChecker', versions: '>=2.3.0'}
     samples:
       - line: 'errMsg: Param ''serviceName'' is illegal, illegal characters should not appear in the param.'
@@ -383,7 +383,7 @@ patterns:
       severity: warning
       title: {en: 'a request lacks the parameter {name}', zh: '请求缺少参数 {name}'}
       cause: {en: 'The caller did not send it, or sent it as JSON to a server that reads only URL parameters and form fields, as Nacos does.', zh: '调用方没有发送该参数，或以 JSON 形式发送。Nacos 从 URL 或表单字段读取参数。'}
-      remedy: {en: 'Send it in the URL or as a form: @RequestParam does not read JSON. {server-only}On a Nacos server that is e.g. curl -X POST "http://HOST:8848/nacos/v1/cs/configs" -d "dataId=…&group=…&content=…". In 3.x some names changed: group is groupName, tenant is namespaceId. A configuration of more than 2 MB arrives without any parameter: set server.tomcat.max-http-form-post-size=10MB, or split it.', zh: '把参数放在 URL 或表单中，@RequestParam 不读取 JSON。{server-only}在 Nacos 服务端，例如 curl -X POST "http://HOST:8848/nacos/v1/cs/configs" -d "dataId=…&group=…&content=…"。3.x 中部分参数改名：group 为 groupName，tenant 为 namespaceId。超过 2 MB 的配置到达时会丢失所有参数：设置 server.tomcat.max-http-form-post-size=10MB，或拆分配置。'}
+      remedy: {en: 'Send it in the URL or as a form: @RequestParam does not read JSON. {server-only}On a Nacos server that is e.g. curl -X POST "http://HOST:8848{path:publish-config}" -d "dataId=…&group=…&content=…". {if >=3}In 3.x some names changed: group is groupName, tenant is namespaceId.{/} A configuration of more than 2 MB arrives without any parameter: set server.tomcat.max-http-form-post-size=10MB, or split it.', zh: '把参数放在 URL 或表单中，@RequestParam 不读取 JSON。{server-only}在 Nacos 服务端，例如 curl -X POST "http://HOST:8848{path:publish-config}" -d "dataId=…&group=…&content=…"。{if >=3}3.x 中部分参数改名：group 为 groupName，tenant 为 namespaceId。{/}超过 2 MB 的配置到达时会丢失所有参数：设置 server.tomcat.max-http-form-post-size=10MB，或拆分配置。'}
     source: {class: 'Spring MVC, ConfigForm', versions: 'all'}
     samples:
       - line: 'caused: Required String parameter ''dataId'' is not present;'
@@ -432,7 +432,7 @@ patterns:
       severity: notice
       title: {en: 'a request used {name} where the server wants another method', zh: '请求方法 {name} 不被该路径支持'}
       cause: {en: 'A browser always sends GET, and some paths of Nacos accept only POST, PUT or DELETE. A path from another version causes the same error.', zh: '浏览器只发送 GET，而 Nacos 的部分接口只接受 POST、PUT 或 DELETE。路径属于其他版本时也会这样。'}
-      remedy: {en: 'Compare method and path with the API of the installed version, e.g. curl -X POST "http://HOST:8848/nacos/v1/auth/login" -d "username=…&password=***". In your own application compare the method with the mapping of the controller.', zh: '对照所装版本的接口文档检查方法和路径，例如 curl -X POST "http://HOST:8848/nacos/v1/auth/login" -d "username=…&password=***"。自己的应用：将请求方法与 Controller 的映射对比。'}
+      remedy: {en: 'Compare method and path with the API of the installed version, e.g. curl -X POST "http://HOST:8848{path:login}" -d "username=…&password=***". In your own application compare the method with the mapping of the controller.', zh: '对照所装版本的接口文档检查方法和路径，例如 curl -X POST "http://HOST:8848{path:login}" -d "username=…&password=***"。自己的应用：将请求方法与 Controller 的映射对比。'}
     source: {class: 'Spring MVC', versions: 'all'}
     samples:
       - line: 'org.springframework.web.HttpRequestMethodNotSupportedException: Request method ''GET'' not supported'
@@ -508,7 +508,7 @@ patterns:
       follows: [reasons.port-taken]
       title: {en: 'the web server does not start because port {port} is taken', zh: '端口 {port} 被占用，Web 服务器无法启动'}
       cause: {en: 'An earlier run of the program is still there, or another program uses the port. 8080 is the default of Spring Boot, and also of the console of Nacos 3.x.', zh: '该程序上次启动的进程仍在运行，或端口被其他程序占用。8080 是 Spring Boot 的默认端口，也是 Nacos 3.x 控制台的默认端口。'}
-      remedy: {en: 'Find the process that listens on the port (ss -ltnp; Windows: netstat -ano). If it is this application, which was started twice, the first one still runs. Otherwise stop it, or give the application another server.port. If you set another port in Nacos, that configuration was not loaded. If Windows shows no process, the port may be reserved: netsh int ipv4 show excludedportrange protocol=tcp. {server-only}On a Nacos server of 3.x remove server.port and set nacos.console.port or nacos.server.main.port.', zh: '查看谁在监听（ss -ltnp；Windows：netstat -ano）。若是本应用被重复启动，则先启动的那个仍在运行；否则结束该进程，或为应用另设 server.port。若已在 Nacos 中配置了别的端口，说明该配置未被加载。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp。{server-only}在 Nacos 服务端，3.x 请去掉 server.port，改设 nacos.console.port 或 nacos.server.main.port。'}
+      remedy: {en: 'Find the process that listens on the port (ss -ltnp; Windows: netstat -ano). If it is this application, which was started twice, the first one still runs. Otherwise stop it, or give the application another server.port. If you set another port in Nacos, that configuration was not loaded. If Windows shows no process, the port may be reserved: netsh int ipv4 show excludedportrange protocol=tcp. {server-only}On a Nacos server of 3.x remove server.port and set {setting:console.port} or {setting:server.main.port}.', zh: '查看谁在监听（ss -ltnp；Windows：netstat -ano）。若是本应用被重复启动，则先启动的那个仍在运行；否则结束该进程，或为应用另设 server.port。若已在 Nacos 中配置了别的端口，说明该配置未被加载。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp。{server-only}在 Nacos 服务端，3.x 请去掉 server.port，改设 {setting:console.port} 或 {setting:server.main.port}。'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: 'Web server failed to start. Port 8080 was already in use.'

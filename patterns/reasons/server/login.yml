@@ -7,8 +7,8 @@ patterns:
       severity: warning
       topics: [nacos]
       title: {en: 'Nacos failed while it checked a login, usually because it has no secret key for its tokens', zh: 'Nacos 校验登录时出错，通常是未配置令牌密钥'}
-      cause: {en: 'A client or the console logs in while nacos.core.auth.enabled is false. 2.2.0.1 to 2.2.3 need the key for that too.', zh: 'nacos.core.auth.enabled 为 false 时仍有客户端或控制台登录，而 2.2.0.1 到 2.2.3 此时也需要密钥。'}
-      remedy: {en: 'Set nacos.core.auth.plugin.nacos.token.secret.key in conf/application.properties of all nodes (openssl rand -base64 48; in containers NACOS_AUTH_TOKEN) and restart. 2.3.0 and later do not need it with logins off.', zh: '在所有节点的 conf/application.properties 中设置 nacos.core.auth.plugin.nacos.token.secret.key（用 openssl rand -base64 48 生成；容器中为 NACOS_AUTH_TOKEN）并重启。2.3.0 及以后关闭鉴权时不再需要。'}
+      cause: {en: 'A client or the console logs in while {setting:auth.enabled} is false. 2.2.0.1 to 2.2.3 need the key for that too.', zh: '{setting:auth.enabled} 为 false 时仍有客户端或控制台登录，而 2.2.0.1 到 2.2.3 此时也需要密钥。'}
+      remedy: {en: 'Set {setting:token-key} in conf/application.properties of all nodes (openssl rand -base64 48; in containers NACOS_AUTH_TOKEN) and restart. 2.3.0 and later do not need it with logins off.', zh: '在所有节点的 conf/application.properties 中设置 {setting:token-key}（用 openssl rand -base64 48 生成；容器中为 NACOS_AUTH_TOKEN）并重启。2.3.0 及以后关闭鉴权时不再需要。'}
       see: https://github.com/alibaba/nacos/issues/10677
     source: {class: 'JwtTokenManager', versions: '2.2.0.1–2.2.3'}
     samples:
@@ -21,8 +21,8 @@ patterns:
       severity: warning
       topics: [nacos]
       title: {en: 'logins fail: Nacos has no secret key for its tokens', zh: '登录失败：Nacos 没有配置令牌密钥'}
-      cause: {en: 'A client or the console logs in while nacos.core.auth.enabled is false. 2.2.0.1 to 2.2.3 need the key for that too.', zh: 'nacos.core.auth.enabled 为 false 时仍有客户端或控制台登录，而 2.2.0.1 到 2.2.3 此时也需要密钥。'}
-      remedy: {en: 'Set nacos.core.auth.plugin.nacos.token.secret.key in conf/application.properties of all nodes (openssl rand -base64 48; in containers NACOS_AUTH_TOKEN) and restart. 2.3.0 and later do not need it with logins off.', zh: '在所有节点的 conf/application.properties 中设置 nacos.core.auth.plugin.nacos.token.secret.key（用 openssl rand -base64 48 生成；容器中为 NACOS_AUTH_TOKEN）并重启。2.3.0 及以后关闭鉴权时不再需要。'}
+      cause: {en: 'A client or the console logs in while {setting:auth.enabled} is false. 2.2.0.1 to 2.2.3 need the key for that too.', zh: '{setting:auth.enabled} 为 false 时仍有客户端或控制台登录，而 2.2.0.1 到 2.2.3 此时也需要密钥。'}
+      remedy: {en: 'Set {setting:token-key} in conf/application.properties of all nodes (openssl rand -base64 48; in containers NACOS_AUTH_TOKEN) and restart. 2.3.0 and later do not need it with logins off.', zh: '在所有节点的 conf/application.properties 中设置 {setting:token-key}（用 openssl rand -base64 48 生成；容器中为 NACOS_AUTH_TOKEN）并重启。2.3.0 及以后关闭鉴权时不再需要。'}
       see: https://github.com/alibaba/nacos/issues/10848
     source: {class: 'JwtTokenManager', versions: '2.2.0.1–2.2.3'}
     samples:
@@ -65,7 +65,7 @@ patterns:
       unless: [application]
       title: {en: 'the directory (LDAP) knows the user, but the password is wrong', zh: '目录服务（LDAP）中有该用户，但密码错误'}
       cause: {en: 'The directory refused either the person who logs in, or the account that Nacos uses to search it.', zh: '错误的可能是登录者的密码，也可能是 Nacos 查询目录所用账号的密码。'}
-      remedy: {en: 'If nobody can log in, correct nacos.core.auth.ldap.userDn and .password in conf/application.properties and restart. Otherwise the person has to try again.', zh: '若所有人都无法登录，修正 conf/application.properties 中的 nacos.core.auth.ldap.userDn 和 nacos.core.auth.ldap.password，然后重启；否则请该用户重新输入密码。'}
+      remedy: {en: 'If nobody can log in, correct {setting:ldap.userDn} and {setting:ldap.password} in conf/application.properties and restart. Otherwise the person has to try again.', zh: '若所有人都无法登录，修正 conf/application.properties 中的 {setting:ldap.userDn} 和 {setting:ldap.password}，然后重启；否则请该用户重新输入密码。'}
     source: {class: 'Active Directory', versions: 'all'}
     samples:
       - line: '[LDAP: error code 49 - 80090308: LdapErr: DSID-0C090569, comment: AcceptSecurityContext error, data 52e, v4563]'
@@ -78,7 +78,7 @@ patterns:
       unless: [application]
       title: {en: 'the directory (LDAP) does not know the user', zh: '目录服务（LDAP）中没有该用户'}
       cause: {en: 'Active Directory wants user@domain or the whole name (CN=…,OU=…,DC=…), not the short name alone.', zh: 'Active Directory 需要 用户@域名 或完整名称（CN=…,OU=…,DC=…），而不只是短用户名。'}
-      remedy: {en: 'Write nacos.core.auth.ldap.userDn as admin@example.com, and set nacos.core.auth.ldap.filter.prefix=sAMAccountName.', zh: '把 nacos.core.auth.ldap.userDn 写成 admin@example.com，并设置 nacos.core.auth.ldap.filter.prefix=sAMAccountName。'}
+      remedy: {en: 'Write {setting:ldap.userDn} as admin@example.com, and set {setting:ldap.filter.prefix}=sAMAccountName.', zh: '把 {setting:ldap.userDn} 写成 admin@example.com，并设置 {setting:ldap.filter.prefix}=sAMAccountName。'}
     source: {class: 'Active Directory', versions: 'all'}
     samples:
       - line: 'javax.naming.AuthenticationException: [LDAP: error code 49 - 80090308: LdapErr: DSID-0C090569, comment: AcceptSecurityContext error, data 525, v4563]'
@@ -116,7 +116,7 @@ patterns:
       unless: [unattributed]
       title: {en: 'Nacos searches the directory (LDAP) without having logged in', zh: 'Nacos 未登录就查询目录服务（LDAP）'}
       cause: {en: 'The directory lets nobody search anonymously, and no account for it is set.', zh: '目录服务不允许匿名查询，而没有配置查询所用的账号。'}
-      remedy: {en: 'Set nacos.core.auth.ldap.userDn and nacos.core.auth.ldap.password in conf/application.properties to an account that may read, and restart.', zh: '在 conf/application.properties 中填写有读取权限的账号（nacos.core.auth.ldap.userDn 和 nacos.core.auth.ldap.password），然后重启。'}
+      remedy: {en: 'Set {setting:ldap.userDn} and {setting:ldap.password} in conf/application.properties to an account that may read, and restart.', zh: '在 conf/application.properties 中填写有读取权限的账号（{setting:ldap.userDn} 和 {setting:ldap.password}），然后重启。'}
     source: {class: 'Active Directory', versions: 'all'}
     samples:
       - line: '[LDAP: error code 1 - 000004DC: LdapErr: DSID-0C090A5C, comment: In order to perform this operation a successful bind must be completed on the connection., data 0, v4563]'
@@ -128,7 +128,7 @@ patterns:
       severity: warning
       topics: [nacos]
       title: {en: 'the place in the directory (LDAP) where Nacos looks does not exist', zh: 'Nacos 查询的目录（LDAP）节点不存在'}
-      cause: {en: 'nacos.core.auth.ldap.basedc is misspelt or names another tree.', zh: 'nacos.core.auth.ldap.basedc 写错或指向其他目录树。'}
+      cause: {en: '{setting:ldap.basedc} is misspelt or names another tree.', zh: '{setting:ldap.basedc} 写错或指向其他目录树。'}
       remedy: {en: 'Compare it with what the directory says: ldapsearch -x -H ldap://ldap.example:389 -s base namingContexts', zh: '与目录返回的根节点核对：ldapsearch -x -H ldap://主机:389 -s base namingContexts'}
       unless: [unattributed]
     source: {class: 'LDAP', versions: 'all'}
@@ -143,7 +143,7 @@ patterns:
       unless: [application]
       title: {en: 'a name for the directory (LDAP) has the wrong format', zh: '目录服务（LDAP）的名称格式错误'}
       cause: {en: 'Such a name has the form cn=admin,dc=example,dc=org. A short user name or a blank entry is not valid.', zh: '名称应为 cn=admin,dc=example,dc=org 的形式，不能只写短用户名或留空。'}
-      remedy: {en: 'Correct nacos.core.auth.ldap.basedc and nacos.core.auth.ldap.userDn in conf/application.properties and restart.', zh: '修正 conf/application.properties 中的 nacos.core.auth.ldap.basedc 和 nacos.core.auth.ldap.userDn 并重启。'}
+      remedy: {en: 'Correct {setting:ldap.basedc} and {setting:ldap.userDn} in conf/application.properties and restart.', zh: '修正 conf/application.properties 中的 {setting:ldap.basedc} 和 {setting:ldap.userDn} 并重启。'}
     source: {class: 'LDAP', versions: 'all'}
     samples:
       - line: 'javax.naming.InvalidNameException: admin: [LDAP: error code 34 - invalid DN]'
@@ -157,7 +157,7 @@ patterns:
       unless: [application]
       title: {en: 'the directory (LDAP) accepts encrypted logins only', zh: '目录服务（LDAP）只接受加密登录'}
       cause: {en: 'Nacos connects by ldap://. That would send the password in clear text.', zh: 'Nacos 使用 ldap:// 连接，密码会以明文传输。'}
-      remedy: {en: 'Set nacos.core.auth.ldap.url=ldaps://ldap.example:636 and restart. The Java of Nacos has to trust the certificate: keytool -importcert -cacerts -file ca.crt', zh: '设置 nacos.core.auth.ldap.url=ldaps://主机:636 并重启。Nacos 所用 Java 需信任其证书：keytool -importcert -cacerts -file ca.crt'}
+      remedy: {en: 'Set {setting:ldap.url}=ldaps://ldap.example:636 and restart. The Java of Nacos has to trust the certificate: keytool -importcert -cacerts -file ca.crt', zh: '设置 {setting:ldap.url}=ldaps://主机:636 并重启。Nacos 所用 Java 需信任其证书：keytool -importcert -cacerts -file ca.crt'}
     source: {class: 'LDAP', versions: 'all'}
     samples:
       - line: '[LDAP: error code 13 - confidentiality required]'
@@ -170,7 +170,7 @@ patterns:
       unless: [application]
       title: {en: 'the directory (LDAP) found more entries than it is allowed to return', zh: '目录服务（LDAP）查到的条目超过返回上限'}
       cause: {en: 'Nacos asks for a whole branch because basedc is set too high, or the filter matches everybody.', zh: 'basedc 设置得过高或过滤条件过宽，Nacos 查询了整个分支。'}
-      remedy: {en: 'Name the branch of the users in nacos.core.auth.ldap.basedc, e.g. ou=people,dc=example,dc=org.', zh: '在 nacos.core.auth.ldap.basedc 中写明用户所在的分支，例如 ou=people,dc=example,dc=org。'}
+      remedy: {en: 'Name the branch of the users in {setting:ldap.basedc}, e.g. ou=people,dc=example,dc=org.', zh: '在 {setting:ldap.basedc} 中写明用户所在的分支，例如 ou=people,dc=example,dc=org。'}
     source: {class: 'LDAP', versions: 'all'}
     samples:
       - line: 'javax.naming.SizeLimitExceededException: [LDAP: error code 4 - Sizelimit Exceeded]'
@@ -182,7 +182,7 @@ patterns:
       unless: [application]
       title: {en: 'the address of the directory cannot be read: {name}', zh: '目录服务的地址无法解析：{name}'}
       cause: {en: 'It lacks ldap:// in front, or it contains a space.', zh: '缺少前缀 ldap://，或混入了空格。'}
-      remedy: {en: 'Write nacos.core.auth.ldap.url=ldap://ldap.example:389 in conf/application.properties and restart.', zh: '在 conf/application.properties 中写成 nacos.core.auth.ldap.url=ldap://主机:389 并重启。'}
+      remedy: {en: 'Write {setting:ldap.url}=ldap://ldap.example:389 in conf/application.properties and restart.', zh: '在 conf/application.properties 中写成 {setting:ldap.url}=ldap://主机:389 并重启。'}
     source: {class: 'LDAP', versions: 'all'}
     samples:
       - line: 'javax.naming.NamingException: Cannot parse url: ldap.example.com:389'
@@ -282,7 +282,7 @@ patterns:
       severity: notice
       title: {en: 'the user nacos is not created like other users', zh: '用户 nacos 不能像普通用户那样创建'}
       cause: {en: 'Since 2.4.0 Nacos has no default password. You set the password of the administrator nacos in a separate request, once.', zh: '从 2.4.0 起 Nacos 没有默认密码，管理员 nacos 的密码需通过专用接口初始化一次。'}
-      remedy: {en: 'Open the console and set it there, or: curl -X POST ''http://127.0.0.1:8848/nacos/v1/auth/users/admin'' -d ''password=***'' (3.x: /nacos/v3/auth/user/admin)', zh: '打开控制台按提示设置，或执行 curl -X POST ''http://127.0.0.1:8848/nacos/v1/auth/users/admin'' -d ''password=***''（3.x 为 /nacos/v3/auth/user/admin）'}
+      remedy: {en: 'Open the console and set it there, or: curl -X POST ''http://127.0.0.1:8848{path:first-password}'' -d ''password=***''', zh: '打开控制台按提示设置，或执行 curl -X POST ''http://127.0.0.1:8848{path:first-password}'' -d ''password=***'''}
     source: {class: 'Nacos', versions: '>=2.4.0'}
     samples:
       - line: '{"code":409,"message":"User `nacos` is default admin user. Please use `/nacos/v1/auth/users/admin` API to init `nacos` users.","data":null}'
@@ -305,8 +305,8 @@ patterns:
       severity: notice
       topics: [nacos]
       title: {en: 'this Nacos takes its users from elsewhere, so this request is not possible', zh: '该 Nacos 的用户由外部系统管理，不支持该请求'}
-      cause: {en: 'nacos.core.auth.system.type is not nacos: LDAP, OIDC or a plugin decides who may log in.', zh: 'nacos.core.auth.system.type 不是 nacos，由 LDAP、OIDC 或其他插件负责登录。'}
-      remedy: {en: 'Make users and passwords there. For logins by Nacos itself set nacos.core.auth.system.type=nacos on all nodes and restart.', zh: '请在外部系统中管理用户和密码。如需由 Nacos 管理，在所有节点设置 nacos.core.auth.system.type=nacos 并重启。'}
+      cause: {en: '{setting:auth-type} is not nacos: LDAP, OIDC or a plugin decides who may log in.', zh: '{setting:auth-type} 不是 nacos，由 LDAP、OIDC 或其他插件负责登录。'}
+      remedy: {en: 'Make users and passwords there. For logins by Nacos itself set {setting:auth-type}=nacos on all nodes and restart.', zh: '请在外部系统中管理用户和密码。如需由 Nacos 管理，在所有节点设置 {setting:auth-type}=nacos 并重启。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '{"code":501,"message":"Current auth type not supported create admin user.","data":null}'
@@ -343,7 +343,7 @@ patterns:
       severity: notice
       title: {en: 'a value is not valid Base64', zh: '某段文本应为 Base64 编码但格式不对'}
       cause: {en: 'On a Nacos server it is the secret key of the login tokens: written in clear, cut off, or with a space or a dash in it.', zh: 'Nacos 服务端中通常是令牌的密钥有误：直接写了明文、被截断，或含有空格、短横线。'}
-      remedy: {en: 'On a Nacos server make a key: openssl rand -base64 48 | tr -d ''\n''. Write it into nacos.core.auth.plugin.nacos.token.secret.key (in containers NACOS_AUTH_TOKEN), the same on all nodes, and restart. In an application check the token or key that the frames below decode.', zh: 'Nacos 服务端：用 openssl rand -base64 48 | tr -d ''\n'' 生成密钥，写入 nacos.core.auth.plugin.nacos.token.secret.key（容器中为 NACOS_AUTH_TOKEN），各节点一致，然后重启。应用：检查下方堆栈中被解码的令牌或密钥。'}
+      remedy: {en: 'On a Nacos server make a key: openssl rand -base64 48 | tr -d ''\n''. Write it into {setting:token-key} (in containers NACOS_AUTH_TOKEN), the same on all nodes, and restart. In an application check the token or key that the frames below decode.', zh: 'Nacos 服务端：用 openssl rand -base64 48 | tr -d ''\n'' 生成密钥，写入 {setting:token-key}（容器中为 NACOS_AUTH_TOKEN），各节点一致，然后重启。应用：检查下方堆栈中被解码的令牌或密钥。'}
     source: {class: 'JWT', versions: 'all'}
     samples:
       - line: 'Illegal base64 character'
@@ -360,7 +360,7 @@ patterns:
       severity: notice
       title: {en: 'the value sent as a login token is not a token', zh: '传入的登录令牌格式不对'}
       cause: {en: 'It is the word null or undefined, a password, or a token that was cut off.', zh: '传了 null、undefined、密码，或令牌被截断。'}
-      remedy: {en: 'Log in by hand: curl -X POST ''http://127.0.0.1:8848/nacos/v1/auth/login'' -d ''username=nacos&password=***'' (3.x: /nacos/v3/auth/user/login). Send the whole accessToken of the answer. In the console log in again.', zh: '用 curl -X POST ''http://127.0.0.1:8848/nacos/v1/auth/login'' -d ''username=nacos&password=***''（3.x 为 /nacos/v3/auth/user/login）获取，完整传入返回的 accessToken；控制台请重新登录。'}
+      remedy: {en: 'Log in by hand: curl -X POST ''http://127.0.0.1:8848{path:login}'' -d ''username=nacos&password=***''. Send the whole accessToken of the answer. In the console log in again.', zh: '用 curl -X POST ''http://127.0.0.1:8848{path:login}'' -d ''username=nacos&password=***'' 获取，完整传入返回的 accessToken；控制台请重新登录。'}
     source: {class: 'JWT', versions: 'all'}
     samples:
       - line: 'io.jsonwebtoken.MalformedJwtException: JWT strings must contain exactly 2 period characters. Found: 0'
@@ -374,7 +374,7 @@ patterns:
       severity: warning
       title: {en: 'a login token was made by another program or version', zh: '登录令牌由其他程序或版本签发'}
       cause: {en: 'Nacos signs with HS256, HS384 or HS512, depending on the length of its key. A token with another signature type did not come from Nacos.', zh: 'Nacos 根据密钥长度使用 HS256、HS384 或 HS512 签名，其他方式签发的令牌不属于它。'}
-      remedy: {en: 'Log in again at this Nacos. On all nodes nacos.core.auth.plugin.nacos.token.secret.key has to be the same.', zh: '在当前 Nacos 重新登录。所有节点的 nacos.core.auth.plugin.nacos.token.secret.key 必须一致。'}
+      remedy: {en: 'Log in again at this Nacos. On all nodes {setting:token-key} has to be the same.', zh: '在当前 Nacos 重新登录。所有节点的 {setting:token-key} 必须一致。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'com.alibaba.nacos.plugin.auth.exception.AccessException: unsupported signature algorithm'
@@ -384,7 +384,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'there is no plugin for logins of the type "{name}", so requests are not checked', zh: '找不到类型为“{name}”的鉴权插件，请求不会被校验'}
-      cause: {en: 'nacos.core.auth.system.type names it, but its jar file is not in plugins/. Nacos itself brings nacos and ldap, 3.2 also oidc.', zh: 'nacos.core.auth.system.type 指定了该类型，但 plugins/ 中没有对应 jar。Nacos 自带 nacos 和 ldap，3.2 另有 oidc。'}
+      cause: {en: '{setting:auth-type} names it, but its jar file is not in plugins/. Nacos itself brings nacos and ldap, 3.2 also oidc.', zh: '{setting:auth-type} 指定了该类型，但 plugins/ 中没有对应 jar。Nacos 自带 nacos 和 ldap，3.2 另有 oidc。'}
       remedy: {en: 'Correct the type, or put the plugin into plugins/ of each node, then restart.', zh: '修正该配置，或把插件放入每个节点的 plugins/，然后重启。'}
     source: {class: 'Nacos', versions: '>=2.1.0'}
     samples:
@@ -422,7 +422,7 @@ patterns:
       severity: notice
       title: {en: 'the login by OIDC took too long or was answered by another node', zh: 'OIDC 登录超时，或由其他节点处理了回调'}
       cause: {en: 'The answer of the identity provider came too late, an old page was opened again, or the nodes have different client secrets.', zh: '身份提供方的回调过晚、重新打开了旧页面，或各节点的 client-secret 不一致。'}
-      remedy: {en: 'Open the console again and log in. If this continues, let nacos.core.auth.plugin.oidc.client-secret be the same on all nodes.', zh: '重新打开控制台登录。若仍失败，确保所有节点的 nacos.core.auth.plugin.oidc.client-secret 一致。'}
+      remedy: {en: 'Open the console again and log in. If this continues, let {setting:oidc.client-secret} be the same on all nodes.', zh: '重新打开控制台登录。若仍失败，确保所有节点的 {setting:oidc.client-secret} 一致。'}
     source: {class: 'Nacos OIDC', versions: '>=3.2.0'}
     samples:
       - line: 'OIDC callback failed: Code: 403, Message: Invalid or expired state parameter.'
@@ -434,7 +434,7 @@ patterns:
       topics: [nacos]
       title: {en: 'the identity provider refuses Nacos: {name}', zh: '身份提供方拒绝了 Nacos：{name}'}
       cause: {en: 'Client ID or secret is wrong, or the address of the console differs from the one registered there.', zh: 'client-id 或 client-secret 错误，或控制台地址与身份提供方登记的不一致。'}
-      remedy: {en: 'Compare nacos.core.auth.plugin.oidc.client-id and .client-secret with the provider, and register the redirect address http://CONSOLE:8080/v1/auth/oidc/callback there.', zh: '与身份提供方核对 nacos.core.auth.plugin.oidc.client-id 和 .client-secret，并在其中登记回调地址 http://控制台:8080/v1/auth/oidc/callback。'}
+      remedy: {en: '{if >=3}Compare {setting:oidc.client-id} and {setting:oidc.client-secret} with the provider, and register the redirect address http://CONSOLE:8080{path:oidc-callback} there.{/}', zh: '{if >=3}与身份提供方核对 {setting:oidc.client-id} 和 {setting:oidc.client-secret}，并在其中登记回调地址 http://控制台:8080{path:oidc-callback}。{/}'}
     source: {class: 'Nacos OIDC', versions: '>=3.2.0'}
     samples:
       - line: 'Token exchange failed: Invalid client or Invalid client credentials'
@@ -446,7 +446,7 @@ patterns:
       severity: warning
       title: {en: 'the identity provider does not know the address of this console', zh: '身份提供方未登记该控制台地址'}
       cause: {en: 'It sends people back only to addresses that are registered. Behind a proxy Nacos may name http:// or a port that nobody sees from outside.', zh: '它只允许跳转到已登记的地址。经过代理时，Nacos 可能给出 http:// 或外部不可见的端口。'}
-      remedy: {en: 'Register http(s)://CONSOLE/v1/auth/oidc/callback for the client. Let the proxy forward Host and X-Forwarded-Proto, and set server.forward-headers-strategy=native in Nacos.', zh: '为该客户端登记 http(s)://控制台/v1/auth/oidc/callback。代理需传递 Host 和 X-Forwarded-Proto，并在 Nacos 中设置 server.forward-headers-strategy=native。'}
+      remedy: {en: '{if >=3}Register http(s)://CONSOLE{path:oidc-callback} for the client.{/} Let the proxy forward Host and X-Forwarded-Proto, and set server.forward-headers-strategy=native in Nacos.', zh: '{if >=3}为该客户端登记 http(s)://控制台{path:oidc-callback}。{/}代理需传递 Host 和 X-Forwarded-Proto，并在 Nacos 中设置 server.forward-headers-strategy=native。'}
       unless: [unattributed]
     source: {class: 'Keycloak', versions: 'all'}
     samples:
@@ -458,7 +458,7 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'the token comes from another identity provider or was made for another program', zh: '令牌来自其他身份提供方，或签发给了其他程序'}
-      cause: {en: 'nacos.core.auth.plugin.oidc.issuer-uri or client-id is not what is in the token. Different internal and external host names are enough to cause this.', zh: 'nacos.core.auth.plugin.oidc.issuer-uri 或 client-id 与令牌内容不一致，内外网使用不同域名也会导致该问题。'}
+      cause: {en: '{setting:oidc.issuer-uri} or client-id is not what is in the token. Different internal and external host names are enough to cause this.', zh: '{setting:oidc.issuer-uri} 或 client-id 与令牌内容不一致，内外网使用不同域名也会导致该问题。'}
       remedy: {en: 'Open ISSUER/.well-known/openid-configuration and write "issuer" from there into issuer-uri, letter by letter, on all nodes.', zh: '打开 ISSUER/.well-known/openid-configuration，把其中的 issuer 原样写入所有节点的 issuer-uri。'}
     source: {class: 'Nacos OIDC', versions: '>=3.2.0'}
     samples:
@@ -473,7 +473,7 @@ patterns:
       severity: notice
       title: {en: 'the identity provider names no role for {name}', zh: '身份提供方没有返回 {name} 的角色'}
       cause: {en: 'Nacos takes rights from the token, and there are none in it.', zh: 'Nacos 从令牌中读取角色，而令牌中没有。'}
-      remedy: {en: 'Let the provider put the roles into the token, and name the field in nacos.core.auth.plugin.oidc.roles-claim. A user with the role in .admin-role (nacos_admin) is administrator.', zh: '让身份提供方在令牌中加入角色，并用 nacos.core.auth.plugin.oidc.roles-claim 指明字段。拥有 .admin-role（默认 nacos_admin）角色的用户为管理员。'}
+      remedy: {en: 'Let the provider put the roles into the token, and name the field in {setting:oidc.roles-claim}. A user with the role in .admin-role (nacos_admin) is administrator.', zh: '让身份提供方在令牌中加入角色，并用 {setting:oidc.roles-claim} 指明字段。拥有 .admin-role（默认 nacos_admin）角色的用户为管理员。'}
     source: {class: 'Nacos OIDC', versions: '>=3.2.0'}
     samples:
       - line: 'No roles found in JWT claims for user: 7f3a-ops. Checked claim paths: roles, realm_access.roles'
@@ -485,7 +485,7 @@ patterns:
       severity: critical
       title: {en: 'the secret for the login by OIDC is not set', zh: '未设置 OIDC 登录的 client-secret'}
       cause: {en: 'Nacos needs it for each login, even if the provider does not.', zh: '即使身份提供方不要求，Nacos 每次登录也需要它。'}
-      remedy: {en: 'Set nacos.core.auth.plugin.oidc.client-secret on all nodes and restart.', zh: '在所有节点设置 nacos.core.auth.plugin.oidc.client-secret 并重启。'}
+      remedy: {en: 'Set {setting:oidc.client-secret} on all nodes and restart.', zh: '在所有节点设置 {setting:oidc.client-secret} 并重启。'}
     source: {class: 'Nacos OIDC', versions: '>=3.2.0'}
     samples:
       - line: 'java.lang.IllegalStateException: Client secret is required for state signing'
@@ -499,7 +499,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos failed while it set up login tokens, usually because its secret key is missing or wrong', zh: 'Nacos 初始化登录令牌时失败，通常是密钥缺失或格式错误'}
       cause: {en: 'The key has to be Base64 of at least 32 characters, and since 2.2.0.1 there is no default one.', zh: '密钥必须是至少 32 个字符的 Base64，且 2.2.0.1 起没有默认值。'}
-      remedy: {en: 'openssl rand -base64 48 | tr -d ''\n'' makes one. Write it into nacos.core.auth.plugin.nacos.token.secret.key (in containers NACOS_AUTH_TOKEN), the same on all nodes.', zh: '用 openssl rand -base64 48 | tr -d ''\n'' 生成，写入所有节点的 nacos.core.auth.plugin.nacos.token.secret.key（容器中为 NACOS_AUTH_TOKEN）。'}
+      remedy: {en: 'openssl rand -base64 48 | tr -d ''\n'' makes one. Write it into {setting:token-key} (in containers NACOS_AUTH_TOKEN), the same on all nodes.', zh: '用 openssl rand -base64 48 | tr -d ''\n'' 生成，写入所有节点的 {setting:token-key}（容器中为 NACOS_AUTH_TOKEN）。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'at com.alibaba.nacos.plugin.auth.impl.jwt.NacosJwtParser.<init>(NacosJwtParser.java:55)'
@@ -512,7 +512,7 @@ patterns:
       severity: warning
       wraps: true
       title: {en: 'a request to the directory (LDAP) failed', zh: '访问目录服务（LDAP）失败'}
-      cause: {en: 'It does not answer, refuses the login, or a nacos.core.auth.ldap.* setting is wrong.', zh: '目录服务没有响应、拒绝登录，或 nacos.core.auth.ldap.* 配置有误。'}
+      cause: {en: 'It does not answer, refuses the login, or a {setting:ldap}.* setting is wrong.', zh: '目录服务没有响应、拒绝登录，或 {setting:ldap}.* 配置有误。'}
       remedy: {en: 'Look for "LDAP: error code" in the lines above: 49 is a wrong user or password, 32 a wrong base. Test by hand: ldapsearch -x -H ldap://ldap.example:389 -D USER-DN -W -b BASE-DN', zh: '在上方各行中查找 LDAP: error code：49 为用户名或密码错误，32 为根节点错误。手工测试：ldapsearch -x -H ldap://主机:389 -D 用户DN -W -b 根DN'}
     source: {class: 'JVM', versions: 'all'}
     samples:
@@ -526,7 +526,7 @@ patterns:
       severity: critical
       title: {en: 'the server identity settings are missing', zh: '缺少节点间互相识别的配置'}
       cause: {en: 'With authentication on, each server has to send a name and a value that all servers share. Since 2.2.1 they have no default.', zh: '开启鉴权后，节点之间要出示共同的标识键和值。2.2.1 起不再有默认值。'}
-      remedy: {en: 'Set nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value in conf/application.properties (in containers NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE), the same on all nodes. Then start the node again.', zh: '在 conf/application.properties 中设置 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value（容器中为 NACOS_AUTH_IDENTITY_KEY、NACOS_AUTH_IDENTITY_VALUE），所有节点保持一致，然后重新启动。'}
+      remedy: {en: 'Set {setting:auth.server.identity.key} and {setting:auth.server.identity.value} in conf/application.properties (in containers NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE), the same on all nodes. Then start the node again.', zh: '在 conf/application.properties 中设置 {setting:auth.server.identity.key} 和 {setting:auth.server.identity.value}（容器中为 NACOS_AUTH_IDENTITY_KEY、NACOS_AUTH_IDENTITY_VALUE），所有节点保持一致，然后重新启动。'}
     source: {class: 'NacosServerAuthConfig', versions: '>=2.2.1'}
     samples:
       - line: 'Empty identity'
@@ -540,8 +540,8 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the authentication type is not set', zh: '未设置鉴权类型'}
-      cause: {en: 'Authentication is on, but nacos.core.auth.system.type is empty.', zh: '已开启鉴权，但 nacos.core.auth.system.type 为空。'}
-      remedy: {en: 'Set nacos.core.auth.system.type=nacos in conf/application.properties (ldap for a directory), then start the node again.', zh: '在 conf/application.properties 中设置 nacos.core.auth.system.type=nacos（使用目录服务时为 ldap），然后重新启动。'}
+      cause: {en: 'Authentication is on, but {setting:auth-type} is empty.', zh: '已开启鉴权，但 {setting:auth-type} 为空。'}
+      remedy: {en: 'Set {setting:auth-type}=nacos in conf/application.properties (ldap for a directory), then start the node again.', zh: '在 conf/application.properties 中设置 {setting:auth-type}=nacos（使用目录服务时为 ldap），然后重新启动。'}
     source: {class: 'NacosServerAuthConfig', versions: '>=2.2.1'}
     samples:
       - line: 'errCode: 50001, errMsg: Invalid auth type, Please set `nacos.core.auth.system.type`, detail: see the manual'
@@ -552,8 +552,8 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'the server identity is not set, or a request did not have the right one', zh: '未设置服务端身份，或请求没有正确的服务端身份'}
-      cause: {en: 'nacos.core.auth.server.identity.key or .value is empty, or differs between the nodes. Since 2.2.1 they have no default.', zh: 'nacos.core.auth.server.identity.key 或 .value 为空，或各节点不一致。自 2.2.1 起它们没有默认值。'}
-      remedy: {en: 'Set nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value to the same values on all nodes (3.x: on the console, too), then restart them one after the other.', zh: '在所有节点（3.x 还包括控制台）上把 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value 设为相同的值，然后逐个重启。'}
+      cause: {en: '{setting:auth.server.identity.key} or .value is empty, or differs between the nodes. Since 2.2.1 they have no default.', zh: '{setting:auth.server.identity.key} 或 .value 为空，或各节点不一致。自 2.2.1 起它们没有默认值。'}
+      remedy: {en: 'Set {setting:auth.server.identity.key} and {setting:auth.server.identity.value} to the same values on all nodes (3.x: on the console, too), then restart them one after the other.', zh: '在所有节点（3.x 还包括控制台）上把 {setting:auth.server.identity.key} 和 {setting:auth.server.identity.value} 设为相同的值，然后逐个重启。'}
     source: {class: 'AuthFilter, RemoteRequestAuthFilter', versions: '>=1.4.1'}
     samples:
       - line: 'Invalid server identity'
@@ -567,7 +567,7 @@ patterns:
       wraps: true
       title: {en: 'the server had an internal error during a login, and its answer does not say which', zh: '服务端处理登录时内部出错，应答中没有说明原因'}
       cause: {en: 'The server has no valid secret key for its tokens, or cannot read the table users.', zh: '服务端没有有效的令牌密钥，或无法读取 users 表。'}
-      remedy: {en: 'Read the exception in logs/nacos.log of the server at that time. If it names JwtTokenManager, set nacos.core.auth.plugin.nacos.token.secret.key (in containers NACOS_AUTH_TOKEN) on all nodes to the same output of "openssl rand -base64 32", and restart. If it names SQL, check the database.', zh: '查看服务端 logs/nacos.log 中同一时刻的异常。若其中有 JwtTokenManager，把所有节点的 nacos.core.auth.plugin.nacos.token.secret.key（容器中为 NACOS_AUTH_TOKEN）设为同一个 openssl rand -base64 32 的输出并重启。若与 SQL 有关，请检查数据库。'}
+      remedy: {en: 'Read the exception in logs/nacos.log of the server at that time. If it names JwtTokenManager, set {setting:token-key} (in containers NACOS_AUTH_TOKEN) on all nodes to the same output of "openssl rand -base64 32", and restart. If it names SQL, check the database.', zh: '查看服务端 logs/nacos.log 中同一时刻的异常。若其中有 JwtTokenManager，把所有节点的 {setting:token-key}（容器中为 NACOS_AUTH_TOKEN）设为同一个 openssl rand -base64 32 的输出并重启。若与 SQL 有关，请检查数据库。'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: '{"status":500,"error":"Internal Server Error","message":"No message available","path":"/nacos/v1/auth/users/login"}'
@@ -581,7 +581,7 @@ patterns:
       unless: [application]
       title: {en: 'a login token was signed with another secret key', zh: '登录令牌由另一个密钥签发'}
       cause: {en: 'The nodes have different secret keys, so one node refuses the login that another one granted.', zh: '各节点的密钥不同，一个节点签发的令牌会被另一个节点拒绝。'}
-      remedy: {en: 'Set nacos.core.auth.plugin.nacos.token.secret.key (in containers NACOS_AUTH_TOKEN) to the same key on all nodes and restart them. Clients log in again by themselves.', zh: '在所有节点上把 nacos.core.auth.plugin.nacos.token.secret.key（容器中为 NACOS_AUTH_TOKEN）设为同一个密钥并重启。客户端会自动重新登录。'}
+      remedy: {en: 'Set {setting:token-key} (in containers NACOS_AUTH_TOKEN) to the same key on all nodes and restart them. Clients log in again by themselves.', zh: '在所有节点上把 {setting:token-key}（容器中为 NACOS_AUTH_TOKEN）设为同一个密钥并重启。客户端会自动重新登录。'}
     source: {class: 'NacosJwtParser, JJWT', versions: 'all'}
     samples:
       - line: 'NacosException: Invalid signature'
@@ -598,7 +598,7 @@ patterns:
       severity: notice
       title: {en: 'a login token has expired', zh: '登录令牌已过期'}
       cause: {en: 'Clients should renew their token in time. If it still expires, usually the renewal failed, the client was paused, clocks differ, or a program keeps an old token.', zh: '客户端本应按时更新令牌。仍然过期通常是续期失败、客户端停顿、时钟不一致，或程序缓存了旧令牌。'}
-      remedy: {en: 'Log in again, or restart the application. If it happens again, upgrade its Nacos client, compare the clocks, and see nacos.core.auth.plugin.nacos.token.expire.seconds (18,000 by default).', zh: '重新登录或重启应用。若反复出现，请升级 Nacos 客户端，核对各机器时钟，并检查 nacos.core.auth.plugin.nacos.token.expire.seconds（默认 18000）。'}
+      remedy: {en: 'Log in again, or restart the application. If it happens again, upgrade its Nacos client, compare the clocks, and see {setting:token-lifetime} (18,000 by default).', zh: '重新登录或重启应用。若反复出现，请升级 Nacos 客户端，核对各机器时钟，并检查 {setting:token-lifetime}（默认 18000）。'}
     source: {class: 'JwtTokenManager', versions: 'all'}
     samples:
       - line: '403 ... token expired'
@@ -628,7 +628,7 @@ patterns:
       severity: warning
       title: {en: 'the server does not understand the login token', zh: '服务端无法识别登录令牌'}
       cause: {en: 'The token was made by a server with another secret key, or a program sends something else instead of a token.', zh: '令牌由使用其他密钥的服务端签发，或程序发送了别的内容。'}
-      remedy: {en: 'Use the same nacos.core.auth.plugin.nacos.token.secret.key on all nodes, and let the client log in with username and password. If the keys are the same, restart the client so that it gets a new token, and check that it logs in to the same cluster that it then calls.', zh: '所有节点使用相同的 nacos.core.auth.plugin.nacos.token.secret.key，并让客户端用用户名和密码登录。若密钥已一致，重启客户端以获取新令牌，并确认它登录的集群与随后访问的是同一个。'}
+      remedy: {en: 'Use the same {setting:token-key} on all nodes, and let the client log in with username and password. If the keys are the same, restart the client so that it gets a new token, and check that it logs in to the same cluster that it then calls.', zh: '所有节点使用相同的 {setting:token-key}，并让客户端用用户名和密码登录。若密钥已一致，重启客户端以获取新令牌，并确认它登录的集群与随后访问的是同一个。'}
     source: {class: 'JwtTokenManager', versions: 'all'}
     samples:
       - line: '403 ... token invalid'
@@ -645,7 +645,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos refuses a request that carries no valid login', zh: 'Nacos 拒绝了没有有效登录信息的请求'}
       cause: {en: 'This is the answer of the HTTP API of 3.x, which the console uses too. The request had no token, or username or password are wrong.', zh: '这是 3.x HTTP 接口（控制台也使用）的响应：请求没有带令牌，或用户名、密码有误。'}
-      remedy: {en: 'In the console, log out, reload the page and log in again. If only one page fails, suspect a bug in the console: use the old console if this version offers it, or update Nacos. In a script, log in at /nacos/v3/auth/user/login and send the accessToken with each request. In an application, set the username and password of its Nacos client.', zh: '控制台中请退出、刷新页面后重新登录。若只有某个页面失败，可能是控制台的缺陷：该版本若提供旧版控制台可先切换过去，或升级 Nacos。脚本请先调用 /nacos/v3/auth/user/login，并在每个请求中带上 accessToken。应用请为 Nacos 客户端设置用户名和密码。'}
+      remedy: {en: 'In the console, log out, reload the page and log in again. If only one page fails, suspect a bug in the console: use the old console if this version offers it, or update Nacos. In a script, log in at {path:login} and send the accessToken with each request. In an application, set the username and password of its Nacos client.', zh: '控制台中请退出、刷新页面后重新登录。若只有某个页面失败，可能是控制台的缺陷：该版本若提供旧版控制台可先切换过去，或升级 Nacos。脚本请先调用 {path:login}，并在每个请求中带上 accessToken。应用请为 Nacos 客户端设置用户名和密码。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: '{"message":"access denied","data":"Code: 401, Message: User not found!"}'
@@ -740,7 +740,7 @@ patterns:
       unless: [application]
       title: {en: 'the directory (LDAP) refuses the login', zh: '目录服务（LDAP）拒绝登录'}
       cause: {en: 'The username, the password or a name in the settings is wrong: code 49 means wrong password, 32 that the entry does not exist.', zh: '用户、密码或配置的目录名称有误：错误码 49 表示密码错误，32 表示条目不存在。'}
-      remedy: {en: 'Check nacos.core.auth.ldap.url, .basedc, .userDn, .password and .filter.prefix with the ldapsearch command.', zh: '用 ldapsearch 命令核对 nacos.core.auth.ldap.url、.basedc、.userDn、.filter.prefix 和 .password。'}
+      remedy: {en: 'Check the address, base DN, user DN, password and filter prefix in {setting:ldap}.* with the ldapsearch command.', zh: '用 ldapsearch 命令核对 {setting:ldap}.* 中的地址、Base DN、用户 DN、密码和过滤前缀。'}
     source: {class: 'LdapAuthPluginService', versions: '>=2.0.0'}
     samples:
       - line: 'com.alibaba.nacos.plugin.auth.exception.AccessException: LDAP login failed.'
@@ -753,7 +753,7 @@ patterns:
       severity: warning
       title: {en: 'the server refuses the login token of the client: it was signed with another key', zh: '客户端的登录令牌由另一个密钥签发，被服务端拒绝'}
       cause: {en: 'The login itself worked. The nodes have different secret keys, the key was changed since the login, or the token is from another cluster.', zh: '登录本身是成功的。各节点的密钥不同、登录之后密钥被修改过，或令牌来自另一个集群。'}
-      remedy: {en: 'Compare nacos.core.auth.plugin.nacos.token.secret.key (in containers NACOS_AUTH_TOKEN) on all nodes, and make it the same. Then restart the client, so that it logs in again. If the keys were the same, check that all its addresses lead to one cluster.', zh: '核对所有节点的 nacos.core.auth.plugin.nacos.token.secret.key（容器中为 NACOS_AUTH_TOKEN）并改为一致，然后重启客户端使其重新登录。若密钥本就一致，确认客户端的所有地址都指向同一个集群。'}
+      remedy: {en: 'Compare {setting:token-key} (in containers NACOS_AUTH_TOKEN) on all nodes, and make it the same. Then restart the client, so that it logs in again. If the keys were the same, check that all its addresses lead to one cluster.', zh: '核对所有节点的 {setting:token-key}（容器中为 NACOS_AUTH_TOKEN）并改为一致，然后重启客户端使其重新登录。若密钥本就一致，确认客户端的所有地址都指向同一个集群。'}
     source: {class: 'NacosSignatureAlgorithm', versions: 'all'}
     samples:
       - line: 'ConfigQueryRequest request received fail response, error code: 403, result code: 500, message: [Invalid signature]'
@@ -764,7 +764,7 @@ patterns:
       severity: warning
       title: {en: 'the login by OIDC lacks a setting', zh: 'OIDC 登录缺少配置'}
       cause: {en: 'Nacos takes the address of the login page from the discovery document of the issuer, and could not read it.', zh: 'Nacos 从 issuer 的发现文档获取登录页地址，但未能读取该文档。'}
-      remedy: {en: 'Check nacos.core.auth.plugin.oidc.issuer-uri, and that this node can fetch ISSUER/.well-known/openid-configuration. Look for earlier "OIDC Discovery" errors in its log.', zh: '检查 nacos.core.auth.plugin.oidc.issuer-uri，确认本节点能访问 ISSUER/.well-known/openid-configuration，并在日志中查找更早的 OIDC Discovery 错误。'}
+      remedy: {en: 'Check {setting:oidc.issuer-uri}, and that this node can fetch ISSUER/.well-known/openid-configuration. Look for earlier "OIDC Discovery" errors in its log.', zh: '检查 {setting:oidc.issuer-uri}，确认本节点能访问 ISSUER/.well-known/openid-configuration，并在日志中查找更早的 OIDC Discovery 错误。'}
       see: https://github.com/alibaba/nacos/issues/14777
     source: {class: 'AuthorizationCodeHandler', versions: '>=3.2.0'}
     samples:
@@ -778,7 +778,7 @@ patterns:
       unless: [unattributed]
       title: {en: 'the directory (LDAP) refers Nacos to other servers, so the login fails', zh: 'LDAP 返回了转介（referral），导致登录失败'}
       cause: {en: 'Active Directory does so when the search begins at the root of the domain.', zh: '从域的根开始搜索时，Active Directory 会返回转介。'}
-      remedy: {en: 'Set nacos.core.auth.ldap.ignore.partial.result.exception=true (2.2.1 and later), or use port 3268 in nacos.core.auth.ldap.url.', zh: '设置 nacos.core.auth.ldap.ignore.partial.result.exception=true（2.2.1 及以后），或在 nacos.core.auth.ldap.url 中使用 3268 端口。'}
+      remedy: {en: 'Set {setting:ldap.ignore.partial.result.exception}=true (2.2.1 and later), or use port 3268 in {setting:ldap.url}.', zh: '设置 {setting:ldap.ignore.partial.result.exception}=true（2.2.1 及以后），或在 {setting:ldap.url} 中使用 3268 端口。'}
       see: https://github.com/alibaba/nacos/issues/9862
     source: {class: 'LdapAuthenticationManager', versions: '>=2.0.0'}
     samples:
@@ -790,8 +790,8 @@ patterns:
       severity: warning
       unless: [application]
       title: {en: 'the directory (LDAP) does not answer', zh: 'LDAP 服务没有响应'}
-      cause: {en: 'Nacos cannot reach the address in nacos.core.auth.ldap.url, so nobody can log in with LDAP.', zh: 'Nacos 无法访问 nacos.core.auth.ldap.url 中的地址，因此无法通过 LDAP 登录。'}
-      remedy: {en: 'Try from the host of Nacos: nc -vz HOST 389 (636 for ldaps). nacos.core.auth.ldap.timeout is in milliseconds.', zh: '在 Nacos 所在主机测试 nc -vz HOST 389（ldaps 为 636）。nacos.core.auth.ldap.timeout 的单位为毫秒。'}
+      cause: {en: 'Nacos cannot reach the address in {setting:ldap.url}, so nobody can log in with LDAP.', zh: 'Nacos 无法访问 {setting:ldap.url} 中的地址，因此无法通过 LDAP 登录。'}
+      remedy: {en: 'Try from the host of Nacos: nc -vz HOST 389 (636 for ldaps). {setting:ldap.timeout} is in milliseconds.', zh: '在 Nacos 所在主机测试 nc -vz HOST 389（ldaps 为 636）。{setting:ldap.timeout} 的单位为毫秒。'}
     source: {class: 'LdapAuthenticationManager', versions: '>=2.0.0'}
     samples:
       - line: 'javax.naming.CommunicationException: 10.0.0.9:389 [Root exception is a]'
@@ -816,7 +816,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the server has no key to sign login tokens with', zh: '服务端没有用于签发登录令牌的密钥'}
-      cause: {en: 'nacos.core.auth.plugin.nacos.token.secret.key is empty. Since 2.2.0.1 it has no default.', zh: 'nacos.core.auth.plugin.nacos.token.secret.key 为空。2.2.0.1 起不再有默认值。'}
+      cause: {en: '{setting:token-key} is empty. Since 2.2.0.1 it has no default.', zh: '{setting:token-key} 为空。2.2.0.1 起不再有默认值。'}
       remedy: {en: 'Make a key: openssl rand -base64 32. Set it on all nodes (in containers NACOS_AUTH_TOKEN) and restart them.', zh: '用 openssl rand -base64 32 生成密钥，在所有节点上设置（容器中为 NACOS_AUTH_TOKEN）并重启。'}
     source: {class: 'JwtTokenManager', versions: '>=2.2.3'}
     samples:
@@ -828,7 +828,7 @@ patterns:
       severity: warning
       title: {en: 'the console sends the user name twice and does not change the password', zh: '控制台重复发送了用户名，密码未能修改'}
       cause: {en: 'This is a bug in the console of 1.4.3 and 2.0.4. The user {name} exists.', zh: '这是 1.4.3 和 2.0.4 控制台的缺陷，用户 {name} 是存在的。'}
-      remedy: {en: 'Update to 1.4.4, or to the latest 2.x. Until then: curl -X PUT "http://HOST:8848/nacos/v1/auth/users?accessToken=***" -d "username={name}&newPassword=***"', zh: '升级到 1.4.4 或最新的 2.x。临时办法：curl -X PUT "http://HOST:8848/nacos/v1/auth/users?accessToken=***" -d "username={name}&newPassword=***"'}
+      remedy: {en: 'Update to 1.4.4, or to the latest 2.x. {if <3}Until then: curl -X PUT "http://HOST:8848{path:user}?accessToken=***" -d "username={name}&newPassword=***"{/}', zh: '升级到 1.4.4 或最新的 2.x。{if <3}临时办法：curl -X PUT "http://HOST:8848{path:user}?accessToken=***" -d "username={name}&newPassword=***"{/}'}
       see: https://github.com/alibaba/nacos/issues/7750
     source: {class: 'UserController', versions: '1.4.3–2.0.4'}
     samples:
@@ -856,7 +856,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos answers "user not found": the login is missing or wrong', zh: 'Nacos 返回 user not found：没有登录或账号有误'}
       cause: {en: 'Nacos says this for a request without a login and for a wrong password, too. A client that has a username logs in even if authentication is off.', zh: '请求未携带登录信息或密码错误时，Nacos 也会这样提示。只要客户端配置了用户名，即使未开启鉴权它也会去登录。'}
-      remedy: {en: 'Give the client a username and password that work in the console (Spring Cloud: spring.cloud.nacos.username and .password, for both config and discovery). If authentication should be off, remove them from the client, and check nacos.core.auth.enabled on every node.', zh: '为客户端配置能登录控制台的用户名和密码（Spring Cloud：spring.cloud.nacos.username 和 .password，config 与 discovery 都要生效）。若不打算开启鉴权，从客户端删除这两项，并检查每个节点的 nacos.core.auth.enabled。'}
+      remedy: {en: 'Give the client a username and password that work in the console (Spring Cloud: spring.cloud.nacos.username and .password, for both config and discovery). If authentication should be off, remove them from the client, and check {setting:auth.enabled} on every node.', zh: '为客户端配置能登录控制台的用户名和密码（Spring Cloud：spring.cloud.nacos.username 和 .password，config 与 discovery 都要生效）。若不打算开启鉴权，从客户端删除这两项，并检查每个节点的 {setting:auth.enabled}。'}
       unless: [thrown]
     source: {class: 'AbstractAuthenticationManager', versions: 'all'}
     samples:
@@ -876,7 +876,7 @@ patterns:
       severity: critical
       title: {en: 'the secret key of the login tokens is too short or not Base64', zh: '登录令牌的密钥过短或不是 Base64'}
       cause: {en: 'Since 2.2.0.1 Nacos has no default key. It needs one of its own, and some versions need it even with authentication off.', zh: '2.2.0.1 起 Nacos 不再提供默认密钥，必须自行配置；部分版本即使未开启鉴权也需要。'}
-      remedy: {en: 'Make a key of at least 32 bytes in Base64: openssl rand -base64 32. Write it into nacos.core.auth.plugin.nacos.token.secret.key (in containers NACOS_AUTH_TOKEN), the same on all nodes. Set the server identity with it, or the next start may fail over that: nacos.core.auth.server.identity.key and .value (NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE).', zh: '用 openssl rand -base64 32 生成至少 32 字节并经 Base64 编码的密钥。在所有节点上把它写入 nacos.core.auth.plugin.nacos.token.secret.key（容器中为 NACOS_AUTH_TOKEN）。同时设置服务端标识，否则下次启动可能因它失败：nacos.core.auth.server.identity.key 和 .value（NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE）。'}
+      remedy: {en: 'Make a key of at least 32 bytes in Base64: openssl rand -base64 32. Write it into {setting:token-key} (in containers NACOS_AUTH_TOKEN), the same on all nodes. Set the server identity with it, or the next start may fail over that: {setting:auth.server.identity.key} and .value (NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE).', zh: '用 openssl rand -base64 32 生成至少 32 字节并经 Base64 编码的密钥。在所有节点上把它写入 {setting:token-key}（容器中为 NACOS_AUTH_TOKEN）。同时设置服务端标识，否则下次启动可能因它失败：{setting:auth.server.identity.key} 和 .value（NACOS_AUTH_IDENTITY_KEY 和 NACOS_AUTH_IDENTITY_VALUE）。'}
       unless: [unattributed]
     source: {class: 'JwtTokenManager', versions: '>=2.1.2'}
     samples:

@@ -37,7 +37,7 @@ patterns:
       severity: critical
       title: {en: 'the start script is not allowed to write to conf/', zh: '启动脚本没有 conf/ 目录的写权限'}
       cause: {en: 'The script wants to store the keys for logins there ({name}), but the directory belongs to somebody else or is mounted read-only, as from a ConfigMap.', zh: '它需要在其中写入鉴权密钥（{name}），但目录属于其他用户或以只读方式挂载（例如 ConfigMap）。'}
-      remedy: {en: 'Write nacos.core.auth.plugin.nacos.token.secret.key and nacos.core.auth.server.identity.key and .value into application.properties yourself: then the script changes nothing.', zh: '自行在 application.properties 中写好 nacos.core.auth.plugin.nacos.token.secret.key 以及 nacos.core.auth.server.identity.key 和 .value，脚本便不再修改该文件。'}
+      remedy: {en: 'Write {setting:token-key} and {setting:auth.server.identity.key} and .value into application.properties yourself: then the script changes nothing.', zh: '自行在 application.properties 中写好 {setting:token-key} 以及 {setting:auth.server.identity.key} 和 .value，脚本便不再修改该文件。'}
     source: {class: 'sed', versions: 'all'}
     samples:
       - line: 'sed: couldn''t open temporary file /home/nacos/conf/sedAbC123: Permission denied'
@@ -78,7 +78,7 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the secret key for logins is not Base64', zh: '登录令牌密钥不是 Base64'}
-      cause: {en: 'The start script decodes nacos.core.auth.plugin.nacos.token.secret.key to see how long it is, and that failed.', zh: '启动脚本会解码 nacos.core.auth.plugin.nacos.token.secret.key 以检查长度，但解码失败。'}
+      cause: {en: 'The start script decodes {setting:token-key} to see how long it is, and that failed.', zh: '启动脚本会解码 {setting:token-key} 以检查长度，但解码失败。'}
       remedy: {en: 'Make one by openssl rand -base64 48 | tr -d ''\n'' and paste it when the script asks, without spaces.', zh: '用 openssl rand -base64 48 | tr -d ''\n'' 生成，在脚本询问时粘贴，不含空格。'}
       unless: [unattributed]
     source: {class: 'base64', versions: 'all'}
@@ -324,7 +324,7 @@ patterns:
       follows: [reasons.port-taken]
       title: {en: 'the web server could not open its port', zh: 'Web 服务器无法打开端口'}
       cause: {en: 'Another program has it: an old Nacos that still runs, or for 8080 the console of Nacos 3.x and an application on one host. Wrong settings for TLS do the same.', zh: '端口被占用：旧的 Nacos 仍在运行，或 Nacos 3.x 控制台与应用同时使用 8080。TLS 配置错误也会如此。'}
-      remedy: {en: 'Find the process that uses it: ss -ltnp | grep -E '':8848|:8080''. End that process, or set another port: server.port, in 3.x nacos.server.main.port and nacos.console.port. If the port is free and you set server.ssl.*, check path, password and alias: keytool -list -keystore FILE', zh: '用 ss -ltnp | grep -E '':8848|:8080'' 查看占用者，结束该进程或更换端口：server.port，3.x 为 nacos.server.main.port 和 nacos.console.port。若端口空闲且设置了 server.ssl.*，核对路径、密码和别名：keytool -list -keystore FILE'}
+      remedy: {en: 'Find the process that uses it: ss -ltnp | grep -E '':8848|:8080''. End that process, or set another port: server.port, in 3.x {setting:server.main.port} and {setting:console.port}. If the port is free and you set server.ssl.*, check path, password and alias: keytool -list -keystore FILE', zh: '用 ss -ltnp | grep -E '':8848|:8080'' 查看占用者，结束该进程或更换端口：server.port，3.x 为 {setting:server.main.port} 和 {setting:console.port}。若端口空闲且设置了 server.ssl.*，核对路径、密码和别名：keytool -list -keystore FILE'}
     source: {class: 'Tomcat', versions: 'all'}
     samples:
       - line: 'org.springframework.boot.web.embedded.tomcat.ConnectorStartFailedException: Connector configured to listen on port 8848 failed to start'
@@ -353,8 +353,8 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the address that is set for this node is not an IP address: {name}', zh: '本节点配置的地址不是 IP：{name}'}
-      cause: {en: 'nacos.inetutils.ip-address (nacos.server.ip, in containers NACOS_SERVER_IP) has to be an IP address.', zh: 'nacos.inetutils.ip-address（nacos.server.ip，容器中为 NACOS_SERVER_IP）必须是 IP 地址。'}
-      remedy: {en: 'Write the IP address there. To use host names set nacos.inetutils.prefer-hostname-over-ip=true (PREFER_HOST_MODE=hostname) instead.', zh: '填写 IP 地址。若要使用主机名，请改设 nacos.inetutils.prefer-hostname-over-ip=true（PREFER_HOST_MODE=hostname）。'}
+      cause: {en: '{setting:inetutils.ip-address} ({setting:server.ip}, in containers NACOS_SERVER_IP) has to be an IP address.', zh: '{setting:inetutils.ip-address}（{setting:server.ip}，容器中为 NACOS_SERVER_IP）必须是 IP 地址。'}
+      remedy: {en: 'Write the IP address there. To use host names set {setting:inetutils.prefer-hostname-over-ip}=true (PREFER_HOST_MODE=hostname) instead.', zh: '填写 IP 地址。若要使用主机名，请改设 {setting:inetutils.prefer-hostname-over-ip}=true（PREFER_HOST_MODE=hostname）。'}
     source: {class: 'Nacos', versions: 'all'}
     samples:
       - line: 'java.lang.RuntimeException: nacos address nacos-0 is not ip'
@@ -445,7 +445,7 @@ patterns:
       severity: warning
       title: {en: 'the connection was accepted, but closed without an HTTP answer', zh: '连接已建立，但没有收到 HTTP 响应就被关闭'}
       cause: {en: 'Docker or a proxy accepts the connection while the server behind it still starts or is down. Or the port is one for gRPC (9848, 9849) or raft (7848), or the server wants https.', zh: 'Docker 或代理接受了连接，但其后的服务仍在启动或已停止。也可能该端口是 gRPC（9848、9849）或 Raft（7848）端口，或服务端要求 https。'}
-      remedy: {en: 'Check that Nacos has finished starting (docker logs CONTAINER) and that -p names the port on which it listens. Ask the main port: curl http://HOST:8848/nacos/v1/console/health/readiness (3.x: /nacos/v3/admin/core/state/readiness)', zh: '确认 Nacos 已启动完成（docker logs 容器），且 -p 映射的是它实际监听的端口。请访问主端口：curl http://主机:8848/nacos/v1/console/health/readiness（3.x 为 /nacos/v3/admin/core/state/readiness）'}
+      remedy: {en: 'Check that Nacos has finished starting (docker logs CONTAINER) and that -p names the port on which it listens. Ask the main port: curl http://HOST:8848{path:readiness}', zh: '确认 Nacos 已启动完成（docker logs 容器），且 -p 映射的是它实际监听的端口。请访问主端口：curl http://主机:8848{path:readiness}'}
     source: {class: 'curl', versions: 'all'}
     samples:
       - line: 'curl: (52) Empty reply from server'
@@ -456,7 +456,7 @@ patterns:
       severity: critical
       title: {en: 'the port is taken by another program', zh: '端口已被其他程序占用'}
       cause: {en: 'An older run of the same program is still running. Nacos 3.x also takes 8080 for its console.', zh: '同一程序的旧进程仍在运行。Nacos 3.x 的控制台还会占用 8080。'}
-      remedy: {en: 'ss -ltnp | grep {port} names it (Windows: netstat -ano | findstr {port}). End it or choose another port: server.port, for Nacos 3.x nacos.server.main.port and nacos.console.port. If Windows shows no process, it may have reserved the port: netsh int ipv4 show excludedportrange protocol=tcp', zh: '用 ss -ltnp | grep 端口 查看占用者（Windows 为 netstat -ano | findstr 端口），结束它或更换端口：server.port，Nacos 3.x 为 nacos.server.main.port 和 nacos.console.port。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp'}
+      remedy: {en: 'ss -ltnp | grep {port} names it (Windows: netstat -ano | findstr {port}). End it or choose another port: server.port, for Nacos 3.x {setting:server.main.port} and {setting:console.port}. If Windows shows no process, it may have reserved the port: netsh int ipv4 show excludedportrange protocol=tcp', zh: '用 ss -ltnp | grep 端口 查看占用者（Windows 为 netstat -ano | findstr 端口），结束它或更换端口：server.port，Nacos 3.x 为 {setting:server.main.port} 和 {setting:console.port}。若 Windows 上查不到进程，端口可能被系统保留：netsh int ipv4 show excludedportrange protocol=tcp'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: 'org.springframework.boot.web.server.PortInUseException: Port 8848 is already in use'
@@ -632,7 +632,7 @@ patterns:
       severity: critical
       title: {en: 'the start script did not store the value that was typed in', zh: '启动脚本没有保存输入的值'}
       cause: {en: 'The script cannot write a value that contains a slash, which is common in Base64. It leaves the setting empty.', zh: '脚本无法写入含有斜杠的值（Base64 中很常见），该配置仍然为空。'}
-      remedy: {en: 'Set nacos.core.auth.plugin.nacos.token.secret.key in conf/application.properties with an editor, then start again.', zh: '用编辑器在 conf/application.properties 中设置 nacos.core.auth.plugin.nacos.token.secret.key，然后重新启动。'}
+      remedy: {en: 'Set {setting:token-key} in conf/application.properties with an editor, then start again.', zh: '用编辑器在 conf/application.properties 中设置 {setting:token-key}，然后重新启动。'}
     source: {class: 'startup.sh', versions: '>=3.0.0'}
     samples:
       - line: 'sed: can''t read s/^\(nacos\.core\.auth\.plugin\.nacos\.token\.secret\.key=\)$/\1abc/def==/: No such file or directory'
@@ -644,7 +644,7 @@ patterns:
       severity: critical
       title: {en: 'startup.cmd waits for {name}', zh: 'startup.cmd 在等待输入 {name}'}
       cause: {en: 'The script asks for values that are missing from conf\application.properties. The script of 3.0.0 asks at every start, even when the value is there.', zh: 'conf\application.properties 中没有该配置时脚本会在控制台询问。3.0.0 的脚本即使已配置，每次启动仍会询问。'}
-      remedy: {en: 'Set nacos.core.auth.plugin.nacos.token.secret.key (Base64 of at least 32 characters), nacos.core.auth.server.identity.key and .value in conf\application.properties, and use 3.0.1 or later.', zh: '在 conf\application.properties 中设置 nacos.core.auth.plugin.nacos.token.secret.key（至少 32 个字符的 Base64）、nacos.core.auth.server.identity.key 和 .value，并使用 3.0.1 及以后版本。'}
+      remedy: {en: 'Set {setting:token-key} (Base64 of at least 32 characters), {setting:auth.server.identity.key} and .value in conf\application.properties, and use 3.0.1 or later.', zh: '在 conf\application.properties 中设置 {setting:token-key}（至少 32 个字符的 Base64）、{setting:auth.server.identity.key} 和 .value，并使用 3.0.1 及以后版本。'}
       see: https://github.com/alibaba/nacos/issues/13335
     source: {class: 'startup.cmd', versions: '>=3.0.0'}
     samples:
@@ -971,8 +971,8 @@ patterns:
     trouble:
       severity: critical
       title: {en: 'the console has no {name} for this type of deployment', zh: '控制台在当前部署类型下缺少 {name}'}
-      cause: {en: 'nacos.deployment.type is empty or does not reach Java, for example with an old application.properties or an image that does not pass it on. The console creates its handlers only for merged and console.', zh: 'nacos.deployment.type 为空或没有传给 Java，例如沿用了旧的 application.properties，或镜像没有传递该参数。控制台只在取值为 merged 或 console 时创建这些处理器。'}
-      remedy: {en: 'Set nacos.deployment.type=merged in conf/application.properties, or -Dnacos.deployment.type=merged in JAVA_OPT. For a console that runs apart from the server the value is console (startup.sh -d console). If it is set, try a start without -f.', zh: '在 conf/application.properties 中设置 nacos.deployment.type=merged，或在 JAVA_OPT 中加入 -Dnacos.deployment.type=merged。控制台独立部署时取值为 console（startup.sh -d console）。若已设置，尝试不带 -f 启动。'}
+      cause: {en: '{setting:deployment.type} is empty or does not reach Java, for example with an old application.properties or an image that does not pass it on. The console creates its handlers only for merged and console.', zh: '{setting:deployment.type} 为空或没有传给 Java，例如沿用了旧的 application.properties，或镜像没有传递该参数。控制台只在取值为 merged 或 console 时创建这些处理器。'}
+      remedy: {en: 'Set {setting:deployment.type}=merged in conf/application.properties, or -D{setting:deployment.type}=merged in JAVA_OPT. For a console that runs apart from the server the value is console (startup.sh -d console). If it is set, try a start without -f.', zh: '在 conf/application.properties 中设置 {setting:deployment.type}=merged，或在 JAVA_OPT 中加入 -D{setting:deployment.type}=merged。控制台独立部署时取值为 console（startup.sh -d console）。若已设置，尝试不带 -f 启动。'}
     source: {class: 'EnabledInnerHandler, EnabledRemoteHandler', versions: '>=3.0.0'}
     samples:
       - line: 'No qualifying bean of type ''com.alibaba.nacos.console.handler.HealthHandler'' available'
@@ -988,7 +988,7 @@ patterns:
       topics: [nacos]
       title: {en: 'a part of Nacos is missing that another part needs', zh: 'Nacos 缺少一个被其他部分依赖的模块'}
       cause: {en: '{name} is not there. Either it is switched off (-f naming or -f config, nacos.extension settings), or this version lacks it when server and console run separately (-d server, -d console).', zh: '缺少 {name}：要么被关闭了（-f naming、-f config 或 nacos.extension 配置），要么该版本在服务端与控制台分开部署（-d server、-d console）时缺少它。'}
-      remedy: {en: 'If you set nacos.extension.ai.enabled=false, remove that setting. In 3.x check that nacos.deployment.type is set (merged, server or console). Try a start without -f (in containers FUNCTION_MODE=all), and with the jar files of only one version in plugins/. If it starts only this way, try another version.', zh: '若设置了 nacos.extension.ai.enabled=false，请去掉。3.x 中确认已设置 nacos.deployment.type（merged、server 或 console）。尝试不带 -f 启动（容器中设 FUNCTION_MODE=all），并确保 plugins/ 中只有同一版本的 jar。若只有这样才能启动，请换用其他版本。'}
+      remedy: {en: 'If you set {setting:extension.ai.enabled}=false, remove that setting. In 3.x check that {setting:deployment.type} is set (merged, server or console). Try a start without -f (in containers FUNCTION_MODE=all), and with the jar files of only one version in plugins/. If it starts only this way, try another version.', zh: '若设置了 {setting:extension.ai.enabled}=false，请去掉。3.x 中确认已设置 {setting:deployment.type}（merged、server 或 console）。尝试不带 -f 启动（容器中设 FUNCTION_MODE=all），并确保 plugins/ 中只有同一版本的 jar。若只有这样才能启动，请换用其他版本。'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: 'Parameter 0 of constructor in com.alibaba.nacos.ai.A required a bean of type ''com.alibaba.nacos.config.server.B'' that could not be found.'
@@ -1010,7 +1010,7 @@ patterns:
       severity: critical
       topics: [nacos]
       title: {en: 'Nacos does not know the deployment type {name}', zh: 'Nacos 不识别部署类型 {name}'}
-      cause: {en: 'nacos.deployment.type accepts merged, server or console.', zh: 'nacos.deployment.type 只能是 merged、server 或 console。'}
+      cause: {en: '{setting:deployment.type} accepts merged, server or console.', zh: '{setting:deployment.type} 只能是 merged、server 或 console。'}
       remedy: {en: 'Correct it in conf/application.properties or after -d of the start script; without it everything runs in one process.', zh: '在 conf/application.properties 或启动脚本的 -d 参数中修正；不设置时全部运行在一个进程中。'}
     source: {class: 'NacosBootstrap', versions: '>=3.0.0'}
     samples:

@@ -12,6 +12,7 @@ extension ClusterState {
     case .datumAdded, .listed, .unlisted, .push:
       consumerNamespaces.recordServed(event.service, at: names.ip(event.instance))
     case .registering: consumerNamespaces.recordRegistration(event, names)
+    case .subscribing: consumerNamespaces.recordSubscription(event, names)
     case .springStarting: consumerNamespaces.forget(event.node)
     case .springStarted where event.isRefresh: consumerNamespaces.restore(event.node)
     case .emptyListIgnored: resolveIgnoredList(&event)

@@ -1,6 +1,6 @@
 package import Primitives
 
-/// Finds the namespace of a consumer's list, which the client does not log.
+/// Finds the namespace of a consumer's list, which clients before 3.3 do not log.
 package struct ConsumerNamespaces {
   private struct Choice {
     var service: ServiceID
@@ -49,6 +49,15 @@ package struct ConsumerNamespaces {
 
   mutating func recordRegistration(_ event: Event, _ names: SymbolTable) {
     if !event.service.isNone { own[event.node] = names.namespace(event.service) }
+  }
+
+  /// Settles the service of the lists that follow a subscription, which are logged without their namespace.
+  mutating func recordSubscription(_ event: Event, _ names: SymbolTable) {
+    guard !event.service.isNone else { return }
+    let logged = names.service(
+      namespace: "public", group: names.group(event.service), name: names.serviceName(event.service)
+    )
+    choices[event.node, default: [:]][logged] = Choice(service: event.service, isFinal: true)
   }
 
   /// Forgets the choices for an application that starts again, possibly with other settings.

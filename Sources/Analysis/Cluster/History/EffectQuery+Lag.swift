@@ -8,6 +8,11 @@ extension EffectQuery {
     guard isDoneSomewhere || operation.kind != .write else { return }
     for index in effects.indices {
       let due = span.to + Tolerance(isV1: service.replay(on: index)?.isV1 == true).lag
+      let downtime = cluster.nodes[index + 1].downtime(from: due, asOf: service.moment)
+      if let downtime, downtime.contains(due), effects[index].from ?? .distantFuture > due {
+        judge(&effects[index], on: index, after: downtime)
+        continue
+      }
       switch effects[index].state {
       case .unchanged: continue
       case .applied:
@@ -16,7 +21,38 @@ extension EffectQuery {
       case .notApplied, .notEvaluable:
         addLag(to: &effects[index], on: index, due: due, isDoneSomewhere)
       }
+      if let stop = downtime?.lowerBound, let lag = effects[index].lag, stop < cluster.closing {
+        effects[index].lag?.until = min(lag.until ?? stop, stop)
+      }
     }
+  }
+
+  /// A node lists nothing while it is down.
+  ///
+  /// It is behind only if it loaded an old connection of the provider at its start.
+  private func judge(
+    _ effect: inout OperationEffect, on index: Int, after downtime: ClosedRange<Instant>
+  ) {
+    let (track, back) = (history.tracks[index], downtime.upperBound)
+    guard back < service.moment, case let step = track.step(at: back), step.state == .online,
+      step.reason == .heldTwice
+    else {
+      if effect.state == .notApplied {
+        effect = OperationEffect(effect.node, .notEvaluable, .noLog)
+      }
+      return
+    }
+    effect = OperationEffect(effect.node, .notApplied, .stillShown)
+    effect.evidence = step.evidence
+    effect.lag = OperationEffect.Lag(
+      until: track.listingEnd(after: back)?.from, isCertain: true, reconnectedAt: reconnectedAt)
+  }
+
+  /// When the connection that the operation removed was made; the time of the operation if that is unknown.
+  private var reconnectedAt: Instant {
+    let client = operation.client
+    guard !client.isNone, cluster.isReconnect(client) else { return span.to }
+    return Instant(cluster.names.epochMilliseconds(client))
   }
 
   private func addLag(
@@ -39,7 +75,8 @@ extension EffectQuery {
       guard isDoneSomewhere || isHeldTwice || step.reason == .noLeader,
         isListed || step.reason == .sharedAddress
       else { return }
-      effect.lag = OperationEffect.Lag(until: until, isCertain: true, isHeldTwice: isHeldTwice)
+      effect.lag = OperationEffect.Lag(
+        until: until, isCertain: true, reconnectedAt: isHeldTwice ? reconnectedAt : nil)
       return
     }
     guard effect.reason == .noPush || effect.reason == .noLog, cluster.nodeCount > 1,

@@ -241,6 +241,10 @@ struct EffectQuery {
       return OperationEffect(node, .notApplied, .stillShown)
     }
     let gone = after.first { $0.kind == .gone }
+    // The provider had reconnected shortly before, and the node may still hold its earlier connection.
+    if track.step(at: due).reason == .heldTwice {
+      return OperationEffect(node, .notEvaluable, .secondCopy)
+    }
     if gone?.byRestart == true || after.first?.kind.isArrival == true && wasShown != false {
       // The instance left with the process, or returned without a logged departure, so the time is unknown.
       return OperationEffect(node, .notEvaluable, .noLog)

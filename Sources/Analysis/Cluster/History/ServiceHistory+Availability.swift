@@ -10,11 +10,25 @@ extension ServiceHistory {
     for (index, node) in cluster.servers.enumerated() {
       addHealth(of: instance, to: &history.tracks[index], on: node)
       addPresumptions(to: &history, on: index)
+      hideFirstStart(of: node, in: &history.tracks[index])
       for (period, reason, since) in gaps(of: node, before, index) {
         history.tracks[index].change(from: period.lowerBound, to: period.upperBound) {
           $0.assume(.unknown, because: reason, since: since)
         }
       }
+    }
+  }
+
+  /// A node whose logs begin with its start loads instances before it serves them.
+  ///
+  /// Later starts are node problems.
+  private func hideFirstStart(of node: NodeID, in track: inout ListingTrack) {
+    guard let start = cluster.state(of: node).downtime(from: .distantPast, asOf: moment),
+      start.lowerBound == .distantPast, start.upperBound < .distantFuture,
+      track.step(at: start.upperBound - 1).state.isListed == true
+    else { return }
+    track.change(from: .distantPast, to: start.upperBound) {
+      if $0.state.isListed == true { $0.assume(.unknown, because: .down) }
     }
   }
 

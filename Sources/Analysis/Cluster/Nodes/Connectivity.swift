@@ -38,6 +38,15 @@ package struct Connectivity: Sendable {
 
   private var leaderless: [GroupOnNode: [Outage]] = [:]
   private var unreachable: [NodeID: [Outage]] = [:]
+  /// The times at which a node dropped a peer, oldest first.
+  ///
+  /// One that closes its connections is dropped without a failed report.
+  private var drops: [Instant] = []
+
+  mutating func recordDrop(at moment: Instant) {
+    if drops.count == Self.maxOutages { drops.removeFirst() }
+    drops.append(moment)
+  }
 
   mutating func recordPreVote(_ event: Event, in group: RaftGroup) {
     Self.extend(
@@ -101,11 +110,12 @@ package struct Connectivity: Sendable {
   }
 
   /// True if any node has ever been unreachable.
-  var hasLostNode: Bool { !unreachable.isEmpty }
+  var hasLostNode: Bool { !unreachable.isEmpty || !drops.isEmpty }
 
   /// True if peers began to miss some node within `period`.
   func hasLostNode(in period: ClosedRange<Instant>) -> Bool {
     unreachable.values.contains { $0.contains { period.contains($0.first.at) } }
+      || drops.contains(where: period.contains)
   }
 
   /// The period in which peers could not reach `node` at `moment`, as known at `now`.

@@ -151,3 +151,8 @@ package enum Ownership {
     members > 0 ? hash(tag) % members : 0
   }
 }
+
+extension Event {
+  /// For a change of the healthy members: whether the list got shorter.
+  package var dropsMember: Bool { !flags.contains(.same) && memberCount < oldMemberCount }
+}

@@ -34,9 +34,15 @@ package final class NodeState {
   /// The latest line of a start that has neither succeeded nor failed yet.
   package private(set) var starting: Citation?
   /// The time at which the node last logged that it was still starting.
-  private var lastStillStarting = Instant.distantPast
+  private(set) var lastStillStarting = Instant.distantPast
   /// The time at which the node resumed logging after its last silence longer than `longestStart`.
   private var writesSince = Instant.distantPast
+  /// The times at which the HTTP API or the console came up, which 3.x starts last.
+  private(set) var partStarts: [Instant] = []
+  /// For each start, the time from the end of the previous process to the line in `started`.
+  private(set) var downtimes: [ClosedRange<Instant>] = []
+  /// The time of the first line after `lastStop` that cannot be of the stopped process.
+  private var resumedAfterStop: Instant?
   package private(set) var stopping: [Citation] = []
   /// The shutdown lines that end a failed start.
   ///
@@ -250,9 +256,12 @@ package final class NodeState {
       if !SyntheticTime.holds(event.at.milliseconds) {
         lastDated = max(lastDated ?? event.at, event.at)
       }
-      if let lastStop, event.at > end(ofStop: lastStop.at), !isLeftOver(event) {
-        (self.lastStop, lingers) = (nil, false)
+      if let lastStop, event.at > end(ofStop: lastStop.at), !isLeftOver(event),
+        !mayPrecedeStart(event, after: lastStop.at)
+      {
+        (self.lastStop, resumedAfterStop, lingers) = (nil, nil, false)
       }
+    case .partStarted: partStarts.append(event.at)
     case .nodeStarting: starting = Citation(event)
     case .stillStarting: lastStillStarting = event.at
     case .nodeStarted:
@@ -331,8 +340,11 @@ package final class NodeState {
           || stopping.first?.at ?? .distantFuture < min(firstOfProcess, line.at)
       }
     if isAgain { restarts.append(line) }
+    if isAgain || started.isEmpty, let since = downSince {
+      downtimes.append(min(since, line.at)...line.at)
+    }
     started.append(line)
-    (starting, lastStop, lingers) = (nil, nil, false)
+    (starting, lastStop, resumedAfterStop, lingers) = (nil, nil, nil, false)
   }
 
   /// True if the logs begin with a process that was already running: it stopped, or it served clients and fell silent.
@@ -369,6 +381,33 @@ package final class NodeState {
   private func isLeftOver(_ event: Event) -> Bool {
     lingers && processStart <= stopping.last?.at ?? processStart
       && ![.access, .namingEvent, .namingPush].contains(event.log)
+  }
+
+  /// True for one of the first lines of a new process, such as those of its GC log, if nacos.log will show its start.
+  private func mayPrecedeStart(_ event: Event, after stop: Instant) -> Bool {
+    guard processStart <= stop, extent(of: .nacos).last >= stop - Tolerance.sameMoment,
+      ![.access, .namingEvent, .namingPush].contains(event.log)
+    else { return false }
+    resumedAfterStop = resumedAfterStop ?? event.at
+    return event.at - (resumedAfterStop ?? event.at) <= Tolerance.longestStart
+  }
+
+  /// The time since which no process has served clients, if the node has stopped or a new process is starting.
+  ///
+  /// It is the distant past if the logs begin with that start.
+  var downSince: Instant? {
+    if let lastStop, !failedStartStops.contains(lastStop) { return lastStop.at }
+    guard firstOfProcess < .distantFuture, started.last?.at ?? .distantPast < firstOfProcess else {
+      return nil
+    }
+    if firstOfProcess - (firstSeen ?? firstOfProcess) <= Tolerance.longestStart, started.isEmpty,
+      !hadEarlierProcess
+    {
+      return .distantPast
+    }
+    return silenceBeforeProcess.flatMap {
+      firstOfProcess - $0.upperBound <= Tolerance.longestStart ? $0.lowerBound : nil
+    }
   }
 
   /// The time after which any record proves that the node is up again, even without start lines.

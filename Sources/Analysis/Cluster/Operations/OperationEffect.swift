@@ -39,6 +39,8 @@ package struct OperationEffect: Sendable {
     case otherCluster = "other-cluster"
     /// The address has a second instance, which stays.
     case twin
+    /// The node removed the connection, but may hold an earlier one of the same provider.
+    case secondCopy = "second-copy"
     /// The request's parameters are in a body that was not logged.
     case hiddenBody = "hidden-body"
   }
@@ -49,8 +51,10 @@ package struct OperationEffect: Sendable {
     package var until: Instant?
     /// False if the only evidence is a log line that did not come.
     package var isCertain: Bool
-    /// True if the node applied the removal, but also held the provider's previous connection.
-    package var isHeldTwice = false
+    /// If the node applied the removal, but also held the provider's previous connection: when the provider reconnected.
+    package var reconnectedAt: Instant?
+
+    package var isHeldTwice: Bool { reconnectedAt != nil }
   }
 
   package var node: NodeID

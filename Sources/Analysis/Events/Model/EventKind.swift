@@ -269,6 +269,10 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: service, instance, flags.disabled, b = 1 if callers will not get it.
   case registering
+  /// An application subscribed to a service; only clients from 3.3 on log its namespace.
+  ///
+  /// Fields: service.
+  case subscribing
   /// An application received a non-empty instance list.
   ///
   /// Fields: name = the service as logged; with the instances also service, other = the subscribed clusters, c = the
@@ -387,6 +391,8 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: name = `stand alone`, if logged.
   case nodeStarted = "node-started"
+  /// The HTTP API or the console of a 3.x node is up; they start after `nodeStarted`, in that order.
+  case partStarted = "part-started"
   /// The node began to start, as shown by its banner or by raft starting.
   ///
   /// Fields: b = 1 in cluster mode with an empty member list.

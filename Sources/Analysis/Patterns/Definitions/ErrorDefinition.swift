@@ -69,9 +69,10 @@ package struct ErrorDefinition: Equatable, Sendable {
   package var severity = Severity.notice
   package var words = ErrorTexts()
   package var title: Bilingual { words.title }
-  package var cause: Bilingual { words.cause }
+  package var cause: Bilingual { AdviceScope().explanation(words.cause) }
+  /// The advice for a line of which neither the writer nor the version is known.
   package var remedy: Bilingual {
-    AdvicePlaceholder.fill(AdviceAddress().fill(remedy(inCluster: false)))
+    AdvicePlaceholder.fill(AdviceAddress().fill(AdviceScope().advice(remedy(inCluster: false))))
   }
   /// The minimum number of occurrences before the error is reported.
   package var count = 1
@@ -126,8 +127,9 @@ package struct ErrorDefinition: Equatable, Sendable {
     return fault
   }
 
-  /// Returns the safe remedy followed by the last resort; `inCluster` omits advice that is only for a standalone
-  /// server.
+  /// Returns the safe remedy followed by the last resort; `inCluster` omits advice that is only for a standalone server.
+  ///
+  /// It is still an `AdviceTemplate`.
   package func remedy(inCluster: Bool) -> Bilingual {
     let steps = (inCluster ? words.clusterRemedy : nil) ?? words.remedy
     guard let last = words.lastResort, !(inCluster && last.risk == .raftStandalone) else {

@@ -304,7 +304,10 @@ extension PatternFileReader {
     let text = try text(inBothLanguages: value, otherKeys: otherKeys)
     let advice = ["title", "cause"].contains(key) ? [] : AdvicePlaceholder.allCases.map(\.rawValue)
     let known = fields + ["node"] + advice
-    for place in text.placeholders { try check(field: place, of: known, at: value) }
+    for place in text.placeholders where key == "title" || !AdviceTemplate.isDirective(place) {
+      try check(field: place, of: known, at: value)
+    }
+    try AdviceTemplate.check(text, in: file, at: value)
     return text
   }
 

@@ -37,7 +37,10 @@ extension Report {
     if !answers.answering.isEmpty { shutdown = nil }
     let lasting = answers.differences.lasting
     let shown = lasting.prefix(ListDifferences.maxCount).map { Finding($0, names, at: span.to) }
-    assessment.settleIssues(by: answers, differences: shown)
+    let open = nodeProblems.indices.filter { !nodeProblems[$0].isOver }
+    assessment.overrule(by: answers) { names[$0] }
+    for index in open where nodeProblems[index].isOver { nodeProblems[index].rewordAsEnded() }
+    assessment.settleIssues(by: answers, differences: shown) { names[$0] }
     if withFindings {
       let ended = answers.differences.ended.map { Finding($0, names, at: span.to) }
       setFindings(findings + withDeadCopyAdvice(shown, answers) + ended)
@@ -46,7 +49,7 @@ extension Report {
       }
       assessment.explainDifferences()
     }
-    add(answers.conditions.lasting, of: answers.clusterMembers) { names[$0] }
+    add(answers.lastingConditions, of: answers.clusterMembers) { names[$0] }
   }
 
   /// Advises to wait for an extra instance, if a member has just restarted and the members reach each other.

@@ -25,10 +25,11 @@ struct InstanceListCommand: Sendable {
       ("namespaceId", subject.namespace == "public" ? nil : subject.namespace),
       ("groupName", isV3 ? group : nil),
       ("serviceName", isV3 ? service : group.map { "\($0)@@\(service)" } ?? service),
+      // v1 gives all Nacos clusters, but older releases of v3 only one.
+      ("clusterName", isV3 && subject.cluster != "DEFAULT" ? subject.cluster : nil),
     ]
     let url = NacosURL(host: host, contextPath: contextPath, isV3: isV3, needsLogin: needsLogin)
-    let path = isV3 ? "/v3/client/ns/instance/list" : "/v1/ns/instance/list"
-    return "curl -si \(url.argument(path, fields))"
+    return "curl -si \(url.argument(.instanceList, fields))"
   }
 }
 

@@ -64,6 +64,7 @@ package enum VersionFact: CaseIterable, Sendable {
   case operatorAPIsOff
   case legacyAPIsGone
   case writesForwarded
+  case listHasAllClusters
 
   /// The first release with this behaviour.
   package var since: ServerVersion {
@@ -74,7 +75,7 @@ package enum VersionFact: CaseIterable, Sendable {
     case .publishedSize: ServerVersion(2, 1, 1)
     case .microseconds, .operatorAPIsOff: ServerVersion(3, 0, 0)
     case .legacyAPIsGone: ServerVersion(3, 2, 0)
-    case .writesForwarded: ServerVersion(3, 2, 2)
+    case .writesForwarded, .listHasAllClusters: ServerVersion(3, 2, 2)
     }
   }
 

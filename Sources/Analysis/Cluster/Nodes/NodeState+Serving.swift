@@ -1,0 +1,29 @@
+package import Primitives
+
+// The times in which a node answered no request for instances, and so listed nothing.
+extension NodeState {
+  /// The time from which the node answered over HTTP after it had logged its start at `up`; nil if it does not yet.
+  ///
+  /// 3.x starts its HTTP API after that line, which can take most of a minute.
+  package func servingTime(afterStartAt up: Instant, asOf now: Instant) -> Instant? {
+    let limit = up + Tolerance.longestStart
+    let stop = stopping.first { $0.at > up }?.at ?? .distantFuture
+    let restart = restarts.first { $0.at > up }?.at ?? .distantFuture
+    if let api = partStarts.first(where: { $0 >= up }), api <= min(limit, stop, restart) {
+      return api
+    }
+    let isStarting =
+      lastStillStarting > up + Tolerance.sameMoment && extent(of: .access).last < up
+      && now <= limit && min(stop, restart) == .distantFuture
+    return isStarting ? nil : up
+  }
+
+  /// The first period without service that has not ended at `moment`; one that goes on ends in the distant future.
+  func downtime(from moment: Instant, asOf now: Instant) -> ClosedRange<Instant>? {
+    for one in downtimes where one.upperBound + Tolerance.longestStart > moment {
+      let end = servingTime(afterStartAt: one.upperBound, asOf: now) ?? .distantFuture
+      if end > moment { return one.lowerBound...end }
+    }
+    return downSince.map { $0...Instant.distantFuture }
+  }
+}

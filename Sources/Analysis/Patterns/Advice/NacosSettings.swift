@@ -1,0 +1,127 @@
+/// The settings and files of Nacos that were renamed, or that several texts name.
+///
+/// Texts name one as `{setting:ID}`.
+///
+/// The names from 3.3 on are those of its manual (System parameters, Plugin migration).
+package enum NacosSettings {
+  package static let all = [renamed, unchanged].reduce(into: [String: NacosTerm]()) {
+    $0.merge($1) { first, _ in first }
+  }
+
+  private static let renamed: [String: NacosTerm] = [
+    "mysql-schema": NacosTerm("mysql-schema.sql")
+      .formerly("nacos-mysql.sql", before: ServerVersion(2, 1, 2)),
+    "derby-schema": NacosTerm("derby-schema.sql")
+      .formerly("schema.sql", before: ServerVersion(2, 1, 2)),
+    "database-kind": plugin(
+      "spring.sql.init.platform", as: "datasource-dialect.type", isPreset: false
+    )
+    .formerly("spring.datasource.platform", before: ServerVersion(2, 2, 1)),
+    "token-key": plugin(
+      "nacos.core.auth.plugin.nacos.token.secret.key", as: "auth.nacos.token.secret.key"
+    )
+    .formerly("nacos.core.auth.default.token.secret.key", before: ServerVersion(2, 1)),
+    "token-lifetime": plugin(
+      "nacos.core.auth.plugin.nacos.token.expire.seconds", as: "auth.nacos.token.expire.seconds"
+    )
+    .formerly("nacos.core.auth.default.token.expire.seconds", before: ServerVersion(2, 1)),
+    "auth-type": plugin("nacos.core.auth.system.type", as: "auth.type"),
+    "control-type": plugin(
+      "nacos.plugin.control.manager.type", as: "control.type", isPreset: false),
+    "ldap": plugin("nacos.core.auth.ldap", as: "auth.ldap"),
+    "ldap.basedc": plugin("nacos.core.auth.ldap.basedc", as: "auth.ldap.base-dn"),
+    "ldap.filter.prefix": plugin(
+      "nacos.core.auth.ldap.filter.prefix", as: "auth.ldap.filter-prefix"),
+    "ldap.ignore.partial.result.exception": plugin(
+      "nacos.core.auth.ldap.ignore.partial.result.exception",
+      as: "auth.ldap.ignore-partial-result-exception"),
+    "ldap.password": plugin("nacos.core.auth.ldap.password", as: "auth.ldap.password"),
+    "ldap.timeout": plugin("nacos.core.auth.ldap.timeout", as: "auth.ldap.timeout"),
+    "ldap.url": plugin("nacos.core.auth.ldap.url", as: "auth.ldap.url"),
+    "ldap.userDn": plugin("nacos.core.auth.ldap.userDn", as: "auth.ldap.user-dn"),
+    "oidc.client-id": plugin("nacos.core.auth.plugin.oidc.client-id", as: "auth.oidc.client-id"),
+    "oidc.client-secret": plugin(
+      "nacos.core.auth.plugin.oidc.client-secret", as: "auth.oidc.client-secret"),
+    "oidc.issuer-uri": plugin("nacos.core.auth.plugin.oidc.issuer-uri", as: "auth.oidc.issuer-uri"),
+    "oidc.roles-claim": plugin(
+      "nacos.core.auth.plugin.oidc.roles-claim", as: "auth.oidc.roles-claim"),
+    "db.num": database("db.num"),
+    "db.password": database("db.password"),
+    "db.password.0": database("db.password.0"),
+    "db.pool.config": database("db.pool.config"),
+    "db.pool.config.connectionTimeout": database(
+      "db.pool.config.connectionTimeout", as: "db.pool.config.connection-timeout"),
+    "db.pool.config.driverClassName": database(
+      "db.pool.config.driverClassName", as: "db.pool.config.driver-class-name"),
+    "db.pool.config.maxLifetime": database(
+      "db.pool.config.maxLifetime", as: "db.pool.config.max-lifetime"),
+    "db.pool.config.maximumPoolSize": database(
+      "db.pool.config.maximumPoolSize", as: "db.pool.config.maximum-pool-size"),
+    "db.pool.config.password": database("db.pool.config.password"),
+    "db.pool.config.username": database("db.pool.config.username"),
+    "db.url.0": database("db.url.0"),
+    "db.user": database("db.user"),
+    "db.user.0": database("db.user.0"),
+  ]
+
+  private static let unchanged: [String: NacosTerm] = [
+    "api.compatibility.admin.enabled": NacosTerm("nacos.core.api.compatibility.admin.enabled"),
+    "api.compatibility.client.enabled": NacosTerm("nacos.core.api.compatibility.client.enabled"),
+    "api.compatibility.console.enabled": NacosTerm("nacos.core.api.compatibility.console.enabled"),
+    "auth.enabled": NacosTerm("nacos.core.auth.enabled"),
+    "auth.server.identity.key": NacosTerm("nacos.core.auth.server.identity.key"),
+    "auth.server.identity.value": NacosTerm("nacos.core.auth.server.identity.value"),
+    "config.fuzzy.watch.max.pattern.count": NacosTerm("nacos.config.fuzzy.watch.max.pattern.count"),
+    "config.fuzzy.watch.max.pattern.match.config.count": NacosTerm(
+      "nacos.config.fuzzy.watch.max.pattern.match.config.count"),
+    "config.namespace.compatible.mode": NacosTerm("nacos.config.namespace.compatible.mode"),
+    "config.retention.days": NacosTerm("nacos.config.retention.days"),
+    "config.server-addr": NacosTerm("nacos.config.server-addr"),
+    "console.contextPath": NacosTerm("nacos.console.contextPath"),
+    "console.port": NacosTerm("nacos.console.port"),
+    "console.ui.enabled": NacosTerm("nacos.console.ui.enabled"),
+    "deployment.type": NacosTerm("nacos.deployment.type"),
+    "discovery.server-addr": NacosTerm("nacos.discovery.server-addr"),
+    "extension.ai.enabled": NacosTerm("nacos.extension.ai.enabled"),
+    "inetutils.ip-address": NacosTerm("nacos.inetutils.ip-address"),
+    "inetutils.prefer-hostname-over-ip": NacosTerm("nacos.inetutils.prefer-hostname-over-ip"),
+    "istio.mcp.server.enabled": NacosTerm("nacos.istio.mcp.server.enabled"),
+    "logging.default.config.enabled": NacosTerm("nacos.logging.default.config.enabled"),
+    "naming.clean.expired-metadata.expired-time": NacosTerm(
+      "nacos.naming.clean.expired-metadata.expired-time"),
+    "naming.fuzzy.watch.max.pattern.match.service.count": NacosTerm(
+      "nacos.naming.fuzzy.watch.max.pattern.match.service.count"),
+    "param.check.enabled": NacosTerm("nacos.core.param.check.enabled"),
+    "plugin.datasource.log.enabled": NacosTerm("nacos.plugin.datasource.log.enabled"),
+    "prometheus.metrics.enabled": NacosTerm("nacos.prometheus.metrics.enabled"),
+    "remote.client.grpc.maxinbound.message.size": NacosTerm(
+      "nacos.remote.client.grpc.maxinbound.message.size"),
+    "remote.client.rpc.tls.enable": NacosTerm("nacos.remote.client.rpc.tls.enable"),
+    "remote.client.rpc.tls.trustCollectionChainPath": NacosTerm(
+      "nacos.remote.client.rpc.tls.trustCollectionChainPath"),
+    "remote.server.grpc.cluster.max-inbound-message-size": NacosTerm(
+      "nacos.remote.server.grpc.cluster.max-inbound-message-size"),
+    "remote.server.grpc.sdk.max-inbound-message-size": NacosTerm(
+      "nacos.remote.server.grpc.sdk.max-inbound-message-size"),
+    "remote.server.rpc.tls": NacosTerm("nacos.remote.server.rpc.tls"),
+    "remote.server.rpc.tls.compatibility": NacosTerm("nacos.remote.server.rpc.tls.compatibility"),
+    "remote.server.rpc.tls.enableTls": NacosTerm("nacos.remote.server.rpc.tls.enableTls"),
+    "server.contextPath": NacosTerm("nacos.server.contextPath"),
+    "server.ip": NacosTerm("nacos.server.ip"),
+    "server.main.port": NacosTerm("nacos.server.main.port"),
+  ]
+
+  /// A setting that 3.3 moved below `nacos.plugin`.
+  ///
+  /// The new name wins, even if it is empty.
+  ///
+  /// `isPreset` says that an installation may have the new name without its operator knowing.
+  private static func plugin(_ name: String, as new: String, isPreset: Bool = true) -> NacosTerm {
+    NacosTerm(name).renamed(
+      "nacos.plugin." + new, since: ServerVersion(3, 3), keepsAlias: true, breaksAdvice: isPreset)
+  }
+
+  private static func database(_ name: String, as new: String? = nil) -> NacosTerm {
+    plugin(name, as: "datasource." + (new ?? name), isPreset: false)
+  }
+}
