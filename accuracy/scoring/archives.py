@@ -84,11 +84,11 @@ def _extract(archive: Path, target: Path) -> None:
                 shutil.copyfileobj(source, output)
 
 
-def extract_all(archive: Path, directory: Path) -> None:
-    """Unpacks an archive that holds several `VERSION/NAME/`."""
+def extract_all(archive: Path, directory: Path, below: str = "") -> None:
+    """Unpacks an archive that holds several directories, or only the one named `below`."""
     with tarfile.open(archive) as tar:
         for member in tar:
-            if member.isdir():
+            if member.isdir() or not PurePosixPath(member.name).is_relative_to(below):
                 continue
             name = PurePosixPath(member.name)
             source = tar.extractfile(member) if member.isfile() else None

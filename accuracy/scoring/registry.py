@@ -1,7 +1,7 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
 from . import (
-    api, episodes, failed_calls, field, generated, guesses, messages, outside, pager,
+    api, episodes, failed_calls, field, generated, guesses, kubernetes, messages, outside, pager,
     present_state, replay, report, same_answer, short_answer, traps, unhealthy, without,
 )
 from .api import followed
@@ -29,4 +29,5 @@ SCORERS: dict[str, Scorer] = {
     "followed-answers": followed.score,
     "traps": traps.score,
     "unhealthy": unhealthy.score,
+    "kubernetes": kubernetes.score,
 }

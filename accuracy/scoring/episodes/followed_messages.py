@@ -64,11 +64,10 @@ def judge(truth: Truth, output: list[tuple[int, str]]) -> Tally:
         for page in pages:
             tally.check("pages", False, f"{episode.name}: {page.headline.line}")
         harm = (one for one in listings if episode_at(one.begin + DIFFER_MS) == episode)
-        if episode.name == "scale_in":
-            # It must not page, so the wrong listings that it causes have no deadline.
-            _check_scale_in(tally, own)
-        elif first_harm := next(harm, None):
+        if first_harm := next(harm, None):
             _check_deadline(tally, truth, episode, first_harm, pages)
+        if episode.name == "scale_in":
+            _check_scale_in(tally, own, first_harm)
         if episode.name == "rolling_restart":
             _check_restart(tally, episode, [one for one in incidents if one.messages[0] in own])
     return tally
@@ -113,16 +112,18 @@ def _check_deadline(
     )
 
 
-def _check_scale_in(tally: Tally, own: list[Message]) -> None:
+def _check_scale_in(tally: Tally, own: list[Message], harm: WrongListing | None) -> None:
+    beginnings = [one.headline for one in own if one.headline.label in BEGINNINGS]
     notice_count = sum(
-        one.severity == "NOTICE" and one.label in BEGINNINGS and one.rule in MAINTENANCE_RULES
-        for one in (message.headline for message in own)
+        one.severity == "NOTICE" and one.rule in MAINTENANCE_RULES for one in beginnings
     )
-    page_count = sum(one.headline.is_page for one in own)
+    # Only its harm may raise that notice.
+    early = [one for one in own if one.headline.is_page and (not harm or one.printed < harm.begin)]
+    page_count = len(early) + sum(one.is_page for one in beginnings)
     tally.check(
         "maintenance",
         notice_count == 1 and page_count == 0,
-        f"scale_in: {notice_count} notices of it, {page_count} warning or critical messages",
+        f"scale_in: {notice_count} notices of it, {page_count} pages before or beside it",
     )
 
 
