@@ -83,9 +83,13 @@ def _of_removal(truth: Truth, operation: Operation) -> Iterator[Expectation]:
     began, ended, instance = operation.began, operation.ended, operation.instance
     if operation.has_failed:
         reason = f"{operation.kind} answered {operation.status}"
-        yield Expectation(
-            reason, SYNC_RULES, began - 20_000, ended + 20_000, nodes={operation.node}
+        # No log has a request that a node refused during its orderly stop, and that is a notice.
+        is_refused = operation.status == 0 and any(
+            fault.is_orderly and operation.node in fault.nodes and fault.begin <= began <= fault.end
+            for fault in truth.faults
         )
+        begin, end, severity = began - 20_000, ended + 20_000, "notice" if is_refused else "warning"
+        yield Expectation(reason, SYNC_RULES, begin, end, nodes={operation.node}, severity=severity)
     elif truth.had_no_effect(operation):
         reason, rules = f"{operation.kind} had no effect", OFFLINE_RULES | {"operation-failed"}
         yield Expectation(reason, rules, began - 5000, ended + 60_000, instance)
