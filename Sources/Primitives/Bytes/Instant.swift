@@ -118,15 +118,18 @@ public enum RFC3339 {
       out.append(contentsOf: String(abs(date.year)).utf8)
     }
     let second = Int(remainder / 1000)
-    let parts: [(mark: Unicode.Scalar, value: Int, width: Int)] = [
-      ("-", date.month, 2), ("-", date.day, 2), ("T", second / 3600, 2),
-      (":", second / 60 % 60, 2), (":", second % 60, 2), (".", Int(remainder % 1000), 3),
+    let start = out.count
+    out.append(contentsOf: "-00-00T00:00:00.000Z".utf8)
+    var text = out.mutableSpan
+    let fraction = Int(remainder % 1000)
+    let pairs: InlineArray = [
+      date.month, date.day, second / 3600, second / 60 % 60, second % 60, fraction / 10,
     ]
-    for part in parts {
-      out.append(UInt8(ascii: part.mark))
-      append(part.value, part.width, to: &out)
+    for index in pairs.indices {
+      text[start + 3 * index + 1] += UInt8(pairs[index] / 10)
+      text[start + 3 * index + 2] += UInt8(pairs[index] % 10)
     }
-    out.append(UInt8(ascii: "Z"))
+    text[start + 18] += UInt8(fraction % 10)
   }
 
   /// Formats an offset in minutes east of UTC, such as `+08:00`.
@@ -139,7 +142,7 @@ public enum RFC3339 {
   }
 
   private static func append(_ value: Int, _ width: Int, to out: inout [UInt8]) {
-    var divisor = width == 4 ? 1000 : width == 3 ? 100 : 10
+    var divisor = width == 4 ? 1000 : 10
     while divisor > 0 {
       out.append(UInt8(48 + value / divisor % 10))
       divisor /= 10
