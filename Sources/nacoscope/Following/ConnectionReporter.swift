@@ -31,7 +31,7 @@ struct ConnectionReporter {
     let printed =
       messages.changes(disconnected: disconnected, wall: wall)
       + messages.newReasons(among: disconnected)
-    alerts.excuse(disconnected.filter { downNodes.contains(InputText($0.node)) }, wall: wall)
+    alerts.excuse(disconnected.filter(isExplainedByOutage), wall: wall)
     let alerted = alerts.changes(disconnected: disconnected, wall: wall)
     guard !printed.isEmpty || !alerted.isEmpty else { return false }
     let report = report()
@@ -46,6 +46,12 @@ struct ConnectionReporter {
     }
     session.setReport(nil)
     return !printed.isEmpty
+  }
+
+  /// True for the connection of a node that is down, and meanwhile for a given address, which may lead to that node.
+  private func isExplainedByOutage(_ connection: NodeConnection) -> Bool {
+    downNodes.contains(InputText(connection.node))
+      || !downNodes.isEmpty && NacosAddress.hasScheme(connection.node)
   }
 
   private func finding(

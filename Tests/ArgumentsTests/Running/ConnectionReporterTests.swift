@@ -1,3 +1,5 @@
+import Analysis
+import Primitives
 import Reports
 import Testing
 
@@ -33,6 +35,25 @@ struct ConnectionReporterTests {
     notices.excuse(lost, wall: 100_000)
     #expect(notices.changes(disconnected: lost, wall: 159_000).isEmpty)
     #expect(notices.changes(disconnected: lost, wall: 160_000).count == 1)
+  }
+
+  @Test("an outage explains the loss of its node and of the given address, but not of another node")
+  func outage() {
+    var alerted: [String] = []
+    let session = FollowSession(
+      reportChange: { _ in true }, publish: { _ in }, shouldStop: { false },
+      alertConnection: { alerted += $0.nodes.affected.map(\.unredacted) },
+      processEnvironment: FakeProcess().processEnvironment([]))
+    var (reporter, report) = (ConnectionReporter(session), Report())
+    report.nodeProblems = [Report.NodeProblem(kind: .down, nodes: ["b"])]
+    reporter.recordOutages(in: report)
+    let lost = ["a", "b", "nacos://lb"].map {
+      NodeConnection(node: $0, address: $0, state: .lost, since: 0)
+    }
+    for wall: Int64 in [0, 50_000, 100_000] {
+      _ = reporter.update(disconnected: lost, among: lost, wall: wall) { report }
+    }
+    #expect(alerted == ["a"])
   }
 
   @Test(
