@@ -4,7 +4,6 @@ accuracy/kubernetes/README.md describes the recording.
 """
 
 import re
-import shutil
 import tempfile
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -151,7 +150,6 @@ class Recording:
             elif file.parent.name == "logs" and "gc" not in file.name:
                 write_unless_empty(target / file.relative_to(source), read_log(file).until(moment))
         tasks = tool.report(self._context, target, statuses=(1,))["tasks"]
-        shutil.rmtree(target)
         nodes = [one["nodes"] for one in tasks if one["subject"]["ip"] == "10.200.0.24"]
         require(nodes == [["nacos-2"]], f"the tasks about 10.200.0.24 name {nodes}")
 

@@ -167,8 +167,8 @@ extension Assessment.NodeProblem {
     if let outage = problem.pod, outage.isFault {
       return outage.isRepeated ? .critical : .warning
     }
-    // Answers show no consequence of a fault that stops offlines until somebody tries one.
     if isFromAnswers, problem.isPlanned { return .notice }
+    // Answers show no consequence of a fault that stops offlines until somebody tries one.
     if isFromAnswers { return problem.isRaftOnly && !problem.sparesOfflines ? .critical : .warning }
     // A slow node without a slow request may be healthy.
     if problem.isMild, problem.longest == 0 { return .notice }

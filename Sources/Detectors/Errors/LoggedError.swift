@@ -82,7 +82,7 @@ package struct LoggedError: Sendable {
   package internal(set) var isOld = false
   /// The Nacos version of the server that logged the error, if known.
   var version: ServerVersion?
-  /// The Nacos that runs now, for which the advice is written.
+  /// The current version and platform, for which the advice is written.
   package var scope = AdviceScope()
   /// A conclusion from the other logs that changes the error's texts.
   var context: Context?

@@ -18,9 +18,10 @@ extension ReportBuilder {
       }
   }
 
-  /// The Nacos for which advice about a node is written; for an application, that of the servers.
+  private var hasV3: Bool { clusterState.servers.contains { clusterState.state(of: $0).hasV3 } }
+
+  /// The version and platform for advice about a node; for an application, those of the servers.
   func adviceScope(of node: NodeID) -> AdviceScope {
-    let hasV3 = clusterState.servers.contains { clusterState.state(of: $0).hasV3 }
     let possible = VersionRange(since: hasV3 ? VersionFact.operatorAPIsOff.since : nil)
     let version = clusterState.nodeCount > 0 ? version(of: node) : nil
     return AdviceScope(
@@ -35,11 +36,7 @@ extension ReportBuilder {
 
   func api(of node: NodeID) -> OfflineRequest.API {
     let version = version(of: node)
-    if version?.has(.operatorAPIsOff)
-      ?? clusterState.servers.contains(where: { clusterState.state(of: $0).hasV3 })
-    {
-      return .v3
-    }
+    if version?.has(.operatorAPIsOff) ?? hasV3 { return .v3 }
     let isV1 =
       version?.has(.instancesApart) == false
       || clusterState.state(of: node).isV1(at: clusterState.now)

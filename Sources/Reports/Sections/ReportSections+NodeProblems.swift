@@ -1,6 +1,5 @@
-import Primitives
-
 import Detectors
+import Primitives
 
 /// Texts about groups of node problems.
 extension ReportSections {

@@ -1,6 +1,6 @@
 package import Primitives
 
-/// What is known about the Nacos that advice is for.
+/// The Nacos version and platform for which advice is written.
 ///
 /// It selects the parts of an `AdviceTemplate` that apply.
 package struct AdviceScope: Sendable {
