@@ -57,7 +57,7 @@ package enum AdviceWords {
   package static func `laterName`(version: some CustomStringConvertible, names: some CustomStringConvertible) -> Bilingual { Bilingual("from \(version): \(names)", "\(version) 起为 \(names)") }
   package static func `nameInMajor`(major: some CustomStringConvertible, names: some CustomStringConvertible) -> Bilingual { Bilingual("\(major).x: \(names)", "\(major).x 为 \(names)") }
   package static func `formerName`(names: some CustomStringConvertible) -> Bilingual { Bilingual("formerly \(names)", "原名 \(names)") }
-  package static func `badCondition`(text: some CustomStringConvertible) -> Bilingual { Bilingual("'\(text)' is not a condition; write pod, !pod, or a range of versions such as <3, >=2.1 or >=2 <2.2", "'\(text)' 不是条件；请写 pod、!pod 或版本范围，如 <3、>=2.1、>=2 <2.2") }
+  package static func `badCondition`(text: some CustomStringConvertible) -> Bilingual { Bilingual("'\(text)' is not a condition; write pod, !pod, application, or a range of versions such as <3, >=2.1 or >=2 <2.2", "'\(text)' 不是条件；请写 pod、!pod 或版本范围，如 <3、>=2.1、>=2 <2.2") }
   package static func `badLabel`(text: some CustomStringConvertible) -> Bilingual { Bilingual("'on \(text)' needs a range with one bound, such as <3; use 'if' for others", "'on \(text)' 需要只有一个边界的范围，如 <3；其他条件请用 'if'") }
   package static func `neverApplies`(text: some CustomStringConvertible) -> Bilingual { Bilingual("'\(text)' excludes every version here", "'\(text)' 在此处排除了所有版本") }
   package static var `unbalanced`: Bilingual { Bilingual("each condition needs one end, which is a slash in braces", "每个条件都需要一个结束标记，即花括号中的斜杠") }
@@ -74,6 +74,7 @@ package enum ErrorWords {
   package static func `innermost`(exception: some CustomStringConvertible) -> Bilingual { Bilingual("The innermost exception is \(exception).", "最内层的异常是 \(exception)。") }
   package static func `repeated`(count: some CustomStringConvertible) -> Bilingual { Bilingual("It was logged \(count) times.", "共记录 \(count) 次。") }
   package static func `fixed`(version: some CustomStringConvertible) -> Bilingual { Bilingual("It is fixed in Nacos \(version).", "Nacos \(version) 已修复。") }
+  package static var `knownOnOlder`: Bilingual { Bilingual("This error is known only from older versions. Check that all nodes run the same version, and search github.com/alibaba/nacos/issues for it.", "该错误只见于更早的版本。请确认所有节点版本一致，并在 github.com/alibaba/nacos/issues 搜索该错误。") }
   package static func `failedIn`(place: some CustomStringConvertible) -> Bilingual { Bilingual("It failed in \(place).", "失败于 \(place)。") }
   package static var `insideNacos`: Bilingual { Bilingual("Unless the message names a setting or value of yours, suspect a bug in this version: upgrade, and search github.com/alibaba/nacos/issues for that method. Plugins have to be built for the same version.", "若报错与你的配置或传入的值无关，可能是该版本的缺陷：请升级，并在 github.com/alibaba/nacos/issues 搜索该方法名。插件须与该版本匹配。") }
   package static func `otherPorts`(port: some CustomStringConvertible) -> Bilingual { Bilingual("Those are the default ports, but your line has \(port): count from your main port (raft -1000, clients +1000, servers +1001).", "以上为默认端口，而日志中的端口是 \(port)：请按你的主端口推算（Raft 为 -1000，客户端 +1000，服务端之间 +1001）。") }

@@ -45,7 +45,7 @@ text: Bilingual("The file is empty, names only this node, or is in the wrong pla
 advice: [Bilingual("Write all members into conf/cluster.conf on every node, one ADDRESS:PORT per line (in the official image: NACOS_SERVERS). If {affected} is the only node, start it standalone (startup.sh -m standalone, in the image MODE=standalone).", "把全部成员写入每个节点的 conf/cluster.conf，每行一个 地址:端口（官方镜像使用 NACOS_SERVERS）。若只需要 {affected} 一个节点，请以单机模式启动（startup.sh -m standalone，镜像中为 MODE=standalone）。")]),
 "differing": RuleWords(
 title: Bilingual("The nodes have different members in cluster.conf: {detail} ({affected})", "各节点 cluster.conf 中的成员不一致：{detail}（{affected}）"),
-text: Bilingual("Nodes with different lists disagree about which node is responsible for an instance. They refuse each other's requests, and some changes never arrive.", "列表不同的节点对实例的责任归属判断不同：它们会拒绝彼此的请求，部分变更始终无法同步。"),
+text: Bilingual("Nodes with different lists disagree about which node is responsible for an instance. They can then refuse each other's requests.", "列表不同的节点对实例的责任归属判断不同：它们可能因此拒绝彼此的请求。"),
 advice: [Bilingual("Write the same lines into cluster.conf on every node: names or addresses, but not both. Then restart a node that the others did not list: it has left its raft groups.", "让每个节点的 cluster.conf 内容一致，统一用主机名或 IP。之后请重启此前不在其他节点列表中的节点：它已离开 Raft 组。")]),
 "standalone": RuleWords(
 title: Bilingual("{affected} run standalone, each by itself", "{affected} 各自以单机模式运行"),
@@ -241,11 +241,11 @@ summary: Bilingual("An instance stays in the list although it sends no heartbeat
 variants: ["", "loop", "deadClient", "refused"],
 words: ["": RuleWords(
 title: Bilingual("{subject} has sent no heartbeat for {silentMs}, but no node removes it", "{subject} 已有 {silentMs} 没有心跳，却没有节点移除它"),
-text: Bilingual("{from} got the last heartbeat of {subject}; no access log shows a later one. The instance should become unhealthy after 15 s and be removed after 30 s. But no node logged that, and {affected} still {affected|has|have} it. It seems that no node checks its heartbeats. Consumers still call it.", "{subject} 的最后一次心跳发往 {from}，此后所有节点的访问日志中都没有它的心跳。它本应在 15 秒后变为不健康、30 秒后被移除，但没有节点记录这些操作，{affected} 仍保留它：似乎没有检查其心跳的任务。消费者会继续调用它。"),
+text: Bilingual("{from} got the last heartbeat of {subject}; no access log shows a later one. The instance should become unhealthy after 15 s and be removed after 30 s. But no node logged that, and {affected} still {affected|has|have} it. It seems that no node checks its heartbeats. Consumers still get it in their lists.", "{subject} 的最后一次心跳发往 {from}，此后所有节点的访问日志中都没有它的心跳。它本应在 15 秒后变为不健康、30 秒后被移除，但没有节点记录这些操作，{affected} 仍保留它：似乎没有检查其心跳的任务。它仍会出现在消费者的列表中。"),
 advice: [Bilingual("Register {subject} again (POST {path:instance}, ephemeral=true) and then remove it. If it stays, restart its responsible node. Upgrade 1.x to 1.4.2 or later.", "将 {subject} 重新注册一次（POST {path:instance}，ephemeral=true）再注销；若仍存在，请重启其责任节点。1.x 请升级到 1.4.2 或更高版本。")]),
 "deadClient": RuleWords(
 title: Bilingual("{affected} cannot remove {subject}: its own HTTP client has stopped", "{affected} 无法移除 {subject}：其自身的 HTTP 客户端已停止"),
-text: Bilingual("{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. This request fails, because the I/O reactor of its HTTP client has stopped. So the node removes nothing and syncs nothing to other nodes, and consumers still call {subject}.", "{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求失败：其 HTTP 客户端的 I/O reactor 已停止。因此它无法移除任何实例，也无法向其他节点同步，消费者会继续调用 {subject}。"),
+text: Bilingual("{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. This request fails, because the I/O reactor of its HTTP client has stopped. So the node removes nothing and syncs nothing to other nodes, and consumers still get {subject} in their lists.", "{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求失败：其 HTTP 客户端的 I/O reactor 已停止。因此它无法移除任何实例，也无法向其他节点同步，{subject} 仍会出现在消费者的列表中。"),
 advice: [Bilingual("Restart {affected}: the client does not start again by itself. An earlier error in the log shows why it stopped, often a lack of memory.", "请重启 {affected}：该客户端不会自行恢复。导致它停止的错误在更早的日志中，常见原因是内存不足。")]),
 "loop": RuleWords(
 title: Bilingual("{affected} removes {subject} again and again, but it stays", "{affected} 反复移除 {subject}，但它始终存在"),
@@ -482,7 +482,7 @@ text: Bilingual("{count} {count|report or verification|reports or verifications}
 advice: [Bilingual("Check that {peer} runs and is not paused, and that {from} reaches its port {port}. Its logs show which of these failed.", "请确认 {peer} 在运行且没有停顿，并且 {from} 能访问它的 {port} 端口。它的日志能说明是哪一项出了问题。")]),
 "list": RuleWords(
 title: Bilingual("{from} lost contact with {peer}", "{from} 与 {peer} 失联"),
-text: Bilingual("{from} removed {peer} from its list of healthy members. During that time many instances had a different responsible node.", "{from} 将 {peer} 移出健康成员列表，期间许多实例的责任节点发生变化。"),
+text: Bilingual("{from} removed {peer} from its list of healthy members. That list decides which node is responsible for an instance.", "{from} 将 {peer} 移出健康成员列表。该列表决定实例由哪个节点负责。"),
 advice: [Bilingual("Check that {peer} runs and is not paused, and that {from} reaches its port {port}. Its logs show which of these failed.", "请确认 {peer} 在运行且没有停顿，并且 {from} 能访问它的 {port} 端口。它的日志能说明是哪一项出了问题。")]),],
 falsePositives: [
 Bilingual("It looks the same when somebody stops a member on purpose.", "有意停止的成员也会以同样方式失联。"),],
@@ -706,7 +706,7 @@ summary: Bilingual("A node cannot push changes to a subscriber", "节点无法�
 variants: ["", "udp", "loopback"],
 words: ["": RuleWords(
 title: Bilingual("{affected} cannot push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
-text: Bilingual("{count} pushes from {affected} to {detail} failed in a row ({services} {services|service|services}). The consumers there keep using their old list.", "{affected} 向 {detail} 的推送连续失败 {count} 次（涉及 {services} 个服务）：该处的消费者继续使用旧列表。"),
+text: Bilingual("{count} pushes from {affected} to {detail} failed in a row ({services} {services|service|services}). No access log shows that it has asked for a list since, so its lists may be old.", "{affected} 向 {detail} 的推送连续失败 {count} 次（涉及 {services} 个服务）。访问日志中没有它此后查询列表的记录，其列表可能已过期。"),
 advice: [Bilingual("Check whether {affected} can reach {detail}, and whether that process runs. Restart the subscriber if its list stays old.", "检查 {affected} 能否访问 {detail}，以及该进程是否正常运行；若其列表一直未更新，请重启该订阅者。")]),
 "loopback": RuleWords(
 title: Bilingual("{affected} cannot push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
@@ -728,7 +728,7 @@ summary: Bilingual("A node pushed changes to its subscribers late", "节点向�
 variants: [""],
 words: ["": RuleWords(
 title: Bilingual("{affected} pushed changes to its subscribers up to {longestMs} late", "{affected} 向订阅者推送变更最多滞后 {longestMs}"),
-text: Bilingual("{affected} logged that {count} {count|push|pushes} reached {count|its subscriber|their subscribers} up to {longestMs} after the change. Half a second is normal. During that time consumers called instances that were gone.", "按该节点自己的记录，{affected} 有 {count} 次推送在变更之后最多 {longestMs} 才送达订阅者，正常为半秒。在此之前，消费者仍会调用已离开的实例。"),
+text: Bilingual("{affected} logged that {count} {count|push|pushes} reached {count|its subscriber|their subscribers} up to {longestMs} after the change. Half a second is normal.", "按该节点自己的记录，{affected} 有 {count} 次推送在变更之后最多 {longestMs} 才送达订阅者，正常为半秒。"),
 advice: [Bilingual("Check that node at that time for GC pauses, CPU load, and subscribers that answer slowly (push-failed).", "检查该节点当时的 GC 停顿与 CPU，以及响应缓慢的订阅者（push-failed）。")]),],
 falsePositives: [
 Bilingual("One slow subscriber is enough to cause this finding, even if all other subscribers got the change in time.", "只要有一个响应缓慢的订阅者就会触发：对它的推送从变更时刻起计时，而其他订阅者可能都已及时收到。"),],
@@ -836,7 +836,7 @@ summary: Bilingual("A node refused requests that another node forwarded to it", 
 variants: [""],
 words: ["": RuleWords(
 title: Bilingual("{to} refused requests that {detail} forwarded to it", "{to} 拒绝了 {detail} 转发来的请求"),
-text: Bilingual("{detail} forwarded {count} {count|request|requests} to {to}. {to} refused {count|it|them}, because its own member list says that it is not responsible. The callers got an error, and their heartbeats, registrations or removals were lost.", "{detail} 向 {to} 转发了 {count} 个请求，均被拒绝：按照 {to} 自己的成员列表，它不是责任节点。调用方收到错误，其心跳、注册或注销没有生效。"),
+text: Bilingual("{detail} forwarded {count} {count|request|requests} to {to}. {to} refused {count|it|them}, because its own member list says that it is not responsible. The callers got an error.", "{detail} 向 {to} 转发了 {count} 个请求，均被拒绝：按照 {to} 自己的成员列表，它不是责任节点。调用方收到了错误。"),
 advice: [Bilingual("Compare the member lists of the nodes at that time (healthy server list changed), and check the network between them.", "比较当时各节点看到的成员（healthy server list changed），并检查它们之间的网络是否中断。")]),],
 falsePositives: [
 Bilingual("While a third node starts or stops, the lists of the other two may differ for some seconds. It is not a fault if it heals within a minute.", "第三个节点启动或停止期间，另外两个节点的列表可能有数秒不一致；一分钟内自行恢复的不是故障。"),],

@@ -32,6 +32,10 @@ not: Bilingual("that the instance is gone: a node removes it after 30 s without 
       return EventMeaning(
 Bilingual("somebody read the instance list of a service from this node", "有人从本节点读取了某服务的实例列表"),
 not: Bilingual("what was in the list: only its size is logged", "不能证明列表内容：日志只记录了大小"))
+    case .listPolled:
+      return EventMeaning(
+Bilingual("that host asked this node for an instance list, and got one", "该主机向本节点查询了实例列表，并得到应答"),
+not: Bilingual("which service it asked for", "不能说明查询的是哪个服务"))
     case .catalogRead:
       return EventMeaning(
 Bilingual("somebody read the console page of a service on this node", "有人在本节点的控制台查看了某服务"),
@@ -360,6 +364,10 @@ not: Bilingual("that the client uses it", "不能证明客户端使用了它"))
       return EventMeaning(
 Bilingual("somebody published or removed that configuration through this node", "有人经本节点发布或删除了该配置"),
 not: Bilingual("that a client got the change", "不能证明客户端收到了变更"))
+    case .configStored:
+      return EventMeaning(
+Bilingual("this node has the new content of that configuration", "本节点已有该配置的新内容"),
+not: Bilingual("that other nodes or clients have it", "不能证明其他节点或客户端也已拿到"))
     case .raftLeader:
       return EventMeaning(
 Bilingual("this node sees that leader in the raft group", "在本节点看来，该 Raft 组有此 Leader"),

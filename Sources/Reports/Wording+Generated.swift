@@ -607,6 +607,7 @@ package struct WordingNote: MessageArgument, Hashable {
   package let message: Message
   package static func `aside`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(" ({what})", "（{what}）"), ["what": what.message])) }
   package static func `possibly`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Possibly: {what}", "可能：{what}"), ["what": what.message])) }
+  package static var `onlyAMoment`: Self { Self(message: Message(generated: Bilingual("The logs show this only for a moment, so its duration and effects are unknown.", "日志只记录了一个瞬间，其持续时间和影响无法确定。"))) }
   package static var `otherNodes`: Self { Self(message: Message(generated: Bilingual("the other nodes", "其他节点"))) }
   package static var `unnamedInstance`: Self { Self(message: Message(generated: Bilingual("an instance not named in any line", "未知实例"))) }
   package static var `unknownReleases`: Self { Self(message: Message(generated: Bilingual("The logs do not show which releases the nodes run", "日志未显示各节点的版本"))) }

@@ -3,7 +3,7 @@
 
 import Primitives
 
-package enum WordingIssue: String, CaseIterable, Sendable { case `apiGone`, `failed`, `offlineFailed`, `apiGoneAndUnknown`, `failedAndUnknown`, `unknown`, `click`, `clickOnService`, `clickOnOne`, `clickOnOneOf`, `offlineWithoutEffect`, `removalWithoutEffect`, `offlineNotApplied`, `removalNotApplied`, `heldTwice`, `nothingRemoved`, `changeNotSeen`, `clickNotApplied`, `clickNotSeen`, `updated`, `otherCluster`, `twin`, `otherKind`, `deregistrationUndone`, `undone`, `maybeUndone`, `deletedAndBack`, `registeredAgain`, `takenOffline`, `deregistered`, `lost`, `moved`, `vanished` }
+package enum WordingIssue: String, CaseIterable, Sendable { case `apiGone`, `failed`, `offlineFailed`, `apiGoneAndUnknown`, `failedAndUnknown`, `unknown`, `click`, `clickOnService`, `clickOnOne`, `clickOnOneOf`, `clickRetried`, `offlineWithoutEffect`, `removalWithoutEffect`, `offlineNotApplied`, `removalNotApplied`, `heldTwice`, `nothingRemoved`, `changeNotSeen`, `clickNotApplied`, `clickNotSeen`, `updated`, `otherCluster`, `twin`, `otherKind`, `deregistrationUndone`, `undone`, `maybeUndone`, `deletedAndBack`, `registeredAgain`, `takenOffline`, `deregistered`, `lost`, `moved`, `vanished` }
 
 extension WordingIssue {
   func texts(candidates: any MessageArgument, failed: any MessageArgument, from: any MessageArgument, hidden: any CountedArgument, node: any MessageArgument, nodes: any CountedArgument, removal: any MessageArgument, service: any MessageArgument, status: any MessageArgument, subject: any MessageArgument, to: any MessageArgument, who: any MessageArgument) -> ProblemTexts {
@@ -38,6 +38,9 @@ advice: [Message(generated: Bilingual("If it should be offline, try again.", "�
     case .`clickOnOneOf`: return ProblemTexts(
 text: Message(generated: Bilingual("A click in the console of {node} failed ({status}). It was meant for one of {candidates}. They are still online.", "{node} 控制台上的一次操作失败（{status}），目标是 {candidates} 之一，这些实例仍在线。"), ["candidates": candidates.message, "node": node.message, "status": status.message]),
 advice: [Message(generated: Bilingual("If one of them should be offline, try again.", "若其中某个应当下线，请重试。"))])
+    case .`clickRetried`: return ProblemTexts(
+text: Message(generated: Bilingual("A click on an instance of {service} failed in the console of {node} ({status}). The same sender then made another change, but no line shows that it was to this instance.", "{node} 控制台上对 {service} 某个实例的操作失败（{status}）。同一来源随后又做了一次变更，但日志没有表明它针对的是该实例。"), ["node": node.message, "service": service.message, "status": status.message]),
+advice: [Message(generated: Bilingual("If it should be offline, try again.", "若它应当下线，请重试。"))])
     case .`offlineWithoutEffect`: return ProblemTexts(
 text: Message(generated: Bilingual("{subject} is still online on {nodes}: the offline request to {node} had no effect.", "{subject} 在{nodes}上仍在线：经 {node} 的下线没有生效。"), ["node": node.message, "nodes": nodes.message, "subject": subject.message]),
 advice: [Message(generated: Bilingual("Take it offline again.", "请再次下线。"))])

@@ -58,7 +58,7 @@ text: Message(generated: Bilingual("{nodes} was running, but one of its busy log
 advice: [Message(generated: Bilingual("Check the free space on the log disk of {nodes} (df -h).", "请检查 {nodes} 日志所在磁盘的剩余空间（df -h）。"), ["nodes": nodes.message])])
     case .`misconfigured`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} did not match the cluster: its address or its cluster.conf is wrong", "{nodes} 与集群配置不符：地址或 cluster.conf 有误"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("For {time} {nodes} had a different member list, or used an address that the other nodes do not know. Some requests between them were refused, and some changes never arrived.", "{time} 内 {nodes} 的成员列表或自身地址与其他节点所知的不同：部分请求被拒绝，部分变更始终无法同步。"), ["nodes": nodes.message, "time": time.message]),
+text: Message(generated: Bilingual("For {time} {nodes} had a different member list, or used an address that is not in the list.", "{time} 内 {nodes} 的成员列表与其他节点不同，或其地址不在列表中。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Write the same members into cluster.conf on all nodes, and make {nodes} use its address from that file.", "在所有节点的 cluster.conf 中写入相同的成员，并让 {nodes} 使用其中的地址。"), ["nodes": nodes.message])])
     case .`portUnanswered`: return ProblemTexts(
 title: Message(generated: Bilingual("Port {port} of {peer} did not answer {reporter}", "{peer} 的 {port} 端口没有应答 {reporter}"), ["peer": peer.message, "port": port.message, "reporter": reporter.message]),

@@ -15,6 +15,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from .short_answer import long_tasks
 from .suite import Context, Options, Result, percent
 from .tool import Json
 
@@ -59,14 +60,14 @@ class Command:
     def is_analysis(self) -> bool:
         return not self.words or self.words[0] not in OTHER_COMMANDS
 
-    def run(self, report_format: str) -> tuple[int, str, str]:
+    def run(self, report_format: str, *options: str) -> tuple[int, str, str]:
         """The exit status, stdout and stderr. The format only applies to `analyze`."""
         words, stdin = self.words, b""
         if words and words[-1].startswith("<"):
             words, stdin = words[:-1], (self.folder / words[-1][1:]).read_bytes()
         if self.is_analysis:
             arguments = words[1:] if words[:1] == ["analyze"] else words
-            words = ["analyze", "--format", report_format, "--lang", "en", *arguments]
+            words = ["analyze", "--format", report_format, "--lang", "en", *options, *arguments]
         done = subprocess.run(
             [self.tool, *words],
             cwd=self.folder,
@@ -169,6 +170,9 @@ def _check_failures(command: Command, check: Json) -> Iterator[str]:
     yield from _text_failures(
         "the answer", "\n".join(lines), check.get("answer", []), check.get("answer-lacks", [])
     )
+    if command.is_analysis:
+        answer = command.run("json", "--brief")[1]
+        yield from (f"too long: {text}" for text in long_tasks(json.loads(answer or "{}")))
     if "says" in check or "lacks" in check:
         _, stdout, stderr = command.run("md")
         yield from _text_failures(

@@ -26,6 +26,7 @@ HARMFUL_CALLS = 5
 LEAD_CHARACTERS = 300
 # Of several services with the same harm, the answer need not name more.
 ENOUGH_SERVICES = 3
+TASK_WORDS = 60
 HEALTHY_SCENARIOS = ("prod-healthy", "good-deploy")
 PLACEHOLDER = re.compile(r"\bHOST\b|\bPORT\b|[=<]IP\b")
 
@@ -40,7 +41,7 @@ class Harm(NamedTuple):
 def score(context: Context, options: Options) -> Result:
     """Options: `captures`."""
     return over_captures(context, options, _score_capture).result(
-        percentages=("named", "leads"), counts=("noise", "placeholders")
+        percentages=("named", "leads"), counts=("noise", "placeholders", "long-tasks")
     )
 
 
@@ -75,7 +76,15 @@ def check_answer(truth: Truth, answer: tool.Json) -> Tally:
         tally.check("noise", not tasks, tasks[0]["text"] if tasks else "")
     for text in texts:
         tally.check("placeholders", not PLACEHOLDER.search(text), text)
+    tally.check("long-tasks", True)
+    for text in long_tasks(answer):
+        tally.check("long-tasks", False, text)
     return tally
+
+
+def long_tasks(answer: tool.Json) -> list[str]:
+    """The tasks of a short answer that have too many words, without their commands."""
+    return [one["text"] for one in answer.get("tasks", []) if len(one["text"].split()) > TASK_WORDS]
 
 
 def _mentions(text: str, name: str) -> bool:

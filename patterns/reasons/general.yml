@@ -701,7 +701,7 @@ patterns:
       wraps: true
       title: {en: 'the server no longer has that API', zh: '服务端已不再提供该接口'}
       cause: {en: 'Nacos 3.x has switched off or removed old APIs.', zh: 'Nacos 3.x 关闭或移除了旧接口。'}
-      remedy: {en: 'If Nacos answered, upgrade the client or use the paths below /nacos/v3. In 3.0 and 3.1 {setting:api.compatibility.admin.enabled}=true and {setting:api.compatibility.console.enabled}=true bring old paths back.', zh: '若由 Nacos 返回，请升级客户端或改用 /nacos/v3 下的路径。3.0 和 3.1 可用 {setting:api.compatibility.admin.enabled}=true 和 {setting:api.compatibility.console.enabled}=true 恢复旧路径。'}
+      remedy: {en: 'If Nacos answered, upgrade the client or use the paths below /nacos/v3. {if >=3 <3.2}In 3.0 and 3.1 {setting:api.compatibility.admin.enabled}=true and {setting:api.compatibility.console.enabled}=true bring old paths back.{/}', zh: '若由 Nacos 返回，请升级客户端或改用 /nacos/v3 下的路径。{if >=3 <3.2}3.0 和 3.1 可用 {setting:api.compatibility.admin.enabled}=true 和 {setting:api.compatibility.console.enabled}=true 恢复旧路径。{/}'}
     source: {class: 'HTTP', versions: 'all'}
     samples:
       - line: '410 Gone'
@@ -908,7 +908,7 @@ patterns:
       wraps: true
       title: {en: 'Nacos cannot load its RocksDB library', zh: 'Nacos 无法加载 RocksDB 库'}
       cause: {en: 'The system lacks a library, or Java is built for another processor.', zh: '系统缺少依赖库，或 Java 与处理器架构不符。'}
-      remedy: {en: 'Use a 64-bit JDK. On Windows install the Visual C++ runtime (x64), on Alpine libstdc++. On a Mac with an Apple processor use Nacos 2.2.1 or later.', zh: '使用 64 位 JDK。Windows 请安装 Visual C++ 运行库（x64），Alpine 请安装 libstdc++；Apple 芯片的 Mac 请使用 Nacos 2.2.1 及以上。'}
+      remedy: {en: 'Use a 64-bit JDK. On Windows install the Visual C++ runtime (x64), on Alpine libstdc++. {if <2.2.1}On a Mac with an Apple processor use Nacos 2.2.1 or later.{/}', zh: '使用 64 位 JDK。Windows 请安装 Visual C++ 运行库（x64），Alpine 请安装 libstdc++{if <2.2.1}；Apple 芯片的 Mac 请使用 Nacos 2.2.1 及以上{/}。'}
       unless: [unattributed]
     source: {class: 'RocksDB', versions: 'all'}
     samples:

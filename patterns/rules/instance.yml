@@ -61,8 +61,8 @@ ghost-instance:
     main:
       title: {en: '{subject} has sent no heartbeat for {silentMs}, but no node removes it', zh: '{subject} 已有 {silentMs} 没有心跳，却没有节点移除它'}
       text:
-        en: '{from} got the last heartbeat of {subject}; no access log shows a later one. The instance should become unhealthy after 15 s and be removed after 30 s. But no node logged that, and {affected} still {affected|has|have} it. It seems that no node checks its heartbeats. Consumers still call it.'
-        zh: '{subject} 的最后一次心跳发往 {from}，此后所有节点的访问日志中都没有它的心跳。它本应在 15 秒后变为不健康、30 秒后被移除，但没有节点记录这些操作，{affected} 仍保留它：似乎没有检查其心跳的任务。消费者会继续调用它。'
+        en: '{from} got the last heartbeat of {subject}; no access log shows a later one. The instance should become unhealthy after 15 s and be removed after 30 s. But no node logged that, and {affected} still {affected|has|have} it. It seems that no node checks its heartbeats. Consumers still get it in their lists.'
+        zh: '{subject} 的最后一次心跳发往 {from}，此后所有节点的访问日志中都没有它的心跳。它本应在 15 秒后变为不健康、30 秒后被移除，但没有节点记录这些操作，{affected} 仍保留它：似乎没有检查其心跳的任务。它仍会出现在消费者的列表中。'
       advice:
         - en: 'Register {subject} again (POST {path:instance}, ephemeral=true) and then remove it. If it stays, restart its responsible node. Upgrade 1.x to {fixed:neverRemoved} or later.'
           zh: '将 {subject} 重新注册一次（POST {path:instance}，ephemeral=true）再注销；若仍存在，请重启其责任节点。1.x 请升级到 {fixed:neverRemoved} 或更高版本。'
@@ -77,8 +77,8 @@ ghost-instance:
     deadClient:
       title: {en: '{affected} cannot remove {subject}: its own HTTP client has stopped', zh: '{affected} 无法移除 {subject}：其自身的 HTTP 客户端已停止'}
       text:
-        en: '{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. This request fails, because the I/O reactor of its HTTP client has stopped. So the node removes nothing and syncs nothing to other nodes, and consumers still call {subject}.'
-        zh: '{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求失败：其 HTTP 客户端的 I/O reactor 已停止。因此它无法移除任何实例，也无法向其他节点同步，消费者会继续调用 {subject}。'
+        en: '{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. This request fails, because the I/O reactor of its HTTP client has stopped. So the node removes nothing and syncs nothing to other nodes, and consumers still get {subject} in their lists.'
+        zh: '{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求失败：其 HTTP 客户端的 I/O reactor 已停止。因此它无法移除任何实例，也无法向其他节点同步，{subject} 仍会出现在消费者的列表中。'
       advice:
         - en: 'Restart {affected}: the client does not start again by itself. An earlier error in the log shows why it stopped, often a lack of memory.'
           zh: '请重启 {affected}：该客户端不会自行恢复。导致它停止的错误在更早的日志中，常见原因是内存不足。'

@@ -38,8 +38,8 @@ cluster-misconfigured:
         en: 'The nodes have different members in cluster.conf: {detail} ({affected})'
         zh: '各节点 cluster.conf 中的成员不一致：{detail}（{affected}）'
       text:
-        en: 'Nodes with different lists disagree about which node is responsible for an instance. They refuse each other''s requests, and some changes never arrive.'
-        zh: '列表不同的节点对实例的责任归属判断不同：它们会拒绝彼此的请求，部分变更始终无法同步。'
+        en: 'Nodes with different lists disagree about which node is responsible for an instance. They can then refuse each other''s requests.'
+        zh: '列表不同的节点对实例的责任归属判断不同：它们可能因此拒绝彼此的请求。'
       advice:
         - en: 'Write the same lines into cluster.conf on every node: names or addresses, but not both. Then restart a node that the others did not list: it has left its raft groups.'
           zh: '让每个节点的 cluster.conf 内容一致，统一用主机名或 IP。之后请重启此前不在其他节点列表中的节点：它已离开 Raft 组。'
@@ -206,8 +206,8 @@ member-flapping:
     list:
       title: main
       text:
-        en: '{from} removed {peer} from its list of healthy members. During that time many instances had a different responsible node.'
-        zh: '{from} 将 {peer} 移出健康成员列表，期间许多实例的责任节点发生变化。'
+        en: '{from} removed {peer} from its list of healthy members. That list decides which node is responsible for an instance.'
+        zh: '{from} 将 {peer} 移出健康成员列表。该列表决定实例由哪个节点负责。'
       advice: main
   measures:
     listChanges: {en: 'member list changes', zh: '成员列表变化次数'}
@@ -536,8 +536,8 @@ redirect-refused:
     main:
       title: {en: '{to} refused requests that {detail} forwarded to it', zh: '{to} 拒绝了 {detail} 转发来的请求'}
       text:
-        en: '{detail} forwarded {count} {count|request|requests} to {to}. {to} refused {count|it|them}, because its own member list says that it is not responsible. The callers got an error, and their heartbeats, registrations or removals were lost.'
-        zh: '{detail} 向 {to} 转发了 {count} 个请求，均被拒绝：按照 {to} 自己的成员列表，它不是责任节点。调用方收到错误，其心跳、注册或注销没有生效。'
+        en: '{detail} forwarded {count} {count|request|requests} to {to}. {to} refused {count|it|them}, because its own member list says that it is not responsible. The callers got an error.'
+        zh: '{detail} 向 {to} 转发了 {count} 个请求，均被拒绝：按照 {to} 自己的成员列表，它不是责任节点。调用方收到了错误。'
       advice:
         - en: 'Compare the member lists of the nodes at that time (healthy server list changed), and check the network between them.'
           zh: '比较当时各节点看到的成员（healthy server list changed），并检查它们之间的网络是否中断。'

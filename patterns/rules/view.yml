@@ -132,8 +132,8 @@ push-failed:
     main:
       title: {en: '{affected} cannot push changes to the subscriber {detail}', zh: '{affected} 无法把变更推送给订阅者 {detail}'}
       text:
-        en: '{count} pushes from {affected} to {detail} failed in a row ({services} {services|service|services}). The consumers there keep using their old list.'
-        zh: '{affected} 向 {detail} 的推送连续失败 {count} 次（涉及 {services} 个服务）：该处的消费者继续使用旧列表。'
+        en: '{count} pushes from {affected} to {detail} failed in a row ({services} {services|service|services}). No access log shows that it has asked for a list since, so its lists may be old.'
+        zh: '{affected} 向 {detail} 的推送连续失败 {count} 次（涉及 {services} 个服务）。访问日志中没有它此后查询列表的记录，其列表可能已过期。'
       advice:
         - en: 'Check whether {affected} can reach {detail}, and whether that process runs. Restart the subscriber if its list stays old.'
           zh: '检查 {affected} 能否访问 {detail}，以及该进程是否正常运行；若其列表一直未更新，请重启该订阅者。'
@@ -171,8 +171,8 @@ push-slow:
     main:
       title: {en: '{affected} pushed changes to its subscribers up to {longestMs} late', zh: '{affected} 向订阅者推送变更最多滞后 {longestMs}'}
       text:
-        en: '{affected} logged that {count} {count|push|pushes} reached {count|its subscriber|their subscribers} up to {longestMs} after the change. Half a second is normal. During that time consumers called instances that were gone.'
-        zh: '按该节点自己的记录，{affected} 有 {count} 次推送在变更之后最多 {longestMs} 才送达订阅者，正常为半秒。在此之前，消费者仍会调用已离开的实例。'
+        en: '{affected} logged that {count} {count|push|pushes} reached {count|its subscriber|their subscribers} up to {longestMs} after the change. Half a second is normal.'
+        zh: '按该节点自己的记录，{affected} 有 {count} 次推送在变更之后最多 {longestMs} 才送达订阅者，正常为半秒。'
       advice:
         - en: 'Check that node at that time for GC pauses, CPU load, and subscribers that answer slowly (push-failed).'
           zh: '检查该节点当时的 GC 停顿与 CPU，以及响应缓慢的订阅者（push-failed）。'

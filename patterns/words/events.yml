@@ -316,6 +316,12 @@ call-failed:
 config-fetched:
   proves: {en: 'a client asked this node for that configuration', zh: '客户端向本节点请求了该配置'}
   not: {en: 'that the client uses it', zh: '不能证明客户端使用了它'}
+list-polled:
+  proves: {en: 'that host asked this node for an instance list, and got one', zh: '该主机向本节点查询了实例列表，并得到应答'}
+  not: {en: 'which service it asked for', zh: '不能说明查询的是哪个服务'}
+config-stored:
+  proves: {en: 'this node has the new content of that configuration', zh: '本节点已有该配置的新内容'}
+  not: {en: 'that other nodes or clients have it', zh: '不能证明其他节点或客户端也已拿到'}
 config-changed:
   proves: {en: 'somebody published or removed that configuration through this node', zh: '有人经本节点发布或删除了该配置'}
   not: {en: 'that a client got the change', zh: '不能证明客户端收到了变更'}

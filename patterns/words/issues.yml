@@ -58,6 +58,11 @@ clickOnOneOf:
     zh: '{node} 控制台上的一次操作失败（{status}），目标是 {candidates} 之一，这些实例仍在线。'
   advice:
     - {en: 'If one of them should be offline, try again.', zh: '若其中某个应当下线，请重试。'}
+clickRetried:
+  text:
+    en: 'A click on an instance of {service} failed in the console of {node} ({status}). The same sender then made another change, but no line shows that it was to this instance.'
+    zh: '{node} 控制台上对 {service} 某个实例的操作失败（{status}）。同一来源随后又做了一次变更，但日志没有表明它针对的是该实例。'
+  advice: clickOnOne
 offlineWithoutEffect:
   text:
     en: '{subject} is still online on {nodes}: the offline request to {node} had no effect.'

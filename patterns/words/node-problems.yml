@@ -91,8 +91,8 @@ logHole:
 misconfigured:
   title: {en: '{nodes} did not match the cluster: its address or its cluster.conf is wrong', zh: '{nodes} 与集群配置不符：地址或 cluster.conf 有误'}
   text:
-    en: 'For {time} {nodes} had a different member list, or used an address that the other nodes do not know. Some requests between them were refused, and some changes never arrived.'
-    zh: '{time} 内 {nodes} 的成员列表或自身地址与其他节点所知的不同：部分请求被拒绝，部分变更始终无法同步。'
+    en: 'For {time} {nodes} had a different member list, or used an address that is not in the list.'
+    zh: '{time} 内 {nodes} 的成员列表与其他节点不同，或其地址不在列表中。'
   advice:
     - en: 'Write the same members into cluster.conf on all nodes, and make {nodes} use its address from that file.'
       zh: '在所有节点的 cluster.conf 中写入相同的成员，并让 {nodes} 使用其中的地址。'

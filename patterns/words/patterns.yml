@@ -101,7 +101,7 @@ AdviceWords:
   nameInMajor: {en: '{major}.x: {names}', zh: '{major}.x 为 {names}'}
   formerName: {en: 'formerly {names}', zh: '原名 {names}'}
   badCondition:
-    en: "'{text}' is not a condition; write pod, !pod, or a range of versions such as <3, >=2.1 or >=2 <2.2"
+    en: "'{text}' is not a condition; write pod, !pod, application, or a range of versions such as <3, >=2.1 or >=2 <2.2"
     zh: "'{text}' 不是条件；请写 pod、!pod 或版本范围，如 <3、>=2.1、>=2 <2.2"
   badLabel:
     en: "'on {text}' needs a range with one bound, such as <3; use 'if' for others"
@@ -124,6 +124,9 @@ ErrorWords:
   innermost: {en: 'The innermost exception is {exception}.', zh: '最内层的异常是 {exception}。'}
   repeated: {en: 'It was logged {count} times.', zh: '共记录 {count} 次。'}
   fixed: {en: 'It is fixed in Nacos {version}.', zh: 'Nacos {version} 已修复。'}
+  knownOnOlder:
+    en: 'This error is known only from older versions. Check that all nodes run the same version, and search github.com/alibaba/nacos/issues for it.'
+    zh: '该错误只见于更早的版本。请确认所有节点版本一致，并在 github.com/alibaba/nacos/issues 搜索该错误。'
   failedIn: {en: 'It failed in {place}.', zh: '失败于 {place}。'}
   insideNacos:
     en: 'Unless the message names a setting or value of yours, suspect a bug in this version: upgrade, and search github.com/alibaba/nacos/issues for that method. Plugins have to be built for the same version.'

@@ -746,6 +746,7 @@ WordingTask:
 WordingNote:
   aside: {en: ' ({what})', zh: '（{what}）'}
   possibly: {en: 'Possibly: {what}', zh: '可能：{what}'}
+  onlyAMoment: {en: 'The logs show this only for a moment, so its duration and effects are unknown.', zh: '日志只记录了一个瞬间，其持续时间和影响无法确定。'}
   otherNodes: {en: 'the other nodes', zh: '其他节点'}
   unnamedInstance: {en: 'an instance not named in any line', zh: '未知实例'}
   unknownReleases: {en: 'The logs do not show which releases the nodes run', zh: '日志未显示各节点的版本'}

@@ -239,7 +239,8 @@ extension EventKind {
     case .push, .pushFailed, .pushAnswered: 13
     case .peerRequest: 14
     case .register, .deregister, .update, .beat, .beatRefused: EventKind.ofRequests
-    case .listRead, .catalogRead, .switchChanged, .logLevelChanged, .configFetched, .configChanged:
+    case .listRead, .listPolled, .configStored, .catalogRead, .switchChanged, .logLevelChanged,
+      .configFetched, .configChanged:
       17
     case .loggedError, .callFailed, .emptyListIgnored: 17
     case .none, .alive, .timerRan, .connectionsChecked, .stillStarting: 18

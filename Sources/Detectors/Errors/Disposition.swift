@@ -121,6 +121,8 @@ extension DispositionRule {
       Self("not-about-nacos", .harmless, severity: .notice, context: .notAboutNacos) {
         $0.isApplicationsOwn
       },
+      Self("write-not-repeated", .toDo, severity: .warning, certainty: .proved) { $0.isLostWrite },
+      Self("keeps-failing", .toDo, severity: .warning, certainty: .proved) { $0.keepsFailing },
       Self("floods-log", .toCheck, certainty: .likely) { $0.isMinorInLongLog && $0.floodsLog },
       Self("minor", .harmless, certainty: .proved) { $0.isMinorInLongLog },
       Self("recovered", .resolved) { $0.isOver && $0.error.disposition != .resolved },

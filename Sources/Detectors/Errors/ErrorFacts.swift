@@ -23,6 +23,8 @@ final class ErrorContext {
   private(set) var startFailures: [[NodeID]: [Finding]] = [:]
   /// The start of the last successful update of an instance that each node executed; filled only if an error needs it.
   private(set) var lastUpdates: [NodeID: Instant] = [:]
+  /// The last few critical errors of each writer that no line has ended.
+  let criticalErrors: [[NodeID]: [Finding]]
   /// The servers' merged errors; set before the last stage.
   var serverErrors: [Finding] = []
   /// The number of `serverErrors` that began in each span of `Tolerance.retryGap`.
@@ -37,6 +39,10 @@ final class ErrorContext {
     self.clusterState = clusterState
     problemIndex = NodeProblemIndex(problems)
     findings = (standing, judged)
+    criticalErrors = Dictionary(
+      grouping: errors.borrowed.filter { $0.severity == .critical && $0.healed != true },
+      by: \.affected
+    ).mapValues { $0.suffix(8) }
     others = OtherFindingsIndex(
       [standing, judged].flatMap { $0.borrowed.filter { $0.severity >= .warning } })
     starts = StartStopErrorClassifier(errors, clusterState)
@@ -95,7 +101,23 @@ final class ErrorFacts {
     state = context.clusterState.state(of: node)
   }
 
-  private(set) lazy var status = FinalErrorStatus(self)
+  /// Whether the error is still active.
+  ///
+  /// A reason that is logged no more counts for as long as the failure that it caused.
+  private(set) lazy var status: FinalErrorStatus = {
+    let own = FinalErrorStatus(self)
+    guard logged.isExplained, logged.isSevere, own.isSilent, !own.isRestarted else { return own }
+    return causedFailures.map(FinalErrorStatus.init).first { !$0.isSilent && !$0.isRestarted }
+      ?? own
+  }()
+
+  /// The critical errors that followed from this one, and ended with it.
+  private var causedFailures: [ErrorFacts] {
+    let period = error.began...max(error.began, error.ended) + LoggedErrorRules.near
+    return context.criticalErrors[error.affected, default: []].filter {
+      period.contains($0.ended) && $0.logged?.follows(logged) == true
+    }.compactMap { ErrorFacts($0, context) }
+  }
 
   var isOver: Bool { error.healed == true }
 
@@ -285,6 +307,18 @@ final class ErrorFacts {
     return at - (state.firstSeen ?? error.began) > LoggedErrorRules.quietAfterSingleMs
       || state.started.contains { $0.at < error.began }
       || logged.isFromApplication && context.hasSeveralApplications
+  }
+
+  /// True for a server's error that goes on until the logs end, however mild its reason is.
+  var keepsFailing: Bool {
+    logged.isMinorByReason && logged.isError && !logged.isFromApplication && !logged.isPasted
+      && !isOver && error.ended - error.began >= Tolerance.retryGap && !status.isOverdue
+  }
+
+  /// True for a failed write that no success has followed, although its retry is long overdue.
+  var isLostWrite: Bool {
+    logged.wouldLogSuccess && !isOver && error.severity < .critical
+      && (state.lastSeen ?? error.began) - error.began >= Tolerance.retryGap
   }
 
   var floodsLog: Bool {

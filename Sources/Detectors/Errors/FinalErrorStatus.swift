@@ -91,7 +91,7 @@ final class FinalErrorStatus {
       && !clusterState.coverage.shows(
         log, on: state.node, at: error.ended + toMidnight, proof: .end
       ).isComplete
-    return !isCutOff
+    return !isCutOff && !logged.needsLaterWrite
       && silence > (isAtBeginning ? min(logged.quietMs, 2 * settling) : logged.quietMs)
   }
 

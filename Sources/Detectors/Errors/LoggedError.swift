@@ -32,6 +32,10 @@ package struct LoggedError: Sendable {
   ///
   /// The error is explained, and the user should check whether it persists.
   var isBrief = false
+  /// True if a pattern says that the line means no fault, however often it is logged.
+  var isKnownHarmless = false
+  /// True for a failed write of a node that logs the successful ones.
+  var wouldLogSuccess = false
   /// True if the lines prove a fault, whether ongoing or over.
   var isProved = false
   /// True if the line was logged at error level.
@@ -182,6 +186,14 @@ package struct LoggedError: Sendable {
     // A refused connection does not make an application's unknown error less severe.
     let isKnown = !isQuoted || reason != nil && !(isFromApplication && isError)
     return !isWrapper && (hasReason ? reason?.severity == .notice : !isSevere && isKnown)
+  }
+
+  /// True if only its reason makes the error minor, because no pattern describes the line itself.
+  var isMinorByReason: Bool { isMinor && !isKnownHarmless && (isQuoted || isReason) }
+
+  /// True for a failed write that stays undone unless a later one succeeds.
+  var needsLaterWrite: Bool {
+    wouldLogSuccess || isSevere && suppressionConditions.contains(.stored)
   }
 
   /// True if the error ends as soon as the application reconnects.
@@ -392,15 +404,20 @@ package struct LoggedError: Sendable {
     if let port = unusualPort, let first = advice.first, AdviceAddress.assumesUsualPorts(first) {
       advice[0] = Bilingual(sentences: [first, ErrorWords.otherPorts(port: "\(port)")])
     }
+    if advice.allSatisfy(\.isEmpty) { advice = [ErrorWords.knownOnOlder] }
     let writer: WriterRole? = isPasted ? nil : isFromApplication ? .application : .server
     advice = advice.map(address.fill).map { AdvicePlaceholder.fill($0, for: writer) }
     if let doubt { advice[0] = Bilingual(sentences: [doubt, advice[0]]) }
-    let fixed = [definition, reason].compactMap { $0?.fixed }.filter { !$0.isEmpty }
+    let fixed = [definition, reason].compactMap { $0?.fixed }.filter {
+      !$0.isEmpty && ServerVersion($0).map(scope.mayPrecede) != false
+    }
     return advice.filter { !$0.isEmpty } + fixed.map { ErrorWords.fixed(version: $0) }
   }
 
   private func remedy(of fault: ErrorDefinition) -> Bilingual {
-    scope.advice(fault.remedy(inCluster: isInCluster && !isStandalone))
+    var scope = scope
+    scope.isForServer = !isPasted && !isFromApplication
+    return scope.advice(fault.remedy(inCluster: isInCluster && !isStandalone))
   }
 
   private func cause(of fault: ErrorDefinition) -> Bilingual {

@@ -84,6 +84,8 @@ package struct LoggedErrorRules: UntimedDetector {
   private var written: [NodeID: [SourceID: Instant]] = [:]
   /// The time at which an application last registered each service.
   private var offered: [String: Instant] = [:]
+  /// The nodes that log which configurations they store.
+  private var storingNodes: Set<NodeID> = []
   /// The last error of an application.
   private var last: (key: EpisodeKey, at: Instant, source: SourceID)?
   /// How long a node must keep logging without a one-off error for it to count as resolved, in ms.
@@ -149,6 +151,11 @@ package struct LoggedErrorRules: UntimedDetector {
       guard event.isUsable else { return }
       for key in open(on: event.node, unless: .registered)
       where episodes.open[key]?.note.event.service == event.service {
+        episodes.heal(key, by: Citation(event))
+      }
+    case .configStored:
+      storingNodes.insert(event.node)
+      for key in open(on: event.node, unless: .stored) where key.name == event.name {
         episodes.heal(key, by: Citation(event))
       }
     case .snapshotLoaded:
@@ -447,6 +454,9 @@ package struct LoggedErrorRules: UntimedDetector {
     finding.logged?.callTargets = details.callTargets
     finding.logged?.isAboutOverrides = details.overrideLines == episode.count
     finding.logged?.isBrief = isBrief
+    finding.logged?.isKnownHarmless =
+      isHarmless || definition?.isHarmless == true || errorDefinition.isDowngraded
+    finding.logged?.wouldLogSuccess = storingNodes.contains(key.node) && has(.stored, key)
     finding.logged?.isProved = !isUnsettled
     finding.logged?.isRepeated = episode.count > 1
     finding.logged?.isPasted = isPasted
@@ -493,7 +503,7 @@ extension RuleDescriptor {
     events: [
       .loggedError, .version, .nodeStarting, .nodeStarted, .nodeStopping, .connected, .raftLeader,
       .listReceived, .registering, .snapshotLoaded, .springStarted, .registered, .consumerAdded,
-      .reached, .alive,
+      .reached, .alive, .configStored,
     ],
     // Errors explained by a node problem are already dropped; the rest may be its cause.
     consequence: .none, needs: [.distro, .raft, .clients, .database],

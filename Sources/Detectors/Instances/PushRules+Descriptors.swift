@@ -3,7 +3,8 @@ import Analysis
 extension RuleDescriptor {
   static let pushFailed = RuleDescriptor(
     .pushFailed, about: .view, severities: [.warning], detector: PushRules.self,
-    events: [.pushFailed, .pushAnswered, .push, .clientDisconnect], consequence: .ofNodes,
+    events: [.pushFailed, .pushAnswered, .push, .clientDisconnect, .listPolled],
+    consequence: .ofNodes,
     needs: [.clients],
     limits: [
       RuleLimit("least", \PushRules.minCount), RuleLimit("apart", \PushRules.maxGapMs),

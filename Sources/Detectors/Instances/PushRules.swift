@@ -43,6 +43,8 @@ struct PushRules: Detector {
     /// A failure usually affects all of a subscriber's services.
     var services: Set<ServiceID>
     var text: String
+    /// The last time at which the subscriber asked any node for a list since its pushes began to fail.
+    var polledAt = Instant.distantPast
   }
   private struct SlowPushes: Sendable {
     var longest: Int64
@@ -65,6 +67,11 @@ struct PushRules: Detector {
     switch event.kind {
     case .pushFailed: failed(event, clusterState)
     case .clientDisconnect: disconnected(event, clusterState)
+    case .listPolled:
+      guard !failures.open.isEmpty else { return }
+      for node in clusterState.servers {
+        failures.open[PushTarget(node: node, name: event.name)]?.note.polledAt = event.at
+      }
     case .pushAnswered: overUDP.answered(event, clusterState)
     case .push:
       if event.pushDelay >= slow, !event.flags.contains(.forSubscriber) { late(event) }
@@ -179,10 +186,14 @@ struct PushRules: Detector {
   )
     -> Finding
   {
+    // A 1.x client asks for its lists all the same, so they are only late.
+    let polls = failing.polledAt >= episode.last - RecentPollers.intervalMs - NacosTiming.clientPoll
     var finding = Finding(
-      .pushFailed, .warning, .proved, episode, at: episode.last, affected: [target.node],
+      .pushFailed, .warning, polls ? .likely : .proved, episode, at: episode.last,
+      affected: [target.node],
       measured: [.services: Int64(failing.services.count)], key: failing.text,
-      detail: failing.text, variant: failing.text.hasPrefix("127.") ? .loopback : .main)
+      detail: failing.text,
+      variant: failing.text.hasPrefix("127.") ? .loopback : polls ? .udp : .main)
     if failing.services.count == 1, let only = failing.services.first {
       finding.subject.service = only
     }

@@ -9,6 +9,9 @@ package struct UnfinishedRequests {
   /// Requests that failed without a retry, were undone, or have an unknown outcome.
   package private(set) var open: [UnresolvedIssue] = []
 
+  /// The failed clicks that were probably repeated, which matter only in a question about one of their instances.
+  package private(set) var retried: [UnresolvedIssue] = []
+
   private struct TargetKey: Hashable {
     var service: ServiceID
     var instance: InstanceID
@@ -78,8 +81,10 @@ package struct UnfinishedRequests {
       operationResults[$0].operation.kind == .write && operationResults[$0].operation.status >= 400
     }
     if !clicks.isEmpty {
-      let successes = LastSuccesses(operationResults)
-      for index in clicks { open += failedClick(index, successes) }
+      let retries = ClickRetries(operationResults)
+      for issue in clicks.flatMap({ failedClick($0, retries) }) {
+        if issue.isRetried { retried.append(issue) } else { open.append(issue) }
+      }
     }
     for result in operationResults.borrowed.filter({ $0.operation.isUnnamedOffline }) {
       if let one = laggingClick(result) {
@@ -447,13 +452,15 @@ package struct UnfinishedRequests {
 
   // MARK: clicks that failed
 
-  /// One issue per possible target of a failed, unidentified console click, until one of them is offline or has left.
-  private mutating func failedClick(_ index: Int, _ successes: LastSuccesses) -> [UnresolvedIssue] {
+  /// One issue per possible target of a failed, unidentified console click that is still online.
+  private mutating func failedClick(_ index: Int, _ retries: ClickRetries) -> [UnresolvedIssue] {
     let click = results[index].operation
     guard let span = click.span else { return [] }
+    let service = click.candidates.first?.service ?? click.service
     var unnamed = UnresolvedIssue(.unnamed, of: click, [], since: nil)
-    guard let service = click.candidates.first?.service else {
-      return successes.follow(click) ? [] : [unnamed]
+    (unnamed.subject.service, unnamed.isRetried) = (service, retries.follow(click, in: service))
+    guard !click.candidates.isEmpty else {
+      return unnamed.isRetried && service.isNone ? [] : [unnamed]
     }
     var left: [UnresolvedIssue] = []
     for candidate in click.candidates where candidate.kind == .offline {
@@ -461,20 +468,18 @@ package struct UnfinishedRequests {
       (meant.kind, meant.service, meant.instance) = (.offline, service, candidate.instance)
       meant.client = candidate.instance.isNone ? candidate.client : .none
       // A later request for this instance is judged by itself.
-      if let later = last[TargetKey(meant)], began(later) > span.from {
-        if results[later].operation.kind.hides { return [] }
-        continue
-      }
+      if let later = last[TargetKey(meant)], began(later) > span.from { continue }
       let shown = listings.of(meant).filter { $0.isShown == true }
-      guard !shown.isEmpty else { return [] }
-      left.append(UnresolvedIssue(.unnamed, of: meant, shown, since: nil))
+      if !shown.isEmpty { left.append(UnresolvedIssue(.unnamed, of: meant, shown, since: nil)) }
     }
-    guard left.count <= UnfinishedRequests.maxCandidates else {
-      unnamed.subject.service = service
+    guard unnamed.isRetried || left.count <= UnfinishedRequests.maxCandidates else {
       return [unnamed]
     }
     let candidates = left.map(\.subject)
-    for index in left.indices { left[index].candidates = candidates }
+    for index in left.indices {
+      left[index].candidates = unnamed.isRetried ? [] : candidates
+      left[index].isRetried = unnamed.isRetried
+    }
     return left
   }
 }

@@ -84,6 +84,8 @@ package struct UnresolvedIssue: Sendable {
   package var twin = ServiceID.none
   /// The possible targets of a failed console click; empty if there are too many to list.
   package var candidates: [Finding.Subject] = []
+  /// True if the sender of a failed click probably repeated it.
+  package var isRetried = false
   package var evidence: [Citation] = []
 }
 

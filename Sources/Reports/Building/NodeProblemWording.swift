@@ -31,17 +31,16 @@ struct NodeProblemWording {
 
   /// The problem with its kind, nodes, state and texts.
   var worded: Report.NodeProblem {
-    let texts = templates.texts(
-      count: problem.count, detail: detail, groups: NameList(problem.groups.map { InputText($0) }),
-      longest: RoundedDuration(problem.longest), nodes: NameList(nodes), observed: observed,
-      others: otherNames,
-      peer: ends.peer, peers: peers, port: problem.port, raftPort: raftPort,
-      reporter: ends.reporter, stall: RoundedDuration(problem.longestStallMs),
-      time: RoundedDuration(durationMs))
+    let texts = texts(lasting: durationMs)
     var made = Report.NodeProblem(problem, nodes: nodes, isFromAnswers: isFromAnswers)
     (made.title, made.text) = (
       (problem.isOver ? nil : texts.ongoingTitle) ?? texts.title, texts.text
     )
+    if durationMs < Tolerance.sameMoment, !isFromAnswers,
+      texts.text != self.texts(lasting: OwnDuration.hours(1)).text
+    {
+      made.text = WordingNote.onlyAMoment.message
+    }
     made.advice =
       made.isPortStillClosed
       ? [WordingTask.openPort(port: problem.port).message]
@@ -49,6 +48,15 @@ struct NodeProblemWording {
     made.wording = (templates.rawValue, problem.port)
     if problem.kind == .unidentified { describeUnidentified(&made) }
     return made
+  }
+
+  private func texts(lasting durationMs: Int64) -> ProblemTexts {
+    templates.texts(
+      count: problem.count, detail: detail, groups: NameList(problem.groups.map { InputText($0) }),
+      longest: RoundedDuration(problem.longest), nodes: NameList(nodes), observed: observed,
+      others: otherNames, peer: ends.peer, peers: peers, port: problem.port, raftPort: raftPort,
+      reporter: ends.reporter, stall: RoundedDuration(problem.longestStallMs),
+      time: RoundedDuration(durationMs))
   }
 
   private var observed: Message {

@@ -116,7 +116,8 @@ package final class ReportBuilder {
       by: <)
     evidence.maxCount = maxListLength
     for one in shownProblems { evidence.cite(one.evidence) }
-    for one in open { evidence.cite(one.evidence) }
+    let retried = assessment.requests.retried.filter { $0.since <= until ?? .distantFuture }
+    for one in open + retried { evidence.cite(one.evidence) }
     cite(listed, operationResults, findings)
     let calls = findings.compactMap(\.calls)
     let history = ClusterHistory(clusterState, problems: problems)
@@ -141,6 +142,7 @@ package final class ReportBuilder {
     report.unreadMemberCount = max(
       0, (memberViews.compactMap(\.members?.count).min() ?? 0) - memberViews.count)
     report.unresolvedIssues = unresolvedIssues(open, shownProblems)
+    report.retriedClicks = unresolvedIssues(retried, shownProblems)
     report.keepOnlyWantedMissingInstances()
     report.timelines = timelines(strips, operationResults)
     if archive.leftOut > 0 { report.omittedCounts["timelines"] = archive.leftOut }

@@ -16,7 +16,7 @@ package enum AnswerJSON {
   /// Encodes the answer as one line of JSON, ending with a newline.
   package static func bytes(_ report: Report, _ options: RenderOptions) -> [UInt8] {
     let sections = ReportSections(report, options)
-    let answer = ShortAnswer(sections)
+    let answer = ShortAnswer(sections).withFirstSteps(sections.words)
     let summary = sections.incidents.first.map { IncidentSummary($0, sections) }
     let cited = answer.parts.flatMap(\.entries).flatMap { $0.evidence.prefix(limitSteps[0].lines) }
     let records = Dictionary(firstOf: report.evidence.read(cited).map { ($0.id, $0) })

@@ -17,6 +17,7 @@ extension WordingIssue {
     case .neverArrived: one.asked == .offline ? .offlineNotApplied : .removalNotApplied
     case .unknown where VersionFact.isGone(one.status): .apiGoneAndUnknown
     case .unknown: one.status >= 400 ? .failedAndUnknown : .unknown
+    case .unnamed where one.isRetried: .clickRetried
     case .unnamed where one.candidates.count > 1: .clickOnOneOf
     case .unnamed where !one.candidates.isEmpty: .clickOnOne
     case .unnamed: one.subject.service.isNone ? .click : .clickOnService

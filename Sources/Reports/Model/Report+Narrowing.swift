@@ -42,7 +42,7 @@ extension Report {
   private var allSubjects: Set<Subject> {
     var all = Set(findings.map(\.subject))
     all.formUnion(timelines.map(\.subject))
-    all.formUnion(unresolvedIssues.map(\.subject))
+    all.formUnion((unresolvedIssues + retriedClicks).map(\.subject))
     all.formUnion(status?.instances.map(\.subject) ?? [])
     for operation in operations { all.formUnion(operation.subjects) }
     return all
@@ -87,13 +87,16 @@ extension Report {
     let named = ownSubjects.union(subjects(keptBy: asked))
     let usedNodes = Set(consumers(named: word).compactMap(\.node))
     let services = Set(named.map(\.serviceOnly))
-    let open = unresolvedIssues.filter { one in
-      if isNode { return one.nodes.contains(word) || named.contains(one.subject) }
-      let mayBeMeant =
-        one.operation != nil && one.subject.ip == nil
-        && (one.subject.service == nil || services.contains(one.subject.serviceOnly))
-      return named.contains(one.subject) || mayBeMeant
-    }
+    let open =
+      unresolvedIssues.filter { one in
+        if isNode { return one.nodes.contains(word) || named.contains(one.subject) }
+        let mayBeMeant =
+          one.operation != nil && one.subject.ip == nil
+          && (one.subject.service == nil || services.contains(one.subject.serviceOnly))
+        return named.contains(one.subject) || mayBeMeant
+      }
+      + retriedClicks(
+        on: ownSubjects.filter { $0.ip != nil && !$0.serviceOnly.names.contains(word) })
     let operations = operations.filter {
       !named.isDisjoint(with: $0.subjects) || $0.requestedAt?.node == word
     }
@@ -137,6 +140,17 @@ extension Report {
     // Otherwise the answer would say that all nodes were healthy.
     if problems.isEmpty { copy.includesNodeProblems = false }
     return copy
+  }
+
+  /// The repeated clicks that may have been meant for one of these instances, unless that has been taken away.
+  private func retriedClicks(on instances: Set<Subject>) -> [UnresolvedIssue] {
+    let removed = timelines.filter { $0.removalPeriods.last.map { $0.to == nil } == true }
+    let online = instances.filter { one in !removed.contains { $0.subject.isSame(as: one) } }
+    return retriedClicks.filter { click in
+      click.subject.ip == nil
+        ? online.contains { $0.serviceOnly == click.subject.serviceOnly }
+        : instances.contains(click.subject)
+    }
   }
 
   /// True for a fault of a whole Nacos node that continues when the logs end.

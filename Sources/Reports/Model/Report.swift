@@ -37,6 +37,8 @@ package struct Report: Sendable {
   package var lastStarts: [InputText: Bool] = [:]
   /// Issues that are unresolved when the logs end, the most important first.
   package var unresolvedIssues: [UnresolvedIssue] = []
+  /// The failed clicks that were probably repeated; `about` makes them issues of the instances that are still online.
+  var retriedClicks: [UnresolvedIssue] = []
   /// The visibility history on each node of instances that were removed or taken offline.
   package var timelines: [Timeline] = []
   /// The applications that hold lists or made failed calls; not part of the JSON report.

@@ -48,7 +48,8 @@ package enum ShortAnswerText {
 
   private static func answer(_ sections: ReportSections, lead: AnswerLead?) -> ShortAnswer {
     let lines = IncidentLine.list(sections, lead: lead, limit: maxEntries)
-    return ShortAnswer(sections, lead: lead, incidentLines: lines)
+    let answer = ShortAnswer(sections, lead: lead, incidentLines: lines)
+    return sections.options.showsAll ? answer : answer.withFirstSteps(sections.words)
   }
 
   private static func text(

@@ -60,11 +60,25 @@ struct LastRequestTests {
     #expect(open(scene).isEmpty)
   }
 
-  @Test("A failed click is over when one of its possible targets has left")
-  func targetLeft() {
-    var scene = clicked(among: 3)
-    scene.withdraw("orders", Self.a + "#true", owner: 2, at: 80, list: 2)
-    #expect(open(scene, to: 70).count == 3 && open(scene).isEmpty)
+  @Test(
+    "A client's own deregistration is no retry of a failed click, but the sender's offline is",
+    arguments: [false, true], [nil, 100, 400] as [Double?])
+  func retry(isGRPC: Bool, retry: Double?) {
+    var scene = Scenario()
+    let clients = (1...3).map {
+      isGRPC ? "\(Scenario.at(1).milliseconds)_10.0.1.\($0)_4000" : "10.0.1.\($0):8080#true"
+    }
+    for (index, client) in clients.enumerated() {
+      scene.publish("orders", client, owner: 2, at: 1 + Double(index), list: Int32(index + 1))
+    }
+    scene.page(1, "orders", size: 900, at: 28)
+    scene.hiddenPut(1, at: 35.3, took: 5_000, status: 500, api: 3)
+    scene.withdraw("orders", clients[0], owner: 2, at: 80, list: 2)
+    if let retry { scene.put(1, "orders", "10.0.1.9:8080", enabled: false, at: retry) }
+    let verdicts = scene.judged(to: 500)
+    let requests = UnfinishedRequests(verdicts.operationResults, verdicts.clusterState)
+    let counts = [requests.open, requests.retried].map { $0.count { $0.reason == .unnamed } }
+    #expect(counts == (retry == 100 ? [0, 2] : [2, 0]))
   }
 
   @Test("A click is judged by the instances that were there when it began")

@@ -238,7 +238,7 @@ struct LateLogsTests {
     #expect(click.kind == .write && click.candidates.isEmpty)
     #expect(click.service == cluster.scene.service("stock"))
     cluster.exit(Cluster.client(), at: 70, leaving: 4)
-    #expect(cluster.tasks(at: 60) == ["unnamed []"] && cluster.tasks(at: 90).isEmpty)
+    #expect(cluster.tasks(at: 60) == ["unnamed []"] && cluster.tasks(at: 90) == ["unnamed []"])
   }
 
   @Test("Departures through a proxy are not those of one flapping provider")

@@ -45,6 +45,21 @@ struct AdviceVersionTests {
     #expect(count > 10)
   }
 
+  @Test("No advice asks to upgrade a server to a version before the one that runs")
+  func upgrades() throws {
+    let upgrade = LineExpression(
+      known:
+        #"(?si).*?((?:upgrade|update|use) (?:it |both |Nacos |the (?:Nacos )?servers? |all nodes )?(?:to (?:Nacos )?|Nacos )[123]\.\d)"#
+    )
+    var count = 0
+    for (id, text) in try Self.templates.get() {
+      if upgrade.groups(of: Self.scope(1, 2).advice(text).en) != nil { count += 1 }
+      let found = upgrade.groups(of: Self.scope(3, 3).advice(text).en)
+      #expect(found == nil, "\(id)")
+    }
+    #expect(count > 10)
+  }
+
   @Test("A path or a renamed setting is spelled in one place")
   func spelledOnce() throws {
     let terms =

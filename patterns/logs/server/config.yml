@@ -190,7 +190,7 @@ patterns:
   - id: config.cache
     says: {en: 'configurations kept in memory and on disk of the node', zh: '节点内存与磁盘中的配置缓存'}
     level: INFO
-    match: '^(?:\[remove-ok\] .* not exist\.|clear all config-info success\.|clear all config-info-tenant success\.|clear all config-info-beta success\.|clear all config-info-beta-tenant success\.|clear all config-info-tag success\.|clear all config-info-tag-tenant success\.|\[dump\] md5 changed, save to disk cache ,groupKey=.*|\[dump\] md5 changed, update md5 and timestamp in jvm cache ,groupKey=.*|\[dump\] md5 consistent ,timestamp changed, update timestamp only in jvm cache ,groupKey=.*|\[dump-beta\] md5 changed, update md5 in local disk cache\. groupKey=.*|\[dump-beta\] md5 changed, update md5 & ip list & timestamp in jvm cache\. groupKey=.*|\[dump\] remove  local disk cache,groupKey=.*|\[dump\] remove  local jvm cache,groupKey=.*|\[remove-beta-ok\] remove beta in local disk cache,groupKey=.*|\[remove-beta-ok\] remove beta in local jvm cache,groupKey=.*|\[remove-tag-ok\] remove tag in local disk cache,tag=.*|\[remove-tag-ok\] remove tag in local jvm cache,tag=.*|\[dump-gray\] md5 changed, update local jvm cache& local disk cache, groupKey=.*|\[dump-gray\] gray rule changed, update local jvm cache, groupKey=.*|\[dump-gray\] timestamp changed, update last modified in local jvm cache, groupKey=.*|\[remove-gray-ok\] remove gray in local disk cache,grayName=.*|\[remove-gray-ok\] remove gray in local jvm cache,grayName=.*|clear all config-info-gray success\.|clear all config-info-gray-tenant success\.|init formal rocksdb write buffer size .*|init default rocksdb write buffer size .*)$'
+    match: '^(?:\[remove-ok\] .* not exist\.|clear all config-info success\.|clear all config-info-tenant success\.|clear all config-info-beta success\.|clear all config-info-beta-tenant success\.|clear all config-info-tag success\.|clear all config-info-tag-tenant success\.|\[dump\] md5 changed, save to disk cache ,groupKey=.*|\[dump\] md5 consistent ,timestamp changed, update timestamp only in jvm cache ,groupKey=.*|\[dump-beta\] md5 changed, update md5 in local disk cache\. groupKey=.*|\[dump-beta\] md5 changed, update md5 & ip list & timestamp in jvm cache\. groupKey=.*|\[dump\] remove  local disk cache,groupKey=.*|\[dump\] remove  local jvm cache,groupKey=.*|\[remove-beta-ok\] remove beta in local disk cache,groupKey=.*|\[remove-beta-ok\] remove beta in local jvm cache,groupKey=.*|\[remove-tag-ok\] remove tag in local disk cache,tag=.*|\[remove-tag-ok\] remove tag in local jvm cache,tag=.*|\[dump-gray\] md5 changed, update local jvm cache& local disk cache, groupKey=.*|\[dump-gray\] gray rule changed, update local jvm cache, groupKey=.*|\[dump-gray\] timestamp changed, update last modified in local jvm cache, groupKey=.*|\[remove-gray-ok\] remove gray in local disk cache,grayName=.*|\[remove-gray-ok\] remove gray in local jvm cache,grayName=.*|clear all config-info-gray success\.|clear all config-info-gray-tenant success\.|init formal rocksdb write buffer size .*|init default rocksdb write buffer size .*)$'
     source: {class: 'ConfigService, DiskUtil, ConfigCacheService, ConfigRawDiskService, ConfigRocksDbDiskService', versions: 'all'}
     samples:
       - line: '[remove-ok] app.yml+DEFAULT_GROUP not exist.'
@@ -201,7 +201,6 @@ patterns:
       - line: 'clear all config-info-tag success.'
       - line: 'clear all config-info-tag-tenant success.'
       - line: '[dump] md5 changed, save to disk cache ,groupKey=app.yml+DEFAULT_GROUP, newMd5=5d41402abc4b2a76b9719d911017c592,oldMd5=5d41402abc4b2a76b9719d911017c592'
-      - line: '[dump] md5 changed, update md5 and timestamp in jvm cache ,groupKey=app.yml+DEFAULT_GROUP, newMd5=5d41402abc4b2a76b9719d911017c592,oldMd5=5d41402abc4b2a76b9719d911017c592,lastModifiedTs=12'
       - line: '[dump] md5 consistent ,timestamp changed, update timestamp only in jvm cache ,groupKey=app.yml+DEFAULT_GROUP,lastModifiedTs=12'
       - line: '[dump-beta] md5 changed, update md5 in local disk cache. groupKey=app.yml+DEFAULT_GROUP, newMd5=5d41402abc4b2a76b9719d911017c592, oldMd5=5d41402abc4b2a76b9719d911017c592'
       - line: '[dump-beta] md5 changed, update md5 & ip list & timestamp in jvm cache. groupKey=app.yml+DEFAULT_GROUP, newMd5=5d41402abc4b2a76b9719d911017c592, oldMd5=5d41402abc4b2a76b9719d911017c592，lastModifiedTs=12'
@@ -222,15 +221,12 @@ patterns:
       - line: 'init default rocksdb write buffer size valueM for dir /home/nacos/data, maxHeapSize=12M'
   - id: config.cache-failed
     says: {en: 'configurations kept in memory and on disk of the node', zh: '节点内存与磁盘中的配置缓存', errors: true}
-    match: '^(?:\[dump-ignore\] ignore to save cache file\. groupKey=.*|\[dump-exception\] save disk error\. .*|\[dump-beta-ignore\] ignore to save cache file\. groupKey=.*|\[dump-beta-exception\] save disk error\. .*|\[dump-tag-ignore\] ignore to save cache file\. groupKey=.*|\[dump-tag-exception\] save disk error\. .*|reload fail:.*|\[md5-different\] dataId:.*|getLocalConfigMd5 fail,dataId:.*|checkMd5 cost:[^;]*+; diffCount:.*|\[read-lock\] failed, .*|\[write-lock\] failed, .*|clear all config-info failed\..*|clear all config-info-tenant failed\..*|clear all config-info-beta failed\..*|clear all config-info-beta-tenant failed\..*|clear all config-info-tag failed\..*|clear all config-info-tag-tenant failed\..*|An Exception occurred while thread sleep.*|\[dump-ignore\] the content is old\. groupKey=.*|\[dump-beta-ignore\] the content is old\. groupKey=.*|\[dump-tag-ignore\] the tag is old\. groupKey=.*|\[dump-ignore\] timestamp is outdated,groupKey=.*|\[dump-ignore\] ignore to save to disk cache\. md5 consistent,groupKey=.*|\[dump-ignore\] ignore to save to jvm cache\. md5 consistent and no new timestamp changed\.groupKey=.*|Local Disk Full,Exit.*|\[dump-beta-ignore\] timestamp is outdated,groupKey=.*|\[dump-beta\] ip list changed, update ip list & timestamp in jvm cache\. groupKey=.*|\[dump-beta\] timestamp changed, update timestamp in jvm cache\. groupKey=.*|\[dump-beta-ignore\] ignore to save jvm cache, md5 & ip list & timestamp no changed\. groupKey=.*|\[dump-tag-ignore\] timestamp is outdated,groupKey=.*|\[dump-tag\] md5 changed, update local jvm cache, groupKey=.*|\[dump-tag\] timestamp changed, update last modified in local jvm cache, groupKey=.*|\[dump-tag-ignore\] md5 & timestamp not changed\. groupKey=.*|\[dump-gray-ignore\] timestamp is outdated,groupKey=.*|\[dump-gray-exception\] \. .*|\[dump-gray-ignore\] md5 & timestamp not changed\. groupKey=.*|\[dump-gray-exception\] save disk error\. .*|clear all config-info-gray failed\..*|clear all config-info-gray-tenant failed\..*|Remove dir=\[[^\]]*+\] config fail,dataId=.*)$'
+    match: '^(?:\[dump-ignore\] ignore to save cache file\. groupKey=.*|\[dump-beta-ignore\] ignore to save cache file\. groupKey=.*|\[dump-tag-ignore\] ignore to save cache file\. groupKey=.*|reload fail:.*|\[md5-different\] dataId:.*|getLocalConfigMd5 fail,dataId:.*|checkMd5 cost:[^;]*+; diffCount:.*|\[read-lock\] failed, .*|\[write-lock\] failed, .*|clear all config-info failed\..*|clear all config-info-tenant failed\..*|clear all config-info-beta failed\..*|clear all config-info-beta-tenant failed\..*|clear all config-info-tag failed\..*|clear all config-info-tag-tenant failed\..*|An Exception occurred while thread sleep.*|\[dump-ignore\] the content is old\. groupKey=.*|\[dump-beta-ignore\] the content is old\. groupKey=.*|\[dump-tag-ignore\] the tag is old\. groupKey=.*|\[dump-ignore\] timestamp is outdated,groupKey=.*|\[dump-ignore\] ignore to save to disk cache\. md5 consistent,groupKey=.*|\[dump-ignore\] ignore to save to jvm cache\. md5 consistent and no new timestamp changed\.groupKey=.*|Local Disk Full,Exit.*|\[dump-beta-ignore\] timestamp is outdated,groupKey=.*|\[dump-beta\] ip list changed, update ip list & timestamp in jvm cache\. groupKey=.*|\[dump-beta\] timestamp changed, update timestamp in jvm cache\. groupKey=.*|\[dump-beta-ignore\] ignore to save jvm cache, md5 & ip list & timestamp no changed\. groupKey=.*|\[dump-tag-ignore\] timestamp is outdated,groupKey=.*|\[dump-tag\] md5 changed, update local jvm cache, groupKey=.*|\[dump-tag\] timestamp changed, update last modified in local jvm cache, groupKey=.*|\[dump-tag-ignore\] md5 & timestamp not changed\. groupKey=.*|\[dump-gray-ignore\] timestamp is outdated,groupKey=.*|\[dump-gray-exception\] \. .*|\[dump-gray-ignore\] md5 & timestamp not changed\. groupKey=.*|clear all config-info-gray failed\..*|clear all config-info-gray-tenant failed\..*|Remove dir=\[[^\]]*+\] config fail,dataId=.*)$'
     source: {class: 'ConfigService, DiskUtil, ConfigCacheService, ConfigQueryRequestHandler, ConfigServletInner', versions: 'all'}
     samples:
       - line: '[dump-ignore] ignore to save cache file. groupKey=app.yml+DEFAULT_GROUP, md5=5d41402abc4b2a76b9719d911017c592, lastModifiedOld=app.yml+DEFAULT_GROUP, lastModifiedNew=12'
-      - line: '[dump-exception] save disk error. app.yml+DEFAULT_GROUP, value'
       - line: '[dump-beta-ignore] ignore to save cache file. groupKey=app.yml+DEFAULT_GROUP, md5=5d41402abc4b2a76b9719d911017c592, lastModifiedOld=app.yml+DEFAULT_GROUP, lastModifiedNew=12'
-      - line: '[dump-beta-exception] save disk error. app.yml+DEFAULT_GROUP, value'
       - line: '[dump-tag-ignore] ignore to save cache file. groupKey=app.yml+DEFAULT_GROUP, md5=5d41402abc4b2a76b9719d911017c592, lastModifiedOld=app.yml+DEFAULT_GROUP, lastModifiedNew=12'
-      - line: '[dump-tag-exception] save disk error. app.yml+DEFAULT_GROUP, value'
       - line: 'reload fail:value'
       - line: '[md5-different] dataId:app.yml,group:DEFAULT_GROUP'
       - line: 'getLocalConfigMd5 fail,dataId:app.yml,group:DEFAULT_GROUP'
@@ -262,10 +258,35 @@ patterns:
       - line: '[dump-gray-ignore] timestamp is outdated,groupKey=app.yml+DEFAULT_GROUP'
       - line: '[dump-gray-exception] . app.yml+DEFAULT_GROUP,  unknown gray rule for  gray namenaming'
       - line: '[dump-gray-ignore] md5 & timestamp not changed. groupKey=app.yml+DEFAULT_GROUP,grayName=naming'
-      - line: '[dump-gray-exception] save disk error. app.yml+DEFAULT_GROUP, value'
       - line: 'clear all config-info-gray failed.'
       - line: 'clear all config-info-gray-tenant failed.'
       - line: 'Remove dir=[Nacos:Naming:v2:ClientData] config fail,dataId=app.yml,group=DEFAULT_GROUP,tenant=public,error=value'
+  - id: config.stored
+    says: {en: 'the node has stored the new content of a configuration', zh: '节点已保存配置的新内容'}
+    level: INFO
+    match: '^\[dump\] md5 changed, update md5 and timestamp in jvm cache ,groupKey=(?<name>[^,]++),.*$'
+    event: config-stored
+    source: {class: 'ConfigCacheService', versions: '>=2.3.0'}
+    samples:
+      - line: '[dump] md5 changed, update md5 and timestamp in jvm cache ,groupKey=app.yml+DEFAULT_GROUP, newMd5=5d41402abc4b2a76b9719d911017c592,oldMd5=5d41402abc4b2a76b9719d911017c592,lastModifiedTs=12'
+        fields: {name: 'app.yml+DEFAULT_GROUP'}
+  - id: config.not-stored
+    says: {en: 'the node could not write its copy of a configuration to disk', zh: '节点未能把配置的副本写入磁盘'}
+    level: ERROR
+    match: '^\[dump-(?:beta-|tag-|gray-)?exception\] save disk error\. (?<name>[^,]++).*$'
+    trouble:
+      severity: warning
+      about: name
+      unless: [stored]
+      title: {en: '{node} could not store the configuration {name}', zh: '{node} 未能保存配置 {name}'}
+      cause: {en: 'The disk is full, or data/ belongs to another user. A node serves a configuration only from its copy on disk.', zh: '磁盘已满，或 data/ 属于其他用户。节点只通过磁盘上的副本提供配置。'}
+      remedy: {en: 'Check df -h, df -i and the owner of the Nacos directory. Then publish the configuration again.', zh: '检查 df -h、df -i 和 Nacos 目录的属主，然后重新发布该配置。'}
+    source: {class: 'ConfigCacheService', versions: 'all'}
+    samples:
+      - line: '[dump-exception] save disk error. app.yml+DEFAULT_GROUP, value'
+        fields: {name: 'app.yml+DEFAULT_GROUP'}
+      - line: '[dump-gray-exception] save disk error. shop.yaml+shop'
+        fields: {name: 'shop.yaml+shop'}
   - id: config.write-lock-failed
     says: {en: 'the node could not take over a changed configuration at once, as somebody was reading it', zh: '配置正在被读取，节点未能立即更新'}
     level: WARN
@@ -273,6 +294,7 @@ patterns:
     trouble:
       severity: notice
       about: name
+      unless: [stored]
       title: {en: '{node} could not apply a change of {name} immediately', zh: '{node} 未能立即更新配置 {name}'}
       cause: {en: 'Somebody was reading the configuration. {node} tries again after a second. A cluster with the built-in database (Derby) does not try again: {node} may then serve the old content for up to 6 hours.', zh: '当时该配置正在被读取，{node} 会在一秒后重试。只有使用内置数据库（Derby）的集群不会重试，{node} 可能在最长 6 小时内返回旧内容。'}
       remedy: {en: 'If clients get the new content, do nothing. Otherwise publish the configuration once more.', zh: '客户端能读到新内容则无需处理，否则请重新发布该配置。'}

@@ -192,7 +192,7 @@ patterns:
       severity: warning
       title: {en: 'the other side does not speak gRPC properly', zh: '对端没有正确使用 gRPC 协议'}
       cause: {en: 'The client reached another port, or a proxy in between changes the data.', zh: '客户端连错了端口，或中间的代理改动了数据。'}
-      remedy: {en: 'gRPC of Nacos is at the main port plus 1000 (9848). Forward it as plain TCP, in nginx in a "stream" block. With Nacos 3.1.1 on either side, upgrade server and client to 3.1.2 or later: its gRPC library has a bug that garbles messages.', zh: 'Nacos 的 gRPC 端口为主端口加 1000（9848）。代理需按 TCP 转发，nginx 使用 stream 块。若任一端是 Nacos 3.1.1，请把服务端和客户端升级到 3.1.2 及以上：该版本的 gRPC 库有缺陷，会损坏消息。'}
+      remedy: {en: 'gRPC of Nacos is at the main port plus 1000 (9848). Forward it as plain TCP, in nginx in a "stream" block. Upgrade a client {if <3.1.2}or server {/}of 3.1.1 to 3.1.2 or later: its gRPC library has a bug that garbles messages.', zh: 'Nacos 的 gRPC 端口为主端口加 1000（9848）。代理需按 TCP 转发，nginx 使用 stream 块。请把 3.1.1 的客户端{if <3.1.2}或服务端{/}升级到 3.1.2 及以上：该版本的 gRPC 库有缺陷，会损坏消息。'}
     source: {class: 'gRPC', versions: '>=2.0.0'}
     samples:
       - line: 'io.grpc.StatusRuntimeException: INTERNAL: http2 exception'
@@ -230,7 +230,7 @@ patterns:
       topics: [nacos]
       title: {en: 'this version of Nacos cuts an IPv6 address at its first colon', zh: '该版本的 Nacos 在第一个冒号处截断了 IPv6 地址'}
       cause: {en: 'Clients and servers before 2.1.2 do not understand such addresses.', zh: '2.1.2 以前的客户端和服务端不能正确处理 IPv6 地址。'}
-      remedy: {en: 'Update both to 2.1.2 or later, and write addresses with brackets: [2001:db8::2]:8848. Or use a host name or IPv4. Set {setting:inetutils.ip-address} on each server, with brackets too.', zh: '双方升级到 2.1.2 及以后版本，并用方括号书写地址：[2001:db8::2]:8848；或改用主机名、IPv4。服务端的 {setting:inetutils.ip-address} 也要带方括号。'}
+      remedy: {en: 'Update the client {if <2.1.2}and the server {/}to 2.1.2 or later, and write addresses with brackets: [2001:db8::2]:8848. Or use a host name or IPv4. Set {setting:inetutils.ip-address} on each server, with brackets too.', zh: '把客户端{if <2.1.2}和服务端{/}升级到 2.1.2 及以后版本，并用方括号书写地址：[2001:db8::2]:8848；或改用主机名、IPv4。服务端的 {setting:inetutils.ip-address} 也要带方括号。'}
       see: https://github.com/alibaba/nacos/issues/9269
     source: {class: 'GrpcClient, NamingProxy', versions: '<2.1.2'}
     samples:
@@ -280,7 +280,7 @@ patterns:
       severity: notice
       topics: [nacos]
       title: {en: 'the application closed its HTTP client before it could deregister', zh: '应用在注销实例之前已关闭 HTTP 客户端'}
-      cause: {en: 'The shutdown hook of the Nacos client ran first. The instance stays listed and gets calls until its heartbeats time out: it is unhealthy after 15 s and removed after 30 s.', zh: 'Nacos 客户端的关闭钩子先执行了。实例会留在列表中并继续被调用，直到心跳超时：15 秒后不健康，30 秒后被移除。'}
+      cause: {en: 'The Nacos client shut down first, so the instance stays listed for 30 s. It gets calls until it is unhealthy, after 15 s without heartbeats.', zh: 'Nacos 客户端先关闭了，实例会在列表中再保留 30 秒。在 15 秒没有心跳而变为不健康之前，它会继续被调用。'}
       remedy: {en: 'Take the instance offline before you stop the application, for example in a preStop hook. If the application was not stopping, restart it: it cannot register either.', zh: '停止应用之前先将实例下线，例如在 preStop 钩子中。若应用当时并未停止，请重启它：它同样无法注册。'}
     source: {class: 'NamingProxy', versions: 'all', basis: log}
     samples:
@@ -317,7 +317,7 @@ patterns:
       topics: [nacos]
       title: {en: 'an agent in the process breaks the connections of Nacos', zh: '进程中的探针破坏了 Nacos 的连接'}
       cause: {en: 'The gRPC plugin of the SkyWalking agent replaces an object that Nacos 2.0.0 to 2.1.0 needs unchanged. As a result, all connections fail, both between servers and from clients.', zh: 'SkyWalking 探针的 gRPC 插件替换了 Nacos 2.0.0 到 2.1.0 需要的对象，因此服务端之间和客户端都无法建立连接。'}
-      remedy: {en: 'Update Nacos or nacos-client to 2.1.1 or later. Until then move apm-grpc-1.x-plugin-*.jar out of the plugins/ directory of the agent and restart.', zh: '把 Nacos 或 nacos-client 升级到 2.1.1 及以后版本。临时办法：把探针 plugins/ 目录中的 apm-grpc-1.x-plugin-*.jar 移走后重启。'}
+      remedy: {en: 'Update {if <2.1.1}Nacos or {/}nacos-client to 2.1.1 or later. Until then move apm-grpc-1.x-plugin-*.jar out of the plugins/ directory of the agent and restart.', zh: '把{if <2.1.1} Nacos 或{/} nacos-client 升级到 2.1.1 及以后版本。临时办法：把探针 plugins/ 目录中的 apm-grpc-1.x-plugin-*.jar 移走后重启。'}
       see: https://github.com/alibaba/nacos/issues/8275
     source: {class: 'GrpcClient', versions: '2.0.0–2.1.0'}
     samples:
@@ -349,7 +349,7 @@ patterns:
       unless: [starting, disturbed, reconnected]
       title: {en: 'the server failed while the client asked for changed configurations, and gave no reason', zh: '客户端查询配置变更时服务端出错，且没有给出原因'}
       cause: {en: 'An exception without a message, mostly a NullPointerException on the server. Before 2.3.0 a bug in a cache of the server (StringPool) throws one now and then. The client asks again.', zh: '异常没有附带信息，多为服务端的空指针异常。2.3.0 之前服务端的一个缓存（StringPool）有缺陷，会偶尔抛出它。客户端会重试。'}
-      remedy: {en: 'Look for a NullPointerException in the logs of the server at that time. If the server is older than 2.3.0, upgrade it. A few such lines a day do no harm.', zh: '在服务端同一时间的日志中查找 NullPointerException。若服务端低于 2.3.0，请升级。每天只有几条时没有影响。'}
+      remedy: {en: 'Look for a NullPointerException in the logs of the server at that time. {if <2.3}If the server is older than 2.3.0, upgrade it.{/} A few such lines a day do no harm.', zh: '在服务端同一时间的日志中查找 NullPointerException。{if <2.3}若服务端低于 2.3.0，请升级。{/}每天只有几条时没有影响。'}
       see: https://github.com/alibaba/nacos/issues/9733
     source: {class: 'RpcClient', versions: 'all'}
     samples:

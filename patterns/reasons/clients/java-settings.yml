@@ -355,7 +355,7 @@ patterns:
       severity: warning
       title: {en: 'the endpoint actuator/{name} is not switched on', zh: '未开启 actuator/{name} 端点'}
       cause: {en: 'Only the endpoints that are listed there answer. Nacos 3.0.0 and 3.2.1 have no metrics at all, because of a bug.', zh: '只有列出的端点才会响应。Nacos 3.0.0 和 3.2.1 因缺陷没有指标接口。'}
-      remedy: {en: 'Add {name} to management.endpoints.web.exposure.include and restart. For Nacos that is in conf/application.properties (containers: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE); upgrade 3.0.0 and 3.2.1. An application also needs spring-boot-starter-actuator, and micrometer-registry-prometheus for metrics.', zh: '把 {name} 加入 management.endpoints.web.exposure.include 并重启。Nacos 在 conf/application.properties 中设置（容器用 MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE）；3.0.0 和 3.2.1 请升级。应用还需要 spring-boot-starter-actuator，采集指标另需 micrometer-registry-prometheus。'}
+      remedy: {en: 'Add {name} to management.endpoints.web.exposure.include and restart. For Nacos that is in conf/application.properties (containers: MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE){if >=3 <3.2.2}; upgrade 3.0.0 and 3.2.1{/}. An application also needs spring-boot-starter-actuator, and micrometer-registry-prometheus for metrics.', zh: '把 {name} 加入 management.endpoints.web.exposure.include 并重启。Nacos 在 conf/application.properties 中设置（容器用 MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE）{if >=3 <3.2.2}；3.0.0 和 3.2.1 请升级{/}。应用还需要 spring-boot-starter-actuator，采集指标另需 micrometer-registry-prometheus。'}
     source: {class: 'Spring Boot', versions: 'all'}
     samples:
       - line: '{"status":404,"error":"Not Found","path":"/nacos/actuator/prometheus"}'
@@ -463,7 +463,7 @@ patterns:
       severity: warning
       title: {en: 'the server does not have the requested API', zh: '服务端没有所请求的接口'}
       cause: {en: 'In 3.x the console has its own port (8080) without /nacos, and old APIs are switched off or gone. Before 3.0 a changed context path has the same effect.', zh: '3.x 控制台使用独立端口 8080 且路径没有 /nacos，旧接口已关闭或移除。3.0 以前修改了上下文路径也会这样。'}
-      remedy: {en: 'Point clients and tools at the server, http://nacos.example:8848/nacos, with /nacos only once; port 8080 of 3.x is the console, for browsers. On 3.x use /nacos/v3/admin for operations and /nacos/v3/client for clients, or update the client. In 3.0 and 3.1 {setting:api.compatibility.admin.enabled}=true brings old paths back. Before 3.0 leave server.servlet.contextPath at /nacos.', zh: '客户端和工具应访问服务端 http://nacos.example:8848/nacos，/nacos 只写一次；3.x 的 8080 端口是供浏览器访问的控制台。3.x 的运维接口为 /nacos/v3/admin，客户端接口为 /nacos/v3/client，也可升级客户端。3.0 和 3.1 可用 {setting:api.compatibility.admin.enabled}=true 恢复旧接口。3.0 之前请保持 server.servlet.contextPath 为 /nacos。'}
+      remedy: {en: 'Point clients and tools at the server, http://nacos.example:8848/nacos, with /nacos only once; port 8080 of 3.x is the console, for browsers. On 3.x use /nacos/v3/admin for operations and /nacos/v3/client for clients, or update the client. {if >=3 <3.2}In 3.0 and 3.1 {setting:api.compatibility.admin.enabled}=true brings old paths back.{/} {if <3}Before 3.0 leave server.servlet.contextPath at /nacos.{/}', zh: '客户端和工具应访问服务端 http://nacos.example:8848/nacos，/nacos 只写一次；3.x 的 8080 端口是供浏览器访问的控制台。3.x 的运维接口为 /nacos/v3/admin，客户端接口为 /nacos/v3/client，也可升级客户端。{if >=3 <3.2}3.0 和 3.1 可用 {setting:api.compatibility.admin.enabled}=true 恢复旧接口。{/}{if <3}3.0 之前请保持 server.servlet.contextPath 为 /nacos。{/}'}
       see: https://github.com/alibaba/nacos/issues/13898
     source: {class: 'DistroFilter, ApiCompatibilityFilter', versions: 'all'}
     samples:

@@ -66,7 +66,7 @@ patterns:
       wraps: true
       title: {en: 'the client cannot read an answer of the server: it lacks the field "{name}"', zh: '客户端无法解析服务端响应：缺少字段 “{name}”'}
       cause: {en: 'The server did answer. It may have sent an error instead of the data, or its version may not fit this client.', zh: '服务端有响应，但返回的可能是错误而不是数据，也可能是版本与该客户端不匹配。'}
-      remedy: {en: 'Read "errorCode" and "message" in the payload of the line: with 403, give the client a login. If the answer has no error, update the Nacos server to 2.1 or later, or take another version of the Rust client.', zh: '先看该行 payload 中的 errorCode 和 message：403 则为客户端配置账号。若响应中没有错误，把 Nacos 服务端升级到 2.1 或以上，或更换 Rust 客户端版本。'}
+      remedy: {en: 'Read "errorCode" and "message" in the payload of the line: with 403, give the client a login. If the answer has no error, {if <2.1}update the Nacos server to 2.1 or later, or {/}take another version of the Rust client.', zh: '先看该行 payload 中的 errorCode 和 message：403 则为客户端配置账号。若响应中没有错误，{if <2.1}把 Nacos 服务端升级到 2.1 或以上，或{/}更换 Rust 客户端版本。'}
       see: https://github.com/nacos-group/nacos-sdk-rust/issues/256
     source: {class: 'nacos-sdk-rust', versions: 'all'}
     samples:

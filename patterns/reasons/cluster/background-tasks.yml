@@ -22,7 +22,7 @@ patterns:
       severity: warning
       title: {en: 'the server refuses its own request, because logins are on and the server identity is not set', zh: '已开启鉴权但未配置服务端身份，服务端拒绝了自己的请求'}
       cause: {en: 'To delete an expired instance a node calls its own port 8848, and has no login for it.', zh: '删除过期实例时，节点会访问自身的 8848 端口，但没有登录信息。'}
-      remedy: {en: 'Set {setting:auth.server.identity.key} and .value to the same values (any text) on all nodes, nacos.core.auth.enable.userAgentAuthWhite=false, and restart them. That needs 1.4.1 or later.', zh: '在所有节点设置相同的 {setting:auth.server.identity.key} 和 .value（任意值）以及 nacos.core.auth.enable.userAgentAuthWhite=false，然后重启。需要 1.4.1 及以后版本。'}
+      remedy: {en: 'Set {setting:auth.server.identity.key} and .value to the same values (any text) on all nodes, nacos.core.auth.enable.userAgentAuthWhite=false, and restart them. {if <1.4.1}That needs 1.4.1 or later.{/}', zh: '在所有节点设置相同的 {setting:auth.server.identity.key} 和 .value（任意值）以及 nacos.core.auth.enable.userAgentAuthWhite=false，然后重启。{if <1.4.1}需要 1.4.1 及以后版本。{/}'}
     source: {class: 'ClientBeatCheckTask', versions: '1.2–2.1.x'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR [IP-DEAD] failed to delete ip automatically, ip: {"ip":"10.0.0.9","port":8080}, caused unknown user!, resp code: 403'
@@ -220,7 +220,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos does not have the service that a request names', zh: 'Nacos 中没有请求所指的服务'}
       cause: {en: 'Nothing is registered under this name, group and namespace, or the service was removed because it had no instances left. Consumers that still ask for it cause the line again and again.', zh: '该名称、分组和命名空间下没有服务，或服务因没有实例而被清理。仍在查询它的消费者会不断产生该行。'}
-      remedy: {en: 'Look it up in the console, in the right namespace. If it is gone permanently, remove it from the consumers (Feign, Dubbo references). Versions before 1.0.1 log this line unnecessarily.', zh: '在控制台的对应命名空间中查找。若服务已永久下线，从消费者（Feign、Dubbo 引用）中删除。1.0.1 以前的版本会不必要地输出该行。'}
+      remedy: {en: 'Look it up in the console, in the right namespace. If it is gone permanently, remove it from the consumers (Feign, Dubbo references). {if <1.0.1}Versions before 1.0.1 log this line unnecessarily.{/}', zh: '在控制台的对应命名空间中查找。若服务已永久下线，从消费者（Feign、Dubbo 引用）中删除。{if <1.0.1}1.0.1 以前的版本会不必要地输出该行。{/}'}
       see: https://github.com/alibaba/nacos/issues/1466
     source: {class: 'InstanceController, CatalogController', versions: '1.x'}
     samples:
@@ -513,7 +513,7 @@ patterns:
       severity: notice
       title: {en: '{node} did not finish the change from 1.x to 2.x', zh: '{node} 未完成从 1.x 到 2.x 的切换'}
       cause: {en: 'The exception after this line says why, often that data/ cannot be written.', zh: '该行之后的异常说明原因，常因 data/ 不可写。'}
-      remedy: {en: 'See "ls -ld data" and restart the node. In 2.2 and later this step no longer exists: update when all nodes are on 2.x.', zh: '检查 ls -ld data 并重启节点。2.2 起已移除该功能，所有节点升级到 2.x 后请继续升级。'}
+      remedy: {en: 'See "ls -ld data" and restart the node. {if <2.2}In 2.2 and later this step no longer exists: update when all nodes are on 2.x.{/}', zh: '检查 ls -ld data 并重启节点。{if <2.2}2.2 起已移除该功能，所有节点升级到 2.x 后请继续升级。{/}'}
     source: {class: 'UpgradeJudgement, DoubleWriteEventListener', versions: '2.0.0–2.1.2', basis: log}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Downgrade rafe failed'

@@ -65,7 +65,7 @@ patterns:
       severity: notice
       title: {en: 'the data that arrived at the gRPC port of {node} is not gRPC', zh: '{node} 的 gRPC 端口收到了非 gRPC 数据'}
       cause: {en: 'A proxy in between forwards the port as HTTP/1, or a scanner tried it.', zh: '中间代理以 HTTP/1 方式转发了该端口，或遇到端口扫描。'}
-      remedy: {en: 'In nginx forward 9848 in a "stream" block (plain TCP), not with proxy_pass to http://. If all clients work, ignore it. With Nacos 3.1.1 on either side, upgrade server and client to 3.1.2 or later: its gRPC library has a bug that garbles messages.', zh: 'nginx 用 stream 块（TCP）转发 9848，不要用 proxy_pass http://。若客户端均正常可忽略。若任一端是 Nacos 3.1.1，请把服务端和客户端升级到 3.1.2 及以上：该版本的 gRPC 库有缺陷，会损坏消息。'}
+      remedy: {en: 'In nginx forward 9848 in a "stream" block (plain TCP), not with proxy_pass to http://. If all clients work, ignore it. Upgrade a client {if <3.1.2}or server {/}of 3.1.1 to 3.1.2 or later: its gRPC library has a bug that garbles messages.', zh: 'nginx 用 stream 块（TCP）转发 9848，不要用 proxy_pass http://。若客户端均正常可忽略。请把 3.1.1 的客户端{if <3.1.2}或服务端{/}升级到 3.1.2 及以上：该版本的 gRPC 库有缺陷，会损坏消息。'}
       unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
@@ -102,7 +102,7 @@ patterns:
       severity: notice
       title: {en: 'a connection over gRPC broke off in the middle of a message', zh: 'gRPC 连接在消息中途断开'}
       cause: {en: 'A bug of the gRPC library in 3.1.1 causes this every few minutes. With other versions the other end was killed or a proxy cut the connection. Clients connect again by themselves.', zh: '3.1.1 的 gRPC 库有缺陷，每隔几分钟就会出现该错误。其他版本中则是对端被杀或代理断开了连接。客户端会自动重连。'}
-      remedy: {en: 'With Nacos 3.1.1 on either side, upgrade server and client to 3.1.2 or later: its gRPC library has a bug that garbles messages. Otherwise there is nothing to do if it happens now and then. If it happens often, check timeouts of proxies: for port 9848 proxy_timeout of nginx should be 1h or more.', zh: '若任一端是 Nacos 3.1.1，请把服务端和客户端升级到 3.1.2 及以上：该版本的 gRPC 库有缺陷，会损坏消息。其他版本偶尔出现无需处理；频繁出现时检查代理的超时设置：nginx 对 9848 端口的 proxy_timeout 应不少于 1h。'}
+      remedy: {en: 'Upgrade a client {if <3.1.2}or server {/}of 3.1.1 to 3.1.2 or later: its gRPC library has a bug that garbles messages. Otherwise there is nothing to do if it happens now and then. If it happens often, check timeouts of proxies: for port 9848 proxy_timeout of nginx should be 1h or more.', zh: '请把 3.1.1 的客户端{if <3.1.2}或服务端{/}升级到 3.1.2 及以上：该版本的 gRPC 库有缺陷，会损坏消息。其他版本偶尔出现无需处理；频繁出现时检查代理的超时设置：nginx 对 9848 端口的 proxy_timeout 应不少于 1h。'}
       see: https://github.com/alibaba/nacos/issues/14118
     source: {class: 'gRPC', versions: '>=2.0.0'}
     samples:
@@ -399,7 +399,7 @@ patterns:
       severity: critical
       title: {en: 'a bug in version 2.1.1 keeps a raft group from saving its data', zh: '2.1.1 的缺陷使 Raft 组无法保存数据'}
       cause: {en: 'The raft log grows, and after some time the group stops on this node.', zh: 'Raft 日志不断增长，一段时间后该组在本节点停止工作。'}
-      remedy: {en: 'Update all nodes to 2.1.2 or later, one after the other.', zh: '逐个把所有节点升级到 2.1.2 及以后版本。'}
+      remedy: {en: '{if <2.1.2}Update all nodes to 2.1.2 or later, one after the other.{/}', zh: '{if <2.1.2}逐个把所有节点升级到 2.1.2 及以后版本。{/}'}
       see: https://github.com/alibaba/nacos/issues/8931
       fixed: 2.1.2
     source: {class: 'HessianSerializer', versions: '2.1.1'}
@@ -633,7 +633,7 @@ patterns:
       severity: warning
       title: {en: 'gRPC refused a message that claims to be larger than its limit', zh: 'gRPC 拒绝了一条声称超过大小上限的消息'}
       cause: {en: 'Either the message is really that large (very many instances, much metadata, a huge configuration), or its bytes were garbled and its size is nonsense. By default the limit is 10 MB, and 4 MB for raft.', zh: '可能消息确实很大（实例极多、元数据或配置很大），也可能是数据损坏导致长度失真。默认上限为 10 MB，Raft 为 4 MB。'}
-      remedy: {en: 'With Nacos 3.1.1 on either side, upgrade server and client to 3.1.2 or later: its gRPC library has a bug that garbles messages. Otherwise check whether your data can really be that large. Only then raise {setting:remote.server.grpc.sdk.max-inbound-message-size} and {setting:remote.server.grpc.cluster.max-inbound-message-size} on the servers, and -D{setting:remote.client.grpc.maxinbound.message.size} on clients and servers.', zh: '若任一端是 Nacos 3.1.1，请把服务端和客户端升级到 3.1.2 及以上：该版本的 gRPC 库有缺陷，会损坏消息。其他版本先确认数据是否真有这么大；确实如此再调大服务端的 {setting:remote.server.grpc.sdk.max-inbound-message-size} 和 {setting:remote.server.grpc.cluster.max-inbound-message-size}，以及客户端和服务端的 -D{setting:remote.client.grpc.maxinbound.message.size}。'}
+      remedy: {en: 'Upgrade a client {if <3.1.2}or server {/}of 3.1.1 to 3.1.2 or later: its gRPC library has a bug that garbles messages. Otherwise check whether your data can really be that large. Only then raise {setting:remote.server.grpc.sdk.max-inbound-message-size} and {setting:remote.server.grpc.cluster.max-inbound-message-size} on the servers, and -D{setting:remote.client.grpc.maxinbound.message.size} on clients and servers.', zh: '请把 3.1.1 的客户端{if <3.1.2}或服务端{/}升级到 3.1.2 及以上：该版本的 gRPC 库有缺陷，会损坏消息。其他版本先确认数据是否真有这么大；确实如此再调大服务端的 {setting:remote.server.grpc.sdk.max-inbound-message-size} 和 {setting:remote.server.grpc.cluster.max-inbound-message-size}，以及客户端和服务端的 -D{setting:remote.client.grpc.maxinbound.message.size}。'}
       see: https://github.com/alibaba/nacos/issues/15175
     source: {class: 'grpc-java MessageDeframer', versions: 'all'}
     samples:

@@ -139,7 +139,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos 3 has switched off {name}, an old API of the console', zh: 'Nacos 3 关闭了旧版控制台接口 {name}'}
       cause: {en: 'The caller was written for Nacos 2.x.', zh: '调用方是按 Nacos 2.x 编写的。'}
-      remedy: {en: 'Update the library or tool that calls it. Until then, in 3.0 and 3.1, set {setting:api.compatibility.console.enabled}=true in conf/application.properties of all nodes and restart them.', zh: '升级发起调用的库或工具。在此之前，3.0 和 3.1 可在所有节点的 conf/application.properties 中设置 {setting:api.compatibility.console.enabled}=true 并重启。'}
+      remedy: {en: 'Update the library or tool that calls it. {if >=3 <3.2}Until then, in 3.0 and 3.1, set {setting:api.compatibility.console.enabled}=true in conf/application.properties of all nodes and restart them.{/}', zh: '升级发起调用的库或工具。{if >=3 <3.2}在此之前，3.0 和 3.1 可在所有节点的 conf/application.properties 中设置 {setting:api.compatibility.console.enabled}=true 并重启。{/}'}
     source: {class: 'ApiCompatibilityFilter', versions: '>=3.0.0'}
     samples:
       - line: '[410] during [GET] to [http://10.0.0.1:8848/nacos/v2/console/namespace/list]'
@@ -257,7 +257,7 @@ patterns:
       topics: [nacos]
       title: {en: 'somebody tried to run their own code inside Nacos', zh: '有人试图在 Nacos 中执行外来程序'}
       cause: {en: 'The request used the interface for the embedded database (/nacos/v1/cs/ops/derby or /data/removal). It is an attack or a security scan, and can stop the raft group nacos_config.', zh: '该请求使用了内嵌数据库运维接口（/nacos/v1/cs/ops/derby 或 /data/removal）。这是攻击或安全扫描，并可能使 Raft 组 nacos_config 停止。'}
-      remedy: {en: 'Close port 8848 to untrusted hosts now, switch logins on, and update to 2.4.0 or later, where this interface is off. Read logs/access_log.* for the sender, and check the host for unknown processes.', zh: '立即对外关闭 8848 端口并开启鉴权，升级到 2.4.0 及以后版本（默认关闭该接口）。从 logs/access_log.* 查找来源，并检查主机上是否有异常进程。'}
+      remedy: {en: 'Close port 8848 to untrusted hosts now, switch logins on{if <2.4}, and update to 2.4.0 or later, where this interface is off{/}. Read logs/access_log.* for the sender, and check the host for unknown processes.', zh: '立即对外关闭 8848 端口并开启鉴权{if <2.4}，升级到 2.4.0 及以后版本（默认关闭该接口）{/}。从 logs/access_log.* 查找来源，并检查主机上是否有异常进程。'}
       last-resort: {risk: data, en: 'if the group is dead: export the configurations, stop all nodes, move data/protocol/raft/nacos_config away, start them and import what is missing.', zh: '若该组已停止：先导出配置，停止所有节点，移走 data/protocol/raft/nacos_config 后启动，再导入缺失的配置。'}
       see: https://github.com/alibaba/nacos/issues/14001
     source: {class: 'Derby', versions: '1.3–2.3.x'}
@@ -549,7 +549,7 @@ patterns:
       lasting: true
       title: {en: 'the HTTP client of {node} itself has stopped; only a restart helps', zh: '{node} 自身的 HTTP 客户端已停止，只有重启才能恢复'}
       cause: {en: '1.x and early 2.0 nodes send data to each other with this client. After an internal error it stops and refuses every request. The node still answers others, so health checks find nothing.', zh: '1.x 与早期 2.0 节点之间通信用的客户端在一次内部错误后终止，此后拒绝所有请求。该节点仍能响应他人，因此健康检查发现不了。'}
-      remedy: {en: 'Restart {node}. On 2.1 and later the nodes use gRPC instead.', zh: '重启 {node}。2.1 及以后版本节点之间改用 gRPC。'}
+      remedy: {en: 'Restart {node}. {if <2.1}On 2.1 and later the nodes use gRPC instead.{/}', zh: '重启 {node}。{if <2.1}2.1 及以后版本节点之间改用 gRPC。{/}'}
       see: https://github.com/alibaba/nacos/issues/6367
       unless: [starting, unattributed]
     source: {class: 'NacosAsyncRestTemplate', versions: '1.4.0–2.0.4', basis: log}

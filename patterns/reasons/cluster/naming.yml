@@ -50,7 +50,7 @@ patterns:
       wraps: true
       title: {en: 'the node that was asked could not process the request, and does not say why', zh: '被访问的节点处理请求时出错，且没有返回原因'}
       cause: {en: 'A node handles some services itself and forwards the rest to other nodes. One of these two steps failed.', zh: '节点自行处理一部分服务，其余转交其他节点，其中某一步失败。'}
-      remedy: {en: 'Read logs/naming-server.log and logs/nacos.log of that node at the same time. All nodes need the same version and the same conf/cluster.conf. With 1.2.0 update to 1.2.1 or later.', zh: '查看该节点同一时刻的 logs/naming-server.log 和 logs/nacos.log。所有节点的版本和 conf/cluster.conf 必须一致。1.2.0 请升级到 1.2.1 及以后版本。'}
+      remedy: {en: 'Read logs/naming-server.log and logs/nacos.log of that node at the same time. All nodes need the same version and the same conf/cluster.conf. {if <1.2.1}With 1.2.0 update to 1.2.1 or later.{/}', zh: '查看该节点同一时刻的 logs/naming-server.log 和 logs/nacos.log。所有节点的版本和 conf/cluster.conf 必须一致。{if <1.2.1}1.2.0 请升级到 1.2.1 及以后版本。{/}'}
       unless: [thrown]
       see: https://github.com/alibaba/nacos/issues/2452
     source: {class: 'DistroFilter', versions: 'all'}
@@ -302,7 +302,7 @@ patterns:
       severity: notice
       title: {en: 'an application registered over a connection that had just closed', zh: '应用在刚断开的连接上注册实例'}
       cause: {en: 'The connection had just closed, or was so new that the server did not know it yet. Before 2.3.2 the server ignores such a request but reports success, so the registration can be lost.', zh: '连接刚刚关闭，或连接太新、服务端尚未登记。2.3.2 之前服务端会忽略该请求却返回成功，注册可能因此丢失。'}
-      remedy: {en: 'Check in the console whether the instance is there a minute later. If it is missing, restart the application, and upgrade the server to 2.3.2 or later and the SDK too. If this continues, check the network to port 9848 and the timeouts of any proxy in between.', zh: '一分钟后在控制台确认实例是否存在。若不存在，重启应用，并把服务端升级到 2.3.2 及以后，同时升级 SDK。若持续出现，检查到 9848 端口的网络，以及中间代理的超时设置。'}
+      remedy: {en: 'Check in the console whether the instance is there a minute later. If it is missing, restart the application, and upgrade its SDK{if <2.3.2}, and the server to 2.3.2 or later{/}. If this continues, check the network to port 9848 and the timeouts of any proxy in between.', zh: '一分钟后在控制台确认实例是否存在。若不存在，重启应用，并升级其 SDK{if <2.3.2}，同时把服务端升级到 2.3.2 及以后{/}。若持续出现，检查到 9848 端口的网络，以及中间代理的超时设置。'}
     source: {class: 'EphemeralClientOperationServiceImpl', versions: '>=2.1.0'}
     samples:
       - line: 'errCode: -500, errMsg: Client [1750000000000_10.0.0.9_51234] connection already disconnect, can''t register ephemeral instance.'
@@ -414,7 +414,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: 'the nodes of this old cluster do not agree on a leader', zh: '旧版集群的各节点对 Leader 认定不一致'}
       cause: {en: 'They do not reach each other at port 8848, have different member lists, or the leader has just changed. The change was not saved.', zh: '节点间 8848 端口不通、成员列表不一致，或 Leader 刚刚变更。该修改没有保存。'}
-      remedy: {en: 'Compare conf/cluster.conf on all nodes and try port 8848 between them. Then repeat the change. Also update Nacos: 1.4 replaces the raft of 1.3 and earlier.', zh: '比较所有节点的 conf/cluster.conf，并测试彼此的 8848 端口，然后重试该操作。1.3 及以前的 Raft 在 1.4 中已被替换，建议升级。'}
+      remedy: {en: 'Compare conf/cluster.conf on all nodes and try port 8848 between them. Then repeat the change. {if <1.4}Also update Nacos: 1.4 replaces the raft of 1.3 and earlier.{/}', zh: '比较所有节点的 conf/cluster.conf，并测试彼此的 8848 端口，然后重试该操作。{if <1.4}1.3 及以前的 Raft 在 1.4 中已被替换，建议升级。{/}'}
     source: {class: 'RaftCore, RaftProxy', versions: '1.x–2.1.x'}
     samples:
       - line: 'java.lang.IllegalStateException: peer(10.0.0.5:8848) tried to publish data but wasn''t leader'
@@ -540,7 +540,7 @@ patterns:
       topics: [nacos]
       title: {en: 'a request names its service in a format that Nacos does not accept', zh: '请求中的服务名格式不正确'}
       cause: {en: 'Here Nacos expects GROUP@@SERVICE, and one of the two is missing.', zh: '此处需要“分组@@服务名”，缺少其中之一。'}
-      remedy: {en: 'Write the name as DEFAULT_GROUP@@orders; neither part may be empty or contain @@. If the v2 API of an early 2.x server refuses a plain name, update the server (2.3.1 accepts it).', zh: '写成 DEFAULT_GROUP@@orders，两部分都不能为空或包含 @@。若早期 2.x 服务端的 v2 接口拒绝不带分组的名称，请升级服务端（2.3.1 可以接受）。'}
+      remedy: {en: 'Write the name as DEFAULT_GROUP@@orders; neither part may be empty or contain @@. {if >=2 <2.3.1}If the v2 API of an early 2.x server refuses a plain name, update the server (2.3.1 accepts it).{/}', zh: '写成 DEFAULT_GROUP@@orders，两部分都不能为空或包含 @@。{if >=2 <2.3.1}若早期 2.x 服务端的 v2 接口拒绝不带分组的名称，请升级服务端（2.3.1 可以接受）。{/}'}
     source: {class: 'NamingUtils', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalArgumentException: Param ''serviceName'' is illegal, it should be format as ''groupName@@serviceName'''
@@ -641,7 +641,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos 1.4 cannot read a service from its raft data', zh: 'Nacos 1.4 无法从 Raft 中读取服务数据'}
       cause: {en: 'The raft part of the cluster is not ready: a node is down, or kept its old address after a restart.', zh: '集群的 Raft 未就绪：有节点停止，或重启后仍使用旧地址。'}
-      remedy: {en: 'Upgrade Nacos to 1.4.2 or later, and read the raft log of each node.', zh: '把 Nacos 升级到 1.4.2 或更高版本，并查看各节点的 Raft 日志。'}
+      remedy: {en: 'Read the raft log of each node. {if <1.4.2}Upgrade Nacos to 1.4.2 or later.{/}', zh: '查看各节点的 Raft 日志。{if <1.4.2}把 Nacos 升级到 1.4.2 或更高版本。{/}'}
       last-resort: {risk: raft-node, en: 'If logs/alipay-jraft.log shows old addresses', zh: '若 logs/alipay-jraft.log 中出现旧地址'}
       see: https://github.com/alibaba/nacos/issues/4746
     source: {class: 'Nacos', versions: '1.4'}
@@ -655,7 +655,7 @@ patterns:
       severity: warning
       title: {en: 'version 2.0.2 lacks a part that it needs after an upgrade from 1.x', zh: '2.0.2 缺少从 1.x 升级时所需的组件'}
       cause: {en: 'Until the cluster has switched to 2.x, services are stored in both formats, and that fails.', zh: '集群切换到 2.x 之前需要双写服务数据，而该版本的双写会失败。'}
-      remedy: {en: 'Update all nodes to 2.0.3 or later.', zh: '把所有节点升级到 2.0.3 及以后版本。'}
+      remedy: {en: '{if <2.0.3}Update all nodes to 2.0.3 or later.{/}', zh: '{if <2.0.3}把所有节点升级到 2.0.3 及以后版本。{/}'}
       see: https://github.com/alibaba/nacos/issues/6109
     source: {class: 'ServiceChangeV1Task', versions: '2.0.2'}
     samples:
@@ -716,7 +716,7 @@ patterns:
       severity: warning
       title: {en: 'a node cannot copy Dubbo 3 services from another node', zh: '节点无法同步 Dubbo 3 服务的数据'}
       cause: {en: 'The service was registered first as a single instance and then as a batch. Nacos before 2.3.1 copies that to the other nodes wrongly, so they lack instances for some minutes.', zh: '该服务先单个注册、后批量注册，2.3.1 以前的 Nacos 同步时出错，其他节点会有几分钟缺少实例。'}
-      remedy: {en: 'Update the servers to 2.3.1 or later. Until then restart the application that is missing.', zh: '把服务端升级到 2.3.1 及以后版本。临时办法：重启缺失的应用。'}
+      remedy: {en: '{if <2.3.1}Update the servers to 2.3.1 or later.{/} For now, restart the application that is missing.', zh: '{if <2.3.1}把服务端升级到 2.3.1 及以后版本。{/}临时办法：重启缺失的应用。'}
       see: https://github.com/alibaba/nacos/issues/11701
     source: {class: 'DistroClientDataProcessor', versions: '2.1.0–2.3.0'}
     samples:
@@ -730,7 +730,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos cannot read the address of an instance: {name}', zh: 'Nacos 无法解析实例地址 {name}'}
       cause: {en: 'Versions before 1.4.1 accept IPv4 addresses only; from 1.4.1 on an IPv6 address needs brackets. Spaces are not allowed.', zh: '1.4.1 之前仅支持 IPv4；1.4.1 起 IPv6 地址须加方括号。地址不能含空格。'}
-      remedy: {en: 'Register the instance with its IPv4 address, in Spring Cloud spring.cloud.nacos.discovery.ip, or update the servers to 2.1.2 or later.', zh: '使用 IPv4 地址注册（Spring Cloud 为 spring.cloud.nacos.discovery.ip），或把服务端升级到 2.1.2 及以后版本。'}
+      remedy: {en: 'Register the instance with its IPv4 address, in Spring Cloud spring.cloud.nacos.discovery.ip{if <2.1.2}, or update the servers to 2.1.2 or later{/}.', zh: '使用 IPv4 地址注册（Spring Cloud 为 spring.cloud.nacos.discovery.ip）{if <2.1.2}，或把服务端升级到 2.1.2 及以后版本{/}。'}
       see: https://github.com/alibaba/nacos/issues/978
     source: {class: 'Instance', versions: '1.x'}
     samples:

@@ -9,7 +9,7 @@ patterns:
       topics: [nacos]
       title: {en: 'this Nacos has no library for the processor of a new Mac (M1 and later)', zh: '该版本 Nacos 没有适用于新款 Mac 处理器（M1 及以后）的库'}
       cause: {en: 'The library that stores the raft log (RocksDB) is made for Intel in versions before 2.2.1.', zh: '2.2.1 以前的版本中，保存 Raft 日志的库（RocksDB）只支持 Intel 处理器。'}
-      remedy: {en: 'Use Nacos 2.2.1 or later. To keep the old version, start it with a Java for Intel (x64): macOS runs it through Rosetta. "java -XshowSettings:properties -version" shows os.arch.', zh: '使用 Nacos 2.2.1 及以后版本。若需保留旧版本，请用 Intel（x64）版 Java 启动，macOS 会通过 Rosetta 运行。用 java -XshowSettings:properties -version 查看 os.arch。'}
+      remedy: {en: '{if <2.2.1}Use Nacos 2.2.1 or later. To keep the old version, start it with a Java for Intel (x64): macOS runs it through Rosetta. "java -XshowSettings:properties -version" shows os.arch.{/}', zh: '{if <2.2.1}使用 Nacos 2.2.1 及以后版本。若需保留旧版本，请用 Intel（x64）版 Java 启动，macOS 会通过 Rosetta 运行。用 java -XshowSettings:properties -version 查看 os.arch。{/}'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/7152
     source: {class: 'RocksDB', versions: '1.3.0–2.2.0'}

@@ -584,7 +584,7 @@ patterns:
       lasting: true
       title: {en: 'a bug in this version stopped a raft group', zh: '该版本的缺陷导致一个 Raft 组停止'}
       cause: {en: 'Before 1.4.4 and 2.1.0 a read that took too long got into the raft log, and no node could apply it.', zh: '1.4.4 和 2.1.0 以前，超时的读请求会被写入 Raft 日志，而节点无法执行它。'}
-      remedy: {en: 'Restart the node that wrote this. Update to 1.4.4, or to 2.1.0 or later.', zh: '重启输出该行的节点，并升级到 1.4.4 或 2.1.0 及以后版本。'}
+      remedy: {en: 'Restart the node that wrote this. {if <2.1}Update to 1.4.4, or to 2.1.0 or later.{/}', zh: '重启输出该行的节点{if <2.1}，并升级到 1.4.4 或 2.1.0 及以后版本{/}。'}
       see: https://github.com/alibaba/nacos/issues/7757
     source: {class: 'BasePersistentServiceProcessor', versions: '1.4.0–2.0.4'}
     samples:

@@ -24,7 +24,7 @@ patterns:
       topics: [nacos]
       title: {en: 'a bug in an old Nacos keeps it from deleting old versions of configurations in the embedded database', zh: '旧版 Nacos 的缺陷导致无法清理内嵌数据库中的配置历史'}
       cause: {en: 'Nacos sends a statement that Derby does not understand, every ten minutes. The configurations are not affected; only their history grows.', zh: 'Nacos 每十分钟发送一条 Derby 不支持的语句。配置本身不受影响，只是历史记录不断增长。'}
-      remedy: {en: 'Nothing is urgent, and data/derby-data is not damaged. To end the error, update Nacos (2.2.3 no longer has it) or use MySQL.', zh: '无需紧急处理，data/derby-data 也没有损坏。要消除该错误，请升级 Nacos（2.2.3 已无此问题）或改用 MySQL。'}
+      remedy: {en: 'Nothing is urgent, and data/derby-data is not damaged. To end the error, {if <2.2.3}update Nacos (2.2.3 no longer has it) or {/}use MySQL.', zh: '无需紧急处理，data/derby-data 也没有损坏。要消除该错误，请{if <2.2.3}升级 Nacos（2.2.3 已无此问题）或{/}改用 MySQL。'}
     source: {class: 'PersistService.removeConfigHistory', versions: 'all'}
     samples:
       - line: 'PreparedStatementCallback; uncategorized SQLException for SQL [delete from his_config_info where gmt_modified < ? OFFSET 0 ROWS FETCH NEXT ? ROWS ONLY]'
@@ -240,7 +240,7 @@ patterns:
       severity: warning
       title: {en: 'the embedded database cannot read a statement', zh: '内嵌数据库无法解析某条 SQL'}
       cause: {en: 'The statement is written for MySQL. Version 2.4.2 sends such a statement when it lists or creates namespaces; configurations and services still work then.', zh: '该语句为 MySQL 语法。2.4.2 在查询或创建命名空间时有此问题，此时配置和服务不受影响。'}
-      remedy: {en: 'Check the version of Nacos. From 2.4.2, update to 2.4.3 or later. Otherwise check whether a script for MySQL was run on the embedded database.', zh: '检查 Nacos 版本。若是 2.4.2，升级到 2.4.3 及以上；否则检查是否在内嵌数据库上执行了 MySQL 脚本。'}
+      remedy: {en: '{if >=2.4.2 <2.4.3}On Nacos 2.4.2, update to 2.4.3 or later.{/} Check whether a script for MySQL was run on the embedded database.', zh: '{if >=2.4.2 <2.4.3}若是 Nacos 2.4.2，请升级到 2.4.3 及以上。{/}检查是否在内嵌数据库上执行了 MySQL 脚本。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12625
     source: {class: 'TenantCapacityPersistService', versions: '2.4.2'}

@@ -73,7 +73,7 @@ patterns:
       severity: critical
       title: {en: 'the driver is not allowed to fetch the key that encrypts the MySQL password', zh: '驱动无法获取 MySQL 用于接收密码的公钥'}
       cause: {en: 'The user logs in by caching_sha2_password or sha256_password. Without TLS the driver needs the public key of the database.', zh: '该用户的登录方式为 caching_sha2_password（或 sha256_password），未启用 TLS 时驱动需要数据库的公钥。'}
-      remedy: {en: 'Use TLS: sslMode=REQUIRED in {setting:db.url.0} (in an application spring.datasource.url).', zh: '使用 TLS：在 {setting:db.url.0}（应用中为 spring.datasource.url）中设置 sslMode=REQUIRED。'}
+      remedy: {en: 'Use TLS: sslMode=REQUIRED in {setting:db.url.0}{if application} (in an application spring.datasource.url){/}.', zh: '使用 TLS：在 {setting:db.url.0}{if application}（应用中为 spring.datasource.url）{/}中设置 sslMode=REQUIRED。'}
       last-resort: {risk: security, en: 'add allowPublicKeyRetrieval=true to the URL (MySQL 8 without TLS); a forged server can then read the password.', zh: '在 URL 中加上 allowPublicKeyRetrieval=true（MySQL 8 且未用 TLS）；伪造的服务端可借此获取密码。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
@@ -782,7 +782,7 @@ patterns:
       severity: critical
       title: {en: 'the MySQL driver is too old for this database', zh: 'MySQL 驱动过旧，不支持该数据库'}
       cause: {en: 'MySQL 8 has no {name} any more, and drivers before 8 ask for it.', zh: 'MySQL 8 已移除 {name}，而 8 以前的驱动仍会查询它。'}
-      remedy: {en: 'On a server update Nacos to 1.3.2 or later. In an application raise mysql-connector to 8 in the pom.', zh: '服务端请升级到 Nacos 1.3.2 及以后版本；应用请在 pom 中把 mysql-connector 升级到 8。'}
+      remedy: {en: '{if <1.3.2}On a server update Nacos to 1.3.2 or later.{/} In an application raise mysql-connector to 8 in the pom.', zh: '{if <1.3.2}服务端请升级到 Nacos 1.3.2 及以后版本；{/}应用请在 pom 中把 mysql-connector 升级到 8。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
       - line: 'java.sql.SQLException: Unknown system variable ''query_cache_size'''
@@ -813,7 +813,7 @@ patterns:
       severity: critical
       title: {en: 'the MySQL driver does not fit this database', zh: 'MySQL 驱动与数据库版本不匹配'}
       cause: {en: 'The driver asks for a setting that was renamed in MySQL 8. Reading works, writing fails: the console cannot create or publish anything.', zh: '驱动查询的变量在 MySQL 8 中已改名。读取正常，写入失败，控制台无法创建或发布。'}
-      remedy: {en: 'On a server update Nacos to 1.3.2 or later, or put mysql-connector-java-8.0.x.jar into plugins/mysql. In an application raise mysql-connector to 8 in the pom.', zh: '服务端升级到 Nacos 1.3.2 及以后版本，或把 mysql-connector-java-8.0.x.jar 放入 plugins/mysql。应用则在 pom 中把 mysql-connector 升级到 8。'}
+      remedy: {en: 'On a server {if <1.3.2}update Nacos to 1.3.2 or later, or {/}put mysql-connector-java-8.0.x.jar into plugins/mysql. In an application raise mysql-connector to 8 in the pom.', zh: '服务端{if <1.3.2}升级到 Nacos 1.3.2 及以后版本，或{/}把 mysql-connector-java-8.0.x.jar 放入 plugins/mysql。应用则在 pom 中把 mysql-connector 升级到 8。'}
       see: https://github.com/nacos-group/nacos-docker/issues/80
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:
@@ -874,7 +874,7 @@ patterns:
       severity: critical
       title: {en: 'the connection to the database needs its public key', zh: '连接数据库需要获取其公钥'}
       cause: {en: 'MySQL 8 encrypts passwords with a key that the driver does not fetch by default.', zh: 'MySQL 8 用公钥加密密码，驱动默认不会获取它。'}
-      remedy: {en: 'Use TLS: sslMode=REQUIRED in {setting:db.url.0} (in an application spring.datasource.url).', zh: '使用 TLS：在 {setting:db.url.0}（应用中为 spring.datasource.url）中设置 sslMode=REQUIRED。'}
+      remedy: {en: 'Use TLS: sslMode=REQUIRED in {setting:db.url.0}{if application} (in an application spring.datasource.url){/}.', zh: '使用 TLS：在 {setting:db.url.0}{if application}（应用中为 spring.datasource.url）{/}中设置 sslMode=REQUIRED。'}
       last-resort: {risk: security, en: 'add allowPublicKeyRetrieval=true to the URL (MySQL 8 without TLS); a forged server can then read the password.', zh: '在 URL 中加上 allowPublicKeyRetrieval=true（MySQL 8 且未用 TLS）；伪造的服务端可借此获取密码。'}
     source: {class: 'MySQL Connector/J', versions: 'all'}
     samples:

@@ -589,7 +589,7 @@ patterns:
       severity: warning
       title: {en: 'a statement has names in the back quotes of MySQL, which this database does not accept', zh: '语句中的名称带有 MySQL 的反引号，当前数据库不支持'}
       cause: {en: 'Nacos 2.2.0 to 2.5.0 passes `usage` and `max_size` like this to every datasource plugin when it reads the quotas.', zh: 'Nacos 2.2.0 至 2.5.0 读取容量配额时，会把 `usage` 和 `max_size` 原样传给所有数据源插件。'}
-      remedy: {en: 'In an application take them out of the statement. {server-only}On a Nacos server: use a datasource plugin that removes the back quotes in its select(). Or update to Nacos 2.5.1 or later with a plugin made for that version.', zh: '若在应用中，请从语句中去掉反引号。{server-only}在 Nacos 服务端，改用在 select() 中去掉反引号的数据源插件，或升级到 Nacos 2.5.1 及以上并使用对应版本的插件。'}
+      remedy: {en: 'In an application take them out of the statement. {server-only}On a Nacos server: use a datasource plugin that removes the back quotes in its select(). {if <2.5.1}Or update to Nacos 2.5.1 or later with a plugin made for that version.{/}', zh: '若在应用中，请从语句中去掉反引号。{server-only}在 Nacos 服务端，改用在 select() 中去掉反引号的数据源插件{if <2.5.1}，或升级到 Nacos 2.5.1 及以上并使用对应版本的插件{/}。'}
     source: {class: 'TenantCapacityPersistService, GroupCapacityPersistService', versions: '2.2.0–2.5.0'}
     samples:
       - line: 'bad SQL grammar [SELECT id,quota,`usage`,`max_size` FROM group_capacity WHERE group_id = ?]; nested exception is java.sql.SQLException: ORA-00911'
@@ -608,7 +608,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos tests for a table with a statement that is made for MySQL', zh: 'Nacos 用 MySQL 专用的语句检测表是否存在'}
       cause: {en: 'Nacos 2.4.1 has "LIMIT 1" in its own code here, so no datasource plugin can change it.', zh: 'Nacos 2.4.1 在自身代码中写死了 LIMIT 1，数据源插件无法改变它。'}
-      remedy: {en: 'Update Nacos to 2.4.2 or later.', zh: '把 Nacos 升级到 2.4.2 或更高版本。'}
+      remedy: {en: '{if <2.4.2}Update Nacos to 2.4.2 or later.{/}', zh: '{if <2.4.2}把 Nacos 升级到 2.4.2 或更高版本。{/}'}
     source: {class: 'ExternalNamespacePersistServiceImpl', versions: '2.4.1'}
     samples:
       - line: 'ORA-03047: near SELECT 1 FROM config_info_tag LIMIT 1'

@@ -498,7 +498,7 @@ patterns:
       severity: notice
       title: {en: 'Windows does not allow the name of a file, usually because of a ":"', zh: 'Windows 不允许该文件名，通常是因为含有冒号'}
       cause: {en: 'Dubbo creates configurations and services with colons in their names, and Nacos stores copies under these names. A client can do without its copy; a server cannot serve a configuration whose copy is missing.', zh: 'Dubbo 生成的配置名和服务名含有冒号，而 Nacos 用它们作为缓存文件名。客户端缺少缓存不影响读取；服务端缺少该文件时则无法提供对应配置。'}
-      remedy: {en: 'If a server logs it, upgrade it to 2.3.0 or later, or run it on Linux. For Dubbo you can also leave out the metadata in Nacos: dubbo.application.metadata-type=local and no dubbo.metadata-report.address.', zh: '若是服务端的日志，请升级到 2.3.0 及以上，或改在 Linux 上运行。Dubbo 也可以不把元数据写入 Nacos：设置 dubbo.application.metadata-type=local，并去掉 dubbo.metadata-report.address。'}
+      remedy: {en: 'If a server logs it, run it on Linux{if <2.3}, or upgrade it to 2.3.0 or later{/}. For Dubbo you can also leave out the metadata in Nacos: dubbo.application.metadata-type=local and no dubbo.metadata-report.address.', zh: '若是服务端的日志，请改在 Linux 上运行{if <2.3}，或升级到 2.3.0 及以上{/}。Dubbo 也可以不把元数据写入 Nacos：设置 dubbo.application.metadata-type=local，并去掉 dubbo.metadata-report.address。'}
       unless: [unattributed]
       see: https://github.com/alibaba/nacos/issues/12198
     source: {class: 'Windows', versions: 'all'}

@@ -213,7 +213,7 @@ patterns:
       severity: critical
       title: {en: 'Java does not let the program access the internals of the package {name}', zh: 'Java 不允许程序访问 {name} 包的内部成员'}
       cause: {en: 'Java 16 and later need an --add-opens option for that. The start script or image lacks it, or the program was made for Java 8.', zh: 'Java 16 起需要用 --add-opens 参数开放。可能是启动脚本或镜像缺少该参数，或程序面向 Java 8。'}
-      remedy: {en: 'Start Java with --add-opens=java.base/{name}=ALL-UNNAMED. If the line names another module than java.base, write that one. If the next start names another package, add it too. {server-only}On a Nacos server it goes into JAVA_OPT. Nacos 1.x and 2.x also run on Java 8. From Nacos 2.4.1, upgrade to 2.4.2 or later.', zh: '启动时加上 --add-opens=java.base/{name}=ALL-UNNAMED。若该行中的模块不是 java.base，换成对应模块。再次启动若提示其他包，同样加上。{server-only}在 Nacos 服务端，写在 JAVA_OPT 中。Nacos 1.x 和 2.x 也可改用 Java 8；Nacos 2.4.1 请升级到 2.4.2 及以上。'}
+      remedy: {en: 'Start Java with --add-opens=java.base/{name}=ALL-UNNAMED. If the line names another module than java.base, write that one. If the next start names another package, add it too. {server-only}On a Nacos server it goes into JAVA_OPT. {if <3}Nacos 1.x and 2.x also run on Java 8.{/} {if >=2.4.1 <2.4.2}From Nacos 2.4.1, upgrade to 2.4.2 or later.{/}', zh: '启动时加上 --add-opens=java.base/{name}=ALL-UNNAMED。若该行中的模块不是 java.base，换成对应模块。再次启动若提示其他包，同样加上。{server-only}在 Nacos 服务端，写在 JAVA_OPT 中。{if <3}Nacos 1.x 和 2.x 也可改用 Java 8。{/}{if >=2.4.1 <2.4.2}Nacos 2.4.1 请升级到 2.4.2 及以上。{/}'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'Unable to make protected final java.lang.Class accessible: module java.base does not "opens java.lang" to unnamed module @5e91993f'
@@ -241,7 +241,7 @@ patterns:
       severity: critical
       title: {en: 'the program does not work with this Java version and its start options', zh: '程序无法在当前 Java 及启动参数下运行'}
       cause: {en: 'Java is too new for the program, or the start script lacks an --add-opens option. Nacos 1.x and 2.x were made for Java 8, 3.x for Java 17.', zh: 'Java 版本对该程序过新，或启动脚本缺少 --add-opens 参数。Nacos 1.x 和 2.x 面向 Java 8，3.x 面向 Java 17。'}
-      remedy: {en: 'Check java -version. If it is newer than the program needs, point JAVA_HOME to Java 8 (for Nacos 3.x Java 17). Otherwise open the package that the error names, e.g. --add-opens java.base/java.lang=ALL-UNNAMED. Nacos 2.4.1 has this bug on Java 17: upgrade to 2.4.2 or later. For "class file major version" no option helps: update Spring or the build tool, or compile for an older Java.', zh: '检查 java -version。若高于程序所需，让 JAVA_HOME 指向 Java 8（Nacos 3.x 用 Java 17）；否则开放报错中提到的包，如 --add-opens java.base/java.lang=ALL-UNNAMED。Nacos 2.4.1 在 Java 17 上有此缺陷，请升级到 2.4.2 及以上。若报 class file major version，加参数无效：请升级 Spring 或构建工具，或按较低的 Java 版本编译。'}
+      remedy: {en: 'Check java -version. If it is newer than the program needs, point JAVA_HOME to Java 8 (for Nacos 3.x Java 17). Otherwise open the package that the error names, e.g. --add-opens java.base/java.lang=ALL-UNNAMED. {if >=2.4.1 <2.4.2}Nacos 2.4.1 has this bug on Java 17: upgrade to 2.4.2 or later.{/} For "class file major version" no option helps: update Spring or the build tool, or compile for an older Java.', zh: '检查 java -version。若高于程序所需，让 JAVA_HOME 指向 Java 8（Nacos 3.x 用 Java 17）；否则开放报错中提到的包，如 --add-opens java.base/java.lang=ALL-UNNAMED。{if >=2.4.1 <2.4.2}Nacos 2.4.1 在 Java 17 上有此缺陷，请升级到 2.4.2 及以上。{/}若报 class file major version，加参数无效：请升级 Spring 或构建工具，或按较低的 Java 版本编译。'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'does not "opens java.'
@@ -501,7 +501,7 @@ patterns:
       lasting: true
       title: {en: '{node} ran out of memory', zh: '{node} 内存耗尽'}
       cause: {en: 'Java could not get more memory. Any part of the server may have stopped while other parts keep running: it may answer, but no longer sync or push.', zh: '此后服务的某些部分可能已终止而其他部分仍在运行：它可能仍能响应，却不再同步或推送。'}
-      remedy: {en: 'Restart it with more memory (JVM_XMX in containers, -Xmx in bin/startup.sh). If the memory fills up again, take a heap dump (-XX:+HeapDumpOnOutOfMemoryError) to see what grows. For an application change the option in its java command.', zh: '加大内存（容器中为 JVM_XMX，否则为 bin/startup.sh 中的 -Xmx）后重启。若内存再次耗尽，用 -XX:+HeapDumpOnOutOfMemoryError 生成堆转储，查看是什么在增长。应用则在其 java 命令中修改该参数。'}
+      remedy: {en: 'Restart it with more memory (JVM_XMX in containers, -Xmx in bin/startup.sh). If the memory fills up again, take a heap dump (-XX:+HeapDumpOnOutOfMemoryError) to see what grows. {if application}For an application change the option in its java command.{/}', zh: '加大内存（容器中为 JVM_XMX，否则为 bin/startup.sh 中的 -Xmx）后重启。若内存再次耗尽，用 -XX:+HeapDumpOnOutOfMemoryError 生成堆转储，查看是什么在增长。{if application}应用则在其 java 命令中修改该参数。{/}'}
     source: {class: 'JVM', versions: 'all'}
     samples:
       - line: 'Java heap space'

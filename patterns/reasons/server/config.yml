@@ -36,7 +36,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos failed while it looked for changed configurations for a client, which asks again', zh: 'Nacos 为客户端检查配置变更时失败，客户端会重新请求'}
       cause: {en: 'Two requests collided in a cache of Nacos. This is a bug in versions before 2.3.0.', zh: '两个请求同时访问 Nacos 的同一缓存，这是 2.3.0 以前版本的缺陷。'}
-      remedy: {en: 'If the application works, you can ignore a few lines a day. Update to 2.3.0 or later to be rid of them.', zh: '若应用运行正常，每天少量出现无需处理。升级到 2.3.0 及以后版本即可消除。'}
+      remedy: {en: 'If the application works, you can ignore a few lines a day. {if <2.3}Update to 2.3.0 or later to be rid of them.{/}', zh: '若应用运行正常，每天少量出现无需处理。{if <2.3}升级到 2.3.0 及以后版本即可消除。{/}'}
       see: https://github.com/alibaba/nacos/issues/12635
     source: {class: 'StringPool, ConfigCacheService', versions: '2.0–2.2'}
     samples:
@@ -826,7 +826,7 @@ patterns:
       topics: [nacos]
       title: {en: 'a bug in Nacos 2.5 hands a regular task to the wrong worker, which fills the log', zh: 'Nacos 2.5 的缺陷：定时任务被交给了错误的处理器，导致日志刷屏'}
       cause: {en: '2.5.0 and 2.5.1 start the regular copy of gray configurations without a worker for it, and retry it without end. It happens whether or not you use gray releases; your settings are not the cause.', zh: '2.5.0 和 2.5.1 没有为灰度配置的定时全量转储注册处理器，任务会被不断重试。无论是否使用灰度发布都会出现，与你的配置无关。'}
-      remedy: {en: 'Upgrade to a version after 2.5.1 (3.0.0 has the fix). Until then watch the disk space of logs/; a restart stops the lines only for some hours.', zh: '升级到 2.5.1 之后的版本（3.0.0 已修复）。在此之前请留意 logs/ 的磁盘占用，重启只能暂停几个小时。'}
+      remedy: {en: '{if <2.5.2}Upgrade to a version after 2.5.1 (3.0.0 has the fix).{/} For now, watch the disk space of logs/; a restart stops the lines only for some hours.', zh: '{if <2.5.2}升级到 2.5.1 之后的版本（3.0.0 已修复）。{/}目前请留意 logs/ 的磁盘占用，重启只能暂停几个小时。'}
     source: {class: 'DumpAllProcessor', versions: '>=2.5.0'}
     samples:
       - line: '[all-dump-error] ,invalid task type DumpAllGrayTask,DumpAllProcessor should process DumpAllTask type.'
@@ -838,7 +838,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos could not import the file', zh: 'Nacos 无法导入该文件'}
       cause: {en: '3.x takes only exports with the hidden file .metadata.yml. A zip that was packed again often lacks it or has a folder around the groups. The console shows this for errors of the server, too.', zh: '3.x 只接受带隐藏文件 .metadata.yml 的导出包。重新打包的 zip 常缺少它，或多了一层目录。服务端出错时控制台也会这样提示。'}
-      remedy: {en: 'From 2.x export with the button for the new version (新版导出). To pack again, run inside the folder: zip -r ../configs.zip . If an unchanged export fails, read logs/nacos.log; upgrade 2.3.0, which has a bug here in clusters with the embedded database.', zh: '从 2.x 导出时选择“新版导出”。若需重新打包，在目录内执行：zip -r ../configs.zip . 若原样导入仍失败，查看 logs/nacos.log；2.3.0 的内嵌数据库集群在此处有缺陷，请升级。'}
+      remedy: {en: 'From 2.x export with the button for the new version (新版导出). To pack again, run inside the folder: zip -r ../configs.zip . If an unchanged export fails, read logs/nacos.log{if >=2.3 <2.3.1}; upgrade 2.3.0, which has a bug here in clusters with the embedded database{/}.', zh: '从 2.x 导出时选择“新版导出”。若需重新打包，在目录内执行：zip -r ../configs.zip . 若原样导入仍失败，查看 logs/nacos.log{if >=2.3 <2.3.1}；2.3.0 的内嵌数据库集群在此处有缺陷，请升级{/}。'}
       unless: [application]
     source: {class: 'ConfigController', versions: 'all'}
     samples:
@@ -899,7 +899,7 @@ patterns:
       follows: [reasons-about-clients.go-config-missing]
       title: {en: 'Nacos has no configuration with this dataId, group and namespace', zh: 'Nacos 中没有该 dataId、group 和 namespace 的配置'}
       cause: {en: 'One of the three differs from the console. A namespace is named by its id. On Windows, Nacos before 2.3.0 cannot read a dataId with a colon (Dubbo creates such dataIds).', zh: '三者之一与控制台中的不一致。命名空间要填 ID。在 Windows 上，2.3.0 以前的 Nacos 无法读取含冒号的 dataId（Dubbo 会写入这种配置）。'}
-      remedy: {en: 'Compare all three with the console. Use the id of the namespace, not its name; extensions such as .yaml are part of the dataId. If all three match, ask each node directly and read its logs/config-dump.log. On Windows, a dataId with a colon needs Nacos 2.3.0 or later.', zh: '在控制台核对这三项。命名空间要用 ID 而不是名称；.yaml 等后缀是 dataId 的一部分。若都一致，逐个节点直接查询并查看其 logs/config-dump.log。Windows 上含冒号的 dataId 需要 Nacos 2.3.0 及以上。'}
+      remedy: {en: 'Compare all three with the console. Use the id of the namespace, not its name; extensions such as .yaml are part of the dataId. If all three match, ask each node directly and read its logs/config-dump.log. {if <2.3}On Windows, a dataId with a colon needs Nacos 2.3.0 or later.{/}', zh: '在控制台核对这三项。命名空间要用 ID 而不是名称；.yaml 等后缀是 dataId 的一部分。若都一致，逐个节点直接查询并查看其 logs/config-dump.log。{if <2.3}Windows 上含冒号的 dataId 需要 Nacos 2.3.0 及以上。{/}'}
     source: {class: 'ConfigServletInner', versions: 'all'}
     samples:
       - line: '{"code":20004,"message":"resource not found","data":"config data not exist"}'

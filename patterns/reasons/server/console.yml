@@ -311,7 +311,7 @@ patterns:
       topics: [nacos]
       title: {en: 'a button of the console does nothing: a bug in Nacos 2.2.2', zh: '控制台按钮无响应：Nacos 2.2.2 的缺陷'}
       cause: {en: 'Its page calls a function that it does not have.', zh: '页面调用了不存在的函数。'}
-      remedy: {en: 'Update to Nacos 2.2.3 or later. After an update load the page by Ctrl+F5.', zh: '升级到 Nacos 2.2.3 及以后，升级后按 Ctrl+F5 刷新页面。'}
+      remedy: {en: '{if <2.2.3}Update to Nacos 2.2.3 or later.{/} Load the page by Ctrl+F5.', zh: '{if <2.2.3}升级到 Nacos 2.2.3 及以后。{/}按 Ctrl+F5 刷新页面。'}
       unless: [application]
       see: https://github.com/alibaba/nacos/issues/10318
     source: {class: 'Nacos console', versions: '2.2.x'}
@@ -550,7 +550,7 @@ patterns:
       severity: warning
       title: {en: 'the browser shows an old console with a new server', zh: '浏览器缓存了旧版控制台页面'}
       cause: {en: 'After an update parts of the page still come from the cache of the browser. Version 1.2.0 also had another bug in the history page.', zh: '升级后部分页面仍来自浏览器缓存。1.2.0 的历史版本页面本身也有缺陷。'}
-      remedy: {en: 'Press Ctrl+Shift+R, or open the console in a private window. If it stays, update Nacos to 1.4 or later.', zh: '按 Ctrl+Shift+R 或用无痕窗口打开控制台。仍有问题则把 Nacos 升级到 1.4 及以后版本。'}
+      remedy: {en: 'Press Ctrl+Shift+R, or open the console in a private window. {if <1.4}If it stays, update Nacos to 1.4 or later.{/}', zh: '按 Ctrl+Shift+R 或用无痕窗口打开控制台。{if <1.4}仍有问题则把 Nacos 升级到 1.4 及以后版本。{/}'}
       see: https://github.com/alibaba/nacos/issues/2512
     source: {class: 'console-ui', versions: 'all'}
     samples:

@@ -35,7 +35,7 @@ patterns:
       topics: [nacos]
       title: {en: 'Nacos failed while it changed a password, usually one sent by an old page of the console', zh: 'Nacos 修改密码时失败，通常是旧版控制台页面发出的请求'}
       cause: {en: 'The page calls an API that cannot find users since 1.2.0. The browser kept it from an older version, or the server is 1.2.0 itself.', zh: '页面调用的接口自 1.2.0 起无法识别用户。页面来自浏览器缓存的旧版本，或服务端就是 1.2.0。'}
-      remedy: {en: 'Press Ctrl+Shift+R, log in again and open "user list": it is changed there. With 1.2.0 update to 1.2.1 or later first.', zh: '按 Ctrl+Shift+R 后重新登录，在“用户列表”中修改密码。1.2.0 请先升级到 1.2.1 及以后版本。'}
+      remedy: {en: 'Press Ctrl+Shift+R, log in again and open "user list": it is changed there. {if <1.2.1}With 1.2.0 update to 1.2.1 or later first.{/}', zh: '按 Ctrl+Shift+R 后重新登录，在“用户列表”中修改密码。{if <1.2.1}1.2.0 请先升级到 1.2.1 及以后版本。{/}'}
       see: https://github.com/alibaba/nacos/issues/2427
     source: {class: 'UserController', versions: '1.2–1.4'}
     samples:
@@ -399,7 +399,7 @@ patterns:
       topics: [nacos]
       title: {en: 'an early version of Nacos refuses this request by mistake', zh: '早期版本的 Nacos 误拒了该请求'}
       cause: {en: 'With logins on, versions 1.2 and 1.3 do not recognise the resource of some requests of the console.', zh: '开启鉴权后，1.2、1.3 版本无法识别控制台部分请求的资源。'}
-      remedy: {en: 'Update the servers to 1.4.7 or later, or 2.x.', zh: '把服务端升级到 1.4.7 及以后或 2.x。'}
+      remedy: {en: '{if <1.4.7}Update the servers to 1.4.7 or later, or 2.x.{/}', zh: '{if <1.4.7}把服务端升级到 1.4.7 及以后或 2.x。{/}'}
     source: {class: 'Nacos', versions: '1.3.x'}
     samples:
       - line: '{"timestamp":"2020-08-11T07:47:16.234+0000","status":403,"error":"Forbidden","message":"resource name invalid!","path":"/nacos/v1/ns/cluster"}'
@@ -828,7 +828,7 @@ patterns:
       severity: warning
       title: {en: 'the console sends the user name twice and does not change the password', zh: '控制台重复发送了用户名，密码未能修改'}
       cause: {en: 'This is a bug in the console of 1.4.3 and 2.0.4. The user {name} exists.', zh: '这是 1.4.3 和 2.0.4 控制台的缺陷，用户 {name} 是存在的。'}
-      remedy: {en: 'Update to 1.4.4, or to the latest 2.x. {if <3}Until then: curl -X PUT "http://HOST:8848{path:user}?accessToken=***" -d "username={name}&newPassword=***"{/}', zh: '升级到 1.4.4 或最新的 2.x。{if <3}临时办法：curl -X PUT "http://HOST:8848{path:user}?accessToken=***" -d "username={name}&newPassword=***"{/}'}
+      remedy: {en: '{if <3}Update to the latest 2.x{if <1.4.4}, or to 1.4.4{/}.{/} {if <3}Until then: curl -X PUT "http://HOST:8848{path:user}?accessToken=***" -d "username={name}&newPassword=***"{/}', zh: '{if <3}升级到最新的 2.x{if <1.4.4} 或 1.4.4{/}。{/}{if <3}临时办法：curl -X PUT "http://HOST:8848{path:user}?accessToken=***" -d "username={name}&newPassword=***"{/}'}
       see: https://github.com/alibaba/nacos/issues/7750
     source: {class: 'UserController', versions: '1.4.3–2.0.4'}
     samples:

@@ -644,7 +644,7 @@ patterns:
       severity: critical
       title: {en: 'startup.cmd waits for {name}', zh: 'startup.cmd 在等待输入 {name}'}
       cause: {en: 'The script asks for values that are missing from conf\application.properties. The script of 3.0.0 asks at every start, even when the value is there.', zh: 'conf\application.properties 中没有该配置时脚本会在控制台询问。3.0.0 的脚本即使已配置，每次启动仍会询问。'}
-      remedy: {en: 'Set {setting:token-key} (Base64 of at least 32 characters), {setting:auth.server.identity.key} and .value in conf\application.properties, and use 3.0.1 or later.', zh: '在 conf\application.properties 中设置 {setting:token-key}（至少 32 个字符的 Base64）、{setting:auth.server.identity.key} 和 .value，并使用 3.0.1 及以后版本。'}
+      remedy: {en: 'Set {setting:token-key} (Base64 of at least 32 characters), {setting:auth.server.identity.key} and .value in conf\application.properties{if <3.0.1}, and use 3.0.1 or later{/}.', zh: '在 conf\application.properties 中设置 {setting:token-key}（至少 32 个字符的 Base64）、{setting:auth.server.identity.key} 和 .value{if <3.0.1}，并使用 3.0.1 及以后版本{/}。'}
       see: https://github.com/alibaba/nacos/issues/13335
     source: {class: 'startup.cmd', versions: '>=3.0.0'}
     samples:
@@ -688,7 +688,7 @@ patterns:
       severity: critical
       title: {en: 'the start script gives Java an empty argument', zh: '启动脚本给 Java 传了一个空参数'}
       cause: {en: 'startup.sh of Nacos 2.0.3 does so with Java 9 and later.', zh: 'Nacos 2.0.3 的 startup.sh 在 Java 9 及以上版本中存在该问题。'}
-      remedy: {en: 'Use Nacos 2.0.4 or later, or start 2.0.3 with Java 8.', zh: '使用 Nacos 2.0.4 及以后版本，或用 Java 8 启动 2.0.3。'}
+      remedy: {en: '{if <2.0.4}Use Nacos 2.0.4 or later, or start 2.0.3 with Java 8.{/}', zh: '{if <2.0.4}使用 Nacos 2.0.4 及以后版本，或用 Java 8 启动 2.0.3。{/}'}
       see: https://github.com/alibaba/nacos/issues/6609
     source: {class: 'startup.sh', versions: '2.0.3'}
     samples:

@@ -49,6 +49,13 @@ extension EventExtractor {
     }
     var request = found.requests[place].classification
     guard request.kind != .none, request.kind != .listRead else { return }
+    if request.kind == .listPolled {
+      access.read(record, in: buffer)
+      var made = event(.listPolled, record, in: buffer)
+      made.name = EventExtractor.name(access.line.sender, in: buffer, names)
+      events.append(made)
+      return
+    }
     if found.requests[place].isForwarded { request.flags.insert(.forwarded) }
     access.durationMs = found.requests[place].durationMs
     if request.kind == .peerRequest || request.kind == .switchChanged

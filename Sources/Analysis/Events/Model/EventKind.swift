@@ -28,6 +28,10 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case beatRefused = "beat-refused"
   /// A client's request for an instance list (GET instance/list), which is only counted.
   case listRead = "list-read"
+  /// A host asked for an instance list; given once a minute for each host.
+  ///
+  /// Fields: name = its IP.
+  case listPolled = "list-polled"
   /// A console request for one service's instances (GET catalog/instances, or the v3 console list).
   ///
   /// Fields: service.
@@ -333,6 +337,10 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: name = a `FetchedConfig`, without a checksum for a removal.
   case configChanged = "config-changed"
+  /// A node stored the new content of a configuration.
+  ///
+  /// Fields: name = its key, `dataId+group+namespace`.
+  case configStored = "config-stored"
 
   // Raft. name = group.
   /// The node sees a leader for a raft group.

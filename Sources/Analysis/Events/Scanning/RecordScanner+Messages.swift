@@ -361,6 +361,12 @@ extension RecordScanner {
       {
         pattern = read(&line, head, &found.requests[place], in: buffer)
         trackZone(batch.records[i].zoneMinutes, at: i, into: &found)
+        if found.requests[place].classification.kind == .listRead, line.status == 200,
+          !found.requests[place].isForwarded,
+          pollers.isNew(line.sender, at: batch.records[i].timestamp, in: buffer)
+        {
+          found.requests[place].classification.kind = .listPolled
+        }
       } else {
         found.requests[place] = ScannedBatch.Request()
       }

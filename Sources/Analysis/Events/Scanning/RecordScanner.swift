@@ -19,6 +19,7 @@ package struct RecordScanner: ~Copyable {
   /// The hashed user agents and senders of recent forwarded requests, used to avoid parsing a peer's version
   /// repeatedly.
   var agents = RecentUserAgents()
+  var pollers = RecentPollers()
   /// A cache of recent access line endings (user agent and sender), each tagged with whether a Nacos server sent the
   /// request.
   var tails = UserAgentCache()

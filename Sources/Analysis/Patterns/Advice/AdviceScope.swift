@@ -8,9 +8,16 @@ package struct AdviceScope: Sendable {
   package var versions: VersionRange
   /// True if the servers are known to run in Kubernetes.
   package var isInPod: Bool
+  /// True if a Nacos server is known to have written the line.
+  package var isForServer = false
 
   package init(versions: VersionRange = VersionRange(), isInPod: Bool = false) {
     (self.versions, self.isInPod) = (versions, isInPod)
+  }
+
+  /// Whether a server may be older than this version.
+  package func mayPrecede(_ version: ServerVersion) -> Bool {
+    versions.intersection(VersionRange(before: version)) != nil
   }
 
   /// The text without what does not apply.
@@ -42,6 +49,7 @@ package struct AdviceScope: Sendable {
       switch piece {
       case .close: ranges.removeLast()
       case .open(.pod(let isWanted)): ranges.append(isWanted == isInPod ? current : nil)
+      case .open(.application): ranges.append(isForServer ? nil : current)
       case .open(.versions(let range, let isLabelled)):
         let common = current?.intersection(range)
         if isLabelled, common != nil, common != current { writer.append(labelOf: range) }

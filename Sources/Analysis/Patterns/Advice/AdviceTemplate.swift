@@ -8,6 +8,7 @@ package struct AdviceTemplate {
     /// `isLabelled` adds the range in words if the version does not decide it.
     case versions(VersionRange, isLabelled: Bool)
     case pod(Bool)
+    case application
   }
 
   enum Piece {
@@ -77,6 +78,7 @@ package struct AdviceTemplate {
     if name.hasPrefix("if ") || name.hasPrefix("on ") {
       let (text, isLabelled) = (name.dropFirst(3), name.hasPrefix("on "))
       if !isLabelled, text == "pod" || text == "!pod" { return .open(.pod(text == "pod")) }
+      if !isLabelled, text == "application" { return .open(.application) }
       guard let range = VersionRange(text) else {
         throw Mistake(words: AdviceWords.badCondition(text: text))
       }
@@ -99,7 +101,7 @@ package struct AdviceTemplate {
     let current = ranges[ranges.count - 1]
     switch piece {
     case .text: break
-    case .open(.pod): ranges.append(current)
+    case .open(.pod), .open(.application): ranges.append(current)
     case .open(.versions(let range, _)):
       guard let common = current.intersection(range) else {
         throw Mistake(words: AdviceWords.neverApplies(text: written))

@@ -24,6 +24,8 @@ package struct ErrorDefinition: Equatable, Sendable {
     case filled
     /// The error is resolved once the application registers the named service successfully.
     case registered
+    /// The error is resolved once the node stores the named configuration.
+    case stored
     /// The error is resolved only when an instance of the named service registers, not when it merely stops being
     /// logged.
     case offered

@@ -113,6 +113,10 @@ package struct PasteParser: ~Copyable {
     switch document.append(line, number: first, { knowledge.beginsRecord($0) }) {
     case .open: break
     case .none: giveUpDocument()
+    case .answer:
+      let (text, number) = (document.compactText, document.lines.first?.number ?? first)
+      document.clear()
+      read(text, number)
     case .whole(let found):
       // Single-line JSON is unwrapped like any other line.
       guard document.lines.count > 1 || found.count > 1, !hidesFailure(found) else {

@@ -17,6 +17,8 @@ struct PastedJSONBuffer {
     case open
     /// The document is complete and contains these log lines.
     case whole([JSONLogLine])
+    /// The document is complete, and is the answer to a request rather than an export of log lines.
+    case answer
     /// The text is not JSON, or contains no log lines.
     case none
   }
@@ -65,6 +67,7 @@ struct PastedJSONBuffer {
       }
       text += content
       let found = JSONLogLine.all(in: text[...])
+      if lines.count > 1, isAnswer(found) { return .answer }
       return found.isEmpty ? .none : .whole(found)
     }
     text += content
@@ -73,5 +76,29 @@ struct PastedJSONBuffer {
   }
 
   mutating func clear() { self = PastedJSONBuffer() }
+
+  /// The document on one line, as a server sends it.
+  var compactText: [UInt8] {
+    var nesting = JSONNesting()
+    return text.filter { byte in
+      let isInString = nesting.isInString
+      _ = nesting.scan(byte)
+      return isInString || byte != 0x20 && byte != 0x09
+    }
+  }
+
+  /// Whether the document is one object with a status, in which no message has a level or a timestamp of its own.
+  private func isAnswer(_ found: [JSONLogLine]) -> Bool {
+    guard found.count <= 1, found.allSatisfy({ $0.level.isEmpty && !$0.isWhole }) else {
+      return false
+    }
+    var hasStatus = false
+    let isObject = JSONLineReader.members(of: compactText[...]) { key, _ in
+      hasStatus = hasStatus || Self.statusKeys.contains(String(decoding: key, as: UTF8.self))
+    }
+    return isObject && hasStatus
+  }
+
+  private static let statusKeys: Set = ["code", "status", "errorCode", "resultCode", "errCode"]
 
 }

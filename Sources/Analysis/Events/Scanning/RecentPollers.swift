@@ -1,0 +1,20 @@
+import Primitives
+
+/// Picks each host's first request for an instance list in a minute, because a busy server logs thousands a second.
+package struct RecentPollers {
+  /// The longest time between two picked requests of a host that keeps asking, apart from its own interval, in ms.
+  package static let intervalMs: Int64 = 60_000
+
+  /// The hosts of the current minute.
+  private var hosts = IntegerHashTable<UInt8>()
+  private var minute = Int64.min
+
+  mutating func isNew(_ host: ByteRange, at timestamp: Int64, in buffer: Span<UInt8>) -> Bool {
+    if timestamp / Self.intervalMs > minute {
+      minute = timestamp / Self.intervalMs
+      hosts.removeAll()
+    }
+    let key = Interner.hash(buffer.extracting(Int(host.start)..<Int(host.end)))
+    return hosts.set(key, 1) == 0
+  }
+}
