@@ -271,7 +271,7 @@ advice: [Bilingual("Check the link from {from} to {to} (port 9849) and the host 
 "again": RuleWords(
 title: Bilingual("{to} dropped the client {detail} for a few seconds", "{to} 曾短暂丢弃客户端 {detail}"),
 text: Bilingual("{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not list {clients|its|their} instances.", "{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间不列出它们的实例。"),
-advice: [Bilingual("2.1.2 to 2.2.4 do this although the link is fine (#10056). Upgrade to 2.3.0 or later.", "2.1.2 至 2.2.4 即使链路正常也会如此（#10056）。请升级到 2.3.0 或更高版本。")]),],
+advice: [Bilingual("{if <2.3}2.1.2 to 2.2.4 do this although the link is fine (#10056). Upgrade to 2.3.0 or later.{/} {on >=2.3}Check the link from {from} to {to} (port 9849).{/}", "{if <2.3}2.1.2 至 2.2.4 即使链路正常也会如此（#10056）。请升级到 2.3.0 或更高版本。{/}{on >=2.3}检查 {from} 到 {to} 的链路（9849 端口）。{/}")]),],
 falsePositives: [
 Bilingual("2.1.2 to 2.2.4 drop copies every 3 min although the link is fine, and get them back within seconds (#10056, #10693; fixed in 2.3.0).", "2.1.2 至 2.2.4 即使链路正常也会每 3 分钟丢弃一次副本，数秒后恢复（#10056、#10693，2.3.0 修复）。"),],
 limits: ["settled": Bilingual("how late the connected node may log the end of a connection, ms", "持有连接的节点最晚多久会记录连接断开，毫秒"),],
@@ -547,7 +547,7 @@ advice: [Bilingual("If instances must stay offline during a longer restart, rais
 "v1": RuleWords(
 title: Bilingual("The offline state of {subject} was lost", "{subject} 的下线状态丢失"),
 text: Bilingual("This version stores enabled=false in the instance itself. {subject} left the list and registered again, so it was online: {affected} {affected|lists|list} it again {backAfterMs} after it was taken offline. Nobody clicked Online.", "该版本把 enabled=false 保存在实例自身。{subject} 离开列表后重新注册，随即恢复上线：下线 {backAfterMs} 后重新出现在 {affected} 上，无人执行上线。"),
-advice: [Bilingual("If {subject} must not get traffic, take it offline again or stop its process. Nacos 2.1 and later keep the offline state (2.0.x after it logs \"Upgrade to 2.0.X\").", "若需保持下线，请再次下线 {subject} 或停止其进程。Nacos 从 2.1 起会记住下线状态（2.0.x 在记录 “Upgrade to 2.0.X” 之后）。")]),],
+advice: [Bilingual("If {subject} must not get traffic, take it offline again or stop its process. {if <2.2}Nacos 2.1 and later keep the offline state (2.0.x after it logs \"Upgrade to 2.0.X\").{/}", "若需保持下线，请再次下线 {subject} 或停止其进程。{if <2.2}Nacos 从 2.1 起会记住下线状态（2.0.x 在记录 “Upgrade to 2.0.X” 之后）。{/}")]),],
 falsePositives: [
 Bilingual("It looks the same when a new release starts after a long stop, and that release usually should be online.", "长时间停机后重新投入使用的新版本看起来完全相同，而它通常本来就应当上线。"),],
 limits: [:],

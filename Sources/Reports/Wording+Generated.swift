@@ -190,6 +190,7 @@ package struct WordingAnswer: MessageArgument, Hashable {
   package static var `incidents`: Self { Self(message: Message(generated: Bilingual("INCIDENTS", "故障列表"))) }
   package static func `incidentDetails`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For the details of each, use {option}.", "各起故障的详情，用 {option} 查看。"), ["option": option.message])) }
   package static func `omittedFailures`(count: any CountedArgument, option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} more, including failed requests: use {option}.", "……另有 {count} 项（含失败的请求），用 {option} 查看。"), ["count": count.message, "option": option.message])) }
+  package static func `moreSteps`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("If that does not help, {option} has more.", "若仍未解决，用 {option} 查看更多。"), ["option": option.message])) }
   package static func `taskDetails`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For what to do, use {option}.", "处理方法，用 {option} 查看。"), ["option": option.message])) }
   package static func `more`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} more, see `-o report.html`.", "……另有 {count} 项，见 `-o report.html`。"), ["count": count.message])) }
   package static var `restarts`: Self { Self(message: Message(generated: Bilingual("Nodes were restarted one by one", "各节点依次重启"))) }

@@ -308,8 +308,8 @@ offline-forgotten:
         en: 'This version stores enabled=false in the instance itself. {subject} left the list and registered again, so it was online: {affected} {affected|lists|list} it again {backAfterMs} after it was taken offline. Nobody clicked Online.'
         zh: '该版本把 enabled=false 保存在实例自身。{subject} 离开列表后重新注册，随即恢复上线：下线 {backAfterMs} 后重新出现在 {affected} 上，无人执行上线。'
       advice:
-        - en: 'If {subject} must not get traffic, take it offline again or stop its process. Nacos {since:offlineOutlives} and later keep the offline state (2.0.x after it logs "Upgrade to 2.0.X").'
-          zh: '若需保持下线，请再次下线 {subject} 或停止其进程。Nacos 从 {since:offlineOutlives} 起会记住下线状态（2.0.x 在记录 “Upgrade to 2.0.X” 之后）。'
+        - en: 'If {subject} must not get traffic, take it offline again or stop its process. {if <2.2}Nacos {since:offlineOutlives} and later keep the offline state (2.0.x after it logs "Upgrade to 2.0.X").{/}'
+          zh: '若需保持下线，请再次下线 {subject} 或停止其进程。{if <2.2}Nacos 从 {since:offlineOutlives} 起会记住下线状态（2.0.x 在记录 “Upgrade to 2.0.X” 之后）。{/}'
   false-positives:
     - en: 'It looks the same when a new release starts after a long stop, and that release usually should be online.'
       zh: '长时间停机后重新投入使用的新版本看起来完全相同，而它通常本来就应当上线。'

@@ -114,8 +114,8 @@ half-open-connection:
         en: '{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not list {clients|its|their} instances.'
         zh: '{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间不列出它们的实例。'
       advice:
-        - en: '{releases:verificationFails} do this although the link is fine (#10056). Upgrade to {fixed:verificationFails} or later.'
-          zh: '{releases:verificationFails} 即使链路正常也会如此（#10056）。请升级到 {fixed:verificationFails} 或更高版本。'
+        - en: '{if <2.3}{releases:verificationFails} do this although the link is fine (#10056). Upgrade to {fixed:verificationFails} or later.{/} {on >=2.3}Check the link from {from} to {to} (port 9849).{/}'
+          zh: '{if <2.3}{releases:verificationFails} 即使链路正常也会如此（#10056）。请升级到 {fixed:verificationFails} 或更高版本。{/}{on >=2.3}检查 {from} 到 {to} 的链路（9849 端口）。{/}'
   false-positives:
     - en: '{releases:verificationFails} drop copies every 3 min although the link is fine, and get them back within seconds (#10056, #10693; fixed in {fixed:verificationFails}).'
       zh: '{releases:verificationFails} 即使链路正常也会每 3 分钟丢弃一次副本，数秒后恢复（#10056、#10693，{fixed:verificationFails} 修复）。'

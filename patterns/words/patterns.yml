@@ -132,8 +132,8 @@ ErrorWords:
     en: 'Unless the message names a setting or value of yours, suspect a bug in this version: upgrade, and search github.com/alibaba/nacos/issues for that method. Plugins have to be built for the same version.'
     zh: '若报错与你的配置或传入的值无关，可能是该版本的缺陷：请升级，并在 github.com/alibaba/nacos/issues 搜索该方法名。插件须与该版本匹配。'
   otherPorts:
-    en: 'Those are the default ports, but your line has {port}: count from your main port (raft -1000, clients +1000, servers +1001).'
-    zh: '以上为默认端口，而日志中的端口是 {port}：请按你的主端口推算（Raft 为 -1000，客户端 +1000，服务端之间 +1001）。'
+    en: 'Your line has {port}, so shift these default ports to match yours:'
+    zh: '日志中的端口是 {port}，请据此推算以下默认端口：'
   unwitnessed:
     en: 'The raft log of the last start was not read, so this may be over: see whether logs/alipay-jraft.log still has such lines. If so:'
     zh: '未读到最后一次启动后的 Raft 日志，问题可能已经消失：请查看 logs/alipay-jraft.log 中是否仍有此类日志。若有：'
@@ -207,7 +207,7 @@ ValueWords:
   size: {en: 'list size {sizes}', zh: '列表大小 {sizes}'}
   empty: {en: 'no instances in the list', zh: '列表中没有实例'}
 
-# The `last-resort` of a pattern, by its risk. The warning precedes the action, because alerts cut long advice off.
+# The `last-resort` of a pattern, by its risk. The first sentence has the warning, because alerts and the short answer cut advice off.
 RiskWords:
   data:
     en: 'Last resort, which loses data (back it up first): {step.en}'
@@ -216,8 +216,8 @@ RiskWords:
     en: 'Last resort, which weakens security: {step.en}'
     zh: '最后的办法（会降低安全性）：{step.zh}'
   derby:
-    en: '{condition.en}, reset the embedded database. The node loses all configurations, namespaces and users that no other node has, so export what you can. Then stop it, move data/derby-data away (keep it) and start it.'
-    zh: '{condition.zh}，可重置内置数据库。其他节点上没有的配置、命名空间和用户会全部丢失，请尽量先导出。然后停止节点，移走 data/derby-data（请保留）后启动。'
+    en: '{condition.en}, reset the embedded database, which loses all configurations, namespaces and users that no other node has, so export what you can. Then stop the node, move data/derby-data away (keep it) and start it.'
+    zh: '{condition.zh}，可重置内置数据库，但其他节点上没有的配置、命名空间和用户会全部丢失，请尽量先导出。然后停止节点，移走 data/derby-data（请保留）后启动。'
   raftLoss:
     en: 'loses persistent instances and weights, and offline instances come back online'
     zh: '会丢失持久化实例和权重，已下线的实例会重新上线'
@@ -225,17 +225,17 @@ RiskWords:
     en: 'Stop Nacos, move data/protocol/raft away and start it.'
     zh: '停止 Nacos，移走 data/protocol/raft 后再启动。'
   raftNode:
-    en: '{condition.en}, reset raft on that node. It gets its data back only from a healthy majority of other nodes; without one it {loss.en}. Never reset most nodes of a cluster: an embedded database loses its configurations. {reset.en}'
-    zh: '{condition.zh}，可重置该节点的 Raft。只有多数其他节点正常时才能取回数据，否则{loss.zh}。切勿重置集群的多数节点：内置数据库会丢失配置。{reset.zh}'
+    en: '{condition.en}, reset raft on that node, but only with a healthy majority of other nodes: without one it {loss.en}, and an embedded database loses its configurations. Never reset most nodes of a cluster. {reset.en}'
+    zh: '{condition.zh}，可重置该节点的 Raft，但前提是多数其他节点正常，否则{loss.zh}，内置数据库还会丢失配置。切勿重置集群的多数节点。{reset.zh}'
   raftAll:
-    en: '{condition.en}, reset raft on all nodes at once. That {loss.en}; a cluster with the embedded database also loses its configurations, so export them first. {reset.en}'
-    zh: '{condition.zh}，可同时重置所有节点的 Raft。这{loss.zh}；使用内置数据库的集群还会丢失配置，请先导出。{reset.zh}'
+    en: '{condition.en}, reset raft on all nodes at once, which {loss.en}; a cluster with the embedded database also loses its configurations, so export them first. {reset.en}'
+    zh: '{condition.zh}，可同时重置所有节点的 Raft，但这{loss.zh}；使用内置数据库的集群还会丢失配置，请先导出。{reset.zh}'
   raftStandalone:
-    en: '{condition.en}, a single server can reset raft. It {loss.en}. {reset.en}'
-    zh: '{condition.zh}，单机可重置 Raft。这{loss.zh}。{reset.zh}'
+    en: '{condition.en}, a single server can reset raft, but it {loss.en}. {reset.en}'
+    zh: '{condition.zh}，单机可重置 Raft，但这{loss.zh}。{reset.zh}'
   raftPeers:
-    en: '{condition.en} and the group has no leader, POST the command resetPeers with the same full list A:7848,B:7848,C:7848 to {path:raft} on every node. {if >=3}3.x answers "success" even if that fails, so check the leaders with nacoscope status.{/} The command overrides the safety of raft, but needs no restart and deletes nothing. It was tried on clusters of 2.2 and later; elsewhere, give the nodes their old addresses back.'
-    zh: '{condition.zh}且该组没有 Leader，请向每个节点的 {path:raft} POST 命令 resetPeers，取值均为同一份完整列表 A:7848,B:7848,C:7848。{if >=3}3.x 即使失败也返回 success，请用 nacoscope status 核对 Leader。{/}该命令会绕过 Raft 自身的安全保护，但无需重启，也不删除数据。该方法已在 2.2 及以上的集群中验证；其他情况请恢复各节点原来的地址。'
+    en: '{condition.en} and the group has no leader, override the safety of raft: POST the command resetPeers with the same full list A:7848,B:7848,C:7848 to {path:raft} on every node. {if >=3}3.x answers "success" even if that fails, so check the leaders with nacoscope status.{/} The command needs no restart and deletes nothing. It was tried on clusters of 2.2 and later; elsewhere, give the nodes their old addresses back.'
+    zh: '{condition.zh}且该组没有 Leader，可绕过 Raft 自身的安全保护：向每个节点的 {path:raft} POST 命令 resetPeers，取值均为同一份完整列表 A:7848,B:7848,C:7848。{if >=3}3.x 即使失败也返回 success，请用 nacoscope status 核对 Leader。{/}该命令无需重启，也不删除数据。该方法已在 2.2 及以上的集群中验证；其他情况请恢复各节点原来的地址。'
 
 # What to do about an error that no pattern explains, by the family that its words put it in.
 extension ErrorHeuristics.Family:

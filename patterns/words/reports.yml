@@ -188,6 +188,7 @@ WordingAnswer:
   incidents: {en: 'INCIDENTS', zh: '故障列表'}
   incidentDetails: {en: 'For the details of each, use {option}.', zh: '各起故障的详情，用 {option} 查看。'}
   omittedFailures: {en: '… and {count} more, including failed requests: use {option}.', zh: '……另有 {count} 项（含失败的请求），用 {option} 查看。'}
+  moreSteps: {en: 'If that does not help, {option} has more.', zh: '若仍未解决，用 {option} 查看更多。'}
   taskDetails: {en: 'For what to do, use {option}.', zh: '处理方法，用 {option} 查看。'}
   more: {en: '… and {count} more, see `-o report.html`.', zh: '……另有 {count} 项，见 `-o report.html`。'}
   restarts: {en: 'Nodes were restarted one by one', zh: '各节点依次重启'}

@@ -348,7 +348,7 @@ package struct LoggedError: Sendable {
     return own.capitalised + Bilingual(": ", "：") + why
   }
 
-  /// The opening of the text, which explains the error and quotes no exception.
+  /// The part of the text that explains the error and quotes no exception.
   package var usualCause: Bilingual {
     // A reason replaces the "unexplained" text, and a specific reason replaces the pattern's guess.
     var parts = reason != nil && isQuoted || hasReason && !isWrapper ? [] : [cause(of: definition)]
@@ -364,13 +364,15 @@ package struct LoggedError: Sendable {
   }
 
   private var text: Bilingual {
-    var parts = [usualCause]
+    // What the line shows comes before the usual cause, because the short answer cuts the text.
+    var parts: [Bilingual] = []
     if let innermost = placeholders[LoggedErrorFields.innermost] {
       parts.append(ErrorWords.innermost(exception: "{innermost}"))
       // No pattern matches this exception, or it would be the reason.
       let family = ErrorHeuristics.Family(of: innermost)
       if isWrapper, family != .other { parts.append(AdvicePlaceholder.fill(family.words)) }
     }
+    parts.append(usualCause)
     if isRepeated, !isPasted { parts.append(ErrorWords.repeated(count: "{count}")) }
     return Bilingual(sentences: parts)
   }
@@ -402,7 +404,7 @@ package struct LoggedError: Sendable {
     }
     if isFromApplication, !isPasted, endOfStart != nil { advice = [ErrorWords.endedStart] }
     if let port = unusualPort, let first = advice.first, AdviceAddress.assumesUsualPorts(first) {
-      advice[0] = Bilingual(sentences: [first, ErrorWords.otherPorts(port: "\(port)")])
+      advice[0] = Bilingual(sentences: [ErrorWords.otherPorts(port: "\(port)"), first])
     }
     if advice.allSatisfy(\.isEmpty) { advice = [ErrorWords.knownOnOlder] }
     let writer: WriterRole? = isPasted ? nil : isFromApplication ? .application : .server

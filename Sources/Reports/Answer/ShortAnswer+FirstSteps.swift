@@ -7,8 +7,11 @@ extension ShortAnswer {
   func withFirstSteps(_ words: Localizer) -> ShortAnswer {
     var short = self
     for (index, part) in parts.enumerated() where part.hasTasks {
-      for place in part.entries.indices {
-        short.parts[index].entries[place].statements = Self.cut(part.entries[place], words)
+      short.parts[index].entries = part.entries.map { entry in
+        var cut = entry
+        cut.statements = Self.cut(entry, words)
+        cut.omitsSteps = cut.advice != entry.advice
+        return cut
       }
     }
     return short

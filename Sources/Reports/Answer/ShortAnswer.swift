@@ -40,6 +40,8 @@ struct ShortAnswer {
     var isPodFault = false
     /// True for a request that got an error, which the note on omitted entries mentions.
     var isFailedRequest = false
+    /// True if `statements` has only the first steps of the advice.
+    var omitsSteps = false
     /// Indices of the failed operations that the entry names, which need no entry of their own.
     var failedOperations: [Int] = []
     /// Ids of the log lines that support the entry.

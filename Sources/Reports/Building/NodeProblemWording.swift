@@ -36,8 +36,9 @@ struct NodeProblemWording {
     (made.title, made.text) = (
       (problem.isOver ? nil : texts.ongoingTitle) ?? texts.title, texts.text
     )
+    // One line shows no duration, so a text that states one is replaced.
     if durationMs < Tolerance.sameMoment, !isFromAnswers,
-      texts.text != self.texts(lasting: OwnDuration.hours(1)).text
+      texts.text != self.texts(lasting: CivilCalendar.day).text
     {
       made.text = WordingNote.onlyAMoment.message
     }

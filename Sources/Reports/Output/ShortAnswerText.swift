@@ -300,6 +300,10 @@ package enum ShortAnswerText {
     if shown.count == part.entries.count, shown.count > limits.entries[part.title] ?? .max {
       lines += writer.wrapped(
         words(WordingAnswer.taskDetails(option: allOption(sections))), prefix: "  ")
+    } else if limits.hasGaps, shown.count == part.entries.count, shown.contains(where: \.omitsSteps)
+    {
+      let hint = words(WordingAnswer.moreSteps(option: allOption(sections)))
+      lines += writer.wrapped(.toned(hint, .faint), prefix: "  ")
     }
     let hasFailures =
       shown.count(where: \.isFailedRequest) < part.entries.count(where: \.isFailedRequest)

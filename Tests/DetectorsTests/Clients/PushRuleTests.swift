@@ -149,6 +149,24 @@ struct PushRuleTests {
     #expect(scene.judged(to: 900).findings(.pushFailed).map(\.grade) == ["warning likely udp"])
   }
 
+  @Test(
+    "A subscriber that keeps asking for its lists is not left with old ones",
+    arguments: [false, true])
+  func polls(_ isPolling: Bool) {
+    var scene = Scenario()
+    let service = scene.service("orders")
+    for second in stride(from: 100.0, through: 400, by: 30) {
+      scene.add(1, .pushFailed, .namingPush, at: second) {
+        ($0.name, $0.service) = ($1.name("10.0.9.4"), service)
+      }
+      scene.add(2, .listPolled, .access, at: second + 5) {
+        $0.name = $1.name(isPolling ? "10.0.9.4" : "10.0.9.5")
+      }
+    }
+    let grades = scene.judged(to: 420).findings(.pushFailed).map(\.grade)
+    #expect(grades == [isPolling ? "warning likely udp" : "warning proved"])
+  }
+
   @Test("A UDP subscriber that does not answer for over a minute is reported")
   func udp() {
     var scene = Scenario()

@@ -48,7 +48,7 @@ struct ShippedPatternTests {
     let madeByTheExtractor: Set<EventKind> = [
       .none, .zoneSeen, .alive, .loggedError, .datumAdded, .datumRemoved, .datumEnabled,
       .datumDisabled, .datumHealthy, .datumUnhealthy, .datumSame, .listed,
-      .beatRefused, .callFailed, .raftMembers,
+      .beatRefused, .callFailed, .raftMembers, .listPolled,
     ]
     let missing = EventKind.allCases.filter {
       !madeByTheExtractor.contains($0) && !named.contains($0.rawValue)

@@ -215,22 +215,24 @@ struct AccessTests {
     #expect(read.events.filter { $0.kind == .version }.count == 2)
   }
 
-  @Test("List reads are only counted, while console reads produce an event with the service")
+  @Test("A host's first list read of a minute and each console read produce an event")
   func reads() throws {
     let text =
       line(
         "GET /nacos/v1/ns/instance/list?serviceName=DEFAULT_GROUP%40%40a&clusters=",
         "200 785 11 Nacos-Java-Client:v1.4.2 -")
       + line(
+        "GET /nacos/v1/ns/instance/list?serviceName=b", "200 785 11 Nacos-Java-Client:v1.4.2 -")
+      + line(
         "GET /nacos/v1/ns/catalog/instances?accessToken=&serviceName=svc-3&clusterName=DEFAULT&groupName=G&pageSize=10&pageNo=1&namespaceId=",
         "200 720 382 Mozilla/5.0 (X11) -")
       + line("GET /nacos/actuator/health", "200 15 1 kube-probe/1.29 -")
     let (event, read) = try event(text, .catalogRead)
-    #expect(read.kinds == [.zoneSeen, .catalogRead])
+    #expect(read.kinds == [.zoneSeen, .listPolled, .catalogRead])
     #expect(read.service(event) == "public##G@@svc-3")
     #expect(event.a == 720)
     #expect(event.flags == .console)
-    #expect(read.tally.matched == 2)
+    #expect(read.tally.matched == 3)
     #expect(read.tally.known == 1)
   }
 

@@ -171,6 +171,15 @@ struct DispositionTests {
       return both(server([(950, column)]), ["node2/nacos.log": peer]).mapValues {
         $0.replacing("stand alone", with: "cluster")
       }
+    case "write-not-repeated":
+      let stored =
+        "INFO [dump] md5 changed, update md5 and timestamp in jvm cache ,groupKey=cart.yml+shop, newMd5=5d"
+      let failed =
+        "ERROR [dump-exception] save disk error. shelf.yml+shop, java.io.IOException: stuck"
+      return server([(100, stored), (300, failed)], in: "config-dump")
+    case "keeps-failing":
+      return server(
+        repeated("ERROR The shelf is stuck\njava.io.EOFException: null", 700...1_000, every: 2))
     case "floods-log":
       return application(repeated("ERROR Request method 'GET' not supported", 400...900, every: 2))
     case "minor":

@@ -457,11 +457,11 @@ struct PastedErrorTests {
     // Advice names the default ports.
     (
       "ERROR [DISTRO-INIT] load snapshot Nacos:Naming:v2:ClientData from 10.0.0.2:8868 failed.",
-      "your line has 8868", "LEFT TO DO"
+      "Your line has 8868", "LEFT TO DO"
     ),
     (
       "ERROR [DISTRO-INIT] load snapshot Nacos:Naming:v2:ClientData from 10.0.0.2:8848 failed.",
-      "9849", "your line has"
+      "9849", "Your line has"
     ),
     // A method name after the logger is also a column.
     (
@@ -485,13 +485,45 @@ struct PastedErrorTests {
   @Test("Each kind of paste gets its expected answer", arguments: pastes.indices)
   func paste(_ number: Int) throws {
     let paste = Self.pastes[number]
-    let answer = try ScratchDirectory.with { folder in
-      let file = folder.appendingPathComponent("paste.txt")
-      try Data((paste.text + "\n").utf8).write(to: file)
-      return ShortAnswerText.render(Analysis().report(words: [file.path]))
-    }.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    let answer = try Self.answer(paste.text, showsAll: true)
     #expect(answer.contains(paste.says), "\(answer)")
     #expect(!answer.contains(paste.not), "\(answer)")
+  }
+
+  private static func answer(_ text: String, showsAll: Bool = false) throws -> String {
+    var options = RenderOptions()
+    options.all = showsAll
+    return try ScratchDirectory.with { folder in
+      let file = folder.appendingPathComponent("paste.txt")
+      try Data((text + "\n").utf8).write(to: file)
+      return ShortAnswerText.render(Analysis().report(words: [file.path]), options)
+    }.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  @Test(
+    "The short answer keeps what the line itself shows",
+    arguments: ["The innermost exception is UnknownHostException: shop-db", "Your line has 8868"])
+  func keptInShort(_ words: String) throws {
+    let paste = try #require(Self.pastes.first { $0.says == words })
+    #expect(try Self.answer(paste.text).contains(words))
+  }
+
+  @Test("The short answer never gives a last resort without its warning")
+  func lastResort() throws {
+    let paste = try #require(Self.pastes.first { $0.says == "it loses persistent instances" })
+    let short = try Self.answer(paste.text)
+    #expect(short.contains("reset raft") == short.contains(paste.says))
+    #expect(short.contains("--all"))
+  }
+
+  @Test(
+    "A JSON answer is one record, however it is indented", arguments: ["", "  ", "\t", "        "])
+  func indentedAnswer(_ indent: String) throws {
+    let members = [
+      #""code":20002"#, #""message":"parameter validate error""#, #""data":"content is blank : ""#,
+    ]
+    let indented = "{\n" + members.map { indent + $0 }.joined(separator: ",\n") + "\n}"
+    #expect(try Self.answer(indented) == Self.answer("{" + members.joined(separator: ",") + "}"))
   }
 
   @Test(

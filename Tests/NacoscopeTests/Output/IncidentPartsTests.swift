@@ -123,7 +123,7 @@ struct IncidentPartsTests {
   func noLogText(_ fixture: Fixture) {
     for error in fixture.report.findings where error.isLoggedError {
       let cause = error.usualCause?.en ?? "?"
-      #expect(error.text.en.hasPrefix(cause) && !cause.contains("innermost exception is"))
+      #expect(error.text.en.contains(cause) && !cause.contains("innermost exception is"))
     }
   }
 }

@@ -100,8 +100,10 @@ struct AdviceTests {
       guard let last = fault.words.lastResort?.words else { continue }
       let whole = fault.remedy(inCluster: false)
       #expect(whole.en.hasSuffix(last.en) && whole.zh.hasSuffix(last.zh), "\(id)")
-      #expect(last.en.contains(/loses|weakens security|overrides the safety/), "\(id)")
-      #expect(last.zh.contains(/丢失|降低安全性|安全保护/), "\(id)")
+      // The short answer may have only the first sentence.
+      let (en, zh) = (last.en.split(separator: ". ")[0], last.zh.split(separator: "。")[0])
+      #expect(en.contains(/loses|weakens security|override the safety/), "\(id)")
+      #expect(zh.contains(/丢失|降低安全性|安全保护/), "\(id)")
     }
   }
 

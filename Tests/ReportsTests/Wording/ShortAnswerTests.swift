@@ -199,7 +199,7 @@ struct ShortAnswerTests {
   @Test("a task's advice is dropped before the task itself")
   func gist() {
     var report = Self.report()
-    report.unresolvedIssues = (0..<3).map { number in
+    report.unresolvedIssues = (0..<5).map { number in
       var one = Self.open()
       (one.isCertain, one.command, one.nodes) = (number == 0, nil, ["node\(number)"])
       one.text = Bilingual(en: "shelf \(number) is loose", zh: "架子 \(number) 松了").message
@@ -209,8 +209,28 @@ struct ShortAnswerTests {
       return one
     }
     let text = ShortAnswerText.render(report)
-    #expect((0..<3).allSatisfy { text.contains("helf \($0) is loose") })
-    #expect(text.contains("helf 2 is loose. Turn the screw.\n"))
+    #expect((0..<5).allSatisfy { text.contains("helf \($0) is loose") })
+    #expect(text.contains("helf 4 is loose. Turn the screw.\n"))
+  }
+
+  @Test("a step has at most 40 words, and --all has the rest")
+  func firstSteps() {
+    var (report, one, all) = (Self.report(), Self.open(), RenderOptions())
+    one.command = nil
+    one.advice = [Bilingual(String(repeating: "Turn the screw. ", count: 25)).message]
+    (report.unresolvedIssues, all.all) = ([one], true)
+    let texts = [RenderOptions(), all].map { ShortAnswerText.render(report, $0) }
+    #expect(texts.map { $0.ranges(of: "screw").count } == [13, 25])
+    #expect(texts.map { $0.contains("--all") } == [true, false])
+  }
+
+  @Test("a repeated click is no task, except in a question about a candidate")
+  func retriedClick() {
+    var (report, click) = (Self.report(), Self.open())
+    (click.reason, click.isCertain, click.command) = (.unnamed, false, nil)
+    report.retriedClicks = [click]
+    #expect(ShortAnswerText.render(report).hasPrefix("✓"))
+    #expect(ShortAnswerText.render(report.about("10.0.3.5:8080")).hasPrefix("● 1 thing to check"))
   }
 
   @Test("ordinary events are dropped first to keep the answer at 14 lines")

@@ -90,7 +90,7 @@ patterns:
         versions: ['2.5.1']
         title: {en: 'this version wrongly reports the database {name} as down: it looks for the table config_info_beta', zh: '该版本误报数据库 {name} 不可用：它在查找表 config_info_beta'}
         cause: {en: 'The check in 2.5.1 reads the table config_info_beta, but the {setting:mysql-schema} of that version does not create it. The database is healthy if no other database error is logged.', zh: '2.5.1 的检查会读取 config_info_beta，而同版本的 {setting:mysql-schema} 并不创建该表。只要没有其他数据库错误，数据库就是正常的。'}
-        remedy: {en: 'You need not do anything. To stop the messages, create config_info_beta from the 2.5.0 schema, or upgrade to 2.5.2.', zh: '无需处理。若要消除这些日志，可用 2.5.0 的建表语句创建 config_info_beta，或升级到 2.5.2。'}
+        remedy: {en: 'You need not do anything. To stop the messages, create config_info_beta from the 2.5.0 schema{if <2.5.2}, or upgrade to 2.5.2{/}.', zh: '无需处理。若要消除这些日志，可用 2.5.0 的建表语句创建 config_info_beta{if <2.5.2}，或升级到 2.5.2{/}。'}
       see: https://github.com/alibaba/nacos/issues/13538
     source: {class: 'ExternalDataSourceServiceImpl', versions: 'all'}
     samples:

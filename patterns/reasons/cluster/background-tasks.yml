@@ -130,7 +130,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} cannot reach another node for the old raft (port 8848)', zh: '{node} 无法通过旧版 Raft 访问另一个节点（8848 端口）'}
       cause: {en: 'The other node is not running, or runs a newer version that has no old raft.', zh: '对方未运行，或版本较新而不再支持旧版 Raft。'}
-      remedy: {en: 'During an upgrade to 1.4 or 2.x, this stops when all nodes are upgraded. Otherwise try: nc -vz HOST 8848', zh: '升级到 1.4 或 2.x 期间，所有节点完成后会自行消失。否则测试 nc -vz HOST 8848。'}
+      remedy: {en: 'Try: nc -vz HOST 8848. {if <2.2}During an upgrade to 1.4 or 2.x, this stops when all nodes are upgraded.{/}', zh: '测试 nc -vz HOST 8848。{if <2.2}升级到 1.4 或 2.x 期间，所有节点完成后会自行消失。{/}'}
     source: {class: 'RaftCore, RaftPeerSet', versions: '1.x–2.1.x'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR [RAFT] failed to publish data to peer'

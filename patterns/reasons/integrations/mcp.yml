@@ -194,7 +194,7 @@ patterns:
       wraps: true
       title: {en: 'the description of an MCP server could not be read from Nacos', zh: '无法从 Nacos 读取 MCP 服务描述'}
       cause: {en: 'The request failed, or the content is from another version of Nacos.', zh: '请求失败，或内容来自其他版本的 Nacos。'}
-      remedy: {en: 'Read the exception below. Use Nacos 3.0.1 or later with spring-ai-alibaba 1.0.0.2 or later, and give the client a user that may read the namespace.', zh: '查看下面的异常。使用 Nacos 3.0.1 以上配合 spring-ai-alibaba 1.0.0.2 以上，并为客户端配置有该命名空间读权限的用户。'}
+      remedy: {en: 'Read the exception below. Use spring-ai-alibaba 1.0.0.2 or later, and give the client a user that may read the namespace. {if <3.0.1}Use Nacos 3.0.1 or later.{/}', zh: '查看下面的异常。使用 spring-ai-alibaba 1.0.0.2 以上，并为客户端配置有该命名空间读权限的用户。{if <3.0.1}请使用 Nacos 3.0.1 以上。{/}'}
     source: {class: 'spring-ai-alibaba', versions: 'all'}
     samples:
       - line: 'Failed to get or parse nacos mcp server info (mcpName weather)'
