@@ -103,7 +103,8 @@ extension ClusterState {
 
   /// Copies the nodes' addresses from the timeline, and returns whether the servers' logs have ended before `second`.
   package func updateAddresses(from timeline: inout Timeline, at second: Instant) -> Bool {
-    nodeNames = timeline.names
+    if nodeNames.revision != timeline.names.revision { nodeNames = timeline.names }
+    nodeNames.horizon = timeline.names.horizon
     return timeline.isAfterServerLogs(second)
   }
 }

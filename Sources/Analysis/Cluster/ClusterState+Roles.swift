@@ -2,8 +2,6 @@ package import Primitives
 
 // Servers have the node ids 1 to `nodeCount`; applications have the ids after them.
 extension ClusterState {
-  package var servers: [NodeID] { (0..<nodeCount).map { NodeID(UInt16($0 + 1)) } }
-
   package var applications: [NodeID] { (nodeCount + 1..<nodes.count).map { NodeID(UInt16($0)) } }
 
   package func role(of node: NodeID) -> WriterRole {

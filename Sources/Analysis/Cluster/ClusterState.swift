@@ -10,6 +10,7 @@ package final class ClusterState {
   package let names: SymbolTable
   /// The number of servers.
   package let nodeCount: Int
+  package let servers: [NodeID]
   /// One heartbeat table per source, filled before the sources are merged.
   package var routines: [HeartbeatTable] = []
   package var membership: Membership
@@ -77,6 +78,7 @@ package final class ClusterState {
     self.names = names
     consumers = ConsumerLists(names: names)
     self.nodeCount = nodeCount
+    servers = (0..<nodeCount).map { NodeID(UInt16($0 + 1)) }
     self.nodeNames = nodeNames
     membership = Membership(nodeCount: nodeCount)
     nodes = (0...nodeCount).map { NodeState(node: NodeID(UInt16($0))) }

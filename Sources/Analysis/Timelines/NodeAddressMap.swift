@@ -43,6 +43,8 @@ package struct NodeAddressMap: Sendable {
   /// Inference runs ahead of the timeline's output by an amount that depends on read sizes, and lookups must not depend
   /// on that.
   var horizon = Int64.max - 1
+  /// Counts the changes to what lookups read, apart from `horizon`, so that a copy is made only when it is outdated.
+  private(set) var revision = 0
   private let nodes: [NodeID]
   /// Nodes by name, since pods and containers use names as hosts.
   ///
@@ -141,6 +143,7 @@ package struct NodeAddressMap: Sendable {
       known.append(contentsOf: repeatElement(Address(), count: index + 1 - known.count + 64))
     }
     known[index] = address(text)
+    revision += 1
   }
 
   /// Records that the address `name` belongs to `node`; `raft` means that the address has the raft port.
@@ -153,6 +156,7 @@ package struct NodeAddressMap: Sendable {
 
   private mutating func claim(_ node: NodeID, _ address: Address) {
     let (host, port) = (Int(address.host), address.port)
+    revision += 1
     if host >= firstClaim.count {
       firstClaim.append(contentsOf: repeatElement(-1, count: host + 1 - firstClaim.count + 16))
     }

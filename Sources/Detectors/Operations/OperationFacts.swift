@@ -12,7 +12,7 @@ final class OperationFacts {
 
   let operation: Operation
   let span: Operation.ProcessingPeriod
-  /// The replay of the operation's service on each node.
+  /// The replay of the operation's service on each node; empty for a routine operation.
   let replays: [ServiceReplay]
   private(set) var effects: [OperationEffect]
   /// The time until which the operation's effects are tracked.
@@ -95,15 +95,16 @@ final class OperationFacts {
   /// Longest normal delay until a change is visible on all nodes, in ms (docs/contributing/nacos.md, Delays).
   var limit: Int64 { Tolerance(isV1: isV1).late }
 
-  /// Gathers the evidence for an operation from the current history of its service.
+  /// Gathers the evidence for an operation, given its effects and the replays that they were read from.
   init?(
-    _ operation: Operation, _ watch: HeartbeatCollector?, _ history: ServiceHistory?,
+    _ operation: Operation, _ watch: HeartbeatCollector?, effects found: [OperationEffect],
+    replays: [ServiceReplay],
     _ clusterState: ClusterState
   ) {
     guard let span = operation.span else { return nil }
     self.operation = operation
     self.span = span
-    replays = history?.replays ?? []
+    (effects, self.replays) = (found, replays)
     isV1 = clusterState.state(of: span.node).isV1(at: span.from)
     channel = clusterState.channel(of: operation)
     mayPredateLogs =
@@ -114,7 +115,6 @@ final class OperationFacts {
       operation.api >= 3 && clusterState.version(of: span.node)?.has(.writesForwarded) == true
     hasAccess = clusterState.servers.contains { clusterState.coverage.has(.access, on: $0) }
     end = min(clusterState.windowEnd(operation), clusterState.now)
-    effects = clusterState.effects(of: operation, history)
     let lastChange = effects.lazy.compactMap { $0.back?.changedAt }.min() ?? span.to
     unreadMembers = Int64(clusterState.unreadMemberCount(at: lastChange))
     hasAllAccess = isAccessRead(
@@ -136,7 +136,7 @@ final class OperationFacts {
     if operation.kind == .offline { awayFor = absence(clusterState) }
     showsExpiry = clusterState.servers.allSatisfy {
       clusterState.coverage.shows(
-        .namingServer, on: $0, from: span.from, to: firstReturn ?? end, proof: []
+        .namingServer, on: $0, from: span.from, to: firstReturn ?? end, proof: .none
       ).isComplete
     }
     if !missing.isEmpty || !returned.isEmpty || effects.contains(where: { $0.lag != nil }) {

@@ -15,6 +15,9 @@ package struct OperationRules: Detector {
   package var splitLimitV1 = Tolerance(isV1: true).split
   package var splitLimit = Tolerance().split
 
+  /// False only in the test that compares the short path with the full one.
+  var takesShortPath = true
+
   private var next = 0
   /// The heartbeats collected for the instance of each open operation, by operation id.
   private var watches: [Int: HeartbeatCollector] = [:]
@@ -126,7 +129,10 @@ package struct OperationRules: Detector {
   private mutating func compacted(_ operationResult: OperationResult) -> OperationResult {
     var operationResult = operationResult
     // Only the evaluation needed these, and they take half of a result's memory.
-    for index in operationResult.effects.indices { operationResult.effects[index].transition = nil }
+    for index in operationResult.effects.indices
+    where operationResult.effects[index].transition != nil {
+      operationResult.effects[index].transition = nil
+    }
     let causes = lists.insert(operationResult.differential).memberAfterInsert
     operationResult.differential = causes
     for index in operationResult.findings.indices {
@@ -147,8 +153,15 @@ package struct OperationRules: Detector {
     // The list that suggested an offline was short only for one subscriber.
     guard operation.isLogged || operation.kind == .offline || operation.isUnnamedOffline
     else { return nil }
-    let history = operation.service.isNone ? nil : known.of(operation.service, clusterState)
-    guard let facts = OperationFacts(operation, watches[operation.id], history, clusterState) else {
+    let routine = takesShortPath ? clusterState.routineEffects(of: operation) : nil
+    let history =
+      routine != nil || operation.service.isNone ? nil : known.of(operation.service, clusterState)
+    guard
+      let facts = OperationFacts(
+        operation, watches[operation.id],
+        effects: routine ?? clusterState.effects(of: operation, history),
+        replays: history?.replays ?? [], clusterState)
+    else {
       return nil
     }
     let expired = recordExpired(facts, clusterState)

@@ -79,6 +79,30 @@ struct ContinuedReplayTests {
     #expect(continuedPastFold > 0)
   }
 
+  @Test("A client from before the logs does not restart the replay")
+  func priorClient() throws {
+    var scene = Scenario(nodes: 1)
+    scene.isTicking = false
+    let clients = (1...3).map { "\(Scenario.at(Double($0 - 900)).milliseconds)_10.0.1.\($0)_4000" }
+    scene.add(1, .alive, .namingServer, at: 0)
+    for at in [1.0, 100] { scene.push(1, "orders", 3, of: 3, at: at) }
+    scene.change(1, "orders", "\(Scenario.at(110).milliseconds)_10.0.1.9_4000", at: 110)
+    scene.push(1, "orders", 4, of: 4, at: 110.55)
+    scene.remove(1, "orders", clients[0], at: 120)
+    scene.push(1, "orders", 3, of: 3, at: 120.55)
+    let (service, left) = (scene.service("orders"), scene.client(clients[0]))
+    weak var earlier: ServiceReplay?
+    let cluster = scene.play(second: {
+      if $0 == Scenario.at(115) { earlier = $1.replays(service).first }
+    })
+    #expect(earlier != nil)
+    let continued = try #require(cluster.replays(service).first)
+    let new = ServiceReplay(cluster.views.views[0], operations: [], cluster.names)
+    new.extend(to: cluster.views.observations(of: 0), cluster.names)
+    #expect(continued === earlier && continued.base.clients[left] == .shown)
+    #expect(Self.summary(continued) == Self.summary(new))
+  }
+
   @Test("A replay does not change while a caller holds it")
   func heldReplay() {
     var scene = Self.scene(1)

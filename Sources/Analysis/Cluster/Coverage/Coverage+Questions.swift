@@ -80,7 +80,7 @@ extension Coverage {
   /// that have moved to its peers.
   func showsEachChange(on node: NodeID, from: Instant, to: Instant) -> Bool {
     let isWhole = [LogKind.namingServer, .namingPush].allSatisfy {
-      let answer = shows($0, on: node, from: from, to: to, proof: [])
+      let answer = shows($0, on: node, from: from, to: to, proof: .none)
       return answer == .yes || answer == .missing
     }
     return isWhole

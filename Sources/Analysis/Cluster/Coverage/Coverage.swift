@@ -45,13 +45,16 @@ package struct Coverage {
     ///
     /// That must do for a log that is silent while all is well.
     package static var nodeEnd: Proof { Proof(rawValue: 4) }
+    // Array literals would go through the unspecialised `SetAlgebra` on every call.
+    package static var both: Proof { Proof(rawValue: 3) }
+    package static var none: Proof { Proof(rawValue: 0) }
   }
 
   let cluster: ClusterState
 
   /// Whether `log` of `node` would have a line for what happened from `from` to `to`.
   package func shows(
-    _ log: LogKind, on node: NodeID, from: Instant, to: Instant, proof: Proof = [.start, .end]
+    _ log: LogKind, on node: NodeID, from: Instant, to: Instant, proof: Proof = .both
   ) -> Answer {
     let extent = extent(of: log, on: node)
     if extent.isEmpty {

@@ -411,7 +411,7 @@ struct ChangeSpread {
     // The log of a node that has run for long may begin with that very line.
     ListingReason(cluster.coverage.shows(.namingServer, on: node(index), at: due, proof: .start))
       ?? ListingReason(
-        cluster.coverage.shows(.namingServer, on: node(index), from: from, to: due, proof: []))
+        cluster.coverage.shows(.namingServer, on: node(index), from: from, to: due, proof: .none))
   }
 
   /// Marks the time for which a node kept its state after a request whose effect every node logs.

@@ -269,8 +269,8 @@ struct EffectQuery {
     guard operation.status < 400 else { return OperationEffect(node, .notEvaluable, .failed) }
     // A missing line counts only if the log continues, and has lost nothing since the request.
     let isShown =
-      cluster.coverage.shows(.namingServer, on: node, at: due, proof: [.start, .end]).isComplete
-      && cluster.coverage.shows(.namingServer, on: node, from: span.from, to: due, proof: [])
+      cluster.coverage.shows(.namingServer, on: node, at: due, proof: .both).isComplete
+      && cluster.coverage.shows(.namingServer, on: node, from: span.from, to: due, proof: .none)
         .isComplete
     return isShown
       ? OperationEffect(node, .notApplied, .silent) : OperationEffect(node, .notEvaluable, .noLog)

@@ -87,14 +87,17 @@ package final class OperationStore {
   /// Every offline and online on `service`, oldest first.
   package func switches(of service: ServiceID) -> [ServiceReplay.OpenOperation] {
     var found: [ServiceReplay.OpenOperation] = []
-    let (ids, all) = (ids(of: service), all)
+    let ids = ids(of: service)
     for id in ids {
-      let index = position(id)
-      guard all[index].kind == .offline || all[index].kind == .online, all[index].miss == nil,
-        let open = ServiceReplay.OpenOperation(all[index])
+      guard self[id].kind == .offline || self[id].kind == .online, self[id].miss == nil,
+        let span = times[position(id)]
       else { continue }
       if found.isEmpty { found.reserveCapacity(ids.count) }
-      found.append(open)
+      found.append(
+        ServiceReplay.OpenOperation(
+          id: id, target: target(of: id), hides: self[id].kind == .offline, from: span.from,
+          to: span.to,
+          closedAt: self[id].closedAt ?? .distantFuture, hasFailed: self[id].status >= 400))
     }
     return found
   }

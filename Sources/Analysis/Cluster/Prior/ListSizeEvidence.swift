@@ -82,8 +82,8 @@ final class ListSizeEvidence {
     if change.hidden < change.hiddenBefore ?? 0 {
       identifyHiddenDeparture(change, view: view, cluster)
     }
-    let isNewOffline = isNewOffline(change, cluster)
-    if isNewOffline, !cluster.hasAllAccessLogs { openUnloggedOffline(change, push, cluster) }
+    lazy var isNewOffline = self.isNewOffline(change, cluster)
+    if !cluster.hasAllAccessLogs, isNewOffline { openUnloggedOffline(change, push, cluster) }
     guard isUnlogged else { return false }
     guard change.before == nil || change.hidden < hiddenAtStart[push.service] ?? .max else {
       return false

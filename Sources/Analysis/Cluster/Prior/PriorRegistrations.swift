@@ -217,8 +217,10 @@ final class PriorRegistrations {
   ) {
     let view = cluster.views.slot(service, node)
     cluster.leadingClients.insert(client, of: service, names)
-    cluster.views.changeBase(of: view) { base in
-      let isShown = base.published >= 0 && base.hiddenCount == 0
+    let isShown =
+      cluster.views.views[view].base.published >= 0
+      && cluster.views.views[view].base.hiddenCount == 0
+    cluster.views.changeBase(of: view, at: names.ip(client), names) { base in
       guard base.clients.add(client, isShown ? .shown : .unknown), base.published >= 0 else {
         return
       }
@@ -285,7 +287,7 @@ final class PriorRegistrations {
     for view in cluster.viewsOfService[service] ?? [] {
       let index = Int(cluster.views.views[Int(view)].node.rawValue)
       let isLogged = !cluster.servicesByClient[index].isNew(client)
-      cluster.views.changeBase(of: Int(view)) { base in
+      cluster.views.changeBase(of: Int(view), at: standIn.host, names) { base in
         guard let visibility = base.clients.remove(standIn.client) else { return }
         if isOld, isLogged, base.clients.add(client, visibility) { return }
         if visibility == .hidden, base.clients[client] != nil { base.clients[client] = .hidden }

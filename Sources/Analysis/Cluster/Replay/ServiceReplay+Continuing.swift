@@ -71,6 +71,31 @@ extension ServiceReplay {
     for index in applied.indices { applied[index].lengths &-= dropped }
   }
 
+  /// True if a replay from `newBase`, which differs only in the clients at `host`, would record the same.
+  ///
+  /// That holds if those clients are listed all along, and no list depended on how many clients the node holds.
+  func isIndependent(
+    of host: NameID, newBase: borrowing ServiceView.State, _ observations: [ServiceObservation],
+    _ names: SymbolTable
+  ) -> Bool {
+    func areShown(_ clients: ClientVisibilityMap) -> Bool {
+      clients.keys(at: host, names).allSatisfy { clients[$0] == .shown }
+    }
+    guard let end = applied.last?.at, !host.isNone, base.published >= 0, unexplained.isEmpty,
+      revisions.isEmpty, newBase.clients.count >= base.clients.count, agrees(with: observations)
+    else { return false }
+    return areShown(base.clients) && areShown(newBase.clients)
+      && !open.contains { $0.from <= end && $0.target.host(names) == host }
+      && !transitions.contains { $0.client.isNone }
+      && observations.prefix(applied.count).allSatisfy { line in
+        switch line.kind {
+        case .push: line.published >= 0 && line.delivered > 0
+        case .add, .remove: names.ip(line.client) != host
+        default: false
+        }
+      }
+  }
+
   /// Continues with the current operations, in id order, unless the applied observations could read differently now.
   func adopt(_ operations: [OpenOperation], _ names: SymbolTable) -> Bool {
     guard clientRevision == names.clientRevision, let end = applied.last?.at else { return false }

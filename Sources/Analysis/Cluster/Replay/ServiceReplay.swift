@@ -82,18 +82,6 @@ package final class ServiceReplay {
     var lastUsed = Instant.distantPast
 
     var isDone: Bool { doneAt < .distantFuture }
-
-    @inline(__always)
-    init?(_ operation: borrowing Operation) {
-      guard let span = operation.span else { return nil }
-      id = operation.id
-      target = operation.target
-      hides = operation.kind == .offline
-      hasFailed = operation.status >= 400
-      from = span.from
-      to = span.to
-      closedAt = operation.closedAt ?? .distantFuture
-    }
   }
 
   /// A removal or addition that no list has confirmed yet.

@@ -155,6 +155,22 @@ package struct ServiceViews {
     body(&views[view].base)
   }
 
+  /// Adds or exchanges clients at `host` that registered before the logs.
+  ///
+  /// The stored replay gets the same change and continues, unless one of its lines could then read differently.
+  mutating func changeBase(
+    of view: Int, at host: NameID, _ names: SymbolTable, _ body: (inout ServiceView.State) -> Void
+  ) {
+    var stored = cache.remove(view)
+    body(&views[view].base)
+    guard isKnownUniquelyReferenced(&stored), let stored,
+      stored.isIndependent(of: host, newBase: views[view].base, observations(of: view), names)
+    else { return }
+    body(&stored.state)
+    (stored.base, stored.holdsHostless) = (views[view].base, nil)
+    cache.store(stored, of: view)
+  }
+
   /// True if the observations leave the view without instances.
   ///
   /// This may be wrong if the log begins mid-run.

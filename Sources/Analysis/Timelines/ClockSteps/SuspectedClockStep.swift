@@ -24,6 +24,7 @@ struct SuspectedClockStep: Sendable {
 
   /// A period in which a node sent, received or handled something.
   private struct Row: Sendable {
+    var key: Key
     var node: NodeID
     var role: Role
     var from: Int64
@@ -38,6 +39,7 @@ struct SuspectedClockStep: Sendable {
   private static let maxOwnRows = 1_024
   /// The same for its peers, which also log what they exchange with each other.
   private static let maxPeerRows = 4_096
+  private static let maxParts = 4
 
   let node: NodeID
   let step: ClockStep
@@ -50,9 +52,10 @@ struct SuspectedClockStep: Sendable {
   private(set) var time: Int64 = 0
   /// The end of the examined period.
   private(set) var end = Int64.max
-  private var rows: [Key: [Row]] = [:]
-  /// The number of records kept, by source and start of the part.
-  private var counts: [SourceID: [Int64: Int]] = [:]
+  /// Grouped only when judged, because the first seconds nearly always decide.
+  private var rows: [Row] = []
+  /// The number of records kept, at `maxParts` × source + part.
+  private var counts: [Int] = []
   /// The time up to which the node's records were last judged.
   var judgedUntil = Int64.min
 
@@ -88,24 +91,27 @@ struct SuspectedClockStep: Sendable {
     }
   }
 
-  /// Whether some of a node's local timestamps lie in the examined period.
-  func examines(_ local: ClosedRange<Int64>, of writer: NodeID) -> Bool {
-    guard hasBegun, let offset = offsets[Int(writer.rawValue)] else { return false }
-    return local.upperBound - offset.ahead >= peerStarts[0] && local.lowerBound - offset.ahead < end
+  /// The examined period in a node's local timestamps; nil before `begin`, or if its offset is unknown.
+  func localPeriod(of writer: NodeID) -> Range<Int64>? {
+    guard hasBegun, let offset = offsets[Int(writer.rawValue)] else { return nil }
+    return (min(peerStarts[0], end) + offset.ahead)..<(end + offset.ahead)
   }
 
   /// Records an event whose timestamp is `local`.
   ///
   /// `mayRepeat` is false if it is known to be in order, and so cannot be from a period that a step back repeats.
   mutating func record(_ event: Event, local: Int64, mayRepeat: Bool) {
-    guard let offset = offsets[Int(event.node.rawValue)] else { return }
+    guard Self.uses(event.kind), let offset = offsets[Int(event.node.rawValue)] else { return }
     let (at, isOwn) = (local - offset.ahead, event.node == node)
     guard at < end, mayRepeat || !isOwn || at >= unambiguousStart,
-      let start = (isOwn ? ownStarts : peerStarts).last(where: { $0 <= at }),
-      counts[event.evidence.source]?[start] ?? 0 < (isOwn ? Self.maxOwnRows : Self.maxPeerRows)
+      let part = (isOwn ? ownStarts : peerStarts).lastIndex(where: { $0 <= at })
     else { return }
-    var key = Key(client: event.client, receiver: event.peer)
-    var row = Row(node: event.node, role: .receipt, from: at, to: at)
+    let slot = Int(event.evidence.source.rawValue) * Self.maxParts + part
+    if slot >= counts.count { counts += repeatElement(0, count: slot + 1 - counts.count) }
+    guard counts[slot] < (isOwn ? Self.maxOwnRows : Self.maxPeerRows) else { return }
+    var row = Row(
+      key: Key(client: event.client, receiver: event.peer), node: event.node, role: .receipt,
+      from: at, to: at)
     switch event.kind {
     case .distroStart, .distroEnd, .distroReceive:
       guard !event.client.isNone else { return }
@@ -113,13 +119,13 @@ struct SuspectedClockStep: Sendable {
       if event.kind == .distroEnd { row.role = event.flags.contains(.ok) ? .end : .failure }
     case .register, .deregister, .update:
       guard event.status == 200, !event.instance.isNone else { return }
-      key = Key(instance: event.instance, request: event.kind)
+      row.key = Key(instance: event.instance, request: event.kind)
       row.role = event.flags.contains(.forwarded) ? .copy : .request
       (row.from, row.to) = (at - Int64(event.took), at + NacosTiming.accessLogResolution)
     default: return
     }
-    rows[key, default: []].append(row)
-    counts[event.evidence.source, default: [:]][start, default: 0] += 1
+    rows.append(row)
+    counts[slot] += 1
   }
 
   /// Judges by the node's syncs up to `limit`, and its requests up to `requestLimit`.
@@ -128,7 +134,22 @@ struct SuspectedClockStep: Sendable {
   /// been set as well.
   func verdict(until limit: Int64, requestLimit: Int64) -> Verdict {
     var pairs: [(at: Int64, peer: NodeID, isMoved: Bool)] = []
-    for (key, rows) in rows where rows.contains(where: { $0.node == node }) {
+    var groups: [Key: [Row]] = [:]
+    var (clients, instances) = (IDMap<ClientID, Bool>(), IDMap<InstanceID, Bool>())
+    for row in rows where row.node == node && row.to <= max(limit, requestLimit) {
+      if row.key.instance.isNone {
+        clients[row.key.client] = true
+      } else {
+        instances[row.key.instance] = true
+      }
+    }
+    for row in rows
+    where row.key.instance.isNone
+      ? clients[row.key.client] != nil : instances[row.key.instance] != nil
+    {
+      groups[row.key, default: []].append(row)
+    }
+    for (key, rows) in groups {
       let periods = periods(rows)
       for own in periods
       where own.node == node && own.to <= (key.instance.isNone ? limit : requestLimit) {

@@ -62,9 +62,14 @@ extension Timeline {
   mutating func recordForClockSteps(_ events: borrowing EventBatch, of node: NodeID) {
     guard events.count > 0, !isApplication(node) else { return }
     let (first, last) = (events.heads[0].written, events.heads[events.count - 1].written)
-    for index in stepFinder.suspects.indices
-    where stepFinder.suspects[index].examines(min(first, last)...max(first, last), of: node) {
-      for i in 0..<events.count where SuspectedClockStep.uses(events.packed[i].kind) {
+    for index in stepFinder.suspects.indices {
+      guard let period = stepFinder.suspects[index].localPeriod(of: node),
+        period.overlaps(min(first, last)...max(first, last))
+      else { continue }
+      for i in 0..<events.count
+      where period.contains(events.heads[i].written)
+        && SuspectedClockStep.uses(events.packed[i].kind)
+      {
         stepFinder.suspects[index].record(
           events[i], local: events.heads[i].written, mayRepeat: true)
       }
@@ -123,7 +128,16 @@ extension Timeline {
     for line in queues where !isApplication(line.node) {
       // A source takes a long step back for a change of its zone.
       let wentBack = line.zone != zones[Int(line.node.rawValue)].current?.minutes
-      for number in line.events.first..<line.events.end where line.events.sortKey(number).isClue {
+      guard let period = stepFinder.suspects[index].localPeriod(of: line.node) else { continue }
+      // A log with few lines is buffered for hours, and the period is a few minutes of it.
+      for number in line.events.first..<line.events.end {
+        let key = line.events.sortKey(number)
+        if number >= line.sorted, line.isOrdered, !wentBack,
+          key.utc + line.offset >= period.upperBound
+        {
+          break
+        }
+        guard key.isClue, period.contains(key.utc + line.offset) else { continue }
         line.events.read(number, into: &event)
         stepFinder.suspects[index].record(
           event, local: event.written.milliseconds + line.offset, mayRepeat: wentBack)

@@ -1,12 +1,15 @@
 /// A small deterministic random number generator (SplitMix64).
-struct Random {
-  var state: UInt64
-  mutating func next() -> UInt64 {
+package struct Random {
+  private var state: UInt64
+
+  package init(state: UInt64) { self.state = state }
+
+  package mutating func next() -> UInt64 {
     state &+= 0x9E37_79B9_7F4A_7C15
     var z = state
     z = (z ^ (z >> 30)) &* 0xBF58_476D_1CE4_E5B9
     z = (z ^ (z >> 27)) &* 0x94D0_49BB_1331_11EB
     return z ^ (z >> 31)
   }
-  mutating func below(_ n: Int) -> Int { Int(next() % UInt64(max(1, n))) }
+  package mutating func below(_ n: Int) -> Int { Int(next() % UInt64(max(1, n))) }
 }

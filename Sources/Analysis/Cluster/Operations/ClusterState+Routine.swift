@@ -1,0 +1,85 @@
+import Primitives
+
+// The short path for the operations of an ordinary deployment, which are nearly all operations of a day.
+extension ClusterState {
+  /// The same as `effects(of:)`, without a replay or a history; nil unless the operation is routine.
+  ///
+  /// That is an offline or a gRPC deregistration that every node showed in time while it was well, and after which the
+  /// instance left for good. No rule finds anything in the replays of such an operation.
+  package func routineEffects(of operation: Operation) -> [OperationEffect]? {
+    let isOffline = operation.kind == .offline
+    guard isOffline || operation.kind == .deregister && operation.via == .grpc,
+      operation.status < 400, operation.miss == nil, !operation.service.isNone,
+      let span = operation.span, case let host = operation.target.host(names), !host.isNone
+    else { return nil }
+    let (switches, end) = (operations.switches(of: operation.service), windowEnd(operation))
+    var effects: [OperationEffect] = []
+    effects.reserveCapacity(nodeCount)
+    var client = isOffline ? ClientID.none : operation.client
+    var leftAt = Instant.distantPast
+    for node in servers {
+      guard wasWell(node, during: span), let view = views.knownSlot(operation.service, node),
+        let departure = RoutineDeparture(
+          at: host, views.observations(of: view), base: views.views[view].base, switches: switches,
+          names),
+        client.isNone || client == departure.client,
+        let effect = isOffline
+          ? effect(ofOffline: operation.id, span, end: end, departure, on: node)
+          : effect(ofRemoval: span, end: end, departure, on: node),
+        effect.delayLow ?? 0 <= Tolerance.usualSync
+      else { return nil }
+      (client, leftAt) = (departure.client, max(leftAt, departure.removal.at))
+      effects.append(effect)
+    }
+    guard names.isConnection(client), !names.isStandIn(client), !isReconnect(client) else {
+      return nil
+    }
+    let hasExpiredEarly =
+      isOffline
+      && recent.metadataExpiries.contains { $0.instance == operation.instance && $0.at < leftAt }
+    return hasExpiredEarly ? nil : effects
+  }
+
+  /// True if a node of 2.x or later was serving and running, and wrote both logs that show the change.
+  private func wasWell(_ node: NodeID, during span: Operation.ProcessingPeriod) -> Bool {
+    let (state, due) = (nodes[Int(node.rawValue)], span.to + Tolerance().lag)
+    return !state.isV1(at: span.from) && !isDisconnected(node, at: span.from)
+      && state.downtime(from: due, asOf: now)?.contains(due) != true
+      && coverage.shows(.namingServer, on: node, at: span.from, proof: .both).isYes
+      && coverage.shows(.namingPush, on: node, at: span.from, proof: .both).isYes
+  }
+
+  private func effect(
+    ofOffline id: Int, _ span: Operation.ProcessingPeriod, end: Instant,
+    _ departure: RoutineDeparture, on node: NodeID
+  ) -> OperationEffect? {
+    guard let (list, offline, previousAt) = departure.hiding, offline == id, list.at <= end,
+      previousAt < span.from - clocks.uncertainty(node).before
+    else { return nil }
+    return applied(on: node, by: list, after: span, evidence: [list.event])
+  }
+
+  private func effect(
+    ofRemoval span: Operation.ProcessingPeriod, end: Instant, _ departure: RoutineDeparture,
+    on node: NodeID
+  ) -> OperationEffect? {
+    let (start, removal) = (span.from - clocks.uncertainty(node).before, departure.removal)
+    guard departure.settledAt < start, start <= removal.at,
+      removal.at <= min(end, span.to + Tolerance.usualSync)
+    else { return nil }
+    if departure.wasHidden { return OperationEffect(node, .unchanged, .already) }
+    let list = departure.lastList
+    return applied(on: node, by: list, after: span, evidence: [removal.event, list.event])
+  }
+
+  private func applied(
+    on node: NodeID, by list: ServiceObservation, after span: Operation.ProcessingPeriod,
+    evidence: [Citation]
+  ) -> OperationEffect {
+    var effect = OperationEffect(node, .applied)
+    clocks.setTime(
+      &effect, from: list.at - Tolerance.listBefore, to: list.at + Tolerance.listAfter, after: span)
+    (effect.basis, effect.evidence) = (.pushGap, evidence)
+    return effect
+  }
+}
