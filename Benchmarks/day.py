@@ -7,7 +7,7 @@
 
 Each corpus repeats a whole capture of accuracy/captures until the hours are covered. In each round, the pods that start or stop
 get new addresses and connections. Logs rotate at midnight. The same arguments give the same bytes.
-The logs are written to TMPDIR: a day of 3.0.3 needs 1.5 GB, and the other corpora 0.5 GB each.
+The logs are written to TMPDIR: a day of 3.0.3 or of five nodes needs up to 2 GB, and the other corpora 0.5 GB each.
 """
 
 # mypy: allow-untyped-calls
@@ -18,6 +18,7 @@ import statistics
 import subprocess
 import sys
 import tempfile
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
@@ -30,8 +31,8 @@ import measure  # noqa: E402
 
 from accuracy.scoring import archives  # noqa: E402
 
-LOGBACK, ACCESS = "%Y-%m-%d %H:%M:%S", "[%d/%b/%Y:%H:%M:%S"
-TIMESTAMP = r"^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d|\[\d\d/\w{3}/\d{4}(?::\d\d){3}"
+LOGBACK, ACCESS, GC = "%Y-%m-%d %H:%M:%S", "[%d/%b/%Y:%H:%M:%S", "[%Y-%m-%dT%H:%M:%S"
+TIMESTAMP = r"^\[?\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d|\[\d\d/\w{3}/\d{4}(?::\d\d){3}"
 TIMES = TIMESTAMP + r"|(?<!\d)1[78]\d{11}(?!\d)"
 LOG_ZONE = timezone(timedelta(hours=8))
 POD_NETWORK = "10.78."
@@ -49,6 +50,7 @@ CORPORA = {
     "2.5.1": Corpus("production/2.5.1/healthy", 24),
     "3.0.3": Corpus("soak/3.0.3/offline-and-back", 24),
     "faults": Corpus("soak/2.5.1/an-hour", 10),
+    "five-nodes": Corpus("wild/2.5.1/five-nodes", 24),
 }
 
 
@@ -68,7 +70,14 @@ class Run:
 
 
 def format_of(timestamp: str) -> str:
-    return ACCESS if timestamp.startswith("[") else LOGBACK
+    return ACCESS if "/" in timestamp else GC if timestamp.startswith("[") else LOGBACK
+
+
+def gc_log(node: Path, begin: datetime, end: datetime) -> str:
+    """The lines of all GC logs of a node in the period, as one file. The JVM begins a new file at each start."""
+    texts = sorted(file.read_text("latin-1") for file in node.glob("nacos_gc.log*"))
+    first, last = begin.strftime(GC), end.strftime(GC)
+    return "".join(line + "\n" for text in texts for line in text.splitlines() if first <= line < last)
 
 
 def lines_until(end: datetime, log: str) -> str:
@@ -95,6 +104,8 @@ def read_sample(capture: str) -> Sample:
     for file in sorted([*folder.glob("node*/conf/*"), *folder.glob("node*/**/*.log")]):
         text = file.read_bytes().decode("latin-1")
         files[file.relative_to(folder)] = lines_until(end, text) if file.suffix == ".log" else text
+    for file in folder.glob("node*/nacos_gc.log"):
+        files[file.relative_to(folder)] = gc_log(file.parent, begin, end)
     return Sample(begin, end - begin, sorted(pods), files)
 
 
@@ -109,30 +120,45 @@ def in_round(value: str, number: int, shift: timedelta) -> str:
     return (datetime.strptime(value, form) + shift).strftime(form)
 
 
-def generate(corpus: Corpus, folder: Path, hours: float) -> None:
-    sample = read_sample(corpus.capture)
+def write_settings(sample: Sample, folder: Path) -> None:
+    for name, text in sample.files.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        if name.suffix != ".log":
+            (folder / name).write_text(text, "latin-1")
+
+
+def rounds_of(sample: Sample, count: int) -> Iterator[tuple[datetime, dict[Path, str]]]:
+    """The start of each round, and the text that it adds to each log."""
     variable = re.compile(rf"({TIMES}|(?:{'|'.join(map(re.escape, sample.pods))})(?!\d))", re.MULTILINE)
     # Fixed text and variable values alternate in each list.
     logs = {name: variable.split(text) for name, text in sample.files.items() if name.suffix == ".log"}
     values = {value for parts in logs.values() for value in parts[1::2]}
-    for name, text in sample.files.items():
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        if name not in logs:
-            (folder / name).write_text(text, "latin-1")
-    shifts = [sample.length * number for number in range(timedelta(hours=hours) // sample.length + 1)]
-    last_day = (sample.begin + shifts[-1]).date()
-    for number, shift in enumerate(shifts):
-        day = (sample.begin + shift).date()
+    for number in range(count):
+        shift = sample.length * number
         current = {value: in_round(value, number, shift) for value in values}
+        texts: dict[Path, str] = {}
         for name, parts in logs.items():
-            if "access" in name.name:
-                target = name.with_name(f"access_log.{day}.log")
-            else:
-                target = name if day == last_day else name.with_name(f"{name.name}.{day}.0")
             filled = parts.copy()
             filled[1::2] = [current[value] for value in parts[1::2]]
-            with (folder / target).open("a", encoding="latin-1", newline="") as file:
-                file.write("".join(filled))
+            target = name.with_name(f"access_log.{(sample.begin + shift).date()}.log") if "access" in name.name else name
+            texts[target] = texts.get(target, "") + "".join(filled)
+        yield sample.begin + shift, texts
+
+
+def append(file: Path, text: str) -> None:
+    with file.open("a", encoding="latin-1", newline="") as output:
+        output.write(text)
+
+
+def generate(corpus: Corpus, folder: Path, hours: float) -> None:
+    sample = read_sample(corpus.capture)
+    write_settings(sample, folder)
+    count = timedelta(hours=hours) // sample.length + 1
+    last_day = (sample.begin + sample.length * (count - 1)).date()
+    for start, texts in rounds_of(sample, count):
+        for name, text in texts.items():
+            is_rotated = start.date() != last_day and not name.name.startswith(("access", "nacos_gc"))
+            append(folder / (name.with_name(f"{name.name}.{start.date()}.0") if is_rotated else name), text)
 
 
 def analyze(tool: str, folder: Path, threads: int = 1) -> Run:

@@ -14,9 +14,10 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 {
-  Benchmarks/grow.py --size 1G --seed 7 --out "$work/corpus" >/dev/null
+  Benchmarks/grow.py --size 512M --seed 7 --out "$work/corpus" >/dev/null
   Benchmarks/repeat.py fixtures/expired-while-beating "$work/errors" --width 10 --rounds 40
   for name in 2.5.1 3.0.3 faults; do Benchmarks/day.py --corpus $name --generate "$work/$name"; done
+  Benchmarks/day.py --corpus five-nodes --hours 4 --generate "$work/five-nodes"
   Benchmarks/storms.py --generate "$work" --megabytes 100
 } &
 NACOSCOPE_COUNTING_RUNTIME=$runtime tools/build/build-release --scratch-path .build/profile >&2
@@ -24,7 +25,7 @@ wait $!
 train() {
   LLVM_PROFILE_FILE="$work/%p.profraw" .build/profile/release/nacoscope "$@" --threads 1 --quiet --fail-on never >/dev/null
 }
-for logs in "$work"/{2.5.1,3.0.3,faults,corpus,errors,error-storm,application-log,many-operations} fixtures/offline-one-node-behind; do
+for logs in "$work"/{2.5.1,3.0.3,faults,five-nodes,corpus,errors,error-storm,application-log,many-operations} fixtures/offline-one-node-behind; do
   train "$logs" --format json
   train "$logs" --brief
 done

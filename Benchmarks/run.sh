@@ -53,6 +53,7 @@ compared=("${common[@]}" ${BASELINE:+--baseline "$BASELINE"} "${write[@]}")
 
 status=0
 Benchmarks/day.py "${compared[@]}" --tenfold 2.5.1 --also busy "$corpus" || status=1
+Benchmarks/following.py --tool "$tool" "${write[@]}" || status=1
 Benchmarks/storms.py "${compared[@]}" --megabytes 50 || status=1
 if $all; then
   for script in measure patterns commands; do "Benchmarks/$script.py" "${common[@]}" "$corpus" || status=1; done

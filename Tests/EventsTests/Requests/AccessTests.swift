@@ -215,7 +215,7 @@ struct AccessTests {
     #expect(read.events.filter { $0.kind == .version }.count == 2)
   }
 
-  @Test("A host's first list read of a minute and each console read produce an event")
+  @Test("A host's second list read of a minute and each console read produce an event")
   func reads() throws {
     let text =
       line(

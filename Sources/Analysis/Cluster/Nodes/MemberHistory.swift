@@ -26,6 +26,8 @@ struct MemberHistory: Sendable {
   private var lists: [NodeList]
   /// The periods in time order; the first has no beginning, and no members while they are unknown.
   private(set) var periods = [Period(from: .distantPast, members: [])]
+  /// The node of each member when `absentNodes` was last computed; nil after a change of the periods.
+  private var resolved: [(member: String, node: NodeID?)]?
 
   init(nodeCount: Int) { lists = Array(repeating: NodeList(), count: nodeCount + 1) }
 
@@ -62,11 +64,13 @@ struct MemberHistory: Sendable {
   /// One that no list has had so far was a member from the beginning, and `cluster.conf` is missing or newer.
   mutating func recordHealthy(_ members: [String], of node: NodeID, at moment: Instant) {
     let healthy = Self.addresses(members)
+    guard !healthy.isSubset(of: periods[periods.count - 1].members) else { return }
     let known = Set(periods.flatMap(\.members) + lists.flatMap(\.members))
     let unknown = healthy.subtracting(known)
     // Without any common member the addresses only have another form, as in masked logs.
     guard !unknown.isEmpty, known.isEmpty || unknown.count < healthy.count else { return }
     for index in periods.indices { periods[index].members.formUnion(unknown) }
+    resolved = nil
     for index in lists.indices where !lists[index].members.isEmpty {
       if lists[index].isLogged {
         lists[index].dropped.formUnion(unknown)
@@ -79,7 +83,9 @@ struct MemberHistory: Sendable {
 
   /// Finds the nodes that are absent in each period; call it again when more addresses are known.
   mutating func resolveNodes(_ addresses: NodeAddressMap) {
-    guard hasChanged else { return }
+    guard hasChanged, resolved?.allSatisfy({ addresses.node(ofText: $0.member) == $0.node }) != true
+    else { return }
+    resolved = Set(periods.flatMap(\.members)).map { ($0, addresses.node(ofText: $0)) }
     let present = periods.map { Set($0.members.compactMap(addresses.node(ofText:))) }
     let all = Set(present.joined())
     for index in periods.indices {
@@ -92,6 +98,7 @@ struct MemberHistory: Sendable {
     let members = electMembers(current: last.members)
     guard members != last.members, !members.isEmpty else { return }
     periods.append(Period(from: max(moment, last.from), members: members))
+    resolved = nil
   }
 
   /// The members that more lists have than lack; on a tie, a current one stays unless a node has dropped it.

@@ -28,7 +28,7 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case beatRefused = "beat-refused"
   /// A client's request for an instance list (GET instance/list), which is only counted.
   case listRead = "list-read"
-  /// A host asked for an instance list; given once a minute for each host.
+  /// A host asked for an instance list again; given once a minute for each host.
   ///
   /// Fields: name = its IP.
   case listPolled = "list-polled"

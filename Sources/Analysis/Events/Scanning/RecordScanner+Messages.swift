@@ -363,7 +363,7 @@ extension RecordScanner {
         trackZone(batch.records[i].zoneMinutes, at: i, into: &found)
         if found.requests[place].classification.kind == .listRead, line.status == 200,
           !found.requests[place].isForwarded,
-          pollers.isNew(line.sender, at: batch.records[i].timestamp, in: buffer)
+          pollers.picks(line.sender, at: batch.records[i].timestamp, in: buffer)
         {
           found.requests[place].classification.kind = .listPolled
         }
