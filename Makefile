@@ -54,8 +54,9 @@ release: test static
 dependencies:
 	@tools/build/install-dependencies
 
+# With TOOL, the full run: commands start that program, and sweeps run all their cases.
 test: dependencies
-	@tools/check/run-tests
+	@$(if $(TOOL),NACOSCOPE_TEST_TOOL=$(abspath $(TOOL))) tools/check/run-tests
 
 test-fast: dependencies
 	@tools/check/run-tests --skip 'NacoscopeTests|ProcessTests'

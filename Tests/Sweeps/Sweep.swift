@@ -3,7 +3,7 @@ package import Testing
 
 /// Chooses the cases of a test that repeats slow work many times.
 ///
-/// `make test` runs a few of them. The full run, `tools/check/run-optimised-tests`, runs all.
+/// `make test` runs a few of them. The full run, `make test TOOL=PROGRAM`, runs all.
 package enum Sweep {
   /// The program that every command starts in a full run; nil in other runs.
   package static let tool = ProcessInfo.processInfo.environment["NACOSCOPE_TEST_TOOL"]
@@ -27,7 +27,4 @@ package enum Sweep {
 extension Trait where Self == ConditionTrait {
   /// Leaves a slow test that has only one case to the full run.
   package static var fullRunOnly: Self { .enabled(if: Sweep.isFull) }
-
-  /// Leaves a slow suite out of the full run, which would only repeat it: it runs no command and has no sweep.
-  package static var notRepeated: Self { .disabled(if: Sweep.isFull) }
 }

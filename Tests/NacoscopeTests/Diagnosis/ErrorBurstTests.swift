@@ -1,10 +1,9 @@
 import Foundation
-import Sweeps
 import Testing
 
 @testable import Reports
 
-@Suite("A burst of unknown errors on all nodes of a healthy cluster", .notRepeated)
+@Suite("A burst of unknown errors on all nodes of a healthy cluster")
 struct ErrorBurstTests {
   private static let logs = ["config-server", "core-auth"]
   private static let things = [

@@ -1,12 +1,11 @@
 import Detectors
 import Foundation
 import Primitives
-import Sweeps
 import Testing
 
 @testable import Reports
 
-@Suite("Maintenance is a notice, unless it does harm or a member stays away", .notRepeated)
+@Suite("Maintenance is a notice, unless it does harm or a member stays away")
 struct MaintenanceTests {
   private func titles(_ report: Report) -> [String] {
     FindingGrouping.incidents(of: report).map {

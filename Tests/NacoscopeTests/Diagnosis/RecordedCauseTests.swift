@@ -1,12 +1,11 @@
 import Analysis
 import Detectors
 import Primitives
-import Sweeps
 import Testing
 
 @testable import Reports
 
-@Suite("The causes of recorded faults, and what is said if a cause is unknown", .notRepeated)
+@Suite("The causes of recorded faults, and what is said if a cause is unknown")
 struct RecordedCauseTests {
   struct Case: Sendable, CustomStringConvertible {
     var description: String

@@ -1,9 +1,8 @@
 import Foundation; import Detectors; import Primitives
 import Reports
-import Sweeps
 import Testing
 
-@Suite("Logged errors are reported unless the logs explain them", .notRepeated)
+@Suite("Logged errors are reported unless the logs explain them")
 struct LoggedErrorTests {
   /// A line of a log; `second` counts from noon.
   static func line(_ second: Int, _ text: String) -> String {

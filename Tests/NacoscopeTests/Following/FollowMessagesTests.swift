@@ -2,10 +2,9 @@ import Foundation
 import Input
 import Pipeline
 import Reports
-import Sweeps
 import Testing
 
-@Suite("The messages of follow while real logs grow", .notRepeated)
+@Suite("The messages of follow while real logs grow")
 struct FollowMessagesTests {
   /// Replays a fixture and returns each message with the log time that the analysis had reached.
   private func messages(_ name: String) throws -> [(reached: Int64, text: String)] {

@@ -1,12 +1,11 @@
 import Analysis
 import Foundation
 import Primitives
-import Sweeps
 import Testing
 
 @testable import Reports
 
-@Suite("Charts, sync figures and the page agree with the text", .notRepeated)
+@Suite("Charts, sync figures and the page agree with the text")
 struct FigureTests {
   private func sections(_ report: Report, _ language: Language = .en) -> ReportSections {
     var options = RenderOptions()

@@ -1,10 +1,9 @@
 import Foundation
 import Primitives
 import Reports
-import Sweeps
 import Testing
 
-@Suite("Fixture reports match their golden files", .notRepeated)
+@Suite("Fixture reports match their golden files")
 struct GoldenTests {
   @Test("JSON and Markdown reports match", arguments: Fixture.all)
   func golden(_ fixture: Fixture) throws {

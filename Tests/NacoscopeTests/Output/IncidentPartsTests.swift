@@ -1,12 +1,11 @@
 import Analysis; import Primitives
 import Detectors
 import Foundation
-import Sweeps
 import Testing
 
 @testable import Reports
 
-@Suite("The impact, cause, timeline and actions of real incidents", .notRepeated)
+@Suite("The impact, cause, timeline and actions of real incidents")
 struct IncidentPartsTests {
   private func parts(of report: Report) throws -> String {
     let sections = ReportSections(report, RenderOptions())

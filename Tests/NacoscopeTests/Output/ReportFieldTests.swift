@@ -1,10 +1,9 @@
 import Analysis
 import Primitives
 import Reports
-import Sweeps
 import Testing
 
-@Suite("A report holds input only as InputText", .notRepeated)
+@Suite("A report holds input only as InputText")
 struct ReportFieldTests {
   /// The fields that hold ids, hashes, timestamps or the tool's own words.
   ///

@@ -3,10 +3,9 @@ import Detectors
 import Foundation
 import Primitives
 import Reports
-import Sweeps
 import Testing
 
-@Suite("Reports are easy to read for an on-call engineer", .notRepeated)
+@Suite("Reports are easy to read for an on-call engineer")
 struct ReportReadabilityTests {
   /// The Markdown report before its appendix.
   private func body(_ fixture: Fixture, _ language: Language = .en) throws -> String {

@@ -2,12 +2,11 @@ import Detectors
 import Primitives
 import Analysis
 import Reports
-import Sweeps
 import Testing
 
 @testable import Assessing
 
-@Suite("Reports agree with what the clusters really did", .notRepeated)
+@Suite("Reports agree with what the clusters really did")
 struct TruthTests {
   typealias Check = TruthComparison.Check
 
