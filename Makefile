@@ -6,9 +6,9 @@
 # make static    build a program that needs no libraries: .build/static/release/nacoscope
 # make deb       package the static program for Debian, in dist/
 # make release   run the tests and write all release files to dist/
-# make patterns format lint build compat bench check-kubernetes clean   see CONTRIBUTING.md
+# make patterns format lint build compat bench check-kubernetes clean   see docs/contributing/CONTRIBUTING.md
 #
-# Targets that build first install the missing packages of dependencies.txt.
+# Targets that build first install the missing packages of tools/dependencies.txt.
 
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
@@ -72,15 +72,15 @@ lint:
 	@tools/check/lint-python
 
 compat: build
-	@compat/check.py --tool $(tool)
+	@Tests/compat/check.py --tool $(tool)
 
 # SIZE sets the size of the corpus, for example SIZE=1G.
 bench: build
-	@Benchmarks/run.sh
+	@tools/Benchmarks/run.sh
 
-# SUITES selects sections of accuracy/thresholds.toml.
+# SUITES selects sections of Tests/accuracy/thresholds.toml.
 score: build
-	@python3 -m accuracy.scoring --tool $(tool) $(SUITES)
+	@python3 -m Tests.accuracy.scoring --tool $(tool) $(SUITES)
 
 # Needs root. TOOL checks another program, CASES selects cases, and KEEP=1 keeps the cluster until Ctrl-C.
 check-kubernetes: $(if $(TOOL),,build)

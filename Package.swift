@@ -1,5 +1,5 @@
 // swift-tools-version: 6.2
-// The modules of nacoscope, in the order in which data flows through them (see ARCHITECTURE.md).
+// The modules of nacoscope, in the order in which data flows through them (see docs/contributing/ARCHITECTURE.md).
 // A target may import only the dependencies listed here.
 import PackageDescription
 
@@ -27,10 +27,10 @@ if Context.environment["NACOSCOPE_STATIC"] != nil {
 var profileFlags: [String] = []
 #if compiler(>=6.3)
   profileFlags = [
-    "-Xfrontend", "-ir-profile-use=\(Context.packageDirectory)/Benchmarks/hot.profdata",
+    "-Xfrontend", "-ir-profile-use=\(Context.packageDirectory)/tools/Benchmarks/hot.profdata",
   ]
 #endif
-// Benchmarks/profile.sh builds an instrumented executable. With the static runtime it would receive no arguments (Swift 6.3).
+// tools/Benchmarks/profile.sh builds an instrumented executable. With the static runtime it would receive no arguments (Swift 6.3).
 let profilingRuntime = Context.environment["NACOSCOPE_COUNTING_RUNTIME"]
 if let profilingRuntime {
   profileFlags = ["-Xfrontend", "-ir-profile-generate"]

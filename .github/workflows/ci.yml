@@ -44,4 +44,4 @@ jobs:
           persist-credentials: false
       - run: tools/build/install-dependencies
       - run: make static
-      - run: compat/check.py --tool .build/static/release/nacoscope
+      - run: Tests/compat/check.py --tool .build/static/release/nacoscope

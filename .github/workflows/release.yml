@@ -41,7 +41,7 @@ jobs:
       - name: Install and check the package
         run: |
           dpkg --install dist/*.deb
-          compat/check.py --tool /usr/bin/nacoscope
+          Tests/compat/check.py --tool /usr/bin/nacoscope
       - uses: actions/upload-artifact@v6
         with:
           name: dist-${{ matrix.architecture }}

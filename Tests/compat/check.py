@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Checks that a build keeps the options, exit statuses, output keys and stored files of earlier releases.
 
-    compat/check.py --tool PROGRAM                   check every recorded release
-    compat/check.py --tool PROGRAM --record COMMIT   record a release from its own build
+    Tests/compat/check.py --tool PROGRAM                   check every recorded release
+    Tests/compat/check.py --tool PROGRAM --record COMMIT   record a release from its own build
 
-Exit status: 1 if something is incompatible, 2 if the check could not run. See compat/README.md.
+Exit status: 1 if something is incompatible, 2 if the check could not run. See Tests/compat/README.md.
 """
 
 import argparse
@@ -24,9 +24,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-sys.path.append(str(Path(__file__).resolve().parent.parent))
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 
-from accuracy.scoring import archives
+from Tests.accuracy.scoring import archives
 
 HERE = Path(__file__).resolve().parent
 TIMEOUT_SECONDS = 120
@@ -97,7 +97,7 @@ def open_workspace(tool: Path, release: Path, results: Results) -> Iterator[Work
     with tempfile.TemporaryDirectory(prefix="nacoscope-compat.") as directory:
         workspace = Workspace(tool, Path(directory), results)
         for capture in CAPTURES.values():
-            shutil.copytree(archives.unpack(HERE.parent, capture), workspace.root / capture)
+            shutil.copytree(archives.unpack(HERE.parents[1], capture), workspace.root / capture)
         shutil.copytree(release, workspace.release)
         workspace.output.mkdir()
         yield workspace
@@ -221,7 +221,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--tool", required=True, type=Path, metavar="PROGRAM", help="the build of nacoscope")
     parser.add_argument("--record", metavar="COMMIT", help="record the build under this name")
-    parser.add_argument("--releases", type=Path, default=HERE / "releases", metavar="DIR", help="default: compat/releases")
+    parser.add_argument("--releases", type=Path, default=HERE / "releases", metavar="DIR", help="default: Tests/compat/releases")
     options = parser.parse_args()
     tool = options.tool.resolve()
     if options.record:
@@ -249,5 +249,5 @@ if __name__ == "__main__":
     try:
         sys.exit(main())
     except (OSError, ValueError, archives.CaptureError, sqlite3.Error, subprocess.SubprocessError) as failure:
-        print(f"compat/check.py: {failure}", file=sys.stderr)
+        print(f"Tests/compat/check.py: {failure}", file=sys.stderr)
         sys.exit(2)

@@ -18,7 +18,7 @@ from storms import machine, median_seconds, peak_mib, sample_in_turns, short_ans
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("corpus", type=Path)
-    parser.add_argument("--tool", default=str(HERE.parent / ".build/release/nacoscope"))
+    parser.add_argument("--tool", default=str(HERE.parents[1] / ".build/release/nacoscope"))
     parser.add_argument("--reports", type=int, default=2000, help="the number of reports for `fleet`")
     parser.add_argument("--rounds", type=int, default=3)
     args = parser.parse_args()

@@ -134,7 +134,7 @@ def reported(command: list[str]) -> list[Outage]:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--tool", default=str(measure.HERE.parent / ".build/release/nacoscope"))
+    parser.add_argument("--tool", default=str(measure.HERE.parents[1] / ".build/release/nacoscope"))
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--generate", type=Path, metavar="DIR", help="only write the logs")
     parser.add_argument("--consumers", type=int, default=SIZES[0], help="the number of consumers for --generate")

@@ -5,7 +5,7 @@
     day.py --baseline PROGRAM                  prints a markdown table, with another build in pairs
     day.py --corpus 2.5.1 --tenfold 2.5.1      also measures ten days, and exits with 1 if they take over 11 times as long
 
-Each corpus repeats a whole capture of accuracy/captures until the hours are covered. In each round, the pods that start or stop
+Each corpus repeats a whole capture of Tests/accuracy/captures until the hours are covered. In each round, the pods that start or stop
 get new addresses and connections. Logs rotate at midnight. The same arguments give the same bytes.
 The logs are written to TMPDIR: a day of 3.0.3 or of five nodes needs up to 2 GB, and the other corpora 0.5 GB each.
 """
@@ -23,13 +23,13 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT))
 
 import anchors  # noqa: E402
 import measure  # noqa: E402
 
-from accuracy.scoring import archives  # noqa: E402
+from Tests.accuracy.scoring import archives  # noqa: E402
 
 LOGBACK, ACCESS, GC = "%Y-%m-%d %H:%M:%S", "[%d/%b/%Y:%H:%M:%S", "[%Y-%m-%dT%H:%M:%S"
 TIMESTAMP = r"^\[?\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d|\[\d\d/\w{3}/\d{4}(?::\d\d){3}"

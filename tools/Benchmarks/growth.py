@@ -102,7 +102,7 @@ ROWS = {
 
 def made(cut, folder, seconds=SECONDS, plant=None, after=None, copies=None, **more):
     if copies:
-        return repeat(HERE.parent / "fixtures/rolling-deploy", folder, *copies)
+        return repeat(HERE.parents[1] / "fixtures/rolling-deploy", folder, *copies)
     args = SimpleNamespace(**{**dict(seed=3, instances=2000, services=100, clients=8000, nodes=3, busy=0), **more})
     world = World(args, cut)
     planted = plant(world) if plant else []
@@ -152,7 +152,7 @@ def judged(taken, keeps):
 
 def main():
     ap = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    ap.add_argument("--tool", default=str(HERE.parent / ".build/release/nacoscope"))
+    ap.add_argument("--tool", default=str(HERE.parents[1] / ".build/release/nacoscope"))
     ap.add_argument("--only", default="", help="names of rows, with commas between them")
     ap.add_argument("--rounds", type=int, default=3)
     ap.add_argument("--seconds", type=float, default=30, help="how long a run may take")

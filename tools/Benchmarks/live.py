@@ -117,7 +117,7 @@ def one_round(tool, rate):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
-    parser.add_argument("--tool", default=str(HERE.parent / ".build/release/nacoscope"))
+    parser.add_argument("--tool", default=str(HERE.parents[1] / ".build/release/nacoscope"))
     parser.add_argument("--rates", type=int, nargs="+", default=[100, 5000])
     parser.add_argument("--rounds", type=int, default=7)
     args = parser.parse_args()

@@ -15,7 +15,7 @@ from pathlib import Path
 from anchors import anchors, instances_of, real, versions
 
 HERE = Path(__file__).resolve().parent
-FIXTURE = HERE.parent / "fixtures" / "offline-one-node-behind"
+FIXTURE = HERE.parents[1] / "fixtures" / "offline-one-node-behind"
 
 
 def run(cores, command, limit=1800, max_status: int = 2):
@@ -136,7 +136,7 @@ def main():
     ap = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     ap.add_argument("corpus", type=Path)
     ap.add_argument("--rounds", type=int, default=7)
-    ap.add_argument("--tool", default=str(HERE.parent / ".build/release/nacoscope"))
+    ap.add_argument("--tool", default=str(HERE.parents[1] / ".build/release/nacoscope"))
     ap.add_argument("--cut", type=float, default=16, metavar="MB", help="how much of the corpus the log tools get; 0 leaves them out")
     ap.add_argument("--memory", type=Path, nargs="*", default=[], metavar="CORPUS", help="corpora of which the peak RSS is shown")
     ap.add_argument("--instances", type=Path, nargs="*", default=[], metavar="CORPUS", help="the same, for numbers of instances")

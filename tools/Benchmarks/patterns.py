@@ -49,7 +49,7 @@ def main():
     ap = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     ap.add_argument("corpus", type=Path)
     ap.add_argument("--rounds", type=int, default=5)
-    ap.add_argument("--tool", default=str(HERE.parent / ".build/release/nacoscope"))
+    ap.add_argument("--tool", default=str(HERE.parents[1] / ".build/release/nacoscope"))
     args = ap.parse_args()
     ids = shipped(args.tool)
     # What the corpus holds comes first; where the names of one's own patterns are others, the order of the files decides.

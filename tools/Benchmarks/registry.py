@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 INSTANCE_COUNT = 20_000
 SERVICE_COUNT = 2_000
 GROUP = "DEFAULT_GROUP"

@@ -30,7 +30,7 @@ import anchors
 import measure
 import repeat
 
-FIXTURES = measure.HERE.parent / "fixtures"
+FIXTURES = measure.HERE.parents[1] / "fixtures"
 SCALE, MAX_GROWTH = 10, 11
 STORM_WIDTH, ERROR_COPIES = 4, 20
 RECORDS_PER_FAILURE, TRACE_FRAMES = 20, 60
@@ -178,7 +178,7 @@ def measure_generated(name: str, args: argparse.Namespace) -> tuple[dict[str, st
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--tool", default=str(measure.HERE.parent / ".build/release/nacoscope"))
+    parser.add_argument("--tool", default=str(measure.HERE.parents[1] / ".build/release/nacoscope"))
     parser.add_argument("--baseline", metavar="PROGRAM", help="another build, measured in pairs with --tool")
     parser.add_argument("--megabytes", type=int, default=200, help="the approximate size of each corpus")
     parser.add_argument("--rounds", type=int, default=5)

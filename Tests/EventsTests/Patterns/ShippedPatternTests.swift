@@ -17,7 +17,7 @@ struct ShippedPatternTests {
 
   @Test("Every released id is still an id or an alias, and can be overridden")
   func releasedIDs() throws {
-    let list = ExtractionHarness.root.appending(path: "compat/released-pattern-ids.txt")
+    let list = ExtractionHarness.root.appending(path: "Tests/compat/released-pattern-ids.txt")
     let ids = try String(contentsOf: list, encoding: .utf8).split(separator: "\n").map(String.init)
     try #require(ids.count > 2_000)
     let files = try ExtractionHarness.files.get()

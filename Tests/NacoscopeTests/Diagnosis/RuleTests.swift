@@ -143,7 +143,7 @@ struct RuleTests {
   @Test("an unfinished upgrade says so if no line shows a release")
   func unknownReleases() throws {
     let logs = Fixture.package.appendingPathComponent(
-      "accuracy/field/members/peers-do-not-answer/in")
+      "Tests/accuracy/field/members/peers-do-not-answer/in")
     #expect(
       MarkdownReport.render(Analysis().report([logs])).contains(
         "do not show which releases the nodes run. For 3 min"))

@@ -40,7 +40,7 @@ struct ReleaseCheckTests {
     try ScratchDirectory.with { folder in
       let program = folder.path + "/program"
       let arguments = ["--tool", program, "--releases", folder.path]
-      let empty = try ToolRunner.run(path("compat/check.py"), arguments)
+      let empty = try ToolRunner.run(path("Tests/compat/check.py"), arguments)
       #expect(empty.status == 2 && empty.err.contains("no release is recorded"))
 
       try FileManager.default.createDirectory(
@@ -49,7 +49,7 @@ struct ReleaseCheckTests {
         try Data(text.utf8).write(to: folder.appendingPathComponent(name))
       }
       try ShellScript.write(script, to: program)
-      let result = try ToolRunner.run(path("compat/check.py"), arguments)
+      let result = try ToolRunner.run(path("Tests/compat/check.py"), arguments)
       #expect(result.status == 1, "\(result.err)")
       #expect(
         result.out == """

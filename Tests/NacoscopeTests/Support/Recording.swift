@@ -7,7 +7,7 @@ import Testing
 
 @testable import Pipeline
 
-/// The logs of a cluster with a fault: a capture in `accuracy/`, or lines written by a test.
+/// The logs of a cluster with a fault: a capture in `Tests/accuracy/`, or lines written by a test.
 enum Recording: Sendable {
   case packed(archive: String, directory: String)
   case written([String: String])
@@ -52,7 +52,7 @@ enum Recording: Sendable {
   func write(to folder: URL) throws -> URL {
     switch self {
     case .packed(let archive, let directory):
-      let file = Fixture.package.appendingPathComponent("accuracy/\(archive).tar.xz")
+      let file = Fixture.package.appendingPathComponent("Tests/accuracy/\(archive).tar.xz")
       let result = try ToolRunner.run(
         "/usr/bin/python3", ["-m", "tarfile", "-e", file.path, folder.path])
       try #require(result.status == 0, "\(result.err)")

@@ -1,1 +1,1 @@
-"""Compares nacoscope's answers with what real clusters did. See accuracy/README.md."""
+"""Compares nacoscope's answers with what real clusters did. See Tests/accuracy/README.md."""

@@ -11,11 +11,11 @@ from . import archives, runner, thresholds
 from .registry import SCORERS
 from .suite import Context
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 
 
 def make_parser() -> argparse.ArgumentParser:
-    parser = argparse.ArgumentParser(prog="python3 -m accuracy.scoring", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python3 -m Tests.accuracy.scoring", description=__doc__)
     parser.add_argument("--tool", type=Path, metavar="PROGRAM", help="the nacoscope to score")
     parser.add_argument(
         "-v", "--verbose", action="store_true", help="print every wrong answer and every measure"

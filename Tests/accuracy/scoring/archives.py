@@ -1,6 +1,6 @@
 """Packs and unpacks captures.
 
-`accuracy/captures/SET/VERSION-NAME.tar.xz` holds `VERSION/NAME/`, and is unpacked to
+`Tests/accuracy/captures/SET/VERSION-NAME.tar.xz` holds `VERSION/NAME/`, and is unpacked to
 `.build/accuracy/SET/VERSION/NAME`.
 """
 
@@ -11,7 +11,7 @@ import shutil
 import tarfile
 from pathlib import Path, PurePosixPath
 
-ARCHIVES = Path("accuracy/captures")
+ARCHIVES = Path("Tests/accuracy/captures")
 UNPACKED = Path(".build/accuracy")
 
 

@@ -1,6 +1,6 @@
 """Runs the field cases: small inputs as users bring them, and what the answer must say.
 
-accuracy/field/README.md describes the format of a case.
+Tests/accuracy/field/README.md describes the format of a case.
 """
 
 import json
@@ -19,7 +19,7 @@ from .short_answer import long_tasks
 from .suite import Context, Options, Result, percent
 from .tool import Json
 
-CASES = Path("accuracy/field")
+CASES = Path("Tests/accuracy/field")
 TIMEOUT_SECONDS = 60
 # What a reader sees without scrolling.
 ANSWER_LINES = 14

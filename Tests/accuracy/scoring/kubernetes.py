@@ -1,6 +1,6 @@
 """Checks the answers on collections from a real Kubernetes against what its nodes answered.
 
-accuracy/kubernetes/README.md describes the recording.
+Tests/accuracy/kubernetes/README.md describes the recording.
 """
 
 import re
@@ -18,7 +18,7 @@ from .logs import epoch_ms, files_under, read_log, write_unless_empty
 from .suite import Context, Options, Result
 from .tool import Json
 
-DATA = Path("accuracy/kubernetes")
+DATA = Path("Tests/accuracy/kubernetes")
 COLLECTIONS = ("before-rollout", "after-rollout", "after-delete-and-kill")
 ZONE = timezone(timedelta(hours=8))
 # The poller waited for slow nodes, and peers need some seconds to miss a node.

@@ -1,4 +1,4 @@
-"""Stores captures as archives: python3 -m accuracy.scoring.pack SET VERSION/NAME…"""
+"""Stores captures as archives: python3 -m Tests.accuracy.scoring.pack SET VERSION/NAME…"""
 
 import argparse
 from pathlib import Path
@@ -7,11 +7,11 @@ from . import archives
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(prog="python3 -m accuracy.scoring.pack")
-    parser.add_argument("set", help="the folder in accuracy/captures")
+    parser = argparse.ArgumentParser(prog="python3 -m Tests.accuracy.scoring.pack")
+    parser.add_argument("set", help="the folder in Tests/accuracy/captures")
     parser.add_argument("directories", nargs="+", type=Path, metavar="VERSION/NAME")
     arguments = parser.parse_args()
-    root = Path(__file__).resolve().parents[2]
+    root = Path(__file__).resolve().parents[3]
     for directory in arguments.directories:
         try:
             archive = archives.pack(root, arguments.set, directory.resolve())

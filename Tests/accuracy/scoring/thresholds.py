@@ -6,7 +6,7 @@ from pathlib import Path
 
 from .suite import Options
 
-FILE = Path("accuracy/thresholds.toml")
+FILE = Path("Tests/accuracy/thresholds.toml")
 
 
 @dataclass(frozen=True)

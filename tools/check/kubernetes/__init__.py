@@ -1,1 +1,1 @@
-"""Checks nacoscope and its manifests in a real one-node Kubernetes. See CONTRIBUTING.md."""
+"""Checks nacoscope and its manifests in a real one-node Kubernetes. See docs/contributing/CONTRIBUTING.md."""

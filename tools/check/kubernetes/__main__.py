@@ -12,7 +12,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from textwrap import indent
 
-from accuracy.scoring.cases import Failure
+from Tests.accuracy.scoring.cases import Failure
 
 from . import cluster, images, isolation, programs
 from .cases import CASES

@@ -6,8 +6,8 @@ from functools import cache
 from urllib.error import HTTPError
 from urllib.request import Request, urlopen
 
-from accuracy.scoring.cases import Failure
-from accuracy.scoring.tool import Json
+from Tests.accuracy.scoring.cases import Failure
+from Tests.accuracy.scoring.tool import Json
 
 from .isolation import API_IP, STATE
 

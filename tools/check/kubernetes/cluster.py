@@ -5,7 +5,7 @@ import subprocess
 from collections.abc import Callable
 from pathlib import Path
 
-from accuracy.scoring.cases import Failure
+from Tests.accuracy.scoring.cases import Failure
 
 from . import api, dns, images
 from .isolation import API_IP, BRIDGE, NODE_IP, POD_RANGE, SERVER_PREFIX, SERVICE_RANGE, STATE

@@ -9,7 +9,7 @@ import tempfile
 from collections.abc import Mapping
 from pathlib import Path
 
-from accuracy.scoring.tool import Json
+from Tests.accuracy.scoring.tool import Json
 
 from .programs import locate, run
 

@@ -14,7 +14,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
-from accuracy.scoring.cases import Failure, require
+from Tests.accuracy.scoring.cases import Failure, require
 
 from .programs import ROOT, run, wait_for
 

@@ -7,8 +7,8 @@ from collections.abc import Mapping, Sequence
 from contextlib import ExitStack
 from pathlib import Path
 
-from accuracy.scoring.cases import Failure, text_problems
-from accuracy.scoring.tool import Json
+from Tests.accuracy.scoring.cases import Failure, text_problems
+from Tests.accuracy.scoring.tool import Json
 
 from . import api, images
 from .cluster import NODE

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TypeVar
 
-from accuracy.scoring.cases import Failure
+from Tests.accuracy.scoring.cases import Failure
 
 ROOT = Path(__file__).resolve().parents[3]
 CACHE = ROOT / ".build/kubernetes"

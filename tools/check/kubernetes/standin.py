@@ -8,9 +8,9 @@ from collections.abc import Sequence
 from contextlib import closing
 from pathlib import Path
 
-from accuracy.scoring.api import mock
-from accuracy.scoring.api.server import PORT, Network, Request
-from accuracy.scoring.tool import Json
+from Tests.accuracy.scoring.api import mock
+from Tests.accuracy.scoring.api.server import PORT, Network, Request
+from Tests.accuracy.scoring.tool import Json
 
 from . import images
 from .isolation import SERVER_PREFIX

@@ -1,4 +1,4 @@
-"""Checks `status nacos://…` against clusters on loopback. See accuracy/api/README.md."""
+"""Checks `status nacos://…` against clusters on loopback. See Tests/accuracy/api/README.md."""
 
 from .checks import score
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from . import mock, replay
 from .server import BALANCER, PORT, Network
 
-ROOT = Path(__file__).resolve().parents[3]
+ROOT = Path(__file__).resolve().parents[4]
 
 
 def version(text: str) -> str:
@@ -19,7 +19,7 @@ def version(text: str) -> str:
 
 
 def make_parser() -> argparse.ArgumentParser:
-    parser = argparse.ArgumentParser(prog="python3 -m accuracy.scoring.api", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python3 -m Tests.accuracy.scoring.api", description=__doc__)
     kinds = parser.add_subparsers(dest="kind", required=True)
     recorded = kinds.add_parser("replay", help="the recorded answers of a real cluster")
     recorded.add_argument("version", choices=replay.versions(ROOT))

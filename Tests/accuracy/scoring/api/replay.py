@@ -10,7 +10,7 @@ from ..tool import Json
 from . import derived
 from .server import BALANCER, Network, Request, Response
 
-RECORDINGS = Path("accuracy/api")
+RECORDINGS = Path("Tests/accuracy/api")
 STATES = ("agree", "behind", "offline", "node-down")
 USERNAME = "nacos"
 # The recordings have this in place of the real token.

@@ -11,7 +11,7 @@ from .world import ZONE
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(prog="python3 -m accuracy.scoring.generated", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python3 -m Tests.accuracy.scoring.generated", description=__doc__)
     faults = ", ".join((HEALTHY, *FAULTS))
     parser.add_argument(
         "case",

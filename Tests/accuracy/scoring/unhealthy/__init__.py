@@ -1,6 +1,6 @@
 """Checks the answers on clusters whose members or Raft groups are in trouble.
 
-accuracy/unhealthy/README.md describes the recordings.
+Tests/accuracy/unhealthy/README.md describes the recordings.
 """
 
 from .checks import score

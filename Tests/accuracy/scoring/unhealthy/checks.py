@@ -16,7 +16,7 @@ from ..tool import Json
 from . import recording
 from .expected import CALM, STATES, Expected
 
-ARCHIVES = Path("accuracy/unhealthy")
+ARCHIVES = Path("Tests/accuracy/unhealthy")
 # A run through nacos:// that finds a difference waits for seconds before it reports it.
 THREADS = 4
 MEMBER_KEYS = {"node", "address", "version", "seenAs", "role", "term", "instances", "connections"}

@@ -5,8 +5,8 @@ import signal
 from contextlib import suppress
 from pathlib import Path
 
-from accuracy.scoring.api.mock import EXAMPLE_IP
-from accuracy.scoring.cases import require
+from Tests.accuracy.scoring.api.mock import EXAMPLE_IP
+from Tests.accuracy.scoring.cases import require
 
 from .. import api
 from ..namespace import READ_LOGS, Namespace, require_text

@@ -7,8 +7,8 @@ from http.server import BaseHTTPRequestHandler
 from socketserver import ThreadingTCPServer
 from urllib.request import urlopen
 
-from accuracy.scoring.api.mock import EXAMPLE_IP
-from accuracy.scoring.cases import require, text_problems
+from Tests.accuracy.scoring.api.mock import EXAMPLE_IP
+from Tests.accuracy.scoring.cases import require, text_problems
 
 from .. import images
 from ..isolation import NODE_IP

@@ -6,10 +6,10 @@ import shutil
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from accuracy.scoring.api import mock
-from accuracy.scoring.api.server import Request
-from accuracy.scoring.cases import require
-from accuracy.scoring.tool import Json
+from Tests.accuracy.scoring.api import mock
+from Tests.accuracy.scoring.api.server import Request
+from Tests.accuracy.scoring.cases import require
+from Tests.accuracy.scoring.tool import Json
 
 from .. import api, images
 from ..namespace import Namespace, require_text

@@ -3,14 +3,14 @@
 from datetime import datetime
 from pathlib import Path
 
-from accuracy.scoring.cases import require
+from Tests.accuracy.scoring.cases import require
 
 from ..namespace import READ_LOGS, Namespace, container, require_text
 from ..programs import ROOT, run, wait_for
 from ..recording import HEALTHY, INCIDENT, INCIDENT_ANSWER, INSTANCE, ZONE, Replay, time_of, written_now
 from ..standin import INIT_CONTAINER, SIDECAR, Nacos, pod_spec
 
-FAILED_START = ROOT / "accuracy/field/starts-and-stops/public-key-retrieval-is-not-allowed/in/logs/nacos.log"
+FAILED_START = ROOT / "Tests/accuracy/field/starts-and-stops/public-key-retrieval-is-not-allowed/in/logs/nacos.log"
 ALL_CLEAR = "Nothing went wrong", "Nothing to do", "All nodes were healthy"
 PAUSE = "pause of the Nacos process", "without a restart"
 # After the kill in `node-crash`, node1 is up again in 84 s.
@@ -19,7 +19,7 @@ RECOVERY_SECONDS = 95
 
 def _play_until_the_kill(nacos: Nacos) -> tuple[Replay, float]:
     directory = nacos.namespace.directory
-    run("tar", "xf", ROOT / "accuracy/captures/production/2.5.1-node-crash.tar.xz", "-C", directory)
+    run("tar", "xf", ROOT / "Tests/accuracy/captures/production/2.5.1-node-crash.tar.xz", "-C", directory)
     recording = directory / "2.5.1/node-crash"
     killed = time_of(recording, "node-kill")
     replay = Replay(nacos, recording, start=killed - 30)
