@@ -363,8 +363,10 @@ package struct LoggedError: Sendable {
     return Bilingual(sentences: parts)
   }
 
+  /// The length of an exception that fits on a line.
+  private static let maxLeadingBytes = 100
+
   private var text: Bilingual {
-    // What the line shows comes before the usual cause, because the short answer cuts the text.
     var parts: [Bilingual] = []
     if let innermost = placeholders[LoggedErrorFields.innermost] {
       parts.append(ErrorWords.innermost(exception: "{innermost}"))
@@ -372,7 +374,9 @@ package struct LoggedError: Sendable {
       let family = ErrorHeuristics.Family(of: innermost)
       if isWrapper, family != .other { parts.append(AdvicePlaceholder.fill(family.words)) }
     }
-    parts.append(usualCause)
+    // The short answer cuts the text, so what the line shows comes first, unless it would leave no room for the cause.
+    let isLong = placeholders[LoggedErrorFields.innermost]?.utf8.count ?? 0 > Self.maxLeadingBytes
+    parts.insert(usualCause, at: isLong ? 0 : parts.count)
     if isRepeated, !isPasted { parts.append(ErrorWords.repeated(count: "{count}")) }
     return Bilingual(sentences: parts)
   }

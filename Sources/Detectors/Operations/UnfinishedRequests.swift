@@ -453,6 +453,8 @@ package struct UnfinishedRequests {
   // MARK: clicks that failed
 
   /// One issue per possible target of a failed, unidentified console click that is still online.
+  ///
+  /// Once one of them has gone, it may have been the target, so the task names only the service.
   private mutating func failedClick(_ index: Int, _ retries: ClickRetries) -> [UnresolvedIssue] {
     let click = results[index].operation
     guard let span = click.span else { return [] }
@@ -463,7 +465,8 @@ package struct UnfinishedRequests {
       return unnamed.isRetried && service.isNone ? [] : [unnamed]
     }
     var left: [UnresolvedIssue] = []
-    for candidate in click.candidates where candidate.kind == .offline {
+    let targets = click.candidates.filter { $0.kind == .offline }
+    for candidate in targets {
       var meant = click
       (meant.kind, meant.service, meant.instance) = (.offline, service, candidate.instance)
       meant.client = candidate.instance.isNone ? candidate.client : .none
@@ -472,9 +475,8 @@ package struct UnfinishedRequests {
       let shown = listings.of(meant).filter { $0.isShown == true }
       if !shown.isEmpty { left.append(UnresolvedIssue(.unnamed, of: meant, shown, since: nil)) }
     }
-    guard unnamed.isRetried || left.count <= UnfinishedRequests.maxCandidates else {
-      return [unnamed]
-    }
+    let namesAll = left.count == targets.count && left.count <= UnfinishedRequests.maxCandidates
+    guard unnamed.isRetried || namesAll || left.isEmpty else { return [unnamed] }
     let candidates = left.map(\.subject)
     for index in left.indices {
       left[index].candidates = unnamed.isRetried ? [] : candidates

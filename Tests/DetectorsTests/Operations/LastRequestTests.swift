@@ -78,7 +78,8 @@ struct LastRequestTests {
     let verdicts = scene.judged(to: 500)
     let requests = UnfinishedRequests(verdicts.operationResults, verdicts.clusterState)
     let counts = [requests.open, requests.retried].map { $0.count { $0.reason == .unnamed } }
-    #expect(counts == (retry == 100 ? [0, 2] : [2, 0]))
+    #expect(counts == (retry == 100 ? [0, 2] : [1, 0]))
+    #expect(requests.open.allSatisfy { $0.reason != .unnamed || $0.candidates.isEmpty })
   }
 
   @Test("A click is judged by the instances that were there when it began")
