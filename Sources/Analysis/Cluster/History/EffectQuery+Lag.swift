@@ -13,6 +13,10 @@ extension EffectQuery {
         judge(&effects[index], on: index, after: downtime)
         continue
       }
+      if effects[index].reason == .secondCopy, let again = relisting(on: index, after: due) {
+        effects[index] = heldTwice(on: index, effects[index].node, in: again, from: again.from)
+        continue
+      }
       switch effects[index].state {
       case .unchanged: continue
       case .applied:
@@ -42,10 +46,25 @@ extension EffectQuery {
       }
       return
     }
-    effect = OperationEffect(effect.node, .notApplied, .stillShown)
+    effect = heldTwice(on: index, effect.node, in: step, from: back)
+  }
+
+  /// The step in which a node that had removed the instance loads the provider's old connection from a peer.
+  private func relisting(on index: Int, after moment: Instant) -> ListingStep? {
+    let track = history.tracks[index]
+    let next = track.steps[track.index(at: moment)...].first { $0.state != .unknown }
+    return next?.state == .online && next?.reason == .heldTwice ? next : nil
+  }
+
+  private func heldTwice(on index: Int, _ node: NodeID, in step: ListingStep, from start: Instant)
+    -> OperationEffect
+  {
+    var effect = OperationEffect(node, .notApplied, .stillShown)
     effect.evidence = step.evidence
     effect.lag = OperationEffect.Lag(
-      until: track.listingEnd(after: back)?.from, isCertain: true, reconnectedAt: reconnectedAt)
+      until: history.tracks[index].listingEnd(after: start)?.from, isCertain: true,
+      reconnectedAt: reconnectedAt)
+    return effect
   }
 
   /// When the connection that the operation removed was made; the time of the operation if that is unknown.
