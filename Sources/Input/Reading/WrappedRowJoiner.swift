@@ -28,7 +28,7 @@ struct WrappedRowJoiner {
     }
     guard let width = rows.map(\.count).max(), width >= 60 else { return nil }
     let broken = zip(rows, rows.dropFirst()).count {
-      $0.count == width && LogLineKind.begins($0) && isContinuation($1)
+      $0.count == width && isContinuation($1) && LogLineKind.begins($0)
     }
     return broken >= ([80, 100, 120].contains(width) ? 1 : 3) ? width : nil
   }

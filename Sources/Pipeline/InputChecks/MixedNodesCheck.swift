@@ -26,6 +26,8 @@ struct MixedNodesCheck {
 
   private static let windowMs: Int64 = 5_000
   private static let minimumRepeats = 5
+  /// The busy logs that have none of the compared lines.
+  private static let quietKinds: [LogKind] = [.access, .namingPush, .namingDistro]
 
   private(set) var isMixed = false
   /// The number of records still to be checked.
@@ -47,7 +49,9 @@ struct MixedNodesCheck {
   private var repeatedClients: Set<UInt64> = []
 
   mutating func observe(_ batch: borrowing RecordBatch, of kind: LogKind) {
-    guard !isMixed, remainingRecords > 0, kind.isServerLog, kind != .access else { return }
+    guard !isMixed, remainingRecords > 0, kind.isServerLog, !Self.quietKinds.contains(kind) else {
+      return
+    }
     let buffer = batch.buffer.span
     for record in batch.records
     where record.timestamp != Record.noTimestamp && !SyntheticTime.isOrder(record.timestamp) {

@@ -33,10 +33,14 @@ struct TimestampCheck {
         start = Int(record.message.end) + 1
       }
       while start < end, remainingLines > 0 {
+        // Nacos ends most records with an empty line.
+        if batch.buffer[start] == 0x0A {
+          start += 1
+          continue
+        }
         let lineEnd = batch.buffer[start..<end].firstIndex(of: 0x0A) ?? end
         let line = batch.buffer[start..<lineEnd]
         start = lineEnd + 1
-        guard !line.isEmpty else { continue }
         remainingLines -= 1
         if line.first != 0x09, Self.timestamp.match(line) != nil { unread += 1 }
       }

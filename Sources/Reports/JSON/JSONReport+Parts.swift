@@ -76,7 +76,7 @@ extension JSONWriter {
 
   private mutating func effect(_ effect: Report.NodeEffect) {
     member("node", effect.node)
-    member("state", effect.state)
+    member("state", effect.state.rawValue)
     member("interval", effect.interval)
     object("delayMs", effect.delayMs) { json, delay in
       json.member("low", delay.low)
@@ -96,8 +96,8 @@ extension JSONWriter {
   }
 
   private mutating func cause(_ cause: Report.Cause) {
-    member("cause", cause.cause)
-    member("verdict", cause.verdict)
+    member("cause", cause.cause.rawValue)
+    member("verdict", cause.verdict.rawValue)
     member("because", repeated: cause.because)
     member("evidence", cause.evidence)
   }
@@ -221,7 +221,7 @@ extension JSONWriter {
     member("to", at: stretch.to)
     member("state", stretch.state.word)
     member("certain", !stretch.evidence.isEmpty)
-    member("reason", stretch.reason)
+    member("reason", repeated: stretch.reason)
     member("evidence", stretch.evidence)
   }
 

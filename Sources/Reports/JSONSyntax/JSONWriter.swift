@@ -187,6 +187,16 @@ extension JSONWriter {
     if let value { number(value) } else { null() }
   }
 
+  // Other files cannot specialise the generic form, which is ten times as slow.
+  package mutating func member(_ name: String, _ value: Int?) {
+    member(name, value.map { Int64($0) })
+  }
+
+  package mutating func member(_ name: String, _ value: Int64?) {
+    key(name)
+    if let value { literal(String(value)) } else { null() }
+  }
+
   mutating func member(_ name: String, _ value: Double?) {
     key(name)
     if let value { number(value) } else { null() }
@@ -218,7 +228,12 @@ extension JSONWriter {
 
   /// Writes a time, given in ms since the epoch, in RFC 3339 format.
   mutating func member(_ name: String, at moment: Int64?) {
-    member(name, moment.flatMap { TimeFormatter.rfc3339($0) })
+    key(name)
+    guard let moment, TimeFormatter.years.contains(moment) else { return null() }
+    separate()
+    bytes.append(UInt8(ascii: "\""))
+    RFC3339.append(moment, to: &bytes)
+    bytes.append(UInt8(ascii: "\""))
   }
 
   /// Writes a redacted text, or one of the tool's own, as an object with `en` and `zh`.

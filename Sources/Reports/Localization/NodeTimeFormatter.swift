@@ -114,10 +114,12 @@ struct NodeTimeFormatter: Sendable {
 
 /// Formats times given in milliseconds since the epoch.
 package enum TimeFormatter {
+  /// The years 1 to 9999, in ms since the epoch.
+  static let years: Range<Int64> = -62_135_596_800_000..<253_402_300_800_000
+
   /// Formats a time as `2026-11-22T22:09:39.767Z`; nil outside the years 1–9999 that RFC 3339 covers.
   static func rfc3339(_ milliseconds: Int64) -> String? {
-    let years: Range<Int64> = -62_135_596_800_000..<253_402_300_800_000
-    return years.contains(milliseconds) ? RFC3339.text(milliseconds) : nil
+    years.contains(milliseconds) ? RFC3339.text(milliseconds) : nil
   }
 
   /// Formats a time as `2026-11-22 22:09:39.767` at the given UTC offset, or `–` outside the years 1–9999.

@@ -23,10 +23,14 @@ package struct ConsumerNamespaces {
   private var forgotten: [NodeID: (own: String?, choices: [ServiceID: Choice]?)] = [:]
 
   /// Records that a server logged a service, and a provider of it at `host` unless that is none.
+  @inline(__always)
   mutating func recordServed(_ service: ServiceID, at host: NameID) {
     guard !service.isNone else { return }
-    served.insert(service)
-    guard !host.isNone else { return }
+    if !served.contains(service) { served.insert(service) }
+    if !host.isNone { recordProvider(of: service, at: host) }
+  }
+
+  private mutating func recordProvider(of service: ServiceID, at host: NameID) {
     if hostCapacity.hasRoom(count: hosts.count) {
       hosts.set(service.key(with: host), 1)
     } else if !wasServed(service, at: host) {

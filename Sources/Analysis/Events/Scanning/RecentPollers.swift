@@ -7,18 +7,22 @@ package struct RecentPollers {
   /// The longest time between two picked requests of a host that keeps asking, apart from its own interval, in ms.
   package static let intervalMs: Int64 = 60_000
 
-  /// The requests of each host in the current minute, counted up to two.
-  private var hosts = IntegerHashTable<UInt8>()
-  private var minute = Int64.min
+  private static let slotCount = 1 << 14
 
+  /// By the hash of a host and a minute: its upper bits, and in the lowest whether a request was picked.
+  ///
+  /// A host that loses its slot to another asks again within seconds.
+  private var slots: [UInt32] = []
+
+  @inline(__always)
   mutating func picks(_ host: ByteRange, at timestamp: Int64, in buffer: Span<UInt8>) -> Bool {
-    if timestamp / Self.intervalMs > minute {
-      minute = timestamp / Self.intervalMs
-      hosts.removeAll()
-    }
-    let key = Interner.hash(buffer.extracting(Int(host.start)..<Int(host.end)))
-    let count = hosts.find(key)
-    if count < 2 { hosts.set(key, count + 1) }
-    return count == 1
+    if slots.isEmpty { slots = Array(repeating: 0, count: Self.slotCount) }
+    let hash = Interner.hash(buffer.extracting(Int(host.start)..<Int(host.end)))
+    let minute = UInt32(truncatingIfNeeded: timestamp / Self.intervalMs)
+    let tag = (UInt32(truncatingIfNeeded: hash >> 32) &+ minute) << 1
+    let slot = Int(truncatingIfNeeded: hash) & (Self.slotCount - 1)
+    let held = slots[slot]
+    slots[slot] = held & ~1 == tag ? tag | 1 : tag
+    return held == tag
   }
 }

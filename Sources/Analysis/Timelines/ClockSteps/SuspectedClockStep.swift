@@ -20,6 +20,11 @@ struct SuspectedClockStep: Sendable {
     var receiver = NameID.none
     var instance = InstanceID.none
     var request = EventKind.none
+
+    /// Either the client or the instance is none, and few keys differ only in the rest.
+    func hash(into hasher: inout Hasher) {
+      hasher.combine(client.rawValue ^ instance.rawValue ^ receiver.rawValue << 20)
+    }
   }
 
   /// A period in which a node sent, received or handled something.

@@ -132,11 +132,8 @@ extension Timeline {
       // A log with few lines is buffered for hours, and the period is a few minutes of it.
       for number in line.events.first..<line.events.end {
         let key = line.events.sortKey(number)
-        if number >= line.sorted, line.isOrdered, !wentBack,
-          key.utc + line.offset >= period.upperBound
-        {
-          break
-        }
+        // No buffered event is more than `wait` out of order.
+        if !wentBack, key.utc + line.offset >= period.upperBound + line.wait { break }
         guard key.isClue, period.contains(key.utc + line.offset) else { continue }
         line.events.read(number, into: &event)
         stepFinder.suspects[index].record(
