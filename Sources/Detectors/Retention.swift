@@ -1,6 +1,11 @@
 package import Analysis
 package import Primitives
 
+// Once an hour, a live run computes a `Retention` from the same `LogAssessment` that a report uses: a horizon, and
+// the older records and operations that are still open or explain something open. Reports hide the rest. The
+// detectors and the cluster state drop it a quarter of an hour later, so that no finding loses its explanation while
+// it is shown. Every detector implements `forget`. Ids are never reused, so the symbol table stays.
+
 /// The data that a long live run keeps: everything since a horizon, and older open problems with their causes.
 ///
 /// Old findings are identified by their records, and old operations by their ids. The default value keeps everything.

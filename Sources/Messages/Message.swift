@@ -1,5 +1,11 @@
 package import Primitives
 
+// A report holds no finished sentence. A `Message` is a template with typed arguments, made by a function that is
+// generated from `patterns/words`. Whatever comes from the input is an `InputText`, which no output accepts and no
+// `String` interpolates. An output's `Redactor` turns both into text, and its writer escapes that. `InputTextTests`
+// limits `unredacted` to code that parses or hashes, and `ReportFieldTests` fails on a new `String` field. The texts
+// of rules and patterns are filled by name, and checked when their file is read.
+
 /// Something to say, as a template and its arguments.
 ///
 /// An output turns it into text, in its language and redacted.

@@ -3,7 +3,7 @@ import Testing
 
 @Suite("A layer uses only the types of the layers that it is allowed to use")
 struct LayerTests {
-  /// The layers in the order of docs/contributing/ARCHITECTURE.md, each with the layers that it may use.
+  /// The layers in the order of the data flow, each with the layers that it may use.
   private static let layers = earlyLayers.map { ($0, $1) } + reportLayers
 
   private static let earlyLayers: KeyValuePairs<String, Set<String>> = [

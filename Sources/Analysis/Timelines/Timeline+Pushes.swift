@@ -1,5 +1,9 @@
 package import Primitives
 
+// Of a run of equal debug lines, only the first and last become records. The pushes of one change are matched once
+// (`PushTemplate`), and the timeline delivers the first and last of them, within the limits that the rules set in
+// `PushRepeats`.
+
 /// The limits within which further pushes of the same list add nothing to the one that was delivered.
 ///
 /// A node logs one line for each subscriber. These lines differ only in their times and their target.

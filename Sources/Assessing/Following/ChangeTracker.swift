@@ -1,5 +1,10 @@
 package import Detectors
 
+// Messages of `follow` are the differences between successive reports. `ChangeTracker` remembers what was reported,
+// and recognises it in the next report with `Matching`, which `compare` uses too. `FindingFeed` gives programs each
+// finding, and `FollowFeed` gives people and chats each operation and the changes of incidents that `IncidentTracker`
+// selects. Only a changed incident is redacted and worded.
+
 /// Something that a `ChangeTracker` recognises in successive reports: a finding, an incident or an operation.
 package protocol Trackable {
   /// Whether one item can continue several entries.

@@ -1,6 +1,11 @@
 package import Analysis
 import Primitives
 
+// A `MemberView` is what one node believes about the members and the Raft groups, from its logs, its answers or a
+// pasted list. `ClusterMembers` compares the views, and gives the member table and the faults, whose causes come from
+// the same table as those in the logs. `MemberConditions` tracks faults and risks over successive answers, because a
+// restart looks like a fault for a moment. If the logs show a problem of the same node, theirs is reported.
+
 /// The members and raft groups of a cluster as each node sees them, and the faults that follow from that.
 package struct ClusterMembers: Sendable {
   /// A state of the cluster that does not end by itself, unless a node is just starting.

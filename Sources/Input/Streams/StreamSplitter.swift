@@ -1,5 +1,8 @@
 import Primitives
 
+// Followed streams (standard input and pipes) are sorted by `StreamSplitter` into rotating temporary files, which
+// `LogFollower` tails like any others. The analysis waits while `BacklogDetector` sees old lines arriving.
+
 /// Sorts the lines of a followed stream into the logs that they came from.
 ///
 ///     ==> node1/logs/naming-push.log <==      tail names the file of the lines that follow

@@ -1,6 +1,12 @@
 import Input
 import Primitives
 
+// Applications share the run and the timeline with the servers. `WriterAssignment` gives each log a `WriterRole` and
+// a writer. Servers have the first node ids, which are fixed for a run; applications follow, and can join a live run
+// without a restart. Their events reach only `ClusterState.observeApplication` and the detectors that set
+// `observesApplications`. They never affect the servers' zones, clocks or members, the period in which servers are
+// judged, or the live watermark. `ApplicationClock` holds the zone and clock that an application's logs share.
+
 /// Decides for batch and live runs which logs are of applications, and of which.
 enum WriterAssignment {
   /// Returns the role of each log in one directory, pod or named source.

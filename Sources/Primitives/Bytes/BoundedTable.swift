@@ -1,3 +1,7 @@
+// A table that refuses entries when it is full is a `BoundedTable`, or asks a `TableCapacity`. Most hold a million
+// entries and reserve nothing. `DetectorSet.forEachTable` lists them with their rules. A refusal makes those rules
+// `notEvaluable` and the answer incomplete.
+
 /// The size limit of a table, and how often the table refused an entry.
 ///
 /// A refusal may lose a finding, so every one is reported. `BoundedTable` has a capacity; an array or a specialised hash

@@ -1,6 +1,9 @@
 import Primitives
 import Analysis
 
+// Instance lists often have no time, so they do not become events. Discovery cuts them out of the input
+// (`HTTPTranscript`), and `InstanceListMerger` applies them to the finished `ClusterStatus`.
+
 /// Merges instance lists into the state that the logs show.
 struct InstanceListMerger {
   /// The part of a list that decided a cell.

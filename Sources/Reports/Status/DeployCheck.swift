@@ -1,6 +1,13 @@
 import Analysis
 package import Primitives
 
+// `status` is the same run with a `StatusQuery`, which adds a `ClusterStatus` to the report. `StatusVerdict` holds
+// its answer. The states are the last steps of the history when the report is built, so `--until` stops the analysis
+// at that time. `DeployCheck` alone decides `--expect`: it passes only if every `DeployCheck.Condition` holds, and a
+// presumed state counts as unknown. Only such a run has a `DamageCheck` on each log, which finds lines that were not
+// understood. With `--timeout`, `WaitLoop` polls a live run, and confirms a success on the finished run, because a
+// live report lacks the newest seconds. For the same reason it reads small logs again every few seconds.
+
 /// The state that a deploy script expects of an instance.
 package struct StatusExpectation: Sendable, Equatable {
   package enum Goal: String, Sendable {

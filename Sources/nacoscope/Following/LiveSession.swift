@@ -4,6 +4,12 @@ import Input
 import Pipeline
 import Reports
 
+// Live commands (`follow`, `status --timeout`, `status --watch`) poll a `LiveSession`. `RemoteMirrors` copies each
+// remote source into a private directory, which `LogFollower` tails like any other. `MirrorProgress` keeps the
+// watermark behind the oldest copy. After 10 s without a connection the run goes on: `ClusterState.disconnectedSince`
+// marks the node, and `Analyzer` freezes the findings that its lines opened. A timeline cannot go back, so the run
+// restarts when the node's backlog is complete.
+
 /// Feeds a live run from its sources, for `follow`, `status --timeout` and `status --watch`.
 ///
 /// The caller alternates between `poll` and `wait`, and asks for a report when it needs one.

@@ -1,5 +1,15 @@
 package import Primitives
 
+// The history answers "did this node list this instance?". A `ListingTrack` has an instance's steps on one node, each
+// with a state, a certainty and a reason, and begins as unknown. `NodeListing` builds it from the node's own lines,
+// forwards and backwards. `ChangeSpread` adds what requests and other nodes imply. Effects and lags (`EffectQuery`),
+// the chart, `status` (`PresentStates`), tasks (`FinalListings`) and failed calls (`OfferChanges`) only query it.
+// Rules that need only the nodes' own lines read the replays, and a routine operation needs neither
+// (`RoutineDeparture`). `Cluster/Prior` accounts for instances that registered before the logs begin: list sizes give
+// their number, and an unnamed stand-in takes each place until a line names it. A missing push counts only on a node
+// that had a subscriber. For an offline whose instance no line names, a list is behind only if another node's leaves
+// out more at the same time.
+
 /// An instance, as far as the lines identify it.
 package struct InstanceKey: Hashable, Sendable {
   package var service: ServiceID
@@ -35,8 +45,6 @@ package struct InstanceKey: Hashable, Sendable {
 }
 
 /// Whether each node listed one instance, over time.
-///
-/// This is the one source for lags, charts, `status`, tasks and the causes of failed calls.
 package struct InstanceHistory: Sendable {
   package var key: InstanceKey
   /// One track per server, in node order.

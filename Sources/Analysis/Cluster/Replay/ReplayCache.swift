@@ -1,5 +1,9 @@
 import Primitives
 
+// Replays turn a node's retained lines about a service into the changes that the history reads. A query continues the
+// view's last replay, unless a later line could change how an earlier one reads. No step may visit all clients of a
+// service, which grow with the logs: copies share their tables, and clients are found by host.
+
 /// Stores the latest replay of recently queried views, so that the next query applies only the new observations.
 ///
 /// A stored replay is dropped whenever a replay from the base state could give another result.
