@@ -285,6 +285,10 @@ patterns:
     samples:
       - line: '[dump-exception] save disk error. app.yml+DEFAULT_GROUP, value'
         fields: {name: 'app.yml+DEFAULT_GROUP'}
+      - line: '[dump-beta-exception] save disk error. app.yml+DEFAULT_GROUP, value'
+        fields: {name: 'app.yml+DEFAULT_GROUP'}
+      - line: '[dump-tag-exception] save disk error. app.yml+DEFAULT_GROUP, value'
+        fields: {name: 'app.yml+DEFAULT_GROUP'}
       - line: '[dump-gray-exception] save disk error. shop.yaml+shop'
         fields: {name: 'shop.yaml+shop'}
   - id: config.write-lock-failed
