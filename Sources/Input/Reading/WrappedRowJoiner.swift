@@ -26,7 +26,8 @@ struct WrappedRowJoiner {
       rows.append(row)
       rest = rest[(end + 1)...]
     }
-    guard let width = rows.map(\.count).max(), width >= 60 else { return nil }
+    // The compiler does not inline a key path to the `count` of a slice.
+    guard let width = rows.map({ $0.count }).max(), width >= 60 else { return nil }
     let broken = zip(rows, rows.dropFirst()).count {
       $0.count == width && isContinuation($1) && LogLineKind.begins($0)
     }
