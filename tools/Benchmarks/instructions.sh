@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
 # Instructions per byte of a whole analysis, counted by callgrind over a fixed corpus: a figure without noise.
 #
-#   tools/Benchmarks/instructions.sh [CORPUS…]           prints it, by default for every corpus
-#   tools/Benchmarks/instructions.sh --gate [CORPUS…]    fails when it is over 5 % above tools/Benchmarks/instructions.threshold, or has no threshold
+#   tools/Benchmarks/instructions.sh [CORPUS…]    prints it, by default for every corpus; tools/release/check-instructions reads the output
 #
 #   2.5.1    two hours of deployments: pushes and operations
 #   3.0.3    half an hour: skipped debug lines and hidden writes
@@ -15,11 +14,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
-gate=
-kinds=()
-for word in "$@"; do
-  if [ "$word" = --gate ]; then gate=$word; else kinds+=("$word"); fi
-done
+kinds=("$@")
 [ ${#kinds[@]} -gt 0 ] || kinds=(2.5.1 3.0.3 faults quiet busy)
 
 tool=${TOOL:-.build/release/nacoscope}
@@ -59,12 +54,10 @@ for kind in "${kinds[@]}"; do
   bytes=$(find "$work/corpus" -type f -printf '%s\n' | awk '{ sum += $1 } END { print sum }')
   threshold=$(awk -v name="$kind" '$1 == name { print $2 }' tools/Benchmarks/instructions.threshold)
   rm -rf "$work/corpus" "$work/start"
-  awk -v k="$kind" -v s="$start" -v w="$whole" -v b="$bytes" -v t="$threshold" -v gate="$gate" 'BEGIN {
+  awk -v k="$kind" -v s="$start" -v w="$whole" -v b="$bytes" -v t="$threshold" 'BEGIN {
     per = (w - s) / b
-    printf "%s: %.2f instructions per byte over %.1f MB (threshold %s), start-up %.0f million\n", k, per, b / 1e6, (t == "" ? "missing" : t), s / 1e6
+    printf "%s: %.2f instructions per byte over %.1f MB (last release %s), start-up %.0f million\n", k, per, b / 1e6, (t == "" ? "missing" : t), s / 1e6
     if (per <= 0) { print "nothing was counted"; exit 1 }
-    if (gate == "--gate" && t == "") { print "add " k " to tools/Benchmarks/instructions.threshold"; exit 1 }
-    if (gate == "--gate" && per > t * 1.05) { print "more than 5 % above the threshold"; exit 1 }
   }' || status=1
 done
 exit "$status"
