@@ -2,20 +2,22 @@
 # make test      run all tests
 # make test-fast run all tests except the slow end-to-end ones
 # make score     compare the answers of the optimised program with what real clusters did
+# make score-fast   the same with the quick build, for the suites that take seconds
 # make install   build the optimised program and install it, stripped, under PREFIX (/usr/local); undo with make uninstall
 # make static    build a program that needs no libraries: .build/static/release/nacoscope
 # make deb       package the static program for Debian, in dist/
 # make release   run the tests and write all release files to dist/
-# make patterns format lint build compat bench check-kubernetes clean   see docs/contributing/CONTRIBUTING.md
+# make patterns format lint quick build compat bench check-kubernetes clean   see docs/contributing/CONTRIBUTING.md
 #
 # Targets that build first install the missing packages of tools/dependencies.txt.
 
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := report
-.PHONY: report build dependencies test test-fast install uninstall static deb release patterns format lint compat bench score check-kubernetes clean
+.PHONY: report quick build dependencies test test-fast install uninstall static deb release patterns format lint compat bench score score-fast check-kubernetes clean
 
 tool := .build/release/nacoscope
+quick := .build/quick/release/nacoscope
 static := .build/static/release/nacoscope
 export PREFIX ?= /usr/local
 export DESTDIR
@@ -28,6 +30,9 @@ report: dependencies
 	@[ -x $(tool) ] && [ -z "$$(find Sources patterns Package.swift -newer $(tool) -print -quit)" ] \
 	  || { tools/build/swift-debug build --product nacoscope >&2 && install -D .build/debug/nacoscope $(tool); }
 	@$(tool) $(example) --fail-on never
+
+quick: dependencies
+	@tools/build/swift-quick build --product nacoscope >&2
 
 build: dependencies
 	@tools/build/build-release >&2
@@ -48,7 +53,7 @@ deb: static
 	@tools/release/make-deb $(static) .build/static/notices dist
 
 release: test static
-	@tools/release/check-static $(static) .build/debug/nacoscope
+	@tools/release/check-static $(static) $(quick)
 	@tools/release/make-release
 
 dependencies:
@@ -62,7 +67,7 @@ test-fast: dependencies
 	@tools/check/run-tests --skip 'NacoscopeTests|ProcessTests'
 
 patterns: dependencies
-	@tools/build/swift-debug run generate-patterns
+	@tools/build/swift-quick run generate-patterns
 
 format:
 	@swift format --in-place --recursive $(sources)
@@ -81,6 +86,10 @@ bench: build
 # SUITES selects sections of Tests/accuracy/thresholds.toml.
 score: build
 	@python3 -m Tests.accuracy.scoring --tool $(tool) $(SUITES)
+
+score-fast: SUITES ?= captures genuine production soak calls short-answer field episodes
+score-fast: quick
+	@python3 -m Tests.accuracy.scoring --tool $(quick) $(SUITES)
 
 # Needs root. TOOL checks another program, CASES selects cases, and KEEP=1 keeps the cluster until Ctrl-C.
 check-kubernetes: $(if $(TOOL),,build)

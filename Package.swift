@@ -38,6 +38,16 @@ if let profilingRuntime {
   linkerFlags = ["-Xlinker", "-u__llvm_profile_runtime", profilingRuntime]
 }
 
+// NACOSCOPE_QUICK=1 is the build for development (tools/build/swift-quick). It optimises only the way from bytes to findings, and
+// the tests link the same modules. They need the shared runtime.
+let isQuick = Context.environment["NACOSCOPE_QUICK"] != nil
+if isQuick {
+  profileFlags = []
+  runtimeFlags = []
+}
+// Run-time exclusivity checks cost 9 % of an analysis, so the shipped program does not have them.
+let checkFlags = isQuick ? ["-enable-testing"] : ["-enforce-exclusivity=unchecked"]
+
 let settings: [SwiftSetting] = [
   .swiftLanguageMode(.v6),
   .enableUpcomingFeature("ExistentialAny"),
@@ -46,14 +56,15 @@ let settings: [SwiftSetting] = [
   .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
   .strictMemorySafety(),
   .treatAllWarnings(as: .error),
-  // Run-time exclusivity checks cost 9 % of an analysis, so only debug builds and tests have them.
-  .unsafeFlags(runtimeFlags + ["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
+  .unsafeFlags(runtimeFlags + checkFlags, .when(configuration: .release)),
 ]
 // Per-file optimisation uses all cores. Whole-module optimisation uses one, but inlines across files.
 // A later build then recompiles only the files that a change affects.
 let perFile = ["-no-whole-module-optimization", "-enable-batch-mode", "-incremental"]
+let unoptimised = perFile + ["-Onone"]
 // While a profile is recorded, optimising the modules that have none would only take time.
-let unprofiledFlags = perFile + (profilingRuntime == nil ? [] : ["-Onone"])
+let unprofiledFlags = isQuick || profilingRuntime != nil ? unoptimised : perFile
+let hotFlags = isQuick ? perFile : profileFlags
 
 func releaseSettings(_ flags: [String]) -> [SwiftSetting] {
   settings + [.unsafeFlags(flags, .when(configuration: .release))]
@@ -66,7 +77,7 @@ func module(
 }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
-  .testTarget(name: name, dependencies: dependencies, swiftSettings: settings)
+  .testTarget(name: name, dependencies: dependencies, swiftSettings: releaseSettings(unoptimised))
 }
 
 let package = Package(
@@ -86,12 +97,13 @@ let package = Package(
     .systemLibrary(name: "CJansson", pkgConfig: "jansson", providers: [.apt(["libjansson-dev"])]),
 
     // The way from bytes to findings. `Primitives` exports its function bodies, so that the others inline them.
+    // The quick build would not link with that.
     module(
       "Primitives", ["CBytes", "CPCRE2", "CYaml", "CNettle"],
-      flags: profileFlags + ["-enable-cmo-everything"]),
+      flags: isQuick ? [] : profileFlags + ["-enable-cmo-everything"]),
     // These two compile side by side: neither may import the other.
-    module("Input", ["Primitives", "CIsal", "CArchive"], flags: profileFlags),
-    module("Analysis", ["Primitives"], flags: profileFlags),
+    module("Input", ["Primitives", "CIsal", "CArchive"], flags: hotFlags),
+    module("Analysis", ["Primitives"], flags: hotFlags),
     module("Detectors", ["Primitives", "Analysis"], flags: perFile + profileFlags),
 
     // The built-in patterns. The modules above do not depend on them, so a pattern edit does not recompile those.
@@ -130,14 +142,16 @@ let package = Package(
     .executableTarget(
       name: "generate-patterns",
       dependencies: ["Primitives", "Input", "Analysis", "Detectors"],
-      path: "Sources/GeneratePatterns", swiftSettings: settings),
+      path: "Sources/GeneratePatterns", swiftSettings: releaseSettings(unoptimised)),
 
     // Hand-written event scenarios, shared by several test targets.
     .target(
       name: "Scenarios", dependencies: ["Primitives", "Analysis"],
-      path: "Tests/Scenarios", swiftSettings: settings),
-    .target(name: "ProcessSupport", path: "Tests/ProcessSupport", swiftSettings: settings),
-    .target(name: "Sweeps", path: "Tests/Sweeps", swiftSettings: settings),
+      path: "Tests/Scenarios", swiftSettings: releaseSettings(unoptimised)),
+    .target(
+      name: "ProcessSupport", path: "Tests/ProcessSupport",
+      swiftSettings: releaseSettings(unoptimised)),
+    .target(name: "Sweeps", path: "Tests/Sweeps", swiftSettings: releaseSettings(unoptimised)),
 
     tests("ArchitectureTests", []),
     tests("BytesTests", ["Primitives"]),

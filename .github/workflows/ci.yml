@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  # For a release.
+  workflow_call:
 
 permissions:
   contents: read
@@ -31,10 +33,17 @@ jobs:
       - uses: azure/setup-helm@v4
         with:
           version: v4.2.0
-      - run: .ci/run
+      - run: .ci/run ${{ github.event_name != 'pull_request' && '--full' || '' }}
+      - name: Compare the instruction counts with the previous release
+        if: github.ref_type == 'tag'
+        run: tools/release/check-instructions <(tools/Benchmarks/instructions.sh)
+        shell: bash
+        env:
+          TOOL: .build/optimised/release/nacoscope
 
   # A second optimised build does not fit into the deadline of .ci/run.
   static:
+    if: github.event_name != 'pull_request'
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container: swift:6.3.1-bookworm

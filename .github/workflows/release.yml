@@ -10,6 +10,10 @@ permissions:
   contents: read
 
 jobs:
+  gates:
+    if: github.event_name == 'push'
+    uses: ./.github/workflows/ci.yml
+
   build:
     name: build (${{ matrix.architecture }})
     if: github.event_name == 'push'
@@ -50,7 +54,7 @@ jobs:
 
   # A separate job, so that the build has no write access.
   draft:
-    needs: build
+    needs: [gates, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
