@@ -59,6 +59,7 @@ extension Assessment {
         !isConfirmed(one) && !blocking.contains(one.id) && !alone.contains(where: one.isExplained)
       }.map { .nodeProblem($0) },
       few.map { .finding($0) },
+      alone.filter { $0.matches(.providersVanished) }.map { .finding($0) },
     ]
     return [(true, toDo), (false, toCheck)].flatMap { isCertain, sources in
       sources.joined().map { Task(isCertain: isCertain, source: $0) }.grouped(by: \.group).joined()

@@ -52,6 +52,8 @@ package struct Assessment: Sendable {
   package var operations: [Operation] = []
   package var unresolvedIssues: [UnresolvedIssue] = []
   package var timelines: [Timeline] = []
+  /// In order of start time.
+  package var wrongListings: [WrongListing] = []
   package var consumers: [Consumer] = []
 
   package init(_ scope: Scope) { self.scope = scope }

@@ -38,6 +38,8 @@ package struct Finding: Sendable {
   package var logged: LoggedError?
   /// The calls and their causes, for a `failed-calls` finding.
   package var calls: FailedCalls?
+  /// The first row of a `wrong-listing` finding.
+  var listing: WrongListing?
   /// The Nacos versions in use and their nodes, oldest version first.
   package var releases: [Release] = []
   /// The channel that carried the operation which the finding is about; nil for other findings.

@@ -43,6 +43,7 @@ package enum Rule: String, CaseIterable, Sendable {
   case ownerConflict = "owner-conflict"
   case ownerMoved = "owner-moved"
   case peersRefuse = "peers-refuse"
+  case providersVanished = "providers-vanished"
   case pushFailed = "push-failed"
   case pushSlow = "push-slow"
   case raftDataEmpty = "raft-data-empty"
@@ -66,6 +67,7 @@ package enum Rule: String, CaseIterable, Sendable {
   case upgradeUnfinished = "upgrade-unfinished"
   case verifyLoop = "verify-loop"
   case writeNotForwarded = "write-not-forwarded"
+  case wrongListing = "wrong-listing"
   case zoneMixed = "zone-mixed"
 
   /// The rule's detector, severities, limits and texts.
@@ -109,6 +111,7 @@ package enum Rule: String, CaseIterable, Sendable {
     case .ownerConflict: .ownerConflict
     case .ownerMoved: .ownerMoved
     case .peersRefuse: .peersRefuse
+    case .providersVanished: .providersVanished
     case .pushFailed: .pushFailed
     case .pushSlow: .pushSlow
     case .raftDataEmpty: .raftDataEmpty
@@ -132,6 +135,7 @@ package enum Rule: String, CaseIterable, Sendable {
     case .upgradeUnfinished: .upgradeUnfinished
     case .verifyLoop: .verifyLoop
     case .writeNotForwarded: .writeNotForwarded
+    case .wrongListing: .wrongListing
     case .zoneMixed: .zoneMixed
     }
   }
@@ -155,6 +159,7 @@ package enum RuleVariant: String, Sendable {
   case `check` = "check"
   case `client` = "client"
   case `cluster` = "cluster"
+  case `connection` = "connection"
   case `console` = "console"
   case `copy` = "copy"
   case `cut` = "cut"
@@ -165,6 +170,7 @@ package enum RuleVariant: String, Sendable {
   case `differing` = "differing"
   case `disconnected` = "disconnected"
   case `distro` = "distro"
+  case `dropped` = "dropped"
   case `end` = "end"
   case `ephemeral` = "ephemeral"
   case `failed` = "failed"

@@ -701,6 +701,17 @@ falsePositives: [
 Bilingual("A scanner or a script that runs on the host of a node is refused in the same way.", "在某节点主机上运行的扫描程序或脚本也会以同样方式被拒绝。"),],
 limits: [:],
 references: ["https://github.com/alibaba/nacos/issues/5253"])
+    case .providersVanished: RuleTexts(
+summary: Bilingual("Providers lost their node in a fault, and never came back", "服务提供者在故障中与节点失联，此后再未出现"),
+variants: [""],
+words: ["": RuleWords(
+title: Bilingual("Instances that vanished in a fault and never came back ({instances}): {detail}", "有 {instances} 个实例在故障中消失，此后再未出现：{detail}"),
+text: Bilingual("Their connections or heartbeats ended when a node failed. The logs cannot tell whether they were stopped, or still run and reach no node.", "节点故障时，它们的连接或心跳随之中断。仅凭日志无法判断它们是已被停止，还是仍在运行却连不上任何节点。"),
+advice: [Bilingual("Check whether they still run. If so, correct their Nacos addresses and restart them.", "请检查它们是否仍在运行；如果是，请更正其 Nacos 地址并重启。")]),],
+falsePositives: [
+Bilingual("A deployment may have stopped them during the fault.", "它们可能恰好在故障期间因发布而被停止。"),],
+limits: [:],
+references: [])
     case .pushFailed: RuleTexts(
 summary: Bilingual("A node cannot push changes to a subscriber", "节点无法把变更推送给订阅者"),
 variants: ["", "udp", "loopback"],
@@ -1120,6 +1131,29 @@ falsePositives: [
 Bilingual("Nacos 3.2.2 and later forward v3 writes. If the logs show neither the version nor a forwarded copy, these writes are still reported, although nothing is wrong.", "从 3.2.2 起 Nacos 会转发 v3 写请求；若既没有读到版本，也没有读到含转发请求的日志，仍会给出此发现，但此时并无问题。"),],
 limits: [:],
 references: ["https://github.com/alibaba/nacos/issues/14992"])
+    case .wrongListing: RuleTexts(
+summary: Bilingual("A node listed a dead instance, or lacked a running one", "节点列出了已停止的实例，或缺少运行中的实例"),
+variants: ["", "connection", "missing", "dropped"],
+words: ["": RuleWords(
+title: Bilingual("{subject} stayed listed on {affected} after its stop or offline", "{subject} 停止或下线后，仍留在 {affected} 的列表中"),
+text: Bilingual("Consumers of {affected} could get it for up to {lastedMs}.", "连接到 {affected} 的消费者仍可能拿到该实例，最长持续 {lastedMs}。"),
+advice: [Bilingual("Check that the nodes reach each other. If it is still listed, take it offline.", "请检查各节点之间是否互通；如果它仍在列表中，请将其下线。")]),
+"connection": RuleWords(
+title: Bilingual("{subject} stopped, but its old connection kept it listed on {affected}", "{subject} 已停止，但旧连接使它仍留在 {affected} 的列表中"),
+text: Bilingual("Its provider had reconnected when a node failed, and Nacos keeps the copies of the old connection for three minutes. Consumers could get the dead instance for up to {lastedMs}.", "节点故障时该服务提供者重新建立了连接，而 Nacos 会把旧连接的副本保留三分钟。消费者仍可能拿到这个已停止的实例，最长持续 {lastedMs}。"),
+advice: [Bilingual("Take it offline, or wait until three minutes after the last node came back. Stop no providers until then.", "请将其下线，或等到最后一个节点恢复三分钟之后。在此之前不要停止服务提供者。")]),
+"dropped": RuleWords(
+title: Bilingual("{subject} was running, but {affected} dropped it", "{subject} 仍在运行，却被 {affected} 移除"),
+text: Bilingual("It kept sending heartbeats, or was back as soon as it could connect. Consumers of {affected} could not call it for up to {lastedMs}.", "它一直在发送心跳，或在连接恢复后立即重新注册。连接到 {affected} 的消费者无法调用它，最长持续 {lastedMs}。"),
+advice: [Bilingual("Check that its provider reaches the nodes, and that they reach each other.", "请检查该服务提供者能否访问各节点，以及节点之间是否互通。")]),
+"missing": RuleWords(
+title: Bilingual("{subject} was running, but missing on {affected}", "{subject} 正在运行，却不在 {affected} 的列表中"),
+text: Bilingual("Its registration did not reach {affected}, whose consumers could not call it for up to {lastedMs}.", "它的注册信息没有同步到 {affected}，连接到那里的消费者无法调用它，最长持续 {lastedMs}。"),
+advice: [Bilingual("Check that the other nodes reach {affected}, and read their protocol-distro.log.", "请检查其他节点能否访问 {affected}，并查看这些节点的 protocol-distro.log。")]),],
+falsePositives: [
+Bilingual("naming-server.log drops lines in bursts, and a pod that restarts at its address during a fault looks like one that reconnects.", "naming-server.log 在突发写入时会丢行；故障期间在原地址重启的 Pod 看起来与重连无异。"),],
+limits: [:],
+references: [])
     case .zoneMixed: RuleTexts(
 summary: Bilingual("The nodes write their logs in different time zones", "各节点日志的时区不一致"),
 variants: [""],

@@ -28,6 +28,8 @@ package struct RunOptions: Sendable {
   package var status: StatusQuery?
   /// Whether the report includes the number of instances of each service.
   package var countsInstances = false
+  /// The service and the instance that the report will be narrowed to.
+  package var askedNames: [String] = []
   /// Whether the caller merges the present answers of the nodes, so that stored ones are ignored.
   package var asksNodes = false
   /// The outages of the pods among the sources; they replace those stored in an archive.

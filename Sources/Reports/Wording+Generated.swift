@@ -139,7 +139,7 @@ package struct WordingFailedRequest: MessageArgument, Hashable {
 
 package struct WordingAnswer: MessageArgument, Hashable {
   package let message: Message
-  package static func `keptMany`(count: any CountedArgument, listings: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing {count} {count|instance|instances} after {count|its|their} offline or removal: {listings}.", "{nodes} 在下线或注销之后仍列出了 {count} 个实例：{listings}。"), ["count": count.message, "listings": listings.message, "nodes": nodes.message])) }
+  package static func `keptMany`(count: any CountedArgument, listings: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing {count} {count|instance|instances} after {count|its|their} offline or stop: {listings}.", "{nodes} 在下线或停止之后仍列出了 {count} 个实例：{listings}。"), ["count": count.message, "listings": listings.message, "nodes": nodes.message])) }
   package static func `alsoInServices`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The same happened to {count} more instances of {names}.", "{names} 的另外 {count} 个实例也是如此。"), ["count": count.message, "names": names.message])) }
   package static func `keptFor`(time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} for {time}", "{what} 持续 {time}"), ["time": time.message, "what": what.message])) }
   package static func `keptSoFar`(time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} for {time} so far", "{what} 至今已 {time}"), ["time": time.message, "what": what.message])) }
@@ -317,12 +317,8 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static var `listsDiffer`: Self { Self(message: Message(generated: Bilingual("The nodes have different instance lists", "各节点的实例列表不一致"))) }
   package static func `listsDifferOn`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The instance lists of {nodes} differ from those of the other nodes", "{nodes} 的实例列表与其他节点不一致"), ["nodes": nodes.message])) }
   package static func `repeated`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, {count} times", "{what}，共 {count} 次"), ["count": count.message, "what": what.message])) }
-  package static func `droppedRunning`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} running {count|instance|instances} of {names} {count|was|were} dropped", "{names} 的 {count} 个仍在运行的实例被移除"), ["count": count.message, "names": names.message])) }
   package static func `emptied`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} lost {count|its|their} last instance", "{names} 失去了最后一个实例"), ["count": count.message, "names": names.message])) }
   package static func `refilled`(time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, and had one again by {time}", "{what}，到 {time} 重新有了实例"), ["time": time.message, "what": what.message])) }
-  package static func `allReturned`(time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, and came back by {time}", "{what}，到 {time} 已恢复"), ["time": time.message, "what": what.message])) }
-  package static func `someReturned`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, of which at least {count} came back", "{what}，其中至少 {count} 个已恢复"), ["count": count.message, "what": what.message])) }
-  package static func `noneReturned`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, with no sign of a return", "{what}，未见恢复的迹象"), ["what": what.message])) }
   package static func `noHarm`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}; the logs show no effect on instances", "{what}，日志未显示有实例受到影响"), ["what": what.message])) }
   package static func `meanwhile`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Meanwhile, {what}", "其间，{what}"), ["what": what.message])) }
   package static func `hostTitle`(count: any CountedArgument, host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Host {host} left with its instances of {count} {count|service|services}", "主机 {host} 上 {count} 个服务的实例同时消失"), ["count": count.message, "host": host.message])) }
@@ -879,6 +875,7 @@ extension TimelineChart.BarStyle: MessageArgument {
     switch self {
     case .`shown`: return Message(generated: Bilingual("listed", "已列出"))
     case .`wrong`: return Message(generated: Bilingual("still listed after offline or removal", "下线或注销后仍被列出"))
+    case .`missing`: return Message(generated: Bilingual("running, but not listed", "运行中却未被列出"))
     case .`hidden`: return Message(generated: Bilingual("not listed", "未列出"))
     case .`unknown`: return Message(generated: Bilingual("not known", "未知"))
     case .`disturbed`: return Message(generated: Bilingual("node problem", "节点异常"))
@@ -1106,7 +1103,6 @@ package struct WordingImpact: MessageArgument, Hashable {
   package static func `wereEmpty`(duration: any MessageArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} had no instance online for {duration}.", "{names} 没有在线实例，持续 {duration}。"), ["duration": duration.message, "names": names.message])) }
   package static func `areEmpty`(names: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("No instance of {names} has been online since {time}.", "{names} 自 {time} 起没有在线实例。"), ["names": names.message, "time": time.message])) }
   package static func `mayBeEmpty`(names: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} had no instance online at {time}; the logs do not show for how long.", "{names} 在 {time} 没有在线实例，日志未显示持续了多久。"), ["names": names.message, "time": time.message])) }
-  package static func `removedAlive`(names: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} dropped instances that were still running: {names}.", "{nodes} 移除了仍在运行的实例：{names}。"), ["names": names.message, "nodes": nodes.message])) }
   package static func `hostLeft`(host: any MessageArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The instances of {names} on {host} did not come back.", "{names} 在 {host} 上的实例没有恢复。"), ["host": host.message, "names": names.message])) }
   package static func `noTraffic`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Running, but offline and so without calls: {names}.", "正在运行但处于下线状态、收不到调用的实例：{names}。"), ["names": names.message])) }
   package static func `noLeader`(duration: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For {duration} {nodes} knew no Raft leader, so some writes could not succeed there.", "{nodes} 找不到 Raft Leader，部分写入无法成功，持续 {duration}。"), ["duration": duration.message, "nodes": nodes.message])) }
@@ -1215,6 +1211,7 @@ package struct WordingMilestone: MessageArgument, Hashable {
   package static func `paused`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} stops responding", "{nodes} 停止响应"), ["nodes": nodes.message])) }
   package static func `pausedEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} responds again", "{nodes} 恢复响应"), ["nodes": nodes.message])) }
   package static func `down`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} stops", "{nodes} 停止运行"), ["nodes": nodes.message])) }
+  package static func `left`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} has left the cluster", "{nodes} 已退出集群"), ["nodes": nodes.message])) }
   package static func `downEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is up again", "{nodes} 重新启动完成"), ["nodes": nodes.message])) }
   package static func `slow`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} slows down", "{nodes} 开始变慢"), ["nodes": nodes.message])) }
   package static func `slowEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} runs at normal speed again", "{nodes} 恢复正常速度"), ["nodes": nodes.message])) }
@@ -1520,4 +1517,61 @@ package struct WordingTrace: MessageArgument, Hashable {
   package static func `possible`(verdict: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(" (the match with this instance is {verdict})", "（可能是该实例）"), ["verdict": verdict.message])) }
   package static func `repeated`(count: any CountedArgument, says: any MessageArgument, until: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} × until {until}: {says}", "至 {until} 共 {count} 次：{says}"), ["count": count.message, "says": says.message, "until": until.message])) }
   package static func `more`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("… {count} more", "… 还有 {count} 条"), ["count": count.message])) }
+}
+
+package struct WordingHarm: MessageArgument, Hashable {
+  package let message: Message
+  package static func `stale`(nodes: any MessageArgument, period: any MessageArgument, time: any MessageArgument, why: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Stale on {nodes} for {time} ({period}): {why}.", "在 {nodes} 上残留 {time}（{period}）：{why}。"), ["nodes": nodes.message, "period": period.message, "time": time.message, "why": why.message])) }
+  package static func `missing`(nodes: any MessageArgument, period: any MessageArgument, time: any MessageArgument, why: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Missing on {nodes} for {time} ({period}): {why}.", "在 {nodes} 上缺失 {time}（{period}）：{why}。"), ["nodes": nodes.message, "period": period.message, "time": time.message, "why": why.message])) }
+  package static var `cutShort`: Self { Self(message: Message(generated: Bilingual("Then the node stopped, or its logs show no more.", "此后节点停止，或其日志不再显示该实例的状态。"))) }
+  package static func `notShown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For some of the time, the logs do not show what {nodes} listed.", "部分时段内，日志无法显示 {nodes} 是否列出了它。"), ["nodes": nodes.message])) }
+  package static var `noEvents`: Self { Self(message: Message(generated: Bilingual("no registration or removal is in these logs", "这些日志中没有它的注册或注销记录"))) }
+  package static func `earlierListings`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("--all shows {count} earlier wrong {count|listing|listings}.", "更早还有 {count} 段列表错误，加 --all 查看。"), ["count": count.message])) }
+  package static func `moreInstances`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("--all shows {count} more {count|instance|instances}.", "另有 {count} 个实例，加 --all 查看。"), ["count": count.message])) }
+  package static func `service`(count: any CountedArgument, name: any MessageArgument, wrong: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The logs name {count} {count|instance|instances} of {name}, and show a wrong listing for {wrong}.", "日志中出现了 {name} 的 {count} 个实例，其中 {wrong} 个曾出现列表错误。"), ["count": count.message, "name": name.message, "wrong": wrong.message])) }
+  package static func `empty`(nodes: any MessageArgument, period: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Empty on {nodes} ({period}): none of them was listed.", "在 {nodes} 上为空（{period}）：这些实例均不在列表中。"), ["nodes": nodes.message, "period": period.message])) }
+  package static func `wereMissing`(count: any CountedArgument, names: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} running {count|instance|instances} {count|was|were} missing on {nodes} for {time}: {names}.", "{count} 个运行中的实例在 {nodes} 上缺失 {time}：{names}。"), ["count": count.message, "names": names.message, "nodes": nodes.message, "time": time.message])) }
+  package static func `areMissing`(count: any CountedArgument, names: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} running {count|instance|instances} {count|has|have} been missing on {nodes} for {time} so far: {names}.", "截至目前，{count} 个运行中的实例在 {nodes} 上缺失 {time}：{names}。"), ["count": count.message, "names": names.message, "nodes": nodes.message, "time": time.message])) }
+  package static func `lastEnded`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The last wrong listing of this incident ended at {time}", "本次故障的最后一处列表错误于 {time} 消除"), ["time": time.message])) }
+  package static func `listsWrong`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The nodes disagree about {count} {count|instance|instances}", "各节点对 {count} 个实例的列表不一致"), ["count": count.message])) }
+  package static func `mayBeStale`(nodes: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} may have kept listing an instance of {service}", "{nodes} 可能仍列出了 {service} 的一个实例"), ["nodes": nodes.message, "service": service.message])) }
+}
+
+package enum WordingMechanism: String, CaseIterable, Sendable { case `oldConnection`, `offlineNotReceived`, `removalNotReceived`, `registrationNotReceived`, `cameBack`, `requestFailed`, `droppedWhileAlive`, `notLoaded`, `unknown` }
+
+extension WordingMechanism: MessageArgument {
+  package var message: Message {
+    switch self {
+    case .`oldConnection`: return Message(generated: Bilingual("a copy of its old connection kept it listed", "旧连接的副本使它留在列表中"))
+    case .`offlineNotReceived`: return Message(generated: Bilingual("the change of its offline state did not arrive", "上下线状态没有同步过来"))
+    case .`removalNotReceived`: return Message(generated: Bilingual("its removal did not arrive", "注销没有同步过来"))
+    case .`registrationNotReceived`: return Message(generated: Bilingual("its registration did not arrive", "注册没有同步过来"))
+    case .`cameBack`: return Message(generated: Bilingual("it came back into the list", "它重新出现在列表中"))
+    case .`requestFailed`: return Message(generated: Bilingual("the request failed or changed nothing", "请求失败或没有生效"))
+    case .`droppedWhileAlive`: return Message(generated: Bilingual("it was dropped or called unhealthy while it ran", "它仍在运行，却被移除或被标为不健康"))
+    case .`notLoaded`: return Message(generated: Bilingual("it had not been loaded since the restart", "节点重启后尚未加载它"))
+    case .`unknown`: return Message(generated: Bilingual("the mechanism is not known", "原因不明"))
+    }
+  }
+}
+
+package enum WordingStage: String, CaseIterable, Sendable { case `running`, `registered`, `reconnecting`, `reconnected`, `vanished`, `deregistered`, `disconnected`, `silent`, `expired`, `offline`, `online`, `deleted` }
+
+extension WordingStage {
+  package func message(time: any MessageArgument) -> Message {
+    switch self {
+    case .`running`: return Message(generated: Bilingual("registered before the logs begin", "日志开始前已注册"))
+    case .`registered`: return Message(generated: Bilingual("registered at {time}", "{time} 注册"), ["time": time.message])
+    case .`reconnecting`: return Message(generated: Bilingual("lost its connection at {time}", "{time} 连接中断"), ["time": time.message])
+    case .`reconnected`: return Message(generated: Bilingual("reconnected at {time}", "{time} 重新连接"), ["time": time.message])
+    case .`vanished`: return Message(generated: Bilingual("vanished in a fault at {time}", "{time} 在故障中失联"), ["time": time.message])
+    case .`deregistered`: return Message(generated: Bilingual("deregistered at {time}", "{time} 注销"), ["time": time.message])
+    case .`disconnected`: return Message(generated: Bilingual("gone at {time} without deregistering", "{time} 未注销即断开"), ["time": time.message])
+    case .`silent`: return Message(generated: Bilingual("sent no heartbeats from {time}", "{time} 起不再发送心跳"), ["time": time.message])
+    case .`expired`: return Message(generated: Bilingual("expired at {time}", "{time} 过期"), ["time": time.message])
+    case .`offline`: return Message(generated: Bilingual("taken offline at {time}", "{time} 被下线"), ["time": time.message])
+    case .`online`: return Message(generated: Bilingual("put online at {time}", "{time} 被上线"), ["time": time.message])
+    case .`deleted`: return Message(generated: Bilingual("deleted at {time}", "{time} 被删除"), ["time": time.message])
+    }
+  }
 }

@@ -313,6 +313,7 @@ class PipelineEngine: AnalysisEngine {
     plan.listsAllCauses = options.outputs.contains { $0.kind == .reportData }
     plan.countsInstances = options.outputs.contains { $0.format == .metrics }
     plan.status = options.status?.query
+    plan.askedNames = [options.service, options.about].compactMap(\.self)
     plan.stopsAtUntil = options.status != nil
     plan.version = Nacoscope.version
     plan.patternsHash = patterns.hash

@@ -254,3 +254,52 @@ stale-read:
       advice: main
   false-positives:
     - {en: 'A script or another person may have read the page.', zh: '读取该页面的可能是脚本或其他人，而不是提出疑问的人。'}
+
+providers-vanished:
+  summary: {en: 'Providers lost their node in a fault, and never came back', zh: '服务提供者在故障中与节点失联，此后再未出现'}
+  says:
+    main:
+      title:
+        en: 'Instances that vanished in a fault and never came back ({instances}): {detail}'
+        zh: '有 {instances} 个实例在故障中消失，此后再未出现：{detail}'
+      text:
+        en: 'Their connections or heartbeats ended when a node failed. The logs cannot tell whether they were stopped, or still run and reach no node.'
+        zh: '节点故障时，它们的连接或心跳随之中断。仅凭日志无法判断它们是已被停止，还是仍在运行却连不上任何节点。'
+      advice:
+        - {en: 'Check whether they still run. If so, correct their Nacos addresses and restart them.', zh: '请检查它们是否仍在运行；如果是，请更正其 Nacos 地址并重启。'}
+  false-positives:
+    - {en: 'A deployment may have stopped them during the fault.', zh: '它们可能恰好在故障期间因发布而被停止。'}
+
+wrong-listing:
+  summary: {en: 'A node listed a dead instance, or lacked a running one', zh: '节点列出了已停止的实例，或缺少运行中的实例'}
+  says:
+    main:
+      title: {en: '{subject} stayed listed on {affected} after its stop or offline', zh: '{subject} 停止或下线后，仍留在 {affected} 的列表中'}
+      text:
+        en: 'Consumers of {affected} could get it for up to {lastedMs}.'
+        zh: '连接到 {affected} 的消费者仍可能拿到该实例，最长持续 {lastedMs}。'
+      advice:
+        - {en: 'Check that the nodes reach each other. If it is still listed, take it offline.', zh: '请检查各节点之间是否互通；如果它仍在列表中，请将其下线。'}
+    connection:
+      title: {en: '{subject} stopped, but its old connection kept it listed on {affected}', zh: '{subject} 已停止，但旧连接使它仍留在 {affected} 的列表中'}
+      text:
+        en: 'Its provider had reconnected when a node failed, and Nacos keeps the copies of the old connection for three minutes. Consumers could get the dead instance for up to {lastedMs}.'
+        zh: '节点故障时该服务提供者重新建立了连接，而 Nacos 会把旧连接的副本保留三分钟。消费者仍可能拿到这个已停止的实例，最长持续 {lastedMs}。'
+      advice:
+        - {en: 'Take it offline, or wait until three minutes after the last node came back. Stop no providers until then.', zh: '请将其下线，或等到最后一个节点恢复三分钟之后。在此之前不要停止服务提供者。'}
+    missing:
+      title: {en: '{subject} was running, but missing on {affected}', zh: '{subject} 正在运行，却不在 {affected} 的列表中'}
+      text:
+        en: 'Its registration did not reach {affected}, whose consumers could not call it for up to {lastedMs}.'
+        zh: '它的注册信息没有同步到 {affected}，连接到那里的消费者无法调用它，最长持续 {lastedMs}。'
+      advice:
+        - {en: 'Check that the other nodes reach {affected}, and read their protocol-distro.log.', zh: '请检查其他节点能否访问 {affected}，并查看这些节点的 protocol-distro.log。'}
+    dropped:
+      title: {en: '{subject} was running, but {affected} dropped it', zh: '{subject} 仍在运行，却被 {affected} 移除'}
+      text:
+        en: 'It kept sending heartbeats, or was back as soon as it could connect. Consumers of {affected} could not call it for up to {lastedMs}.'
+        zh: '它一直在发送心跳，或在连接恢复后立即重新注册。连接到 {affected} 的消费者无法调用它，最长持续 {lastedMs}。'
+      advice:
+        - {en: 'Check that its provider reaches the nodes, and that they reach each other.', zh: '请检查该服务提供者能否访问各节点，以及节点之间是否互通。'}
+  false-positives:
+    - {en: 'naming-server.log drops lines in bursts, and a pod that restarts at its address during a fault looks like one that reconnects.', zh: 'naming-server.log 在突发写入时会丢行；故障期间在原地址重启的 Pod 看起来与重连无异。'}

@@ -128,8 +128,8 @@ WordingFailedRequest:
 # The short answer.
 WordingAnswer:
   keptMany:
-    en: '{nodes} kept listing {count} {count|instance|instances} after {count|its|their} offline or removal: {listings}.'
-    zh: '{nodes} 在下线或注销之后仍列出了 {count} 个实例：{listings}。'
+    en: '{nodes} kept listing {count} {count|instance|instances} after {count|its|their} offline or stop: {listings}.'
+    zh: '{nodes} 在下线或停止之后仍列出了 {count} 个实例：{listings}。'
   alsoInServices: {en: 'The same happened to {count} more instances of {names}.', zh: '{names} 的另外 {count} 个实例也是如此。'}
   keptFor: {en: '{what} for {time}', zh: '{what} 持续 {time}'}
   keptSoFar: {en: '{what} for {time} so far', zh: '{what} 至今已 {time}'}
@@ -328,12 +328,8 @@ WordingSummary:
   listsDiffer: {en: 'The nodes have different instance lists', zh: '各节点的实例列表不一致'}
   listsDifferOn: {en: 'The instance lists of {nodes} differ from those of the other nodes', zh: '{nodes} 的实例列表与其他节点不一致'}
   repeated: {en: '{what}, {count} times', zh: '{what}，共 {count} 次'}
-  droppedRunning: {en: '{count} running {count|instance|instances} of {names} {count|was|were} dropped', zh: '{names} 的 {count} 个仍在运行的实例被移除'}
   emptied: {en: '{names} lost {count|its|their} last instance', zh: '{names} 失去了最后一个实例'}
   refilled: {en: '{what}, and had one again by {time}', zh: '{what}，到 {time} 重新有了实例'}
-  allReturned: {en: '{what}, and came back by {time}', zh: '{what}，到 {time} 已恢复'}
-  someReturned: {en: '{what}, of which at least {count} came back', zh: '{what}，其中至少 {count} 个已恢复'}
-  noneReturned: {en: '{what}, with no sign of a return', zh: '{what}，未见恢复的迹象'}
   noHarm: {en: '{what}; the logs show no effect on instances', zh: '{what}，日志未显示有实例受到影响'}
   meanwhile: {en: 'Meanwhile, {what}', zh: '其间，{what}'}
   # A host left, or a service is empty.
@@ -996,6 +992,7 @@ Report.Timeline.State:
 TimelineChart.BarStyle:
   shown: {en: 'listed', zh: '已列出'}
   wrong: {en: 'still listed after offline or removal', zh: '下线或注销后仍被列出'}
+  missing: {en: 'running, but not listed', zh: '运行中却未被列出'}
   hidden: {en: 'not listed', zh: '未列出'}
   unknown: {en: 'not known', zh: '未知'}
   disturbed: {en: 'node problem', zh: '节点异常'}
@@ -1211,7 +1208,6 @@ WordingImpact:
   wereEmpty: {en: '{names} had no instance online for {duration}.', zh: '{names} 没有在线实例，持续 {duration}。'}
   areEmpty: {en: 'No instance of {names} has been online since {time}.', zh: '{names} 自 {time} 起没有在线实例。'}
   mayBeEmpty: {en: '{names} had no instance online at {time}; the logs do not show for how long.', zh: '{names} 在 {time} 没有在线实例，日志未显示持续了多久。'}
-  removedAlive: {en: '{nodes} dropped instances that were still running: {names}.', zh: '{nodes} 移除了仍在运行的实例：{names}。'}
   hostLeft: {en: 'The instances of {names} on {host} did not come back.', zh: '{names} 在 {host} 上的实例没有恢复。'}
   noTraffic: {en: 'Running, but offline and so without calls: {names}.', zh: '正在运行但处于下线状态、收不到调用的实例：{names}。'}
   noLeader: {en: 'For {duration} {nodes} knew no Raft leader, so some writes could not succeed there.', zh: '{nodes} 找不到 Raft Leader，部分写入无法成功，持续 {duration}。'}
@@ -1405,6 +1401,7 @@ WordingMilestone:
   paused: {en: '{nodes} stops responding', zh: '{nodes} 停止响应'}
   pausedEnds: {en: '{nodes} responds again', zh: '{nodes} 恢复响应'}
   down: {en: '{nodes} stops', zh: '{nodes} 停止运行'}
+  left: {en: '{nodes} has left the cluster', zh: '{nodes} 已退出集群'}
   downEnds: {en: '{nodes} is up again', zh: '{nodes} 重新启动完成'}
   slow: {en: '{nodes} slows down', zh: '{nodes} 开始变慢'}
   slowEnds: {en: '{nodes} runs at normal speed again', zh: '{nodes} 恢复正常速度'}
@@ -1684,3 +1681,52 @@ WordingTrace:
   possible: {en: ' (the match with this instance is {verdict})', zh: '（可能是该实例）'}
   repeated: {en: '{count} × until {until}: {says}', zh: '至 {until} 共 {count} 次：{says}'}
   more: {en: '… {count} more', zh: '… 还有 {count} 条'}
+
+# Wrong listings.
+WordingHarm:
+  stale: {en: 'Stale on {nodes} for {time} ({period}): {why}.', zh: '在 {nodes} 上残留 {time}（{period}）：{why}。'}
+  missing: {en: 'Missing on {nodes} for {time} ({period}): {why}.', zh: '在 {nodes} 上缺失 {time}（{period}）：{why}。'}
+  cutShort: {en: 'Then the node stopped, or its logs show no more.', zh: '此后节点停止，或其日志不再显示该实例的状态。'}
+  notShown: {en: 'For some of the time, the logs do not show what {nodes} listed.', zh: '部分时段内，日志无法显示 {nodes} 是否列出了它。'}
+  noEvents: {en: 'no registration or removal is in these logs', zh: '这些日志中没有它的注册或注销记录'}
+  earlierListings: {en: '--all shows {count} earlier wrong {count|listing|listings}.', zh: '更早还有 {count} 段列表错误，加 --all 查看。'}
+  moreInstances: {en: '--all shows {count} more {count|instance|instances}.', zh: '另有 {count} 个实例，加 --all 查看。'}
+  service:
+    en: 'The logs name {count} {count|instance|instances} of {name}, and show a wrong listing for {wrong}.'
+    zh: '日志中出现了 {name} 的 {count} 个实例，其中 {wrong} 个曾出现列表错误。'
+  empty: {en: 'Empty on {nodes} ({period}): none of them was listed.', zh: '在 {nodes} 上为空（{period}）：这些实例均不在列表中。'}
+  wereMissing:
+    en: '{count} running {count|instance|instances} {count|was|were} missing on {nodes} for {time}: {names}.'
+    zh: '{count} 个运行中的实例在 {nodes} 上缺失 {time}：{names}。'
+  areMissing:
+    en: '{count} running {count|instance|instances} {count|has|have} been missing on {nodes} for {time} so far: {names}.'
+    zh: '截至目前，{count} 个运行中的实例在 {nodes} 上缺失 {time}：{names}。'
+  lastEnded: {en: 'The last wrong listing of this incident ended at {time}', zh: '本次故障的最后一处列表错误于 {time} 消除'}
+  listsWrong: {en: 'The nodes disagree about {count} {count|instance|instances}', zh: '各节点对 {count} 个实例的列表不一致'}
+  mayBeStale: {en: '{nodes} may have kept listing an instance of {service}', zh: '{nodes} 可能仍列出了 {service} 的一个实例'}
+
+WordingMechanism:
+  oldConnection: {en: 'a copy of its old connection kept it listed', zh: '旧连接的副本使它留在列表中'}
+  offlineNotReceived: {en: 'the change of its offline state did not arrive', zh: '上下线状态没有同步过来'}
+  removalNotReceived: {en: 'its removal did not arrive', zh: '注销没有同步过来'}
+  registrationNotReceived: {en: 'its registration did not arrive', zh: '注册没有同步过来'}
+  cameBack: {en: 'it came back into the list', zh: '它重新出现在列表中'}
+  requestFailed: {en: 'the request failed or changed nothing', zh: '请求失败或没有生效'}
+  droppedWhileAlive: {en: 'it was dropped or called unhealthy while it ran', zh: '它仍在运行，却被移除或被标为不健康'}
+  notLoaded: {en: 'it had not been loaded since the restart', zh: '节点重启后尚未加载它'}
+  unknown: {en: 'the mechanism is not known', zh: '原因不明'}
+
+# The life of an instance, by `ProviderLife.Stage.Kind`.
+enum WordingStage:
+  running: {en: 'registered before the logs begin', zh: '日志开始前已注册'}
+  registered: {en: 'registered at {time}', zh: '{time} 注册'}
+  reconnecting: {en: 'lost its connection at {time}', zh: '{time} 连接中断'}
+  reconnected: {en: 'reconnected at {time}', zh: '{time} 重新连接'}
+  vanished: {en: 'vanished in a fault at {time}', zh: '{time} 在故障中失联'}
+  deregistered: {en: 'deregistered at {time}', zh: '{time} 注销'}
+  disconnected: {en: 'gone at {time} without deregistering', zh: '{time} 未注销即断开'}
+  silent: {en: 'sent no heartbeats from {time}', zh: '{time} 起不再发送心跳'}
+  expired: {en: 'expired at {time}', zh: '{time} 过期'}
+  offline: {en: 'taken offline at {time}', zh: '{time} 被下线'}
+  online: {en: 'put online at {time}', zh: '{time} 被上线'}
+  deleted: {en: 'deleted at {time}', zh: '{time} 被删除'}

@@ -51,6 +51,8 @@ package final class ClusterState {
   package internal(set) var recent = RecentEvents()
   package private(set) var connectivity = Connectivity()
   package internal(set) var marks = InstanceMarks()
+  package private(set) var leaders = LeaderHistory()
+  let registrations = RegistrationLog()
   let prior: PriorRegistrations
   let listSizes: ListSizeEvidence
   let writeIdentifier: WriteIdentifier
@@ -173,7 +175,10 @@ package final class ClusterState {
         storage.recordPersistence(instance, names.isPersistent(event.client))
         marks.everHeld.insert(instance)
       }
-      if servicesByClient[node].add(event.client, event.service) {
+      let isNew = servicesByClient[node].add(event.client, event.service)
+      recordRegistration(
+        isNew || names.isConnection(event.client) ? .added : .updated, ofClient: &event)
+      if isNew {
         recordObservation(&event, .add, service: event.service)
         prior.learnFromRegistration(&event, self)
       } else if isNative(event.client, on: event.node) {
@@ -181,6 +186,7 @@ package final class ClusterState {
       }
     case .clientRemove:
       guard !removesNothing(&event) else { break }
+      recordRegistration(.removed, ofClient: &event)
       let isDeregistration = prior.learnFromRemoval(&event, self)
       if servicesByClient[node].remove(event.client, event.service) {
         recordObservation(&event, .remove, service: event.service)
@@ -189,7 +195,11 @@ package final class ClusterState {
       }
       if isDeregistration { grpcRemoval(event) }
     case .clientProxied: learnHost(event)
+    case .clientConnect where !event.client.isNone && !names.isConnection(event.client):
+      registrations.recordConnect(of: names.address(event.client))
+    case .snapshotLoaded: registrations.recordLoad(event)
     case .clientDisconnect:
+      recordRegistration(.disconnected, ofClient: &event)
       prior.learnFromDisconnect(&event, self)
       for service in servicesByClient[node].removeAll(event.client) {
         recordObservation(&event, .remove, service: service, marks: .byDisconnect)
@@ -199,8 +209,8 @@ package final class ClusterState {
       storage.applyDatum(&event, self)
     case .listed, .unlisted: storage.applyListChange(&event, self)
     case .logLevelChanged: mutedLogs.record(event, names)
-    case .healthy, .datumHealthy: marks.recordHealth(event, isHealthy: true)
-    case .unhealthy, .datumUnhealthy: marks.recordHealth(event, isHealthy: false)
+    case .healthy, .datumHealthy: recordRegistration(.healthy, of: event.instance, &event)
+    case .unhealthy, .datumUnhealthy: recordRegistration(.unhealthy, of: event.instance, &event)
     case .datumWeight:
       marks.recordWeight(event)
       recent.weights.append(
@@ -216,6 +226,7 @@ package final class ClusterState {
     case .metadataExpired:
       recent.metadataExpiries.append(RecentEvents.LoggedNodeEvent(event))
       marks.recordMetadataExpiry(event)
+      registrations.recordOfflineExpiry(event)
       listSizes.learnFromMetadataExpiry(event)
       requestSettings.expireUpdate(of: event.instance)
       name(event.instance)
@@ -224,12 +235,10 @@ package final class ClusterState {
     case .raftPreVote:
       recent.preVotes.append(RecentEvents.LoggedNodeEvent(event))
       if let group = RaftGroup(rawValue: names.text(event.name)) {
-        connectivity.recordPreVote(event, in: group)
+        leaders.recordPreVote(event, in: group)
       }
-    case .raftLeader, .raftBecameLeader:
-      if let group = RaftGroup(rawValue: names.text(event.name)) {
-        connectivity.recordLeader(event, of: group)
-      }
+    case .raftLeader, .raftBecameLeader, .raftInitialized, .raftLogEmpty:
+      leaders.record(event, names)
     case .timerRan: observations.recordTimer(event, self)
     case .connectionsChecked: observations.recordConnections(event)
     case .distroEnd, .distroSyncFailed, .distroVerifyCancelled, .memberUnhealthy:
@@ -310,6 +319,9 @@ package final class ClusterState {
     writeIdentifier.identifyDueWrites(self)
     views.fold(at: now, operations: operations, names: names)
     round &+= 1
+    if round % ClusterState.rounds == 0 {
+      registrations.heartbeats.poll(at: now, lastBeat: lastBeat)
+    }
     for index in stride(
       from: round % ClusterState.rounds, to: routines.count, by: ClusterState.rounds)
     {
@@ -330,6 +342,7 @@ package final class ClusterState {
   /// Makes a last attempt to identify the remaining writes at the end of the input.
   package func finish() {
     writeIdentifier.finish(self)
+    registrations.heartbeats.poll(at: now, lastBeat: lastBeat)
     // The report reads every service, and needs the memory.
     views.cache.close()
   }
@@ -407,7 +420,7 @@ package final class ClusterState {
     } else if !names.isConnection(event.client) {
       instance = names.knownInstance(service, names.address(event.client)) ?? .none
     }
-    marks.recordRemoval(of: instance, on: event.node)
+    marks.recordRemoval(of: instance)
     recent.departures.append(
       RecentEvents.InstanceDeparture(
         at: event.at, service: service, instance: instance, host: host, isV1: isV1,
@@ -421,6 +434,7 @@ package final class ClusterState {
     let loaded = loadedClients.remove(of: event.node, since: resumed ?? .distantFuture)
       .filter { !$0.service.isNone && servicesByClient[node].contains($0.client, $0.service) }
     servicesByClient[node].clear()
+registrations.restarts[event.node, default: []].append(resumed ?? event.at)
     storage.restart(event.node)
     mutedLogs.endAll(on: event.node, at: event.at)
     var lent = event

@@ -34,6 +34,14 @@ extension Assessment {
 
   /// Adds an issue from pasted lists, or uses it to name the instance of a lag that the logs already show.
   package mutating func add(fromLists issue: UnresolvedIssue) {
+    if issue.isCertain, issue.kind == .stillShown, let since = issue.since {
+      for node in issue.nodes {
+        add(
+          WrongListing(
+            .stale, issue.subject, on: node, from: since, to: max(since, lastMoment ?? since),
+            isOver: false))
+      }
+    }
     let same = unresolvedIssues.firstIndex {
       $0.isLag && $0.nodes == issue.nodes && $0.subject.port == nil
         && [nil, issue.subject.ip].contains($0.subject.ip)

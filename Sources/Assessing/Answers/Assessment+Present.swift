@@ -15,6 +15,17 @@ extension Assessment {
       else { continue }
       (nodeProblems[index].isOver, nodeProblems[index].interval.to) = (true, since)
     }
+    for row in wrongListings where !row.isOver {
+      guard let member = members[row.node], let isListed = answers.lists(row.subject, on: member)
+      else { continue }
+      // An instance that is listed may still be called unhealthy.
+      if row.kind == .missing,
+        answers.differences.lasting.contains(where: { $0.instance.isOf(row.subject) })
+      {
+        continue
+      }
+      record(isListed: isListed, row.subject, on: row.node, at: now)
+    }
     let differences = answers.differences.lasting.filter {
       [.extra, .offline].contains($0.split.kind)
     }
@@ -59,13 +70,16 @@ extension Assessment {
       isCertain: !isOver || logged.lag?.isCertain == true, cause: logged.lag?.cause)
     operations[index].effects[place].lag = lag
     guard !isOver else { return }
+    var row = WrongListing(.stale, subject, on: node, from: removedAt, to: end, isOver: false)
+    (row.operations, row.cause) = ([operations[index].id], lag.cause)
+    add(row)
     operations[index].effects[place] = NodeEffect(
       node: node, state: .notApplied, reason: .stillShown, lag: lag)
   }
 }
 
 extension Assessment.Timeline.NodeHistory {
-  fileprivate mutating func replaceEnd(from moment: Int64, with state: Assessment.Timeline.State) {
+  mutating func replaceEnd(from moment: Int64, with state: Assessment.Timeline.State) {
     periods.removeAll { $0.from ?? .min >= moment }
     if let last = periods.indices.last { periods[last].to = moment }
     periods.append(.init(from: moment, state: state))

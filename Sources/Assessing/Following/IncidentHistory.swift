@@ -108,6 +108,9 @@ struct IncidentHistory {
     rest.unresolvedIssues.removeAll { !news.contains($0.memberID) }
     let asked = Set(rest.unresolvedIssues.map(\.operation))
     rest.operations.removeAll { !asked.contains($0.id) && $0.began ?? .min <= last.changedAt }
+    rest.wrongListings.removeAll {
+      $0.isOver && $0.to <= last.changedAt && !news.contains($0.finding ?? "")
+    }
     rest.departure = nil
     return LiveIncident(builder.completed(rest), builder)
   }

@@ -44,7 +44,9 @@ package struct LiveIncident: Trackable {
   /// The end of the causes, or of their effect on instances if that lasted clearly longer.
   package var end: Int64? {
     guard let recovery = base.nodeProblems.interval.to else { return base.interval.to }
-    let last = base.harm.filter { $0.healed == true }.compactMap(\.interval.to).max() ?? recovery
+    let others = base.harm.filter { $0.healed == true && ($0.calls != nil || $0.isEmptyService) }
+      .compactMap(\.interval.to)
+    let last = (others + base.wrongListings.filter(\.isOver).map(\.to)).max() ?? recovery
     return last - recovery > Tolerance().lag ? last : recovery
   }
 

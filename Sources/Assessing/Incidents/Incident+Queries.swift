@@ -10,23 +10,9 @@ extension Incident {
     }
   }
 
-  /// The instances that were listed wrongly, dropped or could not be changed, the worst first.
-  /// - Complexity: O(findings + operations)
+  /// The instances that a node certainly listed wrongly, the longest first.
   package var hurtInstances: [Assessment.Subject] {
-    let faults = findings.borrowed.filter {
-      $0.severity >= .warning && $0.verdict >= .likely && $0.isAboutInstance
-    }
-    let lagging = operations.filter { $0.effects.contains { $0.lag?.isCertain == true } }
-    let subjects = [
-      faults.map(\.subject), lagging.map(\.subject),
-      unresolvedIssues.filter(\.isCertain).map(\.subject),
-    ]
-    // The lines of a gRPC client do not name the port.
-    return subjects.joined().filter { $0.ip != nil }.grouped { [$0.service, $0.ip] }
-      .flatMap { atAddress -> [Assessment.Subject] in
-        let withPort = atAddress.filter { $0.port != nil }.grouped(by: \.port).map { $0[0] }
-        return withPort.isEmpty ? [atAddress[0]] : withPort
-      }
+    wrongListings.filter(\.isCertain).byInstance.map { $0[0].subject }
   }
 
   /// The finding on failed calls that the summary describes, or else the one with the most calls.
@@ -67,6 +53,9 @@ extension Incident {
     nodeProblems.isEmpty
       && (operations.first?.hasLag == true || findings.first?.isStaleListing == true)
   }
+
+  /// When the fault began; a request that it spoiled can be older.
+  package var start: Int64? { nodeProblems.first?.interval.from ?? interval.from }
 
   /// Whether the period shares some time with the incident.
   package func overlaps(from: Int64?, to: Int64?) -> Bool {

@@ -35,6 +35,8 @@ package struct Incident {
   /// Worst first, including failed calls.
   package var findings: [Assessment.Finding] = []
   package var unresolvedIssues: [Assessment.UnresolvedIssue] = []
+  /// In order of start time.
+  package var wrongListings: [Assessment.WrongListing] = []
   /// In the order of `Report.tasks`.
   package var tasks: [Assessment.Task] = []
   /// The affected instances and services, the main one first.

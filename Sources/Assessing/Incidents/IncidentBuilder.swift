@@ -29,6 +29,7 @@ struct IncidentBuilder {
         case .departure(let index): made.departure = links.departures[index]
         case .finding(let index): made.findings.append(assessment.findings[index])
         case .operation(let index): made.operations.append(assessment.operations[index])
+        case .listing(let index): made.wrongListings.append(assessment.wrongListings[index])
         case .issue(let index): made.unresolvedIssues.append(assessment.unresolvedIssues[index])
         }
       }
@@ -44,6 +45,7 @@ struct IncidentBuilder {
         kind: .other, nodeProblems: all.flatMap(\.nodeProblems).sorted(on: \.start, by: <),
         operations: all.flatMap(\.operations), findings: all.flatMap(\.findings),
         unresolvedIssues: all.flatMap(\.unresolvedIssues),
+        wrongListings: all.flatMap(\.wrongListings).sorted(on: \.from, by: <),
         departure: all.lazy.compactMap(\.departure).first))
   }
 
@@ -57,7 +59,7 @@ struct IncidentBuilder {
       made.operations.prefix(made.kind == .failedCalls ? 0 : 1).map(\.subject),
       made.departure?.instances.map(\.subject) ?? [], made.unresolvedIssues.map(\.subject),
       made.findings.borrowed.filter { $0.isAboutInstance }.map(\.subject),
-      made.operations.map(\.subject),
+      made.operations.map(\.subject), made.wrongListings.map(\.subject),
     ]
     made.subjects = subjects.joined().filter { $0.service != nil || $0.ip != nil }
       .grouped(by: \.instanceOnly).map { $0[0].short }
@@ -100,14 +102,19 @@ struct IncidentBuilder {
       firstOf: incident.findings.flatMap { one in one.evidence.map { ($0, one.severity.rank) } })
     // Failed calls open the summary, so it should go on with an instance of the same service.
     let called = Set(incident.findings.compactMap(\.calls?.service))
+    let contradicted = Dictionary(
+      grouping: incident.wrongListings.filter(\.isCertain), by: \.operations.first)
     func weight(_ one: Assessment.Operation) -> (Int, Int, Int, Int, Int64, Int) {
       let lags = one.effects.compactMap(\.lag)
-      let certain = lags.filter(\.isCertain)
+      let certain = lags.filter {
+        $0.isCertain && (contradicted.isEmpty || contradicted[one.id] != nil)
+      }
       let wasCalled = !certain.isEmpty && one.subject.service.map(called.contains) == true
       return (
         certain.contains { $0.cause != nil } ? 2 : certain.isEmpty ? 0 : 1,
         open.contains(one.id) ? 1 : 0, wasCalled ? 1 : 0, !lags.isEmpty && one.isOffline ? 1 : 0,
-        lags.map(\.milliseconds).max() ?? 0, one.evidence.compactMap { severities[$0] }.max() ?? 0
+        contradicted[one.id]?.longestMs ?? lags.map(\.milliseconds).max() ?? 0,
+        one.evidence.compactMap { severities[$0] }.max() ?? 0
       )
     }
     return incident.operations.sorted(on: weight, by: >)
@@ -138,13 +145,8 @@ struct IncidentBuilder {
       Assessment.Interval(from: $0.leftAt, to: $0.returnedAt ?? $0.leftAt)
     }
     all += incident.unresolvedIssues.map { Assessment.Interval(from: $0.since, to: $0.since) }
-    all += incident.operations.map { one in
-      let lag = one.effects.compactMap(\.lag?.milliseconds).max() ?? 0
-      return Assessment.Interval(from: one.began, to: one.began.map { $0 + lag })
-    }
-    if let main = incident.operations.first, incident.kind == .operation || main.hasLag {
-      all += assessment.wrongListings(after: main).filter(\.isOver).flatMap(\.periods)
-    }
+    all += incident.operations.map { Assessment.Interval(from: $0.began, to: $0.began) }
+    if !incident.wrongListings.isEmpty { all.append(incident.wrongListings.interval) }
     // A consequence that never heals, such as repeated elections, lasts as long as the logs.
     all += incident.findings.borrowed.filter {
       $0.severity >= .warning && (incident.nodeProblems.isEmpty || $0.healed != false)

@@ -35,7 +35,8 @@ package struct IncidentGrouping {
       return made
     }.sorted(on: rank, by: <)
     for index in incidents.indices { incidents[index].rank = index }
-    let caused = assessment.nodeProblems.consequenceIDs
+    let caused = assessment.nodeProblems.consequenceIDs.union(
+      assessment.wrongListings.compactMap(\.finding))
     standingRisks = StandingRisks(
       tasks: tasks.indices.filter { !assigned.contains($0) }.map { tasks[$0] },
       findings: assessment.findings.borrowed.filter {
@@ -53,7 +54,8 @@ package struct IncidentGrouping {
         !$0.isOver || !scope.knownIDs.contains($0.cause ?? "")
       }
     }
-    return hasProblem || hasLag || incident.departure != nil || !incident.tasks.isEmpty
+    return hasProblem || hasLag || !incident.wrongListings.isEmpty || incident.departure != nil
+      || !incident.tasks.isEmpty
       || incident.findings.borrowed.contains { $0.severity >= .warning || $0.isHostLoss }
   }
 
@@ -104,13 +106,13 @@ package struct IncidentGrouping {
     let isFault =
       severity >= .warning || hasVictim || incident.nodeProblems.contains { !$0.isRestart }
     let calls = incident.findings.callCount
-    let wasListed =
-      incident.operations.contains { $0.effects.contains { $0.lag?.isCertain == true } }
-      || incident.findings.borrowed.contains {
-        $0.measured[.backAfterMs] != nil && $0.verdict >= .likely && $0.severity >= .warning
-      }
+    let wasListed = incident.wrongListings.contains(where: \.isCertain)
     let task = builder.taskIndices(of: incident).first
     let isToDo = incident.tasks.contains(where: \.isCertain) && !incident.isOver
+    // A limitation of the version lasts for ever, and must not hide every fault.
+    if let task, incident.findings.first?.isStandingRisk == true, incident.kind == .other {
+      return (2, task, 0, 0)
+    }
     if isToDo, incident.kind != .loggedError || severity == .critical {
       return (0, task ?? 0, 0, 0)
     }

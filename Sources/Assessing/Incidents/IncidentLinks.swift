@@ -1,3 +1,4 @@
+import Detectors
 import Analysis
 import Primitives
 
@@ -13,11 +14,12 @@ struct IncidentLinks {
     case finding(Int)
     case operation(Int)
     case issue(Int)
+    case listing(Int)
 
     var isCause: Bool {
       switch self {
       case .problems, .departure: true
-      case .finding, .operation, .issue: false
+      case .finding, .operation, .issue, .listing: false
       }
     }
   }
@@ -49,6 +51,7 @@ struct IncidentLinks {
     troubles = Trouble.all(in: assessment)
     for trouble in troubles { ownCauses[trouble.member] = trouble.ownCause }
     linkReferences()
+    linkWrongListings()
     linkDepartures()
     link(troubles, by: \.subjects)
     linkToNodeProblems()
@@ -67,6 +70,7 @@ struct IncidentLinks {
     }
     all += assessment.unresolvedIssues.indices.map(Member.issue)
     all += findings.sorted().map(Member.finding) + operations.sorted().map(Member.operation)
+    all += assessment.wrongListings.indices.map(Member.listing)
     return all.grouped { root($0) }
   }
 
@@ -117,6 +121,35 @@ struct IncidentLinks {
         operations[$0].subject.service == findings[index].subject.service
       }
       join(.finding(index), cited.min().map(Member.operation), isShown: true)
+    }
+  }
+
+  /// Links each wrong listing to its finding, its node problem and its requests.
+  private mutating func linkWrongListings() {
+    let rows = assessment.wrongListings
+    guard !rows.isEmpty else { return }
+    var members: [String: Member] = [:]
+    for index in troubles.compactMap(\.findingIndex) {
+      members[assessment.findings[index].id] = .finding(index)
+    }
+    for (group, problems) in problemGroups.enumerated() {
+      for problem in problems { members[problem.id] = .problems(group) }
+    }
+    let asked = Set(rows.flatMap(\.operations))
+    for index in assessment.operations.borrowed.indices(where: { asked.contains($0.id) }) {
+      members[assessment.operations[index].id] = .operation(index)
+    }
+    let issues = Dictionary(grouping: assessment.unresolvedIssues.indices) {
+      assessment.unresolvedIssues[$0].subject.instanceOnly
+    }
+    for (index, row) in rows.enumerated() {
+      for case let id? in [row.cause, row.finding] + row.operations {
+        join(.listing(index), members[id], isShown: true)
+      }
+      if !row.isOver {
+        join(
+          .listing(index), issues[row.subject.instanceOnly]?.first.map(Member.issue), isShown: true)
+      }
     }
   }
 

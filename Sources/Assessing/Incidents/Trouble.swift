@@ -50,7 +50,11 @@ struct Trouble {
   static func all(in assessment: Assessment) -> [Trouble] {
     let surroundings = Surroundings(assessment)
     let (findings, operations) = (assessment.findings.borrowed, assessment.operations.borrowed)
-    var all = findings.indices { $0.severity >= .notice && !$0.isStandingRisk }.map { index in
+    // A risk that has hurt an instance is an incident.
+    let reporters = Set(assessment.wrongListings.compactMap(\.finding))
+    var all = findings.indices {
+      $0.severity >= .notice && (!$0.isStandingRisk || reporters.contains($0.id))
+    }.map { index in
       findings.withElement(at: index) { Trouble($0, at: index, surroundings) }
     }
     all += operations.indices { $0.hasLag || $0.status ?? 0 >= 500 }.map { index in

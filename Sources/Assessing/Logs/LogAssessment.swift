@@ -14,12 +14,19 @@ package struct LogAssessment {
     package var isRejected: (Finding) -> Bool = { _ in false }
     /// False if a log mixes the lines of several nodes.
     package var comparesNodes = true
+    /// The stored replays of the instances that requests were about.
+    package var archive = HistoryArchive()
+    /// Selects the services and hosts whose histories are wanted even if they are routine.
+    package var isAsked: ((ServiceID, NameID) -> Bool)?
 
     package init() {}
   }
 
   package let triage: ErrorTriage
   package let requests: UnfinishedRequests
+  package let listings: ListingTable
+  /// The findings that `listings` adds to those of the detectors.
+  private let listingFindings: [Finding]
   package let issues: [UnresolvedIssue]
   /// Sorted by start time.
   package let problems: [NodeProblem]
@@ -47,10 +54,20 @@ package struct LogAssessment {
     let found = NodeProblemFinder.of(settled, at: clusterState.now, clusterState)
     triage = ErrorTriage(
       consume settled, beside: results.flatMap { $0.findings }, problems: found, clusterState)
-    requests = UnfinishedRequests(results, clusterState)
-    findings = Self.excusingMaintenance(triage.findings, found)
     problems = context.comparesNodes ? found : []
-    issues = context.comparesNodes ? UnresolvedIssues.of(requests, findings, clusterState) : []
+    let history = ClusterHistory(clusterState, problems: problems)
+    let requests = UnfinishedRequests(results, clusterState, history: history)
+    let detected = Self.excusingMaintenance(triage.findings, found)
+    self.requests = requests
+    issues = context.comparesNodes ? UnresolvedIssues.of(requests, detected, clusterState) : []
+    listings = ListingTable(history, archive: context.archive, results, isAsked: context.isAsked)
+    let ofOperations = results.borrowed.filter { !$0.findings.isEmpty }.flatMap(requests.findings)
+    listingFindings =
+      context.comparesNodes
+      ? listings.findings(besides: ofOperations + detected, issues: issues).filter {
+        !context.isRejected($0) && !context.isDoubtful($0)
+      } : []
+    findings = detected + listingFindings
   }
 
   package var conclusions: Retention.Conclusions { (findings, problems, requests, issues) }
@@ -103,7 +120,7 @@ package struct LogAssessment {
     _ clusterState: ClusterState
   ) -> (findings: [Finding], problems: [NodeProblem]) {
     let merged = NodeProblemFinder.merging(outages, into: problems, at: now, clusterState)
-    return (Self.excusingMaintenance(triage.findings, merged), merged)
+    return (Self.excusingMaintenance(triage.findings, merged) + listingFindings, merged)
   }
 
   /// Gives each problem the indices of the findings that it caused.

@@ -1,12 +1,6 @@
 import Detectors
 
 extension Array {
-  /// Sorts by a key that is computed once per element; large elements are moved only once.
-  package func sorted<Key>(on key: (Element) -> Key, by isBefore: (Key, Key) -> Bool) -> [Element] {
-    guard count > 1 else { return self }
-    let keys = borrowed.map(key)
-    return indices.sorted { isBefore(keys[$0], keys[$1]) }.map { self[$0] }
-  }
 
   /// Sorts the elements by time, and splits them wherever one is more than `gapMs` later than the one before.
   package func runs(within gapMs: Int64, by time: (Element) -> Int64) -> [[Element]] {

@@ -12,7 +12,8 @@ extension Assessment.Finding {
   /// True for a setting or limitation that holds all the time, as opposed to something that happened.
   var isStandingRisk: Bool {
     isStanding && !matches(.writeNotForwarded, .delete) || isAboutLogs
-      || matches(.upgradeUnfinished) || matches(.switchChanged) || isRisk
+      || matches(.upgradeUnfinished) || matches(.switchChanged) || matches(.providersVanished)
+      || isRisk
   }
 
   /// True for a warning about what can break later, which is no task and changes no exit status.
@@ -33,7 +34,8 @@ extension Assessment.Finding {
 
   /// True if a node kept an old state of an instance.
   var isStaleListing: Bool {
-    matches(.syncMissing) || matches(.syncDelay) || matches(.splitView) || isFromAnswers
+    matches(.syncMissing) || matches(.syncDelay) || matches(.splitView) || matches(.wrongListing)
+      || isFromAnswers
   }
 
   /// True if a problem of any node can bring it about; failed calls and services that were emptied on request have their

@@ -1,3 +1,4 @@
+import Detectors
 package import Analysis
 package import Messages
 package import Primitives
@@ -59,6 +60,16 @@ extension Assessment {
       }
     }
 
+    package struct Event: Sendable, Equatable {
+      package var kind: ProviderLife.Stage.Kind
+      /// Nil before the logs.
+      package var at: Int64?
+
+      package init(_ stage: ProviderLife.Stage) {
+        (kind, at) = (stage.kind, stage.since == .distantPast ? nil : stage.since.milliseconds)
+      }
+    }
+
     package var subject = Subject()
     /// The instance's visibility over time, with one element per node.
     package var nodes: [NodeHistory] = []
@@ -69,6 +80,8 @@ extension Assessment {
     package var removalPeriods: [Interval] = []
     /// The index of the trace filter that selected this instance, if any; not part of the JSON report.
     package var trace: Int?
+    /// What happened to the instance, if it was asked about; not part of the JSON report.
+    package var events: [Event] = []
 
     package init(
       subject: Subject = Subject(), nodes: [NodeHistory] = [], consumers: [ConsumerHistory] = [],
@@ -105,5 +118,24 @@ extension [Assessment.Timeline.VisibilityPeriod] {
         made.append(one)
       }
     }
+  }
+}
+
+extension [Assessment.Timeline] {
+  /// The periods in which a node is known to have listed none of these instances, after it had listed one.
+  package func emptyPeriods(on node: InputText) -> [Assessment.Interval] {
+    let periods = flatMap(\.nodes).filter { $0.node == node }.flatMap(\.periods)
+    var empty: [Assessment.Interval] = []
+    var since: Int64?
+    for period in periods.filter({ $0.state == .shown || $0.state == .unknown }).sorted(
+      on: { $0.from ?? .min }, by: <)
+    {
+      if let since, let from = period.from, from - Assessment.Timeline.usualDelayMs > since {
+        empty.append(.init(from: since, to: from))
+      }
+      guard let to = period.to else { return empty }
+      since = Swift.max(since ?? to, to)
+    }
+    return since.map { empty + [.init(from: $0)] } ?? empty
   }
 }

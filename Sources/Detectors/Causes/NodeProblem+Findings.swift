@@ -64,6 +64,12 @@ extension NodeProblemFinder {
   /// effects on an instance may outlast it. Among several, the one closest to the finding's start wins.
   package static func cause(of finding: Finding, among problems: NodeProblemIndex) -> Int? {
     let all = problems.all
+    // A wrong listing that outlasts its cause is a task of its own.
+    if let row = finding.listing {
+      return row.cause(among: problems).flatMap {
+        finding.healed == true || !all[$0].isOver ? $0 : nil
+      }
+    }
     if finding.logged?.isFromApplication == true {
       return finding.disposition == .explained
         ? cause(ofApplicationError: finding, among: all) : nil

@@ -41,7 +41,7 @@ extension NodeProblemFinder {
     -> Bool
   {
     guard let node = error.affected.first, let logged = error.logged, error.severity > .info,
-      wasUp(node, at: error.ended)
+      cluster.history(of: node).isSettled(at: error.ended)
     else { return false }
     let isExplained = found.borrowed.contains { problem in
       problem.nodes.contains(node)
@@ -53,19 +53,13 @@ extension NodeProblemFinder {
     return !isExplained && !hasReason && (channel != .names || failsToFindPeers(error, on: node))
   }
 
-  private func wasUp(_ node: NodeID, at moment: Instant) -> Bool {
-    let state = cluster.state(of: node)
-    return !cluster.isStartingOrStopping(node, at: moment)
-      && moment < min(state.unfinishedStart ?? .distantFuture, state.lastStop?.at ?? .distantFuture)
-      && !state.failedStartStops.contains { abs($0.at - moment) <= Tolerance.longestStart }
-  }
-
   /// True if failed lookups keep a node from running peers that do reach it.
   ///
   /// The name of a pod is gone while the pod is, and a node that is cut off does not reach its name server either.
   private func failsToFindPeers(_ error: Finding, on node: NodeID) -> Bool {
     func isRunning(_ peer: NodeID) -> Bool {
-      cluster.isRunning(peer, at: error.ended) && cluster.wasMember(peer, at: error.ended)
+      cluster.history(of: peer).isRunning(at: error.ended)
+        && cluster.history(of: peer).isMember(at: error.ended)
         && !cluster.isStartingOrStopping(peer, at: error.ended)
         && !found.borrowed.contains {
           $0.isUnresponsive && $0.nodes == [peer] && $0.blockage.explains([.names], at: error.ended)
@@ -128,7 +122,7 @@ extension NodeProblemFinder {
       // Clients move to a node that they still reach, and do not come back.
       let isLeft = cluster.servers.contains {
         !nodes.contains($0) && cluster.observations.clientCount(of: $0) > 0
-          && cluster.isRunning($0, at: now)
+          && cluster.history(of: $0).isRunning(at: now)
       }
       let end = isLeft ? group.map(\.fall.at).max() : group.compactMap(\.recovery?.at).min()
       var one = NodeProblem(

@@ -27,6 +27,7 @@ struct RaftMemberRules: Detector {
     var causes: [NodeCause] = []
   }
 
+  /// The members of each group; `NodeHistory` has its leader.
   private var groups: [NodeID: [String: MemberView.RaftGroup]] = [:]
   /// The line with the latest members of each group that a node leads.
   private var leadersLists: [NodeID: [String: Citation]] = [:]
@@ -49,8 +50,7 @@ struct RaftMemberRules: Detector {
     let members = event.other.isNone ? nil : MemberView.members(ofRaft: names.text(event.other))
     switch event.kind {
     case .raftLeader, .raftBecameLeader:
-      group.leader = MemberPort.raft.member(at: names.text(event.peer))
-      if event.a > 0 { group.term = event.a }
+
       if event.kind == .raftBecameLeader { group.members = members }
       if !event.flags.contains(.late) { readmit(event, to: name, &group) }
     case .raftMembers: group.members = members
@@ -129,6 +129,11 @@ struct RaftMemberRules: Detector {
         view.members = Dictionary(list.map { ($0, .unknown) }) { first, _ in first }
       }
       view.groups = groups[node]
+      for name in (groups[node] ?? [:]).keys {
+        let leader = clusterState.history(of: node).leader(of: name)
+        view.groups?[name]?.leader = leader.map { MemberPort.raft.member(at: $0.address) }
+        view.groups?[name]?.term = leader?.term
+      }
       return view
     }
   }

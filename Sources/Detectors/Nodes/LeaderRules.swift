@@ -36,10 +36,7 @@ struct LeaderRules: Detector {
   private var witnesses: Set<NodeID> = []
   /// How many of them are no longer members.
   private var formerWitnesses = 0
-  /// The most recently elected leader of each group.
-  private var leaders: [NameID: NodeID] = [:]
-  /// The highest term that a leader of each group has had.
-  private var terms: [NameID: Int64] = [:]
+
   /// The time at which each node last began a group.
   private var initialized: [NodeID: Instant] = [:]
   private var lost: [NameID: LeaderLoss] = [:]
@@ -64,13 +61,12 @@ struct LeaderRules: Detector {
       // A candidate that gives up, or a follower that lost its leader, speaks for itself only.
       guard event.hasLostMajority, !event.name.isNone else { return }
       // An old leader that was cut off steps down after the others elected a new one.
-      if let leader = leaders[event.name], leader != event.node { return }
+      if let leader = clusterState.leaders.elected[event.name], leader != event.node { return }
       lose(event, clusterState)
     case .raftBecameLeader, .raftLeader, .raftLogEmpty:
       // An event that arrived too late for the merged timeline does not retract a finding.
       if event.flags.contains(.late) { return }
-      if event.kind == .raftBecameLeader { leaders[event.name] = event.node }
-      terms[event.name] = max(event.a, terms[event.name] ?? 0)
+
       heal(event.name, by: event, clusterState)
       // "Failed to join" names no group, and is logged again if another one has no leader.
       if lost[.none]?.isOld == false { heal(.none, by: event, clusterState) }
@@ -94,7 +90,7 @@ struct LeaderRules: Detector {
     let isFelt = !isNew && !clusterState.isStartingOrStopping(event.node, at: event.at)
     if groupText[event.name] == nil { groupText[event.name] = clusterState.names.text(event.name) }
     var loss = LeaderLoss(episode: LogEpisode(Citation(event)))
-    if !event.name.isNone { loss.term = terms[event.name] ?? 0 }
+    if !event.name.isNone { loss.term = clusterState.leaders.terms[event.name] ?? 0 }
     // Lines from a much earlier start are unrelated.
     if let held = lost[event.name], held.isFelt || event.at - held.episode.last <= quiet {
       loss = held

@@ -103,7 +103,9 @@ struct UpgradeRules: Detector {
     for (key, one) in latest.sorted(by: { $0.key < $1.key }) {
       let text = clusterState.names.text(one.told.version)
       guard let version = ServerVersion(text),
-        one.node.isNone || isUp(one.node, moment, clusterState)
+        one.node.isNone
+          || !clusterState.history(of: one.node).hasStopped(at: moment)
+            && !clusterState.failedToStart(one.node)
       else { continue }
       var release = runs[version] ?? Finding.Release(version: text, nodes: [], others: [])
       if one.node.isNone { release.others.append(key) } else { release.nodes.append(one.node) }
@@ -116,11 +118,6 @@ struct UpgradeRules: Detector {
     self.lines = lines.sorted { ($0.at, $0.node) < ($1.at, $1.node) }
     self.isOwn = isOwn
     since = isMixed ? since ?? self.lines.last?.at : nil
-  }
-
-  private func isUp(_ node: NodeID, _ moment: Instant, _ clusterState: ClusterState) -> Bool {
-    (clusterState.lastStop(of: node)?.at ?? .distantFuture) > moment
-      && !clusterState.failedToStart(node)
   }
 
   /// The member list entry for a peer whose logs were not read, matched by host; nil if it is not a member.

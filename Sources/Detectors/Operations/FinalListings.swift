@@ -32,10 +32,7 @@ struct FinalListings {
   /// Callers go service by service.
   private var current: ServiceHistory?
 
-  init(_ cluster: ClusterState) {
-    self.cluster = cluster
-    history = ClusterHistory(cluster, problems: [], until: cluster.closing)
-  }
+  init(_ history: ClusterHistory) { (cluster, self.history) = (history.cluster, history) }
 
   /// One element for each running node that logged the service, in node order.
   ///
@@ -45,10 +42,11 @@ struct FinalListings {
       current.flatMap { $0.service == operation.service ? $0 : nil }
       ?? history.of(operation.service)
     current = service
-    let target = service.history(of: operation)
+    var target = service.history(of: operation)
+    history.addRegistrations(to: &target)
     let end = history.moment
     return service.replays.filter {
-      cluster.isRunning($0.node, at: end)
+      history.nodes[Int($0.node.rawValue) - 1].isRunning(at: end)
         || lagging.contains($0.node) && cluster.isDisconnected($0.node, at: end)
     }.map { replay in
       let index = Int(replay.node.rawValue) - 1

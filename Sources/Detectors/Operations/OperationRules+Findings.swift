@@ -349,6 +349,15 @@ extension OperationRules {
           && facts.operation.isAbout($0, clusterState.names)
       }
       guard let birth = mine.first(where: { $0.kind == .bornHidden }) else { continue }
+      // A node that gets a copy of a connection from before the offline has seen no new registration.
+      let (names, client) = (clusterState.names, birth.client)
+      let isCopy =
+        !client.isNone && names.isConnection(client)
+        && Instant(names.epochMilliseconds(client)) < facts.span.from
+        && !mine.contains { $0.kind == .gone && $0.client == client && !$0.byDisconnect }
+      if isCopy, mine.contains(where: { $0.kind == .gone && $0.changedAt < birth.changedAt }) {
+        continue
+      }
       births.append((replay.node, birth))
       let before = mine.last { $0.kind == .gone && $0.changedAt < birth.changedAt }
       // The same process on a new connection (redo), its old copy still held or just dropped.

@@ -49,11 +49,17 @@ package struct UnfinishedRequests {
   private(set) var offlinesInForce: Set<Int> = []
 
   /// Evaluates the requests against the cluster state at `clusterState.closing`.
-  package init(_ operationResults: [OperationResult], _ clusterState: ClusterState) {
+  package init(
+    _ operationResults: [OperationResult], _ clusterState: ClusterState,
+    history: ClusterHistory? = nil
+  ) {
     self.clusterState = clusterState
     self.results = operationResults
     end = clusterState.closing
-    listings = FinalListings(clusterState)
+    listings = FinalListings(
+      history.flatMap { $0.moment == clusterState.closing ? $0 : nil }
+        ?? ClusterHistory(
+          clusterState, problems: history?.problems ?? [], until: clusterState.closing))
     hidden = operationResults.borrowed.filter {
       $0.operation.kind == .write && $0.operation.status < 400
     }

@@ -25,8 +25,7 @@ package struct PresentStates {
       service, at: moment < cluster.now ? moment : cluster.latest, cluster)
     let keys = histories.keys.filter { !$0.host.isNone }
     return keys.map { key in
-      var one = histories.history(of: key)
-      histories.addAvailability(to: &one)
+      let one = history.completed(histories.history(of: key), in: histories)
       let instance = cluster.names.knownInstance(service, one.key.address) ?? .none
       var status = InstanceStatus(service: service, instance: instance, host: one.key.host)
       status.nodes = zip(cluster.servers, one.tracks).map(InstanceListing.init)

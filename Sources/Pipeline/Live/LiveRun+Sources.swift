@@ -182,7 +182,8 @@ extension LiveRun {
     let pending = analyzer.detectors.operations.pending(analyzer.clusterState)
     let operations = analyzer.detectors.operations.fingerprint(pending: pending)
     let pods = plan.pods?.outages.hashValue ?? 0
-    let observed = analyzer.clusterState.observations.revision
+    let observed =
+      analyzer.clusterState.observations.revision &+ analyzer.clusterState.listingRevision
     let hash = standing.reduce(operations &+ pods &+ observed) { $0 &+ $1.fingerprint }
     return FindingsSnapshot(
       hash: hash &+ rejected &+ mirrors.gaps.hashValue, standing: standing, pending: pending)

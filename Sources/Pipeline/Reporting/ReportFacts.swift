@@ -120,6 +120,7 @@ struct ReportFacts {
     let detected = snapshot?.standing ?? analyzer.standing
     if rejected.allowsComparingNodes {
       reportBuilder.statusQuery = plan.status
+      reportBuilder.askedNames = plan.askedNames
       reportBuilder.countsInstances = plan.countsInstances
       reportBuilder.archive = analyzer.finishedArchive(
         pending, calls: detected.compactMap(\.calls))

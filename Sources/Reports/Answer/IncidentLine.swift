@@ -39,13 +39,13 @@ struct IncidentLine {
         line.detail = sections.asSentence(step)
       }
       return line
-    }.sorted(on: { $0.incident.interval.from ?? .max }, by: <)
+    }.sorted(on: { $0.incident.start ?? .max }, by: <)
   }
 
   private init(_ incident: Incident, _ sections: ReportSections) {
     self.incident = incident
     let builder = IncidentSummaryBuilder(incident: incident, sections: sections)
-    let start = builder.time(incident.interval.from)
+    let start = builder.time(incident.start)
     time =
       start.map { incident.isOver ? $0 : sections.words(WordingNote.opened(time: $0)) }
       ?? RichText()

@@ -108,7 +108,8 @@ struct ShortAnswer {
     incidents = contents.incidentCount(after: verdict)
     scope =
       sections.scope() + contents.unfinishedStarts() + contents.lastStarts()
-      + contents.commonCause() + contents.presentStates() + contents.leadingConsumerLines()
+      + contents.commonCause() + contents.lives() + contents.presentStates()
+      + contents.leadingConsumerLines()
     caveats = contents.unshown(verdict) + sections.skippedErrors()
     parts = [
       AnswerSection(title: .leftToDo, entries: toDo),

@@ -1,3 +1,5 @@
+import Detectors
+
 /// Says which consumer kept an instance too long, in an answer that is narrowed to one subject.
 extension ShortAnswerBuilder {
   private struct KeptInstance {

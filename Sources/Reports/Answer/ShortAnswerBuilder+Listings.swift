@@ -1,73 +1,95 @@
+import Detectors
 import Primitives
 
-// The wrong listings in "what happened": every instance that a node kept after its offline or removal.
+// The wrong listings in "what happened".
 extension ShortAnswerBuilder {
   /// The most services that one entry names with a duration; the names of the others follow.
   private static let maxTimedServices = 4
   static let maxServices = 16
 
-  /// One entry for each operation that a node lagged behind or, if there are many, for each set of lagging nodes.
+  /// One entry for each stale instance or, if there are many, for those of each incident; and one for its missing instances.
   func wrongListingEntries() -> [Entry] {
     let operations = lags.map { report.operations[$0] }
-    let certain = operations.filter { !laggingNodes(of: $0).isEmpty }
-    let groups =
-      certain.count > Self.maxNames ? certain.grouped(by: laggingNodes) : certain.map { [$0] }
-    let possible = selection.remaining(operations).filter { laggingNodes(of: $0).isEmpty }
-    let entries = groups.compactMap { alike -> Entry? in
-      guard alike.count == 1 else { return entry(ofLags: alike) }
-      return selection.remaining(alike).first.flatMap { entry($0, .outage) }
+    let isFew = sections.incidents.reduce(0) { $0 + staleInstances(of: $1).count } <= Self.maxNames
+    var entries: [Entry] = []
+    for incident in sections.incidents {
+      let stale = staleInstances(of: incident)
+      if !isFew, stale.count > 1 {
+        entries.append(entry(ofStale: stale))
+      } else {
+        for rows in stale where !isDescribed(rows) {
+          let operation = operations.first { rows[0].operations.contains($0.id) }
+          entries.append(operation.flatMap { entry($0, .outage) } ?? entry(ofStale: [rows]))
+        }
+      }
+      let missing = incident.wrongListings.filter { $0.kind == .missing && $0.isCertain }
+      if !missing.byInstance.allSatisfy(isDescribed) {
+        entries.append(entry(sections.missingSentence(missing), missing))
+      }
+    }
+    let others = selection.remaining(operations).filter {
+      sections.wrongListings(after: $0).isEmpty
     }
     // They name their cause, so they can stand in for the entry of that node problem.
     return entries.map {
       var entry = $0
       (entry.rank, entry.isWrongListing) = (1, true)
       return entry
-    } + possible.prefix(max(0, Self.maxNames - entries.count)).compactMap { entry($0, .fault) }
+    } + others.prefix(max(0, Self.maxNames - entries.count)).compactMap { entry($0, .fault) }
   }
 
-  /// The wrong listings that neither the summary nor a task describes, in one sentence.
+  /// The wrong listings that neither the summary nor a task describes, in a sentence for each kind.
   func wrongListings() -> RichText {
     let open = Set(report.unresolvedIssues.compactMap(\.operation))
-    let operations = selection.remaining(lags.map { report.operations[$0] }).filter {
-      !laggingNodes(of: $0).isEmpty && !open.contains($0.id)
+    let stale = sections.incidents.flatMap(staleInstances).filter {
+      !isDescribed($0) && open.isDisjoint(with: $0[0].operations)
     }
-    return operations.isEmpty ? RichText() : entry(ofLags: operations).paragraph(words)
+    let missing = report.wrongListings.filter { $0.kind == .missing && !isDescribed([$0]) }
+    let first =
+      stale.isEmpty
+      ? RichText() : entry(ofStale: stale.sorted(on: \.longestMs, by: >)).paragraph(words)
+    return [first, sections.missingSentence(missing)].joined(separator: words.gap)
   }
 
-  private func laggingNodes(of operation: Report.Operation) -> [InputText] {
-    operation.effects.filter { $0.lag?.isCertain == true }.map(\.node)
-  }
-
-  /// One entry for several operations that nodes lagged behind, the longest lag first.
-  private func entry(ofLags operations: [Report.Operation]) -> Entry {
-    func longest(_ operation: Report.Operation) -> Report.PropagationLag? {
-      operation.effects.compactMap(\.lag).filter(\.isCertain).max {
-        $0.milliseconds < $1.milliseconds
+  /// A request that failed or was undone has the entry of its finding instead.
+  private func staleInstances(of incident: Incident) -> [[Report.WrongListing]] {
+    incident.wrongListings.filter { $0.kind == .stale && $0.isCertain }.byInstance.filter { rows in
+      rows.contains {
+        $0.operations.isEmpty || ![.cameBack, .requestFailed].contains($0.mechanism)
       }
     }
-    let services = operations.grouped(by: \.subject.serviceOnly).enumerated().map { order, alike in
-      let name = sections.subject(alike[0].subject.serviceOnly)
-      guard order < Self.maxTimedServices, let lag = longest(alike[0]) else { return name }
-      let time = RoundedDuration(lag.milliseconds, wholeSeconds: true)
+  }
+
+  private func isDescribed(_ rows: [Report.WrongListing]) -> Bool {
+    (rows[0].operations + [rows[0].finding].compactMap(\.self)).contains {
+      selection.has(.item($0))
+    }
+  }
+
+  /// One entry for the rows of several instances, the longest first.
+  private func entry(ofStale instances: [[Report.WrongListing]]) -> Entry {
+    let services = instances.grouped { $0[0].subject.serviceOnly }.enumerated().map {
+      order, alike in
+      let subject = alike[0][0].subject
+      let name = sections.subject(instances.count == 1 ? subject.short : subject.serviceOnly)
+      guard order < Self.maxTimedServices else { return name }
+      let time = RoundedDuration(alike[0].longestMs, wholeSeconds: true)
       return words(
-        lag.isOver
+        alike[0].allSatisfy(\.isOver)
           ? WordingAnswer.keptFor(time: time, what: name) : .keptSoFar(time: time, what: name))
     }
-    // An offline and the deregistration after it concern one instance.
-    let named = operations.map(\.subject.instanceOnly).filter { $0.ip != nil }
-    let says = words(
-      WordingAnswer.keptMany(
-        count: operations.count - named.count + Set(named).count,
-        listings: sections.abbreviatedList(services, Self.maxServices, separator: words.listComma),
-        nodes: sections.enumeration(operations.flatMap(laggingNodes))))
-    let ends = operations.map { one in one.began.map { $0 + (longest(one)?.milliseconds ?? 0) } }
-    let period = Report.Interval(
-      from: operations.compactMap(\.began).min(), to: ends.compactMap(\.self).max())
-    let isOver = operations.allSatisfy { longest($0)?.isOver == true }
-    return Entry(
-      at: period.from ?? 0, time: sections.period(period, isOver: isOver),
-      statements: [Statement(.harm, says)],
-      weight: .outage,
-      evidence: operations[0].evidence)
+    let rows = instances.flatMap(\.self)
+    let says = WordingAnswer.keptMany(
+      count: rows.byInstance.count,
+      listings: sections.abbreviatedList(services, Self.maxServices, separator: words.listComma),
+      nodes: sections.enumeration(rows.map(\.node)))
+    return entry(words(says), rows)
+  }
+
+  private func entry(_ says: RichText, _ rows: [Report.WrongListing]) -> Entry {
+    Entry(
+      at: rows.interval.from ?? 0,
+      time: sections.period(rows.interval, isOver: rows.allSatisfy(\.isOver)),
+      statements: [Statement(.harm, says)], weight: .outage, evidence: rows[0].evidence)
   }
 }

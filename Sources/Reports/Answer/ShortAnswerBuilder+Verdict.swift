@@ -13,6 +13,7 @@ extension ShortAnswerBuilder {
 
   private var isQuiet: Bool {
     report.nodeProblems.isEmpty && report.unresolvedIssues.isEmpty && problems.isEmpty
+      && report.wrongListings.isEmpty
   }
 
   /// The verdict, given the numbers of entries to do and to check.
@@ -36,7 +37,8 @@ extension ShortAnswerBuilder {
     let isFew = isAboutErrors && report.inputProblems.isEmpty
     return quiet.state == .unknown
       ? .init(state: .unknown, headline: words(isFew ? WordingVerdict.noCertainFault : .incomplete))
-      : .init(state: .over, headline: words(WordingVerdict.noTask))
+      : .init(
+        state: .over, headline: words(WordingVerdict.noTask))
   }
 
   /// A sentence on how many incidents there were and whether they are over; empty if the input cannot show that.
@@ -107,7 +109,8 @@ extension ShortAnswerBuilder {
       let areNodesWell =
         report.includesNodeProblems && report.input.logs != .requests
         && problems.allSatisfy { $0.isAboutInstance || isApplicationNotice($0) }
-        && lags.isEmpty && problems.allSatisfy { $0.calls == nil && !$0.isIgnoredList }
+        && lags.isEmpty && report.wrongListings.allSatisfy { $0.mechanism == .cameBack || $0.mechanism == .requestFailed }
+        && problems.allSatisfy { $0.calls == nil && !$0.isIgnoredList }
         && !problems.contains(where: \.isFromAnswers)
       return areNodesWell ? words(WordingAnswer.noTrouble) : RichText()
     }

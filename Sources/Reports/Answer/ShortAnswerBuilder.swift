@@ -32,7 +32,9 @@ struct ShortAnswerBuilder {
     selection.insert(advised.flatMap(\.coveredIDs).map { .step(for: $0) })
     self.selection = selection
     standaloneFindings = sections.assessment.standaloneFindings
-    remainingFindings = selection.remaining(standaloneFindings)
+    remainingFindings = selection.remaining(standaloneFindings).filter {
+      !$0.matches(.wrongListing)
+    }
     let operations = report.operations
     let lags = operations.borrowed.indices { $0.hasLag }.compactMap { index in
       operations[index].effects.compactMap(\.lag?.milliseconds).max().map { (-$0, index) }

@@ -1,3 +1,4 @@
+import Detectors
 import Primitives
 import Analysis
 
@@ -16,6 +17,7 @@ extension Report {
     for i in operations.indices { operations[i].subject.fillPort(from: ports) }
     for i in findings.indices { findings[i].subject.fillPort(from: ports) }
     for i in unresolvedIssues.indices { unresolvedIssues[i].subject.fillPort(from: ports) }
+    for i in wrongListings.indices { wrongListings[i].subject.fillPort(from: ports) }
     for i in timelines.indices { timelines[i].subject.fillPort(from: ports) }
     for i in status?.instances.indices ?? 0..<0 {
       status?.instances[i].subject.fillPort(from: ports)

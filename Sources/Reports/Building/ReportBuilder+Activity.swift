@@ -51,7 +51,7 @@ extension ReportBuilder {
       .filter { $0 >= Tolerance.sameMoment }.max()
     let hasTimers =
       clusterState.coverage.hasConnectionChecks(on: node)
-      && clusterState.isRunning(node, at: clusterState.now)
+      && clusterState.history(of: node).isRunning(at: clusterState.now)
     return longest ?? (hasTimers ? 0 : nil)
   }
 }

@@ -25,7 +25,9 @@ extension ReportBuilder {
     for id in PresentStates(history).services {
       let service = history.of(id)
       var instances = service.keys.map(service.history)
-      for index in instances.indices { service.addAvailability(to: &instances[index]) }
+      for index in instances.indices {
+        instances[index] = history.completed(instances[index], in: service)
+      }
       var row = InstanceCounts.Service(
         subject: subject(id, .none, .none, persistent: nil).listedService)
       row.disputed = max(

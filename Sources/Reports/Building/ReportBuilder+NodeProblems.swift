@@ -84,7 +84,7 @@ extension ReportBuilder {
   }
 
   /// The rows of the member table; logs show which peers miss a node only by the failures that still go on.
-  func members(_ findings: [Finding]) -> [Report.Member] {
+  func members(_ findings: [Finding], _ history: ClusterHistory) -> [Report.Member] {
     let ongoing = findings.filter { $0.healed == false }
     var views = memberViews
     let addresses = Dictionary(firstOf: zip(clusterState.servers, views.map(\.address)))
@@ -99,10 +99,16 @@ extension ReportBuilder {
     let names = Dictionary(firstOf: zip(views.map(\.address), nodeNames.dropFirst()))
     let members = ClusterMembers(views)
     var rows = Report.Member.all(in: members) { names[$0] ?? InputText($0) }
-    let stuck = ongoing.filter { $0.rule == .raftGroupStuck && $0.key == members.mainGroup }
-    let leaderless = Set(stuck.flatMap { nodes($0.affected) })
-    for index in rows.indices where leaderless.contains(rows[index].node) {
-      if rows[index].role != .outside { rows[index].role = .noLeader }
+    let (group, end) = (RaftGroup(rawValue: members.mainGroup), history.moment)
+    for own in history.nodes {
+      guard let index = rows.firstIndex(where: { $0.node == node(own.node) }),
+        rows[index].role != .outside
+      else { continue }
+      if !own.isRunning(at: end) {
+        (rows[index].role, rows[index].term) = (nil, nil)
+      } else if let group, own.raftOutage(in: group, at: end, asOf: end) != nil {
+        rows[index].role = .noLeader
+      }
     }
     // Logs need not show which of the listed addresses is whose, and a node must not get two rows.
     return rows.contains { $0.address == nil }

@@ -2,182 +2,106 @@ import Analysis
 import Detectors
 import Primitives
 
-// The per-node visibility of instances that were removed or taken offline.
+// The histories of instances, and their wrong listings.
 extension ReportBuilder {
-  /// Keeps the histories of instances that `trace` asked for, that `calls` went to, or whose visibility changed between
-  /// `--since` and `--until`.
-  func inSpan(_ strips: [HistoryArchive.Entry], _ calls: [FailedCalls])
-    -> [HistoryArchive.Entry]
+  /// Selects the services and hosts that `askedNames` stand for.
+  var isAsked: ((ServiceID, NameID) -> Bool)? {
+    guard let word = askedNames.last else { return nil }
+    let names = clusterState.names
+    return { service, host in
+      let (name, ip) = (names.serviceName(service), names.text(host))
+      return word == name || word == "\(names.group(service))@@\(name)" || word == ip
+        || word.hasPrefix("\(ip):") || word.hasPrefix("[\(ip)]:")
+    }
+  }
+
+  /// The rows to report, each with the index of its finding.
+  func shownRows(of table: ListingTable, _ findings: [Finding]) -> [(
+    row: WrongListing, finding: Int?
+  )] {
+    guard context.comparesNodes else { return [] }
+    return zip(table.rows, table.reporters(among: findings)).filter { row, finding in
+      let end = row.to ?? .distantFuture
+      let isSelected =
+        finding != nil || !row.operations.isEmpty && (only.isEmpty && skip.isEmpty || row.to == nil)
+      return isSelected && isInSpan(row.from, end) && end >= retention.horizon
+    }
+  }
+
+  func wrongListings(
+    _ rows: [(row: WrongListing, finding: Int?)], of table: ListingTable,
+    _ findings: [Report.Finding], _ problems: [NodeProblem]
+  ) -> [Report.WrongListing] {
+    let problems = NodeProblemIndex(problems)
+    let lags = Dictionary(
+      firstOf: report.operations.borrowed.filter { $0.hasLag }.map { ($0.id, $0.effects) })
+    return rows.map { row, finding in
+      var made = Report.WrongListing(
+        row, subject(of: row.key), on: node(row.node) ?? "", at: table.history.moment)
+      made.operations = row.operations.map { clusterState.operations[$0] }.map {
+        id(of: $0, subject(Finding.Subject($0)))
+      }
+      let lagCause = made.operations.first.flatMap { lags[$0] }?.first { $0.node == made.node }?
+        .lag?.cause
+      made.cause = lagCause ?? row.cause(among: problems).map { report.nodeProblems[$0].id }
+      (made.finding, made.evidence) = (finding.map { findings[$0].id }, evidence.ids(row.evidence))
+      return made
+    }
+  }
+
+  /// The histories to draw: the archived ones, and as many again of those with a wrong listing.
+  ///
+  /// With `--since` or `--until`, only those that were asked for, that `calls` went to, or that changed in that time.
+  func drawnRecords(of table: ListingTable, _ rows: [WrongListing], _ calls: [FailedCalls])
+    -> [InstanceRecord]
   {
-    guard since != nil || until != nil else { return strips }
-    let called = Set(calls.map { serviceHostKey($0.service, $0.instance, .none) })
-    return strips.filter { one in
-      one.filterIndex != nil
-        || called.contains(serviceHostKey(one.key))
+    let wrong = Set(rows.reversed().map(\.key).distinct.prefix(HistoryArchive.maxCount))
+    let all = table.records.filter {
+      $0.key.client.isNone && !$0.key.host.isNone && ($0.isArchived || wrong.contains($0.key))
+    }
+    guard since != nil || until != nil else { return all }
+    let called = Dictionary(grouping: calls) { clusterState.names.ip($0.instance) }
+    let isAsked = isAsked
+    return all.filter { one in
+      if one.filterIndex != nil || wrong.contains(one.key)
+        || isAsked?(one.key.service, one.key.host) == true
+      {
+        return true
+      }
+      return called[one.key.host]?.contains { $0.service == one.key.service } == true
         || one.tracks.contains { $0.steps.dropFirst().contains { isInSpan($0.from, $0.from) } }
     }
   }
 
-  /// Converts visibility histories to the report's timelines.
-  func timelines(
-    _ strips: [HistoryArchive.Entry], _ operationResults: [OperationResult]
-  ) -> [Report.Timeline] {
-    var about: [ServiceHostKey: [Int]] = [:]
-    for one in strips {
-      about[serviceHostKey(one.key)] = []
-    }
-    let hosts = Set(strips.map(\.key.host))
-    for index in operationResults.indices {
-      func add(_ key: ServiceHostKey) {
-        if hosts.contains(key.host), about[key]?.last != index { about[key]?.append(index) }
-      }
-      operationResults.borrowed.withElement(at: index) {
-        add(serviceHostKey($0.operation.service, $0.operation.instance, $0.operation.client))
-        for other in $0.operation.candidates {
-          add(serviceHostKey(other.service, other.instance, other.client))
-        }
-      }
-    }
-    return strips.map {
-      timeline($0, about[serviceHostKey($0.key), default: []].map { operationResults[$0] })
-    }
-  }
-
-  /// A lookup key for the instances of one service on one host.
-  private struct ServiceHostKey: Hashable {
-    var service: ServiceID
-    var host: NameID
-  }
-
-  private func serviceHostKey(_ key: InstanceKey) -> ServiceHostKey {
-    ServiceHostKey(service: key.service, host: key.host)
-  }
-
-  private func serviceHostKey(_ service: ServiceID, _ instance: InstanceID, _ client: ClientID)
-    -> ServiceHostKey
-  {
+  private func subject(of key: InstanceKey) -> Report.Subject {
     let names = clusterState.names
-    let host = instance.isNone ? names.ip(client) : names.ip(instance)
-    return ServiceHostKey(service: service, host: host)
+    let instance = key.address.isNone ? nil : names.knownInstance(key.service, key.address)
+    var made = subject(key.service, instance ?? .none, key.client, persistent: nil)
+    made.ip = name(key.host)
+    if instance == nil, !key.address.isNone { made.port = names.port(key.address) }
+    return made
   }
 
-  /// Builds one instance's timeline from its history and the operations that may concern its service and host.
-  private func timeline(
-    _ one: HistoryArchive.Entry, _ operationResults: [OperationResult]
-  ) -> Report.Timeline {
-    var made = Report.Timeline()
-    let names = clusterState.names
-    let instance =
-      one.key.address.isNone
-      ? nil : names.knownInstance(one.key.service, one.key.address)
-    made.subject = subject(one.key.service, instance ?? .none, .none, persistent: nil)
-    made.subject.ip = InputText(names.text(one.key.host))
-    made.trace = one.filterIndex
-    if instance == nil, !one.key.address.isNone {
-      made.subject.port = names.port(one.key.address)
-    }
-    made.nodes = zip(clusterState.servers, one.tracks).map { node, track in
+  func timeline(_ record: InstanceRecord) -> Report.Timeline {
+    var made = Report.Timeline(subject: subject(of: record.key), trace: record.filterIndex)
+    made.nodes = zip(clusterState.servers, record.tracks).map { node, track in
       Report.Timeline.NodeHistory(
         node: self.node(node) ?? "", periods: periods(of: track),
         usualDelayMs: usualDelayMs(on: node))
     }
-    made.removalPeriods = removalPeriods(one, operationResults)
+    made.removalPeriods = record.removals.map { _, period in
+      Report.Interval(
+        from: period.lowerBound.milliseconds,
+        to: period.upperBound == .distantFuture ? nil : period.upperBound.milliseconds)
+    }
+    if !askedNames.isEmpty || record.filterIndex != nil {
+      made.events = record.events.map(Report.Timeline.Event.init)
+    }
     return made
   }
 
   func usualDelayMs(on node: NodeID) -> Int64 {
     Tolerance(isV1: clusterState.state(of: node).isV1(at: clusterState.now)).lag
-  }
-
-  /// The periods in which the instance should not be listed: from each removal or offline until it was restored.
-  ///
-  /// A client that deregisters and registers again is normal, unless a rule reports it. That also ends an earlier offline,
-  /// unless a node has kept it.
-  private func removalPeriods(
-    _ one: HistoryArchive.Entry, _ operationResults: [OperationResult]
-  ) -> [Report.Interval] {
-    let own = operationResults.borrowed.filter { isAbout($0.operation, one.key) }
-      .sorted(on: { $0.operation.span?.from ?? .distantPast }, by: <)
-    let onlines = own.borrowed.indices { $0.operation.kind == .online && $0.operation.status < 400 }
-    let removals = own.borrowed.indices { $0.operation.kind.hides && $0.operation.kind != .offline }
-    // A write with an unlogged body may also have restored the instance, so listing it is no longer provably wrong.
-    let writes = operationResults.borrowed.filter { mayBe(.online, $0.operation, one.key) }
-      .compactMap { $0.operation.span?.from }.sorted()
-    var away: [Report.Interval] = []
-    for (place, operationResult) in own.enumerated() where operationResult.operation.kind.hides {
-      guard let span = operationResult.operation.span, operationResult.operation.miss == nil else {
-        continue
-      }
-      let next = onlines[onlines.partitioningIndex { $0 > place }...].first.map { own[$0] }
-      let perhaps = writes[writes.partitioningIndex { $0 > span.to }...].first
-      let removal = removals[removals.partitioningIndex { $0 >= place }...].first {
-        own[$0].operation.status < 400 || own[$0].operation.id == operationResult.operation.id
-      }
-      var back = removal.flatMap { registration(after: own[$0], one) }
-      if operationResult.operation.kind == .offline, let at = back {
-        let due = at + Tolerance(isV1: true).lag
-        let isKept = one.tracks.contains { track in
-          track.step(at: at).state == .offline
-            || track.steps.contains {
-              $0.state == .offline && $0.from >= at && $0.from <= due
-            }
-        }
-        if isKept || isUndone(operationResult) { back = nil }
-      }
-      let end = [next?.operation.span?.from, perhaps, back].compactMap(\.self).min()
-      away.append(Report.Interval(from: span.to.milliseconds, to: end?.milliseconds))
-    }
-    return away
-  }
-
-  /// When the first node listed the instance again after a successful removal; nil if none did, or if that was a fault.
-  private func registration(after removal: OperationResult, _ one: HistoryArchive.Entry) -> Instant?
-  {
-    guard let span = removal.operation.span, removal.operation.status < 400, !isUndone(removal)
-    else { return nil }
-    return one.tracks.compactMap { track in
-      zip(track.steps, track.steps.dropFirst()).first {
-        $0.state == .gone && $1.state == .online && $1.from > span.to && $0.from > .distantPast
-          && $1.reason != .heldTwice
-      }?.1.from
-    }.min()
-  }
-
-  private func isUndone(_ result: OperationResult) -> Bool {
-    result.findings.contains { $0.severity > .info && Self.reappearanceRules.contains($0.rule) }
-  }
-
-  /// The rules that report an instance that reappeared when it should not have.
-  private static let reappearanceRules: Set<Rule> = [
-    .heartbeatAfterOffline, .reregisteredAfterOffline, .offlineForgotten, .offlineRecordExpired,
-    .offlineLostInBurst, .undoneByPeer,
-  ]
-
-  /// True if a successful write with an unlogged body may have been an operation of this kind on the subject.
-  private func mayBe(
-    _ kind: Operation.Kind, _ operation: Operation, _ subject: InstanceKey
-  ) -> Bool {
-    operation.status < 400
-      && operation.candidates.contains {
-        $0.kind == kind && isAbout($0.service, $0.instance, $0.client, subject)
-      }
-  }
-
-  private func isAbout(_ operation: Operation, _ subject: InstanceKey) -> Bool {
-    isAbout(operation.service, operation.instance, operation.client, subject)
-  }
-
-  private func isAbout(
-    _ service: ServiceID, _ instance: InstanceID, _ client: ClientID,
-    _ subject: InstanceKey
-  ) -> Bool {
-    guard service == subject.service else { return false }
-    guard !instance.isNone else {
-      return !client.isNone && clusterState.names.ip(client) == subject.host
-    }
-    let address = clusterState.names.address(instance)
-    return subject.address.isNone
-      ? clusterState.names.ip(address) == subject.host : address == subject.address
   }
 
   private func periods(of track: ListingTrack) -> [Report.Timeline.VisibilityPeriod] {
@@ -201,4 +125,5 @@ extension ReportBuilder {
     }
     return periods
   }
+
 }

@@ -146,7 +146,7 @@ extension ReportBuilder {
   private func isBlocked(_ node: NodeID, _ problems: [NodeProblem]) -> Bool {
     let end = clusterState.closing
     return problems.contains { !$0.isOver && $0.blocksChanges && $0.nodes.contains(node) }
-      || clusterState.connectivity.raftOutage(of: node, in: .instanceMetadata, at: end, asOf: end)
+      || clusterState.history(of: node).raftOutage(in: .instanceMetadata, at: end, asOf: end)
         != nil
   }
 

@@ -17,6 +17,8 @@ package final class ReportBuilder {
   /// The instances whose present state to report; nil for none.
   package var statusQuery: StatusQuery?
   package var countsInstances = false
+  /// The service and the instance that the report will be narrowed to.
+  package var askedNames: [String] = []
   package var context = LogAssessment.Context()
   package var only: Set<String> = []
   package var skip: Set<String> = []
@@ -75,6 +77,7 @@ package final class ReportBuilder {
   package func build(
     operationResults: [OperationResult], standing: [Finding], texts: some EvidenceLoader
   ) -> Report {
+    (context.archive, context.isAsked) = (archive, isAsked)
     let assessment = LogAssessment(operationResults, standing: standing, clusterState, context)
     let (triage, requests) = (assessment.triage, assessment.requests)
     // An issue lasts until the logs end, so only its start can lie outside the time range.
@@ -120,8 +123,11 @@ package final class ReportBuilder {
     for one in open + retried { evidence.cite(one.evidence) }
     cite(listed, operationResults, findings)
     let calls = findings.compactMap(\.calls)
-    let history = ClusterHistory(clusterState, problems: problems)
-    let strips = inSpan(archive.entries(history), calls)
+    let (table, history) = (assessment.listings, assessment.listings.history)
+    var rows = shownRows(of: table, findings)
+    truncate(&rows, "wrongListings", on: { $0.row.to ?? .distantFuture }, by: >)
+    for (row, _) in rows { evidence.cite(row.evidence) }
+    let strips = drawnRecords(of: table, rows.map(\.row), calls)
     for one in strips {
       for track in one.tracks {
         for step in track.steps { evidence.cite(step.evidence) }
@@ -137,14 +143,15 @@ package final class ReportBuilder {
     let reportFindings = numbered(findings, shownProblems)
     report.nodeProblems = shownProblems.map { nodeProblem($0, reportFindings) }
     report.operations = operations(listed, operationResults, shownProblems)
-    report.members = members(standing)
+    report.members = members(standing, history)
     addActivity(problems)
     report.unreadMemberCount = max(
       0, (memberViews.compactMap(\.members?.count).min() ?? 0) - memberViews.count)
     report.unresolvedIssues = unresolvedIssues(open, shownProblems)
     report.retriedClicks = unresolvedIssues(retried, shownProblems)
     report.keepOnlyWantedMissingInstances()
-    report.timelines = timelines(strips, operationResults)
+    report.timelines = strips.map(timeline)
+    report.wrongListings = wrongListings(rows, of: table, reportFindings, shownProblems)
     if archive.leftOut > 0 { report.omittedCounts["timelines"] = archive.leftOut }
     if clusterState.consumers.omitted > 0 {
       report.omittedCounts["consumerLists"] = clusterState.consumers.omitted

@@ -1,3 +1,4 @@
+import Detectors
 import Analysis
 import Primitives
 
@@ -164,7 +165,7 @@ extension ReportSections {
     let asked = report.askedConsumers
     let consumers = timeline.consumers.filter { asked.contains($0.name) }
     guard !consumers.isEmpty else {
-      return timeline.nodes.flatMap { $0.wronglyListedPeriods(timeline.removalPeriods) }
+      return rows(of: timeline.subject).map { ($0.from, $0.period.to ?? .max) }
     }
     let withdrawn = timeline.withdrawnPeriods
     return consumers.flatMap { $0.stalePeriods(withdrawn, end: lastMoment) }.map {
@@ -183,7 +184,12 @@ extension ReportSections {
     }.map { report.operations[$0] }
     var strips = timeline.nodes.map { row in
       TimelineChart.NodeTrack(
-        name: words(row.node), bars: bars(row, timeline.removalPeriods, in: time),
+        name: words(row.node),
+        bars: bars(
+          row,
+          wrong: rows(of: timeline.subject).filter { $0.node == row.node }.map {
+            ($0.period, $0.kind == .stale ? .wrong : .missing)
+          }, in: time),
         marks: marks(done, of: timeline.subject, on: row.node, in: time))
     }
     if strips.count > ReportSections.maxSeparateNodes {
@@ -198,9 +204,10 @@ extension ReportSections {
   }
 
   func bars(
-    _ row: Report.Timeline.NodeHistory, _ away: [Report.Interval], in time: ClosedRange<Int64>
+    _ row: Report.Timeline.NodeHistory,
+    wrong: [(period: Report.Interval, shade: TimelineChart.BarStyle)], in time: ClosedRange<Int64>
   ) -> [TimelineChart.Bar] {
-    let wrong = row.wronglyListedPeriods(away)
+
     var bars: [TimelineChart.Bar] = []
     func add(_ from: Int64, _ to: Int64, _ shade: TimelineChart.BarStyle, _ reason: Message?) {
       let (from, to) = (max(from, time.lowerBound), min(to, time.upperBound))
@@ -218,17 +225,19 @@ extension ReportSections {
     for stretch in row.periods {
       var from = stretch.from ?? .min
       let to = stretch.to ?? .max
-      switch stretch.state {
-      case .gone, .offline: add(from, to, .hidden, nil)
-      case .unknown: add(from, to, .unknown, stretch.reason)
-      case .shown:
-        for part in wrong where part.from < to && part.to > from {
-          add(from, part.from, .shown, nil)
-          add(max(part.from, from), part.to, .wrong, nil)
-          from = part.to
+      let shade: TimelineChart.BarStyle =
+        switch stretch.state {
+        case .gone, .offline: .hidden
+        case .unknown: .unknown
+        case .shown: .shown
         }
-        add(from, to, .shown, nil)
+      for part in wrong where part.period.from ?? .min < to && part.period.to ?? .max > from {
+        let (begin, end) = (max(part.period.from ?? from, from), min(part.period.to ?? to, to))
+        add(from, begin, shade, stretch.reason)
+        add(begin, end, part.shade, nil)
+        from = end
       }
+      add(from, to, shade, stretch.reason)
     }
     return bars
   }

@@ -24,7 +24,12 @@ extension ReportSections {
       let history = Report.Timeline.NodeHistory(
         node: consumer.name, periods: consumer.periods, usualDelayMs: consumer.usualDelayMs)
       return TimelineChart.NodeTrack(
-        name: words(consumer.name), bars: bars(history, withdrawn, in: time), marks: marks)
+        name: words(consumer.name),
+        bars: bars(
+          history,
+          wrong: consumer.stalePeriods(withdrawn, end: lastMoment).map {
+            (Report.Interval(from: $0.from, to: $0.to), .wrong)
+          }, in: time), marks: marks)
     }
     add(tracks, to: &row, in: time)
   }

@@ -47,7 +47,7 @@ extension ReportSections {
     }
     let affected = candidates.first { timeline in
       timeline.consumers.contains { $0.failedCalls.contains(where: window.contains) }
-        || wrongListings(of: timeline).flatMap(\.periods).contains {
+        || rows(of: timeline.subject).map(\.period).contains {
           $0.from ?? .min <= window.upperBound && $0.to ?? .max >= window.lowerBound
         }
     }
@@ -84,7 +84,7 @@ extension TimelineChart {
     while !fits {
       let strips = chart.rows.first?.strips ?? []
       let unaffected = strips.lastIndex { strip in
-        strip.marks.isEmpty && !strip.bars.contains { $0.shade == .wrong }
+        strip.marks.isEmpty && !strip.bars.contains { $0.shade.isFault }
       }
       if let unaffected, strips[unaffected].isConsumer {
         chart.omittedTracks += 1 + chart.rows[0].strips.remove(at: unaffected).others

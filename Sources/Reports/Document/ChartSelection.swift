@@ -69,7 +69,7 @@ struct ChartSelection {
     let parts = stride(from: time.lowerBound, to: time.upperBound, by: Int64.Stride(step)).map {
       "\(TimelineChart.shade($0, $0 + step, strip.bars))"
     }
-    let faults = strip.bars.filter { $0.shade == .wrong || $0.shade == .disturbed }.map { bar in
+    let faults = strip.bars.filter { $0.shade.isFault }.map { bar in
       "\(bar.label.plainText) \((bar.from + step / 2) / step) \((bar.to + step / 2) / step)"
     }
     let activity = strip.activity.map { "\($0.shade) \(($0.from + step / 2) / step)" }

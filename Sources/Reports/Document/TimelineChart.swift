@@ -13,6 +13,8 @@ package struct TimelineChart: Sendable, Equatable {
     case shown = "="
     /// The instance was listed although it had been removed or taken offline.
     case wrong = "!"
+    /// The instance ran, but was not listed or was called unhealthy.
+    case missing = "_"
     case hidden = "."
     case unknown = "?"
     /// The node itself was cut off, paused or down.
@@ -22,6 +24,8 @@ package struct TimelineChart: Sendable, Equatable {
     /// A full garbage collection, or one of a second or more.
     case collection = "%"
     case restart = "|"
+
+    var isFault: Bool { self == .wrong || self == .missing || self == .disturbed }
   }
 
   /// The operation or failed call that a marker shows; the raw value is its symbol in text charts.
@@ -126,7 +130,7 @@ extension TimelineChart {
     for bar in bars[first...] {
       guard bar.from < to else { break }
       let part = min(to, bar.to) - max(from, bar.from)
-      let weight = bar.shade == .wrong || bar.shade == .disturbed ? part * 3 : part
+      let weight = bar.shade.isFault ? part * 3 : part
       if weight > bestWeight {
         bestWeight = weight
         best = bar.shade

@@ -1,3 +1,4 @@
+import Detectors
 import Primitives
 
 /// Turns the successive reports of a live run into changes of single findings, for programs.

@@ -61,7 +61,7 @@ extension ReportSections {
     }
     if !progress.hasFailed || progress.states.contains(.applied) {
       let nodes = zip(operation.effects, progress.states).map { effect, state -> RichText in
-        "\(words(effect.node)) \(mark(state, lag: effect.lag))"
+        "\(words(effect.node)) \(mark(state, lateMs: effect.lag.map { lag in wrongListings(after: operation).first { $0.node == effect.node }?.milliseconds ?? lag.milliseconds }))"
       }
       results.append(nodes.joined(separator: " "))
     }
@@ -69,11 +69,11 @@ extension ReportSections {
       + results.joined(separator: words.semicolon)
   }
 
-  private func mark(_ state: OperationProgress.NodeState, lag: Report.PropagationLag?) -> RichText {
+  private func mark(_ state: OperationProgress.NodeState, lateMs: Int64?) -> RichText {
     switch state {
     case .applied:
-      guard let lag else { return .toned("✓", .shown) }
-      let time = RoundedDuration(lag.milliseconds, wholeSeconds: true)
+      guard let lateMs else { return .toned("✓", .shown) }
+      let time = RoundedDuration(lateMs, wholeSeconds: true)
       return .toned(words(WordingFollow.appliedLate(time: time)), .warning)
     case .waiting: return .toned(words(WordingFollow.waiting), .warning)
     case .missed: return .toned("✗", .trouble)

@@ -1,3 +1,4 @@
+import Primitives
 import Detectors
 
 /// Indexes over one report, built once and used by several sections.
@@ -7,10 +8,17 @@ final class ReportIndex: Sendable {
   private let firstOperation: [String: Int]
   /// For each operation, the index of the worst finding that cites one of its lines.
   private let worstFinding: [Int?]
+  /// The certain wrong listings, in time order.
+  let wrongListingsByIP: [InputText?: [Report.WrongListing]]
+  let wrongListingsByOperation: [String: [Report.WrongListing]]
 
   /// Builds the indexes; only the findings at the `rated` indices can be an operation's worst.
   /// - Complexity: O(n) in the listed items and citations
   init(_ report: Report, rated: [Int]) {
+    let rows = report.wrongListings.filter(\.isCertain)
+    wrongListingsByIP = Dictionary(grouping: rows, by: \.subject.ip)
+    wrongListingsByOperation = Dictionary(
+      rows.flatMap { row in row.operations.map { ($0, [row]) } }, uniquingKeysWith: +)
     let findings = report.findings
     let cited = Set(findings.flatMap { $0.evidence })
     var worstByID: [String: Int] = [:]

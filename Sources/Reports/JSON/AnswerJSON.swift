@@ -1,3 +1,4 @@
+import Detectors
 package import Primitives
 
 /// `nacoscope.answer/1`: the short answer for programs, on one line and in one language.

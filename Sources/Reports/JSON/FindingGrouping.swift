@@ -7,11 +7,13 @@ package enum FindingGrouping {
   /// How long after its cause a consequence may end and still extend the incident, in ms.
   private static let recoveryMs = OwnDuration.minutes(1)
 
-  /// The incidents that have findings, the most important first.
+  /// The incidents that have findings or wrong listings, the most important first.
   ///
   /// Unlike the report for people, this lists each recurrence of a fault, and notices too.
   package static func incidents(of report: Report) -> [Report.FindingGroup] {
-    let all = IncidentGrouping.occurrences(in: report.assessment).filter { !$0.findings.isEmpty }
+    let all = IncidentGrouping.occurrences(in: report.assessment).filter {
+      !$0.findings.isEmpty || !$0.wrongListings.isEmpty
+    }
     return all.map { incident in
       let (main, made) = group(incident)
       let key = (importance(main), -made.severity.rank, made.interval.from ?? 0, made.id)
@@ -34,7 +36,9 @@ package enum FindingGrouping {
     func key(_ one: Report.Finding) -> (Int, Int, Int64, InputText, String) {
       (-one.severity.rank, one.topic, one.interval.from ?? 0, name(one.subject), one.id)
     }
-    let sorted = incident.findings.sorted(on: key, by: <)
+    let sorted =
+      incident.findings.isEmpty
+      ? [standIn(for: incident)] : incident.findings.sorted(on: key, by: <)
     // The first finding gives the id, so that it stays the same while the incident grows.
     let first = sorted.lazy.map { ($0.start, $0.id) }.min { $0 < $1 }
     let text = Array((first?.1 ?? "").utf8)
@@ -49,17 +53,31 @@ package enum FindingGrouping {
       id: "i-" + String(SHA256.hexadecimal(text.span).prefix(16)),
       severity: incident.severity,
       interval: interval(of: incident), title: title, subjects: subjects(sorted),
-      findings: sorted.map(\.id))
+      findings: incident.findings.isEmpty ? [] : sorted.map(\.id),
+      wrongListings: incident.wrongListings)
     return (sorted[0], made)
   }
 
-  /// The time of the fault; of a consequence that long outlasts its cause, only the start counts.
+  /// What names an incident whose wrong listings have no finding.
+  private static func standIn(for incident: Incident) -> Report.Finding {
+    let row = incident.wrongListings[0]
+    let title = WordingHarm.mayBeStale(
+      nodes: NameList(incident.wrongListings.byNode.map(\.node)),
+      service: row.subject.service ?? "?")
+    return incident.unresolvedIssues.first?.asFinding
+      ?? Report.Finding(id: row.operations.first ?? "", subject: row.subject, title: title.message)
+  }
+
+  /// The time of the fault and its wrong listings; of another consequence that long outlasts its cause, only the start counts.
   private static func interval(of incident: Incident) -> Report.Interval {
     let limit = incident.nodeProblems.interval.to.map { $0 + recoveryMs } ?? .max
     let consequences = incident.findings.map {
       $0.interval.to ?? .min > limit ? Report.Interval(from: $0.start, to: $0.start) : $0.interval
     }
-    return Report.Interval(around: incident.nodeProblems.map(\.interval) + consequences)
+    return Report.Interval(
+      around: incident.nodeProblems.map(\.interval) + consequences + [
+        incident.wrongListings.interval
+      ])
   }
 
   /// The distinct subjects of the findings; of those that differ only in `ephemeral`, the first is kept.
@@ -86,5 +104,6 @@ extension Report {
     package var title = Message()
     package var subjects: [Subject] = []
     package var findings: [String] = []
+    var wrongListings: [WrongListing] = []
   }
 }

@@ -143,6 +143,20 @@ extension JSONWriter {
     member("findings", incident.findings)
   }
 
+  mutating func wrongListing(_ row: Report.WrongListing, in incident: String) {
+    member("kind", row.kind.rawValue)
+    member("subject", row.subject)
+    member("node", row.node)
+    member("from", at: row.from)
+    member("to", at: row.period.to)
+    member("cutShort", row.isCutShort)
+    member("certain", row.isCertain)
+    member("mechanism", row.mechanism.rawValue)
+    member("incident", incident)
+    member("operations", row.operations)
+    member("evidence", row.evidence)
+  }
+
   mutating func nodeProblem(_ one: Report.NodeProblem) {
     member("id", one.id)
     member("kind", one.kind)

@@ -1,3 +1,4 @@
+import Detectors
 import Analysis
 
 /// Encodes a report as JSON according to `schema/nacoscope.report-1.schema.json`.
@@ -41,6 +42,10 @@ extension JSONWriter {
     objects("nodes", report.nodes) { $0.node($1) }
     objects("members", report.members) { $0.member($1) }
     let reasons = report.knownReasons
+    let incidents = FindingGrouping.incidents(of: report)
+    let rows = incidents.flatMap { incident in
+      incident.wrongListings.map { (row: $0, incident: incident.id) }
+    }
     guard streamArray("operations", report.operations, write, { $0.operation($1) }) else {
       return
     }
@@ -49,8 +54,10 @@ extension JSONWriter {
       streamArray(
         "findings", report.findings, write, { $0.finding($1, known: reasons[$1.id]) }),
       streamArray(
-        "incidents", FindingGrouping.incidents(of: report), write,
-        { $0.incident($1) }),
+        "incidents", incidents, write, { $0.incident($1) }),
+      streamArray(
+        "wrongListings", rows.sorted(on: \.row.from, by: <), write,
+        { $0.wrongListing($1.row, in: $1.incident) }),
       streamArray("failedCalls", report.failedCalls, write, { $0.failedCalls(of: $1) })
     else { return }
     objects("disturbances", report.nodeProblems) { $0.nodeProblem($1) }

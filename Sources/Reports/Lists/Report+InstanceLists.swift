@@ -1,3 +1,4 @@
+import Analysis
 package import Input
 
 extension Report {
@@ -19,6 +20,17 @@ extension Report {
       !covered.contains([$0.subject.service, $0.subject.address])
     }
     var assessed = assessment
+    let troubled = Set(wrongListings.map(\.subject.ip) + unresolvedIssues.map(\.subject.ip))
+    for (index, observations) in merger.observations.sorted(by: { $0.key < $1.key }) {
+      let row = merger.status.instances[index]
+      for (node, observation) in observations.sorted(by: { $0.key < $1.key })
+      where troubled.contains(row.subject.ip) {
+        guard let at = observation.at, let state = row.nodes[node]?.state, state != .unhealthy,
+          let isListed = state.isListed
+        else { continue }
+        assessed.record(isListed: isListed, row.subject, on: node, at: at)
+      }
+    }
     for issue in issues.prefix(Self.maxListIssues) { assessed.add(fromLists: issue) }
     assessment = assessed
     if issues.count > Self.maxListIssues {

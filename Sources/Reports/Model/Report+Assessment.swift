@@ -23,6 +23,7 @@ extension Report {
   package typealias Task = Assessment.Task
   package typealias Timeline = Assessment.Timeline
   package typealias UnresolvedIssue = Assessment.UnresolvedIssue
+  package typealias WrongListing = Assessment.WrongListing
   package typealias Severity = Detectors.Severity
   package typealias Verdict = Certainty
 
@@ -33,12 +34,13 @@ extension Report {
       (made.findings, made.nodeProblems) = (findings, nodeProblems)
       (made.operations, made.unresolvedIssues) = (operations, unresolvedIssues)
       (made.timelines, made.consumers) = (timelines, consumers)
+      made.wrongListings = wrongListings
       return made
     }
     set {
       (findings, nodeProblems) = (newValue.findings, newValue.nodeProblems)
       (operations, unresolvedIssues) = (newValue.operations, newValue.unresolvedIssues)
-      timelines = newValue.timelines
+      (timelines, wrongListings) = (newValue.timelines, newValue.wrongListings)
     }
   }
 

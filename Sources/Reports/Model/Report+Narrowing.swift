@@ -1,3 +1,4 @@
+import Analysis
 import Detectors
 package import Primitives
 
@@ -41,7 +42,7 @@ extension Report {
 
   private var allSubjects: Set<Subject> {
     var all = Set(findings.map(\.subject))
-    all.formUnion(timelines.map(\.subject))
+    all.formUnion(timelines.map(\.subject) + wrongListings.map(\.subject))
     all.formUnion((unresolvedIssues + retriedClicks).map(\.subject))
     all.formUnion(status?.instances.map(\.subject) ?? [])
     for operation in operations { all.formUnion(operation.subjects) }
@@ -107,11 +108,18 @@ extension Report {
           || finding.names.contains { $0 == word || asked.contains($0) }
           || finding.calls?.instance == word
       }.map(\.id))
-    let causes = Set(operations.flatMap(\.effects).compactMap(\.lag?.cause))
+    let rows = wrongListings.filter { named.contains($0.subject) || $0.node == word }
+    kept.formUnion(rows.compactMap(\.finding))
+    let causes = Set(
+      operations.flatMap(\.effects).compactMap(\.lag?.cause) + rows.compactMap(\.cause))
     let problems = nodeProblems.filter { one in
       one.nodes.contains(word) || !kept.isDisjoint(with: one.findings) || causes.contains(one.id)
         || !one.isOver && (!named.isEmpty || !usedNodes.isDisjoint(with: one.nodes))
     }
+    let hasVanished = timelines.contains {
+      named.contains($0.subject) && $0.events.last?.kind == .vanished
+    }
+    if hasVanished { kept.formUnion(findings.filter { $0.matches(.providersVanished) }.map(\.id)) }
     if !named.isEmpty {
       let explainedElsewhere = consequenceIDs.subtracting(problems.flatMap(\.findings))
       kept.formUnion(
@@ -119,6 +127,7 @@ extension Report {
     }
     var copy = without(findings: Set(findings.map(\.id)).subtracting(kept))
     (copy.unresolvedIssues, copy.operations, copy.nodeProblems) = (open, operations, problems)
+    copy.wrongListings = rows
     for index in problems.indices {
       copy.nodeProblems[index].findings.removeAll { !kept.contains($0) }
       if !isNode {

@@ -41,6 +41,8 @@ package struct Report: Sendable {
   var retriedClicks: [UnresolvedIssue] = []
   /// The visibility history on each node of instances that were removed or taken offline.
   package var timelines: [Timeline] = []
+  /// In order of start time.
+  package var wrongListings: [WrongListing] = []
   /// The applications that hold lists or made failed calls; not part of the JSON report.
   package var consumers: [Consumer] = []
   /// The present state of the instances, if it was asked for; not part of the JSON report.

@@ -45,6 +45,18 @@ package enum MetricsReport {
         let healed = InputText(one.healed?.description ?? "")
         return ([InputText(one.rule), InputText(one.severity.rawValue), nodes, healed], 1)
       })
+    file.add(
+      "wrong_listings",
+      "Instances that a node now lists although it should not (stale), or lacks (missing).",
+      ["node", "kind"],
+      report.nodes.flatMap { node in
+        WrongListing.Kind.allCases.map { kind -> Row in
+          let count = report.wrongListings.count {
+            !$0.isOver && $0.isCertain && $0.kind == kind && $0.node == node.id
+          }
+          return ([node.id, InputText(kind.rawValue)], Double(count))
+        }
+      })
     let tasks = report.tasks.map { $0.severity(among: report.findings) }
     file.add("open", "Tasks: what is left to do or to check.", Double(tasks.count))
     file.add(

@@ -254,10 +254,10 @@ extension ReportSections {
   {
     let states = timeline.nodes.map { row in
       let state = row.periods.last { $0.from ?? .min <= end }?.state ?? .unknown
-      let isWrong = row.wronglyListedPeriods(timeline.removalPeriods).contains {
-        $0.from <= end && end < $0.to
+      let isWrong = rows(of: timeline.subject).contains {
+        $0.node == row.node && $0.from <= end && end < $0.period.to ?? .max
       }
-      let says = isWrong ? words(WordingPage.stillOnline) : words(state)
+      let says = isWrong && state == .shown ? words(WordingPage.stillOnline) : words(state)
       return (node: row.node, says: says, isWrong: isWrong)
     }
     let groups = states.grouped(by: \.says.plainText)

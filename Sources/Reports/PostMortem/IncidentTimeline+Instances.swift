@@ -109,7 +109,7 @@ extension IncidentTimeline {
     guard let start = operation?.began ?? incident.interval.from else { return [] }
     let margin = Report.Timeline.usualDelayMs
     // A wrong listing that began during the incident is followed to its end.
-    let ends = sections.wrongListings(of: history).flatMap(\.periods)
+    let ends = sections.rows(of: history.subject).map(\.period)
       .filter { incident.overlaps(from: $0.from, to: $0.to) }.compactMap(\.to)
     let last = incident.isOver ? incident.interval.to.map { ends.reduce($0, max) + margin } : nil
     let end = last ?? sections.lastMoment ?? .max

@@ -97,10 +97,13 @@ struct IncidentTimeline {
       let isEarlier = problem.pod.map { $0.at - (from ?? $0.at) > Self.lastLineMs } ?? true
       let podRows =
         problem.pod.map { milestone(at: $0.at, .essential, series: "pod", words($0.event)) } ?? []
-      return milestone(at: isEarlier ? from : nil, .essential, series: "problem", words(start))
+      return milestone(
+        at: isEarlier ? from : nil, .essential, series: "problem \(problem.kind?.rawValue ?? "")",
+        words(start))
         + podRows
         + milestone(
-          at: problem.isOver ? problem.interval.to : nil, .essential, series: "recovery",
+          at: problem.isOver ? problem.interval.to : nil, .essential,
+          series: "recovery \(problem.kind?.rawValue ?? "")",
           isRecovery: true, words(end))
     }
   }
@@ -118,6 +121,7 @@ struct IncidentTimeline {
       (.raftLost(nodes: nodes), .portClosedEnds(nodes: nodes))
     case .missingCopy: (.copyMissing(nodes: nodes), .portClosedEnds(nodes: nodes))
     case .paused, .silent: (.paused(nodes: nodes), .pausedEnds(nodes: nodes))
+    case .down where problem.hasLeft: (.down(nodes: nodes), .left(nodes: nodes))
     case .down: (.down(nodes: nodes), .downEnds(nodes: nodes))
     case .slow: (.slow(nodes: nodes), .slowEnds(nodes: nodes))
     case .logHole: (.logHole(nodes: nodes), .logHoleEnds(nodes: nodes))

@@ -86,15 +86,22 @@ extension ReportSections {
     }
     let lagging = operation.effects.filter { $0.lag?.isCertain == true }
     let others = operation.effects.filter { $0.lag?.isCertain != true }
-    let lags = lagging.grouped { "\($0.lag?.isOver == true) \($0.lag?.cause ?? "")" }.map { alike in
-      let lengths = alike.compactMap { effect in
-        listings.first { $0.node == effect.node }?.milliseconds ?? effect.lag?.milliseconds
-      }
-      let time = RoundedDuration(lengths.max() ?? 0, wholeSeconds: true)
+    func listing(_ effect: Report.NodeEffect) -> ListedTime? {
+      listings.first { $0.node == effect.node }
+    }
+    let lags = lagging.grouped { [listing($0)?.isOver.description, $0.lag?.cause] }.map { alike in
+      let own = alike.compactMap(listing)
       let listed = clause(alike) {
-        guard alike[0].lag?.isOver == true else { return .stillListing(nodes: $0, time: time) }
-        return listings.isEmpty && wasDelayedByPause(alike[0])
-          ? .appliedLate(nodes: $0, time: time) : .keptListing(nodes: $0, time: time)
+        // A node that stood still, or that had hidden the instance before, gave it to nobody.
+        guard let first = own.first else {
+          let delay = RoundedDuration(
+            alike.compactMap(\.lag?.milliseconds).max() ?? 0, wholeSeconds: true)
+          return alike[0].state == .applied
+            ? .appliedLate(nodes: $0, time: delay) : .notApplied(nodes: $0)
+        }
+        let time = duration(of: own)
+        return first.isOver
+          ? .keptListing(nodes: $0, time: time) : .stillListing(nodes: $0, time: time)
       }
       guard let cause = fullReport.nodeProblems.first(where: { $0.id == alike[0].lag?.cause })
       else {

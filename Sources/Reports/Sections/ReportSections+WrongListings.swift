@@ -1,22 +1,43 @@
+import Detectors
 import Analysis
 import Primitives
 
 extension ReportSections {
-  /// The nodes that listed the instance at any time at which it should not have been listed.
-  func wrongListings(of timeline: Report.Timeline) -> [WrongListing] {
-    assessment.wrongListings(of: timeline, during: timeline.removalPeriods)
+  /// The certain wrong listings of an instance, in time order.
+  func rows(of subject: Report.Subject) -> [Report.WrongListing] {
+    (index.wrongListingsByIP[subject.ip] ?? []).filter { $0.subject.isSame(as: subject) }
   }
 
-  func wrongListings(after operation: Report.Operation) -> [WrongListing] {
-    assessment.wrongListings(after: operation)
+  /// The nodes that certainly listed the instance while this offline or removal was in force.
+  func wrongListings(after operation: Report.Operation) -> [ListedTime] {
+    (index.wrongListingsByOperation[operation.id] ?? []).byNode
   }
 
-  /// True if the node applied a change late because it was paused, during which it gave its old list to nobody.
-  func wasDelayedByPause(_ effect: Report.NodeEffect) -> Bool {
-    effect.state == .applied
-      && fullReport.nodeProblems.contains {
-        $0.id == effect.lag?.cause && $0.kind == .paused
-      }
+  /// A sentence on the running instances among these rows that nodes did not list; empty if there are none.
+  func missingSentence(_ all: [Report.WrongListing]) -> RichText {
+    let rows = all.filter { $0.kind == .missing && $0.isCertain }
+    let instances = rows.byInstance
+    guard !instances.isEmpty else { return RichText() }
+    let subjects = instances.map {
+      instances.count > Self.maxNames ? $0[0].subject.serviceOnly : $0[0].subject.short
+    }
+    let names = abbreviatedList(
+      subjects.distinct.map(subject), Self.maxNames, separator: words.listComma)
+    let (nodes, time) = (enumeration(rows.map(\.node)), duration(of: instances.flatMap(\.byNode)))
+    return words(
+      rows.allSatisfy(\.isOver)
+        ? WordingHarm.wereMissing(count: instances.count, names: names, nodes: nodes, time: time)
+        : .areMissing(count: instances.count, names: names, nodes: nodes, time: time))
+  }
+
+  /// The longest of these times, marked as such if the others differ from it.
+  func duration(of listings: [ListedTime]) -> RichText { longest(of: listings.map(\.milliseconds)) }
+
+  func longest(of milliseconds: [Int64]) -> RichText {
+    let (shortest, longest) = (milliseconds.min() ?? 0, milliseconds.max() ?? 0)
+    let text = words(RoundedDuration(longest, wholeSeconds: true))
+    return longest - shortest > Report.Timeline.usualDelayMs
+      ? words(WordingImpact.upTo(duration: text)) : text
   }
 
   /// The nodes that logged nothing about an offline, but whose state is inferred from the nodes that they were in sync with.
@@ -24,7 +45,9 @@ extension ReportSections {
     let silent = operation.effects.filter { $0.state == .notEvaluable && $0.lag == nil }
     let applied = operation.effects.filter { $0.state == .applied && $0.lag == nil }
     guard !silent.isEmpty, let moment = applied.compactMap(\.interval?.to).max(),
-      let timeline = assessment.removal(by: operation)?.timeline
+      let timeline = report.timelines.borrowed.first(where: {
+        $0.subject.isSame(as: operation.subject)
+      })
     else { return [] }
     return timeline.nodes.filter { history in
       silent.contains { $0.node == history.node }

@@ -40,10 +40,10 @@ extension Report {
   /// The delays of the successful operations, in node order; empty if none was measured.
   var visibilityDelays: [VisibilityDelay] {
     var delays: [VisibilityDelay] = []
-    let assessment = assessment
+    let rows = Dictionary(grouping: wrongListings, by: \.operations.first)
     operations.borrowed.visit { operation in
       guard operation.isAsked || operation.hasLag else { return }
-      let listings = operation.hasLag ? assessment.wrongListings(after: operation) : []
+      let listings = operation.hasLag ? (rows[operation.id] ?? []).byNode : []
       operation.effects.borrowed.visit { effect in
         let sample = sample(effect, listings.first { $0.node == effect.node })
         guard sample != nil || effect.state == .notEvaluable || effect.state == .applied else {
@@ -62,16 +62,14 @@ extension Report {
     }
   }
 
-  private func sample(_ effect: NodeEffect, _ listing: WrongListing?) -> VisibilityDelay.Sample? {
+  private func sample(_ effect: NodeEffect, _ listing: ListedTime?) -> VisibilityDelay.Sample? {
     guard let lag = effect.lag, lag.isCertain else {
       guard effect.state == .applied, let delay = effect.delayMs else { return nil }
       return .init(milliseconds: Int64(max(0, delay.low) + max(0, delay.high)) / 2)
     }
     let isMissed = effect.state == .notApplied
-    // A node that dropped the instance for another reason may list it again before the change arrives.
-    guard isMissed, let periods = listing?.periods, periods.count > 1, let from = periods[0].from,
-      let to = periods.last?.to ?? assessment.lastMoment
-    else { return .init(milliseconds: lag.milliseconds, isLowerBound: isMissed || !lag.isOver) }
-    return .init(milliseconds: to - from, isLowerBound: true)
+    return .init(
+      milliseconds: listing?.milliseconds ?? lag.milliseconds, isLowerBound: isMissed || !lag.isOver
+    )
   }
 }

@@ -12,7 +12,7 @@ struct IncidentImpact {
   private struct ListedInstance {
     var subject: Report.Subject
     var timeline: Report.Timeline?
-    var nodes: [WrongListing]
+    var nodes: [ListedTime]
   }
 
   init(_ incident: Incident, _ sections: ReportSections) {
@@ -44,28 +44,15 @@ struct IncidentImpact {
 
   // MARK: wrong lists
 
+  /// The instance of the main operation first, then the longest.
   private func listedInstances(_ timelines: [Report.Timeline]) -> [ListedInstance] {
-    let charted = timelines.map { timeline in
-      let nodes = sections.wrongListings(of: timeline).filter {
-        $0.periods.contains { incident.overlaps(from: $0.from, to: $0.to) }
-      }
-      return ListedInstance(subject: timeline.subject, timeline: timeline, nodes: nodes)
-    }.filter { !$0.nodes.isEmpty }
-    // An instance that no log names has no history, and neither has one beyond the limit on histories.
-    let known = Set(timelines.map { [$0.subject.service, $0.subject.ip] })
-    let others = incident.operations.filter {
-      $0.hasLag && !known.contains([$0.guess.subject.service, $0.guess.subject.ip])
-    }.grouped(by: \.subject.short).map {
-      ListedInstance(subject: $0[0].subject, nodes: lags(of: $0[0]))
-    }
-    return charted + others.filter { !$0.nodes.isEmpty }
-  }
-
-  private func lags(of operation: Report.Operation) -> [WrongListing] {
-    operation.effects.compactMap { effect in
-      guard let lag = effect.lag, lag.isCertain, let from = operation.began else { return nil }
-      let period = Report.Interval(from: from, to: lag.isOver ? from + lag.milliseconds : nil)
-      return WrongListing(node: effect.node, periods: [period], milliseconds: lag.milliseconds)
+    let main = incident.operations.first?.id ?? ""
+    return incident.wrongListings.filter { $0.kind == .stale && $0.isCertain }.byInstance.sorted(
+      on: { $0[0].operations.contains(main) ? 0 : 1 }, by: <
+    ).map { rows in
+      ListedInstance(
+        subject: rows[0].subject,
+        timeline: timelines.first { $0.subject.isSame(as: rows[0].subject) }, nodes: rows.byNode)
     }
   }
 
@@ -75,11 +62,11 @@ struct IncidentImpact {
       $0.isOver == sorted[0].isOver
         && sorted[0].milliseconds - $0.milliseconds <= Report.Timeline.usualDelayMs
     }
-    let request = incident.operations.first { $0.guess.subject.isSame(as: instance.subject) }
+    let request = incident.operations.first { $0.id == sorted[0].rows[0].operations.first }
     let isOffline = request.map { [.offline, .write].contains($0.guess.kind) } ?? false
     let state: WordingImpact = isOffline ? .offline : .gone
     let name = sections.instanceName(instance.subject)
-    func clause(_ nodes: ArraySlice<WrongListing>, _ wording: (RichText, NameList) -> WordingImpact)
+    func clause(_ nodes: ArraySlice<ListedTime>, _ wording: (RichText, NameList) -> WordingImpact)
       -> RichText
     {
       guard let first = nodes.first else { return RichText() }
@@ -224,7 +211,7 @@ struct IncidentImpact {
   }
 
   private func missingInstances() -> [RichText] {
-    let removed = incident.faults(.expiredWhileBeating, .lostInRestart)
+
     let hidden = incident.faults(.offlineInherited).filter(\.isOngoing)
 
     func sentence(_ findings: [Report.Finding], _ wording: (RichText) -> WordingImpact) -> RichText
@@ -232,7 +219,7 @@ struct IncidentImpact {
       let names = names(findings.map(\.subject).filter { $0.service != nil || $0.ip != nil })
       return names.isEmpty ? names : words(wording(names))
     }
-    let alive = sentence(removed) { .removedAlive(names: $0, nodes: nodes(of: removed)) }
+    let alive = sections.missingSentence(incident.wrongListings)
     return departedInstances() + [alive, sentence(hidden, WordingImpact.noTraffic)]
   }
 
@@ -264,7 +251,7 @@ struct IncidentImpact {
       one.interval.from.map { (one.interval.to ?? $0) - $0 } ?? 0
     }
     let outages = incident.nodeProblems.filter {
-      [.down, .paused, .silent].contains($0.kind)
+      [.down, .paused, .silent].contains($0.kind) && !$0.hasLeft
         && (!$0.isOver || length($0) >= CivilCalendar.second)
     }
     return outages.grouped(by: \.isOver).map { alike in
@@ -291,13 +278,7 @@ struct IncidentImpact {
 
   // MARK: formatting
 
-  /// The longest duration, marked as such if the others differ from it.
-  private func duration(_ milliseconds: [Int64]) -> RichText {
-    let (shortest, longest) = (milliseconds.min() ?? 0, milliseconds.max() ?? 0)
-    let text = words(RoundedDuration(longest, wholeSeconds: true))
-    return longest - shortest > Report.Timeline.usualDelayMs
-      ? words(WordingImpact.upTo(duration: text)) : text
-  }
+  private func duration(_ milliseconds: [Int64]) -> RichText { sections.longest(of: milliseconds) }
 
   private func span(_ times: [Int64]) -> RichText {
     guard let from = times.min(), sections.clock.isKnown(from) else {

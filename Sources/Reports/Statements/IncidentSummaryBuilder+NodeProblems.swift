@@ -123,17 +123,16 @@ extension IncidentSummaryBuilder {
       ids.contains($0.id) && $0.severity >= .notice && $0.isAboutInstance && $0.calls == nil
         && !$0.matches(.offlineRecordExpired)
     }
-    let dropped = caused.filter { $0.matches(.expiredWhileBeating) }
+    let missing = incident.wrongListings.filter { $0.kind == .missing && $0.isCertain }
     let emptied = caused.filter { $0.isEmptyService && $0.severity >= .warning }
     var clauses: [RichText] = []
-    var covers = dropped.map(\.id)
-    if !dropped.isEmpty { clauses.append(droppedInstances(dropped)) }
+    var covers = missing.compactMap(\.finding).distinct
     if !emptied.isEmpty {
       let what = sayOfServices(emptied.map(\.subject), WordingSummary.emptied)
       clauses.append(
         sections.refillTime(of: emptied).map { say(.refilled(time: $0, what: what)) } ?? what)
     }
-    if clauses.isEmpty, let worst = caused.first {
+    if clauses.isEmpty, missing.isEmpty, let worst = caused.first {
       let others = sections.similarSuffix(worst, in: caused)
       // A notice may only coincide with the problem.
       guard worst.severity >= .warning else {
@@ -144,22 +143,8 @@ extension IncidentSummaryBuilder {
       clauses = [[what, sections.recovery(from: alike)].joined(separator: words.gap)]
       covers = alike.map(\.id)
     }
-    guard !clauses.isEmpty else { return ([], []) }
-    return ([Statement(.harm, clauses.joined(separator: words.semicolon))], covers)
-  }
-
-  /// Counts the running instances that nodes dropped, and says whether those nodes got them back.
-  private func droppedInstances(_ drops: [Report.Finding]) -> RichText {
-    let dropped = DroppedInstances(drops, sections)
-    let what = sayOfServices(drops.map(\.subject)) {
-      .droppedRunning(count: dropped.count, names: $1)
-    }
-    return switch dropped.outcome {
-    case .allBack(let time): say(.allReturned(time: sections.clock.second(time), what: what))
-    case .someBack(let count): say(.someReturned(count: count, what: what))
-    case .noneBack: say(.noneReturned(what: what))
-    case .unknown: what
-    }
+    let texts = [sections.missingSentence(missing), clauses.joined(separator: words.semicolon)]
+    return (texts.filter { !$0.isEmpty }.map { Statement(.harm, $0) }, covers)
   }
 
   private var firstOpenRequest: Report.UnresolvedIssue? {

@@ -18,18 +18,26 @@ extension IncidentSummaryBuilder {
     // A node problem that does not explain the lag is the larger event.
     guard cause != nil || incident.nodeProblems.isEmpty else { return nil }
     let listings = sections.wrongListings(after: operation).filter { listing in
-      lagging.contains { $0.node == listing.node }
+      lagging.contains { $0.node == listing.node } || listing.rows[0].mechanism == .oldConnection
+    }
+    // A node that applied the change late without listing the instance, as after a pause, is the least of the harm.
+    let wasPaused = listings.isEmpty && !certain.isEmpty
+    if wasPaused,
+      !incident.hurtInstances.isEmpty || certain.contains(where: { $0.state != .applied })
+    {
+      return nil
     }
     let isOver =
-      lagging.allSatisfy { $0.lag?.isOver == true }
+      (listings.isEmpty
+        ? lagging.allSatisfy { $0.lag?.isOver == true } : listings.allSatisfy(\.isOver))
       && !incident.unresolvedIssues.contains { $0.operation == operation.id && $0.isCertain }
     let subject = name(operation.subject)
-    var nodes = NameList(lagging.map(\.node))
+    var nodes = NameList(listings.isEmpty ? lagging.map(\.node) : listings.map(\.node))
     let what = operation.subject.ip == nil ? say(.instanceOf(what: subject)) : subject
     let done: WordingSummary =
       operation.isOffline
       ? .wasTakenOffline : operation.kind == .deregister ? .deregistered : .wasRemoved
-    let wasPaused = listings.isEmpty && lagging.allSatisfy(sections.wasDelayedByPause)
+
     let outcome = certain.isEmpty ? nil : outcome(of: operation, certain, listings, isOver: isOver)
     let lag: WordingSummary =
       if let time = outcome?.duration {
@@ -67,8 +75,7 @@ extension IncidentSummaryBuilder {
   /// The nodes that list the instance of an operation when the logs end.
   private func stillListing(_ operation: Report.Operation) -> [InputText] {
     incident.unresolvedIssues.first { $0.operation == operation.id && $0.isCertain }?.nodes
-      ?? operation.effects.filter { $0.lag?.isCertain == true && $0.lag?.isOver == false }.map(
-        \.node)
+      ?? sections.wrongListings(after: operation).filter { !$0.isOver }.map(\.node)
   }
 
   /// The ids of the operation and of the findings on its instance.
@@ -133,7 +140,7 @@ extension IncidentSummaryBuilder {
 
   /// For how long the lagging nodes listed the instance, if that has ended, and a sentence on the end.
   private func outcome(
-    of operation: Report.Operation, _ lagging: [Report.NodeEffect], _ listings: [WrongListing],
+    of operation: Report.Operation, _ lagging: [Report.NodeEffect], _ listings: [ListedTime],
     isOver: Bool
   ) -> (duration: RichText?, end: RichText) {
     let lag = lagging.compactMap(\.lag?.milliseconds).max() ?? 0
@@ -147,7 +154,9 @@ extension IncidentSummaryBuilder {
         return (nil, say(.stillOnline(nodes: NameList(neverLeft.map(\.node)))))
       }
       guard isLagging else { return (nil, say(isLive ? .listedAgainNow : .listedAgain)) }
-      let time = duration(lag)
+      let open = listings.filter { !$0.isOver }
+      guard !open.isEmpty else { return (nil, RichText()) }
+      let (time, nodes) = (sections.duration(of: open), NameList(open.map(\.node)))
       let listed: WordingSummary =
         isLive ? .listedSoFar(nodes: nodes, time: time) : .stillListed(nodes: nodes, time: time)
       return (nil, say(listed))
@@ -155,23 +164,30 @@ extension IncidentSummaryBuilder {
     // A listing that continues into a shutdown has no end in the chart.
     let ended = longest?.isOver == true ? longest : nil
     var length = duration(ended?.milliseconds ?? lag)
-    let end = ended?.periods.last?.to ?? operation.began.map { $0 + lag }
+    let end = listings.compactMap(\.periods.last?.to).max() ?? operation.began.map { $0 + lag }
     let until = time(end) ?? "–"
     let next = sections.instanceHistories(of: incident).first?.nodes.first {
       $0.node == ended?.node
     }?.periods.first { $0.from == end }
     // A listing that ends in an unknown state, such as a pause, does not show when the node caught up.
-    if next?.state == .unknown { return (say(.atLeast(time: length)), RichText()) }
+    if ended?.rows.last?.isCutShort == true { return (say(.atLeast(time: length)), RichText()) }
     if ended?.periods.count ?? 0 > 1 {
       length = say(.onAndOff(time: length))
-    } else if let ended, listings.contains(where: { 2 * $0.milliseconds < ended.milliseconds }) {
-      length = say(.upTo(time: length))
+    } else if ended != nil {
+      length = sections.duration(of: listings)
     }
     let wording: WordingSummary =
       operation.isOffline && next?.state == .gone
       ? .listedUntilGone(end: until)
       : lagging.allSatisfy { $0.state == .applied }
         ? .caughtUp(end: until, nodes: nodes) : .listedUntil(end: until)
+    // Its end is not that of the incident.
+    if let end, let last = incident.wrongListings.interval.to,
+      last - end > Report.Timeline.usualDelayMs, incident.wrongListings.allSatisfy(\.isOver),
+      let time = time(last)
+    {
+      return (length, words(WordingHarm.lastEnded(time: time)))
+    }
     guard incident.nodeProblems.allSatisfy(\.isOver), let end,
       let recovery = incident.nodeProblems.interval.to, end - recovery >= Self.lateRecoveryMs
     else { return (length, say(wording)) }

@@ -50,7 +50,7 @@ extension HTMLReport {
     .picture>span,.picture div>span{white-space:nowrap;overflow:hidden;text-overflow:ellipsis}
     .name{grid-column:1/-1;margin:6px 0 0;font-size:13px;font-weight:600;position:relative}
     .said{paint-order:stroke;stroke:var(--page);stroke-width:4px;stroke-linejoin:round}
-    rect.shown{fill:var(--on)}rect.trouble{fill:var(--wrong)}.hidden{fill:var(--off)}.wrong{fill:url(#wrong)}.disturbed{fill:url(#ill)}
+    rect.shown{fill:var(--on)}rect.trouble{fill:var(--wrong)}.hidden{fill:var(--off)}.wrong{fill:url(#wrong)}.missing{fill:var(--page);stroke:var(--wrong)}.disturbed{fill:url(#ill)}
     .stall{fill:var(--red)}.collection{fill:var(--ink)}.restart{fill:var(--green)}
     .unknown{fill:none;stroke:var(--dim);stroke-dasharray:2 3}.defs{position:absolute;width:0;height:0}
     .mark{fill:var(--ink);stroke:var(--page);stroke-width:.6}.failed{fill:none;stroke:var(--ink);stroke-width:2}
@@ -131,6 +131,6 @@ extension HTMLReport {
   /// The SHA-256 hashes of `style` and `script` for the content security policy.
   ///
   /// A test checks that they are current.
-  static let styleHash = "+k4culzAPIynVcVncjBaGftXml/trcZR9BggGre1MpQ="
+  static let styleHash = "8fji45sWaA0PCuZ1f7MrpQMGMd4fRlR7STdaLiB1S6A="
   static let scriptHash = "aZsS0I3JJEHIfhMY2+R7zfQSsx7HnqZA35BervVqDu4="
 }

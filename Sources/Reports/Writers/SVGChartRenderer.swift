@@ -248,6 +248,10 @@ enum SVGChartRenderer {
       (#"<path class="mark" d="M7 10H17L12 1Z"/>"#, TimelineChart.MarkerSymbol.broughtBack),
       (#"<path class="failed" d="M8 1L16 9M16 1L8 9"/>"#, TimelineChart.MarkerSymbol.failed),
     ]
+    if picture.rows.flatMap(\.strips).flatMap(\.bars).contains(where: { $0.shade == .missing }) {
+      shapes.insert(
+        (#"<rect class="missing" width="24" height="10"/>"#, TimelineChart.BarStyle.missing), at: 2)
+    }
     for style in picture.activityStyles {
       let size =
         style == .restart

@@ -42,7 +42,7 @@ struct TextChartRenderer {
     let words = picture.words
     let strips = picture.rows.flatMap(\.strips)
     let drawn = Set(strips.flatMap(symbols))
-    var key = [TimelineChart.BarStyle.shown, .wrong, .hidden, .unknown]
+    var key = [TimelineChart.BarStyle.shown, .wrong, .missing, .hidden, .unknown]
       .filter { drawn.contains($0.rawValue) }.map { RichText(own: $0.rawValue + " ") + words($0) }
     // A short bar has no space for its label.
     let labels = picture.nodes.flatMap(\.bars).map(\.label).grouped(by: \.plainText).map { $0[0] }
@@ -140,7 +140,7 @@ struct TextChartRenderer {
   private func tone(_ sign: String) -> SemanticColor? {
     switch sign {
     case "=": .shown
-    case "!", "x", "*", "o": .trouble
+    case "!", "_", "x", "*", "o": .trouble
     case ".", "?": .faint
     case "v", "^": nil
     default: .warning

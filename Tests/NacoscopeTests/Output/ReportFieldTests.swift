@@ -15,7 +15,7 @@ struct ReportFieldTests {
     NodeProblem.findings NodeProblem.id NodeProblem.wording Operation.evidence Operation.id PropagationLag.cause Report.filters
     Report.harmless Report.meanings Report.omittedCounts SyncStatistics.kind ToolInfo.name ToolInfo.patterns
     ToolInfo.pcre2 ToolInfo.version UnevaluatedRule.rule UnresolvedIssue.cause UnresolvedIssue.evidence
-    UnresolvedIssue.operation VisibilityPeriod.evidence Zone.offset
+    UnresolvedIssue.operation VisibilityPeriod.evidence WrongListing.cause WrongListing.evidence WrongListing.finding WrongListing.operations Zone.offset
     """
 
   /// Adds each field whose type has a `String`, as `Type.field`, and descends into the others.

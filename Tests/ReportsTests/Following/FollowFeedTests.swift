@@ -278,7 +278,8 @@ struct FollowFeedTests {
       lines += run.step(start + 20)
     }
     #expect(run.feed.needsUpdates)
-    lines += run.step(250)
+    run.report.addRowsOfFindings()
+lines += run.step(250)
     #expect(
       lines.map { $0.split(separator: " ")[2] } == ["new", "healed"], "\(lines)")
     #expect(lines.last?.hasSuffix("b down; 3 instances affected") == true)
@@ -300,7 +301,8 @@ struct FollowFeedTests {
       lines += run.step(start + 15)
     }
     #expect(lines == ["10:00:10 CRITICAL new title of f-1"])
-    let title = "The instance lists of b differ from those of the other nodes; 3 instances affected"
+    run.report.addRowsOfFindings()
+let title = "The instance lists of b differ from those of the other nodes; 3 instances affected"
     #expect(run.step(150) == ["10:01:32 CRITICAL healed at 10:01:32 after 82 s: " + title])
   }
 

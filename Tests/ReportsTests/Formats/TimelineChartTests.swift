@@ -75,7 +75,7 @@ struct TimelineChartTests {
   private static func lines(_ report: Report, _ language: Language = .en) -> [String] {
     var options = RenderOptions()
     options.language = language
-    let sections = ReportSections(report, options)
+    let sections = ReportSections(report.withWrongListings, options)
     return sections.chart(of: sections.report.timelines).map {
       TextChartRenderer.lines($0).map(\.plainText)
     } ?? []
@@ -121,23 +121,6 @@ struct TimelineChartTests {
     #expect(line.contains(/# \p{Han}+ #/) && TextColumns.width(line) == 96)
   }
 
-  @Test("a second removal does not count the same wrong listing twice")
-  func overlappingRemovals() {
-    var timeline = Self.timeline("10.0.4.1", "cut-0", gone: [60, 60, 100], away: 60)
-    timeline.removalPeriods.append(Report.Interval(from: Self.begin + 80_000))
-    let listings = ReportSections(Self.report(), RenderOptions()).wrongListings(
-      of: timeline)
-    #expect(listings.map(\.node) == ["node3"] && listings.map(\.milliseconds) == [40_000])
-  }
-
-  @Test("a delay that is usual for the node's version is not a wrong listing")
-  func usualDelay() {
-    var timeline = Self.timeline("10.0.4.1", "cut-0", gone: [65, 65, 70], away: 60)
-    for index in 1...2 { timeline.nodes[index].usualDelayMs = Tolerance(isV1: true).lag }
-    let sections = ReportSections(Self.report(), RenderOptions())
-    #expect(sections.wrongListings(of: timeline).map(\.node) == ["node1", "node3"])
-  }
-
   @Test("an incident's chart counts the tracks that do not fit")
   func fitted() {
     var report = Self.report()
@@ -147,7 +130,7 @@ struct TimelineChartTests {
     (incident.nodeProblems, incident.subjects) = (
       report.nodeProblems, [report.timelines[0].subject]
     )
-    let blocks = ReportSections(report, RenderOptions()).chart(of: incident)
+    let blocks = ReportSections(report.withWrongListings, RenderOptions()).chart(of: incident)
     let text = MarkdownReport.render(blocks)
     #expect(MarkdownReport.lineCount(blocks) == 14 && text.contains("(6 rows omitted)"), "\(text)")
   }
@@ -186,7 +169,7 @@ struct TimelineChartTests {
 
   @Test("the page allows its own style and script and nothing else")
   func policy() throws {
-    let page = HTMLReport.render(Self.report())
+    let page = HTMLReport.render(Self.report().withWrongListings)
     let check = """
       import base64, hashlib, re, sys
       page = sys.stdin.read()
@@ -213,10 +196,10 @@ struct TimelineChartTests {
   @Test("only a live page shows when it was written and reloads itself")
   func kept() {
     var options = RenderOptions()
-    let page = HTMLReport.render(Self.report(), options)
+    let page = HTMLReport.render(Self.report().withWrongListings, options)
     #expect(!page.contains("id=\"kept\"") && !page.contains("http-equiv=\"refresh\""))
     options.refreshedAt = "2026-11-23 07:12:45 +0800"
-    let live = HTMLReport.render(Self.report(), options)
+    let live = HTMLReport.render(Self.report().withWrongListings, options)
     #expect(live.contains("<p id=\"kept\">Written 2026-11-23 07:12:45 +0800. This page reloads"))
     #expect(live.contains("<noscript><meta http-equiv=\"refresh\""))
     #expect(live.hasPrefix("<!doctype html>\n<!-- nacoscope.report/1 -->\n"))
@@ -235,7 +218,7 @@ struct TimelineChartTests {
     report.timelines[0].nodes[0].periods += [
       .init(from: from, to: to, state: .unknown), .init(from: to, to: nil, state: .offline),
     ]
-    let rows = HTMLReport.render(report).split(separator: "\n")
+    let rows = HTMLReport.render(report.withWrongListings).split(separator: "\n")
       .filter { $0.hasPrefix("<tr><td data-of=\"Instance\"") }
       .map { $0.replacing("</td>", with: "|").replacing(/<[^>]*>/, with: "") }
     #expect(
@@ -247,14 +230,14 @@ struct TimelineChartTests {
 
   @Test("the page counts changes on the chart's time axis")
   func activity() {
-    let bars = HTMLReport.render(Self.report())
+    let bars = HTMLReport.render(Self.report().withWrongListings)
       .matches(of: /<rect class="shown" x="([\d.]+)%"[^>]*><title>[^<]*Changes: 1</)
     #expect(bars.map(\.1) == ["50.00", "66.66"])
   }
 
   @Test("the page describes the chart's bars in text")
   func inWords() {
-    let page = HTMLReport.render(Self.report())
+    let page = HTMLReport.render(Self.report().withWrongListings)
     #expect(
       page.contains("<li>node3: still listed after offline or removal, 22:10:39 – 22:11:39</li>"))
     #expect(page.contains("<title>node3: still listed after offline or removal, 22:10:39"))

@@ -133,18 +133,11 @@ struct IncidentTests {
     }
     report.nodeProblems = [Self.problem(.cutOff, of: "node2", at: 0)]
     report.nodeProblems[0].findings = report.findings.map(\.id)
-    #expect(try mainSummary().text.contains("were dropped."))
-    report.timelines = report.findings.map {
-      Report.Timeline(
-        subject: $0.subject,
-        nodes: [.init(node: "node2", periods: [.init(from: $0.interval.to, state: .gone)])])
-    }
-    #expect(try mainSummary().text.contains("no sign of a return"))
-    for (index, phrase) in ["at least 1 came back", "and came back by"].enumerated() {
-      report.timelines[index].nodes[0].periods[0].to = Self.at(45)
-      report.timelines[index].nodes[0].periods.append(.init(from: Self.at(45), state: .shown))
-      #expect(try mainSummary().text.contains(phrase))
-    }
+    report.addRowsOfFindings()
+for index in 0...1 { (report.wrongListings[index].to, report.wrongListings[index].isOver) = (Self.at(45), index == 0) }
+#expect(try mainSummary().text.contains("2 running instances have been missing on node2 for 35 s so far"))
+report.wrongListings[1].isOver = true
+#expect(try mainSummary().text.contains("2 running instances were missing on node2 for 35 s"))
   }
 
   @Test(

@@ -84,11 +84,13 @@ extension Coverage {
       return answer == .yes || answer == .missing
     }
     return isWhole
-      && !cluster.connectivity.wasCutOff(
-        node, from: from, to: to, memberCount: cluster.memberCount(at: from))
+      && !cluster.history(of: node).wasCutOff(from: from, to: to)
   }
 
-  /// True if the access log of every server was read, whatever time it covers.
+  /// The time of the earliest line in any log of the node; the distant future if there is none.
+func firstLine(of node: NodeID) -> Instant { LogKind.allCases.map { cluster.state(of: node).extent(of: $0).first }.min() ?? .distantFuture }
+
+/// True if the access log of every server was read, whatever time it covers.
   package var hasAccessLogs: Bool {
     (0..<cluster.nodeCount).allSatisfy { has(.access, on: NodeID(UInt16($0 + 1))) }
   }

@@ -292,8 +292,8 @@ struct ChangeSpread {
     -> Connectivity.Outage?
   {
     let now = cluster.observedTime(of: node(index), at: moment)
-    return cluster.connectivity.raftOutage(
-      of: node(index), in: .instanceMetadata, from: min(time, now), within: delay, asOf: now)
+    return cluster.history(of: node(index)).raftOutage(
+      in: .instanceMetadata, from: min(time, now), within: delay, asOf: now)
   }
 
   /// Sets the state of a node that has pushed no list since `change`, or since a list that lacked it (`isBehind`).
@@ -437,7 +437,7 @@ struct ChangeSpread {
     // A missing line counts only if the log continues, or if the node was cut off and so had nothing to log.
     let now = cluster.observedTime(of: node(index), at: moment)
     let channel = cluster.channel(of: cluster.operations[id])
-    let outage = cluster.connectivity.outage(of: node(index), on: channel, at: due, asOf: now)
+    let outage = cluster.history(of: node(index)).outage(on: channel, at: due, asOf: now)
     let isProved =
       cluster.coverage.shows(.namingServer, on: node(index), from: span.from, to: due, proof: .end)
       .isComplete
@@ -447,7 +447,7 @@ struct ChangeSpread {
     tracks[index].change(from: min(span.to, moment), to: to) { step in
       guard step.state == (kind == .online ? .offline : .online) else { return }
       if let doubt, !isHeldTwice { return step.assume(.unknown, because: doubt) }
-      (step.reason, step.reasonSince) = (reason, span.evidence.at)
+      (step.reason, step.reasonSince) = (reason, span.to)
       if reason == .changeNotLogged { step.certainty = .presumed }
     }
   }

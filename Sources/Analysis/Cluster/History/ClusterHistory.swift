@@ -27,7 +27,13 @@ package struct ClusterHistory {
   package let cluster: ClusterState
   /// The end of the servers' logs, or the time just before they all shut down.
   package let moment: Instant
-  private let problems: [NodeProblem]
+  package let problems: [NodeProblem]
+  /// One for each server, in node order.
+  package let nodes: [NodeHistory]
+  let absences: [[NodeHistory.Absence]]
+  package let begins: [Instant]
+  package let lives: ProviderLives
+  private var requestsByHost: [NameID: [Int]] = [:]
   private var writes: [ServiceID: ServiceWrites] = [:]
   private var common = ServiceWrites()
   /// The instances that any line names, including heartbeats, indexed by service id.
@@ -38,7 +44,12 @@ package struct ClusterHistory {
     let moment =
       end ?? (cluster.nodeCount > 0 && cluster.shutdown != nil ? cluster.closing : cluster.now)
     (self.cluster, self.moment) = (cluster, moment)
-    self.problems = problems.filter { $0.began <= moment }
+    let problems = problems.filter { $0.began <= moment }
+    self.problems = problems
+    nodes = cluster.servers.map { NodeHistory($0, cluster, problems: problems) }
+    absences = nodes.map { $0.absences(until: moment) }
+    begins = nodes.map(\.begin)
+    lives = ProviderLives(cluster, nodes: nodes, problems: problems, until: moment)
     for instance in cluster.names.allInstances where !cluster.namedInstances.isForgotten(instance) {
       let index = Int(cluster.names.service(instance).rawValue)
       while instances.count <= index { instances.append([]) }
@@ -60,8 +71,32 @@ package struct ClusterHistory {
         writes[service, default: ServiceWrites()].unnamed.append(id)
       } else {
         writes[service, default: ServiceWrites()].named.append(id)
+        requestsByHost[operations.target(of: id).host(cluster.names), default: []].append(id)
       }
     }
+  }
+
+  /// The ids of the writes to the known instances of a service at a host, oldest first.
+  package func requests(at host: NameID, of service: ServiceID) -> [Int] {
+    (requestsByHost[host] ?? []).filter { cluster.operations[$0].service == service }
+  }
+
+  /// The first successful offline or online of a service after `time`, for which every node rebuilt its list.
+  func firstRequest(of service: ServiceID, after time: Instant) -> Instant? {
+    let (operations, own) = (cluster.operations, writes[service] ?? ServiceWrites())
+    return (own.named + own.unnamed).filter {
+      operations.start(of: $0) > time
+        && (operations.isSwitch($0) || operations[$0].isUnnamedOffline)
+    }.map(operations.start(of:)).min()
+  }
+
+  /// The whole history of an instance, from the part that the replays of its service show.
+  package func completed(_ replayed: InstanceHistory, in service: ServiceHistory) -> InstanceHistory
+  {
+    var history = replayed
+    service.addPresumptions(to: &history)
+    history.tracks = completed(history.tracks, of: history.key, lives.life(of: history.key))
+    return history
   }
 
   /// - Complexity: One replay per node

@@ -8,7 +8,8 @@ extension EffectQuery {
     guard isDoneSomewhere || operation.kind != .write else { return }
     for index in effects.indices {
       let due = span.to + Tolerance(isV1: service.replay(on: index)?.isV1 == true).lag
-      let downtime = cluster.nodes[index + 1].downtime(from: due, asOf: service.moment)
+      let downtime = cluster.history(of: effects[index].node).downtime(
+        from: due, asOf: service.moment)
       if let downtime, downtime.contains(due), effects[index].from ?? .distantFuture > due {
         judge(&effects[index], on: index, after: downtime)
         continue
@@ -116,11 +117,11 @@ extension EffectQuery {
     effect.lag = OperationEffect.Lag(until: until, isCertain: true)
     let outage =
       step.reason == .noLeader
-      ? cluster.connectivity.raftOutage(
-        of: effect.node, in: .instanceMetadata, from: span.from, within: Tolerance.raftNotice,
+      ? cluster.history(of: effect.node).raftOutage(
+        in: .instanceMetadata, from: span.from, within: Tolerance.raftNotice,
         asOf: now)
-      : cluster.connectivity.outage(
-        of: effect.node, on: cluster.channel(of: operation), at: due, asOf: now)
+      : cluster.history(of: effect.node).outage(
+        on: cluster.channel(of: operation), at: due, asOf: now)
     effect.evidence += outage.map { [$0.first] } ?? []
   }
 
@@ -141,7 +142,7 @@ extension EffectQuery {
   private func mayBeOffset(on node: NodeID) -> Bool {
     guard !cluster.coverage.has(.namingServer, on: node) else { return false }
     let (channel, due) = (cluster.channel(of: operation), span.to + Tolerance.usualSync)
-    return cluster.connectivity.outage(of: node, on: channel, at: due, asOf: service.moment) == nil
+    return cluster.history(of: node).outage(on: channel, at: due, asOf: service.moment) == nil
   }
 
   /// True if the instance that a node removed late may have been offline, which only its pushes would show.

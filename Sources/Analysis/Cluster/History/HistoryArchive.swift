@@ -283,8 +283,7 @@ package struct HistoryArchive: Sendable {
       for (var entry, var latest) in zip(entries, entries.map { history.history(of: $0.key) }) {
         Self.extend(&entry, with: latest, cluster)
         latest.tracks = entry.tracks
-        history.addAvailability(to: &latest)
-        entry.tracks = latest.tracks
+        entry.tracks = end.completed(latest, in: history).tracks
         let title = [
           names.serviceName(service), names.group(service), names.namespace(service),
           names.text(entry.key.host), names.text(entry.key.address),

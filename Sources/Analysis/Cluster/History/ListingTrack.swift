@@ -31,7 +31,7 @@ package struct ListingStep: Sendable {
   }
 
   /// True if the node has, or may have, missed a change that was requested or that other nodes made.
-  var isBehind: Bool {
+  package var isBehind: Bool {
     switch reason {
     case .notApplied, .noLeader, .changeNotLogged, .heldTwice, .missedPush: true
     default: false
@@ -39,7 +39,7 @@ package struct ListingStep: Sendable {
   }
 
   /// Replaces the state with one that the node's lines do not show.
-  mutating func assume(
+  package mutating func assume(
     _ state: ListingState, _ certainty: ListingCertainty = .inferred,
     because reason: ListingReason? = nil, since: Instant? = nil
   ) {
@@ -98,7 +98,7 @@ package struct ListingTrack: Sendable {
   }
 
   /// Changes the steps from `from` until `to`, splitting those that extend beyond.
-  mutating func change(
+  package mutating func change(
     from: Instant, to: Instant = .distantFuture, _ body: (inout ListingStep) -> Void
   ) {
     guard from < to else { return }

@@ -12,7 +12,7 @@ extension ServiceHistory {
   private func replay(of node: NodeID) -> ServiceReplay? { replays.first { $0.node == node } }
 
   private func running(at moment: Instant) -> [ServiceReplay] {
-    replays.filter { cluster.isRunning($0.node, at: moment) }
+    replays.filter { cluster.history(of: $0.node).isRunning(at: moment) }
   }
 
   var isOffered: Bool { running(at: moment).contains(where: \.offersAny) }

@@ -2,7 +2,11 @@ package import Primitives
 
 // Corrects the last state of an instance where the nodes' lines suggest more than they prove.
 extension ServiceHistory {
-  func addPresumptions(to history: inout InstanceHistory, on index: Int) {
+  package func addPresumptions(to history: inout InstanceHistory) {
+    for index in history.tracks.indices { addPresumptions(to: &history, on: index) }
+  }
+
+  private func addPresumptions(to history: inout InstanceHistory, on index: Int) {
     let last = history.tracks[index].last
     // A node that had a subscriber owes it the list without the instance.
     if let left = history.transitions[index].last, left.kind == .gone, left.basis == .clientLine,

@@ -63,13 +63,4 @@ extension ClusterState {
     return (shutdown(of: writers) ?? last) - Tolerance.clientsLeave
   }
 
-  /// True if the node had been neither shut down nor killed at `moment`, so that it still served its lists.
-  package func isRunning(_ node: NodeID, at moment: Instant) -> Bool {
-    let state = nodes[Int(node.rawValue)]
-    if (state.lastStop?.at ?? .distantFuture) <= moment { return false }
-    if isDisconnected(node, at: moment) { return false }
-    guard let seen = state.lastSeen, seen < moment - Tolerance.deadNode else { return true }
-    return !coverage.hasConnectionChecks(on: node)
-      || !nodes[...nodeCount].contains { $0.lastSeen ?? .distantPast > seen + Tolerance.deadNode }
-  }
 }

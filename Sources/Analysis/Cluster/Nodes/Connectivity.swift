@@ -7,17 +7,17 @@ package struct Connectivity: Sendable {
   /// A series of failed raft pre-votes or member reports for one node, with no long gap between them.
   package struct Outage: Sendable {
     package let first: Citation
-    fileprivate var last: Instant
+    fileprivate(set) var last: Instant
     /// The longest gap between two of the failures, in ms.
     fileprivate let maxGapMs: Int64
     /// The time at which a log line showed that the outage was over.
-    fileprivate var recovered: Instant?
+    var recovered: Instant?
     fileprivate var failures = 0
     /// Failures at which the affected node itself was still writing logs.
     fileprivate var failuresWhileActive = 0
 
     /// The nodes that logged the failures.
-    fileprivate var reporters: Set<NodeID> = []
+    fileprivate(set) var reporters: Set<NodeID> = []
 
     /// The time at which the outage ended, or nil if it continues at `moment`.
     package func end(asOf moment: Instant) -> Instant? {
@@ -31,13 +31,7 @@ package struct Connectivity: Sendable {
   /// The oldest are dropped.
   private static let maxOutages = 256
 
-  private struct GroupOnNode: Hashable {
-    var group: RaftGroup
-    var node: NodeID
-  }
-
-  private var leaderless: [GroupOnNode: [Outage]] = [:]
-  private var unreachable: [NodeID: [Outage]] = [:]
+  private(set) var unreachable: [NodeID: [Outage]] = [:]
   /// The times at which a node dropped a peer, oldest first.
   ///
   /// One that closes its connections is dropped without a failed report.
@@ -46,21 +40,6 @@ package struct Connectivity: Sendable {
   mutating func recordDrop(at moment: Instant) {
     if drops.count == Self.maxOutages { drops.removeFirst() }
     drops.append(moment)
-  }
-
-  mutating func recordPreVote(_ event: Event, in group: RaftGroup) {
-    Self.extend(
-      &leaderless[GroupOnNode(group: group, node: event.node), default: []], by: event,
-      maxGapMs: Tolerance.preVoteGap, isActive: true)
-  }
-
-  /// Records that a node knows the leader of a group.
-  mutating func recordLeader(_ event: Event, of group: RaftGroup) {
-    let key = GroupOnNode(group: group, node: event.node)
-    guard let outages = leaderless[key], let outage = outages.last,
-      event.at > outage.last, outage.end(asOf: event.at) == nil
-    else { return }
-    leaderless[key]?[outages.count - 1].recovered = event.at
   }
 
   /// Records a failed member report to `peer`, which wrote its own last line at `peerLastSeen`.
@@ -72,7 +51,7 @@ package struct Connectivity: Sendable {
       &unreachable[peer, default: []], by: event, maxGapMs: tolerance.reportGap, isActive: isActive)
   }
 
-  private static func extend(
+  static func extend(
     _ outages: inout [Outage], by event: Event, maxGapMs: Int64, isActive: Bool
   ) {
     if outages.last.map({ $0.end(asOf: event.at) != nil }) ?? true {
@@ -84,29 +63,6 @@ package struct Connectivity: Sendable {
     outages[index].failures += 1
     outages[index].reporters.insert(event.node)
     if isActive { outages[index].failuresWhileActive += 1 }
-  }
-
-  /// The period around `moment` in which `node` had no leader for a group, as known at `now`.
-  package func raftOutage(
-    of node: NodeID, in group: RaftGroup, at moment: Instant, asOf now: Instant
-  ) -> Outage? {
-    leaderless[GroupOnNode(group: group, node: node)]?.last {
-      $0.first.at - NacosTiming.electionTimeout <= moment && $0.first.at <= now
-        && $0.end(asOf: now) ?? .distantFuture > moment
-    }
-  }
-
-  /// The first period without a leader that had not ended at `moment`, and that includes it or was logged within `delay` ms.
-  func raftOutage(
-    of node: NodeID, in group: RaftGroup, from moment: Instant, within delay: Int64,
-    asOf now: Instant
-  )
-    -> Outage?
-  {
-    leaderless[GroupOnNode(group: group, node: node)]?.first {
-      $0.first.at <= min(now, moment + max(delay, NacosTiming.electionTimeout))
-        && $0.end(asOf: now) ?? .distantFuture > moment
-    }
   }
 
   /// True if any node has ever been unreachable.
@@ -122,36 +78,6 @@ package struct Connectivity: Sendable {
   func networkOutage(of node: NodeID, at moment: Instant, asOf now: Instant) -> Outage? {
     unreachable[node]?.last {
       $0.first.at - $0.maxGapMs <= moment && $0.end(asOf: now) ?? .distantFuture > moment
-    }
-  }
-
-  /// The period in which a channel did not reach `node` at `moment`, as known at `now`.
-  ///
-  /// A node that its peers cannot reach gets nothing through Raft either, even if its own Raft log was not read.
-  func outage(of node: NodeID, on channel: Channel, at moment: Instant, asOf now: Instant)
-    -> Outage?
-  {
-    channel.group.flatMap { raftOutage(of: node, in: $0, at: moment, asOf: now) }
-      ?? networkOutage(of: node, at: moment, asOf: now)
-  }
-
-  /// True if, at some time in a period, `node` had no leader for offline states or was missed by most of its peers.
-  func wasCutOff(_ node: NodeID, from: Instant, to: Instant, memberCount: Int) -> Bool {
-    func overlaps(_ outage: Outage) -> Bool {
-      outage.first.at - NacosTiming.electionTimeout <= to && from <= outage.recovered ?? outage.last
-    }
-    return leaderless[GroupOnNode(group: .instanceMetadata, node: node)]?.contains(where: overlaps)
-      == true
-      || unreachable[node]?.contains { overlaps($0) && 2 * $0.reporters.count >= memberCount }
-        == true
-  }
-
-  /// True if `node` asked for votes in any group during a period.
-  func lackedLeader(_ node: NodeID, in period: ClosedRange<Instant>) -> Bool {
-    RaftGroup.allCases.contains { group in
-      leaderless[GroupOnNode(group: group, node: node)]?.contains {
-        $0.first.at <= period.upperBound && period.lowerBound <= $0.last
-      } == true
     }
   }
 

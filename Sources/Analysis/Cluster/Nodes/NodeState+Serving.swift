@@ -18,12 +18,4 @@ extension NodeState {
     return isStarting ? nil : up
   }
 
-  /// The first period without service that has not ended at `moment`; one that goes on ends in the distant future.
-  func downtime(from moment: Instant, asOf now: Instant) -> ClosedRange<Instant>? {
-    for one in downtimes where one.upperBound + Tolerance.longestStart > moment {
-      let end = servingTime(afterStartAt: one.upperBound, asOf: now) ?? .distantFuture
-      if end > moment { return one.lowerBound...end }
-    }
-    return downSince.map { $0...Instant.distantFuture }
-  }
 }

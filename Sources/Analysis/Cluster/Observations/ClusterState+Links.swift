@@ -60,7 +60,7 @@ extension ClusterState {
     if fails(direction) { return worksSometimes(direction, in: period) ? .worksSometimes : .fails }
     let isQuiet = [direction.from, direction.to].allSatisfy {
       wouldShowFailures(in: .alipayJraft, on: $0, period)
-        && !connectivity.lackedLeader($0, in: period)
+        && !history(of: $0).lackedLeader(in: period)
     }
     let wouldFail = period.upperBound - period.lowerBound >= Tolerance.raftNotice
     return wouldFail && isQuiet && !fails(direction.reversed) ? .works : .unknown

@@ -44,7 +44,7 @@ extension ClusterState {
   private func wasWell(_ node: NodeID, during span: Operation.ProcessingPeriod) -> Bool {
     let (state, due) = (nodes[Int(node.rawValue)], span.to + Tolerance().lag)
     return !state.isV1(at: span.from) && !isDisconnected(node, at: span.from)
-      && state.downtime(from: due, asOf: now)?.contains(due) != true
+      && history(of: node).downtime(from: due, asOf: now)?.contains(due) != true
       && coverage.shows(.namingServer, on: node, at: span.from, proof: .both).isYes
       && coverage.shows(.namingPush, on: node, at: span.from, proof: .both).isYes
   }

@@ -264,10 +264,11 @@ extension ServiceReplay {
     }
     recordVisibility(client ?? .none, isHidden: one.hides, by: observation, operation: one.id)
     // The old and the new connection of one provider publish the same instance.
-    guard clients.count == 2, clients.contains(where: names.isSecondConnection),
-      let other = clients.first(where: { $0 != client })
-    else { return }
-    revise(other, to: one.hides ? .hidden : .shown, by: observation)
+    let hasDoubles = (0..<state.clients.count).contains(Int(observation.published))
+    guard hasDoubles || clients.contains(where: names.isSecondConnection) else { return }
+    for other in clients where other != client {
+      revise(other, to: one.hides ? .hidden : .shown, by: observation)
+    }
   }
 
   /// Records that a list hides a client or shows it again.

@@ -23,7 +23,7 @@ extension ClusterState {
 
   /// A quick check, without a replay, of whether the views of the nodes running at `moment` may all be empty.
   private func mayBeEmpty(_ own: [Int32], at moment: Instant) -> Bool {
-    let running = own.filter { isRunning(views.views[Int($0)].node, at: moment) }
+    let running = own.filter { history(of: views.views[Int($0)].node).isRunning(at: moment) }
     // Only a complete list reveals instances registered before the logs begin.
     guard
       running.contains(where: {

@@ -72,6 +72,14 @@ final class InstanceStorage {
       && !cluster.nodes[Int(event.node.rawValue)].isLoggedSinceStart(at: event.at)
     cluster.recordObservation(
       &event, kind, service: event.service, marks: isFromBefore ? .isFromBefore : [])
+    let change: RegistrationLog.Kind =
+      switch kind {
+      case .datumAdded: isFromBefore ? .found : .added
+      case .datumRemoved: .removed
+      case .datumEnabled: .enabled
+      default: .disabled
+      }
+    cluster.recordRegistration(change, of: event.instance, &event)
     if kind == .datumEnabled || kind == .datumDisabled {
       cluster.recent.flips.append(
         RecentEvents.LoggedNodeEvent(event, disabled: kind == .datumDisabled))

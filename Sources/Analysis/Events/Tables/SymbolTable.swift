@@ -228,7 +228,9 @@ package final class SymbolTable {
 
   func hasSeveralClusters(_ id: ServiceID) -> Bool { serviceClusters[id]?.isNone ?? false }
 
-  var allInstances: [InstanceID] { (1..<instanceParts.count).map { InstanceID(UInt32($0)) } }
+  package var allInstances: [InstanceID] {
+    (1..<instanceParts.count).map { InstanceID(UInt32($0)) }
+  }
   package func service(_ id: InstanceID) -> ServiceID { instanceParts[Int(id.rawValue)].service }
   package func address(_ id: InstanceID) -> AddressID { instanceParts[Int(id.rawValue)].address }
   package func cluster(_ id: InstanceID) -> String {
@@ -330,6 +332,9 @@ package final class SymbolTable {
   }
 
   package func isStandIn(_ id: ClientID) -> Bool { clientParts[Int(id.rawValue)].isStandIn }
+
+  /// True if a connection came from another address than its client has.
+  func isProxied(_ id: ClientID) -> Bool { ip(id) != addressInID(of: id) }
 
   /// True if another client publishes the same instances: this one is a stand-in, or its provider reconnected.
   func isSecondConnection(_ id: ClientID) -> Bool {

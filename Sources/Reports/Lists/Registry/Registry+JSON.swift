@@ -1,3 +1,4 @@
+import Detectors
 import Primitives
 import Analysis
 import Input

@@ -47,6 +47,7 @@ extension Report {
       if lasting.count > shown.count {
         omittedCounts["findings", default: 0] += lasting.count - shown.count
       }
+      assessment.addWrongListings(of: shown + ended)
       assessment.explainDifferences()
     }
     add(answers.lastingConditions, of: answers.clusterMembers) { names[$0] }

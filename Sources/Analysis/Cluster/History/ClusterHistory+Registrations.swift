@@ -1,0 +1,199 @@
+import Primitives
+
+// The replays know which instances are offline, but keep only minutes of lines. The registration log knows what each
+// node held, for the whole run. An instance's history is both, for the time in which the node served.
+extension ClusterHistory {
+  /// The reasons for an unknown state that the node's own registrations settle.
+  private static let unsettled: [ListingReason?] = [
+    .beforeLogs, .heldTwice, .unnamedDeparture, .sharedAddress, .neverRegistered,
+  ]
+
+  /// Completes the tracks that the replays gave for an instance; `life` is that of its provider.
+  package func completed(_ tracks: [ListingTrack], of key: InstanceKey, _ life: ProviderLife?)
+    -> [ListingTrack]
+  {
+    var tracks = tracks
+    if let life { addRegistrations(of: key, life, to: &tracks) }
+    let before = tracks
+    for index in tracks.indices { hideAbsences(in: &tracks[index], on: index, before) }
+    return tracks
+  }
+
+  /// Completes a history with the registrations alone, for a node that is known to serve.
+  package func addRegistrations(to history: inout InstanceHistory) {
+    if let life = lives.life(of: history.key) {
+      addRegistrations(of: history.key, life, to: &history.tracks)
+    }
+  }
+
+  private func addRegistrations(
+    of key: InstanceKey, _ life: ProviderLife, to tracks: inout [ListingTrack]
+  ) {
+    let offline = offlineStates(of: key, life)
+    for index in tracks.indices {
+      add(life, offline, to: &tracks[index], on: index)
+    }
+  }
+
+  private func add(
+    _ life: ProviderLife, _ offline: Steps<OfflineState>, to track: inout ListingTrack,
+    on index: Int
+  ) {
+    let replayed = track
+    for (range, holding) in life.holdings[index].periods {
+      for position in replayed.index(
+        at: range.lowerBound)...replayed.index(at: range.upperBound - 1)
+      {
+        let step = replayed.steps[position]
+        let (from, to) = (
+          max(step.from, range.lowerBound), min(replayed.end(of: position), range.upperBound)
+        )
+        let isUnsettled = step.state == .unknown && Self.unsettled.contains(step.reason)
+        // A pushed list dates a change better than its line does.
+        guard isUnsettled || min(to, moment) - from > Tolerance.listRebuild else { continue }
+        // A connection from before the logs shows only when it ends.
+if holding.state == .absent, step.reason == .heldTwice, life.connections.count < 2, to == .distantFuture { continue }
+if holding.state == .absent, isUnsettled || step.isRegistered {
+          track.change(from: from, to: to) {
+            $0 = ListingStep(from: $0.from, state: .gone, evidence: holding.line.map { [$0] } ?? [])
+          }
+        } else if holding.state == .held {
+          // A list counts the connections of one provider once, so its size misleads a replay. And nobody changes a dead instance.
+          let isDead = life.stages[from].kind.shouldBeListed == false
+          let isOpen =
+            isUnsettled || step.state == .gone || step.state == .unknown && isDead && !step.isBehind
+          for (part, state) in offline.periods where part.overlaps(from..<to) {
+            if case .online = state, !isOpen { continue }
+            if case .expired = state, step.state == .online && step.from >= part.lowerBound {
+              continue
+            }
+            guard
+              isOpen || holding.hasOldCopy
+                || life.holdings[index][step.from - Tolerance.listRebuild].hasOldCopy
+            else { continue }
+            setHeld(
+              holding, state, from: max(from, part.lowerBound), to: min(to, part.upperBound),
+              in: &track, on: index, life.key.service)
+          }
+        }
+      }
+      guard holding.state != .absent, !holding.isHealthy else { continue }
+      track.change(from: range.lowerBound, to: range.upperBound) { step in
+        guard step.state == .online else { return }
+        step.state = .unhealthy
+        if holding.isHealthInferred, step.certainty == .logged { step.certainty = .inferred }
+      }
+    }
+  }
+
+  /// Whether a node that holds an instance should hide it, by the requests alone.
+  private enum OfflineState {
+    case online, unknown
+    case offline(since: Instant)
+    /// Nacos deleted the offline state, which a node shows with its next list.
+    case expired(at: Instant)
+  }
+
+  private func offlineStates(of key: InstanceKey, _ life: ProviderLife) -> Steps<OfflineState> {
+    var states = Steps(OfflineState.online)
+    for id in requests(at: key.host, of: key.service) where cluster.operations.isSwitch(id) {
+      let operation = cluster.operations[id]
+      guard let span = operation.span,
+        operation.instance.isNone || key.address.isNone
+          || cluster.names.address(operation.instance) == key.address
+      else { continue }
+      states.set(
+        life.sharesHost ? .unknown : operation.kind == .online ? .online : .offline(since: span.to),
+        from: span.to)
+      if operation.kind == .offline, !life.sharesHost,
+        let expiry = lives.offlineExpiries(of: operation.instance).first(where: { $0 > span.to })
+      {
+        states.set(.expired(at: expiry), from: expiry)
+      }
+    }
+    return states
+  }
+
+  private func setHeld(
+    _ holding: ProviderLife.Holding, _ offline: OfflineState, from: Instant, to: Instant,
+    in track: inout ListingTrack, on index: Int, _ service: ServiceID
+  ) {
+    func set(_ state: ListingState, from: Instant, because reason: ListingReason? = nil) {
+      track.change(from: from, to: to) {
+        guard $0.state != state || state == .unknown else { return }
+        $0.assume(state, because: reason)
+        $0.evidence = holding.line.map { [$0] } ?? []
+      }
+    }
+    if let isEnabled = holding.isEnabled { return set(isEnabled ? .online : .offline, from: from) }
+    let reason: ListingReason? = holding.replacedAt ?? .distantFuture <= from ? .heldTwice : nil
+    switch offline {
+    case .online: set(.online, from: from, because: reason)
+    case .unknown: set(.unknown, from: from, because: .sharedAddress)
+    case .offline(let since):
+      let wasHidden = track.steps.contains {
+        $0.state == .offline && $0.from >= since - Tolerance.sameRequest && $0.from <= from
+      }
+      guard !wasHidden else { return set(.offline, from: from) }
+      if let outage = nodes[index].raftOutage(
+        in: .instanceMetadata, from: since, within: Tolerance.raftNotice, asOf: moment)
+      {
+        if let recovery = outage.end(asOf: moment) { set(.offline, from: max(from, recovery)) }
+        return
+      }
+      // A node that has missed an offline says that it has no leader.
+      let isProved = cluster.coverage.shows(
+        .alipayJraft, on: nodes[index].node, from: since, to: since + Tolerance.preVote,
+        proof: .nodeEnd
+      ).isYes
+      set(isProved ? .offline : .unknown, from: from, because: isProved ? nil : .noList)
+    case .expired(let expiry):
+      let isNew = holding.line?.at ?? expiry > expiry
+      let rebuilt =
+        isNew
+        ? from
+        : [
+          lives.firstChange(of: service, on: nodes[index].node, after: expiry),
+          firstRequest(of: service, after: expiry),
+        ].compactMap(\.self).min()
+      track.change(from: from, to: min(to, rebuilt ?? to)) {
+        if $0.state != .offline {
+          $0.assume(.unknown, because: .offlineMayHaveExpired, since: expiry)
+        }
+      }
+      if let rebuilt { set(.online, from: max(from, rebuilt), because: reason) }
+    }
+  }
+
+  /// Makes the state unknown while a node served no list, or its logs do not cover the time.
+  private func hideAbsences(in track: inout ListingTrack, on index: Int, _ all: [ListingTrack]) {
+    func hide(_ reason: ListingReason, from: Instant, to: Instant = .distantFuture, since: Instant?)
+    {
+      track.change(from: from, to: to) { $0.assume(.unknown, because: reason, since: since) }
+    }
+    let (node, own) = (nodes[index].node, all[index])
+    // Lost lines may be the reason why the node differs from one that changed during a hole in its logs.
+    for hole in nodes[index].problems where hole.kind == .logHole {
+      for other in all where other.last.state.isListed == own.last.state.isListed.map({ !$0 }) {
+        guard let changed = other.since, changed > own.since ?? .distantPast,
+          hole.lasts(at: changed, within: Tolerance.usualSync)
+        else { continue }
+        hide(.logHole, from: changed, since: hole.began)
+      }
+    }
+    for muted in cluster.coverage.mutedPeriods(on: node) {
+      // Changes in that period are not logged afterwards either.
+      let next = muted.until.flatMap { end in own.steps.first { $0.from > end }?.from }
+      hide(.logMuted, from: muted.from, to: next ?? .distantFuture, since: muted.from)
+    }
+    for absence in absences[index] {
+      // A node whose logs begin with its start has usually loaded nothing yet.
+      if absence.reason == .down, absence.from == .distantPast,
+        own.step(at: absence.to - 1).state.isListed != true
+      {
+        continue
+      }
+      hide(absence.reason, from: absence.from, to: absence.to, since: absence.since)
+    }
+  }
+}

@@ -1,0 +1,83 @@
+import Primitives
+
+/// Finds out whether an instance that a node dropped was still sending heartbeats, to any node.
+///
+/// Heartbeats are kept for only a minute, so the periods without them are stored here.
+struct HeartbeatWatch {
+  struct Silence {
+    /// The last heartbeat; nil if the logs show none.
+    var lastBeat: Instant?
+    /// The first line that dropped the instance.
+    var droppedAt: Instant
+    /// When the provider was back.
+    var until = Instant.distantFuture
+  }
+
+  private struct Watch {
+    var silence: Silence
+    var lastDrop: Instant
+    /// The first line since `lastDrop` that has the instance again.
+    var returnedAt: Instant?
+  }
+
+  private var silences: [InstanceID: [Silence]] = [:]
+  private var watches: [InstanceID: Watch] = [:]
+  /// The silent instances that a node has added again, which may be only an old copy.
+  private var returns: [InstanceID: Instant] = [:]
+
+  private func isSilent(_ instance: InstanceID) -> Bool {
+    silences[instance]?.last?.until == .distantFuture
+  }
+
+  mutating func recordDrop(of instance: InstanceID, at moment: Instant) {
+    guard !isSilent(instance) || returns[instance] != nil else { return }
+    watches[instance] = Watch(
+      silence: watches[instance]?.silence ?? Silence(droppedAt: moment), lastDrop: moment)
+  }
+
+  mutating func recordReturn(of instance: InstanceID, at moment: Instant) {
+    if watches[instance]?.returnedAt == nil { watches[instance]?.returnedAt = moment }
+    if isSilent(instance), returns[instance] == nil { returns[instance] = moment }
+  }
+
+  mutating func poll(at now: Instant, lastBeat: (InstanceID) -> Instant?) {
+    for (instance, returnedAt) in returns {
+      guard let last = silences[instance]?.indices.last else { continue }
+      let hasBeaten = lastBeat(instance) ?? .distantPast >= returnedAt - NacosTiming.beatInterval
+      let isBack = hasBeaten || silences[instance]?[last].lastBeat == nil
+      if isBack { silences[instance]?[last].until = returnedAt }
+      if isBack || now - returnedAt > NacosTiming.beatTimeout { returns[instance] = nil }
+    }
+    for (instance, var watch) in watches {
+      watch.silence.lastBeat = lastBeat(instance)
+      if let beat = watch.silence.lastBeat, now - beat <= NacosTiming.beatTimeout {
+        // The node that has the instance again will log its next drop.
+        watches[instance] = beat > watch.returnedAt ?? .distantFuture ? nil : watch
+        continue
+      }
+      watches[instance] = nil
+      if watch.silence.lastBeat == nil {
+        watch.silence.until = watch.returnedAt ?? .distantFuture
+      } else {
+        returns[instance] = watch.returnedAt
+      }
+      if !isSilent(instance) { silences[instance, default: []].append(watch.silence) }
+    }
+  }
+
+  /// In time order; an instance that has sent no heartbeat since it was last dropped counts as silent.
+  func silences(of instance: InstanceID) -> [Silence] {
+    var all = silences[instance] ?? []
+    if let watch = watches[instance],
+      watch.silence.lastBeat ?? .distantPast < watch.silence.droppedAt, !isSilent(instance)
+    {
+      all.append(watch.silence)
+    }
+    return all
+  }
+
+  mutating func forget(where isGone: (InstanceID) -> Bool) {
+    silences = silences.filter { !isGone($0.key) }
+    returns = returns.filter { !isGone($0.key) }
+  }
+}

@@ -1,0 +1,126 @@
+import Primitives
+
+// An HTTP provider lives as long as its heartbeats reach any node.
+extension ProviderLives {
+  func lives(at address: AddressID) -> [ProviderLife] {
+    linesByService(of: .address(address)).compactMap { service, all in
+      let lines = Array(all.drop { $0.service.isNone })
+      return names.knownInstance(service, address).map { life(of: $0, lines) }
+    }
+  }
+
+  private func life(of instance: InstanceID, _ lines: [Line]) -> ProviderLife {
+    var life = ProviderLife(key: InstanceKey(instance, names))
+    let first = lines[0]
+    let isDatum = cluster.state(of: first.node).isV1(at: first.at)
+    let isCreated =
+      isDatum || log.connectedAddresses.contains(life.key.address) && !isRepair(first)
+      || cluster.coverage.showsAllRegistrations(on: first.node, at: first.at)
+    let isNew = first.kind == .added && isCreated && !isLoad(first)
+    life.enter(isNew ? .registered : .running, at: isNew ? first.at : .distantPast, first.citation)
+    var dropping: Set<NodeID> = []
+    for line in lines {
+      if line.kind.isDeparture { dropping.insert(line.node) }
+      guard line.kind == .added, dropping.contains(line.node) else { continue }
+      life.arrivals.append(line.at)
+      dropping = []
+    }
+    addSilences(of: instance, lines, to: &life)
+
+    let isPersistent = cluster.storage.isPersistent(instance)
+    let initial: ProviderLife.Holding.State =
+      isNew ? .absent : isDatum || first.kind == .added ? .unknown : .held
+    life.holdings = nodes.indices.map { index in
+      let own =
+        withCopiedHealth(lines, on: nodes[index].node, isDatum: isDatum, isPersistent: isPersistent)
+      return holdings(
+        from: own, on: index, initially: initial, isRestoredSilently: isDatum || isPersistent)
+    }
+    return life
+  }
+
+  private func addSilences(of instance: InstanceID, _ lines: [Line], to life: inout ProviderLife) {
+    for silence in log.heartbeats.silences(of: instance) where silence.droppedAt <= moment {
+      let since = silence.lastBeat.map { min($0 + NacosTiming.beatInterval, max($0, silence.droppedAt)) } ?? silence.droppedAt
+      let during = lines.filter {
+        $0.at >= silence.droppedAt - Tolerance.requestLine && $0.at < silence.until
+      }
+      // Its heartbeats may go to a node that has stopped.
+      let isInFault =
+        silence.lastBeat != nil && during.first?.kind == .unhealthy
+        && clientFaults.contains {
+          $0.isUnresponsive && abs(since - $0.began) <= NacosTiming.beatTimeout
+        }
+      life.enter(
+        isInFault ? .vanished : silence.lastBeat == nil ? .unknown : .silent, at: since,
+        during.first?.citation)
+      // An instance can set its own timeouts, so only a node's removal shows that they are over.
+      if let beat = silence.lastBeat, !isInFault, cluster.hasAllAccessLogs,
+        let removal = during.first(where: { $0.kind == .removed }),
+        case let expiry = max(beat + Tolerance.beatExpiry, removal.at), expiry <= moment
+      {
+        life.enter(.expired, at: expiry, removal.citation)
+      }
+      if let again = life.arrivals.first(where: { $0 > silence.droppedAt && $0 < silence.until }) {
+        life.enter(.unknown, at: again)
+      }
+      life.enter(.registered, at: silence.until, lines.first { $0.at >= silence.until }?.citation)
+    }
+  }
+
+  /// The lines with those added that `node` would write if it logged the changes of health that it gets from its peers.
+  ///
+  /// Only the responsible node logs them. From 2.0 on a peer logs that it got a new copy. On 1.x its datums have the
+  /// health of some seconds ago, and it learns the present one without a line.
+  private func withCopiedHealth(_ lines: [Line], on node: NodeID, isDatum: Bool, isPersistent: Bool)
+    -> [Line]
+  {
+    guard lines.contains(where: { $0.kind == .unhealthy }) else { return lines }
+    var mark: Line?
+    var all: [Line] = []
+    for (position, line) in lines.enumerated() {
+      func copy(_ kind: RegistrationLog.Kind, at time: Instant) {
+        all.append(
+          Line(at: time, node: node, kind: kind, service: line.service, citation: line.citation))
+      }
+      if line.kind == .unhealthy {
+        guard !isOvertaken(at: position, in: lines, isDatum: isDatum) else { continue }
+        mark = line
+        if line.node == node || !isDatum && !isRepair(line) { copy(.unhealthy, at: line.at) }
+        continue
+      }
+      all.append(line)
+      if line.kind == .healthy || line.kind.isDeparture && line.node == mark?.node { mark = nil }
+      guard line.kind == .healthy || !isDatum && (line.kind == .added || line.kind == .updated)
+      else { continue }
+      if let mark, isPersistent || mark.node != line.node && line.at - mark.at <= Tolerance().split
+      {
+        if line.node == node { copy(.unhealthy, at: line.at) }
+        continue
+      }
+      let cut = problems.last {
+        line.node != node && $0.blocksSync && $0.lasts(at: line.at)
+          && $0.involves(anyOf: [node, line.node])
+      }
+      if cut?.isOver != false { copy(.healthy, at: cut?.ended ?? line.at) }
+    }
+    return all.indices.sorted {
+      (all[$0].at.milliseconds / Tolerance.oneChange, $0) < (
+        all[$1].at.milliseconds / Tolerance.oneChange, $1
+      )
+    }.map { all[$0] }
+  }
+
+  /// True for a line that calls an instance unhealthy which was removed or healthy again before any list showed that.
+  private func isOvertaken(at position: Int, in lines: [Line], isDatum: Bool) -> Bool {
+    let line = lines[position]
+    let windowMs = isDatum ? Tolerance(isV1: true).late : Tolerance.oneChange
+    let isNear = { (other: Line) in abs(other.at - line.at) <= windowMs + Tolerance.usualSync }
+    return
+      (lines[..<position].reversed().prefix(while: isNear)
+      + lines[position...].prefix(while: isNear)).contains {
+        abs($0.at - line.at) <= windowMs
+          && (isDatum ? $0.kind == .healthy : $0.kind.isDeparture && $0.node == line.node)
+      }
+  }
+}

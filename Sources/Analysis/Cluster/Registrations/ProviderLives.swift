@@ -1,0 +1,134 @@
+package import Primitives
+
+/// Reads the lives of providers from the registration log, with the node problems that tell a reconnect from a restart.
+package final class ProviderLives {
+  typealias Line = RegistrationLog.Line
+  typealias Holder = RegistrationLog.Holder
+
+  let cluster: ClusterState
+  let moment: Instant
+  let problems: [NodeProblem]
+  /// One for each server, in node order.
+  let nodes: [NodeHistory]
+  /// The problems that can take connections from providers that keep running.
+  let clientFaults: [NodeProblem]
+  /// The periods in which each server lost its memory, in node order.
+  let restarts: [[Range<Instant>]]
+  private var byHost: [NameID: [ProviderLife]] = [:]
+
+  var names: SymbolTable { cluster.names }
+  var log: RegistrationLog { cluster.registrations }
+
+  init(
+    _ cluster: ClusterState, nodes: [NodeHistory], problems: [NodeProblem], until moment: Instant
+  ) {
+    (self.cluster, self.nodes, self.problems, self.moment) = (cluster, nodes, problems, moment)
+    clientFaults = problems.filter { $0.blocks(.clients) && !$0.isMild }
+    restarts = nodes.map(\.restarts)
+  }
+
+  /// The life of the provider of an instance; nil if no line shows it, or several may be meant.
+  package func life(of key: InstanceKey) -> ProviderLife? {
+    if !key.address.isNone,
+      let own = lives(at: key.address).first(where: { $0.key.service == key.service })
+    {
+      return own
+    }
+    guard key.client.isNone else {
+      return lives(of: .connection(key.client)).first {
+        $0.key.service == key.service && $0.connections.contains(key.client)
+      }
+    }
+    return key.host.isNone
+      ? nil : lives(at: key.host).first { $0.key.service == key.service && !$0.sharesHost }
+  }
+
+  /// The lives that are not routine: a node missed one of their changes, or a fault may have touched them.
+  /// - Complexity: O(entries of the log), plus the lines of these lives
+  package func unusual() -> [ProviderLife] {
+    let logging = cluster.servers.filter { cluster.coverage.has(.namingServer, on: $0) }
+    let lastRestart = restarts.joined().map(\.lowerBound).max() ?? .distantPast
+    return lives { entry in
+      let at = entry.first.at
+      guard entry.kind != .unhealthy, let last = log.last(of: entry.holder) else { return true }
+      if at < lastRestart, !last.kind.isDeparture { return true }
+      if entry.kind.isDeparture {
+        // Only its heartbeats show whether an HTTP instance left for a reason.
+        if case .address = entry.holder,
+          !last.kind.isDeparture || last.first.at - at > Tolerance.oneExpiry
+        {
+          return true
+        }
+        if clientFaults.contains(where: { $0.lasts(at: at, within: Tolerance.recovery) }) {
+          return true
+        }
+      }
+      return !log.isShared(entry, by: logging)
+        && !log.isShared(entry, by: logging.filter { cluster.wasMember($0, at: at) })
+    }
+  }
+
+  /// The lives of all providers that a service or a host has had.
+  package func lives(where isWanted: (ServiceID, NameID) -> Bool) -> [ProviderLife] {
+    lives { (entry: RegistrationLog.Entry) in
+      !entry.service.isNone && isWanted(entry.service, entry.holder.host(names))
+    }
+    .filter { isWanted($0.key.service, $0.key.host) }
+  }
+
+  private func lives(_ isSelected: (RegistrationLog.Entry) -> Bool) -> [ProviderLife] {
+    var (holders, hosts): (Set<Holder>, Set<NameID>) = ([], [])
+    var all: [ProviderLife] = []
+    for entry in log.entries where isSelected(entry) && holders.insert(entry.holder).inserted {
+      let host = entry.holder.host(names)
+      if case .connection = entry.holder, !host.isNone, !hosts.insert(host).inserted { continue }
+      all += lives(of: entry.holder)
+    }
+    return all
+  }
+
+  private func lives(of holder: Holder) -> [ProviderLife] {
+    switch holder {
+    case .address(let address): lives(at: address)
+    case .connection(let client):
+      names.ip(client).isNone ? lives(ofConnections: [client]) : lives(at: names.ip(client))
+    }
+  }
+
+  private func lives(at host: NameID) -> [ProviderLife] {
+    if let known = byHost[host] { return known }
+    let made = lives(
+      ofConnections: names.clients(at: host, limit: .max) { log.has(.connection($0)) } ?? [])
+    byHost[host] = made
+    return made
+  }
+
+  /// The lines of a holder for each service that they name or, if they name none, for `.none`.
+  func linesByService(of holder: Holder) -> [(service: ServiceID, lines: [Line])] {
+    let all = log.lines(of: holder, on: cluster.servers, until: moment)
+    let services = Set(all.map(\.service)).subtracting([.none]).sorted { $0.rawValue < $1.rawValue }
+    guard !services.isEmpty else { return all.isEmpty ? [] : [(.none, all)] }
+    return services.map { service in
+      (service, all.filter { $0.service == service || $0.service.isNone })
+    }
+  }
+
+  /// The times at which Nacos deleted the offline state of an instance.
+  package func offlineExpiries(of instance: InstanceID) -> [Instant] {
+    log.offlineExpiries[instance] ?? []
+  }
+
+  /// The first change of a service that a node logged after `time`, with which it rebuilt its list.
+  package func firstChange(of service: ServiceID, on node: NodeID, after time: Instant) -> Instant?
+  {
+    for entry in log.entries[log.entries.partitioningIndex { $0.first.at > time }...] {
+      guard entry.first.at <= min(moment, time + Tolerance.deadConnection) else { break }
+      let isOfService =
+        entry.service == service
+        || entry.service.isNone && entry.previous > 0
+          && log.entries[Int(entry.previous) - 1].service == service
+      if isOfService, let at = entry.time(on: node) { return at }
+    }
+    return nil
+  }
+}

@@ -1,0 +1,177 @@
+import Primitives
+
+/// Every change that a node logged to the instances that it holds, for the whole run.
+///
+/// A change that several nodes log in time is one entry, so an ordinary pod costs two or three.
+final class RegistrationLog {
+  enum Kind: UInt8, BitwiseCopyable {
+    case added
+    /// An instance in the first 1.x list of a log that begins mid-run.
+    case found
+    /// A peer's copy replaced an HTTP instance that the node held.
+    case updated
+    case removed
+    /// The client is gone with all its services.
+    case disconnected
+    case unhealthy, healthy
+    /// The offline state of 1.x; later versions log none.
+    case disabled, enabled
+
+    var isDeparture: Bool { self == .removed || self == .disconnected }
+  }
+
+  /// What Nacos stores an instance under.
+  enum Holder: Hashable, BitwiseCopyable {
+    case connection(ClientID)
+    case address(AddressID)
+  }
+
+  /// One node's line about a holder.
+  struct Line {
+    var at: Instant
+    var node: NodeID
+    var kind: Kind
+    /// `.none` for a disconnect.
+    var service: ServiceID
+    /// The first line of any node about this change.
+    var citation: Citation
+  }
+
+  struct Entry: BitwiseCopyable {
+    let first: PackedCitation
+    let kind: Kind
+    let holder: Holder
+    let service: ServiceID
+    /// The one-based position of the holder's previous entry; 0 for its first.
+    var previous: UInt32 = 0
+    /// For each of the first eight nodes, one more than the ticks from `first` to its own line; 0 without a line.
+    var delays = InlineArray<8, UInt8>(repeating: 0)
+
+    func time(on node: NodeID) -> Instant? {
+      if node == first.node { return first.at }
+      let index = Int(node.rawValue) - 1
+      guard index < delays.count, delays[index] > 0 else { return nil }
+      return first.at + Int64(delays[index] - 1) * RegistrationLog.tickMs
+    }
+  }
+
+  /// Lets `Tolerance.usualSync` fit into a byte.
+  private static let tickMs = OwnDuration.milliseconds(12)
+
+  private(set) var entries: [Entry] = []
+  /// The one-based position of each holder's last entry, by `slot`.
+  private var latest: [UInt32] = []
+  /// The addresses for which a node has created a client, which one from before the logs does not need.
+  private(set) var connectedAddresses = IDSet<AddressID>()
+  /// When each node loaded the registry from a peer, as it does at its start.
+  private(set) var loads: [NodeID: [Instant]] = [:]
+  /// The times at which Nacos deleted the offline state of each instance.
+  private(set) var offlineExpiries: [InstanceID: [Instant]] = [:]
+  /// When each node began a process that has lost what the last one held.
+var restarts: [NodeID: [Instant]] = [:]
+var heartbeats = HeartbeatWatch()
+
+  private func slot(_ holder: Holder) -> Int {
+    switch holder {
+    case .connection(let client): 2 * Int(client.rawValue)
+    case .address(let address): 2 * Int(address.rawValue) + 1
+    }
+  }
+
+  private func lastPosition(of holder: Holder) -> Int {
+    slot(holder) < latest.count ? Int(latest[slot(holder)]) : 0
+  }
+
+  func last(of holder: Holder) -> Entry? {
+    has(holder) ? entries[lastPosition(of: holder) - 1] : nil
+  }
+
+  func has(_ holder: Holder) -> Bool { lastPosition(of: holder) > 0 }
+
+  /// True if all these nodes logged a change in time. A peer may log only the disconnect that follows a deregistration.
+  func isShared(_ entry: Entry, by nodes: some Sequence<NodeID>) -> Bool {
+    if entry.kind == .removed, let last = last(of: entry.holder), last.kind == .disconnected,
+      last.first.at - entry.first.at <= Tolerance.usualSync
+    {
+      return true
+    }
+    return nodes.allSatisfy { entry.time(on: $0) != nil }
+  }
+
+  func recordConnect(of address: AddressID) { connectedAddresses.insert(address) }
+
+  func recordLoad(_ event: Event) { loads[event.node, default: []].append(event.at) }
+
+  func recordOfflineExpiry(_ event: Event) {
+    if !event.instance.isNone { offlineExpiries[event.instance, default: []].append(event.at) }
+  }
+
+  func record(_ kind: Kind, of holder: Holder, _ event: inout Event) {
+    let service = kind == .disconnected ? .none : event.service
+    let node = Int(event.node.rawValue) - 1
+    var position = lastPosition(of: holder)
+    while position > 0, node < entries[position - 1].delays.count {
+      let entry = entries[position - 1]
+      let delay = event.at - entry.first.at
+      guard (0...Tolerance.usualSync).contains(delay) else { break }
+      // The lines of one node must keep their order.
+      let isRelated = entry.service == service || entry.service.isNone || service.isNone
+      if isRelated, entry.time(on: event.node) != nil { break }
+      if entry.kind == kind, entry.service == service {
+        entries[position - 1].delays[node] = UInt8(delay / Self.tickMs + 1)
+        return
+      }
+      position = Int(entry.previous)
+    }
+    append(Entry(first: PackedCitation(&event), kind: kind, holder: holder, service: service))
+  }
+
+  private func append(_ entry: Entry) {
+    var entry = entry
+    let slot = slot(entry.holder)
+    if slot >= latest.count { latest += repeatElement(0, count: slot + 256 - latest.count) }
+    entry.previous = latest[slot]
+    entries.append(entry)
+    latest[slot] = UInt32(entries.count)
+  }
+
+  /// The lines about a holder up to `moment`; those of each node are in the order of its log.
+  func lines(of holder: Holder, on nodes: [NodeID], until moment: Instant) -> [Line] {
+    var lines: [Line] = []
+    var position = lastPosition(of: holder)
+    while position > 0 {
+      let entry = entries[position - 1]
+      for node in nodes.filter({ $0 != entry.first.node }) + [entry.first.node] {
+        guard let at = entry.time(on: node), at <= moment else { continue }
+        lines.append(
+          Line(
+            at: at, node: node, kind: entry.kind, service: entry.service,
+            citation: entry.first.citation))
+      }
+      position = Int(entry.previous)
+    }
+    return lines.reversed()
+  }
+
+  /// Drops the holders whose last line is older than `horizon`, unless their host is still in use.
+  func forget(before horizon: Instant, keeping hosts: Set<NameID>, _ names: SymbolTable) {
+    let kept = entries.filter { entry in
+      last(of: entry.holder)?.first.at ?? horizon >= horizon
+        || hosts.contains(entry.holder.host(names))
+    }
+    (entries, latest) = ([], [])
+    kept.forEach(append)
+    offlineExpiries = offlineExpiries.filter { $0.value.last ?? horizon >= horizon }
+    heartbeats.forget { !has(.address(names.address($0))) }
+  }
+}
+
+extension RegistrationLog.Holder {
+  /// `.none` for a connection through a proxy whose own address no line shows.
+  func host(_ names: SymbolTable) -> NameID {
+    switch self {
+    case .connection(let client): names.ip(client)
+    case .address(let address): names.ip(address)
+    }
+  }
+}

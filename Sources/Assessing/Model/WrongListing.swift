@@ -1,0 +1,89 @@
+import Analysis
+package import Detectors
+package import Primitives
+
+extension Assessment {
+  /// A row of the table from which every output takes who listed what wrongly, and for how long.
+  package struct WrongListing: Sendable, Equatable {
+    package var kind: Detectors.WrongListing.Kind
+    package var subject: Subject
+    package var node: InputText
+    package var from: Int64
+    /// The end so far, if it is not over.
+    package var to: Int64
+    package var isOver = true
+    /// True if it ends only because the node stopped, or its logs no longer show the instance.
+    package var isCutShort = false
+    package internal(set) var isCertain = true
+    package var mechanism = Detectors.WrongListing.Mechanism.unknown
+    /// The ids of the requests that the list contradicts, oldest first.
+    package var operations: [String] = []
+    /// The ids of the finding that reports it, and of the node problem that explains it.
+    package var finding: String?
+    package var cause: String?
+    package var evidence: [String] = []
+
+    package init(
+      _ kind: Detectors.WrongListing.Kind, _ subject: Subject, on node: InputText, from: Int64,
+      to: Int64, isOver: Bool = true
+    ) {
+      (self.kind, self.subject, self.node) = (kind, subject, node)
+      (self.from, self.to, self.isOver) = (from, to, isOver)
+    }
+
+    /// Names a row of the analysis; one that goes on lasts until `now`.
+    package init(
+      _ row: Detectors.WrongListing, _ subject: Subject, on node: InputText, at now: Instant
+    ) {
+      self.init(
+        row.kind, subject, on: node, from: row.from.milliseconds, to: (row.to ?? now).milliseconds,
+        isOver: row.to != nil)
+      (isCutShort, isCertain, mechanism) = (row.isCutShort, row.isCertain, row.mechanism)
+    }
+
+    package var milliseconds: Int64 { to - from }
+    /// Without an end if it is not over.
+    package var period: Interval { Interval(from: from, to: isOver ? to : nil) }
+  }
+
+  /// The end of the logs, or the last moment before the cluster was shut down.
+  package var lastMoment: Int64? {
+    scope.span.to.map { min($0, scope.shutdown.map { $0 - Tolerance.clientsLeave } ?? $0) }
+  }
+}
+
+/// The sum of one node's wrong listings of one instance.
+package struct ListedTime {
+  /// In time order, and never empty.
+  package let rows: [Assessment.WrongListing]
+
+  package var node: InputText { rows[0].node }
+  package var periods: [Assessment.Interval] { rows.map(\.period) }
+  package var milliseconds: Int64 { rows.reduce(0) { $0 + $1.milliseconds } }
+  package var isOver: Bool { rows.allSatisfy(\.isOver) }
+}
+
+extension [Assessment.WrongListing] {
+  /// The rows of each instance, the longest first; one without an address is known by its connection or its request.
+  package var byInstance: [Self] {
+    grouped { row -> Assessment.Subject in
+      var instance = row.subject.instanceOnly
+      if instance.ip == nil {
+        instance.client = row.subject.client ?? row.operations.first.map { InputText($0) }
+      }
+      return instance
+    }.sorted(on: \.longestMs, by: >)
+  }
+
+  /// For the rows of one instance, in the order of the nodes' names.
+  package var byNode: [ListedTime] {
+    grouped(by: \.node).map(ListedTime.init).sorted(on: { ($0.node.byteCount, $0.node) }, by: <)
+  }
+
+  /// For the rows of one instance, the time for which the worst node was wrong.
+  package var longestMs: Int64 { byNode.map(\.milliseconds).max() ?? 0 }
+
+  package var interval: Assessment.Interval {
+    Assessment.Interval(from: map(\.from).min(), to: map(\.to).max())
+  }
+}

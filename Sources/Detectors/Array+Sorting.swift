@@ -1,0 +1,9 @@
+extension Array {
+  /// Sorts by a key that is computed once per element; large elements are moved only once.
+  package func sorted<Key>(on key: (Element) -> Key, by isBefore: (Key, Key) -> Bool) -> [Element] {
+    guard count > 1 else { return self }
+    let keys = borrowed.map(key)
+    return indices.sorted { isBefore(keys[$0], keys[$1]) }.map { self[$0] }
+  }
+
+}

@@ -1,0 +1,133 @@
+import Analysis
+import Primitives
+
+// Compares what each node listed with what the instance should have been.
+extension InstanceRecord {
+  func wrongListings(_ history: ClusterHistory) -> [WrongListing] {
+    tracks.indices.flatMap { index in
+      differences(on: index, history).compactMap { row(of: $0.kind, $0.period, on: index, history) }
+    }
+  }
+
+  private func difference(at time: Instant, on index: Int) -> WrongListing.Kind? {
+    let (stage, step) = (stages[time], tracks[index].step(at: time))
+    guard let shouldBeListed = stage.kind.shouldBeListed else { return nil }
+    guard shouldBeListed else { return step.state.isListed == true ? .stale : nil }
+    switch step.state {
+    case .unhealthy: return .missing
+    // A replay also says so of the time before its first line.
+    case .gone:
+      return life?.holdings[index][time + Tolerance.listRebuild].state == .absent
+        || life?.holdings[index][time].state == .absent ? .missing : nil
+    // An offline that no line shows is no fault.
+    case .offline: return stage.kind == .online && step.isBehind ? .missing : nil
+    case .online, .hidden, .unknown: return nil
+    }
+  }
+
+  private func differences(on index: Int, _ history: ClusterHistory) -> [(
+    kind: WrongListing.Kind, period: Range<Instant>
+  )] {
+    let changes =
+      stages.all.map(\.from) + tracks[index].steps.map(\.from)
+      + (life?.holdings[index].all.map(\.from) ?? [])
+    let begin = history.begins[index]
+    let times = Set(changes.map { max($0, begin) }).filter { $0 < history.moment }.sorted()
+    var found: [(kind: WrongListing.Kind, period: Range<Instant>)] = []
+    for (from, to) in zip(times, times.dropFirst() + [.distantFuture]) {
+      guard let kind = difference(at: from, on: index) else { continue }
+      // What is right for less than a list takes to be rebuilt reaches no consumer.
+      if let last = found.last, last.kind == kind,
+        from - last.period.upperBound <= NacosTiming.pushDelay
+      {
+        found[found.count - 1].period = last.period.lowerBound..<to
+      } else {
+        found.append((kind, from..<to))
+      }
+    }
+    return found
+  }
+
+  /// The row for a difference; nil if Nacos's own timers allow for it.
+  private func row(
+    of kind: WrongListing.Kind, _ period: Range<Instant>, on index: Int, _ history: ClusterHistory
+  ) -> WrongListing? {
+    let (node, track) = (history.nodes[index].node, tracks[index])
+    let (from, end) = (period.lowerBound, min(period.upperBound, history.moment))
+    let tolerance = Tolerance(isV1: history.cluster.state(of: node).isV1(at: from))
+    // A provider that lost its connection or its registration notices that with its next attempt or heartbeat.
+    let allowedMs =
+      tolerance.lag + (stages[from].kind == .reconnecting ? NacosTiming.clientReconnect : 0)
+    guard end - from > allowedMs else { return nil }
+    let settled = from + tolerance.lag
+    let (step, holding) = (track.step(at: settled), life?.holdings[index][settled])
+    let mechanism =
+      kind == .stale
+      ? mechanism(ofStale: from, step, holding, on: index)
+      : mechanism(ofMissing: from, step, holding)
+    var row = WrongListing(
+      kind: kind, key: key, node: node, from: from, isCertain: step.certainty != .presumed,
+      mechanism: mechanism, origin: from, evidence: [])
+    row.operations =
+      kind == .stale
+      ? removals.filter { $0.period.overlaps(period) }.map(\.operation)
+      : [stages[from].operation].compactMap(\.self)
+    let asked = requests.filter { row.operations.contains($0.operation.id) }
+    let effects = asked.flatMap(\.effects).filter { $0.node == node }
+    if asked.first?.operation.identified ?? .proved < .likely || effects.first?.isDoubtful == true {
+      row.isCertain = false
+    }
+    if mechanism == .cameBack, let findings = asked.first?.findings, !findings.isEmpty, findings.allSatisfy({ $0.verdict < .likely }) { row.isCertain = false }
+if mechanism == .oldConnection {
+      row.origin = holding?.replacedAt ?? effects.compactMap(\.lag?.reconnectedAt).first ?? from
+    }
+    var lines = [stages[from].line, holding?.line].compactMap(\.self) + step.evidence
+    if period.upperBound < .distantFuture {
+      let next = track.step(at: period.upperBound)
+      (row.to, row.isCutShort) = (
+        period.upperBound, next.state == .unknown && (kind == .stale || !next.isRegistered)
+      )
+      lines += next.evidence.prefix(1)
+    }
+    for line in lines where !row.evidence.contains(line) { row.evidence.append(line) }
+    return row
+  }
+
+  private func mechanism(
+    ofStale from: Instant, _ step: ListingStep, _ holding: ProviderLife.Holding?, on index: Int
+  ) -> WrongListing.Mechanism {
+    let stage = stages[from]
+    if stage.kind != .offline || life?.stages[from].kind.shouldBeListed == false,
+      holding?.replacedAt != nil || step.reason == .heldTwice
+    {
+      return .oldConnection
+    }
+    if let request = requests.first(where: { $0.operation.id == stage.operation }) {
+      let hasFailed = request.operation.status >= 400 || request.operation.miss != nil
+      if hasFailed || request.findings.contains(where: { $0.rule == .deleteHadNoEffect }) {
+        return .requestFailed
+      }
+    }
+    if stage.kind == .offline, step.reason == .noLeader { return .offlineNotReceived }
+    if tracks[index].steps.contains(where: {
+      $0.state.isListed == false && $0.from >= stage.since && $0.from < from
+    }) {
+      return .cameBack
+    }
+    let due = from + Tolerance(isV1: true).lag
+    guard step.isBehind || tracks.contains(where: { $0.step(at: due).state.isListed == false })
+    else { return .unknown }
+    return stage.kind == .offline ? .offlineNotReceived : .removalNotReceived
+  }
+
+  private func mechanism(
+    ofMissing from: Instant, _ step: ListingStep, _ holding: ProviderLife.Holding?
+  ) -> WrongListing.Mechanism {
+    if step.state == .offline { return .offlineNotReceived }
+    if holding?.isAfterStart == true, stages[from].since < from { return .notLoaded }
+    if step.state == .unhealthy || stages[from].kind == .reconnecting { return .droppedWhileAlive }
+    let registeredAt = life?.arrivals.last { $0 <= from } ?? .distantPast
+    return holding?.line?.at ?? .distantPast > registeredAt
+      ? .droppedWhileAlive : .registrationNotReceived
+  }
+}

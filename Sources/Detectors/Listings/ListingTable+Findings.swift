@@ -1,0 +1,145 @@
+import Analysis
+import Primitives
+
+// Every wrong listing belongs to a finding, through which it gets its severity, and is a task while it lasts.
+extension ListingTable {
+  /// For each row, the index of the finding that reports it.
+  package func reporters(among findings: [Finding]) -> [Int?] {
+    guard !rows.isEmpty else { return [] }
+    let candidates = findings.borrowed.indices {
+      $0.severity >= .notice && $0.calls == nil && $0.logged == nil && $0.rule != .serviceEmpty
+    }
+    let byPlace = Dictionary(grouping: candidates) { place(findings[$0].subject) }
+    return rows.map { row in
+      let near = (byPlace[Place(service: row.key.service, host: row.key.host)] ?? []).filter {
+        reports(findings[$0], row)
+      }
+      return near.first { findings[$0].rule == .wrongListing }
+        ?? near.max { findings[$0].severity < findings[$1].severity }
+    }
+  }
+
+  private func reports(_ finding: Finding, _ row: WrongListing) -> Bool {
+    let margin = Tolerance(isV1: true).lag
+    guard finding.began - margin <= row.to ?? history.moment else { return false }
+    let isAtSameTime = row.from <= finding.ended + margin || finding.rule.descriptor.isStanding
+    if let own = finding.listing {
+      return own.kind == row.kind && own.key == row.key && isAtSameTime
+    }
+    let isOfRequest = row.operations.contains {
+      cluster.operations[$0].opener.evidence == finding.opener?.ref
+    }
+    return isOfRequest
+      || isAtSameTime && !row.key.host.isNone && finding.severity >= .warning
+        && finding.verdict >= .likely
+  }
+
+  /// The findings for the rows that no other rule reports, or that go on without being a task.
+  package func findings(besides others: [Finding], issues: [UnresolvedIssue]) -> [Finding] {
+    let tasks = Set(issues.filter { $0.kind == .stillShown }.map { place($0.subject) })
+    let unreported = zip(rows, reporters(among: others)).filter { row, reporter in
+      guard row.isCertain else { return false }
+      guard row.to == nil else { return reporter == nil }
+      if row.kind == .stale, tasks.contains(Place(service: row.key.service, host: row.key.host)) {
+        return false
+      }
+      return reporter.map { others[$0].healed != false && !others[$0].rule.descriptor.isStanding }
+        ?? true
+    }
+    var episodes: [[WrongListing]] = []
+    var latest: [InstanceKey: Int] = [:]
+    for (row, _) in unreported {
+      if let index = latest[row.key],
+        episodes[index].contains(where: {
+          $0.kind == row.kind && row.from <= ($0.to ?? row.from) + Tolerance.retryGap
+        })
+      {
+        episodes[index].append(row)
+      } else {
+        latest[row.key] = episodes.count
+        episodes.append([row])
+      }
+    }
+    return episodes.map(finding) + vanishedProviders
+  }
+
+  private func finding(_ rows: [WrongListing]) -> Finding {
+    let first = rows[0]
+    let byNode = Dictionary(
+      rows.map { ($0.node, ($0.to ?? history.moment) - $0.from) }, uniquingKeysWith: +)
+    let longest = byNode.values.max() ?? 0
+    let open = rows.filter { $0.to == nil }
+    // Until a retry and a verification have had their time, Nacos may still repair it.
+    let isLasting =
+      longest > Tolerance(isV1: cluster.state(of: first.node).isV1(at: first.from)).split
+    var finding = Finding(
+      rule: .wrongListing, severity: isLasting ? .critical : .notice, verdict: .likely,
+      began: first.from, ended: rows.map { $0.to ?? history.moment }.max() ?? first.from,
+      healed: open.isEmpty)
+    (finding.listing, finding.subject, finding.measured) = (
+      first, subject(of: first.key), [.lastedMs: longest]
+    )
+    finding.affected = open.isEmpty ? byNode.keys.sorted() : open.map(\.node).sorted()
+    (finding.opener, finding.evidence) = (first.evidence.first, first.evidence)
+    finding.key =
+      "\(first.kind) \(cluster.names.serviceName(first.key.service)) \(cluster.names.text(first.key.host))"
+    finding.variant =
+      switch (first.kind, first.mechanism) {
+      case (.stale, .oldConnection): .connection
+      case (.stale, _): .main
+      case (.missing, .droppedWhileAlive): .dropped
+      case (.missing, _): .missing
+      }
+    return finding
+  }
+
+  /// The instance or, if no line names its port, its provider's last connection.
+  private func subject(of key: InstanceKey) -> Finding.Subject {
+    if let instance = cluster.names.knownInstance(key.service, key.address) {
+      return Finding.Subject(service: key.service, instance: instance)
+    }
+    return Finding.Subject(
+      service: key.service, client: history.lives.life(of: key)?.connections.last ?? key.client)
+  }
+
+  /// One finding for all providers that a fault cut off, and that have had the time to come back.
+  private var vanishedProviders: [Finding] {
+    let lost = records.filter { record in
+      let last = record.stages.last
+      guard last.kind == .vanished, record.key.client.isNone,
+        history.moment - last.since > Tolerance.reconnectAfterLoss
+      else { return false }
+      return !history.problems.contains {
+        $0.blocks(.clients) && $0.lasts(at: last.since, within: Tolerance.deadNode)
+          && (!$0.isOver || history.moment - $0.ended < Tolerance.reconnect)
+      }
+    }.sorted(on: \.stages.last.since, by: <)
+    guard let first = lost.first?.stages.last, let last = lost.last?.stages.last,
+      history.moment - last.since < UnresolvedIssues.longAgo
+    else { return [] }
+    var finding = Finding(
+      rule: .providersVanished, severity: .notice, verdict: .likely, began: first.since,
+      ended: last.since, healed: false)
+    let latest = lost.suffix(Self.maxNamed)
+    finding.detail =
+      latest.map {
+        "\(cluster.names.text($0.key.host)) (\(cluster.names.serviceName($0.key.service)))"
+      }.joined(separator: ", ") + (lost.count > latest.count ? " …" : "")
+    (finding.opener, finding.evidence) = (first.line, latest.compactMap(\.stages.last.line))
+    finding.measured = [.instances: Int64(lost.count)]
+    return [finding]
+  }
+
+  private static let maxNamed = 3
+}
+
+// These rules read the table of wrong listings, and have no detector.
+extension RuleDescriptor {
+  static let wrongListing = RuleDescriptor(
+    .wrongListing, about: .view, severities: [.notice, .critical], detector: nil, events: [],
+    role: .outcome, consequence: .ofCluster, needs: [.distro, .clients, .copies])
+
+  static let providersVanished = RuleDescriptor(
+    .providersVanished, about: .view, severities: [.notice], detector: nil, events: [],
+    dependsOnIntent: true)
+}

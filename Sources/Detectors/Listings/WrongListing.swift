@@ -1,0 +1,63 @@
+package import Analysis
+package import Primitives
+
+/// One unbroken period in which a serving node's list contradicted what an instance should have been.
+package struct WrongListing: Sendable {
+  package enum Kind: String, CaseIterable, Sendable {
+    /// The node lists an instance that was taken offline, removed or stopped.
+    case stale
+    /// The node does not list an instance that runs and is online, or calls it unhealthy.
+    case missing
+  }
+
+  /// What went wrong inside Nacos, whatever set it off.
+  package enum Mechanism: String, CaseIterable, Sendable {
+    /// The node holds a copy of a connection that the provider has replaced.
+    case oldConnection = "old-connection"
+    /// An offline or online did not arrive: through Raft or, on 1.x, through Distro.
+    case offlineNotReceived = "offline-not-received"
+    case removalNotReceived = "removal-not-received"
+    case registrationNotReceived = "registration-not-received"
+    /// The node had hidden or removed the instance, and lists it again.
+    case cameBack = "came-back"
+    /// The request got an error, or changed nothing on any node.
+    case requestFailed = "request-failed"
+    case droppedWhileAlive = "dropped-while-alive"
+    /// A restarted node serves without the instance.
+    case notLoaded = "not-loaded"
+    case unknown
+  }
+
+  package var kind: Kind
+  package var key: InstanceKey
+  package var node: NodeID
+  package var from: Instant
+  /// Nil if it goes on.
+  package var to: Instant?
+  /// True if it ends only because the node stopped, or its logs no longer show the instance.
+  package var isCutShort = false
+  package var isCertain: Bool
+  package var mechanism: Mechanism
+  /// When the fault struck: for an old connection, the time of the reconnect.
+  var origin: Instant
+  /// The ids of the requests that the list contradicts, oldest first.
+  package var operations: [Int] = []
+  package var evidence: [Citation]
+
+  /// The index of the node problem that explains it.
+  package func cause(among problems: NodeProblemIndex) -> Int? {
+    let all = problems.all
+    let needs: [NodeChannel] =
+      switch mechanism {
+      case .oldConnection: [.clients]
+      case .offlineNotReceived: [.raft, .distro]
+      case .droppedWhileAlive: [.clients, .distro]
+      case .removalNotReceived, .registrationNotReceived, .notLoaded, .unknown: [.distro]
+      // The findings of the request know more.
+      case .cameBack, .requestFailed: []
+      }
+    let near = problems.blocking(needs, at: origin)
+    let lasting = near.filter { all[$0].lasts(at: origin, within: all[$0].tolerance.firstFailure) }
+    return lasting.last { all[$0].involves(anyOf: [node]) } ?? lasting.last ?? near.last
+  }
+}

@@ -1,0 +1,144 @@
+import Analysis
+import Assessing
+import Detectors
+import Messages
+import Primitives
+
+// The answer to a question about one instance or service: its life, and each wrong listing.
+extension ShortAnswerBuilder {
+  /// The events of one instance, and its lines about wrong listings, that are shown without `--all`.
+  private static let maxEvents = 8
+
+  func lives() -> [RichText] {
+    guard let name = report.askedName, report.input.isHistory else { return [] }
+    let named = report.subjects(named: name)
+    let own = report.timelines.filter { named.contains($0.subject) && !$0.nodes.isEmpty }
+    let isService = own.contains { $0.subject.serviceOnly.names.contains(name) }
+    let ranked = own.sorted(on: { sections.rows(of: $0.subject).longestMs }, by: >)
+    let wanted =
+      isService && own.count > Self.maxNames
+      ? ranked.filter { !sections.rows(of: $0.subject).isEmpty } : ranked
+    let shown = wanted.prefix(sections.options.showsAll ? .max : Self.maxNames)
+    var lines = isService ? own.grouped(by: \.subject.serviceOnly).flatMap(overview) : []
+    lines += shown.flatMap { [events(of: $0)] + wrongListings(of: $0) + [unknownNodes(of: $0)] }
+    if wanted.count > shown.count {
+      lines.append(words(WordingHarm.moreInstances(count: wanted.count - shown.count)))
+    }
+    return lines.filter { !$0.isEmpty }
+  }
+
+  private func events(of timeline: Report.Timeline) -> RichText {
+    let shown = timeline.events.suffix(sections.options.showsAll ? .max : Self.maxEvents)
+    let clauses = shown.compactMap { event in
+      WordingStage(rawValue: event.kind.rawValue).map {
+        words($0.message(time: time(event.at) ?? "–"))
+      }
+    }
+    let text =
+      clauses.isEmpty
+      ? words(WordingHarm.noEvents)
+      : ((shown.count < timeline.events.count ? ["…"] : []) + clauses).joined(
+        separator: words.comma)
+    return sections.subject(timeline.subject.short) + words.colon + text + words.stop
+  }
+
+  private func wrongListings(of timeline: Report.Timeline) -> [RichText] {
+    let groups = sections.rows(of: timeline.subject).grouped {
+      "\($0.kind) \($0.mechanism) \($0.isOver) \($0.isCutShort)"
+    }
+    .flatMap { simultaneous($0) { Report.Interval(from: $0.from, to: $0.to) } }.sorted(
+      on: { $0[0].from }, by: <)
+    let shown = groups.suffix(sections.options.showsAll ? .max : Self.maxEvents)
+    let lines = shown.map { rows -> RichText in
+      let (first, nodes) = (rows[0], sections.enumeration(rows.map(\.node)))
+      let period = sections.period(rows.interval, isOver: first.isOver)
+      let (time, why) = (sections.duration(of: rows.byNode), WordingMechanism(first.mechanism))
+      let says: WordingHarm =
+        first.kind == .stale
+        ? .stale(nodes: nodes, period: period, time: time, why: why)
+        : .missing(nodes: nodes, period: period, time: time, why: why)
+      return [words(says), first.isCutShort ? words(WordingHarm.cutShort) : RichText()].joined(
+        separator: words.gap)
+    }
+    return
+      (shown.count < groups.count
+      ? [words(WordingHarm.earlierListings(count: groups.count - shown.count))] : []) + lines
+  }
+
+  /// Names the nodes whose logs do not show the last state, or the time after a removal.
+  private func unknownNodes(of timeline: Report.Timeline) -> RichText {
+    let nodes = timeline.nodes.filter { history in
+      history.periods.contains { period in
+        guard period.state == .unknown, !period.wasDown else { return false }
+        guard let to = period.to else { return true }
+        return timeline.removalPeriods.contains {
+          min(to, $0.to ?? to) - max(period.from ?? 0, $0.from ?? 0) > history.usualDelayMs
+        }
+      }
+    }
+    return nodes.isEmpty
+      ? RichText() : words(WordingHarm.notShown(nodes: sections.enumeration(nodes.map(\.node))))
+  }
+
+  /// How many of a service's instances were listed wrongly, and when nodes listed none of them.
+  private func overview(of timelines: [Report.Timeline]) -> [RichText] {
+    let service = timelines[0].subject.serviceOnly
+    let rows = report.wrongListings.filter { $0.isCertain && $0.subject.serviceOnly == service }
+    let name = sections.subject(service)
+    // Instances from before the logs may have been there, unless a list was empty or running instances were lost.
+    let proofs =
+      rows.filter { $0.kind == .missing }.map(\.period)
+      + report.findings.filter { $0.isEmptyService && $0.subject.serviceOnly == service }.map(
+        \.interval)
+    let empty = timelines[0].nodes.flatMap { history in
+      timelines.emptyPeriods(on: history.node).map { (node: history.node, period: $0) }
+    }.filter { one in
+      proofs.contains {
+        $0.from ?? .min < one.period.to ?? .max && one.period.from ?? .min < $0.to ?? .max
+      }
+    }
+    let lines = simultaneous(empty, \.period).sorted(on: { $0[0].period.from ?? 0 }, by: <).map {
+      alike in
+      let period =
+        sections.period(
+          Report.Interval(around: alike.map(\.period)), isOver: alike[0].period.to != nil)
+      return words(
+        WordingHarm.empty(nodes: sections.enumeration(alike.map(\.node)), period: period))
+    }
+    return [
+      words(WordingHarm.service(count: timelines.count, name: name, wrong: rows.byInstance.count))
+    ] + lines
+  }
+
+  /// Groups what began and ended on several nodes within the usual time of a sync.
+  private func simultaneous<Element>(_ all: [Element], _ period: (Element) -> Report.Interval)
+    -> [[Element]]
+  {
+    all.reduce(into: []) { groups, next in
+      let index = groups.firstIndex { group in
+        let (first, other) = (period(group[0]), period(next))
+        return [(first.from, other.from), (first.to, other.to)].allSatisfy {
+          abs(($0 ?? 0) - ($1 ?? 0)) <= Report.Timeline.usualDelayMs
+        }
+      }
+      if let index { groups[index].append(next) } else { groups.append([next]) }
+    }
+  }
+}
+
+extension WordingMechanism {
+  init(_ mechanism: WrongListing.Mechanism) {
+    self =
+      switch mechanism {
+      case .oldConnection: .oldConnection
+      case .offlineNotReceived: .offlineNotReceived
+      case .removalNotReceived: .removalNotReceived
+      case .registrationNotReceived: .registrationNotReceived
+      case .cameBack: .cameBack
+      case .requestFailed: .requestFailed
+      case .droppedWhileAlive: .droppedWhileAlive
+      case .notLoaded: .notLoaded
+      case .unknown: .unknown
+      }
+  }
+}

@@ -1,0 +1,37 @@
+import Assessing
+import Detectors
+import Primitives
+
+@testable import Reports
+
+extension Report {
+/// Gives each hand-made finding about an instance the row that it reports.
+mutating func addRowsOfFindings() {
+wrongListings = findings.filter { $0.subject.ip != nil }.map { one in
+var row = WrongListing(one.matches(.expiredWhileBeating) ? .missing : .stale, one.subject, on: one.nodes.affected.first ?? "", from: one.start, to: one.interval.to ?? one.start, isOver: one.healed != false)
+row.finding = one.id
+return row
+}
+}
+
+  /// The hand-made report with a row for each period in which its timelines show a removed instance.
+  var withWrongListings: Report {
+    var copy = self
+    copy.wrongListings = timelines.flatMap { timeline in
+      timeline.nodes.flatMap { history in
+        history.periods.compactMap { period -> WrongListing? in
+          guard period.state == .shown, let removal = timeline.removalPeriods.first?.from else {
+            return nil
+          }
+          let (from, to) = (max(period.from ?? removal, removal), period.to ?? span.to ?? removal)
+          var row = WrongListing(
+            .stale, timeline.subject, on: history.node, from: from, to: to, isOver: period.to != nil
+          )
+          row.operations = operations.filter { $0.subject.isSame(as: timeline.subject) }.map(\.id)
+          return to - from > history.usualDelayMs ? row : nil
+        }
+      }
+    }
+    return copy
+  }
+}
