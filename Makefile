@@ -87,7 +87,7 @@ bench: build
 score: build
 	@python3 -m Tests.accuracy.scoring --tool $(tool) $(SUITES)
 
-score-fast: SUITES ?= captures genuine production soak calls short-answer field episodes
+score-fast: SUITES ?= captures genuine production soak calls short-answer field episodes harm harm-hidden harm-healthy
 score-fast: quick
 	@python3 -m Tests.accuracy.scoring --tool $(quick) $(SUITES)
 

@@ -92,7 +92,9 @@ class SteppedFollower:
     The times of the nodes in `ahead` do not show that, because their clocks jump.
     """
 
-    def __init__(self, context: Context, work: Path, ahead: Collection[str] = ()):
+    def __init__(
+        self, context: Context, work: Path, ahead: Collection[str] = (), extra: Iterable[str] = ()
+    ):
         self._ahead = ahead
         self._output, self._errors = work / "follow.out", work / "follow.err"
         self._metrics = work / "live.prom"
@@ -101,6 +103,7 @@ class SteppedFollower:
             *(str(context.tool), "follow"),
             *(f"{node.name}={node}" for node in sorted(work.glob("node*"))),
             *("-o", str(self._metrics), "--lang", "en", "--fail-on", "never"),
+            *extra,
         ]
         with self._output.open("wb") as output, self._errors.open("wb") as errors:
             self._process = subprocess.Popen(

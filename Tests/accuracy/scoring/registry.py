@@ -1,11 +1,12 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
 from . import (
-    api, episodes, failed_calls, field, generated, guesses, kubernetes, messages, outside, pager,
-    present_state, replay, report, same_answer, short_answer, traps, unhealthy, without,
+    agreement, api, episodes, failed_calls, field, generated, guesses, harm, kubernetes, messages,
+    outside, pager, present_state, replay, report, same_answer, short_answer, traps, unhealthy, without,
 )
 from .api import followed
 from .episodes import followed_messages, followed_step
+from .generated import pods
 from .suite import Scorer
 
 SCORERS: dict[str, Scorer] = {
@@ -14,6 +15,8 @@ SCORERS: dict[str, Scorer] = {
     "short-answer": short_answer.score,
     "present-state": present_state.score,
     "same-answer": same_answer.score,
+    "agreement": agreement.score,
+    "harm": harm.score,
     "pager": pager.score,
     "messages": messages.score,
     "episodes": episodes.score,
@@ -21,6 +24,7 @@ SCORERS: dict[str, Scorer] = {
     "episode-messages": followed_messages.score,
     "without": without.score,
     "generated": generated.score,
+    "generated-pods": pods.score,
     "guesses": guesses.score,
     "replay": replay.score,
     "field": field.score,

@@ -10,7 +10,7 @@ from ..suite import Context, Options, Result
 from ..tally import Tally, over_captures
 from ..truth.cluster import Truth
 from ..truth.episodes import Episode, episodes
-from ..truth.listings import WrongListing, wrong_listings
+from ..truth.listings import Period, wrong_listings
 from . import UNTIMED_FILES
 from .incidents import Incident, Message, group
 
@@ -55,7 +55,7 @@ def judge(truth: Truth, output: list[tuple[int, str]]) -> Tally:
         begun = (one for one in reversed(all_episodes) if one.begin <= moment)
         return next(begun, all_episodes[0])
 
-    listings = wrong_listings(truth, DIFFER_MS)
+    listings = wrong_listings(truth, DIFFER_MS // 1000 + 1)
     for episode in all_episodes:
         own = [one for one in printed if episode_at(_attributed_at(one)) == episode]
         pages = [one for one in own if one.headline.is_page]
@@ -63,7 +63,7 @@ def judge(truth: Truth, output: list[tuple[int, str]]) -> Tally:
         tally.details.append(f"most: {episode.name} has {len(pages)}")
         for page in pages:
             tally.check("pages", False, f"{episode.name}: {page.headline.line}")
-        harm = (one for one in listings if episode_at(one.begin + DIFFER_MS) == episode)
+        harm = (one for one in listings if episode_at(1000 * one.begin + DIFFER_MS) == episode)
         if first_harm := next(harm, None):
             _check_deadline(tally, truth, episode, first_harm, pages)
         if episode.name == "scale_in":
@@ -96,29 +96,28 @@ def _attributed_at(message: Message) -> int:
 
 
 def _check_deadline(
-    tally: Tally, truth: Truth, episode: Episode, harm: WrongListing, pages: list[Message]
+    tally: Tally, truth: Truth, episode: Episode, harm: Period, pages: list[Message]
 ) -> None:
     def clock(moment: int) -> str:
         return f"{truth.local_time(truth.nodes[0], moment):%H:%M:%S}"
 
-    deadline = harm.begin + DEADLINE_MS
+    deadline = 1000 * harm.begin + DEADLINE_MS
     first = f"came at {clock(pages[0].printed)}" if pages else "never came"
     tally.check(
         "late",
         bool(pages) and pages[0].printed <= deadline,
-        f"{episode.name}: {harm.node} {'wrongly listed' if harm.is_listed else 'dropped'} "
-        f"{harm.instance} ({harm.service}) from {clock(harm.begin)} to {clock(harm.end)}; "
+        f"{episode.name}: {harm}; "
         f"the first warning was due at {clock(deadline)} and {first}",
     )
 
 
-def _check_scale_in(tally: Tally, own: list[Message], harm: WrongListing | None) -> None:
+def _check_scale_in(tally: Tally, own: list[Message], harm: Period | None) -> None:
     beginnings = [one.headline for one in own if one.headline.label in BEGINNINGS]
     notice_count = sum(
         one.severity == "NOTICE" and one.rule in MAINTENANCE_RULES for one in beginnings
     )
     # Only its harm may raise that notice.
-    early = [one for one in own if one.headline.is_page and (not harm or one.printed < harm.begin)]
+    early = [one for one in own if one.headline.is_page and (not harm or one.printed < 1000 * harm.begin)]
     page_count = len(early) + sum(one.is_page for one in beginnings)
     tally.check(
         "maintenance",

@@ -106,6 +106,10 @@ class Naming:
         self._log("protocol-distro", f"{text} result: true")
         self._log("protocol-distro", "INFO [DISTRO-INIT] load snapshot data success")
 
+    def listed(self) -> set[Instance]:
+        known = {*self._published().values(), *self.persistent}
+        return {one for one in known if one} - self._offline
+
     def _log(self, log: str, text: str, exception: str = "") -> None:
         self._world.log(self._node, log, text, exception)
 

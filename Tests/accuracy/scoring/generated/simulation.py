@@ -1,5 +1,6 @@
 """Writes the logs of a case. The same case always gives the same bytes."""
 
+from collections.abc import Callable
 from pathlib import Path
 from random import Random
 from typing import NamedTuple
@@ -22,11 +23,13 @@ class Fault(NamedTuple):
     end: int
 
 
-def generate(case: Case, directory: Path) -> Fault | None:
+def generate(
+    case: Case, directory: Path, start_workload: Callable[[Cluster], object] = Workload
+) -> Fault | None:
     random = Random(str(case))
     world = World(case.size, random)
     cluster = Cluster(world)
-    Workload(cluster)
+    start_workload(cluster)
     fault, logs_end = None, START_MS + HEALTHY_LOGS_MS
     if case.fault != HEALTHY:
         nodes = random.sample(world.nodes, FAULTS[case.fault][0])

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from ..tally import Tally
 from ..tool import Json
 from ..truth.cluster import Truth
+from ..truth.listings import host, wrong_listings
 from .expectations import (
     EVIDENCE_RULES,
     FOREVER,
@@ -97,6 +98,12 @@ def _is_explained(truth: Truth, expected: list[Expectation], finding: Finding) -
         periods = truth.disagreements(finding.instance)
         if any(finding.overlaps(begin - 20_000, end + 20_000) for begin, end in periods):
             return True
+    if finding.rule == "wrong-listing" and any(
+        one.place.ip == host(finding.instance or "")
+        and finding.overlaps(1000 * one.begin, 1000 * one.end)
+        for one in wrong_listings(truth, 1)
+    ):
+        return True
     if finding.rule in RETURN_RULES and _has_registered_again(truth, finding):
         return True
     if finding.rule in OFFLINE_RULES:

@@ -1,99 +1,153 @@
-"""The periods in which a running node's list contradicted what had been done to an instance."""
+"""The seconds in which a running node's list contradicted what had been done to an instance.
 
-from collections.abc import Iterator, Sequence
+Not judged: a node that did not answer, an instance after a failed request or a heartbeat that
+reached no node, and the time that Nacos needs to notice that heartbeats have stopped.
+"""
+
+from bisect import bisect_right
+from collections import defaultdict
+from collections.abc import Iterator
+from datetime import datetime
+from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
+from zoneinfo import ZoneInfo
 
 from ..tool import Json
-from .cluster import PROVIDER_STOPS, Truth
+from .cluster import Truth
 
-NODE_STOPS = ("node-kill", "node-restart", "node-retire")
+EXPIRY_S = 40
+RIGHT, STALE, MISSING = "right", "stale", "missing"
 
-# What an instance should be on every node: listed, not listed, or None if either is right.
-Wanted = bool | None
+# From which second on something holds; None if that is not judged.
+Steps = list[tuple[int, bool | None]]
 
 
-class WrongListing(NamedTuple):
+class Place(NamedTuple):
+    service: str
+    # Empty if the logs hide the address.
+    ip: str
+    node: str
+
+
+class Period(NamedTuple):
+    """Its times are epoch seconds."""
+
     begin: int
     end: int
-    node: str
-    service: str
-    instance: str
-    # True for a removed or offline instance that is listed, False for a live one that was dropped.
-    is_listed: bool
+    place: Place
+    kind: str
+
+    @property
+    def seconds(self) -> int:
+        return self.end - self.begin
+
+    def overlap(self, begin: int, end: int) -> int:
+        return max(0, min(self.end, end) - max(self.begin, begin))
+
+    def __str__(self) -> str:
+        since = datetime.fromtimestamp(self.begin, ZoneInfo("Asia/Shanghai"))
+        return f"{since:%T} {self.seconds} s {self.kind} {' '.join(self.place)}"
 
 
-def wrong_listings(truth: Truth, tolerance_ms: int) -> list[WrongListing]:
-    """Those that last longer than the tolerance, by their beginning."""
-    actions: dict[tuple[str, str], list[Json]] = {}
-    for row in truth.actions:
-        if "instance" in row:
-            actions.setdefault((row["service"], row["instance"]), []).append(row)
-    answering = {node: _answering(truth, node) for node in truth.nodes}
-    found = []
-    for service, instance in {key[1:] for key in truth.changes}:
-        wanted = list(_wanted(actions.get((service, instance), [])))
+def host(instance: str) -> str:
+    return instance.rsplit(":", 1)[0]
+
+
+@lru_cache(maxsize=1)
+def wrong_listings(truth: Truth, min_seconds: int) -> list[Period]:
+    """Those of at least this length, by their beginning."""
+    periods = (one for own in judged_periods(truth).values() for one in own)
+    return sorted(one for one in periods if one.kind != RIGHT and one.seconds >= min_seconds)
+
+
+def judged_periods(truth: Truth) -> dict[Place, list[Period]]:
+    """For each polled instance on each node, the right and wrong periods in time order."""
+    views: dict[tuple[str, str], list[Json]] = defaultdict(list)
+    answers: dict[str, Steps] = {node: [(0, True)] for node in truth.nodes}
+    for row in truth.rows:
+        if "view" in row:
+            views[row["service"], truth.node_names[row["view"]]].append(row)
+        elif "poll" in row:
+            answers[truth.node_names[row["poll"]]].append((row["t"] // 1000, row["status"] == 200))
+    found = {}
+    for (service, ip), wanted in _wanted(truth).items():
         for node in truth.nodes:
-            listed = [(one.seen, one.is_listed) for one in truth.history(node, service, instance)]
-            # A registration that is slow to arrive was not dropped.
-            first_listed = listed[0][0] if listed else truth.end
-            found += [
-                WrongListing(begin, end, node, service, instance, is_listed)
-                for begin, end, is_listed in _conflicts(wanted, listed, answering[node], truth.end)
-                if end - max(begin, truth.start) > tolerance_ms and begin >= first_listed
-            ]
-    return sorted(found)
+            if (service, node) in views:
+                place = Place(service, ip, node)
+                found[place] = _compare(truth, place, wanted, views[service, node], answers[node])
+    return found
 
 
-def _wanted(actions: list[Json]) -> Iterator[tuple[int, Wanted]]:
-    """A request that failed may still take effect, and a dead provider expires in its own time."""
-    is_registered: Wanted = None
-    is_enabled: Wanted = True
-    for row in actions:
-        kind = row["op"]
-        has_worked = row.get("status", 200) == 200 and row.get("reply", "ok").endswith("ok")
-        if kind in ("register", "deregister", "delete"):
-            is_registered = kind == "register" if has_worked else None
-        elif kind in ("online", "offline"):
-            is_enabled = kind == "online" if has_worked else None
-        elif kind in PROVIDER_STOPS:
-            is_registered = is_registered and None
-        else:
+def _compare(
+    truth: Truth, place: Place, wanted: Steps, views: list[Json], answers: Steps
+) -> list[Period]:
+    present: Steps = []
+    healthy: Steps = []
+    for second, health in _sightings(views, place.ip):
+        present.append((second, None if health is None else bool(health)))
+        healthy.append((second, None if health is None else any(health)))
+    first, last = truth.start // 1000, truth.end // 1000
+    changes = {second for second, _ in (*wanted, *present, *answers) if first < second < last}
+    periods: list[Period] = []
+    for begin, end in pairwise([first, *sorted(changes), last]):
+        should = _at(wanted, begin)
+        is_listed = _at(healthy if should else present, begin)
+        if should is None or is_listed is None or not _at(answers, begin):
             continue
-        states = is_registered, is_enabled
-        yield row["t"], False if False in states else all(states) or None
+        kind = RIGHT if should == is_listed else STALE if is_listed else MISSING
+        if periods and (periods[-1].end, periods[-1].kind) == (begin, kind):
+            begin = periods.pop().begin
+        periods.append(Period(begin, end, place, kind))
+    return periods
 
 
-def _answering(truth: Truth, node: str) -> list[tuple[int, bool]]:
-    """When the poller began or ceased to get answers. In between, a node's last view is stale."""
-    polls = (row for row in truth.rows if truth.node_names.get(row.get("poll", "")) == node)
-    stops = (
-        row
-        for row in truth.actions
-        if row["op"] in NODE_STOPS and truth.node_names[row["node"]] == node
-    )
-    return sorted((row["t"], row.get("status") == 200) for row in (*polls, *stops))
+def _sightings(views: list[Json], ip: str) -> Iterator[tuple[int, list[bool] | None]]:
+    """The health of the instances at an IP in each list, and None between two distant polls."""
+    for row in views:
+        second = row["t"] // 1000
+        if row.get("since") and row["since"] // 1000 + 1 < second:
+            yield row["since"] // 1000 + 1, None
+        yield second, [is_healthy for name, is_healthy in row["hosts"].items() if host(name) == ip]
 
 
-def _conflicts(
-    wanted: list[tuple[int, Wanted]],
-    listed: list[tuple[int, bool]],
-    answering: list[tuple[int, bool]],
-    end: int,
-) -> Iterator[tuple[int, int, bool]]:
-    """The periods in which an answering node is wrong, and whether it lists the instance."""
-    moments = sorted({time for time, _ in (*wanted, *listed, *answering) if time < end})
-    states: list[tuple[int, bool | None]] = []
-    for moment in moments:
-        is_listed = _at(listed, moment, False)
-        is_wrong = _at(answering, moment, True) and _at(wanted, moment, None) == (not is_listed)
-        state = is_listed if is_wrong else None
-        if not states or states[-1][1] != state:
-            states.append((moment, state))
-    for (begin, state), (until, _) in pairwise([*states, (end, None)]):
-        if state is not None:
-            yield begin, until, state
+def _wanted(truth: Truth) -> dict[tuple[str, str], Steps]:
+    """Whether each instance should be listed, by service and IP."""
+    wanted: dict[tuple[str, str], Steps] = defaultdict(list)
+    offline: set[tuple[str, str]] = set()
+    for row in truth.rows:
+        second = row.get("began", row["t"]) // 1000
+        if "view" in row and row["t"] < truth.start:
+            for instance in row["hosts"]:
+                wanted.setdefault((row["service"], host(instance)), [(second, True)])
+        if "instance" not in row or "service" not in row:
+            continue
+        key, kind = (row["service"], host(row["instance"])), row.get("op")
+        is_kill = kind == "client-kill"
+        if is_kill and _has_survived(truth, row) or kind == "beat-failed" and row["status"] == 0:
+            wanted[key].append((second, None))
+        elif kind == "client-reregister" and wanted[key] and wanted[key][-1][1] is None:
+            wanted[key].append((second, True))
+        elif kind == "beats-stop" or is_kill and truth.scenario["version"].startswith("1."):
+            wanted[key] += [(second, None), (second + EXPIRY_S, False)]
+        elif is_kill or kind in ("offline", "online", "register", "deregister", "delete"):
+            if kind == "offline":
+                offline.add(key)
+            elif kind == "online":
+                offline.discard(key)
+            is_ok = row.get("status") in (200, None) and str(row.get("reply", "ok")).endswith("ok")
+            may_be_hidden = kind == "register" and (key in offline or row.get("ephemeral") == "false")
+            is_clear = is_ok and not may_be_hidden
+            wanted[key].append((second, kind in ("register", "online") if is_clear else None))
+    return {key: sorted(steps, key=lambda step: step[0]) for key, steps in wanted.items()}
 
 
-def _at(steps: Sequence[tuple[int, Wanted]], moment: int, initial: Wanted) -> Wanted:
-    return next((value for time, value in reversed(steps) if time <= moment), initial)
+def _has_survived(truth: Truth, kill: Json) -> bool:
+    """In older recordings a few pods outlived their `client-kill`, and are listed to the end."""
+    histories = (truth.history(node, kill["service"], kill["instance"]) for node in truth.nodes)
+    return not kill.get("confirmed") and any(own and own[-1].is_listed for own in histories)
+
+
+def _at(steps: Steps, second: int) -> bool | None:
+    index = bisect_right(steps, second, key=lambda step: step[0])
+    return steps[index - 1][1] if index else None
