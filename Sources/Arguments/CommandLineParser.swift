@@ -159,6 +159,8 @@ struct CommandLineParser {
       guard word == "-" || word.contains("/") || word.contains("=") || exists(word) else {
         let command =
           table.suggestion(of: word) ?? SpellingSuggestion.name(to: word, in: table.commandNames)
+        // With the sources in a cluster file, the word is the subject.
+        if command == nil, given["cluster"] != nil { return (row(table.defaultCommand), false) }
         // `nacoscope 10.0.4.1 logs`: suggest putting the subject after the logs.
         let logs = operands.dropFirst().map(\.word)
         let swapped = ([table.program] + logs + [word]).joined(separator: " ")

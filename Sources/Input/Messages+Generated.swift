@@ -22,8 +22,8 @@ enum InputErrorWords {
   static func `unsupportedMethod`(count: some CustomStringConvertible) -> Bilingual { Bilingual("files with an unsupported compression method, such as Deflate64, were skipped (\(count)); unpack it first and give the directory", "已跳过 \(count) 个压缩方式不受支持（如 Deflate64）的文件；请先解包，再指定其目录") }
   static func `otherArchive`(format: some CustomStringConvertible) -> Bilingual { Bilingual("a \(format) archive is not supported; unpack it and give the directory", "不支持 \(format) 归档；请先解包，再指定其目录") }
   static func `otherCompression`(format: some CustomStringConvertible) -> Bilingual { Bilingual("\(format) is not supported; unpack it or pack it with gzip", "不支持 \(format) 格式；请先解压，或改用 gzip 压缩") }
-  static func `notFollowed`(name: some CustomStringConvertible) -> Bilingual { Bilingual("saved as \(name), which is read only once it is complete: analyse it", "格式为 \(name)，无法跟踪读取：请用 analyze 分析") }
-  static func `otherEncoding`(name: some CustomStringConvertible) -> Bilingual { Bilingual("the encoding \(name) is not supported; convert it: iconv -f \(name) -t UTF-8", "编码为 \(name)，无法读取；请先转换：iconv -f \(name) -t UTF-8") }
+  static func `notFollowed`(name: some CustomStringConvertible) -> Bilingual { Bilingual("saved as \(name), which cannot be followed; use 'nacoscope analyze' for it", "格式为 \(name)，无法跟踪读取；请用 nacoscope analyze 分析") }
+  static var `newestFirstNotFollowed`: Bilingual { Bilingual("has its newest line first, and cannot be followed; use 'nacoscope analyze' for it", "最新的行排在最前，无法跟踪读取；请用 nacoscope analyze 分析") }
   static var `emptyLogs`: Bilingual { Bilingual("it has no logs, or only empty ones", "其中没有任何含有内容的日志") }
   static var `emptyDirectory`: Bilingual { Bilingual("the directory is empty", "目录为空") }
   static func `wholeNode`(name: some CustomStringConvertible, reason: Bilingual) -> Bilingual { Bilingual("no logs of the node \(name) were read: \(reason.en)", "节点 \(name) 的日志全部未读取：\(reason.zh)") }

@@ -48,7 +48,7 @@ struct CitedLineLocator {
         length: UInt32(clamping: evidence[index].length), line: 0)
     }
     let texts = readBack.read(refs, cap: CitedRecordSearch.longest)
-    let isSame = file.shown.split(separator: "/").last == name.split(separator: "/").last
+    let isSame = file.hasName(of: name)
     places = zip(places, texts).compactMap { index, text in
       guard let text, SHA256.hexadecimal(text.span) == evidence[index].sha256 else { return index }
       found[index] = (file.shown, evidence[index].line, !isSame)
@@ -70,7 +70,7 @@ struct CitedLineLocator {
     guard !places.isEmpty else { return }
     var search = CitedRecordSearch(places, of: evidence)
     for file in streams.flatMap(\.files) where search.missing > 0 { search.scan(in: file) }
-    for (index, there) in search.found { found[index] = (there.file, there.line, true) }
+    for (index, there) in search.found { found[index] = there }
   }
 
   func rows() -> [EvidenceVerification.CheckedLine] {
@@ -105,9 +105,7 @@ struct CitedLineLocator {
 
   /// Returns a file name without its directory and compression suffix.
   private static func bareName(_ file: String) -> String {
-    let name = file.split(separator: "/").last ?? ""
-    let packed = [".gz", ".zst", ".xz", ".bz2"].first { name.hasSuffix($0) }
-    return String(name.dropLast(packed?.count ?? 0))
+    PackedFormat.stem(of: Path(file).lastComponent.text)
   }
 
   /// Returns the number of trailing components that two paths share; the file name always counts.
@@ -115,4 +113,9 @@ struct CitedLineLocator {
     let parts = zip(one.split(separator: "/").reversed(), other.split(separator: "/").reversed())
     return 1 + parts.dropFirst().prefix { $0 == $1 }.count
   }
+}
+
+extension DiscoveredFile {
+  /// Whether the file has the name of a cited one, in whatever directory.
+  func hasName(of cited: String) -> Bool { Path(shown).lastComponent == Path(cited).lastComponent }
 }

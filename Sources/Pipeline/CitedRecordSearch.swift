@@ -7,7 +7,8 @@ struct CitedRecordSearch {
   /// Indices into `evidence` of the records to find, keyed by the fingerprint of their first line.
   private var wanted: [UInt64: [Int]] = [:]
   private let evidence: [Report.Evidence]
-  private(set) var found: [Int: (file: String, line: Int)] = [:]
+  private(set) var found: [Int: (file: String, line: Int, isMoved: Bool)] = [:]
+  /// The number of records that have not been found at their cited place.
   private(set) var missing: Int
 
   /// The maximum number of bytes of a record that its hash covers.
@@ -43,14 +44,14 @@ struct CitedRecordSearch {
       let chunk: FileChunk? = if case .chunk(let chunk) = result { chunk } else { nil }
       isOver = chunk?.endsFile ?? true
       bytes.removeLast(bytes.count - known - (chunk?.count ?? 0))
-      let seen = scanLines(bytes, file.shown, line: &line, isLast: isOver)
+      let seen = scanLines(bytes, file, line: &line, isLast: isOver)
       bytes.removeFirst(seen)
     }
   }
 
   /// Checks each line that is followed by enough bytes for a whole record, and returns the number of bytes consumed.
   private mutating func scanLines(
-    _ bytes: [UInt8], _ file: String, line: inout Int, isLast: Bool
+    _ bytes: [UInt8], _ file: DiscoveredFile, line: inout Int, isLast: Bool
   ) -> Int {
     var start = 0
     while start < bytes.count, isLast || start + CitedRecordSearch.longest <= bytes.count {
@@ -64,17 +65,21 @@ struct CitedRecordSearch {
   }
 
   private mutating func compare(
-    _ bytes: [UInt8], _ start: Int, _ end: Int, _ file: String, _ line: Int
+    _ bytes: [UInt8], _ start: Int, _ end: Int, _ file: DiscoveredFile, _ line: Int
   ) {
     let key = CitedRecordSearch.fingerprint(bytes[start..<end])
     guard let places = wanted[key] else { return }
-    for index in places where found[index] == nil {
+    for index in places where found[index]?.isMoved != false {
       let length = min(Int(evidence[index].length), CitedRecordSearch.longest)
       guard start + length <= bytes.count,
         SHA256.hexadecimal(Array(bytes[start..<start + length]).span) == evidence[index].sha256
       else { continue }
-      found[index] = (file, line)
-      missing -= 1
+      // Offsets count only the lines of one log, so in a file with several, a record is found in place only here.
+      let number = file.originalLine(line)
+      let isMoved =
+        number != evidence[index].line || !file.hasName(of: evidence[index].file.unredacted)
+      if found[index] == nil || !isMoved { found[index] = (file.shown, number, isMoved) }
+      if !isMoved { missing -= 1 }
     }
   }
 

@@ -8,12 +8,16 @@ package struct ExplainRun {
   private let plan: ExtractionPlan
   private let log: LogKind
   private let layouts: LayoutFile?
+  private let spool: SpooledInput.SpoolOptions
 
   /// Creates a run with patterns that must have been loaded with their samples.
   ///
   /// `log` is the log kind of the lines; `unknown` tries all kinds. `layouts` gives custom line formats by file; all of
   /// them are tried for lines that do not come from a file.
-  package init(_ plan: ExtractionPlan, log: LogKind, layouts: LayoutFile? = nil) {
+  package init(
+    _ plan: ExtractionPlan, log: LogKind, layouts: LayoutFile?, spool: SpooledInput.SpoolOptions
+  ) {
+    self.spool = spool
     self.plan = plan
     self.log = log
     self.layouts = layouts
@@ -29,70 +33,83 @@ package struct ExplainRun {
   ///
   /// `body` may still be called for records that were already read.
   package func explainStandardInput(_ body: (Explanation) -> Bool) throws(InputError) {
-    let stream = DiscoveredStream(
-      directory: Path("-"), name: "stdin", files: [DiscoveredFile.standardInput])
-    // The explainer describes the collector's wrapping of each line, so the wrapping must be kept.
-    try explain(
-      StreamReader(stream, source: SourceID(0), peels: false),
-      Explainer(plan, log: log, formats: layouts?.formats ?? []), body)
+    let input = SpooledInput(spool)
+    let source = DecodedSource(input, normalizer: normalizer)
+    for file in source.files {
+      // The explainer describes the collector's wrapping of each line, so the wrapping must be kept.
+      try explain(
+        StreamReader(DiscoveredStream(file), source: SourceID(0), peels: false, input: input),
+        Explainer(plan, log: log, formats: layouts?.formats ?? []), body)
+    }
+    if let error = source.errors.first { throw error }
   }
 
-  /// Explains every record of a plain or `.gz` file until `body` returns false.
+  /// Explains every record of a file, or of the files in an archive, until `body` returns false.
   package func explain(file: String, _ body: (Explanation) -> Bool) throws(InputError) {
-    let stream = try stream(file)
+    let source = DecodedSource(Path(file), layouts: layouts, normalizer: normalizer)
     var probe = LogKindProbe(plan.patterns)
-    try explain(
-      StreamReader(stream, source: SourceID(0)),
-      Explainer(plan, log: log, hint: probe.kind(of: stream), file: file), body)
+    for file in source.files {
+      let stream = DiscoveredStream(file)
+      try explain(
+        StreamReader(stream, source: SourceID(0)),
+        Explainer(plan, log: log, hint: probe.kind(of: stream), file: file.shown), body)
+    }
+    if let error = source.errors.first { throw error }
   }
 
-  private func stream(_ file: String) throws(InputError) -> DiscoveredStream {
-    let path = Path(file)
-    return DiscoveredStream(
-      directory: path.parent, name: path.lastComponent.text,
-      files: [try DiscoveredFile(named: path, layouts: layouts)])
-  }
+  private var normalizer: InputNormalizer { InputNormalizer(spool, PatternLineRecognizer(plan)) }
 
   private func explain(
     _ reader: consuming StreamReader, _ explainer: consuming Explainer,
     _ body: (Explanation) -> Bool
   ) throws(InputError) {
+    let file = reader.files[0]
+    func emit(_ made: Explanation) -> Bool {
+      var numbered = made
+      numbered.line = file.originalLine(made.line)
+      return body(numbered)
+    }
     var goesOn = true
     var buffer = [UInt8](repeating: 0, count: 64 * 1024)
     while goesOn {
       switch unsafe buffer.withUnsafeMutableBytes({ unsafe reader.read(into: $0) }) {
-      case .chunk(let chunk): explainer.consume(Array(buffer[..<chunk.count])) { goesOn = body($0) }
+      case .chunk(let chunk): explainer.consume(Array(buffer[..<chunk.count])) { goesOn = emit($0) }
       case .failed(let error): throw error
-      case .end: return explainer.finish { _ = body($0) }
+      case .end: return explainer.finish { _ = emit($0) }
       }
     }
   }
 
-  /// Explains the record that contains a line of a plain or `.gz` file, or returns nil if the line is missing or blank.
+  /// Explains the record that contains a line of a file, or returns nil if the line is missing or blank.
   /// - Complexity: O(bytes of the file up to the line)
   package func explain(file: String, line: Int) throws(InputError) -> Explanation? {
-    let stream = try stream(file)
-    guard let (first, bytes) = try record(stream, line) else { return nil }
+    let source = DecodedSource(Path(file), layouts: layouts, normalizer: normalizer)
+    guard source.files.count == 1, case let stream = DiscoveredStream(source.files[0]),
+      let (first, wanted, bytes) = try record(stream, line)
+    else {
+      if let error = source.errors.first { throw error }
+      return nil
+    }
     var probe = LogKindProbe(plan.patterns)
     var explainer = Explainer(plan, log: log, hint: probe.kind(of: stream), file: file)
     var answer: Explanation?
     let choose = { (made: Explanation) in
       let itsFirst = made.line + first - 1
-      guard line >= itsFirst, line < itsFirst + made.lineCount else { return }
+      guard wanted >= itsFirst, wanted < itsFirst + made.lineCount else { return }
       answer = made
-      answer?.line = itsFirst
+      answer?.line = source.files[0].originalLine(itsFirst)
     }
     explainer.consume(bytes, choose)
     explainer.finish(choose)
     return answer
   }
 
-  /// Returns the first line number and the bytes of the record that contains `line`.
+  /// Returns the record that contains `line` of the user's file, with the numbers of its first and that line as read.
   private func record(
     _ stream: DiscoveredStream, _ line: Int
-  ) throws(InputError) -> (first: Int, bytes: [UInt8])? {
+  ) throws(InputError) -> (first: Int, wanted: Int, bytes: [UInt8])? {
     var failure: InputError?
-    var found: (first: Int, bytes: [UInt8])?
+    var found: (first: Int, wanted: Int, bytes: [UInt8])?
     let fails = { (error: InputError) in
       failure = error
       return false
@@ -100,8 +117,13 @@ package struct ExplainRun {
     RawRecordReader.read(stream, readSize: 64 * 1024, onError: fails) { batch in
       for record in batch.records {
         let first = Int(record.ref.line)
-        guard line >= first, line < first + Int(record.lineCount) else { continue }
-        found = (first, Array(batch.buffer[Int(record.bytes.start)..<Int(record.bytes.end)]))
+        let lines = first..<first + Int(record.lineCount)
+        guard found == nil,
+          let wanted = lines.first(where: { stream.files[0].originalLine($0) == line })
+        else { continue }
+        found = (
+          first, wanted, Array(batch.buffer[Int(record.bytes.start)..<Int(record.bytes.end)])
+        )
       }
       return found == nil
     }

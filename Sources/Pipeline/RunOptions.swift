@@ -79,11 +79,24 @@ package struct RunOptions: Sendable {
     InputNormalizer(input, PatternLineRecognizer(patterns))
   }
 
-  /// Discovers the files of all sources except standard input, without analysing them.
+  /// Discovers the files of the sources without analysing them; standard input counts only if it has been spooled.
   package func discovery(_ patterns: ExtractionPlan) -> SourceDiscovery {
     SourceDiscovery(
-      sources.filter { $0.path != "-" }, layouts: layouts, zones: zones,
-      normalizer: normalizer(patterns))
+      sources.filter { $0.path != "-" || input.copy != nil }, layouts: layouts, zones: zones,
+      input: SpooledInput(input), normalizer: normalizer(patterns))
+  }
+
+  /// Stores standard input and the pipes among the sources, so that they can be read more than once.
+  package mutating func spoolStreams(_ patterns: ExtractionPlan) throws(InputError) {
+    let normalizer = normalizer(patterns)
+    for i in sources.indices where FollowedStreams.isStream(sources[i].path) {
+      if sources[i].path == "-" {
+        input.copy = try SpooledInput.spoolAll(input)
+      } else {
+        sources[i].spooled = normalizer.spool(pipe: Path(sources[i].path).normalized)
+      }
+    }
+    if let error = normalizer.errors.first { throw error }
   }
 
   /// A time given to `--since` or `--until`.
@@ -99,18 +112,22 @@ package struct RunOptions: Sendable {
 }
 
 extension RunOptions {
+  package var hasTimeOfDay: Bool {
+    [since, until].contains { if case .timeOfDay = $0 { true } else { false } }
+  }
+
   /// Adds a date to bounds that have only a time of day: the last day on which that time lies within the logs.
   ///
   /// An end time resolves to its first occurrence after the start time.
   /// - Returns: False if no file has a date.
   /// - Complexity: O(files found), only where there is such a time
   package mutating func settleTimes(_ patterns: ExtractionPlan) -> Bool {
-    guard [since, until].contains(where: { if case .timeOfDay = $0 { true } else { false } }) else {
-      return true
-    }
+    guard hasTimeOfDay else { return true }
     // A pipe can be read only once.
     var rereadable = self
-    rereadable.sources.removeAll { FollowedStreams.isStream($0.path) }
+    rereadable.sources.removeAll {
+      $0.path != "-" && $0.spooled == nil && FollowedStreams.isStream($0.path)
+    }
     let files = rereadable.discovery(patterns).nodes.flatMap(\.streams).flatMap(\.files)
     guard let first = files.compactMap(\.firstTimestamp).min(),
       let last = files.compactMap({ $0.lastTimestamp() }).max()
@@ -141,14 +158,12 @@ extension RunOptions {
   /// Every command gets the same lines, even after the logs have grown.
   package func oldestLines(_ patterns: ExtractionPlan) -> [UInt8] {
     let maxBytes = 64 * 1024
-    let input = SpooledInput(input)
-    let found = SourceDiscovery(
-      sources, layouts: layouts, zones: zones, input: input, normalizer: normalizer(patterns))
+    let found = discovery(patterns)
     func begin(_ stream: DiscoveredStream) -> Int64 { stream.files.first?.firstTimestamp ?? .max }
     var lines: [UInt8] = []
     for stream in found.nodes.flatMap(\.streams).sorted(by: { begin($0) < begin($1) })
     where lines.count < maxBytes {
-      RawRecordReader.read(stream, input: input) { batch in
+      RawRecordReader.read(stream) { batch in
         for record in batch.records {
           lines += batch.buffer[Int(record.bytes.start)..<Int(record.bytes.end)]
         }

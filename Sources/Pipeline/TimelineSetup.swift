@@ -67,8 +67,8 @@ struct TimelineSetup {
   ///
   /// A file with an invalid address is ignored, and the node is then identified from the other nodes' lists.
   static func members(_ files: [Path]) -> [String] {
-    for file in files where file.lastComponent.text == "cluster.conf" {
-      guard let bytes = SmallFile.bytes(of: file) else { continue }
+    for file in files {
+      guard let bytes = try? TextFileReader.bytes(of: file, SmallFile.maxBytes) else { continue }
       let lines = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline)
       let members = lines.compactMap { line -> String? in
         var text = line.prefix { $0 != "#" && $0 != "?" && $0 != " " }

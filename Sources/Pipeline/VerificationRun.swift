@@ -63,7 +63,8 @@ package struct VerificationRun {
 
 extension DiscoveredStream {
   init(_ file: DiscoveredFile) {
-    self.init(directory: file.path.parent, name: "", files: [file])
+    self.init(
+      directory: file.path.parent, name: DiscoveredStream.name(of: file.path.text), files: [file])
   }
 }
 
@@ -71,14 +72,14 @@ extension DiscoveredStream {
 enum RawRecordReader {
   /// Calls `body` with each batch of records until the stream ends or `body` returns false.
   ///
-  /// `input` supplies standard input, including the bytes already read from it. Read errors go to the error closure,
-  /// which returns false to stop. By default they are skipped, because the main run reports them.
+  /// Read errors go to the error closure, which returns false to stop. By default they are skipped, because the main
+  /// run reports them.
   /// - Complexity: O(bytes read)
   static func read(
-    _ stream: DiscoveredStream, readSize: Int = 256 * 1024, input: SpooledInput? = nil,
+    _ stream: DiscoveredStream, readSize: Int = 256 * 1024,
     onError goesOn: (InputError) -> Bool = { _ in true }, _ body: (borrowing RecordBatch) -> Bool
   ) {
-    var reader = StreamReader(stream, source: SourceID(0), input: input)
+    var reader = StreamReader(stream, source: SourceID(0))
     var framer = RecordFramer(source: SourceID(0), readSize: readSize)
     while true {
       switch unsafe framer.readRecords({ unsafe reader.read(into: $0) }) {

@@ -70,6 +70,7 @@ enum Nacoscope {
     var options = try Options(parsed, processEnvironment, rules: engine.rules.map(\.id))
     processEnvironment.redacts = options.redacts
     try options.readCluster(parsed.text("cluster"), processEnvironment)
+    try options.checkForcedTargets(processEnvironment, engine)
     try options.readAPI(parsed, processEnvironment)
     try options.status?.check(options.sources, until: options.until)
     try options.status?.checkTerminal(options, processEnvironment)

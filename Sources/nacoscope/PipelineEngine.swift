@@ -25,11 +25,10 @@ class PipelineEngine: AnalysisEngine {
     guard options.readsStandardInput else {
       return AddressMask(logs: plan.oldestLines(patterns.plan))
     }
-    do throws(InputError) { plan.input = try SpooledInput.spoolAll(plan.input) } catch {
+    do throws(InputError) { plan.input.copy = try SpooledInput.spoolAll(plan.input) } catch {
       throw UsageError(RefusalWords.mask(source: error.source, reason: error.words))
     }
-    options.inputDescriptor = plan.input.descriptor
-    defer { plan.input.rewind() }
+    options.inputCopy = plan.input.copy
     return AddressMask(logs: plan.oldestLines(patterns.plan))
   }
 
@@ -194,7 +193,8 @@ class PipelineEngine: AnalysisEngine {
   ) throws(UsageError) -> [Report.InputProblem] {
     let patterns = try loadValidated(options, processEnvironment, detail: .explaining)
     let run = ExplainRun(
-      patterns.plan, log: options.log, layouts: try LayoutLoader.load(options, processEnvironment))
+      patterns.plan, log: options.log, layouts: try LayoutLoader.load(options, processEnvironment),
+      spool: processEnvironment.spoolLocation)
     var problems: [Report.InputProblem] = []
     var goesOn = true
     func emit(_ made: Explanation) -> Bool {
@@ -204,7 +204,9 @@ class PipelineEngine: AnalysisEngine {
     let questions =
       processEnvironment.isConfined
       ? options.explainOperands.map(ExplainInput.text)
-      : ExplainInput.of(options.explainOperands, exists: processEnvironment.exists)
+      : ExplainInput.of(
+        options.explainOperands,
+        exists: { processEnvironment.exists($0) || Path($0).archive != nil })
     for question in questions where goesOn {
       do throws(InputError) {
         switch question {
@@ -304,7 +306,7 @@ class PipelineEngine: AnalysisEngine {
     var plan = RunOptions()
     plan.layouts = try LayoutLoader.load(options, processEnvironment)
     plan.input = processEnvironment.spoolLocation
-    plan.input.descriptor = options.inputDescriptor
+    plan.input.copy = options.inputCopy
     if options.showsProgress, options.readsStandardInput {
       let line = ProgressLine(options, processEnvironment)
       line.show(BatchRun.Progress(bytes: 0, share: nil))
@@ -354,6 +356,11 @@ class PipelineEngine: AnalysisEngine {
     }
     plan.since = options.since.map(PipelineEngine.bound)
     plan.until = options.until.map(PipelineEngine.bound)
+    if plan.hasTimeOfDay, !options.follows {
+      do throws(InputError) { try plan.spoolStreams(patterns.plan) } catch {
+        throw UsageError(RunWords.at(place: error.source, reason: error.words))
+      }
+    }
     guard plan.settleTimes(patterns.plan) else { throw UsageError(RunWords.noDates) }
     return plan
   }

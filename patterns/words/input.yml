@@ -40,10 +40,12 @@ InputErrorWords:
     zh: '已跳过 {count} 个压缩方式不受支持（如 Deflate64）的文件；请先解包，再指定其目录'
   otherArchive: {en: 'a {format} archive is not supported; unpack it and give the directory', zh: '不支持 {format} 归档；请先解包，再指定其目录'}
   otherCompression: {en: '{format} is not supported; unpack it or pack it with gzip', zh: '不支持 {format} 格式；请先解压，或改用 gzip 压缩'}
-  notFollowed: {en: 'saved as {name}, which is read only once it is complete: analyse it', zh: '格式为 {name}，无法跟踪读取：请用 analyze 分析'}
-  otherEncoding:
-    en: 'the encoding {name} is not supported; convert it: iconv -f {name} -t UTF-8'
-    zh: '编码为 {name}，无法读取；请先转换：iconv -f {name} -t UTF-8'
+  notFollowed:
+    en: 'saved as {name}, which cannot be followed; use ''nacoscope analyze'' for it'
+    zh: '格式为 {name}，无法跟踪读取；请用 nacoscope analyze 分析'
+  newestFirstNotFollowed:
+    en: 'has its newest line first, and cannot be followed; use ''nacoscope analyze'' for it'
+    zh: '最新的行排在最前，无法跟踪读取；请用 nacoscope analyze 分析'
   emptyLogs: {en: 'it has no logs, or only empty ones', zh: '其中没有任何含有内容的日志'}
   emptyDirectory: {en: 'the directory is empty', zh: '目录为空'}
   wholeNode: {en: 'no logs of the node {name} were read: {reason.en}', zh: '节点 {name} 的日志全部未读取：{reason.zh}'}

@@ -14,7 +14,9 @@ struct DirectoryWalk: Sendable {
   private(set) var directories: [Path] = []
   /// The directories that contain symbolic link targets, which must be watched to see those files change.
   private(set) var linked: Set<Path> = []
-  private(set) var errors: [InputError] = []
+  /// The directories that are archives.
+  private(set) var archives: Set<Path> = []
+  var errors: [InputError] = []
   /// Whether a directory's names changed while it was listed: a renamed file may have been seen twice or not at all.
   private(set) var isUnsettled = false
   private var followsLinks = true
@@ -30,45 +32,71 @@ struct DirectoryWalk: Sendable {
   init(_ root: Path, followsLinks: Bool = true) {
     self.followsLinks = followsLinks
     list(root, above: DirectoryWalk.ancestors(root), depth: 0)
-    removeFilesOfNacos()
-    files.sort { $0.path < $1.path }
-    confFiles.sort()
-    directories.sort()
+    finish()
   }
 
-  /// The files of an archive, as if it were a directory that had been listed.
-  init(members: [FileEntry]) {
-    for member in members { add(member) }
-    removeFilesOfNacos()
-    files.sort { $0.path < $1.path }
-    confFiles.sort()
+  init() {}
+
+  /// The listing of a file that the user named, which is never ignored.
+  init(file: FileEntry) { files = [file] }
+
+  /// Whether a directory entry of this name is ignored with all that is in it.
+  static func isPassedOver(_ name: Path) -> Bool { name.isHidden || name == Path("lost+found") }
+
+  /// Whether a file is ignored as configuration; `cluster.conf` is not.
+  static func isOtherConfiguration(_ path: Path) -> Bool {
+    !isNamed(path, "cluster.conf")
+      && (isNamed(path, "application.properties") || path.parent.lastComponent == Path("conf"))
   }
 
-  /// Returns the part of the listing under `directory`, with `files` as its files.
-  func below(_ directory: Path, _ files: [DiscoveredFile]) -> DirectoryWalk {
+  private static func isNamed(_ path: Path, _ name: String) -> Bool {
+    let own = path.lastComponent
+    return own.bytes.starts(with: name.utf8) && PackedFormat.stem(of: own.text) == name
+  }
+
+  /// Returns the part of the listing at and under `root`.
+  func below(_ root: Path) -> DirectoryWalk {
+    func isOutside(_ path: Path) -> Bool { path != root && path.relative(to: root) == nil }
     var inside = self
-    inside.files = files.map { FileEntry(path: $0.path, status: $0.status) }
-    inside.confFiles.removeAll { $0.relative(to: directory) == nil }
-    inside.directories.removeAll { $0 != directory && $0.relative(to: directory) == nil }
-    inside.errors.removeAll { !$0.isAt(directory) }
+    inside.files.removeAll { isOutside($0.path) }
+    inside.confFiles.removeAll(where: isOutside)
+    inside.directories.removeAll(where: isOutside)
+    inside.errors.removeAll { !$0.isAt(root) }
     return inside
   }
 
   /// Adds a regular file as a `cluster.conf` or a candidate log, ignoring other configuration files.
-  private mutating func add(_ file: FileEntry) {
-    let name = file.path.lastComponent.text
-    let directory = file.path.parent
-    if NacosHome.marks.contains(directory.lastComponent) { homes.insert(directory.parent) }
-    if name == "cluster.conf" {
+  mutating func add(_ file: FileEntry) {
+    if let home = NacosHome.home(above: file.path) { homes.insert(home) }
+    if Self.isNamed(file.path, "cluster.conf") {
       confFiles.append(file.path)
-    } else if name != "application.properties", directory.lastComponent != Path("conf") {
+    } else if !Self.isOtherConfiguration(file.path) {
       files.append(file)
     }
   }
 
-  private mutating func removeFilesOfNacos() {
-    guard !homes.isEmpty else { return }
-    files.removeAll { [homes] in NacosHome.owns($0.path, homes: homes) }
+  mutating func addArchive(_ path: Path, directories inner: [Path]) {
+    archives.insert(path)
+    directories += [path] + inner
+  }
+
+  /// Replaces packed files with the listings of their contents.
+  mutating func replace(_ packed: [Path], by contents: [DirectoryWalk]) {
+    let gone = Set(packed)
+    files = files.filter { !gone.contains($0.path) } + contents.flatMap(\.files)
+    confFiles = confFiles.filter { !gone.contains($0) } + contents.flatMap(\.confFiles)
+    directories += contents.flatMap(\.directories)
+    errors += contents.flatMap(\.errors)
+    archives.formUnion(contents.flatMap(\.archives))
+    finish()
+  }
+
+  /// Removes the files of Nacos itself, and sorts the rest.
+  mutating func finish() {
+    if !homes.isEmpty { files.removeAll { [homes] in NacosHome.owns($0.path, homes: homes) } }
+    files.sort { $0.path < $1.path }
+    confFiles.sort()
+    directories.sort()
   }
 
   /// Returns the ancestor directories of `root`, used to detect symbolic link loops.
@@ -102,7 +130,7 @@ struct DirectoryWalk: Sendable {
       let names = try SystemCalls.names(in: directory)
       directories.append(directory)
       var links: [Path] = []
-      for name in names where !name.isHidden && name != Path("lost+found") {
+      for name in names where !Self.isPassedOver(name) {
         let path = directory.appending(name)
         // Ignore entries deleted since the listing.
         guard let status = try? SystemCalls.status(of: path, followLinks: false) else { continue }
@@ -204,6 +232,8 @@ package struct SourceArgument: Hashable, Sendable {
   /// For a remote source, the fetched archive; `failure` holds the reason if it is incomplete.
   package var copy: Path?
   package var failure: String?
+  /// For a pipe that has already been read, its content.
+  package var spooled: Path?
   /// For a remote source that is followed, the directory with the growing copy of its logs.
   package var mirror: Path?
   /// Whether nothing outside of `path` may be read: no link is followed.

@@ -15,8 +15,17 @@ package struct DiscoveredFile: Hashable, Sendable {
   package internal(set) var isExplicit = false
   /// The name that the captions of a paste give its only node.
   var captionedNode: String?
+  /// The outermost archive that contains the file.
+  var archive: Path?
+  /// The file's own bytes, if `path` is a converted copy.
+  var originalPath: Path?
+  /// The copy in UTF-8 from before any repair, if the file needed one.
+  var decodedPath: Path?
+  var lineNumbers = LineNumbers()
   /// Whether the user named or pasted this file and it is short.
-  var isUserExcerpt: Bool { Excerpt.isHandPicked(isNamedByUser: isExplicit, bytes: size) }
+  var isUserExcerpt: Bool {
+    Excerpt.isHandPicked(isNamedByUser: isExplicit, bytes: max(size, probe.unpackedBytes))
+  }
 
   package var identity: FileIdentity { status.identity }
   /// The date for undated lines, as midnight UTC in ms, if the file name or other files provide one.
@@ -30,12 +39,19 @@ package struct DiscoveredFile: Hashable, Sendable {
   /// Whether each of the file's first records appears twice.
   package var isDoubled: Bool { probe.order == .doubled }
 
-  package static let standardInput = DiscoveredFile(
-    path: Path("-"), shown: "-", name: LogFileName(Path("-")), status: FileStatus(stat()),
-    probe: FileProbe(bytes: []))
+  /// Returns the number that a line which has been read has in the user's file.
+  package func originalLine(_ line: some BinaryInteger) -> Int {
+    lineNumbers.original(of: Int(line))
+  }
+
+  package static var standardInput: DiscoveredFile {
+    DiscoveredFile(
+      path: Path("-"), shown: "-", name: LogFileName(Path("-")), status: FileStatus(stat()),
+      probe: FileProbe(bytes: []))
+  }
 
   /// Whether this is standard input that is streamed rather than spooled.
-  package var isStandardInput: Bool { path == Path("-") }
+  package var isStandardInput: Bool { path.temporaryFile == nil && path == Path("-") }
 
   /// The name in error messages: the path, or "-" for standard input.
   package var sourceName: String { shown == SpooledInput.displayName ? shown : path.text }
@@ -66,26 +82,6 @@ package struct DiscoveredFile: Hashable, Sendable {
         break
       }
       guard outcome == .more, isEncoded else { return last }
-    }
-  }
-}
-
-extension DiscoveredFile {
-  /// Probes a file that the user named, accepting any content.
-  ///
-  /// `layouts` holds custom line layouts.
-  /// - Throws: `InputError` when it cannot be opened.
-  package init(named path: Path, layouts: LayoutFile? = nil) throws(InputError) {
-    var reading = SourceTreeBuilder.readOptions(of: path, layouts)
-    reading.lines = .ofAll
-    do throws(SystemError) {
-      let descriptor = try OpenFile(path)
-      guard let status = descriptor.status else { throw SystemError.last }
-      self.init(
-        path: path, shown: path.text, name: LogFileName(path), status: status,
-        probe: try FileProbe(descriptor, reading), readOptions: reading)
-    } catch {
-      throw InputError(opening: path, error)
     }
   }
 }
@@ -220,7 +216,7 @@ package struct SkippedFile: Hashable, Sendable {
     switch file.probe.content {
     case .client: .clientLog
     case .binary, .noText: .binary
-    case .otherCompression(let format): .otherCompression(format)
+    case .packed(let format): .otherCompression(format.rawValue)
     case .otherEncoding(let name): .otherEncoding(name)
     case .report: .ownOutput
     case .server, .undecided, .empty, .text:
@@ -239,7 +235,7 @@ extension DiscoveredFile {
   func shown(as text: String) -> DiscoveredFile {
     var file = self
     file.shown =
-      path.temporaryFile?.member.map { "\($0.archive.lastComponent.text)/\($0.name)" } ?? text
+      archive.flatMap { path.relative(to: $0).map($0.lastComponent.appending) }?.text ?? text
     return file
   }
 

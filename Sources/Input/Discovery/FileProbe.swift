@@ -12,17 +12,26 @@ struct FileProbe: Hashable, Sendable {
     /// Output of this tool, which quotes log lines but is not a log.
     case report
     case binary
-    case otherCompression(String)
+    case packed(PackedFormat)
     case otherEncoding(String)
     /// An image or document of the named format.
     case noText(String)
     /// A gzip file that yields no data yet, because it is incomplete or corrupt.
     case undecided
+
+    /// Whether `Unpacker` can open the file.
+    var isPacked: Bool { if case .packed(let format) = self { format.isSupported } else { false } }
   }
 
   var content: ContentKind
   /// Whether the file needs decoding: it is compressed, wrapped by a collector or in another layout.
-  var isEncoded: Bool
+  var isEncoded = false
+  /// Whether the lines are wrapped by a collector or in another layout.
+  let isWrapped: Bool
+  /// The number of bytes that the probe decompressed.
+  var unpackedBytes: Int64 = 0
+  /// The conversion that the lines need, if any.
+  var encoding: TextEncoding?
   /// The number of probed lines that were converted from another layout.
   var rewritten = 0
   /// The pods, containers or hosts named in the probed lines.
@@ -61,7 +70,10 @@ struct FileProbe: Hashable, Sendable {
     }
     if case .failed(let error) = outcome { throw error }
     let own = reading.label == nil ? bytes[...] : bytes.drop { $0 == 0x0A }
-    self.init(bytes: own, isEncoded: reader.isEncoded ?? false)
+    self.init(bytes: own, isWrapped: reader.decoder != nil)
+    isEncoded = reader.isEncoded ?? false
+    if isEncoded, outcome == .more { _ = reader.read(1) }
+    unpackedBytes = reader.unpackedCount
     if let collectorDecoder = reader.decoder {
       labels = collectorDecoder.writers.map(\.label)
       rewritten = collectorDecoder.rewritten
@@ -79,11 +91,12 @@ struct FileProbe: Hashable, Sendable {
       // The still wrapped bytes may reveal another format.
       let whole = FileReader(descriptor, isPlain: true).read(FileProbe.formCount).bytes
       content = FileProbe.form(of: whole[...]) ?? content
+      if isWrapped, TextEncoding(whole[...]) != nil { looksAltered = true }
     }
   }
 
-  init(bytes: ArraySlice<UInt8>, isEncoded isPacked: Bool = false) {
-    self.isEncoded = isPacked
+  init(bytes: ArraySlice<UInt8>, isWrapped: Bool = false) {
+    self.isWrapped = isWrapped
     head = Array(bytes.prefix(FileProbe.headCount))
     if bytes.isEmpty {
       content = .empty
@@ -124,16 +137,17 @@ struct FileProbe: Hashable, Sendable {
       isFromApplication
       ? .client : clients + servers > 0 ? .server : bytes.contains(0) ? .binary : .text
     if firstTimestamp != nil { order = LineOrder(bytes) }
+    guard content != .binary else { return }
+    encoding = TextEncoding(bytes)
     looksAltered =
-      content != .binary
-      && (order == .newestFirst || FileProbe.looksAltered(bytes, isPacked: isPacked))
+      encoding != nil || order == .newestFirst
+      || FileProbe.looksAltered(bytes, isWrapped: isWrapped)
   }
 
-  /// Whether the text needs decoding or shows signs of editing, such as colours, trailing spaces or file headers.
+  /// Whether the text shows signs of editing, such as colours, trailing spaces or file headers.
   ///
   /// Trailing spaces in collector output do not count, because Nacos wrote them.
-  private static func looksAltered(_ bytes: ArraySlice<UInt8>, isPacked: Bool) -> Bool {
-    if TextEncoding(bytes) != nil { return true }
+  private static func looksAltered(_ bytes: ArraySlice<UInt8>, isWrapped: Bool) -> Bool {
     var (stamped, trailing) = (0, 0)
     let isStrange = LeadingLineClassifier.classify(bytes, isWhole: true, else: false) { line in
       if ByteSearch.find(0x1B, in: line.span) != nil || line.starts(with: "==> ".utf8)
@@ -153,19 +167,8 @@ struct FileProbe: Hashable, Sendable {
       }
       return nil
     }
-    return isStrange == true || !isPacked && trailing > 0 && 2 * trailing >= stamped
+    return isStrange == true || !isWrapped && trailing > 0 && 2 * trailing >= stamped
   }
-
-  /// The magic numbers of archive and compression formats.
-  ///
-  /// Sources: RFC 8878 (zstd), the formats' own documentation, file(1)'s magic(5).
-  private static let packed: [([UInt8], String)] = [
-    ([0x28, 0xB5, 0x2F, 0xFD], "zstd"), ([0xFD, 0x37, 0x7A, 0x58, 0x5A], "xz"),
-    ([0x42, 0x5A, 0x68], "bzip2"), ([0x50, 0x4B, 0x03, 0x04], "zip"),
-    ([0x04, 0x22, 0x4D, 0x18], "lz4"), ([0x37, 0x7A, 0xBC, 0xAF, 0x27, 0x1C], "7z"),
-    ([0x52, 0x61, 0x72, 0x21, 0x1A, 0x07], "rar"), ([0x4C, 0x5A, 0x49, 0x50], "lzip"),
-    ([0x89, 0x4C, 0x5A, 0x4F, 0x00], "lzop"), ([0x1F, 0x9D], "compress"),
-  ]
 
   /// Signatures of images and documents that users send instead of logs.
   ///
@@ -184,6 +187,12 @@ struct FileProbe: Hashable, Sendable {
   /// The number of uncompressed bytes needed to detect a format; the tar magic is at offset 257.
   static let formCount = ToolOutputKind.headCount
 
+  static func form(ofFile path: Path) -> ContentKind? {
+    (try? OpenFile(path)).flatMap {
+      form(of: FileReader($0, isPlain: true).read(formCount).bytes[...])
+    }
+  }
+
   /// Detects documents, archives, other encodings and this tool's own output; returns nil for anything else.
   static func form(of bytes: ArraySlice<UInt8>) -> ContentKind? {
     let head = bytes.prefix(formCount)
@@ -192,10 +201,7 @@ struct FileProbe: Hashable, Sendable {
     {
       return .noText(document.name)
     }
-    if let format = packed.first(where: { head.starts(with: $0.0) }) {
-      return .otherCompression(format.1)
-    }
-    if head.dropFirst(257).starts(with: "ustar".utf8) { return .otherCompression("tar") }
+    if let format = PackedFormat(head: head) { return .packed(format) }
     // Check this after archives: a report as the first member says nothing about the other members.
     if ToolOutputKind(head: head) != nil { return .report }
     if JournaldDecoder.form(of: head) != nil { return .otherEncoding("journald") }

@@ -23,8 +23,8 @@ struct LogFileName: Hashable, Sendable {
   ///
   /// A counter has at most five digits; a longer number is a date or a process id.
   private static let parts = LineExpression(
-    known: #"(?s)(?|(.+?)\.log(?![A-Za-z_])(\.\d{1,5}(?:\.gz)?$)?|(start\.out|catalina\.out)"#
-      + #"|(.*)(?=\.(?:gz|r|old|bak)$)|(.*))(.*)"#)
+    known: #"(?s)(?|(.+?)\.log(?![A-Za-z_])(\.\d{1,5}$)?|(start\.out|catalina\.out)"#
+      + #"|(.*)(?=\.(?:r|old|bak)$)|(.*))(.*)"#)
   /// Matches year, month and day with optional separators.
   private static let day = #"(20\d\d)[._-]?([01]\d)[._-]? ?([0-3]\d)(?:\d\d){0,3}(?!\d)"#
   /// Captures the base name before a date or number.
@@ -51,14 +51,16 @@ struct LogFileName: Hashable, Sendable {
 
   /// Parses the last component of `path`.
   init(_ path: Path) {
-    let (name, number) = LogFileName.splitNumber(path.lastComponent.bytes)
+    let whole = path.lastComponent
+    let packedCount = whole.text.utf8.count - PackedFormat.stem(of: whole.text).utf8.count
+    let (name, number) = LogFileName.splitNumber(whole.bytes.dropLast(packedCount))
     let bytes = name[...]
     let parts = LogFileName.parts.match(bytes) ?? [nil, nil, nil, nil]
     let stem = parts[1].map { bytes[$0] } ?? bytes
     isAged = parts[2] != nil
     // Java 8 marks the active file of its GC log so.
     let isCurrent = bytes.reversed().starts(with: ".current".utf8.reversed())
-    hasSuffix = isAged || parts[3]?.isEmpty == false && !isCurrent
+    hasSuffix = isAged || packedCount > 0 || parts[3]?.isEmpty == false && !isCurrent
     let cut = LogFileName.dated.match(stem)?[1]
     isPlain = cut == nil && !hasSuffix
     baseName = String(decoding: cut.map { bytes[$0] } ?? stem, as: UTF8.self) + number

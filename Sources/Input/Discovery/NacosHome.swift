@@ -10,7 +10,7 @@ import Primitives
 /// Dockerfiles of nacos-docker.
 enum NacosHome {
   /// The subdirectories that show that their parent may be a home.
-  static let marks: Set<Path> = [Path("logs"), Path("conf")]
+  private static let marks: Set<Path> = [Path("logs"), Path("conf")]
 
   private static let ownFile = LineExpression(
     known: "(?s)(?:"
@@ -25,12 +25,22 @@ enum NacosHome {
         #"data/(?:tenant-)?(?:config|beta|tag|batch|gray)-data/.+"#, "rocksdata/.+",
       ].joined(separator: "|") + #")\z"#)
 
+  /// The directory that this file shows to be a possible home.
+  static func home(above file: Path) -> Path? {
+    marks.contains(file.parent.lastComponent) ? file.parent.parent : nil
+  }
+
   /// Whether `path` is one of these files in one of `homes`.
-  static func owns(_ path: Path, homes: Set<Path>) -> Bool {
+  static func owns(_ path: Path, homes: Set<Path>) -> Bool { owns(path, where: homes.contains) }
+
+  /// Whether `path` is one of these files if any directory above it is a home.
+  static func mayOwn(_ path: Path) -> Bool { owns(path) { _ in true } }
+
+  private static func owns(_ path: Path, where isHome: (Path) -> Bool) -> Bool {
     var directory = path.parent
     while true {
-      if homes.contains(directory), let relative = path.relative(to: directory),
-        ownFile.match(relative.bytes[...]) != nil
+      if isHome(directory), let relative = path.relative(to: directory),
+        ownFile.match(Array(PackedFormat.stem(of: relative.text).utf8)[...]) != nil
       {
         return true
       }

@@ -133,8 +133,8 @@ extension NodeDirectories {
     for file in files {
       if let name = name(above: file.path) {
         if !names.contains(name) { beside[name, default: []].append(file) }
-      } else if case .otherCompression = file.probe.content {
-        let name = NodeDirectories.unpacked(file.path.lastComponent.text)
+      } else if case .packed = file.probe.content {
+        let name = PackedFormat.stem(of: file.path.lastComponent.text)
         if !names.contains(name), isAlike(name), let reason = file.probe.content.errorKind {
           found.append(InputError(file.path.text, .wholeNode(name, reason)))
         }
@@ -146,14 +146,17 @@ extension NodeDirectories {
       let name = name(above: path) ?? path.lastComponent.text
       if !names.contains(name), path != root { beside[name, default: []] += [] }
     }
-    for (name, files) in beside where !NodeDirectories.installation.contains(name) {
+    for (name, files) in beside
+    where !NodeDirectories.installation.contains(name)
+      && !names.contains(PackedFormat.stem(of: name))
+    {
       let path = root.appending(Path(name))
       let own = problems.filter { $0.isAt(path) }
       let logs = files.map(\.path) + own.map { Path($0.source) }
       guard !files.contains(where: { $0.probe.content == .client }), isNode(name, logs),
         let reason = NodeDirectories.reason(files, own)
       else { continue }
-      found.append(InputError(path.text, .wholeNode(name, reason)))
+      found.append(InputError(path.text, .wholeNode(PackedFormat.stem(of: name), reason)))
     }
     return found
   }
@@ -188,6 +191,7 @@ extension NodeDirectories {
       }
       return bytes
     }
+    let (name, names) = (PackedFormat.stem(of: name), names.map(PackedFormat.stem))
     let own = folded(name)
     if own.contains(UInt8(ascii: "0")), names.contains(where: { folded($0) == own }) { return true }
     let others = names.map { Array($0.utf8) }
@@ -195,16 +199,5 @@ extension NodeDirectories {
     guard others.count > 1, others.allSatisfy({ $0.count == bytes.count }) else { return false }
     let agreeing = bytes.indices.filter { i in others.allSatisfy { $0[i] == others[0][i] } }
     return !agreeing.isEmpty && agreeing.allSatisfy { bytes[$0] == others[0][$0] }
-  }
-
-  /// Returns `name` without archive and compression extensions.
-  static func unpacked(_ name: String) -> String {
-    let endings = [
-      ".gz", ".tgz", ".tar", ".zip", ".xz", ".txz", ".zst", ".tzst", ".bz2", ".tbz2", ".tbz", ".7z",
-      ".rar", ".lz4", ".lz", ".lzo", ".Z",
-    ]
-    var name = name
-    while let ending = endings.first(where: name.hasSuffix) { name.removeLast(ending.count) }
-    return name
   }
 }

@@ -123,11 +123,11 @@ extension SourceDiscovery {
   /// Returns the name of the nearest ancestor directory that is not generic.
   private static func folder(_ path: Path) -> String? {
     var directory = SystemCalls.resolved(path.parent) ?? path.parent
-    while commonFolder.match(directory.lastComponent.bytes[...]) != nil {
+    while commonFolder.groups(of: PackedFormat.stem(of: directory.lastComponent.text)) != nil {
       guard directory.parent != directory else { return nil }
       directory = directory.parent
     }
-    let name = directory.lastComponent.text
+    let name = PackedFormat.stem(of: directory.lastComponent.text)
     return name.isEmpty ? nil : name
   }
 }

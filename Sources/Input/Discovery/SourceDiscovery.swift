@@ -18,6 +18,8 @@ package struct SourceDiscovery: Sendable {
   package var registries: [Path] = []
   /// The files in which `collect` stored the outages of pods, sorted.
   package var podFiles: [Path] = []
+  /// Whether `collect` wrote one of the sources.
+  package var isCollection = false
   /// The log locations of each cluster, if there are several; only the first cluster is read.
   package var clusters: [[String]] = []
 
@@ -33,9 +35,9 @@ package struct SourceDiscovery: Sendable {
     normalizer inputNormalizer: InputNormalizer? = nil
   ) {
     let readsInput = arguments.contains { $0.path == "-" }
-    let isKept = readsInput && input?.spoolIfNeeded(layouts, inputNormalizer) == true
+    let spooled = readsInput ? input?.spool(layouts, inputNormalizer) : nil
     var builder = SourceTreeBuilder(
-      layouts, zones: zones, input: isKept ? input : nil, normalizer: inputNormalizer)
+      layouts, zones: zones, input: spooled, normalizer: inputNormalizer)
     builder.isLast = true
     let tree = builder.build(arguments)
     errors = tree.errors + (input?.errors ?? []) + (inputNormalizer?.errors ?? [])
@@ -43,6 +45,7 @@ package struct SourceDiscovery: Sendable {
     skipped = tree.skipped
     transcripts = tree.transcripts.sorted { $0.path < $1.path }
     registries = tree.registries.sorted()
+    isCollection = tree.hasManifest
     podFiles = tree.podFiles.sorted()
     for node in tree.nodes {
       let (groups, doubled) = DuplicateFileFinder.remove(node)

@@ -44,6 +44,7 @@ struct SourceTree: Sendable {
   var transcripts: [HTTPTranscript] = []
   var registries: Set<Path> = []
   var podFiles: Set<Path> = []
+  var hasManifest = false
   /// The files found but not read, sorted by path.
   var skipped: [SkippedFile] = []
   /// The input errors, sorted by source.
@@ -69,7 +70,7 @@ extension FileProbe.ContentKind {
     switch self {
     case .server, .client, .report: nil
     case .empty: .emptyLogs
-    case .otherCompression(let format): .otherCompression(format)
+    case .packed(let format): .otherCompression(format)
     case .otherEncoding(let name): .otherEncoding(name)
     case .noText(let name): .noText(name)
     case .text, .binary, .undecided: .nothingRecognised

@@ -17,11 +17,12 @@ package final class LogArchiveWriter {
   private let now: Int
 
   private static let manifest = "manifest.json"
+  private static let maxManifestBytes = 16 << 20
   /// The name of the file with the answers of the nodes.
   package static let registry = "registry.json"
   package static let pods = "pods.json"
 
-  /// Packs the logs as text, with or without their secrets; `now` is in seconds since the epoch.
+  /// Packs the logs, decompressed, with or without their secrets; `now` is in seconds since the epoch.
   /// - Complexity: O(bytes)
   package init(
     _ found: SourceDiscovery, redacts: Bool, place: SpooledInput.SpoolOptions, now: Int64
@@ -41,13 +42,12 @@ package final class LogArchiveWriter {
       let parts = file.shown.split(separator: "/")
       // Outside the nodes, the first directory is the name of the application.
       let isRenamed = parts.count > 1 && !node.isEmpty
-      var name = ([node[...]] + parts.dropFirst(isRenamed ? 1 : 0).drop { $0 == node })
+      let name = ([node[...]] + parts.dropFirst(isRenamed ? 1 : 0).drop { $0 == node })
         .joined(separator: "/")
-      if name.hasSuffix(".gz") { name.removeLast(3) }
       if LogArchiveWriter.isLog(file, isRead: read.contains(file.path)) {
-        try add(file.path, as: name, redacts)
+        try add(Self.content(of: file, redacts: redacts), as: PackedFormat.stem(of: name), redacts)
       } else {
-        excluded.append(InputNormalizer.sanitizedName(name) ?? name)
+        excluded.append(ArchiveIndex.sanitizedName(name) ?? name)
       }
     }
     for node in found.nodes where !members.isEmpty {
@@ -90,8 +90,16 @@ package final class LogArchiveWriter {
     }
   }
 
+  /// The file's own bytes, or else a copy in which no encoding or broken line hides a secret.
+  private static func content(of file: DiscoveredFile, redacts: Bool) -> Path {
+    let original = file.originalPath ?? file.path
+    guard redacts else { return original }
+    // The repair of lines in an unknown layout removes their timestamps.
+    return file.probe.isUndated ? file.decodedPath ?? original : file.path
+  }
+
   private func unusedName(_ wanted: String) -> String {
-    var name = InputNormalizer.sanitizedName(wanted) ?? "log"
+    var name = ArchiveIndex.sanitizedName(wanted) ?? "log"
     while members.contains(where: { $0.name == name }) { name += ".1" }
     return name
   }
@@ -99,12 +107,12 @@ package final class LogArchiveWriter {
   private func add(_ path: Path, as wanted: String, _ redacts: Bool) throws(SystemError) {
     let name = unusedName(wanted)
     let (text, reader) = (
-      try TemporaryFile(in: spoolOptions.directories), FileReader(try OpenFile(path))
+      try TemporaryFile(in: spoolOptions.directories), FileReader(try OpenFile(path), isPlain: true)
     )
     var (hash, redactor, outcome) = (SHA256(), LogRedactor(), FileReader.ReadStatus.more)
     while outcome == .more {
       var bytes: [UInt8]
-      (bytes, outcome) = reader.readWrapped(256 * 1024)
+      (bytes, outcome) = reader.read(256 * 1024)
       if redacts { bytes = redactor.redact(bytes, isLast: outcome != .more) }
       hash.update(bytes.span)
       try text.write(bytes)
@@ -138,10 +146,9 @@ package final class LogArchiveWriter {
     if code < 0 { throw SystemError(unsafe archive_errno(archive)) }
   }
 
-  /// Returns the collection errors recorded in the file at `path`, if it is a manifest.
+  /// Returns the collection errors recorded in the manifest at `path`.
   static func collectionErrors(inManifest path: Path) -> [InputError] {
-    guard path.lastComponent.text == manifest, let bytes = SmallFile.bytes(of: path),
-      ToolOutputKind(head: bytes[...]) == .manifest,
+    guard let bytes = try? TextFileReader.bytes(of: path, maxManifestBytes),
       let file = try? YamlFile(name: manifest, text: SmallFile.text(bytes))
     else { return [] }
     return (file.root["unread"]?.items ?? []).map { one in

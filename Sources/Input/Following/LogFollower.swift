@@ -80,7 +80,8 @@ package struct LogFollower: ~Copyable, @unchecked Sendable {
     unrecognised = []
     for problem in tree.errors where !problem.isAboutClientLogsOnly {
       switch problem.kind {
-      case .nothingRecognised, .emptyDirectory, .layoutFitsNothing, .wholeNode:
+      case .nothingRecognised, .emptyDirectory, .layoutFitsNothing,
+        .wholeNode where !problem.isUnsupportedFormat:
         unrecognised.append(problem)
       default: if reportedErrors.insert(problem).inserted { events.append(.problem(problem)) }
       }

@@ -23,6 +23,7 @@ struct TailedFile {
   var backingFiles: [BackingFile] = []
   /// The open reader, while the file is being read.
   var reader: FileReader?
+  let lineNumbers = LineNumbers()
   /// Whether a plain version was read to its end, so a compressed version cannot hold more.
   var plainEnded = false
   /// Files that failed to read, which are reported once and not reopened.

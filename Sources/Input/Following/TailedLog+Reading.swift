@@ -38,6 +38,7 @@ extension TailedLog {
       guard let reader = files[i].reader, let identity = files[i].readerIdentity else { return nil }
       let (offset, before) = (files[i].offset, reader.fillers)
       let (count, outcome) = unsafe reader.read(into: buffer)
+      files[i].lineNumbers.update(from: reader)
       if let unread = reader.decoder?.unread, !files[i].hasReportedUnread {
         files[i].hasReportedUnread = true
         errors.append(InputError(name(i), .unread(unread)))

@@ -49,6 +49,7 @@ struct TailedLog {
     let sources = file.backingFiles.filter { $0.role == .source }
     guard var found = (sources.first { !$0.isEncoded } ?? sources.first)?.file else { return nil }
     found.probe.firstTimestamp = file.firstTimestamp
+    found.lineNumbers = file.lineNumbers
     return found
   }
 

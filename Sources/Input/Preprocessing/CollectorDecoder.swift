@@ -10,14 +10,21 @@ package struct CollectorDecoder: Sendable {
 
   /// Creates a decoder for one or more layers, outermost first.
   package init(_ layers: [DecodingLayer], _ lines: ReadOptions.PodOrHostSelection = .ofFirst) {
+    var layout: LineFormat?
+    for case .format(let format) in layers { layout = format }
     stages = layers.enumerated().map { index, layer in
-      if case .of(let label) = lines, label.layer != index { return DecodingStage(layer) }
-      return DecodingStage(layer, lines)
+      if case .of(let label) = lines, label.layer != index {
+        return DecodingStage(layer, around: layout)
+      }
+      return DecodingStage(layer, lines, around: layout)
     }
   }
 
   var waiting: ArraySlice<UInt8> { output[drained...] }
   package var rewritten: Int { stages.reduce(0) { $0 + $1.rewritten } }
+
+  /// The changes to the line numbers so far, outermost first.
+  var lineMaps: [LineMap] { stages.compactMap(\.lineMap) }
 
   /// Whether a layer uses epoch timestamps and has no time zone yet.
   package var needsZone: Bool {
@@ -63,6 +70,8 @@ package struct CollectorDecoder: Sendable {
     if line.last != 0x0A { finish() }
     var label: [UInt8] = []
     for i in stages.indices.reversed() {
+      // Nobody asks for the numbers of these lines, and a stream may never end.
+      stages[i].lineMap = nil
       if let index = stages[i].latestLabel.take() { label = stages[i].labels[index].name }
     }
     defer { output = [] }

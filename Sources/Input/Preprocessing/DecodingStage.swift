@@ -20,6 +20,11 @@ struct DecodingStage: Sendable {
   private(set) var zone: Int16?
   /// The index in `labels` of the latest labelled line.
   var latestLabel: Int?
+  /// The changes to the line numbers, if this layer can join lines or hold several in one.
+  var lineMap: LineMap?
+  private var lineNumber = 1
+  /// The custom layout of the text inside this layer, if any.
+  private let layout: LineFormat?
   private let lines: ReadOptions.PodOrHostSelection
   /// The number of lines processed, counted only in files that mix several logs.
   private var passed = 0
@@ -42,11 +47,20 @@ struct DecodingStage: Sendable {
   /// The maximum number of pods or hosts tracked besides the first when all are read; more than a Nacos cluster has.
   static let maxLabels = 255
 
-  init(_ layer: DecodingLayer, _ lines: ReadOptions.PodOrHostSelection = .ofFirst) {
+  init(
+    _ layer: DecodingLayer, _ lines: ReadOptions.PodOrHostSelection = .ofFirst,
+    around layout: LineFormat? = nil
+  ) {
     self.layer = layer
     self.lines = lines
+    self.layout = layout
+    if case .wrapper(let wrapper) = layer, wrapper.isObject || wrapper == .cri {
+      lineMap = LineMap()
+    }
   }
-  init(_ wrapper: CollectorFormat) { self.init(.wrapper(wrapper)) }
+  init(_ wrapper: CollectorFormat, around layout: LineFormat? = nil) {
+    self.init(.wrapper(wrapper), around: layout)
+  }
 
   /// Decodes the next chunk into `out`; `given` holds the positions of placeholder newlines in the chunk.
   /// - Complexity: O(`bytes.count`)
@@ -58,6 +72,7 @@ struct DecodingStage: Sendable {
     while at < bytes.endIndex {
       let end = bytes[at...].firstIndex(of: 0x0A)
       let part = bytes[at..<(end ?? bytes.endIndex)]
+      let written = out.count
       if longLineAction == .none, line.isEmpty, end != nil, part.count <= DecodingStage.longest {
         endLine(part, hasEnd: true, into: &out)
         if next < given.count, given[next] == end {
@@ -67,6 +82,8 @@ struct DecodingStage: Sendable {
       } else {
         continueLine(part, hasEnd: end != nil, into: &out)
       }
+      lineMap?.append(out[written...], source: lineNumber)
+      if end != nil { lineNumber += 1 }
       at = part.endIndex + 1
     }
   }
@@ -95,7 +112,9 @@ struct DecodingStage: Sendable {
 
   /// Flushes the buffered line to `out` at the end of the input.
   mutating func finish(into out: inout [UInt8]) {
+    let written = out.count
     if !line.isEmpty { endLine(line[...], hasEnd: false, into: &out) }
+    lineMap?.append(out[written...], source: lineNumber)
     line = []
   }
 
@@ -212,6 +231,7 @@ struct DecodingStage: Sendable {
     let name = line[piece.label]
     return labels.contains { $0.name.elementsEqual(name) }
       || LogLineKind.hasTimestamp(line[piece.text...])
+      || layout?.fits(line[piece.text...]) == true
       || line[piece.text...].starts(with: "==> ".utf8)
   }
 
@@ -291,7 +311,9 @@ struct DecodingStage: Sendable {
     -> LineOutcome?
   {
     guard let collected = JSONLogLine(line) else { return nil }
-    if collected.isWhole { takesWholeLines = true }
+    if !takesWholeLines {
+      takesWholeLines = collected.isWhole || layout?.fits(collected.message[...]) == true
+    }
     guard takesWholeLines || !collected.date.isEmpty else { return nil }
     if zone == nil { zone = collected.zone }
     // With complete log lines, adding the collector's date would turn stack trace lines into records.
@@ -299,87 +321,5 @@ struct DecodingStage: Sendable {
     guard isOwn(collected.writer[...], text.count) else { return .isOther }
     out += text
     return .isOwn
-  }
-}
-
-/// One decoding step applied to every line of a file.
-package enum DecodingLayer: Hashable, Sendable {
-  /// Removes terminal escape sequences and a leading byte order mark.
-  case unseen
-  /// Removes a collector's wrapper.
-  case wrapper(CollectorFormat)
-  /// Converts a custom layout to the Nacos layout.
-  case format(LineFormat)
-  /// Selects the lines of one log from a file that mixes several.
-  case share(LogLineFilter)
-
-  /// Detects the decoding steps for a file that starts with `bytes`, outermost first.
-  ///
-  /// Returns nil if more bytes are needed, which never happens when `isWhole` is true.
-  package static func layers(of bytes: [UInt8], isWhole: Bool, reading: ReadOptions)
-    -> [DecodingLayer]?
-  {
-    guard let isDressed = InvisibleCharacters.beginsLines(of: bytes, isWhole: isWhole) else {
-      return nil
-    }
-    let unseen: [DecodingLayer] = isDressed ? [.unseen] : []
-    let seen = decoded(bytes, unseen, isWhole)
-    // Rows that begin with a date column look like a layout or a prefix, and must reach `CSVDecoder` unchanged.
-    if CSVDecoder.form(of: seen[...])?.hasNames == true { return unseen }
-    guard let wrappers = CollectorFormat.layers(of: seen, isWhole: isWhole) else { return nil }
-    let wrapping = wrappers.map(DecodingLayer.wrapper)
-    let share = reading.share.map { [DecodingLayer.share($0)] } ?? []
-    func layers(_ format: LineFormat?) -> [DecodingLayer] {
-      let rewriting = format.map { [DecodingLayer.format($0.inZone(reading.zone))] } ?? []
-      return unseen + wrapping + rewriting + share
-    }
-    if let format = reading.format { return layers(format) }
-    let text = decoded(seen, wrapping, isWhole)
-    return LeadingLineClassifier.classify(text[...], isWhole: isWhole, else: layers(nil)) { line in
-      if let format = LineFormat.respelled(line) { return layers(format) }
-      // One line in a natively supported layout means that no conversion is needed.
-      if LogLineKind(line) != .nothing { return layers(nil) }
-      return LineFormat.inferred(from: line).map { layers($0) }
-    }
-  }
-
-  /// Detects only the steps that remove what terminals and collectors added, or returns nil if more bytes are needed.
-  static func wrappers(of bytes: [UInt8], isWhole: Bool) -> [DecodingLayer]? {
-    let isDressed = InvisibleCharacters.beginsLines(of: bytes, isWhole: true) == true
-    let unseen: [DecodingLayer] = isDressed ? [.unseen] : []
-    return CollectorFormat.layers(of: decoded(bytes, unseen, isWhole), isWhole: isWhole)
-      .map { unseen + $0.map(DecodingLayer.wrapper) }
-  }
-
-  private static func decoded(_ bytes: [UInt8], _ layers: [DecodingLayer], _ isWhole: Bool)
-    -> [UInt8]
-  {
-    if layers.isEmpty { return bytes }
-    var collectorDecoder = CollectorDecoder(layers)
-    collectorDecoder.append(bytes[...])
-    if isWhole { collectorDecoder.finish() }
-    return Array(collectorDecoder.waiting)
-  }
-}
-
-/// Classifies a file by the first of its leading lines that gives a clear result.
-package enum LeadingLineClassifier {
-  private static let maxLines = 64
-
-  /// Returns the first non-nil `answer` for the leading lines, `none` if there is none, or nil if more bytes are
-  /// needed.
-  package static func classify<Answer>(
-    _ bytes: ArraySlice<UInt8>, isWhole: Bool, else none: Answer,
-    _ answer: (ArraySlice<UInt8>) -> Answer?
-  ) -> Answer? {
-    var rest = bytes
-    for _ in 0..<maxLines {
-      let end = rest.startIndex + (ByteSearch.find(0x0A, in: rest.span) ?? rest.count)
-      if end == rest.endIndex, !isWhole { return nil }
-      if let result = answer(rest[..<end]) { return result }
-      rest = rest[end...].dropFirst()
-      if isWhole, rest.isEmpty { break }
-    }
-    return none
   }
 }

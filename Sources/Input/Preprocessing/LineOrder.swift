@@ -50,27 +50,33 @@ enum LineOrder: Sendable {
     }
   }
 
-  /// Reverses the order of records, keeping each with its continuation lines.
+  /// Reverses the order of records, keeping each with its continuation lines; `layers` are those around the lines.
   /// - Complexity: O(`bytes.count`)
-  static func reversed(_ bytes: [UInt8]) -> [UInt8] {
-    var starts: [Int] = []
-    var at = 0
-    while at < bytes.count {
-      let end = bytes[at...].firstIndex(of: 0x0A) ?? bytes.count
-      let line = bytes[at..<end]
-      if at == 0 || LogLineKind.hasTimestamp(line) || CollectorFormat(around: line) != nil {
-        starts.append(at)
+  static func reversed(_ bytes: [UInt8], layers: [DecodingLayer]) -> (
+    text: [UInt8], lineMap: LineMap
+  ) {
+    var decoder = layers.isEmpty ? nil : CollectorDecoder(layers, .ofAll)
+    var starts: [(offset: Int, line: Int)] = []
+    let mark = InvisibleCharacters.byteOrderMark
+    var next = (offset: bytes.starts(with: mark) ? mark.count : 0, line: 1)
+    while next.offset < bytes.count {
+      let end = bytes[next.offset...].firstIndex(of: 0x0A) ?? bytes.count
+      let line = bytes[next.offset..<end]
+      if starts.isEmpty || LogLineKind.hasTimestamp(line) || CollectorFormat(around: line) != nil
+        || LogLineKind.hasTimestamp(decoder?.unwrap(line: line + [0x0A]).text[...] ?? [])
+      {
+        starts.append(next)
       }
-      at = end + 1
+      next = (min(end + 1, bytes.count), next.line + 1)
     }
-    var out: [UInt8] = []
-    out.reserveCapacity(bytes.count + 1)
-    var end = bytes.count
+    var (text, lineMap) = ([UInt8](), LineMap())
+    text.reserveCapacity(bytes.count + 1)
     for start in starts.reversed() {
-      out += bytes[start..<end]
-      if out.last != 0x0A { out.append(0x0A) }
-      end = start
+      text += bytes[start.offset..<next.offset]
+      if text.last != 0x0A { text.append(0x0A) }
+      for line in start.line..<next.line { lineMap.append(source: line) }
+      next = start
     }
-    return out
+    return (text, lineMap)
   }
 }

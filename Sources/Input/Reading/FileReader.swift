@@ -31,7 +31,9 @@ final class FileReader {
   private var inflater: GzipDecompressor?
   /// The offset of the next byte to read in the file on disk, before any decoding.
   private(set) var rawOffset: Int64 = 0
-  private var unpackedCount: Int64 = 0
+  private(set) var unpackedCount: Int64 = 0
+  /// What `unread` gave back: a part of a file, and the bytes after it.
+  private var replay: (file: TemporaryFile, part: Range<Int64>, rest: ArraySlice<UInt8>)?
   /// The number of decoded bytes to discard to reach the start offset.
   private var toSkip: Int64 = 0
   /// Bytes read ahead and not yet returned.
@@ -102,6 +104,12 @@ final class FileReader {
     return unsafe FileReader.array(count) {
       unsafe aheadAt == ahead.count ? unpack($0) : drainLookahead($0)
     }
+  }
+
+  /// Gives back all that `readWrapped` has returned, of which the first `count` bytes are in `file`.
+  func unread(_ file: TemporaryFile, count: Int64, followedBy rest: [UInt8]) {
+    replay = (file, 0..<count, rest + ahead[aheadAt...])
+    (ahead, aheadAt) = ([], 0)
   }
 
   private static func array(
@@ -232,9 +240,24 @@ final class FileReader {
   }
 
   private func unpack(_ out: UnsafeMutableRawBufferPointer) -> (Int, ReadStatus) {
+    if let result = unsafe drainReplay(out) { return result }
     let (count, outcome) = unsafe isCompressed == true ? inflate(out) : plain(out)
     unpackedCount += Int64(count)
     return (count, outcome)
+  }
+
+  private func drainReplay(_ out: UnsafeMutableRawBufferPointer) -> (Int, ReadStatus)? {
+    guard let (file, part, rest) = replay.take(), !part.isEmpty || !rest.isEmpty else { return nil }
+    do throws(SystemError) {
+      let stored = try SystemCalls.bytes(
+        file.number, at: part.lowerBound, count: min(out.count, part.count))
+      let bytes = stored + rest.prefix(out.count - stored.count)
+      unsafe out.copyBytes(from: bytes)
+      replay = (file, part.dropFirst(stored.count), rest.dropFirst(bytes.count - stored.count))
+      return (bytes.count, .more)
+    } catch {
+      return (0, .failed(error))
+    }
   }
 
   private func plain(_ out: UnsafeMutableRawBufferPointer) -> (Int, ReadStatus) {

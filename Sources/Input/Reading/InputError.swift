@@ -28,8 +28,11 @@ package struct InputError: Error, Hashable, Sendable {
     case tooManyMembers(most: Int)
     case tooDeep(most: Int)
     case archiveExpandsTooFar
-    case otherCompression(String)
+    /// A format that is not supported, or that a live run cannot read.
+    case otherCompression(PackedFormat)
+    /// An encoding that a live run cannot read.
     case otherEncoding(String)
+    case newestFirstNotFollowed
     /// All logs are empty, or a node's directory has no files.
     case emptyLogs
     case emptyDirectory
@@ -91,6 +94,25 @@ package struct InputError: Error, Hashable, Sendable {
     }
   }
 
+  /// Whether the content is unknown, because the file could not be opened or unpacked.
+  package var hidesContent: Bool {
+    switch kind {
+    case .unreadable, .corruptArchive, .encrypted, .unnamedMembers, .unsupportedMethod,
+      .tooManyMembers, .tooDeep, .archiveExpandsTooFar, .placeIsFull:
+      true
+    default: false
+    }
+  }
+
+  /// Whether the file has a format that this run cannot read, however long it waits.
+  package var isUnsupportedFormat: Bool {
+    switch kind {
+    case .otherCompression, .otherEncoding, .newestFirstNotFollowed: true
+    case .wholeNode(_, let reason): InputError(source, reason).isUnsupportedFormat
+    default: false
+    }
+  }
+
   /// A one-line description of the error and its effect, shown after the source name.
   package var words: Bilingual {
     switch kind {
@@ -111,12 +133,14 @@ package struct InputError: Error, Hashable, Sendable {
     case .tooManyMembers(let most): InputErrorWords.tooManyMembers(most: most)
     case .tooDeep(let most): InputErrorWords.tooDeep(most: most)
     case .archiveExpandsTooFar: InputErrorWords.archiveExpandsTooFar
+    case .otherCompression(let format) where format.isSupported:
+      InputErrorWords.notFollowed(name: format.rawValue)
     case .otherCompression(let format):
-      ["tar", "zip", "7z", "rar"].contains(format)
-        ? InputErrorWords.otherArchive(format: format)
-        : InputErrorWords.otherCompression(format: format)
-    case .otherEncoding(let name) where name != "UTF-16": InputErrorWords.notFollowed(name: name)
-    case .otherEncoding(let name): InputErrorWords.otherEncoding(name: name)
+      format.isArchive
+        ? InputErrorWords.otherArchive(format: format.rawValue)
+        : InputErrorWords.otherCompression(format: format.rawValue)
+    case .otherEncoding(let name): InputErrorWords.notFollowed(name: name)
+    case .newestFirstNotFollowed: InputErrorWords.newestFirstNotFollowed
     case .emptyLogs: InputErrorWords.emptyLogs
     case .emptyDirectory: InputErrorWords.emptyDirectory
     case .wholeNode(let name, let reason):

@@ -6,7 +6,7 @@
 /// - Note: `@unchecked Sendable`: it has one owner at a time.
 package final class InputNormalizer: @unchecked Sendable {
   /// Errors that prevented files from being read.
-  var errors: [InputError] = []
+  package internal(set) var errors: [InputError] = []
   let spoolOptions: SpooledInput.SpoolOptions
   let limits: ReadLimits
   private let knowledge: any LineRecognizer
@@ -23,96 +23,99 @@ package final class InputNormalizer: @unchecked Sendable {
     self.limits = limits
   }
 
-  /// Returns a normalised temporary copy of the file, or nil if the original should be read.
+  /// A converted file, and how each step of the conversion changed the line numbers.
+  struct Copy {
+    var path: Path
+    var lineMaps: [LineMap]
+  }
+
+  func unpack(_ path: Path) -> DirectoryWalk {
+    Unpacker(path, in: spoolOptions.directories, limits: limits).listing
+  }
+
+  /// Returns a copy with UTF-8 lines, in which the wrappers of collectors are intact, or nil if none is needed.
+  /// - Complexity: O(1); O(bytes) if the file needs decoding
+  func decodedCopy(_ path: Path) -> Copy? {
+    guard let descriptor = try? OpenFile(path) else { return nil }
+    let end = descriptor.status.flatMap { descriptor.bytes(before: $0.size, maxCount: 32) } ?? []
+    let sample = Sample(plainReader(descriptor), endsInUTF16: TextEncoding.endsInUTF16(end[...]))
+    // Joining rows is a repair: it looks for records, which a wrapper or a layout would hide.
+    let forms = sample.forms.prefix { if case .folded = $0 { false } else { true } }
+    guard !forms.isEmpty else { return nil }
+    return copy(of: path) { file throws(SystemError) in
+      try convert(path, plainReader(descriptor), Array(forms)) { text, _ throws(SystemError) in
+        try file.write(text)
+      }
+    }
+  }
+
+  /// Returns a copy in which pasted or edited lines are restored, or nil if none is needed.
   ///
   /// `node` is the name that captions give the only node of a paste.
-  /// - Complexity: O(lines sampled); O(bytes) if the file needs normalising
-  func normalizedCopy(_ path: Path, _ reading: ReadOptions) -> (
-    path: Path, isUndated: Bool, node: String?
-  )? {
+  /// - Complexity: O(lines sampled); O(bytes) if the file needs repair
+  func repairedCopy(_ path: Path) -> (copy: Copy, isUndated: Bool, node: String?)? {
     guard let descriptor = try? OpenFile(path) else { return nil }
-    let (head, outcome) = reader(descriptor, reading).read(FileProbe.byteCount)
-    let isWhole = outcome != .more
-    let end = descriptor.status.flatMap { descriptor.bytes(at: max(0, $0.size - 32), count: 32) }
-    // Formats can be nested, such as CSV in UTF-16.
-    var forms: [TextEncoding] = []
-    var text = head
-    var next =
-      TextEncoding.endsInUTF16(end?[...] ?? []) ? .wide(isLittle: true) : TextEncoding(head[...])
-    while let form = next, !forms.contains(form), forms.count < 3 {
-      forms.append(form)
-      text = TextDecoder(form).decode(text[...], isLast: isWhole)
-      next = TextEncoding(text[...])
-    }
+    let sample = Sample(unwrappingReader(descriptor))
     let need: LineNormalizer.RequiredNormalization =
-      forms.contains(where: \.namesWriters)
-      ? .none : LineNormalizer.need(of: text, isWhole: isWhole, knowledge)
-    if need == .none, forms.isEmpty { return nil }
+      sample.forms.contains(where: \.namesWriters)
+      ? .none : LineNormalizer.need(of: sample.text, isWhole: sample.isWhole, knowledge)
+    if need == .none, sample.forms.isEmpty { return nil }
     var node: String?
-    let copy = copy(of: path) { kept throws(SystemError) in
-      var mending: LineNormalizer?
-      if need != .none { mending = LineNormalizer(knowledge, isUndated: need == .mendingUndated) }
-      node = mending?.findNodes(in: text, isWhole: isWhole)
-      try writeNormalized(reader(descriptor, reading), forms, &mending, in: kept)
-      if mending?.isSelection == true {
-        errors.append(InputError(path.displayName, .selection))
+    let copy = copy(of: path) { file throws(SystemError) in
+      var lines = LineNormalizer(knowledge, isUndated: need == .mendingUndated)
+      if need != .none { node = lines.findNodes(in: sample.text, isWhole: sample.isWhole) }
+      let maps = try convert(path, unwrappingReader(descriptor), sample.forms) {
+        text, isLast throws(SystemError) in
+        try file.write(need == .none ? text : lines.normalize(text, isLast: isLast))
       }
+      if lines.isSelection { errors.append(InputError(path.text, .selection)) }
+      return maps + [lines.lineMap]
     }
     return copy.map { ($0, need == .mendingUndated, node) }
   }
 
   /// Returns an oldest-first copy of a newest-first file, or nil if it is too large to reverse in memory.
-  func reversedCopy(_ path: Path, _ reading: ReadOptions) -> Path? {
+  func reversedCopy(_ path: Path, _ reading: ReadOptions) -> Copy? {
     guard let descriptor = try? OpenFile(path) else { return nil }
-    let reader = reader(descriptor, reading)
-    var all: [UInt8] = []
-    var isOver = false
-    while !isOver {
-      let (bytes, outcome) = reader.read(InputNormalizer.readSize)
-      isOver = outcome != .more
-      all += bytes
+    let reader = plainReader(descriptor)
+    var (all, isLast) = ([UInt8](), false)
+    while !isLast {
+      all += read(path, reader, isLast: &isLast)
       guard all.count <= LineOrder.maxBytes else {
-        errors.append(InputError(path.displayName, .newestFirst(most: LineOrder.maxBytes)))
+        errors.append(InputError(path.text, .newestFirst(most: LineOrder.maxBytes)))
         return nil
       }
     }
-    return copy(of: path) { kept throws(SystemError) in try kept.write(LineOrder.reversed(all)) }
+    let head = Array(all.prefix(FileProbe.byteCount))
+    let layers = DecodingLayer.layers(of: head, isWhole: true, reading: reading) ?? []
+    let (text, lineMap) = LineOrder.reversed(all, layers: layers)
+    return copy(of: path) { file throws(SystemError) in
+      try file.write(text)
+      return [lineMap]
+    }
   }
 
   /// Returns `path` backed by a temporary file that `write` fills; nil after recording a failure.
-  private func copy(of path: Path, _ write: (TemporaryFile) throws(SystemError) -> Void) -> Path? {
+  func copy(of path: Path, _ write: (TemporaryFile) throws(SystemError) -> [LineMap]) -> Copy? {
     do throws(SystemError) {
-      let kept = try TemporaryFile(in: spoolOptions.directories, member: path.temporaryFile?.member)
-      try write(kept)
-      return Path(path, temporaryFile: kept)
+      let file = try TemporaryFile(in: spoolOptions.directories)
+      return Copy(path: Path(path, temporaryFile: file), lineMaps: try write(file))
     } catch {
-      errors.append(InputError(path.displayName, .placeIsFull(errno: error.number, offset: 0)))
+      errors.append(InputError(path.text, .placeIsFull(errno: error.number, offset: 0)))
       return nil
     }
   }
 
   /// Copies a named pipe into a temporary file, or returns nil if the pipe is empty.
   /// - Complexity: O(bytes)
-  func spool(pipe path: Path) -> Path? {
-    guard let descriptor = try? OpenFile(path) else { return nil }
-    var left = spoolOptions.maxBytes
-    do throws(SystemError) {
-      let kept = try TemporaryFile(in: spoolOptions.directories)
-      while left > 0 {
-        let bytes = try SystemCalls.readOnce(
-          descriptor.number, at: nil, count: InputNormalizer.readSize)
-        if bytes.isEmpty { break }
-        try kept.write(bytes)
-        left -= Int64(bytes.count)
-      }
-      return left == spoolOptions.maxBytes ? nil : Path(path, temporaryFile: kept)
-    } catch {
-      errors.append(
-        InputError(
-          path.displayName, .placeIsFull(errno: error.number, offset: spoolOptions.maxBytes - left))
-      )
-      return nil
-    }
+  package func spool(pipe path: Path) -> Path? {
+    guard let pipe = try? OpenFile(path) else { return nil }
+    var options = spoolOptions
+    options.descriptor = pipe.number
+    let input = SpooledInput(options)
+    let file = withExtendedLifetime(pipe) { input.copyAll() }
+    errors += input.errors.map { InputError(path.text, $0.kind) }
+    return file.flatMap { $0.size > 0 ? Path(path, temporaryFile: $0) : nil }
   }
 
   /// Whether a stream that starts with `head` must be spooled to disk, because it is not a single plain log.
@@ -121,6 +124,7 @@ package final class InputNormalizer: @unchecked Sendable {
     if let form = FileProbe.form(of: head[...]), form != .report { return true }
     if HTTPTranscript.isCandidate(head), HTTPTranscript(head) != nil { return true }
     let peek = FileProbe(bytes: head[...])
+    if peek.order == .newestFirst { return true }
     guard peek.content == .text || peek.looksAltered || MarkdownText.occurs(in: head) else {
       return holdsSeveralLogs(head)
     }
@@ -136,24 +140,58 @@ package final class InputNormalizer: @unchecked Sendable {
     return logs.first.map { first in logs.contains { $0 != first } } ?? false
   }
 
-  /// Returns a reader that strips collector wrappers, unless they name the pod or host that wrote each line.
-  private func reader(_ descriptor: OpenFile, _ reading: ReadOptions) -> FileReader {
-    let reader = FileReader(descriptor, limits: limits, reading: reading)
-    return reader.hasLabels ? FileReader(descriptor, limits: limits, isPlain: true) : reader
+  private func plainReader(_ descriptor: OpenFile) -> FileReader {
+    FileReader(descriptor, limits: limits, isPlain: true)
   }
 
-  /// Writes the normalised text to a temporary file.
-  private func writeNormalized(
-    _ reader: FileReader, _ forms: [TextEncoding], _ mending: inout LineNormalizer?,
-    in kept: TemporaryFile
-  ) throws(SystemError) {
+  /// Returns a reader that strips collector wrappers, unless they name the pod or host that wrote each line.
+  private func unwrappingReader(_ descriptor: OpenFile) -> FileReader {
+    let reader = FileReader(descriptor, limits: limits)
+    return reader.hasLabels ? plainReader(descriptor) : reader
+  }
+
+  /// Reads the next chunk, and records why the file ended if it is damaged.
+  private func read(_ path: Path, _ reader: FileReader, isLast: inout Bool) -> [UInt8] {
+    let (bytes, outcome) = reader.read(InputNormalizer.readSize)
+    isLast = outcome != .more
+    if let reason = outcome.errorKind(at: reader.offset) {
+      errors.append(InputError(path.text, reason))
+    }
+    return bytes
+  }
+
+  /// Passes the decoded chunks to `write`, and returns the changes to their line numbers.
+  private func convert(
+    _ path: Path, _ reader: FileReader, _ forms: [TextEncoding],
+    write: ([UInt8], _ isLast: Bool) throws(SystemError) -> Void
+  ) throws(SystemError) -> [LineMap] {
     let decoders = forms.map { TextDecoder($0) }
-    var isOver = false
-    while !isOver {
-      let (bytes, outcome) = reader.read(InputNormalizer.readSize)
-      isOver = outcome != .more
-      let text = decoders.reduce(bytes) { $1.decode($0[...], isLast: isOver) }
-      try kept.write(mending?.normalize(text, isLast: isOver) ?? text)
+    var isLast = false
+    while !isLast {
+      let bytes = read(path, reader, isLast: &isLast)
+      try write(decoders.reduce(bytes) { $1.decode($0[...], isLast: isLast) }, isLast)
+    }
+    return (reader.decoder?.lineMaps ?? []) + decoders.compactMap(\.lineMap)
+  }
+
+  /// The decoded start of a file.
+  private struct Sample {
+    /// The encodings, outermost first, such as UTF-16 and then CSV.
+    var forms: [TextEncoding] = []
+    var text: [UInt8]
+    let isWhole: Bool
+
+    private static let maxForms = 4
+
+    init(_ reader: FileReader, endsInUTF16: Bool = false) {
+      let (head, outcome) = reader.read(FileProbe.byteCount)
+      (text, isWhole) = (head, outcome != .more)
+      var next = endsInUTF16 ? .wide(isLittle: true) : TextEncoding(head[...])
+      while let form = next, !forms.contains(form), forms.count < Self.maxForms {
+        forms.append(form)
+        text = TextDecoder(form).decode(text[...], isLast: isWhole)
+        next = TextEncoding(text[...])
+      }
     }
   }
 }

@@ -29,6 +29,11 @@ package struct RecordRereader: Sendable {
     files[ref.source]?[Int(ref.file)]?.shown ?? formerNames[ref.source]?[ref.file]
   }
 
+  /// The number of a record's first line in the user's file.
+  package func line(_ ref: RecordRef) -> Int {
+    files[ref.source]?[Int(ref.file)]?.originalLine(ref.line) ?? Int(ref.line)
+  }
+
   /// The files of a source that still exist, by file number.
   package func numberedFiles(of source: SourceID) -> [Int: DiscoveredFile] { files[source] ?? [:] }
 

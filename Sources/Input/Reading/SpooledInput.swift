@@ -1,6 +1,4 @@
-import Glibc
-
-/// Spools standard input to a temporary file when a batch run must read it more than once.
+/// Spools standard input to a temporary file for a batch run.
 ///
 /// The file is listed, demultiplexed, read and quoted like any other. It is anonymous, so nothing remains however the
 /// run ends.
@@ -16,21 +14,22 @@ package final class SpooledInput: @unchecked Sendable {
   package struct SpoolOptions: Sendable {
     /// The descriptor that is read; it stays open.
     package var descriptor: Int32 = 0
+    /// The whole input, if it has already been read.
+    package var copy: TemporaryFile?
     /// Directories for the temporary file; the first writable one is used.
     ///
     /// Temporary files that may be large belong in `/var/tmp` (file-hierarchy(7)).
     package var directories = ["/var/tmp", "/tmp"]
     /// The maximum number of bytes to spool, 16 GiB by default.
     package var maxBytes: Int64 = 16 << 30
+    /// The length beyond which input that begins as a single plain log is read without spooling.
+    package var maxPlainBytes: Int64 = 64 << 20
     /// The disk space for each followed stream, beyond which its oldest lines are deleted.
     package var maxFollowedBytes: Int64 = 1 << 30
     /// Called with the total bytes spooled after each write.
     package var progress: @Sendable (Int64) -> Void = { _ in }
 
     package init() {}
-
-    /// Seeks to the start of the spooled input.
-    package func rewind() { lseek(descriptor, 0, SEEK_SET) }
   }
 
   /// The name of standard input in reports.
@@ -50,53 +49,53 @@ package final class SpooledInput: @unchecked Sendable {
   /// Creates the spool without reading any input.
   package init(_ place: SpoolOptions = SpoolOptions()) { self.options = place }
 
-  /// The path of the spool file, or nil if there is none; holding the path keeps the file alive.
-  var path: Path? { file.map { Path($0.path, temporaryFile: $0) } }
-
-  /// Spools the whole stream, uncompressed, if it must be read more than once, and returns whether it did.
+  /// Spools the stream, without gzip, and returns its path; holding the path keeps the file alive.
   ///
-  /// That applies to labelled lines, mixed logs, and input that needs unpacking or normalising. Short input is also
-  /// spooled if possible, to be read as a paste. Anything else must be read through `streamingReader`. Blocks while waiting for
-  /// input.
-  /// - Complexity: O(bytes) if the stream is spooled
-  func spoolIfNeeded(_ layouts: LayoutFile?, _ inputNormalizer: InputNormalizer?) -> Bool {
+  /// Returns nil for a single plain log that is very long or finds no space. It must be read through
+  /// `streamingReader`. Blocks while waiting for input.
+  /// - Complexity: O(bytes spooled)
+  func spool(_ layouts: LayoutFile?, _ normalizer: InputNormalizer?) -> Path? {
+    let name = Path(Self.displayName)
+    if let copy = options.copy { return Path(name, temporaryFile: copy) }
     let reader = FileReader(
       OpenFile(borrowing: options.descriptor),
-      reading: SourceTreeBuilder.readOptions(of: Path("-"), layouts))
+      reading: SourceTreeBuilder.readOptions(of: name, layouts))
     let head = reader.firstBytes
-    let isKept =
-      reader.hasLabels || inputNormalizer?.needsSpooling(head.bytes, isWhole: head.isWhole) == true
-    if head.isWhole, !head.bytes.isEmpty { file = try? TemporaryFile(in: options.directories) }
-    guard isKept || file != nil, makeFile() else {
+    let isNeeded =
+      reader.hasLabels || normalizer?.needsSpooling(head.bytes, isWhole: head.isWhole) == true
+    guard !head.bytes.isEmpty, makeFile(), let file else {
+      if !isNeeded { errors = [] }
       streamingReader = reader
-      return false
+      return nil
     }
     var outcome = FileReader.ReadStatus.more
     while outcome == .more {
-      let next = reader.readWrapped(SpooledInput.readSize)
-      guard append(next.bytes) else { return true }
+      let (next, stored) = (reader.readWrapped(Self.readSize), spooledBytes)
+      guard isNeeded || stored < options.maxPlainBytes, append(next.bytes) else {
+        if isNeeded { break }
+        reader.unread(file, count: stored, followedBy: next.bytes)
+        (streamingReader, errors, self.file) = (reader, [], nil)
+        return nil
+      }
       outcome = next.outcome
     }
     if let reason = outcome.errorKind(at: spooledBytes) { stop(reason) }
-    return true
+    return Path(name, temporaryFile: file)
   }
 
-  /// Spools all input and returns options whose descriptor reads the copy from its start.
+  /// Spools all input, and returns the `copy` with which it can be read any number of times.
   /// - Throws: The first error that prevented a complete copy.
   /// - Complexity: O(bytes)
-  package static func spoolAll(_ place: SpoolOptions) throws(InputError) -> SpoolOptions {
-    let input = SpooledInput(place)
-    input.copyAll()
+  package static func spoolAll(_ options: SpoolOptions) throws(InputError) -> TemporaryFile? {
+    let input = SpooledInput(options)
+    let copy = options.copy ?? input.copyAll()
     if let problem = input.errors.first { throw problem }
-    var kept = place
-    // Duplicate the descriptor so that it outlives `input`.
-    kept.descriptor = dup(input.file?.number ?? -1)
-    kept.rewind()
-    return kept
+    return copy
   }
 
-  private func copyAll() {
-    guard makeFile() else { return }
+  /// Spools the bytes as they are, as far as they fit.
+  func copyAll() -> TemporaryFile? {
+    guard makeFile() else { return nil }
     do throws(SystemError) {
       var bytes: [UInt8]
       repeat {
@@ -105,13 +104,13 @@ package final class SpooledInput: @unchecked Sendable {
     } catch {
       stop(.readFailed(errno: error.number, offset: spooledBytes))
     }
+    return file
   }
 
   // MARK: the file
 
-  /// Creates the spool file if needed; on failure, records an error and returns false.
+  /// Creates the spool file; on failure, records an error and returns false.
   private func makeFile() -> Bool {
-    if file != nil { return true }
     do throws(SystemError) {
       file = try TemporaryFile(in: options.directories)
       return true

@@ -67,6 +67,7 @@ package struct StreamReader: ~Copyable, @unchecked Sendable {
     let offset = reader.offset
     let fillers = reader.fillers
     let (count, outcome) = unsafe reader.read(into: buffer)
+    file.lineNumbers.update(from: reader)
     let endsFile = outcome != .more
     let chunk = FileChunk(
       source: source, file: UInt16(truncatingIfNeeded: index), offset: offset, count: count,

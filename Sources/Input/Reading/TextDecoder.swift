@@ -18,6 +18,9 @@ final class TextDecoder {
     if case .folded(let width) = form { folded = WrappedRowJoiner(width: width) }
   }
 
+  /// The changes to the line numbers so far, or nil if the encoding keeps them.
+  var lineMap: LineMap? { entries?.lineMap ?? table?.lineMap }
+
   /// Decodes the next chunk; `isLast` marks the end of the input.
   /// - Complexity: O(`bytes.count`)
   func decode(_ bytes: ArraySlice<UInt8>, isLast: Bool) -> [UInt8] {

@@ -1,7 +1,7 @@
 import Primitives
 
 /// A text encoding or structure that must be converted to plain UTF-8 lines.
-enum TextEncoding: Equatable, Sendable {
+enum TextEncoding: Hashable, Sendable {
   /// UTF-16, either little-endian (as PowerShell's `>` writes it) or big-endian.
   case wide(isLittle: Bool)
   /// GBK or GB18030, the encoding of Chinese Windows.

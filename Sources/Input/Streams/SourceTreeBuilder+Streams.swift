@@ -31,6 +31,7 @@ extension SourceTreeBuilder {
         file.name = LogFileName(name)
         file.shown = (isMain ? source : directory.appending(name.lastComponent)).text + suffix
         file.isExplicit = isMain
+        reportIfNotFollowed(file)
         // Text before the first header, such as a login banner, is no reason to reject the stream.
         if isMain, parts.count == 1, !known.contains(file.groupKey) {
           _ = addExplicitFile(file, sourceName: source.text, key, whole)

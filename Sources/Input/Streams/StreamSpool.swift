@@ -91,7 +91,6 @@ extension StreamSpool.StoredPart {
     if segments.last?.size ?? .max >= limit ?? .max {
       try writeBuffer()
       let file = try TemporaryFile(in: directories)
-      SystemCalls.allowOpenFiles(4 * Int(file.number))
       createdCount += 1
       segments.append(StreamSpool.Segment(file: file, number: createdCount))
     }

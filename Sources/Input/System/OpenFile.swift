@@ -162,19 +162,16 @@ package struct FileStatus: Hashable, Sendable {
 /// run ends.
 package final class TemporaryFile: Sendable {
   package let number: Int32
-  /// The archive and member name that the content came from, if any.
-  let member: (archive: Path, name: String)?
 
   /// Creates the file in the first writable directory.
   /// - Throws: the error of the last directory.
-  package init(in directories: [String], member: (archive: Path, name: String)? = nil)
-    throws(SystemError)
-  {
+  package init(in directories: [String]) throws(SystemError) {
     var failure = SystemError(ENOENT)
     for directory in directories {
       do throws(SystemError) {
         number = try SystemCalls.createAnonymousFile(in: Path(directory))
-        self.member = member
+        // Each file is opened again to read it and to quote it.
+        SystemCalls.allowOpenFiles(4 * Int(number))
         return
       } catch {
         failure = error
@@ -216,7 +213,7 @@ package final class TemporaryFile: Sendable {
 /// A configuration file, read whole.
 package enum SmallFile {
   /// The maximum number of bytes read; the rest of the file is ignored.
-  static let maxBytes = 1024 * 1024
+  package static let maxBytes = 1024 * 1024
 
   /// The bytes of a file, nil when it cannot be read.
   /// - Complexity: O(length)

@@ -25,8 +25,7 @@ package struct Path: Hashable, Comparable, Sendable {
   /// The path decoded lossily as UTF-8, for display.
   package var text: String { String(decoding: bytes, as: UTF8.self) }
 
-  /// The path as shown in messages, or "-" for spooled standard input.
-  var displayName: String { temporaryFile?.path == self ? SpooledInput.displayName : text }
+  var components: [Path] { bytes.split(separator: UInt8(ascii: "/")).map { Path(Array($0)) } }
 
   /// The part after the last slash; "." and ".." are not resolved.
   package var lastComponent: Path {

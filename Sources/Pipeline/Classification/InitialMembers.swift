@@ -87,8 +87,9 @@ struct InitialMembers {
 
   /// Reads the first line of `cluster.conf`, such as `#2027-01-01T17:40:37.505962738` (`MemberUtil.syncToFile`).
   private static func time(of files: [Path]) -> Int64? {
-    guard let file = files.first(where: { $0.lastComponent.text == "cluster.conf" }),
-      let bytes = SmallFile.bytes(of: file), bytes.starts(with: "#2".utf8)
+    guard let file = files.first,
+      let bytes = try? TextFileReader.bytes(of: file, SmallFile.maxBytes),
+      bytes.starts(with: "#2".utf8)
     else { return nil }
     let line = String(decoding: bytes.prefix { $0 != UInt8(ascii: "\n") }, as: UTF8.self)
     let numbers = line.split { !$0.isNumber }.prefix(6).compactMap { Int($0) }

@@ -180,4 +180,5 @@ struct CachingEvidenceLoader: EvidenceLoader {
   }
 
   func file(_ ref: RecordRef) -> String { readBack.file(ref) }
+  func line(_ ref: RecordRef) -> Int { readBack.line(ref) }
 }

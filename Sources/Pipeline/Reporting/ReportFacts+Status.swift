@@ -73,8 +73,9 @@ extension ReportFacts {
       let file = source.numberedFiles[Int(damage.ref.file)] ?? source.files.last
       let zone = Int64(analyzer.timeline.zones(of: run.node).last?.minutes ?? 0) * 60_000
       let skew = Int64(analyzer.timeline.latestClock(of: run.node)?.applied ?? 0)
+      let line = file?.originalLine(damage.ref.line) ?? Int(damage.ref.line)
       return ClusterStatus.DamagedLog(
-        place: "\(file?.shown ?? SpooledInput.displayName):\(damage.ref.line)",
+        place: "\(file?.shown ?? SpooledInput.displayName):\(line)",
         application: run.kind == .client ? name(of: run.node) : nil,
         until: damage.until.map { $0 - zone - skew })
     }

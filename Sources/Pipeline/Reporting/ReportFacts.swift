@@ -328,6 +328,7 @@ struct ReportFacts {
     var made = all.map { error in
       var problem = Report.InputProblem(InputText(error.source), error.words)
       if case .wholeNode = error.kind { problem.isUnreadNode = true }
+      problem.isUnsupportedFormat = error.isUnsupportedFormat
       if case .lostTail = error.kind { problem.isPastLoss = true }
       return problem
     }

@@ -102,7 +102,7 @@ package final class EventLog {
     row.log = event.log.name
     let places = files[Int(event.evidence.source.rawValue)]
     row.file = InputText(places[Int(event.evidence.file)].shown)
-    row.line = Int(event.evidence.line)
+    row.line = places[Int(event.evidence.file)].originalLine(event.evidence.line)
     row.offset = event.evidence.offset
     row.length = Int(event.evidence.length)
     row.pattern = pattern.map { plan.patterns[$0].id }

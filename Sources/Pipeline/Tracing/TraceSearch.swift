@@ -54,7 +54,8 @@ struct TraceSearch {
             guard window.contains(Instant(at), local: record.timestamp) else { continue }
             row.at = at
           }
-          row.evidence = "\(stream.files[Int(record.ref.file)].shown):\(record.ref.line)"
+          let file = stream.files[Int(record.ref.file)]
+          row.evidence = "\(file.shown):\(file.originalLine(record.ref.line))"
           if let place = row.evidence, listedLocations.contains(place) { continue }
           let bytes = unsafe buffer[Int(record.bytes.start)..<Int(record.bytes.end)]
           let kind = TraceSearch.kind(row.setText(unsafe Array(bytes)))
@@ -117,7 +118,7 @@ extension Report.TraceRow {
     node = InputText(nodeNames[Int(line.node.rawValue)])
     log = InputText(line.log.name)
     setText(record ?? [])
-    evidence = "\(texts.file(line.ref)):\(line.ref.line)"
+    evidence = "\(texts.file(line.ref)):\(texts.line(line.ref))"
   }
 
   /// Returns a row that says how many rows were omitted.

@@ -50,7 +50,7 @@ extension Report {
       let (ref, node) = (rows[place].ref, Int(rows[place].node.rawValue))
       return Evidence(
         id: Evidence.id(place + 1), node: node < nodeNames.count ? nodeNames[node] : "",
-        file: InputText(texts?.file(ref) ?? ""), line: Int(ref.line), offset: ref.offset,
+        file: InputText(texts?.file(ref) ?? ""), line: texts?.line(ref) ?? 0, offset: ref.offset,
         length: Int64(ref.length), at: rows[place].at?.milliseconds)
     }
 
@@ -136,4 +136,6 @@ package protocol EvidenceLoader: Sendable {
   func texts(_ refs: [RecordRef]) -> [[UInt8]?]
   /// The name that reports use for the file containing a record.
   func file(_ ref: RecordRef) -> String
+  /// The number of a record's first line in that file.
+  func line(_ ref: RecordRef) -> Int
 }

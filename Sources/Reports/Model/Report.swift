@@ -240,6 +240,8 @@ package struct Report: Sendable {
     package var message = Message()
     /// Whether the input was read, but nothing was concluded from it; not part of the JSON report.
     package var isRejection = false
+    /// Whether this run cannot read the format of the input; not part of the JSON report.
+    package var isUnsupportedFormat = false
     /// True if some lines were lost and the log is read on; not part of the JSON report.
     package var isPastLoss = false
     /// Whether `unreadNodes` has this problem too; not part of the JSON report.

@@ -9,19 +9,22 @@ struct FleetReader {
   let descriptor: Int32
   /// Makes a path absolute.
   let whole: (String) -> String
+  /// Lists the files of an archive.
+  let unpack: (Path) -> SourceDiscovery?
   /// Analyses the logs at the given paths.
   let analyze: ([String]) -> Report?
 
-  /// Reads a report file, `-` (stdin) or a directory of reports.
+  /// Reads a report file, `-` (stdin) or a directory or archive of reports.
   ///
-  /// If a directory has no reports, its logs are analysed.
+  /// If that has no reports, its logs are analysed.
   /// - Complexity: O(bytes), with memory bounded by the largest report
   mutating func read(_ path: String) {
     if path == "-" { return readStream() }
     let path = Path(path)
-    guard FleetReader.kind(of: path) == .directory else { return read(path, isNamed: true) }
+    let isDirectory = FleetReader.kind(of: path) == .directory
+    guard isDirectory || path.archive != nil else { return read(path, isNamed: true) }
     let count = fleet.clusters.count + fleet.unread.count
-    readDirectory(path, depth: 0)
+    if isDirectory { readDirectory(path, depth: 0) } else { readArchive(path) }
     guard fleet.clusters.count + fleet.unread.count == count else { return }
     guard var first = analyze([path.text]), !first.nodes.isEmpty else {
       return fleet.add(unread: InputText(path.text), because: Message(RunWords.noReports))
@@ -32,7 +35,8 @@ struct FleetReader {
       if !clusters.isEmpty { first = analyze(paths) ?? Report() }
       let name = paths.count == 1 ? first.commonDirectoryName : Path(paths[0]).lastComponent.text
       fleet.add(
-        first, name: InputText(name ?? paths[0]), source: InputText(paths.joined(separator: " ")))
+        first, name: InputText(PackedFormat.stem(of: name ?? paths[0])),
+        source: InputText(paths.joined(separator: " ")))
     }
   }
 
@@ -53,6 +57,18 @@ struct FleetReader {
         if isReport { read(path, isNamed: false) }
       default: continue
       }
+    }
+  }
+
+  private mutating func readArchive(_ archive: Path) {
+    guard let found = unpack(archive) else { return }
+    let count = fleet.clusters.count
+    for file in found.skipped.map(\.file) where file.path.text.hasSuffix(".json") {
+      read(file.path, isNamed: false)
+    }
+    // Without reports, the analysis of the logs names the damage.
+    for error in found.errors where error.hidesContent && fleet.clusters.count > count {
+      fleet.add(unread: InputText(error.source), because: Message(error.words))
     }
   }
 

@@ -94,13 +94,10 @@ enum FleetCommand {
     _ options: Options, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
   ) -> ExitStatus {
     var reading = FleetReader(
-      descriptor: options.inputDescriptor, whole: processEnvironment.absolutePath
-    ) {
-      paths in
-      var options = options
-      options.sources = paths.map { Options.Source(node: nil, location: $0, typed: $0) }
-      return try? engine.analyze(options, processEnvironment)
-    }
+      descriptor: processEnvironment.spoolLocation.descriptor,
+      whole: processEnvironment.absolutePath,
+      unpack: { try? engine.files(options.reading([$0.text]), processEnvironment) },
+      analyze: { try? engine.analyze(options.reading($0), processEnvironment) })
     for path in options.reports { reading.read(path) }
     var fleet = reading.fleet
     fleet.finish()

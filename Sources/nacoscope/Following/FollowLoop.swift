@@ -50,6 +50,7 @@ struct FollowLoop: ~Copyable {
   private var announcedWaitMs: Int64?
   /// The number of reads of the registry at the last check, the hash of their result, and whether any had an answer.
   private var answers = (readCount: 0, fingerprint: 0, hasAny: false)
+  private var hasCheckedNodeNames = false
   private(set) var isOver = false
 
   private static let position = "told-position/1"
@@ -89,7 +90,7 @@ struct FollowLoop: ~Copyable {
     live = LiveSession(
       plan, patterns, options, session.processEnvironment, mark: position,
       differences: sections[RegistryMonitor.stateSection])
-    IneffectiveOptionWarnings.warn(options, nodes: live.run.nodeNames, session.processEnvironment)
+    if plan.streams.all.isEmpty { checkNodeNames() }
     let isService = options.runsAsService(session.processEnvironment)
     if session.processEnvironment.errIsTerminal || isService, options.verbosity != .quiet {
       let count = live.run.nodeCount
@@ -102,6 +103,13 @@ struct FollowLoop: ~Copyable {
       session.processEnvironment.printMessage(
         isService ? activity : RunWords.stoppable(activity: activity))
     }
+  }
+
+  /// Warns once of options that name no node; the nodes of a stream are known only after its backlog.
+  private mutating func checkNodeNames() {
+    guard !hasCheckedNodeNames else { return }
+    hasCheckedNodeNames = true
+    IneffectiveOptionWarnings.warn(options, nodes: live.run.nodeNames, session.processEnvironment)
   }
 
   /// Replaces the list of known issues to suppress.
@@ -212,6 +220,7 @@ struct FollowLoop: ~Copyable {
     isDirty = now - live.lastGrowth < LiveSession.idleMs
     reported = present.hash
     reportedEventCount = analyzedEventCount
+    if live.run.nodeCount > 0 { checkNodeNames() }
     warnOfRejectedInput(in: whole)
     connectionReporter.recordOutages(in: whole)
     adoptPast(beside: report)
@@ -239,7 +248,7 @@ struct FollowLoop: ~Copyable {
   private mutating func warnOfRejectedInput(in report: Report) {
     for problem in report.inputProblems
     where
-      (problem.isRejection || problem.isFullTable || problem.isDoubt
+      (problem.isRejection || problem.isFullTable || problem.isDoubt || problem.isUnsupportedFormat
       || RemoteSource.isAddress(problem.source.unredacted))
       && rejectedInputs.insert(problem.source).inserted
     {
@@ -310,6 +319,7 @@ struct FollowLoop: ~Copyable {
     }
     let reached = live.run.reached
     let (whole, report) = known.partition(live.finish())
+    checkNodeNames()
     adoptPast(beside: report)
     let moment = moment(of: report, reached: reached, isLast: true)
     if !(isStopped && state != nil) {

@@ -60,7 +60,8 @@ struct Options {
   var forces = false
   /// Replaces addresses by pseudonyms; nil to show them.
   var mask: AddressMask?
-  var inputDescriptor: Int32 = 0
+  /// Standard input, if it has already been read.
+  var inputCopy: TemporaryFile?
   var redacts = true
   var since: TimeArgument?
   var until: TimeArgument?

@@ -45,11 +45,10 @@ struct StatusOptions: Sendable {
       throw UsageError(StatusWords.relativeUntil)
     }
     guard timeoutMs != nil else { return }
-    let packed = [".zip", ".7z", ".tar", ".tgz", ".gz", ".bz2", ".xz", ".zst", ".lz4"]
     for location in sources.map(\.location) {
       let kind = (try? SystemCalls.status(of: Path(location)).kind) ?? .regular
       if kind == .directory || kind == .fifo { continue }
-      if kind != .regular || packed.contains(where: location.hasSuffix) {
+      if kind != .regular || PackedFormat.stem(of: location) != location {
         throw UsageError(StatusWords.notFollowed(source: location))
       }
     }

@@ -1,6 +1,7 @@
 import Primitives
 import Analysis
 import Arguments
+import Input
 import Pipeline
 import Reports
 
@@ -56,7 +57,10 @@ struct WatchLoop {
 
   mutating func run() {
     if processEnvironment.errIsTerminal { HeldMessages.hold() }
-    IneffectiveOptionWarnings.warn(options, nodes: live.run.nodeNames, processEnvironment)
+    // The nodes of a stream are not known yet.
+    if live.run.plan.streams.all.isEmpty {
+      IneffectiveOptionWarnings.warn(options, nodes: live.run.nodeNames, processEnvironment)
+    }
     var nextDraw = Int64.min
     while processEnvironment.signal() == 0, !terminal.shouldQuit() {
       let now = MonotonicClock.milliseconds

@@ -8,11 +8,14 @@ import Primitives
 ///
 /// Source: RFC 4180; spreadsheets also separate cells with semicolons or tabs.
 struct CSVDecoder {
-  struct Dialect: Equatable, Sendable {
+  struct Dialect: Hashable, Sendable {
     var separator: UInt8
     var hasNames: Bool
   }
 
+  private(set) var lineMap = LineMap()
+  /// The number of the current line, and of the first line of its row.
+  private var (line, rowLine) = (1, 1)
   private let form: Dialect
   private var names: [[UInt8]]?
   private var cells: [[UInt8]] = [[]]
@@ -23,11 +26,17 @@ struct CSVDecoder {
   init(_ form: Dialect) { self.form = form }
 
   /// Matches a header row with a message column, and captures the separator.
-  private static let header = LineExpression(
-    known:
-      #"(?:\xEF\xBB\xBF)?(?=(?:.*[,;\t])?"?"#
-      + #"(?i:(?:_source\.)?(?:@?message|msg|log|line|content|__content__|_raw|body))"?(?:[,;\t]|\r?$))"#
-      + #""?[A-Za-z_@][\w@.: -]*"?(?:([,;\t])"?[A-Za-z_@][\w@.: -]*"?)*\r?$"#)
+  ///
+  /// Alone on its line, a Chinese title is more likely the caption of a paste.
+  private static let header: LineExpression = {
+    let chinese = JSONLogLine.chineseColumns["message", default: []].joined(separator: "|")
+    let english = #"(?i:(?:_source\.)?(?:@?message|msg|log|line|content|__content__|_raw|body))"#
+    let title = #""?[A-Za-z_@\x80-\xFF][\w@.: \x80-\xFF-]*+"?"#
+    return LineExpression(
+      known: #"(?:\xEF\xBB\xBF)?+(?!(?:\#(chinese))\r?$)"#
+        + #"(?=(?:.*[,;\t])?"?(?:\#(english)|\#(chinese))"?(?:[,;\t]|\r?$))"#
+        + #"\#(title)(?:([,;\t])\#(title))*\r?$"#)
+  }()
   /// Matches a quoted log line, or an access log line with doubled quotes.
   private static let quoted = LineExpression(
     known: #"(?:\xEF\xBB\xBF)?(?:"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}[ |](?:[^"]|"")*+"\r?$"#
@@ -65,6 +74,7 @@ struct CSVDecoder {
   }
 
   private mutating func consume(_ byte: UInt8, _ out: inout [UInt8]) {
+    if byte == 0x0A { line += 1 }
     switch byte {
     case 0x0D: break
     case 0x0A where !isQuoted: endRow(&out)
@@ -74,7 +84,8 @@ struct CSVDecoder {
   }
 
   private mutating func endRow(_ out: inout [UInt8]) {
-    defer { cells = [[]] }
+    defer { (cells, rowLine) = ([[]], line) }
+    if form.hasNames { lineMap.append(source: rowLine) }
     if !form.hasNames || cells == [[]] {
       out += cells[0]
     } else if let names {

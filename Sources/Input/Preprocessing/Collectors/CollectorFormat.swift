@@ -63,8 +63,8 @@ package enum CollectorFormat: Int, Sendable, CaseIterable {
 
   /// Returns the line without this wrapper, or nil if the wrapper does not match.
   /// - Complexity: O(`line.count`)
-  package func text(of line: [UInt8]) -> [UInt8]? {
-    var stage = DecodingStage(self)
+  package func text(of line: [UInt8], around layout: LineFormat? = nil) -> [UInt8]? {
+    var stage = DecodingStage(self, around: layout)
     var text: [UInt8] = []
     stage.decode(line[...], into: &text)
     stage.finish(into: &text)
@@ -221,14 +221,29 @@ package enum CollectorFormat: Int, Sendable, CaseIterable {
   ///
   /// Returns nil if more bytes are needed and `isWhole` is false. The first conclusive line decides, so the result does
   /// not depend on how much of the file is available.
-  static func layers(of bytes: [UInt8], isWhole: Bool) -> [CollectorFormat]? {
+  static func layers(of bytes: [UInt8], isWhole: Bool, around layout: LineFormat? = nil)
+    -> [CollectorFormat]?
+  {
     LeadingLineClassifier.classify(bytes[...], isWhole: isWhole, else: []) { line in
       switch detect(line) {
-      case .plain: []
+      case .plain: layout.flatMap { layers(around: line, in: $0) } ?? []
       case .wrapped(let outer): layers(around: line, outer)
-      case .unclear: nil
+      case .unclear: layout.flatMap { layers(around: line, in: $0) }
       }
     }
+  }
+
+  /// Detects a wrapper that only the custom layout of the text inside it reveals.
+  private static func layers(around line: ArraySlice<UInt8>, in layout: LineFormat)
+    -> [CollectorFormat]?
+  {
+    // A layout that begins with a thread also fits a line with a prefix, but a thread may look like that of stern.
+    let kinds: [CollectorFormat] =
+      [.logstash, .timestamp, .compose, .pdsh]
+      + (layout.fits(line) ? [] : [.desktop, .stern, .sternOfAll])
+    return kinds.first {
+      $0.text(of: Array(line), around: layout).map { layout.fits($0[...]) } == true
+    }.map { [$0] }
   }
 
   /// Returns all wrappers around `line`, starting with `outer`.

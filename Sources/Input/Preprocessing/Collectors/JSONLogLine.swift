@@ -72,6 +72,14 @@ package struct JSONLogLine: Sendable {
     "@logStream": .logStream, "logStreamName": .logStream,
   ]
 
+  /// The Chinese titles of CSV columns, by the field that they stand for.
+  static let chineseColumns = [
+    "time": ["时间", "时间戳", "日志时间", "采集时间", "日期"],
+    "host": ["主机", "主机名", "主机名称", "主机ip", "节点", "节点名称", "服务器", "机器"],
+    "level": ["级别", "日志级别"],
+    "message": ["消息", "消息内容", "内容", "日志", "日志内容", "原始日志", "信息"],
+  ]
+
   /// Maps CSV column titles to the known JSON field names, ignoring case.
   static func memberNames(ofColumns titles: [String]) -> [String] {
     let names = titles.map { String($0.lowercased().trimmingPrefix("_source.")) }
@@ -79,6 +87,7 @@ package struct JSONLogLine: Sendable {
     let isGraylog = names.starts(with: ["timestamp", "source"]) && !names.contains("host")
     return names.map { name in
       if isGraylog, name == "source" { return "host" }
+      if let column = chineseColumns.first(where: { $0.value.contains(name) }) { return column.key }
       return roles[name] != nil ? name : roles.keys.first { $0.lowercased() == name } ?? name
     }
   }

@@ -18,8 +18,11 @@ import Primitives
 ///
 /// Source: systemd's "Journal Export Format" and journalctl(1).
 package struct JournaldDecoder: Sendable {
-  package enum JournalFormat: Equatable, Sendable { case export, verbose, pretty }
+  package enum JournalFormat: Hashable, Sendable { case export, verbose, pretty }
 
+  private(set) var lineMap = LineMap()
+  /// The number of the current line, and of the line with the latest message.
+  private var (lineNumber, messageLine) = (1, 1)
   private let form: JournalFormat
   /// The buffered bytes of an incomplete line or value.
   private var pending: [UInt8] = []
@@ -46,11 +49,11 @@ package struct JournaldDecoder: Sendable {
 
   private static let beginnings: [(form: JournalFormat, begins: LineExpression)] = [
     (.export, LineExpression(known: "__CURSOR=")),
-    (.pretty, LineExpression(known: #"\n*+\{\n++\t"__"#)),
+    (.pretty, LineExpression(known: #"\n*+\{\r?\n++\t"__"#)),
     (
       .verbose,
       LineExpression(
-        known: #"\n*+[A-Z][a-z]{2} \d{4}-\d\d-\d\d \d\d:\d\d:\d\d[^\n]*\]\n++    [^\n]*="#)
+        known: #"\n*+[A-Z][a-z]{2} \d{4}-\d\d-\d\d \d\d:\d\d:\d\d[^\n]*\]\r?\n++    [^\n]*="#)
     ),
   ]
 
@@ -63,9 +66,14 @@ package struct JournaldDecoder: Sendable {
     while at < pending.count,
       let end = pending[at...].firstIndex(of: 0x0A) ?? (isLast ? pending.count : nil)
     {
-      guard let next = parseLine(pending[at..<end], next: end + 1, isLast: isLast, &out) else {
+      let line = pending[at..<end]
+      guard
+        let next = parseLine(
+          line.last == 0x0D ? line.dropLast() : line, next: end + 1, isLast: isLast, &out)
+      else {
         break
       }
+      lineNumber += pending[end..<min(next, pending.count)].count { $0 == 0x0A }
       at = next
     }
     pending.removeFirst(min(at, pending.count))
@@ -91,6 +99,7 @@ package struct JournaldDecoder: Sendable {
       }
     case .pretty:
       document += line
+      if line.starts(with: "\t\"MESSAGE\"".utf8) { messageLine = lineNumber }
       if line.first == UInt8(ascii: "}") { endEntry(&out) }
     }
     return behind
@@ -121,12 +130,14 @@ package struct JournaldDecoder: Sendable {
 
   private mutating func recordField(_ name: ArraySlice<UInt8>, _ value: ArraySlice<UInt8>) {
     isMessage = name.elementsEqual("MESSAGE".utf8)
+    if isMessage { messageLine = lineNumber }
     guard JournaldDecoder.kept.contains(String(decoding: name, as: UTF8.self)) else { return }
     fields.append((Array(name), Array(value)))
   }
 
   /// Writes the entry as one line of JSON.
   private mutating func endEntry(_ out: inout [UInt8]) {
+    if !document.isEmpty || !fields.isEmpty { lineMap.append(source: messageLine) }
     if !document.isEmpty {
       out += document + [0x0A]
       document = []

@@ -65,6 +65,12 @@ package struct LineFormat: Hashable, Sendable {
   /// Whether the message is the last column, so a line can be converted before its end arrives.
   package var endsWithMessage: Bool { target != .access && trail == nil }
 
+  /// Whether the first line of `text` has this layout.
+  func fits(_ text: ArraySlice<UInt8>) -> Bool {
+    var rewritten: [UInt8] = []
+    return rewrite(text.prefix { $0 != 0x0A }, into: &rewritten)
+  }
+
   /// Appends `line` in the Nacos layout, or returns false and appends nothing if it does not match.
   ///
   /// One line gives one line. A carriage return at its end stays.

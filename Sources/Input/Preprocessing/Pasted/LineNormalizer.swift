@@ -23,6 +23,8 @@ package struct LineNormalizer: ~Copyable {
   /// The number of input lines consumed.
   private var consumed = 0
   private var written = 0
+  /// The line numbers, which change only where one line of JSON holds several of a log.
+  private(set) var lineMap = LineMap()
   /// The buffered start of an incomplete line.
   private var pending: [UInt8] = []
   /// The original text of lines still being processed, by line number.
@@ -254,6 +256,8 @@ package struct LineNormalizer: ~Copyable {
   private mutating func write(_ text: [UInt8], _ number: Int, _ out: inout [UInt8]) {
     let blanks = max(0, number - 1 - written)
     out += repeatElement(0x0A, count: blanks)
+    for blank in number - blanks..<number { lineMap.append(source: blank) }
+    let start = out.count
     if label == [], LogLineKind.hasTimestamp(text[...]) { label = nil }
     captioned.observe(line: text)
     if let firstNode, label?.isEmpty != false, !text.isEmpty {
@@ -263,6 +267,7 @@ package struct LineNormalizer: ~Copyable {
       out += text.isEmpty ? text : (label ?? []) + text
     }
     out.append(0x0A)
+    lineMap.append(out[start...], source: number)
     written += blanks + 1 + text.count { $0 == 0x0A }
   }
 }

@@ -85,6 +85,7 @@ extension SourceTreeBuilder {
     own.readOptions.lines = .of(label)
     guard let peek = probe(own, label) else { return }
     own.probe = peek
+    own.lineNumbers = LineNumbers(ofCopies: file.lineNumbers.ofCopies)
     guard peek.content == .server || peek.content == .client || known.contains(own.groupKey) else {
       tree.skipped.append(SkippedFile(node: node, file: own, reason: .noLog))
       return

@@ -55,7 +55,7 @@ extension SourceTreeBuilder {
     for nodes in alike.values where nodes.count > 1 {
       let depth = nodes.map(\.path.count).min() ?? 0
       for level in 1..<max(depth, 1) {
-        let found = nodes.map { $0.path[level].lastComponent.text }
+        let found = nodes.map { PackedFormat.stem(of: $0.path[level].lastComponent.text) }
         guard Set(found).count == nodes.count, !found.contains("") else { continue }
         for (node, name) in zip(nodes, found) { names[node.key] = name }
         break
@@ -65,7 +65,7 @@ extension SourceTreeBuilder {
   }
 
   /// A directory and those above it, the nearest first.
-  private static func ancestors(_ path: Path) -> [Path] {
+  static func ancestors(_ path: Path) -> [Path] {
     var all = [path]
     while let last = all.last, last.parent != last, last.bytes.contains(UInt8(ascii: "/")) {
       all.append(last.parent)
@@ -146,7 +146,7 @@ extension SourceTreeBuilder {
     case .empty: return isKnown || isNamedLog || explicit.contains(file.path)
     case .text: return isKnown
     case .binary, .noText, .report: return false
-    case .otherCompression, .otherEncoding:
+    case .packed, .otherEncoding:
       if isNamedLog, let reason = file.probe.content.errorKind {
         tree.errors.append(InputError(file.path.text, reason))
       }

@@ -33,7 +33,7 @@ struct SourceTreeBuilder: Sendable {
   /// The user's UTC offsets by node name; "" applies to all nodes.
   let zones: [String: Int16]
   /// The spooled standard input, or nil if it is streamed.
-  let input: SpooledInput?
+  let input: Path?
   /// Standard input and the pipes of a live run.
   var streams = FollowedStreams()
   /// Unpacks archives and normalises other input; nil in live mode.
@@ -46,25 +46,28 @@ struct SourceTreeBuilder: Sendable {
   /// Whether this is the final build, in which deferred probes must run.
   var isLast = false
   /// Whether only one source was given.
-  private var isAlone = false
+  private(set) var isAlone = false
   /// Whether reading outside the current source is forbidden.
   private(set) var isConfined = false
   /// Whether the current source was fetched from a remote machine, which may host several nodes.
   private(set) var isFetched = false
   /// The UTC offset chosen for each node's epoch timestamps.
   var epochZones: [NodeKey: Int16] = [:]
-  private var seen: [FileIdentity: (status: FileStatus, peek: FileProbe)] = [:]
+  /// The cached probes; a live run adds whether a file that it cannot read may hold logs.
+  var seen: [FileIdentity: (status: FileStatus, peek: FileProbe, holdsLogs: Bool?)] = [:]
   /// Cached comparisons of file pairs from different nodes: which file is the copy, if any, and their sizes then.
   var compared: [Set<FileIdentity>: (copy: FileIdentity?, sizes: [FileIdentity: Int64])] = [:]
   var drafts: [NodeKey: CollectedNodeFiles] = [:]
   /// Archives that are taken as directories.
   var archives: Set<Path> = []
+  /// Every `cluster.conf` in them, also outside the path that the user named.
+  var archivedConfFiles: [Path] = []
   var known: Set<SourceTree.FileGroup.Key> = []
   var tree = SourceTree()
 
   /// Creates a builder with optional custom line layouts and UTC offsets by node.
   init(
-    _ layouts: LayoutFile? = nil, zones: [String: Int16] = [:], input: SpooledInput? = nil,
+    _ layouts: LayoutFile? = nil, zones: [String: Int16] = [:], input: Path? = nil,
     normalizer inputNormalizer: InputNormalizer? = nil
   ) {
     self.input = input
@@ -102,7 +105,7 @@ struct SourceTreeBuilder: Sendable {
     let inputs = Set(others.filter { $0.path == "-" })
     if let argument = inputs.min(by: { name($0) < name($1) }) {
       if let input {
-        addStandardInput(input, argument)
+        add(input, argument.node)
       } else {
         tree.readsStandardInput = name(argument)
       }
@@ -142,60 +145,20 @@ struct SourceTreeBuilder: Sendable {
     argument.node ?? DiscoveredNode.nameless
   }
 
-  /// Adds the spooled standard input as an ordinary file.
-  private mutating func addStandardInput(_ input: SpooledInput, _ argument: SourceArgument) {
-    guard let path = input.path, let status = try? SystemCalls.status(of: path),
-      let whole = file(path, status, named: Path("-")),
-      var file = extractingTranscript(whole, node: argument.node, isExplicit: true)
-    else { return }
-    if isArchive(file.probe) {
-      addArchive(path, named: Path(SpooledInput.displayName), argument.node)
-      return
-    }
-    normalizeExplicit(&file)
-    file.shown = SpooledInput.displayName
-    file.name = LogFileName(Path("stdin"))
-    file.readOptions = readOptions(of: Path("-"), file.probe)
-    _ = addExplicitFile(
-      file, sourceName: SpooledInput.displayName,
-      argument.node.map(NodeKey.named) ?? .root(Path("-")),
-      CollectedNodeFiles(
-        name: argument.node ?? file.captionedNode ?? name(argument), isNamed: argument.node != nil))
-  }
-
-  /// Normalises a file that the user named or pasted, and marks the result as such.
-  private mutating func normalizeExplicit(_ file: inout DiscoveredFile) {
-    file.isExplicit = true
-    normalize(&file, isWanted: true)
-    file.isExplicit = true
-  }
-
   // MARK: arguments
 
   private mutating func addSource(_ argument: SourceArgument) {
     if let mirror = argument.mirror { return addMirror(mirror, of: name(argument)) }
     if argument.copy != nil || argument.failure != nil { return addFetched(argument) }
     isConfined = argument.isConfined
-    let path = Path(argument.path).normalized
-    do throws(SystemError) {
-      let status = try SystemCalls.status(of: path)
-      switch status.kind {
-      case .directory: addDirectory(path, argument.node)
-      case .regular: addFile(path, status, argument.node)
-      case .fifo, .socket, .device, .link, .other:
-        if status.kind == .fifo, let kept = normalizer?.spool(pipe: path),
-          let own = try? SystemCalls.status(of: kept)
-        {
-          addFile(kept, own, argument.node)
-        } else {
-          tree.errors.append(InputError(path.text, .special(status.kind)))
-        }
-      }
-    } catch {
-      let isLink = (try? SystemCalls.status(of: path, followLinks: false)) != nil
-      tree.errors.append(
-        error.number == 2 && isLink
-          ? InputError(path.text, .brokenLink) : InputError(opening: path, error))
+    add(argument.spooled ?? Path(argument.path).normalized, argument.node)
+  }
+
+  private mutating func add(_ path: Path, _ node: String?) {
+    switch open(path) {
+    case .directory(let walk): addDirectory(Path(path.bytes), node, walk)
+    case .file(let file): addFile(file, node)
+    case nil: break
     }
   }
 
@@ -204,7 +167,11 @@ struct SourceTreeBuilder: Sendable {
     func count() -> Int { drafts.values.reduce(0) { $0 + $1.files.count } }
     let before = count()
     isFetched = true
-    if let copy = argument.copy { addArchive(copy, named: Path(node), node) }
+    if let copy = argument.copy?.temporaryFile,
+      case .directory(let walk) = open(Path(Path(node), temporaryFile: copy))
+    {
+      addDirectory(Path(node), node, walk)
+    }
     isFetched = false
     let isEmpty = count() == before
     guard isEmpty || argument.failure != nil else { return }
@@ -218,7 +185,7 @@ struct SourceTreeBuilder: Sendable {
   /// Adds the growing copy of a remote source, whose files are named like those of a fetched archive.
   private mutating func addMirror(_ directory: Path, of node: String) {
     isFetched = true
-    addDirectory(directory, node)
+    add(directory, node)
     isFetched = false
     func renamed(_ file: DiscoveredFile) -> DiscoveredFile {
       file.path.relative(to: directory).map { file.shown(as: "\(node)/\($0.text)") } ?? file
@@ -227,23 +194,21 @@ struct SourceTreeBuilder: Sendable {
     for i in tree.skipped.indices { tree.skipped[i].file = renamed(tree.skipped[i].file) }
   }
 
-  private mutating func addFile(_ path: Path, _ status: FileStatus, _ node: String?) {
-    guard let whole = file(path, status),
-      var file = extractingTranscript(whole, node: node, isExplicit: true)
-    else { return }
-    if isArchive(file.probe) {
-      addArchive(path, named: path, node)
-      return
-    }
-    // Alone, a GC log is only a few lines to explain.
-    if isAlone || !file.isCollectorLog { normalizeExplicit(&file) }
-    let root = path.parent.normalized
+  private mutating func addFile(_ found: DiscoveredFile, _ node: String?) {
+    var named = found
+    named.isExplicit = true
+    guard var file = prepare([named], node: node).first else { return }
+    let path = file.path
+    let isStandardInput = path == input
+    if isStandardInput { file.name = LogFileName(Path("stdin")) }
+    let root = isStandardInput ? Path(path.bytes) : path.parent.normalized
     let base = directoryName(root)
     // A lone `error.log` is often in a folder like "Downloads", which is not a node name.
     let isSaved = isAlone && normalizer != nil && LogKind.of(fileName: path.text) == .unknown
     let name = file.isNamedLog && !isSaved ? nodeName(root) : DiscoveredNode.nameless
     let isTaken = addExplicitFile(
-      file.shown(as: "\(base)/\(path.lastComponent.text)"), sourceName: path.text,
+      isStandardInput ? file : file.shown(as: "\(base)/\(path.lastComponent.text)"),
+      sourceName: path.text,
       node.map(NodeKey.named) ?? .root(SystemCalls.resolved(root) ?? root),
       CollectedNodeFiles(name: node ?? file.captionedNode ?? name, isNamed: node != nil))
     if isTaken { tree.directories.insert(root) }
@@ -262,7 +227,7 @@ struct SourceTreeBuilder: Sendable {
       if drafts[key]?.name == DiscoveredNode.nameless { drafts[key]?.name = draft.name }
       return true
     case .client: tree.errors.append(InputError(told, .clientLogsOnly))
-    case .text, .binary, .noText, .report, .otherCompression, .otherEncoding:
+    case .text, .binary, .noText, .report, .packed, .otherEncoding:
       tree.errors.append(
         InputError(told, listError([file]) ?? file.probe.content.errorKind ?? .nothingRecognised))
     }
@@ -293,7 +258,12 @@ struct SourceTreeBuilder: Sendable {
     }
     return DiscoveredFile(
       path: path, shown: path.text, name: LogFileName(path), status: status, probe: peek,
-      readOptions: readOptions(of: name, peek))
+      readOptions: readOptions(of: name, peek), archive: archive(around: path))
+  }
+
+  private func archive(around path: Path) -> Path? {
+    guard path.temporaryFile != nil, !archives.isEmpty else { return nil }
+    return Self.ancestors(path).last(where: archives.contains)
   }
 
   private func readOptions(of path: Path, _ peek: FileProbe) -> ReadOptions {
@@ -302,9 +272,10 @@ struct SourceTreeBuilder: Sendable {
     return reading
   }
 
-  private mutating func cachedProbe(_ path: Path, _ status: FileStatus, _ name: Path) -> FileProbe?
-  {
-    if let known = seen[status.identity] {
+  mutating func cachedProbe(_ path: Path, _ status: FileStatus, _ name: Path) -> FileProbe? {
+    // In a batch run, a temporary file may have the inode of one that was deleted.
+    let isTemporary = normalizer != nil && path.temporaryFile != nil
+    if !isTemporary, let known = seen[status.identity] {
       let isRecognised = known.peek.content == .server || known.peek.content == .client
       let isSame = known.status.size == status.size && known.status.modified == status.modified
       if isSame || isRecognised && status.size >= known.status.size { return known.peek }
@@ -313,7 +284,7 @@ struct SourceTreeBuilder: Sendable {
       var reading = SourceTreeBuilder.readOptions(of: name, layouts)
       reading.lines = .ofAll
       let peek = try FileProbe(OpenFile(path), reading)
-      seen[status.identity] = (status, peek)
+      seen[status.identity] = (status, peek, nil)
       return peek
     } catch {
       // Ignore a file deleted since the listing.

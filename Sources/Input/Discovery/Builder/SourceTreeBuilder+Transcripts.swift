@@ -4,24 +4,25 @@ extension SourceTreeBuilder {
   /// Records the responses of the instance API in `file`, and returns the part that is still to be read as a log.
   ///
   /// The logs of Nacos are never searched: anybody who can send a request can get text into them.
-  mutating func extractingTranscript(_ file: DiscoveredFile, node: String?, isExplicit: Bool)
-    -> DiscoveredFile?
-  {
-    if normalizer != nil, file.probe.content == .report,
-      let head = try? TextFileReader.bytes(of: file.path, ToolOutputKind.headCount),
-      let kind = ToolOutputKind(head: head[...]), kind == .registry || kind == .pods
+  mutating func extractingTranscript(_ file: DiscoveredFile, node: String?) -> DiscoveredFile? {
+    if file.probe.content == .report,
+      let head = try? TextFileReader.bytes(of: file.path, ToolOutputKind.headCount)
     {
-      if kind == .pods {
-        tree.podFiles.insert(file.path)
-      } else {
-        tree.registries.insert(file.path)
+      switch ToolOutputKind(head: head[...]) {
+      case .pods: tree.podFiles.insert(file.path)
+      case .registry: tree.registries.insert(file.path)
+      case .manifest:
+        tree.hasManifest = true
+        tree.errors += LogArchiveWriter.collectionErrors(inManifest: file.path)
+        return file
+      default: return file
       }
       return nil
     }
     switch file.probe.content {
     case .text, .otherEncoding: break
-    case .server, .client: guard isExplicit || !file.isNamedLog else { return file }
-    case .empty, .report, .binary, .otherCompression, .noText, .undecided: return file
+    case .server, .client: guard file.isExplicit || !file.isNamedLog else { return file }
+    case .empty, .report, .binary, .packed, .noText, .undecided: return file
     }
     guard let normalizer, LogKind.of(fileName: file.path.text) == .unknown,
       let head = try? TextFileReader.bytes(of: file.path, FileProbe.byteCount),
@@ -33,27 +34,23 @@ extension SourceTreeBuilder {
     else {
       guard let start = HTTPTranscript(head), start.remainder == nil else { return file }
       tree.errors.append(
-        InputError(file.path.displayName, .listTooLarge(most: HTTPTranscript.maxBytes)))
+        InputError(file.path.text, .listTooLarge(most: HTTPTranscript.maxBytes)))
       return nil
     }
-    guard var transcript = HTTPTranscript(text, acceptsErrors: !isExplicit || node != nil) else {
+    guard var transcript = HTTPTranscript(text, acceptsErrors: !file.isExplicit || node != nil)
+    else {
       return file
     }
-    (transcript.path, transcript.node) = (Path(file.path.displayName), node)
+    (transcript.path, transcript.node) = (Path(file.path.text), node)
     if !tree.transcripts.contains(where: { $0.path == transcript.path }) {
       tree.transcripts.append(transcript)
     }
     guard let remainder = transcript.remainder else { return nil }
-    do throws(SystemError) {
-      let copy = try TemporaryFile(
-        in: normalizer.spoolOptions.directories, member: file.path.temporaryFile?.member)
+    let copy = normalizer.copy(of: file.path) { copy throws(SystemError) in
       try copy.write(remainder)
-      let path = Path(file.path, temporaryFile: copy)
-      return self.file(path, try SystemCalls.status(of: path))
-    } catch {
-      // The original has the same log lines.
-      return file
+      return []
     }
+    return copy.map { replacing(file, by: $0) } ?? file
   }
 
   /// The error for a live run, which reads no saved instance lists, if one of `files` is such a list.

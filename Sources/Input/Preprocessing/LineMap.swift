@@ -1,0 +1,57 @@
+import Primitives
+
+/// For each line that a conversion wrote, the number of the line that it came from.
+struct LineMap: Sendable {
+  /// Consecutive lines whose sources are `step` apart.
+  private struct Run {
+    var first: Int
+    var source: Int
+    var step = 1
+
+    func source(of line: Int) -> Int { source + (line - first) * step }
+  }
+
+  private var runs: [Run] = []
+  private var count = 0
+  private var isInsideLine = false
+
+  /// Records that the next line came from line `source`.
+  mutating func append(source: Int) {
+    count += 1
+    if let last = runs.last, last.first == count - 1 {
+      runs[runs.count - 1].step = source - last.source
+    } else if runs.last?.source(of: count) != source {
+      runs.append(Run(first: count, source: source))
+    }
+  }
+
+  /// Records that the lines which begin in `output` came from line `source`.
+  mutating func append(_ output: ArraySlice<UInt8>, source: Int) {
+    var start = 0
+    while start < output.count {
+      if !isInsideLine { append(source: source) }
+      let end = ByteSearch.find(0x0A, in: output.span, from: start)
+      isInsideLine = end == nil
+      start = (end ?? output.count) + 1
+    }
+  }
+
+  /// Adds the lines that a later state of the same map has, without sharing its storage.
+  mutating func catchUp(with later: LineMap) {
+    guard later.count > count else { return }
+    _ = runs.popLast()
+    runs += later.runs.dropFirst(runs.count)
+    count = later.count
+  }
+
+  /// The source of a line; both count from 1. An empty map changes no number.
+  /// - Complexity: O(log runs)
+  func source(of line: Int) -> Int {
+    var (low, high) = (0, runs.count)
+    while low < high {
+      let middle = (low + high) / 2
+      if runs[middle].first <= line { low = middle + 1 } else { high = middle }
+    }
+    return low == 0 ? line : runs[low - 1].source(of: line)
+  }
+}
