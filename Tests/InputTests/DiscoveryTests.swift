@@ -202,7 +202,7 @@ struct DiscoveryTests {
       kinds(found, scratch) == [
         "missing": .notFound, "n/dangling.log": .brokenLink, "n/up": .linkLoop,
         "n/self": .linkLoop, "n/pipe.log": .special(.fifo),
-        "n/nacos.log.zst": .otherCompression("zstd"), "clients": .clientLogsOnly,
+        "n/nacos.log.zst": .otherCompression(.zstd), "clients": .clientLogsOnly,
         "nothing": .nothingRecognised,
       ])
   }
@@ -254,7 +254,7 @@ struct DiscoveryTests {
     let kinds: [InputError.Kind] = [
       .notFound, .unreadable(errno: EACCES), .brokenLink, .linkLoop, .special(.fifo),
       .readFailed(errno: EIO, offset: 5), .truncatedGzip(offset: 6), .corruptGzip(offset: 7),
-      .expandsTooFar(offset: 8), .otherCompression("xz"), .nothingRecognised, .clientLogsOnly,
+      .expandsTooFar(offset: 8), .otherCompression(.xz), .nothingRecognised, .clientLogsOnly,
       .vanished, .lostTail(offset: 1, size: 2),
     ]
     for kind in kinds {

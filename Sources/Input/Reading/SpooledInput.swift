@@ -84,18 +84,22 @@ package final class SpooledInput: @unchecked Sendable {
   }
 
   /// Spools all input, and returns the `copy` with which it can be read any number of times.
+  ///
+  /// `head` is what the caller has already read.
   /// - Throws: The first error that prevented a complete copy.
   /// - Complexity: O(bytes)
-  package static func spoolAll(_ options: SpoolOptions) throws(InputError) -> TemporaryFile? {
+  package static func spoolAll(_ options: SpoolOptions, after head: [UInt8] = []) throws(InputError)
+    -> TemporaryFile?
+  {
     let input = SpooledInput(options)
-    let copy = options.copy ?? input.copyAll()
+    let copy = options.copy ?? input.copyAll(after: head)
     if let problem = input.errors.first { throw problem }
     return copy
   }
 
   /// Spools the bytes as they are, as far as they fit.
-  func copyAll() -> TemporaryFile? {
-    guard makeFile() else { return nil }
+  func copyAll(after head: [UInt8] = []) -> TemporaryFile? {
+    guard makeFile(), append(head) else { return nil }
     do throws(SystemError) {
       var bytes: [UInt8]
       repeat {

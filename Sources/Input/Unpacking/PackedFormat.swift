@@ -16,7 +16,12 @@ package enum PackedFormat: String, Sendable {
   ]
 
   /// The number of leading bytes that show the format.
-  static let headCount = 512
+  package static let headCount = 512
+
+  /// Whether content that begins like this is an archive or compressed, also with gzip.
+  package static func isPacked(_ head: [UInt8]) -> Bool {
+    head.starts(with: [0x1F, 0x8B]) || PackedFormat(head: head[...]) != nil
+  }
 
   init?(head: ArraySlice<UInt8>) {
     if let known = Self.signatures.first(where: { head.starts(with: $0.0) }) {

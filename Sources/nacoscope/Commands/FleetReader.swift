@@ -6,7 +6,9 @@ import Reports
 /// Reads the reports of many clusters, holding only one in memory at a time.
 struct FleetReader {
   private(set) var fleet = FleetSummary()
-  let descriptor: Int32
+  /// Standard input, if it is packed.
+  private(set) var inputCopy: TemporaryFile?
+  let input: SpooledInput.SpoolOptions
   /// Makes a path absolute.
   let whole: (String) -> String
   /// Lists the files of an archive.
@@ -27,16 +29,18 @@ struct FleetReader {
     if isDirectory { readDirectory(path, depth: 0) } else { readArchive(path) }
     guard fleet.clusters.count + fleet.unread.count == count else { return }
     guard var first = analyze([path.text]), !first.nodes.isEmpty else {
-      return fleet.add(unread: InputText(path.text), because: Message(RunWords.noReports))
+      return fleet.add(unread: InputText(shown(path.text)), because: Message(RunWords.noReports))
     }
     // Analyse each cluster separately, so that its report does not mention the others.
     let clusters = first.clusters.map { $0.map(\.unredacted) }
     for paths in clusters.isEmpty ? [[path.text]] : clusters {
       if !clusters.isEmpty { first = analyze(paths) ?? Report() }
-      let name = paths.count == 1 ? first.commonDirectoryName : Path(paths[0]).lastComponent.text
+      let name =
+        paths.count == 1 && shown(paths[0]) == paths[0]
+        ? first.commonDirectoryName : Path(shown(paths[0])).lastComponent.text
       fleet.add(
         first, name: InputText(PackedFormat.stem(of: name ?? paths[0])),
-        source: InputText(paths.joined(separator: " ")))
+        source: InputText(shown(paths.joined(separator: " "))))
     }
   }
 
@@ -68,7 +72,7 @@ struct FleetReader {
     }
     // Without reports, the analysis of the logs names the damage.
     for error in found.errors where error.hidesContent && fleet.clusters.count > count {
-      fleet.add(unread: InputText(error.source), because: Message(error.words))
+      fleet.add(unread: InputText(shown(error.source)), because: Message(error.words))
     }
   }
 
@@ -76,10 +80,11 @@ struct FleetReader {
   private mutating func read(_ path: Path, isNamed: Bool) {
     do throws(SystemError) {
       let bytes = try TextFileReader.bytes(of: path, ReportFile.maxBytes)
-      add(bytes, source: path.text, isNamed: isNamed, name: name(of: path))
+      add(bytes, source: shown(path.text), isNamed: isNamed, name: name(of: Path(shown(path.text))))
     } catch {
       let message = SystemCalls.message(error.number)
-      fleet.add(unread: InputText(path.text), because: Message(RunWords.unread(message: message)))
+      fleet.add(
+        unread: InputText(shown(path.text)), because: Message(RunWords.unread(message: message)))
     }
   }
 
@@ -116,20 +121,45 @@ struct FleetReader {
   }
 
   private mutating func readStream() {
+    var bytes = nextInput()
+    if PackedFormat.isPacked(bytes) { return readPackedStream(bytes) }
     var stream = ReportStreamSplitter()
     var number = 0
     func addReport(_ bytes: [UInt8], _ reading: inout FleetReader) {
       number += 1
       reading.add(bytes, source: "stdin:\(number)")
     }
-    var buffer = [UInt8](repeating: 0, count: 1 << 16)
-    while true {
-      let count = unsafe Glibc.read(descriptor, &buffer, buffer.count)
-      if count < 0, errno == EINTR { continue }
-      guard count > 0 else { break }
-      stream.push(buffer[..<count]) { addReport($0, &self) }
+    while !bytes.isEmpty {
+      stream.push(bytes[...]) { addReport($0, &self) }
+      bytes = nextInput()
     }
     stream.finish { addReport($0, &self) }
+  }
+
+  /// Reads enough of standard input to show its format, or all that is left.
+  private func nextInput() -> [UInt8] {
+    var (bytes, buffer) = ([UInt8](), [UInt8](repeating: 0, count: 1 << 16))
+    while bytes.count < PackedFormat.headCount {
+      let count = unsafe Glibc.read(input.descriptor, &buffer, buffer.count)
+      if count < 0, errno == EINTR { continue }
+      guard count > 0 else { break }
+      bytes += buffer[..<count]
+    }
+    return bytes
+  }
+
+  private mutating func readPackedStream(_ head: [UInt8]) {
+    do throws(InputError) {
+      inputCopy = try SpooledInput.spoolAll(input, after: head)
+      if let inputCopy { read(inputCopy.path.text) }
+    } catch {
+      fleet.add(unread: "stdin", because: Message(error.words))
+    }
+  }
+
+  /// Returns a path as the user knows it.
+  private func shown(_ path: String) -> String {
+    inputCopy.map { path.replacing($0.path.text, with: "stdin") } ?? path
   }
 
   static func kind(of path: Path, followsLinks: Bool = true) -> FileStatus.Kind? {

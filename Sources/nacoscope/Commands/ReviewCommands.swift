@@ -94,7 +94,7 @@ enum FleetCommand {
     _ options: Options, _ processEnvironment: ProcessEnvironment, _ engine: some AnalysisEngine
   ) -> ExitStatus {
     var reading = FleetReader(
-      descriptor: processEnvironment.spoolLocation.descriptor,
+      input: processEnvironment.spoolLocation,
       whole: processEnvironment.absolutePath,
       unpack: { try? engine.files(options.reading([$0.text]), processEnvironment) },
       analyze: { try? engine.analyze(options.reading($0), processEnvironment) })

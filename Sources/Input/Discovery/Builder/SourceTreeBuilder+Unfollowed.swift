@@ -16,17 +16,21 @@ extension SourceTreeBuilder {
       if file.probe.order == .newestFirst, file.probe.head.count == FileProbe.headCount {
         return .newestFirstNotFollowed
       }
-      return file.probe.encoding == .chinese ? .otherEncoding("GBK") : nil
-    case .packed, .otherEncoding:
-      let holdsLogs = seen[file.identity]?.holdsLogs ?? Self.mayHoldLogs(file)
-      seen[file.identity]?.holdsLogs = holdsLogs
-      return holdsLogs ? file.probe.content.errorKind : nil
-    case .text, .binary, .empty, .report, .noText, .undecided: return nil
+      return file.probe.encoding?.liveObstacle
+    case .packed, .otherEncoding: return mayHoldLogs(file) ? file.probe.content.errorKind : nil
+    case .text: return file.probe.encoding?.liveObstacle.flatMap { mayHoldLogs(file) ? $0 : nil }
+    case .binary, .empty, .report, .noText, .undecided: return nil
     }
   }
 
+  private mutating func mayHoldLogs(_ file: DiscoveredFile) -> Bool {
+    let holdsLogs = seen[file.identity]?.holdsLogs ?? Self.searchForLogs(in: file)
+    seen[file.identity]?.holdsLogs = holdsLogs
+    return holdsLogs
+  }
+
   /// Distinguishes packed or encoded logs from programs and notes.
-  private static func mayHoldLogs(_ file: DiscoveredFile) -> Bool {
+  private static func searchForLogs(in file: DiscoveredFile) -> Bool {
     guard let reader = ArchiveReader(file.path) else {
       return mayBeLog((try? SystemCalls.head(of: file.path, FileProbe.byteCount)) ?? [])
     }
@@ -54,5 +58,16 @@ extension SourceTreeBuilder {
   private static func mayBeLog(_ head: [UInt8]) -> Bool {
     let isWide = TextEncoding.isWide(head[...]) != nil
     return timestamp.match((isWide ? head.filter { $0 != 0 } : head)[...]) != nil
+  }
+}
+
+extension TextEncoding {
+  /// The error for an encoding in which a file still looks like text or a log, but would be misread.
+  fileprivate var liveObstacle: InputError.Kind? {
+    switch self {
+    case .chinese: .otherEncoding("GBK")
+    case .returns: .otherEncoding("Macintosh (CR)")
+    case .wide, .littered, .journal, .table, .folded: nil
+    }
   }
 }
