@@ -204,9 +204,7 @@ class PipelineEngine: AnalysisEngine {
     let questions =
       processEnvironment.isConfined
       ? options.explainOperands.map(ExplainInput.text)
-      : ExplainInput.of(
-        options.explainOperands,
-        exists: { processEnvironment.exists($0) || Path($0).archive != nil })
+      : ExplainInput.of(options.explainOperands, exists: processEnvironment.exists)
     for question in questions where goesOn {
       do throws(InputError) {
         switch question {

@@ -179,7 +179,7 @@ struct DecodingStage: Sendable {
       guard let piece = wrapper.parsePrefix(of: line), isConfirmedPrefix(line, piece) else { break }
       guard isOwn(line[piece.label], line.endIndex - piece.text) else { return .isOther }
       switchStream(to: piece.stream, &out)
-      out += line[piece.text...]
+      out += line[piece.text...].dropLast(piece.isPartial && line.last == 0x0D ? 1 : 0)
       open = piece.isPartial ? piece.stream : nil
       return piece.isPartial ? .needsNoEnd : .isOwn
     }

@@ -26,10 +26,10 @@ enum TextEncoding: Hashable, Sendable {
       || head.firstIndex(of: 0x0A).map({ head[..<$0].suffix(2) }) == [0x0D, 0x0D]
     {
       self = .littered
-    } else if let form = JournaldDecoder.form(of: head) {
-      self = .journal(form)
     } else if !head.contains(0x0A), head.dropLast().contains(0x0D) {
       self = .returns
+    } else if let form = JournaldDecoder.form(of: head) {
+      self = .journal(form)
     } else if !ByteSearch.isASCII(head.span), TextEncoding.isChinese(head) {
       self = .chinese
     } else if let form = CSVDecoder.form(of: head) {

@@ -1,8 +1,10 @@
-/// A format of archives or of compression, other than gzip, which `FileReader` reads in place.
+/// A format of archives or of compression.
+///
+/// `FileReader` removes one layer of gzip in place, so a probe sees that format only inside another.
 package enum PackedFormat: String, Sendable {
   case tar, zip, rar
   case sevenZip = "7z"
-  case zstd, xz, bzip2, lz4, lzip, lzop, compress
+  case gzip, zstd, xz, bzip2, lz4, lzip, lzop, compress
 
   /// Sources: RFC 8878 (zstd), the formats' own documentation, file(1)'s magic(5).
   private static let signatures: [([UInt8], PackedFormat)] = [
@@ -10,7 +12,7 @@ package enum PackedFormat: String, Sendable {
     ([0x42, 0x5A, 0x68], .bzip2), ([0x50, 0x4B, 0x03, 0x04], .zip),
     ([0x04, 0x22, 0x4D, 0x18], .lz4), ([0x37, 0x7A, 0xBC, 0xAF, 0x27, 0x1C], .sevenZip),
     ([0x52, 0x61, 0x72, 0x21, 0x1A, 0x07], .rar), ([0x4C, 0x5A, 0x49, 0x50], .lzip),
-    ([0x89, 0x4C, 0x5A, 0x4F, 0x00], .lzop), ([0x1F, 0x9D], .compress),
+    ([0x89, 0x4C, 0x5A, 0x4F, 0x00], .lzop), ([0x1F, 0x9D], .compress), ([0x1F, 0x8B], .gzip),
     // pzstd begins with a skippable frame.
     ([0x50, 0x2A, 0x4D, 0x18], .zstd),
   ]
@@ -18,12 +20,7 @@ package enum PackedFormat: String, Sendable {
   /// The number of leading bytes that show the format.
   package static let headCount = 512
 
-  /// Whether content that begins like this is an archive or compressed, also with gzip.
-  package static func isPacked(_ head: [UInt8]) -> Bool {
-    head.starts(with: [0x1F, 0x8B]) || PackedFormat(head: head[...]) != nil
-  }
-
-  init?(head: ArraySlice<UInt8>) {
+  package init?(head: ArraySlice<UInt8>) {
     if let known = Self.signatures.first(where: { head.starts(with: $0.0) }) {
       self = known.1
     } else if head.dropFirst(257).starts(with: "ustar".utf8) {

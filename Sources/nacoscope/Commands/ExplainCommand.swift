@@ -1,4 +1,5 @@
 import Explaining
+import Input
 import Reports
 import Primitives
 import Arguments
@@ -67,9 +68,10 @@ enum ExplainInput: Equatable {
     if exists(word) { return .file(word) }
     guard let colon = word.lastIndex(of: ":"), colon != word.startIndex,
       let line = Int(word[word.index(after: colon)...]), line > 0
-    else { return isNamedLog(word) ? .file(word) : nil }
+    else { return isNamedLog(word) || Path(word).archive != nil ? .file(word) : nil }
     let file = String(word[..<colon])
-    return exists(file) || isNamedLog(file) ? .place(file: file, line: line) : nil
+    return exists(file) || isNamedLog(file) || Path(file).archive != nil
+      ? .place(file: file, line: line) : nil
   }
 
   /// Whether an argument looks like the path of a log file, even if the file does not exist.

@@ -122,7 +122,7 @@ struct FleetReader {
 
   private mutating func readStream() {
     var bytes = nextInput()
-    if PackedFormat.isPacked(bytes) { return readPackedStream(bytes) }
+    if PackedFormat(head: bytes[...]) != nil { return readPackedStream(bytes) }
     var stream = ReportStreamSplitter()
     var number = 0
     func addReport(_ bytes: [UInt8], _ reading: inout FleetReader) {

@@ -6,6 +6,12 @@ import Testing
 ///
 /// Unlike `Analysis`, it comes from the optimised program in a full run.
 struct CommandReport: Sendable {
+  struct Citation: Decodable {
+    var file: String
+    var line: Int
+    var written: String
+  }
+
   private struct Content: Decodable {
     struct Text: Decodable { var en: String }
     struct Log: Decodable { var records: Int }
@@ -27,6 +33,7 @@ struct CommandReport: Sendable {
     var findings: [Finding]
     var disturbances: [Disturbance]
     var troubles: [Trouble]
+    var evidence: [String: Citation]
     var coverage: [String: Int]
   }
 
@@ -37,7 +44,11 @@ struct CommandReport: Sendable {
   init(_ words: [String]) throws {
     let result = try ToolRunner.run(["--format", "json", "--fail-on", "never"] + words)
     try #require([0, 2].contains(result.status), "\(result.err)")
-    json = result.out
+    try self.init(json: result.out)
+  }
+
+  init(json: String) throws {
+    self.json = json
     content = try JSONDecoder().decode(Content.self, from: Data(json.utf8))
   }
 
@@ -58,6 +69,7 @@ struct CommandReport: Sendable {
   var records: Int { content.nodes.flatMap(\.logs).reduce(0) { $0 + $1.records } }
   var nodeProblems: [String] { content.disturbances.map(\.kind) }
   var inputProblems: [String] { content.troubles.map(\.says.en) }
+  var citations: [Citation] { Array(content.evidence.values) }
   var bytes: Int { content.coverage["bytes"] ?? 0 }
 
   /// The severities of the findings, by rule.

@@ -24,19 +24,21 @@ struct SavedLogs {
   /// The records of each log, by its path below the folder.
   let logs: [(path: String, records: [Record])]
 
-  private static let original: [(path: String, records: [Record])] = Fixture.logs(
-    in: fixture.directory
-  ).map { file in
-    let path = String(file.path.dropFirst(fixture.directory.path.count + 1))
-    let text = (try? ToolRunner.run("/bin/gzip", ["-dcf", file.path]).out) ?? ""
-    var records: [Record] = []
-    for line in text.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
-      if line.hasPrefix("2026-") || path.contains("access") {
-        records.append(Record(node: String(path.prefix(5)), text: ""))
+  private static let original = records(of: fixture)
+
+  static func records(of fixture: Fixture) -> [(path: String, records: [Record])] {
+    Fixture.logs(in: fixture.directory).map { file in
+      let path = String(file.path.dropFirst(fixture.directory.path.count + 1))
+      let text = (try? ToolRunner.run("/bin/gzip", ["-dcf", file.path]).out) ?? ""
+      var records: [Record] = []
+      for line in text.split(separator: "\n", omittingEmptySubsequences: false).dropLast() {
+        if line.hasPrefix("2026-") || path.contains("access") {
+          records.append(Record(node: String(path.prefix(5)), text: ""))
+        }
+        records[records.count - 1].text += line + "\n"
       }
-      records[records.count - 1].text += line + "\n"
+      return (path.replacing(".gz", with: ""), records)
     }
-    return (path.replacing(".gz", with: ""), records)
   }
 
   /// Calls `body` with the fixture's records and an empty temporary folder.
