@@ -23,9 +23,9 @@ package struct DecodedSource {
     errors += builder.tree.errors + normalizer.errors
   }
 
-  /// Opens standard input; pass `input` also to the reader of the files.
+  /// Opens standard input, which may never end; pass `input` also to the reader of the files.
   package init(_ input: SpooledInput, normalizer: InputNormalizer) {
-    if let path = input.spool(nil, normalizer) {
+    if let path = input.spool(nil, normalizer, streamsText: true) {
       self.init(path, layouts: nil, normalizer: normalizer)
     } else {
       self.init(files: [.standardInput])

@@ -44,7 +44,9 @@ struct LineMap: Sendable {
     count = later.count
   }
 
-  /// The source of a line; both count from 1. An empty map changes no number.
+  /// The source of a line; both count from 1.
+  ///
+  /// An empty map changes no number.
   /// - Complexity: O(log runs)
   func source(of line: Int) -> Int {
     var (low, high) = (0, runs.count)

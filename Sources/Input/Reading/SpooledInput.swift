@@ -52,15 +52,22 @@ package final class SpooledInput: @unchecked Sendable {
   /// Spools the stream, without gzip, and returns its path; holding the path keeps the file alive.
   ///
   /// Returns nil for a single plain log that is very long or finds no space. It must be read through
-  /// `streamingReader`. Blocks while waiting for input.
+  /// `streamingReader`. With `streamsText`, that applies to all UTF-8 lines. Blocks while waiting for input.
   /// - Complexity: O(bytes spooled)
-  func spool(_ layouts: LayoutFile?, _ normalizer: InputNormalizer?) -> Path? {
+  func spool(_ layouts: LayoutFile?, _ normalizer: InputNormalizer?, streamsText: Bool = false)
+    -> Path?
+  {
     let name = Path(Self.displayName)
     if let copy = options.copy { return Path(name, temporaryFile: copy) }
     let reader = FileReader(
       OpenFile(borrowing: options.descriptor),
       reading: SourceTreeBuilder.readOptions(of: name, layouts))
     let head = reader.firstBytes
+    if streamsText, TextEncoding(head.bytes[...]) == nil, PackedFormat(head: head.bytes[...]) == nil
+    {
+      streamingReader = reader
+      return nil
+    }
     let isNeeded =
       reader.hasLabels || normalizer?.needsSpooling(head.bytes, isWhole: head.isWhole) == true
     guard !head.bytes.isEmpty, makeFile(), let file else {

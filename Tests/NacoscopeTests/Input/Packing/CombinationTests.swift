@@ -93,6 +93,7 @@ struct CombinationTests {
       for place in a.log.xz:1 a.txz/node2/naming-server.log:1 a.log.xz -; do
         exits 0 nacoscope explain $place <a.log.xz; grep -F "$(head -c 23 $log)" said
       done
+      while cat $log; do sleep 0.01; done | timeout 60 "$tool" explain - | grep -m 1 means
       exits 2 nacoscope explain a.txz/node9/naming-server.log:1
       """),
     ShellCase(
