@@ -38,15 +38,16 @@ if let profilingRuntime {
   linkerFlags = ["-Xlinker", "-u__llvm_profile_runtime", profilingRuntime]
 }
 
-// NACOSCOPE_QUICK=1 is the build for development (tools/build/swift-quick). It optimises only the way from bytes to findings, and
-// the tests link the same modules. They need the shared runtime.
+// NACOSCOPE_QUICK selects the quick build (tools/build/swift-quick). It optimises only the way from bytes to findings, and the
+// tests link the same modules. They need the shared runtime.
 let isQuick = Context.environment["NACOSCOPE_QUICK"] != nil
-if isQuick {
-  profileFlags = []
-  runtimeFlags = []
-}
-// Run-time exclusivity checks cost 9 % of an analysis, so the shipped program does not have them.
-let checkFlags = isQuick ? ["-enable-testing"] : ["-enforce-exclusivity=unchecked"]
+if isQuick { runtimeFlags = [] }
+// It compiles file by file, so that an edit costs little. CI starts from nothing, and gets a faster program from whole modules.
+let isIncremental = isQuick && Context.environment["NACOSCOPE_QUICK"] != "whole"
+if isIncremental { profileFlags = [] }
+// Run-time exclusivity checks cost 9 % of an analysis, so only the builds for development have them.
+let checkFlags =
+  (isQuick ? ["-enable-testing"] : []) + (isIncremental ? [] : ["-enforce-exclusivity=unchecked"])
 
 let settings: [SwiftSetting] = [
   .swiftLanguageMode(.v6),
@@ -61,10 +62,10 @@ let settings: [SwiftSetting] = [
 // Per-file optimisation uses all cores. Whole-module optimisation uses one, but inlines across files.
 // A later build then recompiles only the files that a change affects.
 let perFile = ["-no-whole-module-optimization", "-enable-batch-mode", "-incremental"]
-let unoptimised = perFile + ["-Onone"]
+let unoptimised = (isQuick && !isIncremental ? [] : perFile) + ["-Onone"]
 // While a profile is recorded, optimising the modules that have none would only take time.
 let unprofiledFlags = isQuick || profilingRuntime != nil ? unoptimised : perFile
-let hotFlags = isQuick ? perFile : profileFlags
+let hotFlags = isIncremental ? perFile : profileFlags
 
 func releaseSettings(_ flags: [String]) -> [SwiftSetting] {
   settings + [.unsafeFlags(flags, .when(configuration: .release))]
@@ -97,10 +98,10 @@ let package = Package(
     .systemLibrary(name: "CJansson", pkgConfig: "jansson", providers: [.apt(["libjansson-dev"])]),
 
     // The way from bytes to findings. `Primitives` exports its function bodies, so that the others inline them.
-    // The quick build would not link with that.
+    // The incremental build would not link with that.
     module(
       "Primitives", ["CBytes", "CPCRE2", "CYaml", "CNettle"],
-      flags: isQuick ? [] : profileFlags + ["-enable-cmo-everything"]),
+      flags: isIncremental ? [] : profileFlags + ["-enable-cmo-everything"]),
     // These two compile side by side: neither may import the other.
     module("Input", ["Primitives", "CIsal", "CArchive"], flags: hotFlags),
     module("Analysis", ["Primitives"], flags: hotFlags),

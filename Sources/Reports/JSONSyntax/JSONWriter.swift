@@ -112,18 +112,28 @@ package struct JSONWriter {
       // Copy runs that need no escaping in one step.
       var copied = 0
       var i = 0
-      while i < utf8.count {
-        let length = unsafe mayNeedEscape[Int(utf8[i])] ? escapedLength(utf8, i) : 0
+      // An unoptimised build would spend a tenth of its run on the subscripts of collections.
+      guard let base = utf8.baseAddress else { return }
+      let count = utf8.count
+      while i < count {
+        let byte = unsafe base[i]
+        if byte > 0x22, byte < 0x7F, byte != 0x5C {
+          i += 1
+          continue
+        }
+        let length = unsafe mayNeedEscape[Int(byte)] ? escapedLength(utf8, i) : 0
         guard length > 0 else {
           i += 1
           continue
         }
-        unsafe bytes.append(contentsOf: utf8[copied..<i])
+        unsafe bytes.append(
+          contentsOf: UnsafeBufferPointer(start: base + copied, count: i - copied))
         unsafe escape(utf8, i)
         i += length
         copied = i
       }
-      unsafe bytes.append(contentsOf: utf8[copied...])
+      unsafe bytes.append(
+        contentsOf: UnsafeBufferPointer(start: base + copied, count: count - copied))
     }
     bytes.append(UInt8(ascii: "\""))
   }
