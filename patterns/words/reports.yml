@@ -1703,6 +1703,9 @@ WordingHarm:
     zh: '截至目前，{count} 个运行中的实例在 {nodes} 上缺失 {time}：{names}。'
   lastEnded: {en: 'The last wrong listing of this incident ended at {time}', zh: '本次故障的最后一处列表错误于 {time} 消除'}
   listsWrong: {en: 'The nodes disagree about {count} {count|instance|instances}', zh: '各节点对 {count} 个实例的列表不一致'}
+  listedWrongly: {en: 'The lists are wrong about {count} {count|instance|instances}.', zh: '{count} 个实例的列表状态有误。'}
+  isStale: {en: '{name} has stopped, but has stayed listed on {nodes} for {time}.', zh: '{name} 已停止，却在 {nodes} 上残留了 {time}。'}
+  isMissing: {en: '{name} is running, but has been missing on {nodes} for {time}.', zh: '{name} 正在运行，却已在 {nodes} 上缺失 {time}。'}
   mayBeStale: {en: '{nodes} may have kept listing an instance of {service}', zh: '{nodes} 可能仍列出了 {service} 的一个实例'}
 
 WordingMechanism:

@@ -22,7 +22,7 @@ extension ListingTable {
   private func reports(_ finding: Finding, _ row: WrongListing) -> Bool {
     let margin = Tolerance(isV1: true).lag
     guard finding.began - margin <= row.to ?? history.moment else { return false }
-    let isAtSameTime = row.from <= finding.ended + margin || finding.rule.descriptor.isStanding
+    let isAtSameTime = row.from <= finding.ended + margin
     if let own = finding.listing {
       return own.kind == row.kind && own.key == row.key && isAtSameTime
     }

@@ -52,6 +52,7 @@ extension ShortAnswerBuilder {
   private func consequences(of problems: [Report.NodeProblem]) -> [Report.Finding] {
     selection.remaining(problems.flatMap { sections.consequences(of: $0) }).borrowed.filter {
       $0.severity >= .warning && $0.isAboutInstance && $0.calls == nil && !repeatsLag($0)
+        && !$0.matches(.wrongListing)
     }
   }
 

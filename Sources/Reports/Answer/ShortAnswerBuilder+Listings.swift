@@ -44,7 +44,11 @@ extension ShortAnswerBuilder {
     let stale = sections.incidents.flatMap(staleInstances).filter {
       !isDescribed($0) && open.isDisjoint(with: $0[0].operations)
     }
-    let missing = report.wrongListings.filter { $0.kind == .missing && !isDescribed([$0]) }
+    // Harm that is over must not push the command of a task off the screen.
+    let hasCommand = sections.tasks.contains { $0.command != nil }
+    let missing = report.wrongListings.filter {
+      $0.kind == .missing && !isDescribed([$0]) && !($0.isOver && hasCommand)
+    }
     let first =
       stale.isEmpty
       ? RichText() : entry(ofStale: stale.sorted(on: \.longestMs, by: >)).paragraph(words)

@@ -16,20 +16,14 @@ extension ReportBuilder {
   func nodeProblem(_ one: NodeProblem, _ reportedFindings: [Report.Finding]) -> Report.NodeProblem {
     // The id must stay the same if a broken link later turns out to be an isolated node.
     let first = one.evidence.min { ($0.at, $0.digest) < ($1.at, $1.digest) }
-    let lacking =
-      (!one.isOver && one.blocksSync ? clusterState.missingInstances(at: clusterState.closing) : [])
-      .map {
-        Report.MissingInstance(
-          nodes: nodes($0.nodes),
-          subject: subject($0.service, $0.instance, $0.client, persistent: nil))
-      }
+
     var made = wording(one).worded
     // A lost majority cites the lines of the outages that make it up.
     let parts = one.kind == .majorityLost ? [one.kind.rawValue] : []
     (made.id, made.interval) = (
       id("d-", parts, opener: first), Report.Interval(one.began, one.ended)
     )
-    (made.evidence, made.missingInstances) = (evidence.ids(one.evidence), lacking)
+    made.evidence = evidence.ids(one.evidence)
     made.findings = one.findings.map { reportedFindings[$0].id }
     if let request = resetPeers(for: one), let command = request.command {
       made.command = command
@@ -44,6 +38,17 @@ extension ReportBuilder {
     }
     if let outage = one.pod { describe(outage, in: &made) }
     return made
+  }
+
+  /// Gives each problem that still blocks the sync the instances that nodes lack.
+  func addMissingInstances(_ problems: [NodeProblem]) {
+    let rows = report.wrongListings.filter { $0.kind == .missing && !$0.isOver && $0.isCertain }
+    let lacking = rows.byInstance.map {
+      Report.MissingInstance(nodes: $0.byNode.map(\.node), subject: $0[0].subject)
+    }.sorted(on: \.subject.order, by: <)
+    for (index, problem) in problems.enumerated() where !problem.isOver && problem.blocksSync {
+      report.nodeProblems[index].missingInstances = lacking
+    }
   }
 
   private func wording(_ one: NodeProblem) -> NodeProblemWording {
@@ -113,21 +118,5 @@ extension ReportBuilder {
     // Logs need not show which of the listed addresses is whose, and a node must not get two rows.
     return rows.contains { $0.address == nil }
       ? rows.filter { nodeNames.contains($0.node) || !$0.isWell } : rows
-  }
-}
-
-extension Report {
-  /// An instance that was removed is not missing on the nodes that applied the removal.
-  mutating func keepOnlyWantedMissingInstances() {
-    for (index, problem) in nodeProblems.enumerated() where !problem.missingInstances.isEmpty {
-      let latest = operations.filter { $0.began ?? .min >= problem.interval.from ?? .min }
-        .grouped(by: \.subject.instanceOnly).compactMap(\.last)
-      let removed =
-        unresolvedIssues.filter(\.isLag).map(\.subject)
-        + latest.filter { $0.isAsked && [.deregister, .delete].contains($0.kind) }.map(\.subject)
-      nodeProblems[index].missingInstances.removeAll {
-        removed.contains(where: $0.subject.isSame)
-      }
-    }
   }
 }

@@ -15,6 +15,8 @@ extension ReportBuilder {
     status.at = report.span.to.map { min($0, history.moment.milliseconds) }
     status.nodes = nodes(clusterState.servers)
     addMembers(to: &status)
+    let wrong = Dictionary(
+      grouping: report.wrongListings.filter { !$0.isOver && $0.isCertain }, by: \.subject.ip)
     let names = clusterState.names
     for service in states.services {
       let serviceNames = subject(service, .none, .none, persistent: nil).names
@@ -31,8 +33,13 @@ extension ReportBuilder {
       }
       for one in instances {
         let listings = one.nodes.isEmpty ? one.consumers : one.nodes
-        if query.listsEveryMatch || one.needsAttention {
-          status.instances.append(row(one, at: history.moment))
+        let isWrong =
+          !wrong.isEmpty
+          && wrong[name(one.host)]?.contains { $0.subject.isSame(as: subject(of: one)) } == true
+        if query.listsEveryMatch || one.needsAttention || isWrong {
+          var made = row(one, at: history.moment)
+          made.needsAttention = made.needsAttention || isWrong
+          status.instances.append(made)
         } else if listings.contains(where: { $0.state == .unknown }) {
           status.unknownCount += 1
         } else if listings.contains(where: { $0.state == .online }) {

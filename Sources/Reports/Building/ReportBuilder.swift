@@ -149,9 +149,10 @@ package final class ReportBuilder {
       0, (memberViews.compactMap(\.members?.count).min() ?? 0) - memberViews.count)
     report.unresolvedIssues = unresolvedIssues(open, shownProblems)
     report.retriedClicks = unresolvedIssues(retried, shownProblems)
-    report.keepOnlyWantedMissingInstances()
+
     report.timelines = strips.map(timeline)
     report.wrongListings = wrongListings(rows, of: table, reportFindings, shownProblems)
+    addMissingInstances(shownProblems)
     if archive.leftOut > 0 { report.omittedCounts["timelines"] = archive.leftOut }
     if clusterState.consumers.omitted > 0 {
       report.omittedCounts["consumerLists"] = clusterState.consumers.omitted

@@ -41,6 +41,8 @@ package struct FollowMessage {
       var part = Report()
       (part.nodes, part.span, part.shutdown) = (report.nodes, report.span, report.shutdown)
       (part.skipped, part.registry) = (skippedWithErrors, report.registry)
+      part.wrongListings =
+        incident?.wrongListings ?? report.wrongListings.filter { !$0.operations.isEmpty }
       if let incident {
         (part.applications, part.filters) = (report.applications, report.filters)
         (part.nodeProblems, part.findings) = (incident.nodeProblems, incident.findings)

@@ -219,7 +219,9 @@ struct IncidentImpact {
       let names = names(findings.map(\.subject).filter { $0.service != nil || $0.ip != nil })
       return names.isEmpty ? names : words(wording(names))
     }
-    let alive = sections.missingSentence(incident.wrongListings)
+    // `incompleteLists` names those that a lasting problem keeps away.
+    let isLasting = incident.nodeProblems.contains { !$0.missingInstances.isEmpty }
+    let alive = sections.missingSentence(incident.wrongListings.filter { $0.isOver || !isLasting })
     return departedInstances() + [alive, sentence(hidden, WordingImpact.noTraffic)]
   }
 

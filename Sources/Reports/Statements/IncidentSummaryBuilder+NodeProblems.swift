@@ -14,7 +14,10 @@ extension IncidentSummaryBuilder {
     let failures = failureIDs(of: failed)
     let harm = harm(besides: failures)
     let effects = [leftOnline?.statement].compactMap(\.self) + harm.statements
-    let open = effects.count < 2 ? sections.missingInstances(.state, during: main).prefix(1) : []
+    let statesMissing = incident.wrongListings.contains { $0.kind == .missing && !$0.isOver }
+    let open =
+      effects.count < 2 && !statesMissing
+      ? sections.missingInstances(.state, during: main).prefix(1) : []
     // After its effects, the problem is introduced as their cause.
     let isProved = main.verdict == .proved && leftOnline?.statement.role != .harm
     func opening(_ text: RichText) -> Statement {
@@ -123,7 +126,9 @@ extension IncidentSummaryBuilder {
       ids.contains($0.id) && $0.severity >= .notice && $0.isAboutInstance && $0.calls == nil
         && !$0.matches(.offlineRecordExpired)
     }
-    let missing = incident.wrongListings.filter { $0.kind == .missing && $0.isCertain }
+    var missing = incident.wrongListings.filter { $0.kind == .missing && $0.isCertain }
+    // Harm that is over must not push the repair of an open request off the screen.
+    if firstOpenRequest?.isCertain == true, missing.allSatisfy(\.isOver) { missing = [] }
     let emptied = caused.filter { $0.isEmptyService && $0.severity >= .warning }
     var clauses: [RichText] = []
     var covers = missing.compactMap(\.finding).distinct
@@ -132,7 +137,9 @@ extension IncidentSummaryBuilder {
       clauses.append(
         sections.refillTime(of: emptied).map { say(.refilled(time: $0, what: what)) } ?? what)
     }
-    if clauses.isEmpty, missing.isEmpty, let worst = caused.first {
+    if clauses.isEmpty, missing.isEmpty,
+      let worst = caused.first(where: { firstOpenRequest == nil || !$0.matches(.wrongListing) })
+    {
       let others = sections.similarSuffix(worst, in: caused)
       // A notice may only coincide with the problem.
       guard worst.severity >= .warning else {

@@ -1,3 +1,4 @@
+import Detectors
 import Analysis
 import Primitives
 
@@ -59,12 +60,32 @@ package struct StatusVerdict: Sendable {
     // The instance at an address that was asked for need not be the one that no line names.
     let provedCount = lags.count { $0.isCertain && query.selects($0.subject, in: status) }
     hasDisagreement = disputed.count + provedCount > 0
+    // All nodes can be wrong in the same way. A request that failed or was undone has its own task.
+    let wrong = report.withoutKnown.wrongListings.filter { row in
+      guard !row.isOver, row.isCertain, row.operations.isEmpty || row.mechanism == .oldConnection
+      else { return false }
+      return query.selects(row.subject, in: status)
+        && !disputed.contains { $0.subject.isSame(as: row.subject) }
+    }.byInstance
+    doubts += wrong.prefix(Self.maxNames).map { rows in
+      let (name, nodes) = (
+        rows[0].subject.address ?? rows[0].subject.service ?? "?", NameList(rows.byNode.map(\.node))
+      )
+      let time = RoundedDuration(rows.longestMs, wholeSeconds: true)
+      let says: WordingHarm =
+        rows[0].kind == .stale
+        ? .isStale(name: name, nodes: nodes, time: time)
+        : .isMissing(name: name, nodes: nodes, time: time)
+      return says.message
+    }
     if hasDisagreement {
       let amongNodes = disputed.allSatisfy {
         $0.comparison != nil || Set($0.nodes.values.compactMap(\.state.isListed)).count > 1
       }
       let count = disputed.count + provedCount
       conclude(.no, amongNodes ? .nodesDisagree(count: count) : .consumersDisagree(count: count))
+    } else if !wrong.isEmpty {
+      (outcome, headline) = (.no, WordingHarm.listedWrongly(count: wrong.count).message)
     } else if filters.isEmpty, let problem = report.withoutKnown.memberProblems.first {
       (outcome, headline) = (.no, WordingCalls.withStop(what: problem.title).message)
     } else if let text = report.missingAnswers {

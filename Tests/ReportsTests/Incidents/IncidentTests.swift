@@ -257,18 +257,8 @@ report.wrongListings[1].isOver = true
     #expect(sentences.map(\.count) == [1, 1] && Set(sentences).count == 2)
   }
 
-  @Test(
-    "a provider that deregistered during a cut is not missing on the other nodes",
-    arguments: [true, false])
-  mutating func removedIsNotMissing(hasDeregistered: Bool) {
-    var cut = Self.problem(.cutOff, of: "node3", at: 0)
-    cut.missingInstances = [.init(nodes: ["node1", "node2"], subject: Self.instance("cart"))]
-    var request = Self.offline(.init(milliseconds: 2_000, isOver: false, isCertain: false))
-    request.kind = hasDeregistered ? .deregister : .online
-    (report.nodeProblems, report.operations) = ([cut], [request])
-    report.keepOnlyWantedMissingInstances()
-    #expect(report.nodeProblems[0].missingInstances.isEmpty == hasDeregistered)
-  }
+  
+
 
   @Test("similar findings are named by the field in which their titles differ")
   func similarNames() {

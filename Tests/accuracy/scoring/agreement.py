@@ -123,8 +123,8 @@ def _check_text(tally: Tally, output: str, text: str, rows: list[Row]) -> None:
 def _check_question(
     tally: Tally, context: Context, sources: list[Path], worst: Row, rows: list[Row]
 ) -> None:
-    arguments = (*sources, str(worst.ip), "--all", "--lang", "en")
-    text = _plain(tool.run(context, *arguments, statuses=STATUSES).stdout)
+    arguments = (str(worst.ip), "--all", "--lang", "en")
+    text = _plain(tool.run(context, *sources, *arguments, statuses=STATUSES).stdout)
     own = [row for row in rows if row.ip == worst.ip]
     _check_text(tally, "question", text, own)
     lines = list(_ROW.finditer(text))

@@ -204,7 +204,9 @@ def case_failures(context: Context, folder: Path) -> list[str]:
 
 
 def score(context: Context, options: Options) -> Result:
-    folders = sorted(path.parent for path in (context.root / CASES).glob("*/*/case.json"))
+    """Options: `group`, the only group to run, or `except-group`."""
+    files = (context.root / CASES).glob(f"{options.get('group', '*')}/*/case.json")
+    folders = sorted(one.parent for one in files if one.parts[-3] != options.get("except-group"))
     failures = context.map(partial(case_failures, context), folders)
     return Result(
         {"passed": percent(failures.count([]), len(folders)), "cases": len(folders)},

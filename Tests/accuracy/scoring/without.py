@@ -88,6 +88,8 @@ def added_claims(whole: Json, part: Json) -> Iterator[str]:
         if not is_alarm or rule.startswith(INPUT_RULE_PREFIXES):
             continue
         begin, end = _period(finding)
+        if rule == "wrong-listing" and _has_row(whole, finding["subject"], begin, end):
+            continue
         near = (one for a, b, one in periods if a - NEAR_MS <= end and begin <= b + NEAR_MS)
         if not any(one["rule"] == rule or RANKS[one["severity"]] >= rank for one in near):
             yield f"{finding['severity']} {rule}, {finding['verdict']}: {finding['title']['en']}"
@@ -95,6 +97,16 @@ def added_claims(whole: Json, part: Json) -> Iterator[str]:
     for problem in part["disturbances"]:
         if problem["verdict"] == "proved" and problem["kind"] not in kinds:
             yield f"{problem['kind']}, proved: {problem['title']['en']}"
+
+
+def _has_row(whole: Json, subject: Json, begin: float, end: float) -> bool:
+    """Whether all logs show the same wrong listing, which a more specific rule may report."""
+    periods = (
+        _period({"interval": row})
+        for row in whole["wrongListings"]
+        if row["certain"] and all(row["subject"][key] == subject[key] for key in ("service", "ip"))
+    )
+    return any(first <= end and begin <= last for first, last in periods)
 
 
 def _period(finding: Json) -> tuple[float, float]:

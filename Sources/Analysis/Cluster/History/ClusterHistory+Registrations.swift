@@ -52,14 +52,21 @@ extension ClusterHistory {
         // A pushed list dates a change better than its line does.
         guard isUnsettled || min(to, moment) - from > Tolerance.listRebuild else { continue }
         // A connection from before the logs shows only when it ends.
-if holding.state == .absent, step.reason == .heldTwice, life.connections.count < 2, to == .distantFuture { continue }
-if holding.state == .absent, isUnsettled || step.isRegistered {
+        if holding.state == .absent, step.reason == .heldTwice, life.connections.count < 2,
+          to == .distantFuture || step.state == .online
+        {
+          continue
+        }
+        if holding.state == .absent, isUnsettled || step.isRegistered {
           track.change(from: from, to: to) {
             $0 = ListingStep(from: $0.from, state: .gone, evidence: holding.line.map { [$0] } ?? [])
           }
         } else if holding.state == .held {
           // A list counts the connections of one provider once, so its size misleads a replay. And nobody changes a dead instance.
-          let isDead = life.stages[from].kind.shouldBeListed == false
+          let stage = life.stages[from]
+          let isDead =
+            stage.kind.shouldBeListed == false
+            && (step.reason == .noList || replayed.step(at: stage.since - 1).state == .online)
           let isOpen =
             isUnsettled || step.state == .gone || step.state == .unknown && isDead && !step.isBehind
           for (part, state) in offline.periods where part.overlaps(from..<to) {

@@ -45,8 +45,11 @@ extension ProviderLives {
 
   private func connection(_ client: ClientID, _ service: ServiceID, _ lines: [Line]) -> Connection {
     let first = lines[0]
+    // A replaced pod has lost its earlier logs, so a connection can be new and still predate some.
+    let predates = cluster.predatesLogs(client)
+    let isJustMade = first.at - Instant(names.epochMilliseconds(client)) <= Tolerance.reconnect
     let isOld =
-      first.kind != .added || cluster.predatesLogs(client) && (isLoad(first) || isRepair(first))
+      first.kind != .added || predates && !isJustMade && (isLoad(first) || isRepair(first))
     var made = Connection(
       client: client, service: service, lines: lines, predatesLogs: isOld,
       begin: isOld ? .distantPast : first.at)
@@ -55,7 +58,7 @@ extension ProviderLives {
       && cluster.servers.allSatisfy {
         cluster.coverage.has(.namingServer, on: $0) && cluster.clocks.isOrdered($0, first.node)
       }
-    if !isOld, isComplete { made.owner = first.node }
+    if !isOld, !predates, isComplete { made.owner = first.node }
     made.changes = changes(of: made)
     return made
   }
@@ -93,10 +96,31 @@ extension ProviderLives {
       default: break
       }
     }
-    if let stop, changes.last?.kind == .registered {
+    if let last = changes.last, last.kind == .registered,
+      let end = unloggedEnd(of: connection, after: last.since), end < stop ?? .distantFuture
+    {
+      changes.append(.init(.unknown, since: end))
+    }
+    if let stop, stop <= moment, changes.last?.kind == .registered {
       changes.append(.init(.vanished, since: stop, line: lines[0].citation))
     }
     return changes
+  }
+
+  /// When a peer dropped a connection for good, if the log of the node that has it may lack its end.
+  private func unloggedEnd(of connection: Connection, after time: Instant) -> Instant? {
+    guard let owner = connection.owner else { return nil }
+    return connection.lines.first { line in
+      guard line.kind.isDeparture, line.node != owner, line.at > time else { return false }
+      if connection.lines.contains(where: {
+        $0.kind == .added && $0.node == line.node && $0.at > line.at
+      }) {
+        return false
+      }
+      if line.kind == .removed || !isRepair(line) { return true }
+      return !cluster.coverage.shows(.namingServer, on: owner, at: line.at, proof: .nodeEnd)
+        .isComplete
+    }?.at
   }
 
   private func kind(ofDisconnect line: Line, _ connection: Connection) -> ProviderLife.Stage.Kind {
@@ -172,6 +196,13 @@ extension ProviderLives {
         fault(between: connection, and: $0) == nil ? nil : $0
       }
       copies.append(nodes.indices.map { holdings(of: connection, on: $0, replacedAt: next?.begin) })
+    }
+    // Nothing shows that the provider ran before it made its first known connection.
+    let made = Instant(names.epochMilliseconds(connections[0].client)) + Tolerance.reconnect
+    if connections[0].predatesLogs, life.stages[made].kind == .running,
+      nodes.contains(where: { cluster.state(of: $0.node).firstSeen ?? made < made })
+    {
+      life.stages.set(.init(.unknown), from: .distantPast, to: made)
     }
     if let unlogged = unloggedCopies(before: connections[0]) { copies.append(unlogged) }
     life.holdings = nodes.indices.map { index in Self.union(of: copies.map { $0[index] }) }

@@ -27,9 +27,15 @@ extension ProviderLives {
     }
     addSilences(of: instance, lines, to: &life)
 
+    let wasHeld = first.kind != .added && !isDatum && cluster.state(of: first.node).hasV2Core
     let isPersistent = cluster.storage.isPersistent(instance)
+    // A persistent instance sends no heartbeats, and only the probes of Nacos show whether it runs.
+    for line in lines where isPersistent && line.kind == .unhealthy {
+      let recovery = lines.first { $0.kind == .healthy && $0.at > line.at }?.at ?? .distantFuture
+      life.stages.set(.init(.unknown, since: line.at), from: line.at, to: recovery)
+    }
     let initial: ProviderLife.Holding.State =
-      isNew ? .absent : isDatum || first.kind == .added ? .unknown : .held
+      isNew ? .absent : wasHeld ? .held : .unknown
     life.holdings = nodes.indices.map { index in
       let own =
         withCopiedHealth(lines, on: nodes[index].node, isDatum: isDatum, isPersistent: isPersistent)
@@ -41,7 +47,9 @@ extension ProviderLives {
 
   private func addSilences(of instance: InstanceID, _ lines: [Line], to life: inout ProviderLife) {
     for silence in log.heartbeats.silences(of: instance) where silence.droppedAt <= moment {
-      let since = silence.lastBeat.map { min($0 + NacosTiming.beatInterval, max($0, silence.droppedAt)) } ?? silence.droppedAt
+      let since =
+        silence.lastBeat.map { min($0 + NacosTiming.beatInterval, max($0, silence.droppedAt)) }
+        ?? silence.droppedAt
       let during = lines.filter {
         $0.at >= silence.droppedAt - Tolerance.requestLine && $0.at < silence.until
       }

@@ -95,11 +95,11 @@ extension ProviderLives {
       guard line.kind == .added || line.kind.isDeparture else { continue }
       let due = line.at + Tolerance.usualSync
       guard steps[due].state == (line.kind == .added ? .absent : .held) else { continue }
-      // A node that is cut off has nothing to log.
+      // A node that is cut off has nothing to log, and exchanges nothing that would show its clock.
       let isCutOff = problems.contains { $0.blocksSync && $0.lasts(at: due) }
       let answer = cluster.coverage.shows(
         .namingServer, on: node, from: line.at, to: due, proof: isCutOff ? .nodeEnd : .both)
-      guard !answer.isComplete || !cluster.clocks.isOrdered(node, line.node) else { continue }
+      if answer.isComplete, isCutOff || cluster.clocks.isOrdered(node, line.node) { continue }
       let next = steps.all.first { $0.from > due }?.from ?? .distantFuture
       steps.set(.init(state: .unknown), from: line.at, to: next)
     }

@@ -109,7 +109,15 @@ package final class ProviderLives {
     let services = Set(all.map(\.service)).subtracting([.none]).sorted { $0.rawValue < $1.rawValue }
     guard !services.isEmpty else { return all.isEmpty ? [] : [(.none, all)] }
     return services.map { service in
-      (service, all.filter { $0.service == service || $0.service.isNone })
+      // The health lines of 1.x name no namespace.
+      let name = names.serviceName(service)
+      return (
+        service,
+        all.filter {
+          $0.service == service || $0.service.isNone
+            || $0.kind == .healthy && names.serviceName($0.service) == name
+        }
+      )
     }
   }
 

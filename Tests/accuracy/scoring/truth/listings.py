@@ -116,7 +116,7 @@ def _wanted(truth: Truth) -> dict[tuple[str, str], Steps]:
     wanted: dict[tuple[str, str], Steps] = defaultdict(list)
     offline: set[tuple[str, str]] = set()
     for row in truth.rows:
-        second = row.get("began", row["t"]) // 1000
+        second = (row.get("began") or row["t"]) // 1000
         if "view" in row and row["t"] < truth.start:
             for instance in row["hosts"]:
                 wanted.setdefault((row["service"], host(instance)), [(second, True)])
