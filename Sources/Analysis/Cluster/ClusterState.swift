@@ -434,7 +434,7 @@ package final class ClusterState {
     let loaded = loadedClients.remove(of: event.node, since: resumed ?? .distantFuture)
       .filter { !$0.service.isNone && servicesByClient[node].contains($0.client, $0.service) }
     servicesByClient[node].clear()
-registrations.restarts[event.node, default: []].append(resumed ?? event.at)
+    registrations.restarts[event.node, default: []].append(resumed ?? event.at)
     storage.restart(event.node)
     mutedLogs.endAll(on: event.node, at: event.at)
     var lent = event

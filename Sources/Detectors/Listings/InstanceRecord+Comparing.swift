@@ -77,8 +77,12 @@ extension InstanceRecord {
     if asked.first?.operation.identified ?? .proved < .likely || effects.first?.isDoubtful == true {
       row.isCertain = false
     }
-    if mechanism == .cameBack, let findings = asked.first?.findings, !findings.isEmpty, findings.allSatisfy({ $0.verdict < .likely }) { row.isCertain = false }
-if mechanism == .oldConnection {
+    if mechanism == .cameBack, let findings = asked.first?.findings, !findings.isEmpty,
+      findings.allSatisfy({ $0.verdict < .likely })
+    {
+      row.isCertain = false
+    }
+    if mechanism == .oldConnection {
       row.origin = holding?.replacedAt ?? effects.compactMap(\.lag?.reconnectedAt).first ?? from
     }
     var lines = [stages[from].line, holding?.line].compactMap(\.self) + step.evidence

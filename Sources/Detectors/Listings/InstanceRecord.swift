@@ -116,21 +116,26 @@ package struct InstanceRecord {
       if isKept || isUndone(request, atLeast: .warning) { back = nil }
     }
     let online = later.first { $0.operation.kind == .online }?.operation.span?.from
-    let unseen = isOffline && !isUndone(request) ? request.operation.span.flatMap { unexplainedReturn(after: $0.from) } : nil
-return [online, possibleOnline, unseen, back].compactMap(\.self).min() ?? .distantFuture
+    let unseen =
+      isOffline && !isUndone(request)
+      ? request.operation.span.flatMap { unexplainedReturn(after: $0.from) } : nil
+    return [online, possibleOnline, unseen, back].compactMap(\.self).min() ?? .distantFuture
   }
 
   /// When all nodes listed a running instance again; the request that put it online may be in a log that was not read.
-private func unexplainedReturn(after offline: Instant) -> Instant? {
-let returns = tracks.compactMap { track in
-track.steps.drop { $0.state != .offline || $0.from < offline }.first { $0.state.isListed == true }?.from
-}
-return returns.sorted().first { time in
-life?.stages[time].kind.shouldBeListed != false && tracks.allSatisfy { $0.step(at: time + Tolerance(isV1: true).lag).state != .offline }
-}
-}
+  private func unexplainedReturn(after offline: Instant) -> Instant? {
+    let returns = tracks.compactMap { track in
+      track.steps.drop { $0.state != .offline || $0.from < offline }.first {
+        $0.state.isListed == true
+      }?.from
+    }
+    return returns.sorted().first { time in
+      life?.stages[time].kind.shouldBeListed != false
+        && tracks.allSatisfy { $0.step(at: time + Tolerance(isV1: true).lag).state != .offline }
+    }
+  }
 
-private func registration(after span: Operation.ProcessingPeriod) -> Instant? {
+  private func registration(after span: Operation.ProcessingPeriod) -> Instant? {
     if let life { return life.arrivals.first { $0 > span.from } }
     return tracks.compactMap { track in
       zip(track.steps, track.steps.dropFirst()).first {

@@ -109,7 +109,10 @@ extension ShortAnswerBuilder {
       let areNodesWell =
         report.includesNodeProblems && report.input.logs != .requests
         && problems.allSatisfy { $0.isAboutInstance || isApplicationNotice($0) }
-        && lags.isEmpty && report.wrongListings.allSatisfy { $0.mechanism == .cameBack || $0.mechanism == .requestFailed }
+        && lags.isEmpty
+        && report.wrongListings.allSatisfy {
+          $0.mechanism == .cameBack || $0.mechanism == .requestFailed
+        }
         && problems.allSatisfy { $0.calls == nil && !$0.isIgnoredList }
         && !problems.contains(where: \.isFromAnswers)
       return areNodesWell ? words(WordingAnswer.noTrouble) : RichText()

@@ -105,7 +105,10 @@ extension Report {
     var copy = self
     copy.findings.removeAll { ids.contains($0.id) }
     // A known cause does not excuse a request that a node still contradicts.
-copy.wrongListings.removeAll { row in row.cause.map(ids.contains) == true ? row.isOver || row.operations.isEmpty : row.finding.map(ids.contains) == true }
+    copy.wrongListings.removeAll { row in
+      row.cause.map(ids.contains) == true
+        ? row.isOver || row.operations.isEmpty : row.finding.map(ids.contains) == true
+    }
     return copy
   }
 }

@@ -209,9 +209,11 @@ struct IncidentSummaryBuilder {
         text.prefix(2)
         + [Statement(.state, sections.pauses(in: alike))]
     } else if main.isStanding, !incident.hurtInstances.isEmpty {
-// The title of a limitation names no harm.
-first = dated(words(WordingHarm.listsWrong(count: incident.hurtInstances.count)), incident.wrongListings.interval, isOver: incident.isOver)
-} else if let reason = incident.findings.borrowed.first(where: main.mayFollow) {
+      // The title of a limitation names no harm.
+      first = dated(
+        words(WordingHarm.listsWrong(count: incident.hurtInstances.count)),
+        incident.wrongListings.interval, isOver: incident.isOver)
+    } else if let reason = incident.findings.borrowed.first(where: main.mayFollow) {
       first = sections.because(first, clause(reason.title), .likely)
     }
     // The text of an empty service already says how long that lasted.

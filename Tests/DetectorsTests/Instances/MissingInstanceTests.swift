@@ -17,26 +17,29 @@ struct MissingInstanceTests {
     return scene
   }
 
-private static func summary(_ scene: Scenario, _ kind: WrongListing.Kind = .missing) -> [String] {
-var scene = scene
-for node in 1...3 { scene.add(node, .alive, .namingServer, at: 120) }
-let results = scene.judged(to: 120)
-let names = results.clusterState.names
-let table = ListingTable(ClusterHistory(results.clusterState, problems: []), archive: HistoryArchive(), results.operationResults)
-return Dictionary(grouping: table.rows.filter { $0.kind == kind && $0.to == nil }, by: \.key).map { key, rows in
-"\(names.serviceName(key.service)) \(names.text(key.host)) \(rows.map(\.node.rawValue).sorted())"
-}.sorted()
-}
+  private static func summary(_ scene: Scenario, _ kind: WrongListing.Kind = .missing) -> [String] {
+    var scene = scene
+    for node in 1...3 { scene.add(node, .alive, .namingServer, at: 120) }
+    let results = scene.judged(to: 120)
+    let names = results.clusterState.names
+    let table = ListingTable(
+      ClusterHistory(results.clusterState, problems: []), archive: HistoryArchive(),
+      results.operationResults)
+    return Dictionary(grouping: table.rows.filter { $0.kind == kind && $0.to == nil }, by: \.key)
+      .map { key, rows in
+        "\(names.serviceName(key.service)) \(names.text(key.host)) \(rows.map(\.node.rawValue).sorted())"
+      }.sorted()
+  }
 
-@Test("A provider that deregistered is stale where it stays, and not missing on the other nodes")
-func deregistered() {
-var scene = Self.scene()
-let client = "\(Scenario.at(59).milliseconds)_10.0.1.1_40000"
-for node in 1...3 { scene.change(node, "orders", client, at: node == 1 ? 60 : 61) }
-for node in 1...2 { scene.remove(node, "orders", client, at: node == 1 ? 80 : 81) }
-#expect(Self.summary(scene).isEmpty)
-#expect(Self.summary(scene, .stale) == ["orders 10.0.1.1 [3]"])
-}
+  @Test("A provider that deregistered is stale where it stays, and not missing on the other nodes")
+  func deregistered() {
+    var scene = Self.scene()
+    let client = "\(Scenario.at(59).milliseconds)_10.0.1.1_40000"
+    for node in 1...3 { scene.change(node, "orders", client, at: node == 1 ? 60 : 61) }
+    for node in 1...2 { scene.remove(node, "orders", client, at: node == 1 ? 80 : 81) }
+    #expect(Self.summary(scene).isEmpty)
+    #expect(Self.summary(scene, .stale) == ["orders 10.0.1.1 [3]"])
+  }
 
   @Test(
     "Each instance lists the nodes that lack it, even those that never log its service"

@@ -22,7 +22,8 @@ struct MaintenanceTests {
       #expect(
         midway.tasks.map(\.isCertain) == [false] && midway.assessment.severities.all == .notice)
       let whole = Recording.report(of: root)
-      #expect(titles(whole).first == "notice Rolling restart: 3 of 3 nodes done; 4 instances affected")
+      #expect(
+        titles(whole).first == "notice Rolling restart: 3 of 3 nodes done; 4 instances affected")
       #expect(whole.assessment.severities.all == .notice)
       let sections = ReportSections(whole, RenderOptions())
       let summary = IncidentSummary(try #require(sections.incidents.first), sections)

@@ -160,7 +160,8 @@ struct RuleTests {
     // `RegistryTests` risks, and `ClockStepRunTests` steps of clocks. The field cases in `listings` cover the table of wrong listings.
     for rule in Rule.allCases
     where !Self.hasFixture(rule)
-      && ![.loggedError, .listsDiffer, .clusterRisk, .clockStep, .wrongListing, .providersVanished].contains(rule)
+      && ![.loggedError, .listsDiffer, .clusterRisk, .clockStep, .wrongListing, .providersVanished]
+        .contains(rule)
     {
       #expect(
         Self.rows.contains { $0.rule == rule.rawValue } || text.contains("findings(.\(rule))"),

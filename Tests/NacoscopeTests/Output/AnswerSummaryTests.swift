@@ -111,9 +111,9 @@ struct AnswerSummaryTests {
   @Test("a standing risk follows an incident in one line, and is still a task")
   func standingRisk() throws {
     var healthy = Fixture("healthy-3.1.0").report
-// With the harm that it did, the risk is an incident.
-healthy.wrongListings = []
-#expect(answer(healthy).contains("LEFT TO DO"))
+    // With the harm that it did, the risk is an incident.
+    healthy.wrongListings = []
+    #expect(answer(healthy).contains("LEFT TO DO"))
     #expect(try JSONValue(reading: AnswerJSON.bytes(healthy, .init()))["summary"]?.string == nil)
     var report = Self.cut.report
     report.findings += healthy.findings.filter(\.isStandingRisk)
@@ -142,7 +142,7 @@ healthy.wrongListings = []
   func healthyNodes(writer: String, hasIncident: Bool) {
     var report = Fixture(hasIncident ? "heartbeat-after-offline" : "healthy-3.1.0").report
     report.applications = ["shop"]
-if !hasIncident { report.wrongListings = [] }
+    if !hasIncident { report.wrongListings = [] }
     report.findings.append(
       Report.Finding(
         id: "f-minor", rule: Rule.loggedError.rawValue, disposition: .harmless, severity: .notice,

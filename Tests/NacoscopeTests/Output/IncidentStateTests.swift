@@ -60,7 +60,7 @@ struct IncidentStateTests {
       }
     }
     for row in report.wrongListings.indices { report.wrongListings[row].isOver = isOver }
-report.match([.init(rule: "cut-off", because: "maintenance")])
+    report.match([.init(rule: "cut-off", because: "maintenance")])
     let sections = ReportSections(report, RenderOptions())
     let summaries = sections.incidents.filter { $0.operations.contains(where: \.hasLag) }
       .map { IncidentSummary($0, sections).text.plainText }

@@ -18,23 +18,28 @@ struct ReleaseCheckTests {
   }
 
   @Test("a release needs a reason for over 10 % more instructions, and then sets the counts")
-func instructions() throws {
-let script = """
-  mkdir -p tools/release tools/Benchmarks && cp "$1" tools/release && git init -q
-  printf '# heading\\nbusy 10\\n' >tools/Benchmarks/instructions.threshold
-  commit() { git -c user.name=test -c user.email=test@example.org commit -q --allow-empty -m Release -m "$1"; }
-  check() { echo "$1 instructions per byte" >counts; tools/release/check-instructions $2 counts >&2; printf $?; }
-  commit ''; check 'busy: 10.9'; check 'busy: 11.1'
-  commit 'Instructions: follows every instance'; check 'busy: 11.1'; check 'quiet: 1'
-  commit ''; check 'busy: 11.1' --record; check 'busy: 12'
-  """
-try ScratchDirectory.with { folder in
-let result = try ToolRunner.run("/bin/bash", ["-c", "cd \"$0\" || exit\n" + script, folder.path, path("tools/release/check-instructions")])
-#expect(result.out == "010100", "\(result.err)")
-}
-}
+  func instructions() throws {
+    let script = """
+      mkdir -p tools/release tools/Benchmarks && cp "$1" tools/release && git init -q
+      printf '# heading\\nbusy 10\\n' >tools/Benchmarks/instructions.threshold
+      commit() { git -c user.name=test -c user.email=test@example.org commit -q --allow-empty -m Release -m "$1"; }
+      check() { echo "$1 instructions per byte" >counts; tools/release/check-instructions $2 counts >&2; printf $?; }
+      commit ''; check 'busy: 10.9'; check 'busy: 11.1'
+      commit 'Instructions: follows every instance'; check 'busy: 11.1'; check 'quiet: 1'
+      commit ''; check 'busy: 11.1' --record; check 'busy: 12'
+      """
+    try ScratchDirectory.with { folder in
+      let result = try ToolRunner.run(
+        "/bin/bash",
+        [
+          "-c", "cd \"$0\" || exit\n" + script, folder.path,
+          path("tools/release/check-instructions"),
+        ])
+      #expect(result.out == "010100", "\(result.err)")
+    }
+  }
 
-@Test("the compatibility check reports each kind of break, and allows additions")
+  @Test("the compatibility check reports each kind of break, and allows additions")
   func compatibility() throws {
     let script = """
       case $1 in

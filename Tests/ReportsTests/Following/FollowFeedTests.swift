@@ -279,7 +279,7 @@ struct FollowFeedTests {
     }
     #expect(run.feed.needsUpdates)
     run.report.addRowsOfFindings()
-lines += run.step(250)
+    lines += run.step(250)
     #expect(
       lines.map { $0.split(separator: " ")[2] } == ["new", "healed"], "\(lines)")
     #expect(lines.last?.hasSuffix("b down; 3 instances affected") == true)
@@ -302,7 +302,7 @@ lines += run.step(250)
     }
     #expect(lines == ["10:00:10 CRITICAL new title of f-1"])
     run.report.addRowsOfFindings()
-let title = "The instance lists of b differ from those of the other nodes; 3 instances affected"
+    let title = "The instance lists of b differ from those of the other nodes; 3 instances affected"
     #expect(run.step(150) == ["10:01:32 CRITICAL healed at 10:01:32 after 82 s: " + title])
   }
 

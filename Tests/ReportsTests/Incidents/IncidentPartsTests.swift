@@ -16,8 +16,10 @@ struct IncidentPartsTests {
   private func sections(_ timelines: [Report.Timeline] = []) -> ReportSections {
     var report = Report()
     report.span = Report.Interval(from: at(0), to: at(600))
-    (report.timelines, report.operations) = (timelines, timelines.isEmpty ? [] : offline().operations)
-return ReportSections(report.withWrongListings, RenderOptions())
+    (report.timelines, report.operations) = (
+      timelines, timelines.isEmpty ? [] : offline().operations
+    )
+    return ReportSections(report.withWrongListings, RenderOptions())
   }
 
   private func texts(_ blocks: [DocumentBlock]) -> [String] {
@@ -28,8 +30,8 @@ return ReportSections(report.withWrongListings, RenderOptions())
     -> [String]
   {
     var incident = incident
-incident.wrongListings = sections.report.wrongListings.filter { $0.subject.port != nil }
-return sections.items(role, of: sections.statements(of: incident)).map(\.plainText)
+    incident.wrongListings = sections.report.wrongListings.filter { $0.subject.port != nil }
+    return sections.items(role, of: sections.statements(of: incident)).map(\.plainText)
   }
 
   private func rows(_ incident: Incident, _ sections: ReportSections) -> [String] {

@@ -134,10 +134,16 @@ struct IncidentTests {
     report.nodeProblems = [Self.problem(.cutOff, of: "node2", at: 0)]
     report.nodeProblems[0].findings = report.findings.map(\.id)
     report.addRowsOfFindings()
-for index in 0...1 { (report.wrongListings[index].to, report.wrongListings[index].isOver) = (Self.at(45), index == 0) }
-#expect(try mainSummary().text.contains("2 running instances have been missing on node2 for 35 s so far"))
-report.wrongListings[1].isOver = true
-#expect(try mainSummary().text.contains("2 running instances were missing on node2 for 35 s"))
+    for index in 0...1 {
+      (report.wrongListings[index].to, report.wrongListings[index].isOver) = (
+        Self.at(45), index == 0
+      )
+    }
+    #expect(
+      try mainSummary().text.contains(
+        "2 running instances have been missing on node2 for 35 s so far"))
+    report.wrongListings[1].isOver = true
+    #expect(try mainSummary().text.contains("2 running instances were missing on node2 for 35 s"))
   }
 
   @Test(
@@ -256,9 +262,6 @@ report.wrongListings[1].isOver = true
     }
     #expect(sentences.map(\.count) == [1, 1] && Set(sentences).count == 2)
   }
-
-  
-
 
   @Test("similar findings are named by the field in which their titles differ")
   func similarNames() {

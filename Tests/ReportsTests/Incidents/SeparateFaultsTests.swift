@@ -57,8 +57,8 @@ struct SeparateFaultsTests {
     add(.syncDelay, host: 2, 20, 55)
     for host in 3...5 { add(.expiredWhileBeating, host: host, 370, 371) }
     report.addRowsOfFindings()
-report.wrongListings[0].to = report.wrongListings[1].to
-let expected = [2, 3].map { "node2 was cut-off; \($0) instances affected" }
+    report.wrongListings[0].to = report.wrongListings[1].to
+    let expected = [2, 3].map { "node2 was cut-off; \($0) instances affected" }
     #expect(groups.map(\.title.en) == expected && titles == expected)
     #expect(groups.map(\.interval) == [Self.during(0, 55), Self.during(350, 400)])
   }

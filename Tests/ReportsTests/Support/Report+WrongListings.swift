@@ -5,14 +5,17 @@ import Primitives
 @testable import Reports
 
 extension Report {
-/// Gives each hand-made finding about an instance the row that it reports.
-mutating func addRowsOfFindings() {
-wrongListings = findings.filter { $0.subject.ip != nil }.map { one in
-var row = WrongListing(one.matches(.expiredWhileBeating) ? .missing : .stale, one.subject, on: one.nodes.affected.first ?? "", from: one.start, to: one.interval.to ?? one.start, isOver: one.healed != false)
-row.finding = one.id
-return row
-}
-}
+  /// Gives each hand-made finding about an instance the row that it reports.
+  mutating func addRowsOfFindings() {
+    wrongListings = findings.filter { $0.subject.ip != nil }.map { one in
+      var row = WrongListing(
+        one.matches(.expiredWhileBeating) ? .missing : .stale, one.subject,
+        on: one.nodes.affected.first ?? "", from: one.start, to: one.interval.to ?? one.start,
+        isOver: one.healed != false)
+      row.finding = one.id
+      return row
+    }
+  }
 
   /// The hand-made report with a row for each period in which its timelines show a removed instance.
   var withWrongListings: Report {

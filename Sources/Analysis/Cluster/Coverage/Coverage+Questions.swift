@@ -88,9 +88,11 @@ extension Coverage {
   }
 
   /// The time of the earliest line in any log of the node; the distant future if there is none.
-func firstLine(of node: NodeID) -> Instant { LogKind.allCases.map { cluster.state(of: node).extent(of: $0).first }.min() ?? .distantFuture }
+  func firstLine(of node: NodeID) -> Instant {
+    LogKind.allCases.map { cluster.state(of: node).extent(of: $0).first }.min() ?? .distantFuture
+  }
 
-/// True if the access log of every server was read, whatever time it covers.
+  /// True if the access log of every server was read, whatever time it covers.
   package var hasAccessLogs: Bool {
     (0..<cluster.nodeCount).allSatisfy { has(.access, on: NodeID(UInt16($0 + 1))) }
   }

@@ -80,8 +80,11 @@ package struct NodeHistory {
       }
     }
     // The logs may show a start, but not for how long the node was away.
-for start in cluster.registrations.restarts[node] ?? [] where !all.contains(where: { $0.lowerBound <= start && start <= $0.upperBound }) { all.append(start..<start) }
-return all.sorted { $0.lowerBound < $1.lowerBound }
+    for start in cluster.registrations.restarts[node] ?? []
+    where !all.contains(where: { $0.lowerBound <= start && start <= $0.upperBound }) {
+      all.append(start..<start)
+    }
+    return all.sorted { $0.lowerBound < $1.lowerBound }
   }
 
   private func end(of problem: NodeProblem) -> Instant {

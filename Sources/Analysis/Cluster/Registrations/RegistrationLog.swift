@@ -68,8 +68,8 @@ final class RegistrationLog {
   /// The times at which Nacos deleted the offline state of each instance.
   private(set) var offlineExpiries: [InstanceID: [Instant]] = [:]
   /// When each node began a process that has lost what the last one held.
-var restarts: [NodeID: [Instant]] = [:]
-var heartbeats = HeartbeatWatch()
+  var restarts: [NodeID: [Instant]] = [:]
+  var heartbeats = HeartbeatWatch()
 
   private func slot(_ holder: Holder) -> Int {
     switch holder {
@@ -88,7 +88,9 @@ var heartbeats = HeartbeatWatch()
 
   func has(_ holder: Holder) -> Bool { lastPosition(of: holder) > 0 }
 
-  /// True if all these nodes logged a change in time. A peer may log only the disconnect that follows a deregistration.
+  /// True if all these nodes logged a change in time.
+  ///
+  /// A peer may log only the disconnect that follows a deregistration.
   func isShared(_ entry: Entry, by nodes: some Sequence<NodeID>) -> Bool {
     if entry.kind == .removed, let last = last(of: entry.holder), last.kind == .disconnected,
       last.first.at - entry.first.at <= Tolerance.usualSync
