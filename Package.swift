@@ -105,7 +105,8 @@ let package = Package(
     // These two compile side by side: neither may import the other.
     module("Input", ["Primitives", "CIsal", "CArchive"], flags: hotFlags),
     module("Analysis", ["Primitives"], flags: hotFlags),
-    module("Detectors", ["Primitives", "Analysis"], flags: perFile + profileFlags),
+    module(
+      "Detectors", ["Primitives", "Analysis"], flags: isQuick ? hotFlags : perFile + profileFlags),
 
     // The built-in patterns. The modules above do not depend on them, so a pattern edit does not recompile those.
     .target(name: "CPatterns", exclude: ["tables.txt"]),

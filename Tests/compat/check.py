@@ -32,6 +32,7 @@ HERE = Path(__file__).resolve().parent
 TIMEOUT_SECONDS = 120
 NEVER_FAIL = ["--fail-on", "never"]
 FOLLOW = ["follow", "{A}", "--until-idle", "1", *NEVER_FAIL]
+CHECK_PATTERNS = ["patterns", "check", "--patterns", "{R}/patterns"]
 # The recordings store these names.
 TYPE_NAMES = {dict: "object", list: "list", str: "text", bool: "truth", int: "number", float: "number"}
 # The keys of these objects are data, not part of the format.
@@ -77,9 +78,13 @@ class Workspace:
         return result.returncode, result.stdout.decode("utf-8", "replace")
 
     def run_once(self, arguments: list[str]) -> tuple[int, str]:
-        if any("{R}" in argument or "{T}" in argument for argument in arguments):
-            return self.run(arguments)
         key = tuple(arguments)
+        if arguments == CHECK_PATTERNS:
+            # This takes longer than all other calls together, and most releases have the same files.
+            files = sorted(file for file in (self.release / "patterns").rglob("*") if file.is_file())
+            key += tuple(f"{file.name}\n{file.read_text()}" for file in files)
+        elif any("{R}" in argument or "{T}" in argument for argument in arguments):
+            return self.run(arguments)
         if key not in self.results:
             self.results[key] = self.run(arguments)
         return self.results[key]

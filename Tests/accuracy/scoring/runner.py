@@ -124,4 +124,7 @@ def print_report(outcomes: list[Outcome], verbose: bool) -> None:
         print("  ".join(cells).rstrip())
 
     results = [row.result for outcome in outcomes for row in outcome.rows()]
+    # The end of the output must say what failed, because that is all that some CI services show.
+    for row in (row for outcome in outcomes for row in outcome.rows() if row.result == "FAILED"):
+        print(f"\nFAILED: {row.suite} {row.measure} is {row.value}, limit {row.limit}", end="")
     print(f"\n{results.count('ok')} passed, {results.count('FAILED')} failed")
