@@ -100,7 +100,7 @@ package enum ErrorWords {
   package static var `thisHost`: Bilingual { Bilingual("this host", "本机") }
   package static func `hostOf`(node: some CustomStringConvertible) -> Bilingual { Bilingual("the host of \(node)", "\(node) 所在主机") }
   package static func `likelyMistaken`(says: Bilingual) -> Bilingual { Bilingual("Probably a false alarm: \(says.en)", "很可能是误报：\(says.zh)") }
-  package static var `mistakenPattern`: Bilingual { Bilingual("The logs name no version, but every node logs this all the time, and no related error.", "日志未注明版本，但每个节点都始终在记录它，且没有相关错误。") }
+  package static var `mistakenPattern`: Bilingual { Bilingual("The logs name no version, but every node logs this all the time, and no related error.", "日志未注明版本，但每个节点都持续输出这条日志，且没有相关错误。") }
   package static func `notAboutNacos`(says: Bilingual) -> Bilingual { Bilingual("Not about Nacos: \(says.en)", "与 Nacos 无关：\(says.zh)") }
   package static var `ownWork`: Bilingual { Bilingual("This looks like a matter of the application itself: check its code there, and the request or data that it got.", "这应是应用自身的问题：请检查相应代码，以及它收到的请求或数据。") }
   package static func `endedEarlier`(node: some CustomStringConvertible) -> Bilingual { Bilingual("The logs of \(node) end more than a day before the others, so this may be over. If not:", "\(node) 的日志比其他日志早结束一天以上，问题可能已经消失。否则：") }
@@ -144,7 +144,7 @@ extension ErrorHeuristics.Family {
     case .beans: Bilingual("Spring could not create a part of the program. The last \"Caused by\" says why. Check that the configuration from Nacos was loaded, and that the versions of Spring Boot, Spring Cloud and the Nacos starter belong together.", "Spring 无法创建某个 Bean，原因见最后一个 Caused by。请确认 Nacos 中的配置已加载，且 Spring Boot、Spring Cloud 与 Nacos starter 的版本相互配套。")
     case .absent: Bilingual("It sounds as if something that was asked for is not there. Check the spelling of the name in the message. For a service or a configuration compare namespace (its id) and group with the console; for a path check that this version of the server has it.", "可能是请求的对象不存在。请检查报错中名称的拼写。若是服务或配置，与控制台核对命名空间（ID）和分组；若是接口路径，确认该版本的服务端提供该接口。")
     case .value: Bilingual("If the message names a value or a rule, find that value in your settings or in the request and make it fit. If not, look for the first error before it, at both ends.", "若报错指出了某个值或规则，请在配置或请求中找到该值并按要求修改。否则请在两端的日志中查找它之前的第一条错误。")
-    case .other: Bilingual("If an exception follows it, read that. Look for the first error before it in the same log: later ones often follow from that. If it is about a request, read the log of the other end at that time, too.", "若其后有异常，请先查看。再在同一日志中查找它之前的第一条错误，后面的错误往往由其引起。若与某个请求有关，再查看对端同一时间的日志。")
+    case .other: Bilingual("If an exception follows it, read that. Look for the first error before it in the same log: later ones often follow from that. If it is about a request, read the log of the other end at that time, too.", "若其后有异常，请先查看。再在同一日志中查找此前的第一条错误，后面的错误往往由其引起。若与某个请求有关，再查看对端同一时间的日志。")
     }
   }
 }

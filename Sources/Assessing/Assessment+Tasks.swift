@@ -43,7 +43,9 @@ extension Assessment {
       unresolvedIssues.filter(\.isCertain).map { .open($0) },
       certain.filter(isReason).map { .finding($0) },
       unexplained.filter { isConfirmed($0) && !blocking.contains($0.id) }.map { .nodeProblem($0) },
-      certain.filter { !isReason($0) }.map { .finding($0) },
+      certain.filter { !isReason($0) }.sorted(on: { $0.isStandingRisk ? 1 : 0 }, by: <).map {
+        .finding($0)
+      },
     ]
     var unsure = alone.filter {
       $0.severity >= .warning && ($0.dependsOnIntent || !isConfirmed($0))
@@ -62,7 +64,7 @@ extension Assessment {
       alone.filter { $0.matches(.providersVanished) }.map { .finding($0) },
     ]
     return [(true, toDo), (false, toCheck)].flatMap { isCertain, sources in
-      sources.joined().map { Task(isCertain: isCertain, source: $0) }.grouped(by: \.group).joined()
+      sources.joined().map { Task(isCertain: isCertain, source: $0) }.joinedByRepair
     }
   }
 

@@ -38,6 +38,8 @@ package struct Assessment: Sendable {
     package var hasAllFindings = true
     /// The problems that the user has acknowledged, whose past consequences are no incident.
     package var knownIDs: Set<String> = []
+    /// Set once a filter has removed something.
+    package var incidentNumbers: IncidentNumbers?
 
     package init() {}
 

@@ -23,11 +23,11 @@ variants: ["", "set"],
 words: ["": RuleWords(
 title: Bilingual("The clock of {affected} was set {ahead|forward|back} by {apart}", "{affected} 的时钟被{ahead|调快|回拨}了 {apart}"),
 text: Bilingual("The timestamps of {affected} jump {ahead|forward|back} by {apart} between two lines that it writes every 3 s. From then on, the syncs and requests that another node also logged differ by the same amount, so {affected} did not pause and no lines are missing. This report counts on as if the clock had not been set; cited lines keep their timestamps.", "在每 3 秒一条的两条日志之间，{affected} 的时间戳{ahead|向前跳|回退}了 {apart}。此后，另一节点也记录了的同步和请求都相差同样的时间，因此 {affected} 并未停顿，日志也没有缺失。本报告按时钟未被调整来计时；引用的日志保留原始时间戳。"),
-advice: [Bilingual("Let chrony or ntpd correct the clock gradually: Nacos measures heartbeats by it.", "请让 chrony 或 ntpd 平滑地校正时钟：Nacos 依据它判断心跳。")]),
+advice: [Bilingual("Let chrony or ntpd correct the clock gradually: Nacos measures heartbeats by it.", "请让 chrony 或 ntpd 平滑地校正时钟：Nacos 依据系统时钟判断心跳是否超时。")]),
 "set": RuleWords(
 title: Bilingual("The clock of {affected} was set {ahead|forward|back} by about {apart}", "{affected} 的时钟被{ahead|调快|回拨}了约 {apart}"),
 text: Bilingual("The stamps of {affected} jump {ahead|forward|back} by about {apart} while its logs go on. This report counts on as if the clock had not been set, so later times of {affected} may be off by a few seconds.", "{affected} 的日志仍在继续，但时间戳{ahead|向前跳|回退}了约 {apart}。本报告按时钟未被调整来计时，因此 {affected} 此后的时间可能有几秒误差。"),
-advice: [Bilingual("Let chrony or ntpd correct the clock gradually: Nacos measures heartbeats by it.", "请让 chrony 或 ntpd 平滑地校正时钟：Nacos 依据它判断心跳。")]),],
+advice: [Bilingual("Let chrony or ntpd correct the clock gradually: Nacos measures heartbeats by it.", "请让 chrony 或 ntpd 平滑地校正时钟：Nacos 依据系统时钟判断心跳是否超时。")]),],
 falsePositives: [
 Bilingual("A step that puts a wrong clock right is reported too, as a notice.", "把错误的时钟调准的跳变也会被报告，级别为提示。"),],
 limits: [:],
@@ -36,9 +36,9 @@ references: [])
 summary: Bilingual("The address or the cluster.conf of a node is wrong", "节点的地址或 cluster.conf 有误"),
 variants: ["", "unreadable", "alone", "differing", "stranger", "standalone", "starting"],
 words: ["": RuleWords(
-title: Bilingual("{affected} uses the address {detail}, which is not in its cluster.conf", "{affected} 对外使用的地址 {detail} 不在它的 cluster.conf 中"),
-text: Bilingual("The other nodes know it by another address, so they refuse its reports and its forwarded requests. It also disagrees with them about which node is responsible.", "其他节点以另一地址认识它：它的上报和转发会被拒绝，它计算出的责任节点也与其他节点不同。"),
-advice: [Bilingual("Set {setting:inetutils.ip-address} of {affected} to its address in cluster.conf (for host names: {setting:inetutils.prefer-hostname-over-ip}=true), and restart it. If {detail} is right, write it into cluster.conf on every node.", "把 {affected} 的 {setting:inetutils.ip-address} 设为 cluster.conf 中它的地址（若其中写的是主机名，则设置 {setting:inetutils.prefer-hostname-over-ip}=true），然后重启。若 {detail} 才是正确地址，请写入每个节点的 cluster.conf。")]),
+title: Bilingual("{affected} uses the address {detail}, which is not in its cluster.conf", "{affected} 对外使用的地址 {detail} 不在其 cluster.conf 中"),
+text: Bilingual("The other nodes know it by another address, so they refuse its reports and its forwarded requests. It also disagrees with them about which node is responsible.", "其他节点记录的是另一个地址，因此会拒绝该节点的上报和转发；该节点计算出的责任节点也与其他节点不同。"),
+advice: [Bilingual("Set {setting:inetutils.ip-address} of {affected} to its address in cluster.conf (for host names: {setting:inetutils.prefer-hostname-over-ip}=true), and restart it. If {detail} is right, write it into cluster.conf on every node.", "把 {affected} 的 {setting:inetutils.ip-address} 设为 该节点在 cluster.conf 中的地址（若其中写的是主机名，则设置 {setting:inetutils.prefer-hostname-over-ip}=true），然后重启。若 {detail} 才是正确地址，请写入每个节点的 cluster.conf。")]),
 "alone": RuleWords(
 title: Bilingual("{affected} runs in cluster mode but has no other member in its cluster.conf", "{affected} 以集群模式运行，但 cluster.conf 中没有其他成员"),
 text: Bilingual("The file is empty, names only this node, or is in the wrong place. The node keeps waiting for other members and gets no data from them.", "该文件为空、只写了本节点，或不在节点读取的位置。它会一直等待其他成员，也得不到任何数据。"),
@@ -172,7 +172,7 @@ text: Bilingual("{node} returned 200 for an HTTP DELETE of {subject}. But a gRPC
 advice: [Bilingual("Take it offline instead (the console's Offline button, or PUT with enabled=false), or stop the client.", "请改为下线（控制台的“下线”按钮，或 PUT enabled=false），或停止该客户端。")]),
 "unseen": RuleWords(
 title: Bilingual("The DELETE of {subject} changed nothing", "对 {subject} 的 DELETE 没有生效"),
-text: Bilingual("{node} returned 200 for an HTTP DELETE of {subject}, but logged that it has no HTTP client at that address. If a gRPC client publishes the instance, it is still listed. Its registration would be older than these logs.", "{node} 对 {subject} 的 HTTP DELETE 返回 200，但记录了该地址没有 HTTP 客户端。若该实例由 gRPC 客户端发布，它仍在列表中；其注册早于这些日志。"),
+text: Bilingual("{node} returned 200 for an HTTP DELETE of {subject}, but logged that it has no HTTP client at that address. If a gRPC client publishes the instance, it is still listed. Its registration would be older than these logs.", "{node} 对 {subject} 的 HTTP DELETE 返回 200，但日志显示该地址没有 HTTP 客户端。若该实例由 gRPC 客户端发布，则仍在列表中，且注册时间早于现有日志。"),
 advice: [Bilingual("Take it offline instead (the console's Offline button, or PUT with enabled=false), or stop the client.", "请改为下线（控制台的“下线”按钮，或 PUT enabled=false），或停止该客户端。")]),],
 falsePositives: [
 Bilingual("The lines of a gRPC client do not name its port. If one IP has several instances, there may have been nothing to delete.", "gRPC 客户端的日志不含端口。若同一 IP 上有多个实例，可能只是没有可删除的实例。"),],
@@ -182,9 +182,9 @@ references: [])
 summary: Bilingual("A client ignored an empty list and keeps calling the last instances", "客户端忽略了空列表，仍在调用最后的实例"),
 variants: ["", "unnamed", "unseen"],
 words: ["": RuleWords(
-title: Bilingual("{affected} kept {subject} after Nacos had dropped it: the client ignores an empty list", "Nacos 已不再列出 {subject}，{affected} 却仍保留它：客户端会忽略空列表"),
-text: Bilingual("It was the last instance of the service. The client does not apply an empty list, so it calls this address until the service has another.", "它是该服务最后的实例。客户端会忽略空列表，因此在服务有其他实例之前会一直调用该地址。"),
-advice: [Bilingual("Put an instance of the service online. To make the client drop the last one, set {detail}.", "请让该服务有实例上线。若要让客户端丢弃最后的实例，请设置 {detail}。")]),
+title: Bilingual("{affected} kept {subject} after Nacos had dropped it: the client ignores an empty list", "Nacos 已不再列出 {subject}，{affected} 却仍保留该实例：客户端会忽略空列表"),
+text: Bilingual("It was the last instance of the service. The client does not apply an empty list, so it calls this address until the service has another.", "这是该服务的最后一个实例。客户端会忽略空列表，因此在服务有其他实例之前会一直调用该地址。"),
+advice: [Bilingual("Put an instance of the service online. To make the client drop the last one, set {detail}.", "请为该服务上线一个实例。若要让客户端丢弃最后的实例，请设置 {detail}。")]),
 "unnamed": RuleWords(
 title: Bilingual("{affected} ignored an empty list of {subject}, and keeps any old addresses", "{affected} 忽略了 {subject} 的空列表，继续使用原有地址（如有）"),
 text: Bilingual("Nacos has no instance of the service for this client. The log does not show which addresses the client had before.", "Nacos 中没有该客户端可用的实例。日志看不出客户端之前有哪些地址。"),
@@ -270,7 +270,7 @@ text: Bilingual("{clients} {clients|client is|clients are} connected to {from} (
 advice: [Bilingual("Check the link from {from} to {to} (port 9849) and the host of the client. 2.2.0 to 2.2.4 do not notice when a client's network is cut (#10773).", "检查 {from} 到 {to} 的链路（9849 端口）以及客户端主机。2.2.0 至 2.2.4 无法察觉客户端断网（#10773）。")]),
 "again": RuleWords(
 title: Bilingual("{to} dropped the client {detail} for a few seconds", "{to} 曾短暂丢弃客户端 {detail}"),
-text: Bilingual("{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not list {clients|its|their} instances.", "{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间不列出它们的实例。"),
+text: Bilingual("{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not list {clients|its|their} instances.", "{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间这些客户端的实例在该节点上缺失。"),
 advice: [Bilingual("{if <2.3}2.1.2 to 2.2.4 do this although the link is fine (#10056). Upgrade to 2.3.0 or later.{/} {on >=2.3}Check the link from {from} to {to} (port 9849).{/}", "{if <2.3}2.1.2 至 2.2.4 即使链路正常也会如此（#10056）。请升级到 2.3.0 或更高版本。{/}{on >=2.3}检查 {from} 到 {to} 的链路（9849 端口）。{/}")]),],
 falsePositives: [
 Bilingual("2.1.2 to 2.2.4 drop copies every 3 min although the link is fine, and get them back within seconds (#10056, #10693; fixed in 2.3.0).", "2.1.2 至 2.2.4 即使链路正常也会每 3 分钟丢弃一次副本，数秒后恢复（#10056、#10693，2.3.0 修复）。"),],
@@ -296,7 +296,7 @@ summary: Bilingual("A heartbeat brought a removed instance back", "已删除的�
 variants: ["", "unseen", "normal", "no-return"],
 words: ["": RuleWords(
 title: Bilingual("A heartbeat brought {subject} back after it was removed", "{subject} 被删除后，又因心跳重新注册"),
-text: Bilingual("{subject} was removed through {node}, but its client kept sending heartbeats. The next heartbeat did not find the instance, so {subject} was registered again. It was back on {affected} {backAfterMs} after the removal.", "{subject} 经 {node} 删除，但客户端仍在发送心跳。下一次心跳找不到该实例，{subject} 随即被重新注册，并在删除 {backAfterMs} 后重新出现在 {affected} 上。"),
+text: Bilingual("{subject} was removed through {node}, but its client kept sending heartbeats. The next heartbeat did not find the instance, so {subject} was registered again. It was back on {affected} {backAfterMs} after the removal.", "{subject} 经 {node} 删除，但客户端仍在发送心跳。下一次心跳找不到该实例，{subject} 随即重新注册，并在删除 {backAfterMs} 后重新出现在 {affected} 上。"),
 advice: [Bilingual("Deleting an instance does not stop its client. Take {subject} offline instead (the console's Offline button, or PUT with enabled=false): a heartbeat cannot undo that. Or stop the client first.", "删除实例并不会让客户端停止。请改为下线 {subject}（控制台的“下线”按钮，或 PUT enabled=false），心跳无法撤销下线；或者先停止客户端。")]),
 "no-return": RuleWords(
 title: Bilingual("{subject} kept sending heartbeats after it was removed, but did not come back", "{subject} 被删除后仍在发送心跳，但没有恢复"),
@@ -331,18 +331,18 @@ variants: ["", "unheard", "stays", "told", "goodbye", "again", "host"],
 words: ["": RuleWords(
 title: Bilingual("{subject} was removed because its heartbeats stopped", "{subject} 因心跳停止被移除"),
 text: Bilingual("{affected} removed {subject} because no heartbeat arrived. {from} logged the last heartbeat {lastBeatBeforeMs} earlier.", "{affected} 因没有收到心跳移除了 {subject}。日志中最后一次心跳在 {lastBeatBeforeMs} 前，位于 {from}。"),
-advice: [Bilingual("This is normal if the client was stopped or killed. If it is running, check whether it can reach {from}, where it sent its heartbeats.", "若客户端已停止或被终止，属预期现象。若仍在运行，请检查它能否访问接收其心跳的节点 {from}。")]),
+advice: [Bilingual("This is normal if the client was stopped or killed. If it is running, check whether it can reach {from}, where it sent its heartbeats.", "若客户端已停止或被终止，属预期现象。若仍在运行，请检查客户端能否访问接收其心跳的节点 {from}。")]),
 "again": RuleWords(
 title: Bilingual("{subject} was removed at least {count} times because no heartbeat came", "{subject} 因没有心跳被移除至少 {count} 次"),
 text: Bilingual("{affected} removed {subject} {count} times because no heartbeat arrived, and each time it registered again later. This happens when a process is killed and started again.", "{affected} 因没有收到心跳 {count} 次移除 {subject}，之后它每次又重新注册。进程被强制结束后再启动就是这样。"),
 advice: [Bilingual("Stop the process normally (SIGTERM, not SIGKILL): then it deregisters, and consumers do not call it for 30 s more. If nobody stops it, find out why it dies.", "请正常结束进程（SIGTERM 而非 SIGKILL），它会自行注销，消费者不会在 30 秒内继续调用它。若无人结束它，请查明其退出原因。")]),
 "goodbye": RuleWords(
-title: Bilingual("{subject} was removed after its client had left", "{subject} 的客户端离开后，实例被移除"),
+title: Bilingual("{subject} was removed after its client had left", "{subject} 的客户端退出后，实例被移除"),
 text: Bilingual("{affected} removed {subject} because no heartbeat arrived for {lastBeatBeforeMs}. The client had asked for the removal and then stopped. Its request was refused, or did not reach {affected}.", "{affected} 因没有收到心跳移除了 {subject}，此时距日志中最后一次心跳 {lastBeatBeforeMs}。客户端此前已请求注销并停止；该请求被拒绝，或没有到达 {affected}。"),
-advice: [Bilingual("Nothing to do for the instance. See the related findings for why the request was refused.", "该实例无需处理；请求被拒绝的原因见关于该请求的发现。")]),
+advice: [Bilingual("Nothing to do for the instance. See the related findings for why the request was refused.", "该实例无需处理；请求被拒绝的原因见相关发现。")]),
 "host": RuleWords(
 title: Bilingual("{count} instances on {detail} were removed because no heartbeat came", "{detail} 上的 {count} 个实例因没有心跳被移除"),
-text: Bilingual("{affected} removed {count} instances on {detail} within seconds, because no heartbeat arrived from any of them. The common cause is the host.", "{affected} 在数秒内移除了 {detail} 上的 {count} 个实例，因为都没有收到心跳：这是该主机的同一个问题。"),
+text: Bilingual("{affected} removed {count} instances on {detail} within seconds, because no heartbeat arrived from any of them. The common cause is the host.", "{affected} 在数秒内移除了 {detail} 上的 {count} 个实例，因为都没有收到心跳：问题都出在这台主机上。"),
 advice: [Bilingual("Check whether {detail} is running and can reach {affected}.", "请检查 {detail} 是否在运行，以及能否访问 {affected}。")]),
 "stays": RuleWords(
 title: Bilingual("{subject} is removed again and again, always with the same old heartbeat", "{subject} 被反复移除，且最后一次心跳始终未变"),
@@ -351,7 +351,7 @@ advice: [Bilingual("Nacos 1.x removes it by a request to itself: see in naming-s
 "told": RuleWords(
 title: Bilingual("{subject} was removed {lastBeatBeforeMs} after its last heartbeat", "{subject} 在最后一次心跳 {lastBeatBeforeMs} 后被移除"),
 text: Bilingual("{affected} removed {subject} because no heartbeat arrived. The node logged that the last heartbeat came {lastBeatBeforeMs} earlier.", "{affected} 因没有收到心跳移除了 {subject}；据该行日志，最后一次心跳在 {lastBeatBeforeMs} 前。"),
-advice: [Bilingual("This is normal if the client was stopped or killed. If it took much more than 30 s, the instance has longer timeouts, or the node did not check it earlier.", "若客户端已停止或被终止，属预期现象。若远超 30 秒，说明实例设置了更长的超时，或该节点此前没有检查它。")]),
+advice: [Bilingual("This is normal if the client was stopped or killed. If it took much more than 30 s, the instance has longer timeouts, or the node did not check it earlier.", "若客户端已停止或被终止，属预期现象。若远超 30 秒，说明实例设置了更长的超时，或该节点此前没有检查该实例。")]),
 "unheard": RuleWords(
 title: Bilingual("{subject} was removed because its heartbeats stopped", "{subject} 因心跳停止被移除"),
 text: Bilingual("{affected} removed {subject} because no heartbeat arrived. The logs show no heartbeat in the minute before.", "{affected} 因没有收到心跳移除了 {subject}。日志中没有此前一分钟内的心跳。"),
@@ -425,7 +425,7 @@ summary: Bilingual("A log that a rule needs was not read", "没有读取到规�
 variants: ["", "console"],
 words: ["": RuleWords(
 title: Bilingual("No {detail} log of {affected} was read", "没有读取到 {affected} 的 {detail} 日志"),
-text: Bilingual("A rule needs this log. Without it, some events on {affected} are not known.", "部分规则需要此日志；缺少它，就无法得知 {affected} 上的部分事件。"),
+text: Bilingual("A rule needs this log. Without it, some events on {affected} are not known.", "部分规则需要此日志；缺少时无法得知 {affected} 上的部分事件。"),
 advice: [Bilingual("Add this log of {affected} to the sources, if it exists.", "若该日志存在，请将 {affected} 的该日志加入输入。")]),
 "console": RuleWords(
 title: Bilingual("Only the console of {affected} was read: the logs about instances are in /home/nacos/logs", "只读取了 {affected} 的控制台输出：实例的情况记录在 /home/nacos/logs 中"),
@@ -541,13 +541,13 @@ references: [])
 summary: Bilingual("An offline instance left, registered again and was online", "已下线的实例离开后重新注册，恢复为上线"),
 variants: ["record", "v1"],
 words: ["record": RuleWords(
-title: Bilingual("{subject} came back online: it was away so long that Nacos deleted its offline state", "{subject} 重新上线：离开的时间超过了下线状态的保留时间"),
-text: Bilingual("{subject} was offline when it left. By design, Nacos deletes the offline state 60 s after an instance is gone. So the instance was online when it registered again: {affected} {affected|lists|list} it {backAfterMs} after it was taken offline.", "{subject} 在下线状态下离开。按照设计，实例离开 60 秒后 Nacos 会删除其下线状态，因此它重新注册时即为上线：下线 {backAfterMs} 后出现在 {affected} 上。"),
-advice: [Bilingual("If instances must stay offline during a longer restart, raise {setting:naming.clean.expired-metadata.expired-time} (60000 ms by default), or take them offline again after they register.", "若实例需要在更长的重启后保持下线，请调大 {setting:naming.clean.expired-metadata.expired-time}（默认 60000 毫秒），或在注册后再次下线。")]),
+title: Bilingual("{subject} came back online: it was away so long that Nacos deleted its offline state", "{subject} 重新上线：实例消失过久，Nacos 已清理其下线状态"),
+text: Bilingual("{subject} was offline when it left. By design, Nacos deletes the offline state 60 s after an instance is gone. So the instance was online when it registered again: {affected} {affected|lists|list} it {backAfterMs} after it was taken offline.", "{subject} 消失时处于下线状态。按照设计，实例消失 60 秒后 Nacos 会删除其下线状态，因此重新注册后直接上线：下线 {backAfterMs} 后出现在 {affected} 上。"),
+advice: [Bilingual("If instances must stay offline during a longer restart, raise {setting:naming.clean.expired-metadata.expired-time} (60000 ms by default), or take them offline again after they register.", "若实例需要在耗时更长的重启后保持下线，请调大 {setting:naming.clean.expired-metadata.expired-time}（默认 60000 毫秒），或在注册后再次下线。")]),
 "v1": RuleWords(
 title: Bilingual("The offline state of {subject} was lost", "{subject} 的下线状态丢失"),
-text: Bilingual("This version stores enabled=false in the instance itself. {subject} left the list and registered again, so it was online: {affected} {affected|lists|list} it again {backAfterMs} after it was taken offline. Nobody clicked Online.", "该版本把 enabled=false 保存在实例自身。{subject} 离开列表后重新注册，随即恢复上线：下线 {backAfterMs} 后重新出现在 {affected} 上，无人执行上线。"),
-advice: [Bilingual("If {subject} must not get traffic, take it offline again or stop its process. {if <2.2}Nacos 2.1 and later keep the offline state (2.0.x after it logs \"Upgrade to 2.0.X\").{/}", "若需保持下线，请再次下线 {subject} 或停止其进程。{if <2.2}Nacos 从 2.1 起会记住下线状态（2.0.x 在记录 “Upgrade to 2.0.X” 之后）。{/}")]),],
+text: Bilingual("This version stores enabled=false in the instance itself. {subject} left the list and registered again, so it was online: {affected} {affected|lists|list} it again {backAfterMs} after it was taken offline. Nobody clicked Online.", "该版本把 enabled=false 保存在实例上。{subject} 离开列表后重新注册，随即恢复上线：下线 {backAfterMs} 后重新出现在 {affected} 上，无人执行上线。"),
+advice: [Bilingual("If {subject} must not get traffic, take it offline again or stop its process. {if <2.2}Nacos 2.1 and later keep the offline state (2.0.x after it logs \"Upgrade to 2.0.X\").{/}", "若需保持下线，请再次下线 {subject} 或停止其进程。{if <2.2}Nacos 从 2.1 起会保留下线状态（2.0.x 在记录“Upgrade to 2.0.X”之后）。{/}")]),],
 falsePositives: [
 Bilingual("It looks the same when a new release starts after a long stop, and that release usually should be online.", "长时间停机后重新投入使用的新版本看起来完全相同，而它通常本来就应当上线。"),],
 limits: [:],
@@ -557,15 +557,15 @@ summary: Bilingual("A new instance got the offline state of the previous one", "
 variants: ["", "reconnect", "deploy"],
 words: ["": RuleWords(
 title: Bilingual("{subject} was offline from the moment it registered", "{subject} 一注册就处于下线状态"),
-text: Bilingual("{subject} registered while Nacos still kept the offline state of the previous instance. It is registered on {affected}, but not listed.", "{subject} 注册时，此前实例的下线状态仍被保留：它已注册在 {affected} 上，但不会被列出。"),
-advice: [Bilingual("Put it online if it should get traffic (the console's Online button, or PUT with enabled=true).", "若它应当提供服务，请执行上线（控制台的“上线”按钮，或 PUT enabled=true）。")]),
+text: Bilingual("{subject} registered while Nacos still kept the offline state of the previous instance. It is registered on {affected}, but not listed.", "{subject} 注册时，Nacos 仍保留着旧实例的下线状态：新实例已注册在 {affected} 上，但不在列表中。"),
+advice: [Bilingual("Put it online if it should get traffic (the console's Online button, or PUT with enabled=true).", "若该实例需要接收流量，请执行上线（控制台的“上线”按钮，或 PUT enabled=true）。")]),
 "deploy": RuleWords(
 title: Bilingual("{subject} restarted and stayed offline", "{subject} 启动后沿用了之前的下线状态"),
-text: Bilingual("{subject} registered while Nacos still kept the offline state of the previous instance. It is registered on {affected}, but not listed.", "{subject} 注册时，此前实例的下线状态仍被保留：它已注册在 {affected} 上，但不会被列出。"),
+text: Bilingual("{subject} registered while Nacos still kept the offline state of the previous instance. It is registered on {affected}, but not listed.", "{subject} 注册时，Nacos 仍保留着旧实例的下线状态：新实例已注册在 {affected} 上，但不在列表中。"),
 advice: [Bilingual("Many deployments do this: offline, stop, start, online. Without the last step the instance gets no traffic: put it online.", "许多发布流程都会如此：下线、停止、启动、上线。若之后没有执行上线，该实例不会接收流量，请执行上线。")]),
 "reconnect": RuleWords(
 title: Bilingual("{subject} reconnected and stayed offline on {affected}", "{subject} 重连后在 {affected} 上仍保持下线"),
-text: Bilingual("The client of {subject} registered it again over a new connection. It stays offline on {affected}, which is correct.", "{subject} 的客户端通过新连接重新注册；它在 {affected} 上继续保持下线，符合预期。"),
+text: Bilingual("The client of {subject} registered it again over a new connection. It stays offline on {affected}, which is correct.", "{subject} 的客户端通过新连接重新注册；实例在 {affected} 上继续保持下线，符合预期。"),
 advice: []),],
 falsePositives: [
 Bilingual("A rolling deployment (offline, stop, start, online) does this on purpose. Somebody may have put the instance online after the end of the logs.", "滚动发布（下线、停止、启动、上线）会有意经过该状态；日志结束之后才执行的上线无法看到。"),],
@@ -588,11 +588,11 @@ variants: ["", "reconnect"],
 words: ["": RuleWords(
 title: Bilingual("The offline state of {subject} was deleted although the instance is alive", "{subject} 仍然存活，但其下线状态已被删除"),
 text: Bilingual("A node deleted the metadata that keeps {subject} offline, although the instance is registered on {affected}. The nodes keep it offline until the next change of the service. Then it goes online, although nobody clicked Online.", "某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍保持下线，之后无人操作也会恢复上线。"),
-advice: [Bilingual("Take {subject} offline again now, or it will go online by itself.", "请立即再次下线 {subject}，否则它会自动上线。"),
+advice: [Bilingual("Take {subject} offline again now, or it will go online by itself.", "请立即再次下线 {subject}，否则实例会自动上线。"),
 Bilingual("This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after {setting:naming.clean.expired-metadata.expired-time}, 60 s by default). Nacos 2.3.0 fixed it for reconnects (#10975). After a restart of a node it happens up to 3.2.4 (#11890).", "客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 {setting:naming.clean.expired-metadata.expired-time} 之后，默认 60 秒）。重连场景在 2.3.0 修复（#10975）；节点重启场景直到 3.2.4 仍存在（#11890）。")]),
 "reconnect": RuleWords(
 title: Bilingual("The offline state of {subject} was deleted while its earlier connection was still held", "{subject} 的旧连接尚未清除，其下线状态已被删除"),
-text: Bilingual("{subject} had reconnected when a node failed, and has deregistered since. Its offline state was then deleted while {affected} still held the earlier connection. The stopped instance can be listed again until that connection is dropped.", "{subject} 在节点故障时重连过，之后已注销。随后其下线状态被删除，而 {affected} 仍保留着它的旧连接：在旧连接被清除之前，这个已停止的实例可能再次出现在列表中。"),
+text: Bilingual("{subject} had reconnected when a node failed, and has deregistered since. Its offline state was then deleted while {affected} still held the earlier connection. The stopped instance can be listed again until that connection is dropped.", "{subject} 在节点故障时重连过，之后已注销。随后其下线状态被删除，而 {affected} 仍保留着旧连接：在旧连接清除之前，这个已停止的实例可能再次出现在列表中。"),
 advice: [Bilingual("Nacos drops the earlier connection by itself, within about three minutes.", "Nacos 会在约 3 分钟内自行清除旧连接。")]),],
 falsePositives: [
 Bilingual("The lines of a gRPC client do not name its port. If the service has several instances at one IP, the deleted state may belong to another one that is gone. Then the finding is marked as only possible.", "gRPC 客户端的日志不含端口。若同一 IP 上有该服务的多个实例，被删除的状态可能属于已离开的相邻实例；此时仅以“可能”给出。"),],
@@ -657,8 +657,8 @@ title: Bilingual("{subject} was not removed: it is ephemeral, but the request wa
 text: Bilingual("The request through {node} returned 200 and removed nothing on any node: it has ephemeral=false, but {subject} is ephemeral.", "经 {node} 的请求返回 200，但所有节点都没有移除任何实例：请求带有 ephemeral=false，而 {subject} 是临时实例。"),
 advice: [Bilingual("Try again without ephemeral=false.", "请去掉 ephemeral=false 后重新执行。")]),
 "persistent": RuleWords(
-title: Bilingual("{subject} was not removed: it is persistent, but the request was for an ephemeral instance", "{subject} 没有被移除：它是持久实例，而请求针对临时实例"),
-text: Bilingual("The request through {node} returned 200 and removed nothing on any node. {subject} was registered with ephemeral=false, so the removal also needs ephemeral=false.", "经 {node} 的请求返回 200，但所有节点都没有移除任何实例。{subject} 以 ephemeral=false 注册，不带 ephemeral=false 的注销请求对它无效。"),
+title: Bilingual("{subject} was not removed: it is persistent, but the request was for an ephemeral instance", "{subject} 未能移除：该实例是持久实例，请求指定的却是临时实例"),
+text: Bilingual("The request through {node} returned 200 and removed nothing on any node. {subject} was registered with ephemeral=false, so the removal also needs ephemeral=false.", "经 {node} 的请求返回 200，但所有节点都没有移除任何实例。{subject} 以 ephemeral=false 注册，不带 ephemeral=false 的注销请求对其无效。"),
 advice: [Bilingual("Remove it with ephemeral=false. A client must register and deregister with the same value. If the instance should end with its process, register it as ephemeral (the default).", "请使用 ephemeral=false 注销。客户端注册与注销时该参数必须一致；若实例无需在进程结束后保留，请注册为临时实例（默认）。")]),
 "twin": RuleWords(
 title: Bilingual("{subject} stayed listed: it was registered as both a persistent and an ephemeral instance", "{subject} 仍在列表中：它同时注册为持久实例和临时实例"),
@@ -706,8 +706,8 @@ summary: Bilingual("Providers lost their node in a fault, and never came back", 
 variants: [""],
 words: ["": RuleWords(
 title: Bilingual("Instances that vanished in a fault and never came back ({instances}): {detail}", "有 {instances} 个实例在故障中消失，此后再未出现：{detail}"),
-text: Bilingual("Their connections or heartbeats ended when a node failed. The logs cannot tell whether they were stopped, or still run and reach no node.", "节点故障时，它们的连接或心跳随之中断。仅凭日志无法判断它们是已被停止，还是仍在运行却连不上任何节点。"),
-advice: [Bilingual("Check whether they still run. If so, correct their Nacos addresses and restart them.", "请检查它们是否仍在运行；如果是，请更正其 Nacos 地址并重启。")]),],
+text: Bilingual("Their connections or heartbeats ended when a node failed. The logs cannot tell whether they were stopped, or still run and reach no node.", "节点故障时，这些实例的连接或心跳随之中断。仅凭日志无法判断实例是已停止，还是仍在运行却连不上任何节点。"),
+advice: [Bilingual("Check whether they still run. If so, correct their Nacos addresses and restart them.", "请检查这些实例是否仍在运行；如果是，请更正其 Nacos 地址并重启。")]),],
 falsePositives: [
 Bilingual("A deployment may have stopped them during the fault.", "它们可能恰好在故障期间因发布而被停止。"),],
 limits: [:],
@@ -717,7 +717,7 @@ summary: Bilingual("A node cannot push changes to a subscriber", "节点无法�
 variants: ["", "udp", "loopback"],
 words: ["": RuleWords(
 title: Bilingual("{affected} cannot push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
-text: Bilingual("{count} pushes from {affected} to {detail} failed in a row ({services} {services|service|services}). No access log shows that it has asked for a list since, so its lists may be old.", "{affected} 向 {detail} 的推送连续失败 {count} 次（涉及 {services} 个服务）。访问日志中没有它此后查询列表的记录，其列表可能已过期。"),
+text: Bilingual("{count} pushes from {affected} to {detail} failed in a row ({services} {services|service|services}). No access log shows that it has asked for a list since, so its lists may be old.", "{affected} 向 {detail} 的推送连续失败 {count} 次（涉及 {services} 个服务）。访问日志中没有该订阅者此后查询列表的记录，其列表可能已过期。"),
 advice: [Bilingual("Check whether {affected} can reach {detail}, and whether that process runs. Restart the subscriber if its list stays old.", "检查 {affected} 能否访问 {detail}，以及该进程是否正常运行；若其列表一直未更新，请重启该订阅者。")]),
 "loopback": RuleWords(
 title: Bilingual("{affected} cannot push changes to the subscriber {detail}", "{affected} 无法把变更推送给订阅者 {detail}"),
@@ -774,7 +774,7 @@ summary: Bilingual("A node did not follow its raft group", "节点没有跟上 R
 variants: ["", "metadata", "unanswered"],
 words: ["": RuleWords(
 title: Bilingual("{affected} did not hear from the leader of the raft group {detail}", "{affected} 与 Raft 组 {detail} 的 Leader 失联"),
-text: Bilingual("{affected} asked for votes in {detail} {preVotes} {preVotes|time|times}: it did not hear from the leader of that group.", "{affected} 在 {detail} 中发起了 {preVotes} 次预投票：它没有收到该组 Leader 的消息。"),
+text: Bilingual("{affected} asked for votes in {detail} {preVotes} {preVotes|time|times}: it did not hear from the leader of that group.", "{affected} 在 {detail} 中发起了 {preVotes} 次预投票：未收到该组 Leader 的消息。"),
 advice: [Bilingual("Check port {port} between the nodes. If {affected} still does not follow when the link is back, restart it.", "检查节点之间的 {port} 端口。若网络恢复后 {affected} 仍未跟上，请重启该节点。")]),
 "metadata": RuleWords(
 title: Bilingual("{affected} did not hear from the leader of the raft group {detail}", "{affected} 与 Raft 组 {detail} 的 Leader 失联"),
@@ -822,7 +822,7 @@ advice: [Bilingual("Start a majority of the nodes. A node that is listed as UP m
 Bilingual("On 3.2.4 and later raft also needs the same {setting:auth.server.identity.key} and .value on all nodes, even with logins off.", "3.2.4 起，即使未开启鉴权，Raft 也要求所有节点的 {setting:auth.server.identity.key} 和 .value 一致。"),
 Bilingual("If the addresses of the nodes have changed, alipay-jraft.log says that they are \"not in conf\". Then give the old addresses back or, in a cluster of 2.2 or later, send resetPeers with the new ones to every node; it needs no restart and deletes nothing.", "若节点地址已变更，alipay-jraft.log 中会出现 \"not in conf\"。此时请恢复原来的地址；2.2 及以上的集群也可以向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。")]),
 "alone": RuleWords(
-title: Bilingual("{affected} knew no leader of the raft group {detail}", "{affected} 不知道 Raft 组 {detail} 的 Leader"),
+title: Bilingual("{affected} knew no leader of the raft group {detail}", "{affected} 找不到 Raft 组 {detail} 的 Leader"),
 text: Bilingual("For {leaderlessMs} {affected} knew no leader of {detail}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work. Too few logs of the other members were read to know whether they had a leader.", "{affected} 有 {leaderlessMs} 不知道 {detail} 的 Leader。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。其他成员当时是否有 Leader 不得而知：读取到的成员日志太少。"),
 advice: [Bilingual("Check port 7848 (the main port minus 1000) between {affected} and the other members, and whether most of them ran. Add their logs: they show whether this node was cut off or the group had no leader.", "检查 {affected} 与其他成员之间的 7848 端口（主端口减 1000），以及多数成员是否在运行。加入其他成员的日志，才能区分单个节点被隔离与整个组没有 Leader。")]),
 "joining": RuleWords(
@@ -895,9 +895,9 @@ title: Bilingual("{subject} registered again after it was {removal}", "{subject}
 text: Bilingual("{subject} was {removal} through {node}, but {affected} {affected|lists|list} it again {backAfterMs} later. It was registered again, and no heartbeat was refused before that. Common reasons are a restart, a reconnect, or a second process that registers the same address.", "{subject} 经 {node} {removal}，{backAfterMs} 后又出现在 {affected} 上。它被重新注册，且之前没有被拒绝的心跳。常见原因是重启、重连，或另一个进程注册了同一地址。"),
 advice: [Bilingual("Find out who registers {subject}: the cited registration shows the address. Stop that process. On 2.0 and later you can also take the instance offline (enabled=false) instead of deleting it; a registration does not undo that.", "找出是谁注册了 {subject}（所引注册请求中有来源地址），并停止该进程。2.0 起也可以改为下线（enabled=false）而不是删除，重新注册不会撤销下线。")]),
 "address": RuleWords(
-title: Bilingual("{subject}, or another instance at its address, was registered again", "{subject}（或同一地址的另一个实例）被重新注册"),
-text: Bilingual("{subject} was {removal} through {node}. {backAfterMs} later a gRPC client at the same address registered with the service, and {affected} listed one more instance. The lines of a gRPC client do not name the port: it may be {subject} again, or an instance on another port.", "{subject} 经 {node} {removal}。{backAfterMs} 后，同一地址的 gRPC 客户端向该服务注册，{affected} 上多出一个实例。gRPC 客户端的日志不含端口：可能是 {subject} 再次出现，也可能是另一个端口取代了它。"),
-advice: [Bilingual("Check which port the page of the service shows. If it is {subject}, take it offline again and find out why the process registered it.", "在该服务的页面查看显示的是哪个端口。若是 {subject}，请再次下线，并查明该进程为何注册它。")]),],
+title: Bilingual("{subject}, or another instance at its address, was registered again", "{subject}（或同一地址的另一个实例）重新注册"),
+text: Bilingual("{subject} was {removal} through {node}. {backAfterMs} later a gRPC client at the same address registered with the service, and {affected} listed one more instance. The lines of a gRPC client do not name the port: it may be {subject} again, or an instance on another port.", "{subject} 经 {node} {removal}。{backAfterMs} 后，同一地址的 gRPC 客户端向该服务注册，{affected} 上多出一个实例。gRPC 客户端的日志不含端口：可能是 {subject} 再次出现，也可能是其他端口上的实例。"),
+advice: [Bilingual("Check which port the page of the service shows. If it is {subject}, take it offline again and find out why the process registered it.", "在该服务的页面查看显示的是哪个端口。若是 {subject}，请再次下线，并查明该进程为何发起注册。")]),],
 falsePositives: [
 Bilingual("A planned restart or deployment looks the same: the logs do not show whether the registration was wanted.", "计划内的重启或发布看起来完全相同：日志无法说明这次注册是否符合预期。"),],
 limits: [:],
@@ -908,31 +908,31 @@ variants: ["", "asked", "offline", "silent", "disconnected", "starting", "again"
 words: ["": RuleWords(
 title: Bilingual("{subject} lost its last instance", "{subject} 失去了最后一个实例"),
 text: Bilingual("{detail} was the last instance of {subject}, and it left the lists of {affected}. The logs do not say why. Consumers of {subject} find no instance in Nacos.", "{subject} 的最后一个实例 {detail} 从 {affected} 的列表中消失，没有日志说明原因。{subject} 的调用方在 Nacos 中找不到实例。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 应当运行，请启动它。")]),
+advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
 "again": RuleWords(
 title: Bilingual("{subject} was without an instance for a while, {count} times", "{subject} 有 {count} 次较长时间没有任何实例"),
 text: Bilingual("{subject} had no instance {count} times; short gaps are not counted. The last time it lasted {emptyMs}.", "{subject} 的最后一个实例有 {count} 次消失，且时间长于一次重启，最近一次持续 {emptyMs}。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 应当运行，请启动它。")]),
+advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
 "asked": RuleWords(
 title: Bilingual("{subject} lost its last instance", "{subject} 失去了最后一个实例"),
-text: Bilingual("A request from {detail} through {node} removed the last instance of {subject}. Consumers of {subject} find no instance in Nacos.", "{detail} 经 {node} 的请求移除了 {subject} 的最后一个实例。{subject} 的调用方在 Nacos 中找不到实例。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 应当运行，请启动它。")]),
+text: Bilingual("A request from {detail} through {node} removed the last instance of {subject}. Consumers of {subject} find no instance in Nacos.", "{detail} 经 {node} 的请求移除了 {subject} 的最后一个实例。{subject} 的消费者在 Nacos 中找不到实例。"),
+advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
 "disconnected": RuleWords(
 title: Bilingual("{subject} lost its last instance", "{subject} 失去了最后一个实例"),
-text: Bilingual("{detail} was the last client that published {subject}, and its connection ended. Consumers of {subject} find no instance in Nacos.", "最后一个发布 {subject} 的客户端 {detail} 断开了连接。{subject} 的调用方在 Nacos 中找不到实例。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 应当运行，请启动它。")]),
+text: Bilingual("{detail} was the last client that published {subject}, and its connection ended. Consumers of {subject} find no instance in Nacos.", "最后一个发布 {subject} 的客户端 {detail} 断开了连接。{subject} 的消费者在 Nacos 中找不到实例。"),
+advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
 "offline": RuleWords(
 title: Bilingual("{subject} has no instance online", "{subject} 没有在线实例"),
-text: Bilingual("A request from {detail} through {node} took the last instance of {subject} offline. The service has {hidden} registered {hidden|instance|instances}, but none is online. Consumers of {subject} find no instance in Nacos.", "{detail} 经 {node} 的请求下线了 {subject} 的最后一个在线实例。已注册的 {hidden} 个实例都不在线，{subject} 的调用方在 Nacos 中找不到实例。"),
+text: Bilingual("A request from {detail} through {node} took the last instance of {subject} offline. The service has {hidden} registered {hidden|instance|instances}, but none is online. Consumers of {subject} find no instance in Nacos.", "{detail} 经 {node} 的请求下线了 {subject} 的最后一个在线实例。已注册的 {hidden} 个实例都不在线，{subject} 的消费者在 Nacos 中找不到实例。"),
 advice: [Bilingual("Put at least one of its instances online.", "请至少将一个实例上线。")]),
 "silent": RuleWords(
 title: Bilingual("{subject} lost its last instance", "{subject} 失去了最后一个实例"),
-text: Bilingual("{detail} was the last instance of {subject}, and it was removed because no heartbeat came. Consumers of {subject} find no instance in Nacos.", "{subject} 的最后一个实例 {detail} 因没有心跳被移除。{subject} 的调用方在 Nacos 中找不到实例。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 应当运行，请启动它。")]),
+text: Bilingual("{detail} was the last instance of {subject}, and it was removed because no heartbeat came. Consumers of {subject} find no instance in Nacos.", "{subject} 的最后一个实例 {detail} 因没有心跳被移除。{subject} 的消费者在 Nacos 中找不到实例。"),
+advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),
 "starting": RuleWords(
 title: Bilingual("{subject} did not register again after {affected} started", "{affected} 重新启动后，{subject} 没有再注册"),
 text: Bilingual("{detail} was an instance of {subject} until {affected} stopped. A client that runs registers again by itself within a minute, and none did. Consumers of {subject} find no instance in Nacos.", "{affected} 停止之前，{detail} 是 {subject} 的实例。仍在运行的客户端会在一分钟内自行重新注册，但没有客户端这样做。{subject} 的调用方在 Nacos 中找不到实例。"),
-advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 应当运行，请启动它。")]),],
+advice: [Bilingual("If {subject} should run, start it.", "若 {subject} 需要运行，请启动该服务。")]),],
 falsePositives: [
 Bilingual("It is normal that a service has no instance if it is no longer used, or runs only at certain times.", "已停用或只在特定时间运行的服务，本来就可以没有实例。"),],
 limits: ["empty": Bilingual("how long a service must be without an instance, ms", "服务没有实例超过此时间才报告，毫秒"),],
@@ -1016,7 +1016,7 @@ text: Bilingual("The change was made on {from}, and {to} applied it at least {de
 advice: [Bilingual("Check for a slow or broken link, a pause (GC, disk) or an overloaded node at that time.", "检查当时网络是否缓慢或中断，节点是否停顿（GC、磁盘）或过载。")]),
 "raft": RuleWords(
 title: Bilingual("{to} applied the change of {subject} late", "{subject} 的变更在 {to} 上生效滞后"),
-text: Bilingual("The operation went through {node}, and {to} applied it at least {delayMs} later. Raft, not Distro, sends this change: {to} had fallen behind its Raft group.", "操作经 {node} 执行，{to} 至少 {delayMs} 后才生效。该变更由 Raft 而非 Distro 协议传播：{to} 落后于其 Raft 组。"),
+text: Bilingual("The operation went through {node}, and {to} applied it at least {delayMs} later. Raft, not Distro, sends this change: {to} had fallen behind its Raft group.", "操作经 {node} 执行，{to} 至少 {delayMs} 后才生效。该变更由 Raft 而非 Distro 协议同步：{to} 落后于其 Raft 组。"),
 advice: [Bilingual("Check the Raft port (7848 by default) between the nodes, and whether {to} paused (GC, disk) at that time.", "请检查节点之间的 Raft 端口（默认 7848），以及当时 {to} 是否停顿（GC、磁盘）。")]),],
 falsePositives: [
 Bilingual("If a clock jumps during the incident, it looks like a delay until the new clock difference is measured.", "若时钟在事件期间发生跳变，在重新测得偏差之前看起来就像延迟。"),],
@@ -1048,10 +1048,10 @@ advice: [Bilingual("Repeat the operation. If {to} still does not apply it, resta
 "raft": RuleWords(
 title: Bilingual("The change of {subject} did not reach {to}", "{subject} 的变更没有同步到 {to}"),
 text: Bilingual("The operation went through {node}, and other nodes applied it. The later logs of {to} do not show the change.", "操作经 {node} 执行，其他节点已经生效，但 {to} 之后的日志中没有该变更。"),
-advice: [Bilingual("Raft sends this change: check port 7848 between the nodes. Repeat the operation. If {to} still does not apply it, restart that node.", "该变更由 Raft 传播：请检查节点之间的 7848 端口。重新执行该操作；若 {to} 仍然落后，请重启该节点。")]),
+advice: [Bilingual("Raft sends this change: check port 7848 between the nodes. Repeat the operation. If {to} still does not apply it, restart that node.", "该变更由 Raft 同步：请检查节点之间的 7848 端口。重新执行该操作；若 {to} 仍然落后，请重启该节点。")]),
 "reconnect": RuleWords(
-title: Bilingual("{to} kept listing {subject} after it had deregistered", "{subject} 注销后，{to} 仍列出它"),
-text: Bilingual("The provider had reconnected when a node failed. {to} kept its earlier connection, so the deregistration removed only one of two copies, and the list did not get shorter.", "提供者在某节点故障时重连过。{to} 保留了其旧连接，因此注销只删除了两份副本中的一份，列表没有变短。"),
+title: Bilingual("{to} kept listing {subject} after it had deregistered", "{subject} 注销后，{to} 仍列出该实例"),
+text: Bilingual("The provider had reconnected when a node failed. {to} kept its earlier connection, so the deregistration removed only one of two copies, and the list did not get shorter.", "提供者在某节点故障时重连过。{to} 保留了其旧连接，因此注销只删除了两份副本中的一份，列表中的实例并未减少。"),
 advice: [Bilingual("Pause deployments for three minutes after a node has crashed, or take each instance offline before you stop it.", "节点崩溃后请暂停发布三分钟，或在停止每个实例之前先将其下线。")]),],
 falsePositives: [
 Bilingual("naming-server.log loses lines under load: the change may have arrived, and only its line is missing (log-loss).", "大量事件同时发生时 naming-server.log 会丢失记录：变更可能已经同步，只是缺少对应的日志（log-loss）。"),],
@@ -1074,8 +1074,8 @@ summary: Bilingual("An older copy from another node brought an instance back", "
 variants: ["", "raft"],
 words: ["": RuleWords(
 title: Bilingual("An older copy from another node brought {subject} back on {affected}", "其他节点的旧副本使 {subject} 重新出现在 {affected} 上"),
-text: Bilingual("{subject} was {removal} through {node}, but {affected} {affected|lists|list} it again {backAfterMs} later. No registration or heartbeat explains that: the old state came from a node that had not received the change.", "{subject} 经 {node} {removal}，{backAfterMs} 后 {affected} 又列出它。没有注册或心跳能够解释：该状态来自尚未收到变更的节点。"),
-advice: [Bilingual("If it is still listed, repeat the operation when the nodes can reach each other again. For the reason, see the findings on sync, members and raft at that time.", "若仍被列出，请在节点恢复互通后重新执行该操作；未能互通的原因见当时关于同步、成员与 Raft 的发现。")]),
+text: Bilingual("{subject} was {removal} through {node}, but {affected} {affected|lists|list} it again {backAfterMs} later. No registration or heartbeat explains that: the old state came from a node that had not received the change.", "{subject} 经 {node} {removal}，{backAfterMs} 后 {affected} 又列出该实例。找不到对应的注册或心跳：旧状态来自尚未收到变更的节点。"),
+advice: [Bilingual("If it is still listed, repeat the operation when the nodes can reach each other again. For the reason, see the findings on sync, members and raft at that time.", "若实例仍在列表中，请在节点恢复互通后重新执行该操作；未能互通的原因见当时关于同步、成员与 Raft 的发现。")]),
 "raft": RuleWords(
 title: Bilingual("{affected} listed {subject} again: its offline state was missing", "{affected} 缺少 {subject} 的下线状态，又列出了它"),
 text: Bilingual("{subject} was taken offline through {node}, but {affected} {affected|lists|list} it again {backAfterMs} later. Nacos copies the instance with distro, and its offline state with raft. Only the instance had reached {affected}.", "{subject} 经 {node} 下线，{backAfterMs} 后 {affected} 又列出它。实例由 Distro 协议同步到 {affected}，而下线状态由 Raft 传播，尚未同步过来。"),
@@ -1089,7 +1089,7 @@ summary: Bilingual("An upgrade of the cluster is not finished", "集群升级尚
 variants: ["", "halfway", "mixed"],
 words: ["": RuleWords(
 title: Bilingual("The upgrade is not finished: 1.x mode continues on {affected}", "升级尚未完成：{affected} 仍以 1.x 模式运行"),
-text: Bilingual("{releases}. For {longestMs} they kept logging that some members are not ready. Until then the cluster works like 1.x: it refuses gRPC clients, and an offline state is lost when its instance leaves.", "{releases}。它们在 {longestMs} 内反复记录并非所有成员都已就绪。在此之前集群按 1.x 方式工作：拒绝使用 gRPC 的客户端，下线状态会随实例一起丢失。"),
+text: Bilingual("{releases}. For {longestMs} they kept logging that some members are not ready. Until then the cluster works like 1.x: it refuses gRPC clients, and an offline state is lost when its instance leaves.", "{releases}。这些节点在 {longestMs} 内反复报告部分成员尚未就绪。在此之前集群按 1.x 方式工作：拒绝使用 gRPC 的客户端，下线状态会随实例一起丢失。"),
 advice: [Bilingual("If it lasts, turn off double writing (doubleWriteEnabled=false); then you cannot go back to 1.x.", "如果一直如此，请关闭双写（doubleWriteEnabled=false）；关闭后无法再降级到 1.x。"),
 Bilingual("{if <3}curl -X PUT 'http://NODE:8848{path:switches}?entry=doubleWriteEnabled&value=false'{/}", "{if <3}curl -X PUT 'http://节点:8848{path:switches}?entry=doubleWriteEnabled&value=false'{/}")]),
 "halfway": RuleWords(
@@ -1111,7 +1111,7 @@ variants: [""],
 words: ["": RuleWords(
 title: Bilingual("The verification of {detail} fails again and again on {affected}", "{affected} 上对 {detail} 的校验反复失败"),
 text: Bilingual("{affected} found {count} times in a row that its copy of client {detail} differs from the copy on the responsible node. It fetched a new copy each time, but the copies stayed different.", "{affected} 连续 {count} 轮发现客户端 {detail} 的副本与责任节点不一致；每次都重新获取副本，但两者仍不相同。"),
-advice: [Bilingual("Compare the instances of {detail} in the console of each node. Restart the client: the nodes then treat it as a new one. Check for two clients at the same address.", "在各节点的控制台比较 {detail} 的实例。重启该客户端会使其成为新的客户端；并检查是否有两个客户端使用同一地址。")]),],
+advice: [Bilingual("Compare the instances of {detail} in the console of each node. Restart the client: the nodes then treat it as a new one. Check for two clients at the same address.", "在各节点的控制台比较 {detail} 的实例。重启该客户端，各节点会将其视为新客户端。另请检查是否有两个客户端使用同一地址。")]),],
 falsePositives: [
 Bilingual("2.1.2 to 2.2.4 often do this after a registration, although the data is the same (#10056, fixed in 2.3.0).", "2.1.2 至 2.2.4 在许多注册之后都会出现，而数据其实一致（#10056，2.3.0 修复）。"),],
 limits: ["least": Bilingual("how many verifications must fail in a row", "连续多少轮才值得报告"),],
@@ -1125,7 +1125,7 @@ text: Bilingual("v2 and v3 HTTP writes are not forwarded to the responsible node
 advice: [Bilingual("Use a gRPC client, or send all v2 and v3 HTTP writes of an instance to its responsible node. Nacos 3.2.2 and later forward v3 writes (#14992).", "请使用 gRPC 客户端，或把同一实例的 v2、v3 HTTP 写请求都发往其责任节点。3.2.2 起会转发 v3 写请求（#14992）。")]),
 "register": RuleWords(
 title: Bilingual("{subject} was registered on {node}, which is not responsible for it", "{subject} 注册在非责任节点 {node} 上"),
-text: Bilingual("v2 and v3 HTTP registrations are not forwarded to the responsible node. {subject} exists only on {node}, as long as it sends heartbeats there, and {affected} {affected|does|do} not list it.", "v2、v3 的 HTTP 注册不会转发给责任节点：只要在 {node} 上有心跳，{subject} 就只存在于 {node}，{affected} 不会列出它。"),
+text: Bilingual("v2 and v3 HTTP registrations are not forwarded to the responsible node. {subject} exists only on {node}, as long as it sends heartbeats there, and {affected} {affected|does|do} not list it.", "v2、v3 的 HTTP 注册不会转发给责任节点：只要在 {node} 上有心跳，{subject} 就只存在于 {node}，{affected} 不会列出该实例。"),
 advice: [Bilingual("Use a gRPC client, or send all v2 and v3 HTTP writes of an instance to its responsible node. Nacos 3.2.2 and later forward v3 writes (#14992).", "请使用 gRPC 客户端，或把同一实例的 v2、v3 HTTP 写请求都发往其责任节点。3.2.2 起会转发 v3 写请求（#14992）。")]),],
 falsePositives: [
 Bilingual("Nacos 3.2.2 and later forward v3 writes. If the logs show neither the version nor a forwarded copy, these writes are still reported, although nothing is wrong.", "从 3.2.2 起 Nacos 会转发 v3 写请求；若既没有读到版本，也没有读到含转发请求的日志，仍会给出此发现，但此时并无问题。"),],
@@ -1135,19 +1135,19 @@ references: ["https://github.com/alibaba/nacos/issues/14992"])
 summary: Bilingual("A node listed a dead instance, or lacked a running one", "节点列出了已停止的实例，或缺少运行中的实例"),
 variants: ["", "connection", "missing", "dropped"],
 words: ["": RuleWords(
-title: Bilingual("{subject} stayed listed on {affected} after its stop or offline", "{subject} 停止或下线后，仍留在 {affected} 的列表中"),
+title: Bilingual("{subject} stayed listed on {affected} after its stop or offline", "{subject} 停止或下线后，仍残留在 {affected} 的列表中"),
 text: Bilingual("Consumers of {affected} could get it for up to {lastedMs}.", "连接到 {affected} 的消费者仍可能拿到该实例，最长持续 {lastedMs}。"),
 advice: [Bilingual("Check that the nodes reach each other. If it is still listed, take it offline.", "请检查各节点之间是否互通；如果它仍在列表中，请将其下线。")]),
 "connection": RuleWords(
-title: Bilingual("{subject} stopped, but its old connection kept it listed on {affected}", "{subject} 已停止，但旧连接使它仍留在 {affected} 的列表中"),
+title: Bilingual("{subject} stopped, but its old connection kept it listed on {affected}", "{subject} 已停止，但因旧连接未清除，仍残留在 {affected} 的列表中"),
 text: Bilingual("Its provider had reconnected when a node failed, and Nacos keeps the copies of the old connection for three minutes. Consumers could get the dead instance for up to {lastedMs}.", "节点故障时该服务提供者重新建立了连接，而 Nacos 会把旧连接的副本保留三分钟。消费者仍可能拿到这个已停止的实例，最长持续 {lastedMs}。"),
 advice: [Bilingual("Take it offline, or wait until three minutes after the last node came back. Stop no providers until then.", "请将其下线，或等到最后一个节点恢复三分钟之后。在此之前不要停止服务提供者。")]),
 "dropped": RuleWords(
 title: Bilingual("{subject} was running, but {affected} dropped it", "{subject} 仍在运行，却被 {affected} 移除"),
-text: Bilingual("It kept sending heartbeats, or was back as soon as it could connect. Consumers of {affected} could not call it for up to {lastedMs}.", "它一直在发送心跳，或在连接恢复后立即重新注册。连接到 {affected} 的消费者无法调用它，最长持续 {lastedMs}。"),
+text: Bilingual("It kept sending heartbeats, or was back as soon as it could connect. Consumers of {affected} could not call it for up to {lastedMs}.", "该实例一直在发送心跳，或在连接恢复后立即重新注册。连接到 {affected} 的消费者无法调用该实例，最长持续 {lastedMs}。"),
 advice: [Bilingual("Check that its provider reaches the nodes, and that they reach each other.", "请检查该服务提供者能否访问各节点，以及节点之间是否互通。")]),
 "missing": RuleWords(
-title: Bilingual("{subject} was running, but missing on {affected}", "{subject} 正在运行，却不在 {affected} 的列表中"),
+title: Bilingual("{subject} was running, but missing on {affected}", "{subject} 仍在运行，却在 {affected} 上缺失"),
 text: Bilingual("Its registration did not reach {affected}, whose consumers could not call it for up to {lastedMs}.", "它的注册信息没有同步到 {affected}，连接到那里的消费者无法调用它，最长持续 {lastedMs}。"),
 advice: [Bilingual("Check that the other nodes reach {affected}, and read their protocol-distro.log.", "请检查其他节点能否访问 {affected}，并查看这些节点的 protocol-distro.log。")]),],
 falsePositives: [

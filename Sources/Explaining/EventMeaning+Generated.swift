@@ -135,7 +135,7 @@ not: Bilingual("who sent it, or that it was newer than the data of this node", "
     case .distroSyncCancelled:
       return EventMeaning(
 Bilingual("this node stopped sending because it considered the other node unhealthy", "本节点认为对方不健康，放弃发送"),
-not: Bilingual("that the other node was down: this node only thought so", "不能证明对方宕机：只是本节点这样认为"))
+not: Bilingual("that the other node was down: this node only thought so", "不能证明对方停机：只是本节点这样认为"))
     case .distroVerifyCancelled:
       return EventMeaning(
 Bilingual("this node skipped a verification with an unhealthy node", "对方不健康，本节点跳过一轮校验"),
@@ -240,6 +240,10 @@ not: Bilingual("that the subscriber never got the change: the node tries again, 
       return EventMeaning(
 Bilingual("a push over UDP reached a subscriber on that host", "UDP 推送到达了该主机上的一个订阅者"),
 not: Bilingual("which list it was, or that other subscribers there got theirs", "不能证明是哪个列表，也不能证明该主机上的其他订阅者收到了推送"))
+    case .pushScheduled:
+      return EventMeaning(
+Bilingual("this node sent a changed list of the service to a subscriber on that host, over UDP", "本节点通过 UDP 向该主机上的订阅者发送了该服务的新列表"),
+not: Bilingual("that it arrived, or what was in the list", "不能证明推送已送达，也看不出列表的内容"))
     case .healthyListChanged:
       return EventMeaning(
 Bilingual("the list of healthy members changed on this node, so instances get a different responsible node", "本节点的健康成员列表发生变化，实例的责任节点随之改变"),
@@ -247,11 +251,11 @@ not: Bilingual("that other nodes have the same list", "不能证明其他节点�
     case .memberReportFailed:
       return EventMeaning(
 Bilingual("this node could not reach the named node with its report", "本节点未能向该对等节点上报"),
-not: Bilingual("that the other node is down: the network between them may be broken", "不能证明对方宕机：可能只是网络不通"))
+not: Bilingual("that the other node is down: the network between them may be broken", "不能证明对方停机：可能只是网络不通"))
     case .memberUnhealthy:
       return EventMeaning(
 Bilingual("this node could not reach the named node with its report", "本节点未能向该对等节点上报"),
-not: Bilingual("that the other node is down: the network between them may be broken", "不能证明对方宕机：可能只是网络不通"))
+not: Bilingual("that the other node is down: the network between them may be broken", "不能证明对方停机：可能只是网络不通"))
     case .memberState:
       return EventMeaning(
 Bilingual("this node sees the named node in that state", "在本节点看来对方处于该状态"),
@@ -383,7 +387,7 @@ not: Bilingual("that the group has no leader: this node may be cut off", "不能
     case .voteRefused:
       return EventMeaning(
 Bilingual("another node answered the vote request with an error", "对方以错误响应了投票请求"),
-not: Bilingual("that the other node was down: it answered. This node may be missing from its member list", "不能证明对方宕机：它已应答，可能是其成员列表中没有本节点"))
+not: Bilingual("that the other node was down: it answered. This node may be missing from its member list", "不能证明对方停机：对方有应答，可能是其成员列表中没有本节点"))
     case .raftPreVote:
       return EventMeaning(
 Bilingual("a member asked for an election because it had not heard from its leader", "有成员因未收到 Leader 消息而请求选举"),
@@ -399,7 +403,7 @@ not: Bilingual("that data was lost", "不能证明数据丢失"))
     case .raftRpcFailed:
       return EventMeaning(
 Bilingual("raft on this node could not reach the named node", "本节点的 Raft 无法访问对方"),
-not: Bilingual("that the other node is down", "不能证明对方宕机"))
+not: Bilingual("that the other node is down", "不能证明对方停机"))
     case .raftMembers:
       return EventMeaning(
 Bilingual("this node applied a list of the members of the group", "本节点应用了该组的一份成员列表"),

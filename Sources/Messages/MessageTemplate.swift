@@ -21,12 +21,12 @@ package enum MessageTemplate {
       let value = arguments.first { $0.name.utf8.elementsEqual(name) }?.value
       var after = rest[braces.upperBound...].dropFirst()
       if let value, name.endIndex == place.endIndex {
-        onPiece(before, value)
-        // The space that sets a Latin word apart from Chinese text is wrong after a Chinese unit.
-        if language == .zh, after.first == 0x20, after.dropFirst().first ?? 0 >= 0x80,
-          endsWithUnit(value)
-        {
-          after.removeFirst()
+        if language == .zh {
+          let (head, tail) = spaced(before, value, Substring(after))
+          onPiece(head, value)
+          after = tail.utf8
+        } else {
+          onPiece(before, value)
         }
       } else if let value,
         case let forms = place.split(separator: bar, omittingEmptySubsequences: false),
@@ -50,11 +50,38 @@ package enum MessageTemplate {
     return text[open...].firstIndex(of: UInt8(ascii: "}")).map { open..<$0 }
   }
 
-  private static func endsWithUnit(_ value: Message) -> Bool {
-    switch value.content {
-    case .duration: true
-    case .input, .number, .names: false
-    default: value.text(in: .zh).unredacted.last.map("秒分钟".contains) ?? false
+  /// The text around a value, with a space between Chinese and Latin script, and none within Chinese.
+  private static func spaced(_ before: Substring, _ value: Message, _ after: Substring) -> (
+    Substring, Substring
+  ) {
+    func isChinese(_ scalar: Unicode.Scalar?) -> Bool {
+      scalar.map { (0x4E00...0x9FFF).contains($0.value) } ?? false
     }
+    func isLatin(_ scalar: Unicode.Scalar?) -> Bool {
+      scalar.map { $0.isASCII && (Character($0).isLetter || Character($0).isNumber || $0 == ")") }
+        ?? false
+    }
+    let isOwnText =
+      switch value.content {
+      case .input, .number: false
+      default: true
+      }
+    lazy var text = value.text(in: .zh).unredacted.unicodeScalars
+    var (head, tail) = (before, after)
+    if isChinese(before.unicodeScalars.last), isLatin(text.first) {
+      head += " "
+    } else if isOwnText, before.utf8.last == 0x20, isChinese(before.unicodeScalars.dropLast().last),
+      isChinese(text.first)
+    {
+      head.removeLast()
+    }
+    if isChinese(after.unicodeScalars.first), isLatin(text.last) {
+      tail = " " + after
+    } else if isOwnText, after.utf8.first == 0x20, after.utf8.dropFirst().first ?? 0 >= 0x80,
+      isChinese(text.last)
+    {
+      tail.removeFirst()
+    }
+    return (head, tail)
   }
 }

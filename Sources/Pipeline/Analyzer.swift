@@ -146,7 +146,9 @@ final class Analyzer {
       Int(push.node.rawValue) <= clusterState.nodeCount,
       var repeats = clusterState.repeats(of: &push), detectors.restrict(&repeats, after: push)
     else { return 0 }
-    let count = timeline.skip(repeats, of: &push, budget: budget)
+    let count = timeline.skip(repeats, of: &push, budget: budget) { [log = clusterState.pushLog] in
+      log.recordRepeat(to: $0)
+    }
     events &+= count
     return count
   }

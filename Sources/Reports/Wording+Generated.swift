@@ -5,7 +5,7 @@ package import Analysis
 package import Detectors
 import Primitives
 
-package enum WordingHeading: String, CaseIterable, Sendable { case `report`, `summary`, `impact`, `cause`, `actions`, `otherActions`, `moreActions`, `appendix`, `findings`, `input`, `number`, `incident`, `state`, `certainty`, `picture`, `known`, `failedCalls`, `calls`, `delays`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished` }
+package enum WordingHeading: String, CaseIterable, Sendable { case `report`, `summary`, `impact`, `cause`, `actions`, `otherActions`, `appendix`, `findings`, `input`, `number`, `incident`, `state`, `certainty`, `picture`, `known`, `failedCalls`, `calls`, `delays`, `otherFindings`, `operations`, `otherOperations`, `timeline`, `sync`, `coverage`, `clocks`, `notEvaluable`, `unmatched`, `harmless`, `troubles`, `reproduce`, `evidence`, `when`, `nodes`, `advice`, `excluded`, `reference`, `node`, `log`, `rule`, `records`, `first`, `last`, `gaps`, `version`, `addresses`, `zone`, `clock`, `pairs`, `applied`, `reason`, `remedy`, `shape`, `count`, `example`, `time`, `operation`, `shown`, `subject`, `status`, `severity`, `title`, `pattern`, `meaning`, `candidates`, `written`, `what`, `failed`, `skipped`, `late`, `latest`, `file`, `bytes`, `lines`, `firstLine`, `unfinished`, `notRead` }
 
 extension WordingHeading: MessageArgument {
   package var message: Message {
@@ -16,7 +16,6 @@ extension WordingHeading: MessageArgument {
     case .`cause`: return Message(generated: Bilingual("Cause", "原因"))
     case .`actions`: return Message(generated: Bilingual("Actions", "待办事项"))
     case .`otherActions`: return Message(generated: Bilingual("Actions for the other incidents", "其余故障的待办事项"))
-    case .`moreActions`: return Message(generated: Bilingual("More actions", "更多待办事项"))
     case .`appendix`: return Message(generated: Bilingual("Appendix", "附录"))
     case .`findings`: return Message(generated: Bilingual("Findings in detail", "问题明细"))
     case .`input`: return Message(generated: Bilingual("Logs and clocks", "日志与时钟"))
@@ -28,7 +27,7 @@ extension WordingHeading: MessageArgument {
     case .`known`: return Message(generated: Bilingual("Known issues", "已知问题"))
     case .`failedCalls`: return Message(generated: Bilingual("Failed calls", "调用失败"))
     case .`calls`: return Message(generated: Bilingual("Calls", "调用"))
-    case .`delays`: return Message(generated: Bilingual("Where the time went", "时间花在哪里"))
+    case .`delays`: return Message(generated: Bilingual("Where the time went", "耗时分布"))
     case .`otherFindings`: return Message(generated: Bilingual("Other findings", "其他发现"))
     case .`operations`: return Message(generated: Bilingual("Operations", "操作"))
     case .`otherOperations`: return Message(generated: Bilingual("Other operations", "其他操作"))
@@ -60,9 +59,9 @@ extension WordingHeading: MessageArgument {
     case .`clock`: return Message(generated: Bilingual("Clock difference", "相对参考节点的时钟差"))
     case .`pairs`: return Message(generated: Bilingual("Pairs", "样本对"))
     case .`applied`: return Message(generated: Bilingual("Corrected by", "修正量"))
-    case .`reason`: return Message(generated: Bilingual("Reason", "为何不能"))
+    case .`reason`: return Message(generated: Bilingual("Reason", "原因"))
     case .`remedy`: return Message(generated: Bilingual("What would help", "如何改善"))
-    case .`shape`: return Message(generated: Bilingual("Shape", "形状"))
+    case .`shape`: return Message(generated: Bilingual("Shape", "日志模板"))
     case .`count`: return Message(generated: Bilingual("Count", "次数"))
     case .`example`: return Message(generated: Bilingual("Example", "示例"))
     case .`time`: return Message(generated: Bilingual("Time", "时间"))
@@ -80,19 +79,20 @@ extension WordingHeading: MessageArgument {
     case .`failed`: return Message(generated: Bilingual("Failed", "失败"))
     case .`skipped`: return Message(generated: Bilingual("Skipped files", "未作为日志读取的文件"))
     case .`late`: return Message(generated: Bilingual("Late records", "迟到的记录"))
-    case .`latest`: return Message(generated: Bilingual("Late by up to", "最多迟到"))
+    case .`latest`: return Message(generated: Bilingual("Late by up to", "最大延迟"))
     case .`file`: return Message(generated: Bilingual("File", "文件"))
     case .`bytes`: return Message(generated: Bilingual("Bytes", "字节数"))
     case .`lines`: return Message(generated: Bilingual("Lines", "行数"))
     case .`firstLine`: return Message(generated: Bilingual("The first line looks like", "首行形如"))
     case .`unfinished`: return Message(generated: Bilingual("Unfinished", "未完成"))
+    case .`notRead`: return Message(generated: Bilingual("What was not read", "未读取的内容"))
     }
   }
 }
 
 package struct WordingReport: MessageArgument, Hashable {
   package let message: Message
-  package static func `severalTitle`(count: any CountedArgument, title: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{title}, and {count} more {count|incident|incidents}", "{title}，另有 {count} 起故障"), ["count": count.message, "title": title.message])) }
+  package static func `severalTitle`(count: any CountedArgument, title: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{title} (the worst of {count} incidents)", "{title}（{count} 起故障中最严重的一起）"), ["count": count.message, "title": title.message])) }
   package static func `riskTitle`(risk: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A risk needs attention: {risk}", "存在需要关注的风险：{risk}"), ["risk": risk.message])) }
   package static func `risksTitle`(count: any CountedArgument, risk: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} risks need attention, first of all: {risk}", "有 {count} 项风险需要关注，首先是：{risk}"), ["count": count.message, "risk": risk.message])) }
   package static var `uncertainTitle`: Self { Self(message: Message(generated: Bilingual("This input gives no certain answer", "现有输入不足以得出确定结论"))) }
@@ -107,6 +107,16 @@ package struct WordingReport: MessageArgument, Hashable {
   package static func `unknownClick`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A change in the console of {node} (instance unknown)", "{node} 上的一次控制台操作（实例未知）"), ["node": node.message])) }
   package static func `unknownRequest`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A change through {node} (instance unknown)", "经 {node} 的一次修改（实例未知）"), ["node": node.message])) }
   package static var `whyHarmless`: Self { Self(message: Message(generated: Bilingual("These lines are routine, or were logged only during a start or shutdown, or too briefly to count. The same message at another time can be a fault.", "这些日志属于正常输出，或只出现在启动、停止期间，或只是短暂出现。同样的消息若出现在其他时间，仍可能是故障。"))) }
+  package static func `fault`(period: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("fault about {period}", "故障时段约 {period}"), ["period": period.message])) }
+  package static func `maintenance`(period: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("maintenance {period}", "维护时段 {period}"), ["period": period.message])) }
+  package static func `listsWrong`(period: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("lists wrong {period}", "列表错误时段 {period}"), ["period": period.message])) }
+  package static func `apartFromMain`(verdict: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Apart from this incident: {verdict}", "本起故障之外：{verdict}"), ["verdict": verdict.message])) }
+  package static var `allChapters`: Self { Self(message: Message(generated: Bilingual("The chapters begin with the worst incident.", "以下各章按危害从大到小排列。"))) }
+  package static func `someChapters`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count|One has|The worst have} a chapter below; `--incident N` gives any other.", "下文按危害从大到小详述其中 {count} 起，其余可用 `--incident N` 查看。"), ["count": count.message])) }
+  package static var `outsideIncidents`: Self { Self(message: Message(generated: Bilingual("Tasks outside these incidents", "故障之外的待办事项"))) }
+  package static var `awaitsCheck`: Self { Self(message: Message(generated: Bilingual("a check remains", "尚有事项待确认"))) }
+  package static var `moreInAppendix`: Self { Self(message: Message(generated: Bilingual("`--appendix` adds all findings, operations, sync times and log coverage.", "加 `--appendix` 可附上全部发现、操作、同步耗时和日志覆盖范围。"))) }
+  package static func `faultSince`(period: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("fault {period}", "故障{period}"), ["period": period.message])) }
 }
 
 package enum WordingRemoval: String, CaseIterable, Sendable { case `offline`, `deregister`, `delete`, `unknown` }
@@ -127,7 +137,7 @@ package struct WordingFailedRequest: MessageArgument, Hashable {
   package static func `failed`(action: any MessageArgument, node: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The request to {action} failed on {node} ({status})", "{action} 的请求在 {node} 上失败（{status}）"), ["action": action.message, "node": node.message, "status": status.message])) }
   package static func `refused`(action: any MessageArgument, node: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} refused the request to {action} ({status})", "{node} 拒绝了{action} 的请求（{status}）"), ["action": action.message, "node": node.message, "status": status.message])) }
   package static func `apiGone`(action: any MessageArgument, node: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} no longer has this API: the request to {action} did nothing ({status})", "{node} 已没有该接口，{action} 的请求没有执行（{status}）"), ["action": action.message, "node": node.message, "status": status.message])) }
-  package static func `applied`(action: any MessageArgument, node: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} returned {status} for the request to {action}, but the change was applied", "{node} 对{action} 的请求返回 {status}，但之后仍被执行"), ["action": action.message, "node": node.message, "status": status.message])) }
+  package static func `applied`(action: any MessageArgument, node: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{node} returned {status} for the request to {action}, but the change was applied", "{node} 对{action} 的请求返回 {status}，但变更实际已生效"), ["action": action.message, "node": node.message, "status": status.message])) }
   package static func `mayHaveFailed`(action: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The request to {action} may have failed although it returned 200", "{action} 的请求返回 200，但可能已失败"), ["action": action.message])) }
   package static func `offline`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("take {what} offline", "下线 {what}"), ["what": what.message])) }
   package static func `online`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("put {what} online", "上线 {what}"), ["what": what.message])) }
@@ -139,7 +149,7 @@ package struct WordingFailedRequest: MessageArgument, Hashable {
 
 package struct WordingAnswer: MessageArgument, Hashable {
   package let message: Message
-  package static func `keptMany`(count: any CountedArgument, listings: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing {count} {count|instance|instances} after {count|its|their} offline or stop: {listings}.", "{nodes} 在下线或停止之后仍列出了 {count} 个实例：{listings}。"), ["count": count.message, "listings": listings.message, "nodes": nodes.message])) }
+  package static func `keptMany`(count: any CountedArgument, listings: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing {count} {count|instance|instances} after {count|its|their} offline or stop: {listings}.", "{count} 个实例下线或停止后仍残留在 {nodes} 上：{listings}。"), ["count": count.message, "listings": listings.message, "nodes": nodes.message])) }
   package static func `alsoInServices`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The same happened to {count} more instances of {names}.", "{names} 的另外 {count} 个实例也是如此。"), ["count": count.message, "names": names.message])) }
   package static func `keptFor`(time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} for {time}", "{what} 持续 {time}"), ["time": time.message, "what": what.message])) }
   package static func `keptSoFar`(time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} for {time} so far", "{what} 至今已 {time}"), ["time": time.message, "what": what.message])) }
@@ -188,7 +198,7 @@ package struct WordingAnswer: MessageArgument, Hashable {
   package static var `noTime`: Self { Self(message: Message(generated: Bilingual("no time given", "时间未知"))) }
   package static func `omitted`(count: any CountedArgument, option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} more: use {option}.", "……另有 {count} 项，用 {option} 查看。"), ["count": count.message, "option": option.message])) }
   package static var `incidents`: Self { Self(message: Message(generated: Bilingual("INCIDENTS", "故障列表"))) }
-  package static func `incidentDetails`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For the details of each, use {option}.", "各起故障的详情，用 {option} 查看。"), ["option": option.message])) }
+  package static func `incidentDetails`(one: any MessageArgument, option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For the details of each, use {option}; for one, {one}.", "用 {option} 查看各起故障的详情，用 {one} 只看其中一起。"), ["one": one.message, "option": option.message])) }
   package static func `omittedFailures`(count: any CountedArgument, option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("… and {count} more, including failed requests: use {option}.", "……另有 {count} 项（含失败的请求），用 {option} 查看。"), ["count": count.message, "option": option.message])) }
   package static func `moreSteps`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("If that does not help, {option} has more.", "若仍未解决，用 {option} 查看更多。"), ["option": option.message])) }
   package static func `taskDetails`(option: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For what to do, use {option}.", "处理方法，用 {option} 查看。"), ["option": option.message])) }
@@ -210,11 +220,12 @@ package struct WordingAnswer: MessageArgument, Hashable {
   package static func `notApplied`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} did not apply it", "{nodes} 未生效"), ["nodes": nodes.message])) }
   package static func `notLogged`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the logs of {nodes} do not show the result", "{nodes} 的日志未记录结果"), ["nodes": nodes.message])) }
   package static func `failed`(status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("it failed ({status})", "失败（{status}）"), ["status": status.message])) }
-  package static func `unnamedFailureOf`(node: any MessageArgument, service: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A change to an instance of {service} in the console of {node} failed ({status}). The log does not name the instance.", "在 {node} 控制台提交的对 {service} 某个实例的修改失败（{status}）。日志没有说明是哪个实例。"), ["node": node.message, "service": service.message, "status": status.message])) }
+  package static func `unnamedFailureOf`(node: any MessageArgument, service: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A change to an instance of {service} in the console of {node} failed ({status}). The log does not name the instance.", "在 {node} 控制台修改 {service} 的某个实例失败（{status}）。日志没有说明是哪个实例。"), ["node": node.message, "service": service.message, "status": status.message])) }
   package static func `lacking`(count: any CountedArgument, names: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance|instances} from other nodes {count|is|are} missing on {nodes}: {names}.", "{nodes} 缺少其他节点上的 {count} 个实例：{names}。"), ["count": count.message, "names": names.message, "nodes": nodes.message])) }
   package static func `unnamedFailure`(node: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A change in the console of {node} failed ({status}). The log does not name the instance.", "在 {node} 控制台提交的一次修改失败（{status}）。日志没有说明是哪个实例。"), ["node": node.message, "status": status.message])) }
   package static func `failedAndDone`(nodes: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("it returned {status}, but took effect on {nodes}", "返回 {status}，但已在 {nodes} 生效"), ["nodes": nodes.message, "status": status.message])) }
   package static var `risks`: Self { Self(message: Message(generated: Bilingual("RISKS", "风险"))) }
+  package static func `moreClicks`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|change|changes} of this service failed too.", "该服务另有 {count} 次变更同样失败。"), ["count": count.message])) }
 }
 
 package struct WordingVerdict: MessageArgument, Hashable {
@@ -276,10 +287,9 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `appliedWithin`(nodes: any MessageArgument, seconds: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} applied the change within {seconds} s", "{nodes} 在 {seconds} 秒内生效"), ["nodes": nodes.message, "seconds": seconds.message])) }
   package static func `alsoInferred`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual(", and very likely {nodes} too", "，{nodes} 很可能也已生效"), ["nodes": nodes.message])) }
   package static func `missed`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it", "{nodes} 仍列出该实例"), ["nodes": nodes.message])) }
-  package static func `missedFor`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it for {time}", "{nodes} 仍列出该实例，持续 {time}"), ["nodes": nodes.message, "time": time.message])) }
-  package static func `atLeast`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("at least {time}", "至少 {time}"), ["time": time.message])) }
-  package static func `upTo`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("up to {time}", "最长 {time}"), ["time": time.message])) }
-  package static func `onAndOff`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{time} in all, on and off", "累计 {time}（断断续续）"), ["time": time.message])) }
+  package static func `missedFor`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing it {time}", "{nodes} 仍列出该实例，{time}"), ["nodes": nodes.message, "time": time.message])) }
+  package static func `atLeast`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("for at least {time}", "至少持续 {time}"), ["time": time.message])) }
+  package static func `onAndOff`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("for {time} in all, on and off", "断断续续累计 {time}"), ["time": time.message])) }
   package static func `mayHaveMissed`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} may have missed the change", "{nodes} 可能没有收到该变更"), ["nodes": nodes.message])) }
   package static func `stillListed`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still listed it {time} later, when the logs end", "{time} 后日志结束时，{nodes} 仍列出该实例"), ["nodes": nodes.message, "time": time.message])) }
   package static func `listedSoFar`(nodes: any CountedArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still {nodes|lists|list} it after {time}", "已过去 {time}，{nodes} 仍列出该实例"), ["nodes": nodes.message, "time": time.message])) }
@@ -287,7 +297,7 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static var `listedAgain`: Self { Self(message: Message(generated: Bilingual("It is online again when the logs end", "日志结束时它又处于在线状态"))) }
   package static func `caughtUp`(end: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} caught up at {end}", "{nodes} 于 {end} 生效"), ["end": end.message, "nodes": nodes.message])) }
   package static func `listedUntil`(end: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The wrong listing ended at {end}", "这一状态于 {end} 结束"), ["end": end.message])) }
-  package static func `listedUntilGone`(end: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It stayed listed until it was removed at {end}", "直到 {end} 实例离开该节点的列表，这一状态才结束"), ["end": end.message])) }
+  package static func `listedUntilGone`(end: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It stayed listed until it was removed at {end}", "直到 {end} 实例被移除，残留才消除"), ["end": end.message])) }
   package static func `afterRecovery`(time: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, {time} after the fault had ended", "{what}，此时故障已结束 {time}"), ["time": time.message, "what": what.message])) }
   package static var `raftPort`: Self { Self(message: Message(generated: Bilingual("Nacos sends offline states through that port (Raft)", "下线状态经该 Raft 端口同步"))) }
   package static func `otherFailed`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A request for {what} failed, so that instance is still online", "针对 {what} 的请求失败，该实例仍然在线"), ["what": what.message])) }
@@ -298,21 +308,21 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static var `clickTitle`: Self { Self(message: Message(generated: Bilingual("A click in the console failed", "一次控制台操作失败"))) }
   package static func `onlineTitle`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} is online although it should not be", "{what} 本不应在线，却仍然在线"), ["what": what.message])) }
   package static func `maybeOnlineTitle`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} may still be online", "{what} 可能仍然在线"), ["what": what.message])) }
-  package static var `back`: Self { Self(message: Message(generated: Bilingual("It came back", "它又恢复在线"))) }
-  package static func `backAfter`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It was back {time} later", "{time} 后它又恢复在线"), ["time": time.message])) }
+  package static var `back`: Self { Self(message: Message(generated: Bilingual("It came back", "实例重新上线"))) }
+  package static func `backAfter`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It was back {time} later", "{time} 后实例重新上线"), ["time": time.message])) }
   package static var `notRemoved`: Self { Self(message: Message(generated: Bilingual("The request succeeded but removed nothing", "请求返回成功，但没有移除任何实例"))) }
-  package static var `registeredOffline`: Self { Self(message: Message(generated: Bilingual("It was still offline when it registered again", "它重新注册，但仍处于下线状态"))) }
+  package static var `registeredOffline`: Self { Self(message: Message(generated: Bilingual("It was still offline when it registered again", "实例重新注册后仍处于下线状态"))) }
   package static var `byHeartbeat`: Self { Self(message: Message(generated: Bilingual("its client kept sending heartbeats, which register a removed instance again", "其客户端仍在发送心跳，而心跳会让已移除的实例重新注册"))) }
-  package static var `byLongAbsence`: Self { Self(message: Message(generated: Bilingual("it registered again after being away longer than Nacos keeps an offline state (60 s by default)", "它离开的时间超过了 Nacos 保留下线状态的时长（默认 60 秒），之后又重新注册"))) }
-  package static var `byForgetting`: Self { Self(message: Message(generated: Bilingual("it left the list and registered again, and this version then forgets the offline state", "它离开列表后重新注册，而该版本此时不会保留下线状态"))) }
+  package static var `byLongAbsence`: Self { Self(message: Message(generated: Bilingual("it registered again after being away longer than Nacos keeps an offline state (60 s by default)", "实例消失的时间超过了 Nacos 保留下线状态的时长（默认 60 秒），之后又重新注册"))) }
+  package static var `byForgetting`: Self { Self(message: Message(generated: Bilingual("it left the list and registered again, and this version then forgets the offline state", "实例从列表消失后重新注册，而该版本此时不会保留下线状态"))) }
   package static var `byRegistration`: Self { Self(message: Message(generated: Bilingual("a client registered it again", "有客户端重新注册了它"))) }
   package static var `byOldCopy`: Self { Self(message: Message(generated: Bilingual("a node that had missed the change sent out its old copy", "未收到该变更的节点发出了旧副本"))) }
   package static var `byMissingState`: Self { Self(message: Message(generated: Bilingual("a node got the instance without its offline state", "有节点收到了实例，却没有收到其下线状态"))) }
   package static var `byParallelChange`: Self { Self(message: Message(generated: Bilingual("a simultaneous change of the service wrote back an old list", "该服务的另一项并发变更写回了旧列表"))) }
   package static var `byGrpcClient`: Self { Self(message: Message(generated: Bilingual("an HTTP DELETE cannot remove the instance of a gRPC client", "HTTP DELETE 无法移除 gRPC 客户端的实例"))) }
   package static var `byKeptState`: Self { Self(message: Message(generated: Bilingual("Nacos keeps the offline state across a short restart", "Nacos 在短暂重启期间会保留下线状态"))) }
-  package static func `stillOnline`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It is still online on {nodes}", "它在 {nodes} 上仍然在线"), ["nodes": nodes.message])) }
-  package static func `stayedUntil`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It stayed listed until {time}", "它在列表中一直保留到 {time}"), ["time": time.message])) }
+  package static func `stillOnline`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It is still online on {nodes}", "该实例在 {nodes} 上仍然在线"), ["nodes": nodes.message])) }
+  package static func `stayedUntil`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It stayed listed until {time}", "该实例在列表中一直保留到 {time}"), ["time": time.message])) }
   package static func `affected`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}; {count} {count|instance|instances} affected", "{what}，影响 {count} 个实例"), ["count": count.message, "what": what.message])) }
   package static var `listsDiffer`: Self { Self(message: Message(generated: Bilingual("The nodes have different instance lists", "各节点的实例列表不一致"))) }
   package static func `listsDifferOn`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The instance lists of {nodes} differ from those of the other nodes", "{nodes} 的实例列表与其他节点不一致"), ["nodes": nodes.message])) }
@@ -345,14 +355,15 @@ package struct WordingSummary: MessageArgument, Hashable {
   package static func `findOutHost`(host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("unless this was planned, find out what happened on {host}", "若非计划内操作，查明 {host} 上发生了什么"), ["host": host.message])) }
   package static func `keepRunning`(nodes: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("keep {what} running, and check {nodes}", "先不要停止 {what}，并检查 {nodes}"), ["nodes": nodes.message, "what": what.message])) }
   package static var `offlineInstead`: Self { Self(message: Message(generated: Bilingual("take the instance offline instead of deleting it, or stop its client", "改用下线而不是删除，或停止其客户端"))) }
-  package static func `repeatOffline`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("repeat the failed offline of {what}", "重新执行对 {what} 失败的下线操作"), ["what": what.message])) }
+  package static func `repeatOffline`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("repeat the failed offline of {what}", "重新下线 {what}（上次未成功）"), ["what": what.message])) }
   package static func `offlineAgain`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("take {what} offline again if it must not get traffic", "若 {what} 不应接收流量，再次将其下线"), ["what": what.message])) }
   package static func `startService`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("start {what} if it should run", "若 {what} 应当运行，将其启动"), ["what": what.message])) }
   package static func `checkNodes`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("check {nodes} for a network fault, a pause or overload at that time", "检查 {nodes} 当时是否有网络故障、停顿或过载"), ["nodes": nodes.message])) }
   package static func `checkRaftPort`(nodes: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("keep {what} running, and check the raft port of {nodes} (7848 by default)", "先不要停止 {what}，并检查 {nodes} 的 Raft 端口（默认 7848）"), ["nodes": nodes.message, "what": what.message])) }
   package static var `checkIfOver`: Self { Self(message: Message(generated: Bilingual("check whether the error still occurs", "确认该错误是否仍在出现"))) }
-  package static var `checkFailover`: Self { Self(message: Message(generated: Bilingual("before the next restart, check that every client can switch to another node", "下次重启前，确认每个客户端都能切换到其他节点"))) }
   package static var `checkRequest`: Self { Self(message: Message(generated: Bilingual("check the names, the login and the API version in the request", "核对请求中的名称、登录信息和 API 版本"))) }
+  package static func `andEmptied`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}, {count} {count|service|services} emptied", "{what}，{count} 个服务被清空"), ["count": count.message, "what": what.message])) }
+  package static func `also`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Also, {what}", "此外，{what}"), ["what": what.message])) }
 }
 
 package enum WordingDone: String, CaseIterable, Sendable { case `offline`, `oneOffline`, `unloggedOffline`, `oneUnloggedOffline`, `online`, `delete`, `removed`, `deregister`, `zeroWeight`, `register`, `expire` }
@@ -434,7 +445,7 @@ package struct WordingRegistry: MessageArgument, Hashable {
   package static var `unreadable`: Self { Self(message: Message(generated: Bilingual("is not a complete file of stored answers", "不是完整的节点应答文件"))) }
   package static var `outdated`: Self { Self(message: Message(generated: Bilingual("has answers that are older than the logs, so they were not used", "其中的节点应答早于日志，未被使用"))) }
   package static var `raftUnproved`: Self { Self(message: Message(generated: Bilingual("The answers cannot show that raft works: a follower whose raft port is blocked looks healthy. Its logs show it.", "应答无法证明 Raft 正常：Raft 端口不通的 Follower 看起来也是健康的。它的日志才能说明。"))) }
-  package static var `deadCopy`: Self { Self(message: Message(generated: Bilingual("The members reach each other. If a node was just down, wait: the copies of its old clients go by themselves within three minutes.", "各成员之间可以互相访问。若有节点刚刚宕机，请等待：它原有客户端的副本会在三分钟内自动消失。"))) }
+  package static var `deadCopy`: Self { Self(message: Message(generated: Bilingual("The members reach each other. If a node was just down, wait: the copies of its old clients go by themselves within three minutes.", "各成员之间可以互相访问。若有节点刚停过机，请等待：其原有客户端的副本会在三分钟内自动消失。"))) }
 }
 
 package struct WordingStatusVerdict: MessageArgument, Hashable {
@@ -589,11 +600,11 @@ package struct WordingTask: MessageArgument, Hashable {
   package static var `allNodes`: Self { Self(message: Message(generated: Bilingual("all nodes", "所有节点"))) }
   package static var `someNode`: Self { Self(message: Message(generated: Bilingual("a node", "某节点"))) }
   package static func `openPort`(port: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Open port {port} between all nodes.", "请在所有节点之间放通 {port} 端口。"), ["port": port.message])) }
-  package static func `awaitNode`(blocked: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.", "它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。"), ["blocked": blocked.message])) }
+  package static func `awaitNode`(blocked: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.", "该实例可能仍有流量，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。"), ["blocked": blocked.message])) }
   package static func `awaitRaft`(blocked: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. If that was closed, the change then arrives by itself.", "暂时不要停止它。{blocked} 已失去 Raft Leader：请检查节点之间的 Raft 端口（默认 7848）。若是端口不通，放通后变更会自动到达。"), ["blocked": blocked.message])) }
   package static func `fixFirst`(blocked: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Fix {blocked} first: until then a new request can fail.", "请先恢复 {blocked}：在此之前新的请求可能失败。"), ["blocked": blocked.message])) }
   package static func `retryElsewhere`(through: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Try again through {through}.", "请经 {through} 重试。"), ["through": through.message])) }
-  package static func `onlineOne`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The command does that for {instance}, if that is still registered.", "该命令上线的是 {instance}（前提是它仍处于注册状态）。"), ["instance": instance.message])) }
+  package static func `onlineOne`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The command does that for {instance}, if that is still registered.", "该命令上线的是 {instance}（前提是该实例仍处于注册状态）。"), ["instance": instance.message])) }
   package static func `weightUnknown`(weight: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The command sets the weight to {weight}; edit it if yours differs.", "该命令会把权重设为 {weight}；若实际权重不同，请先修改。"), ["weight": weight.message])) }
   package static func `connectionExpires`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Nacos should drop the old connection by {time}.", "Nacos 预计在 {time} 前清除旧连接。"), ["time": time.message])) }
   package static var `tryEachNode`: Self { Self(message: Message(generated: Bilingual("This version accepts the command only on the responsible node: try each node.", "该版本只有负责该实例的节点接受此命令：请逐个节点尝试。"))) }
@@ -636,7 +647,7 @@ package struct WordingNote: MessageArgument, Hashable {
   package static func `cutList`(count: any CountedArgument, list: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The list “{list}” was shortened: {count} not shown.", "列表“{list}”已截断：省略 {count} 项。"), ["count": count.message, "list": list.message])) }
   package static func `uncited`(counts: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Counted, not listed: {counts}.", "只计数、未列出：{counts}。"), ["counts": counts.message])) }
   package static var `reference`: Self { Self(message: Message(generated: Bilingual("reference", "参考节点"))) }
-  package static var `noClock`: Self { Self(message: Message(generated: Bilingual("not known: events on this node cannot be ordered against other nodes", "未知：不对该节点判断先后"))) }
+  package static var `noClock`: Self { Self(message: Message(generated: Bilingual("not known: events on this node cannot be ordered against other nodes", "未知：无法判断该节点与其他节点上事件的先后"))) }
   package static func `ahead`(high: any MessageArgument, low: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{low} to {high} ms", "{low} … {high} 毫秒"), ["high": high.message, "low": low.message])) }
   package static func `measuredNote`(name: any MessageArgument, value: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} = {value}", "{name} = {value}"), ["name": name.message, "value": value.message])) }
   package static func `decodedSubject`(verdict: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the match with this instance is {verdict}", "该操作对应的实例：{verdict}"), ["verdict": verdict.message])) }
@@ -650,6 +661,7 @@ package struct WordingNote: MessageArgument, Hashable {
   package static func `opened`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("since {time}", "自 {time}"), ["time": time.message])) }
   package static func `closed`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("until {time}", "至 {time}"), ["time": time.message])) }
   package static func `count`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count}×", "{count} 次"), ["count": count.message])) }
+  package static func `causeWithReason`(cause: any MessageArgument, reason: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{cause}, {reason}", "{cause}。依据：{reason}"), ["cause": cause.message, "reason": reason.message])) }
 }
 
 package struct WordingScope: MessageArgument, Hashable {
@@ -686,7 +698,7 @@ package struct WordingScope: MessageArgument, Hashable {
 package struct WordingCoverage: MessageArgument, Hashable {
   package let message: Message
   package static func `total`(bytes: any MessageArgument, files: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{bytes} bytes in {files} files", "{files} 个文件共 {bytes} 字节"), ["bytes": bytes.message, "files": files.message])) }
-  package static func `parsed`(bytes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{bytes} in records that were understood", "已理解的记录 {bytes}"), ["bytes": bytes.message])) }
+  package static func `parsed`(bytes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{bytes} in records that were understood", "已识别的记录 {bytes}"), ["bytes": bytes.message])) }
   package static func `unparsed`(bytes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{bytes} in records that no pattern knows", "未识别的记录 {bytes}"), ["bytes": bytes.message])) }
   package static func `separators`(bytes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{bytes} between records", "记录之间 {bytes}"), ["bytes": bytes.message])) }
   package static func `cut`(bytes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{bytes} cut from records that were too long", "超出记录长度上限 {bytes}"), ["bytes": bytes.message])) }
@@ -694,7 +706,7 @@ package struct WordingCoverage: MessageArgument, Hashable {
   package static func `unreadable`(bytes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{bytes} that could not be read", "无法读取 {bytes}"), ["bytes": bytes.message])) }
   package static func `unknown`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} unknown", "{count} 条未识别"), ["count": count.message])) }
   package static func `lossy`(logs: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("These logs drop records under load: {logs}.", "以下日志在高负载时会丢弃记录：{logs}。"), ["logs": logs.message])) }
-  package static var `late`: Self { Self(message: Message(generated: Bilingual("These records came later than `--wait` allows, so they were checked after newer ones. Findings that depend on them may be missing or incomplete. A longer `--wait` puts them in the right order.", "这些记录到达时，时间顺序已越过它们的时刻（`--wait`）：它们排在较新的记录之后参与判断。与之相关的结论可能缺失，或未把它们考虑在内；延长 `--wait` 可使其归位。"))) }
+  package static var `late`: Self { Self(message: Message(generated: Bilingual("These records came later than `--wait` allows, so they were checked after newer ones. Findings that depend on them may be missing or incomplete. A longer `--wait` puts them in the right order.", "这些记录的延迟超过了 `--wait`，因此排在较新的记录之后参与判断。与之相关的结论可能缺失或不完整；调大 `--wait` 即可按正确顺序处理。"))) }
 }
 
 extension Report.SkipReason {
@@ -795,10 +807,10 @@ extension TimeZoneBasis: MessageArgument {
 extension CandidateCause.Name: MessageArgument {
   package var message: Message {
     switch self {
-    case .`heartbeatAfterOffline`: return Message(generated: Bilingual("a later heartbeat brought it back", "之后的心跳使其恢复"))
+    case .`heartbeatAfterOffline`: return Message(generated: Bilingual("a later heartbeat brought it back", "后续心跳使实例恢复"))
     case .`reregisteredAfterOffline`: return Message(generated: Bilingual("the client registered again", "客户端重新注册"))
     case .`offlineForgotten`: return Message(generated: Bilingual("the offline state was lost", "下线状态丢失"))
-    case .`offlineRecordExpired`: return Message(generated: Bilingual("a node deleted the offline state", "下线记录被清理"))
+    case .`offlineRecordExpired`: return Message(generated: Bilingual("a node deleted the offline state", "节点清理了下线状态"))
     case .`offlineLostInBurst`: return Message(generated: Bilingual("parallel changes overwrote the offline state", "并发修改覆盖了下线"))
     case .`undoneByPeer`: return Message(generated: Bilingual("an older copy from another node undid it", "被其他节点的旧数据覆盖"))
     case .`writeNotForwarded`: return Message(generated: Bilingual("the node that executed it was not responsible", "由非责任节点执行"))
@@ -806,8 +818,8 @@ extension CandidateCause.Name: MessageArgument {
     case .`staleRead`: return Message(generated: Bilingual("the page was read too early", "页面读取过早"))
     case .`operationFailed`: return Message(generated: Bilingual("the request failed", "请求失败"))
     case .`operationMissedTarget`: return Message(generated: Bilingual("the request named another target", "请求指向了别的目标"))
-    case .`deleteHadNoEffect`: return Message(generated: Bilingual("a running client still publishes it", "仍有在线客户端在发布它"))
-    case .`ownerConflict`: return Message(generated: Bilingual("two nodes were responsible for it", "两个节点都认为自己负责"))
+    case .`deleteHadNoEffect`: return Message(generated: Bilingual("a running client still publishes it", "仍有在线客户端在发布该实例"))
+    case .`ownerConflict`: return Message(generated: Bilingual("two nodes were responsible for it", "两个节点都自认为是责任节点"))
     case .`clockSkew`: return Message(generated: Bilingual("only the clocks differ", "只是时钟不一致"))
     }
   }
@@ -874,8 +886,8 @@ extension TimelineChart.BarStyle: MessageArgument {
   package var message: Message {
     switch self {
     case .`shown`: return Message(generated: Bilingual("listed", "已列出"))
-    case .`wrong`: return Message(generated: Bilingual("still listed after offline or removal", "下线或注销后仍被列出"))
-    case .`missing`: return Message(generated: Bilingual("running, but not listed", "运行中却未被列出"))
+    case .`wrong`: return Message(generated: Bilingual("still listed after offline or removal", "下线或注销后仍残留"))
+    case .`missing`: return Message(generated: Bilingual("running, but not listed", "运行中却缺失"))
     case .`hidden`: return Message(generated: Bilingual("not listed", "未列出"))
     case .`unknown`: return Message(generated: Bilingual("not known", "未知"))
     case .`disturbed`: return Message(generated: Bilingual("node problem", "节点异常"))
@@ -936,7 +948,7 @@ extension NodeProblem.Kind: MessageArgument {
     case .`portClosed`: return Message(generated: Bilingual("port blocked", "端口不通"))
     case .`paused`: return Message(generated: Bilingual("paused", "停顿"))
     case .`silent`: return Message(generated: Bilingual("silent", "无响应"))
-    case .`down`: return Message(generated: Bilingual("down", "宕机"))
+    case .`down`: return Message(generated: Bilingual("down", "停机"))
     case .`logHole`: return Message(generated: Bilingual("no logs", "日志缺失"))
     case .`misconfigured`: return Message(generated: Bilingual("misconfigured", "配置有误"))
     case .`slow`: return Message(generated: Bilingual("slow", "缓慢"))
@@ -1030,6 +1042,10 @@ package struct WordingPage: MessageArgument, Hashable {
   package static var `logsMissing`: Self { Self(message: Message(generated: Bilingual("Logs missing", "日志不全"))) }
   package static var `healthy`: Self { Self(message: Message(generated: Bilingual("Healthy", "正常"))) }
   package static var `filterClusters`: Self { Self(message: Message(generated: Bilingual("Show only: cluster or problem", "只显示：集群名或问题"))) }
+  package static var `affectedInstances`: Self { Self(message: Message(generated: Bilingual("Instances listed wrongly", "列表有误的实例"))) }
+  package static func `services`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Services with wrong lists ({count})", "列表有误的服务（{count} 个）"), ["count": count.message])) }
+  package static func `staleCount`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Stale (peak {count})", "残留（峰值 {count}）"), ["count": count.message])) }
+  package static func `missingCount`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Missing (peak {count})", "缺失（峰值 {count}）"), ["count": count.message])) }
 }
 
 package struct WordingReview: MessageArgument, Hashable {
@@ -1082,74 +1098,75 @@ extension EvidenceVerification.LineStatus: MessageArgument {
 
 package struct WordingImpact: MessageArgument, Hashable {
   package let message: Message
-  package static func `listed`(duration: any MessageArgument, instance: any MessageArgument, nodes: any MessageArgument, state: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} listed {instance} for {duration} while it should have been {state}", "{instance} 本应{state}，{nodes} 却仍将其列为在线，持续 {duration}"), ["duration": duration.message, "instance": instance.message, "nodes": nodes.message, "state": state.message])) }
-  package static func `stillListed`(duration: any MessageArgument, instance: any MessageArgument, nodes: any CountedArgument, state: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} still {nodes|lists|list} {instance}, although it should be {state} ({duration} so far)", "{instance} 本应{state}，{nodes} 至今仍将其列为在线（已有 {duration}）"), ["duration": duration.message, "instance": instance.message, "nodes": nodes.message, "state": state.message])) }
-  package static func `alsoListed`(duration: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} listed it for {duration}", "{nodes} 上持续 {duration}"), ["duration": duration.message, "nodes": nodes.message])) }
-  package static var `offline`: Self { Self(message: Message(generated: Bilingual("offline", "已下线"))) }
-  package static var `gone`: Self { Self(message: Message(generated: Bilingual("gone", "已移除"))) }
-  package static func `inAll`(duration: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{duration} in all", "{duration}（累计）"), ["duration": duration.message])) }
   package static func `upTo`(duration: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("up to {duration}", "最长 {duration}"), ["duration": duration.message])) }
   package static func `oneOf`(service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("an instance of {service}", "{service} 的一个实例"), ["service": service.message])) }
-  package static func `subscribers`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the consumers there, such as {names}, got that list", "从那里订阅的消费者（如 {names}）拿到了这份列表"), ["names": names.message])) }
-  package static var `consumersUnknown`: Self { Self(message: Message(generated: Bilingual("the logs do not show which consumers got that list", "日志未显示哪些消费者拿到了这份列表"))) }
-  package static func `consumersKept`(duration: any MessageArgument, instance: any MessageArgument, names: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{names|Consumer|Consumers} {names} wrongly listed {instance} for {duration}.", "消费者 {names} 错误地保留了 {instance}，持续 {duration}。"), ["duration": duration.message, "instance": instance.message, "names": names.message])) }
+  package static func `consumersKept`(duration: any MessageArgument, instance: any MessageArgument, names: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{names|Consumer|Consumers} {names} wrongly listed {instance} {duration}.", "{instance} 残留在消费者 {names} 的列表中，{duration}。"), ["duration": duration.message, "instance": instance.message, "names": names.message])) }
   package static func `consumersKeep`(instance: any MessageArgument, names: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{names|Consumer|Consumers} {names} still {names|lists|list} {instance}.", "消费者 {names} 至今仍保留着 {instance}。"), ["instance": instance.message, "names": names.message])) }
-  package static func `othersListed`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Also listed wrongly: {names}.", "其他被错误列为在线的实例：{names}。"), ["names": names.message])) }
-  package static func `otherListed`(duration: any MessageArgument, instance: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{instance} on {nodes} for {duration}", "{instance} 在 {nodes} 上持续 {duration}"), ["duration": duration.message, "instance": instance.message, "nodes": nodes.message])) }
   package static func `calls`(count: any CountedArgument, services: any MessageArgument, shares: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|call|calls} to {services} failed ({time}): {shares}.", "对 {services} 的调用失败 {count} 次（{time}）：{shares}。"), ["count": count.message, "services": services.message, "shares": shares.message, "time": time.message])) }
   package static func `callsOfOne`(consumer: any MessageArgument, count: any CountedArgument, services: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{consumer} logged {count} failed {count|call|calls} to {services} ({time}).", "{consumer} 记录了 {count} 次对 {services} 的调用失败（{time}）。"), ["consumer": consumer.message, "count": count.message, "services": services.message, "time": time.message])) }
   package static func `share`(consumer: any MessageArgument, count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} from {consumer}", "{consumer} {count} 次"), ["consumer": consumer.message, "count": count.message])) }
   package static func `requests`(count: any CountedArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|request|requests} to change an instance failed on {nodes} ({time}).", "{nodes} 上有 {count} 次实例变更请求失败（{time}）。"), ["count": count.message, "nodes": nodes.message, "time": time.message])) }
-  package static func `wereEmpty`(duration: any MessageArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} had no instance online for {duration}.", "{names} 没有在线实例，持续 {duration}。"), ["duration": duration.message, "names": names.message])) }
+  package static func `wereEmpty`(duration: any MessageArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} had no instance online {duration}.", "{names} 没有在线实例，{duration}。"), ["duration": duration.message, "names": names.message])) }
   package static func `areEmpty`(names: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("No instance of {names} has been online since {time}.", "{names} 自 {time} 起没有在线实例。"), ["names": names.message, "time": time.message])) }
   package static func `mayBeEmpty`(names: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{names} had no instance online at {time}; the logs do not show for how long.", "{names} 在 {time} 没有在线实例，日志未显示持续了多久。"), ["names": names.message, "time": time.message])) }
   package static func `hostLeft`(host: any MessageArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The instances of {names} on {host} did not come back.", "{names} 在 {host} 上的实例没有恢复。"), ["host": host.message, "names": names.message])) }
   package static func `noTraffic`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Running, but offline and so without calls: {names}.", "正在运行但处于下线状态、收不到调用的实例：{names}。"), ["names": names.message])) }
-  package static func `noLeader`(duration: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For {duration} {nodes} knew no Raft leader, so some writes could not succeed there.", "{nodes} 找不到 Raft Leader，部分写入无法成功，持续 {duration}。"), ["duration": duration.message, "nodes": nodes.message])) }
+  package static func `noLeader`(duration: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} knew no leader of a Raft group {duration}, so some writes could not succeed there.", "{nodes} 找不到部分 Raft 组的 Leader，{duration}，其间相关写入无法成功。"), ["duration": duration.message, "nodes": nodes.message])) }
   package static func `notPushed`(names: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} could not send new lists to the consumers at {names}.", "{nodes} 无法向 {names} 上的消费者推送新列表。"), ["names": names.message, "nodes": nodes.message])) }
   package static var `notShown`: Self { Self(message: Message(generated: Bilingual("The logs do not show whether consumers were affected", "日志未显示消费者是否受到影响"))) }
-  package static func `wasUnavailable`(duration: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} served no clients for {duration}", "{nodes} 无法为客户端提供服务，持续 {duration}"), ["duration": duration.message, "nodes": nodes.message])) }
+  package static func `wasUnavailable`(duration: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} served no clients {duration}", "{nodes} 无法为客户端提供服务，{duration}"), ["duration": duration.message, "nodes": nodes.message])) }
   package static func `wasUnavailableAtTimes`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} stopped serving clients several times", "{nodes} 多次无法为客户端提供服务"), ["nodes": nodes.message])) }
   package static func `isUnavailable`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|serves|serve} no clients", "{nodes} 无法为客户端提供服务"), ["nodes": nodes.message])) }
   package static func `lastTime`(duration: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{duration}, and at times before that", "{duration}，此前也曾出现"), ["duration": duration.message])) }
-  package static func `incompleteLists`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Consumers that ask {nodes} get incomplete lists.", "向 {nodes} 查询的消费者得到的列表不完整。"), ["nodes": nodes.message])) }
-  package static func `hostReturned`(duration: any MessageArgument, host: any MessageArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The instances of {names} on {host} were missing for {duration}.", "{names} 在 {host} 上的实例缺失了 {duration}。"), ["duration": duration.message, "host": host.message, "names": names.message])) }
+  package static func `hostReturned`(duration: any MessageArgument, host: any MessageArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The instances of {names} on {host} were gone {duration}.", "{names} 在 {host} 上的实例一度消失，{duration}。"), ["duration": duration.message, "host": host.message, "names": names.message])) }
+  package static func `wasUnavailableInTurn`(duration: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} were away one at a time, each {duration}", "{nodes} 依次停止服务，每次{duration}"), ["duration": duration.message, "nodes": nodes.message])) }
+  package static var `callsUnknown`: Self { Self(message: Message(generated: Bilingual("Failed calls: unknown; add the logs of consumers.", "调用是否失败：未知，需补充消费者的日志。"))) }
+  package static var `noCalls`: Self { Self(message: Message(generated: Bilingual("The given application logs show no failed call in this incident.", "所提供的应用日志中，没有与本次故障相关的调用失败。"))) }
+  package static func `clientsCut`(duration: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The gRPC clients got no updates {duration}. A disconnected consumer keeps its last list, so calls may have continued. HTTP instances do not use that port.", "gRPC 客户端收不到更新，{duration}。断开的消费者会沿用最后一份列表，因此调用可能并未中断。HTTP 实例不使用该端口。"), ["duration": duration.message])) }
+  package static func `emptyNamespaces`(shares: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Emptied services by namespace: {shares}.", "被清空的服务按命名空间分布：{shares}。"), ["shares": shares.message])) }
+  package static func `inNamespace`(count: any CountedArgument, name: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} in {name}", "{name} {count} 个"), ["count": count.message, "name": name.message])) }
+  package static func `vanished`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Not counted: {count} {count|instance|instances} vanished and never came back, and may still run: {names}.", "另有 {count} 个实例失联后再未出现，可能仍在运行，未计入上述数字：{names}。"), ["count": count.message, "names": names.message])) }
+  package static var `atLeast`: Self { Self(message: Message(generated: Bilingual("These counts are minimums: an instance that registered before the logs begin may have no line.", "以上数字是下限：日志开始前注册的实例可能没有留下任何记录。"))) }
+  package static var `atLeastRequests`: Self { Self(message: Message(generated: Bilingual("These counts are minimums: the logs do not name the instance of every failed request.", "以上数字是下限：部分失败的请求在日志中看不出针对哪个实例。"))) }
 }
 
 package struct WordingRootCause: MessageArgument, Hashable {
   package let message: Message
   package static func `trigger`(certainty: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Trigger ({certainty}):", "起因（{certainty}）："), ["certainty": certainty.message])) }
-  package static func `lasted`(certainty: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Why it lasted ({certainty}):", "为何持续（{certainty}）："), ["certainty": certainty.message])) }
-  package static func `returned`(certainty: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Why it came back ({certainty}):", "为何重新上线（{certainty}）："), ["certainty": certainty.message])) }
-  package static func `callsFailed`(certainty: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Why calls failed ({certainty}):", "调用为何失败（{certainty}）："), ["certainty": certainty.message])) }
-  package static var `ruledOut`: Self { Self(message: Message(generated: Bilingual("Ruled out:", "已排除："))) }
-  package static func `restart`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes|A restart|Restarts} of {nodes}", "{nodes} 的重启"), ["nodes": nodes.message])) }
-  package static func `outage`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("An outage of {nodes}", "{nodes} 停机"), ["nodes": nodes.message])) }
+  package static func `lasted`(certainty: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Why it lasted ({certainty}):", "持续原因（{certainty}）："), ["certainty": certainty.message])) }
+  package static func `returned`(certainty: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Why it came back ({certainty}):", "重新上线原因（{certainty}）："), ["certainty": certainty.message])) }
+  package static func `callsFailed`(certainty: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Why calls failed ({certainty}):", "调用失败原因（{certainty}）："), ["certainty": certainty.message])) }
+  package static var `ruledOut`: Self { Self(message: Message(generated: Bilingual("Ruled out:", "排查结论："))) }
+  package static func `restart`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes|A restart|Restarts} of {nodes}", "{nodes} 重启"), ["nodes": nodes.message])) }
+  package static func `outage`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("An outage of {nodes}", "{nodes} 的进程退出"), ["nodes": nodes.message])) }
   package static func `pause`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A pause of the Nacos process on {nodes}", "{nodes} 上的 Nacos 进程停顿"), ["nodes": nodes.message])) }
   package static func `slowdown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A slowdown of {nodes}", "{nodes} 运行变慢"), ["nodes": nodes.message])) }
   package static func `lostContact`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A loss of contact in the cluster, affecting {nodes}", "集群内通信中断，涉及 {nodes}"), ["nodes": nodes.message])) }
   package static func `blockedPort`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A blocked port of {nodes}", "{nodes} 的端口不通"), ["nodes": nodes.message])) }
-  package static func `hostLeft`(host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The instances on {host} left together, so the host, its network or a process on it stopped. The logs do not say which.", "{host} 上的实例同时离开，说明该主机、其网络或其上的进程已停止。日志没有说明是哪一种。"), ["host": host.message])) }
+  package static func `hostLeft`(host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The instances on {host} left together, so the host, its network or a process on it stopped. The logs do not say which.", "{host} 上的实例同时消失，说明该主机、其网络或其上的进程已停止。仅凭日志无法区分。"), ["host": host.message])) }
   package static func `stateCameLater`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Nacos copies an instance (Distro) and its offline state (Raft) separately, and on {nodes} Raft recovered later.", "Nacos 分别同步实例（Distro）和它的下线状态（Raft），而 {nodes} 上的 Raft 恢复得更晚。"), ["nodes": nodes.message])) }
-  package static func `stateNeedsLeader`(duration: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A node gets the offline state only from the Raft leader, and {nodes} did not hear from the leader for {duration}.", "下线状态只能来自 Raft Leader，而 {nodes} 有 {duration} 收不到 Leader 的消息。"), ["duration": duration.message, "nodes": nodes.message])) }
-  package static func `ownCopy`(instance: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Each node answers from its own copy of the list, and the change of {instance} did not reach the copy on {nodes} in time.", "每个节点都用自己的列表副本应答，而 {instance} 的变更没有及时同步到 {nodes} 的副本。"), ["instance": instance.message, "nodes": nodes.message])) }
+  package static func `stateNeedsLeader`(duration: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A node gets the offline state only from the Raft leader, and {nodes} knew no leader of that Raft group for {duration}.", "下线状态只能来自 Raft Leader，而 {nodes} 有 {duration} 收不到 Leader 的消息。"), ["duration": duration.message, "nodes": nodes.message])) }
   package static func `oldCopy`(instance: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A node that had missed the change sent its old copy of {instance} to {nodes}.", "未收到变更的节点把 {instance} 的旧副本同步给了 {nodes}。"), ["instance": instance.message, "nodes": nodes.message])) }
   package static func `heartbeat`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Removing {instance} did not stop its client, and a heartbeat for an unknown instance leads to a new registration.", "移除 {instance} 并不会停止其客户端，而未知实例的心跳会触发重新注册。"), ["instance": instance.message])) }
-  package static func `countedHeartbeats`(count: any CountedArgument, instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the {count} {count|heartbeat|heartbeats} of {instance} after the offline (a heartbeat cannot undo it)", "{instance} 下线后的 {count} 次心跳（心跳不会撤销下线）"), ["count": count.message, "instance": instance.message])) }
-  package static func `heartbeatsAfterOffline`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("heartbeats of {instance} (they cannot undo an offline)", "{instance} 的心跳（心跳不会撤销下线）"), ["instance": instance.message])) }
-  package static func `heartbeats`(instance: any MessageArgument, reason: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("heartbeats of {instance} ({reason})", "{instance} 的心跳（{reason}）"), ["instance": instance.message, "reason": reason.message])) }
-  package static func `sync`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("slow sync (every node applied the change of {instance} in the usual time)", "同步缓慢（各节点都在正常时间内应用了 {instance} 的变更）"), ["instance": instance.message])) }
-  package static func `failedRequest`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("a failed request ({node} accepted it)", "请求失败（{node} 已接受该请求）"), ["node": node.message])) }
-  package static func `networkUnknown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The logs do not say what broke the network of {nodes}.", "日志没有说明 {nodes} 的网络为何中断。"), ["nodes": nodes.message])) }
-  package static func `stopUnknown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The Nacos logs do not name who or what stopped {nodes}.", "Nacos 的日志没有指明是谁或什么终止了 {nodes}。"), ["nodes": nodes.message])) }
-  package static func `stallUnknown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The Nacos logs do not say whether the JVM, the container or the host held up {nodes}.", "Nacos 的日志没有说明拖住 {nodes} 的是 JVM、容器还是主机。"), ["nodes": nodes.message])) }
+  package static func `countedHeartbeats`(count: any CountedArgument, instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the {count} {count|heartbeat|heartbeats} of {instance} after the offline (a heartbeat cannot undo it)", "与 {instance} 下线后的 {count} 次心跳无关（心跳不会撤销下线）"), ["count": count.message, "instance": instance.message])) }
+  package static func `heartbeatsAfterOffline`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("heartbeats of {instance} (they cannot undo an offline)", "与 {instance} 的心跳无关（心跳不会撤销下线）"), ["instance": instance.message])) }
+  package static func `heartbeats`(instance: any MessageArgument, reason: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("heartbeats of {instance} ({reason})", "与 {instance} 的心跳无关（{reason}）"), ["instance": instance.message, "reason": reason.message])) }
+  package static func `sync`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("slow sync (every node applied the change of {instance} in the usual time)", "并非同步缓慢（{instance} 的变更在各节点上均按时生效）"), ["instance": instance.message])) }
+  package static func `failedRequest`(node: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("a failed request ({node} accepted it)", "并非请求失败（{node} 已接受该请求）"), ["node": node.message])) }
+  package static func `networkUnknown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The logs do not say what broke the network of {nodes}.", "仅凭日志无法确定 {nodes} 网络中断的原因。"), ["nodes": nodes.message])) }
+  package static func `stopUnknown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The Nacos logs do not name who or what stopped {nodes}.", "Nacos 日志未记录 {nodes} 停机的操作者或触发原因。"), ["nodes": nodes.message])) }
+  package static func `stallUnknown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The Nacos logs do not say whether the JVM, the container or the host held up {nodes}.", "仅凭 Nacos 日志无法确定 {nodes} 的停顿源于 JVM、容器还是主机。"), ["nodes": nodes.message])) }
   package static func `notNoticed`(service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("An instance of {service} that stops without deregistering stays listed until its heartbeats or its connection time out.", "{service} 的实例若未注销就停止，会一直留在列表中，直到心跳或连接超时。"), ["service": service.message])) }
   package static func `nodeLagged`(consumer: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{consumer} gets its list from one node, and so lags whenever that node does.", "{consumer} 只从一个节点获取列表，该节点滞后时它也随之滞后。"), ["consumer": consumer.message])) }
   package static func `consumerDisconnected`(consumer: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Without a connection to Nacos, {consumer} keeps using its last list of {service}.", "与 Nacos 断开期间，{consumer} 会继续使用最后一份 {service} 列表。"), ["consumer": consumer.message, "service": service.message])) }
-  package static func `balancerCache`(consumer: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The load balancer of {consumer} has its own copy of the list, which follows a change in Nacos only with a delay.", "{consumer} 的负载均衡器自有一份列表副本，要过一段时间才会跟上 Nacos 的变更。"), ["consumer": consumer.message])) }
-  package static func `stillRegistered`(consumer: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Nacos does not check whether {consumer} can reach an instance of {service}, so failed calls do not remove it.", "Nacos 不检查 {consumer} 能否访问 {service} 的实例，因此调用失败不会使其被移除。"), ["consumer": consumer.message, "service": service.message])) }
+  package static func `balancerCache`(consumer: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The load balancer of {consumer} has its own copy of the list, which follows a change in Nacos only with a delay.", "{consumer} 的负载均衡器单独缓存了一份列表，要过一段时间才会感知 Nacos 的变更。"), ["consumer": consumer.message])) }
+  package static func `stillRegistered`(consumer: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Nacos does not check whether {consumer} can reach an instance of {service}, so failed calls do not remove it.", "Nacos 不检查 {consumer} 能否访问 {service} 的实例，因此调用失败不会触发实例摘除。"), ["consumer": consumer.message, "service": service.message])) }
   package static func `noInstance`(consumer: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("While its list of {service} is empty, {consumer} fails every call without sending it.", "{service} 的列表为空时，{consumer} 的每次调用都会直接失败，请求不会发出。"), ["consumer": consumer.message, "service": service.message])) }
-  package static func `receiverNeedsLeader`(duration: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Even the node that receives an offline gets the new state only from the Raft leader, and {nodes} did not hear from the leader for {duration}.", "即使是接收下线请求的节点，也只能从 Raft Leader 得到新状态，而 {nodes} 有 {duration} 收不到 Leader 的消息。"), ["duration": duration.message, "nodes": nodes.message])) }
+  package static func `receiverNeedsLeader`(duration: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Even the node that receives an offline gets the new state only from the Raft leader, and {nodes} knew no leader of that Raft group for {duration}.", "即使是接收下线请求的节点，也只能从 Raft Leader 得到新状态，而 {nodes} 有 {duration} 收不到 Leader 的消息。"), ["duration": duration.message, "nodes": nodes.message])) }
+  package static func `stayedListed`(certainty: any MessageArgument, count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Why {count} {count|instance|instances} stayed listed ({certainty}):", "{count} 个实例残留的原因（{certainty}）："), ["certainty": certainty.message, "count": count.message])) }
+  package static func `wereMissing`(certainty: any MessageArgument, count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("Why {count} {count|instance was|instances were} missing ({certainty}):", "{count} 个实例缺失的原因（{certainty}）："), ["certainty": certainty.message, "count": count.message])) }
+  package static func `removal`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The removal of {nodes} from the cluster", "{nodes} 退出集群"), ["nodes": nodes.message])) }
+  package static var `clientsReturned`: Self { Self(message: Message(generated: Bilingual("The same addresses registered again, so their providers had probably kept running. The logs do not show what blocked them.", "同一批地址随后重新注册，可见提供者很可能一直在运行。仅凭日志无法确定连接受阻的原因。"))) }
 }
 
 package struct WordingPod: MessageArgument, Hashable {
@@ -1201,8 +1218,8 @@ package struct WordingPod: MessageArgument, Hashable {
 
 package struct WordingMilestone: MessageArgument, Hashable {
   package let message: Message
-  package static func `cutOff`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} loses contact with the other nodes", "{nodes} 与其他节点失去联系"), ["nodes": nodes.message])) }
-  package static func `cutOffEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is in contact with the other nodes again", "{nodes} 与其他节点恢复联系"), ["nodes": nodes.message])) }
+  package static func `cutOff`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} loses contact with the other nodes", "{nodes} 与其他节点失联"), ["nodes": nodes.message])) }
+  package static func `cutOffEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is in contact with the other nodes again", "{nodes} 与其他节点恢复通信"), ["nodes": nodes.message])) }
   package static func `link`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("requests between {nodes} begin to fail", "{nodes} 之间的请求开始失败"), ["nodes": nodes.message])) }
   package static func `linkEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("requests between {nodes} work again", "{nodes} 之间的请求恢复正常"), ["nodes": nodes.message])) }
   package static func `peerLost`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("requests between {nodes} and another node begin to fail", "{nodes} 与另一个节点之间的请求开始失败"), ["nodes": nodes.message])) }
@@ -1215,9 +1232,9 @@ package struct WordingMilestone: MessageArgument, Hashable {
   package static func `downEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} is up again", "{nodes} 重新启动完成"), ["nodes": nodes.message])) }
   package static func `slow`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} slows down", "{nodes} 开始变慢"), ["nodes": nodes.message])) }
   package static func `slowEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} runs at normal speed again", "{nodes} 恢复正常速度"), ["nodes": nodes.message])) }
-  package static func `problem`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the trouble begins: {what}", "异常开始：{what}"), ["what": what.message])) }
-  package static func `problemEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("that trouble of {nodes} ends", "{nodes} 的该异常结束"), ["nodes": nodes.message])) }
-  package static func `logHole`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("a log of {nodes} breaks off", "{nodes} 的一个日志中断"), ["nodes": nodes.message])) }
+  package static func `problem`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the fault begins: {what}", "故障开始：{what}"), ["what": what.message])) }
+  package static func `problemEnds`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the fault that began at {time} ends", "{time} 开始的故障结束"), ["time": time.message])) }
+  package static func `logHole`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("a log of {nodes} breaks off", "{nodes} 的一份日志中断"), ["nodes": nodes.message])) }
   package static func `logHoleEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} writes that log again", "{nodes} 恢复写入该日志"), ["nodes": nodes.message])) }
   package static func `misconfigured`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the settings of {nodes} conflict with the cluster", "{nodes} 的配置与集群不符"), ["nodes": nodes.message])) }
   package static func `misconfiguredEnds`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the settings of {nodes} match the cluster again", "{nodes} 的配置恢复与集群一致"), ["nodes": nodes.message])) }
@@ -1256,11 +1273,11 @@ package struct WordingMilestone: MessageArgument, Hashable {
   package static func `callFails`(consumers: any MessageArgument, count: any CountedArgument, services: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|call|calls} from {consumers} to {services} {count|fails|fail}", "{consumers} 对 {services} 的 {count} 次调用失败"), ["consumers": consumers.message, "count": count.message, "services": services.message])) }
   package static func `lastCall`(count: any CountedArgument, services: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the last of {count} calls to {services} fails", "对 {services} 的最后一次调用失败（共 {count} 次）"), ["count": count.message, "services": services.message])) }
   package static func `consumerDrops`(consumer: any MessageArgument, instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the Nacos client of {consumer} drops {instance}", "{consumer} 的 Nacos 客户端移除 {instance}"), ["consumer": consumer.message, "instance": instance.message])) }
-  package static func `consumerDisconnects`(consumer: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{consumer} loses its connection to Nacos", "{consumer} 与 Nacos 的连接中断"), ["consumer": consumer.message])) }
+  package static func `consumerDisconnects`(consumer: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{consumer} notices that it has lost its connection to Nacos", "{consumer} 发现与 Nacos 的连接已中断"), ["consumer": consumer.message])) }
   package static func `consumerReconnects`(consumer: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{consumer} is connected to Nacos again", "{consumer} 重新连上 Nacos"), ["consumer": consumer.message])) }
   package static func `hostLeaves`(count: any CountedArgument, host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} instances on {host} leave the lists", "{host} 上的 {count} 个实例从列表中消失"), ["count": count.message, "host": host.message])) }
-  package static func `emptied`(service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{service} has no instance online any more", "{service} 不再有在线实例"), ["service": service.message])) }
-  package static func `refilled`(service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{service} has an instance online again", "{service} 重新有了在线实例"), ["service": service.message])) }
+  package static func `emptied`(service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{service} has no instance online any more", "{service} 的在线实例数降为 0"), ["service": service.message])) }
+  package static func `refilled`(service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{service} has an instance online again", "{service} 重新有实例上线"), ["service": service.message])) }
   package static func `firstSign`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the logs show: {what}", "日志显示：{what}"), ["what": what.message])) }
   package static func `lastSign`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("last sign of the problem that began at {time}", "{time} 开始的问题最后一次出现"), ["time": time.message])) }
   package static func `logsEnd`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the logs end, and show no full recovery from the problem of {time}", "日志结束，未见 {time} 开始的问题完全恢复"), ["time": time.message])) }
@@ -1271,6 +1288,17 @@ package struct WordingMilestone: MessageArgument, Hashable {
   package static func `dropsDeregistered`(instance: any MessageArgument, nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|drops|drop} {instance}, because it has deregistered", "{instance} 已注销，{nodes} 将其移除"), ["instance": instance.message, "nodes": nodes.message])) }
   package static func `raftLost`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|stops|stop} getting changes through raft", "{nodes} 开始收不到经 Raft 同步的变更"), ["nodes": nodes.message])) }
   package static func `copyMissing`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {nodes|lacks|lack} many instances", "{nodes} 缺少大量实例"), ["nodes": nodes.message])) }
+  package static var `portOpens`: Self { Self(message: Message(generated: Bilingual("the first Raft group works again, so the port is open", "首个 Raft 组恢复，说明端口已放通"))) }
+  package static var `clientsSilent`: Self { Self(message: Message(generated: Bilingual("the gRPC clients fall silent", "gRPC 客户端集体失联"))) }
+  package static var `clientsBack`: Self { Self(message: Message(generated: Bilingual("the first clients register again", "首批客户端重新注册"))) }
+  package static func `becomesStale`(instance: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{instance} should be gone, but is listed {nodes}", "{instance} 开始残留{nodes}"), ["instance": instance.message, "nodes": nodes.message])) }
+  package static func `goesMissing`(instance: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{instance} is running, but missing {nodes}", "{instance} 仍在运行，却{nodes}缺失"), ["instance": instance.message, "nodes": nodes.message])) }
+  package static func `firstOf`(count: any CountedArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} (the first of {count})", "{what}（{count} 个中的第一个）"), ["count": count.message, "what": what.message])) }
+  package static func `wrongEnds`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("the wrong listing of {instance} ends", "{instance} 的列表错误消除"), ["instance": instance.message])) }
+  package static var `staleEnds`: Self { Self(message: Message(generated: Bilingual("the last stale listing ends", "最后一处残留消除"))) }
+  package static var `missingEnds`: Self { Self(message: Message(generated: Bilingual("no running instance is missing any more", "运行中的实例均不再缺失"))) }
+  package static func `lastEmptied`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("the last of {count} services becomes empty", "{count} 个服务中的最后一个被清空"), ["count": count.message])) }
+  package static func `emptiedOn`(node: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{service} becomes empty on {node}", "{service} 在 {node} 上被清空"), ["node": node.message, "service": service.message])) }
 }
 
 package struct WordingAction: MessageArgument, Hashable {
@@ -1280,19 +1308,26 @@ package struct WordingAction: MessageArgument, Hashable {
   package static func `nowFor`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Now, for {names}:", "立即处理 {names}："), ["names": names.message])) }
   package static func `checkFor`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Check {names} now:", "立即确认 {names}："), ["names": names.message])) }
   package static func `reason`(text: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Reason: {text}", "原因：{text}"), ["text": text.message])) }
-  package static var `allAddresses`: Self { Self(message: Message(generated: Bilingual("Give every client the addresses of all nodes, and restart the next node only when the previous one lists all instances again.", "为每个客户端配置所有节点的地址，并等上一个节点重新列出全部实例后再重启下一个。"))) }
+  package static var `allAddresses`: Self { Self(message: Message(generated: Bilingual("Give every client the addresses of all nodes, or of a load balancer, so that it can switch when one stops.", "为每个客户端配置全部节点或负载均衡器的地址，使其在节点停机时能够切换。"))) }
   package static var `next`: Self { Self(message: Message(generated: Bilingual("Next:", "随后："))) }
   package static var `prevent`: Self { Self(message: Message(generated: Bilingual("Prevent:", "预防："))) }
-  package static func `deferred`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("See the appendix for {count} more {count|task|tasks} of this incident", "请处理附录中本次故障的另外 {count} 项待办"), ["count": count.message])) }
-  package static func `commandsDeferred`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The {count} commands are in the appendix.", "{count} 条命令见附录。"), ["count": count.message])) }
+  package static func `commandsDeferred`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("`--appendix` adds the {count} commands.", "加 `--appendix` 可列出这 {count} 条命令。"), ["count": count.message])) }
   package static func `checkHost`(host: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Find out what happened on {host}.", "请查明 {host} 上发生了什么。"), ["host": host.message])) }
   package static func `checkPort`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Find out which firewall rule or network change blocked the port of {nodes}.", "请查明是哪条防火墙规则或哪次网络变更阻断了 {nodes} 的端口。"), ["nodes": nodes.message])) }
-  package static var `confirmOffline`: Self { Self(message: Message(generated: Bilingual("Before you stop an instance, check that no node lists it (\"nacoscope status\").", "停止实例之前，先确认没有节点仍将其列为在线（“nacoscope status”）。"))) }
-  package static var `offlineNotDelete`: Self { Self(message: Message(generated: Bilingual("In scripts and runbooks, take running instances offline, and delete only stopped ones.", "在脚本和操作手册中，对运行中的实例使用下线，只删除已停止的实例。"))) }
+  package static var `confirmOffline`: Self { Self(message: Message(generated: Bilingual("Before you stop an instance, check that no node lists it (\"nacoscope status\").", "停止实例之前，先确认该实例在所有节点上都已不在线（“nacoscope status”）。"))) }
+  package static var `offlineNotDelete`: Self { Self(message: Message(generated: Bilingual("In scripts and runbooks, take running instances offline, and delete only stopped ones.", "在脚本和操作手册中，运行中的实例只做下线，停止后才删除。"))) }
   package static var `recheckOffline`: Self { Self(message: Message(generated: Bilingual("Do not rely on an offline for long: stop the instance, or check it after each restart or reconnection.", "不要长期依赖下线状态：请停止该实例，或在每次重启、重连之后重新确认。"))) }
   package static var `onlineAfterStart`: Self { Self(message: Message(generated: Bilingual("Make the deployment put each instance online after it has started.", "让发布流程在实例启动后将其上线。"))) }
   package static var `spreadInstances`: Self { Self(message: Message(generated: Bilingual("Run each service on at least two hosts.", "每个服务至少部署在两台主机上。"))) }
   package static var `alertOnNodes`: Self { Self(message: Message(generated: Bilingual("Alert on node problems, for example with \"nacoscope follow\", and pause deployments while one lasts.", "为节点故障配置告警（例如使用“nacoscope follow”），并在故障期间暂停发布。"))) }
+  package static var `waitForOldConnections`: Self { Self(message: Message(generated: Bilingual("Pause deployments for three minutes after a node fails or stops, or take each instance offline before you stop it.", "节点故障或停机后的三分钟内暂停发布，或先下线实例再停止进程。"))) }
+  package static var `waitForLoad`: Self { Self(message: Message(generated: Bilingual("Send clients to a restarted node only when it lists all instances again.", "等重启的节点重新列出全部实例后，再接入客户端流量。"))) }
+  package static var `alertOnConnections`: Self { Self(message: Message(generated: Bilingual("Alert when the number of client connections falls suddenly.", "为客户端连接数骤降配置告警。"))) }
+  package static var `retryOffline`: Self { Self(message: Message(generated: Bilingual("Make deployment scripts check the result of an offline, and repeat one that failed.", "让发布脚本检查下线请求的结果，失败时重试。"))) }
+  package static func `checkClientPort`(port: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Find the changes to firewalls or load balancers for port {port}.", "查找涉及 {port} 端口的防火墙或负载均衡器变更。"), ["port": port.message])) }
+  package static func `checkConsumers`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Look for failed calls in the logs of consumers ({time}).", "在消费者的日志中查找失败的调用（{time}）。"), ["time": time.message])) }
+  package static func `timeOfFault`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The fault was at {time}", "故障时段为 {time}"), ["time": time.message])) }
+  package static var `readVerifications`: Self { Self(message: Message(generated: Bilingual("Look for failed verifications in protocol-distro.log, and for late heartbeats in naming-event.log.", "在 protocol-distro.log 中查找校验失败的记录，在 naming-event.log 中查找心跳超时的记录。"))) }
 }
 
 package struct WordingFleet: MessageArgument, Hashable {
@@ -1393,9 +1428,9 @@ package struct WordingCalls: MessageArgument, Hashable {
   package static var `someInstance`: Self { Self(message: Message(generated: Bilingual("An instance", "某个实例"))) }
   package static var `eachInstance`: Self { Self(message: Message(generated: Bilingual("each instance", "各实例"))) }
   package static var `someNode`: Self { Self(message: Message(generated: Bilingual("a lagging node", "滞后的节点"))) }
-  package static func `inferred`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{instance} (the likely target)", "{instance} (推断的调用目标)"), ["instance": instance.message])) }
+  package static func `inferred`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{instance} (the likely target)", "{instance}（推断的调用目标）"), ["instance": instance.message])) }
   package static var `nacos`: Self { Self(message: Message(generated: Bilingual("Nacos", "Nacos 服务端"))) }
-  package static var `firstNode`: Self { Self(message: Message(generated: Bilingual("the first node", "最早的节点"))) }
+  package static var `firstNode`: Self { Self(message: Message(generated: Bilingual("the first node", "最先感知的节点"))) }
   package static func `stopped`(instance: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{instance} stopped at {time}", "{instance} 于 {time} 停止"), ["instance": instance.message, "time": time.message])) }
   package static func `refused`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{instance} refused connections", "{instance} 拒绝连接"), ["instance": instance.message])) }
   package static func `unreachable`(instance: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{instance} was unreachable", "{instance} 不可达"), ["instance": instance.message])) }
@@ -1433,7 +1468,7 @@ extension WordingCallAdvice {
     switch self {
     case .`deregisterFirst`: return Message(generated: Bilingual("Deregister a provider and let its calls finish before you stop it. Only retries help against a crash.", "停止提供者之前，先注销并等待调用结束。若是意外崩溃，只能靠重试。"))
     case .`checkCrash`: return Message(generated: Bilingual("Find out why {instance} stopped answering, and let {consumer} retry on another instance: Nacos notices a dead host only after a timeout.", "查明 {instance} 为何不再响应，并让 {consumer} 在其他实例上重试：主机宕机后，Nacos 要等超时才能发现。"), ["consumer": consumer.message, "instance": instance.message])
-    case .`fixNode`: return Message(generated: Bilingual("Check the connection between {node} and the other nodes. Stop a provider only when no node lists it.", "检查 {node} 与其他节点之间的连接。等所有节点都不再列出提供者后再停止它。"), ["node": node.message])
+    case .`fixNode`: return Message(generated: Bilingual("Check the connection between {node} and the other nodes. Stop a provider only when no node lists it.", "检查 {node} 与其他节点之间的连接。等所有节点都不再列出提供者后再停止进程。"), ["node": node.message])
     case .`checkWayToNacos`: return Message(generated: Bilingual("Check the network and any proxy between {consumer} and Nacos (by default ports 8848 and 9848).", "检查 {consumer} 与 Nacos 之间的网络和代理（默认端口 8848 和 9848）。"), ["consumer": consumer.message])
     case .`waitForCache`: return Message(generated: Bilingual("Take a provider offline 40 s before you stop it, or lower spring.cloud.loadbalancer.cache.ttl (default 35 s) in its consumers.", "先下线提供者，等 40 秒再停止；或在消费者中调小 spring.cloud.loadbalancer.cache.ttl（默认 35 秒）。"))
     case .`waitForRibbon`: return Message(generated: Bilingual("Take a provider offline 40 s before you stop it, or lower ribbon.ServerListRefreshInterval (default 30000 ms) in its consumers.", "先下线提供者，等 40 秒再停止；或在消费者中调小 ribbon.ServerListRefreshInterval（默认 30000 毫秒）。"))
@@ -1521,23 +1556,43 @@ package struct WordingTrace: MessageArgument, Hashable {
 
 package struct WordingHarm: MessageArgument, Hashable {
   package let message: Message
-  package static func `stale`(nodes: any MessageArgument, period: any MessageArgument, time: any MessageArgument, why: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Stale on {nodes} for {time} ({period}): {why}.", "在 {nodes} 上残留 {time}（{period}）：{why}。"), ["nodes": nodes.message, "period": period.message, "time": time.message, "why": why.message])) }
-  package static func `missing`(nodes: any MessageArgument, period: any MessageArgument, time: any MessageArgument, why: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Missing on {nodes} for {time} ({period}): {why}.", "在 {nodes} 上缺失 {time}（{period}）：{why}。"), ["nodes": nodes.message, "period": period.message, "time": time.message, "why": why.message])) }
+  package static func `stale`(nodes: any MessageArgument, period: any MessageArgument, time: any MessageArgument, why: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Stale on {nodes} {time} ({period}): {why}.", "残留在 {nodes} 上，{time}（{period}）：{why}。"), ["nodes": nodes.message, "period": period.message, "time": time.message, "why": why.message])) }
+  package static func `missing`(nodes: any MessageArgument, period: any MessageArgument, time: any MessageArgument, why: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Missing on {nodes} {time} ({period}): {why}.", "在 {nodes} 上缺失，{time}（{period}）：{why}。"), ["nodes": nodes.message, "period": period.message, "time": time.message, "why": why.message])) }
   package static var `cutShort`: Self { Self(message: Message(generated: Bilingual("Then the node stopped, or its logs show no more.", "此后节点停止，或其日志不再显示该实例的状态。"))) }
   package static func `notShown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For some of the time, the logs do not show what {nodes} listed.", "部分时段内，日志无法显示 {nodes} 是否列出了它。"), ["nodes": nodes.message])) }
   package static var `noEvents`: Self { Self(message: Message(generated: Bilingual("no registration or removal is in these logs", "这些日志中没有它的注册或注销记录"))) }
   package static func `earlierListings`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("--all shows {count} earlier wrong {count|listing|listings}.", "更早还有 {count} 段列表错误，加 --all 查看。"), ["count": count.message])) }
   package static func `moreInstances`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("--all shows {count} more {count|instance|instances}.", "另有 {count} 个实例，加 --all 查看。"), ["count": count.message])) }
   package static func `service`(count: any CountedArgument, name: any MessageArgument, wrong: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The logs name {count} {count|instance|instances} of {name}, and show a wrong listing for {wrong}.", "日志中出现了 {name} 的 {count} 个实例，其中 {wrong} 个曾出现列表错误。"), ["count": count.message, "name": name.message, "wrong": wrong.message])) }
-  package static func `empty`(nodes: any MessageArgument, period: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Empty on {nodes} ({period}): none of them was listed.", "在 {nodes} 上为空（{period}）：这些实例均不在列表中。"), ["nodes": nodes.message, "period": period.message])) }
-  package static func `wereMissing`(count: any CountedArgument, names: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} running {count|instance|instances} {count|was|were} missing on {nodes} for {time}: {names}.", "{count} 个运行中的实例在 {nodes} 上缺失 {time}：{names}。"), ["count": count.message, "names": names.message, "nodes": nodes.message, "time": time.message])) }
-  package static func `areMissing`(count: any CountedArgument, names: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} running {count|instance|instances} {count|has|have} been missing on {nodes} for {time} so far: {names}.", "截至目前，{count} 个运行中的实例在 {nodes} 上缺失 {time}：{names}。"), ["count": count.message, "names": names.message, "nodes": nodes.message, "time": time.message])) }
+  package static func `empty`(nodes: any MessageArgument, period: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Empty on {nodes} ({period}): none of them was listed as healthy.", "在 {nodes} 上被清空（{period}）：没有健康实例。"), ["nodes": nodes.message, "period": period.message])) }
+  package static func `wereMissing`(nodes: any MessageArgument, time: any MessageArgument, who: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{who} {who|was|were} running, but missing {nodes} {time}", "{who}仍在运行，却{nodes}缺失，{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
   package static func `lastEnded`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The last wrong listing of this incident ended at {time}", "本次故障的最后一处列表错误于 {time} 消除"), ["time": time.message])) }
-  package static func `listsWrong`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The nodes disagree about {count} {count|instance|instances}", "各节点对 {count} 个实例的列表不一致"), ["count": count.message])) }
   package static func `listedWrongly`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The lists are wrong about {count} {count|instance|instances}.", "{count} 个实例的列表状态有误。"), ["count": count.message])) }
   package static func `isStale`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} has stopped, but has stayed listed on {nodes} for {time}.", "{name} 已停止，却在 {nodes} 上残留了 {time}。"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
   package static func `isMissing`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} is running, but has been missing on {nodes} for {time}.", "{name} 正在运行，却已在 {nodes} 上缺失 {time}。"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
   package static func `mayBeStale`(nodes: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} may have kept listing an instance of {service}", "{nodes} 可能仍列出了 {service} 的一个实例"), ["nodes": nodes.message, "service": service.message])) }
+  package static func `wereStale`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} stayed listed {nodes} {time} after their offline or stop", "{who}下线或停止后仍残留{nodes}，{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
+  package static func `wasEmpty`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} had no healthy instance {nodes} {time}.", "{name} {nodes}没有健康实例，{time}。"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
+  package static func `wereEmpty`(count: any CountedArgument, names: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} services had no healthy instance {nodes} {time}: {names}.", "{count} 个服务{nodes}没有健康实例，{time}：{names}。"), ["count": count.message, "names": names.message, "nodes": nodes.message, "time": time.message])) }
+  package static func `ofService`(name: any MessageArgument, share: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{share} of {name}", "{name} 的 {share}"), ["name": name.message, "share": share.message])) }
+  package static func `ofServices`(count: any CountedArgument, share: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{share} in {count} services", "{count} 个服务的 {share}"), ["count": count.message, "share": share.message])) }
+  package static func `share`(count: any CountedArgument, total: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} of {total} instances", "{total} 个实例中，有 {count} 个"), ["count": count.message, "total": total.message])) }
+  package static func `instances`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance|instances}", "{count} 个实例"), ["count": count.message])) }
+  package static var `onAllNodes`: Self { Self(message: Message(generated: Bilingual("on all nodes", "在所有节点上"))) }
+  package static var `onSomeNodes`: Self { Self(message: Message(generated: Bilingual("on one or more nodes", "在至少一个节点上"))) }
+  package static func `onNodes`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("on {nodes}", "在 {nodes} 上"), ["nodes": nodes.message])) }
+  package static func `onSomeOf`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("on one or more of {nodes}", "在 {nodes} 中的至少一个节点上"), ["nodes": nodes.message])) }
+  package static func `lasting`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("for {time}", "持续 {time}"), ["time": time.message])) }
+  package static func `lastingUpTo`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("for up to {time}", "最长持续 {time}"), ["time": time.message])) }
+  package static func `soFar`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{time} so far", "{time}（尚未结束）"), ["time": time.message])) }
+  package static func `inAll`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{time} in all", "{time}（多次累计）"), ["time": time.message])) }
+  package static func `stillWrong`(count: any CountedArgument, names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} {count|instance is|instances are} still listed wrongly: {names}", "仍有 {count} 个实例的列表状态有误：{names}"), ["count": count.message, "names": names.message])) }
+  package static var `title`: Self { Self(message: Message(generated: Bilingual("The instance lists were wrong", "实例列表有误"))) }
+  package static func `example`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("For example, {what}", "例如：{what}"), ["what": what.message])) }
+  package static func `recovery`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Raft needed until {time} to recover", "Raft 直到 {time} 才完全恢复"), ["time": time.message])) }
+  package static var `someNodes`: Self { Self(message: Message(generated: Bilingual("some nodes", "部分节点"))) }
+  package static func `onAtLeast`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("on {nodes} (some also elsewhere)", "在 {nodes} 等节点上"), ["nodes": nodes.message])) }
+  package static func `keptListing`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing {name} {time} after its offline or stop.", "{name} 下线或停止后仍残留在 {nodes} 上，{time}。"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
 }
 
 package enum WordingMechanism: String, CaseIterable, Sendable { case `oldConnection`, `offlineNotReceived`, `removalNotReceived`, `registrationNotReceived`, `cameBack`, `requestFailed`, `droppedWhileAlive`, `notLoaded`, `unknown` }
@@ -1577,4 +1632,33 @@ extension WordingStage {
     case .`deleted`: return Message(generated: Bilingual("deleted at {time}", "{time} 被删除"), ["time": time.message])
     }
   }
+}
+
+package struct WordingMechanismCause: MessageArgument, Hashable {
+  package let message: Message
+  package static var `oldConnection`: Self { Self(message: Message(generated: Bilingual("When a node fails or stops, its providers reconnect to another. The peers keep their copies of the old connections for about three minutes, and with them any instance that stops in that time.", "节点故障或停机后，其上的提供者会重连到其他节点，但旧连接的副本还会保留约三分钟；在此期间停止的实例因此留在列表中。"))) }
+  package static func `offlineNotReceived`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A node gets offline states only through Raft, and they did not reach {nodes} in time.", "上下线状态只通过 Raft 同步，而 {nodes} 没有及时收到。"), ["nodes": nodes.message])) }
+  package static func `changeNotCopied`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Each node answers from its own copy of the list, and Distro did not bring the offline state to {nodes} in time.", "每个节点都用自己的列表副本应答，而 Distro 没有及时把上下线状态同步到 {nodes}。"), ["nodes": nodes.message])) }
+  package static func `removalNotReceived`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Each node answers from its own copy of the list, and the removal did not reach {nodes} in time.", "每个节点都用自己的列表副本应答，而注销没有及时同步到 {nodes}。"), ["nodes": nodes.message])) }
+  package static func `registrationNotReceived`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A provider registers with one node, which copies it to the others. The copy did not reach {nodes} in time.", "提供者只向一个节点注册，再由该节点同步给其他节点，而 {nodes} 没有及时收到。"), ["nodes": nodes.message])) }
+  package static var `cameBack`: Self { Self(message: Message(generated: Bilingual("The offline or removal had taken effect, and was undone later.", "下线或注销本已生效，后来又被撤销。"))) }
+  package static var `requestFailed`: Self { Self(message: Message(generated: Bilingual("The offline or removal failed, or changed nothing.", "下线或注销请求失败，或没有产生效果。"))) }
+  package static var `droppedWhileAlive`: Self { Self(message: Message(generated: Bilingual("A node drops an instance, or calls it unhealthy, when it no longer hears from its provider, or cannot verify its copy with the node in charge.", "节点收不到提供者的消息，或副本无法通过责任节点的校验时，会移除该实例或将其标为不健康。"))) }
+  package static func `notLoaded`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("After a restart, {nodes} answered before all instances were loaded.", "{nodes} 重启后，尚未加载完全部实例就开始应答。"), ["nodes": nodes.message])) }
+}
+
+package struct WordingImpactTable: MessageArgument, Hashable {
+  package let message: Message
+  package static var `affected`: Self { Self(message: Message(generated: Bilingual("Affected", "受影响实例"))) }
+  package static var `stale`: Self { Self(message: Message(generated: Bilingual("Stale (listed after offline or stop)", "残留（下线或停止后仍在列表中）"))) }
+  package static var `missing`: Self { Self(message: Message(generated: Bilingual("Missing (running, not listed as healthy)", "缺失（仍在运行，却不在列表中或被标为不健康）"))) }
+  package static var `empty`: Self { Self(message: Message(generated: Bilingual("Empty (no healthy instance)", "被清空（没有健康实例）"))) }
+  package static var `subscribers`: Self { Self(message: Message(generated: Bilingual("Subscribers with the wrong list", "拿到错误列表的订阅者"))) }
+  package static func `share`(count: any CountedArgument, total: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} of {total}", "{count}/{total}"), ["count": count.message, "total": total.message])) }
+  package static func `cell`(nodes: any MessageArgument, time: any MessageArgument, who: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{who} {nodes} {time}", "{who}：{nodes}，{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
+  package static func `emptyCell`(nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} {time}", "{nodes}，{time}"), ["nodes": nodes.message, "time": time.message])) }
+  package static func `count`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count}", "{count} 个"), ["count": count.message])) }
+  package static func `others`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more services", "其余 {count} 个服务"), ["count": count.message])) }
+  package static var `noPush`: Self { Self(message: Message(generated: Bilingual("none logged", "无推送记录"))) }
+  package static func `hosts`(count: any CountedArgument, name: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count}, such as {name}", "{count} 个，如 {name}"), ["count": count.message, "name": name.message])) }
 }

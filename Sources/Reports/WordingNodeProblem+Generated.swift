@@ -24,9 +24,9 @@ text: Message(generated: Bilingual("Requests from the other nodes to {nodes} fai
 advice: [Message(generated: Bilingual("Check the firewall and the network for connections to {nodes}.", "请检查通往 {nodes} 的防火墙规则和网络。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}", "{nodes} 与 {others} 的网络中断"), ["nodes": nodes.message, "others": others.message]))
     case .`inboundOrPort`: return ProblemTexts(
-title: Message(generated: Bilingual("{nodes} was cut off from {others}, or only its port {port} was closed", "{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
-text: Message(generated: Bilingual("The member reports between them failed while {nodes} kept running. Its alipay-jraft.log decides: in a cut, it also loses its raft leader within half a minute.", "{nodes} 仍在运行，但双方的成员上报失败。可由它的 alipay-jraft.log 判定：若是网络中断，它还会在半分钟内失去 Raft Leader。"), ["nodes": nodes.message]),
-advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通它；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])],
+title: Message(generated: Bilingual("{nodes} was cut off from {others}, or only its port {port} was closed", "{nodes} 与 {others} 的网络中断，或只是其 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
+text: Message(generated: Bilingual("The member reports between them failed while {nodes} kept running. Its alipay-jraft.log decides: in a cut, it also loses its raft leader within half a minute.", "{nodes} 仍在运行，但双方的成员上报失败。可根据该节点的 alipay-jraft.log 判定：若是网络中断，该节点还会在半分钟内失去 Raft Leader。"), ["nodes": nodes.message]),
+advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通该端口；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])],
 ongoingTitle: Message(generated: Bilingual("{others} cannot reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]))
     case .`unreached`: return ProblemTexts(
 title: Message(generated: Bilingual("{reporter} could not reach {peer}", "{reporter} 无法访问 {peer}"), ["peer": peer.message, "reporter": reporter.message]),
@@ -46,15 +46,15 @@ text: Message(generated: Bilingual("Once all members run 3.x, they check the ser
 advice: [Message(generated: Bilingual("Set the same nacos.core.auth.server.identity.key and nacos.core.auth.server.identity.value on all nodes, then restart them.", "请在所有节点上设置相同的 nacos.core.auth.server.identity.key 和 nacos.core.auth.server.identity.value，然后重启。"))])
     case .`slow`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was slow", "{nodes} 响应缓慢"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("For {time} {nodes} probably got too little CPU: a task that it runs every 3 s was often late. The node kept running.", "{nodes} 在 {time} 内很可能得不到足够的 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行。"), ["nodes": nodes.message, "time": time.message]),
+text: Message(generated: Bilingual("For {time} {nodes} probably got too little CPU: a task that it runs every 3 s was often late. The node kept running.", "{nodes} 在 {time} 内很可能 CPU 不足：每 3 秒一次的定时任务多次延迟。节点仍在运行。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the CPU limit, the GC log and the host of {nodes}.", "请检查 {nodes} 的 CPU 限额、GC 日志和所在主机。"), ["nodes": nodes.message])])
     case .`slowAndFelt`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was slow: requests waited up to {longest} for it", "{nodes} 响应缓慢：请求最长等待 {longest}"), ["longest": longest.message, "nodes": nodes.message]),
-text: Message(generated: Bilingual("For {time} {nodes} probably got too little CPU: a task that it runs every 3 s was often late. The node kept running.", "{nodes} 在 {time} 内很可能得不到足够的 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行。"), ["nodes": nodes.message, "time": time.message]),
+text: Message(generated: Bilingual("For {time} {nodes} probably got too little CPU: a task that it runs every 3 s was often late. The node kept running.", "{nodes} 在 {time} 内很可能 CPU 不足：每 3 秒一次的定时任务多次延迟。节点仍在运行。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the CPU limit, the GC log and the host of {nodes}.", "请检查 {nodes} 的 CPU 限额、GC 日志和所在主机。"), ["nodes": nodes.message])])
     case .`logHole`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} did not write all its logs", "{nodes} 的日志没有写全"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("{nodes} was running, but one of its busy logs has no lines for {time}: the disk was full, or a file was lost. Its other logs may also lack lines from that time.", "{nodes} 的一个持续写入的日志有 {time} 没有内容，而该节点仍在工作：磁盘已满，或有文件丢失。它的其他日志也可能缺少这段时间的内容。"), ["nodes": nodes.message, "time": time.message]),
+text: Message(generated: Bilingual("{nodes} was running, but one of its busy logs has no lines for {time}: the disk was full, or a file was lost. Its other logs may also lack lines from that time.", "{nodes} 仍在运行，但一份本应持续写入的日志中断了 {time}：磁盘已满，或有文件丢失。该节点的其他日志也可能缺少这段时间的内容。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the free space on the log disk of {nodes} (df -h).", "请检查 {nodes} 日志所在磁盘的剩余空间（df -h）。"), ["nodes": nodes.message])])
     case .`misconfigured`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} did not match the cluster: its address or its cluster.conf is wrong", "{nodes} 与集群配置不符：地址或 cluster.conf 有误"), ["nodes": nodes.message]),
@@ -71,7 +71,7 @@ advice: [Message(generated: Bilingual("Keep port {port} open between all nodes."
 ongoingTitle: Message(generated: Bilingual("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]))
     case .`portClosed`: return ProblemTexts(
 title: Message(generated: Bilingual("Port {port} was closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]),
-text: Message(generated: Bilingual("For {time} {nodes} got no Raft messages, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.", "{time} 内 {nodes} 收不到 Raft 消息，而各节点之间互相可见。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
+text: Message(generated: Bilingual("For {time} {nodes} got no Raft messages, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.", "{time} 内 {nodes} 收不到 Raft 消息，但各节点并未失联。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Keep port {port} open between all nodes.", "请保持 {port} 端口在所有节点之间畅通。"), ["port": port.message])],
 ongoingTitle: Message(generated: Bilingual("Port {port} is closed between {nodes} and the other nodes", "{nodes} 与其他节点之间的 {port} 端口不通"), ["nodes": nodes.message, "port": port.message]))
     case .`raftPortOrCut`: return ProblemTexts(
@@ -85,11 +85,11 @@ advice: [Message(generated: Bilingual("Check that port {port} is open between al
     case .`paused`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was paused", "{nodes} 暂时无响应"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("{nodes} wrote no logs for {time} and then continued without a restart. The JVM (GC), the container or the host was paused.", "{nodes} 在 {time} 内没有写日志，之后未重启即恢复：JVM 停顿（GC）、容器或主机暂停。"), ["nodes": nodes.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Check the GC log, the CPU limit and the host of {nodes}.", "请检查 {nodes} 的 GC 日志、CPU 限制和主机。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("Check the GC log, the CPU limit and the host of {nodes}.", "请检查 {nodes} 的 GC 日志、CPU 限额和主机。"), ["nodes": nodes.message])])
     case .`pausedRepeatedly`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was paused several times", "{nodes} 多次暂时无响应"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("Within {time}, {nodes} stopped answering the other nodes several times, without a restart. The JVM (GC), the container or the host was paused.", "{nodes} 在 {time} 内多次未响应其他节点，但没有重启：JVM 停顿（GC）、容器或主机暂停。"), ["nodes": nodes.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Check the GC log, the CPU limit and the host of {nodes}.", "请检查 {nodes} 的 GC 日志、CPU 限制和主机。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("Check the GC log, the CPU limit and the host of {nodes}.", "请检查 {nodes} 的 GC 日志、CPU 限额和主机。"), ["nodes": nodes.message])])
     case .`silent`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was silent", "{nodes} 曾无响应"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("The logs of {nodes} stopped, and for {time} the other nodes could not reach it. Only its later lines can show whether it was paused or down.", "{nodes} 的日志中断，其他节点在 {time} 内无法访问它。是停顿还是已终止，要看它之后的日志。"), ["nodes": nodes.message, "time": time.message]),
@@ -97,7 +97,7 @@ advice: [Message(generated: Bilingual("Check the process and the host of {nodes}
 ongoingTitle: Message(generated: Bilingual("{nodes} is silent", "{nodes} 无响应"), ["nodes": nodes.message]))
     case .`stillDown`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} is down", "{nodes} 已停止"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("{nodes} was shut down and had not started again at the end of its logs.", "{nodes} 被关闭，到日志结束时仍未恢复。"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was shut down and had not started again at the end of its logs.", "{nodes} 已关闭，到日志结束时仍未恢复。"), ["nodes": nodes.message]),
 advice: [Message(generated: Bilingual("Start {nodes}.", "请启动 {nodes}。"), ["nodes": nodes.message])])
     case .`stillStarting`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} is down", "{nodes} 已停止"), ["nodes": nodes.message]),
@@ -109,7 +109,7 @@ text: Message(generated: Bilingual("{nodes} was shut down normally {time} ago, a
 advice: [Message(generated: Bilingual("Check that {nodes} comes up again, or remove it from cluster.conf if it is to stay away. Do not deploy meanwhile.", "请确认 {nodes} 重新启动；若不再使用，请将其从 cluster.conf 中移除。在此期间请勿发布。"), ["nodes": nodes.message])])
     case .`podStillDown`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} is down", "{nodes} 已停止"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("{nodes} was shut down and had not started again at the end of its logs.", "{nodes} 被关闭，到日志结束时仍未恢复。"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was shut down and had not started again at the end of its logs.", "{nodes} 已关闭，到日志结束时仍未恢复。"), ["nodes": nodes.message]),
 advice: [Message(generated: Bilingual("Find out why the pod of {nodes} does not come back (kubectl describe pod).", "请查明 {nodes} 的 Pod 为何没有恢复（kubectl describe pod）。"), ["nodes": nodes.message])])
     case .`podShutDown`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was shut down", "{nodes} 已正常关闭"), ["nodes": nodes.message]),
@@ -121,7 +121,7 @@ text: Message(generated: Bilingual("For {time} {nodes} refused connections, and 
 advice: [Message(generated: Bilingual("Unless this is maintenance, find out why {nodes} stopped.", "若不是计划内的维护，请查明 {nodes} 停止的原因。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} has stopped, and may be restarting", "{nodes} 已停止，可能正在重启"), ["nodes": nodes.message]))
     case .`downByAnswers`: return ProblemTexts(
-title: Message(generated: Bilingual("{nodes} was down", "{nodes} 宕机"), ["nodes": nodes.message]),
+title: Message(generated: Bilingual("{nodes} was down", "{nodes} 停机"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} refused connections, and the other members missed it. Only its logs show whether it was shut down or crashed.", "{time} 内 {nodes} 拒绝连接，其他成员也无法访问它。它是被关闭还是崩溃，只有其日志能够说明。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Find out why {nodes} stopped, and what keeps it from starting.", "请查明 {nodes} 停止的原因，以及它为何迟迟未能启动。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} is down", "{nodes} 已停止"), ["nodes": nodes.message]))
@@ -142,14 +142,14 @@ text: Message(generated: Bilingual("An earlier start of {nodes} failed. This one
 title: Message(generated: Bilingual("{nodes} was started again", "{nodes} 再次启动"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("{nodes} was started again. Its logs do not say when or why it had stopped.", "{nodes} 再次启动。日志没有说明此前何时、为何终止。"), ["nodes": nodes.message]))
     case .`down`: return ProblemTexts(
-title: Message(generated: Bilingual("{nodes} was down", "{nodes} 宕机"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("{nodes} stopped without logging a shutdown (it was killed or it crashed) and was up again {time} later.", "{nodes} 没有关闭日志就终止（被杀死或崩溃），{time} 后重新启动完成。"), ["nodes": nodes.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Find out why {nodes} died.", "请查明 {nodes} 终止的原因。"), ["nodes": nodes.message])])
+title: Message(generated: Bilingual("{nodes} was down", "{nodes} 停机"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} stopped without logging a shutdown (it was killed or it crashed) and was up again {time} later.", "{nodes} 异常退出（被 kill 或崩溃），日志中没有关闭记录，{time} 后重新启动完成。"), ["nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Find out why {nodes} died.", "请查明 {nodes} 异常退出的原因。"), ["nodes": nodes.message])])
     case .`cutOffOrPort`: return ProblemTexts(
-title: Message(generated: Bilingual("{nodes} was cut off from {others}, or only its port {port} was closed", "{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
-text: Message(generated: Bilingual("The member reports between them failed while {nodes} kept running. Its alipay-jraft.log decides: in a cut, it also loses its raft leader within half a minute.", "{nodes} 仍在运行，但双方的成员上报失败。可由它的 alipay-jraft.log 判定：若是网络中断，它还会在半分钟内失去 Raft Leader。"), ["nodes": nodes.message]),
-advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通它；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}, or only its port {port} is closed", "{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]))
+title: Message(generated: Bilingual("{nodes} was cut off from {others}, or only its port {port} was closed", "{nodes} 与 {others} 的网络中断，或只是其 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
+text: Message(generated: Bilingual("The member reports between them failed while {nodes} kept running. Its alipay-jraft.log decides: in a cut, it also loses its raft leader within half a minute.", "{nodes} 仍在运行，但双方的成员上报失败。可根据该节点的 alipay-jraft.log 判定：若是网络中断，该节点还会在半分钟内失去 Raft Leader。"), ["nodes": nodes.message]),
+advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通该端口；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}, or only its port {port} is closed", "{nodes} 与 {others} 的网络中断，或只是其 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]))
     case .`missedByPeers`: return ProblemTexts(
 title: Message(generated: Bilingual("{others} could not reach {nodes}", "{others} 无法访问 {nodes}"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("Their member reports to it failed. It was down, paused or cut off, or one port was closed. Only its own logs show which.", "发往它的成员上报失败。它可能已停止、停顿、网络中断，或某个端口不通。只有它自己的日志能说明是哪一种。")),
@@ -165,8 +165,8 @@ title: Message(generated: Bilingual("{nodes} was paused or restarted", "{nodes} 
 text: Message(generated: Bilingual("{nodes} wrote no logs for {time} and then continued. Its nacos.log would show whether it started again.", "{nodes} 在 {time} 内没有写日志，之后恢复。它是否重新启动过，要看它的 nacos.log。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Look for a start in nacos.log of {nodes}. Without one, check its GC log, CPU limit and host.", "请在 {nodes} 的 nacos.log 中查找启动记录。若没有，请检查它的 GC 日志、CPU 限制和主机。"), ["nodes": nodes.message])])
     case .`replaced`: return ProblemTexts(
-title: Message(generated: Bilingual("{nodes} was down", "{nodes} 宕机"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("{nodes} was restarted: its peers missed it for {time}, and its logs begin with that start. Its earlier logs are gone, as when a pod without a volume is replaced.", "{nodes} 发生过重启：其他节点有 {time} 无法访问它，而它的日志从这次启动开始。更早的日志已丢失，没有持久卷的 Pod 被替换时就会如此。"), ["nodes": nodes.message, "time": time.message]),
+title: Message(generated: Bilingual("{nodes} was down", "{nodes} 停机"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} was restarted: its peers missed it for {time}, and its logs begin with that start. Its earlier logs are gone, as when a pod without a volume is replaced.", "{nodes} 发生过重启：其他节点有 {time} 无法访问该节点，其日志从这次启动开始。更早的日志已丢失，没有持久卷的 Pod 被替换时就会如此。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Find out why {nodes} stopped (kubectl get events), and keep its logs on a volume.", "请查明 {nodes} 停止的原因（kubectl get events），并把它的日志放到持久卷上。"), ["nodes": nodes.message])])
     case .`outsideRaft`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was not in its raft groups", "{nodes} 曾不在自己的 Raft 组中"), ["nodes": nodes.message]),
@@ -240,10 +240,10 @@ title: Message(generated: Bilingual("{nodes} was paused by garbage collection", 
 text: Message(generated: Bilingual("A collection stopped {nodes} for {stall}. The collector had enough CPU time, and the heap did not stay full.", "一次垃圾回收使 {nodes} 停顿了 {stall}。回收线程的 CPU 充足，堆也没有持续占满。"), ["nodes": nodes.message, "stall": stall.message]),
 advice: [Message(generated: Bilingual("See in nacos_gc.log of {nodes} what started the collection. G1 (-XX:+UseG1GC) keeps pauses short.", "请在 {nodes} 的 nacos_gc.log 中查看这次回收的起因。使用 G1（-XX:+UseG1GC）可缩短停顿。"), ["nodes": nodes.message])])
     case .`cpu`: return ProblemTexts(
-title: Message(generated: Bilingual("{nodes} probably got too little CPU", "{nodes} 很可能得不到足够的 CPU"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("For {time} {nodes} kept stalling, for up to {stall}, and its heap was not full. Swapping looks the same.", "{nodes} 在 {time} 内反复卡顿，最长 {stall}，而它的堆并未占满。内存换页（swap）的表现与此相同。"), ["nodes": nodes.message, "stall": stall.message, "time": time.message]),
+title: Message(generated: Bilingual("{nodes} probably got too little CPU", "{nodes} 很可能 CPU 不足"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} kept stalling, for up to {stall}, and its heap was not full. Swapping looks the same.", "{nodes} 在 {time} 内反复卡顿，最长 {stall}，但堆内存并未占满。内存换页（swap）的表现与此相同。"), ["nodes": nodes.message, "stall": stall.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the CPU limit of {nodes} (nr_throttled in cpu.stat), and the load and swapping of its host (vmstat 1).", "请检查 {nodes} 的 CPU 限额（cpu.stat 中的 nr_throttled），以及所在主机的负载和换页（vmstat 1）。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} probably gets too little CPU", "{nodes} 很可能得不到足够的 CPU"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} probably gets too little CPU", "{nodes} 很可能 CPU 不足"), ["nodes": nodes.message]))
     case .`cpuOrHeap`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was slow: it got too little CPU, or its heap was full", "{nodes} 响应缓慢：CPU 不足，或堆已占满"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} kept stalling, for up to {stall}. Its nacos_gc.log decides: with a full heap, one full collection follows another.", "{nodes} 在 {time} 内反复卡顿，最长 {stall}。可由它的 nacos_gc.log 判定：堆占满时，Full GC 会接连发生。"), ["nodes": nodes.message, "stall": stall.message, "time": time.message]),
@@ -252,17 +252,17 @@ ongoingTitle: Message(generated: Bilingual("{nodes} is slow: it gets too little 
     case .`heapFull`: return ProblemTexts(
 title: Message(generated: Bilingual("The heap of {nodes} was full", "{nodes} 的堆已占满"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("Within {time}, {count} full collections freed almost nothing, and {nodes} stood still for up to {stall}.", "{time} 内 {count} 次 Full GC 几乎没有释放内存，{nodes} 最长停顿 {stall}。"), ["count": count.message, "nodes": nodes.message, "stall": stall.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Restart {nodes} with more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.", "请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可从堆转储中查看是什么在增长。"), ["nodes": nodes.message])],
+advice: [Message(generated: Bilingual("Restart {nodes} with more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.", "请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可通过堆转储排查哪些对象在增长。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("The heap of {nodes} is full", "{nodes} 的堆已占满"), ["nodes": nodes.message]))
     case .`outOfMemory`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} stalled and ran out of memory", "{nodes} 卡顿并耗尽内存"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} answered late or not at all, and it logged an OutOfMemoryError.", "{nodes} 在 {time} 内应答迟缓或没有应答，并记录了 OutOfMemoryError。"), ["nodes": nodes.message, "time": time.message]),
-advice: [Message(generated: Bilingual("Restart {nodes} with more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.", "请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可从堆转储中查看是什么在增长。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("Restart {nodes} with more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.", "请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可通过堆转储排查哪些对象在增长。"), ["nodes": nodes.message])])
     case .`outOfFiles`: return ProblemTexts(
-title: Message(generated: Bilingual("{nodes} could not open any more files or connections", "{nodes} 打开的文件或连接曾达到上限"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("For {time} {nodes} was at its limit of open files. Each connection counts as a file, so new ones failed.", "{nodes} 在 {time} 内处于打开文件数的上限。每个连接都占用一个文件句柄，因此新连接会失败。"), ["nodes": nodes.message, "time": time.message]),
+title: Message(generated: Bilingual("{nodes} could not open any more files or connections", "{nodes} 的文件句柄数（含连接）曾达到上限"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} was at its limit of open files. Each connection counts as a file, so new ones failed.", "{nodes} 的文件句柄数达到上限，持续 {time}。每个连接都占用一个文件句柄，因此新连接会失败。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Compare the entries of /proc/PID/fd with /proc/PID/limits on {nodes}. Raise the limit (ulimit -n, LimitNOFILE), or find the client that holds the connections (ss -tn).", "请在 {nodes} 上比较 /proc/PID/fd 的数量与 /proc/PID/limits。提高上限（ulimit -n、LimitNOFILE），或找出占用连接的客户端（ss -tn）。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{nodes} cannot open any more files or connections", "{nodes} 打开的文件或连接已达上限"), ["nodes": nodes.message]))
+ongoingTitle: Message(generated: Bilingual("{nodes} cannot open any more files or connections", "{nodes} 的文件句柄数（含连接）已达上限"), ["nodes": nodes.message]))
     case .`diskFull`: return ProblemTexts(
 title: Message(generated: Bilingual("The disk of {nodes} was full", "{nodes} 的磁盘曾被写满"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} could not write to its disk. Raft stores each offline there, and the logs may lack lines.", "{nodes} 在 {time} 内无法写入磁盘。Raft 会把每次下线写到磁盘上，日志也可能缺少内容。"), ["nodes": nodes.message, "time": time.message]),
@@ -271,32 +271,32 @@ ongoingTitle: Message(generated: Bilingual("The disk of {nodes} is full", "{node
     case .`database`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not reach the database", "{nodes} 曾无法访问数据库"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} connections to the database failed. Configurations and users need it; instances do not.", "{time} 内到数据库的连接失败。配置和用户依赖数据库，实例不依赖。"), ["time": time.message]),
-advice: [Message(generated: Bilingual("Check that the database runs, and test its address (db.url.0) from {nodes}. Do not restart a node while it fails: it would not start.", "请确认数据库在运行，并在 {nodes} 上测试其地址（db.url.0）。数据库不可用期间不要重启节点，否则它无法启动。"), ["nodes": nodes.message])],
+advice: [Message(generated: Bilingual("Check that the database runs, and test its address (db.url.0) from {nodes}. Do not restart a node while it fails: it would not start.", "请确认数据库在运行，并在 {nodes} 上测试其地址（db.url.0）。数据库不可用期间不要重启节点，否则将无法启动。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} cannot reach the database", "{nodes} 无法访问数据库"), ["nodes": nodes.message]))
     case .`nameLookup`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not resolve the names of its peers", "{nodes} 曾无法解析其他节点的主机名"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("For {time} its lookups failed, although those nodes ran and reached it. It could send them no changes.", "{time} 内它的域名解析失败，而那些节点在运行，也能访问它。它无法向它们发送变更。"), ["time": time.message]),
-advice: [Message(generated: Bilingual("Look up a name from cluster.conf on {nodes} (getent hosts NAME), and check its /etc/resolv.conf and the DNS server.", "请在 {nodes} 上解析 cluster.conf 中的主机名（getent hosts NAME），并检查它的 /etc/resolv.conf 和 DNS 服务器。"), ["nodes": nodes.message])],
+text: Message(generated: Bilingual("For {time} its lookups failed, although those nodes ran and reached it. It could send them no changes.", "{time} 内该节点域名解析失败，无法向其他节点同步变更。其他节点仍在运行，反向访问正常。"), ["time": time.message]),
+advice: [Message(generated: Bilingual("Look up a name from cluster.conf on {nodes} (getent hosts NAME), and check its /etc/resolv.conf and the DNS server.", "请在 {nodes} 上解析 cluster.conf 中的主机名（getent hosts NAME），并检查该节点的 /etc/resolv.conf 和 DNS 服务器。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} cannot resolve the names of its peers", "{nodes} 无法解析其他节点的主机名"), ["nodes": nodes.message]))
     case .`clientsCut`: return ProblemTexts(
 title: Message(generated: Bilingual("The clients could not reach {nodes}", "客户端曾无法访问 {nodes}"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("{count} gRPC clients fell silent together, and were dropped with their instances. The way to port {port} was blocked, or their hosts were gone.", "{count} 个 gRPC 客户端同时失去消息，连同其实例一起被移除。通往 {port} 端口的网络不通，或它们的主机已不在。"), ["count": count.message, "port": port.message]),
-advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查途中的防火墙和负载均衡。"), ["port": port.message])],
+text: Message(generated: Bilingual("{count} gRPC clients fell silent together, and were dropped with their instances. The way to port {port} was blocked, or their hosts were gone.", "{count} 个 gRPC 客户端同时失联，Nacos 移除了这些客户端及其实例。通往 {port} 端口的网络不通，或客户端主机已不可用。"), ["count": count.message, "port": port.message]),
+advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查链路上的防火墙和负载均衡。"), ["port": port.message])],
 ongoingTitle: Message(generated: Bilingual("The clients cannot reach {nodes}", "客户端无法访问 {nodes}"), ["nodes": nodes.message]))
     case .`allClientsCut`: return ProblemTexts(
 title: Message(generated: Bilingual("The clients could not reach any node", "客户端曾无法访问任何节点")),
-text: Message(generated: Bilingual("{count} gRPC clients fell silent together, and were dropped with their instances. The way to port {port} was blocked, or their hosts were gone.", "{count} 个 gRPC 客户端同时失去消息，连同其实例一起被移除。通往 {port} 端口的网络不通，或它们的主机已不在。"), ["count": count.message, "port": port.message]),
-advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查途中的防火墙和负载均衡。"), ["port": port.message])],
+text: Message(generated: Bilingual("{count} gRPC clients fell silent together, and were dropped with their instances. The way to port {port} was blocked, or their hosts were gone.", "{count} 个 gRPC 客户端同时失联，Nacos 移除了这些客户端及其实例。通往 {port} 端口的网络不通，或客户端主机已不可用。"), ["count": count.message, "port": port.message]),
+advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查链路上的防火墙和负载均衡。"), ["port": port.message])],
 ongoingTitle: Message(generated: Bilingual("The clients cannot reach any node", "客户端无法访问任何节点")))
     case .`instancesVanished`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} of {detail} instances had vanished from all nodes", "{detail} 个实例中曾有 {count} 个从所有节点上消失"), ["count": count.message, "detail": detail.message]),
 text: Message(generated: Bilingual("The answers do not show why. The clients may have lost the way to port {port}, or their applications or hosts have stopped.", "节点的应答看不出原因。可能是客户端通往 {port} 端口的网络不通，也可能是它们的应用或主机已停止。"), ["port": port.message]),
-advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查途中的防火墙和负载均衡。"), ["port": port.message])],
+advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查链路上的防火墙和负载均衡。"), ["port": port.message])],
 ongoingTitle: Message(generated: Bilingual("{count} of {detail} instances have vanished from all nodes", "{detail} 个实例中有 {count} 个从所有节点上消失"), ["count": count.message, "detail": detail.message]))
     case .`instancesStayedAway`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} of {detail} instances did not come back within a day, so the smaller registry now counts as intended", "{detail} 个实例中有 {count} 个在一天内没有恢复，此后按较小的注册表规模视为正常"), ["count": count.message, "detail": detail.message]),
 text: Message(generated: Bilingual("The answers do not show why. The clients may have lost the way to port {port}, or their applications or hosts have stopped.", "节点的应答看不出原因。可能是客户端通往 {port} 端口的网络不通，也可能是它们的应用或主机已停止。"), ["port": port.message]),
-advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查途中的防火墙和负载均衡。"), ["port": port.message])])
+advice: [Message(generated: Bilingual("Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.", "请在客户端所在主机上测试 {port} 端口（nc -vz），并检查链路上的防火墙和负载均衡。"), ["port": port.message])])
     case .`linkByAnswers`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not reach each other", "{nodes} 之间的网络不通"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("The member reports between {nodes} failed, while the other nodes reached both. The answers do not show which end is at fault.", "{nodes} 之间的成员上报失败，而其他节点能访问这两个节点。从应答看不出是哪一端的问题。"), ["nodes": nodes.message]),
@@ -314,16 +314,16 @@ ongoingTitle: Message(generated: Bilingual("{nodes} are cut off from the majorit
     case .`majoritySilent`: return ProblemTexts(
 title: Message(generated: Bilingual("The majority was down ({nodes}), so no offline worked", "多数节点（{nodes}）曾不可用，下线无法生效"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("Too few members answered to elect a Raft leader. An offline, an online and a change of weight need one; ephemeral instances can register without.", "有应答的成员太少，无法选出 Raft Leader。下线、上线和修改权重都依赖 Leader；临时实例的注册不受影响。")),
-advice: [Message(generated: Bilingual("Keep more than half of the members running, and repeat any offline that failed while they were not.", "请保持半数以上的成员在运行，并重做此期间失败的下线操作。"))],
+advice: [Message(generated: Bilingual("Keep more than half of the members running, and repeat any offline that failed while they were not.", "请保持半数以上的成员在运行，并重新执行在此期间失败的下线操作。"))],
 ongoingTitle: Message(generated: Bilingual("The majority is down ({nodes}), so no offline works", "多数节点（{nodes}）不可用，下线无法生效"), ["nodes": nodes.message]))
     case .`majorityLost`: return ProblemTexts(
 title: Message(generated: Bilingual("The majority was down ({nodes}), so no offline worked", "多数节点（{nodes}）曾不可用，下线无法生效"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} too few nodes ran to elect a Raft leader. An offline, an online and a change of weight need one; ephemeral instances can register without.", "{time} 内运行的节点太少，无法选出 Raft Leader。下线、上线和修改权重都依赖 Leader；临时实例的注册不受影响。"), ["time": time.message]),
-advice: [Message(generated: Bilingual("Keep more than half of the members running, and repeat any offline that failed while they were not.", "请保持半数以上的成员在运行，并重做此期间失败的下线操作。"))],
+advice: [Message(generated: Bilingual("Keep more than half of the members running, and repeat any offline that failed while they were not.", "请保持半数以上的成员在运行，并重新执行在此期间失败的下线操作。"))],
 ongoingTitle: Message(generated: Bilingual("The majority is down ({nodes}), so no offline works", "多数节点（{nodes}）不可用，下线无法生效"), ["nodes": nodes.message]))
     case .`split`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} were cut off from the majority", "{nodes} 与多数节点的网络中断"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("For {time} {nodes} kept running, but reached none of {others}. The two sides got no changes of each other, and an offline worked only on the larger one.", "{time} 内 {nodes} 仍在运行，但与 {others} 互相不可达。两侧收不到对方的变更，下线只在较大的一侧生效。"), ["nodes": nodes.message, "others": others.message, "time": time.message]),
+text: Message(generated: Bilingual("For {time} {nodes} kept running, but reached none of {others}. The two sides got no changes of each other, and an offline worked only on the larger one.", "{time} 内 {nodes} 仍在运行，但与 {others} 互相不可达。两侧收不到对方的变更，下线只在多数派一侧生效。"), ["nodes": nodes.message, "others": others.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the network between the two groups, such as the link between their zones.", "请检查两组节点之间的网络，例如可用区之间的链路。"))],
 ongoingTitle: Message(generated: Bilingual("{nodes} are cut off from the majority", "{nodes} 与多数节点的网络中断"), ["nodes": nodes.message]))
     case .`splitWithoutMajority`: return ProblemTexts(
@@ -334,21 +334,21 @@ ongoingTitle: Message(generated: Bilingual("The cluster is split: {nodes} cannot
     case .`splitOrPort`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} were cut off from {others}, or only port {port} was closed", "{nodes} 与 {others} 的网络中断，或只是 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]),
 text: Message(generated: Bilingual("The member reports between the two groups failed. Their alipay-jraft.log decides: in a split, the smaller group also loses its raft leader within half a minute.", "两组节点之间的成员上报失败。可由它们的 alipay-jraft.log 判定：若是网络中断，较小的一组还会在半分钟内失去 Raft Leader。")),
-advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通它；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])],
+advice: [Message(generated: Bilingual("Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.", "请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通该端口；若两者都不通，请查明网络中断的原因。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} are cut off from {others}, or only port {port} is closed", "{nodes} 与 {others} 的网络中断，或只是 {port} 端口不通"), ["nodes": nodes.message, "others": others.message, "port": port.message]))
     case .`oneWay`: return ProblemTexts(
-title: Message(generated: Bilingual("{others} could not connect to {nodes}, although it reached them", "{others} 曾无法连接 {nodes}，而它能访问它们"), ["nodes": nodes.message, "others": others.message]),
-text: Message(generated: Bilingual("For {time} requests to {nodes} failed, and its own worked. It kept running, but got no changes from the other nodes.", "{time} 内发往 {nodes} 的请求失败，而它发出的请求正常。它仍在运行，但收不到其他节点的变更。"), ["nodes": nodes.message, "time": time.message]),
+title: Message(generated: Bilingual("{others} could not connect to {nodes}, although it reached them", "{others} 曾无法连接 {nodes}，反向正常"), ["nodes": nodes.message, "others": others.message]),
+text: Message(generated: Bilingual("For {time} requests to {nodes} failed, and its own worked. It kept running, but got no changes from the other nodes.", "{time} 内发往 {nodes} 的请求失败，反向正常。该节点仍在运行，但收不到其他节点的变更。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the inbound rules of {nodes}: its firewall, security group or network policy.", "请检查 {nodes} 的入站规则：防火墙、安全组或网络策略。"), ["nodes": nodes.message])],
-ongoingTitle: Message(generated: Bilingual("{others} cannot connect to {nodes}, although it reaches them", "{others} 无法连接 {nodes}，而它能访问它们"), ["nodes": nodes.message, "others": others.message]))
+ongoingTitle: Message(generated: Bilingual("{others} cannot connect to {nodes}, although it reaches them", "{others} 无法连接 {nodes}，反向正常"), ["nodes": nodes.message, "others": others.message]))
     case .`outboundBlocked`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not connect to {others}, although they reached it", "{nodes} 曾无法连接 {others}，而它们能访问它"), ["nodes": nodes.message, "others": others.message]),
 text: Message(generated: Bilingual("For {time} the requests of {nodes} failed, and those to it worked. The other nodes got no changes from it.", "{time} 内 {nodes} 发出的请求失败，而发往它的请求正常。其他节点收不到它的变更。"), ["nodes": nodes.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Check the outbound rules and the routes of {nodes}.", "请检查 {nodes} 的出站规则和路由。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} cannot connect to {others}, although they reach it", "{nodes} 无法连接 {others}，而它们能访问它"), ["nodes": nodes.message, "others": others.message]))
     case .`lossy`: return ProblemTexts(
-title: Message(generated: Bilingual("The network {nodes|of|between} {nodes} was unreliable, and lost messages", "{nodes} 的网络曾不稳定，丢失消息"), ["nodes": nodes.message]),
-text: Message(generated: Bilingual("For {time} requests failed again and again, while others succeeded. Changes arrived late.", "{time} 内请求时而失败、时而成功，变更因此迟到。"), ["time": time.message]),
+title: Message(generated: Bilingual("The network {nodes|of|between} {nodes} was unreliable, and lost messages", "{nodes} 的网络曾不稳定，有消息丢失"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} requests failed again and again, while others succeeded. Changes arrived late.", "{time} 内请求时而失败、时而成功，导致变更同步延迟。"), ["time": time.message]),
 advice: [Message(generated: Bilingual("Measure the packet loss of {nodes} (mtr), and check its interface (ip -s link) and connection tracking table.", "请测量 {nodes} 的丢包率（mtr），并检查网卡（ip -s link）和连接跟踪表。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {nodes} is unreliable, and loses messages", "{nodes} 的网络不稳定，丢失消息"), ["nodes": nodes.message]))
     case .`unidentified`: return ProblemTexts(
@@ -433,7 +433,7 @@ advice: [Message(generated: Bilingual("Check that they come up again, and do not
     case .`restartedByAnswers`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes were restarted", "{count} 个节点重启"), ["count": count.message]))
     case .`downByAnswers`: return ProblemTexts(
-title: Message(generated: Bilingual("{count} nodes were down", "{count} 个节点宕机"), ["count": count.message]),
+title: Message(generated: Bilingual("{count} nodes were down", "{count} 个节点停机"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Find out why they died.", "请查明它们终止的原因。"))])
     case .`left`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes left the cluster", "{count} 个节点已退出集群"), ["count": count.message]))
@@ -445,7 +445,7 @@ title: Message(generated: Bilingual("{count} nodes came up after starts that fai
     case .`startedAgain`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes were started again", "{count} 个节点再次启动"), ["count": count.message]))
     case .`down`: return ProblemTexts(
-title: Message(generated: Bilingual("{count} nodes were down", "{count} 个节点宕机"), ["count": count.message]),
+title: Message(generated: Bilingual("{count} nodes were down", "{count} 个节点停机"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Find out why they died.", "请查明它们终止的原因。"))])
     case .`cutOffOrPort`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
@@ -458,7 +458,7 @@ advice: [Message(generated: Bilingual("Find out why their network failed.", "请
 title: Message(generated: Bilingual("{count} nodes were paused", "{count} 个节点暂时无响应"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Check their GC logs, CPU limits and hosts.", "请检查这些节点的 GC 日志、CPU 限制和主机。"))])
     case .`replaced`: return ProblemTexts(
-title: Message(generated: Bilingual("{count} nodes were down", "{count} 个节点宕机"), ["count": count.message]),
+title: Message(generated: Bilingual("{count} nodes were down", "{count} 个节点停机"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Find out why they died.", "请查明它们终止的原因。"))])
     case .`outsideRaft`: return ProblemTexts()
     case .`wasOutsideRaft`: return ProblemTexts()

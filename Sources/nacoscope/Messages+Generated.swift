@@ -5,6 +5,8 @@ import Input
 import Primitives
 
 enum RunWords {
+  static func `unknownIncident`(number: some CustomStringConvertible, count: some CustomStringConvertible) -> Bilingual { Bilingual("there is no incident \(number): this input has \(count)", "没有第 \(number) 起故障：这些输入中共有 \(count) 起") }
+  static func `hiddenIncident`(number: some CustomStringConvertible) -> Bilingual { Bilingual("the other filters leave nothing of incident \(number)", "第 \(number) 起故障已被其他筛选条件排除") }
   static func `unknownSubject`(about: some CustomStringConvertible) -> Bilingual { Bilingual("nothing is named '\(about)': no file or directory, and no instance, finding or operation in the selected input", "找不到 '\(about)'：没有该文件或目录，所选输入中也没有与它有关的实例、发现或操作") }
   static func `similarNames`(names: Bilingual) -> Bilingual { Bilingual("Similar names: \(names.en)", "相近的名称：\(names.zh)") }
   static var `maybeServer`: Bilingual { Bilingual("To ask a running server, write nacos://HOST", "如需询问运行中的服务端，请写 nacos://HOST") }

@@ -37,7 +37,7 @@ struct PushRepeatsTests {
       guard event.kind == .push else { continue }
       var repeats = PushRepeats(rebuilt: (event.at - 100)...(event.at + 100))
       repeats.delayLimitMs = 10_000
-      _ = timeline.skip(repeats, of: &event, budget: budget)
+      _ = timeline.skip(repeats, of: &event, budget: budget) { _ in }
     }
     return times
   }

@@ -12,10 +12,10 @@ empty-list-ignored:
   summary: {en: 'A client ignored an empty list and keeps calling the last instances', zh: '客户端忽略了空列表，仍在调用最后的实例'}
   says:
     main:
-      title: {en: '{affected} kept {subject} after Nacos had dropped it: the client ignores an empty list', zh: 'Nacos 已不再列出 {subject}，{affected} 却仍保留它：客户端会忽略空列表'}
-      text: {en: 'It was the last instance of the service. The client does not apply an empty list, so it calls this address until the service has another.', zh: '它是该服务最后的实例。客户端会忽略空列表，因此在服务有其他实例之前会一直调用该地址。'}
+      title: {en: '{affected} kept {subject} after Nacos had dropped it: the client ignores an empty list', zh: 'Nacos 已不再列出 {subject}，{affected} 却仍保留该实例：客户端会忽略空列表'}
+      text: {en: 'It was the last instance of the service. The client does not apply an empty list, so it calls this address until the service has another.', zh: '这是该服务的最后一个实例。客户端会忽略空列表，因此在服务有其他实例之前会一直调用该地址。'}
       advice:
-        - {en: 'Put an instance of the service online. To make the client drop the last one, set {detail}.', zh: '请让该服务有实例上线。若要让客户端丢弃最后的实例，请设置 {detail}。'}
+        - {en: 'Put an instance of the service online. To make the client drop the last one, set {detail}.', zh: '请为该服务上线一个实例。若要让客户端丢弃最后的实例，请设置 {detail}。'}
     # The log has no earlier list.
     unnamed:
       title: {en: '{affected} ignored an empty list of {subject}, and keeps any old addresses', zh: '{affected} 忽略了 {subject} 的空列表，继续使用原有地址（如有）'}

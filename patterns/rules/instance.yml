@@ -16,7 +16,7 @@ delete-had-no-effect:
       title: main
       text:
         en: '{node} returned 200 for an HTTP DELETE of {subject}, but logged that it has no HTTP client at that address. If a gRPC client publishes the instance, it is still listed. Its registration would be older than these logs.'
-        zh: '{node} 对 {subject} 的 HTTP DELETE 返回 200，但记录了该地址没有 HTTP 客户端。若该实例由 gRPC 客户端发布，它仍在列表中；其注册早于这些日志。'
+        zh: '{node} 对 {subject} 的 HTTP DELETE 返回 200，但日志显示该地址没有 HTTP 客户端。若该实例由 gRPC 客户端发布，则仍在列表中，且注册时间早于现有日志。'
       advice: main
   false-positives:
     - en: 'The lines of a gRPC client do not name its port. If one IP has several instances, there may have been nothing to delete.'
@@ -137,7 +137,7 @@ heartbeat-after-offline:
       title: {en: 'A heartbeat brought {subject} back after it was removed', zh: '{subject} 被删除后，又因心跳重新注册'}
       text:
         en: '{subject} was removed through {node}, but its client kept sending heartbeats. The next heartbeat did not find the instance, so {subject} was registered again. It was back on {affected} {backAfterMs} after the removal.'
-        zh: '{subject} 经 {node} 删除，但客户端仍在发送心跳。下一次心跳找不到该实例，{subject} 随即被重新注册，并在删除 {backAfterMs} 后重新出现在 {affected} 上。'
+        zh: '{subject} 经 {node} 删除，但客户端仍在发送心跳。下一次心跳找不到该实例，{subject} 随即重新注册，并在删除 {backAfterMs} 后重新出现在 {affected} 上。'
       advice:
         - en: 'Deleting an instance does not stop its client. Take {subject} offline instead (the console''s Offline button, or PUT with enabled=false): a heartbeat cannot undo that. Or stop the client first.'
           zh: '删除实例并不会让客户端停止。请改为下线 {subject}（控制台的“下线”按钮，或 PUT enabled=false），心跳无法撤销下线；或者先停止客户端。'
@@ -200,7 +200,7 @@ instance-expired:
         zh: '{affected} 因没有收到心跳移除了 {subject}。日志中最后一次心跳在 {lastBeatBeforeMs} 前，位于 {from}。'
       advice:
         - en: 'This is normal if the client was stopped or killed. If it is running, check whether it can reach {from}, where it sent its heartbeats.'
-          zh: '若客户端已停止或被终止，属预期现象。若仍在运行，请检查它能否访问接收其心跳的节点 {from}。'
+          zh: '若客户端已停止或被终止，属预期现象。若仍在运行，请检查客户端能否访问接收其心跳的节点 {from}。'
     # No heartbeat is in the logs.
     unheard:
       title: main
@@ -226,15 +226,15 @@ instance-expired:
         zh: '{affected} 因没有收到心跳移除了 {subject}；据该行日志，最后一次心跳在 {lastBeatBeforeMs} 前。'
       advice:
         - en: 'This is normal if the client was stopped or killed. If it took much more than 30 s, the instance has longer timeouts, or the node did not check it earlier.'
-          zh: '若客户端已停止或被终止，属预期现象。若远超 30 秒，说明实例设置了更长的超时，或该节点此前没有检查它。'
+          zh: '若客户端已停止或被终止，属预期现象。若远超 30 秒，说明实例设置了更长的超时，或该节点此前没有检查该实例。'
     # Its client had asked for its removal.
     goodbye:
-      title: {en: '{subject} was removed after its client had left', zh: '{subject} 的客户端离开后，实例被移除'}
+      title: {en: '{subject} was removed after its client had left', zh: '{subject} 的客户端退出后，实例被移除'}
       text:
         en: '{affected} removed {subject} because no heartbeat arrived for {lastBeatBeforeMs}. The client had asked for the removal and then stopped. Its request was refused, or did not reach {affected}.'
         zh: '{affected} 因没有收到心跳移除了 {subject}，此时距日志中最后一次心跳 {lastBeatBeforeMs}。客户端此前已请求注销并停止；该请求被拒绝，或没有到达 {affected}。'
       advice:
-        - {en: 'Nothing to do for the instance. See the related findings for why the request was refused.', zh: '该实例无需处理；请求被拒绝的原因见关于该请求的发现。'}
+        - {en: 'Nothing to do for the instance. See the related findings for why the request was refused.', zh: '该实例无需处理；请求被拒绝的原因见相关发现。'}
     # Several times.
     again:
       title: {en: '{subject} was removed at least {count} times because no heartbeat came', zh: '{subject} 因没有心跳被移除至少 {count} 次'}
@@ -249,7 +249,7 @@ instance-expired:
       title: {en: '{count} instances on {detail} were removed because no heartbeat came', zh: '{detail} 上的 {count} 个实例因没有心跳被移除'}
       text:
         en: '{affected} removed {count} instances on {detail} within seconds, because no heartbeat arrived from any of them. The common cause is the host.'
-        zh: '{affected} 在数秒内移除了 {detail} 上的 {count} 个实例，因为都没有收到心跳：这是该主机的同一个问题。'
+        zh: '{affected} 在数秒内移除了 {detail} 上的 {count} 个实例，因为都没有收到心跳：问题都出在这台主机上。'
       advice:
         - {en: 'Check whether {detail} is running and can reach {affected}.', zh: '请检查 {detail} 是否在运行，以及能否访问 {affected}。'}
   false-positives:
@@ -294,22 +294,22 @@ offline-forgotten:
   says:
     # It was away for longer than its offline state is kept.
     record:
-      title: {en: '{subject} came back online: it was away so long that Nacos deleted its offline state', zh: '{subject} 重新上线：离开的时间超过了下线状态的保留时间'}
+      title: {en: '{subject} came back online: it was away so long that Nacos deleted its offline state', zh: '{subject} 重新上线：实例消失过久，Nacos 已清理其下线状态'}
       text:
         en: '{subject} was offline when it left. By design, Nacos deletes the offline state 60 s after an instance is gone. So the instance was online when it registered again: {affected} {affected|lists|list} it {backAfterMs} after it was taken offline.'
-        zh: '{subject} 在下线状态下离开。按照设计，实例离开 60 秒后 Nacos 会删除其下线状态，因此它重新注册时即为上线：下线 {backAfterMs} 后出现在 {affected} 上。'
+        zh: '{subject} 消失时处于下线状态。按照设计，实例消失 60 秒后 Nacos 会删除其下线状态，因此重新注册后直接上线：下线 {backAfterMs} 后出现在 {affected} 上。'
       advice:
         - en: 'If instances must stay offline during a longer restart, raise {setting:naming.clean.expired-metadata.expired-time} (60000 ms by default), or take them offline again after they register.'
-          zh: '若实例需要在更长的重启后保持下线，请调大 {setting:naming.clean.expired-metadata.expired-time}（默认 60000 毫秒），或在注册后再次下线。'
+          zh: '若实例需要在耗时更长的重启后保持下线，请调大 {setting:naming.clean.expired-metadata.expired-time}（默认 60000 毫秒），或在注册后再次下线。'
     # 1.x, which keeps the state in the instance only.
     v1:
       title: {en: 'The offline state of {subject} was lost', zh: '{subject} 的下线状态丢失'}
       text:
         en: 'This version stores enabled=false in the instance itself. {subject} left the list and registered again, so it was online: {affected} {affected|lists|list} it again {backAfterMs} after it was taken offline. Nobody clicked Online.'
-        zh: '该版本把 enabled=false 保存在实例自身。{subject} 离开列表后重新注册，随即恢复上线：下线 {backAfterMs} 后重新出现在 {affected} 上，无人执行上线。'
+        zh: '该版本把 enabled=false 保存在实例上。{subject} 离开列表后重新注册，随即恢复上线：下线 {backAfterMs} 后重新出现在 {affected} 上，无人执行上线。'
       advice:
         - en: 'If {subject} must not get traffic, take it offline again or stop its process. {if <2.2}Nacos {since:offlineOutlives} and later keep the offline state (2.0.x after it logs "Upgrade to 2.0.X").{/}'
-          zh: '若需保持下线，请再次下线 {subject} 或停止其进程。{if <2.2}Nacos 从 {since:offlineOutlives} 起会记住下线状态（2.0.x 在记录 “Upgrade to 2.0.X” 之后）。{/}'
+          zh: '若需保持下线，请再次下线 {subject} 或停止其进程。{if <2.2}Nacos 从 {since:offlineOutlives} 起会保留下线状态（2.0.x 在记录“Upgrade to 2.0.X”之后）。{/}'
   false-positives:
     - en: 'It looks the same when a new release starts after a long stop, and that release usually should be online.'
       zh: '长时间停机后重新投入使用的新版本看起来完全相同，而它通常本来就应当上线。'
@@ -325,16 +325,16 @@ offline-inherited:
       title: {en: '{subject} was offline from the moment it registered', zh: '{subject} 一注册就处于下线状态'}
       text:
         en: '{subject} registered while Nacos still kept the offline state of the previous instance. It is registered on {affected}, but not listed.'
-        zh: '{subject} 注册时，此前实例的下线状态仍被保留：它已注册在 {affected} 上，但不会被列出。'
+        zh: '{subject} 注册时，Nacos 仍保留着旧实例的下线状态：新实例已注册在 {affected} 上，但不在列表中。'
       advice:
         - en: 'Put it online if it should get traffic (the console''s Online button, or PUT with enabled=true).'
-          zh: '若它应当提供服务，请执行上线（控制台的“上线”按钮，或 PUT enabled=true）。'
+          zh: '若该实例需要接收流量，请执行上线（控制台的“上线”按钮，或 PUT enabled=true）。'
     # The same process over a new connection.
     reconnect:
       title: {en: '{subject} reconnected and stayed offline on {affected}', zh: '{subject} 重连后在 {affected} 上仍保持下线'}
       text:
         en: 'The client of {subject} registered it again over a new connection. It stays offline on {affected}, which is correct.'
-        zh: '{subject} 的客户端通过新连接重新注册；它在 {affected} 上继续保持下线，符合预期。'
+        zh: '{subject} 的客户端通过新连接重新注册；实例在 {affected} 上继续保持下线，符合预期。'
     # The one before was stopped in order, or an Online follows.
     deploy:
       title: {en: '{subject} restarted and stayed offline', zh: '{subject} 启动后沿用了之前的下线状态'}
@@ -375,7 +375,7 @@ offline-record-expired:
         en: 'A node deleted the metadata that keeps {subject} offline, although the instance is registered on {affected}. The nodes keep it offline until the next change of the service. Then it goes online, although nobody clicked Online.'
         zh: '某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍保持下线，之后无人操作也会恢复上线。'
       advice:
-        - {en: 'Take {subject} offline again now, or it will go online by itself.', zh: '请立即再次下线 {subject}，否则它会自动上线。'}
+        - {en: 'Take {subject} offline again now, or it will go online by itself.', zh: '请立即再次下线 {subject}，否则实例会自动上线。'}
         - en: 'This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after {setting:naming.clean.expired-metadata.expired-time}, 60 s by default). Nacos {fixed:offlineLostByReconnect} fixed it for reconnects (#10975). After a restart of a node it happens up to {last:offlineLostByRestart} (#11890).'
           zh: '客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 {setting:naming.clean.expired-metadata.expired-time} 之后，默认 60 秒）。重连场景在 {fixed:offlineLostByReconnect} 修复（#10975）；节点重启场景直到 {last:offlineLostByRestart} 仍存在（#11890）。'
     # The provider has deregistered; only the connection that it had to a failed node is left.
@@ -383,7 +383,7 @@ offline-record-expired:
       title: {en: 'The offline state of {subject} was deleted while its earlier connection was still held', zh: '{subject} 的旧连接尚未清除，其下线状态已被删除'}
       text:
         en: '{subject} had reconnected when a node failed, and has deregistered since. Its offline state was then deleted while {affected} still held the earlier connection. The stopped instance can be listed again until that connection is dropped.'
-        zh: '{subject} 在节点故障时重连过，之后已注销。随后其下线状态被删除，而 {affected} 仍保留着它的旧连接：在旧连接被清除之前，这个已停止的实例可能再次出现在列表中。'
+        zh: '{subject} 在节点故障时重连过，之后已注销。随后其下线状态被删除，而 {affected} 仍保留着旧连接：在旧连接清除之前，这个已停止的实例可能再次出现在列表中。'
       advice:
         - {en: 'Nacos drops the earlier connection by itself, within about three minutes.', zh: 'Nacos 会在约 3 分钟内自行清除旧连接。'}
   measures:
@@ -528,10 +528,10 @@ operation-missed-target:
     persistent:
       title:
         en: '{subject} was not removed: it is persistent, but the request was for an ephemeral instance'
-        zh: '{subject} 没有被移除：它是持久实例，而请求针对临时实例'
+        zh: '{subject} 未能移除：该实例是持久实例，请求指定的却是临时实例'
       text:
         en: 'The request through {node} returned 200 and removed nothing on any node. {subject} was registered with ephemeral=false, so the removal also needs ephemeral=false.'
-        zh: '经 {node} 的请求返回 200，但所有节点都没有移除任何实例。{subject} 以 ephemeral=false 注册，不带 ephemeral=false 的注销请求对它无效。'
+        zh: '经 {node} 的请求返回 200，但所有节点都没有移除任何实例。{subject} 以 ephemeral=false 注册，不带 ephemeral=false 的注销请求对其无效。'
       advice:
         - en: 'Remove it with ephemeral=false. A client must register and deregister with the same value. If the instance should end with its process, register it as ephemeral (the default).'
           zh: '请使用 ephemeral=false 注销。客户端注册与注销时该参数必须一致；若实例无需在进程结束后保留，请注册为临时实例（默认）。'
@@ -628,13 +628,13 @@ reregistered-after-offline:
           zh: '找出是谁注册了 {subject}（所引注册请求中有来源地址），并停止该进程。{since:instancesApart} 起也可以改为下线（enabled=false）而不是删除，重新注册不会撤销下线。'
     # A gRPC client of the address, whose port no line names.
     address:
-      title: {en: '{subject}, or another instance at its address, was registered again', zh: '{subject}（或同一地址的另一个实例）被重新注册'}
+      title: {en: '{subject}, or another instance at its address, was registered again', zh: '{subject}（或同一地址的另一个实例）重新注册'}
       text:
         en: '{subject} was {removal} through {node}. {backAfterMs} later a gRPC client at the same address registered with the service, and {affected} listed one more instance. The lines of a gRPC client do not name the port: it may be {subject} again, or an instance on another port.'
-        zh: '{subject} 经 {node} {removal}。{backAfterMs} 后，同一地址的 gRPC 客户端向该服务注册，{affected} 上多出一个实例。gRPC 客户端的日志不含端口：可能是 {subject} 再次出现，也可能是另一个端口取代了它。'
+        zh: '{subject} 经 {node} {removal}。{backAfterMs} 后，同一地址的 gRPC 客户端向该服务注册，{affected} 上多出一个实例。gRPC 客户端的日志不含端口：可能是 {subject} 再次出现，也可能是其他端口上的实例。'
       advice:
         - en: 'Check which port the page of the service shows. If it is {subject}, take it offline again and find out why the process registered it.'
-          zh: '在该服务的页面查看显示的是哪个端口。若是 {subject}，请再次下线，并查明该进程为何注册它。'
+          zh: '在该服务的页面查看显示的是哪个端口。若是 {subject}，请再次下线，并查明该进程为何发起注册。'
   false-positives:
     - en: 'A planned restart or deployment looks the same: the logs do not show whether the registration was wanted.'
       zh: '计划内的重启或发布看起来完全相同：日志无法说明这次注册是否符合预期。'
@@ -649,20 +649,20 @@ service-empty:
         en: '{detail} was the last instance of {subject}, and it left the lists of {affected}. The logs do not say why. Consumers of {subject} find no instance in Nacos.'
         zh: '{subject} 的最后一个实例 {detail} 从 {affected} 的列表中消失，没有日志说明原因。{subject} 的调用方在 Nacos 中找不到实例。'
       advice:
-        - {en: 'If {subject} should run, start it.', zh: '若 {subject} 应当运行，请启动它。'}
+        - {en: 'If {subject} should run, start it.', zh: '若 {subject} 需要运行，请启动该服务。'}
     # Somebody removed the last instance, or it deregistered.
     asked:
       title: main
       text:
         en: 'A request from {detail} through {node} removed the last instance of {subject}. Consumers of {subject} find no instance in Nacos.'
-        zh: '{detail} 经 {node} 的请求移除了 {subject} 的最后一个实例。{subject} 的调用方在 Nacos 中找不到实例。'
+        zh: '{detail} 经 {node} 的请求移除了 {subject} 的最后一个实例。{subject} 的消费者在 Nacos 中找不到实例。'
       advice: main
     # Instances are registered and offline.
     offline:
       title: {en: '{subject} has no instance online', zh: '{subject} 没有在线实例'}
       text:
         en: 'A request from {detail} through {node} took the last instance of {subject} offline. The service has {hidden} registered {hidden|instance|instances}, but none is online. Consumers of {subject} find no instance in Nacos.'
-        zh: '{detail} 经 {node} 的请求下线了 {subject} 的最后一个在线实例。已注册的 {hidden} 个实例都不在线，{subject} 的调用方在 Nacos 中找不到实例。'
+        zh: '{detail} 经 {node} 的请求下线了 {subject} 的最后一个在线实例。已注册的 {hidden} 个实例都不在线，{subject} 的消费者在 Nacos 中找不到实例。'
       advice:
         - {en: 'Put at least one of its instances online.', zh: '请至少将一个实例上线。'}
     # No heartbeat came.
@@ -670,14 +670,14 @@ service-empty:
       title: main
       text:
         en: '{detail} was the last instance of {subject}, and it was removed because no heartbeat came. Consumers of {subject} find no instance in Nacos.'
-        zh: '{subject} 的最后一个实例 {detail} 因没有心跳被移除。{subject} 的调用方在 Nacos 中找不到实例。'
+        zh: '{subject} 的最后一个实例 {detail} 因没有心跳被移除。{subject} 的消费者在 Nacos 中找不到实例。'
       advice: main
     # The connection of the last client ended.
     disconnected:
       title: main
       text:
         en: '{detail} was the last client that published {subject}, and its connection ended. Consumers of {subject} find no instance in Nacos.'
-        zh: '最后一个发布 {subject} 的客户端 {detail} 断开了连接。{subject} 的调用方在 Nacos 中找不到实例。'
+        zh: '最后一个发布 {subject} 的客户端 {detail} 断开了连接。{subject} 的消费者在 Nacos 中找不到实例。'
       advice: main
     # A standalone node started again, and nobody registered it anew.
     starting:
@@ -744,10 +744,10 @@ undone-by-peer:
       title: {en: 'An older copy from another node brought {subject} back on {affected}', zh: '其他节点的旧副本使 {subject} 重新出现在 {affected} 上'}
       text:
         en: '{subject} was {removal} through {node}, but {affected} {affected|lists|list} it again {backAfterMs} later. No registration or heartbeat explains that: the old state came from a node that had not received the change.'
-        zh: '{subject} 经 {node} {removal}，{backAfterMs} 后 {affected} 又列出它。没有注册或心跳能够解释：该状态来自尚未收到变更的节点。'
+        zh: '{subject} 经 {node} {removal}，{backAfterMs} 后 {affected} 又列出该实例。找不到对应的注册或心跳：旧状态来自尚未收到变更的节点。'
       advice:
         - en: 'If it is still listed, repeat the operation when the nodes can reach each other again. For the reason, see the findings on sync, members and raft at that time.'
-          zh: '若仍被列出，请在节点恢复互通后重新执行该操作；未能互通的原因见当时关于同步、成员与 Raft 的发现。'
+          zh: '若实例仍在列表中，请在节点恢复互通后重新执行该操作；未能互通的原因见当时关于同步、成员与 Raft 的发现。'
     # 2.x and later: the instance comes by distro, that it is offline by raft.
     raft:
       title: {en: '{affected} listed {subject} again: its offline state was missing', zh: '{affected} 缺少 {subject} 的下线状态，又列出了它'}
@@ -771,7 +771,7 @@ write-not-forwarded:
       title: {en: '{subject} was registered on {node}, which is not responsible for it', zh: '{subject} 注册在非责任节点 {node} 上'}
       text:
         en: 'v2 and v3 HTTP registrations are not forwarded to the responsible node. {subject} exists only on {node}, as long as it sends heartbeats there, and {affected} {affected|does|do} not list it.'
-        zh: 'v2、v3 的 HTTP 注册不会转发给责任节点：只要在 {node} 上有心跳，{subject} 就只存在于 {node}，{affected} 不会列出它。'
+        zh: 'v2、v3 的 HTTP 注册不会转发给责任节点：只要在 {node} 上有心跳，{subject} 就只存在于 {node}，{affected} 不会列出该实例。'
       advice:
         - en: 'Use a gRPC client, or send all v2 and v3 HTTP writes of an instance to its responsible node. Nacos {since:writesForwarded} and later forward v3 writes (#14992).'
           zh: '请使用 gRPC 客户端，或把同一实例的 v2、v3 HTTP 写请求都发往其责任节点。{since:writesForwarded} 起会转发 v3 写请求（#14992）。'

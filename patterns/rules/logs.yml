@@ -31,7 +31,7 @@ clock-step:
         zh: '在每 3 秒一条的两条日志之间，{affected} 的时间戳{ahead|向前跳|回退}了 {apart}。此后，另一节点也记录了的同步和请求都相差同样的时间，因此 {affected} 并未停顿，日志也没有缺失。本报告按时钟未被调整来计时；引用的日志保留原始时间戳。'
       advice:
         - en: 'Let chrony or ntpd correct the clock gradually: Nacos measures heartbeats by it.'
-          zh: '请让 chrony 或 ntpd 平滑地校正时钟：Nacos 依据它判断心跳。'
+          zh: '请让 chrony 或 ntpd 平滑地校正时钟：Nacos 依据系统时钟判断心跳是否超时。'
     # Only the node's own timestamps show it.
     set:
       title: {en: 'The clock of {affected} was set {ahead|forward|back} by about {apart}', zh: '{affected} 的时钟被{ahead|调快|回拨}了约 {apart}'}
@@ -114,7 +114,7 @@ log-missing:
     # One log is not there.
     main:
       title: {en: 'No {detail} log of {affected} was read', zh: '没有读取到 {affected} 的 {detail} 日志'}
-      text: {en: 'A rule needs this log. Without it, some events on {affected} are not known.', zh: '部分规则需要此日志；缺少它，就无法得知 {affected} 上的部分事件。'}
+      text: {en: 'A rule needs this log. Without it, some events on {affected} are not known.', zh: '部分规则需要此日志；缺少时无法得知 {affected} 上的部分事件。'}
       advice:
         - {en: 'Add this log of {affected} to the sources, if it exists.', zh: '若该日志存在，请将 {affected} 的该日志加入输入。'}
     # Nothing but the console is there.

@@ -5,13 +5,13 @@ cluster-misconfigured:
   says:
     # A node announces an address that is not in its list.
     main:
-      title: {en: '{affected} uses the address {detail}, which is not in its cluster.conf', zh: '{affected} 对外使用的地址 {detail} 不在它的 cluster.conf 中'}
+      title: {en: '{affected} uses the address {detail}, which is not in its cluster.conf', zh: '{affected} 对外使用的地址 {detail} 不在其 cluster.conf 中'}
       text:
         en: 'The other nodes know it by another address, so they refuse its reports and its forwarded requests. It also disagrees with them about which node is responsible.'
-        zh: '其他节点以另一地址认识它：它的上报和转发会被拒绝，它计算出的责任节点也与其他节点不同。'
+        zh: '其他节点记录的是另一个地址，因此会拒绝该节点的上报和转发；该节点计算出的责任节点也与其他节点不同。'
       advice:
         - en: 'Set {setting:inetutils.ip-address} of {affected} to its address in cluster.conf (for host names: {setting:inetutils.prefer-hostname-over-ip}=true), and restart it. If {detail} is right, write it into cluster.conf on every node.'
-          zh: '把 {affected} 的 {setting:inetutils.ip-address} 设为 cluster.conf 中它的地址（若其中写的是主机名，则设置 {setting:inetutils.prefer-hostname-over-ip}=true），然后重启。若 {detail} 才是正确地址，请写入每个节点的 cluster.conf。'
+          zh: '把 {affected} 的 {setting:inetutils.ip-address} 设为 该节点在 cluster.conf 中的地址（若其中写的是主机名，则设置 {setting:inetutils.prefer-hostname-over-ip}=true），然后重启。若 {detail} 才是正确地址，请写入每个节点的 cluster.conf。'
     # Its list cannot be read.
     unreadable:
       title: {en: '{affected} cannot read its cluster.conf: {detail}', zh: '{affected} 无法读取 cluster.conf：{detail}'}
@@ -389,7 +389,7 @@ raft-group-stuck:
       title: {en: '{affected} did not hear from the leader of the raft group {detail}', zh: '{affected} 与 Raft 组 {detail} 的 Leader 失联'}
       text:
         en: '{affected} asked for votes in {detail} {preVotes} {preVotes|time|times}: it did not hear from the leader of that group.'
-        zh: '{affected} 在 {detail} 中发起了 {preVotes} 次预投票：它没有收到该组 Leader 的消息。'
+        zh: '{affected} 在 {detail} 中发起了 {preVotes} 次预投票：未收到该组 Leader 的消息。'
       advice:
         - en: 'Check port {port} between the nodes. If {affected} still does not follow when the link is back, restart it.'
           zh: '检查节点之间的 {port} 端口。若网络恢复后 {affected} 仍未跟上，请重启该节点。'
@@ -488,7 +488,7 @@ raft-no-leader:
         - {en: '{stored}', zh: '{stored}'}
     # Too few members' logs were read.
     alone:
-      title: {en: '{affected} knew no leader of the raft group {detail}', zh: '{affected} 不知道 Raft 组 {detail} 的 Leader'}
+      title: {en: '{affected} knew no leader of the raft group {detail}', zh: '{affected} 找不到 Raft 组 {detail} 的 Leader'}
       text:
         en: 'For {leaderlessMs} {affected} knew no leader of {detail}. {meanwhile} Too few logs of the other members were read to know whether they had a leader.'
         zh: '{affected} 有 {leaderlessMs} 不知道 {detail} 的 Leader。{meanwhile}其他成员当时是否有 Leader 不得而知：读取到的成员日志太少。'
@@ -648,7 +648,7 @@ upgrade-unfinished:
       title: {en: 'The upgrade is not finished: 1.x mode continues on {affected}', zh: '升级尚未完成：{affected} 仍以 1.x 模式运行'}
       text:
         en: '{releases}. For {longestMs} they kept logging that some members are not ready. {oldMode}'
-        zh: '{releases}。它们在 {longestMs} 内反复记录并非所有成员都已就绪。{oldMode}'
+        zh: '{releases}。这些节点在 {longestMs} 内反复报告部分成员尚未就绪。{oldMode}'
       advice:
         - en: 'If it lasts, turn off double writing (doubleWriteEnabled=false); then you cannot go back to 1.x.'
           zh: '如果一直如此，请关闭双写（doubleWriteEnabled=false）；关闭后无法再降级到 1.x。'
@@ -684,7 +684,7 @@ verify-loop:
         zh: '{affected} 连续 {count} 轮发现客户端 {detail} 的副本与责任节点不一致；每次都重新获取副本，但两者仍不相同。'
       advice:
         - en: 'Compare the instances of {detail} in the console of each node. Restart the client: the nodes then treat it as a new one. Check for two clients at the same address.'
-          zh: '在各节点的控制台比较 {detail} 的实例。重启该客户端会使其成为新的客户端；并检查是否有两个客户端使用同一地址。'
+          zh: '在各节点的控制台比较 {detail} 的实例。重启该客户端，各节点会将其视为新客户端。另请检查是否有两个客户端使用同一地址。'
   false-positives:
     - en: '{releases:verificationFails} often do this after a registration, although the data is the same (#10056, fixed in {fixed:verificationFails}).'
       zh: '{releases:verificationFails} 在许多注册之后都会出现，而数据其实一致（#10056，{fixed:verificationFails} 修复）。'

@@ -17,7 +17,7 @@ sync-delay:
       title: distro
       text:
         en: 'The operation went through {node}, and {to} applied it at least {delayMs} later. Raft, not Distro, sends this change: {to} had fallen behind its Raft group.'
-        zh: '操作经 {node} 执行，{to} 至少 {delayMs} 后才生效。该变更由 Raft 而非 Distro 协议传播：{to} 落后于其 Raft 组。'
+        zh: '操作经 {node} 执行，{to} 至少 {delayMs} 后才生效。该变更由 Raft 而非 Distro 协议同步：{to} 落后于其 Raft 组。'
       advice:
         - en: 'Check the Raft port (7848 by default) between the nodes, and whether {to} paused (GC, disk) at that time.'
           zh: '请检查节点之间的 Raft 端口（默认 7848），以及当时 {to} 是否停顿（GC、磁盘）。'
@@ -44,13 +44,13 @@ sync-missing:
       text: distro
       advice:
         - en: 'Raft sends this change: check port 7848 between the nodes. Repeat the operation. If {to} still does not apply it, restart that node.'
-          zh: '该变更由 Raft 传播：请检查节点之间的 7848 端口。重新执行该操作；若 {to} 仍然落后，请重启该节点。'
+          zh: '该变更由 Raft 同步：请检查节点之间的 7848 端口。重新执行该操作；若 {to} 仍然落后，请重启该节点。'
     # A deregistration over a second connection.
     reconnect:
-      title: {en: '{to} kept listing {subject} after it had deregistered', zh: '{subject} 注销后，{to} 仍列出它'}
+      title: {en: '{to} kept listing {subject} after it had deregistered', zh: '{subject} 注销后，{to} 仍列出该实例'}
       text:
         en: 'The provider had reconnected when a node failed. {to} kept its earlier connection, so the deregistration removed only one of two copies, and the list did not get shorter.'
-        zh: '提供者在某节点故障时重连过。{to} 保留了其旧连接，因此注销只删除了两份副本中的一份，列表没有变短。'
+        zh: '提供者在某节点故障时重连过。{to} 保留了其旧连接，因此注销只删除了两份副本中的一份，列表中的实例并未减少。'
       advice:
         - en: 'Pause deployments for three minutes after a node has crashed, or take each instance offline before you stop it.'
           zh: '节点崩溃后请暂停发布三分钟，或在停止每个实例之前先将其下线。'

@@ -112,7 +112,7 @@ half-open-connection:
       title: {en: '{to} dropped the client {detail} for a few seconds', zh: '{to} 曾短暂丢弃客户端 {detail}'}
       text:
         en: '{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not list {clients|its|their} instances.'
-        zh: '{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间不列出它们的实例。'
+        zh: '{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间这些客户端的实例在该节点上缺失。'
       advice:
         - en: '{if <2.3}{releases:verificationFails} do this although the link is fine (#10056). Upgrade to {fixed:verificationFails} or later.{/} {on >=2.3}Check the link from {from} to {to} (port 9849).{/}'
           zh: '{if <2.3}{releases:verificationFails} 即使链路正常也会如此（#10056）。请升级到 {fixed:verificationFails} 或更高版本。{/}{on >=2.3}检查 {from} 到 {to} 的链路（9849 端口）。{/}'
@@ -133,7 +133,7 @@ push-failed:
       title: {en: '{affected} cannot push changes to the subscriber {detail}', zh: '{affected} 无法把变更推送给订阅者 {detail}'}
       text:
         en: '{count} pushes from {affected} to {detail} failed in a row ({services} {services|service|services}). No access log shows that it has asked for a list since, so its lists may be old.'
-        zh: '{affected} 向 {detail} 的推送连续失败 {count} 次（涉及 {services} 个服务）。访问日志中没有它此后查询列表的记录，其列表可能已过期。'
+        zh: '{affected} 向 {detail} 的推送连续失败 {count} 次（涉及 {services} 个服务）。访问日志中没有该订阅者此后查询列表的记录，其列表可能已过期。'
       advice:
         - en: 'Check whether {affected} can reach {detail}, and whether that process runs. Restart the subscriber if its list stays old.'
           zh: '检查 {affected} 能否访问 {detail}，以及该进程是否正常运行；若其列表一直未更新，请重启该订阅者。'
@@ -264,9 +264,9 @@ providers-vanished:
         zh: '有 {instances} 个实例在故障中消失，此后再未出现：{detail}'
       text:
         en: 'Their connections or heartbeats ended when a node failed. The logs cannot tell whether they were stopped, or still run and reach no node.'
-        zh: '节点故障时，它们的连接或心跳随之中断。仅凭日志无法判断它们是已被停止，还是仍在运行却连不上任何节点。'
+        zh: '节点故障时，这些实例的连接或心跳随之中断。仅凭日志无法判断实例是已停止，还是仍在运行却连不上任何节点。'
       advice:
-        - {en: 'Check whether they still run. If so, correct their Nacos addresses and restart them.', zh: '请检查它们是否仍在运行；如果是，请更正其 Nacos 地址并重启。'}
+        - {en: 'Check whether they still run. If so, correct their Nacos addresses and restart them.', zh: '请检查这些实例是否仍在运行；如果是，请更正其 Nacos 地址并重启。'}
   false-positives:
     - {en: 'A deployment may have stopped them during the fault.', zh: '它们可能恰好在故障期间因发布而被停止。'}
 
@@ -274,21 +274,21 @@ wrong-listing:
   summary: {en: 'A node listed a dead instance, or lacked a running one', zh: '节点列出了已停止的实例，或缺少运行中的实例'}
   says:
     main:
-      title: {en: '{subject} stayed listed on {affected} after its stop or offline', zh: '{subject} 停止或下线后，仍留在 {affected} 的列表中'}
+      title: {en: '{subject} stayed listed on {affected} after its stop or offline', zh: '{subject} 停止或下线后，仍残留在 {affected} 的列表中'}
       text:
         en: 'Consumers of {affected} could get it for up to {lastedMs}.'
         zh: '连接到 {affected} 的消费者仍可能拿到该实例，最长持续 {lastedMs}。'
       advice:
         - {en: 'Check that the nodes reach each other. If it is still listed, take it offline.', zh: '请检查各节点之间是否互通；如果它仍在列表中，请将其下线。'}
     connection:
-      title: {en: '{subject} stopped, but its old connection kept it listed on {affected}', zh: '{subject} 已停止，但旧连接使它仍留在 {affected} 的列表中'}
+      title: {en: '{subject} stopped, but its old connection kept it listed on {affected}', zh: '{subject} 已停止，但因旧连接未清除，仍残留在 {affected} 的列表中'}
       text:
         en: 'Its provider had reconnected when a node failed, and Nacos keeps the copies of the old connection for three minutes. Consumers could get the dead instance for up to {lastedMs}.'
         zh: '节点故障时该服务提供者重新建立了连接，而 Nacos 会把旧连接的副本保留三分钟。消费者仍可能拿到这个已停止的实例，最长持续 {lastedMs}。'
       advice:
         - {en: 'Take it offline, or wait until three minutes after the last node came back. Stop no providers until then.', zh: '请将其下线，或等到最后一个节点恢复三分钟之后。在此之前不要停止服务提供者。'}
     missing:
-      title: {en: '{subject} was running, but missing on {affected}', zh: '{subject} 正在运行，却不在 {affected} 的列表中'}
+      title: {en: '{subject} was running, but missing on {affected}', zh: '{subject} 仍在运行，却在 {affected} 上缺失'}
       text:
         en: 'Its registration did not reach {affected}, whose consumers could not call it for up to {lastedMs}.'
         zh: '它的注册信息没有同步到 {affected}，连接到那里的消费者无法调用它，最长持续 {lastedMs}。'
@@ -298,7 +298,7 @@ wrong-listing:
       title: {en: '{subject} was running, but {affected} dropped it', zh: '{subject} 仍在运行，却被 {affected} 移除'}
       text:
         en: 'It kept sending heartbeats, or was back as soon as it could connect. Consumers of {affected} could not call it for up to {lastedMs}.'
-        zh: '它一直在发送心跳，或在连接恢复后立即重新注册。连接到 {affected} 的消费者无法调用它，最长持续 {lastedMs}。'
+        zh: '该实例一直在发送心跳，或在连接恢复后立即重新注册。连接到 {affected} 的消费者无法调用该实例，最长持续 {lastedMs}。'
       advice:
         - {en: 'Check that its provider reaches the nodes, and that they reach each other.', zh: '请检查该服务提供者能否访问各节点，以及节点之间是否互通。'}
   false-positives:

@@ -9,15 +9,15 @@ Because:
   # A beat does not touch the metadata record that holds enabled=false (2.x, 3.x).
   beatCannotEnableV2:
     en: 'on 2.x and later a heartbeat does not change the metadata that holds enabled=false'
-    zh: '2.x 及以后的心跳不会触及保存 enabled=false 的元数据记录'
+    zh: '2.x 及以后的心跳不会修改保存 enabled=false 的元数据记录'
   beatAnsweredUnknownThenPost:
     en: 'a heartbeat after the removal got the answer "unknown instance", and the client registered again at once'
-    zh: '删除后的心跳得到“实例不存在”的回复，客户端随即重新注册'
+    zh: '删除后的心跳收到“实例不存在”的响应，客户端随即重新注册'
   beatAfterRemovalCreated:
     en: 'the server created the instance again from a heartbeat after the removal; there was no registration'
     zh: '删除之后到达的心跳使服务端重新创建了实例（没有注册请求）'
   beatsButNoReturn: {en: '{n} heartbeats came after the operation, but the instance did not come back', zh: '之后有 {n} 次心跳，但没有恢复'}
-  noBeatAfter: {en: 'the logs show no heartbeat of the instance after the operation', zh: '操作之后没有它的心跳记录'}
+  noBeatAfter: {en: 'the logs show no heartbeat of the instance after the operation', zh: '操作之后没有该实例的心跳记录'}
   noEvidenceAnywhere: {en: 'no node logged its instance list after the operation', zh: '没有任何节点的日志显示其列表之后的内容'}
   memberUnread: {en: 'the cluster has {n} more member(s) whose logs were not read', zh: '集群还有 {n} 个成员没有读取任何日志'}
   noAccessLog: {en: 'the access logs that were read do not cover that time on every node', zh: '没有读取到覆盖所有节点该时段的访问日志'}
@@ -30,10 +30,10 @@ Because:
   newClientSameAddress: {en: 'a client at the same address published the service when it came back', zh: '恢复时有同一地址的客户端发布该服务'}
   expiredAndForgotten:
     en: 'the instance left the list and was created again; this version stores the offline state only in the instance'
-    zh: '实例离开列表后被重新创建；该版本的下线状态只存在于实例本身'
+    zh: '实例离开列表后被重新创建；该版本的下线状态只保存在实例上'
   recordExpiredBeforeReturn:
     en: '{node} deleted its offline state before it came back (the instance had been gone for 60 s)'
-    zh: '恢复之前，{node} 清理了其下线记录（实例已离开 60 秒）'
+    zh: '恢复之前，{node} 清理了其下线状态（实例已消失 60 秒）'
   awayLongerThanKept:
     en: 'it was gone from all nodes for {ms}, and Nacos keeps the offline state only for 60 s by default; only one node logs the deletion of that state, and that line is not in these logs'
     zh: '恢复之前它已有 {ms} 不在任何节点上，超过记录的默认保留时间（60 秒）；清理记录的日志只由一个节点写出，未在已读日志中'
@@ -45,9 +45,9 @@ Because:
   removalHasNoMemory: {en: 'a removal leaves no state to keep', zh: '删除操作没有需要保留的状态'}
   recordExpiredWhileAlive:
     en: '{node} deleted its offline state while the instance was registered'
-    zh: '实例仍在注册状态时，其下线记录被 {node} 清理'
+    zh: '实例尚未注销，{node} 就清理了其下线状态'
   # Nothing says whether the instance was there when its record went.
-  recordExpiredInWindow: {en: '{node} deleted its offline state during that time', zh: '其下线记录在此期间被 {node} 清理'}
+  recordExpiredInWindow: {en: '{node} deleted its offline state during that time', zh: '{node} 在此期间清理了其下线状态'}
   noRecordExpired: {en: 'no node logged that it deleted the offline state', zh: '没有节点记录清理其下线记录'}
   versionHasNoRecord: {en: '1.x does not store the offline state separately', zh: '1.x 没有该记录'}
   burstOnSameService: {en: 'other changes of the same service ran at the same time', zh: '同一服务同时有其他变更'}
@@ -56,7 +56,7 @@ Because:
     en: 'this version stores each instance separately: parallel changes cannot overwrite each other'
     zh: '该版本按实例分别存储，并发变更不会互相覆盖'
   peerInstalledCopy: {en: 'the node got the old copy from another node just before it listed the instance again', zh: '该节点在重新列出实例之前从其他节点取回了旧副本'}
-  backWithoutRequest: {en: 'it came back, and no registration or heartbeat explains that', zh: '恢复时没有注册，也没有能解释的心跳'}
+  backWithoutRequest: {en: 'it came back, and no registration or heartbeat explains that', zh: '实例重新出现，但找不到对应的注册或心跳'}
   anotherAtTheAddress:
     en: 'the address is listed again, but several instances share it, and the lines of a gRPC client do not name the port'
     zh: '同一地址重新出现，但该地址有多个实例，而 gRPC 客户端的日志不含端口'
@@ -77,7 +77,7 @@ Because:
     en: 'the instance left the list of {node} for another reason before the change appeared there'
     zh: '变更在 {node} 生效之前，实例已以其他方式离开其列表'
   maybeLateOnNode: {en: '{node} may have applied it up to {ms} late', zh: '{node} 可能滞后达 {ms}'}
-  inTimeEverywhere: {en: 'every node applied it within the normal delay of the protocol', zh: '所有节点都在协议自身延迟内生效'}
+  inTimeEverywhere: {en: 'every node applied it within the normal delay of the protocol', zh: '各节点均在协议的正常延迟内生效'}
   noEvidenceOnNodes: {en: '{node} pushed no list of the service, so the time of the change there is not known', zh: '{node} 上没有该服务的推送，无法得知何时变更'}
   # A node pushed the list before, and did not when the others did.
   noListInTime:
@@ -85,8 +85,8 @@ Because:
     zh: '该变更已在其他节点生效；{node} 有订阅者，却没有推送该服务的列表'
   staleReadSeen:
     en: 'somebody read a page on {node} before the change appeared there; the page had the same size as before the operation'
-    zh: '{node} 的页面在变更可见之前被读取，大小与操作前相同'
-  readBeforeVisible: {en: 'somebody read a page on {node} before the change appeared there', zh: '{node} 的页面在变更可见之前被读取'}
+    zh: '有人在变更生效前查看了 {node} 的页面，响应大小与操作前相同'
+  readBeforeVisible: {en: 'somebody read a page on {node} before the change appeared there', zh: '有人在变更生效前查看了 {node} 的页面'}
   noReadBefore: {en: 'nobody read a page of the service between the operation and its effect', zh: '操作与生效之间没有读取该服务页面'}
   requestFailed: {en: 'the request returned {n}', zh: '请求返回 {n}'}
   requestOk: {en: 'the request returned {n}', zh: '请求返回 {n}'}
@@ -101,12 +101,12 @@ Because:
   otherKind:
     en: 'the request and the instance do not match: one is ephemeral, the other is persistent'
     zh: '请求针对临时实例而该实例是持久实例，或相反'
-  targetMayDiffer: {en: 'nothing changed on any node: the request may have named another instance', zh: '没有节点发生变化：可能针对了其他实例'}
+  targetMayDiffer: {en: 'nothing changed on any node: the request may have named another instance', zh: '各节点均无变化：请求指定的可能是其他实例'}
   bodyNotLogged: {en: 'the request body was not logged', zh: '请求体没有记录'}
   deleteOfLiveGrpc:
     en: 'a gRPC client at that address publishes the service, and HTTP cannot remove its instance{aside}'
     zh: '该地址的 gRPC 客户端在发布该服务，HTTP 无法删除{aside}'
-  deleteUnknownClient: {en: '{node} says that it has no HTTP client at that address', zh: '{node} 表示不存在该地址的 HTTP 客户端'}
+  deleteUnknownClient: {en: '{node} says that it has no HTTP client at that address', zh: '{node} 的日志显示没有该地址的 HTTP 客户端'}
   notADelete: {en: 'it was not an HTTP DELETE', zh: '不是 HTTP DELETE'}
   deleteWorked: {en: 'the instance was removed', zh: '实例已被删除'}
   nothingToDelete: {en: 'no line says that the instance did not exist', zh: '没有日志表明实例不存在'}
@@ -120,17 +120,17 @@ Because:
 OperationEffect.Reason:
   noPush: {en: 'that node pushed no list that could show the change, usually because it had no subscriber', zh: '该节点没有推送过能体现此变更的列表，通常是因为当时没有订阅者'}
   noLog: {en: 'the naming logs of that node were not read for that time', zh: '没有读取到该节点覆盖该时段的 naming 日志'}
-  already: {en: 'no change: it was already in that state', zh: '之前已是如此'}
+  already: {en: 'no change: it was already in that state', zh: '无变化：此前已是该状态'}
   absent: {en: 'the instance was not on that node', zh: '实例不在该节点'}
   expired: {en: 'it expired on that node; the expiry is listed separately', zh: '实例在该节点过期，属另一操作'}
   left: {en: 'the instance had already left the list of that node for another reason', zh: '实例先以其他方式离开该节点的列表'}
   stillShown: {en: 'later lists still contain it', zh: '之后重建的列表仍包含它'}
-  silent: {en: 'the log of that node continues, but does not show the change', zh: '那里的日志仍在继续，但没有显示该变更的行'}
+  silent: {en: 'the log of that node continues, but does not show the change', zh: '该节点有后续日志，但其中没有该变更'}
   overtaken: {en: 'the next operation came before the change appeared', zh: '在可见之前已有下一次操作'}
   failed: {en: 'the request failed', zh: '请求失败'}
   clockUnknown: {en: 'the clock difference of that node is not known, so its times cannot be compared', zh: '该节点的时钟无从校准，时间不可比较'}
   otherCluster: {en: 'nothing changed, because the request named another Nacos cluster', zh: '没有任何变化：请求指定了其他 Nacos 集群'}
-  secondCopy: {en: 'it removed one connection, but may hold an earlier one from before a node restarted', zh: '它移除了一个连接，但可能仍持有节点重启之前的旧连接'}
+  secondCopy: {en: 'it removed one connection, but may hold an earlier one from before a node restarted', zh: '该节点移除了一个连接，但可能仍持有节点重启之前的旧连接'}
   twin: {en: 'the address stays listed, because it has a second instance', zh: '该地址还有另一个实例，因此仍在列表中'}
   otherKind: {en: 'nothing was removed, because the request and the instance do not match: one is ephemeral, the other is persistent', zh: '没有移除任何实例：请求针对临时实例而该实例是持久实例，或相反'}
   hiddenBody: {en: 'the parameters are in the request body, which is not logged', zh: '参数在请求体中，而日志不记录请求体'}
@@ -365,3 +365,4 @@ WordingReach:
   unknown: {en: 'unknown', zh: '未知'}
   onlySync: {en: 'sync {state}', zh: '同步{state}'}
   onlyRaft: {en: 'Raft {state}', zh: 'Raft {state}'}
+  syncWorks: {en: 'sync ok, Raft unknown', zh: '同步正常，Raft 未知'}

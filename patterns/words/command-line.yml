@@ -215,6 +215,9 @@ options:
       takes: {choice: [jsonl, csv, sqlite]}
       commands: [analyze, status, follow, events, explain, verify, diff, fleet]
       says: {en: 'the format of stdout, and of files without a known extension', zh: '标准输出的格式，也用于扩展名不表明格式的文件'}
+    appendix:
+      commands: [analyze, follow]
+      says: {en: 'add all findings, operations and sync times to the report', zh: '在报告中附上全部发现、操作和同步耗时'}
     brief:
       commands: [analyze, follow]
       says: {en: 'write the short answer; with --format json, for programs', zh: '输出简短的答案；与 --format json 同用时供程序读取'}
@@ -309,6 +312,10 @@ options:
       takes: {text: 'NAME'}
       commands: [analyze, status]
       says: {en: 'only the instances of this service: NAME or GROUP@@NAME', zh: '只看该服务的实例：NAME 或 GROUP@@NAME'}
+    incident:
+      takes: {integer: 'N', least: 1, most: 1000000}
+      commands: [analyze]
+      says: {en: 'only the incident with this number', zh: '只看该序号的故障'}
     all:
       commands: [analyze, status]
       says: {en: 'all tasks and incidents, without evidence; for status, all instances', zh: '列出全部事项和故障，不含证据；status 则列出全部实例'}

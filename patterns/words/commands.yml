@@ -4,6 +4,8 @@
 
 # Remarks and errors of the commands.
 RunWords:
+  unknownIncident: {en: 'there is no incident {number}: this input has {count}', zh: '没有第 {number} 起故障：这些输入中共有 {count} 起'}
+  hiddenIncident: {en: 'the other filters leave nothing of incident {number}', zh: '第 {number} 起故障已被其他筛选条件排除'}
   unknownSubject:
     en: 'nothing is named ''{about}'': no file or directory, and no instance, finding or operation in the selected input'
     zh: '找不到 ''{about}''：没有该文件或目录，所选输入中也没有与它有关的实例、发现或操作'

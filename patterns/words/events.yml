@@ -156,7 +156,7 @@ distro-receive:
   not: {en: 'who sent it, or that it was newer than the data of this node', zh: '不能证明发送者，也不能证明比本地数据更新'}
 distro-sync-cancelled:
   proves: {en: 'this node stopped sending because it considered the other node unhealthy', zh: '本节点认为对方不健康，放弃发送'}
-  not: {en: 'that the other node was down: this node only thought so', zh: '不能证明对方宕机：只是本节点这样认为'}
+  not: {en: 'that the other node was down: this node only thought so', zh: '不能证明对方停机：只是本节点这样认为'}
 distro-verify-cancelled:
   proves: {en: 'this node skipped a verification with an unhealthy node', zh: '对方不健康，本节点跳过一轮校验'}
   not: {en: 'that the data is different', zh: '不能证明数据不一致'}
@@ -202,6 +202,9 @@ push:
 push-answered:
   proves: {en: 'a push over UDP reached a subscriber on that host', zh: 'UDP 推送到达了该主机上的一个订阅者'}
   not: {en: 'which list it was, or that other subscribers there got theirs', zh: '不能证明是哪个列表，也不能证明该主机上的其他订阅者收到了推送'}
+push-scheduled:
+  proves: {en: 'this node sent a changed list of the service to a subscriber on that host, over UDP', zh: '本节点通过 UDP 向该主机上的订阅者发送了该服务的新列表'}
+  not: {en: 'that it arrived, or what was in the list', zh: '不能证明推送已送达，也看不出列表的内容'}
 push-failed:
   proves: {en: 'this push of a change did not reach that subscriber', zh: '这次推送未能通知该订阅者'}
   not: {en: 'that the subscriber never got the change: the node tries again, and clients also ask for the list', zh: '不能证明最终未通知：会重试，客户端也会主动拉取'}
@@ -212,7 +215,7 @@ healthy-list-changed:
   not: {en: 'that other nodes have the same list', zh: '不能证明其他节点的列表相同'}
 member-report-failed:
   proves: {en: 'this node could not reach the named node with its report', zh: '本节点未能向该对等节点上报'}
-  not: {en: 'that the other node is down: the network between them may be broken', zh: '不能证明对方宕机：可能只是网络不通'}
+  not: {en: 'that the other node is down: the network between them may be broken', zh: '不能证明对方停机：可能只是网络不通'}
 member-unhealthy:
   proves: member-report-failed
   not: member-report-failed
@@ -338,7 +341,7 @@ raft-no-leader:
   not: {en: 'that the group has no leader: this node may be cut off', zh: '不能证明该组没有 Leader：可能只是本节点失联'}
 vote-refused:
   proves: {en: 'another node answered the vote request with an error', zh: '对方以错误响应了投票请求'}
-  not: {en: 'that the other node was down: it answered. This node may be missing from its member list', zh: '不能证明对方宕机：它已应答，可能是其成员列表中没有本节点'}
+  not: {en: 'that the other node was down: it answered. This node may be missing from its member list', zh: '不能证明对方停机：对方有应答，可能是其成员列表中没有本节点'}
 raft-pre-vote:
   proves: {en: 'a member asked for an election because it had not heard from its leader', zh: '有成员因未收到 Leader 消息而请求选举'}
   not: {en: 'that the leader was gone: other members may still reach it', zh: '不能证明 Leader 已失效：其他成员可能仍认可'}
@@ -362,7 +365,7 @@ raft-log-empty:
   not: {en: 'that the cluster lost data: the leader sends it again', zh: '不能证明集群丢失了数据：Leader 会重新发送'}
 raft-rpc-failed:
   proves: {en: 'raft on this node could not reach the named node', zh: '本节点的 Raft 无法访问对方'}
-  not: {en: 'that the other node is down', zh: '不能证明对方宕机'}
+  not: {en: 'that the other node is down', zh: '不能证明对方停机'}
 raft-apply-failed:
   proves:
     en: 'this node could not apply a change that the group had committed: its offline states and metadata may be different'

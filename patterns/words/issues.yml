@@ -74,11 +74,11 @@ removalWithoutEffect:
     en: '{subject} is still online on {nodes}: {node} returned 200 for the removal, but removed nothing.'
     zh: '{subject} 在{nodes}上仍在线：经 {node} 的删除返回 200，但没有生效。'
   advice:
-    - {en: 'Take it offline in the console, or stop its client.', zh: '请在控制台将其下线，或停掉它的客户端。'}
+    - {en: 'Take it offline in the console, or stop its client.', zh: '请在控制台将其下线，或停止其客户端。'}
 offlineNotApplied:
   text:
     en: '{subject} is still online on {nodes}, which {nodes|has|have} not applied the offline.'
-    zh: '{subject} 在 {nodes} 上仍在线：下线尚未在那里生效。'
+    zh: '{subject} 在 {nodes} 上仍在线：下线尚未在相应节点生效。'
   advice:
     - en: 'It may still get calls, so keep it running if you can. Check the connections to {nodes}, then repeat the request through another node.'
       zh: '它可能仍被调用，请尽量保持其运行。请检查通往 {nodes} 的连接，然后经其他节点重试。'
@@ -90,16 +90,16 @@ removalNotApplied:
 heldTwice:
   text:
     en: '{subject} has deregistered, but is still online on {nodes}: it had reconnected when {failed} failed, and its earlier connection is still held.'
-    zh: '{subject} 已注销，但在 {nodes} 上仍在线：它在 {failed} 故障时重连过，其旧连接仍被保留。'
+    zh: '{subject} 已注销，但在 {nodes} 上仍在线：该实例在 {failed} 故障时重连过，旧连接尚未清除。'
   advice:
     - en: 'Take the instance offline, so that consumers stop calling it.'
-      zh: '请将该实例下线，以免消费者继续调用它。'
+      zh: '请将该实例下线，以免消费者继续调用。'
 nothingRemoved:
   text:
     en: '{subject} may still be online: {node} returned 200 for the removal, but removed nothing. An HTTP DELETE cannot remove the instance of a gRPC client.'
     zh: '{subject} 可能仍在线：经 {node} 的删除返回 200，但没有删除任何实例。HTTP DELETE 无法删除 gRPC 客户端的实例。'
   advice:
-    - {en: 'If the console lists it, take it offline there, or stop its client.', zh: '若控制台仍列出它，请在控制台将其下线，或停掉它的客户端。'}
+    - {en: 'If the console lists it, take it offline there, or stop its client.', zh: '若控制台仍显示该实例，请在控制台下线，或停止其客户端。'}
 changeNotSeen:
   text:
     en: '{subject} may still be online on {nodes}: the request to {node} succeeded, but the logs of {nodes} do not show the change.'
@@ -109,7 +109,7 @@ changeNotSeen:
 clickNotApplied:
   text:
     en: 'An instance of {service} is still online on {nodes}, which {nodes|has|have} not applied its offline. The log does not name the instance.'
-    zh: '{service} 的一个实例在 {nodes} 上仍在线：下线尚未在那里生效。日志没有指明实例。'
+    zh: '{service} 的一个实例在 {nodes} 上仍在线：下线尚未在相应节点生效。日志没有指明实例。'
   advice: offlineNotApplied
 clickNotSeen:
   text:
@@ -121,7 +121,7 @@ updated:
     en: '{subject} was offline and is online again on {nodes}: {who} changed another field, such as its weight, and left out enabled, which defaults to true.'
     zh: '{subject} 原已下线，在{nodes}上重新上线：{who} 修改了它的其他属性（如权重），请求没有带 enabled，其默认值为 true。'
   advice:
-    - {en: 'If it must not get traffic, take it offline again.', zh: '若它不应接收流量，请再次下线。'}
+    - {en: 'If it must not get traffic, take it offline again.', zh: '若该实例不应接收流量，请再次下线。'}
 otherCluster:
   text:
     en: '{subject} is still online on {nodes}: the offline through {node} did not name its Nacos cluster.'
@@ -145,7 +145,7 @@ deregistrationUndone:
     en: '{subject} deregistered through {node} but is online again on {nodes}: a node that had missed the change brought it back.'
     zh: '{subject} 经 {node} 注销后在{nodes}上重新上线：未收到注销的节点把它带了回来。'
   advice:
-    - {en: 'If it is still there when the nodes agree again, deregister it again.', zh: '各节点恢复一致后，若它仍在，请再次注销。'}
+    - {en: 'If it is still there when the nodes agree again, deregister it again.', zh: '各节点恢复一致后，若实例仍在，请再次注销。'}
 undone:
   text:
     en: '{subject} was {removal} through {node} but is online again on {nodes}. Nobody put it online.'
@@ -157,35 +157,35 @@ maybeUndone:
     en: '{subject} was {removal} through {node} and is possibly online again on {nodes}.'
     zh: '{subject} 经 {node} {removal}后，可能已在{nodes}上重新上线。'
   advice:
-    - {en: 'Check the list of each node, and take it offline again if one has it.', zh: '请检查每个节点的列表，若仍有它，请再次下线。'}
+    - {en: 'Check the list of each node, and take it offline again if one has it.', zh: '请检查每个节点的列表，若仍有该实例，请再次下线。'}
 deletedAndBack:
   text:
     en: '{subject} was deleted through {node} but is online again on {nodes}: its client still runs and registered it again.'
-    zh: '{subject} 经 {node} 删除后在{nodes}上重新上线：其客户端仍在运行，并重新注册了它。'
+    zh: '{subject} 经 {node} 删除后在{nodes}上重新上线：其客户端仍在运行，又发起了注册。'
   advice:
-    - {en: 'Take it offline instead of deleting it, or stop its client.', zh: '请改用下线而不是删除，或停掉它的客户端。'}
+    - {en: 'Take it offline instead of deleting it, or stop its client.', zh: '请改用下线而不是删除，或停止其客户端。'}
 registeredAgain:
   text:
     en: '{subject} was taken offline through {node} but is online again on {nodes}: its client registered it again, and the offline state was lost.'
     zh: '{subject} 经 {node} 下线后在{nodes}上重新上线：其客户端重新注册，下线状态已丢失。'
   advice:
-    - {en: 'If it must not get traffic, take it offline again.', zh: '若它不应接收流量，请再次下线。'}
+    - {en: 'If it must not get traffic, take it offline again.', zh: '若该实例不应接收流量，请再次下线。'}
 takenOffline:
   text:
     en: '{service} has no instance online: {hidden} {hidden|is|are} registered but offline.'
     zh: '{service} 没有在线实例：已注册的 {hidden} 个实例都处于下线状态。'
   advice:
-    - {en: 'Put at least one of its instances online; "nacoscope status" lists them.', zh: '请至少将一个实例上线；可用“nacoscope status”列出它们。'}
+    - {en: 'Put at least one of its instances online; "nacoscope status" lists them.', zh: '请至少将一个实例上线；可用“nacoscope status”查看实例列表。'}
 deregistered:
   text: {en: '{service} has no instances left: its clients deregistered.', zh: '{service} 已没有实例：其客户端已注销。'}
   advice:
-    - {en: 'If it should run, start it.', zh: '若它应当运行，请启动其实例。'}
+    - {en: 'If it should run, start it.', zh: '若该服务需要运行，请启动其实例。'}
 lost:
   text:
     en: '{service} has no instances left: its clients sent no heartbeats or lost their connections.'
     zh: '{service} 已没有实例：其客户端停止发送心跳或断开了连接。'
   advice:
-    - {en: 'If it should run, start it.', zh: '若它应当运行，请启动其实例。'}
+    - {en: 'If it should run, start it.', zh: '若该服务需要运行，请启动其实例。'}
 moved:
   text:
     en: '{service} has no instances left in the namespace {from}: it is now registered in the namespace {to}.'
@@ -195,4 +195,4 @@ moved:
 vanished:
   text: {en: '{service} has no instances left. The logs do not say why the last one left.', zh: '{service} 已没有实例，日志没有说明最后一个实例离开的原因。'}
   advice:
-    - {en: 'If it should run, start it.', zh: '若它应当运行，请启动其实例。'}
+    - {en: 'If it should run, start it.', zh: '若该服务需要运行，请启动其实例。'}

@@ -68,7 +68,7 @@ slow:
   title: {en: '{nodes} was slow', zh: '{nodes} 响应缓慢'}
   text:
     en: 'For {time} {nodes} probably got too little CPU: a task that it runs every 3 s was often late. The node kept running.'
-    zh: '{nodes} 在 {time} 内很可能得不到足够的 CPU：每 3 秒一次的例行任务反复迟到。它仍在运行。'
+    zh: '{nodes} 在 {time} 内很可能 CPU 不足：每 3 秒一次的定时任务多次延迟。节点仍在运行。'
   advice:
     - {en: 'Check the CPU limit, the GC log and the host of {nodes}.', zh: '请检查 {nodes} 的 CPU 限额、GC 日志和所在主机。'}
   many: {en: '{count} nodes were slow', zh: '{count} 个节点响应缓慢'}
@@ -83,7 +83,7 @@ logHole:
   title: {en: '{nodes} did not write all its logs', zh: '{nodes} 的日志没有写全'}
   text:
     en: '{nodes} was running, but one of its busy logs has no lines for {time}: the disk was full, or a file was lost. Its other logs may also lack lines from that time.'
-    zh: '{nodes} 的一个持续写入的日志有 {time} 没有内容，而该节点仍在工作：磁盘已满，或有文件丢失。它的其他日志也可能缺少这段时间的内容。'
+    zh: '{nodes} 仍在运行，但一份本应持续写入的日志中断了 {time}：磁盘已满，或有文件丢失。该节点的其他日志也可能缺少这段时间的内容。'
   advice:
     - {en: 'Check the free space on the log disk of {nodes} (df -h).', zh: '请检查 {nodes} 日志所在磁盘的剩余空间（df -h）。'}
   many: {en: '{count} nodes did not write all their logs', zh: '{count} 个节点的日志没有写全'}
@@ -122,7 +122,7 @@ portClosed:
   ongoing: {en: 'Port {port} is closed between {nodes} and the other nodes', zh: '{nodes} 与其他节点之间的 {port} 端口不通'}
   text:
     en: 'For {time} {nodes} got no Raft messages, although all nodes saw each other. Offline and online states go through port {port}, so {nodes} did not get them.'
-    zh: '{time} 内 {nodes} 收不到 Raft 消息，而各节点之间互相可见。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。'
+    zh: '{time} 内 {nodes} 收不到 Raft 消息，但各节点并未失联。下线、上线状态经 {port} 端口同步：{nodes} 收不到这些变更。'
   advice:
     - {en: 'Keep port {port} open between all nodes.', zh: '请保持 {port} 端口在所有节点之间畅通。'}
   many: {en: 'Port {port} was closed between {count} nodes and the other nodes', zh: '{count} 个节点与其他节点之间的 {port} 端口不通'}
@@ -151,7 +151,7 @@ paused:
     en: '{nodes} wrote no logs for {time} and then continued without a restart. The JVM (GC), the container or the host was paused.'
     zh: '{nodes} 在 {time} 内没有写日志，之后未重启即恢复：JVM 停顿（GC）、容器或主机暂停。'
   advice:
-    - {en: 'Check the GC log, the CPU limit and the host of {nodes}.', zh: '请检查 {nodes} 的 GC 日志、CPU 限制和主机。'}
+    - {en: 'Check the GC log, the CPU limit and the host of {nodes}.', zh: '请检查 {nodes} 的 GC 日志、CPU 限额和主机。'}
   many: {en: '{count} nodes were paused', zh: '{count} 个节点暂时无响应'}
   manyAdvice: {en: 'Check their GC logs, CPU limits and hosts.', zh: '请检查这些节点的 GC 日志、CPU 限制和主机。'}
 pausedRepeatedly:
@@ -160,7 +160,7 @@ pausedRepeatedly:
     en: 'Within {time}, {nodes} stopped answering the other nodes several times, without a restart. The JVM (GC), the container or the host was paused.'
     zh: '{nodes} 在 {time} 内多次未响应其他节点，但没有重启：JVM 停顿（GC）、容器或主机暂停。'
   advice:
-    - {en: 'Check the GC log, the CPU limit and the host of {nodes}.', zh: '请检查 {nodes} 的 GC 日志、CPU 限制和主机。'}
+    - {en: 'Check the GC log, the CPU limit and the host of {nodes}.', zh: '请检查 {nodes} 的 GC 日志、CPU 限额和主机。'}
   many: paused
   manyAdvice: paused
 silent:
@@ -175,7 +175,7 @@ silent:
   manyAdvice: {en: 'Check their processes and hosts.', zh: '请检查这些节点的进程和主机。'}
 stillDown:
   title: {en: '{nodes} is down', zh: '{nodes} 已停止'}
-  text: {en: '{nodes} was shut down and had not started again at the end of its logs.', zh: '{nodes} 被关闭，到日志结束时仍未恢复。'}
+  text: {en: '{nodes} was shut down and had not started again at the end of its logs.', zh: '{nodes} 已关闭，到日志结束时仍未恢复。'}
   advice:
     - {en: 'Start {nodes}.', zh: '请启动 {nodes}。'}
   many: {en: '{count} nodes are down', zh: '{count} 个节点已停止'}
@@ -249,27 +249,27 @@ startedAgain:
   text: {en: '{nodes} was started again. Its logs do not say when or why it had stopped.', zh: '{nodes} 再次启动。日志没有说明此前何时、为何终止。'}
   many: {en: '{count} nodes were started again', zh: '{count} 个节点再次启动'}
 down:
-  title: {en: '{nodes} was down', zh: '{nodes} 宕机'}
+  title: {en: '{nodes} was down', zh: '{nodes} 停机'}
   text:
     en: '{nodes} stopped without logging a shutdown (it was killed or it crashed) and was up again {time} later.'
-    zh: '{nodes} 没有关闭日志就终止（被杀死或崩溃），{time} 后重新启动完成。'
+    zh: '{nodes} 异常退出（被 kill 或崩溃），日志中没有关闭记录，{time} 后重新启动完成。'
   advice:
-    - {en: 'Find out why {nodes} died.', zh: '请查明 {nodes} 终止的原因。'}
-  many: {en: '{count} nodes were down', zh: '{count} 个节点宕机'}
+    - {en: 'Find out why {nodes} died.', zh: '请查明 {nodes} 异常退出的原因。'}
+  many: {en: '{count} nodes were down', zh: '{count} 个节点停机'}
   manyAdvice: {en: 'Find out why they died.', zh: '请查明它们终止的原因。'}
 cutOffOrPort:
   title:
     en: '{nodes} was cut off from {others}, or only its port {port} was closed'
-    zh: '{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通'
+    zh: '{nodes} 与 {others} 的网络中断，或只是其 {port} 端口不通'
   ongoing:
     en: '{nodes} is cut off from {others}, or only its port {port} is closed'
-    zh: '{nodes} 与 {others} 的网络中断，或只是它的 {port} 端口不通'
+    zh: '{nodes} 与 {others} 的网络中断，或只是其 {port} 端口不通'
   text:
     en: 'The member reports between them failed while {nodes} kept running. Its alipay-jraft.log decides: in a cut, it also loses its raft leader within half a minute.'
-    zh: '{nodes} 仍在运行，但双方的成员上报失败。可由它的 alipay-jraft.log 判定：若是网络中断，它还会在半分钟内失去 Raft Leader。'
+    zh: '{nodes} 仍在运行，但双方的成员上报失败。可根据该节点的 alipay-jraft.log 判定：若是网络中断，该节点还会在半分钟内失去 Raft Leader。'
   advice:
     - en: 'Test the ports {port} and {raftPort} of {nodes} from another node (nc -vz). If only {port} fails, open it; if both do, find out why the network failed.'
-      zh: '请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通它；若两者都不通，请查明网络中断的原因。'
+      zh: '请在其他节点上测试 {nodes} 的 {port} 和 {raftPort} 端口（nc -vz）。若只有 {port} 不通，请放通该端口；若两者都不通，请查明网络中断的原因。'
   many: cutOff
   manyAdvice: cutOff
 missedByPeers:
@@ -311,10 +311,10 @@ pausedOrRestarted:
 replaced:
   title:
     en: '{nodes} was down'
-    zh: '{nodes} 宕机'
+    zh: '{nodes} 停机'
   text:
     en: '{nodes} was restarted: its peers missed it for {time}, and its logs begin with that start. Its earlier logs are gone, as when a pod without a volume is replaced.'
-    zh: '{nodes} 发生过重启：其他节点有 {time} 无法访问它，而它的日志从这次启动开始。更早的日志已丢失，没有持久卷的 Pod 被替换时就会如此。'
+    zh: '{nodes} 发生过重启：其他节点有 {time} 无法访问该节点，其日志从这次启动开始。更早的日志已丢失，没有持久卷的 Pod 被替换时就会如此。'
   advice:
     - en: 'Find out why {nodes} stopped (kubectl get events), and keep its logs on a volume.'
       zh: '请查明 {nodes} 停止的原因（kubectl get events），并把它的日志放到持久卷上。'
@@ -470,11 +470,11 @@ longCollection:
   many: paused
   manyAdvice: paused
 cpu:
-  title: {en: '{nodes} probably got too little CPU', zh: '{nodes} 很可能得不到足够的 CPU'}
-  ongoing: {en: '{nodes} probably gets too little CPU', zh: '{nodes} 很可能得不到足够的 CPU'}
+  title: {en: '{nodes} probably got too little CPU', zh: '{nodes} 很可能 CPU 不足'}
+  ongoing: {en: '{nodes} probably gets too little CPU', zh: '{nodes} 很可能 CPU 不足'}
   text:
     en: 'For {time} {nodes} kept stalling, for up to {stall}, and its heap was not full. Swapping looks the same.'
-    zh: '{nodes} 在 {time} 内反复卡顿，最长 {stall}，而它的堆并未占满。内存换页（swap）的表现与此相同。'
+    zh: '{nodes} 在 {time} 内反复卡顿，最长 {stall}，但堆内存并未占满。内存换页（swap）的表现与此相同。'
   advice:
     - en: 'Check the CPU limit of {nodes} (nr_throttled in cpu.stat), and the load and swapping of its host (vmstat 1).'
       zh: '请检查 {nodes} 的 CPU 限额（cpu.stat 中的 nr_throttled），以及所在主机的负载和换页（vmstat 1）。'
@@ -499,7 +499,7 @@ heapFull:
     zh: '{time} 内 {count} 次 Full GC 几乎没有释放内存，{nodes} 最长停顿 {stall}。'
   advice:
     - en: 'Restart {nodes} with more heap (JVM_XMX in containers, -Xmx in bin/startup.sh). If it fills up again, a heap dump shows what grows.'
-      zh: '请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可从堆转储中查看是什么在增长。'
+      zh: '请加大 {nodes} 的堆并重启（容器中为 JVM_XMX，或 bin/startup.sh 中的 -Xmx）。若再次占满，可通过堆转储排查哪些对象在增长。'
   many: {en: 'The heaps of {count} nodes were full', zh: '{count} 个节点的堆已占满'}
   manyAdvice: {en: 'Restart them one at a time, with more heap.', zh: '请加大堆，并逐个重启这些节点。'}
 outOfMemory:
@@ -511,11 +511,11 @@ outOfMemory:
   many: heapFull
   manyAdvice: heapFull
 outOfFiles:
-  title: {en: '{nodes} could not open any more files or connections', zh: '{nodes} 打开的文件或连接曾达到上限'}
-  ongoing: {en: '{nodes} cannot open any more files or connections', zh: '{nodes} 打开的文件或连接已达上限'}
+  title: {en: '{nodes} could not open any more files or connections', zh: '{nodes} 的文件句柄数（含连接）曾达到上限'}
+  ongoing: {en: '{nodes} cannot open any more files or connections', zh: '{nodes} 的文件句柄数（含连接）已达上限'}
   text:
     en: 'For {time} {nodes} was at its limit of open files. Each connection counts as a file, so new ones failed.'
-    zh: '{nodes} 在 {time} 内处于打开文件数的上限。每个连接都占用一个文件句柄，因此新连接会失败。'
+    zh: '{nodes} 的文件句柄数达到上限，持续 {time}。每个连接都占用一个文件句柄，因此新连接会失败。'
   advice:
     - en: 'Compare the entries of /proc/PID/fd with /proc/PID/limits on {nodes}. Raise the limit (ulimit -n, LimitNOFILE), or find the client that holds the connections (ss -tn).'
       zh: '请在 {nodes} 上比较 /proc/PID/fd 的数量与 /proc/PID/limits。提高上限（ulimit -n、LimitNOFILE），或找出占用连接的客户端（ss -tn）。'
@@ -540,16 +540,16 @@ database:
     zh: '{time} 内到数据库的连接失败。配置和用户依赖数据库，实例不依赖。'
   advice:
     - en: 'Check that the database runs, and test its address (db.url.0) from {nodes}. Do not restart a node while it fails: it would not start.'
-      zh: '请确认数据库在运行，并在 {nodes} 上测试其地址（db.url.0）。数据库不可用期间不要重启节点，否则它无法启动。'
+      zh: '请确认数据库在运行，并在 {nodes} 上测试其地址（db.url.0）。数据库不可用期间不要重启节点，否则将无法启动。'
 nameLookup:
   title: {en: '{nodes} could not resolve the names of its peers', zh: '{nodes} 曾无法解析其他节点的主机名'}
   ongoing: {en: '{nodes} cannot resolve the names of its peers', zh: '{nodes} 无法解析其他节点的主机名'}
   text:
     en: 'For {time} its lookups failed, although those nodes ran and reached it. It could send them no changes.'
-    zh: '{time} 内它的域名解析失败，而那些节点在运行，也能访问它。它无法向它们发送变更。'
+    zh: '{time} 内该节点域名解析失败，无法向其他节点同步变更。其他节点仍在运行，反向访问正常。'
   advice:
     - en: 'Look up a name from cluster.conf on {nodes} (getent hosts NAME), and check its /etc/resolv.conf and the DNS server.'
-      zh: '请在 {nodes} 上解析 cluster.conf 中的主机名（getent hosts NAME），并检查它的 /etc/resolv.conf 和 DNS 服务器。'
+      zh: '请在 {nodes} 上解析 cluster.conf 中的主机名（getent hosts NAME），并检查该节点的 /etc/resolv.conf 和 DNS 服务器。'
   many: {en: '{count} nodes could not resolve the names of their peers', zh: '{count} 个节点无法解析其他节点的主机名'}
   manyAdvice: {en: 'Check the DNS server.', zh: '请检查 DNS 服务器。'}
 clientsCut:
@@ -557,10 +557,10 @@ clientsCut:
   ongoing: {en: 'The clients cannot reach {nodes}', zh: '客户端无法访问 {nodes}'}
   text:
     en: '{count} gRPC clients fell silent together, and were dropped with their instances. The way to port {port} was blocked, or their hosts were gone.'
-    zh: '{count} 个 gRPC 客户端同时失去消息，连同其实例一起被移除。通往 {port} 端口的网络不通，或它们的主机已不在。'
+    zh: '{count} 个 gRPC 客户端同时失联，Nacos 移除了这些客户端及其实例。通往 {port} 端口的网络不通，或客户端主机已不可用。'
   advice:
     - en: 'Test port {port} from the host of a client (nc -vz), and check the firewall and any load balancer on the way.'
-      zh: '请在客户端所在主机上测试 {port} 端口（nc -vz），并检查途中的防火墙和负载均衡。'
+      zh: '请在客户端所在主机上测试 {port} 端口（nc -vz），并检查链路上的防火墙和负载均衡。'
 allClientsCut:
   title: {en: 'The clients could not reach any node', zh: '客户端曾无法访问任何节点'}
   ongoing: {en: 'The clients cannot reach any node', zh: '客户端无法访问任何节点'}
@@ -618,13 +618,13 @@ majorityLost:
     zh: '{time} 内运行的节点太少，无法选出 Raft Leader。下线、上线和修改权重都依赖 Leader；临时实例的注册不受影响。'
   advice:
     - en: 'Keep more than half of the members running, and repeat any offline that failed while they were not.'
-      zh: '请保持半数以上的成员在运行，并重做此期间失败的下线操作。'
+      zh: '请保持半数以上的成员在运行，并重新执行在此期间失败的下线操作。'
 split:
   title: {en: '{nodes} were cut off from the majority', zh: '{nodes} 与多数节点的网络中断'}
   ongoing: {en: '{nodes} are cut off from the majority', zh: '{nodes} 与多数节点的网络中断'}
   text:
     en: 'For {time} {nodes} kept running, but reached none of {others}. The two sides got no changes of each other, and an offline worked only on the larger one.'
-    zh: '{time} 内 {nodes} 仍在运行，但与 {others} 互相不可达。两侧收不到对方的变更，下线只在较大的一侧生效。'
+    zh: '{time} 内 {nodes} 仍在运行，但与 {others} 互相不可达。两侧收不到对方的变更，下线只在多数派一侧生效。'
   advice:
     - en: 'Check the network between the two groups, such as the link between their zones.'
       zh: '请检查两组节点之间的网络，例如可用区之间的链路。'
@@ -647,11 +647,11 @@ splitOrPort:
     zh: '两组节点之间的成员上报失败。可由它们的 alipay-jraft.log 判定：若是网络中断，较小的一组还会在半分钟内失去 Raft Leader。'
   advice: cutOffOrPort
 oneWay:
-  title: {en: '{others} could not connect to {nodes}, although it reached them', zh: '{others} 曾无法连接 {nodes}，而它能访问它们'}
-  ongoing: {en: '{others} cannot connect to {nodes}, although it reaches them', zh: '{others} 无法连接 {nodes}，而它能访问它们'}
+  title: {en: '{others} could not connect to {nodes}, although it reached them', zh: '{others} 曾无法连接 {nodes}，反向正常'}
+  ongoing: {en: '{others} cannot connect to {nodes}, although it reaches them', zh: '{others} 无法连接 {nodes}，反向正常'}
   text:
     en: 'For {time} requests to {nodes} failed, and its own worked. It kept running, but got no changes from the other nodes.'
-    zh: '{time} 内发往 {nodes} 的请求失败，而它发出的请求正常。它仍在运行，但收不到其他节点的变更。'
+    zh: '{time} 内发往 {nodes} 的请求失败，反向正常。该节点仍在运行，但收不到其他节点的变更。'
   advice:
     - en: 'Check the inbound rules of {nodes}: its firewall, security group or network policy.'
       zh: '请检查 {nodes} 的入站规则：防火墙、安全组或网络策略。'
@@ -671,13 +671,13 @@ outboundBlocked:
 lossy:
   title:
     en: 'The network {nodes|of|between} {nodes} was unreliable, and lost messages'
-    zh: '{nodes} 的网络曾不稳定，丢失消息'
+    zh: '{nodes} 的网络曾不稳定，有消息丢失'
   ongoing:
     en: 'The network {nodes|of|between} {nodes} is unreliable, and loses messages'
     zh: '{nodes} 的网络不稳定，丢失消息'
   text:
     en: 'For {time} requests failed again and again, while others succeeded. Changes arrived late.'
-    zh: '{time} 内请求时而失败、时而成功，变更因此迟到。'
+    zh: '{time} 内请求时而失败、时而成功，导致变更同步延迟。'
   advice:
     - en: 'Measure the packet loss of {nodes} (mtr), and check its interface (ip -s link) and connection tracking table.'
       zh: '请测量 {nodes} 的丢包率（mtr），并检查网卡（ip -s link）和连接跟踪表。'

@@ -180,7 +180,7 @@ ErrorWords:
   likelyMistaken: {en: 'Probably a false alarm: {says.en}', zh: '很可能是误报：{says.zh}'}
   mistakenPattern:
     en: 'The logs name no version, but every node logs this all the time, and no related error.'
-    zh: '日志未注明版本，但每个节点都始终在记录它，且没有相关错误。'
+    zh: '日志未注明版本，但每个节点都持续输出这条日志，且没有相关错误。'
   notAboutNacos: {en: 'Not about Nacos: {says.en}', zh: '与 Nacos 无关：{says.zh}'}
   ownWork:
     en: 'This looks like a matter of the application itself: check its code there, and the request or data that it got.'
@@ -277,4 +277,4 @@ extension ErrorHeuristics.Family:
     zh: '若报错指出了某个值或规则，请在配置或请求中找到该值并按要求修改。否则请在两端的日志中查找它之前的第一条错误。'
   other:
     en: 'If an exception follows it, read that. Look for the first error before it in the same log: later ones often follow from that. If it is about a request, read the log of the other end at that time, too.'
-    zh: '若其后有异常，请先查看。再在同一日志中查找它之前的第一条错误，后面的错误往往由其引起。若与某个请求有关，再查看对端同一时间的日志。'
+    zh: '若其后有异常，请先查看。再在同一日志中查找此前的第一条错误，后面的错误往往由其引起。若与某个请求有关，再查看对端同一时间的日志。'

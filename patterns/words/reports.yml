@@ -12,7 +12,6 @@ WordingHeading:
   cause: {en: 'Cause', zh: '原因'}
   actions: {en: 'Actions', zh: '待办事项'}
   otherActions: {en: 'Actions for the other incidents', zh: '其余故障的待办事项'}
-  moreActions: {en: 'More actions', zh: '更多待办事项'}
   appendix: {en: 'Appendix', zh: '附录'}
   findings: {en: 'Findings in detail', zh: '问题明细'}
   input: {en: 'Logs and clocks', zh: '日志与时钟'}
@@ -24,7 +23,7 @@ WordingHeading:
   known: {en: 'Known issues', zh: '已知问题'}
   failedCalls: {en: 'Failed calls', zh: '调用失败'}
   calls: {en: 'Calls', zh: '调用'}
-  delays: {en: 'Where the time went', zh: '时间花在哪里'}
+  delays: {en: 'Where the time went', zh: '耗时分布'}
   otherFindings: {en: 'Other findings', zh: '其他发现'}
   operations: {en: 'Operations', zh: '操作'}
   otherOperations: {en: 'Other operations', zh: '其他操作'}
@@ -56,9 +55,9 @@ WordingHeading:
   clock: {en: 'Clock difference', zh: '相对参考节点的时钟差'}
   pairs: {en: 'Pairs', zh: '样本对'}
   applied: {en: 'Corrected by', zh: '修正量'}
-  reason: {en: 'Reason', zh: '为何不能'}
+  reason: {en: 'Reason', zh: '原因'}
   remedy: {en: 'What would help', zh: '如何改善'}
-  shape: {en: 'Shape', zh: '形状'}
+  shape: {en: 'Shape', zh: '日志模板'}
   count: {en: 'Count', zh: '次数'}
   example: {en: 'Example', zh: '示例'}
   time: {en: 'Time', zh: '时间'}
@@ -76,16 +75,17 @@ WordingHeading:
   failed: {en: 'Failed', zh: '失败'}
   skipped: {en: 'Skipped files', zh: '未作为日志读取的文件'}
   late: {en: 'Late records', zh: '迟到的记录'}
-  latest: {en: 'Late by up to', zh: '最多迟到'}
+  latest: {en: 'Late by up to', zh: '最大延迟'}
   file: {en: 'File', zh: '文件'}
   bytes: {en: 'Bytes', zh: '字节数'}
   lines: {en: 'Lines', zh: '行数'}
   firstLine: {en: 'The first line looks like', zh: '首行形如'}
   unfinished: {en: 'Unfinished', zh: '未完成'}
+  notRead: {en: 'What was not read', zh: '未读取的内容'}
 
 # The frame of the incident report.
 WordingReport:
-  severalTitle: {en: '{title}, and {count} more {count|incident|incidents}', zh: '{title}，另有 {count} 起故障'}
+  severalTitle: {en: '{title} (the worst of {count} incidents)', zh: '{title}（{count} 起故障中最严重的一起）'}
   riskTitle: {en: 'A risk needs attention: {risk}', zh: '存在需要关注的风险：{risk}'}
   risksTitle: {en: '{count} risks need attention, first of all: {risk}', zh: '有 {count} 项风险需要关注，首先是：{risk}'}
   uncertainTitle: {en: 'This input gives no certain answer', zh: '现有输入不足以得出确定结论'}
@@ -103,6 +103,20 @@ WordingReport:
   whyHarmless:
     en: 'These lines are routine, or were logged only during a start or shutdown, or too briefly to count. The same message at another time can be a fault.'
     zh: '这些日志属于正常输出，或只出现在启动、停止期间，或只是短暂出现。同样的消息若出现在其他时间，仍可能是故障。'
+  fault: {en: 'fault about {period}', zh: '故障时段约 {period}'}
+  maintenance: {en: 'maintenance {period}', zh: '维护时段 {period}'}
+  listsWrong: {en: 'lists wrong {period}', zh: '列表错误时段 {period}'}
+  apartFromMain: {en: 'Apart from this incident: {verdict}', zh: '本起故障之外：{verdict}'}
+  allChapters: {en: 'The chapters begin with the worst incident.', zh: '以下各章按危害从大到小排列。'}
+  someChapters:
+    en: '{count|One has|The worst have} a chapter below; `--incident N` gives any other.'
+    zh: '下文按危害从大到小详述其中 {count} 起，其余可用 `--incident N` 查看。'
+  outsideIncidents: {en: 'Tasks outside these incidents', zh: '故障之外的待办事项'}
+  awaitsCheck: {en: 'a check remains', zh: '尚有事项待确认'}
+  moreInAppendix:
+    en: '`--appendix` adds all findings, operations, sync times and log coverage.'
+    zh: '加 `--appendix` 可附上全部发现、操作、同步耗时和日志覆盖范围。'
+  faultSince: {en: 'fault {period}', zh: '故障{period}'}
 
 # The value of `{removal}` in findings and tasks, by the kind of the request.
 WordingRemoval:
@@ -116,7 +130,7 @@ WordingFailedRequest:
   failed: {en: 'The request to {action} failed on {node} ({status})', zh: '{action} 的请求在 {node} 上失败（{status}）'}
   refused: {en: '{node} refused the request to {action} ({status})', zh: '{node} 拒绝了{action} 的请求（{status}）'}
   apiGone: {en: '{node} no longer has this API: the request to {action} did nothing ({status})', zh: '{node} 已没有该接口，{action} 的请求没有执行（{status}）'}
-  applied: {en: '{node} returned {status} for the request to {action}, but the change was applied', zh: '{node} 对{action} 的请求返回 {status}，但之后仍被执行'}
+  applied: {en: '{node} returned {status} for the request to {action}, but the change was applied', zh: '{node} 对{action} 的请求返回 {status}，但变更实际已生效'}
   mayHaveFailed: {en: 'The request to {action} may have failed although it returned 200', zh: '{action} 的请求返回 200，但可能已失败'}
   offline: {en: 'take {what} offline', zh: '下线 {what}'}
   online: {en: 'put {what} online', zh: '上线 {what}'}
@@ -129,7 +143,7 @@ WordingFailedRequest:
 WordingAnswer:
   keptMany:
     en: '{nodes} kept listing {count} {count|instance|instances} after {count|its|their} offline or stop: {listings}.'
-    zh: '{nodes} 在下线或停止之后仍列出了 {count} 个实例：{listings}。'
+    zh: '{count} 个实例下线或停止后仍残留在 {nodes} 上：{listings}。'
   alsoInServices: {en: 'The same happened to {count} more instances of {names}.', zh: '{names} 的另外 {count} 个实例也是如此。'}
   keptFor: {en: '{what} for {time}', zh: '{what} 持续 {time}'}
   keptSoFar: {en: '{what} for {time} so far', zh: '{what} 至今已 {time}'}
@@ -186,7 +200,7 @@ WordingAnswer:
   noTime: {en: 'no time given', zh: '时间未知'}
   omitted: {en: '… and {count} more: use {option}.', zh: '……另有 {count} 项，用 {option} 查看。'}
   incidents: {en: 'INCIDENTS', zh: '故障列表'}
-  incidentDetails: {en: 'For the details of each, use {option}.', zh: '各起故障的详情，用 {option} 查看。'}
+  incidentDetails: {en: 'For the details of each, use {option}; for one, {one}.', zh: '用 {option} 查看各起故障的详情，用 {one} 只看其中一起。'}
   omittedFailures: {en: '… and {count} more, including failed requests: use {option}.', zh: '……另有 {count} 项（含失败的请求），用 {option} 查看。'}
   moreSteps: {en: 'If that does not help, {option} has more.', zh: '若仍未解决，用 {option} 查看更多。'}
   taskDetails: {en: 'For what to do, use {option}.', zh: '处理方法，用 {option} 查看。'}
@@ -210,13 +224,14 @@ WordingAnswer:
   failed: {en: 'it failed ({status})', zh: '失败（{status}）'}
   unnamedFailureOf:
     en: 'A change to an instance of {service} in the console of {node} failed ({status}). The log does not name the instance.'
-    zh: '在 {node} 控制台提交的对 {service} 某个实例的修改失败（{status}）。日志没有说明是哪个实例。'
+    zh: '在 {node} 控制台修改 {service} 的某个实例失败（{status}）。日志没有说明是哪个实例。'
   lacking: {en: '{count} {count|instance|instances} from other nodes {count|is|are} missing on {nodes}: {names}.', zh: '{nodes} 缺少其他节点上的 {count} 个实例：{names}。'}
   unnamedFailure:
     en: 'A change in the console of {node} failed ({status}). The log does not name the instance.'
     zh: '在 {node} 控制台提交的一次修改失败（{status}）。日志没有说明是哪个实例。'
   failedAndDone: {en: 'it returned {status}, but took effect on {nodes}', zh: '返回 {status}，但已在 {nodes} 生效'}
   risks: {en: 'RISKS', zh: '风险'}
+  moreClicks: {en: '{count} more {count|change|changes} of this service failed too.', zh: '该服务另有 {count} 次变更同样失败。'}
 
 # The first line of the answer, and what only the answer on a terminal says.
 WordingVerdict:
@@ -279,10 +294,9 @@ WordingSummary:
   appliedWithin: {en: '{nodes} applied the change within {seconds} s', zh: '{nodes} 在 {seconds} 秒内生效'}
   alsoInferred: {en: ', and very likely {nodes} too', zh: '，{nodes} 很可能也已生效'}
   missed: {en: '{nodes} kept listing it', zh: '{nodes} 仍列出该实例'}
-  missedFor: {en: '{nodes} kept listing it for {time}', zh: '{nodes} 仍列出该实例，持续 {time}'}
-  atLeast: {en: 'at least {time}', zh: '至少 {time}'}
-  upTo: {en: 'up to {time}', zh: '最长 {time}'}
-  onAndOff: {en: '{time} in all, on and off', zh: '累计 {time}（断断续续）'}
+  missedFor: {en: '{nodes} kept listing it {time}', zh: '{nodes} 仍列出该实例，{time}'}
+  atLeast: {en: 'for at least {time}', zh: '至少持续 {time}'}
+  onAndOff: {en: 'for {time} in all, on and off', zh: '断断续续累计 {time}'}
   mayHaveMissed: {en: '{nodes} may have missed the change', zh: '{nodes} 可能没有收到该变更'}
   stillListed: {en: '{nodes} still listed it {time} later, when the logs end', zh: '{time} 后日志结束时，{nodes} 仍列出该实例'}
   listedSoFar: {en: '{nodes} still {nodes|lists|list} it after {time}', zh: '已过去 {time}，{nodes} 仍列出该实例'}
@@ -290,7 +304,7 @@ WordingSummary:
   listedAgain: {en: 'It is online again when the logs end', zh: '日志结束时它又处于在线状态'}
   caughtUp: {en: '{nodes} caught up at {end}', zh: '{nodes} 于 {end} 生效'}
   listedUntil: {en: 'The wrong listing ended at {end}', zh: '这一状态于 {end} 结束'}
-  listedUntilGone: {en: 'It stayed listed until it was removed at {end}', zh: '直到 {end} 实例离开该节点的列表，这一状态才结束'}
+  listedUntilGone: {en: 'It stayed listed until it was removed at {end}', zh: '直到 {end} 实例被移除，残留才消除'}
   afterRecovery: {en: '{what}, {time} after the fault had ended', zh: '{what}，此时故障已结束 {time}'}
   raftPort: {en: 'Nacos sends offline states through that port (Raft)', zh: '下线状态经该 Raft 端口同步'}
   otherFailed: {en: 'A request for {what} failed, so that instance is still online', zh: '针对 {what} 的请求失败，该实例仍然在线'}
@@ -302,27 +316,27 @@ WordingSummary:
   clickTitle: {en: 'A click in the console failed', zh: '一次控制台操作失败'}
   onlineTitle: {en: '{what} is online although it should not be', zh: '{what} 本不应在线，却仍然在线'}
   maybeOnlineTitle: {en: '{what} may still be online', zh: '{what} 可能仍然在线'}
-  back: {en: 'It came back', zh: '它又恢复在线'}
-  backAfter: {en: 'It was back {time} later', zh: '{time} 后它又恢复在线'}
+  back: {en: 'It came back', zh: '实例重新上线'}
+  backAfter: {en: 'It was back {time} later', zh: '{time} 后实例重新上线'}
   notRemoved: {en: 'The request succeeded but removed nothing', zh: '请求返回成功，但没有移除任何实例'}
-  registeredOffline: {en: 'It was still offline when it registered again', zh: '它重新注册，但仍处于下线状态'}
+  registeredOffline: {en: 'It was still offline when it registered again', zh: '实例重新注册后仍处于下线状态'}
   byHeartbeat:
     en: 'its client kept sending heartbeats, which register a removed instance again'
     zh: '其客户端仍在发送心跳，而心跳会让已移除的实例重新注册'
   byLongAbsence:
     en: 'it registered again after being away longer than Nacos keeps an offline state (60 s by default)'
-    zh: '它离开的时间超过了 Nacos 保留下线状态的时长（默认 60 秒），之后又重新注册'
+    zh: '实例消失的时间超过了 Nacos 保留下线状态的时长（默认 60 秒），之后又重新注册'
   byForgetting:
     en: 'it left the list and registered again, and this version then forgets the offline state'
-    zh: '它离开列表后重新注册，而该版本此时不会保留下线状态'
+    zh: '实例从列表消失后重新注册，而该版本此时不会保留下线状态'
   byRegistration: {en: 'a client registered it again', zh: '有客户端重新注册了它'}
   byOldCopy: {en: 'a node that had missed the change sent out its old copy', zh: '未收到该变更的节点发出了旧副本'}
   byMissingState: {en: 'a node got the instance without its offline state', zh: '有节点收到了实例，却没有收到其下线状态'}
   byParallelChange: {en: 'a simultaneous change of the service wrote back an old list', zh: '该服务的另一项并发变更写回了旧列表'}
   byGrpcClient: {en: 'an HTTP DELETE cannot remove the instance of a gRPC client', zh: 'HTTP DELETE 无法移除 gRPC 客户端的实例'}
   byKeptState: {en: 'Nacos keeps the offline state across a short restart', zh: 'Nacos 在短暂重启期间会保留下线状态'}
-  stillOnline: {en: 'It is still online on {nodes}', zh: '它在 {nodes} 上仍然在线'}
-  stayedUntil: {en: 'It stayed listed until {time}', zh: '它在列表中一直保留到 {time}'}
+  stillOnline: {en: 'It is still online on {nodes}', zh: '该实例在 {nodes} 上仍然在线'}
+  stayedUntil: {en: 'It stayed listed until {time}', zh: '该实例在列表中一直保留到 {time}'}
   # Node problems.
   affected: {en: '{what}; {count} {count|instance|instances} affected', zh: '{what}，影响 {count} 个实例'}
   listsDiffer: {en: 'The nodes have different instance lists', zh: '各节点的实例列表不一致'}
@@ -361,7 +375,7 @@ WordingSummary:
   findOutHost: {en: 'unless this was planned, find out what happened on {host}', zh: '若非计划内操作，查明 {host} 上发生了什么'}
   keepRunning: {en: 'keep {what} running, and check {nodes}', zh: '先不要停止 {what}，并检查 {nodes}'}
   offlineInstead: {en: 'take the instance offline instead of deleting it, or stop its client', zh: '改用下线而不是删除，或停止其客户端'}
-  repeatOffline: {en: 'repeat the failed offline of {what}', zh: '重新执行对 {what} 失败的下线操作'}
+  repeatOffline: {en: 'repeat the failed offline of {what}', zh: '重新下线 {what}（上次未成功）'}
   offlineAgain: {en: 'take {what} offline again if it must not get traffic', zh: '若 {what} 不应接收流量，再次将其下线'}
   startService: {en: 'start {what} if it should run', zh: '若 {what} 应当运行，将其启动'}
   checkNodes: {en: 'check {nodes} for a network fault, a pause or overload at that time', zh: '检查 {nodes} 当时是否有网络故障、停顿或过载'}
@@ -369,8 +383,9 @@ WordingSummary:
     en: 'keep {what} running, and check the raft port of {nodes} (7848 by default)'
     zh: '先不要停止 {what}，并检查 {nodes} 的 Raft 端口（默认 7848）'
   checkIfOver: {en: 'check whether the error still occurs', zh: '确认该错误是否仍在出现'}
-  checkFailover: {en: 'before the next restart, check that every client can switch to another node', zh: '下次重启前，确认每个客户端都能切换到其他节点'}
   checkRequest: {en: 'check the names, the login and the API version in the request', zh: '核对请求中的名称、登录信息和 API 版本'}
+  andEmptied: {en: '{what}, {count} {count|service|services} emptied', zh: '{what}，{count} 个服务被清空'}
+  also: {en: 'Also, {what}', zh: '此外，{what}'}
 
 # What an operation did, by its kind.
 enum WordingDone:
@@ -530,7 +545,7 @@ WordingRegistry:
     zh: '应答无法证明 Raft 正常：Raft 端口不通的 Follower 看起来也是健康的。它的日志才能说明。'
   deadCopy:
     en: 'The members reach each other. If a node was just down, wait: the copies of its old clients go by themselves within three minutes.'
-    zh: '各成员之间可以互相访问。若有节点刚刚宕机，请等待：它原有客户端的副本会在三分钟内自动消失。'
+    zh: '各成员之间可以互相访问。若有节点刚停过机，请等待：其原有客户端的副本会在三分钟内自动消失。'
 
 # The verdict of `status`, and why it may be in doubt.
 WordingStatusVerdict:
@@ -725,13 +740,13 @@ WordingTask:
   openPort: {en: 'Open port {port} between all nodes.', zh: '请在所有节点之间放通 {port} 端口。'}
   awaitNode:
     en: 'It may still get calls, so keep it running if you can. Fix {blocked}; the change then arrives by itself.'
-    zh: '它可能仍被调用，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。'
+    zh: '该实例可能仍有流量，请尽量保持其运行。请先恢复 {blocked}，之后变更会自动同步。'
   awaitRaft:
     en: 'Do not stop it yet. {blocked} {blocked|has|have} lost the raft leader: check the raft port (7848 by default) between the nodes. If that was closed, the change then arrives by itself.'
     zh: '暂时不要停止它。{blocked} 已失去 Raft Leader：请检查节点之间的 Raft 端口（默认 7848）。若是端口不通，放通后变更会自动到达。'
   fixFirst: {en: 'Fix {blocked} first: until then a new request can fail.', zh: '请先恢复 {blocked}：在此之前新的请求可能失败。'}
   retryElsewhere: {en: 'Try again through {through}.', zh: '请经 {through} 重试。'}
-  onlineOne: {en: 'The command does that for {instance}, if that is still registered.', zh: '该命令上线的是 {instance}（前提是它仍处于注册状态）。'}
+  onlineOne: {en: 'The command does that for {instance}, if that is still registered.', zh: '该命令上线的是 {instance}（前提是该实例仍处于注册状态）。'}
   weightUnknown: {en: 'The command sets the weight to {weight}; edit it if yours differs.', zh: '该命令会把权重设为 {weight}；若实际权重不同，请先修改。'}
   connectionExpires: {en: 'Nacos should drop the old connection by {time}.', zh: 'Nacos 预计在 {time} 前清除旧连接。'}
   tryEachNode: {en: 'This version accepts the command only on the responsible node: try each node.', zh: '该版本只有负责该实例的节点接受此命令：请逐个节点尝试。'}
@@ -775,7 +790,7 @@ WordingNote:
   cutList: {en: 'The list “{list}” was shortened: {count} not shown.', zh: '列表“{list}”已截断：省略 {count} 项。'}
   uncited: {en: 'Counted, not listed: {counts}.', zh: '只计数、未列出：{counts}。'}
   reference: {en: 'reference', zh: '参考节点'}
-  noClock: {en: 'not known: events on this node cannot be ordered against other nodes', zh: '未知：不对该节点判断先后'}
+  noClock: {en: 'not known: events on this node cannot be ordered against other nodes', zh: '未知：无法判断该节点与其他节点上事件的先后'}
   ahead: {en: '{low} to {high} ms', zh: '{low} … {high} 毫秒'}
   measuredNote: {en: '{name} = {value}', zh: '{name} = {value}'}
   decodedSubject: {en: 'the match with this instance is {verdict}', zh: '该操作对应的实例：{verdict}'}
@@ -789,6 +804,7 @@ WordingNote:
   opened: {en: 'since {time}', zh: '自 {time}'}
   closed: {en: 'until {time}', zh: '至 {time}'}
   count: {en: '{count}×', zh: '{count} 次'}
+  causeWithReason: {en: '{cause}, {reason}', zh: '{cause}。依据：{reason}'}
 
 # What a report speaks of, and what not.
 WordingScope:
@@ -837,7 +853,7 @@ WordingScope:
 # Where the bytes of the input went.
 WordingCoverage:
   total: {en: '{bytes} bytes in {files} files', zh: '{files} 个文件共 {bytes} 字节'}
-  parsed: {en: '{bytes} in records that were understood', zh: '已理解的记录 {bytes}'}
+  parsed: {en: '{bytes} in records that were understood', zh: '已识别的记录 {bytes}'}
   unparsed: {en: '{bytes} in records that no pattern knows', zh: '未识别的记录 {bytes}'}
   separators: {en: '{bytes} between records', zh: '记录之间 {bytes}'}
   cut: {en: '{bytes} cut from records that were too long', zh: '超出记录长度上限 {bytes}'}
@@ -847,7 +863,7 @@ WordingCoverage:
   lossy: {en: 'These logs drop records under load: {logs}.', zh: '以下日志在高负载时会丢弃记录：{logs}。'}
   late:
     en: 'These records came later than `--wait` allows, so they were checked after newer ones. Findings that depend on them may be missing or incomplete. A longer `--wait` puts them in the right order.'
-    zh: '这些记录到达时，时间顺序已越过它们的时刻（`--wait`）：它们排在较新的记录之后参与判断。与之相关的结论可能缺失，或未把它们考虑在内；延长 `--wait` 可使其归位。'
+    zh: '这些记录的延迟超过了 `--wait`，因此排在较新的记录之后参与判断。与之相关的结论可能缺失或不完整；调大 `--wait` 即可按正确顺序处理。'
 
 # Why a file was not read as a log.
 Report.SkipReason:
@@ -920,10 +936,10 @@ TimeZoneBasis:
 
 # Why one node differed from the others: every cause that is considered.
 CandidateCause.Name:
-  heartbeatAfterOffline: {en: 'a later heartbeat brought it back', zh: '之后的心跳使其恢复'}
+  heartbeatAfterOffline: {en: 'a later heartbeat brought it back', zh: '后续心跳使实例恢复'}
   reregisteredAfterOffline: {en: 'the client registered again', zh: '客户端重新注册'}
   offlineForgotten: {en: 'the offline state was lost', zh: '下线状态丢失'}
-  offlineRecordExpired: {en: 'a node deleted the offline state', zh: '下线记录被清理'}
+  offlineRecordExpired: {en: 'a node deleted the offline state', zh: '节点清理了下线状态'}
   offlineLostInBurst: {en: 'parallel changes overwrote the offline state', zh: '并发修改覆盖了下线'}
   undoneByPeer: {en: 'an older copy from another node undid it', zh: '被其他节点的旧数据覆盖'}
   writeNotForwarded: {en: 'the node that executed it was not responsible', zh: '由非责任节点执行'}
@@ -931,8 +947,8 @@ CandidateCause.Name:
   staleRead: {en: 'the page was read too early', zh: '页面读取过早'}
   operationFailed: {en: 'the request failed', zh: '请求失败'}
   operationMissedTarget: {en: 'the request named another target', zh: '请求指向了别的目标'}
-  deleteHadNoEffect: {en: 'a running client still publishes it', zh: '仍有在线客户端在发布它'}
-  ownerConflict: {en: 'two nodes were responsible for it', zh: '两个节点都认为自己负责'}
+  deleteHadNoEffect: {en: 'a running client still publishes it', zh: '仍有在线客户端在发布该实例'}
+  ownerConflict: {en: 'two nodes were responsible for it', zh: '两个节点都自认为是责任节点'}
   clockSkew: {en: 'only the clocks differ', zh: '只是时钟不一致'}
 
 # Why a finding is told now.
@@ -991,8 +1007,8 @@ Report.Timeline.State:
 # What a node listed, in the picture.
 TimelineChart.BarStyle:
   shown: {en: 'listed', zh: '已列出'}
-  wrong: {en: 'still listed after offline or removal', zh: '下线或注销后仍被列出'}
-  missing: {en: 'running, but not listed', zh: '运行中却未被列出'}
+  wrong: {en: 'still listed after offline or removal', zh: '下线或注销后仍残留'}
+  missing: {en: 'running, but not listed', zh: '运行中却缺失'}
   hidden: {en: 'not listed', zh: '未列出'}
   unknown: {en: 'not known', zh: '未知'}
   disturbed: {en: 'node problem', zh: '节点异常'}
@@ -1044,7 +1060,7 @@ NodeProblem.Kind:
   portClosed: {en: 'port blocked', zh: '端口不通'}
   paused: {en: 'paused', zh: '停顿'}
   silent: {en: 'silent', zh: '无响应'}
-  down: {en: 'down', zh: '宕机'}
+  down: {en: 'down', zh: '停机'}
   logHole: {en: 'no logs', zh: '日志缺失'}
   misconfigured: {en: 'misconfigured', zh: '配置有误'}
   slow: {en: 'slow', zh: '缓慢'}
@@ -1137,6 +1153,10 @@ WordingPage:
   logsMissing: {en: 'Logs missing', zh: '日志不全'}
   healthy: {en: 'Healthy', zh: '正常'}
   filterClusters: {en: 'Show only: cluster or problem', zh: '只显示：集群名或问题'}
+  affectedInstances: {en: 'Instances listed wrongly', zh: '列表有误的实例'}
+  services: {en: 'Services with wrong lists ({count})', zh: '列表有误的服务（{count} 个）'}
+  staleCount: {en: 'Stale (peak {count})', zh: '残留（峰值 {count}）'}
+  missingCount: {en: 'Missing (peak {count})', zh: '缺失（峰值 {count}）'}
 
 # `verify` and `diff`.
 WordingReview:
@@ -1187,75 +1207,96 @@ EvidenceVerification.LineStatus:
 
 # The Impact part of an incident.
 WordingImpact:
-  listed: {en: '{nodes} listed {instance} for {duration} while it should have been {state}', zh: '{instance} 本应{state}，{nodes} 却仍将其列为在线，持续 {duration}'}
-  stillListed: {en: '{nodes} still {nodes|lists|list} {instance}, although it should be {state} ({duration} so far)', zh: '{instance} 本应{state}，{nodes} 至今仍将其列为在线（已有 {duration}）'}
-  alsoListed: {en: '{nodes} listed it for {duration}', zh: '{nodes} 上持续 {duration}'}
-  offline: {en: 'offline', zh: '已下线'}
-  gone: {en: 'gone', zh: '已移除'}
-  inAll: {en: '{duration} in all', zh: '{duration}（累计）'}
   upTo: {en: 'up to {duration}', zh: '最长 {duration}'}
   oneOf: {en: 'an instance of {service}', zh: '{service} 的一个实例'}
-  subscribers: {en: 'the consumers there, such as {names}, got that list', zh: '从那里订阅的消费者（如 {names}）拿到了这份列表'}
-  consumersUnknown: {en: 'the logs do not show which consumers got that list', zh: '日志未显示哪些消费者拿到了这份列表'}
-  consumersKept: {en: '{names|Consumer|Consumers} {names} wrongly listed {instance} for {duration}.', zh: '消费者 {names} 错误地保留了 {instance}，持续 {duration}。'}
+  consumersKept:
+    en: '{names|Consumer|Consumers} {names} wrongly listed {instance} {duration}.'
+    zh: '{instance} 残留在消费者 {names} 的列表中，{duration}。'
   consumersKeep: {en: '{names|Consumer|Consumers} {names} still {names|lists|list} {instance}.', zh: '消费者 {names} 至今仍保留着 {instance}。'}
-  othersListed: {en: 'Also listed wrongly: {names}.', zh: '其他被错误列为在线的实例：{names}。'}
-  otherListed: {en: '{instance} on {nodes} for {duration}', zh: '{instance} 在 {nodes} 上持续 {duration}'}
   calls: {en: '{count} {count|call|calls} to {services} failed ({time}): {shares}.', zh: '对 {services} 的调用失败 {count} 次（{time}）：{shares}。'}
   callsOfOne: {en: '{consumer} logged {count} failed {count|call|calls} to {services} ({time}).', zh: '{consumer} 记录了 {count} 次对 {services} 的调用失败（{time}）。'}
   share: {en: '{count} from {consumer}', zh: '{consumer} {count} 次'}
   requests: {en: '{count} {count|request|requests} to change an instance failed on {nodes} ({time}).', zh: '{nodes} 上有 {count} 次实例变更请求失败（{time}）。'}
-  wereEmpty: {en: '{names} had no instance online for {duration}.', zh: '{names} 没有在线实例，持续 {duration}。'}
+  wereEmpty: {en: '{names} had no instance online {duration}.', zh: '{names} 没有在线实例，{duration}。'}
   areEmpty: {en: 'No instance of {names} has been online since {time}.', zh: '{names} 自 {time} 起没有在线实例。'}
   mayBeEmpty: {en: '{names} had no instance online at {time}; the logs do not show for how long.', zh: '{names} 在 {time} 没有在线实例，日志未显示持续了多久。'}
   hostLeft: {en: 'The instances of {names} on {host} did not come back.', zh: '{names} 在 {host} 上的实例没有恢复。'}
   noTraffic: {en: 'Running, but offline and so without calls: {names}.', zh: '正在运行但处于下线状态、收不到调用的实例：{names}。'}
-  noLeader: {en: 'For {duration} {nodes} knew no Raft leader, so some writes could not succeed there.', zh: '{nodes} 找不到 Raft Leader，部分写入无法成功，持续 {duration}。'}
+  noLeader:
+    en: '{nodes} knew no leader of a Raft group {duration}, so some writes could not succeed there.'
+    zh: '{nodes} 找不到部分 Raft 组的 Leader，{duration}，其间相关写入无法成功。'
   notPushed: {en: '{nodes} could not send new lists to the consumers at {names}.', zh: '{nodes} 无法向 {names} 上的消费者推送新列表。'}
   notShown: {en: 'The logs do not show whether consumers were affected', zh: '日志未显示消费者是否受到影响'}
-  wasUnavailable: {en: '{nodes} served no clients for {duration}', zh: '{nodes} 无法为客户端提供服务，持续 {duration}'}
+  wasUnavailable: {en: '{nodes} served no clients {duration}', zh: '{nodes} 无法为客户端提供服务，{duration}'}
   wasUnavailableAtTimes: {en: '{nodes} stopped serving clients several times', zh: '{nodes} 多次无法为客户端提供服务'}
   isUnavailable: {en: '{nodes} {nodes|serves|serve} no clients', zh: '{nodes} 无法为客户端提供服务'}
   lastTime: {en: '{duration}, and at times before that', zh: '{duration}，此前也曾出现'}
-  incompleteLists: {en: 'Consumers that ask {nodes} get incomplete lists.', zh: '向 {nodes} 查询的消费者得到的列表不完整。'}
-  hostReturned: {en: 'The instances of {names} on {host} were missing for {duration}.', zh: '{names} 在 {host} 上的实例缺失了 {duration}。'}
+  hostReturned:
+    en: 'The instances of {names} on {host} were gone {duration}.'
+    zh: '{names} 在 {host} 上的实例一度消失，{duration}。'
+  wasUnavailableInTurn: {en: '{nodes} were away one at a time, each {duration}', zh: '{nodes} 依次停止服务，每次{duration}'}
+  callsUnknown: {en: 'Failed calls: unknown; add the logs of consumers.', zh: '调用是否失败：未知，需补充消费者的日志。'}
+  noCalls: {en: 'The given application logs show no failed call in this incident.', zh: '所提供的应用日志中，没有与本次故障相关的调用失败。'}
+  clientsCut:
+    en: 'The gRPC clients got no updates {duration}. A disconnected consumer keeps its last list, so calls may have continued. HTTP instances do not use that port.'
+    zh: 'gRPC 客户端收不到更新，{duration}。断开的消费者会沿用最后一份列表，因此调用可能并未中断。HTTP 实例不使用该端口。'
+  emptyNamespaces: {en: 'Emptied services by namespace: {shares}.', zh: '被清空的服务按命名空间分布：{shares}。'}
+  inNamespace: {en: '{count} in {name}', zh: '{name} {count} 个'}
+  vanished:
+    en: 'Not counted: {count} {count|instance|instances} vanished and never came back, and may still run: {names}.'
+    zh: '另有 {count} 个实例失联后再未出现，可能仍在运行，未计入上述数字：{names}。'
+  atLeast:
+    en: 'These counts are minimums: an instance that registered before the logs begin may have no line.'
+    zh: '以上数字是下限：日志开始前注册的实例可能没有留下任何记录。'
+  atLeastRequests:
+    en: 'These counts are minimums: the logs do not name the instance of every failed request.'
+    zh: '以上数字是下限：部分失败的请求在日志中看不出针对哪个实例。'
 
 # The Cause part of an incident.
 WordingRootCause:
   trigger: {en: 'Trigger ({certainty}):', zh: '起因（{certainty}）：'}
-  lasted: {en: 'Why it lasted ({certainty}):', zh: '为何持续（{certainty}）：'}
-  returned: {en: 'Why it came back ({certainty}):', zh: '为何重新上线（{certainty}）：'}
-  callsFailed: {en: 'Why calls failed ({certainty}):', zh: '调用为何失败（{certainty}）：'}
-  ruledOut: {en: 'Ruled out:', zh: '已排除：'}
-  restart: {en: '{nodes|A restart|Restarts} of {nodes}', zh: '{nodes} 的重启'}
-  outage: {en: 'An outage of {nodes}', zh: '{nodes} 停机'}
+  lasted: {en: 'Why it lasted ({certainty}):', zh: '持续原因（{certainty}）：'}
+  returned: {en: 'Why it came back ({certainty}):', zh: '重新上线原因（{certainty}）：'}
+  callsFailed: {en: 'Why calls failed ({certainty}):', zh: '调用失败原因（{certainty}）：'}
+  ruledOut: {en: 'Ruled out:', zh: '排查结论：'}
+  restart: {en: '{nodes|A restart|Restarts} of {nodes}', zh: '{nodes} 重启'}
+  outage: {en: 'An outage of {nodes}', zh: '{nodes} 的进程退出'}
   pause: {en: 'A pause of the Nacos process on {nodes}', zh: '{nodes} 上的 Nacos 进程停顿'}
   slowdown: {en: 'A slowdown of {nodes}', zh: '{nodes} 运行变慢'}
   lostContact: {en: 'A loss of contact in the cluster, affecting {nodes}', zh: '集群内通信中断，涉及 {nodes}'}
   blockedPort: {en: 'A blocked port of {nodes}', zh: '{nodes} 的端口不通'}
-  hostLeft: {en: 'The instances on {host} left together, so the host, its network or a process on it stopped. The logs do not say which.', zh: '{host} 上的实例同时离开，说明该主机、其网络或其上的进程已停止。日志没有说明是哪一种。'}
+  hostLeft: {en: 'The instances on {host} left together, so the host, its network or a process on it stopped. The logs do not say which.', zh: '{host} 上的实例同时消失，说明该主机、其网络或其上的进程已停止。仅凭日志无法区分。'}
   stateCameLater:
     en: 'Nacos copies an instance (Distro) and its offline state (Raft) separately, and on {nodes} Raft recovered later.'
     zh: 'Nacos 分别同步实例（Distro）和它的下线状态（Raft），而 {nodes} 上的 Raft 恢复得更晚。'
-  stateNeedsLeader: {en: 'A node gets the offline state only from the Raft leader, and {nodes} did not hear from the leader for {duration}.', zh: '下线状态只能来自 Raft Leader，而 {nodes} 有 {duration} 收不到 Leader 的消息。'}
-  ownCopy: {en: 'Each node answers from its own copy of the list, and the change of {instance} did not reach the copy on {nodes} in time.', zh: '每个节点都用自己的列表副本应答，而 {instance} 的变更没有及时同步到 {nodes} 的副本。'}
+  stateNeedsLeader: {en: 'A node gets the offline state only from the Raft leader, and {nodes} knew no leader of that Raft group for {duration}.', zh: '下线状态只能来自 Raft Leader，而 {nodes} 有 {duration} 收不到 Leader 的消息。'}
   oldCopy: {en: 'A node that had missed the change sent its old copy of {instance} to {nodes}.', zh: '未收到变更的节点把 {instance} 的旧副本同步给了 {nodes}。'}
   heartbeat: {en: 'Removing {instance} did not stop its client, and a heartbeat for an unknown instance leads to a new registration.', zh: '移除 {instance} 并不会停止其客户端，而未知实例的心跳会触发重新注册。'}
-  countedHeartbeats: {en: 'the {count} {count|heartbeat|heartbeats} of {instance} after the offline (a heartbeat cannot undo it)', zh: '{instance} 下线后的 {count} 次心跳（心跳不会撤销下线）'}
-  heartbeatsAfterOffline: {en: 'heartbeats of {instance} (they cannot undo an offline)', zh: '{instance} 的心跳（心跳不会撤销下线）'}
-  heartbeats: {en: 'heartbeats of {instance} ({reason})', zh: '{instance} 的心跳（{reason}）'}
-  sync: {en: 'slow sync (every node applied the change of {instance} in the usual time)', zh: '同步缓慢（各节点都在正常时间内应用了 {instance} 的变更）'}
-  failedRequest: {en: 'a failed request ({node} accepted it)', zh: '请求失败（{node} 已接受该请求）'}
-  networkUnknown: {en: 'The logs do not say what broke the network of {nodes}.', zh: '日志没有说明 {nodes} 的网络为何中断。'}
-  stopUnknown: {en: 'The Nacos logs do not name who or what stopped {nodes}.', zh: 'Nacos 的日志没有指明是谁或什么终止了 {nodes}。'}
-  stallUnknown: {en: 'The Nacos logs do not say whether the JVM, the container or the host held up {nodes}.', zh: 'Nacos 的日志没有说明拖住 {nodes} 的是 JVM、容器还是主机。'}
+  countedHeartbeats:
+    en: 'the {count} {count|heartbeat|heartbeats} of {instance} after the offline (a heartbeat cannot undo it)'
+    zh: '与 {instance} 下线后的 {count} 次心跳无关（心跳不会撤销下线）'
+  heartbeatsAfterOffline: {en: 'heartbeats of {instance} (they cannot undo an offline)', zh: '与 {instance} 的心跳无关（心跳不会撤销下线）'}
+  heartbeats: {en: 'heartbeats of {instance} ({reason})', zh: '与 {instance} 的心跳无关（{reason}）'}
+  sync:
+    en: 'slow sync (every node applied the change of {instance} in the usual time)'
+    zh: '并非同步缓慢（{instance} 的变更在各节点上均按时生效）'
+  failedRequest: {en: 'a failed request ({node} accepted it)', zh: '并非请求失败（{node} 已接受该请求）'}
+  networkUnknown: {en: 'The logs do not say what broke the network of {nodes}.', zh: '仅凭日志无法确定 {nodes} 网络中断的原因。'}
+  stopUnknown: {en: 'The Nacos logs do not name who or what stopped {nodes}.', zh: 'Nacos 日志未记录 {nodes} 停机的操作者或触发原因。'}
+  stallUnknown: {en: 'The Nacos logs do not say whether the JVM, the container or the host held up {nodes}.', zh: '仅凭 Nacos 日志无法确定 {nodes} 的停顿源于 JVM、容器还是主机。'}
   notNoticed: {en: 'An instance of {service} that stops without deregistering stays listed until its heartbeats or its connection time out.', zh: '{service} 的实例若未注销就停止，会一直留在列表中，直到心跳或连接超时。'}
   nodeLagged: {en: '{consumer} gets its list from one node, and so lags whenever that node does.', zh: '{consumer} 只从一个节点获取列表，该节点滞后时它也随之滞后。'}
   consumerDisconnected: {en: 'Without a connection to Nacos, {consumer} keeps using its last list of {service}.', zh: '与 Nacos 断开期间，{consumer} 会继续使用最后一份 {service} 列表。'}
-  balancerCache: {en: 'The load balancer of {consumer} has its own copy of the list, which follows a change in Nacos only with a delay.', zh: '{consumer} 的负载均衡器自有一份列表副本，要过一段时间才会跟上 Nacos 的变更。'}
-  stillRegistered: {en: 'Nacos does not check whether {consumer} can reach an instance of {service}, so failed calls do not remove it.', zh: 'Nacos 不检查 {consumer} 能否访问 {service} 的实例，因此调用失败不会使其被移除。'}
+  balancerCache: {en: 'The load balancer of {consumer} has its own copy of the list, which follows a change in Nacos only with a delay.', zh: '{consumer} 的负载均衡器单独缓存了一份列表，要过一段时间才会感知 Nacos 的变更。'}
+  stillRegistered: {en: 'Nacos does not check whether {consumer} can reach an instance of {service}, so failed calls do not remove it.', zh: 'Nacos 不检查 {consumer} 能否访问 {service} 的实例，因此调用失败不会触发实例摘除。'}
   noInstance: {en: 'While its list of {service} is empty, {consumer} fails every call without sending it.', zh: '{service} 的列表为空时，{consumer} 的每次调用都会直接失败，请求不会发出。'}
-  receiverNeedsLeader: {en: 'Even the node that receives an offline gets the new state only from the Raft leader, and {nodes} did not hear from the leader for {duration}.', zh: '即使是接收下线请求的节点，也只能从 Raft Leader 得到新状态，而 {nodes} 有 {duration} 收不到 Leader 的消息。'}
+  receiverNeedsLeader: {en: 'Even the node that receives an offline gets the new state only from the Raft leader, and {nodes} knew no leader of that Raft group for {duration}.', zh: '即使是接收下线请求的节点，也只能从 Raft Leader 得到新状态，而 {nodes} 有 {duration} 收不到 Leader 的消息。'}
+  stayedListed: {en: 'Why {count} {count|instance|instances} stayed listed ({certainty}):', zh: '{count} 个实例残留的原因（{certainty}）：'}
+  wereMissing: {en: 'Why {count} {count|instance was|instances were} missing ({certainty}):', zh: '{count} 个实例缺失的原因（{certainty}）：'}
+  removal: {en: 'The removal of {nodes} from the cluster', zh: '{nodes} 退出集群'}
+  clientsReturned:
+    en: 'The same addresses registered again, so their providers had probably kept running. The logs do not show what blocked them.'
+    zh: '同一批地址随后重新注册，可见提供者很可能一直在运行。仅凭日志无法确定连接受阻的原因。'
 
 # What the status of a pod shows: titles, details, advice and rows of the timeline.
 WordingPod:
@@ -1391,8 +1432,8 @@ WordingPod:
 
 # The rows of an incident's timeline.
 WordingMilestone:
-  cutOff: {en: '{nodes} loses contact with the other nodes', zh: '{nodes} 与其他节点失去联系'}
-  cutOffEnds: {en: '{nodes} is in contact with the other nodes again', zh: '{nodes} 与其他节点恢复联系'}
+  cutOff: {en: '{nodes} loses contact with the other nodes', zh: '{nodes} 与其他节点失联'}
+  cutOffEnds: {en: '{nodes} is in contact with the other nodes again', zh: '{nodes} 与其他节点恢复通信'}
   link: {en: 'requests between {nodes} begin to fail', zh: '{nodes} 之间的请求开始失败'}
   linkEnds: {en: 'requests between {nodes} work again', zh: '{nodes} 之间的请求恢复正常'}
   peerLost: {en: 'requests between {nodes} and another node begin to fail', zh: '{nodes} 与另一个节点之间的请求开始失败'}
@@ -1405,9 +1446,9 @@ WordingMilestone:
   downEnds: {en: '{nodes} is up again', zh: '{nodes} 重新启动完成'}
   slow: {en: '{nodes} slows down', zh: '{nodes} 开始变慢'}
   slowEnds: {en: '{nodes} runs at normal speed again', zh: '{nodes} 恢复正常速度'}
-  problem: {en: 'the trouble begins: {what}', zh: '异常开始：{what}'}
-  problemEnds: {en: 'that trouble of {nodes} ends', zh: '{nodes} 的该异常结束'}
-  logHole: {en: 'a log of {nodes} breaks off', zh: '{nodes} 的一个日志中断'}
+  problem: {en: 'the fault begins: {what}', zh: '故障开始：{what}'}
+  problemEnds: {en: 'the fault that began at {time} ends', zh: '{time} 开始的故障结束'}
+  logHole: {en: 'a log of {nodes} breaks off', zh: '{nodes} 的一份日志中断'}
   logHoleEnds: {en: '{nodes} writes that log again', zh: '{nodes} 恢复写入该日志'}
   misconfigured: {en: 'the settings of {nodes} conflict with the cluster', zh: '{nodes} 的配置与集群不符'}
   misconfiguredEnds: {en: 'the settings of {nodes} match the cluster again', zh: '{nodes} 的配置恢复与集群一致'}
@@ -1446,11 +1487,11 @@ WordingMilestone:
   callFails: {en: '{count} {count|call|calls} from {consumers} to {services} {count|fails|fail}', zh: '{consumers} 对 {services} 的 {count} 次调用失败'}
   lastCall: {en: 'the last of {count} calls to {services} fails', zh: '对 {services} 的最后一次调用失败（共 {count} 次）'}
   consumerDrops: {en: 'the Nacos client of {consumer} drops {instance}', zh: '{consumer} 的 Nacos 客户端移除 {instance}'}
-  consumerDisconnects: {en: '{consumer} loses its connection to Nacos', zh: '{consumer} 与 Nacos 的连接中断'}
+  consumerDisconnects: {en: '{consumer} notices that it has lost its connection to Nacos', zh: '{consumer} 发现与 Nacos 的连接已中断'}
   consumerReconnects: {en: '{consumer} is connected to Nacos again', zh: '{consumer} 重新连上 Nacos'}
   hostLeaves: {en: '{count} instances on {host} leave the lists', zh: '{host} 上的 {count} 个实例从列表中消失'}
-  emptied: {en: '{service} has no instance online any more', zh: '{service} 不再有在线实例'}
-  refilled: {en: '{service} has an instance online again', zh: '{service} 重新有了在线实例'}
+  emptied: {en: '{service} has no instance online any more', zh: '{service} 的在线实例数降为 0'}
+  refilled: {en: '{service} has an instance online again', zh: '{service} 重新有实例上线'}
   firstSign: {en: 'the logs show: {what}', zh: '日志显示：{what}'}
   lastSign: {en: 'last sign of the problem that began at {time}', zh: '{time} 开始的问题最后一次出现'}
   logsEnd: {en: 'the logs end, and show no full recovery from the problem of {time}', zh: '日志结束，未见 {time} 开始的问题完全恢复'}
@@ -1461,6 +1502,17 @@ WordingMilestone:
   dropsDeregistered: {en: '{nodes} {nodes|drops|drop} {instance}, because it has deregistered', zh: '{instance} 已注销，{nodes} 将其移除'}
   raftLost: {en: '{nodes} {nodes|stops|stop} getting changes through raft', zh: '{nodes} 开始收不到经 Raft 同步的变更'}
   copyMissing: {en: '{nodes} {nodes|lacks|lack} many instances', zh: '{nodes} 缺少大量实例'}
+  portOpens: {en: 'the first Raft group works again, so the port is open', zh: '首个 Raft 组恢复，说明端口已放通'}
+  clientsSilent: {en: 'the gRPC clients fall silent', zh: 'gRPC 客户端集体失联'}
+  clientsBack: {en: 'the first clients register again', zh: '首批客户端重新注册'}
+  becomesStale: {en: '{instance} should be gone, but is listed {nodes}', zh: '{instance} 开始残留{nodes}'}
+  goesMissing: {en: '{instance} is running, but missing {nodes}', zh: '{instance} 仍在运行，却{nodes}缺失'}
+  firstOf: {en: '{what} (the first of {count})', zh: '{what}（{count} 个中的第一个）'}
+  wrongEnds: {en: 'the wrong listing of {instance} ends', zh: '{instance} 的列表错误消除'}
+  staleEnds: {en: 'the last stale listing ends', zh: '最后一处残留消除'}
+  missingEnds: {en: 'no running instance is missing any more', zh: '运行中的实例均不再缺失'}
+  lastEmptied: {en: 'the last of {count} services becomes empty', zh: '{count} 个服务中的最后一个被清空'}
+  emptiedOn: {en: '{service} becomes empty on {node}', zh: '{service} 在 {node} 上被清空'}
 
 # The Actions part of an incident.
 WordingAction:
@@ -1469,19 +1521,32 @@ WordingAction:
   nowFor: {en: 'Now, for {names}:', zh: '立即处理 {names}：'}
   checkFor: {en: 'Check {names} now:', zh: '立即确认 {names}：'}
   reason: {en: 'Reason: {text}', zh: '原因：{text}'}
-  allAddresses: {en: 'Give every client the addresses of all nodes, and restart the next node only when the previous one lists all instances again.', zh: '为每个客户端配置所有节点的地址，并等上一个节点重新列出全部实例后再重启下一个。'}
+  allAddresses:
+    en: 'Give every client the addresses of all nodes, or of a load balancer, so that it can switch when one stops.'
+    zh: '为每个客户端配置全部节点或负载均衡器的地址，使其在节点停机时能够切换。'
   next: {en: 'Next:', zh: '随后：'}
   prevent: {en: 'Prevent:', zh: '预防：'}
-  deferred: {en: 'See the appendix for {count} more {count|task|tasks} of this incident', zh: '请处理附录中本次故障的另外 {count} 项待办'}
-  commandsDeferred: {en: 'The {count} commands are in the appendix.', zh: '{count} 条命令见附录。'}
+  commandsDeferred: {en: '`--appendix` adds the {count} commands.', zh: '加 `--appendix` 可列出这 {count} 条命令。'}
   checkHost: {en: 'Find out what happened on {host}.', zh: '请查明 {host} 上发生了什么。'}
   checkPort: {en: 'Find out which firewall rule or network change blocked the port of {nodes}.', zh: '请查明是哪条防火墙规则或哪次网络变更阻断了 {nodes} 的端口。'}
-  confirmOffline: {en: 'Before you stop an instance, check that no node lists it ("nacoscope status").', zh: '停止实例之前，先确认没有节点仍将其列为在线（“nacoscope status”）。'}
-  offlineNotDelete: {en: 'In scripts and runbooks, take running instances offline, and delete only stopped ones.', zh: '在脚本和操作手册中，对运行中的实例使用下线，只删除已停止的实例。'}
+  confirmOffline: {en: 'Before you stop an instance, check that no node lists it ("nacoscope status").', zh: '停止实例之前，先确认该实例在所有节点上都已不在线（“nacoscope status”）。'}
+  offlineNotDelete: {en: 'In scripts and runbooks, take running instances offline, and delete only stopped ones.', zh: '在脚本和操作手册中，运行中的实例只做下线，停止后才删除。'}
   recheckOffline: {en: 'Do not rely on an offline for long: stop the instance, or check it after each restart or reconnection.', zh: '不要长期依赖下线状态：请停止该实例，或在每次重启、重连之后重新确认。'}
   onlineAfterStart: {en: 'Make the deployment put each instance online after it has started.', zh: '让发布流程在实例启动后将其上线。'}
   spreadInstances: {en: 'Run each service on at least two hosts.', zh: '每个服务至少部署在两台主机上。'}
   alertOnNodes: {en: 'Alert on node problems, for example with "nacoscope follow", and pause deployments while one lasts.', zh: '为节点故障配置告警（例如使用“nacoscope follow”），并在故障期间暂停发布。'}
+  waitForOldConnections:
+    en: 'Pause deployments for three minutes after a node fails or stops, or take each instance offline before you stop it.'
+    zh: '节点故障或停机后的三分钟内暂停发布，或先下线实例再停止进程。'
+  waitForLoad: {en: 'Send clients to a restarted node only when it lists all instances again.', zh: '等重启的节点重新列出全部实例后，再接入客户端流量。'}
+  alertOnConnections: {en: 'Alert when the number of client connections falls suddenly.', zh: '为客户端连接数骤降配置告警。'}
+  retryOffline: {en: 'Make deployment scripts check the result of an offline, and repeat one that failed.', zh: '让发布脚本检查下线请求的结果，失败时重试。'}
+  checkClientPort: {en: 'Find the changes to firewalls or load balancers for port {port}.', zh: '查找涉及 {port} 端口的防火墙或负载均衡器变更。'}
+  checkConsumers: {en: 'Look for failed calls in the logs of consumers ({time}).', zh: '在消费者的日志中查找失败的调用（{time}）。'}
+  timeOfFault: {en: 'The fault was at {time}', zh: '故障时段为 {time}'}
+  readVerifications:
+    en: 'Look for failed verifications in protocol-distro.log, and for late heartbeats in naming-event.log.'
+    zh: '在 protocol-distro.log 中查找校验失败的记录，在 naming-event.log 中查找心跳超时的记录。'
 
 # `fleet`.
 WordingFleet:
@@ -1573,9 +1638,9 @@ WordingCalls:
   someInstance: {en: 'An instance', zh: '某个实例'}
   eachInstance: {en: 'each instance', zh: '各实例'}
   someNode: {en: 'a lagging node', zh: '滞后的节点'}
-  inferred: {en: '{instance} (the likely target)', zh: '{instance} (推断的调用目标)'}
+  inferred: {en: '{instance} (the likely target)', zh: '{instance}（推断的调用目标）'}
   nacos: {en: 'Nacos', zh: 'Nacos 服务端'}
-  firstNode: {en: 'the first node', zh: '最早的节点'}
+  firstNode: {en: 'the first node', zh: '最先感知的节点'}
   stopped: {en: '{instance} stopped at {time}', zh: '{instance} 于 {time} 停止'}
   refused: {en: '{instance} refused connections', zh: '{instance} 拒绝连接'}
   unreachable: {en: '{instance} was unreachable', zh: '{instance} 不可达'}
@@ -1609,7 +1674,7 @@ WordingCalls:
 enum WordingCallAdvice:
   deregisterFirst: {en: 'Deregister a provider and let its calls finish before you stop it. Only retries help against a crash.', zh: '停止提供者之前，先注销并等待调用结束。若是意外崩溃，只能靠重试。'}
   checkCrash: {en: 'Find out why {instance} stopped answering, and let {consumer} retry on another instance: Nacos notices a dead host only after a timeout.', zh: '查明 {instance} 为何不再响应，并让 {consumer} 在其他实例上重试：主机宕机后，Nacos 要等超时才能发现。'}
-  fixNode: {en: 'Check the connection between {node} and the other nodes. Stop a provider only when no node lists it.', zh: '检查 {node} 与其他节点之间的连接。等所有节点都不再列出提供者后再停止它。'}
+  fixNode: {en: 'Check the connection between {node} and the other nodes. Stop a provider only when no node lists it.', zh: '检查 {node} 与其他节点之间的连接。等所有节点都不再列出提供者后再停止进程。'}
   checkWayToNacos: {en: 'Check the network and any proxy between {consumer} and Nacos (by default ports 8848 and 9848).', zh: '检查 {consumer} 与 Nacos 之间的网络和代理（默认端口 8848 和 9848）。'}
   waitForCache: {en: 'Take a provider offline 40 s before you stop it, or lower spring.cloud.loadbalancer.cache.ttl (default 35 s) in its consumers.', zh: '先下线提供者，等 40 秒再停止；或在消费者中调小 spring.cloud.loadbalancer.cache.ttl（默认 35 秒）。'}
   waitForRibbon: {en: 'Take a provider offline 40 s before you stop it, or lower ribbon.ServerListRefreshInterval (default 30000 ms) in its consumers.', zh: '先下线提供者，等 40 秒再停止；或在消费者中调小 ribbon.ServerListRefreshInterval（默认 30000 毫秒）。'}
@@ -1684,8 +1749,8 @@ WordingTrace:
 
 # Wrong listings.
 WordingHarm:
-  stale: {en: 'Stale on {nodes} for {time} ({period}): {why}.', zh: '在 {nodes} 上残留 {time}（{period}）：{why}。'}
-  missing: {en: 'Missing on {nodes} for {time} ({period}): {why}.', zh: '在 {nodes} 上缺失 {time}（{period}）：{why}。'}
+  stale: {en: 'Stale on {nodes} {time} ({period}): {why}.', zh: '残留在 {nodes} 上，{time}（{period}）：{why}。'}
+  missing: {en: 'Missing on {nodes} {time} ({period}): {why}.', zh: '在 {nodes} 上缺失，{time}（{period}）：{why}。'}
   cutShort: {en: 'Then the node stopped, or its logs show no more.', zh: '此后节点停止，或其日志不再显示该实例的状态。'}
   notShown: {en: 'For some of the time, the logs do not show what {nodes} listed.', zh: '部分时段内，日志无法显示 {nodes} 是否列出了它。'}
   noEvents: {en: 'no registration or removal is in these logs', zh: '这些日志中没有它的注册或注销记录'}
@@ -1694,19 +1759,39 @@ WordingHarm:
   service:
     en: 'The logs name {count} {count|instance|instances} of {name}, and show a wrong listing for {wrong}.'
     zh: '日志中出现了 {name} 的 {count} 个实例，其中 {wrong} 个曾出现列表错误。'
-  empty: {en: 'Empty on {nodes} ({period}): none of them was listed.', zh: '在 {nodes} 上为空（{period}）：这些实例均不在列表中。'}
-  wereMissing:
-    en: '{count} running {count|instance|instances} {count|was|were} missing on {nodes} for {time}: {names}.'
-    zh: '{count} 个运行中的实例在 {nodes} 上缺失 {time}：{names}。'
-  areMissing:
-    en: '{count} running {count|instance|instances} {count|has|have} been missing on {nodes} for {time} so far: {names}.'
-    zh: '截至目前，{count} 个运行中的实例在 {nodes} 上缺失 {time}：{names}。'
+  empty: {en: 'Empty on {nodes} ({period}): none of them was listed as healthy.', zh: '在 {nodes} 上被清空（{period}）：没有健康实例。'}
+  wereMissing: {en: '{who} {who|was|were} running, but missing {nodes} {time}', zh: '{who}仍在运行，却{nodes}缺失，{time}'}
   lastEnded: {en: 'The last wrong listing of this incident ended at {time}', zh: '本次故障的最后一处列表错误于 {time} 消除'}
-  listsWrong: {en: 'The nodes disagree about {count} {count|instance|instances}', zh: '各节点对 {count} 个实例的列表不一致'}
   listedWrongly: {en: 'The lists are wrong about {count} {count|instance|instances}.', zh: '{count} 个实例的列表状态有误。'}
   isStale: {en: '{name} has stopped, but has stayed listed on {nodes} for {time}.', zh: '{name} 已停止，却在 {nodes} 上残留了 {time}。'}
   isMissing: {en: '{name} is running, but has been missing on {nodes} for {time}.', zh: '{name} 正在运行，却已在 {nodes} 上缺失 {time}。'}
   mayBeStale: {en: '{nodes} may have kept listing an instance of {service}', zh: '{nodes} 可能仍列出了 {service} 的一个实例'}
+  wereStale: {en: '{who} stayed listed {nodes} {time} after their offline or stop', zh: '{who}下线或停止后仍残留{nodes}，{time}'}
+  wasEmpty: {en: '{name} had no healthy instance {nodes} {time}.', zh: '{name} {nodes}没有健康实例，{time}。'}
+  wereEmpty:
+    en: '{count} services had no healthy instance {nodes} {time}: {names}.'
+    zh: '{count} 个服务{nodes}没有健康实例，{time}：{names}。'
+  ofService: {en: '{share} of {name}', zh: '{name} 的 {share}'}
+  ofServices: {en: '{share} in {count} services', zh: '{count} 个服务的 {share}'}
+  share: {en: '{count} of {total} instances', zh: '{total} 个实例中，有 {count} 个'}
+  instances: {en: '{count} {count|instance|instances}', zh: '{count} 个实例'}
+  onAllNodes: {en: 'on all nodes', zh: '在所有节点上'}
+  onSomeNodes: {en: 'on one or more nodes', zh: '在至少一个节点上'}
+  onNodes: {en: 'on {nodes}', zh: '在 {nodes} 上'}
+  onSomeOf: {en: 'on one or more of {nodes}', zh: '在 {nodes} 中的至少一个节点上'}
+  lasting: {en: 'for {time}', zh: '持续 {time}'}
+  lastingUpTo: {en: 'for up to {time}', zh: '最长持续 {time}'}
+  soFar: {en: '{time} so far', zh: '{time}（尚未结束）'}
+  inAll: {en: '{time} in all', zh: '{time}（多次累计）'}
+  stillWrong: {en: '{count} {count|instance is|instances are} still listed wrongly: {names}', zh: '仍有 {count} 个实例的列表状态有误：{names}'}
+  title: {en: 'The instance lists were wrong', zh: '实例列表有误'}
+  example: {en: 'For example, {what}', zh: '例如：{what}'}
+  recovery: {en: 'Raft needed until {time} to recover', zh: 'Raft 直到 {time} 才完全恢复'}
+  someNodes: {en: 'some nodes', zh: '部分节点'}
+  onAtLeast: {en: 'on {nodes} (some also elsewhere)', zh: '在 {nodes} 等节点上'}
+  keptListing:
+    en: '{nodes} kept listing {name} {time} after its offline or stop.'
+    zh: '{name} 下线或停止后仍残留在 {nodes} 上，{time}。'
 
 WordingMechanism:
   oldConnection: {en: 'a copy of its old connection kept it listed', zh: '旧连接的副本使它留在列表中'}
@@ -1733,3 +1818,40 @@ enum WordingStage:
   offline: {en: 'taken offline at {time}', zh: '{time} 被下线'}
   online: {en: 'put online at {time}', zh: '{time} 被上线'}
   deleted: {en: 'deleted at {time}', zh: '{time} 被删除'}
+
+WordingMechanismCause:
+  oldConnection:
+    en: 'When a node fails or stops, its providers reconnect to another. The peers keep their copies of the old connections for about three minutes, and with them any instance that stops in that time.'
+    zh: '节点故障或停机后，其上的提供者会重连到其他节点，但旧连接的副本还会保留约三分钟；在此期间停止的实例因此留在列表中。'
+  offlineNotReceived:
+    en: 'A node gets offline states only through Raft, and they did not reach {nodes} in time.'
+    zh: '上下线状态只通过 Raft 同步，而 {nodes} 没有及时收到。'
+  changeNotCopied:
+    en: 'Each node answers from its own copy of the list, and Distro did not bring the offline state to {nodes} in time.'
+    zh: '每个节点都用自己的列表副本应答，而 Distro 没有及时把上下线状态同步到 {nodes}。'
+  removalNotReceived:
+    en: 'Each node answers from its own copy of the list, and the removal did not reach {nodes} in time.'
+    zh: '每个节点都用自己的列表副本应答，而注销没有及时同步到 {nodes}。'
+  registrationNotReceived:
+    en: 'A provider registers with one node, which copies it to the others. The copy did not reach {nodes} in time.'
+    zh: '提供者只向一个节点注册，再由该节点同步给其他节点，而 {nodes} 没有及时收到。'
+  cameBack: {en: 'The offline or removal had taken effect, and was undone later.', zh: '下线或注销本已生效，后来又被撤销。'}
+  requestFailed: {en: 'The offline or removal failed, or changed nothing.', zh: '下线或注销请求失败，或没有产生效果。'}
+  droppedWhileAlive:
+    en: 'A node drops an instance, or calls it unhealthy, when it no longer hears from its provider, or cannot verify its copy with the node in charge.'
+    zh: '节点收不到提供者的消息，或副本无法通过责任节点的校验时，会移除该实例或将其标为不健康。'
+  notLoaded: {en: 'After a restart, {nodes} answered before all instances were loaded.', zh: '{nodes} 重启后，尚未加载完全部实例就开始应答。'}
+
+WordingImpactTable:
+  affected: {en: 'Affected', zh: '受影响实例'}
+  stale: {en: 'Stale (listed after offline or stop)', zh: '残留（下线或停止后仍在列表中）'}
+  missing: {en: 'Missing (running, not listed as healthy)', zh: '缺失（仍在运行，却不在列表中或被标为不健康）'}
+  empty: {en: 'Empty (no healthy instance)', zh: '被清空（没有健康实例）'}
+  subscribers: {en: 'Subscribers with the wrong list', zh: '拿到错误列表的订阅者'}
+  share: {en: '{count} of {total}', zh: '{count}/{total}'}
+  cell: {en: '{who} {nodes} {time}', zh: '{who}：{nodes}，{time}'}
+  emptyCell: {en: '{nodes} {time}', zh: '{nodes}，{time}'}
+  count: {en: '{count}', zh: '{count} 个'}
+  others: {en: '{count} more services', zh: '其余 {count} 个服务'}
+  noPush: {en: 'none logged', zh: '无推送记录'}
+  hosts: {en: '{count}, such as {name}', zh: '{count} 个，如 {name}'}

@@ -23,6 +23,7 @@ extension ClusterState {
       before: horizon, except: kept.union(deciding).union(listSizes.unnamedOfflines.values.joined())
     )
     consumers.forget(before: horizon)
+    pushLog.forget(before: horizon)
     registrations.forget(before: horizon, keeping: Set(inUse.map(\.ip)), names)
     defer {
       let named = named.values.joined().map { (names.service($0), names.ip($0)) }

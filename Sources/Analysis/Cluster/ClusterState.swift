@@ -53,6 +53,7 @@ package final class ClusterState {
   package internal(set) var marks = InstanceMarks()
   package private(set) var leaders = LeaderHistory()
   let registrations = RegistrationLog()
+  package let pushLog = PushLog()
   let prior: PriorRegistrations
   let listSizes: ListSizeEvidence
   let writeIdentifier: WriteIdentifier
@@ -205,10 +206,16 @@ package final class ClusterState {
         recordObservation(&event, .remove, service: service, marks: .byDisconnect)
       }
     case .push: push(&event)
+    case .pushScheduled where !event.service.isNone:
+      pushLog.record(&event, builtAt: event.at, size: -1)
     case .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled:
       storage.applyDatum(&event, self)
     case .listed, .unlisted: storage.applyListChange(&event, self)
     case .logLevelChanged: mutedLogs.record(event, names)
+    // From 2.0 on, datums are only a late copy.
+    case .datumHealthy where !nodes[node].isV1(at: event.at),
+      .datumUnhealthy where !nodes[node].isV1(at: event.at):
+      break
     case .healthy, .datumHealthy: recordRegistration(.healthy, of: event.instance, &event)
     case .unhealthy, .datumUnhealthy: recordRegistration(.unhealthy, of: event.instance, &event)
     case .datumWeight:
@@ -396,6 +403,7 @@ package final class ClusterState {
     guard !event.service.isNone else { return }
     let slot = views.slot(event.service, event.node)
     let lag = Event.pushLag(event.sinceRebuilt)
+    pushLog.record(&event, builtAt: event.at - lag, size: event.listSize)
     let isNew = event.flags.contains(.forSubscriber)
     if partialLists.record(&event, at: event.at - lag, view: slot, self) { return }
     let marks: ServiceViews.ObservationFlags = isNew ? .forSubscriber : []
@@ -435,6 +443,7 @@ package final class ClusterState {
       .filter { !$0.service.isNone && servicesByClient[node].contains($0.client, $0.service) }
     servicesByClient[node].clear()
     registrations.restarts[event.node, default: []].append(resumed ?? event.at)
+    pushLog.recordRestart(of: event.node, at: resumed ?? event.at)
     storage.restart(event.node)
     mutedLogs.endAll(on: event.node, at: event.at)
     var lent = event

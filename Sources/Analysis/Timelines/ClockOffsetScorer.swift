@@ -236,7 +236,7 @@ extension EventKind {
       10
     case .metadataExpired, .serviceCleaned: 11
     case .redirectRefused, .forwardFailed, .identityRefused, .changeChecked, .requestChecked: 12
-    case .push, .pushFailed, .pushAnswered: 13
+    case .push, .pushFailed, .pushAnswered, .pushScheduled: 13
     case .peerRequest: 14
     case .register, .deregister, .update, .beat, .beatRefused: EventKind.ofRequests
     case .listRead, .listPolled, .configStored, .catalogRead, .switchChanged, .logLevelChanged,

@@ -44,8 +44,10 @@ package struct LiveIncident: Trackable {
   /// The end of the causes, or of their effect on instances if that lasted clearly longer.
   package var end: Int64? {
     guard let recovery = base.nodeProblems.interval.to else { return base.interval.to }
-    let others = base.harm.filter { $0.healed == true && ($0.calls != nil || $0.isEmptyService) }
-      .compactMap(\.interval.to)
+    let others = base.harmfulFindings.filter {
+      $0.healed == true && ($0.calls != nil || $0.isEmptyService)
+    }
+    .compactMap(\.interval.to)
     let last = (others + base.wrongListings.filter(\.isOver).map(\.to)).max() ?? recovery
     return last - recovery > Tolerance().lag ? last : recovery
   }

@@ -12,7 +12,7 @@ extension Incident {
 
   /// The instances that a node certainly listed wrongly, the longest first.
   package var hurtInstances: [Assessment.Subject] {
-    wrongListings.filter(\.isCertain).byInstance.map { $0[0].subject }
+    harm.instances.map { $0[0].subject }
   }
 
   /// The finding on failed calls that the summary describes, or else the one with the most calls.
@@ -32,6 +32,12 @@ extension Incident {
       kind == .emptyService || $0.nodes.operated == nil || $0.severity >= .warning
         || missed.contains($0.subject.service)
     }
+  }
+
+  /// Those of them that the wrong listings do not show as empty.
+  package var emptyServicesWithoutRows: [Assessment.Finding] {
+    let shown = Set(harm.emptiness.rows.map(\.subject))
+    return emptyServices.filter { !shown.contains($0.subject.serviceOnly) }
   }
 
   /// The services that are empty at the end of the logs and have no finding that says so.
@@ -55,14 +61,38 @@ extension Incident {
   }
 
   /// When the fault began; a request that it spoiled can be older.
-  package var start: Int64? { nodeProblems.first?.interval.from ?? interval.from }
+  package var start: Int64? {
+    nodeProblems.first?.interval.from.map { min($0, harm.rows.first?.from ?? $0) } ?? interval.from
+  }
+
+  /// The number of services that a node listed without any instance, although that was not wanted.
+  var emptiedCount: Int {
+    let reported = emptyServices.filter { $0.severity >= .warning }.map(\.subject.serviceOnly)
+    return Set(reported + harm.emptiedServices).count
+  }
+
+  /// Whether the fault and its wrong listings have ended, and only something to check keeps the incident open.
+  package var awaitsCheck: Bool {
+    !isOver && !harm.isEmpty && wrongListings.allSatisfy(\.isOver)
+      && nodeProblems.allSatisfy(\.isOver) && !tasks.contains(where: \.isCertain)
+  }
+
+  /// Whether a list is still wrong, a service still empty, or calls still fail.
+  var hurtsNow: Bool {
+    !isOver
+      && (!harm.isOver || unresolvedIssues.contains(where: \.isCertain)
+        || findings.borrowed.contains { $0.calls != nil && $0.isOngoing })
+  }
+
+  /// The ids of its parts, the most characteristic first.
+  package var memberIDs: [String] {
+    nodeProblems.map(\.id) + findings.borrowed.map { $0.id } + unresolvedIssues.map(\.id)
+      + operations.map(\.id)
+  }
 
   /// Whether the period shares some time with the incident.
   package func overlaps(from: Int64?, to: Int64?) -> Bool {
     to ?? .max >= interval.from ?? .min && (!isOver || from ?? .min <= interval.to ?? .max)
   }
 
-  package var identity: [String?] {
-    [nodeProblems.first?.id, findings.first?.id, operations.first?.id, unresolvedIssues.first?.id]
-  }
 }

@@ -22,9 +22,11 @@ package struct Incident {
   package var kind: Kind
   /// The index in `IncidentGrouping.incidents`; nil for a single occurrence.
   package var rank: Int?
+  /// Its position in time among the incidents of the unfiltered report, from 1; nil if that report lacks it.
+  package var number: Int?
   /// From the start of the cause to the last consequence that the logs show.
   package var interval = Assessment.Interval()
-  /// The worst of its findings, node problems and certain tasks.
+  /// See `IncidentBuilder.severity`.
   package internal(set) var severity = Severity.notice
   /// Whether the cause and its consequences have ended; there may still be something to check.
   package var isOver = true
@@ -37,6 +39,7 @@ package struct Incident {
   package var unresolvedIssues: [Assessment.UnresolvedIssue] = []
   /// In order of start time.
   package var wrongListings: [Assessment.WrongListing] = []
+  package internal(set) var harm = Harm()
   /// In the order of `Report.tasks`.
   package var tasks: [Assessment.Task] = []
   /// The affected instances and services, the main one first.
@@ -61,7 +64,7 @@ package struct Incident {
   }
 
   /// The findings that instances or their consumers suffered from.
-  package var harm: [Assessment.Finding] {
+  var harmfulFindings: [Assessment.Finding] {
     findings.borrowed.filter { $0.severity >= .warning && ($0.isAboutInstance || $0.calls != nil) }
   }
 

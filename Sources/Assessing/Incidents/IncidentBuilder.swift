@@ -1,5 +1,6 @@
 import Analysis
 import Detectors
+import Primitives
 
 /// Completes an incident from its parts: its kind, subjects, tasks, severity and end.
 struct IncidentBuilder {
@@ -53,6 +54,7 @@ struct IncidentBuilder {
   func completed(_ parts: Incident) -> Incident {
     var made = parts
     made.findings = made.findings.worstFirst
+    made.harm = Harm(made.wrongListings)
     made.operations = mainFirst(operationsOf: made)
     made.kind = kind(of: made)
     let subjects = [
@@ -80,18 +82,40 @@ struct IncidentBuilder {
   /// The time until which further consequences are to be expected, so that the end is not announced before it.
   func settlement(of incident: Incident) -> Int64 {
     let settled = assessment.settlement(of: incident.nodeProblems)
-    let starts = incident.harm.filter { $0.calls == nil && !$0.isEmptyService }.map(\.start)
+    let starts = incident.harmfulFindings.filter { $0.calls == nil && !$0.isEmptyService }.map(
+      \.start)
     guard let first = starts.min(), let last = starts.max(),
       last > (incident.nodeProblems.interval.to ?? first) + Self.unfoldingMs
     else { return settled }
     return max(settled, last + Self.quietMs)
   }
 
+  /// The worst of its parts, as corrected by the harm.
   private func severity(of incident: Incident) -> Severity {
+    if !incident.harm.emptiedServices.isEmpty {
+      return .critical
+    }
     let ofTasks = incident.tasks.filter(\.isCertain).map { $0.severity(among: incident.findings) }
     let ofLags = incident.unresolvedIssues.filter(\.isLag).map(\.severity)
     let all = incident.nodeProblems.map(\.minSeverity) + ofTasks + ofLags
-    return all.reduce(incident.findings.first?.severity ?? .notice, max)
+    let worst = all.reduce(incident.findings.first?.severity ?? .notice, max)
+    return worst == .critical && hasPassedWithoutHarm(incident) ? .warning : worst
+  }
+
+  /// True for a fault of the cluster that is over, and after which Nacos repaired every list in its usual time.
+  private func hasPassedWithoutHarm(_ incident: Incident) -> Bool {
+    let writers = assessment.scope.writers
+    // These hurt the configuration and the node's own data, which no list shows.
+    let isMeasured = incident.nodeProblems.allSatisfy {
+      $0.kind != .database && $0.kind != .diskFull && $0.pod == nil && !$0.isFromAnswers
+    }
+    let isBrief = incident.wrongListings.byInstance.first?.longestMs ?? 0 <= Tolerance().split
+    return incident.kind == .nodeProblem && incident.isOver && isMeasured
+      && isBrief
+      && !incident.harmfulFindings.contains {
+        $0.severity == .critical || $0.calls != nil || $0.isEmptyService
+      } && writers.count > 1
+      && writers.allSatisfy { $0.logs.contains(LogKind.namingServer.name) }
   }
 
   /// Orders the operations: those that a node missed, those that left a task, then by their worst finding.

@@ -18,23 +18,31 @@ package struct IncidentGrouping {
   private static let manyProblems = 9
 
   /// One incident for each time that something happened, however minor, in no particular order.
-  package static func occurrences(in assessment: Assessment) -> [Incident] {
-    IncidentBuilder(assessment, tasks: assessment.tasks).occurrences
-  }
+  package let occurrences: [Incident]
+  package var numbers: IncidentNumbers { scope.incidentNumbers ?? IncidentNumbers(incidents) }
+
+  package init(_ assessment: Assessment) { self.init(assessment, tasks: assessment.tasks) }
 
   package init(_ assessment: Assessment, tasks: [Assessment.Task]) {
     builder = IncidentBuilder(assessment, tasks: tasks)
-    let all = builder.occurrences.filter(isWorthReporting)
-    let alike = all.indices.grouped { similarityKey(all[$0]) ?? "\($0)" }
+    occurrences = builder.occurrences
     var assigned: Set<Int> = []
-    incidents = alike.flatMap { recurrences(among: $0.map { all[$0] }) }.map { parts in
+    incidents = folded(occurrences.filter(isWorthReporting)).map { parts in
       var made = builder.merged(parts)
       made.occurrences = parts.count { $0.mainCalls != nil }
       made.tasks = builder.taskIndices(of: made).filter { assigned.insert($0).inserted }
         .map { tasks[$0] }
       return made
     }.sorted(on: rank, by: <)
-    for index in incidents.indices { incidents[index].rank = index }
+    let byTime = Array(incidents.indices).sorted(
+      on: { (incidents[$0].start ?? .max, incidents[$0].memberIDs.first ?? "") }, by: <)
+    for (position, index) in byTime.enumerated() {
+      let number =
+        if let given = scope.incidentNumbers { given[incidents[index]] } else {
+          position + 1 as Int?
+        }
+      (incidents[index].rank, incidents[index].number) = (index, number)
+    }
     let caused = assessment.nodeProblems.consequenceIDs.union(
       assessment.wrongListings.compactMap(\.finding))
     standingRisks = StandingRisks(
@@ -42,6 +50,16 @@ package struct IncidentGrouping {
       findings: assessment.findings.borrowed.filter {
         $0.severity >= .warning && $0.isStandingRisk && !caused.contains($0.id)
       }.worstFirst)
+  }
+
+  /// Groups the occurrences that are reported as one; what a filter has left of one incident stays together.
+  private func folded(_ all: [Incident]) -> [[Incident]] {
+    all.grouped { scope.incidentNumbers?[$0] }.flatMap { own in
+      guard scope.incidentNumbers?[own[0]] == nil else { return [own] }
+      return own.indices.grouped { similarityKey(own[$0]) ?? "\($0)" }.flatMap {
+        recurrences(among: $0.map { own[$0] })
+      }
+    }
   }
 
   private func isWorthReporting(_ incident: Incident) -> Bool {
@@ -97,36 +115,58 @@ package struct IncidentGrouping {
     }
   }
 
-  /// The sort key: urgent tasks, recent harm to users, other tasks and ongoing faults, recent faults, then the rest.
-  private func rank(_ incident: Incident) -> (Int, Int, Int, Int64) {
+  /// The classes of incidents, the worst first.
+  private enum Urgency: Comparable {
+    case hurtsNow, faultNow, hasHurt, task, thingToCheck, recentFault, oldThingToCheck, other
+  }
+
+  private func urgency(of incident: Incident) -> Urgency {
     let severity = incident.findings.first?.severity ?? .notice
-    let hasVictim = !incident.subjects.isEmpty
     let end = incident.interval.to ?? 0
     let isRecent = (scope.span.to ?? end) - end < CivilCalendar.day
     let isFault =
-      severity >= .warning || hasVictim || incident.nodeProblems.contains { !$0.isRestart }
-    let calls = incident.findings.callCount
-    let wasListed = incident.wrongListings.contains(where: \.isCertain)
-    let task = builder.taskIndices(of: incident).first
-    let isToDo = incident.tasks.contains(where: \.isCertain) && !incident.isOver
-    // A limitation of the version lasts for ever, and must not hide every fault.
-    if let task, incident.findings.first?.isStandingRisk == true, incident.kind == .other {
-      return (2, task, 0, 0)
+      severity >= .warning || !incident.subjects.isEmpty
+      || incident.nodeProblems.contains { !$0.isRestart }
+    let hasTask = incident.tasks.contains(where: \.isCertain)
+    // A limitation of the version lasts for ever, and counts only by its harm.
+    let isRisk = incident.kind == .other && incident.findings.first?.isStandingRisk == true
+    if incident.hurtsNow, hasTask { return .hurtsNow }
+    if hasTask, !incident.isOver, !isRisk, incident.kind != .loggedError || severity == .critical {
+      return .faultNow
     }
-    if isToDo, incident.kind != .loggedError || severity == .critical {
-      return (0, task ?? 0, 0, 0)
+    if incident.findings.callCount > 0 || !incident.harm.isEmpty
+      || isRecent && incident.emptiedCount > 0
+    {
+      return .hasHurt
     }
-    if isRecent, calls > 0 || wasListed { return (1, incident.isOver ? 1 : 0, -calls, -end) }
-    if let task {
-      if incident.tasks.contains(where: \.isCertain) { return (2, task, 0, 0) }
-      if scope.isApplicationHistory || !incident.isOver && severity >= .warning {
-        return (3, task, 0, 0)
-      }
-      if !isFault || !isRecent { return (5, task, 0, 0) }
+    if hasTask { return .task }
+    guard !builder.taskIndices(of: incident).isEmpty else {
+      return isFault && isRecent ? .recentFault : .other
     }
-    let wasNoticed = calls > 0 || incident.operations.contains(where: \.hasLag)
-    let isAboutNacos = incident.kind != .loggedError || incident.findings[0].isAboutNacos
-    let harm = wasNoticed ? 3 : hasVictim ? 2 : isAboutNacos ? 1 : 0
-    return (isFault && isRecent ? 4 : 6, -harm, -severity.rank, -end)
+    if scope.isApplicationHistory || !incident.isOver && severity >= .warning {
+      return .thingToCheck
+    }
+    return isFault && isRecent ? .recentFault : .oldThingToCheck
+  }
+
+  /// The sort key: the class, and within it failed calls, emptied services, and wrong listings by number and length.
+  private func rank(_ incident: Incident) -> (Urgency, Int, Int, Int, Int64, Int64) {
+    let (urgency, end) = (urgency(of: incident), incident.interval.to ?? 0)
+    let task = Int64(builder.taskIndices(of: incident).first ?? 0)
+    switch urgency {
+    case .hurtsNow, .faultNow, .hasHurt:
+      return (
+        urgency, incident.hurtsNow ? 0 : 1, -incident.findings.callCount, -incident.emptiedCount,
+        -incident.harm.weightMs,
+        urgency == .hasHurt ? -end : task
+      )
+    case .task, .thingToCheck, .oldThingToCheck: return (urgency, 0, 0, 0, 0, task)
+    case .recentFault, .other:
+      let isAboutNacos = incident.kind != .loggedError || incident.findings[0].isAboutNacos
+      let reach =
+        incident.operations.contains(where: \.hasLag)
+        ? 3 : !incident.subjects.isEmpty ? 2 : isAboutNacos ? 1 : 0
+      return (urgency, -reach, -(incident.findings.first?.severity ?? .notice).rank, 0, 0, -end)
+    }
   }
 }

@@ -51,6 +51,10 @@ extension Assessment {
     package var reach: [Reach] = []
     /// The number of members when it began; not part of the JSON report.
     package var memberCount = 3
+    /// When the fault itself ended, if the nodes needed longer to recover from it.
+    package var repairedAt: Int64?
+    /// The instances that it cut off and that never came back; not part of the JSON report.
+    package var vanished: [Subject] = []
 
     package init(
       id: String = "", kind: Analysis.NodeProblem.Kind? = nil, nodes: [InputText] = [],
@@ -92,6 +96,11 @@ extension Assessment {
     package var start: Int64 { interval.from ?? 0 }
     /// The end so far, if the problem continues.
     package var end: Int64 { interval.to ?? start }
+
+    /// The interval without the recovery.
+    package var faultInterval: Interval {
+      Interval(from: interval.from, to: repairedAt ?? interval.to)
+    }
 
     /// True if the node was shut down cleanly and started again.
     package var isRestart: Bool { isOrderly && isOver && !hasLeft }
@@ -161,6 +170,7 @@ extension Assessment.NodeProblem {
     (self.isFromAnswers, memberCount) = (isFromAnswers, problem.memberCount)
     if problem.candidates.isEmpty, problem.definition.kind == problem.kind { cause = problem.cause }
     minSeverity = Self.severity(of: problem, isFromAnswers: isFromAnswers)
+    repairedAt = problem.repairedAt?.milliseconds
   }
 
   private static func severity(of problem: NodeProblem, isFromAnswers: Bool) -> Severity {
@@ -200,6 +210,11 @@ extension [Assessment.NodeProblem] {
   package func nodesDown(around time: Int64) -> [InputText] {
     filter { $0.kind == .down && $0.blockage.explains([.clients], at: Instant(time)) }
       .flatMap(\.nodes).distinct
+  }
+
+  /// The interval that covers all faults, without the recovery from them.
+  package var faultInterval: Assessment.Interval {
+    Assessment.Interval(around: map(\.faultInterval))
   }
 
   /// The interval that covers all problems, which must be sorted by start time.

@@ -16,6 +16,7 @@ extension Assessment {
     /// True if action is definitely needed, false if the user only has to check.
     package internal(set) var isCertain: Bool
     package var source: TaskSource
+    fileprivate var sharedGroup: Group?
 
     package init(isCertain: Bool, source: TaskSource) {
       (self.isCertain, self.source) = (isCertain, source)
@@ -38,7 +39,7 @@ extension Assessment {
       case finding(kind: String)
     }
 
-    package var group: Group {
+    package var kind: Group {
       switch source {
       case .open(let one) where one.isUnnamed: .operation(one.operation)
       case .open(let one): .issue(one.reason, nodes: one.nodes, advice: one.advice)
@@ -46,6 +47,9 @@ extension Assessment {
       case .finding(let one): .finding(kind: one.kind)
       }
     }
+
+    /// The key of the tasks that users see as one: those of a kind, and those of other kinds with the same repair.
+    package var group: Group { sharedGroup ?? kind }
 
     /// A shell command that fixes the problem, or nil if no single request does.
     package var command: InputText? {
@@ -68,6 +72,47 @@ extension Assessment {
       case .nodeProblem(let one): one.asFinding(among: findings)
       case .finding(let one): one
       }
+    }
+  }
+}
+
+extension [Assessment.Task] {
+  private enum Repair: Hashable {
+    case repeatClicks(service: Assessment.Subject)
+    case step(Message, nodes: Set<InputText>)
+  }
+
+  /// The tasks with their groups, those of one group in a row.
+  var joinedByRepair: Self {
+    var groups: [Repair: Element.Group] = [:]
+    let all = grouped(by: \.kind).flatMap { alike -> Self in
+      guard let repair = alike.repair else { return alike }
+      groups[repair] = groups[repair] ?? alike[0].kind
+      return alike.map {
+        var task = $0
+        task.sharedGroup = groups[repair]
+        return task
+      }
+    }
+    return all.grouped(by: \.group).flatMap(\.self)
+  }
+
+  /// What to do about these tasks of one kind; nil if that differs among them, or is only to look for a reason.
+  private var repair: Repair? {
+    let all = map { $0.asFinding(among: []) }
+    switch self[0].kind {
+    case .nodeProblem: return nil
+    case .operation:
+      let services = all.map(\.subject.serviceOnly).distinct
+      return services.count == 1 && services[0].service != nil
+        ? .repeatClicks(service: services[0]) : nil
+    case .issue, .finding:
+      let nodes = Set(all.flatMap(\.nodes.affected))
+      guard let step = all[0].advice.first, !nodes.isEmpty, all[0].calls == nil,
+        all[0].disposition ?? .toDo == .toDo,
+        all.allSatisfy({ $0.advice.first == step })
+      else { return nil }
+      return .step(step, nodes: nodes)
     }
   }
 }

@@ -120,22 +120,3 @@ extension [Assessment.Timeline.VisibilityPeriod] {
     }
   }
 }
-
-extension [Assessment.Timeline] {
-  /// The periods in which a node is known to have listed none of these instances, after it had listed one.
-  package func emptyPeriods(on node: InputText) -> [Assessment.Interval] {
-    let periods = flatMap(\.nodes).filter { $0.node == node }.flatMap(\.periods)
-    var empty: [Assessment.Interval] = []
-    var since: Int64?
-    for period in periods.filter({ $0.state == .shown || $0.state == .unknown }).sorted(
-      on: { $0.from ?? .min }, by: <)
-    {
-      if let since, let from = period.from, from - Assessment.Timeline.usualDelayMs > since {
-        empty.append(.init(from: since, to: from))
-      }
-      guard let to = period.to else { return empty }
-      since = Swift.max(since ?? to, to)
-    }
-    return since.map { empty + [.init(from: $0)] } ?? empty
-  }
-}

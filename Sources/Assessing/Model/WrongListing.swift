@@ -22,6 +22,10 @@ extension Assessment {
     package var finding: String?
     package var cause: String?
     package var evidence: [String] = []
+    /// The hosts that held the wrong list, as far as the node's push log shows them.
+    package var subscribers: [InputText] = []
+    var roster: ServiceRoster?
+    private var emptyRange: Range<Instant>?
 
     package init(
       _ kind: Detectors.WrongListing.Kind, _ subject: Subject, on node: InputText, from: Int64,
@@ -39,6 +43,18 @@ extension Assessment {
         row.kind, subject, on: node, from: row.from.milliseconds, to: (row.to ?? now).milliseconds,
         isOver: row.to != nil)
       (isCutShort, isCertain, mechanism) = (row.isCutShort, row.isCertain, row.mechanism)
+      (roster, emptyRange) = (row.roster, row.emptyPeriod)
+    }
+
+    /// The part of the row in which the node listed no healthy instance of the service.
+    package var whileEmpty: Self? {
+      guard let emptyRange, emptyRange.lowerBound.milliseconds < to else { return nil }
+      var part = self
+      (part.from, part.to) = (
+        emptyRange.lowerBound.milliseconds, min(to, emptyRange.upperBound.milliseconds)
+      )
+      part.isOver = isOver || part.to < to
+      return part
     }
 
     package var milliseconds: Int64 { to - from }

@@ -55,6 +55,7 @@ extension NodeProblemFinder {
       guard signs[.isMissed] != true, signs[.isOutsideGroup] != true else { continue }
       one.port = Int(own[0].measured[.port] ?? 0)
       one.isPartlyRecovered = !one.isOver && Self.hasRecoveredGroup(own)
+      if one.isOver { one.repairedAt = Self.firstRecovery(in: own) }
       one = concluded(one, from: signs, likeliest: .raftPort)
       if !one.candidates.isEmpty { one.verdict = .possible }
       append(one)
@@ -133,6 +134,13 @@ extension NodeProblemFinder {
     return findings.borrowed.contains { one in
       one.healed == true && open.allSatisfy { $0.key != one.key && $0.began < one.ended }
     }
+  }
+
+  /// When the first group recovered for good, after all had lost their leader.
+  private static func firstRecovery(in findings: [Finding]) -> Instant? {
+    let groups = Dictionary(grouping: findings, by: \.key).values
+    let lastLoss = groups.compactMap { $0.map(\.began).min() }.max() ?? .distantFuture
+    return groups.compactMap { $0.map(\.ended).max() }.filter { $0 > lastLoss }.min()
   }
 
   /// Adds a closed port for each peer without logs that does not answer a raft leader.

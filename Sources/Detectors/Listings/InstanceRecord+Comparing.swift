@@ -54,7 +54,8 @@ extension InstanceRecord {
   ) -> WrongListing? {
     let (node, track) = (history.nodes[index].node, tracks[index])
     let (from, end) = (period.lowerBound, min(period.upperBound, history.moment))
-    let tolerance = Tolerance(isV1: history.cluster.state(of: node).isV1(at: from))
+    let state = history.cluster.state(of: node)
+    let tolerance = Tolerance(isV1: state.isV1(at: from))
     // A provider that lost its connection or its registration notices that with its next attempt or heartbeat.
     let allowedMs =
       tolerance.lag + (stages[from].kind == .reconnecting ? NacosTiming.clientReconnect : 0)
@@ -65,6 +66,10 @@ extension InstanceRecord {
       kind == .stale
       ? mechanism(ofStale: from, step, holding, on: index)
       : mechanism(ofMissing: from, step, holding)
+    // The lists in the naming-event.log of 1.x include offline instances, so they show no missed offline.
+    if stages[from].kind == .offline, mechanism == .unknown, !state.hasV2Core, !state.hasDatum {
+      return nil
+    }
     var row = WrongListing(
       kind: kind, key: key, node: node, from: from, isCertain: step.certainty != .presumed,
       mechanism: mechanism, origin: from, evidence: [])
@@ -82,6 +87,7 @@ extension InstanceRecord {
     {
       row.isCertain = false
     }
+    if mechanism == .cameBack, history.lives.mayBeReplaced(key, at: from) { row.isCertain = false }
     if mechanism == .oldConnection {
       row.origin = holding?.replacedAt ?? effects.compactMap(\.lag?.reconnectedAt).first ?? from
     }

@@ -104,7 +104,13 @@ package struct InstanceRecord {
     var back = removal?.operation.span.flatMap { registration(after: $0) }
     // A request that failed left no state for a new process to inherit.
     if request.operation.status >= 400, let span = request.operation.span {
-      back = registration(after: span)
+      back =
+        life.map { life in
+          life.arrivals.first { $0 > span.from && life.stages[$0 - 1].kind.shouldBeListed != true }
+        } ?? registration(after: span)
+      let removal = later.first { $0.operation.kind.hides && $0.operation.kind != .offline }?
+        .operation.span
+      back = [back, removal.flatMap(registration)].compactMap(\.self).min()
     }
     if isOffline, let at = back {
       let due = at + Tolerance(isV1: true).lag
@@ -116,8 +122,10 @@ package struct InstanceRecord {
       if isKept || isUndone(request, atLeast: .warning) { back = nil }
     }
     let online = later.first { $0.operation.kind == .online }?.operation.span?.from
+    // The old list of a node that never got the offline explains a return better.
+    let isLost = request.effects.contains { $0.lag?.isCertain == true && $0.state != .applied }
     let unseen =
-      isOffline && !isUndone(request)
+      isOffline && !isUndone(request) && !isLost
       ? request.operation.span.flatMap { unexplainedReturn(after: $0.from) } : nil
     return [online, possibleOnline, unseen, back].compactMap(\.self).min() ?? .distantFuture
   }

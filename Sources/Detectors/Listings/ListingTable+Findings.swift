@@ -102,9 +102,9 @@ extension ListingTable {
       service: key.service, client: history.lives.life(of: key)?.connections.last ?? key.client)
   }
 
-  /// One finding for all providers that a fault cut off, and that have had the time to come back.
-  private var vanishedProviders: [Finding] {
-    let lost = records.filter { record in
+  /// The providers that a fault cut off, and that have had the time to come back, in time order.
+  package var vanished: [InstanceRecord] {
+    records.filter { record in
       let last = record.stages.last
       guard last.kind == .vanished, record.key.client.isNone,
         history.moment - last.since > Tolerance.reconnectAfterLoss
@@ -114,6 +114,10 @@ extension ListingTable {
           && (!$0.isOver || history.moment - $0.ended < Tolerance.reconnect)
       }
     }.sorted(on: \.stages.last.since, by: <)
+  }
+
+  private var vanishedProviders: [Finding] {
+    let lost = vanished
     guard let first = lost.first?.stages.last, let last = lost.last?.stages.last,
       history.moment - last.since < UnresolvedIssues.longAgo
     else { return [] }

@@ -69,7 +69,17 @@ package struct ListingTable {
     }
     // Ids depend on the reading order.
     records = records.sorted(on: { title(of: $0.key) }, by: { $0.lexicographicallyPrecedes($1) })
-    rows = records.flatMap { $0.wrongListings(history) }.sorted(on: \.from, by: <)
+    rows = withExtent(
+      Self.withoutSecondViews(records.flatMap { $0.wrongListings(history) }).sorted(
+        on: \.from, by: <))
+  }
+
+  /// A record without a port repeats the rows of the instance that its requests name.
+  private static func withoutSecondViews(_ rows: [WrongListing]) -> [WrongListing] {
+    let named = Set(rows.filter { !$0.key.address.isNone }.flatMap(\.operations))
+    return rows.filter {
+      !$0.key.address.isNone || !$0.key.client.isNone || named.isDisjoint(with: $0.operations)
+    }
   }
 
   private func title(of key: InstanceKey) -> [String] {

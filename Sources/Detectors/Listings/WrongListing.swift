@@ -43,6 +43,12 @@ package struct WrongListing: Sendable {
   /// The ids of the requests that the list contradicts, oldest first.
   package var operations: [Int] = []
   package var evidence: [Citation]
+  /// The longest part of it in which the node listed no healthy instance of the service.
+  package var emptyPeriod: Range<Instant>?
+  /// The instances of the service at that time; nil if the logs may not show all.
+  package var roster: ServiceRoster?
+  /// The hosts that held the wrong list, as far as the node's push log shows them.
+  package var subscribers: Set<NameID> = []
 
   /// The index of the node problem that explains it.
   package func cause(among problems: NodeProblemIndex) -> Int? {

@@ -122,7 +122,7 @@ struct ReportFacts {
       reportBuilder.statusQuery = plan.status
       reportBuilder.askedNames = plan.askedNames
       reportBuilder.countsInstances = plan.countsInstances
-      reportBuilder.archive = analyzer.finishedArchive(
+      reportBuilder.context.archive = analyzer.finishedArchive(
         pending, calls: detected.compactMap(\.calls))
     } else {
       operationResults = []

@@ -21,7 +21,8 @@ struct AnswerLead {
   }
 
   private static func needsSummary(_ incident: Incident, in report: Report) -> Bool {
-    switch incident.kind {
+    if incident.harm.isWidespread, report.input.isHistory { return true }
+    return switch incident.kind {
     case .hostLeft, .failedCalls: true
     case .operation: incident.mainFinding != nil || incident.operations.contains(where: \.hasLag)
     // The operator of a single server already knows about its restarts.

@@ -25,7 +25,7 @@ struct IncidentLine {
     let advisedCount = lead == nil && sections.tasks.isEmpty ? maxAdvised : 0
     return sections.incidents.prefix(showsAll ? .max : limit).enumerated().map { rank, incident in
       var line = IncidentLine(incident, sections)
-      guard incident.identity != lead?.incident.identity else { return line }
+      guard incident.rank != lead?.incident.rank else { return line }
       guard showsAll || incident.nodeProblems.isEmpty else {
         // The line names a node problem, but only counts its consequences.
         line.coveredIDs = incident.problemsLikeMain.map(\.id)
@@ -39,7 +39,7 @@ struct IncidentLine {
         line.detail = sections.asSentence(step)
       }
       return line
-    }.sorted(on: { $0.incident.start ?? .max }, by: <)
+    }.sorted(on: { $0.incident.number ?? .max }, by: <)
   }
 
   private init(_ incident: Incident, _ sections: ReportSections) {
@@ -83,6 +83,6 @@ extension IncidentSummaryBuilder {
       incident.mainProblem.map(title(ofProblem:))
       ?? incident.titleOfDifferences.map(sections.localized) ?? titleOfErrors ?? draft().title
     if incident.mainCalls != nil { return cause + words.semicolon + failedCallCount }
-    return incident.countForTitle.map { say(.affected(count: $0, what: cause)) } ?? cause
+    return words(incident.withHarm(cause))
   }
 }

@@ -20,7 +20,8 @@ extension ReportSections {
         words(WordingScope.notUnderstood(records: understood + missed, unknown: missed)))
     }
     let hidesOnlyThePast =
-      report.showsAllOpenFindings && otherFilters.allSatisfy { $0.option == "--since" }
+      report.showsAllTasks
+      && otherFilters.allSatisfy { ["--since", "--until", "--incident"].contains($0.option) }
     guard otherFilters.isEmpty || hidesOnlyThePast else {
       return unknown(words(WordingScope.nothingLeft))
     }

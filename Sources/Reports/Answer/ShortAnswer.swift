@@ -86,7 +86,7 @@ struct ShortAnswer {
   var parts: [AnswerSection]
   /// The list of incidents, in time order.
   let incidentLines: [IncidentLine]
-  /// One sentence with all wrong listings, for outputs that omit an entry about one.
+  /// The wrong listings of the main incident, for outputs that omit an entry about one.
   let wrongListings: RichText
   /// The closing sentence, which says whether the problems have ended.
   var closing: RichText

@@ -68,7 +68,7 @@ extension ShortAnswerBuilder {
     let all = interval(of: alike)
     let isAboutNacos = alike[0].isAboutNacos
     let isSevere = isAboutNacos || alike.contains { $0.severity == .critical }
-    let isTask = sections.tasks.contains { $0.group == .finding(kind: alike[0].kind) }
+    let isTask = sections.tasks.contains { $0.kind == .finding(kind: alike[0].kind) }
     // Without a later start, only silence suggests that the error has ended.
     let advice = isRecent(all) && report.lastStarts.isEmpty && !isTask ? alike[0].advice : []
     return Entry(

@@ -6,7 +6,8 @@ extension ShortAnswerBuilder {
   /// When space is short, the recent one with the most calls stays longest and keeps its advice.
   func pastFailedCalls() -> [Entry] {
     let kinds = remainingFindings.borrowed.filter { $0.calls != nil && !$0.isOngoing }.grouped(
-      by: \.kind)
+      by: \.kind
+    ).flatMap(byIncident)
     var entries = kinds.compactMap(entry(ofFailedCalls:)).sorted {
       ($0.weight, $0.rank) > ($1.weight, $1.rank)
     }

@@ -8,7 +8,8 @@ extension ShortAnswerBuilder {
     let lagged = (entries: wrongListingEntries(), operations: Set(lags))
     let stated = report.operations.borrowed.indices { selection.has(.item($0.id)) }
     let problems =
-      entries(selection.remaining(report.nodeProblems).filter(\.isOver)) + otherConsequences()
+      byIncident(selection.remaining(report.nodeProblems).filter(\.isOver)).flatMap { entries($0) }
+      + otherConsequences()
     let reported = faults(
       besides: lagged.operations.union(stated + problems.flatMap(\.failedOperations)))
     let context = explaining(besides: reported.operations)
@@ -17,6 +18,11 @@ extension ShortAnswerBuilder {
       + ordinary(besides: reported.operations.union(context.operations))
       + [stillEmpty(), lastOwnError()].compactMap(\.self)
     return (all + pastFailedCalls() + consumerEntries()).sorted { $0.at < $1.at }
+  }
+
+  /// Separates what belongs to different incidents, whose periods one line must not join.
+  func byIncident<Part: Identifiable<String>>(_ parts: [Part]) -> [[Part]] {
+    parts.grouped { sections.numbers[id: $0.id] }
   }
 
   /// The answer entries for past or ongoing node problems.
@@ -40,7 +46,8 @@ extension ShortAnswerBuilder {
       let problem = task(
         sections.asSentence(describe(group)), areOver ? [] : sections.advice(group))
       return Entry(
-        at: group.first.interval.from ?? 0, time: sections.period(group.interval, isOver: areOver),
+        at: group.first.interval.from ?? 0,
+        time: sections.period(group.all.faultInterval, isOver: areOver),
         statements: problem + effects, weight: !areOver ? .fault : isRoutine ? .context : .outage,
         commands: group.all.compactMap(\.command).map(words.text),
         isPodFault: group.first.pod != nil && group.first.minSeverity >= .warning,
@@ -113,8 +120,8 @@ extension ShortAnswerBuilder {
       $0.severity >= .warning && !$0.isOngoing && $0.calls == nil && !repeatsLag($0)
         && !symptoms.contains($0.id)
     }
-    let taskKinds = Set(sections.tasks.map(\.group))
-    let entries = over.grouped(by: \.kind).map { alike in
+    let taskKinds = Set(sections.tasks.map(\.kind))
+    let entries = over.grouped(by: \.kind).flatMap(byIncident).map { alike in
       let first = alike[0]
       // Node and application faults get a duration and advice for the next time.
       if !first.isAboutInstance, first.healed == true {

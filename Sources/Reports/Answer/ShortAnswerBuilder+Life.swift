@@ -52,7 +52,9 @@ extension ShortAnswerBuilder {
     let lines = shown.map { rows -> RichText in
       let (first, nodes) = (rows[0], sections.enumeration(rows.map(\.node)))
       let period = sections.period(rows.interval, isOver: first.isOver)
-      let (time, why) = (sections.duration(of: rows.byNode), WordingMechanism(first.mechanism))
+      let (time, why) = (
+        sections.lasting(rows.byNode.map(\.milliseconds)), WordingMechanism(first.mechanism)
+      )
       let says: WordingHarm =
         first.kind == .stale
         ? .stale(nodes: nodes, period: period, time: time, why: why)
@@ -85,16 +87,16 @@ extension ShortAnswerBuilder {
     let service = timelines[0].subject.serviceOnly
     let rows = report.wrongListings.filter { $0.isCertain && $0.subject.serviceOnly == service }
     let name = sections.subject(service)
-    // Instances from before the logs may have been there, unless a list was empty or running instances were lost.
-    let proofs =
-      rows.filter { $0.kind == .missing }.map(\.period)
-      + report.findings.filter { $0.isEmptyService && $0.subject.serviceOnly == service }.map(
-        \.interval)
-    let empty = timelines[0].nodes.flatMap { history in
-      timelines.emptyPeriods(on: history.node).map { (node: history.node, period: $0) }
-    }.filter { one in
-      proofs.contains {
-        $0.from ?? .min < one.period.to ?? .max && one.period.from ?? .min < $0.to ?? .max
+    var empty = Harm(rows).emptiness.rows.map { (node: $0.node, period: $0.period) }
+    // A service is also empty, without any wrong listing, when all its providers have stopped.
+    for finding in report.findings
+    where finding.isEmptyService && finding.subject.serviceOnly == service {
+      let period = Report.Interval(
+        from: finding.lastEmptiedAt, to: finding.isOngoing ? nil : finding.interval.to)
+      if !empty.contains(where: {
+        $0.period.from ?? .min < period.to ?? .max && period.from ?? .min < $0.period.to ?? .max
+      }) {
+        empty += finding.nodes.affected.map { ($0, period) }
       }
     }
     let lines = simultaneous(empty, \.period).sorted(on: { $0[0].period.from ?? 0 }, by: <).map {

@@ -15,16 +15,18 @@ extension ShortAnswerBuilder {
     for incident in sections.incidents {
       let stale = staleInstances(of: incident)
       if !isFew, stale.count > 1 {
-        entries.append(entry(ofStale: stale))
+        if sections.options.showsAll || !stale.allSatisfy(isDescribed) {
+          entries.append(entry(ofStale: stale))
+        }
       } else {
         for rows in stale where !isDescribed(rows) {
           let operation = operations.first { rows[0].operations.contains($0.id) }
           entries.append(operation.flatMap { entry($0, .outage) } ?? entry(ofStale: [rows]))
         }
       }
-      let missing = incident.wrongListings.filter { $0.kind == .missing && $0.isCertain }
-      if !missing.byInstance.allSatisfy(isDescribed) {
-        entries.append(entry(sections.missingSentence(missing), missing))
+      let missing = incident.harm.of(.missing)
+      if !missing.instances.allSatisfy(isDescribed) {
+        entries.append(entry(sections.sentence(on: missing), missing.rows))
       }
     }
     let others = selection.remaining(operations).filter {
@@ -38,21 +40,22 @@ extension ShortAnswerBuilder {
     } + others.prefix(max(0, Self.maxNames - entries.count)).compactMap { entry($0, .fault) }
   }
 
-  /// The wrong listings that neither the summary nor a task describes, in a sentence for each kind.
+  /// The wrong listings of the main incident that neither its summary nor a task describes, in a sentence for each kind.
   func wrongListings() -> RichText {
+    guard let main = sections.incidents.first else { return RichText() }
     let open = Set(report.unresolvedIssues.compactMap(\.operation))
-    let stale = sections.incidents.flatMap(staleInstances).filter {
+    let stale = staleInstances(of: main).filter {
       !isDescribed($0) && open.isDisjoint(with: $0[0].operations)
     }
     // Harm that is over must not push the command of a task off the screen.
     let hasCommand = sections.tasks.contains { $0.command != nil }
-    let missing = report.wrongListings.filter {
+    let missing = main.wrongListings.filter {
       $0.kind == .missing && !isDescribed([$0]) && !($0.isOver && hasCommand)
     }
     let first =
       stale.isEmpty
       ? RichText() : entry(ofStale: stale.sorted(on: \.longestMs, by: >)).paragraph(words)
-    return [first, sections.missingSentence(missing)].joined(separator: words.gap)
+    return [first, sections.sentence(on: Harm(missing))].joined(separator: words.gap)
   }
 
   /// A request that failed or was undone has the entry of its finding instead.

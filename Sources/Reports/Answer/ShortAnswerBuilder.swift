@@ -152,7 +152,27 @@ struct ShortAnswerBuilder {
 
   /// Converts tasks to entries, merging similar ones.
   func entries(_ tasks: [Report.Task]) -> [Entry] {
-    tasks.grouped(by: \.group).flatMap { alike -> [Entry] in
+    tasks.grouped(by: \.group).flatMap { group in
+      let all = entries(byKind: group)
+      return group[0].group == .nodeProblem || all.count < 2
+        ? all : [joined(all, of: group[0].group)]
+    }
+  }
+
+  /// One entry for those that share their repair.
+  private func joined(_ all: [Entry], of group: Report.Task.Group) -> Entry {
+    var (entry, gists) = (all[0], all.compactMap(\.gist))
+    if case .operation = group {
+      gists = gists.prefix(1) + [words(WordingAnswer.moreClicks(count: all.count - 1))]
+    }
+    entry.statements =
+      gists.distinct.map { Statement(.harm, $0) } + entry.statements.filter { $0.role != .harm }
+    (entry.commands, entry.evidence) = (all.flatMap(\.commands).distinct, all.flatMap(\.evidence))
+    return entry
+  }
+
+  private func entries(byKind tasks: [Report.Task]) -> [Entry] {
+    tasks.grouped(by: \.kind).flatMap { alike -> [Entry] in
       var open: [Report.UnresolvedIssue] = []
       var problems: [Report.NodeProblem] = []
       var findings: [Report.Finding] = []

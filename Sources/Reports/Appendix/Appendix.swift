@@ -5,6 +5,13 @@ struct Appendix {
   /// The cited lines are not among them, because they depend on the whole document.
   let parts: [DocumentBlock]
 
+  /// Only what was not read or could not be judged, without which a reader would trust the report too much.
+  init(unreadOf sections: ReportSections) {
+    let blocks =
+      sections.inputProblems() + sections.notEvaluable() + sections.skipped() + sections.unmatched()
+    parts = [.part(sections.words(WordingHeading.notRead), level: 3, blocks)]
+  }
+
   init(_ sections: ReportSections) {
     let input = [
       sections.inputProblems(), sections.notEvaluable(), sections.coverage(), sections.skipped(),

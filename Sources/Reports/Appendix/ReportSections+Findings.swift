@@ -148,7 +148,8 @@ extension ReportSections {
 
   /// Describes a cause: its certainty, name and explanation.
   private func describeCause(_ cause: Report.Cause) -> RichText {
-    let says = [causeName(cause.cause), localized(cause.because)].joined(separator: words.comma)
+    let says = words(
+      WordingNote.causeWithReason(cause: causeName(cause.cause), reason: localized(cause.because)))
     return [words(cause.verdict) + words.colon + says, links(cause.evidence, limit: 1)]
       .joined(separator: " ")
   }

@@ -58,7 +58,7 @@ extension ReportBuilder {
       one.nodes.first { $0 != one.reporter }.flatMap { node($0) }
       ?? one.peers.first.map { InputText(String($0.prefix { $0 != ":" })) }
     // Lines without a date may follow the last one that has one.
-    let end = min(one.ended.milliseconds, report.span.to ?? .max)
+    let end = min((one.repairedAt ?? one.ended).milliseconds, report.span.to ?? .max)
     let address = one.nodes.first.flatMap { clusterState.nodeNames.addresses(of: $0).first }
     return NodeProblemWording(
       problem: one, nodes: nodes(one.nodes) + silent.map { InputText($0) },

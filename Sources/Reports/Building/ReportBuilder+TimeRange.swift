@@ -4,15 +4,27 @@ import Detectors
 
 // What `--since` and `--until` leave out of a report.
 extension ReportBuilder {
+  /// A builder for the same report without filters, which numbers the incidents; nil if the filters hide nothing.
+  func unfiltered(_ results: [OperationResult], _ assessment: LogAssessment) -> ReportBuilder? {
+    guard since != nil || until != nil || !only.isEmpty || !skip.isEmpty else { return nil }
+    let showsAll =
+      assessment.findings.allSatisfy(isWanted) && pods == nil
+      && results.allSatisfy { isInSpan($0) && $0.findings.allSatisfy(isWanted) }
+      && assessment.issues.allSatisfy { $0.since <= until ?? .distantFuture }
+      && assessment.problems.allSatisfy { isInSpan($0.began, $0.ended) }
+    guard !showsAll else { return nil }
+    let whole = ReportBuilder(
+      clusterState: clusterState, nodeNames: nodeNames.map(\.unredacted), base: report)
+    (whole.retention, whole.context, whole.maxListLength) = (retention, context, maxListLength)
+    (whole.memberViews, whole.pods, whole.listsAllCauses) = (memberViews, pods, false)
+    return whole
+  }
+
   /// Records the effect of the requested time range on the finished report.
   func applyTimeRange(_ results: [OperationResult], _ assessment: LogAssessment) {
     guard since != nil || until != nil else { return }
     let all = assessment.findings + results.flatMap { assessment.requests.findings(of: $0) }
     let hidden = all.filter { !isInSpan($0.began, $0.ended) }
-    report.showsAllOpenFindings =
-      !hidden.contains { $0.isOpen(clusterState) }
-      && assessment.issues.allSatisfy { $0.since <= until ?? .distantFuture }
-      && assessment.problems.allSatisfy { $0.isOver || isInSpan($0.began, $0.ended) }
     // A bound outside the logs is no filter.
     if let since, since.milliseconds <= report.span.from ?? .min,
       !hidden.contains(where: { $0.ended < since })
@@ -29,10 +41,13 @@ extension ReportBuilder {
 
   /// The requested range, widened to the whole of each reported problem.
   ///
-  /// Logged errors and findings about the logs are not drawn, and often span all of the logs.
+  /// Logged errors, vanished providers and findings about the logs are not drawn, and often span all of the logs.
   private var selectedSpan: Report.Interval {
     let intervals =
-      report.findings.filter { !$0.isLoggedError && $0.knownRule?.descriptor.topic != .logs }
+      report.findings.filter {
+        !$0.isLoggedError && !$0.matches(.providersVanished)
+          && $0.knownRule?.descriptor.topic != .logs
+      }
       .map(\.interval)
       + report.nodeProblems.map(\.interval)
       + report.unresolvedIssues.map { Report.Interval(from: $0.since, to: report.span.to) }

@@ -45,6 +45,7 @@ extension ReportBuilder {
         .lag?.cause
       made.cause = lagCause ?? row.cause(among: problems).map { report.nodeProblems[$0].id }
       (made.finding, made.evidence) = (finding.map { findings[$0].id }, evidence.ids(row.evidence))
+      made.subscribers = row.subscribers.compactMap(name).sorted()
       return made
     }
   }
@@ -70,6 +71,16 @@ extension ReportBuilder {
       }
       return called[one.key.host]?.contains { $0.service == one.key.service } == true
         || one.tracks.contains { $0.steps.dropFirst().contains { isInSpan($0.from, $0.from) } }
+    }
+  }
+
+  func addVanished(of table: ListingTable, to problems: [NodeProblem]) {
+    for record in table.vanished {
+      let index = problems.lastIndex {
+        $0.blocks(.clients)
+          && $0.lasts(at: record.stages.last.since, within: NacosTiming.beatTimeout)
+      }
+      if let index { report.nodeProblems[index].vanished.append(subject(of: record.key)) }
     }
   }
 

@@ -31,8 +31,7 @@ package final class ReportBuilder {
   /// Whether to list candidate causes even if none has a verdict of at least `possible`; only the JSON report shows
   /// those.
   package var listsAllCauses = true
-  /// The instances to draw.
-  package var archive = HistoryArchive()
+
   /// Each server's view of the cluster, in node order.
   package var memberViews: [MemberView] = []
   /// The outages of the pods, when they were read, and the main error of each console.
@@ -77,8 +76,19 @@ package final class ReportBuilder {
   package func build(
     operationResults: [OperationResult], standing: [Finding], texts: some EvidenceLoader
   ) -> Report {
-    (context.archive, context.isAsked) = (archive, isAsked)
+    context.isAsked = isAsked
     let assessment = LogAssessment(operationResults, standing: standing, clusterState, context)
+    let whole = unfiltered(operationResults, assessment)?.build(operationResults, assessment, texts)
+    report = build(operationResults, assessment, texts)
+    report.unfilteredNumbers = whole?.incidentNumbers
+    report.showsAllTasks = whole.map(report.hasTasks) ?? true
+    applyTimeRange(operationResults, assessment)
+    return report
+  }
+
+  private func build(
+    _ operationResults: [OperationResult], _ assessment: LogAssessment, _ texts: some EvidenceLoader
+  ) -> Report {
     let (triage, requests) = (assessment.triage, assessment.requests)
     // An issue lasts until the logs end, so only its start can lie outside the time range.
     let open = assessment.issues.filter { $0.since <= until ?? .distantFuture }
@@ -153,7 +163,8 @@ package final class ReportBuilder {
     report.timelines = strips.map(timeline)
     report.wrongListings = wrongListings(rows, of: table, reportFindings, shownProblems)
     addMissingInstances(shownProblems)
-    if archive.leftOut > 0 { report.omittedCounts["timelines"] = archive.leftOut }
+    addVanished(of: table, to: shownProblems)
+    if context.archive.leftOut > 0 { report.omittedCounts["timelines"] = context.archive.leftOut }
     if clusterState.consumers.omitted > 0 {
       report.omittedCounts["consumerLists"] = clusterState.consumers.omitted
     }
@@ -178,7 +189,6 @@ package final class ReportBuilder {
     report.findings = consume reportFindings
     report.fillPorts(from: clusterState.ports)
     report.setFindings(report.findings)
-    applyTimeRange(operationResults, assessment)
     return report
   }
 
@@ -203,12 +213,12 @@ package final class ReportBuilder {
     ended >= since ?? .distantPast && began <= until ?? .distantFuture
   }
 
-  private func isInSpan(_ operationResult: OperationResult) -> Bool {
+  func isInSpan(_ operationResult: OperationResult) -> Bool {
     retention.shows(operationResult.operation)
       && operationResult.operation.span.map { isInSpan($0.from, $0.to) } ?? false
   }
 
-  private func isWanted(_ finding: Finding) -> Bool {
+  func isWanted(_ finding: Finding) -> Bool {
     let rule = finding.rule.rawValue
     return (only.isEmpty || only.contains(rule)) && !skip.contains(rule)
       && isInSpan(finding.began, finding.ended)

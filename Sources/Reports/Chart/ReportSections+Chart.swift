@@ -37,7 +37,9 @@ extension ReportSections {
       var picture = incident.flatMap({ closeUp(of: timeline, during: $0) }) ?? chart(of: [timeline])
     else { return nil }
     // The answer above the chart already names these nodes.
-    if picture.nodes.count(where: { !$0.bars.isEmpty }) > Self.maxNames { picture.nodes = [] }
+    if picture.nodes.count(where: { !$0.bars.isEmpty }) > Self.maxSeparateNodes {
+      picture.nodes = []
+    }
     if picture.nodes.count > Self.maxSeparateNodes {
       picture.nodes.removeAll(where: \.bars.isEmpty)
     }
@@ -47,7 +49,9 @@ extension ReportSections {
 
   /// The instances that can illustrate the incident's summary; for a lag, only the instance that it names.
   private func timelines(inSummaryOf incident: Incident) -> [Report.Timeline] {
-    if incident.operations.first?.hasLag == true, incident.mainCalls == nil {
+    if incident.operations.first?.hasLag == true, incident.mainCalls == nil,
+      !incident.harm.isWidespread
+    {
       return laggingTimeline(of: incident).map { [$0] } ?? []
     }
     let subjects = Dictionary(grouping: incident.subjects, by: \.service)
@@ -63,7 +67,7 @@ extension ReportSections {
   /// The chart of the incident's time alone; nil for the only incident if it fills a third of the instance's history.
   private func closeUp(of timeline: Report.Timeline, during incident: Incident) -> TimelineChart? {
     guard let own = time(of: [timeline], during: incident), let whole = time(of: [timeline]),
-      incidents.count > 1 || own.count < whole.count / 3
+      incidents.count > 1 || !otherFilters.isEmpty || own.count < whole.count / 3
     else { return nil }
     return chart(of: [timeline], incident.nodeProblems, in: own)
   }
@@ -74,7 +78,10 @@ extension ReportSections {
   func chart(
     of timelines: [Report.Timeline], covering moments: [Int64] = [], hasAllLanes: Bool = false
   ) -> TimelineChart? {
-    guard !timelines.isEmpty || !report.nodeProblems.isEmpty else { return nil }
+    guard
+      !timelines.isEmpty || !report.nodeProblems.isEmpty
+        || hasAllLanes && !report.wrongListings.isEmpty
+    else { return nil }
     return time(of: timelines, covering: moments).map {
       chart(of: timelines, report.nodeProblems, in: $0, hasAllLanes: hasAllLanes)
     }
@@ -188,7 +195,7 @@ extension ReportSections {
         bars: bars(
           row,
           wrong: rows(of: timeline.subject).filter { $0.node == row.node }.map {
-            ($0.period, $0.kind == .stale ? .wrong : .missing)
+            ($0.period, .init($0.kind))
           }, in: time),
         marks: marks(done, of: timeline.subject, on: row.node, in: time))
     }

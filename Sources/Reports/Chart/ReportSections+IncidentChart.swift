@@ -1,3 +1,5 @@
+import Detectors
+
 /// The small chart of one incident.
 extension ReportSections {
   /// The maximum height of an incident's chart as text, including its axis and legend.
@@ -30,7 +32,14 @@ extension ReportSections {
   }
 
   /// The instance of the incident's main operation if a node lagged, since the summary is then about that instance.
+  ///
+  /// Totals are illustrated by the instance that was wrong longest.
   func laggingTimeline(of incident: Incident) -> Report.Timeline? {
+    if incident.harm.isWidespread, incident.mainCalls == nil {
+      return incident.hurtInstances.lazy.compactMap { hurt in
+        report.timelines.borrowed.first { $0.subject.isSame(as: hurt) }
+      }.first
+    }
     guard let main = incident.operations.first, main.hasLag else { return nil }
     return report.timelines.first { $0.subject.isSame(as: main.subject) }
   }

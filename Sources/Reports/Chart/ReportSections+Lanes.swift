@@ -36,14 +36,14 @@ extension ReportSections {
     var bars: [TimelineChart.Bar] = []
     for one in problems where one.nodes.contains(node) {
       let from = max(one.interval.from ?? .min, time.lowerBound, bars.last?.to ?? .min)
-      let to = min(one.interval.to ?? .max, time.upperBound)
+      let to = min(one.faultInterval.to ?? .max, time.upperBound)
       guard to > from else { continue }
       let kind = one.kind
       let label = kind.map { words($0) } ?? words(TimelineChart.BarStyle.disturbed)
       bars.append(
         TimelineChart.Bar(
           from: from, to: to, shade: .disturbed, label: label,
-          tooltip: "\(label)\(words.comma)\(interval(one.interval))"))
+          tooltip: "\(label)\(words.comma)\(interval(one.faultInterval))"))
     }
     return bars
   }

@@ -44,6 +44,7 @@ struct HTMLPage: Sendable {
     var changesTitle: RichText
     /// The non-empty slots, with their zero-based index, count and tooltip.
     var changes: [(slot: Int64, count: Int, says: RichText)]
+    var harm: HarmChart?
   }
 
   /// The small line above the headline.

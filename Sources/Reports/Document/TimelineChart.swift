@@ -66,6 +66,8 @@ package struct TimelineChart: Sendable, Equatable {
     /// The number of other nodes that this track also represents because their bars look the same.
     package var others = 0
     package var isConsumer = false
+    /// True if the bars are only the wrong listings of a whole service.
+    var isService = false
     /// The stalls, collections and restarts in a node's lane; later ones are drawn over earlier ones and over `bars`.
     package var activity: [Bar] = []
     /// The track's name, followed by the number of other merged nodes.

@@ -115,10 +115,8 @@ struct FollowMessageText {
       if isCounted, change.kind != .remains { similar += max(0, alike - 1) }
     }
     if causeTitle == nil { title += sections.similarSuffix(similar) }
-    if let incident = change.incident, isLead, change.lead.calls == nil,
-      let count = incident.base.countForTitle
-    {
-      title = words(WordingSummary.affected(count: count, what: title))
+    if let incident = change.incident, isLead, change.lead.calls == nil {
+      title = words(incident.base.withHarm(title))
     }
     let healing = healing(of: change)
     if change.kind == .healed { return [healing, title].joined(separator: words.colon) }

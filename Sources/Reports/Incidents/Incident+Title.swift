@@ -35,6 +35,15 @@ extension Incident {
       : WordingSummary.listsDifferOn(nodes: NameList(common)).message
   }
 
+  /// A title followed by the numbers of affected instances and emptied services.
+  func withHarm(_ title: some MessageArgument) -> Message {
+    guard let count = countForTitle else { return title.message }
+    let affected = WordingSummary.affected(count: count, what: title)
+    let emptied = harm.emptiness.instances.count
+    return (emptied > 0 ? WordingSummary.andEmptied(count: emptied, what: affected) : affected)
+      .message
+  }
+
   /// The number of `hurtInstances` for the title; nil if there are none, or if the title names the only one.
   var countForTitle: Int? {
     let count = hurtInstances.count
@@ -46,7 +55,7 @@ extension Maintenance {
   /// Nil where the title of the node problems says as much.
   var title: Message? {
     if isLeaving {
-      let names = NameList(nodes)
+      let names = NameList(nodes.sorted())
       let title: WordingMaintenance =
         doneCount < nodes.count ? .leaving(nodes: names) : .left(nodes: names)
       return title.message

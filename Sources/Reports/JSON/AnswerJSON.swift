@@ -68,6 +68,7 @@ package enum AnswerJSON {
       json.member("state", answer.verdict.state)
       json.member("verdict", text(answer.verdict.headline))
       json.member("incidents", answer.incidents.isEmpty ? nil : text(answer.incidents))
+      json.member("incident", sections.incidents.first?.number)
       json.member("title", summary.map { text($0.title) })
       // The summary stays whole for longer than the other texts.
       json.member("summary", summary?.text.plainText.clipped(to: 2 * limits.text))

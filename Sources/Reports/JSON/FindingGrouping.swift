@@ -7,16 +7,26 @@ package enum FindingGrouping {
   /// How long after its cause a consequence may end and still extend the incident, in ms.
   private static let recoveryMs = OwnDuration.minutes(1)
 
-  /// The incidents that have findings or wrong listings, the most important first.
+  /// The incidents that have findings or wrong listings, in the order of the report.
   ///
   /// Unlike the report for people, this lists each recurrence of a fault, and notices too.
   package static func incidents(of report: Report) -> [Report.FindingGroup] {
-    let all = IncidentGrouping.occurrences(in: report.assessment).filter {
+    incidents(in: IncidentGrouping(report.assessment))
+  }
+
+  static func incidents(in grouping: IncidentGrouping) -> [Report.FindingGroup] {
+    let (numbers, ranks) = (
+      grouping.numbers, Dictionary(firstOf: grouping.incidents.map { ($0.number, $0.rank ?? 0) })
+    )
+    let all = grouping.occurrences.filter {
       !$0.findings.isEmpty || !$0.wrongListings.isEmpty
+
     }
     return all.map { incident in
-      let (main, made) = group(incident)
-      let key = (importance(main), -made.severity.rank, made.interval.from ?? 0, made.id)
+      var (main, made) = group(incident)
+      made.number = numbers[incident]
+      let rank = made.number.flatMap { ranks[$0] } ?? .max
+      let key = (rank, importance(main), -made.severity.rank, made.interval.from ?? 0, made.id)
       return (key: key, made)
     }.sorted { $0.key < $1.key }.map(\.1)
   }
@@ -43,12 +53,9 @@ package enum FindingGrouping {
     let first = sorted.lazy.map { ($0.start, $0.id) }.min { $0 < $1 }
     let text = Array((first?.1 ?? "").utf8)
     let main = incident.mainFinding
-    var title =
+    let title = incident.withHarm(
       incident.causeTitle ?? (main?.severity == sorted[0].severity ? main : nil)?.title
-      ?? sorted[0].title
-    if let count = incident.countForTitle {
-      title = WordingSummary.affected(count: count, what: title).message
-    }
+        ?? sorted[0].title)
     let made = Report.FindingGroup(
       id: "i-" + String(SHA256.hexadecimal(text.span).prefix(16)),
       severity: incident.severity,
@@ -58,7 +65,7 @@ package enum FindingGrouping {
     return (sorted[0], made)
   }
 
-  /// What names an incident whose wrong listings have no finding.
+  /// The title and id for an incident that has no finding.
   private static func standIn(for incident: Incident) -> Report.Finding {
     let row = incident.wrongListings[0]
     let title = WordingHarm.mayBeStale(
@@ -99,6 +106,8 @@ package enum FindingGrouping {
 extension Report {
   package struct FindingGroup: Sendable {
     package var id = ""
+    /// Shared by the recurrences that a report folds; nil for a notice that it leaves out.
+    package var number: Int?
     package var severity = Severity.info
     package var interval = Interval()
     package var title = Message()

@@ -136,6 +136,7 @@ extension JSONWriter {
 
   mutating func incident(_ incident: Report.FindingGroup) {
     member("id", incident.id)
+    member("number", incident.number)
     member("severity", incident.severity)
     member("interval", incident.interval)
     member("title", incident.title)
@@ -152,6 +153,8 @@ extension JSONWriter {
     member("cutShort", row.isCutShort)
     member("certain", row.isCertain)
     member("mechanism", row.mechanism.rawValue)
+    member("empty", row.whileEmpty?.period)
+    member("subscribers", row.subscribers.count)
     member("incident", incident)
     member("operations", row.operations)
     member("evidence", row.evidence)
@@ -163,6 +166,7 @@ extension JSONWriter {
     member("nodes", one.nodes)
     member("interval", one.interval)
     member("over", one.isOver)
+    if let time = one.repairedAt { member("repaired", at: time) }
     member("verdict", one.verdict)
     if let cause = one.cause { member("cause", cause.rawValue) }
     if !one.candidates.isEmpty { member("candidates", one.candidates.map(\.rawValue)) }

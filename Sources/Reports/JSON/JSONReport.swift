@@ -42,7 +42,8 @@ extension JSONWriter {
     objects("nodes", report.nodes) { $0.node($1) }
     objects("members", report.members) { $0.member($1) }
     let reasons = report.knownReasons
-    let incidents = FindingGrouping.incidents(of: report)
+    let grouping = IncidentGrouping(report.assessment)
+    let (incidents, numbers) = (FindingGrouping.incidents(in: grouping), grouping.numbers)
     let rows = incidents.flatMap { incident in
       incident.wrongListings.map { (row: $0, incident: incident.id) }
     }
@@ -60,7 +61,10 @@ extension JSONWriter {
         { $0.wrongListing($1.row, in: $1.incident) }),
       streamArray("failedCalls", report.failedCalls, write, { $0.failedCalls(of: $1) })
     else { return }
-    objects("disturbances", report.nodeProblems) { $0.nodeProblem($1) }
+    objects("disturbances", report.nodeProblems) { json, problem in
+      json.nodeProblem(problem)
+      json.member("incidentNumber", numbers[id: problem.id])
+    }
     if let shutdown = report.shutdown { member("shutdown", at: shutdown) }
     objects("open", report.unresolvedIssues) { $0.unresolvedIssue($1) }
     objects("tasks", report.withoutKnown.tasks) { $0.task($1, of: report) }

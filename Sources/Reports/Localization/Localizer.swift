@@ -74,6 +74,8 @@ struct Localizer {
   var comma: RichText { language == .zh ? "，" : ", " }
   /// The separator between two independent clauses.
   var semicolon: RichText { language == .zh ? "，" : "; " }
+  /// The separator between list items that are clauses.
+  var itemSemicolon: RichText { language == .zh ? "；" : "; " }
   /// The separator between list items.
   var listComma: RichText { language == .zh ? "、" : ", " }
   /// The separator between a label and its value.

@@ -7,6 +7,12 @@ extension Report.NodeProblem {
   /// True if the title says "probably" itself, so that a sentence around it needs no word of doubt.
   var isHedged: Bool { templates == .cpu }
 
+  /// Where to look for the reason why clients were cut off, once a test of the port no longer shows it.
+  var checkOfClientPort: Message? {
+    kind == .clientsCut && !isFromAnswers
+      ? wording.map { WordingAction.checkClientPort(port: $0.port).message } : nil
+  }
+
   /// The title and advice for `count` nodes that had this problem; empty if it has none.
   func texts(forNodes count: Int) -> ProblemTexts {
     if let cause = pod?.cause {

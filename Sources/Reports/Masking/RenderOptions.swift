@@ -22,6 +22,8 @@ package struct RenderOptions: Sendable {
   package var silenceMs: Int64 = 0
   /// Whether the short answer has all tasks and incidents (`--all`); nil for a command without that option.
   package var all: Bool? = false
+  /// Whether a report has all its reference material, and whole tables (`--appendix`).
+  package var hasAppendix = false
   /// Whether findings make the exit status 1, which a short answer without a task has to explain.
   package var exitsWithFindings = false
 

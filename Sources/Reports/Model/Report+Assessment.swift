@@ -57,7 +57,13 @@ extension Report {
     scope.hasOnlyRequests = input.logs == .requests
     scope.hasAllFindings = omittedCounts["findings"] == nil
     scope.knownIDs = Set(known.flatMap(\.matches))
+    scope.incidentNumbers = unfilteredNumbers
     return scope
+  }
+
+  /// - Complexity: O(findings + operations) without a filter
+  package var incidentNumbers: IncidentNumbers {
+    unfilteredNumbers ?? IncidentGrouping(assessment).numbers
   }
 
   /// The things to do followed by the things to check, in the order that every output uses.

@@ -127,11 +127,12 @@ extension Report {
     }
     var copy = without(findings: Set(findings.map(\.id)).subtracting(kept))
     (copy.unresolvedIssues, copy.operations, copy.nodeProblems) = (open, operations, problems)
-    copy.wrongListings = rows
+    (copy.wrongListings, copy.unfilteredNumbers) = (rows, incidentNumbers)
     for index in problems.indices {
       copy.nodeProblems[index].findings.removeAll { !kept.contains($0) }
       if !isNode {
         copy.nodeProblems[index].missingInstances.removeAll { !$0.subject.names.contains(word) }
+        copy.nodeProblems[index].vanished.removeAll { !named.contains($0) }
       }
     }
     copy.timelines = timelines.compactMap { timeline in

@@ -109,8 +109,10 @@ package struct Report: Sendable {
   package var filters: [Filter] = []
   /// The time that `--since` and `--until` select, with the problems that reach beyond it; not part of the JSON report.
   var selectedSpan = Interval()
-  /// True if a time range was given, and all that it leaves out is over; not part of the JSON report.
-  var showsAllOpenFindings = false
+  /// True if a time range or an incident was selected, and that hides no task; not part of the JSON report.
+  var showsAllTasks = false
+  /// The numbers of the incidents before the first filter; nil without a filter.
+  var unfilteredNumbers: IncidentNumbers?
   /// The actual time range of the logs if no line lies between `--since` and `--until`.
   ///
   /// When this is set, the rest of the report is not meaningful.

@@ -9,7 +9,7 @@ extension ReportSections {
   /// The maximum number of members that are not folded; more would push the chart off the screen.
   private static let maxOpenMembers = 5
   /// The maximum number of incident tracks in the chart.
-  private static let maxIncidentTracks = 6
+  private static let maxIncidentTracks = 3
   /// In longer logs an incident is too narrow in the main chart, and gets a chart of its own.
   private static let maxSingleChartMs = OwnDuration.minutes(15)
 
@@ -26,6 +26,11 @@ extension ReportSections {
     if !incidents.isEmpty {
       (page.title, page.headline) = (.strong(answer.verdict.headline), postMortem.title)
       page.figures = figures()
+      if !postMortem.isVerdictOnMain {
+        // The band must not suggest that the tasks come from the incident that it names.
+        (page.title, page.tone) = (postMortem.chapters[0].facts, .warning)
+        page.notes.insert(.paragraph(postMortem.verdict), at: 0)
+      }
     }
     for (title, cards, tone) in [
       (WordingPage.toDo, toDo, SemanticColor.critical), (.toCheck, toCheck, .warning),
@@ -67,20 +72,22 @@ extension ReportSections {
 
   /// The parts of a single incident as sections, or an overview and a section for each of several.
   private func incidents(_ postMortem: PostMortem) -> [HTMLPage.Section] {
-    guard let main = incidents.first else {
+    guard let main = postMortem.chapters.first else {
       return [.init(title: words(WordingPage.happened), content: .blocks(postMortem.routineEvents))]
     }
     let isLong = (report.span.to ?? 0) - (report.span.from ?? 0) > Self.maxSingleChartMs
-    func blocks(_ incident: Incident, level: Int) -> [DocumentBlock] {
-      // The cards already have the tasks.
-      postMortem.parts(of: incident, level: level, withChart: isLong, withTasks: false)
+    // The cards already have the tasks.
+    let detail = IncidentChapter.Detail(
+      maxServices: Self.maxRows, hasChart: isLong, hasTasks: false)
+    guard incidents.count > 1 else {
+      var blocks = main.parts(level: 2, detail)
+      blocks.insert(.paragraph(main.facts), at: 1)
+      return HTMLPage.sections(blocks)
     }
-    guard incidents.count > 1 else { return HTMLPage.sections(blocks(main, level: 2)) }
-    let parts = incidents.prefix(PostMortem.maxParts).enumerated().map { index, incident in
+    let parts = postMortem.chapters.map {
       HTMLPage.Section(
-        title: "\(index + 1). \(IncidentSummary(incident, self).title)",
-        content: .blocks(blocks(incident, level: 3)),
-        isOpen: index == 0)
+        title: $0.title, content: .blocks([.paragraph($0.facts)] + $0.parts(level: 3, detail)),
+        isOpen: $0.incident.rank == 0)
     }
     return [.init(title: words(WordingPage.incidents), content: .blocks(postMortem.overview))]
       + parts
@@ -144,7 +151,15 @@ extension ReportSections {
       figures.append((words(RoundedDuration(total, wholeSeconds: true)), words(label)))
     }
     let faults = findings.filter { $0.severity >= .warning }
-    let subjects = incidents.flatMap(\.subjects) + faults.map(\.subject)
+    let harm = Harm(report.wrongListings)
+    if !harm.isEmpty {
+      figures.append(("\(harm.instances.count)", words(WordingPage.affectedInstances)))
+    }
+    let others =
+      harm.isEmpty
+      ? incidents.flatMap(\.subjects) + faults.map(\.subject)
+      : faults.filter { $0.calls != nil || $0.isEmptyService }.map(\.subject)
+    let subjects = harm.rows.map(\.subject) + others
     let services = Set(subjects.filter { $0.service != nil }.map(\.listedService))
     figures.append(("\(services.count)", words(WordingPage.affectedServices)))
     guard report.input.logs != .applications else { return figures }
@@ -161,13 +176,12 @@ extension ReportSections {
 
   /// The incidents, the operations and the visibility chart, on one time axis.
   private func activity() -> [HTMLPage.Section] {
-    let spans = incidents.enumerated().compactMap { index, incident -> TimelineChart.Bar? in
+    let spans = incidents.compactMap { incident -> TimelineChart.Bar? in
       guard let period = period(of: incident) else { return nil }
-      let time = self.period(incident.interval, isOver: incident.isOver)
-      let number: RichText = incidents.count > 1 ? "\(index + 1). " : ""
+      let chapter = IncidentChapter(incident: incident, sections: self)
       return TimelineChart.Bar(
-        from: period.lowerBound, to: period.upperBound, shade: .disturbed, label: time,
-        tooltip: number + IncidentSummary(incident, self).title)
+        from: period.lowerBound, to: period.upperBound, shade: .disturbed, label: chapter.time,
+        tooltip: incidents.count > 1 ? chapter.title : IncidentSummary(incident, self).title)
     }
     let changes = report.operations.compactMap(\.began)
     let ends = spans.flatMap { [$0.from, min($0.to, lastMoment ?? .max)] }
@@ -190,6 +204,7 @@ extension ReportSections {
         let time = clock.span(Report.Interval(from: all.min(), to: all.max()))
         return (slot, all.count, "\(time) · \(name)\(words.colon)\(all.count)" as RichText)
       })
+    activity.harm = harmChart(in: from...to)
     let rest = spans.dropFirst(named)
     if !rest.isEmpty {
       let label = words(WordingPage.more(count: rest.count))

@@ -15,11 +15,12 @@ extension ShortAnswerText {
       return texts.map { TextColumns.padded($0, width + 2) }
     }
     let tones: [Report.Severity: SemanticColor] = [.critical: .trouble, .warning: .warning]
+    let numbers = column(rows.map { $0.incident.number.map { "\($0)" } ?? "–" })
     let times = column(rows.map { .toned($0.time, .faint) })
     let severities = column(rows.map { .toned(words($0.severity), tones[$0.severity]) })
     var lines = [writer.line(.strong(words(WordingAnswer.incidents)))]
     for (index, row) in rows.enumerated() {
-      let prefix = "  " + times[index] + severities[index]
+      let prefix = "  " + numbers[index] + times[index] + severities[index]
       lines += writer.wrapped(row.text, prefix: prefix, indent: writer.width >= narrow ? nil : 4)
       if !row.detail.isEmpty { lines += writer.wrapped(row.detail, prefix: "    ") }
     }
@@ -27,7 +28,10 @@ extension ShortAnswerText {
     guard omitted == 0, !sections.options.showsAll else {
       return lines + omissionNote(omitted, sections, writer)
     }
-    let hint = words(WordingAnswer.incidentDetails(option: allOption(sections)))
+    let hint = words(
+      WordingAnswer.incidentDetails(
+        one: RichText.code((sections.options.all == nil ? "analyze " : "") + "--incident N"),
+        option: allOption(sections)))
     return lines + writer.wrapped(hint, prefix: "  ")
   }
 }

@@ -23,9 +23,9 @@ package enum ShortAnswerText {
     let omitsTask =
       !options.showsAll && answer.parts.contains { $0.hasTasks && $0.entries.count > maxEntries }
     let chart = omitsTask ? nil : sections.worstInstanceChart(of: lead?.incident)
-    // Of three nodes, the title of a known cause says as much as the table.
+
     let table = lead.flatMap {
-      report.nodes.count > 3 || $0.incident.mainProblem?.kind == .unidentified
+      sections.needsReachTable($0.incident)
         ? sections.reachTable(of: $0.incident) : nil
     }
     let blocks = [table.map(DocumentBlock.table), chart.map(DocumentBlock.picture)].compactMap(

@@ -3,55 +3,31 @@ import Detectors
 /// The checklist of an incident: its open tasks, what to investigate, and how to prevent it.
 struct IncidentActions {
   /// The checklist, followed by the commands of its tasks.
-  private(set) var blocks: [DocumentBlock] = []
-  /// The tasks and commands that did not fit, for the appendix.
-  private(set) var deferred: [DocumentBlock] = []
+  let blocks: [DocumentBlock]
 
   private struct OpenTask {
     var text: RichText
     var commands: [String]
   }
 
-  /// The number of lines that `blocks` may have in markdown.
-  static let maxLines = 9
-  /// The lines that commands need besides their own: a blank one and two fences.
-  private static let fenceLines = 3
-  /// The number of commands shown for each of several tasks.
-  private static let maxCommands = 2
+  /// The number of commands of an incident that a report without `--appendix` shows.
+  private static let maxCommands = 12
 
-  init(_ incident: Incident, _ sections: ReportSections) {
-    let words = sections.words
-    var tasks = Self.openTasks(incident, sections)
-    let followUp = sections.items(.action, of: sections.statements(of: incident))
-
-    var commands: [String] = []
-    var lines = followUp.count
-    var shown = 0
-    for (index, task) in tasks.enumerated() {
-      let spare = tasks.count == 1 ? Self.maxLines - lines - 1 - Self.fenceLines : 0
-      let fits = task.commands.count <= max(spare, Self.maxCommands)
-      let own = fits ? task.commands : []
-      lines += 1 + own.count + (commands.isEmpty && !own.isEmpty ? Self.fenceLines : 0)
-      // Unless this is the last task, the note on the others may need a line.
-      guard lines + (index + 1 < tasks.count ? 1 : 0) <= Self.maxLines else { break }
-      commands += own
-      shown += 1
-      guard !fits else { continue }
-      deferred += Self.blocks([task.text], task.commands)
-      tasks[index].text +=
-        words.gap + words(WordingAction.commandsDeferred(count: task.commands.count))
+  init(_ incident: Incident, followUp: [RichText], _ sections: ReportSections) {
+    var (items, commands): ([RichText], [String]) = ([], [])
+    for task in Self.openTasks(incident, sections) {
+      if sections.options.hasAppendix || commands.count + task.commands.count <= Self.maxCommands {
+        items.append(task.text)
+        commands += task.commands
+      } else {
+        items.append(
+          task.text + sections.words.gap
+            + sections.words(WordingAction.commandsDeferred(count: task.commands.count)))
+      }
     }
-    var items = tasks.prefix(shown).map(\.text)
-    if shown < tasks.count {
-      let note = words(WordingAction.deferred(count: tasks.count - shown))
-      items.append(words(WordingAction.now) + words.gap + sections.sentence(note, during: incident))
-      deferred += Self.blocks(tasks[shown...].map(\.text), tasks[shown...].flatMap(\.commands))
-    }
-    blocks = Self.blocks(items + followUp, commands)
-  }
-
-  private static func blocks(_ items: [RichText], _ commands: [String]) -> [DocumentBlock] {
-    (items.isEmpty ? [] : [.checklist(items)])
+    items += followUp
+    blocks =
+      (items.isEmpty ? [] : [.checklist(items)])
       + (commands.isEmpty ? [] : [.command(commands.joined(separator: "\n"))])
   }
 
@@ -74,7 +50,9 @@ struct IncidentActions {
         let texts =
           entry.advice.isEmpty
           ? [entry.lines(sections.words)[0]]
-          : [entry.advice] + (alike[0].isCovered(by: covered, in: incident) ? [] : [reason])
+          : [entry.advice]
+            + (alike[0].isCovered(by: covered, in: incident) && !incident.harm.isWidespread
+              ? [] : [reason])
         return OpenTask(
           text: ([label(of: alike, sections)] + texts).joined(separator: sections.words.gap),
           commands: entry.commands)

@@ -20,14 +20,24 @@ extension IncidentTimeline {
     guard incident.host == nil else { return [] }
     let main = incident.operations.first
     let history = sections.instanceHistories(of: incident).first { history in
-      main.map { $0.guess.subject.isSame(as: history.subject) } ?? true
+      main?.guess.subject.isSame(as: history.subject) ?? incident.harm.isEmpty
     }
     var rows: [Milestone] = []
     if let main { rows = milestone(at: main.began, .essential, describe(main)) }
     let changes = history.map { listChanges(of: $0, after: main) } ?? []
     if let history { rows += milestones(for: changes, of: history) }
     if let main, changes.first?.state ?? .shown == .shown { rows += effects(of: main) }
-    for other in incident.operations.dropFirst() where other.kind != .expire {
+    let isMain = { (rows: [Report.WrongListing]) in
+      history?.subject.isSame(as: rows[0].subject) == true
+        || rows[0].operations.contains { $0 == main?.id }
+    }
+    return rows + incident.harm.instances.filter { !isMain($0) }.flatMap { course(of: Harm($0)) }
+      + requests(incident.operations.dropFirst())
+  }
+
+  func requests(_ operations: some Sequence<Report.Operation>) -> [Milestone] {
+    var rows: [Milestone] = []
+    for other in operations where other.kind != .expire {
       let hasFailed = other.status ?? 200 >= 400
       rows += milestone(
         at: other.began, hasFailed ? .notable : .detail,

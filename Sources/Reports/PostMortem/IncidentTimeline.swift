@@ -35,7 +35,8 @@ struct IncidentTimeline {
 
   /// One table; empty if the lines have no times.
   var blocks: [DocumentBlock] {
-    var all = nodeProblems() + hostDeparture() + instanceMilestones() + failedCalls()
+    var all = nodeProblems() + hostDeparture() + failedCalls()
+    all += incident.harm.isWidespread ? totals() : instanceMilestones()
     all += emptyServices() + otherEmptyServices()
     all += findings(areMain: all.isEmpty || [.loggedError, .other].contains(incident.kind))
     let end = endOfLogs(after: all)
@@ -102,6 +103,9 @@ struct IncidentTimeline {
         words(start))
         + podRows
         + milestone(
+          at: problem.repairedAt.flatMap { problem.end - $0 > Tolerance.usualSync ? $0 : nil },
+          .essential, words(WordingMilestone.portOpens))
+        + milestone(
           at: problem.isOver ? problem.interval.to : nil, .essential,
           series: "recovery \(problem.kind?.rawValue ?? "")",
           isRecovery: true, words(end))
@@ -126,8 +130,13 @@ struct IncidentTimeline {
     case .slow: (.slow(nodes: nodes), .slowEnds(nodes: nodes))
     case .logHole: (.logHole(nodes: nodes), .logHoleEnds(nodes: nodes))
     case .misconfigured: (.misconfigured(nodes: nodes), .misconfiguredEnds(nodes: nodes))
+    case .clientsCut where !problem.isFromAnswers: (.clientsSilent, .clientsBack)
     case nil: nil
-    default: (.problem(what: sections.words.clause(problem.title)), .problemEnds(nodes: nodes))
+    default:
+      (
+        .problem(what: sections.words.clause(problem.title)),
+        .problemEnds(time: sections.clock.second(problem.start))
+      )
     }
   }
 
@@ -159,7 +168,9 @@ struct IncidentTimeline {
       rows += milestone(
         at: last, .essential, words(WordingMilestone.lastCall(count: count, services: services)))
     }
-    for alike in all.grouped(by: { "\($0.instance ?? "") \($0.stoppedAt ?? 0)" as InputText }) {
+    for alike in all.filter({ $0.stoppedAt != nil }).grouped(by: \.instance).flatMap({
+      $0.runs(within: Tolerance.recovery) { $0.stoppedAt ?? 0 }
+    }) {
       guard let address = alike[0].instance else { continue }
       rows += milestone(
         at: alike[0].stoppedAt, .notable, series: "stop",
@@ -187,15 +198,16 @@ struct IncidentTimeline {
   }
 
   private func emptyServices() -> [Milestone] {
-    incident.emptyServices.flatMap { finding in
-      let service = { sections.subject(finding.subject.serviceOnly) }
-      return milestone(
-        at: finding.lastEmptiedAt, .notable, series: "emptied",
-        words(WordingMilestone.emptied(service: service())))
-        + milestone(
-          at: finding.healed == true ? finding.interval.to : nil, .notable, series: "refilled",
-          isRecovery: true, words(WordingMilestone.refilled(service: service())))
-    }
+    (incident.harm.isWidespread ? incident.emptyServicesWithoutRows : incident.emptyServices)
+      .flatMap { finding in
+        let service = { sections.subject(finding.subject.serviceOnly) }
+        return milestone(
+          at: finding.lastEmptiedAt, .notable, series: "emptied",
+          words(WordingMilestone.emptied(service: service())))
+          + milestone(
+            at: finding.healed == true ? finding.interval.to : nil, .notable, series: "refilled",
+            isRecovery: true, words(WordingMilestone.refilled(service: service())))
+      }
   }
 
   private func otherEmptyServices() -> [Milestone] {
@@ -214,9 +226,13 @@ struct IncidentTimeline {
   /// The first sign of each kind of finding, and the last one if the findings are the incident itself.
   private func findings(areMain: Bool) -> [Milestone] {
     let chosen = incident.findings.borrowed.filter { finding in
+      // The totals have the events of single instances.
+      if incident.harm.isWidespread, finding.isAboutInstance || finding.matches(.massExpiry) {
+        return false
+      }
       if areMain { return finding.severity > .info && finding.calls == nil }
       let isTrigger = incident.nodeProblems.first?.isExplained(by: finding) ?? finding.isReason
-      return finding.severity >= .warning
+      return finding.severity >= .warning && finding.verdict >= .likely
         && (isTrigger || Self.eventRules.contains(finding.knownRule))
     }
     return chosen.grouped(by: \.kind).enumerated().flatMap { index, alike in
@@ -227,7 +243,7 @@ struct IncidentTimeline {
         let title = sections.localized(first.title) + sections.similarSuffix(alike.count - 1)
         return first.isFromAnswers
           ? words(WordingRegistry.firstAnswer(what: title))
-          : words(WordingMilestone.firstSign(what: title))
+          : first.verdict < .likely ? title : words(WordingMilestone.firstSign(what: title))
       }
       var rows = milestone(at: from, priority, sign())
       // The interval of any other ongoing finding ends with the logs.
@@ -244,7 +260,8 @@ struct IncidentTimeline {
   }
 
   private func endOfLogs(after all: [Milestone]) -> [Milestone] {
-    guard !incident.isOver, let first = all.map(\.at).min(), let last = all.map(\.at).max(),
+    guard !incident.isOver, !incident.awaitsCheck, let first = all.map(\.at).min(),
+      let last = all.map(\.at).max(),
       sections.report.input != .answers, let end = sections.report.span.to,
       end - first >= CivilCalendar.second
     else { return [] }

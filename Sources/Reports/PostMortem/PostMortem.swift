@@ -1,10 +1,13 @@
-/// The incident report: a title, a part for each incident, and a folded appendix.
+import Detectors
+
+/// The incident report: a title, a chapter for each incident, and a folded appendix.
 struct PostMortem {
-  /// The number of incidents that get a part; the others are only rows of the overview.
-  static let maxParts = 5
-  /// The Markdown lines that an incident may use before its table of connections, and then its chart, moves to the appendix.
-  private static let maxLines = 60
-  private static let maxOverviewRows = 50
+  /// The number of incidents that get a chapter; the others are only rows of the overview.
+  private static let maxChapters = 100
+  /// The Markdown lines that a report of one incident may have before its appendix, and so any chapter.
+  private static let maxLines = 80
+  /// The rows of the table of services: for the main incident, and for each of the others.
+  private static let maxServices = (main: 12, other: 6)
   /// The maximum number of events listed in a report without an incident.
   private static let maxRoutineEvents = 5
   /// Keeps the line after the title within the bytes by which `ToolOutputKind` recognises a report.
@@ -23,31 +26,14 @@ struct PostMortem {
 
   /// The whole report, with its citations numbered from 1.
   func document() -> [DocumentBlock] {
-    var body = [.heading(title, level: 1), .paragraph(header)] + caveats + overview
-    let ending = standingRisks + routineEvents + closing
-    let described = incidents.prefix(Self.maxParts)
-    var freeLines = Self.maxLines * described.count - MarkdownReport.lineCount(body + ending)
-    var (movedCharts, movedTables): ([DocumentBlock], [DocumentBlock]) = ([], [])
-    for (index, incident) in described.enumerated() {
-      let heading: RichText = "\(index + 1). \(IncidentSummary(incident, sections).title)"
-      let opening: [DocumentBlock] = incidents.count > 1 ? [.heading(heading, level: 2)] : []
-      var blocks = opening + parts(of: incident, level: 2 + opening.count)
-      let share = freeLines / (described.count - index)
-      if MarkdownReport.lineCount(blocks) > min(share, Self.maxLines),
-        let table = reach(of: incident).first
-      {
-        movedTables += (incidents.count > 1 ? [.paragraph(heading)] : []) + [table]
-        blocks.removeAll { $0 == table }
-      }
-      if MarkdownReport.lineCount(blocks) > min(share, Self.maxLines) {
-        movedCharts += blocks.filter(\.isChart)
-        blocks.removeAll(where: \.isChart)
-      }
-      freeLines -= MarkdownReport.lineCount(blocks)
-      body += blocks
-    }
-    body += remainingTasks + ending + sections.known(sections.fullReport)
-    return appendingAppendix(to: body, charts: movedCharts, tables: movedTables)
+    var body = [.heading(title, level: 1), .paragraph(header)] + caveats
+    let ending = remainingTasks + standingRisks + routineEvents + closing
+    let freeLines =
+      Self.maxLines - (incidents.count > 1 ? 0 : MarkdownReport.lineCount(body + ending))
+    body +=
+      overview + chapters.flatMap { blocks(of: $0, maxLines: freeLines) } + ending
+      + sections.known(sections.fullReport)
+    return appendingAppendix(to: body)
   }
 
   // MARK: opening
@@ -66,7 +52,7 @@ struct PostMortem {
     }
     let title = IncidentSummary(main, sections).title.clipped(to: Self.maxTitleLength)
     guard incidents.count > 1 else { return title }
-    return words(WordingReport.severalTitle(count: incidents.count - 1, title: title))
+    return words(WordingReport.severalTitle(count: incidents.count, title: title))
   }
 
   private var isVerdictTitle: Bool {
@@ -75,12 +61,18 @@ struct PostMortem {
 
   /// The time and state of a single incident, the verdict, and the logs that were read.
   private var header: RichText {
-    var facts = incidents.count == 1 ? [time(of: incidents[0]), state(of: incidents[0])] : []
-    if !isVerdictTitle {
-      facts.append(.toned(.strong(answer.verdict.headline), answer.verdict.tone))
-    }
+    var facts = incidents.count == 1 ? [chapters[0].facts] : []
+    if !isVerdictTitle { facts.append(verdict) }
     let source = words(WordingReport.source(logs: answer.header + sections.clockNote()))
     return [facts.joined(separator: " · "), source].joined(separator: " ")
+  }
+
+  /// Whether the tasks, if there are any, include those of the main incident.
+  var isVerdictOnMain: Bool { sections.tasks.isEmpty || incidents.first?.tasks.isEmpty != true }
+
+  var verdict: RichText {
+    let text = RichText.toned(.strong(answer.verdict.headline), answer.verdict.tone)
+    return isVerdictOnMain ? text : words(WordingReport.apartFromMain(verdict: text))
   }
 
   /// Missing input and active filters, which a reader must know before trusting the rest.
@@ -89,54 +81,59 @@ struct PostMortem {
     return all.count > 1 ? [.list(all)] : all.map { .paragraph($0) }
   }
 
-  /// A table of the incidents; empty unless there are several.
+  /// A table of all incidents in time order; empty unless there are several.
   var overview: [DocumentBlock] {
     guard incidents.count > 1 else { return [] }
-    let rows = incidents.prefix(Self.maxOverviewRows).enumerated().map { index, one -> [RichText] in
-      ["\(index + 1)", time(of: one), IncidentSummary(one, sections).title, state(of: one)]
+    let rows = incidents.sorted(on: { $0.number ?? .max }, by: <).map { incident -> [RichText] in
+      let chapter = IncidentChapter(incident: incident, sections: sections)
+      return [
+        incident.number.map { "\($0)" } ?? "–", chapter.time, sections.chip(incident.severity),
+        IncidentSummary(incident, sections).title, chapter.state,
+      ]
     }
-    return sections.table([.number, .when, .incident, .state], rows)
-      + sections.leftOut(incidents.count - rows.count)
-  }
-
-  private func time(of incident: Incident) -> RichText {
-    guard let from = incident.interval.from, sections.clock.isKnown(from) else { return RichText() }
-    return sections.period(incident.interval, isOver: incident.isOver)
-  }
-
-  private func state(of incident: Incident) -> RichText {
-    if incident.isOver { return words(WordingReport.over) }
-    return words(incident.tasks.contains(where: \.isCertain) ? WordingReport.ongoing : .endUnknown)
+    let note: WordingReport =
+      chapters.count < incidents.count ? .someChapters(count: chapters.count) : .allChapters
+    return sections.table([.number, .when, .severity, .incident, .state], rows) + [
+      .paragraph(words(note))
+    ]
   }
 
   // MARK: incidents
 
-  /// Summary, impact, cause, timeline and actions, each below a heading of this level unless it is empty.
-  func parts(of incident: Incident, level: Int, withChart: Bool = true, withTasks: Bool = true)
-    -> [DocumentBlock]
-  {
-    let chart: [DocumentBlock] = withChart ? sections.chart(of: incident) : []
-    let statements = sections.statements(of: incident)
-    func list(_ role: Statement.Role) -> [DocumentBlock] {
-      let items = sections.items(role, of: statements)
-      return items.isEmpty ? [] : [.list(items)]
+  /// The main incident and all that are at least a warning, the worst first.
+  var chapters: [IncidentChapter] {
+    incidents.filter { $0.rank == 0 || $0.severity >= .warning }.prefix(Self.maxChapters).map {
+      IncidentChapter(incident: $0, sections: sections)
     }
-    let parts: [(WordingHeading, [DocumentBlock])] = [
-      (.summary, [.paragraph(sections.paragraph(statements.filter { $0.role <= .step }))]),
-      (.impact, list(.impact) + chart), (.cause, list(.explanation) + reach(of: incident)),
-      (.timeline, IncidentTimeline(incident, sections).blocks),
-      (.actions, withTasks ? IncidentActions(incident, sections).blocks : list(.action)),
-    ]
-    return parts.flatMap { sections.section($0, level: level, $1) }
   }
 
-  private func reach(of incident: Incident) -> [DocumentBlock] {
-    sections.reachTable(of: incident).map { [.table($0)] } ?? []
+  /// A chapter that is too long loses its table of connections, and then its chart.
+  private func blocks(of chapter: IncidentChapter, maxLines: Int) -> [DocumentBlock] {
+    let opening: [DocumentBlock] =
+      incidents.count > 1 ? [.heading(chapter.title, level: 2), .paragraph(chapter.facts)] : []
+    func blocks(_ detail: IncidentChapter.Detail) -> [DocumentBlock] {
+      opening + chapter.parts(level: opening.isEmpty ? 2 : 3, detail)
+    }
+    guard !sections.options.hasAppendix else { return blocks(.init(maxServices: .max)) }
+    let (incident, isMain) = (chapter.incident, chapter.incident.rank == 0)
+    // One instance can illustrate a story, but stands for little of a total.
+    var detail = IncidentChapter.Detail(
+      maxServices: isMain ? Self.maxServices.main : Self.maxServices.other,
+      hasChart: isMain || !incident.harm.isWidespread,
+      hasReach: isMain || sections.needsReachTable(incident))
+    var all = blocks(detail)
+    for part in [\IncidentChapter.Detail.hasReach, \.hasChart]
+    where MarkdownReport.lineCount(all) > maxLines {
+      detail[keyPath: part] = false
+      all = blocks(detail)
+    }
+    return all
   }
 
-  /// The open tasks of the incidents that have no part.
+  /// The open tasks of the incidents that have no chapter.
   private var remainingTasks: [DocumentBlock] {
-    let tasks = incidents.dropFirst(Self.maxParts).flatMap(\.tasks)
+    let described = Set(chapters.map(\.incident.rank))
+    let tasks = incidents.filter { !described.contains($0.rank) }.flatMap(\.tasks)
     guard !tasks.isEmpty else { return [] }
     let entries = ShortAnswerBuilder(sections).entries(tasks)
     return sections.section(
@@ -152,21 +149,36 @@ struct PostMortem {
 
   /// The most important events of logs without an incident, such as successful operations.
   var routineEvents: [DocumentBlock] {
-    let entries = answer.parts.filter { $0.title == .happened }.flatMap(\.entries)
-    guard incidents.isEmpty, !entries.isEmpty else { return [] }
+    guard incidents.isEmpty else { return [] }
+    let weights = sections.report.operations.borrowed.filter {
+      $0.weight != nil && !$0.isAsked && !$0.setsZeroWeight
+    }.map {
+      ShortAnswer.Entry(
+        time: $0.began.map(sections.clock.second),
+        statements: [Statement(.harm, sections.describe($0))], weight: .ordinary,
+        evidence: $0.evidence)
+    }
+    let entries = answer.parts.filter { $0.title == .happened }.flatMap(\.entries) + weights
+    guard !entries.isEmpty else { return [] }
     let shown = entries.indices.sorted { entries[$0].weight > entries[$1].weight }.prefix(
       Self.maxRoutineEvents)
     return [.list(shown.sorted().map { sections.render(entries[$0]) })]
       + sections.leftOut(entries.count - Self.maxRoutineEvents)
   }
 
-  /// One paragraph with the open tasks that belong to no incident.
+  /// The open tasks that belong to no incident.
   private var standingRisks: [DocumentBlock] {
     let tasks = sections.standingRisks.tasks
     guard !tasks.isEmpty else { return [] }
     let entries = ShortAnswerBuilder(sections).entries(tasks)
     let risks = entries.flatMap { $0.lines(words) + $0.evidence.prefix(1).map(sections.link) }
     let label = RichText.strong(words(WordingReport.risks(count: entries.count)))
+    guard incidents.count < 2 else {
+      return [
+        .heading(words(WordingReport.outsideIncidents), level: 2),
+        .checklist(entries.map(sections.render)),
+      ] + commands(of: entries)
+    }
     return [.paragraph(label + words.colon + risks.joined(separator: " "))] + commands(of: entries)
   }
 
@@ -179,18 +191,9 @@ struct PostMortem {
 
   // MARK: appendix
 
-  private func appendingAppendix(
-    to body: [DocumentBlock], charts: [DocumentBlock], tables: [DocumentBlock]
-  )
-    -> [DocumentBlock]
-  {
-    let actions = incidents.prefix(Self.maxParts).flatMap { IncidentActions($0, sections).deferred }
-    let overflow: [DocumentBlock] = [
-      .part(words(WordingHeading.moreActions), level: 3, actions),
-      .part(words(WordingHeading.picture), level: 3, charts),
-      .part(words(WordingReach.title), level: 3, tables),
-    ]
-    let parts = overflow + Appendix(sections).parts
+  private func appendingAppendix(to body: [DocumentBlock]) -> [DocumentBlock] {
+    let parts =
+      sections.options.hasAppendix ? Appendix(sections).parts : Appendix(unreadOf: sections).parts
     let numbering = CitationNumbering(body + parts)
     let lines = numbering.apply(to: sections.citedLines(in: body + parts))
     let cited = DocumentBlock.part(
@@ -200,13 +203,9 @@ struct PostMortem {
       // The heading stays outside the fold, so that it survives in viewers that remove HTML.
       return [.heading(title, level: level), .folded(label: words(WordingReport.show), blocks)]
     }
-    return numbering.apply(to: body + sections.section(.appendix, appendix))
-  }
-}
-
-extension DocumentBlock {
-  fileprivate var isChart: Bool {
-    if case .picture = self { true } else { false }
+    let hint: [DocumentBlock] =
+      sections.options.hasAppendix ? [] : [.paragraph(words(WordingReport.moreInAppendix))]
+    return numbering.apply(to: body + sections.section(.appendix, appendix + hint))
   }
 }
 

@@ -5,16 +5,32 @@ extension ReportSections {
   /// The table for the incident's main problem or else another; nil unless connections of more than two nodes failed.
   func reachTable(of incident: Incident) -> Table? {
     let problems = [incident.mainProblem].compactMap(\.self) + incident.nodeProblems
-    guard let reach = problems.lazy.map(\.reach).first(where: Self.involvesSeveralNodes) else {
+    guard let problem = problems.first(where: { Self.involvesSeveralNodes($0.reach) }) else {
       return nil
     }
+    // The failures of another fault at that time would be in the table too.
+    let isAlone = !fullReport.nodeProblems.contains {
+      $0.kind != problem.kind && [.down, .paused].contains($0.kind) && $0.start <= problem.end
+        && problem.start <= $0.end + Tolerance().split
+    }
+    guard isAlone else { return nil }
+    let reach = problem.reach
     let nodes = reach.map(\.from).distinct
     return Table(
       head: [words(WordingReach.corner)] + nodes.map { words($0) },
       rows: nodes.map { from in
         [words(from)]
-          + nodes.map { to in reach.first { $0.from == from && $0.to == to }.map(cell) ?? "–" }
+          + nodes.map { to in
+            reach.first { $0.from == from && $0.to == to }.map {
+              cell($0, isOfRaft: problem.cause == .raftPort)
+            } ?? "–"
+          }
       })
+  }
+
+  /// Of three nodes, the title of a known cause says as much as the table.
+  func needsReachTable(_ incident: Incident) -> Bool {
+    report.nodes.count > 3 || incident.mainProblem?.kind == .unidentified
   }
 
   private static func involvesSeveralNodes(_ reach: [Report.NodeProblem.Reach]) -> Bool {
@@ -22,7 +38,7 @@ extension ReportSections {
     return Set(failing.flatMap { [$0.from, $0.to] }).count > 2
   }
 
-  private func cell(_ link: Report.NodeProblem.Reach) -> RichText {
+  private func cell(_ link: Report.NodeProblem.Reach, isOfRaft: Bool) -> RichText {
     func name(_ state: LinkState) -> WordingReach { state == .fails ? .fails : .sometimes }
     if link.distro.hasFailures {
       let state = name(link.distro)
@@ -31,6 +47,7 @@ extension ReportSections {
     if link.raft.hasFailures {
       return .toned(words(WordingReach.onlyRaft(state: name(link.raft))), .critical)
     }
+    if isOfRaft, link.distro == .works, link.raft != .works { return words(WordingReach.syncWorks) }
     return words(link.distro == .works ? WordingReach.works : .unknown)
   }
 }

@@ -13,23 +13,6 @@ extension ReportSections {
     (index.wrongListingsByOperation[operation.id] ?? []).byNode
   }
 
-  /// A sentence on the running instances among these rows that nodes did not list; empty if there are none.
-  func missingSentence(_ all: [Report.WrongListing]) -> RichText {
-    let rows = all.filter { $0.kind == .missing && $0.isCertain }
-    let instances = rows.byInstance
-    guard !instances.isEmpty else { return RichText() }
-    let subjects = instances.map {
-      instances.count > Self.maxNames ? $0[0].subject.serviceOnly : $0[0].subject.short
-    }
-    let names = abbreviatedList(
-      subjects.distinct.map(subject), Self.maxNames, separator: words.listComma)
-    let (nodes, time) = (enumeration(rows.map(\.node)), duration(of: instances.flatMap(\.byNode)))
-    return words(
-      rows.allSatisfy(\.isOver)
-        ? WordingHarm.wereMissing(count: instances.count, names: names, nodes: nodes, time: time)
-        : .areMissing(count: instances.count, names: names, nodes: nodes, time: time))
-  }
-
   /// The longest of these times, marked as such if the others differ from it.
   func duration(of listings: [ListedTime]) -> RichText { longest(of: listings.map(\.milliseconds)) }
 

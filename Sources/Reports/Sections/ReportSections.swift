@@ -11,6 +11,7 @@ struct ReportSections {
   let tasks: [Report.Task]
   /// The incidents as users see them, the main one first.
   let incidents: [Incident]
+  let numbers: IncidentNumbers
   let standingRisks: StandingRisks
   let index: ReportIndex
   private(set) var words: Localizer
@@ -24,11 +25,16 @@ struct ReportSections {
 
   init(_ whole: Report, _ options: RenderOptions) {
     fullReport = whole
-    report = fullReport.withoutKnown
+    var report = whole.withoutKnown
+    if whole.known.contains(where: { !$0.matches.isEmpty }) {
+      report.unfilteredNumbers = whole.incidentNumbers
+    }
+    self.report = report
     assessment = report.assessment
     tasks = assessment.tasks
     let grouping = IncidentGrouping(assessment, tasks: tasks)
     (incidents, standingRisks) = (grouping.incidents, grouping.standingRisks)
+    numbers = grouping.numbers
     index = ReportIndex(report, rated: report.independentFindings)
     words = Localizer(Redactor(options), shortNames: whole.registry?.shortNames ?? [:])
     clock = NodeTimeFormatter(fullReport)

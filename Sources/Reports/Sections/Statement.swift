@@ -55,9 +55,9 @@ struct Statement {
   }
 }
 
-/// The statements of each incident, which every later incident needs again.
+/// The summaries of the incidents, which several parts of a report need.
 final class StatementCache {
-  var byIncident: [[String?]: [Statement]] = [:]
+
   /// By `Incident.rank`.
   var summaries: [Int: IncidentSummary] = [:]
 }

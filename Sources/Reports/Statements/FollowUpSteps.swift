@@ -19,10 +19,10 @@ struct FollowUpSteps {
     // Whoever searches the records of a network or host needs the time.
     let period =
       incident.departure.map { Report.Interval(from: $0.at) }
-      ?? Report.Interval(around: incident.nodeProblems.filter(\.isOver).map(\.interval))
+      ?? incident.nodeProblems.filter(\.isOver).faultInterval
     let check = RichText(
       Sentences.withoutStop(investigations.joined(separator: words.gap).plainText))
-    let timed = check.isEmpty ? [] : [Statement(.action, sections.dated(check, period))]
+    let checks = check.isEmpty ? [] : [Statement(.action, timed(check, period))]
     // The checklist begins with the advice of the tasks.
     let given = Set(
       incident.tasks.compactMap { $0.asFinding(among: sections.report.findings).advice.first })
@@ -31,8 +31,24 @@ struct FollowUpSteps {
         Statement(.action, sections.localized($0), topic: .advice($0))
       }
     }
-    return (timed + statements(findingAdvice)).asItem(0, words(WordingAction.next))
+    return (checks + statements(findingAdvice) + consumerCheck).asItem(0, words(WordingAction.next))
       + statements(prevention).asItem(1, words(WordingAction.prevent))
+  }
+
+  /// A step that ends in parentheses gets its time as a sentence.
+  private func timed(_ step: RichText, _ period: Report.Interval) -> RichText {
+    guard let last = step.plainText.last, ")）".contains(last),
+      period.from.map(sections.clock.isKnown) == true
+    else { return sections.dated(step, period) }
+    return step + words.stop + words.gap
+      + words(WordingAction.timeOfFault(time: sections.clock.span(period)))
+  }
+
+  /// Only the logs of consumers show whether an empty list made calls fail.
+  private var consumerCheck: [Statement] {
+    guard !incident.harm.emptiness.isEmpty, sections.report.applications.isEmpty else { return [] }
+    let time = sections.period(incident.harm.rows.interval, isOver: incident.harm.isOver)
+    return [Statement(.action, words(WordingAction.checkConsumers(time: time)))]
   }
 
   /// The checks that can find the reason for the trigger, which lies outside the logs.
@@ -41,8 +57,8 @@ struct FollowUpSteps {
     return NodeProblemGroup.of(incident.nodeProblems.filter(\.isOver)).compactMap { group in
       group.first.kind == .portClosed
         ? words(WordingAction.checkPort(nodes: sections.abbreviatedNames(of: group)))
-        : sections.advice(group).first.map(sections.localized)
-    }.prefix(2).map(\.self)
+        : (group.first.checkOfClientPort ?? sections.advice(group).first).map(sections.localized)
+    }.prefix(ReportSections.maxNames).map(\.self)
   }
 
   /// The advice of the main finding, unless a node problem or a task says better what to do.
@@ -55,6 +71,7 @@ struct FollowUpSteps {
     }
     guard incident.host == nil, let main = reason ?? incident.mainFinding, main.calls == nil,
       !main.isEmptyService,
+      !incident.harm.isWidespread || !main.isAboutInstance || incident.preventions.isEmpty,
       !main.isAboutInstance || incident.tasks.isEmpty && main.measured[.backAfterMs] == nil
     else { return [] }
     // Later steps can be drastic, and are only for a problem that persists.
@@ -72,26 +89,30 @@ struct FollowUpSteps {
 
   /// The changes that would have avoided the harm, the most specific first.
   private var prevention: [Message] {
-    let hasLag = incident.operations.contains(where: \.hasLag)
+    let hasLag = incident.harm.isEmpty && incident.operations.contains(where: \.hasLag)
     let lostState = incident.faults(
       .offlineForgotten, .offlineRecordExpired, .reregisteredAfterOffline)
     let habits: [(step: WordingAction, applies: Bool)] = [
       (.confirmOffline, hasLag),
       (.offlineNotDelete, !incident.faults(.heartbeatAfterOffline, .deleteHadNoEffect).isEmpty),
-      (.recheckOffline, !lostState.isEmpty),
+      (
+        .recheckOffline,
+        !lostState.isEmpty
+          && (!incident.harm.isWidespread
+            || incident.harm.rows.contains { $0.mechanism == .cameBack })
+      ),
       (.onlineAfterStart, incident.faults(.offlineInherited).contains(where: \.isOngoing)),
       (.spreadInstances, incident.host != nil && !incident.faults(.serviceEmpty).isEmpty),
     ]
-    var steps = habits.filter(\.applies).map(\.step.message)
+    var steps = incident.preventions + habits.filter(\.applies).map(\.step.message)
     if let calls = incident.mainCalls {
       steps += calls.advice.dropFirst(Self.beginsWithCheck(calls) ? 1 : 0)
     }
-    if incident.mainProblem?.isRestart == true, sections.report.nodes.count > 1,
-      !incident.subjects.isEmpty
-    {
-      steps.append(WordingAction.allAddresses.message)
+    if incident.nodeProblems.contains(where: { $0.hasLeft && !$0.vanished.isEmpty }) {
+      steps = ([WordingAction.allAddresses.message] + steps).distinct
     }
-    if steps.isEmpty, incident.nodeProblems.contains(where: { !$0.advice.isEmpty }) {
+    if steps.isEmpty, incident.nodeProblems.contains(where: { !$0.advice.isEmpty && !$0.isPlanned })
+    {
       steps = [WordingAction.alertOnNodes.message]
     }
     return Array(steps.prefix(Self.maxPreventions))

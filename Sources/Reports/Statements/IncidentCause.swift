@@ -27,17 +27,19 @@ struct IncidentCause {
 
   /// The number of sentences quoted from a finding; later ones are details.
   private static let maxSentences = 3
+  /// The number of mechanisms that get an item and evidence of their own.
+  private static let maxMechanisms = 3
 
   init(_ incident: Incident, _ sections: ReportSections) {
     self.incident = incident
     self.sections = sections
   }
 
-  /// The statements of at most four list items.
+  /// The list items: the trigger, the mechanisms, and what is ruled out.
   var statements: [Statement] {
-    let reasons = [lag(), reappearance(), failedCalls()].compactMap(\.self).suffix(2)
+    let reasons = mechanisms() + [failedCalls()].compactMap(\.self)
     var all = [trigger(isExplained: !reasons.isEmpty)].compactMap(\.self) + reasons
-    if !all.isEmpty { all[0].label = WordingRootCause.trigger }
+    if !all.isEmpty, !incident.harm.isWidespread { all[0].label = WordingRootCause.trigger }
     return (all + [ruledOut()].compactMap(\.self)).enumerated().flatMap { number, item in
       let label = words(item.label(item.certainty))
       return item.statements.asItem(number, label, citing: item.evidence)
@@ -49,8 +51,9 @@ struct IncidentCause {
   /// The first cause; nil if the other statements already begin with it.
   private func trigger(isExplained: Bool) -> Item? {
     let lagCause = incident.operations.first?.effects.compactMap(\.lag?.cause).first
-    if let problem = sections.fullReport.nodeProblems.first(where: { $0.id == lagCause })
-      ?? incident.mainProblem
+    // A cause that is acknowledged in `--known` belongs to no incident.
+    if let problem = incident.mainProblem
+      ?? sections.fullReport.nodeProblems.first(where: { $0.id == lagCause })
     {
       return trigger(problem)
     }
@@ -72,7 +75,8 @@ struct IncidentCause {
     {
       return item(WordingRootCause.trigger, emptied)
     }
-    guard !isExplained || incident.kind == .loggedError else { return nil }
+    guard !isExplained || incident.kind == .loggedError || incident.mainFinding?.isStanding == true
+    else { return nil }
     let finding = incident.mainFinding ?? incident.findings.borrowed.first { $0.severity > .info }
     return (finding ?? incident.unresolvedIssues.first?.asFinding).map {
       item(WordingRootCause.trigger, $0)
@@ -84,24 +88,33 @@ struct IncidentCause {
       return item(WordingRootCause.trigger, reason)
     }
     // The text of one restart would hide the others.
-    let alike = problem.isRestart ? incident.nodeProblems.filter(\.isRestart) : [problem]
+    let alike =
+      problem.kind == .down && incident.mainProblem != nil ? incident.problemsLikeMain : [problem]
     let nodes = sections.enumeration(alike.flatMap(\.nodes))
     let name = sections.dated(
       Self.name(of: problem, on: nodes).map { words($0) } ?? sections.localized(problem.title),
-      Report.Interval(around: alike.map(\.interval)), isOver: problem.isOver)
+      alike.faultInterval, isOver: problem.isOver)
     let hasCrashed = incident.findings.borrowed.contains {
       $0.isLoggedError && $0.severity == .critical
     }
     let unknown: WordingRootCause? =
       switch problem.kind {
       case .cutOff: problem.candidates.isEmpty ? .networkUnknown(nodes: nodes) : nil
-      case .down: hasCrashed || problem.pod != nil ? nil : .stopUnknown(nodes: nodes)
+      case .down:
+        hasCrashed || problem.pod != nil || problem.hasLeft ? nil : .stopUnknown(nodes: nodes)
+      case .clientsCut where problem.isOver && !incident.harm.of(.missing).isEmpty: .clientsReturned
       case .paused: problem.isPlainPause ? .stallUnknown(nodes: nodes) : nil
       default: nil
       }
     var more = alike.count > 1 ? [] : [sections.statement(.explanation, textOf: problem)]
     if let unknown { more.append(Statement(.explanation, words(unknown))) }
-    more += SyncDelay(sections).slowedLinks(in: incident).prefix(1).map {
+    if problem.isOver, let repair = problem.repairedAt, problem.end - repair > Tolerance().split {
+      more.append(
+        Statement(
+          .explanation, words(WordingHarm.recovery(time: sections.clock.second(problem.end)))))
+    }
+    more += SyncDelay(sections).slowedLinks(in: incident).prefix(problem.kind == .down ? 0 : 1).map
+    {
       Statement(.explanation, $0, topic: .slowedLink(of: incident.mainProblem?.id))
     }
     return Item(
@@ -113,6 +126,7 @@ struct IncidentCause {
   {
     switch problem.kind {
     case .down where problem.pod != nil: nil
+    case .down where problem.hasLeft: .removal(nodes: nodes)
     case .down: problem.isRestart ? .restart(nodes: nodes) : .outage(nodes: nodes)
     case .paused: problem.isPlainPause ? .pause(nodes: nodes) : nil
     case .slow: problem.isMild ? .slowdown(nodes: nodes) : nil
@@ -136,40 +150,76 @@ struct IncidentCause {
 
   // MARK: mechanisms
 
-  /// Why nodes kept listing the main instance.
-  private func lag() -> Item? {
-    guard let operation = incident.operations.first else { return nil }
-    let lagging = operation.effects.filter { $0.lag?.isCertain == true }
-    guard !lagging.isEmpty else { return nil }
-    if let outage = raftOutage(of: lagging.map(\.node), after: operation),
-      let from = outage.interval.from, let to = outage.interval.to
-    {
-      let nodes = sections.enumeration(outage.nodes.affected)
-      let duration = RoundedDuration(to - from, wholeSeconds: true)
-      let isReceiver = outage.nodes.affected.contains { $0 == operation.requestedAt?.node }
-      return Item(
-        label: WordingRootCause.lasted, certainty: .likely,
-        text: words(
-          isReceiver
-            ? WordingRootCause.receiverNeedsLeader(duration: duration, nodes: nodes)
-            : .stateNeedsLeader(duration: duration, nodes: nodes)),
-        evidence: outage.evidence)
+  /// One item for each of the main mechanisms of the wrong listings.
+  private func mechanisms() -> [Item] {
+    guard !incident.harm.isEmpty else {
+      return [incident.operations.first.flatMap(reappearance)].compactMap(\.self)
     }
-    let sync = cause(.sync, of: operation).flatMap { $0.verdict >= .possible ? $0 : nil }
-    let text = WordingRootCause.ownCopy(
-      instance: sections.instanceName(operation.subject),
-      nodes: sections.enumeration(lagging.map(\.node)))
-    let evidence = [sync?.evidence ?? [], lagging.flatMap(\.evidence), operation.evidence]
-    return Item(
-      label: WordingRootCause.lasted, certainty: sync?.verdict ?? .likely,
-      text: words(text), evidence: evidence.first { !$0.isEmpty } ?? [])
+    let all = incident.harm.byMechanism.compactMap { harm -> Item? in
+      guard var item = mechanism(of: harm) else { return nil }
+      let count = harm.instances.count
+      if harm.rows[0].kind == .missing {
+        item.label = { .wereMissing(certainty: $0, count: count) }
+      } else if incident.harm.instances.count > 1 {
+        item.label = { .stayedListed(certainty: $0, count: count) }
+      }
+      return item
+    }
+    var items = Array(all.prefix(Self.maxMechanisms))
+    for item in all.dropFirst(Self.maxMechanisms) {
+      let text = words(item.label(item.certainty)) + words.gap + item.statements[0].text
+      items[Self.maxMechanisms - 1].statements.append(Statement(.explanation, text))
+    }
+    return items
   }
 
-  /// Why the main instance was listed again.
-  private func reappearance() -> Item? {
-    guard let operation = incident.operations.first,
-      let finding = incident.reappearance(of: operation.guess.subject)
+  private func mechanism(of harm: Harm) -> Item? {
+    let row = harm.instances[0][0]
+    let operation = incident.operations.first { $0.id == row.operations.first }
+    switch row.mechanism {
+    case .cameBack: if let item = operation.flatMap(reappearance) { return item }
+    case .offlineNotReceived:
+      if let item = operation.flatMap({ lostLeader(on: harm, after: $0) }) { return item }
+    // The finding on the request says why, as the trigger.
+    case .requestFailed where incident.nodeProblems.isEmpty: return nil
+    default: break
+    }
+    return sections.explanation(of: harm).map {
+      Item(
+        label: WordingRootCause.lasted, certainty: .likely, text: $0,
+        evidence: Array(
+          (row.mechanism == .requestFailed ? operation?.evidence ?? [] : lines(near: row)).prefix(1)
+        ))
+    }
+  }
+
+  /// The lines of a row from its own time; others only show that the instance had registered.
+  private func lines(near row: Report.WrongListing) -> [String] {
+    row.evidence.filter { sections.report.evidence[$0]?.at ?? .min >= row.from - Tolerance().split }
+  }
+
+  /// Nil unless the same Raft outage explains all these rows.
+  private func lostLeader(on harm: Harm, after operation: Report.Operation) -> Item? {
+    let wrong = Set(harm.rows.map(\.node))
+    guard let outage = raftOutage(of: Array(wrong), after: operation),
+      wrong.isSubset(of: outage.nodes.affected),
+      let from = outage.interval.from, let to = outage.interval.to
     else { return nil }
+    let nodes = sections.enumeration(outage.nodes.affected)
+    let duration = RoundedDuration(to - from, wholeSeconds: true)
+    let isReceiver = outage.nodes.affected.contains { $0 == operation.requestedAt?.node }
+    let text: WordingRootCause =
+      isReceiver
+      ? .receiverNeedsLeader(duration: duration, nodes: nodes)
+      : .stateNeedsLeader(duration: duration, nodes: nodes)
+    return Item(
+      label: WordingRootCause.lasted, certainty: .likely, text: words(text),
+      evidence: outage.evidence)
+  }
+
+  /// Why the instance of an operation was listed again.
+  private func reappearance(after operation: Report.Operation) -> Item? {
+    guard let finding = incident.reappearance(of: operation.guess.subject) else { return nil }
     var item = item(WordingRootCause.returned, finding)
     let nodes = sections.enumeration(finding.nodes.affected)
     let instance = sections.instanceName(finding.subject)
@@ -234,7 +284,8 @@ struct IncidentCause {
   // MARK: ruled out
 
   private func ruledOut() -> Item? {
-    guard let operation = incident.operations.first, operation.isAsked, operation.kind != .online,
+    guard !incident.harm.isWidespread, let operation = incident.operations.first, operation.isAsked,
+      operation.kind != .online,
       operation.differential.contains(where: { $0.verdict >= .possible }),
       incident.kind == .operation || operation.hasLag
     else { return nil }
@@ -266,6 +317,7 @@ struct IncidentCause {
       suspects.append(.sync(instance: instance))
     }
     if cause(.operationFailed, of: operation)?.verdict == .ruledOut,
+      !incident.harm.rows.contains(where: { $0.mechanism == .requestFailed }),
       let node = operation.requestedAt?.node
     {
       suspects.append(.failedRequest(node: node))
@@ -273,7 +325,7 @@ struct IncidentCause {
     guard !suspects.isEmpty else { return nil }
     return Item(
       label: { _ in .ruledOut }, certainty: .ruledOut,
-      text: suspects.map { words($0) }.joined(separator: words.semicolon) + words.stop,
+      text: suspects.map { words($0) }.joined(separator: words.itemSemicolon) + words.stop,
       evidence: Array(evidence))
   }
 

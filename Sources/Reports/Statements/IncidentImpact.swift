@@ -2,107 +2,47 @@ import Analysis
 import Detectors
 import Primitives
 
-/// The harm of an incident in the user's terms: wrong lists, failed calls and requests, and missing instances.
+/// The harm of an incident besides its `ImpactTable`: failed calls and requests, the lists of consumers, and outages.
 struct IncidentImpact {
   private let incident: Incident
   private let sections: ReportSections
   private var words: Localizer { sections.words }
-
-  /// An instance with the nodes that listed it wrongly; `nodes` is never empty.
-  private struct ListedInstance {
-    var subject: Report.Subject
-    var timeline: Report.Timeline?
-    var nodes: [ListedTime]
-  }
 
   init(_ incident: Incident, _ sections: ReportSections) {
     self.incident = incident
     self.sections = sections
   }
 
-  /// The statements of at most four list items.
   var statements: [Statement] {
-    let timelines = sections.instanceHistories(of: incident)
-    let listed = listedInstances(timelines)
-    let kept = staleConsumers(timelines)
     let topics: [[RichText]] = [
-      failedCalls(),
-      listed.prefix(1).map { describe($0, withSubscribers: kept.isEmpty) } + kept
-        + otherInstances(listed.dropFirst()),
-      emptyServices() + otherEmptyServices() + failedRequests(),
-      missingInstances(),
+      [lowerBound()] + failedCalls() + staleConsumers(sections.instanceHistories(of: incident))
+        + failedRequests(),
+      emptyNamespaces() + emptyServices() + otherEmptyServices() + departedInstances() + [
+        hiddenInstances(), vanishedInstances(),
+      ],
+      disconnectedClients() + [outage()],
     ]
-    var items = topics.map { $0.filter { !$0.isEmpty }.map { Statement(.impact, $0) } }
-    items[items.count - 1] += incompleteLists()
-    items.removeAll(where: \.isEmpty)
-    let outage = outage()
-    if items.count < topics.count {
-      items.append([Statement(.impact, items.isEmpty && outage.isEmpty ? unknownImpact() : outage)])
-    }
-    return items.enumerated().flatMap { $1.asItem($0) }
+    var items = topics.map { $0.filter { !$0.isEmpty } }.filter { !$0.isEmpty }
+    if items.isEmpty, incident.harm.isEmpty { items = [[unknownImpact()]] }
+    return items.enumerated().flatMap { $1.map { Statement(.impact, $0) }.asItem($0) }
   }
 
-  // MARK: wrong lists
-
-  /// The instance of the main operation first, then the longest.
-  private func listedInstances(_ timelines: [Report.Timeline]) -> [ListedInstance] {
-    let main = incident.operations.first?.id ?? ""
-    return incident.wrongListings.filter { $0.kind == .stale && $0.isCertain }.byInstance.sorted(
-      on: { $0[0].operations.contains(main) ? 0 : 1 }, by: <
-    ).map { rows in
-      ListedInstance(
-        subject: rows[0].subject,
-        timeline: timelines.first { $0.subject.isSame(as: rows[0].subject) }, nodes: rows.byNode)
+  private func lowerBound() -> RichText {
+    guard incident.harm.isWidespread, sections.report.input.hasRecords else { return RichText() }
+    if incident.operations.contains(where: \.isUnnamedFailure) {
+      return words(WordingImpact.atLeastRequests)
     }
+    return incident.harm.mayBeUndercounted ? words(WordingImpact.atLeast) : RichText()
   }
 
-  private func describe(_ instance: ListedInstance, withSubscribers: Bool) -> RichText {
-    let sorted = instance.nodes.sorted(on: { ($0.isOver ? 0 : 1, $0.milliseconds) }, by: >)
-    let worst = sorted.prefix {
-      $0.isOver == sorted[0].isOver
-        && sorted[0].milliseconds - $0.milliseconds <= Report.Timeline.usualDelayMs
-    }
-    let request = incident.operations.first { $0.id == sorted[0].rows[0].operations.first }
-    let isOffline = request.map { [.offline, .write].contains($0.guess.kind) } ?? false
-    let state: WordingImpact = isOffline ? .offline : .gone
-    let name = sections.instanceName(instance.subject)
-    func clause(_ nodes: ArraySlice<ListedTime>, _ wording: (RichText, NameList) -> WordingImpact)
-      -> RichText
-    {
-      guard let first = nodes.first else { return RichText() }
-      var time = duration(nodes.map(\.milliseconds))
-      if first.isOver, first.periods.count > 1 { time = words(WordingImpact.inAll(duration: time)) }
-      return words(wording(time, sections.enumeration(nodes.map(\.node))))
-    }
-    let listed = clause(worst) {
-      sorted[0].isOver || incident.isOver
-        ? .listed(duration: $0, instance: name, nodes: $1, state: state)
-        : .stillListed(duration: $0, instance: name, nodes: $1, state: state)
-    }
-    let clauses = [
-      listed, clause(sorted.dropFirst(worst.count), WordingImpact.alsoListed),
-      withSubscribers ? subscribers(of: instance) : RichText(),
-    ]
-    return clauses.joined(separator: words.semicolon) + words.stop
-  }
+  // MARK: consumers
 
-  /// A clause on the consumers to which the nodes pushed the wrong list.
-  ///
-  /// The analysis does not keep the receiver of every push, so this reads it from the few that are cited.
-  private func subscribers(of instance: ListedInstance) -> RichText {
-    let cited = instance.nodes.flatMap { wrong in
-      let periods = instance.timeline?.nodes.first { $0.node == wrong.node }?.periods ?? []
-      return periods.filter { period in
-        period.state == .shown
-          && wrong.periods.contains {
-            $0.from ?? .min < period.to ?? .max && $0.to ?? .max > period.from ?? .min
-          }
-      }.suffix(ReportSections.maxNames).flatMap(\.evidence)
+  private func disconnectedClients() -> [RichText] {
+    incident.nodeProblems.filter {
+      $0.kind == .clientsCut && $0.isOver && !$0.isFromAnswers
+        && $0.nodes.count == sections.report.nodes.count
     }
-    let hosts = sections.report.evidence.read(cited).map(\.pushTarget).filter { !$0.isEmpty }
-    return words(
-      hosts.isEmpty
-        ? WordingImpact.consumersUnknown : .subscribers(names: sections.enumeration(hosts)))
+    .prefix(1).map { words(WordingImpact.clientsCut(duration: duration([$0.end - $0.start]))) }
   }
 
   /// The consumers whose own logs show a withdrawn instance, for the first instance that has any.
@@ -127,23 +67,14 @@ struct IncidentImpact {
     return []
   }
 
-  private func otherInstances(_ all: ArraySlice<ListedInstance>) -> [RichText] {
-    guard !all.isEmpty else { return [] }
-    let names = abbreviated(Array(all), separator: words.semicolon) { one in
-      words(
-        WordingImpact.otherListed(
-          duration: duration(one.nodes.map(\.milliseconds)),
-          instance: sections.instanceName(one.subject),
-          nodes: sections.enumeration(one.nodes.map(\.node))))
-    }
-    return [words(WordingImpact.othersListed(names: names))]
-  }
-
   // MARK: failures
 
   private func failedCalls() -> [RichText] {
     let calls = incident.findings.compactMap(\.calls)
-    guard !calls.isEmpty else { return [] }
+    guard !calls.isEmpty else {
+      return incident.harm.isEmpty
+        ? [] : [words(sections.report.applications.isEmpty ? WordingImpact.callsUnknown : .noCalls)]
+    }
     let totals = calls.grouped(by: \.consumer)
       .map { (name: $0[0].consumer, count: $0.map(\.count).reduce(0, +)) }
       .sorted { $0.count > $1.count }
@@ -187,8 +118,20 @@ struct IncidentImpact {
 
   // MARK: missing instances
 
+  /// How the emptied services are spread, if over several namespaces.
+  private func emptyNamespaces() -> [RichText] {
+    let spaces = incident.harm.emptiness.instances.compactMap {
+      $0[0].subject.listedService.namespace
+    }.sorted().grouped(by: \.self)
+    guard spaces.count > 1 else { return [] }
+    let shares = abbreviated(spaces, separator: words.listComma) {
+      words(WordingImpact.inNamespace(count: $0.count, name: words.code($0[0])))
+    }
+    return [words(WordingImpact.emptyNamespaces(shares: shares))]
+  }
+
   private func emptyServices() -> [RichText] {
-    incident.emptyServices.grouped(by: \.healed).map { alike in
+    incident.emptyServicesWithoutRows.grouped(by: \.healed).map { alike in
       let starts = alike.compactMap(\.lastEmptiedAt).sorted()
       var time = duration(alike.compactMap { $0.measured[.emptyMs] })
       if alike.contains(where: { $0.measured[.count] ?? 1 > 1 }) {
@@ -210,28 +153,17 @@ struct IncidentImpact {
     return [words(WordingImpact.areEmpty(names: names, time: span([since])))]
   }
 
-  private func missingInstances() -> [RichText] {
-
-    let hidden = incident.faults(.offlineInherited).filter(\.isOngoing)
-
-    func sentence(_ findings: [Report.Finding], _ wording: (RichText) -> WordingImpact) -> RichText
-    {
-      let names = names(findings.map(\.subject).filter { $0.service != nil || $0.ip != nil })
-      return names.isEmpty ? names : words(wording(names))
+  private func hiddenInstances() -> RichText {
+    let subjects = incident.faults(.offlineInherited).filter(\.isOngoing).map(\.subject).filter {
+      $0.service != nil || $0.ip != nil
     }
-    // `incompleteLists` names those that a lasting problem keeps away.
-    let isLasting = incident.nodeProblems.contains { !$0.missingInstances.isEmpty }
-    let alive = sections.missingSentence(incident.wrongListings.filter { $0.isOver || !isLasting })
-    return departedInstances() + [alive, sentence(hidden, WordingImpact.noTraffic)]
+    return subjects.isEmpty ? RichText() : words(WordingImpact.noTraffic(names: names(subjects)))
   }
 
-  private func incompleteLists() -> [Statement] {
-    guard let problem = incident.nodeProblems.first(where: { !$0.missingInstances.isEmpty }) else {
-      return []
-    }
-    let nodes = sections.enumeration(problem.missingInstances.flatMap(\.nodes))
-    return [Statement(.impact, words(WordingImpact.incompleteLists(nodes: nodes)))]
-      + sections.missingInstances(.impact, during: problem)
+  private func vanishedInstances() -> RichText {
+    let all = incident.nodeProblems.flatMap(\.vanished)
+    return all.isEmpty
+      ? RichText() : words(WordingImpact.vanished(count: all.count, names: names(all)))
   }
 
   private func departedInstances() -> [RichText] {
@@ -265,7 +197,9 @@ struct IncidentImpact {
       let past: WordingImpact =
         isRepeated
         ? .wasUnavailableAtTimes(nodes: nodes)
-        : .wasUnavailable(duration: duration(alike.map(length)), nodes: nodes)
+        : alike.count > 1 && zip(alike, alike.dropFirst()).allSatisfy { $0.end <= $1.start }
+          ? .wasUnavailableInTurn(duration: duration(alike.map(length)), nodes: nodes)
+          : .wasUnavailable(duration: duration(alike.map(length)), nodes: nodes)
       return sections.sentence(
         words(isOver ? past : .isUnavailable(nodes: nodes)),
         during: Report.Interval(around: alike.map(\.interval)), isOver: isOver)
@@ -280,7 +214,7 @@ struct IncidentImpact {
 
   // MARK: formatting
 
-  private func duration(_ milliseconds: [Int64]) -> RichText { sections.longest(of: milliseconds) }
+  private func duration(_ milliseconds: [Int64]) -> RichText { sections.lasting(milliseconds) }
 
   private func span(_ times: [Int64]) -> RichText {
     guard let from = times.min(), sections.clock.isKnown(from) else {
@@ -306,18 +240,5 @@ struct IncidentImpact {
     let limit = ReportSections.maxNames + 1
     let texts = all.enumerated().map { $0 < limit ? describe($1) : RichText() }
     return sections.abbreviatedList(texts, limit, separator: separator)
-  }
-}
-
-extension Report.Evidence {
-  /// The receiver of a successful push, as `PushExecuteTask` logs it from 2.0 on; empty for other records.
-  fileprivate var pushTarget: InputText {
-    text.transformed { text in
-      guard text.contains("[PUSH-SUCC]"),
-        let label = text.firstRange(of: ", target=") ?? text.firstRange(of: " for subscriber ")
-      else { return "" }
-      let host = text[label.upperBound...].prefix { !$0.isWhitespace && !",\"\\".contains($0) }
-      return String(host)
-    }
   }
 }

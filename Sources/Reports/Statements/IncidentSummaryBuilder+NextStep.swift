@@ -21,14 +21,15 @@ extension IncidentSummaryBuilder {
       let open = incident.tasks.first(where: \.isAboutOperation)
       steps = [open.flatMap(step) ?? incident.mainFinding.flatMap(step) ?? task.flatMap(step)]
     } else {
-      steps = [task.flatMap(step) ?? incident.mainFinding.flatMap(step)]
+      steps = [
+        task.flatMap(step) ?? firstSentence(of: hasTotals ? incident.preventions.first : nil)
+          ?? incident.mainFinding.flatMap(step)
+      ]
     }
     var known = steps.compactMap(\.self)
-    if known.isEmpty, incident.mainProblem?.isRestart == true, report.nodes.count > 1,
-      !incident.subjects.isEmpty
-    {
-      known = [say(.checkFailover)]
-    } else if known.isEmpty {
+    if known.isEmpty, let step = firstSentence(of: incident.preventions.first) {
+      known = [step]
+    } else if known.isEmpty, incident.nodeProblems.isEmpty {
       let faults = incident.findings.borrowed.filter {
         $0.isAboutInstance && $0.severity >= .warning
       }
@@ -62,11 +63,17 @@ extension IncidentSummaryBuilder {
       return step(for: error)
     }
     if problem.isPortStillClosed { return say(.openPort) }
-    if problem.isOver, incident.maintenance?.isRollingRestart == true { return nil }
+    if problem.isOver,
+      incident.maintenance?.isRollingRestart == true
+        || incident.maintenance != nil && !incident.preventions.isEmpty
+    {
+      return nil
+    }
+    if problem.isOver, let check = problem.checkOfClientPort { return firstSentence(of: check) }
     let alike = incident.nodeProblems.filter { $0.sharedTitle == problem.sharedTitle }
     let count = NodeProblemGroup.names(alike).count
     return firstSentence(
-      of: (count > 1 ? problem.texts(forNodes: count).advice : problem.advice).first)
+      of: (count > 1 ? problem.texts(forNodes: count).advice.first : nil) ?? problem.advice.first)
   }
 
   private func step(for issue: Report.UnresolvedIssue) -> RichText? {

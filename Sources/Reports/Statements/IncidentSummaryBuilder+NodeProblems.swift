@@ -9,7 +9,7 @@ extension IncidentSummaryBuilder {
     let first =
       restartTimes
       ?? dated(
-        describeProblems, Report.Interval(around: named.map(\.interval)), isOver: main.isOver)
+        describeProblems, named.faultInterval, isOver: main.isOver)
     let failed = failedRequests
     let failures = failureIDs(of: failed)
     let harm = harm(besides: failures)
@@ -19,7 +19,7 @@ extension IncidentSummaryBuilder {
       effects.count < 2 && !statesMissing
       ? sections.missingInstances(.state, during: main).prefix(1) : []
     // After its effects, the problem is introduced as their cause.
-    let isProved = main.verdict == .proved && leftOnline?.statement.role != .harm
+    let isProved = (main.verdict == .proved || main.isHedged) && leftOnline?.statement.role != .harm
     func opening(_ text: RichText) -> Statement {
       let asCause: WordingSummary = isProved ? .causeIs(what: text) : .probableCauseIs(what: text)
       return Statement(.cause, effects.contains { $0.role == .harm } ? say(asCause) : text)
@@ -45,13 +45,24 @@ extension IncidentSummaryBuilder {
         incident.isOver && incident.subjects.isEmpty && !isHurt
         && (main.pod == nil || !main.evidence.isEmpty)
       draft.statements = [opening(isHarmless ? say(.noHarm(what: first)) : first)]
-      // The text of a cut only restates its title.
-      if alike.count == 1,
+      // The text of a cut only restates its title, and totals need the space.
+      if alike.count == 1, !hasTotals,
         !isHurt || ![.cutOff, .link].contains(main.kind) || !main.candidates.isEmpty
       {
         draft.statements.append(sections.statement(.cause, textOf: main))
       }
       draft.statements.append(slowedLink)
+    }
+    if hasTotals,
+      let other = incident.nodeProblems.first(where: { one in
+        one.kind != main.kind && (main.kind != .majorityLost || one.kind != .down)
+          && !named.contains { $0.id == one.id }
+      })
+    {
+      draft.statements.append(
+        Statement(
+          .cause,
+          say(.also(what: dated(clause(other.title), other.faultInterval, isOver: other.isOver)))))
     }
     draft.statements += effects + open
     if let id = leftOnline?.id { draft.covers.append(id) }
@@ -81,9 +92,9 @@ extension IncidentSummaryBuilder {
   /// The problem with its times, as the clause after "because".
   func cause(_ problem: Report.NodeProblem) -> RichText {
     let title = incident.findings.borrowed.first(where: problem.isExplained)?.title ?? problem.title
-    let cause = dated(clause(title), problem.interval, isOver: problem.isOver)
+    let cause = dated(clause(title), problem.faultInterval, isOver: problem.isOver)
     guard let main = incident.mainProblem, main.kind != problem.kind else { return cause }
-    let other = dated(clause(main.title), main.interval, isOver: main.isOver)
+    let other = dated(clause(main.title), main.faultInterval, isOver: main.isOver)
     return say(.andAlso(other: other, what: cause))
   }
 
@@ -126,18 +137,24 @@ extension IncidentSummaryBuilder {
       ids.contains($0.id) && $0.severity >= .notice && $0.isAboutInstance && $0.calls == nil
         && !$0.matches(.offlineRecordExpired)
     }
-    var missing = incident.wrongListings.filter { $0.kind == .missing && $0.isCertain }
-    // Harm that is over must not push the repair of an open request off the screen.
-    if firstOpenRequest?.isCertain == true, missing.allSatisfy(\.isOver) { missing = [] }
-    let emptied = caused.filter { $0.isEmptyService && $0.severity >= .warning }
+    // A story has room for one open request, or else for the wrong listings.
+    let isStated = leftOnline?.statement.role == .harm
+    let listed = Harm(incident.harm.rows.filter { !isStated || $0.kind == .missing && !$0.isOver })
+    let counted = Set(listed.emptiness.rows.map(\.subject))
+    let (shown, emptied) = (
+      caused.filter { $0.isEmptyService && counted.contains($0.subject.serviceOnly) },
+      caused.filter {
+        $0.isEmptyService && $0.severity >= .warning && !counted.contains($0.subject.serviceOnly)
+      }
+    )
     var clauses: [RichText] = []
-    var covers = missing.compactMap(\.finding).distinct
+    var covers = listed.rows.compactMap(\.finding).distinct + shown.map(\.id)
     if !emptied.isEmpty {
       let what = sayOfServices(emptied.map(\.subject), WordingSummary.emptied)
       clauses.append(
         sections.refillTime(of: emptied).map { say(.refilled(time: $0, what: what)) } ?? what)
     }
-    if clauses.isEmpty, missing.isEmpty,
+    if clauses.isEmpty, listed.isEmpty,
       let worst = caused.first(where: { firstOpenRequest == nil || !$0.matches(.wrongListing) })
     {
       let others = sections.similarSuffix(worst, in: caused)
@@ -150,16 +167,19 @@ extension IncidentSummaryBuilder {
       clauses = [[what, sections.recovery(from: alike)].joined(separator: words.gap)]
       covers = alike.map(\.id)
     }
-    let texts = [sections.missingSentence(missing), clauses.joined(separator: words.semicolon)]
+    let texts = sections.totals(of: listed) + [clauses.joined(separator: words.semicolon)]
     return (texts.filter { !$0.isEmpty }.map { Statement(.harm, $0) }, covers)
   }
 
   private var firstOpenRequest: Report.UnresolvedIssue? {
-    incident.unresolvedIssues.first { $0.operation != nil }
+    // Totals count what a node missed, but do not say that a request must be repeated.
+    incident.unresolvedIssues.first {
+      $0.operation != nil && (!hasTotals || $0.reason == .failed && $0.isCertain)
+    }
   }
 
   /// The failed requests that `leftOnline` states.
-  private var failedRequests: [Report.UnresolvedIssue] {
+  var failedRequests: [Report.UnresolvedIssue] {
     guard let first = firstOpenRequest, first.reason == .failed else { return [] }
     return incident.unresolvedIssues.filter {
       $0.reason == .failed && $0.isCertain == first.isCertain
@@ -179,12 +199,14 @@ extension IncidentSummaryBuilder {
 
   /// The first instance that should be offline and is not, or that has lost its offline state.
   private var leftOnline: (statement: Statement, id: String)? {
+
     if let issue = firstOpenRequest {
       let others = sameFor(failedRequests.map(\.subject), besides: issue.subject).text
       let text = [sections.localized(issue.text), others].joined(separator: words.gap)
       // A failed click need not have hurt anybody.
-      return (Statement(issue.isUnnamed ? .state : .harm, text), issue.id)
+      return (Statement(issue.isUnnamed || hasTotals ? .state : .harm, text), issue.id)
     }
+    if hasTotals { return nil }
     return incident.findings.borrowed.first { $0.matches(.offlineRecordExpired) }.map {
       (
         Statement(.harm, dated(sections.localized($0.title), $0.interval, isOver: !$0.isOngoing)),

@@ -53,7 +53,7 @@ extension IncidentSummaryBuilder {
       Statement(.harm, explain(missed, on: lagging, by: cause)),
       isRaftPort ? Statement(.cause, say(.raftPort)) : slowedLink, heartbeats(after: operation),
       Statement(.state, appliedInTime(operation)), Statement(.state, outcome?.end ?? RichText()),
-      otherOpenInstance(than: operation),
+      otherInstance(than: operation),
     ]
     if !certain.isEmpty, !isOver, case let holders = stillListing(operation), !holders.isEmpty {
       nodes = NameList(holders)
@@ -86,6 +86,18 @@ extension IncidentSummaryBuilder {
         $0.calls == nil && !$0.isStillEmpty && $0.subject.ip == main.ip
           && $0.subject.service == main.service && [nil, main.port].contains($0.subject.port)
       }
+  }
+
+  /// The second instance of the story: the one that the next step is about, or else any that was listed wrongly.
+  private func otherInstance(than operation: Report.Operation) -> Statement {
+    let open = otherOpenInstance(than: operation)
+    let others = incident.harm.instances.filter {
+      !$0.contains { $0.operations.contains(operation.id) }
+    }
+    guard open.text.isEmpty, others.count == 1, others[0].allSatisfy(\.isOver) else { return open }
+    return Statement(
+      .state, sections.totals(of: Harm(others[0])).joined(separator: words.gap),
+      topic: others[0][0].finding.map { .item($0) })
   }
 
   /// Introduces the instance that the next step is about, unless it is that of the operation.
@@ -173,8 +185,8 @@ extension IncidentSummaryBuilder {
     if ended?.rows.last?.isCutShort == true { return (say(.atLeast(time: length)), RichText()) }
     if ended?.periods.count ?? 0 > 1 {
       length = say(.onAndOff(time: length))
-    } else if ended != nil {
-      length = sections.duration(of: listings)
+    } else if !listings.isEmpty {
+      length = sections.lasting(ended == nil ? [lag] : listings.map(\.milliseconds))
     }
     let wording: WordingSummary =
       operation.isOffline && next?.state == .gone
@@ -182,22 +194,14 @@ extension IncidentSummaryBuilder {
       : lagging.allSatisfy { $0.state == .applied }
         ? .caughtUp(end: until, nodes: nodes) : .listedUntil(end: until)
     // Its end is not that of the incident.
-    if let end, let last = incident.wrongListings.interval.to,
+    if let end, let last = incident.harm.rows.interval.to,
       last - end > Report.Timeline.usualDelayMs, incident.wrongListings.allSatisfy(\.isOver),
       let time = time(last)
     {
       return (length, words(WordingHarm.lastEnded(time: time)))
     }
-    guard incident.nodeProblems.allSatisfy(\.isOver), let end,
-      let recovery = incident.nodeProblems.interval.to, end - recovery >= Self.lateRecoveryMs
-    else { return (length, say(wording)) }
-    // The difference of the two times as they are printed.
-    let delay = (end / 1_000 - recovery / 1_000) * 1_000
-    return (length, say(.afterRecovery(time: duration(delay), what: wording)))
+    return (length, withDelayAfterFault(say(wording), end: end))
   }
-
-  /// The delay between the end of a node problem and the end of its effect from which the summary mentions it.
-  private static let lateRecoveryMs = OwnDuration.seconds(10)
 
   /// Clears the usual suspect, if heartbeats followed or the instance came back, and the analysis has ruled it out.
   private func heartbeats(after operation: Report.Operation) -> Statement {

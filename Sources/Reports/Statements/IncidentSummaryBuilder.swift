@@ -21,7 +21,10 @@ struct IncidentSummaryBuilder {
   var report: Report { sections.report }
   var words: Localizer { sections.words }
 
-  func draft() -> Draft {
+  func draft() -> Draft { hasTotals ? totals() : story() }
+
+  /// The summary by way of the main operation or finding.
+  func story() -> Draft {
     if let draft = laggedOperation() { return draft }
     let draft: Draft? =
       switch incident.kind {
@@ -41,10 +44,9 @@ struct IncidentSummaryBuilder {
     guard
       let cause = incident.mainProblem.map(title(ofProblem:))
         ?? incident.titleOfDifferences.map(sections.localized)
-    else { return draft.title }
-    let count = incident.hurtInstances.count
-    if count > 1 { return say(.affected(count: count, what: cause)) }
-    return draft.title == cause ? cause : cause + words.semicolon + draft.title
+    else { return hasTotals ? words(incident.withHarm(draft.title)) : draft.title }
+    return incident.hurtInstances.count > 1 || draft.title == cause
+      ? words(incident.withHarm(cause)) : cause + words.semicolon + draft.title
   }
 
   /// The log messages and notices that are symptoms of the incident, and so need no mention of their own.
@@ -210,9 +212,7 @@ struct IncidentSummaryBuilder {
         + [Statement(.state, sections.pauses(in: alike))]
     } else if main.isStanding, !incident.hurtInstances.isEmpty {
       // The title of a limitation names no harm.
-      first = dated(
-        words(WordingHarm.listsWrong(count: incident.hurtInstances.count)),
-        incident.wrongListings.interval, isOver: incident.isOver)
+      first = sections.totals(of: incident.harm).joined(separator: words.gap)
     } else if let reason = incident.findings.borrowed.first(where: main.mayFollow) {
       first = sections.because(first, clause(reason.title), .likely)
     }

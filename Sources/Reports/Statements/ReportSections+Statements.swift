@@ -12,19 +12,11 @@ extension [Statement] {
 }
 
 extension ReportSections {
-  /// All statements about the incident by rank, without what a higher one or an earlier incident says.
+  /// All statements about the incident by rank, without what a higher one says.
   func statements(of incident: Incident) -> [Statement] {
-    func all(_ incident: Incident) -> [Statement] {
-      if let known = statementCache.byIncident[incident.identity] { return known }
-      let made =
-        IncidentSummary(incident, self).statements + IncidentImpact(incident, self).statements
-        + IncidentCause(incident, self).statements + FollowUpSteps(incident, self).statements
-      statementCache.byIncident[incident.identity] = made
-      return made
-    }
-    let earlier = incidents.prefix { $0.identity != incident.identity }
-    return StatementSelection(stated: earlier.flatMap(all).compactMap(\.topic)).selecting(
-      all(incident))
+    StatementSelection().selecting(
+      IncidentSummary(incident, self).statements + IncidentImpact(incident, self).statements
+        + IncidentCause(incident, self).statements + FollowUpSteps(incident, self).statements)
   }
 
   func paragraph(_ statements: [Statement]) -> RichText {

@@ -224,9 +224,24 @@ package struct StatusDocument {
 
   // MARK: below the table
 
+  /// The reasons for the states; among several instances, each follows those that it applies to.
+  private var reasons: [RichText] {
+    let all = status.instances.flatMap { row in
+      row.cells.compactMap(\.cell.reason).map { (reason: $0, subject: row.subject.short) }
+    }
+    let named = all.grouped(by: \.reason).map {
+      (text: sections.localized($0[0].reason), subjects: $0.map(\.subject).distinct)
+    }
+    return named.map { text, subjects in
+      guard subjects.count < status.instances.count else { return text }
+      return sections.abbreviatedList(subjects.map(sections.subject), 2, separator: words.listComma)
+        + words.colon + text
+    }
+  }
+
   private var notes: [RichText] {
     let cells = status.instances.flatMap(\.cells).map(\.cell)
-    let reasons = cells.compactMap(\.reason).distinct.map(sections.localized)
+
     var notes = limited(reasons) + limited(status.instances.compactMap(disagreeingConsumers))
     notes += limited(
       status.instances.filter { $0.comparison == .changing }.map {

@@ -10,6 +10,7 @@ enum SVGChartRenderer {
   private static let columnWidth: Int64 = 85
   /// The lines of a chart that fit on the first screen, below the verdict, the key figures and the members.
   private static let maxOpenLines = 17
+  private static let maxOpenServices = 8
 
   /// Renders the visibility chart and its legend; each instance is one element, so that the filter can hide it.
   ///
@@ -19,7 +20,11 @@ enum SVGChartRenderer {
   {
     let words = picture.words
     let time = picture.from...picture.to
-    let nodes = (activity.map(tracks) ?? "") + group("nodes", picture.nodes, picture, head: "")
+    let services = (activity?.harm?.services ?? []).map { group("row", [$0], picture, head: "") }
+    let nodes =
+      (activity.map(tracks) ?? "") + group("nodes", picture.nodes, picture, head: "")
+      + (activity?.harm.map { histograms($0, in: time) } ?? "")
+      + services.prefix(maxOpenServices).joined()
     let rows = picture.rows.map { row in
       let service = Escaping.html(row.service) + (row.alike > 0 ? " (+\(row.alike))" : "")
       let note = row.note.isEmpty ? "" : " · " + html(row.note)
@@ -33,22 +38,52 @@ enum SVGChartRenderer {
     let open = openRowCount(picture, below: activity)
     if open < rows.count {
       let count = picture.rows[open...].reduce(picture.leftOut) { $0 + 1 + $1.alike }
-      let title = html(words(WordingPage.moreInstances(count: count)))
-      let more = frame(picture.ticks, time, rows[open...].joined())
-      rest = "<details class=\"more rows\"><summary>\(title)</summary>\n\(more)\(rest)</details>\n"
+      rest = folded(
+        words(WordingPage.moreInstances(count: count)),
+        frame(picture.ticks, time, rows[open...].joined()) + rest)
     }
-    return frame(picture.ticks, time, nodes + rows[..<open].joined()) + legend(picture) + rest
-      + textAlternative(picture)
+    if case let more = services.dropFirst(maxOpenServices), !more.isEmpty {
+      rest =
+        folded(
+          words(WordingImpactTable.others(count: more.count)),
+          frame(picture.ticks, time, more.joined())) + rest
+    }
+    return frame(picture.ticks, time, nodes + rows[..<open].joined())
+      + legend(picture, activity?.harm) + rest + textAlternative(picture)
   }
 
-  /// The number of instances that are not folded, which always includes the first.
+  private static func folded(_ title: RichText, _ inner: String) -> String {
+    "<details class=\"more rows\"><summary>\(html(title))</summary>\n\(inner)</details>\n"
+  }
+
+  /// The numbers of stale and missing instances, each on its own scale, and the heading of the services.
+  private static func histograms(_ harm: HarmChart, in time: ClosedRange<Int64>) -> String {
+    let tracks = harm.histograms.map { histogram in
+      let most = histogram.bars.map(\.count).max() ?? 0
+      let floor = most > 0 ? 30 : 8
+      let bars = histogram.bars.map { bar, count in
+        let (x, height) = (position(bar.from, time), max(2, (floor - 2) * count / most))
+        return rect(
+          "trouble", x, max(30, position(bar.to, time) - x), y: floor - height, height: height,
+          bar.tooltip)
+      }
+      return track(
+        histogram.title, height: max(17, floor + 2),
+        rect("hidden", 0, fullWidth, y: floor, height: 1, RichText()) + bars.joined())
+    }
+    return tracks.joined() + "<p class=\"name\">\(html(harm.servicesTitle))</p>"
+  }
+
+  /// The number of instances that are not folded, which includes the first unless services have tracks.
   private static func openRowCount(_ picture: TimelineChart, below activity: HTMLPage.Activity?)
     -> Int
   {
     var lines = picture.nodes.count + 2 * (activity?.incidents.count ?? 0)
+    let serviceCount = activity?.harm?.services.count ?? 0
+    if serviceCount > 0 { lines += 4 + min(serviceCount, maxOpenServices) }
     for (index, row) in picture.rows.enumerated() {
       lines += 1 + row.strips.count
-      if lines > maxOpenLines { return max(1, index) }
+      if lines > maxOpenLines { return max(serviceCount > 2 ? 0 : 1, index) }
     }
     return picture.rows.count
   }
@@ -148,20 +183,28 @@ enum SVGChartRenderer {
   private static func group(
     _ kind: String, _ strips: [TimelineChart.NodeTrack], _ picture: TimelineChart, head: String
   ) -> String {
-    let tracks = strips.map { track($0.title, height: 17, shapes($0, picture)) }
+    let tracks = strips.map {
+      track(
+        $0.title, label: $0.isService ? picture.words(WordingPage.service) : nil, height: 17,
+        shapes($0, picture))
+    }
     return "<div class=\"\(kind)\">\(head)\n\(tracks.joined())</div>\n"
   }
 
-  private static func track(_ name: RichText, height: Int, _ shapes: String) -> String {
+  private static func track(_ name: RichText, label: RichText? = nil, height: Int, _ shapes: String)
+    -> String
+  {
     let short = Escaping.html(name.plainText.clippedInside(to: 21))
     return "<span>\(short)</span><svg height=\"\(height)\" role=\"img\" "
-      + "aria-label=\"\(Escaping.html(name.plainText))\">\(shapes)</svg>\n"
+      + "aria-label=\"\(Escaping.html((label ?? name).plainText))\">\(shapes)</svg>\n"
   }
 
   private static func shapes(_ strip: TimelineChart.NodeTrack, _ picture: TimelineChart) -> String {
     let time = picture.from...picture.to
     var (text, labels, labelsEnd) = ("", "", Int64.min)
-    if strip.bars.first?.shade == .disturbed || strip.bars.isEmpty {
+    if strip.isService {
+      text += rect("shown", 0, fullWidth, y: 8, height: 1, RichText())
+    } else if strip.bars.first?.shade == .disturbed || strip.bars.isEmpty {
       text += rect("hidden", 0, fullWidth, y: 8, height: 2, RichText())
     }
     for bar in strip.bars {
@@ -233,7 +276,7 @@ enum SVGChartRenderer {
       "<rect class=\"\(kind)\" x=\"\(percent(x))\" y=\"\(y)\" width=\"\(percent(width))\" height=\"\(height)\">\(title)</rect>"
   }
 
-  private static func legend(_ picture: TimelineChart) -> String {
+  private static func legend(_ picture: TimelineChart, _ harm: HarmChart?) -> String {
     let words = picture.words
     var shapes: [(String, any MessageArgument)] = [
       (#"<rect class="shown" width="24" height="10"/>"#, TimelineChart.BarStyle.shown),
@@ -248,7 +291,9 @@ enum SVGChartRenderer {
       (#"<path class="mark" d="M7 10H17L12 1Z"/>"#, TimelineChart.MarkerSymbol.broughtBack),
       (#"<path class="failed" d="M8 1L16 9M16 1L8 9"/>"#, TimelineChart.MarkerSymbol.failed),
     ]
-    if picture.rows.flatMap(\.strips).flatMap(\.bars).contains(where: { $0.shade == .missing }) {
+    if (picture.rows.flatMap(\.strips) + (harm?.services ?? [])).flatMap(\.bars).contains(where: {
+      $0.shade == .missing
+    }) {
       shapes.insert(
         (#"<rect class="missing" width="24" height="10"/>"#, TimelineChart.BarStyle.missing), at: 2)
     }

@@ -15,6 +15,17 @@ enum AnalyzeCommand {
     options.cluster?.complete(&report)
     report.match(known)
     printInputProblems(report, options, processEnvironment)
+    if let number = options.incident {
+      guard let part = report.only(incident: number) else {
+        let count = report.incidentNumbers.count
+        processEnvironment.printError(
+          number > count
+            ? RunWords.unknownIncident(number: number, count: count)
+            : RunWords.hiddenIncident(number: number))
+        return .incomplete
+      }
+      report = part
+    }
     for case let name? in [options.service, options.about] {
       // An answer about the whole cluster, or about nothing, could be taken for an all-clear.
       guard report.mentions(InputText(name)) else {

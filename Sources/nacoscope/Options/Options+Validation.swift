@@ -115,6 +115,10 @@ extension Options {
     ignoresHealed = parsed.isOn("ignore-healed")
     writesJSONLines = try Options.followWritesJSONLines(given, parsed)
     if parsed.command.name == "analyze" { showsAll = parsed.isOn("all") }
+    (hasAppendix, incident) = (parsed.isOn("appendix"), parsed.integer("incident"))
+    if hasAppendix, showsAll == true {
+      throw .conflict("--all", "--appendix", RefusalWords.oneFormat)
+    }
     if showsAll == true { try Options.requireShortAnswer(parsed) }
     let word = writesJSONLines ? nil : showsAll == true ? "brief" : given
     let format = isBriefJSON ? .briefJSON : word.flatMap { ReportFormat(word: $0) }
@@ -137,7 +141,7 @@ extension Options {
       throw .refused(
         "--format", word, word == "jsonl" ? RefusalWords.linesOnly : RefusalWords.eventsOnly)
     } else if subject == nil {
-      let isShort = format == nil && processEnvironment.outIsTerminal
+      let isShort = format == nil && processEnvironment.outIsTerminal && !hasAppendix
       try readOutputs(parsed.all("output"), format, onTerminal: isShort ? .brief : .markdown)
     } else {
       try readTableOutputs(parsed.all("output"))

@@ -52,6 +52,9 @@ struct Options {
   var outputsAreNamed = false
   /// Whether `analyze` has `--all`; nil for other commands.
   var showsAll: Bool?
+  var hasAppendix = false
+  /// The number of the only incident to report.
+  var incident: Int?
   /// The minimum severity that causes exit status 1; nil for never.
   var failOn: Report.Severity? = .warning
   /// Whether only tasks count for the exit status.
@@ -146,9 +149,11 @@ extension Options {
   /// Options that affect the presentation, destination or speed of a result, but not its content.
   private static let presentationOptions: Set = [
     "output", "format", "brief", "state", "until-idle", "from", "threads", "progress", "color",
-    "quiet", "verbose", "alert", "force", "interval", "retention",
+    "quiet", "verbose", "alert", "force", "interval", "retention", "appendix",
   ]
-  private static let filtering: Set = ["since", "until", "only", "skip", "limit", "known", "about"]
+  private static let filtering: Set = [
+    "since", "until", "only", "skip", "limit", "known", "about", "incident",
+  ]
 
   mutating func readScope(_ parsed: ParsedArguments) {
     for spec in ReportFormat.table.options where !Options.presentationOptions.contains(spec.name) {

@@ -23,6 +23,7 @@ struct OutputRenderer {
     self.options.redacts = options.redacts
     self.options.mask = options.mask
     self.options.all = options.showsAll
+    self.options.hasAppendix = options.hasAppendix
     stdoutOptions = self.options
     stdoutOptions.colors = options.colours
     stdoutOptions.wraps = processEnvironment.outIsTerminal

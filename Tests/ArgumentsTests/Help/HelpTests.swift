@@ -57,6 +57,7 @@ struct HelpTests {
                                       result of the same kind)
               --format FORMAT         the format of stdout, and of files without a known extension; 'help
                                       COMMAND' lists the formats
+              --appendix              add all findings, operations and sync times to the report
               --brief                 write the short answer; with --format json, for programs
               --lang en|zh            the language of reports, help and messages (default: from LC_ALL,
                                       LC_MESSAGES or LANG)
@@ -92,6 +93,7 @@ struct HelpTests {
               --about WHAT            only one service, IP, ip:port, application or client id; for analyze
                                       also a node, for events also a minute
               --service NAME          only the instances of this service: NAME or GROUP@@NAME
+              --incident N            only the incident with this number
               --all                   all tasks and incidents, without evidence; for status, all instances
               --since TIME            start at TIME: '2026-05-20 21:24' or 21:24 (in the time of the logs),
                                       2026-05-20T21:24:00+08:00, 15m (before the logs end), today, yesterday
@@ -211,6 +213,7 @@ struct HelpTests {
                                       result of the same kind)
               --format json|md|markdown|txt|brief|jsonl
                                       the format of stdout, and of files without a known extension
+              --appendix              add all findings, operations and sync times to the report
               --brief                 write the short answer; with --format json, for programs
               --lang en|zh            the language of reports, help and messages (default: from LC_ALL,
                                       LC_MESSAGES or LANG)

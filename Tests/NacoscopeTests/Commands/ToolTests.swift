@@ -93,7 +93,7 @@ struct ToolTests {
       for _ in 0..<100 { try handle.write(contentsOf: piece) }
       try handle.write(contentsOf: Data("\n".utf8))
       try handle.close()
-      let answer = try ToolRunner.run([copy.path])
+      let answer = try ToolRunner.run([copy.path, "--appendix"])
       // The truncated part of the line counts as unread input, hence status 2.
       #expect(answer.status == 2, "\(answer.err)")
       #expect(answer.out.contains("delete-had-no-effect"))

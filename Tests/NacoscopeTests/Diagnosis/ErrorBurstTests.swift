@@ -55,7 +55,7 @@ struct ErrorBurstTests {
         let after = Recording.report(of: root, until: Self.time(end + 180))
         #expect(after.tasks.isEmpty, "seed \(seed)")
         for report in [during, after] {
-          let all = IncidentGrouping.occurrences(in: report.assessment)
+          let all = IncidentGrouping(report.assessment).occurrences
           let errors = all.map { $0.findings.count { $0.variant.hasSuffix("unknown") } }
           #expect(errors.count { $0 > 0 } == 1 && errors.max() ?? 0 >= 6, "seed \(seed): \(errors)")
         }

@@ -15,12 +15,12 @@ struct LongRunningTests {
     ShortAnswerText.render(report).split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
 
-  @Test("The answer names every wrong listing with its service, node and duration")
+  @Test("The answer sums up the wrong listings with their services, node and duration")
   func wrongListings() {
     let text = answer(Self.fixture.report)
     for part in [
-      "10.78.31.43:8009 (mail-rule)", "node1 kept listing it for 69 s", "port 7848", "report-core",
-      "34 s",
+      "4 instances in 4 services stayed listed on node1", "up to 69 s", "Port 7848",
+      "mail-rule, report-core",
     ] {
       #expect(text.contains(part), "\(text)")
     }

@@ -147,7 +147,7 @@ struct ScopeTests {
     let folder = Self.cluster.directory.path
     let words = [
       "--since", "-10s", "--only", "sync-failed", "--limit", "sync-failed.apart=9000", "--zone",
-      "+08:00", "--wait", "5", "--fail-on", "never",
+      "+08:00", "--wait", "5", "--appendix", "--fail-on", "never",
     ]
     let answer = try ToolRunner.run(words + [folder])
     guard answer.status == 0 else {
@@ -286,7 +286,7 @@ struct ScopeTests {
         let stray = folder.appendingPathComponent(place)
         try output.write(to: stray)
         #expect(try Self.conclusions(folder) == before, "\(place)")
-        let report = try ToolRunner.run([folder.path])
+        let report = try ToolRunner.run([folder.path, "--appendix"])
         #expect(Self.section("How to reproduce", of: report.out).contains("out.log"))
         #expect(report.status != 2)
         try FileManager.default.removeItem(at: stray)

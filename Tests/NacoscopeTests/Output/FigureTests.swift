@@ -92,7 +92,11 @@ struct FigureTests {
     #expect(aroundSummary.count == 2 && aroundSummary[0].contains("class=\"axis\""))
     #expect(Set(page.matches(of: /class="axis">.*/).map(\.output)).count == 1)
     #expect(page.contains("<title>\(Escaping.html(summary.title.plainText))</title></rect>"))
-    #expect(page.components(separatedBy: "<rect class=\"trouble\"").count == 2)
+    let order = [
+      "<div class=\"nodes\">", "Stale (peak ", "Missing (peak ", "Services with wrong lists",
+    ]
+    let positions = order.compactMap { page.range(of: $0)?.lowerBound }
+    #expect(positions.count == order.count && positions == positions.sorted())
   }
 
   @Test(

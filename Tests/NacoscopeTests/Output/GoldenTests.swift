@@ -14,6 +14,14 @@ struct GoldenTests {
       MarkdownReport.render(fixture.report), is: expected.appendingPathComponent("report.md"))
   }
 
+  @Test("The whole appendix matches")
+  func appendix() throws {
+    let fixture = Fixture("offline-one-node-behind")
+    try Golden.expect(
+      MarkdownReport.render(fixture.report, .withAppendix),
+      is: fixture.directory.appendingPathComponent("expected/appendix.md"))
+  }
+
   @Test(
     "rendering fewer causes does not change the human-readable reports",
     arguments: ["rolling-deploy", "healthy-2.3.2"])

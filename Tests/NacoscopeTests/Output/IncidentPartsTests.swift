@@ -10,12 +10,9 @@ struct IncidentPartsTests {
   private func parts(of report: Report) throws -> String {
     let sections = ReportSections(report, RenderOptions())
     let incident = try #require(sections.incidents.first)
-    let statements = sections.statements(of: incident)
-    let blocks = [
-      [Statement.Role.impact, .explanation].map { .list(sections.items($0, of: statements)) },
-      IncidentTimeline(incident, sections).blocks, IncidentActions(incident, sections).blocks,
-    ]
-    return blocks.joined().flatMap(\.phrases).map(\.plainText).joined(separator: " ")
+    return IncidentChapter(incident: incident, sections: sections).parts(
+      level: 2, .init(maxServices: 20)
+    ).flatMap(\.phrases).map(\.plainText).joined(separator: " ")
   }
 
   @Test(
@@ -23,7 +20,7 @@ struct IncidentPartsTests {
     arguments: Fixture.all)
   func timeline(_ fixture: Fixture) {
     let sections = ReportSections(fixture.report, RenderOptions())
-    for incident in sections.incidents.prefix(PostMortem.maxParts) {
+    for incident in PostMortem(sections).chapters.map(\.incident) {
       guard case .table(let table)? = IncidentTimeline(incident, sections).blocks.first else {
         Issue.record("no timeline")
         continue
@@ -42,6 +39,11 @@ struct IncidentPartsTests {
       #expect(hasRow(at: incident.findings.compactMap(\.calls?.first).min()))
       let end = sections.report.span.to.map { sections.clock.second($0).plainText }
       #expect(times.allSatisfy { $0 <= end ?? "" })
+      if incident.harm.isWidespread {
+        #expect(hasRow(at: incident.harm.rows.interval.from))
+        #expect(!incident.harm.isOver || hasRow(at: incident.harm.rows.interval.to))
+        continue
+      }
       guard let operation = incident.operations.first, incident.host == nil else { continue }
       #expect(hasRow(at: operation.began))
       let applied = operation.effects.filter { $0.state == .applied }
@@ -53,8 +55,8 @@ struct IncidentPartsTests {
 
   private static let facts: [String: [String]] = [
     "offline-one-node-behind": [
-      "node3 listed 10.0.4.1:8080 (cut-0) for 57 s in all", "such as 10.77.0.104",
-      "on node3 Raft recovered later", "Ruled out: the 23 heartbeats",
+      "10.0.4.1:8080 on node3 for 57 s in all 10.77.0.104", "only from the Raft leader",
+      "Ruled out: the 23 heartbeats",
       "07:13:13 node3 drops 10.0.4.1:8080, because no heartbeat",
       "07:13:54 node3 lists 10.0.4.1:8080 again, without its offline state",
       "Ask the user at 10.77.0.101", "network of node3 failed (07:12:47 – 07:13:50)",
@@ -65,11 +67,11 @@ struct IncidentPartsTests {
       "because it has deregistered",
     ],
     "heartbeat-after-offline-2.3.2": [
-      "still list 10.0.1.21:8080", "Ruled out: slow sync", "07:05:01 a heartbeat brings",
+      "10.0.1.21:8080 on all nodes", "Ruled out: slow sync", "07:05:01 a heartbeat brings",
     ],
     "failed-calls": [
       "45 from app-web, 6 from app-gateway", "keeps using its last list",
-      "05:19:09 app-web loses its connection", "Next: Check the network",
+      "05:19:09 app-web notices that it has lost", "Next: Check the network",
     ],
     "offline-record-expired": ["node3 served no clients for", "07:16:22 node3 stops"],
   ]

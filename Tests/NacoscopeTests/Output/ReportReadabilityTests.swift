@@ -20,7 +20,7 @@ struct ReportReadabilityTests {
   func outline() throws {
     let lines = try body(Fixture("offline-one-node-behind")).components(separatedBy: "\n")
     #expect(lines[0].hasPrefix("# ") && lines[0].contains("node3") && lines[0].contains("10.0.4.1"))
-    #expect(lines[1].contains(" · over · **1 thing to check.**"))
+    #expect(lines[1].contains(/· over · fault .* · \*\*1 thing to check/))
     #expect(
       lines.filter { $0.hasPrefix("##") } == [
         "## Summary", "## Impact", "## Cause", "## Timeline", "## Actions",
@@ -63,7 +63,8 @@ struct ReportReadabilityTests {
   /// A summary's "Next step" is exempt, because it announces the first action.
   private func repeats(in markdown: String) -> [String] {
     let prose = markdown.components(separatedBy: "\n```").enumerated().filter { $0.offset % 2 == 0 }
-    let labels = /^- (\[ \] |Trigger|Evidence|Why|起因|依据|为何|调用为何).*?(: |：)|^- |Reason: |原因：/
+    let labels =
+      /^- (\[ \] |Trigger|Evidence|Why|起因|依据|持续原因|重新上线原因|调用失败原因).*?(: |：)|^- |Reason: |原因：/
     let decorations =
       /\[\[\d+\]\]\(#line-\d+\)|[`\\]| \(since [\d:]+\)|(Next steps?: |To avoid a repeat|下一步：|为避免再次).*/
     let lines: [String] = prose.flatMap { $0.element.components(separatedBy: "\n").dropFirst() }
@@ -96,7 +97,7 @@ struct ReportReadabilityTests {
 
   @Test("a message that a node problem explains is not called harmless, and requests are named")
   func consistent() {
-    let text = MarkdownReport.render(Fixture("undone-by-peer").report)
+    let text = MarkdownReport.render(Fixture("undone-by-peer").report, .withAppendix)
     #expect(text.contains("(`undone-by-peer`)") && !text.contains("the client registered again"))
     #expect(!text.contains("taken offline or removed"))
     #expect(

@@ -514,7 +514,7 @@ struct FollowFeedTests {
     #expect((run.step(100) + run.step(110)).count == 2)
     run.report.findings.append(
       Scenario.finding("f-late", .offlineForgotten, .critical, at: 200, ip: "10.0.0.1"))
-    #expect(IncidentGrouping.occurrences(in: run.report.assessment).count == 1)
+    #expect(IncidentGrouping(run.report.assessment).occurrences.count == 1)
     #expect(run.step(220) == ["10:03:20 CRITICAL new title of f-late"])
     #expect(run.alerts.map(\.finding.id) == ["d-1", "d-1", "all-clear", "f-late"])
   }

@@ -8,9 +8,15 @@ struct MarkdownReportTests {
   let report = SampleReports.full()
 
   private func render(_ language: Language = .en) -> String {
-    var options = RenderOptions()
+    var options = RenderOptions.withAppendix
     options.language = language
     return MarkdownReport.render(report, options)
+  }
+
+  @Test("without --appendix, only the cited lines and what was not read follow the chapters")
+  func shortAppendix() {
+    let lines = MarkdownReport.render(report).split(separator: "\n").drop { $0 != "## Appendix" }
+    #expect(lines.filter { $0.hasPrefix("### ") } == ["### Evidence", "### What was not read"])
   }
 
   @Test("the appendix has its parts in order, each folded")
@@ -83,8 +89,8 @@ struct MarkdownReportTests {
       let end = try #require(text.firstRange(of: MarkdownReport.runCloses)?.upperBound)
       return String(text[..<start] + text[end...])
     }
-    #expect(try outside(render()) == outside(MarkdownReport.render(other)))
-    #expect(render() != MarkdownReport.render(other))
+    #expect(try outside(render()) == outside(MarkdownReport.render(other, .withAppendix)))
+    #expect(render() != MarkdownReport.render(other, .withAppendix))
   }
 
   @Test("equal reports give equal bytes")
@@ -119,7 +125,7 @@ struct MarkdownReportTests {
       operation.id = "op-\(i)"
       return operation
     }
-    let text = MarkdownReport.render(long)
+    let text = MarkdownReport.render(long, .withAppendix)
     #expect(text.matches(of: /\n#### Deregistration/).count == 2)
     #expect(text.contains(/\n\| deregistration \| [0-9]* ?\| 998 \|/))
   }

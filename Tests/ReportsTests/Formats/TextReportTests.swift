@@ -4,7 +4,7 @@ import Testing
 
 @Suite("The plain-text report has the Markdown report's content without markup")
 struct TextReportTests {
-  private let lines = TextReport.render(SampleReports.full()).split(
+  private let lines = TextReport.render(SampleReports.full(), .withAppendix).split(
     separator: "\n", omittingEmptySubsequences: false)
 
   @Test("titles are underlined, and every section is there")

@@ -189,7 +189,7 @@ struct TimelineChartTests {
     let said = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
     #expect(said == "True\nTrue\n")
     #expect(page.contains("default-src 'none'"))
-    #expect(page.components(separatedBy: "<div class=\"row\"").count == 3)
+    #expect(page.components(separatedBy: "<div class=\"row\"><p").count == 3)
     #expect(page.contains("<title>node3: still listed after offline or removal, "))
   }
 

@@ -80,7 +80,7 @@ struct GroupingTests {
   }
 
   @Test(
-    "results of operations come before all other incidents except critical ones")
+    "an open fault comes first, then past ones by severity, then notices")
   func order() {
     let findings = [
       Self.finding("node-silent", .warning, at: 500),
@@ -88,7 +88,7 @@ struct GroupingTests {
       Self.finding("expired-while-beating", .critical, at: 1_500, port: 3),
       Self.finding("undone-by-peer", .critical, at: 2_000, port: 4, asked: "node2"),
     ]
-    let order = ["undone-by-peer", "expired-while-beating", "offline-forgotten", "node-silent"]
+    let order = ["node-silent", "undone-by-peer", "expired-while-beating", "offline-forgotten"]
     #expect(Self.rules(findings).flatMap { $0 } == order)
   }
 
@@ -98,7 +98,7 @@ struct GroupingTests {
     report.findings = [8_080, 8_081, 8_082].map {
       Self.finding("instance-expired", .notice, at: 10, port: $0)
     }
-    let text = MarkdownReport.render(report, RenderOptions())
+    let text = MarkdownReport.render(report, .withAppendix)
     func count(_ word: String) -> Int {
       text.split(separator: "## Appendix")[1].ranges(of: word).count
     }

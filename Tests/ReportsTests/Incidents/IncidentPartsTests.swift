@@ -31,7 +31,13 @@ struct IncidentPartsTests {
   {
     var incident = incident
     incident.wrongListings = sections.report.wrongListings.filter { $0.subject.port != nil }
+    incident.harm = Harm(incident.wrongListings)
     return sections.items(role, of: sections.statements(of: incident)).map(\.plainText)
+  }
+
+  private func impact(_ sections: ReportSections) -> [String] {
+    texts(
+      ImpactTable(harm: Harm(sections.report.wrongListings), sections: sections).blocks(maxRows: 5))
   }
 
   private func rows(_ incident: Incident, _ sections: ReportSections) -> [String] {
@@ -67,19 +73,18 @@ struct IncidentPartsTests {
       subject: Self.instance, nodes: nodes, removalPeriods: [.init(from: at(20))])
   }
 
-  @Test("The impact adds up the periods of a node, and says what the logs leave open")
+  @Test("The impact adds up the periods of a node")
   func wrongListing() {
-    let impact = items(.impact, offline(), sections([history(west: [50, 70, 82])]))
     #expect(
-      impact == [
-        "west listed 10.9.0.4:81 (pay) for 42 s in all while it should have been offline; the logs do not show which consumers got that list."
+      impact(sections([history(west: [50, 70, 82])])).suffix(3) == [
+        "pay", "1", "10.9.0.4:81 on west for 42 s in all",
       ])
   }
 
   @Test("A listing that continues has no recovery")
   func ongoing() {
     let (incident, sections) = (offline(isOver: false), sections([history(west: [])]))
-    #expect(items(.impact, incident, sections)[0].hasPrefix("west still lists"))
+    #expect(impact(sections).last == "10.9.0.4:81 on west for 9 min 40 s so far")
     let rows = rows(incident, sections)
     #expect(rows.contains("10:00:21 east stops listing 10.9.0.4:81; west still lists it"))
     #expect(rows.last?.hasPrefix("10:10:00 the logs end") == true)
@@ -118,7 +123,9 @@ struct IncidentPartsTests {
     #expect(cause.contains { $0.hasPrefix("Ruled out: heartbeats") } == isProved)
   }
 
-  @Test("Tasks and commands that do not fit are deferred", arguments: [1, 2, 5, 30], [1, 2, 7])
+  @Test(
+    "Every task is an action, and --appendix adds the commands that do not fit",
+    arguments: [1, 2, 5, 30], [1, 2, 7])
   func manyTasks(kinds: Int, instances: Int) {
     let issues = (0..<kinds * instances).map { number in
       Report.UnresolvedIssue(
@@ -127,14 +134,21 @@ struct IncidentPartsTests {
     }
     var incident = offline(isOver: false)
     incident.tasks = issues.map { Report.Task(isCertain: true, source: .open($0)) }
-    let actions = IncidentActions(incident, sections())
-    let shown = MarkdownReport.render(actions.blocks)
-    #expect(shown.count { $0 == "\n" } - 1 <= IncidentActions.maxLines)
+    let shown = MarkdownReport.render(actions(incident, sections()))
     #expect(shown.hasPrefix("- [ ] Now, for `10.9.0.4:81` (`pay`): Problem 0"))
-    #expect(shown.contains("appendix") == !actions.deferred.isEmpty)
-    let all = shown + MarkdownReport.render(actions.deferred)
+    #expect(issues.allSatisfy { shown.contains($0.text.en) })
     #expect(
-      issues.allSatisfy { all.contains($0.text.en) && all.contains($0.command?.unredacted ?? "?") })
+      shown.contains("--appendix") == (issues.count > 12) && shown.ranges(of: "fix ").count <= 12)
+    var options = RenderOptions()
+    options.hasAppendix = true
+    let all = MarkdownReport.render(actions(incident, ReportSections(sections().report, options)))
+    #expect(issues.allSatisfy { all.contains($0.command?.unredacted ?? "?") })
+  }
+
+  private func actions(_ incident: Incident, _ sections: ReportSections) -> [DocumentBlock] {
+    IncidentActions(
+      incident, followUp: sections.items(.action, of: sections.statements(of: incident)), sections
+    ).blocks
   }
 
   @Test("An action names its instances, begins with the step, and gives only a new reason")
@@ -151,7 +165,7 @@ struct IncidentPartsTests {
       Report.Task(isCertain: true, source: .open($0))
     }
     #expect(
-      texts(IncidentActions(incident, sections()).blocks) == [
+      texts(self.actions(incident, sections())) == [
         "Now, for 10.9.0.4:81 (pay), 10.9.0.4:82 (pay): Stop it.",
         "Now, for 10.9.0.4:83 (pay): Try again. Reason: Port 83 is still online on all nodes.",
       ])
@@ -167,7 +181,7 @@ struct IncidentPartsTests {
         text: .init("\(service.unredacted) is empty."), advice: [.init("Start it.")])
       return Report.Task(isCertain: false, source: .open(issue))
     }
-    let actions = texts(IncidentActions(incident, sections()).blocks)
+    let actions = texts(self.actions(incident, sections()))
     #expect(actions.count == 1 && actions[0].hasPrefix("Check pay, cart now: Start it."))
   }
 
@@ -187,8 +201,9 @@ struct IncidentPartsTests {
     var (incident, withoutPort) = (offline(), history(west: [50]))
     withoutPort.subject.port = nil
     incident.operations += incident.operations
-    let impact = items(.impact, incident, sections([withoutPort, history(west: [50])]))
-    #expect(impact[0].hasPrefix("west listed 10.9.0.4:81 (pay)") && !impact[0].contains("Also"))
+    #expect(
+      sections([withoutPort, history(west: [50])]).instanceHistories(of: incident).map(\.subject)
+        == [Self.instance])
   }
 
   @Test("The text of a node problem is stated once, by the highest statement")

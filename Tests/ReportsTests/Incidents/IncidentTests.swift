@@ -124,6 +124,72 @@ struct IncidentTests {
     #expect(sections.incidents.map(\.nodeProblems.count) == [1, 3])
   }
 
+  /// A cut of node2 every 1,000 s, in each of which so many instances were missing for so many seconds.
+  private mutating func addCuts(_ harms: [(instances: Int, seconds: Int64)]) {
+    for (index, harm) in harms.enumerated() {
+      var problem = Self.problem(.cutOff, of: "node2", at: Int64(index) * 1_000)
+      problem.minSeverity = .critical
+      report.nodeProblems.append(problem)
+      report.wrongListings += (0..<harm.instances).map { number in
+        var row = Report.WrongListing(
+          .missing, Self.instance("s\(index)-\(number)"), on: "node2", from: problem.start,
+          to: problem.start + harm.seconds * 1_000)
+        row.cause = problem.id
+        return row
+      }
+    }
+  }
+
+  @Test("the worst harm leads, and the numbers follow the time through every filter")
+  mutating func order() throws {
+    addCuts([(1, 30), (5, 20), (0, 0), (3, 30)])
+    func numbers(_ report: Report) -> [Int?] {
+      ReportSections(report, RenderOptions()).incidents.map(\.number)
+    }
+    #expect(numbers(report) == [2, 4, 1, 3])
+    #expect(
+      numbers(try #require(report.only(incident: 4))) == [4] && report.only(incident: 5) == nil)
+    #expect(numbers(report.about("s3-0")) == [4])
+    report.nodeProblems[0].nodes = ["node1"]
+    report.match([.init(rule: "cut-off", about: "node1", because: "planned")])
+    #expect(numbers(report) == [2, 4, 3])
+  }
+
+  @Test("harm that continues comes before greater harm that is over")
+  mutating func ongoingHarm() {
+    addCuts([(9, 40), (1, 20)])
+    (report.nodeProblems[1].isOver, report.wrongListings[9].isOver) = (false, false)
+    #expect(sections.incidents.map(\.number) == [2, 1])
+  }
+
+  @Test("a past fault that hurt nobody is a warning, unless the logs could not show harm")
+  mutating func severity() {
+    addCuts([(1, 30), (0, 0)])
+    #expect(sections.incidents.map(\.severity) == [.critical, .warning])
+    report.nodes[0].logs.removeAll { $0.log == LogKind.namingServer.name }
+    #expect(sections.incidents.map(\.severity) == [.critical, .critical])
+  }
+
+  @Test("WHAT HAPPENED has a line for each incident")
+  mutating func separateLines() {
+    addCuts([(0, 0), (0, 0)])
+    #expect(ShortAnswerBuilder(sections).happened().map(\.at) == [Self.at(0), Self.at(1_000)])
+  }
+
+  @Test("failed clicks on one service are one task")
+  mutating func failedClicks() {
+    report.unresolvedIssues = (["cart", "mail", "cart"] as [InputText]).enumerated().map {
+      Report.UnresolvedIssue(
+        reason: .unnamed, subject: .init(service: $1), since: Self.at(Int64($0)),
+        operation: "o-\($0)", text: Message("A click failed."))
+    }
+    let texts = ShortAnswerBuilder(sections).entries(sections.tasks).map {
+      $0.paragraph(sections.words).plainText
+    }
+    #expect(
+      texts == ["A click failed. 1 more change of this service failed too.", "A click failed."])
+  }
+
   @Test("dropped instances count as back only once the node that dropped them has them again")
   mutating func droppedInstances() throws {
     report.findings = [("cart", 10), ("mail", 11)].map { (service: InputText, second: Int64) in
@@ -141,9 +207,9 @@ struct IncidentTests {
     }
     #expect(
       try mainSummary().text.contains(
-        "2 running instances have been missing on node2 for 35 s so far"))
+        "2 instances in 2 services were running, but missing on node2 for 35 s so far"))
     report.wrongListings[1].isOver = true
-    #expect(try mainSummary().text.contains("2 running instances were missing on node2 for 35 s"))
+    #expect(try mainSummary().text.contains("were running, but missing on node2 for 35 s:"))
   }
 
   @Test(

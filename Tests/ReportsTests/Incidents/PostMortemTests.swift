@@ -7,12 +7,12 @@ import Testing
 @testable import Assessing
 @testable import Reports
 
-@Suite("The incident report has a part for each of the first incidents, and loses no task")
+@Suite("The incident report has a chapter for each incident, and loses no task")
 struct PostMortemTests {
   /// A report with unrelated errors that began an hour apart and are all still open.
   private static func report(errors count: Int) -> Report {
     var report = Report()
-    let end = SampleReports.start + 36_000_000
+    let end = SampleReports.start + Int64(max(10, count + 1)) * 3_600_000
     report.nodes = (1...count).map { SampleReports.node($0) }
     report.span = Report.Interval(from: SampleReports.start, to: end)
     report.findings = (1...count).map { number in
@@ -38,22 +38,33 @@ struct PostMortemTests {
     MarkdownReport.render(report).split(separator: "\n").prefix { $0 != "## Appendix" }
   }
 
-  @Test("incidents beyond the fifth are only rows, but keep their tasks")
-  func overview() {
-    let lines = Self.body(Self.report(errors: 7))
-    #expect(lines[0].hasSuffix(", and 6 more incidents"))
-    #expect(lines.count { $0.hasSuffix("| not over |") } == 7)
-    #expect(lines.count { $0 == "### Summary" } == 5)
-    #expect(lines.contains("## Actions for the other incidents"))
-    for number in 1...7 {
+  @Test("incidents beyond the hundredth are only rows, but keep their tasks", arguments: [7, 102])
+  func overview(count: Int) {
+    let lines = Self.body(Self.report(errors: count))
+    #expect(lines[0].hasSuffix("(the worst of \(count) incidents)"))
+    #expect(lines.count { $0.hasSuffix("| not over |") } == count)
+    #expect(lines.count { $0 == "### Summary" } == min(count, 100))
+    #expect(lines.contains("## Actions for the other incidents") == (count > 100))
+    for number in 1...count {
       #expect(lines.count { $0.hasPrefix("- [ ] ") && $0.contains("Free disk \(number).") } == 1)
     }
+  }
+
+  @Test(
+    "tasks with the same repair are one, if they are on the same node", arguments: [true, false])
+  func sameRepair(isSameNode: Bool) {
+    var report = Self.report(errors: 2)
+    report.findings[1].advice = report.findings[0].advice
+    if isSameNode { report.findings[1].nodes = report.findings[0].nodes }
+    let answer = ShortAnswer(ReportSections(report, RenderOptions()))
+    #expect(answer.verdict.headline.plainText.hasPrefix(isSameNode ? "1 thing " : "2 things "))
+    #expect(answer.parts[0].entries.flatMap { $0.texts(.harm) }.count == 2)
   }
 
   @Test("a single incident has its state in the header, and no overview")
   func single() {
     let lines = Self.body(Self.report(errors: 1))
-    #expect(lines[1].hasPrefix("since 07:09:39 · not over · **1 thing left to do.**"))
+    #expect(lines[1].hasPrefix("**Warning** · not over · since 07:09:39 · **1 thing left to do.**"))
     #expect(lines[2] == "## Summary")
   }
 

@@ -161,7 +161,7 @@ struct FailedCallsReportTests {
     #expect(answer(report).ranges(of: "12 calls from shop").count == (isOver ? 1 : 2))
     #expect(answer(report).contains("node2, which lagged by 40 s"))
     #expect(report.tasks.count == (isOver ? 0 : 1))
-    #expect(MarkdownReport.render(report).contains("## Failed calls"))
+    #expect(MarkdownReport.render(report, .withAppendix).contains("## Failed calls"))
   }
 
   @Test("the JSON report is read back, and masks the address")

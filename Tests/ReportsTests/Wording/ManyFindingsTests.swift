@@ -42,7 +42,7 @@ struct ManyFindingsTests {
   @Test(
     "similar findings are reported once, with their count, time range and a trace command")
   func folded() {
-    let text = MarkdownReport.render(Self.report(2_000))
+    let text = MarkdownReport.render(Self.report(2_000), .withAppendix)
     #expect(text.utf8.count < 200_000)
     #expect(text.contains("#### number 0 came back (and 1999 similar)\n"))
     #expect(

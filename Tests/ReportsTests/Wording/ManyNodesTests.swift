@@ -68,7 +68,8 @@ struct ManyNodesTests {
       (1...9).map { Self.hole($0, after: after) }
     }
     let apart = Self.lines(report).filter { $0.contains("9 nodes did not") }
-    #expect(apart.count == 3 && apart[0].contains("(07:09:39") && apart[1].hasPrefix("  06:09:39"))
+    #expect(
+      apart.count == 3 && apart[0].contains("(07:09:39") && apart[1].hasPrefix("  1  06:09:39"))
     report.nodeProblems = hours.flatMap { after in (1...9).map { Self.hole($0, after: after) } }
     let text = Self.lines(report).joined(separator: " ").split(separator: " ")
       .joined(separator: " ")
@@ -101,7 +102,7 @@ struct ManyNodesTests {
   func everyName() {
     var report = Self.report()
     report.nodeProblems = (6...50).map { Self.hole($0) }
-    let text = MarkdownReport.render(report)
+    let text = MarkdownReport.render(report, .withAppendix)
     #expect(text.contains("### 45 nodes did not write all their logs"))
     #expect(
       text.contains("Example: node6 had no room. Check the free space on their log disks (df -h)."))

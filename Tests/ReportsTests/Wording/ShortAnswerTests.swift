@@ -282,10 +282,10 @@ struct ShortAnswerTests {
     report.unresolvedIssues = [Self.open()]
     let lines = ShortAnswerText.render(report).split(separator: "\n")
     let list = lines.drop { $0 != "INCIDENTS" }.dropFirst().dropLast()
-    #expect(lines.last == "  For the details of each, use --all.")
+    #expect(lines.last == "  For the details of each, use --all; for one, --incident N.")
     #expect(
       list.count == 2 && list.first?.contains(/notice +node1 was restarted/) == true, "\(lines)")
-    #expect(list.last?.hasPrefix("  since 06:09:39  ") == true, "\(lines)")
+    #expect(list.last?.hasPrefix("  2  since 06:09:39  ") == true, "\(lines)")
   }
 
   @Test(

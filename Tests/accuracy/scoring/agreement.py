@@ -6,50 +6,30 @@ from collections import Counter
 from datetime import UTC, datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import NamedTuple
 
-from . import tool
-from .logs import epoch_ms
+from . import chapters, tool
+from .chapters import DURATION, ROUNDING_MS, Row, is_one_of, rows_of
 from .messages import SteppedFollower
 from .suite import Context, Options, Result
 from .tally import Tally, over_captures
 from .truth.capture import Capture
 
-OUTPUTS = ("answer", "report", "question", "status", "follow")
+OUTPUTS = ("answer", "report", "chapters", "question", "status", "follow")
 STATUSES = (0, 1, 2)
-# Durations are printed in whole seconds.
-ROUNDING_MS = 1000
 # `status` knows no later line, so it needs the time in which a fault shows.
 STATUS_AFTER_MS = 20_000
-# The analysis of a cluster that was shut down ends this much earlier.
-BEFORE_SHUTDOWN_MS = 15_000
 
-_DURATION = r"(?:up to |at least )?(?:(?P<min>\d+) min )?(?P<s>\d+) s\b"
 _IP = r"(?P<ip>\d+\.\d+\.\d+\.\d+)"
 _SAME_SENTENCE = r"(?:(?!\. |\d+\.\d+\.\d+\.\d+).)*?"
 _CLAIMS = [
     re.compile(pattern)
     for pattern in (
-        rf"{_IP}\S* \((?!account){_SAME_SENTENCE}kept listing it for {_DURATION}",
-        rf"listed {_IP}\S* \([^)]*\) for {_DURATION}",
-        rf"{_IP}\S* \([^)]*\) on [\w, ]+? for {_DURATION}",
-        rf"running instances? \w+ missing on [\w, ]+? for {_DURATION}",
-        rf"still listed it {_DURATION} later",
+        rf"{_IP}\S* \((?!account){_SAME_SENTENCE}kept listing it for {DURATION}",
+        rf"(?:running, but missing|stayed listed) on [\w, ()]+? for {DURATION}",
+        rf"still listed it {DURATION} later",
     )
 ]
-_ROW = re.compile(rf"(?P<kind>Stale|Missing) on (?P<nodes>[\w, ]+?) for {_DURATION}")
-
-
-class Row(NamedTuple):
-    kind: str
-    instance: tuple[str, ...]
-    ip: str | None
-    node: str
-    begin: int
-    end: int
-    incident: str
-    # Reports for people fold the incidents of one rule that have no node problem.
-    rule: str
+_ROW = re.compile(rf"(?P<kind>Stale|Missing) on (?P<nodes>[\w, ]+?) for {DURATION}")
 
 
 def score(context: Context, options: Options) -> Result:
@@ -62,7 +42,9 @@ def _score_capture(context: Context, options: Options, directory: Path) -> Tally
         work = Path(temporary)
         outputs = ("-o", work / "all.json", "-o", work / "all.md")
         tool.run(context, *sources, *outputs, "--lang", "en", statuses=STATUSES)
-        rows = _rows(json.loads((work / "all.json").read_bytes()))
+        report = json.loads((work / "all.json").read_bytes())
+        rows = rows_of(report)
+        chapters.check(tally, (work / "all.md").read_text(), report)
         answer = tool.run(context, *sources, "--all", "--lang", "en", statuses=STATUSES)
         _check_text(tally, "answer", _plain(answer.stdout), rows)
         _check_text(tally, "report", _plain((work / "all.md").read_bytes()), rows)
@@ -74,37 +56,15 @@ def _score_capture(context: Context, options: Options, directory: Path) -> Tally
     return tally
 
 
-def _rows(report: tool.Json) -> list[Row]:
-    end = epoch_ms(report["span"]["to"])
-    if report.get("shutdown"):
-        end = epoch_ms(report["shutdown"]) - BEFORE_SHUTDOWN_MS
-    rules = {one["id"]: one["rule"] for one in report["findings"]}
-    main_rules = {one["id"]: rules[id] for one in report["incidents"] for id in one["findings"][:1]}
-    rows = []
-    for row in filter(lambda row: row["certain"], report["wrongListings"]):
-        subject = row["subject"]
-        name = subject["ip"] or subject["client"] or row["operations"][0]
-        instance = subject["service"], subject["namespace"], name, str(subject["port"])
-        period = epoch_ms(row["from"]), epoch_ms(row["to"]) if row["to"] else end
-        incident = row["incident"], main_rules.get(row["incident"], "")
-        rows.append(Row(row["kind"], instance, subject["ip"], row["node"], *period, *incident))
-    return rows
-
-
 def _plain(output: bytes) -> str:
     return " ".join(re.sub(r"[`*\\]", "", output.decode()).split())
-
-
-def _is_one_of(claim: re.Match[str], durations_ms: list[int]) -> bool:
-    claimed = 1000 * (60 * int(claim["min"] or 0) + int(claim["s"]))
-    return any(abs(claimed - one) <= ROUNDING_MS for one in durations_ms)
 
 
 def _durations(rows: list[Row]) -> list[int]:
     """Of each row, and the sums for one instance on one node, in an incident and in all."""
     sums: Counter[tuple[object, ...]] = Counter()
     for row in rows:
-        for incident in (row.incident, None):
+        for incident in (row.number, None):
             sums[row.kind, row.instance, row.node, incident] += row.end - row.begin
     return [row.end - row.begin for row in rows] + list(sums.values())
 
@@ -112,8 +72,8 @@ def _durations(rows: list[Row]) -> list[int]:
 def _check_text(tally: Tally, output: str, text: str, rows: list[Row]) -> None:
     for claim in (claim for pattern in _CLAIMS for claim in pattern.finditer(text)):
         own = [row for row in rows if row.ip == claim.groupdict().get("ip", row.ip)]
-        tally.check(output, _is_one_of(claim, _durations(own)), claim[0])
-    affected = {(group, row.instance) for row in rows for group in (row.incident, row.rule)}
+        tally.check(output, is_one_of(claim, _durations(own)), claim[0])
+    affected = {(row.number, row.instance) for row in rows}
     counts = sorted(Counter(group for group, _ in affected).values())
     for claim in re.finditer(r"(\d+) instances? affected", text):
         tally.check(output, int(claim[1]) in counts, f"{claim[0]}, not one of {counts}")
@@ -130,8 +90,8 @@ def _check_question(
     lines = list(_ROW.finditer(text))
     for line in lines:
         same = [row for row in own if row.kind == line["kind"].lower() and row.node in line["nodes"]]
-        tally.check("question", _is_one_of(line, _durations(same)), f"{worst.ip}: {line[0]}")
-    is_given = any(_is_one_of(line, [worst.end - worst.begin]) for line in lines)
+        tally.check("question", is_one_of(line, _durations(same)), f"{worst.ip}: {line[0]}")
+    is_given = any(is_one_of(line, [worst.end - worst.begin]) for line in lines)
     tally.check("question", is_given, f"no line for {worst}")
 
 
@@ -169,7 +129,7 @@ def _check_follow(
         follower.finish()
     finally:
         follower.kill()
-    followed = _rows(json.loads((work / "live.json").read_bytes()))
+    followed = rows_of(json.loads((work / "live.json").read_bytes()))
     for name, own, others in (("analyze", rows, followed), ("follow", followed, rows)):
         for row in own:
             is_found = any(

@@ -77,12 +77,16 @@ patterns:
   - id: naming-push.udp-scheduled
     says: {en: 'a UDP push was scheduled', zh: 'UDP 推送已计划'}
     level: INFO
-    match: '^serviceName: .+ changed, schedule push for: .*$'
+    match: '^serviceName: (?<service>\S++) changed, schedule push for: (?<name>[^,]*?)(?::\d+)?, .*$'
+    event: push-scheduled
     source: {class: 'PushService', versions: '<2.2.0'}
     samples:
       - line: 'serviceName: DEFAULT_GROUP@@orders changed, schedule push for: 10.77.0.104:41703, agent: Nacos-Java-Client:v1.4.2, key: 10.77.0.104,41703,5176861048329'
+        fields: {service: 'DEFAULT_GROUP@@orders', name: '10.77.0.104'}
       - line: 'serviceName: DEFAULT_GROUP@@slow-1 changed, schedule push for: 10.77.0.104:32829, agent: Nacos-Java-Client:v1.4.2, key: 10.77.0.104,32829,5023542894976'
+        fields: {service: 'DEFAULT_GROUP@@slow-1', name: '10.77.0.104'}
       - line: 'serviceName: DEFAULT_GROUP@@bg-grpc changed, schedule push for: 10.77.0.104:41703, agent: Nacos-Java-Client:v1.4.2, key: 10.77.0.104,41703,5168612883702'
+        fields: {service: 'DEFAULT_GROUP@@bg-grpc', name: '10.77.0.104'}
   - id: naming-push.udp-sent
     says: {en: 'a UDP push was sent', zh: 'UDP 推送已发送'}
     level: INFO

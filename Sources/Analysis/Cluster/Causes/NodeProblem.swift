@@ -105,6 +105,8 @@ package struct NodeProblem: Sendable {
   package var port = 0
   /// True if one raft group has a leader again while others stay stuck, so the port may be open by now.
   package var isPartlyRecovered = false
+  /// When a closed port was open again, if some raft groups needed longer to recover.
+  package var repairedAt: Instant?
   /// True for a cut that only the other nodes noticed: connections to the node failed while it kept running.
   package var isInboundOnly = false
   /// True if a paused node answered a peer between its pauses.

@@ -15,8 +15,8 @@ struct HeartbeatWatch {
 
   private struct Watch {
     var silence: Silence
-    var lastDrop: Instant
-    /// The first line since `lastDrop` that has the instance again.
+
+    /// The first line since the last drop that has the instance again.
     var returnedAt: Instant?
   }
 
@@ -32,7 +32,7 @@ struct HeartbeatWatch {
   mutating func recordDrop(of instance: InstanceID, at moment: Instant) {
     guard !isSilent(instance) || returns[instance] != nil else { return }
     watches[instance] = Watch(
-      silence: watches[instance]?.silence ?? Silence(droppedAt: moment), lastDrop: moment)
+      silence: watches[instance]?.silence ?? Silence(droppedAt: moment))
   }
 
   mutating func recordReturn(of instance: InstanceID, at moment: Instant) {

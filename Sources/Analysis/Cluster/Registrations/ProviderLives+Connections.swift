@@ -8,6 +8,8 @@ extension ProviderLives {
     var service: ServiceID
     var lines: [Line]
     var predatesLogs: Bool
+    /// True if its first line may repeat a registration from before the logs, which the peers would not log.
+    var mayRepeat: Bool
     /// The node that has the connection; nil if the logs do not show it.
     var owner: NodeID?
     /// When it registered; the distant past if that was before the logs.
@@ -52,6 +54,7 @@ extension ProviderLives {
       first.kind != .added || predates && !isJustMade && (isLoad(first) || isRepair(first))
     var made = Connection(
       client: client, service: service, lines: lines, predatesLogs: isOld,
+      mayRepeat: predates && !isJustMade,
       begin: isOld ? .distantPast : first.at)
     let isComplete =
       cluster.unreadMemberCount(at: first.at) == 0
@@ -213,7 +216,8 @@ extension ProviderLives {
     ProviderLife.Holding
   > {
     var steps = holdings(
-      from: connection.lines, on: index, initially: connection.predatesLogs ? .held : .absent)
+      from: connection.lines, on: index,
+      initially: connection.predatesLogs ? .held : connection.mayRepeat ? .unknown : .absent)
     // Nacos drops a copy that nobody verifies, so a line is missing if one seems to stay.
     if let end = [connection.end?.since, replacedAt].compactMap(\.self).min(),
       steps.last.state == .held, connection.end?.kind != .unknown,

@@ -4,12 +4,33 @@ import Primitives
 extension ProviderLives {
   func lives(at address: AddressID) -> [ProviderLife] {
     linesByService(of: .address(address)).compactMap { service, all in
-      let lines = Array(all.drop { $0.service.isNone })
-      return names.knownInstance(service, address).map { life(of: $0, lines) }
+      guard let instance = names.knownInstance(service, address), !isCopyOfConnection(instance)
+      else { return nil }
+      let earlier = all.prefix { $0.service.isNone }
+      return life(
+        of: instance, Array(all[earlier.endIndex...]), droppedBy: Set(earlier.map(\.node)))
     }
   }
 
-  private func life(of instance: InstanceID, _ lines: [Line]) -> ProviderLife {
+  /// While 2.0 and 2.1 keep a second store for 1.x, its lines name gRPC instances by their address too.
+  private func isCopyOfConnection(_ instance: InstanceID) -> Bool {
+    guard
+      cluster.servers.contains(where: {
+        cluster.state(of: $0).hasDatum && cluster.state(of: $0).hasV2Core
+      }),
+      !cluster.storage.isPersistent(instance)
+    else { return false }
+    return connections(at: names.ip(instance)).contains { client in
+      linesByService(of: .connection(client)).contains {
+        $0.service.isNone || $0.service == names.service(instance)
+      }
+    }
+  }
+
+  /// `droppedBy` has the nodes that dropped the client before the first line that names its service.
+  private func life(of instance: InstanceID, _ lines: [Line], droppedBy: Set<NodeID>)
+    -> ProviderLife
+  {
     var life = ProviderLife(key: InstanceKey(instance, names))
     let first = lines[0]
     let isDatum = cluster.state(of: first.node).isV1(at: first.at)
@@ -39,8 +60,11 @@ extension ProviderLives {
     life.holdings = nodes.indices.map { index in
       let own =
         withCopiedHealth(lines, on: nodes[index].node, isDatum: isDatum, isPersistent: isPersistent)
+      // A node that has held the client since before the logs does not log it when another gets it back.
+      let mayHaveKept = isNew && !droppedBy.isEmpty && !droppedBy.contains(nodes[index].node)
       return holdings(
-        from: own, on: index, initially: initial, isRestoredSilently: isDatum || isPersistent)
+        from: own, on: index, initially: mayHaveKept ? .unknown : initial,
+        isRestoredSilently: isDatum || isPersistent)
     }
     return life
   }
@@ -54,11 +78,24 @@ extension ProviderLives {
         $0.at >= silence.droppedAt - Tolerance.requestLine && $0.at < silence.until
       }
       // Its heartbeats may go to a node that has stopped.
-      let isInFault =
-        silence.lastBeat != nil && during.first?.kind == .unhealthy
-        && clientFaults.contains {
-          $0.isUnresponsive && abs(since - $0.began) <= NacosTiming.beatTimeout
-        }
+      let fault = clientFaults.last {
+        $0.isUnresponsive && abs(since - $0.began) <= NacosTiming.beatTimeout
+      }
+      let isInFault = silence.lastBeat != nil && during.first?.kind == .unhealthy && fault != nil
+      // One that is back as soon as that node is has kept running.
+      let isBackWithNode =
+        isInFault
+        && fault.map {
+          $0.isOver && !$0.hasLeft
+            && ($0.ended - NacosTiming.beatTimeout...$0.ended + Tolerance.recovery).contains(
+              silence.until)
+        } == true
+      if isBackWithNode {
+        life.enter(.reconnecting, at: since, during.first?.citation)
+        life.enter(
+          .reconnected, at: silence.until, lines.first { $0.at >= silence.until }?.citation)
+        continue
+      }
       life.enter(
         isInFault ? .vanished : silence.lastBeat == nil ? .unknown : .silent, at: since,
         during.first?.citation)
@@ -93,6 +130,8 @@ extension ProviderLives {
       }
       if line.kind == .unhealthy {
         guard !isOvertaken(at: position, in: lines, isDatum: isDatum) else { continue }
+        // Without the log of the responsible node, nothing would show that the instance is healthy again.
+        if isDatum, line.citation.log == .namingServer, !hasAllHealthLines(at: line.at) { continue }
         mark = line
         if line.node == node || !isDatum && !isRepair(line) { copy(.unhealthy, at: line.at) }
         continue
@@ -117,6 +156,11 @@ extension ProviderLives {
         all[$1].at.milliseconds / Tolerance.oneChange, $1
       )
     }.map { all[$0] }
+  }
+
+  private func hasAllHealthLines(at time: Instant) -> Bool {
+    cluster.unreadMemberCount(at: time) == 0
+      && cluster.servers.allSatisfy { cluster.coverage.has(.namingEvent, on: $0) }
   }
 
   /// True for a line that calls an instance unhealthy which was removed or healthy again before any list showed that.

@@ -76,6 +76,19 @@ package final class ProviderLives {
     .filter { isWanted($0.key.service, $0.key.host) }
   }
 
+  /// The lives of the providers that these services may have had during their periods.
+  package func lives(during periods: [ServiceID: [ClosedRange<Instant>]]) -> [ProviderLife] {
+    lives { (entry: RegistrationLog.Entry) in
+      guard let own = periods[entry.service], let last = log.last(of: entry.holder) else {
+        return false
+      }
+      let begin = entry.kind == .added ? entry.first.at : .distantPast
+      let end = last.kind == .disconnected ? last.first.at : .distantFuture
+      return own.contains { begin <= $0.upperBound && end >= $0.lowerBound }
+    }
+    .filter { periods[$0.key.service] != nil }
+  }
+
   private func lives(_ isSelected: (RegistrationLog.Entry) -> Bool) -> [ProviderLife] {
     var (holders, hosts): (Set<Holder>, Set<NameID>) = ([], [])
     var all: [ProviderLife] = []
@@ -98,7 +111,7 @@ package final class ProviderLives {
   private func lives(at host: NameID) -> [ProviderLife] {
     if let known = byHost[host] { return known }
     let made = lives(
-      ofConnections: names.clients(at: host, limit: .max) { log.has(.connection($0)) } ?? [])
+      ofConnections: connections(at: host))
     byHost[host] = made
     return made
   }
@@ -119,6 +132,24 @@ package final class ProviderLives {
         }
       )
     }
+  }
+
+  /// True if a connection from the instance's host has just registered again, which can replace it by one with another port.
+  package func mayBeReplaced(_ key: InstanceKey, at time: Instant) -> Bool {
+    guard key.address.isNone || !log.has(.address(key.address)) else { return false }
+    return connections(at: key.host).contains { client in
+      let lines =
+        linesByService(of: .connection(client)).first { $0.service == key.service }?.lines ?? []
+      let own = lines.filter { $0.node == lines[0].node }
+      return zip(own, own.dropFirst()).contains {
+        $0.kind == .added && $1.kind == .added && (0...Tolerance().lag).contains(time - $1.at)
+          && !isLoad($1)
+      }
+    }
+  }
+
+  func connections(at host: NameID) -> [ClientID] {
+    host.isNone ? [] : names.clients(at: host, limit: .max) { log.has(.connection($0)) } ?? []
   }
 
   /// The times at which Nacos deleted the offline state of an instance.

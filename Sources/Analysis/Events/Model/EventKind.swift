@@ -219,6 +219,10 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   ///
   /// Fields: name = the subscriber's IP; if Nacos considered the acknowledgement late, only peer = its address.
   case pushAnswered = "push-answered"
+  /// A node sends a changed list to a subscriber over UDP.
+  ///
+  /// Fields: service, without its namespace; name = the subscriber's IP.
+  case pushScheduled = "push-scheduled"
 
   // Membership
   /// The node updated its list of healthy servers (`healthy server list changed`).

@@ -74,7 +74,7 @@ extension Event {
       .peerRequest:
       addRequest(&parts, names)
     case .push, .pushFailed: addPush(&parts, names)
-    case .pushAnswered: parts.add("subscriber", name, names)
+    case .pushAnswered, .pushScheduled: parts.add("subscriber", name, names)
     case .healthyListChanged, .memberList, .memberState, .nodeStarting:
       addMembers(&parts, names)
     case .raftLeader, .raftBecameLeader, .raftNoLeader, .raftPreVote, .raftPreVoteIgnored,

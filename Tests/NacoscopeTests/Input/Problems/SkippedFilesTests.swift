@@ -153,7 +153,7 @@ struct LateRecordsTests {
       #expect(row.file.hasSuffix(log.lastPathComponent))
       #expect(row.count > 0)
       #expect(row.latestMs > 0)
-      let text = MarkdownReport.render(report)
+      let text = MarkdownReport.render(report, .withAppendix)
       #expect(text.contains("## Late records"))
       #expect(text.contains(row.file.unredacted))
     }

@@ -1,0 +1,140 @@
+import Analysis
+import Detectors
+import Primitives
+
+// The totals of wrong listings in words.
+extension ReportSections {
+  /// A sentence each on emptied services, stale instances and missing instances, as far as there are any.
+  func totals(of harm: Harm) -> [RichText] {
+    let (emptiness, missing) = (harm.emptiness, harm.of(.missing))
+    // One list of services is enough for the two.
+    let isNamed = emptiness.instances.count == missing.byService.count
+    return [
+      emptySentence(emptiness), sentence(on: harm.of(.stale)),
+      sentence(on: missing, withServices: !isNamed),
+    ].filter { !$0.isEmpty }
+  }
+
+  private func emptySentence(_ emptiness: Harm) -> RichText {
+    guard !emptiness.isEmpty else { return RichText() }
+    let (count, names) = (emptiness.instances.count, services(of: emptiness))
+    let (nodes, time) = (place(of: emptiness), duration(of: emptiness))
+    return words(
+      count == 1
+        ? WordingHarm.wasEmpty(name: names, nodes: nodes, time: time)
+        : .wereEmpty(count: count, names: names, nodes: nodes, time: time))
+  }
+
+  /// How many instances of one kind were wrong, where and for how long; empty if there are none.
+  func sentence(on harm: Harm, withServices: Bool = true) -> RichText {
+    guard let first = harm.rows.first else { return RichText() }
+    let (count, serviceCount) = (harm.instances.count, harm.byService.count)
+    if count == 1, first.kind == .stale {
+      return words(
+        WordingHarm.keptListing(
+          name: instanceName(first.subject), nodes: enumeration(harm.rows.map(\.node)),
+          time: duration(of: harm)))
+    }
+    let who: RichText =
+      if count == 1 {
+        instanceName(first.subject).capitalized
+      } else if serviceCount == 1 {
+        words(
+          WordingHarm.ofService(name: subject(first.subject.serviceOnly), share: share(of: harm)))
+      } else {
+        words(WordingHarm.ofServices(count: serviceCount, share: share(of: harm)))
+      }
+    let (nodes, time) = (place(of: harm), duration(of: harm))
+    let text = words(
+      first.kind == .stale
+        ? WordingHarm.wereStale(nodes: nodes, time: time, who: who)
+        : .wereMissing(nodes: nodes, time: time, who: Counted(who, count)))
+    return text + (serviceCount > 1 && withServices ? words.colon + services(of: harm) : "")
+      + words.stop
+  }
+
+  /// "3 of 12 instances", or "3 instances" if the logs do not show how many there were.
+  private func share(of harm: Harm) -> WordingHarm {
+    harm.population.map { .share(count: harm.instances.count, total: $0) }
+      ?? .instances(count: harm.instances.count)
+  }
+
+  private func services(of harm: Harm) -> RichText {
+    abbreviatedList(
+      harm.byService.map { subject($0.rows[0].subject.serviceOnly) }, Self.maxNames,
+      separator: words.listComma)
+  }
+
+  /// The nodes that were wrong, without claiming that each was wrong about each instance.
+  func place(of harm: Harm) -> RichText {
+    let nodes = Set(harm.rows.map(\.node))
+    let isUniform = harm.isUniform
+    let common = harm.instances.reduce(nodes) { $0.intersection($1.map(\.node)) }
+    if !isUniform, !common.isEmpty {
+      return words(WordingHarm.onAtLeast(nodes: enumeration(Array(common))))
+    }
+    if nodes.count > 2, nodes.count == report.nodes.count, report.unreadMemberCount == 0 {
+      return words(isUniform ? WordingHarm.onAllNodes : .onSomeNodes)
+    }
+    let names = enumeration(Array(nodes))
+    return words(isUniform ? WordingHarm.onNodes(nodes: names) : .onSomeOf(nodes: names))
+  }
+
+  /// The longest time for which one node was wrong about one instance.
+  func duration(of harm: Harm) -> RichText {
+    let all = harm.instances.flatMap(\.byNode)
+    let worst = all.max { $0.milliseconds < $1.milliseconds }
+    let time = lasting(all.map(\.milliseconds))
+    if !harm.isOver { return words(WordingHarm.soFar(time: time)) }
+    return worst?.rows.count ?? 1 > 1 ? words(WordingHarm.inAll(time: time)) : time
+  }
+
+  /// "for 5 s", or "for up to 5 s" if the times differ.
+  func lasting(_ milliseconds: [Int64]) -> RichText {
+    let (shortest, longest) = (milliseconds.min() ?? 0, milliseconds.max() ?? 0)
+    let time = RoundedDuration(atLeastOneSecond: longest)
+    return words(
+      longest - shortest > Report.Timeline.usualDelayMs
+        ? WordingHarm.lastingUpTo(time: time) : .lasting(time: time))
+  }
+
+  /// What went wrong inside Nacos for the rows of one mechanism; nil if that is not known.
+  func explanation(of harm: Harm) -> RichText? {
+    let isV1 = assessment.scope.writers.contains(where: \.isV1)
+    let nodes =
+      harm.isUniform ? enumeration(harm.rows.map(\.node)).message : WordingHarm.someNodes.message
+    let text: WordingMechanismCause? =
+      switch harm.rows[0].mechanism {
+      case .oldConnection: .oldConnection
+      case .offlineNotReceived:
+        isV1 ? .changeNotCopied(nodes: nodes) : .offlineNotReceived(nodes: nodes)
+      case .removalNotReceived: .removalNotReceived(nodes: nodes)
+      case .registrationNotReceived: .registrationNotReceived(nodes: nodes)
+      case .cameBack: .cameBack
+      case .requestFailed: .requestFailed
+      case .droppedWhileAlive: .droppedWhileAlive
+      case .notLoaded: .notLoaded(nodes: nodes)
+      case .unknown: nil
+      }
+    return text.map { words($0) }
+  }
+}
+
+extension Incident {
+  /// The step against each mechanism of its wrong listings, the worst first.
+  var preventions: [Message] {
+    harm.byMechanism.compactMap { alike -> WordingAction? in
+      switch alike.rows[0].mechanism {
+      case .oldConnection: .waitForOldConnections
+      case .offlineNotReceived, .removalNotReceived: .confirmOffline
+      case .notLoaded: .waitForLoad
+      case .droppedWhileAlive where mainProblem?.kind == .clientsCut: .alertOnConnections
+      case .droppedWhileAlive where mainProblem?.kind == .down: .allAddresses
+      case .droppedWhileAlive where nodeProblems.isEmpty && harm.isWidespread: .readVerifications
+      case .requestFailed where !nodeProblems.isEmpty: .retryOffline
+      // The finding of such a request, or the node problem, has the better step.
+      case .cameBack, .requestFailed, .droppedWhileAlive, .registrationNotReceived, .unknown: nil
+      }
+    }.map(\.message).distinct
+  }
+}

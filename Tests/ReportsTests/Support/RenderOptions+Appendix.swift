@@ -1,0 +1,9 @@
+import Reports
+
+extension RenderOptions {
+  static var withAppendix: Self {
+    var options = Self()
+    options.hasAppendix = true
+    return options
+  }
+}
