@@ -2,7 +2,7 @@ import Analysis
 import Detectors
 import Primitives
 
-/// All that a report says about one incident. It can be sent without the rest.
+/// All that a report says about one incident, which can be sent without the rest.
 struct IncidentChapter {
   /// How much a chapter shows.
   struct Detail {
