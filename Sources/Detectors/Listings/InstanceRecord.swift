@@ -104,13 +104,7 @@ package struct InstanceRecord {
     var back = removal?.operation.span.flatMap { registration(after: $0) }
     // A request that failed left no state for a new process to inherit.
     if request.operation.status >= 400, let span = request.operation.span {
-      back =
-        life.map { life in
-          life.arrivals.first { $0 > span.from && life.stages[$0 - 1].kind.shouldBeListed != true }
-        } ?? registration(after: span)
-      let removal = later.first { $0.operation.kind.hides && $0.operation.kind != .offline }?
-        .operation.span
-      back = [back, removal.flatMap(registration)].compactMap(\.self).min()
+      back = registration(after: span)
     }
     if isOffline, let at = back {
       let due = at + Tolerance(isV1: true).lag

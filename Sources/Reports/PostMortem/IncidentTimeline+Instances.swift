@@ -31,7 +31,8 @@ extension IncidentTimeline {
       history?.subject.isSame(as: rows[0].subject) == true
         || rows[0].operations.contains { $0 == main?.id }
     }
-    return rows + incident.harm.instances.filter { !isMain($0) }.flatMap { course(of: Harm($0)) }
+    return rows
+      + incident.harm.instances.filter { !isMain($0) }.flatMap { course(of: Harm($0), .notable) }
       + requests(incident.operations.dropFirst())
   }
 

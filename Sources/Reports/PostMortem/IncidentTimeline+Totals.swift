@@ -9,7 +9,7 @@ extension IncidentTimeline {
       + requests(incident.operations.filter { $0.status ?? 200 >= 400 })
   }
 
-  func course(of all: Harm) -> [Milestone] {
+  func course(of all: Harm, _ priority: Milestone.Priority = .essential) -> [Milestone] {
     WrongListing.Kind.allCases.map(all.of).flatMap { harm -> [Milestone] in
       guard let first = harm.rows.first else { return [] }
       let (count, name, isStale) = (
@@ -26,8 +26,8 @@ extension IncidentTimeline {
       if count > 1 {
         (begin, end) = (.firstOf(count: count, what: begin), isStale ? .staleEnds : .missingEnds)
       }
-      return milestone(at: first.from, .essential, words(begin))
-        + milestone(at: harm.isOver ? harm.rows.interval.to : nil, .essential, words(end))
+      return milestone(at: first.from, priority, words(begin))
+        + milestone(at: harm.isOver ? harm.rows.interval.to : nil, priority, words(end))
     }
   }
 
