@@ -82,7 +82,7 @@ struct OrderTests {
     }
   }
 
-  @Test("a record later than the wait is delivered at once, flagged, with its true time")
+  @Test("a record later than the wait is flagged, and delivered with its true time")
   func late() {
     var scene = TimelineScenario(nodes: 1)
     scene.fixZones()
@@ -99,6 +99,22 @@ struct OrderTests {
     #expect(outcome.events.count == 21)
     let inOrder = outcome.events.filter { !$0.flags.contains(.late) }.map(\.at)
     #expect(inOrder == inOrder.sorted())
+  }
+
+  @Test("a late record of a log that is read ahead waits for the other logs")
+  func lateAndAhead() throws {
+    var scene = TimelineScenario(nodes: 1)
+    scene.fixZones()
+    let (small, large) = (scene.source(1, .namingServer), scene.source(1, .access))
+    for second: Int64 in [0, 600, 610, 620] { scene.add(small, start + second * 1000, .push) }
+    scene.add(small, start + 590_500, .clientChange)
+    for second: Int64 in 0..<700 { scene.add(large, start + second * 1000, .update) }
+    for slice in [5, 1_000] {
+      let events = scene.batch(slice: slice).events
+      let place = try #require(events.firstIndex { $0.kind == .clientChange })
+      #expect(events[place].flags.contains(.late))
+      #expect(events[place...].allSatisfy { $0.at >= events[place].at })
+    }
   }
 
   @Test("an access log does not lengthen the wait of other logs")

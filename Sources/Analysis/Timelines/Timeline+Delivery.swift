@@ -9,8 +9,8 @@ extension Timeline {
   package mutating func next(_ event: inout Event) -> TimelineStep? {
     if isStale { prepare() }
     guard nextPiece != nil else { return nil }
-    if !lateOnes.isEmpty {
-      event = popLateEvent()
+    if !lateOnes.isEmpty || !heldLateEvents.isEmpty, let late = dueLateEvent() {
+      event = late
       upcoming = (.none, .none)
       return .event
     }
@@ -219,14 +219,39 @@ extension Timeline {
 
   // MARK: late events
 
-  private mutating func popLateEvent() -> Event {
-    var event = lateOnes[lateOnes.first]
-    lateOnes.drop(before: lateOnes.first + 1)
-    event.flags.insert(.late)
-    event.at = Instant(
-      corrections.referenceTime(Int(event.node.rawValue), event.written.milliseconds))
+  /// The next late event that the merge has reached.
+  ///
+  /// A small log is read far ahead of the merge, and its late events would otherwise move the analysis into the future.
+  private mutating func dueLateEvent() -> Event? {
+    while !lateOnes.isEmpty {
+      let event = lateOnes[lateOnes.first]
+      lateOnes.drop(before: lateOnes.first + 1)
+      if let due = delivered(late: event) { return due }
+      heldLateEvents.append(event)
+      areHeldLateEventsSorted = false
+    }
+    if !areHeldLateEventsSorted {
+      heldLateEvents.sort {
+        ($1.written, $1.node, $1.evidence.offset) < ($0.written, $0.node, $0.evidence.offset)
+      }
+      areHeldLateEventsSorted = true
+    }
+    guard let first = heldLateEvents.last, let due = delivered(late: first) else { return nil }
+    heldLateEvents.removeLast()
+    return due
+  }
+
+  /// Counts a late event and returns it with its corrected time; nil if the merge has not reached that time.
+  private mutating func delivered(late event: Event) -> Event? {
+    let time = corrections.referenceTime(Int(event.node.rawValue), event.written.milliseconds)
+    let next = heap.root?.key ?? Timeline.never
+    let isInSecond = time < secondEnd || lastSecond == nil || next >= Timeline.never
+    guard time <= lastEvent || time <= next && isInSecond else { return nil }
+    var late = event
+    late.flags.insert(.late)
+    late.at = Instant(time)
     lateCount += 1
-    return event
+    return late
   }
 
   // MARK: end

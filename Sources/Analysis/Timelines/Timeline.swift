@@ -69,6 +69,9 @@ package struct Timeline: Sendable {
   /// Events that arrived too late to be merged in order and whose time zone is known, waiting for `next` to return
   /// them.
   var lateOnes = Queue<4, Event>()
+  /// The late events that the merge has not reached yet, the earliest last.
+  var heldLateEvents: [Event] = []
+  var areHeldLateEventsSorted = true
   /// In live mode, all records up to this time are assumed to have arrived.
   var limit: Int64?
   /// In live mode, events at or after this time are held back.
