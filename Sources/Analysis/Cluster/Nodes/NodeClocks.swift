@@ -26,6 +26,8 @@ package final class NodeClocks {
     if isKnown, !hasZone.contains(node) { hasZone.append(node) }
   }
 
+  func knowsZone(of node: NodeID) -> Bool { hasZone.contains(node) }
+
   /// A node's time zone in minutes east of UTC, or 0 if unknown.
   package func zoneMinutes(of node: NodeID) -> Int {
     Int(zoneMilliseconds[Int(node.rawValue)] / 60_000)

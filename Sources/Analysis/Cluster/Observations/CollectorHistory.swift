@@ -44,6 +44,10 @@ package struct GarbageCollection: Sendable {
   ///
   /// G1 holds a tenth in reserve (`G1ReservePercent`), and the other collectors leave a survivor space empty.
   package static let fullPercent: Int64 = 85
+  /// The same for an old generation of a fixed size, which `startup.sh` limits to half of the heap.
+  ///
+  /// From this share on CMS collects without a break (`CMSTriggerRatio`).
+  private static let oldFullPercent: Int64 = 92
 
   package var pause: CollectorPause
   /// The line, dated at the start of the pause.
@@ -56,15 +60,17 @@ package struct GarbageCollection: Sendable {
   package var leavesHeapFull: Bool {
     pause.isFull && pause.capacityKB > 0
       && pause.usedAfterKB * 100 >= pause.capacityKB * Self.fullPercent
+      || pause.oldPercent >= Self.oldFullPercent
   }
 
-  /// Whether the collector mostly waited; with a core for itself it uses at least as much CPU time as real time.
-  package var waitedForCPU: Bool? { pause.cpuMs.map { 2 * $0 < pause.durationMs } }
+  /// Whether the collector waited; with a core for itself its threads use the real time, less a tenth for rounding and I/O.
+  package var waitedForCPU: Bool? { pause.cpuMs.map { 10 * $0 < 9 * pause.durationMs } }
 }
 
 extension ClusterState {
   /// How long a server may go without any collection, in ms; an idle one with a large young generation does so.
   private static let longestWithoutCollection = OwnDuration.hours(1)
+  private static let widestZoneMs = OwnDuration.hours(14)
 
   /// The long and the full collections of a server that had ended by now, in time order.
   package func collections(on node: NodeID) -> [GarbageCollection] {
@@ -81,9 +87,33 @@ extension ClusterState {
       && collection(last, on: node).from >= moment - Self.longestWithoutCollection
   }
 
+  /// True if a GC log was read that begins after `moment`; Java 8 overwrites it at each start.
+  package func hasOnlyLaterCollections(on node: NodeID, than moment: Instant) -> Bool {
+    observations.collectors[Int(node.rawValue)].extent.map {
+      collection($0.first, on: node).from > moment
+    } ?? false
+  }
+
+  /// The hours, in ms, that make a GC log end within the node's other logs, if it lies wholly outside them.
+  ///
+  /// `-Duser.timezone` changes the times that Nacos logs, but not those of the JVM.
+  private func zoneDifference(on node: NodeID) -> Int64 {
+    guard !clocks.knowsZone(of: node),
+      let (first, last) = observations.collectors[Int(node.rawValue)].extent,
+      let begin = state(of: node).firstSeen, let end = state(of: node).lastSeen
+    else { return 0 }
+    func time(_ pause: CollectorPause) -> Instant {
+      clocks.times(ofLocal: pause.localStart, zoneMinutes: pause.zoneMinutes, on: node).at
+    }
+    guard time(last) < begin || time(first) > end else { return 0 }
+    let shift = Timeline.floor(end + Tolerance.retryGap - time(last), to: CivilCalendar.hour)
+    return abs(shift) <= Self.widestZoneMs && time(last) + shift >= begin ? shift : 0
+  }
+
   private func collection(_ pause: CollectorPause, on node: NodeID) -> GarbageCollection {
     let (written, at) = clocks.times(
-      ofLocal: pause.localStart, zoneMinutes: pause.zoneMinutes, on: node)
+      ofLocal: pause.localStart + zoneDifference(on: node), zoneMinutes: pause.zoneMinutes, on: node
+    )
     return GarbageCollection(
       pause: pause,
       line: Citation(

@@ -30,6 +30,20 @@ package struct CollectorLogParser: Sendable {
   private static let legacyFallback = LineExpression(
     known: #".*?(?:\[CMS: |\[Tenured: |\(concurrent mode (?:failure|interrupted)\))"#)
 
+  private static let legacyOldGeneration = LineExpression(
+    known:
+      #".*?(?:\[ParOldGen|\[PSOldGen|\[CMS|\[Tenured|\(concurrent mode \w+\)): \d+K->(\d{1,12})K\(([1-9]\d{0,11})K\)"#
+  )
+  /// ZGC has no long pauses: without free memory it stops each thread that allocates, until a collection has ended.
+  private static let allocationStall = LineExpression(
+    known: #".*\] Allocation Stall \(.*\) (\d{1,9})[.,]\d+ms"#)
+  private static let stalledCollection = LineExpression(
+    known:
+      #"\[\#(stamp)\].*? (?:Garbage|Major) Collection \(Allocation Stall\) \S+->(\d{1,9})M\(([1-9]\d{0,2})%\)"#
+  )
+
+  /// The longest allocation stall since the last collection, in ms.
+  private var stallMs: Int64 = 0
   /// The pause whose further lines are awaited.
   private var open: CollectorPause?
   private var isLegacy = false
@@ -69,12 +83,29 @@ package struct CollectorLogParser: Sendable {
     if line[0] == UInt8(ascii: "[") {
       return ByteSearch.find(") Pause ", in: line) != nil
         || ByteSearch.find(") User=", in: line) != nil
+        || ByteSearch.find("Allocation Stall", in: line) != nil
     }
     return line[0].isDigit || ByteSearch.find(" secs]", in: line) != nil
   }
 
   private mutating func read(_ line: ArraySlice<UInt8>, _ ref: RecordRef) -> CollectorPause? {
-    line.first == UInt8(ascii: "[") ? readUnified(line, ref) : readLegacy(line, ref)
+    guard line.first == UInt8(ascii: "[") else { return readLegacy(line, ref) }
+    return ByteSearch.find("Allocation Stall", in: line.span) == nil
+      ? readUnified(line, ref) : readStall(line, ref)
+  }
+
+  private mutating func readStall(_ line: ArraySlice<UInt8>, _ ref: RecordRef) -> CollectorPause? {
+    if let length = Self.allocationStall.captures(in: line).first {
+      stallMs = max(stallMs, Int64(length) ?? 0)
+    }
+    let fields = Self.stalledCollection.captures(in: line)
+    guard fields.count == 10, var pause = Self.pause(at: fields, line, ref),
+      let usedMB = Int64(fields[8]), let percent = Int64(fields[9])
+    else { return nil }
+    (pause.isFull, pause.durationMs, stallMs) = (true, stallMs, 0)
+    (pause.usedAfterKB, pause.capacityKB) = (usedMB * 1_024, usedMB * 1_024 * 100 / percent)
+    pause.localStart -= pause.durationMs
+    return pause
   }
 
   private mutating func readUnified(_ line: ArraySlice<UInt8>, _ ref: RecordRef) -> CollectorPause?
@@ -105,6 +136,12 @@ package struct CollectorLogParser: Sendable {
     if !hasDuration {
       pause.setHeap(Self.legacyHeap.captures(in: line))
       if Self.legacyFallback.match(line) != nil { pause.isFull = true }
+      if pause.isFull,
+        case let old = Self.legacyOldGeneration.captures(in: line).compactMap({ Int64($0) }),
+        old.count == 2
+      {
+        pause.oldPercent = old[0] * 100 / old[1]
+      }
       if let duration = Self.legacyDuration.captures(in: line).first {
         (pause.durationMs, hasDuration) = (Self.milliseconds(duration), true)
       }

@@ -15,6 +15,8 @@ package struct CollectorPause: Sendable, Equatable {
   package var usedBeforeKB: Int64 = 0
   package var usedAfterKB: Int64 = 0
   package var capacityKB: Int64 = 0
+  /// The used part of the old generation afterwards, in percent; 0 unless the collector gives it a fixed size.
+  package var oldPercent: Int64 = 0
   /// The line that identifies the pause, and the hash of its text.
   package var line: RecordRef
   package var digest: UInt64 = 0
