@@ -40,10 +40,13 @@ extension Assessment {
     let blocking = Set(unresolvedIssues.filter(\.isCertain).compactMap(\.cause))
     let toDo: [[Task.TaskSource]] = [
       unexplained.filter { blocking.contains($0.id) }.map { .nodeProblem($0) },
+      certain.filter(\.isMalfunction).map { .finding($0) },
       unresolvedIssues.filter(\.isCertain).map { .open($0) },
       certain.filter(isReason).map { .finding($0) },
       unexplained.filter { isConfirmed($0) && !blocking.contains($0.id) }.map { .nodeProblem($0) },
-      certain.filter { !isReason($0) }.sorted(on: { $0.isStandingRisk ? 1 : 0 }, by: <).map {
+      certain.filter { !isReason($0) && !$0.isMalfunction }.sorted(
+        on: { $0.isStandingRisk ? 1 : 0 }, by: <
+      ).map {
         .finding($0)
       },
     ]
@@ -63,9 +66,28 @@ extension Assessment {
       few.map { .finding($0) },
       alone.filter { $0.matches(.providersVanished) }.map { .finding($0) },
     ]
+    let fault = overridingFault
     return [(true, toDo), (false, toCheck)].flatMap { isCertain, sources in
-      sources.joined().map { Task(isCertain: isCertain, source: $0) }.joinedByRepair
+      let all = sources.joined().map { Task(isCertain: isCertain, source: $0) }
+      return fault.map { all.ledBy($0.id, since: $0.since) } ?? all.joinedByRepair
     }
+  }
+
+  /// The ongoing fault that breaks changes all over the cluster, so that what began with it can wait for its repair.
+  private var overridingFault: (id: String, since: Int64)? {
+    let malfunctions = findings.borrowed.filter {
+      $0.breaksChanges && $0.isOngoing
+    }
+    guard
+      let problem = nodeProblems.first(where: { one in
+        !one.isOver
+          && (one.kind == .oldMode || malfunctions.contains { one.findings.contains($0.id) })
+      })
+    else { return malfunctions.first.map { ($0.id, $0.start - Tolerance.recovery) } }
+    let trigger = nodeProblems.first {
+      $0.nodes == problem.nodes && $0.end >= problem.start - Tolerance.recovery
+    }
+    return (problem.id, (trigger ?? problem).start - Tolerance().detection)
   }
 
   /// The sort key for application errors to check: recent ones first, then severe or frequent ones, then the latest.
@@ -90,6 +112,7 @@ extension Assessment {
   /// True if the logs confirm the finding well enough to make it a definite task.
   private func isConfirmed(_ finding: Finding) -> Bool {
     if let disposition = finding.disposition { return disposition == .toDo }
+    if finding.isMalfunction { return true }
     if finding.calls != nil || finding.isFromAnswers { return finding.verdict == .proved }
     guard finding.isAboutInstance else {
       return finding.verdict == .proved && hasLasted(since: finding.interval.from)

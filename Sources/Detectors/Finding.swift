@@ -61,6 +61,16 @@ package struct Finding: Sendable {
     return hasher.finalize()
   }
 
+  /// The most names that a title lists.
+  private static let maxNamed = 12
+
+  /// The first of some names in sorted order, for `detail`.
+  package static func detail(naming names: [String]) -> String {
+    let all = Set(names).sorted()
+    return all.prefix(maxNamed).joined(separator: ", ")
+      + (all.count > maxNamed ? " +\(all.count - maxNamed)" : "")
+  }
+
   /// A Nacos version and the nodes that run it.
   package struct Release: Sendable {
     /// The version string as logged.

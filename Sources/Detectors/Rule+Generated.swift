@@ -12,6 +12,8 @@ package enum Rule: String, CaseIterable, Sendable {
   case configFetchedRepeatedly = "config-fetched-repeatedly"
   case configNameDiffers = "config-name-differs"
   case connectionFlapping = "connection-flapping"
+  case copyFailed = "copy-failed"
+  case deadConnection = "dead-connection"
   case deleteHadNoEffect = "delete-had-no-effect"
   case emptyListIgnored = "empty-list-ignored"
   case emptyListPushed = "empty-list-pushed"
@@ -42,6 +44,7 @@ package enum Rule: String, CaseIterable, Sendable {
   case operationMissedTarget = "operation-missed-target"
   case ownerConflict = "owner-conflict"
   case ownerMoved = "owner-moved"
+  case ownerUnreachable = "owner-unreachable"
   case peersRefuse = "peers-refuse"
   case providersVanished = "providers-vanished"
   case pushFailed = "push-failed"
@@ -59,6 +62,7 @@ package enum Rule: String, CaseIterable, Sendable {
   case splitView = "split-view"
   case staleRead = "stale-read"
   case switchChanged = "switch-changed"
+  case syncBehind = "sync-behind"
   case syncDelay = "sync-delay"
   case syncFailed = "sync-failed"
   case syncMissing = "sync-missing"
@@ -80,6 +84,8 @@ package enum Rule: String, CaseIterable, Sendable {
     case .configFetchedRepeatedly: .configFetchedRepeatedly
     case .configNameDiffers: .configNameDiffers
     case .connectionFlapping: .connectionFlapping
+    case .copyFailed: .copyFailed
+    case .deadConnection: .deadConnection
     case .deleteHadNoEffect: .deleteHadNoEffect
     case .emptyListIgnored: .emptyListIgnored
     case .emptyListPushed: .emptyListPushed
@@ -110,6 +116,7 @@ package enum Rule: String, CaseIterable, Sendable {
     case .operationMissedTarget: .operationMissedTarget
     case .ownerConflict: .ownerConflict
     case .ownerMoved: .ownerMoved
+    case .ownerUnreachable: .ownerUnreachable
     case .peersRefuse: .peersRefuse
     case .providersVanished: .providersVanished
     case .pushFailed: .pushFailed
@@ -127,6 +134,7 @@ package enum Rule: String, CaseIterable, Sendable {
     case .splitView: .splitView
     case .staleRead: .staleRead
     case .switchChanged: .switchChanged
+    case .syncBehind: .syncBehind
     case .syncDelay: .syncDelay
     case .syncFailed: .syncFailed
     case .syncMissing: .syncMissing
@@ -155,7 +163,9 @@ package enum RuleVariant: String, Sendable {
   case `address` = "address"
   case `again` = "again"
   case `alone` = "alone"
+  case `answers` = "answers"
   case `asked` = "asked"
+  case `batch` = "batch"
   case `check` = "check"
   case `client` = "client"
   case `cluster` = "cluster"
@@ -197,6 +207,7 @@ package enum RuleVariant: String, Sendable {
   case `record` = "record"
   case `refused` = "refused"
   case `register` = "register"
+  case `retries` = "retries"
   case `same` = "same"
   case `set` = "set"
   case `several` = "several"

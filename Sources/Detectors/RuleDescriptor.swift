@@ -26,6 +26,8 @@ package struct RuleDescriptor: Sendable {
     case reason
     /// The finding can be a consequence of another finding.
     case outcome
+    /// A part of Nacos does not work, which explains what else goes wrong at that time.
+    case malfunction
     case other
   }
 
@@ -156,4 +158,6 @@ package enum RulePlaceholder: String, CaseIterable, Sendable {
   case ahead, apart, low, high
   /// The nodes that disagree, only in `lists-differ`; the release with the fix, only in `cluster-risk`.
   case others, fixed
+  /// The other node or, if its logs were not read, its address in `Finding.key`.
+  case member
 }

@@ -95,8 +95,8 @@ title: Bilingual("Every instance of {detail} is unhealthy", "{detail} 的所有�
 text: Bilingual("Consumers that ask for healthy instances get none, unless the protection threshold returns all.", "只查询健康实例的消费者将得不到任何实例，除非保护阈值使其返回全部实例。"),
 advice: [Bilingual("Check that the instances run and that the nodes can reach their ports. Deregister those that are retired.", "请确认这些实例在运行，且节点能访问其端口。已废弃的实例请注销。")]),
 "version": RuleWords(
-title: Bilingual("Nacos {detail} has a known bug that can keep an instance listed (#{key})", "Nacos {detail} 有已知缺陷，可能使实例一直留在列表中（#{key}）"),
-text: Bilingual("It affects {affected}. The manual describes it under \"How Nacos behaves\".", "涉及 {affected}。详见手册“Nacos 的行为”。"),
+title: Bilingual("Nacos {detail} has {count|a known bug|known bugs} that can make lists wrong: {key}", "Nacos {detail} 有会使列表出错的已知缺陷：{key}"),
+text: Bilingual("It affects {affected}. The manual has the details under \"How Nacos behaves\".", "涉及 {affected}。详见手册“Nacos 的行为”。"),
 advice: [Bilingual("Upgrade to {fixed} or later.", "请升级到 {fixed} 或更高版本。")]),],
 falsePositives: [
 Bilingual("The size is that of the answers to nacoscope, which is near that of the copy but not the same. A raised limit is not visible in the answers.", "该大小取自节点对 nacoscope 的应答，与副本大小接近但不相同。应答中也看不出上限是否已调大。"),],
@@ -163,6 +163,33 @@ limits: ["least": Bilingual("short connections in a row", "连续短连接的次
 "next": Bilingual("the next connection must come within this time, ms", "下一次连接在此时间内出现，毫秒"),
 "short": Bilingual("a connection is short if it ends within this time, ms", "连接持续超过此值不算反复断开，毫秒"),],
 references: ["https://github.com/alibaba/nacos/issues/10733"])
+    case .copyFailed: RuleTexts(
+summary: Bilingual("The copy of a change fails with an exception", "变更同步时抛出异常"),
+variants: ["", "batch"],
+words: ["": RuleWords(
+title: Bilingual("{affected} could not copy a change of {subject}, and {affected|lacks|lack} it", "{affected} 未能同步 {subject} 的变更，因此缺少该变更"),
+text: Bilingual("The copy arrived, but applying it threw an exception. It is in naming-distro.log.", "副本已送达，但应用时抛出异常，详见 naming-distro.log。"),
+advice: [Bilingual("Restart the application at {subject}, so that it registers again.", "请重启 {subject} 上的应用，使其重新注册。")]),
+"batch": RuleWords(
+title: Bilingual("{affected} could not copy the batch registration of {subject}, and {affected|lacks|lack} its new instances", "{affected} 未能同步 {subject} 的批量注册，因此缺少其新增实例"),
+text: Bilingual("The client registered a single instance and then a batch, as Dubbo 3 does. Applying the copy threw a ClassCastException.", "客户端先单个注册、后批量注册（Dubbo 3 即如此），应用副本时抛出 ClassCastException。"),
+advice: [Bilingual("Restart the application at {subject}, so that it registers again.", "请重启 {subject} 上的应用，使其重新注册。")]),],
+falsePositives: [
+Bilingual("The error does not name its client. It is taken from the line before, which may be of another thread.", "错误本身不含客户端，取自前一行，而那一行可能属于其他线程。"),],
+limits: [:],
+references: [])
+    case .deadConnection: RuleTexts(
+summary: Bilingual("A node keeps a silent connection, so that its instances stay listed", "节点保留无响应的连接，其实例仍在列表中"),
+variants: [""],
+words: ["": RuleWords(
+title: Bilingual("{clients} {clients|client is|clients are} probably dead, but Nacos keeps {clients|its|their} instances listed: {detail}", "{clients} 个客户端很可能已宕机，但 Nacos 仍列出其实例：{detail}"),
+text: Bilingual("The connections to {affected} were silent for up to {silentMs}. Nacos should drop one within 30 s, together with any instance that it registered.", "与 {affected} 的连接最长已有 {silentMs} 无响应。Nacos 本应在 30 秒内清除这种连接及其注册的实例。"),
+advice: [Bilingual("Check {clients|that host|these hosts}, and take the dead instances offline; a DELETE changes nothing.", "请检查这些主机，并将已宕机的实例下线；DELETE 请求不起作用。")]),],
+falsePositives: [
+Bilingual("A client whose handler of pushes hangs looks the same in the logs.", "推送处理线程卡住的客户端，在日志中看起来相同。"),
+Bilingual("A client that connected before the logs begin may have registered nothing.", "在日志开始之前连接的客户端，可能没有注册任何实例。"),],
+limits: [:],
+references: [])
     case .deleteHadNoEffect: RuleTexts(
 summary: Bilingual("An HTTP DELETE did not remove an instance of a gRPC client", "HTTP DELETE 没有删除 gRPC 客户端的实例"),
 variants: ["", "unseen"],
@@ -214,14 +241,14 @@ summary: Bilingual("A node removed an instance that still sends heartbeats", "�
 variants: ["", "refused"],
 words: ["": RuleWords(
 title: Bilingual("{affected} removed {subject} although its client still sends heartbeats", "{affected} 移除了仍在发送心跳的 {subject}"),
-text: Bilingual("{affected} removed {subject} because it received no heartbeat. But {from} had logged a heartbeat {lastBeatBeforeMs} earlier. {affected} had become responsible for the instance, and the heartbeats do not reach that node.", "{affected} 因没有收到心跳移除了 {subject}，但 {lastBeatBeforeMs} 前 {from} 仍记录到其心跳：{affected} 成为责任节点后，收不到该实例的心跳。"),
+text: Bilingual("{affected} removed {subject} because it received no heartbeat. But {from} had logged a heartbeat {lastBeatBeforeMs} earlier. The heartbeats did not reach the check on {affected}.", "{affected} 因没有收到心跳移除了 {subject}，但 {lastBeatBeforeMs} 前 {from} 仍记录到其心跳：心跳没有到达 {affected} 上的检查任务。"),
 advice: [Bilingual("Check the member list of each node at that time: the responsible node changed, or forwarding failed.", "检查当时各节点看到的成员列表：责任节点发生了变化，或转发失败。")]),
 "refused": RuleWords(
 title: Bilingual("{affected} removed {subject} because its heartbeats failed", "{subject} 的心跳请求失败，被 {affected} 移除"),
 text: Bilingual("{affected} removed {subject} because it received no heartbeat. But the client kept sending heartbeats: {from} logged the last one {lastBeatBeforeMs} earlier, and {failedBeats} of them got a server error in the last 30 s.", "{affected} 因没有收到心跳移除了 {subject}，但客户端仍在发送：{from} 在 {lastBeatBeforeMs} 前记录到最后一次，此前 30 秒内有 {failedBeats} 次返回服务端错误。"),
 advice: [Bilingual("Find out why heartbeats fail on {from}: it forwards them to a node that does not answer, or the nodes have different member lists.", "查明 {from} 上心跳失败的原因：转发的目标节点没有响应，或各节点的成员列表不一致。")]),],
 falsePositives: [
-Bilingual("An instance can set a short timeout (preserved.ip.delete.timeout below 15 s). Then it is removed so soon after its last heartbeat that it still looks alive, although its client may have stopped.", "如果实例自行设置了较短的超时（preserved.ip.delete.timeout 小于 15 秒），它被移除时最后一次心跳仍会被视为存活迹象，而客户端可能确实已停止。"),],
+Bilingual("An instance can set a short timeout (preserved.ip.delete.timeout below 15 s). If the line of the removal does not show that setting, the instance still looks alive, although its client may have stopped.", "如果实例自行设置了较短的超时（preserved.ip.delete.timeout 小于 15 秒），而移除日志中没有该设置，它被移除时最后一次心跳仍会被视为存活迹象，而客户端可能确实已停止。"),],
 limits: ["alive": Bilingual("a client is alive if its last heartbeat is newer than this, ms", "最近一次心跳在此时间内即视为客户端存活，毫秒"),],
 references: ["https://github.com/alibaba/nacos/issues/1873"])
     case .failedCalls: RuleTexts(
@@ -242,7 +269,7 @@ variants: ["", "loop", "deadClient", "refused"],
 words: ["": RuleWords(
 title: Bilingual("{subject} has sent no heartbeat for {silentMs}, but no node removes it", "{subject} 已有 {silentMs} 没有心跳，却没有节点移除它"),
 text: Bilingual("{from} got the last heartbeat of {subject}; no access log shows a later one. The instance should become unhealthy after 15 s and be removed after 30 s. But no node logged that, and {affected} still {affected|has|have} it. It seems that no node checks its heartbeats. Consumers still get it in their lists.", "{subject} 的最后一次心跳发往 {from}，此后所有节点的访问日志中都没有它的心跳。它本应在 15 秒后变为不健康、30 秒后被移除，但没有节点记录这些操作，{affected} 仍保留它：似乎没有检查其心跳的任务。它仍会出现在消费者的列表中。"),
-advice: [Bilingual("Register {subject} again (POST {path:instance}, ephemeral=true) and then remove it. If it stays, restart its responsible node. Upgrade 1.x to 1.4.2 or later.", "将 {subject} 重新注册一次（POST {path:instance}，ephemeral=true）再注销；若仍存在，请重启其责任节点。1.x 请升级到 1.4.2 或更高版本。")]),
+advice: [Bilingual("Register {subject} again (POST {path:instance}, ephemeral=true) and then remove it. If it stays, restart its responsible node.", "将 {subject} 重新注册一次（POST {path:instance}，ephemeral=true）再注销；若仍存在，请重启其责任节点。")]),
 "deadClient": RuleWords(
 title: Bilingual("{affected} cannot remove {subject}: its own HTTP client has stopped", "{affected} 无法移除 {subject}：其自身的 HTTP 客户端已停止"),
 text: Bilingual("{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. This request fails, because the I/O reactor of its HTTP client has stopped. So the node removes nothing and syncs nothing to other nodes, and consumers still get {subject} in their lists.", "{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求失败：其 HTTP 客户端的 I/O reactor 已停止。因此它无法移除任何实例，也无法向其他节点同步，{subject} 仍会出现在消费者的列表中。"),
@@ -250,7 +277,7 @@ advice: [Bilingual("Restart {affected}: the client does not start again by itsel
 "loop": RuleWords(
 title: Bilingual("{affected} removes {subject} again and again, but it stays", "{affected} 反复移除 {subject}，但它始终存在"),
 text: Bilingual("{affected} removed {subject} {count} times in a row because no heartbeat arrived. Each time the removal failed, or something brought the instance back.", "{affected} 因没有收到心跳，连续 {count} 次移除 {subject}：每次移除本身失败，或实例又被恢复。"),
-advice: [Bilingual("Register {subject} again (POST {path:instance}, ephemeral=true) and then remove it. If it stays, restart its responsible node. Upgrade 1.x to 1.4.2 or later.", "将 {subject} 重新注册一次（POST {path:instance}，ephemeral=true）再注销；若仍存在，请重启其责任节点。1.x 请升级到 1.4.2 或更高版本。")]),
+advice: [Bilingual("Register {subject} again (POST {path:instance}, ephemeral=true) and then remove it. If it stays, restart its responsible node.", "将 {subject} 重新注册一次（POST {path:instance}，ephemeral=true）再注销；若仍存在，请重启其责任节点。")]),
 "refused": RuleWords(
 title: Bilingual("{affected} cannot remove the expired instance {subject}: it refuses its own request", "{affected} 无法移除已过期的实例 {subject}：它拒绝了自己的请求"),
 text: Bilingual("{subject} sends no heartbeats, and {affected} tried {count} times to remove it. For a removal the node sends a request to itself. Authentication is on and rejects that request, so the instance stays in the list.", "{subject} 已没有心跳，{affected} 尝试移除它 {count} 次。移除通过向自身发送请求完成，而该请求未通过鉴权，因此实例仍在列表中。"),
@@ -267,11 +294,11 @@ variants: ["", "again"],
 words: ["": RuleWords(
 title: Bilingual("{to} dropped {clients} {clients|client|clients} that {from} still has", "{to} 丢弃了 {from} 仍保持连接的 {clients} 个客户端"),
 text: Bilingual("{clients} {clients|client is|clients are} connected to {from} ({detail}). {to} removed its {clients|copy|copies}, although {from} did not log that the {clients|connection|connections} ended. A node does this after 3 min without a verification. {from} lists the instances, but {to} does not.", "{clients} 个客户端连接在 {from} 上（如 {detail}）。{to} 移除了它们的副本：节点在 3 分钟内没有收到校验时会这样做，而 {from} 并未记录连接断开。这些实例在 {from} 上可见，在 {to} 上缺失。"),
-advice: [Bilingual("Check the link from {from} to {to} (port 9849) and the host of the client. 2.2.0 to 2.2.4 do not notice when a client's network is cut (#10773).", "检查 {from} 到 {to} 的链路（9849 端口）以及客户端主机。2.2.0 至 2.2.4 无法察觉客户端断网（#10773）。")]),
+advice: [Bilingual("Check the link from {from} to {to} (port 9849) and the host of the client.", "检查 {from} 到 {to} 的链路（9849 端口）以及客户端主机。")]),
 "again": RuleWords(
 title: Bilingual("{to} dropped the client {detail} for a few seconds", "{to} 曾短暂丢弃客户端 {detail}"),
 text: Bilingual("{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not list {clients|its|their} instances.", "{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间这些客户端的实例在该节点上缺失。"),
-advice: [Bilingual("{if <2.3}2.1.2 to 2.2.4 do this although the link is fine (#10056). Upgrade to 2.3.0 or later.{/} {on >=2.3}Check the link from {from} to {to} (port 9849).{/}", "{if <2.3}2.1.2 至 2.2.4 即使链路正常也会如此（#10056）。请升级到 2.3.0 或更高版本。{/}{on >=2.3}检查 {from} 到 {to} 的链路（9849 端口）。{/}")]),],
+advice: [Bilingual("{if <2.3.0}Upgrade to 2.3.0 or later.{/} {on >=2.3.0}Check the link from {from} to {to} (port 9849).{/}", "{if <2.3.0}请升级到 2.3.0 或更高版本。{/}{on >=2.3.0}检查 {from} 到 {to} 的链路（9849 端口）。{/}")]),],
 falsePositives: [
 Bilingual("2.1.2 to 2.2.4 drop copies every 3 min although the link is fine, and get them back within seconds (#10056, #10693; fixed in 2.3.0).", "2.1.2 至 2.2.4 即使链路正常也会每 3 分钟丢弃一次副本，数秒后恢复（#10056、#10693，2.3.0 修复）。"),],
 limits: ["settled": Bilingual("how late the connected node may log the end of a connection, ms", "持有连接的节点最晚多久会记录连接断开，毫秒"),],
@@ -451,7 +478,7 @@ summary: Bilingual("An instance was lost when several nodes restarted together",
 variants: [""],
 words: ["": RuleWords(
 title: Bilingual("{subject} was lost when several nodes restarted together", "多个节点同时重启时 {subject} 丢失"),
-text: Bilingual("Its client had just registered it on {affected}. Then {affected} loaded an older copy of that client from another node and removed the instance. The client does not know this, so it does not register again. Nacos 2.0 to 3.2.4 has this bug (#15857, fixed in 2.5.5, 3.3.0).", "客户端刚在 {affected} 上注册了该实例，随后 {affected} 从其他节点加载了该客户端较旧的副本并移除了实例。客户端并不知情，不会重新注册。这是 Nacos 2.0 至 3.2.4 的缺陷（#15857，2.5.5, 3.3.0 修复）。"),
+text: Bilingual("Its client had just registered it on {affected}. Then {affected} loaded an older copy of that client from another node and removed the instance. The client does not know this, so it does not register again.", "客户端刚在 {affected} 上注册了该实例，随后 {affected} 从其他节点加载了该客户端较旧的副本并移除了实例。客户端并不知情，不会重新注册。"),
 advice: [Bilingual("Restart its client, or {affected}. Next time restart the nodes one by one.", "请重启其客户端或 {affected}。今后请逐个重启节点。")]),],
 falsePositives: [
 Bilingual("The client may have deregistered in the same half second.", "客户端可能恰好在同一半秒内自行注销。"),],
@@ -588,8 +615,8 @@ variants: ["", "reconnect"],
 words: ["": RuleWords(
 title: Bilingual("The offline state of {subject} was deleted although the instance is alive", "{subject} 仍然存活，但其下线状态已被删除"),
 text: Bilingual("A node deleted the metadata that keeps {subject} offline, although the instance is registered on {affected}. The nodes keep it offline until the next change of the service. Then it goes online, although nobody clicked Online.", "某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍保持下线，之后无人操作也会恢复上线。"),
-advice: [Bilingual("Take {subject} offline again now, or it will go online by itself.", "请立即再次下线 {subject}，否则实例会自动上线。"),
-Bilingual("This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after {setting:naming.clean.expired-metadata.expired-time}, 60 s by default). Nacos 2.3.0 fixed it for reconnects (#10975). After a restart of a node it happens up to 3.2.4 (#11890).", "客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 {setting:naming.clean.expired-metadata.expired-time} 之后，默认 60 秒）。重连场景在 2.3.0 修复（#10975）；节点重启场景直到 3.2.4 仍存在（#11890）。")]),
+advice: [Bilingual("Take {subject} offline again now: the next change of its service puts it online.", "请立即再次下线 {subject}：该服务下一次变更就会使它上线。"),
+Bilingual("This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after {setting:naming.clean.expired-metadata.expired-time}, 60 s by default). From 2.3.0 on it happens if a node logs the disconnect of the old connection after the \"Client change\" of the new one.", "客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 {setting:naming.clean.expired-metadata.expired-time} 之后，默认 60 秒）。自 2.3.0 起，若节点先记录新连接的“Client change”、后记录旧连接断开，就会发生。")]),
 "reconnect": RuleWords(
 title: Bilingual("The offline state of {subject} was deleted while its earlier connection was still held", "{subject} 的旧连接尚未清除，其下线状态已被删除"),
 text: Bilingual("{subject} had reconnected when a node failed, and has deregistered since. Its offline state was then deleted while {affected} still held the earlier connection. The stopped instance can be listed again until that connection is dropped.", "{subject} 在节点故障时重连过，之后已注销。随后其下线状态被删除，而 {affected} 仍保留着旧连接：在旧连接清除之前，这个已停止的实例可能再次出现在列表中。"),
@@ -688,6 +715,17 @@ text: Bilingual("The healthy member lists of {affected} show that {detail} becam
 advice: [Bilingual("Find out why the list changed (see the findings on members and nodes). When it is stable, check the result of the operation on each node.", "查明列表变化的原因（见关于成员与节点的发现）；列表稳定后，在各节点确认操作结果。")]),],
 falsePositives: [
 Bilingual("Every planned restart of a node also changes the responsible nodes. If all nodes applied the operation, there is no problem.", "每次计划内的节点重启也会转移责任节点；若操作已在所有节点生效，则没有影响。"),],
+limits: [:],
+references: [])
+    case .ownerUnreachable: RuleTexts(
+summary: Bilingual("A member that does not answer stays responsible", "无应答的成员仍是责任节点"),
+variants: [""],
+words: ["": RuleWords(
+title: Bilingual("{member} does not answer but stays responsible, so instances of {services} {services|service|services} cannot register or go offline: {detail}", "{member} 无应答却仍是责任节点，{services} 个服务的实例无法注册或下线：{detail}"),
+text: Bilingual("{affected} still {affected|counts|count} it as healthy and {affected|forwards|forward} HTTP requests to it. Nacos should drop such a member after four failed reports.", "{affected} 仍视其为健康成员，并向它转发 HTTP 请求。Nacos 本应在四次上报失败后剔除该成员。"),
+advice: [Bilingual("Start {member} again, or remove it from conf/cluster.conf on the other nodes.", "请重新启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。")]),],
+falsePositives: [
+Bilingual("Only the services that the input names are counted.", "只统计输入中出现过的服务。"),],
 limits: [:],
 references: [])
     case .peersRefuse: RuleTexts(
@@ -1007,6 +1045,25 @@ falsePositives: [
 Bilingual("Somebody may have switched it off on purpose, for maintenance.", "可能是为了维护而有意关闭。"),],
 limits: [:],
 references: ["https://github.com/alibaba/nacos/issues/9635"])
+    case .syncBehind: RuleTexts(
+summary: Bilingual("The sync between running nodes falls behind", "运行中的节点之间同步滞后"),
+variants: ["", "retries", "answers"],
+words: ["": RuleWords(
+title: Bilingual("Changes between {affected} arrive up to {longestMs} late", "{affected} 之间的变更最多延迟 {longestMs}"),
+text: Bilingual("{count} changes arrived late or not yet, although these nodes run and reach each other. The logs do not show what {from} is busy with.", "这些节点都在运行且互通，但有 {count} 项变更迟到或尚未送达。日志未显示 {from} 在忙什么。"),
+advice: [Bilingual("Read protocol-distro.log of {from}, and take a thread dump there (tasks named distro).", "请查看 {from} 的 protocol-distro.log，并导出其线程栈（Distro 相关任务）。")]),
+"answers": RuleWords(
+title: Bilingual("{member} is down, and changes between {affected} arrive late", "{member} 已停机，{affected} 之间的变更延迟送达"),
+text: Bilingual("They reach each other, but differ about {count} {count|instance|instances}.", "这些节点互通，但对 {count} 个实例的应答不一致。"),
+advice: [Bilingual("Start {member}, or remove it from conf/cluster.conf on the other nodes.", "请启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。")]),
+"retries": RuleWords(
+title: Bilingual("Changes between {affected} arrive up to {longestMs} late, behind the retries to {member}", "{affected} 之间的变更排在对 {member} 的重试之后，最多延迟 {longestMs}"),
+text: Bilingual("{count} changes arrived late or not yet, although these nodes run and reach each other. The same threads send to all members, and every attempt to reach {member} fails.", "这些节点都在运行且互通，但有 {count} 项变更迟到或尚未送达。向所有成员发送数据的是同一组线程，而对 {member} 的每次尝试都失败。"),
+advice: [Bilingual("Start {member}, or remove it from conf/cluster.conf on the other nodes.", "请启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。")]),],
+falsePositives: [
+Bilingual("A link that is very slow, but loses no member report, looks the same.", "链路很慢但成员上报没有失败时，现象相同。"),],
+limits: [:],
+references: [])
     case .syncDelay: RuleTexts(
 summary: Bilingual("A node applied a change late", "变更在节点上生效滞后"),
 variants: ["distro", "raft"],
@@ -1020,7 +1077,7 @@ text: Bilingual("The operation went through {node}, and {to} applied it at least
 advice: [Bilingual("Check the Raft port (7848 by default) between the nodes, and whether {to} paused (GC, disk) at that time.", "请检查节点之间的 Raft 端口（默认 7848），以及当时 {to} 是否停顿（GC、磁盘）。")]),],
 falsePositives: [
 Bilingual("If a clock jumps during the incident, it looks like a delay until the new clock difference is measured.", "若时钟在事件期间发生跳变，在重新测得偏差之前看起来就像延迟。"),],
-limits: [:],
+limits: ["late": Bilingual("longest delay that is not reported, ms; raise it for a cluster with a longer Distro delay", "不报告的最长延迟，毫秒；集群的 Distro 延迟较长时可调大"),],
 references: [])
     case .syncFailed: RuleTexts(
 summary: Bilingual("A node could not send its changes to another node", "节点无法把变更同步给其他节点"),
@@ -1122,11 +1179,11 @@ variants: ["register", "delete"],
 words: ["delete": RuleWords(
 title: Bilingual("{node} removed {subject} although it is not responsible for it", "非责任节点 {node} 执行了 {subject} 的删除"),
 text: Bilingual("v2 and v3 HTTP writes are not forwarded to the responsible node. The removal may take effect only on {node}, or the next verification may undo it.", "v2、v3 的 HTTP 写请求不会转发给责任节点：删除可能只在 {node} 生效，或被下一次校验撤销。"),
-advice: [Bilingual("Use a gRPC client, or send all v2 and v3 HTTP writes of an instance to its responsible node. Nacos 3.2.2 and later forward v3 writes (#14992).", "请使用 gRPC 客户端，或把同一实例的 v2、v3 HTTP 写请求都发往其责任节点。3.2.2 起会转发 v3 写请求（#14992）。")]),
+advice: [Bilingual("Use a gRPC client, or send all v2 and v3 HTTP writes of an instance to its responsible node.", "请使用 gRPC 客户端，或把同一实例的 v2、v3 HTTP 写请求都发往其责任节点。")]),
 "register": RuleWords(
 title: Bilingual("{subject} was registered on {node}, which is not responsible for it", "{subject} 注册在非责任节点 {node} 上"),
 text: Bilingual("v2 and v3 HTTP registrations are not forwarded to the responsible node. {subject} exists only on {node}, as long as it sends heartbeats there, and {affected} {affected|does|do} not list it.", "v2、v3 的 HTTP 注册不会转发给责任节点：只要在 {node} 上有心跳，{subject} 就只存在于 {node}，{affected} 不会列出该实例。"),
-advice: [Bilingual("Use a gRPC client, or send all v2 and v3 HTTP writes of an instance to its responsible node. Nacos 3.2.2 and later forward v3 writes (#14992).", "请使用 gRPC 客户端，或把同一实例的 v2、v3 HTTP 写请求都发往其责任节点。3.2.2 起会转发 v3 写请求（#14992）。")]),],
+advice: [Bilingual("Use a gRPC client, or send all v2 and v3 HTTP writes of an instance to its responsible node.", "请使用 gRPC 客户端，或把同一实例的 v2、v3 HTTP 写请求都发往其责任节点。")]),],
 falsePositives: [
 Bilingual("Nacos 3.2.2 and later forward v3 writes. If the logs show neither the version nor a forwarded copy, these writes are still reported, although nothing is wrong.", "从 3.2.2 起 Nacos 会转发 v3 写请求；若既没有读到版本，也没有读到含转发请求的日志，仍会给出此发现，但此时并无问题。"),],
 limits: [:],

@@ -460,6 +460,14 @@ not: Bilingual("that the other nodes do the same", "不能证明其他节点也�
       return EventMeaning(
 Bilingual("some members are not yet on 2.x and ready: this node works like 1.x, refuses gRPC clients, and checks again in 5 s", "并非所有成员都已升级到 2.x 并就绪：本节点以 1.x 方式工作，拒绝 gRPC 客户端，5 秒后再次检查"),
 not: Bilingual("which member is not ready", "不能证明是哪个成员尚未就绪"))
+    case .copyFailed:
+      return EventMeaning(
+Bilingual("this node received data from a peer, and could not apply it", "本节点收到了其他节点的数据，但未能应用"),
+not: Bilingual("that the peer will send it again", "不能证明对方会重新发送"))
+    case .raftSnapshotLoaded:
+      return EventMeaning(
+Bilingual("this node took its persistent instances from a snapshot", "本节点从快照恢复了持久实例"),
+not: Bilingual("which instances that added or removed", "不能证明因此增删了哪些实例"))
     case .identityChecked:
       return EventMeaning(
 Bilingual("all members run 3.x: from now on this node refuses peers that show another server identity, or none", "所有成员均已是 3.x：本节点从此拒绝服务端身份不一致或缺失的节点"),

@@ -78,7 +78,7 @@ struct BilingualTextReader {
       } else if AdviceTemplate.isDirective(name) {
         filled += "{" + piece
       } else if name.contains(":") {
-        guard let release = Self.release(name, language) else {
+        guard let release = Self.release(name) else {
           throw file.failure(
             Bilingual("there is no release '{\(name)}'", "没有版本信息 '{\(name)}'"), at: node)
         }
@@ -94,22 +94,8 @@ struct BilingualTextReader {
     return filled
   }
 
-  /// Resolves a placeholder for a Nacos release, or returns nil if it is unknown.
-  ///
-  /// Examples: `{since:publishedSize}` for a `VersionFact`; `{fixed:writesStay}`, `{last:writesStay}` and
-  /// `{releases:writesStay}` for a `KnownBug`.
-  private static func release(_ name: String, _ language: Language) -> String? {
-    let words = name.split(separator: ":").map(String.init)
-    guard words.count == 2 else { return nil }
-    if words[0] == "since" {
-      return VersionFact.allCases.first { "\($0)" == words[1] }?.since.short
-    }
-    guard let bug = KnownBug.allCases.first(where: { "\($0)" == words[1] }) else { return nil }
-    switch words[0] {
-    case "fixed": return bug.fixed
-    case "last": return bug.last
-    case "releases": return language.pick(Bilingual(bug.english, bug.chinese))
-    default: return nil
-    }
+  /// Resolves the placeholder of a `VersionFact`, such as `{since:publishedSize}`; nil if it is unknown.
+  private static func release(_ name: String) -> String? {
+    VersionFact.allCases.first { name == "since:\($0)" }?.since.short
   }
 }

@@ -77,10 +77,16 @@ struct GeneratedFile {
     }
     let yaml = try files("patterns/logs", ".yml") + files("patterns/reasons", ".yml")
     var generated = try patterns(of: yaml, template)
+    let bugs = try BugTable(files("patterns", "bugs.yml"))
+    generated.append(bugs.source)
+    for (page, language) in [("nacos.md", Language.en), ("nacos.zh-CN.md", .zh)] {
+      generated += try files("docs/contributing", page).map { try bugs.listed(in: $0, language) }
+    }
     generated += try ruleFiles(
-      of: files("patterns/rules", ".yml"), schemas: files("schema", "report-1.schema.json"))
+      of: files("patterns/rules", ".yml").map(bugs.filling),
+      schemas: files("schema", "report-1.schema.json"))
     return try generated + [scripts(template)]
-      + files("patterns/words", ".yml").map(words)
+      + files("patterns/words", ".yml").map(bugs.filling).map(words)
       + files("patterns/words", "causes.yml").map(reasons)
   }
 

@@ -226,6 +226,8 @@ package struct WordingAnswer: MessageArgument, Hashable {
   package static func `failedAndDone`(nodes: any MessageArgument, status: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("it returned {status}, but took effect on {nodes}", "返回 {status}，但已在 {nodes} 生效"), ["nodes": nodes.message, "status": status.message])) }
   package static var `risks`: Self { Self(message: Message(generated: Bilingual("RISKS", "风险"))) }
   package static func `moreClicks`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more {count|change|changes} of this service failed too.", "该服务另有 {count} 次变更同样失败。"), ["count": count.message])) }
+  package static func `aftermath`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} problems began with that fault (use --all), for example:", "有 {count} 个问题随该故障出现（见 --all），例如："), ["count": count.message])) }
+  package static var `repairFirst`: Self { Self(message: Message(generated: Bilingual("Repair the fault first, and then check again.", "请先修复该故障，再重新检查。"))) }
 }
 
 package struct WordingVerdict: MessageArgument, Hashable {
@@ -968,6 +970,7 @@ extension NodeProblem.Kind: MessageArgument {
     case .`diskFull`: return Message(generated: Bilingual("disk full", "磁盘已满"))
     case .`nameLookup`: return Message(generated: Bilingual("no DNS", "解析失败"))
     case .`unidentified`: return Message(generated: Bilingual("cause unknown", "原因不明"))
+    case .`oldMode`: return Message(generated: Bilingual("1.x mode", "1.x 模式"))
     }
   }
 }
@@ -1328,6 +1331,7 @@ package struct WordingAction: MessageArgument, Hashable {
   package static func `checkConsumers`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Look for failed calls in the logs of consumers ({time}).", "在消费者的日志中查找失败的调用（{time}）。"), ["time": time.message])) }
   package static func `timeOfFault`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The fault was at {time}", "故障时段为 {time}"), ["time": time.message])) }
   package static var `readVerifications`: Self { Self(message: Message(generated: Bilingual("Look for failed verifications in protocol-distro.log, and for late heartbeats in naming-event.log.", "在 protocol-distro.log 中查找校验失败的记录，在 naming-event.log 中查找心跳超时的记录。"))) }
+  package static var `keepData`: Self { Self(message: Message(generated: Bilingual("Keep data/ of each node on a volume, and leave double writing off.", "请把每个节点的 data/ 放在持久卷上，并保持双写关闭。"))) }
 }
 
 package struct WordingFleet: MessageArgument, Hashable {
@@ -1355,7 +1359,7 @@ package struct WordingFleet: MessageArgument, Hashable {
   package static var `noLogs`: Self { Self(message: Message(generated: Bilingual("no Nacos log was recognised", "没有识别到 Nacos 日志"))) }
 }
 
-package enum WordingEvent: String, CaseIterable, Sendable { case `cut-off`, `link`, `slow`, `port-closed`, `paused`, `silent`, `down`, `log-hole`, `split`, `one-way`, `lossy`, `majority-lost`, `heap-full`, `out-of-files`, `database`, `clients-cut`, `disk-full`, `name-lookup`, `unidentified` }
+package enum WordingEvent: String, CaseIterable, Sendable { case `cut-off`, `link`, `slow`, `port-closed`, `paused`, `silent`, `down`, `log-hole`, `split`, `one-way`, `lossy`, `majority-lost`, `heap-full`, `out-of-files`, `database`, `clients-cut`, `disk-full`, `old-mode`, `name-lookup`, `unidentified` }
 
 extension WordingEvent: MessageArgument {
   package var message: Message {
@@ -1377,6 +1381,7 @@ extension WordingEvent: MessageArgument {
     case .`database`: return Message(generated: Bilingual("the database could not be reached", "数据库无法访问"))
     case .`clients-cut`: return Message(generated: Bilingual("the clients could not reach the nodes", "客户端无法访问节点"))
     case .`disk-full`: return Message(generated: Bilingual("the disk of a node was full", "有节点磁盘写满"))
+    case .`old-mode`: return Message(generated: Bilingual("a node was in 1.x mode", "有节点处于 1.x 模式"))
     case .`name-lookup`: return Message(generated: Bilingual("a node could not resolve names", "有节点无法解析主机名"))
     case .`unidentified`: return Message(generated: Bilingual("nodes had trouble of unknown cause", "节点异常，原因不明"))
     }
@@ -1568,6 +1573,7 @@ package struct WordingHarm: MessageArgument, Hashable {
   package static func `wereMissing`(nodes: any MessageArgument, time: any MessageArgument, who: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{who} {who|was|were} running, but missing {nodes} {time}", "{who}仍在运行，却{nodes}缺失，{time}"), ["nodes": nodes.message, "time": time.message, "who": who.message])) }
   package static func `lastEnded`(time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The last wrong listing of this incident ended at {time}", "本次故障的最后一处列表错误于 {time} 消除"), ["time": time.message])) }
   package static func `listedWrongly`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The lists are wrong about {count} {count|instance|instances}.", "{count} 个实例的列表状态有误。"), ["count": count.message])) }
+  package static func `isProbablyDead`(name: any MessageArgument, nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} is probably dead, but is listed on {nodes}.", "{name} 很可能已停止，却仍在 {nodes} 的列表中。"), ["name": name.message, "nodes": nodes.message])) }
   package static func `isStale`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} has stopped, but has stayed listed on {nodes} for {time}.", "{name} 已停止，却在 {nodes} 上残留了 {time}。"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
   package static func `isMissing`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{name} is running, but has been missing on {nodes} for {time}.", "{name} 正在运行，却已在 {nodes} 上缺失 {time}。"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
   package static func `mayBeStale`(nodes: any MessageArgument, service: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} may have kept listing an instance of {service}", "{nodes} 可能仍列出了 {service} 的一个实例"), ["nodes": nodes.message, "service": service.message])) }
@@ -1595,7 +1601,7 @@ package struct WordingHarm: MessageArgument, Hashable {
   package static func `keptListing`(name: any MessageArgument, nodes: any MessageArgument, time: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes} kept listing {name} {time} after its offline or stop.", "{name} 下线或停止后仍残留在 {nodes} 上，{time}。"), ["name": name.message, "nodes": nodes.message, "time": time.message])) }
 }
 
-package enum WordingMechanism: String, CaseIterable, Sendable { case `oldConnection`, `offlineNotReceived`, `removalNotReceived`, `registrationNotReceived`, `cameBack`, `requestFailed`, `droppedWhileAlive`, `notLoaded`, `unknown` }
+package enum WordingMechanism: String, CaseIterable, Sendable { case `oldConnection`, `offlineNotReceived`, `removalNotReceived`, `registrationNotReceived`, `cameBack`, `requestFailed`, `droppedWhileAlive`, `notLoaded`, `unknown`, `deadConnection`, `copyFailed`, `registrationFailed`, `oldStore` }
 
 extension WordingMechanism: MessageArgument {
   package var message: Message {
@@ -1609,11 +1615,15 @@ extension WordingMechanism: MessageArgument {
     case .`droppedWhileAlive`: return Message(generated: Bilingual("it was dropped or called unhealthy while it ran", "它仍在运行，却被移除或被标为不健康"))
     case .`notLoaded`: return Message(generated: Bilingual("it had not been loaded since the restart", "节点重启后尚未加载它"))
     case .`unknown`: return Message(generated: Bilingual("the mechanism is not known", "原因不明"))
+    case .`deadConnection`: return Message(generated: Bilingual("its silent connection was kept", "其无响应的连接未被清除"))
+    case .`copyFailed`: return Message(generated: Bilingual("its copy failed with an exception", "同步时抛出异常"))
+    case .`registrationFailed`: return Message(generated: Bilingual("its requests to register failed", "其注册请求失败"))
+    case .`oldStore`: return Message(generated: Bilingual("the node was in 1.x mode", "该节点处于 1.x 模式"))
     }
   }
 }
 
-package enum WordingStage: String, CaseIterable, Sendable { case `running`, `registered`, `reconnecting`, `reconnected`, `vanished`, `deregistered`, `disconnected`, `silent`, `expired`, `offline`, `online`, `deleted` }
+package enum WordingStage: String, CaseIterable, Sendable { case `running`, `registered`, `reconnecting`, `reconnected`, `vanished`, `deregistered`, `disconnected`, `silent`, `expired`, `offline`, `online`, `deleted`, `unresponsive`, `rejected` }
 
 extension WordingStage {
   package func message(time: any MessageArgument) -> Message {
@@ -1630,6 +1640,8 @@ extension WordingStage {
     case .`offline`: return Message(generated: Bilingual("taken offline at {time}", "{time} 被下线"), ["time": time.message])
     case .`online`: return Message(generated: Bilingual("put online at {time}", "{time} 被上线"), ["time": time.message])
     case .`deleted`: return Message(generated: Bilingual("deleted at {time}", "{time} 被删除"), ["time": time.message])
+    case .`unresponsive`: return Message(generated: Bilingual("was probably dead by {time}", "{time} 时很可能已宕机"), ["time": time.message])
+    case .`rejected`: return Message(generated: Bilingual("failed to register from {time} on", "{time} 起注册失败"), ["time": time.message])
     }
   }
 }
@@ -1645,6 +1657,10 @@ package struct WordingMechanismCause: MessageArgument, Hashable {
   package static var `requestFailed`: Self { Self(message: Message(generated: Bilingual("The offline or removal failed, or changed nothing.", "下线或注销请求失败，或没有产生效果。"))) }
   package static var `droppedWhileAlive`: Self { Self(message: Message(generated: Bilingual("A node drops an instance, or calls it unhealthy, when it no longer hears from its provider, or cannot verify its copy with the node in charge.", "节点收不到提供者的消息，或副本无法通过责任节点的校验时，会移除该实例或将其标为不健康。"))) }
   package static func `notLoaded`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("After a restart, {nodes} answered before all instances were loaded.", "{nodes} 重启后，尚未加载完全部实例就开始应答。"), ["nodes": nodes.message])) }
+  package static var `deadConnection`: Self { Self(message: Message(generated: Bilingual("Nacos kept connections that had long been silent.", "Nacos 保留了长时间无响应的连接。"))) }
+  package static var `copyFailed`: Self { Self(message: Message(generated: Bilingual("The copy arrived, but applying it threw an exception.", "副本已送达，但应用时抛出异常。"))) }
+  package static var `registrationFailed`: Self { Self(message: Message(generated: Bilingual("The requests to register kept failing.", "注册请求持续失败。"))) }
+  package static func `oldStore`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("In 1.x mode, {nodes} listed from a store that the other nodes no longer update.", "{nodes} 处于 1.x 模式，按其他节点已不再更新的旧存储应答。"), ["nodes": nodes.message])) }
 }
 
 package struct WordingImpactTable: MessageArgument, Hashable {
@@ -1661,4 +1677,14 @@ package struct WordingImpactTable: MessageArgument, Hashable {
   package static func `others`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{count} more services", "其余 {count} 个服务"), ["count": count.message])) }
   package static var `noPush`: Self { Self(message: Message(generated: Bilingual("none logged", "无推送记录"))) }
   package static func `hosts`(count: any CountedArgument, name: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count}, such as {name}", "{count} 个，如 {name}"), ["count": count.message, "name": name.message])) }
+}
+
+package struct WordingBug: MessageArgument, Hashable {
+  package let message: Message
+  package static func `known`(issue: any MessageArgument, version: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The cause is a bug of Nacos {version} ({issue}).", "原因是 Nacos {version} 的缺陷（{issue}）。"), ["issue": issue.message, "version": version.message])) }
+  package static func `possible`(issue: any MessageArgument, releases: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The cause may be a bug of Nacos {releases} ({issue}).", "原因可能是 Nacos {releases} 的缺陷（{issue}）。"), ["issue": issue.message, "releases": releases.message])) }
+  package static func `fixedIn`(issue: any MessageArgument, releases: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{issue}, fixed in {releases}", "{issue}，{releases} 修复"), ["issue": issue.message, "releases": releases.message])) }
+  package static func `listed`(issue: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} ({issue})", "{what}（{issue}）"), ["issue": issue.message, "what": what.message])) }
+  package static func `consequence`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}.", "{what}。"), ["what": what.message])) }
+  package static func `upgrade`(release: any MessageArgument, step: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Upgrade Nacos to {release} or later. If it happens again before that, {step}.", "请将 Nacos 升级到 {release} 或更高版本。升级前若再次发生，请{step}。"), ["release": release.message, "step": step.message])) }
 }

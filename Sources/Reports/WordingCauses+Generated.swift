@@ -214,6 +214,7 @@ extension NodeSign: MessageArgument {
     case .`isOfAll`: return Message(generated: Bilingual("no node reached any other", "所有节点互相不可达"))
     case .`isIrregular`: return Message(generated: Bilingual("some connections kept working, so no node or group was cut off", "部分连接仍然正常，没有节点或分组被完全隔离"))
     case .`lacksMajority`: return Message(generated: Bilingual("no majority was left", "已没有多数派"))
+    case .`usesOldStore`: return Message(generated: Bilingual("it was in 1.x mode", "处于 1.x 模式"))
     }
   }
 }
@@ -245,6 +246,7 @@ extension NodeCause: MessageArgument {
     case .`outsideGroup`: return Message(generated: Bilingual("a node outside its Raft groups", "节点不在 Raft 组中"))
     case .`changedAddress`: return Message(generated: Bilingual("changed addresses", "地址变更"))
     case .`memberList`: return Message(generated: Bilingual("a wrong member list", "成员列表有误"))
+    case .`oldMode`: return Message(generated: Bilingual("1.x mode", "1.x 模式"))
     }
   }
 }

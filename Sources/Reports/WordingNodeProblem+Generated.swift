@@ -3,7 +3,7 @@
 
 import Primitives
 
-package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `shutDown`, `podStillDown`, `podShutDown`, `restartedByAnswers`, `downByAnswers`, `left`, `leaving`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `nameLookup`, `clientsCut`, `allClientsCut`, `instancesVanished`, `instancesStayedAway`, `linkByAnswers`, `outboundByAnswers`, `splitByAnswers`, `majoritySilent`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `unidentified` }
+package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `shutDown`, `podStillDown`, `podShutDown`, `restartedByAnswers`, `downByAnswers`, `left`, `leaving`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `cpuOrEarlierHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `oldMode`, `nameLookup`, `clientsCut`, `allClientsCut`, `instancesVanished`, `instancesStayedAway`, `linkByAnswers`, `outboundByAnswers`, `splitByAnswers`, `majoritySilent`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `unidentified` }
 
 extension WordingNodeProblem {
   func texts(count: any CountedArgument, detail: any MessageArgument, groups: any MessageArgument, longest: any MessageArgument, nodes: any CountedArgument, observed: any MessageArgument, others: any MessageArgument, peer: any MessageArgument, peers: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument, reporter: any MessageArgument, stall: any MessageArgument, time: any MessageArgument) -> ProblemTexts {
@@ -238,7 +238,7 @@ ongoingTitle: Message(generated: Bilingual("{nodes} lacks {detail} instances tha
     case .`longCollection`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} was paused by garbage collection", "{nodes} 因垃圾回收而停顿"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("A collection stopped {nodes} for {stall}. The collector had enough CPU time, and the heap did not stay full.", "一次垃圾回收使 {nodes} 停顿了 {stall}。回收线程的 CPU 充足，堆也没有持续占满。"), ["nodes": nodes.message, "stall": stall.message]),
-advice: [Message(generated: Bilingual("See in nacos_gc.log of {nodes} what started the collection. G1 (-XX:+UseG1GC) keeps pauses short.", "请在 {nodes} 的 nacos_gc.log 中查看这次回收的起因。使用 G1（-XX:+UseG1GC）可缩短停顿。"), ["nodes": nodes.message])])
+advice: [Message(generated: Bilingual("See in nacos_gc.log of {nodes} what started the collection. G1 has shorter pauses, but -XX:+UseG1GC must replace -XX:+UseConcMarkSweepGC and the other CMS options, or Java does not start.", "请在 {nodes} 的 nacos_gc.log 中查看这次回收的起因。G1 的停顿更短，但必须用 -XX:+UseG1GC 替换 -XX:+UseConcMarkSweepGC 及其他 CMS 参数，否则 Java 无法启动。"), ["nodes": nodes.message])])
     case .`cpu`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} probably got too little CPU", "{nodes} 很可能 CPU 不足"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} kept stalling, for up to {stall}, and its heap was not full. Swapping looks the same.", "{nodes} 在 {time} 内反复卡顿，最长 {stall}，但堆内存并未占满。内存换页（swap）的表现与此相同。"), ["nodes": nodes.message, "stall": stall.message, "time": time.message]),
@@ -248,6 +248,11 @@ ongoingTitle: Message(generated: Bilingual("{nodes} probably gets too little CPU
 title: Message(generated: Bilingual("{nodes} was slow: it got too little CPU, or its heap was full", "{nodes} 响应缓慢：CPU 不足，或堆已占满"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} {nodes} kept stalling, for up to {stall}. Its nacos_gc.log decides: with a full heap, one full collection follows another.", "{nodes} 在 {time} 内反复卡顿，最长 {stall}。可由它的 nacos_gc.log 判定：堆占满时，Full GC 会接连发生。"), ["nodes": nodes.message, "stall": stall.message, "time": time.message]),
 advice: [Message(generated: Bilingual("Add nacos_gc.log of {nodes}. If it has no series of full collections, check the CPU limit and the swapping of the host.", "请加入 {nodes} 的 nacos_gc.log。若其中没有接连的 Full GC，请检查 CPU 限额和主机的换页。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} is slow: it gets too little CPU, or its heap is full", "{nodes} 响应缓慢：CPU 不足，或堆已占满"), ["nodes": nodes.message]))
+    case .`cpuOrEarlierHeap`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was slow: it got too little CPU, or its heap was full", "{nodes} 响应缓慢：CPU 不足，或堆已占满"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} kept stalling, for up to {stall}. Its nacos_gc.log would decide, but begins later: Java 8 overwrites it at a restart.", "{nodes} 在 {time} 内反复卡顿，最长 {stall}。本可由 nacos_gc.log 判定，但它从卡顿之后才开始：Java 8 重启时会覆盖该日志。"), ["nodes": nodes.message, "stall": stall.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Copy nacos_gc.log of {nodes} before the next restart, because the given one begins after the stall. Your monitoring may still show its heap and CPU at that time.", "下次重启前请先复制 {nodes} 的 nacos_gc.log，现有的这份从卡顿之后才开始。监控系统中可能还有当时的堆和 CPU 数据。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} is slow: it gets too little CPU, or its heap is full", "{nodes} 响应缓慢：CPU 不足，或堆已占满"), ["nodes": nodes.message]))
     case .`heapFull`: return ProblemTexts(
 title: Message(generated: Bilingual("The heap of {nodes} was full", "{nodes} 的堆已占满"), ["nodes": nodes.message]),
@@ -273,6 +278,11 @@ title: Message(generated: Bilingual("{nodes} could not reach the database", "{no
 text: Message(generated: Bilingual("For {time} connections to the database failed. Configurations and users need it; instances do not.", "{time} 内到数据库的连接失败。配置和用户依赖数据库，实例不依赖。"), ["time": time.message]),
 advice: [Message(generated: Bilingual("Check that the database runs, and test its address (db.url.0) from {nodes}. Do not restart a node while it fails: it would not start.", "请确认数据库在运行，并在 {nodes} 上测试其地址（db.url.0）。数据库不可用期间不要重启节点，否则将无法启动。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("{nodes} cannot reach the database", "{nodes} 无法访问数据库"), ["nodes": nodes.message]))
+    case .`oldMode`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was in 1.x mode, and listed from its old store", "{nodes} 曾处于 1.x 模式，按旧存储应答"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("Its peers have left that mode, so gRPC instances expire in that store, and their changes do not reach it. This happens when a node starts without its data/ directory.", "其他节点已退出该模式，因此 gRPC 实例会在旧存储中过期，其变更也不会写入。节点在没有 data/ 目录的情况下启动时就会如此。")),
+advice: [Message(generated: Bilingual("Turn off double writing, which cannot be undone: PUT /nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false. Keep data/ on a volume, because a start without it brings that mode.", "请关闭双写（不可撤销）：PUT /nacos/v1/ns/operator/switches?entry=doubleWriteEnabled&value=false。请把 data/ 放在持久卷上，缺少它启动就会进入该模式。"))],
+ongoingTitle: Message(generated: Bilingual("{nodes} is in 1.x mode, and lists from its old store", "{nodes} 处于 1.x 模式，按旧存储应答"), ["nodes": nodes.message]))
     case .`nameLookup`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} could not resolve the names of its peers", "{nodes} 曾无法解析其他节点的主机名"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("For {time} its lookups failed, although those nodes ran and reached it. It could send them no changes.", "{time} 内该节点域名解析失败，无法向其他节点同步变更。其他节点仍在运行，反向访问正常。"), ["time": time.message]),
@@ -483,6 +493,9 @@ advice: [Message(generated: Bilingual("Check their CPU limits, GC logs and hosts
     case .`cpuOrHeap`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes were slow", "{count} 个节点响应缓慢"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Check their CPU limits, GC logs and hosts.", "请检查这些节点的 CPU 限额、GC 日志和所在主机。"))])
+    case .`cpuOrEarlierHeap`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were slow", "{count} 个节点响应缓慢"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check their CPU limits, GC logs and hosts.", "请检查这些节点的 CPU 限额、GC 日志和所在主机。"))])
     case .`heapFull`: return ProblemTexts(
 title: Message(generated: Bilingual("The heaps of {count} nodes were full", "{count} 个节点的堆已占满"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Restart them one at a time, with more heap.", "请加大堆，并逐个重启这些节点。"))])
@@ -496,6 +509,9 @@ advice: [Message(generated: Bilingual("Raise their limits (ulimit -n, LimitNOFIL
 title: Message(generated: Bilingual("The disks of {count} nodes were full", "{count} 个节点的磁盘已满"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Free some space, then restart them one at a time.", "请腾出空间，再逐个重启这些节点。"))])
     case .`database`: return ProblemTexts()
+    case .`oldMode`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were in 1.x mode", "{count} 个节点处于 1.x 模式"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Set the switch doubleWriteEnabled to false, which cannot be undone.", "请把开关 doubleWriteEnabled 设为 false（不可撤销）。"))])
     case .`nameLookup`: return ProblemTexts(
 title: Message(generated: Bilingual("{count} nodes could not resolve the names of their peers", "{count} 个节点无法解析其他节点的主机名"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Check the DNS server.", "请检查 DNS 服务器。"))])

@@ -165,6 +165,7 @@ enum APIWords {
   static func `noNamespaces`(names: some CustomStringConvertible) -> Bilingual { Bilingual("it does not say which namespaces it has; \(names) were read. Name them with --only-namespace", "它没有给出命名空间列表；已读取 \(names)。请用 --only-namespace 给出命名空间") }
   static var `noMemberLists`: Bilingual { Bilingual("This account may not read the members, so a node that restarted in the last three minutes, and holds the instance twice, may not show.", "该账号无权读取成员列表，因此可能看不出某个节点在最近三分钟内重启过、使实例存有两份。") }
   static var `readOnlyOnce`: Bilingual { Bilingual("The registry is large, so only the services of the address were read again; a service that it joined meanwhile does not show.", "注册表很大，因此只重新读取了该地址所属的服务；它在此期间新加入的服务不会显示。") }
+  static func `noConnections`(names: some CustomStringConvertible) -> Bilingual { Bilingual("The connections of \(names) could not be read, so dead instances that this release keeps would go unnoticed.", "无法读取 \(names) 的连接列表，因此发现不了该版本未清除的宕机实例。") }
 }
 
 enum StatusWords {
@@ -387,6 +388,7 @@ enum KindWords {
   static var `database`: Bilingual { Bilingual("Running nodes could not reach their database\nConfigurations and users need it; instances do not. A node does not start without it.\nCheck that the database runs, and test its address from the nodes.", "运行中的节点无法访问数据库\n配置和用户依赖数据库，实例不依赖。没有数据库，节点无法启动。\n确认数据库在运行，并在节点上测试其地址。") }
   static var `clients-cut`: Bilingual { Bilingual("Most gRPC clients of some or all nodes fell silent together\nThe nodes drop them with their instances. The way to the nodes was blocked, or the hosts of the clients were gone.\nTest the port for clients (usually 9848) from the host of a client.", "部分或全部节点的多数 gRPC 客户端同时失去消息\n节点会将它们连同实例一起移除。通往节点的网络不通，或客户端的主机已不在。\n在客户端所在主机上测试客户端端口（通常为 9848）。") }
   static var `disk-full`: Bilingual { Bilingual("A node could not write to its disk\nRaft stores each offline there, and its logs may lack lines.\nFree some space (du -sh logs/* data/*), then restart the node.", "节点无法写入磁盘\nRaft 会把每次下线写到磁盘上，它的日志也可能缺少内容。\n腾出空间（du -sh logs/* data/*），再重启该节点。") }
+  static var `old-mode`: Bilingual { Bilingual("A node of 2.0 or 2.1 stays in 1.x mode beside peers that have left it\nIt lists from its old store, which they no longer update.\nSet the switch doubleWriteEnabled to false. That cannot be undone.", "其他节点已退出 1.x 模式，而某个 2.0 或 2.1 节点仍停留在该模式\n它按旧存储应答，而其他节点已不再更新这份存储。\n请把开关 doubleWriteEnabled 设为 false，此操作不可撤销。") }
   static var `name-lookup`: Bilingual { Bilingual("A node could not resolve the names of running peers\nIt can send them no changes, although they reach it.\nLook up a name from cluster.conf on that node, and check its DNS server.", "节点无法解析正在运行的其他节点的主机名\n其他节点能访问它，但它无法向它们发送变更。\n在该节点上解析 cluster.conf 中的主机名，并检查它的 DNS 服务器。") }
   static var `unidentified`: Bilingual { Bilingual("Nodes had trouble that no known cause explains\nThe text says what was observed, and what that rules out. Nothing at the same time counts as proved.\nMake the checks that the answer names.", "节点出现异常，但已知的原因都无法解释\n正文说明观察到了什么、排除了什么。同一时间的其他结论都不算已证实。\n请按结论中列出的项目检查。") }
   static var `still-shown`: Bilingual { Bilingual("An instance is, or may be, still listed after an offline or a removal\nThe request failed, had no effect, did not reach every node, or was undone. Consumers can still call the instance.\nDo not stop the instance yet. Follow its task, then confirm with 'nacoscope status SOURCE IP:PORT --expect offline'.", "实例在下线或移除后仍被列出，或可能仍被列出\n请求失败、没有生效、未到达所有节点，或被撤销。消费者仍可能调用该实例。\n先不要停止该实例。完成对应的待处理事项，再用 'nacoscope status SOURCE IP:PORT --expect offline' 确认。") }
@@ -425,6 +427,7 @@ enum KindWords {
 "database": Self.`database`,
 "clients-cut": Self.`clients-cut`,
 "disk-full": Self.`disk-full`,
+"old-mode": Self.`old-mode`,
 "name-lookup": Self.`name-lookup`,
 "unidentified": Self.`unidentified`,
 "still-shown": Self.`still-shown`,

@@ -29,8 +29,8 @@ expired-while-beating:
     main:
       title: {en: '{affected} removed {subject} although its client still sends heartbeats', zh: '{affected} 移除了仍在发送心跳的 {subject}'}
       text:
-        en: '{affected} removed {subject} because it received no heartbeat. But {from} had logged a heartbeat {lastBeatBeforeMs} earlier. {affected} had become responsible for the instance, and the heartbeats do not reach that node.'
-        zh: '{affected} 因没有收到心跳移除了 {subject}，但 {lastBeatBeforeMs} 前 {from} 仍记录到其心跳：{affected} 成为责任节点后，收不到该实例的心跳。'
+        en: '{affected} removed {subject} because it received no heartbeat. But {from} had logged a heartbeat {lastBeatBeforeMs} earlier. The heartbeats did not reach the check on {affected}.'
+        zh: '{affected} 因没有收到心跳移除了 {subject}，但 {lastBeatBeforeMs} 前 {from} 仍记录到其心跳：心跳没有到达 {affected} 上的检查任务。'
       advice:
         - en: 'Check the member list of each node at that time: the responsible node changed, or forwarding failed.'
           zh: '检查当时各节点看到的成员列表：责任节点发生了变化，或转发失败。'
@@ -47,8 +47,8 @@ expired-while-beating:
     failedBeats: {en: 'failed heartbeats', zh: '失败的心跳数'}
     lastBeatBeforeMs: {en: 'time since the last heartbeat', zh: '距最后一次心跳'}
   false-positives:
-    - en: 'An instance can set a short timeout (preserved.ip.delete.timeout below 15 s). Then it is removed so soon after its last heartbeat that it still looks alive, although its client may have stopped.'
-      zh: '如果实例自行设置了较短的超时（preserved.ip.delete.timeout 小于 15 秒），它被移除时最后一次心跳仍会被视为存活迹象，而客户端可能确实已停止。'
+    - en: 'An instance can set a short timeout (preserved.ip.delete.timeout below 15 s). If the line of the removal does not show that setting, the instance still looks alive, although its client may have stopped.'
+      zh: '如果实例自行设置了较短的超时（preserved.ip.delete.timeout 小于 15 秒），而移除日志中没有该设置，它被移除时最后一次心跳仍会被视为存活迹象，而客户端可能确实已停止。'
   limits:
     alive: {en: 'a client is alive if its last heartbeat is newer than this, ms', zh: '最近一次心跳在此时间内即视为客户端存活，毫秒'}
   see:
@@ -64,8 +64,8 @@ ghost-instance:
         en: '{from} got the last heartbeat of {subject}; no access log shows a later one. The instance should become unhealthy after 15 s and be removed after 30 s. But no node logged that, and {affected} still {affected|has|have} it. It seems that no node checks its heartbeats. Consumers still get it in their lists.'
         zh: '{subject} 的最后一次心跳发往 {from}，此后所有节点的访问日志中都没有它的心跳。它本应在 15 秒后变为不健康、30 秒后被移除，但没有节点记录这些操作，{affected} 仍保留它：似乎没有检查其心跳的任务。它仍会出现在消费者的列表中。'
       advice:
-        - en: 'Register {subject} again (POST {path:instance}, ephemeral=true) and then remove it. If it stays, restart its responsible node. Upgrade 1.x to {fixed:neverRemoved} or later.'
-          zh: '将 {subject} 重新注册一次（POST {path:instance}，ephemeral=true）再注销；若仍存在，请重启其责任节点。1.x 请升级到 {fixed:neverRemoved} 或更高版本。'
+        - en: 'Register {subject} again (POST {path:instance}, ephemeral=true) and then remove it. If it stays, restart its responsible node.'
+          zh: '将 {subject} 重新注册一次（POST {path:instance}，ephemeral=true）再注销；若仍存在，请重启其责任节点。'
     # It is removed again and again.
     loop:
       title: {en: '{affected} removes {subject} again and again, but it stays', zh: '{affected} 反复移除 {subject}，但它始终存在'}
@@ -375,9 +375,9 @@ offline-record-expired:
         en: 'A node deleted the metadata that keeps {subject} offline, although the instance is registered on {affected}. The nodes keep it offline until the next change of the service. Then it goes online, although nobody clicked Online.'
         zh: '某节点删除了使 {subject} 保持下线的元数据，而该实例仍注册在 {affected} 上。删除元数据不会重建列表：在该服务下一次变更之前仍保持下线，之后无人操作也会恢复上线。'
       advice:
-        - {en: 'Take {subject} offline again now, or it will go online by itself.', zh: '请立即再次下线 {subject}，否则实例会自动上线。'}
-        - en: 'This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after {setting:naming.clean.expired-metadata.expired-time}, 60 s by default). Nacos {fixed:offlineLostByReconnect} fixed it for reconnects (#10975). After a restart of a node it happens up to {last:offlineLostByRestart} (#11890).'
-          zh: '客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 {setting:naming.clean.expired-metadata.expired-time} 之后，默认 60 秒）。重连场景在 {fixed:offlineLostByReconnect} 修复（#10975）；节点重启场景直到 {last:offlineLostByRestart} 仍存在（#11890）。'
+        - {en: 'Take {subject} offline again now: the next change of its service puts it online.', zh: '请立即再次下线 {subject}：该服务下一次变更就会使它上线。'}
+        - en: 'This happens after a client reconnects or a Nacos node restarts. Another node removes the old copy of the client, and the metadata with it (after {setting:naming.clean.expired-metadata.expired-time}, 60 s by default). From {fixed:10975} on it happens if a node logs the disconnect of the old connection after the "Client change" of the new one.'
+          zh: '客户端重连或 Nacos 节点重启后会出现：其他节点仍会清理该客户端的旧副本，并连带删除元数据（在 {setting:naming.clean.expired-metadata.expired-time} 之后，默认 60 秒）。自 {fixed:10975} 起，若节点先记录新连接的“Client change”、后记录旧连接断开，就会发生。'
     # The provider has deregistered; only the connection that it had to a failed node is left.
     reconnect:
       title: {en: 'The offline state of {subject} was deleted while its earlier connection was still held', zh: '{subject} 的旧连接尚未清除，其下线状态已被删除'}
@@ -773,8 +773,8 @@ write-not-forwarded:
         en: 'v2 and v3 HTTP registrations are not forwarded to the responsible node. {subject} exists only on {node}, as long as it sends heartbeats there, and {affected} {affected|does|do} not list it.'
         zh: 'v2、v3 的 HTTP 注册不会转发给责任节点：只要在 {node} 上有心跳，{subject} 就只存在于 {node}，{affected} 不会列出该实例。'
       advice:
-        - en: 'Use a gRPC client, or send all v2 and v3 HTTP writes of an instance to its responsible node. Nacos {since:writesForwarded} and later forward v3 writes (#14992).'
-          zh: '请使用 gRPC 客户端，或把同一实例的 v2、v3 HTTP 写请求都发往其责任节点。{since:writesForwarded} 起会转发 v3 写请求（#14992）。'
+        - en: 'Use a gRPC client, or send all v2 and v3 HTTP writes of an instance to its responsible node.'
+          zh: '请使用 gRPC 客户端，或把同一实例的 v2、v3 HTTP 写请求都发往其责任节点。'
     # An instance was removed.
     delete:
       title: {en: '{node} removed {subject} although it is not responsible for it', zh: '非责任节点 {node} 执行了 {subject} 的删除'}
@@ -794,8 +794,8 @@ lost-in-restart:
     main:
       title: {en: '{subject} was lost when several nodes restarted together', zh: '多个节点同时重启时 {subject} 丢失'}
       text:
-        en: 'Its client had just registered it on {affected}. Then {affected} loaded an older copy of that client from another node and removed the instance. The client does not know this, so it does not register again. Nacos {releases:snapshotOverwrites} has this bug (#15857, fixed in {fixed:snapshotOverwrites}).'
-        zh: '客户端刚在 {affected} 上注册了该实例，随后 {affected} 从其他节点加载了该客户端较旧的副本并移除了实例。客户端并不知情，不会重新注册。这是 Nacos {releases:snapshotOverwrites} 的缺陷（#15857，{fixed:snapshotOverwrites} 修复）。'
+        en: 'Its client had just registered it on {affected}. Then {affected} loaded an older copy of that client from another node and removed the instance. The client does not know this, so it does not register again.'
+        zh: '客户端刚在 {affected} 上注册了该实例，随后 {affected} 从其他节点加载了该客户端较旧的副本并移除了实例。客户端并不知情，不会重新注册。'
       advice:
         - {en: 'Restart its client, or {affected}. Next time restart the nodes one by one.', zh: '请重启其客户端或 {affected}。今后请逐个重启节点。'}
   false-positives:

@@ -122,10 +122,10 @@ cluster-risk:
         zh: '只查询健康实例的消费者将得不到任何实例，除非保护阈值使其返回全部实例。'
       advice:
         - {en: 'Check that the instances run and that the nodes can reach their ports. Deregister those that are retired.', zh: '请确认这些实例在运行，且节点能访问其端口。已废弃的实例请注销。'}
-    # The release has a bug that keeps instances listed, and a later one has the fix.
+    # The release has bugs of patterns/bugs.yml that a later one fixes.
     version:
-      title: {en: 'Nacos {detail} has a known bug that can keep an instance listed (#{key})', zh: 'Nacos {detail} 有已知缺陷，可能使实例一直留在列表中（#{key}）'}
-      text: {en: 'It affects {affected}. The manual describes it under "How Nacos behaves".', zh: '涉及 {affected}。详见手册“Nacos 的行为”。'}
+      title: {en: 'Nacos {detail} has {count|a known bug|known bugs} that can make lists wrong: {key}', zh: 'Nacos {detail} 有会使列表出错的已知缺陷：{key}'}
+      text: {en: 'It affects {affected}. The manual has the details under "How Nacos behaves".', zh: '涉及 {affected}。详见手册“Nacos 的行为”。'}
       advice:
         - {en: 'Upgrade to {fixed} or later.', zh: '请升级到 {fixed} 或更高版本。'}
   false-positives:
@@ -224,8 +224,8 @@ node-restarted:
     main:
       title: {en: '{affected} started again', zh: '{affected} 重新启动'}
       text:
-        en: '{affected} logged a start. Its clients reconnect to other nodes. On {releases:offlineLostByRestart} their instances may lose the offline state 3 to 4 min later (#11890).'
-        zh: '{affected} 记录了启动，其客户端会重连到其他节点。{releases:offlineLostByRestart} 版本在 3 至 4 分钟后可能丢失这些实例的下线状态（#11890）。'
+        en: '{affected} logged a start. Its clients reconnect to other nodes. On {first:11890} to {last:11890} their instances may lose the offline state 3 to 4 min later (#11890).'
+        zh: '{affected} 记录了启动，其客户端会重连到其他节点。{first:11890} 至 {last:11890} 版本在 3 至 4 分钟后可能丢失这些实例的下线状态（#11890）。'
   false-positives:
     - {en: 'Planned restarts and upgrades are also reported.', zh: '计划内的重启和升级同样会列出。'}
   see:
@@ -686,8 +686,8 @@ verify-loop:
         - en: 'Compare the instances of {detail} in the console of each node. Restart the client: the nodes then treat it as a new one. Check for two clients at the same address.'
           zh: '在各节点的控制台比较 {detail} 的实例。重启该客户端，各节点会将其视为新客户端。另请检查是否有两个客户端使用同一地址。'
   false-positives:
-    - en: '{releases:verificationFails} often do this after a registration, although the data is the same (#10056, fixed in {fixed:verificationFails}).'
-      zh: '{releases:verificationFails} 在许多注册之后都会出现，而数据其实一致（#10056，{fixed:verificationFails} 修复）。'
+    - en: '{first:10056} to {last:10056} often do this after a registration, although the data is the same (#10056, fixed in {fixed:10056}).'
+      zh: '{first:10056} 至 {last:10056} 在许多注册之后都会出现，而数据其实一致（#10056，{fixed:10056} 修复）。'
   limits:
     least: {en: 'how many verifications must fail in a row', zh: '连续多少轮才值得报告'}
   see:

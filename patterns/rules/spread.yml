@@ -25,6 +25,8 @@ sync-delay:
     delayAtMostMs: {en: 'delay at most', zh: '最大延迟'}
   false-positives:
     - {en: 'If a clock jumps during the incident, it looks like a delay until the new clock difference is measured.', zh: '若时钟在事件期间发生跳变，在重新测得偏差之前看起来就像延迟。'}
+  limits:
+    late: {en: 'longest delay that is not reported, ms; raise it for a cluster with a longer Distro delay', zh: '不报告的最长延迟，毫秒；集群的 Distro 延迟较长时可调大'}
 
 sync-missing:
   summary: {en: 'A change never reached one of the nodes', zh: '变更始终没有同步到某个节点'}

@@ -105,8 +105,8 @@ half-open-connection:
         en: '{clients} {clients|client is|clients are} connected to {from} ({detail}). {to} removed its {clients|copy|copies}, although {from} did not log that the {clients|connection|connections} ended. A node does this after 3 min without a verification. {from} lists the instances, but {to} does not.'
         zh: '{clients} 个客户端连接在 {from} 上（如 {detail}）。{to} 移除了它们的副本：节点在 3 分钟内没有收到校验时会这样做，而 {from} 并未记录连接断开。这些实例在 {from} 上可见，在 {to} 上缺失。'
       advice:
-        - en: 'Check the link from {from} to {to} (port 9849) and the host of the client. {releases:cutClientStays} do not notice when a client''s network is cut (#10773).'
-          zh: '检查 {from} 到 {to} 的链路（9849 端口）以及客户端主机。{releases:cutClientStays} 无法察觉客户端断网（#10773）。'
+        - en: 'Check the link from {from} to {to} (port 9849) and the host of the client.'
+          zh: '检查 {from} 到 {to} 的链路（9849 端口）以及客户端主机。'
     # The copy was back with the next verification.
     again:
       title: {en: '{to} dropped the client {detail} for a few seconds', zh: '{to} 曾短暂丢弃客户端 {detail}'}
@@ -114,11 +114,11 @@ half-open-connection:
         en: '{to} removed its copy of {clients} {clients|client|clients} of {from}, first {detail}, and got {clients|it|them} back within seconds. Until then it did not list {clients|its|their} instances.'
         zh: '{to} 移除了 {from} 上 {clients} 个客户端的副本（首个为 {detail}），数秒内即恢复；其间这些客户端的实例在该节点上缺失。'
       advice:
-        - en: '{if <2.3}{releases:verificationFails} do this although the link is fine (#10056). Upgrade to {fixed:verificationFails} or later.{/} {on >=2.3}Check the link from {from} to {to} (port 9849).{/}'
-          zh: '{if <2.3}{releases:verificationFails} 即使链路正常也会如此（#10056）。请升级到 {fixed:verificationFails} 或更高版本。{/}{on >=2.3}检查 {from} 到 {to} 的链路（9849 端口）。{/}'
+        - en: '{if <{fixed:10056}}Upgrade to {fixed:10056} or later.{/} {on >={fixed:10056}}Check the link from {from} to {to} (port 9849).{/}'
+          zh: '{if <{fixed:10056}}请升级到 {fixed:10056} 或更高版本。{/}{on >={fixed:10056}}检查 {from} 到 {to} 的链路（9849 端口）。{/}'
   false-positives:
-    - en: '{releases:verificationFails} drop copies every 3 min although the link is fine, and get them back within seconds (#10056, #10693; fixed in {fixed:verificationFails}).'
-      zh: '{releases:verificationFails} 即使链路正常也会每 3 分钟丢弃一次副本，数秒后恢复（#10056、#10693，{fixed:verificationFails} 修复）。'
+    - en: '{first:10056} to {last:10056} drop copies every 3 min although the link is fine, and get them back within seconds (#10056, #10693; fixed in {fixed:10056}).'
+      zh: '{first:10056} 至 {last:10056} 即使链路正常也会每 3 分钟丢弃一次副本，数秒后恢复（#10056、#10693，{fixed:10056} 修复）。'
   limits:
     settled: {en: 'how late the connected node may log the end of a connection, ms', zh: '持有连接的节点最晚多久会记录连接断开，毫秒'}
   see:

@@ -316,6 +316,7 @@ NodeSign:
   isOfAll: {en: 'no node reached any other', zh: '所有节点互相不可达'}
   isIrregular: {en: 'some connections kept working, so no node or group was cut off', zh: '部分连接仍然正常，没有节点或分组被完全隔离'}
   lacksMajority: {en: 'no majority was left', zh: '已没有多数派'}
+  usesOldStore: {en: 'it was in 1.x mode', zh: '处于 1.x 模式'}
 
 # The causes of node problems, as the object of "rules out".
 NodeCause:
@@ -343,6 +344,7 @@ NodeCause:
   outsideGroup: {en: 'a node outside its Raft groups', zh: '节点不在 Raft 组中'}
   changedAddress: {en: 'changed addresses', zh: '地址变更'}
   memberList: {en: 'a wrong member list', zh: '成员列表有误'}
+  oldMode: {en: '1.x mode', zh: '1.x 模式'}
 
 # The rest of the answer "cause not identified".
 WordingUnidentified:

@@ -280,6 +280,9 @@ APIWords:
   readOnlyOnce:
     en: 'The registry is large, so only the services of the address were read again; a service that it joined meanwhile does not show.'
     zh: '注册表很大，因此只重新读取了该地址所属的服务；它在此期间新加入的服务不会显示。'
+  noConnections:
+    en: 'The connections of {names} could not be read, so dead instances that this release keeps would go unnoticed.'
+    zh: '无法读取 {names} 的连接列表，因此发现不了该版本未清除的宕机实例。'
 
 # Remarks and errors of `status`.
 StatusWords:
@@ -716,6 +719,15 @@ KindWords:
       节点无法写入磁盘
       Raft 会把每次下线写到磁盘上，它的日志也可能缺少内容。
       腾出空间（du -sh logs/* data/*），再重启该节点。
+  old-mode:
+    en: |-
+      A node of 2.0 or 2.1 stays in 1.x mode beside peers that have left it
+      It lists from its old store, which they no longer update.
+      Set the switch doubleWriteEnabled to false. That cannot be undone.
+    zh: |-
+      其他节点已退出 1.x 模式，而某个 2.0 或 2.1 节点仍停留在该模式
+      它按旧存储应答，而其他节点已不再更新这份存储。
+      请把开关 doubleWriteEnabled 设为 false，此操作不可撤销。
   name-lookup:
     en: |-
       A node could not resolve the names of running peers

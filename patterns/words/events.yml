@@ -408,3 +408,9 @@ upgrade-pending:
 upgraded-to-v2:
   proves: {en: 'from now on this node works in 2.x mode, which keeps offline states', zh: '从此刻起本节点运行 2.x 内核，会记住下线状态'}
   not: {en: 'that the other nodes do the same', zh: '不能证明其他节点也已升级'}
+copy-failed:
+  proves: {en: 'this node received data from a peer, and could not apply it', zh: '本节点收到了其他节点的数据，但未能应用'}
+  not: {en: 'that the peer will send it again', zh: '不能证明对方会重新发送'}
+raft-snapshot-loaded:
+  proves: {en: 'this node took its persistent instances from a snapshot', zh: '本节点从快照恢复了持久实例'}
+  not: {en: 'which instances that added or removed', zh: '不能证明因此增删了哪些实例'}

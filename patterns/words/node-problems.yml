@@ -465,8 +465,8 @@ longCollection:
     en: 'A collection stopped {nodes} for {stall}. The collector had enough CPU time, and the heap did not stay full.'
     zh: '一次垃圾回收使 {nodes} 停顿了 {stall}。回收线程的 CPU 充足，堆也没有持续占满。'
   advice:
-    - en: 'See in nacos_gc.log of {nodes} what started the collection. G1 (-XX:+UseG1GC) keeps pauses short.'
-      zh: '请在 {nodes} 的 nacos_gc.log 中查看这次回收的起因。使用 G1（-XX:+UseG1GC）可缩短停顿。'
+    - en: 'See in nacos_gc.log of {nodes} what started the collection. G1 has shorter pauses, but -XX:+UseG1GC must replace -XX:+UseConcMarkSweepGC and the other CMS options, or Java does not start.'
+      zh: '请在 {nodes} 的 nacos_gc.log 中查看这次回收的起因。G1 的停顿更短，但必须用 -XX:+UseG1GC 替换 -XX:+UseConcMarkSweepGC 及其他 CMS 参数，否则 Java 无法启动。'
   many: paused
   manyAdvice: paused
 cpu:
@@ -489,6 +489,17 @@ cpuOrHeap:
   advice:
     - en: 'Add nacos_gc.log of {nodes}. If it has no series of full collections, check the CPU limit and the swapping of the host.'
       zh: '请加入 {nodes} 的 nacos_gc.log。若其中没有接连的 Full GC，请检查 CPU 限额和主机的换页。'
+  many: slow
+  manyAdvice: slow
+cpuOrEarlierHeap:
+  title: cpuOrHeap
+  ongoing: cpuOrHeap
+  text:
+    en: 'For {time} {nodes} kept stalling, for up to {stall}. Its nacos_gc.log would decide, but begins later: Java 8 overwrites it at a restart.'
+    zh: '{nodes} 在 {time} 内反复卡顿，最长 {stall}。本可由 nacos_gc.log 判定，但它从卡顿之后才开始：Java 8 重启时会覆盖该日志。'
+  advice:
+    - en: 'Copy nacos_gc.log of {nodes} before the next restart, because the given one begins after the stall. Your monitoring may still show its heap and CPU at that time.'
+      zh: '下次重启前请先复制 {nodes} 的 nacos_gc.log，现有的这份从卡顿之后才开始。监控系统中可能还有当时的堆和 CPU 数据。'
   many: slow
   manyAdvice: slow
 heapFull:
@@ -541,6 +552,17 @@ database:
   advice:
     - en: 'Check that the database runs, and test its address (db.url.0) from {nodes}. Do not restart a node while it fails: it would not start.'
       zh: '请确认数据库在运行，并在 {nodes} 上测试其地址（db.url.0）。数据库不可用期间不要重启节点，否则将无法启动。'
+oldMode:
+  title: {en: '{nodes} was in 1.x mode, and listed from its old store', zh: '{nodes} 曾处于 1.x 模式，按旧存储应答'}
+  ongoing: {en: '{nodes} is in 1.x mode, and lists from its old store', zh: '{nodes} 处于 1.x 模式，按旧存储应答'}
+  text:
+    en: 'Its peers have left that mode, so gRPC instances expire in that store, and their changes do not reach it. This happens when a node starts without its data/ directory.'
+    zh: '其他节点已退出该模式，因此 gRPC 实例会在旧存储中过期，其变更也不会写入。节点在没有 data/ 目录的情况下启动时就会如此。'
+  advice:
+    - en: 'Turn off double writing, which cannot be undone: PUT {if <3}{path:switches}{/}?entry=doubleWriteEnabled&value=false. Keep data/ on a volume, because a start without it brings that mode.'
+      zh: '请关闭双写（不可撤销）：PUT {if <3}{path:switches}{/}?entry=doubleWriteEnabled&value=false。请把 data/ 放在持久卷上，缺少它启动就会进入该模式。'
+  many: {en: '{count} nodes were in 1.x mode', zh: '{count} 个节点处于 1.x 模式'}
+  manyAdvice: {en: 'Set the switch doubleWriteEnabled to false, which cannot be undone.', zh: '请把开关 doubleWriteEnabled 设为 false（不可撤销）。'}
 nameLookup:
   title: {en: '{nodes} could not resolve the names of its peers', zh: '{nodes} 曾无法解析其他节点的主机名'}
   ongoing: {en: '{nodes} cannot resolve the names of its peers', zh: '{nodes} 无法解析其他节点的主机名'}

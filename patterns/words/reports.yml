@@ -232,6 +232,8 @@ WordingAnswer:
   failedAndDone: {en: 'it returned {status}, but took effect on {nodes}', zh: '返回 {status}，但已在 {nodes} 生效'}
   risks: {en: 'RISKS', zh: '风险'}
   moreClicks: {en: '{count} more {count|change|changes} of this service failed too.', zh: '该服务另有 {count} 次变更同样失败。'}
+  aftermath: {en: '{count} problems began with that fault (use --all), for example:', zh: '有 {count} 个问题随该故障出现（见 --all），例如：'}
+  repairFirst: {en: 'Repair the fault first, and then check again.', zh: '请先修复该故障，再重新检查。'}
 
 # The first line of the answer, and what only the answer on a terminal says.
 WordingVerdict:
@@ -1080,6 +1082,7 @@ NodeProblem.Kind:
   diskFull: {en: 'disk full', zh: '磁盘已满'}
   nameLookup: {en: 'no DNS', zh: '解析失败'}
   unidentified: {en: 'cause unknown', zh: '原因不明'}
+  oldMode: {en: '1.x mode', zh: '1.x 模式'}
 
 # What else stands beside the picture.
 WordingPicture:
@@ -1547,6 +1550,7 @@ WordingAction:
   readVerifications:
     en: 'Look for failed verifications in protocol-distro.log, and for late heartbeats in naming-event.log.'
     zh: '在 protocol-distro.log 中查找校验失败的记录，在 naming-event.log 中查找心跳超时的记录。'
+  keepData: {en: 'Keep data/ of each node on a volume, and leave double writing off.', zh: '请把每个节点的 data/ 放在持久卷上，并保持双写关闭。'}
 
 # `fleet`.
 WordingFleet:
@@ -1591,6 +1595,7 @@ WordingEvent:
   database: {en: 'the database could not be reached', zh: '数据库无法访问'}
   clients-cut: {en: 'the clients could not reach the nodes', zh: '客户端无法访问节点'}
   disk-full: {en: 'the disk of a node was full', zh: '有节点磁盘写满'}
+  old-mode: {en: 'a node was in 1.x mode', zh: '有节点处于 1.x 模式'}
   name-lookup: {en: 'a node could not resolve names', zh: '有节点无法解析主机名'}
   unidentified: {en: 'nodes had trouble of unknown cause', zh: '节点异常，原因不明'}
 
@@ -1684,7 +1689,7 @@ enum WordingCallAdvice:
   checkProvider: {en: 'Check the process and host of {instance}, and take it offline if it does not answer.', zh: '检查 {instance} 的进程和主机，若无响应则将其下线。'}
   checkBoth: {en: 'Run nc -vz {ip} {port} on the host of {consumer} and on another one. If it fails on both, check the provider and the address that it registers; if on one, the network.', zh: '分别在 {consumer} 的主机和另一台主机上执行 nc -vz {ip} {port}。都不通则检查提供者及其注册的地址，只有一台不通则检查网络。'}
   checkReach: {en: 'Check whether the instances of {service} answer from the host of {consumer} and from another one. If from neither, check the providers; if from one, the network.', zh: '分别从 {consumer} 的主机和另一台主机检查 {service} 的实例能否访问。都不通则检查提供者，只有一处不通则检查网络。'}
-  upgrade: {en: 'Check the host of {instance}, and take the instance offline if it is down. Nacos {releases:cutClientStays} do not notice a silent gRPC client: upgrade to {fixed:cutClientStays} or later.', zh: '检查 {instance} 的主机，若已宕机则将该实例下线。Nacos {releases:cutClientStays} 发现不了失联的 gRPC 客户端，请升级到 {fixed:cutClientStays} 或更高版本。'}
+  upgrade: {en: 'Check the host of {instance}, and take the instance offline if it is down. Nacos {first:10773} to {last:10773} do not notice a silent gRPC client: upgrade to {fixed:10773} or later.', zh: '检查 {instance} 的主机，若已宕机则将该实例下线。Nacos {first:10773} 至 {last:10773} 发现不了失联的 gRPC 客户端，请升级到 {fixed:10773} 或更高版本。'}
   retryBalancer: {en: 'To retry GET requests on another instance, add spring-retry to {consumer}.', zh: '若要在其他实例上重试 GET 请求，为 {consumer} 添加 spring-retry 依赖。'}
   retryWebClient: {en: 'To retry GET requests on another instance, set spring.cloud.loadbalancer.retry.enabled=true in {consumer}.', zh: '若要在其他实例上重试 GET 请求，在 {consumer} 中设置 spring.cloud.loadbalancer.retry.enabled=true。'}
   retryGateway: {en: 'To retry GET requests on another instance, add the Retry filter to the route.', zh: '若要在其他实例上重试 GET 请求，为路由添加 Retry 过滤器。'}
@@ -1763,6 +1768,7 @@ WordingHarm:
   wereMissing: {en: '{who} {who|was|were} running, but missing {nodes} {time}', zh: '{who}仍在运行，却{nodes}缺失，{time}'}
   lastEnded: {en: 'The last wrong listing of this incident ended at {time}', zh: '本次故障的最后一处列表错误于 {time} 消除'}
   listedWrongly: {en: 'The lists are wrong about {count} {count|instance|instances}.', zh: '{count} 个实例的列表状态有误。'}
+  isProbablyDead: {en: '{name} is probably dead, but is listed on {nodes}.', zh: '{name} 很可能已停止，却仍在 {nodes} 的列表中。'}
   isStale: {en: '{name} has stopped, but has stayed listed on {nodes} for {time}.', zh: '{name} 已停止，却在 {nodes} 上残留了 {time}。'}
   isMissing: {en: '{name} is running, but has been missing on {nodes} for {time}.', zh: '{name} 正在运行，却已在 {nodes} 上缺失 {time}。'}
   mayBeStale: {en: '{nodes} may have kept listing an instance of {service}', zh: '{nodes} 可能仍列出了 {service} 的一个实例'}
@@ -1803,6 +1809,10 @@ WordingMechanism:
   droppedWhileAlive: {en: 'it was dropped or called unhealthy while it ran', zh: '它仍在运行，却被移除或被标为不健康'}
   notLoaded: {en: 'it had not been loaded since the restart', zh: '节点重启后尚未加载它'}
   unknown: {en: 'the mechanism is not known', zh: '原因不明'}
+  deadConnection: {en: 'its silent connection was kept', zh: '其无响应的连接未被清除'}
+  copyFailed: {en: 'its copy failed with an exception', zh: '同步时抛出异常'}
+  registrationFailed: {en: 'its requests to register failed', zh: '其注册请求失败'}
+  oldStore: {en: 'the node was in 1.x mode', zh: '该节点处于 1.x 模式'}
 
 # The life of an instance, by `ProviderLife.Stage.Kind`.
 enum WordingStage:
@@ -1818,6 +1828,8 @@ enum WordingStage:
   offline: {en: 'taken offline at {time}', zh: '{time} 被下线'}
   online: {en: 'put online at {time}', zh: '{time} 被上线'}
   deleted: {en: 'deleted at {time}', zh: '{time} 被删除'}
+  unresponsive: {en: 'was probably dead by {time}', zh: '{time} 时很可能已宕机'}
+  rejected: {en: 'failed to register from {time} on', zh: '{time} 起注册失败'}
 
 WordingMechanismCause:
   oldConnection:
@@ -1841,6 +1853,12 @@ WordingMechanismCause:
     en: 'A node drops an instance, or calls it unhealthy, when it no longer hears from its provider, or cannot verify its copy with the node in charge.'
     zh: '节点收不到提供者的消息，或副本无法通过责任节点的校验时，会移除该实例或将其标为不健康。'
   notLoaded: {en: 'After a restart, {nodes} answered before all instances were loaded.', zh: '{nodes} 重启后，尚未加载完全部实例就开始应答。'}
+  deadConnection: {en: 'Nacos kept connections that had long been silent.', zh: 'Nacos 保留了长时间无响应的连接。'}
+  copyFailed: {en: 'The copy arrived, but applying it threw an exception.', zh: '副本已送达，但应用时抛出异常。'}
+  registrationFailed: {en: 'The requests to register kept failing.', zh: '注册请求持续失败。'}
+  oldStore:
+    en: 'In 1.x mode, {nodes} listed from a store that the other nodes no longer update.'
+    zh: '{nodes} 处于 1.x 模式，按其他节点已不再更新的旧存储应答。'
 
 WordingImpactTable:
   affected: {en: 'Affected', zh: '受影响实例'}
@@ -1855,3 +1873,13 @@ WordingImpactTable:
   others: {en: '{count} more services', zh: '其余 {count} 个服务'}
   noPush: {en: 'none logged', zh: '无推送记录'}
   hosts: {en: '{count}, such as {name}', zh: '{count} 个，如 {name}'}
+
+WordingBug:
+  known: {en: 'The cause is a bug of Nacos {version} ({issue}).', zh: '原因是 Nacos {version} 的缺陷（{issue}）。'}
+  possible: {en: 'The cause may be a bug of Nacos {releases} ({issue}).', zh: '原因可能是 Nacos {releases} 的缺陷（{issue}）。'}
+  fixedIn: {en: '{issue}, fixed in {releases}', zh: '{issue}，{releases} 修复'}
+  listed: {en: '{what} ({issue})', zh: '{what}（{issue}）'}
+  consequence: {en: '{what}.', zh: '{what}。'}
+  upgrade:
+    en: 'Upgrade Nacos to {release} or later. If it happens again before that, {step}.'
+    zh: '请将 Nacos 升级到 {release} 或更高版本。升级前若再次发生，请{step}。'

@@ -24,6 +24,9 @@ extension ClusterState {
     )
     consumers.forget(before: horizon)
     pushLog.forget(before: horizon)
+    silentConnections.forget(before: horizon)
+    oldStores.forget(before: horizon)
+    failedChanges.forget(before: horizon)
     registrations.forget(before: horizon, keeping: Set(inUse.map(\.ip)), names)
     defer {
       let named = named.values.joined().map { (names.service($0), names.ip($0)) }

@@ -53,6 +53,9 @@ package final class ClusterState {
   package internal(set) var marks = InstanceMarks()
   package private(set) var leaders = LeaderHistory()
   let registrations = RegistrationLog()
+  let silentConnections = SilentConnections()
+  package let oldStores = OldStores()
+  package let failedChanges: FailedChanges
   package let pushLog = PushLog()
   let prior: PriorRegistrations
   let listSizes: ListSizeEvidence
@@ -89,6 +92,7 @@ package final class ClusterState {
     views = ServiceViews(nodeCount: nodeCount)
     interruptions = Interruptions(nodeCount: nodeCount)
     observations = NodeObservations(nodeCount: nodeCount)
+    failedChanges = FailedChanges(nodeCount: nodeCount)
     prior = PriorRegistrations(names: names)
     listSizes = ListSizeEvidence(prior: prior, operations: operations, names: names)
     writeIdentifier = WriteIdentifier(operations: operations)
@@ -160,6 +164,8 @@ package final class ClusterState {
         storage.recordPersistence(event.instance, event.flags.contains(.persistent))
         if !event.instance.isNone { registered.insert(event.instance) }
         disabledRegistrations.record(&event, names)
+      } else if event.status >= 500 {
+        failedChanges.recordFailedRegistration(event)
       }
     case .deregister, .update:
       if event.kind == .deregister, !event.instance.isNone { registered.remove(event.instance) }
@@ -196,8 +202,16 @@ package final class ClusterState {
       }
       if isDeregistration { grpcRemoval(event) }
     case .clientProxied: learnHost(event)
+    case .clientAdd: failedChanges.recordCopy(&event)
+    case .copyFailed: failedChanges.recordFailedCopy(event)
+    case .pushFailed: silentConnections.recordFailedPush(event)
+    case .listPolled where !silentConnections.isIdle:
+      silentConnections.recordSignOfLife(of: event.name)
+    case .upgradePending: oldStores.recordPending(event, names)
+    case .upgradedToV2: oldStores.end(on: event.node, at: event.at)
+    case .raftSnapshotLoaded: applyRaftSnapshot(event)
     case .clientConnect where !event.client.isNone && !names.isConnection(event.client):
-      registrations.recordConnect(of: names.address(event.client))
+      registrations.recordConnect(of: names.address(event.client), event)
     case .snapshotLoaded: registrations.recordLoad(event)
     case .clientDisconnect:
       recordRegistration(.disconnected, ofClient: &event)
@@ -209,6 +223,7 @@ package final class ClusterState {
     case .pushScheduled where !event.service.isNone:
       pushLog.record(&event, builtAt: event.at, size: -1)
     case .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled:
+      if nodes[node].hasV2Core || !oldStores.periods.isEmpty { oldStores.recordDatum(event, names) }
       storage.applyDatum(&event, self)
     case .listed, .unlisted: storage.applyListChange(&event, self)
     case .logLevelChanged: mutedLogs.record(event, names)
@@ -341,6 +356,7 @@ package final class ClusterState {
     posts.expire(before: now - RecentEvents.memoryMs)
     recent.expire(before: now - RecentEvents.memoryMs)
     prior.expire(at: now)
+    silentConnections.closeEnded(at: now)
     listSizes.expire(at: now)
     storage.expire(before: now - ClusterState.beatMemory)
     operations.forget(foldedAt: views.foldedAtLeast)
@@ -401,6 +417,7 @@ package final class ClusterState {
 
   private func push(_ event: inout Event) {
     guard !event.service.isNone else { return }
+    if !silentConnections.isIdle { silentConnections.recordSignOfLife(of: event.name) }
     let slot = views.slot(event.service, event.node)
     let lag = Event.pushLag(event.sinceRebuilt)
     pushLog.record(&event, builtAt: event.at - lag, size: event.listSize)
@@ -445,6 +462,7 @@ package final class ClusterState {
     registrations.restarts[event.node, default: []].append(resumed ?? event.at)
     pushLog.recordRestart(of: event.node, at: resumed ?? event.at)
     storage.restart(event.node)
+    if event.kind != .nodeStarted { oldStores.end(on: event.node) }
     mutedLogs.endAll(on: event.node, at: event.at)
     var lent = event
     for index in views.views.indices where views.views[index].node == event.node {

@@ -52,7 +52,7 @@ package struct ServerVersion: Comparable, Sendable, Hashable {
 
 /// A Nacos behaviour that was introduced in a specific release and affects the analysis.
 ///
-/// Rules and texts take all such facts from here, and bugs from `KnownBug`. A test checks that docs/contributing/nacos.md has the
+/// Rules and texts take all such facts from here, and bugs from `NacosBug`. A test checks that docs/contributing/nacos.md has the
 /// same table.
 package enum VersionFact: CaseIterable, Sendable {
   case patchForwarded
@@ -103,66 +103,4 @@ extension ServerVersion {
 
   /// The version without a zero patch number: `3.2` for 3.2.0, but `3.2.2` in full.
   package var short: String { patch == 0 ? "\(major).\(minor)" : text }
-}
-
-/// A known Nacos bug that shows in the logs; the raw value is its GitHub issue number.
-///
-/// Rules and texts take the affected releases from here. A test checks that docs/contributing/nacos.md has the same table.
-package enum KnownBug: Int, CaseIterable, Sendable {
-  case neverRemoved = 4829
-  case deadHTTPClient = 7698
-  case removedByOthers = 5169
-  case offlineLostByReconnect = 10975
-  case offlineLostByRestart = 11890
-  case verificationFails = 10056
-  case cutClientStays = 10773
-  case writesStay = 14992
-  case snapshotOverwrites = 15857
-
-  /// The first and last affected releases; `first` is nil if all earlier releases are affected.
-  private var releases: (first: String?, last: String) {
-    switch self {
-    case .neverRemoved: (nil, "1.4.1")
-    case .deadHTTPClient: ("1.4", "1.4")
-    case .removedByOthers: ("2.0.0", "2.0.0")
-    case .offlineLostByReconnect: ("2.0", "2.2.4")
-    case .offlineLostByRestart: ("2.0", "3.2.4")
-    case .verificationFails: ("2.1.2", "2.2.4")
-    case .cutClientStays: ("2.2.0", "2.2.4")
-    case .writesStay: ("2.2", "3.2.1")
-    case .snapshotOverwrites: ("2.0", "3.2.4")
-    }
-  }
-
-  /// The first release with the fix, formatted for display.
-  package var fixed: String {
-    switch self {
-    case .neverRemoved: "1.4.2"
-    case .deadHTTPClient: "not known"
-    case .offlineLostByRestart: "3.3.0"
-    case .snapshotOverwrites: "2.5.5, 3.3.0"
-    case .removedByOthers: "2.0.1"
-    case .offlineLostByReconnect, .verificationFails, .cutClientStays: "2.3.0"
-    case .writesStay: VersionFact.writesForwarded.since.text
-    }
-  }
-
-  /// The last affected release.
-  package var last: String { releases.last }
-
-  /// Whether a release has the bug.
-  package func affects(_ version: ServerVersion) -> Bool {
-    version >= releases.first.flatMap { ServerVersion($0) } ?? version
-      && version <= ServerVersion(last) ?? version
-  }
-
-  /// The affected releases in English, such as `2.0 to 3.2.3`.
-  package var english: String { span("up to ", " to ") }
-  /// The affected releases in Chinese.
-  package var chinese: String { span("截至 ", " 至 ") }
-
-  private func span(_ until: String, _ to: String) -> String {
-    guard let first = releases.first else { return until + last }
-    return first == last ? first : first + to + last
-  }
 }

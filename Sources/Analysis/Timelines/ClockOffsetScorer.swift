@@ -220,7 +220,7 @@ extension EventKind {
       2
     case .raftLeader, .raftBecameLeader, .raftNoLeader, .raftPreVote, .raftPreVoteIgnored,
       .raftStepDown, .raftRpcFailed, .raftApplyFailed, .voteRefused, .raftMembers, .raftExcluded,
-      .raftInitialized, .raftLogEmpty:
+      .raftInitialized, .raftLogEmpty, .raftSnapshotLoaded:
       3
     case .distroStart: 4
     case .distroReceive: 5
@@ -230,7 +230,7 @@ extension EventKind {
     case .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled, .datumHealthy,
       .datumUnhealthy, .datumSame, .datumWeight, .datum, .listed, .unlisted, .instanceList:
       8
-    case .clientDisconnect, .clientDelete, .removeUnknownClient: 9
+    case .clientDisconnect, .clientDelete, .removeUnknownClient, .copyFailed: 9
     case .distroEnd, .distroSyncCancelled, .distroVerifyCancelled, .distroSyncFailed,
       .distroTaskSlow, .snapshotLoaded:
       10

@@ -99,6 +99,10 @@ package struct Tolerance: Sendable {
 
   // MARK: connections
 
+  /// A node has dropped a silent connection after this time: it doubts it with a check, and waits for one answer.
+  package static let silentConnection =
+    NacosTiming.idleConnection + NacosTiming.connectionCheck + NacosTiming.pushTimeout + sameRequest
+
   /// How long the peers of a failed node keep its connections, including the rounds of their checks.
   package static let deadConnection = NacosTiming.clientExpiry + 20_000
   /// Clients notice a crash up to this long before the peers do.
@@ -117,6 +121,8 @@ package struct Tolerance: Sendable {
 
   /// The longest start on a busy host.
   package static let longestStart: Int64 = 180_000
+  /// A node of 2.0 has left 1.x mode within this time after all members are up.
+  package static let oldMode = 12 * NacosTiming.upgradeCheck
   /// The longest gap between two lines of one start when one only implies success.
   package static let oneStart: Int64 = 60_000
   /// A node logs harmless errors for this long after it is up (docs/contributing/nacos.md, Logs).

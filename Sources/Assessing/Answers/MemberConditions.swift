@@ -9,6 +9,7 @@ package struct MemberConditions: Sendable {
   package enum Condition: Sendable {
     case fault(ClusterMembers.Fault)
     case risk(MemberRisk)
+    case malfunction(MemberMalfunction)
 
     /// How long it must last to count, in ms.
     package func waitMs(_ patience: Registry.Patience) -> Int64 {
@@ -19,6 +20,8 @@ package struct MemberConditions: Sendable {
       case .fault(let fault) where fault.problem.kind == .majorityLost: patience.differenceMs
       case .fault(let fault) where fault.problem.kind == .down: patience.differenceMs
       case .fault: patience.faultMs
+      // A silent connection and the differences of a late sync have lasted already.
+      case .malfunction(let one): one.rule == .ownerUnreachable ? patience.faultMs : 0
       case .risk(let risk): risk.variant == .unhealthy ? patience.healthMs : 0
       }
     }
@@ -32,6 +35,7 @@ package struct MemberConditions: Sendable {
         ([fault.problem.kind.rawValue] + fault.details).joined(separator: " ")
       case .fault(let fault): ([fault.problem.kind.rawValue] + fault.members).joined(separator: " ")
       case .risk(let risk): risk.key
+      case .malfunction(let one): one.key
       }
     }
   }

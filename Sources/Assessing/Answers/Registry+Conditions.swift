@@ -12,6 +12,7 @@ extension Registry {
     (faults + stoppedMembers + [lostMajority, lostInstances].compactMap(\.self)).map(
       MemberConditions.Condition.fault)
       + risks.map(MemberConditions.Condition.risk)
+      + malfunctions.map(MemberConditions.Condition.malfunction)
   }
 
   /// Whether the answers could not show a condition, because members that it needs are silent.
@@ -90,6 +91,7 @@ extension Registry {
     let silent = members.filter { $0.answersSince == nil && !$0.facts.isUnlisted }
     // While a member is down, the others hold elections, and their terms differ.
     var faults = clusterMembers.faults.filter { silent.isEmpty || !$0.problem.isRaftOnly }
+    faults += oldModes
     let unlisted = members.filter(\.facts.isUnlisted).map(\.address)
     if !unlisted.isEmpty, !faults.contains(where: { $0.problem.kind == .misconfigured }) {
       var fault = ClusterMembers.Fault(.misconfigured, .likely, members: unlisted)

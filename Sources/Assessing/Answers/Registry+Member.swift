@@ -47,6 +47,8 @@ extension Registry {
     package var connectionCount: Int?
     /// The size of its answers with all instances.
     package var listBytes = 0
+    /// For each host of a gRPC client, the time since its last message; only releases that keep dead ones are asked.
+    package var idleMsByHost: [String: Int64] = [:]
     package var switches = Switches()
 
     package init() {}
@@ -57,6 +59,8 @@ extension Registry {
     package var pushes = true
     package var checksHealth = true
     package var usesDistro = true
+    /// True while 2.0 or 2.1 keeps its second store for 1.x.
+    package var writesTwice = false
     package var overriddenStatus: String?
 
     package init() {}

@@ -53,6 +53,8 @@ extension Assessment.NodeProblem {
   fileprivate func continues(_ earlier: Self) -> Bool {
     let sharesNode = nodes.contains(where: earlier.nodes.contains)
     if kind == earlier.kind, earlier.isOver || isOfOneKindOfFault(as: earlier) { return true }
+    // It does not end with the restart that set it off, and has its own repair.
+    if kind == .oldMode || earlier.kind == .oldMode { return false }
     if kind == .majorityLost || earlier.kind == .majorityLost {
       return (sharesNode || !isShown || !earlier.isShown)
         && (!earlier.isOver || start <= earlier.end + Tolerance.recovery)

@@ -10,6 +10,31 @@ extension Incident {
     }
   }
 
+  /// The finding about a part of Nacos that did not work, one that goes on first.
+  package var malfunction: Assessment.Finding? {
+    let all = findings.borrowed.filter { $0.isMalfunction }
+    return all.first(where: \.isOngoing) ?? all.first
+  }
+
+  /// The bug of Nacos behind the malfunction or, without one, behind the worst finding that has one.
+  package var bug: Assessment.Finding.BugTexts? {
+    (malfunction
+      ?? findings.borrowed.first {
+        $0.bug != nil && $0.severity >= .warning && nodeProblems.isEmpty
+      })?.bug
+  }
+
+  /// True if the advice of a task names the bug.
+  package var hasTaskWithBug: Bool {
+    malfunction?.isOngoing == true
+      || tasks.contains { if case .finding(let one) = $0.source { one.bug != nil } else { false } }
+  }
+
+  /// True while a part of Nacos does not work, so that the harm keeps growing.
+  var isMalfunctioning: Bool {
+    malfunction?.isOngoing == true || nodeProblems.contains { $0.kind == .oldMode && !$0.isOver }
+  }
+
   /// The instances that a node certainly listed wrongly, the longest first.
   package var hurtInstances: [Assessment.Subject] {
     harm.instances.map { $0[0].subject }

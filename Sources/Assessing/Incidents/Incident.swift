@@ -108,6 +108,7 @@ package struct Incident {
     case .emptyService: return findings.borrowed.first { $0.isEmptyService }
     case .nodeProblem, .hostLeft: return findings.first
     case .loggedError, .other:
+      if let malfunction { return malfunction }
       // Errors that accompany another fault are its symptoms.
       func canLead(_ one: Assessment.Finding) -> Bool { kind == .loggedError || !one.isLoggedError }
       if case .finding(let open)? = tasks.first?.source, canLead(open) { return open }

@@ -146,6 +146,7 @@ struct IncidentBuilder {
 
   private func kind(of incident: Incident) -> Incident.Kind {
     if !incident.nodeProblems.isEmpty { return .nodeProblem }
+    if incident.malfunction != nil { return .other }
     if incident.departure != nil { return .hostLeft }
     let faults = incident.findings.borrowed.filter { $0.severity >= .warning && !$0.isEmptyService }
     let hasFailed =

@@ -156,7 +156,8 @@ package struct IncidentGrouping {
     switch urgency {
     case .hurtsNow, .faultNow, .hasHurt:
       return (
-        urgency, incident.hurtsNow ? 0 : 1, -incident.findings.callCount, -incident.emptiedCount,
+        urgency, incident.isMalfunctioning ? 0 : incident.hurtsNow ? 1 : 2,
+        -incident.findings.callCount, -incident.emptiedCount,
         -incident.harm.weightMs,
         urgency == .hasHurt ? -end : task
       )

@@ -55,6 +55,7 @@ struct IncidentLinks {
     linkDepartures()
     link(troubles, by: \.subjects)
     linkToNodeProblems()
+    linkToMalfunctions()
     var unexplained = troubles
     unexplained.removeAll { root($0.member).isCause }
     link(unexplained, by: \.circumstances)
@@ -200,6 +201,17 @@ struct IncidentLinks {
             && (!$0.problem.isOver || trouble.start <= $0.problem.end + Tolerance.recovery)
         }
       join(trouble.member, blocker.map { .problems($0.group) })
+    }
+  }
+
+  /// Links what went wrong while changes did not work in the whole cluster.
+  private mutating func linkToMalfunctions() {
+    for index in assessment.findings.borrowed.indices(where: { $0.breaksChanges }) {
+      let period = assessment.findings[index].interval
+      for trouble in troubles
+      where trouble.isSevere && period.isNear(trouble.start, within: Tolerance.recovery) {
+        join(trouble.member, .finding(index))
+      }
     }
   }
 

@@ -27,6 +27,7 @@ package struct LogAssessment {
   package let listings: ListingTable
   /// The findings that `listings` adds to those of the detectors.
   private let listingFindings: [Finding]
+  private let malfunctions: [Finding]
   package let issues: [UnresolvedIssue]
   /// Sorted by start time.
   package let problems: [NodeProblem]
@@ -62,12 +63,15 @@ package struct LogAssessment {
     issues = context.comparesNodes ? UnresolvedIssues.of(requests, detected, clusterState) : []
     listings = ListingTable(history, archive: context.archive, results, isAsked: context.isAsked)
     let ofOperations = results.borrowed.filter { !$0.findings.isEmpty }.flatMap(requests.findings)
+    let isUsable = { (one: Finding) in
+      context.comparesNodes && !context.isRejected(one) && !context.isDoubtful(one)
+    }
+    malfunctions = listings.malfunctions(besides: detected).filter(isUsable)
     listingFindings =
-      context.comparesNodes
-      ? listings.findings(besides: ofOperations + detected, issues: issues).filter {
-        !context.isRejected($0) && !context.isDoubtful($0)
-      } : []
-    findings = detected + listingFindings
+      malfunctions
+      + listings.findings(besides: ofOperations + detected + malfunctions, issues: issues).filter(
+        isUsable)
+    findings = listings.removingRestated(detected, by: malfunctions) + listingFindings
   }
 
   package var conclusions: Retention.Conclusions { (findings, problems, requests, issues) }
@@ -120,7 +124,8 @@ package struct LogAssessment {
     _ clusterState: ClusterState
   ) -> (findings: [Finding], problems: [NodeProblem]) {
     let merged = NodeProblemFinder.merging(outages, into: problems, at: now, clusterState)
-    return (Self.excusingMaintenance(triage.findings, merged) + listingFindings, merged)
+    let detected = Self.excusingMaintenance(triage.findings, merged)
+    return (listings.removingRestated(detected, by: malfunctions) + listingFindings, merged)
   }
 
   /// Gives each problem the indices of the findings that it caused.

@@ -46,6 +46,9 @@ extension Assessment.Finding {
     return !hasOwnCause && disposition != .harmless && (!needs.isEmpty || !isAboutInstance)
   }
 
+  /// True for a malfunction that can make any request fail or arrive late.
+  var breaksChanges: Bool { matches(.syncBehind) || matches(.ownerUnreachable) }
+
   package var isRaftOutage: Bool {
     matches(.raftGroupStuck) || matches(.raftNoLeader) || matches(.raftMemberMissing)
   }

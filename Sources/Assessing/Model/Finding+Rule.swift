@@ -48,6 +48,8 @@ extension Assessment.Finding {
   /// True if the finding can explain why a change was late, lost or undone on a node.
   package var isReason: Bool { descriptor?.role == .reason }
 
+  /// True if the finding says that a part of Nacos does not work.
+  package var isMalfunction: Bool { descriptor?.role == .malfunction }
   /// True if a fault of a node can be the cause of this finding.
   package var mayHaveReason: Bool { descriptor?.role == .outcome }
 

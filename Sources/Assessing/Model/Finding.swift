@@ -54,6 +54,19 @@ extension Assessment {
     package var recurredAt: Int64?
     /// True if answers of the members show it, so that it can end without a log line; not part of the JSON report.
     package var restsOnAnswers = false
+    /// Set if a known bug of Nacos explains it; the JSON report has that in the advice.
+    package var bug: BugTexts?
+
+    package struct BugTexts: Sendable {
+      package var sentence: Message
+      /// The first advice without that sentence.
+      package var repair: Message?
+      package var prevention: Message?
+
+      package init(sentence: Message, repair: Message?, prevention: Message?) {
+        (self.sentence, self.repair, self.prevention) = (sentence, repair, prevention)
+      }
+    }
 
     package init(
       id: String = "", rule: String = "", variant: String = "", reason: String = "",

@@ -179,7 +179,9 @@ extension Assessment.NodeProblem {
     }
     if isFromAnswers, problem.isPlanned { return .notice }
     // Answers show no consequence of a fault that stops offlines until somebody tries one.
-    if isFromAnswers { return problem.isRaftOnly && !problem.sparesOfflines ? .critical : .warning }
+    if isFromAnswers, problem.kind != .oldMode {
+      return problem.isRaftOnly && !problem.sparesOfflines ? .critical : .warning
+    }
     // A slow node without a slow request may be healthy.
     if problem.isMild, problem.longest == 0 { return .notice }
     return switch problem.definition.urgency {

@@ -37,6 +37,8 @@ extension Assessment {
       case issue(Detectors.UnresolvedIssue.Reason, nodes: [InputText], advice: [Message])
       case nodeProblem
       case finding(kind: String)
+      /// Tasks of several kinds that began with one fault, which has a task of its own.
+      case aftermath
     }
 
     package var kind: Group {
@@ -50,6 +52,9 @@ extension Assessment {
 
     /// The key of the tasks that users see as one: those of a kind, and those of other kinds with the same repair.
     package var group: Group { sharedGroup ?? kind }
+
+    /// The same for a checklist, which has room for each repair.
+    package var checklistGroup: Group { group == .aftermath ? kind : group }
 
     /// A shell command that fixes the problem, or nil if no single request does.
     package var command: InputText? {
@@ -97,11 +102,33 @@ extension [Assessment.Task] {
     return all.grouped(by: \.group).flatMap(\.self)
   }
 
-  /// What to do about these tasks of one kind; nil if that differs among them, or is only to look for a reason.
+  /// The same with the task of a fault first, and those that began with it as one group at the end.
+  func ledBy(_ fault: String, since: Int64) -> Self {
+    var (first, own, following): (Self, Self, Self) = ([], [], [])
+    for task in self {
+      let one = task.asFinding(among: [])
+      let isApart =
+        task.kind == .nodeProblem || one.isMalfunction || one.calls != nil
+        || one.isLoggedError && one.severity == .critical
+      if task.id == fault {
+        first.append(task)
+      } else if isApart || one.start < since {
+        own.append(task)
+      } else {
+        following.append(task)
+      }
+    }
+    if Set(following.map(\.kind)).count > 1 {
+      for index in following.indices { following[index].sharedGroup = .aftermath }
+    }
+    return (first + own).joinedByRepair + following
+  }
+
+  /// The repair for these tasks of one kind; nil if that differs among them, or is only to look for a reason.
   private var repair: Repair? {
     let all = map { $0.asFinding(among: []) }
     switch self[0].kind {
-    case .nodeProblem: return nil
+    case .nodeProblem, .aftermath: return nil
     case .operation:
       let services = all.map(\.subject.serviceOnly).distinct
       return services.count == 1 && services[0].service != nil

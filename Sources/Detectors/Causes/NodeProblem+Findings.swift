@@ -70,6 +70,18 @@ extension NodeProblemFinder {
         finding.healed == true || !all[$0].isOver ? $0 : nil
       }
     }
+    if finding.rule == .upgradeUnfinished, finding.variant == .main {
+      return all.lastIndex {
+        $0.kind == .oldMode && !$0.isOver && $0.involves(anyOf: finding.affected)
+      }
+    }
+    // A malfunction that outlasts its trigger is a task of its own too.
+    if finding.rule.descriptor.role == .malfunction {
+      return all.indices.first {
+        all[$0].nodes == [finding.to] && all[$0].blocks(.distro) && all[$0].overlaps(finding)
+          && (finding.healed == true || !all[$0].isOver)
+      }
+    }
     if finding.logged?.isFromApplication == true {
       return finding.disposition == .explained
         ? cause(ofApplicationError: finding, among: all) : nil

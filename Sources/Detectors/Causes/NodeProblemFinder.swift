@@ -62,6 +62,7 @@ package struct NodeProblemFinder {
     all.addSlowNodes(findings)
     all.addStuckGroups(findings)
     all.addUnansweredPorts()
+    all.addOldModes()
     return all.finished()
   }
 

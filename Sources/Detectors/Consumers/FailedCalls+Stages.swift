@@ -38,7 +38,7 @@ extension FailedCalls {
       missingLogs.append(.consumerLists)
     }
     serversDoNotProbe = clusterState.servers.contains {
-      clusterState.version(of: $0).map(KnownBug.cutClientStays.affects) == true
+      NacosBug.causes(.deadConnection, on: clusterState.version(of: $0))
     }
     if outage.isOfEmptyList {
       droppedAt = outage.listings.first?.dropped?.at

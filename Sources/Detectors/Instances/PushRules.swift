@@ -214,8 +214,3 @@ struct PushRules: Detector {
     return finding
   }
 }
-
-extension Event {
-  /// How long a push was under way, in ms.
-  fileprivate var pushDuration: Int64 { max(0, a) }
-}

@@ -63,9 +63,10 @@ extension InstanceRecord {
     let settled = from + tolerance.lag
     let (step, holding) = (track.step(at: settled), life?.holdings[index][settled])
     let mechanism =
-      kind == .stale
-      ? mechanism(ofStale: from, step, holding, on: index)
-      : mechanism(ofMissing: from, step, holding)
+      malfunction(at: from, holding, on: node, history.cluster)
+      ?? (kind == .stale
+        ? mechanism(ofStale: from, step, holding, on: index)
+        : mechanism(ofMissing: from, step, holding))
     // The lists in the naming-event.log of 1.x include offline instances, so they show no missed offline.
     if stages[from].kind == .offline, mechanism == .unknown, !state.hasV2Core, !state.hasDatum {
       return nil
@@ -91,6 +92,7 @@ extension InstanceRecord {
     if mechanism == .oldConnection {
       row.origin = holding?.replacedAt ?? effects.compactMap(\.lag?.reconnectedAt).first ?? from
     }
+    if mechanism == .oldStore { row.origin = settled }
     var lines = [stages[from].line, holding?.line].compactMap(\.self) + step.evidence
     if period.upperBound < .distantFuture {
       let next = track.step(at: period.upperBound)
@@ -101,6 +103,20 @@ extension InstanceRecord {
     }
     for line in lines where !row.evidence.contains(line) { row.evidence.append(line) }
     return row
+  }
+
+  /// The part of Nacos that did not work, whatever the requests did.
+  private func malfunction(
+    at time: Instant, _ holding: ProviderLife.Holding?, on node: NodeID, _ cluster: ClusterState
+  ) -> WrongListing.Mechanism? {
+    if holding?.isInOldStore == true { return .oldStore }
+    if life?.stages[time].kind == .unresponsive { return .deadConnection }
+    if stages[time].kind == .rejected { return .registrationFailed }
+    let hasFailed = cluster.failedChanges.copies.contains {
+      $0.line.node == node && abs($0.line.at - time) <= Tolerance.usualSync
+        && life?.connections.contains($0.client) == true
+    }
+    return hasFailed ? .copyFailed : nil
   }
 
   private func mechanism(

@@ -10,7 +10,11 @@ extension ListingTable {
       $0.severity >= .notice && $0.calls == nil && $0.logged == nil && $0.rule != .serviceEmpty
     }
     let byPlace = Dictionary(grouping: candidates) { place(findings[$0].subject) }
+    let malfunctions = candidates.filter { findings[$0].rule.descriptor.role == .malfunction }
     return rows.map { row in
+      if let own = malfunctions.first(where: { findings[$0].isMalfunction(behind: row) }) {
+        return own
+      }
       let near = (byPlace[Place(service: row.key.service, host: row.key.host)] ?? []).filter {
         reports(findings[$0], row)
       }
@@ -135,6 +139,14 @@ extension ListingTable {
   }
 
   private static let maxNamed = 3
+}
+
+extension Finding {
+  fileprivate func isMalfunction(behind row: WrongListing) -> Bool {
+    guard began - Tolerance.usualSync <= row.from, row.from <= ended else { return false }
+    return rule == .deadConnection && row.mechanism == .deadConnection
+      || rule == .copyFailed && row.mechanism == .copyFailed && subject.service == row.key.service
+  }
 }
 
 // These rules read the table of wrong listings, and have no detector.

@@ -70,8 +70,9 @@ package struct ListingTable {
     // Ids depend on the reading order.
     records = records.sorted(on: { title(of: $0.key) }, by: { $0.lexicographicallyPrecedes($1) })
     rows = withExtent(
-      Self.withoutSecondViews(records.flatMap { $0.wrongListings(history) }).sorted(
-        on: \.from, by: <))
+      (Self.withoutSecondViews(records.flatMap { $0.wrongListings(history) }) + rowsOfFailedBatches)
+        .sorted(
+          on: \.from, by: <))
   }
 
   /// A record without a port repeats the rows of the instance that its requests name.

@@ -25,6 +25,14 @@ package struct WrongListing: Sendable {
     case droppedWhileAlive = "dropped-while-alive"
     /// A restarted node serves without the instance.
     case notLoaded = "not-loaded"
+    /// The node keeps a connection that has long been silent.
+    case deadConnection = "dead-connection"
+    /// The node got the change, and threw an exception.
+    case copyFailed = "copy-failed"
+    /// The provider's requests to register get an error.
+    case registrationFailed = "registration-failed"
+    /// The node is in 1.x mode.
+    case oldStore = "old-store"
     case unknown
   }
 
@@ -58,11 +66,16 @@ package struct WrongListing: Sendable {
       case .oldConnection: [.clients]
       case .offlineNotReceived: [.raft, .distro]
       case .droppedWhileAlive: [.clients, .distro]
-      case .removalNotReceived, .registrationNotReceived, .notLoaded, .unknown: [.distro]
+      case .removalNotReceived, .registrationNotReceived, .notLoaded, .registrationFailed,
+        .oldStore, .unknown:
+        [.distro]
+      case .deadConnection, .copyFailed: []
       // The findings of the request know more.
       case .cameBack, .requestFailed: []
       }
-    let near = problems.blocking(needs, at: origin)
+    let near = problems.blocking(needs, at: origin).filter {
+      mechanism != .oldStore || all[$0].kind == .oldMode
+    }
     let lasting = near.filter { all[$0].lasts(at: origin, within: all[$0].tolerance.firstFailure) }
     return lasting.last { all[$0].involves(anyOf: [node]) } ?? lasting.last ?? near.last
   }

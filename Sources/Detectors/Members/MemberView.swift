@@ -45,6 +45,10 @@ package struct MemberView: Sendable, Equatable {
   package var reportsByGRPC = true
   /// True if no peer has reported to the node yet, as in the first seconds after its start.
   package var hasJustStarted = false
+  /// True if the node says that it is not ready to leave 1.x mode; it still does after double writing has ended.
+  package var awaitsUpgrade = false
+  /// The suspicious members whose failed reports the node does not count, so that it never drops them.
+  package var uncounted: [String] = []
 
   package init(address: String, version: String? = nil) {
     (self.address, self.version) = (address, version)

@@ -34,6 +34,12 @@ struct FinalListings {
 
   init(_ history: ClusterHistory) { (cluster, self.history) = (history.cluster, history) }
 
+  /// True if the gRPC connections of the target's host have all ended since a request.
+  func hasDisconnected(after operation: Operation) -> Bool {
+    guard !operation.instance.isNone, let span = operation.span else { return false }
+    return history.lives.hasDisconnected(cluster.names.ip(operation.instance), after: span.to)
+  }
+
   /// One element for each running node that logged the service, in node order.
   ///
   /// Losing the connection to one of the `lagging` nodes does not end its lag.

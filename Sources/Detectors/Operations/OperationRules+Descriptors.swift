@@ -61,7 +61,8 @@ extension RuleDescriptor {
       .update, .clientChange, .clientRemove, .clientAdd, .clientDelete, .datumAdded, .datumRemoved,
       .datumEnabled, .datumDisabled, .datum, .datumSame, .distroStart, .distroEnd, .distroReceive,
       .push,
-    ], role: .outcome, consequence: .ofNodes, needs: [.distro, .raft, .copies])
+    ], role: .outcome, consequence: .ofNodes, needs: [.distro, .raft, .copies],
+    limits: [RuleLimit("late", \OperationRules.lateLimit)])
 
   static let syncMissing = RuleDescriptor(
     .syncMissing, about: .spread, severities: [.critical], detector: OperationRules.self,

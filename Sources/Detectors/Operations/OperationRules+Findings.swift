@@ -430,7 +430,7 @@ extension OperationRules {
   func late(_ facts: OperationFacts) -> [Finding] {
     guard facts.operation.status < 400 else { return [] }
     let critical = Tolerance(isV1: facts.isV1).split
-    return facts.late.map { effect in
+    return facts.late.filter { $0.delayLow ?? 0 > lateLimit }.map { effect in
       let delay = effect.delayLow ?? 0
       return facts.finding(
         .syncDelay,

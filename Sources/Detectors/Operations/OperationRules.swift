@@ -14,6 +14,8 @@ package struct OperationRules: Detector {
   /// Allows one retry and one verification (docs/contributing/nacos.md, Delays).
   package var splitLimitV1 = Tolerance(isV1: true).split
   package var splitLimit = Tolerance().split
+  /// The longest delay that is not reported, in ms; that of 1.x is never less than its own timers allow.
+  var lateLimit = Tolerance().late
 
   /// False only in the test that compares the short path with the full one.
   var takesShortPath = true

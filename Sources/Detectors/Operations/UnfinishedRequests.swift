@@ -327,6 +327,7 @@ package struct UnfinishedRequests {
     // The request that put it online may be in logs that were not read.
     guard clusterState.unreadMemberCount(at: end) == 0 else { return false }
     if reason == .registeredAgain { return operationResult.operation.kind == .delete }
+    if operationResult.lostOfflineState != nil { return true }
     // Only naming-server.log tells a lost offline from one that Nacos deleted after its instance had left.
     guard
       operationResult.operation.kind != .offline
@@ -359,7 +360,9 @@ package struct UnfinishedRequests {
     if operation.kind == .offline, standings.contains(where: \.isOffline) {
       offlinesInForce.insert(operation.id)
     }
-    if standings.contains(where: { $0.isShown == false }) {
+    if standings.contains(where: { $0.isShown == false })
+      || listings.hasDisconnected(after: operation)
+    {
       done.insert(operation.id)
     } else if operationResult.findings.contains(where: { $0.rule == .deleteHadNoEffect }) {
       return UnresolvedIssue(.nothingRemoved, of: operation, standings, since: nil)
@@ -405,9 +408,15 @@ package struct UnfinishedRequests {
     if operationResult.findings.contains(where: { $0.rule == .deleteHadNoEffect }) {
       return (.withoutEffect, nil)
     }
-    let wasDone = operationResult.effects.contains {
-      $0.state == .applied && !shown.contains($0.node)
+    if let expiry = operationResult.lostOfflineState {
+      return (.undone, max(expiry.ended, standings.compactMap(\.since).min() ?? expiry.ended))
     }
+    // Only the line that removed the instance shows a request over gRPC.
+    let wasDone =
+      operationResult.operation.via == .grpc
+      || operationResult.effects.contains {
+        $0.state == .applied && !shown.contains($0.node)
+      }
     return (wasDone ? .neverArrived : .withoutEffect, nil)
   }
 
@@ -489,5 +498,12 @@ package struct UnfinishedRequests {
       left[index].isRetried = unnamed.isRetried
     }
     return left
+  }
+}
+
+extension OperationResult {
+  /// The finding that Nacos deleted the state that this offline had set, while the instance ran.
+  package var lostOfflineState: Finding? {
+    findings.first { $0.rule == .offlineRecordExpired && $0.severity == .critical }
   }
 }

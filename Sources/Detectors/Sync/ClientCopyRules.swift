@@ -137,7 +137,7 @@ struct ClientCopyRules: Detector {
     }
     guard clusterState.isNative(one.client, on: one.holder),
       (state.lastSeen ?? .distantPast) >= one.citation.at + NacosTiming.distroVerify,
-      !state.isStartingOrStopping(one.citation.at)
+      !state.isStartingOrStopping(one.citation.at), state.processStart < one.citation.at
     else { return false }
     // Connections from before the owner's last start are gone, even without a line.
     let made = Instant(clusterState.names.epochMilliseconds(one.client))
@@ -151,6 +151,9 @@ struct ClientCopyRules: Detector {
     let since = one.citation.at - silent
     let isSilent =
       sent[Int(one.holder.rawValue)] < since
+      && !clusterState.failingDirections(in: since...one.citation.at).contains {
+        $0.to == one.holder
+      }
       && clusterState.coverage.shows(
         .protocolDistro, on: one.holder, from: since, to: one.citation.at, proof: .start
       ).isComplete

@@ -22,7 +22,7 @@ extension ShortAnswer {
     let sizes = all.map { $0.map(wordCount) }
     // The advice for a command stays whole, because it has the command's limits.
     var counts = zip(entry.statements, all).map { one, sentences in
-      one.role == .proof || one.role == .step && !entry.commands.isEmpty
+      one.role == .proof || one.role == .step && (!entry.commands.isEmpty || entry.keepsAdvice)
         ? sentences.count : one.role <= .step ? min(1, sentences.count) : 0
     }
     let counted = all.indices.filter { entry.statements[$0].role != .proof }

@@ -40,6 +40,8 @@ struct ShortAnswer {
     var isPodFault = false
     /// True for a request that got an error, which the note on omitted entries mentions.
     var isFailedRequest = false
+    /// True if the advice names a broken part of Nacos or its bug, and must stay whole.
+    var keepsAdvice = false
     /// True if `statements` has only the first steps of the advice.
     var omitsSteps = false
     /// Indices of the failed operations that the entry names, which need no entry of their own.

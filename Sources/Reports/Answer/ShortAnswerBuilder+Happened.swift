@@ -51,6 +51,8 @@ extension ShortAnswerBuilder {
         statements: problem + effects, weight: !areOver ? .fault : isRoutine ? .context : .outage,
         commands: group.all.compactMap(\.command).map(words.text),
         isPodFault: group.first.pod != nil && group.first.minSeverity >= .warning,
+        keepsAdvice: !areOver
+          && sections.consequences(of: group.first).contains(where: \.isMalfunction),
         failedOperations: caused.flatMap(failedOperation), evidence: group.first.evidence)
     }
   }

@@ -140,6 +140,10 @@ extension WordingMechanism {
       case .requestFailed: .requestFailed
       case .droppedWhileAlive: .droppedWhileAlive
       case .notLoaded: .notLoaded
+      case .deadConnection: .deadConnection
+      case .copyFailed: .copyFailed
+      case .registrationFailed: .registrationFailed
+      case .oldStore: .oldStore
       case .unknown: .unknown
       }
   }

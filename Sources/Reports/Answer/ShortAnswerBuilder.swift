@@ -155,6 +155,7 @@ struct ShortAnswerBuilder {
     tasks.grouped(by: \.group).flatMap { group in
       let all = entries(byKind: group)
       return group[0].group == .nodeProblem || all.count < 2
+        || group[0].group == .aftermath && sections.options.showsAll
         ? all : [joined(all, of: group[0].group)]
     }
   }
@@ -162,6 +163,16 @@ struct ShortAnswerBuilder {
   /// One entry for those that share their repair.
   private func joined(_ all: [Entry], of group: Report.Task.Group) -> Entry {
     var (entry, gists) = (all[0], all.compactMap(\.gist))
+    if group == .aftermath {
+      let problems = [words(WordingAnswer.aftermath(count: all.count))] + gists.prefix(1)
+      entry.statements =
+        [
+          Statement(.harm, Array(problems).joined(separator: words.gap)),
+          Statement(.step, words(WordingAnswer.repairFirst)),
+        ]
+      entry.commands = []
+      return entry
+    }
     if case .operation = group {
       gists = gists.prefix(1) + [words(WordingAnswer.moreClicks(count: all.count - 1))]
     }
@@ -231,7 +242,8 @@ struct ShortAnswerBuilder {
       time: since(first.interval.from),
       statements: task(problem, of: first.id, first.advice) + why(first) + proof(of: first),
       isMinor: isAside || report.input == .history(.applications) && first.isOld,
-      commands: alike.compactMap(\.command).map(words.text), evidence: first.evidence)
+      commands: alike.compactMap(\.command).map(words.text), keepsAdvice: first.isMalfunction,
+      evidence: first.evidence)
   }
 
   /// A problem and its first advice; only the advice if the summary describes the problem with this id.

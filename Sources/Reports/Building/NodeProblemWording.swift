@@ -109,7 +109,8 @@ struct NodeProblemWording {
     case .clientsCut where others.isEmpty && !hasUnreadMembers: .allClientsCut
     case .heapFull where one.count < 2: .outOfMemory
     case .slow where one.longestStallMs == 0: one.longest > 0 ? .slowAndFelt : .slow
-    case .slow where !one.candidates.isEmpty: .cpuOrHeap
+    case .slow where !one.candidates.isEmpty:
+      one.lacksEarlierCollections ? .cpuOrEarlierHeap : .cpuOrHeap
     case .logHole: .logHole
     case .misconfigured where isFromAnswers: .memberListsDiffer
     case .misconfigured: one.cause == .identity ? .identity : .misconfigured

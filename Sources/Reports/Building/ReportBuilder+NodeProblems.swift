@@ -37,6 +37,12 @@ extension ReportBuilder {
         raft: $0.raft)
     }
     if let outage = one.pod { describe(outage, in: &made) }
+    for finding in one.findings.lazy.map({ reportedFindings[$0] })
+    where finding.isMalfunction && finding.isOngoing {
+      made.add(
+        malfunction: finding,
+        replacesAdvice: (one.isUnresponsive || one.cause == nil) && one.pod == nil)
+    }
     return made
   }
 

@@ -214,6 +214,7 @@ extension ReportBuilder {
     case .low: return (finding.measured[.lowMs] ?? offset)?.message
     case .high: return (finding.measured[.highMs] ?? offset)?.message
     case .others, .fixed: return nil
+    case .member: return (roles.to ?? InputText(finding.key)).message
     case .releases where finding.releases.isEmpty: return WordingNote.unknownReleases.message
     case .releases:
       return finding.releases.map { release in

@@ -84,6 +84,11 @@ extension ReportBuilder {
         }
       }
     }
+    if lostOfflineStates.contains(one.operation), case let version = version(of: one.operated),
+      let bug = NacosBug.behind(Rule.offlineRecordExpired.rawValue, on: version)
+    {
+      made.advice = made.advice.continued(by: [bug.sentence(on: version)]) + bug.caveats
+    }
     if one.reason == .takenOffline, let instance = offlineInstance(of: one.subject.service),
       let target = target(
         for: instance, preferring: one.nodes,

@@ -38,6 +38,8 @@ package final class ReportBuilder {
   package var pods: (outages: [PodOutage], readAt: Int64, errors: [String: Report.Finding?])?
   /// The kinds of the operations that have findings, by their first record.
   private(set) var requestKinds: [RecordRef: Operation.Kind] = [:]
+  /// The ids of the offlines whose state Nacos deleted.
+  private(set) var lostOfflineStates: Set<Int> = []
   /// Converted cause lists by checksum; most operations have equal lists, which then share memory.
   private var causes: [Int64: [CauseList]] = [:]
   /// The list converted last, from which the next differs in few causes.
@@ -106,6 +108,9 @@ package final class ReportBuilder {
     for place in shown where !operationResults[place].findings.isEmpty {
       let operationResult = operationResults[place]
       let own = requests.findings(of: operationResult).filter(isWanted)
+      if operationResult.lostOfflineState != nil {
+        lostOfflineStates.insert(operationResult.operation.id)
+      }
       if let opener = own.first?.opener {
         requestKinds[opener.ref] = operationResult.operation.kind
       }
@@ -346,6 +351,8 @@ package final class ReportBuilder {
       if finding.rule == .pushFailed { made.subscriber = InputText(finding.key) }
       made.recurredAt = finding.logged?.recurredAt?.milliseconds
       if let calls = finding.calls { addFailedCalls(calls, to: &made) }
+      made.addBug(
+        on: clusterState.nodeCount > 0 ? version(of: finding.affected.first ?? .none) : nil)
       addCommand(to: &made, for: finding, problems)
       // Two findings of one rule from one record about different nodes.
       let count = seen[made.id, default: 0]

@@ -3,7 +3,7 @@ package import Detectors
 extension ProblemTexts {
   private static let samples = [
     "subject": "X", "node": "node1", "executed": "node1", "from": "node1", "affected": "node2",
-    "to": "node2", "peer": "node2", "count": "N",
+    "to": "node2", "peer": "node2", "member": "node3", "count": "N",
   ]
 
   /// The texts of a rule variant with sample values in the placeholders, for `rules show`.

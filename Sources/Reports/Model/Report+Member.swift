@@ -61,6 +61,9 @@ extension Report {
   var risks: [Finding] {
     findings.filter { $0.isRisk && $0.isOngoing }.sorted(on: \.severity, by: >)
   }
+
+  /// The parts of Nacos that still do not work.
+  var malfunctions: [Finding] { findings.filter { $0.isMalfunction && $0.isOngoing } }
 }
 
 extension Report.Member {

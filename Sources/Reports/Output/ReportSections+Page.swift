@@ -97,7 +97,7 @@ extension ReportSections {
 
   /// One card per task entry, listing each affected instance with its command.
   private func cards(_ tasks: [Report.Task]) -> [HTMLPage.TaskCard] {
-    tasks.grouped(by: \.group).flatMap { alike in
+    tasks.grouped(by: \.checklistGroup).flatMap { alike in
       let subjects = alike.map { $0.asFinding(among: report.findings).subject }
       // The card states the problem, so an item repeats it only if its name does not distinguish it.
       let areNamesEnough = Set(subjects).count == alike.count

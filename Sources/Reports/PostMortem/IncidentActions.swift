@@ -43,7 +43,7 @@ struct IncidentActions {
       issue.nodes = []
       return Report.Task(isCertain: task.isCertain, source: .open(issue))
     }
-    return tasks.grouped(by: \.isCertain).flatMap { $0.grouped(by: \.group) }.flatMap {
+    return tasks.grouped(by: \.isCertain).flatMap { $0.grouped(by: \.checklistGroup) }.flatMap {
       alike in
       builder.entries(alike).map { entry in
         let reason = sections.words(WordingAction.reason(text: entry.gist ?? RichText()))

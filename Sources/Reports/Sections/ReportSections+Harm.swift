@@ -98,7 +98,7 @@ extension ReportSections {
         ? WordingHarm.lastingUpTo(time: time) : .lasting(time: time))
   }
 
-  /// What went wrong inside Nacos for the rows of one mechanism; nil if that is not known.
+  /// The mechanism of these rows in words; nil if it is not known.
   func explanation(of harm: Harm) -> RichText? {
     let isV1 = assessment.scope.writers.contains(where: \.isV1)
     let nodes =
@@ -114,6 +114,10 @@ extension ReportSections {
       case .requestFailed: .requestFailed
       case .droppedWhileAlive: .droppedWhileAlive
       case .notLoaded: .notLoaded(nodes: nodes)
+      case .oldStore: .oldStore(nodes: nodes)
+      case .deadConnection: .deadConnection
+      case .copyFailed: .copyFailed
+      case .registrationFailed: .registrationFailed
       case .unknown: nil
       }
     return text.map { words($0) }
@@ -128,12 +132,15 @@ extension Incident {
       case .oldConnection: .waitForOldConnections
       case .offlineNotReceived, .removalNotReceived: .confirmOffline
       case .notLoaded: .waitForLoad
+      case .oldStore: .keepData
       case .droppedWhileAlive where mainProblem?.kind == .clientsCut: .alertOnConnections
       case .droppedWhileAlive where mainProblem?.kind == .down: .allAddresses
       case .droppedWhileAlive where nodeProblems.isEmpty && harm.isWidespread: .readVerifications
       case .requestFailed where !nodeProblems.isEmpty: .retryOffline
       // The finding of such a request, or the node problem, has the better step.
-      case .cameBack, .requestFailed, .droppedWhileAlive, .registrationNotReceived, .unknown: nil
+      case .cameBack, .requestFailed, .droppedWhileAlive, .registrationNotReceived, .deadConnection,
+        .copyFailed, .registrationFailed, .unknown:
+        nil
       }
     }.map(\.message).distinct
   }

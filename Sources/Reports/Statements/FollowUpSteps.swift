@@ -54,11 +54,12 @@ struct FollowUpSteps {
   /// The checks that can find the reason for the trigger, which lies outside the logs.
   private var investigations: [RichText] {
     if let host = incident.host { return [words(WordingAction.checkHost(host: host))] }
-    return NodeProblemGroup.of(incident.nodeProblems.filter(\.isOver)).compactMap { group in
-      group.first.kind == .portClosed
-        ? words(WordingAction.checkPort(nodes: sections.abbreviatedNames(of: group)))
-        : (group.first.checkOfClientPort ?? sections.advice(group).first).map(sections.localized)
-    }.prefix(ReportSections.maxNames).map(\.self)
+    return NodeProblemGroup.of(incident.nodeProblems.filter { $0.isOver && $0.kind != .oldMode })
+      .compactMap { group in
+        group.first.kind == .portClosed
+          ? words(WordingAction.checkPort(nodes: sections.abbreviatedNames(of: group)))
+          : (group.first.checkOfClientPort ?? sections.advice(group).first).map(sections.localized)
+      }.prefix(ReportSections.maxNames).map(\.self)
   }
 
   /// The advice of the main finding, unless a node problem or a task says better what to do.
@@ -75,7 +76,7 @@ struct FollowUpSteps {
       !main.isAboutInstance || incident.tasks.isEmpty && main.measured[.backAfterMs] == nil
     else { return [] }
     // Later steps can be drastic, and are only for a problem that persists.
-    return Array(main.advice.prefix(main.isOngoing ? .max : 1))
+    return main.isOngoing ? main.advice : [main.bug?.repair ?? main.advice.first].compactMap(\.self)
   }
 
   /// Whether the first advice on failed calls looks for a fault instead of preventing one.
@@ -104,7 +105,9 @@ struct FollowUpSteps {
       (.onlineAfterStart, incident.faults(.offlineInherited).contains(where: \.isOngoing)),
       (.spreadInstances, incident.host != nil && !incident.faults(.serviceEmpty).isEmpty),
     ]
-    var steps = incident.preventions + habits.filter(\.applies).map(\.step.message)
+    var steps =
+      [incident.bug?.prevention].compactMap(\.self) + incident.preventions
+      + habits.filter(\.applies).map(\.step.message)
     if let calls = incident.mainCalls {
       steps += calls.advice.dropFirst(Self.beginsWithCheck(calls) ? 1 : 0)
     }

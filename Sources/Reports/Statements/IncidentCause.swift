@@ -39,10 +39,20 @@ struct IncidentCause {
   var statements: [Statement] {
     let reasons = mechanisms() + [failedCalls()].compactMap(\.self)
     var all = [trigger(isExplained: !reasons.isEmpty)].compactMap(\.self) + reasons
+    if !all.isEmpty { all[0].statements += brokenPart }
     if !all.isEmpty, !incident.harm.isWidespread { all[0].label = WordingRootCause.trigger }
     return (all + [ruledOut()].compactMap(\.self)).enumerated().flatMap { number, item in
       let label = words(item.label(item.certainty))
       return item.statements.asItem(number, label, citing: item.evidence)
+    }
+  }
+
+  /// The part of Nacos that the trigger broke, and the bug behind that.
+  private var brokenPart: [Statement] {
+    let title = incident.nodeProblems.isEmpty ? nil : incident.malfunction?.title
+
+    return [title, incident.hasTaskWithBug ? nil : incident.bug?.sentence].compactMap(\.self).map {
+      Statement(.explanation, sections.asSentence(sections.localized($0)))
     }
   }
 
@@ -57,6 +67,7 @@ struct IncidentCause {
     {
       return trigger(problem)
     }
+    if let malfunction = incident.malfunction { return item(WordingRootCause.trigger, malfunction) }
     if let departure = incident.departure {
       return Item(
         label: WordingRootCause.trigger, certainty: .likely,

@@ -14,8 +14,11 @@ extension IncidentSummary {
     let builder = IncidentSummaryBuilder(incident: incident, sections: sections, isLive: isLive)
     let draft = builder.draft()
     title = builder.title(draft)
+    // A live message has no list of tasks, which would name the bug.
+    let bug = isLive ? incident.malfunction?.bug?.sentence : nil
     statements =
       (builder.failedCalls() + draft.statements + [
+        .init(.cause, bug.map(sections.localized) ?? RichText()),
         builder.safeToDeploy, .init(.step, builder.nextStep()),
       ])
       .filter { !$0.text.isEmpty }.sorted(on: \.role, by: <)

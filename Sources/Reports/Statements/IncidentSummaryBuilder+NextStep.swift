@@ -62,6 +62,10 @@ extension IncidentSummaryBuilder {
     if let error = incident.findings.borrowed.first(where: problem.isExplained) {
       return step(for: error)
     }
+    if problem.isOver, let upgrade = incident.bug?.prevention { return firstSentence(of: upgrade) }
+    if problem.isOver, problem.kind == .oldMode {
+      return firstSentence(of: WordingAction.keepData.message)
+    }
     if problem.isPortStillClosed { return say(.openPort) }
     if problem.isOver,
       incident.maintenance?.isRollingRestart == true
@@ -102,7 +106,10 @@ extension IncidentSummaryBuilder {
     case .splitView, .syncMissing, .syncDelay, .undoneByPeer:
       say(.checkNodes(nodes: NameList(finding.nodes.affected)))
     case .operationFailed where finding.matches(.operationFailed, .main): say(.checkRequest)
-    default: firstSentence(of: finding.advice.first)
+    default:
+      firstSentence(
+        of: (finding.isMalfunction && !finding.isOngoing ? finding.bug?.prevention : nil)
+          ?? finding.advice.first)
     }
   }
 

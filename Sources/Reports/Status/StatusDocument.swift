@@ -52,7 +52,8 @@ package struct StatusDocument {
   var isClear: Bool {
     verdict.outcome == .yes && verdict.doubts.isEmpty && status.unknownCount == 0
       && (verdict.expectation != nil
-        || sections.areMembersWell && sections.report.risks.allSatisfy { $0.severity < .warning })
+        || sections.areMembersWell && sections.report.malfunctions.isEmpty
+          && sections.report.risks.allSatisfy { $0.severity < .warning })
       && status.instances.allSatisfy { $0.names { $0 == .unknown }.isEmpty }
   }
 
@@ -114,11 +115,17 @@ package struct StatusDocument {
     sections.report.nodeProblems.filter { !$0.isOver && $0.kind != .logHole }
   }
 
-  /// The node problems that continue and the risks, each with what to do.
+  /// The node problems and malfunctions that continue and the risks, each with what to do.
   var warnings: [RichText] {
-    limited(
-      ongoingProblems.map { sections.warning($0.title, $0.advice) }
-        + sections.report.risks.map { sections.warning($0.title, $0.advice) })
+    let problems = ongoingProblems.map { sections.warning($0.title, $0.advice) }
+    // In logs, the advice for a node that is down has its malfunction already.
+    let malfunctions = sections.report.malfunctions.filter { one in
+      one.restsOnAnswers
+        || !ongoingProblems.contains { $0.findings.contains(one.id) }
+    }
+    return limited(
+      problems
+        + (malfunctions + sections.report.risks).map { sections.warning($0.title, $0.advice) })
   }
 
   private var repairs: [String] { ongoingProblems.compactMap(\.command).map(words.text) }

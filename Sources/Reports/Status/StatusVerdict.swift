@@ -71,6 +71,9 @@ package struct StatusVerdict: Sendable {
       let (name, nodes) = (
         rows[0].subject.address ?? rows[0].subject.service ?? "?", NameList(rows.byNode.map(\.node))
       )
+      if rows[0].mechanism == .deadConnection {
+        return WordingHarm.isProbablyDead(name: name, nodes: nodes).message
+      }
       let time = RoundedDuration(rows.longestMs, wholeSeconds: true)
       let says: WordingHarm =
         rows[0].kind == .stale
@@ -88,6 +91,8 @@ package struct StatusVerdict: Sendable {
       (outcome, headline) = (.no, WordingHarm.listedWrongly(count: wrong.count).message)
     } else if filters.isEmpty, let problem = report.withoutKnown.memberProblems.first {
       (outcome, headline) = (.no, WordingCalls.withStop(what: problem.title).message)
+    } else if filters.isEmpty, let malfunction = report.withoutKnown.malfunctions.first {
+      (outcome, headline) = (.no, WordingCalls.withStop(what: malfunction.title).message)
     } else if let text = report.missingAnswers {
       headline = text
     } else if !lags.isEmpty {

@@ -83,10 +83,33 @@ struct APIAnswer {
     switches.pushes = document["pushEnabled"]?.bool ?? true
     switches.checksHealth = document["healthCheckEnabled"]?.bool ?? true
     switches.usesDistro = document["distroEnabled"]?.bool ?? true
+    switches.writesTwice = document["doubleWriteEnabled"]?.bool ?? false
     switches.overriddenStatus = document["overriddenServerStatus"]?.string.flatMap {
       ["", "null"].contains($0) ? nil : $0.clipped(to: 40)
     }
     return switches
+  }
+
+  /// For each host of a client, the time in ms since its last message.
+  ///
+  /// The connections of the peers show the node's clock. Without one, `now` on this machine has to do.
+  func idleTimes(at now: Int64) throws -> [String: Int64] {
+    let all = try data.entries().map { entry -> (host: String, activeAt: Int64, isPeer: Bool) in
+      let fields = try Self.need(entry.value.members(["metaInfo"])[0]).members([
+        "clientIp", "lastActiveTime", "clusterSource",
+      ])
+      guard let activeAt = try fields[1]?.value().integer, 0...1 << 43 ~= activeAt else {
+        throw Invalid()
+      }
+      return (
+        IPAddress.canonical(try Self.need(fields[0]?.string)), activeAt,
+        try fields[2]?.value().bool == true
+      )
+    }
+    let clock = all.map(\.activeAt).reduce(
+      all.contains(where: \.isPeer) ? 0 : now - Tolerance.connectionClock, max)
+    return Dictionary(
+      all.filter { !$0.isPeer }.map { ($0.host, clock - $0.activeAt) }, uniquingKeysWith: min)
   }
 
   /// The ids of the clients that have registered this address.

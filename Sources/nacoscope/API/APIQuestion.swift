@@ -34,6 +34,8 @@ enum APIQuestion: Equatable {
   case serviceNames
   case metrics
   case switches
+  /// The gRPC connections, with the time of their last message.
+  case connections
   /// A page of the services of a namespace, with all their instances.
   case page(namespace: String, number: Int, size: Int)
   /// The Nacos clusters of a service.
@@ -52,7 +54,9 @@ enum APIQuestion: Equatable {
   var isRequired: Bool {
     switch self {
     case .login, .members, .page, .clusters, .instances: true
-    case .ownAddress, .mode, .namespaces, .serviceNames, .metrics, .switches, .publishers: false
+    case .ownAddress, .mode, .namespaces, .serviceNames, .metrics, .switches, .connections,
+      .publishers:
+      false
     }
   }
 
@@ -67,6 +71,7 @@ enum APIQuestion: Equatable {
       case .serviceNames: .serviceNames
       case .metrics: .metrics
       case .switches: .switches
+      case .connections: .connections
       case .page: .services
       case .clusters: .serviceDetails
       case .instances: .allInstances
@@ -85,7 +90,8 @@ enum APIQuestion: Equatable {
     }
     var all: [(String, String)]
     switch self {
-    case .login, .members, .ownAddress, .mode, .namespaces, .serviceNames, .switches: return ""
+    case .login, .members, .ownAddress, .mode, .namespaces, .serviceNames, .switches, .connections:
+      return ""
     case .metrics: all = [("onlyStatus", "false")]
     case .page(let namespace, let number, let size):
       all = [("namespaceId", namespace), ("withInstances", "true")]

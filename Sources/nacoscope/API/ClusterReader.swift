@@ -1,3 +1,5 @@
+import Detectors
+import Analysis
 import Primitives
 import Reports
 
@@ -108,11 +110,18 @@ final class ClusterReader {
     // Every node of 3.x would get the same list from the database.
     var needsList = !options.limitsNamespaces
     askMembers(.overview) { node in
-      let counters: [APIQuestion] = watched == nil ? [.metrics, .switches] : [.metrics]
+      var counters: [APIQuestion] = watched == nil ? [.metrics, .switches] : [.metrics]
+      if needsConnections(of: node) { counters.append(.connections) }
       if node.api == .v1 { return options.limitsNamespaces ? counters : [.serviceNames] + counters }
       defer { needsList = false }
       return needsList ? [.namespaces] + counters : counters
     }
+  }
+
+  /// The list of connections is long, and tells something only on the releases that keep dead ones.
+  private func needsConnections(of node: APINode) -> Bool {
+    watched == nil
+      && NacosBug.causes(.deadConnection, on: node.version.flatMap { ServerVersion($0) })
   }
 
   private func name(of address: String) -> String? {
@@ -209,6 +218,7 @@ final class ClusterReader {
       else { continue }
       members[index].facts.listBytes = read.listBytes
       members[index].facts.switches = overview.switches ?? Registry.Switches()
+      members[index].facts.idleMsByHost = overview.idleMsByHost ?? [:]
       members[index].facts.clientCount = overview.metrics?.clients
       members[index].facts.connectionCount = overview.metrics?.connections
       let count =
@@ -222,6 +232,14 @@ final class ClusterReader {
     if watched != nil, members.contains(where: { lists[$0.address] != nil && $0.facts.view == nil })
     {
       notes.append(APIWords.noMemberLists)
+    }
+    let unchecked = lists.keys.filter {
+      overviews[$0]?.idleMsByHost == nil && needsConnections(of: search.node(of: $0))
+    }
+    if !unchecked.isEmpty {
+      notes.append(
+        APIWords.noConnections(
+          names: StatusVerdict.abbreviated(unchecked.sorted()).joined(separator: ", ")))
     }
     let listed = StatusVerdict.abbreviated(namespaces.sorted()).joined(separator: ", ")
     // A count can be 15 s old, so only a check doubts on the word of one member.

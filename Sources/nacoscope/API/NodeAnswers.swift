@@ -11,6 +11,7 @@ struct NodeAnswers {
   var serviceCounts: [String: Int]?
   var metrics: (services: Int?, clients: Int?, connections: Int?)?
   var switches: Registry.Switches?
+  var idleMsByHost: [String: Int64]?
   var lists: Registry.Lists = [:]
   /// The size of the pages of services, each counted once.
   var listBytes = 0
@@ -31,6 +32,7 @@ struct NodeAnswers {
     case .serviceNames: serviceCounts = try answer.serviceCounts()
     case .metrics: metrics = try answer.metrics()
     case .switches: switches = try answer.switches()
+    case .connections: idleMsByHost = try answer.idleTimes(at: WallClock.milliseconds)
     case .page(let namespace, let number, let size):
       let page = try answer.page(of: namespace, api)
       let isRepeat = !page.isEmpty && page.map(\.0) == lastPage

@@ -121,6 +121,7 @@ final class NodeReader {
     case (.answered(let response), _): handle(response, to: question, token: token)
     // The list of namespaces needs the database, and the registry does not.
     case (_, .namespaces): skip(question)
+    case (.tooLarge, .connections), (.timedOut, .connections): refuse(question)
     case (.tooLarge, .page(let namespace, _, APIQuestion.wholePage)),
       (.timedOut, .page(let namespace, _, APIQuestion.wholePage)):
       node.pageSize = APIQuestion.smallPage

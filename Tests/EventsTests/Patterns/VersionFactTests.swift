@@ -15,30 +15,6 @@ struct VersionFactTests {
     #expect(rows == VersionFact.allCases.map { "| \($0.since.text) | \($0.summary) |" })
   }
 
-  @Test("docs/contributing/nacos.md shows the bugs that the code names, with their releases")
-  func bugs() throws {
-    let page = try String(
-      contentsOf: ExtractionHarness.root.appending(path: "docs/contributing/nacos.md"),
-      encoding: .utf8)
-    let section = try #require(page.components(separatedBy: "\n## Bugs\n").last)
-    let rows = section.split(separator: "\n").prefix { !$0.hasPrefix("## ") }
-      .filter { $0.contains("/issues/") }
-    #expect(
-      rows
-        == KnownBug.allCases.map {
-          let link = "[#\($0.rawValue)](https://github.com/alibaba/nacos/issues/\($0.rawValue))"
-          return "| \($0.english) | \($0.fixed) | \($0.summary) | \(link) |"
-        })
-  }
-
-  @Test("A bug's affected releases are formatted in both languages")
-  func spans() {
-    #expect(KnownBug.neverRemoved.english == "up to 1.4.1")
-    #expect(KnownBug.deadHTTPClient.english == "1.4")
-    #expect(KnownBug.offlineLostByRestart.english == "2.0 to 3.2.4")
-    #expect(KnownBug.offlineLostByRestart.chinese == "2.0 至 3.2.4")
-  }
-
   @Test("Versions compare numerically and ignore suffixes")
   func order() throws {
     let release = try #require(ServerVersion("v3.2.10-SNAPSHOT"))
@@ -69,27 +45,6 @@ extension VersionFact {
       "v3 registrations and removals over HTTP are forwarded to the responsible node"
     case .listHasAllClusters:
       "a v3 request for instances without `clusterName` gives all Nacos clusters, not only `DEFAULT`"
-    }
-  }
-}
-
-extension KnownBug {
-  /// The description of the bug, as in docs/contributing/nacos.md.
-  fileprivate var summary: String {
-    switch self {
-    case .neverRemoved: "an instance that has no heartbeat check is never removed"
-    case .deadHTTPClient: "a node's HTTP client dies, and it syncs nothing until it is restarted"
-    case .removedByOthers: "nodes that are not responsible remove instances"
-    case .offlineLostByReconnect:
-      "an offline state is deleted 60 s after its client reconnected to another node"
-    case .offlineLostByRestart:
-      "an offline state is deleted 4 min after a restart of the node that its client was connected to"
-    case .verificationFails:
-      "copies fail every verification, are dropped after 3 min and come back"
-    case .cutClientStays: "a client whose network was cut is never dropped"
-    case .writesStay: "v3 writes are not forwarded"
-    case .snapshotOverwrites:
-      "when several nodes restart together, a peer's snapshot deletes what clients have just registered"
     }
   }
 }

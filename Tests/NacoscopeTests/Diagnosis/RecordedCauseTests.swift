@@ -76,6 +76,9 @@ struct RecordedCauseTests {
         .majorityLost: "The majority was down (node1, node3 and node4), so no offline worked",
       ]),
     Case(
+      description: "1.x mode", recording: .capture("releases", "2.0.3", "repairs"),
+      titles: [.oldMode: "1.x mode"]),
+    Case(
       description: "partition", recording: .capture("genuine", "3.0.3", "partition"),
       titles: [.cut: "was cut off from"]),
     Case(

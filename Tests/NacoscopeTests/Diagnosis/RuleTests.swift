@@ -158,8 +158,9 @@ struct RuleTests {
       .map { try String(contentsOf: scenes.appendingPathComponent($0), encoding: .utf8) }.joined()
     // Logged errors are defined by patterns and covered by `LoggedErrorTests`; `APISourceTests` covers differing lists,
     // `RegistryTests` risks, and `ClockStepRunTests` steps of clocks. The field cases in `listings` cover the table of wrong listings.
+    // The suite `releases` covers the malfunctions.
     for rule in Rule.allCases
-    where !Self.hasFixture(rule)
+    where !Self.hasFixture(rule) && rule.descriptor.role != .malfunction
       && ![.loggedError, .listsDiffer, .clusterRisk, .clockStep, .wrongListing, .providersVanished]
         .contains(rule)
     {

@@ -33,7 +33,10 @@ struct IncidentStateTests {
     let report = Fixture("offline-record-expired").report
     let sections = ReportSections(report, RenderOptions())
     let summary = IncidentSummary(try #require(sections.incidents.first), sections)
-    #expect(summary.text.plainText.contains("The offline state of 10.77.0.102:9090"))
+    #expect(
+      summary.text.plainText.contains(
+        "10.77.0.102:9090 (crash-grpc) was taken offline through node1 but is online again on node3"
+      ))
   }
 
   @Test("a removal in the last lines ends the wrong listing, and with it the incident")

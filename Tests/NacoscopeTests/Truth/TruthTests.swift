@@ -19,6 +19,9 @@ struct TruthTests {
     "offline-record-expired": [
       "reregistered-after-offline: node1 did not list the instance again",
       "reregistered-after-offline: node2 did not list the instance again",
+      // The comparison assumes that all instances leave with their clients. But node3 holds this one under an
+      // earlier connection, whose end it never logs.
+      "not so: 10.77.0.102:9090 (crash-grpc) was taken offline through node1 but is online again on node3. Nobody put it online.",
     ],
     // The console of 3.x sends the instance in the body, and no other line has its address.
     "clicked-node-behind-3.0.3": ["offline 10.77.0.112:8080 is listed without its instance"],

@@ -1,6 +1,16 @@
 # alipay-jraft.log: elections, replication and channels.
 log: alipay-jraft
 patterns:
+  - id: alipay-jraft.snapshot-loaded
+    says: {en: 'this node replaced the state of a raft group with a snapshot', zh: '本节点用快照替换了 Raft 组的状态'}
+    level: INFO
+    match: '^Node <(?<raftGroup>naming_persistent_service_v2)/[^>]+> onSnapshotLoadDone, last_included_index: \d+$'
+    event: raft-snapshot-loaded
+    source: {class: 'SnapshotExecutorImpl', versions: '>=2.0.0'}
+    samples:
+      - line: 'Node <naming_persistent_service_v2/10.77.0.1:7848> onSnapshotLoadDone, last_included_index: 8'
+        fields: {raftGroup: 'naming_persistent_service_v2'}
+
   - id: alipay-jraft.became-leader
     says: {en: 'this node became leader of a raft group', zh: '本节点成为 Raft 组的 Leader'}
     level: INFO
@@ -424,7 +434,7 @@ patterns:
         fields: {raftGroup: 'naming_service_metadata', address: '10.77.0.3:7848', members: '10.77.0.2:7848,10.77.0.1:7848'}
   - id: alipay-jraft.node-other
     says: {en: 'a raft node reports about itself; what it means for naming is not resolved', zh: 'Raft 节点自身的消息，含义未细分'}
-    match: '^Node <[^>]+> (?!can''t do preVote as it is not in conf <|become leader of group|term \d+ start preVote|ignore PreVoteRequest from [^,]+, term=\d+, currTerm=\d+, because|steps down when alive|received (?:invalid )?(?:PreVote|RequestVote|TimeoutNow)|start vote and|init, term|init ballot box|shutdown, currTerm|is not in active|PreVote to |RequestVote to |channel init failed|reject term_unmatched|ignore stale AppendEntries|target priority|ignore PreVoteRequest from \S+ as it is not in conf|fail to catch up peer |caughtUp failed).+$'
+    match: '^Node <(?!naming_persistent_service_v2/[^>]+> onSnapshotLoadDone, last_included_index: \d+$)[^>]+> (?!can''t do preVote as it is not in conf <|become leader of group|term \d+ start preVote|ignore PreVoteRequest from [^,]+, term=\d+, currTerm=\d+, because|steps down when alive|received (?:invalid )?(?:PreVote|RequestVote|TimeoutNow)|start vote and|init, term|init ballot box|shutdown, currTerm|is not in active|PreVote to |RequestVote to |channel init failed|reject term_unmatched|ignore stale AppendEntries|target priority|ignore PreVoteRequest from \S+ as it is not in conf|fail to catch up peer |caughtUp failed).+$'
     source: {class: 'NodeImpl', versions: '>=1.3.0'}
     samples:
       - line: 'Node <naming_service_metadata/10.0.0.1:7848> can''t do preVote as it is not in conf ConfigurationEntry [id=LogId [index=0, term=0]].'

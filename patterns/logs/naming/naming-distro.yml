@@ -230,12 +230,19 @@ patterns:
     samples:
       - line: 'sync checksum task already in process with 10.0.0.1:8848'
       - line: 'listener of com.alibaba.nacos.naming.iplist.ephemeral.public##DEFAULT_GROUP@@order-svc not found.'
-  - id: naming-distro.failed
-    says: {en: 'handling data between nodes failed', zh: '节点间数据处理失败'}
-    match: '^\[DISTRO-FAILED\] .*$'
-    source: {class: 'DistroDataRequestHandler, DistroClientTransportAgent', versions: '>=1.4.0'}
+  - id: naming-distro.copy-failed
+    says: {en: 'this node could not apply the data that a peer sent', zh: '本节点未能应用其它节点发来的数据'}
+    match: '^\[DISTRO-FAILED\] distro handle with exception$'
+    event: copy-failed
+    source: {class: 'DistroDataRequestHandler', versions: '>=2.0.0'}
     samples:
       - line: '[DISTRO-FAILED] distro handle with exception'
+  - id: naming-distro.failed
+    says: {en: 'handling data between nodes failed', zh: '节点间数据处理失败'}
+    match: '^\[DISTRO-FAILED\] (?!distro handle with exception$).*$'
+    source: {class: 'DistroDataRequestHandler, DistroClientTransportAgent', versions: '>=1.4.0'}
+    samples:
+      - line: '[DISTRO-FAILED] Sync distro data failed! '
   - id: naming-distro.sync-detail
     says: {en: 'a step of sending data to other nodes (1.x, DEBUG)', zh: '向其它节点同步数据的步骤（1.x，DEBUG）'}
     level: DEBUG

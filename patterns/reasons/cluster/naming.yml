@@ -715,8 +715,8 @@ patterns:
     trouble:
       severity: warning
       title: {en: 'a node cannot copy Dubbo 3 services from another node', zh: '节点无法同步 Dubbo 3 服务的数据'}
-      cause: {en: 'The service was registered first as a single instance and then as a batch. Nacos before 2.3.1 copies that to the other nodes wrongly, so they lack instances for some minutes.', zh: '该服务先单个注册、后批量注册，2.3.1 以前的 Nacos 同步时出错，其他节点会有几分钟缺少实例。'}
-      remedy: {en: '{if <2.3.1}Update the servers to 2.3.1 or later.{/} For now, restart the application that is missing.', zh: '{if <2.3.1}把服务端升级到 2.3.1 及以后版本。{/}临时办法：重启缺失的应用。'}
+      cause: {en: 'The service was registered first as a single instance and then as a batch. The other nodes cannot copy that, so they lack instances for some minutes.', zh: '该服务先单个注册、后批量注册，同步时出错，其他节点会有几分钟缺少实例。'}
+      remedy: {en: 'Restart the application that is missing.', zh: '重启缺失的应用。'}
       see: https://github.com/alibaba/nacos/issues/11701
     source: {class: 'DistroClientDataProcessor', versions: '2.1.0–2.3.0'}
     samples:

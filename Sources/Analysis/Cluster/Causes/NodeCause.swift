@@ -24,6 +24,7 @@ package enum NodeCause: String, CaseIterable, Sendable {
   case outsideGroup = "outside-group"
   case changedAddress = "changed-address"
   case memberList = "member-list"
+  case oldMode = "old-mode"
 
   /// A row of the table of causes.
   package struct Definition: Sendable {
@@ -103,6 +104,10 @@ package enum NodeCause: String, CaseIterable, Sendable {
       Definition(
         kind: .clientsCut, place: .elsewhere, evidence: [.losesClients: true],
         blocks: Blocked.clients, certainty: .likely, urgency: .warning)
+    case .oldMode:
+      Definition(
+        kind: .oldMode, place: .configuration, evidence: [.usesOldStore: true],
+        blocks: Blocked.distro, urgency: .critical)
     case .majorityLost:
       Definition(
         kind: .majorityLost, place: .elsewhere, evidence: [.lacksMajority: true],

@@ -49,6 +49,8 @@ package struct NodeProblem: Sendable {
     case clientsCut = "clients-cut"
     /// A node cannot resolve the names of its peers.
     case nameLookup = "name-lookup"
+    /// A node of 2.0 or 2.1 lists from its store for 1.x, which its peers no longer update.
+    case oldMode = "old-mode"
     /// No known cause fits what was observed.
     case unidentified
 
@@ -117,6 +119,8 @@ package struct NodeProblem: Sendable {
   package var candidates: [NodeCause] = []
   /// True if the logs of a node that was down begin with its start, as those of a replaced pod do.
   package var lacksEarlierLogs = false
+  /// True if the GC log of a slow node begins after the problem did.
+  package var lacksEarlierCollections = false
   /// The outage according to the pod's status; `nodes` is empty if no log of that node was read.
   package var pod: PodOutage?
   /// The raft groups that the nodes are not in.

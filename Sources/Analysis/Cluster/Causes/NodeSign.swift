@@ -23,6 +23,8 @@ package enum NodeSign: CaseIterable, Sendable {
   case losesLines
   /// Most of its clients fell silent.
   case losesClients
+  /// It is in 1.x mode, and its peers are not.
+  case usesOldStore
 
   // MARK: members
 

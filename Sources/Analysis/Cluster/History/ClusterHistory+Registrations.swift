@@ -41,6 +41,12 @@ extension ClusterHistory {
   ) {
     let replayed = track
     for (range, holding) in life.holdings[index].periods {
+      if holding.isInOldStore {
+        track.change(from: range.lowerBound, to: range.upperBound) {
+          $0 = holding.step(from: $0.from)
+        }
+        continue
+      }
       for position in replayed.index(
         at: range.lowerBound)...replayed.index(at: range.upperBound - 1)
       {
@@ -75,7 +81,7 @@ extension ClusterHistory {
               continue
             }
             guard
-              isOpen || holding.hasOldCopy
+              isOpen || state.explains(step) || holding.hasOldCopy
                 || life.holdings[index][step.from - Tolerance.listRebuild].hasOldCopy
             else { continue }
             setHeld(
@@ -99,6 +105,15 @@ extension ClusterHistory {
     case offline(since: Instant)
     /// Nacos deleted the offline state, which a node shows with its next list.
     case expired(at: Instant)
+
+    /// True if it tells which instance made a list longer.
+    func explains(_ step: ListingStep) -> Bool {
+      if case .expired = self {
+        step.state == .unknown && [.ambiguousList, .unnamedDeparture].contains(step.reason)
+      } else {
+        false
+      }
+    }
   }
 
   private func offlineStates(of key: InstanceKey, _ life: ProviderLife) -> Steps<OfflineState> {
@@ -202,5 +217,15 @@ extension ClusterHistory {
       }
       hide(absence.reason, from: absence.from, to: absence.to, since: absence.since)
     }
+  }
+}
+
+extension ProviderLife.Holding {
+  /// The listing of a node that answers from this content of its old store.
+  fileprivate func step(from: Instant) -> ListingStep {
+    guard state != .unknown else { return ListingStep(from: from, reason: .nodeProblem) }
+    return ListingStep(
+      from: from, state: state == .absent ? .gone : isEnabled == false ? .offline : .online,
+      evidence: line.map { [$0] } ?? [])
   }
 }

@@ -17,6 +17,8 @@ package final class NodeState {
   /// HTTP requests of API version 3, or `/v3/console`, were seen.
   package private(set) var hasV3 = false
   private var upgraded: Instant?
+  /// The times of the first 2.x line about a client, and of the first line that shows 1.x mode.
+  private var (v2CoreSince, oldModeSince) = (Instant.distantFuture, Instant.distantFuture)
   /// The time at which the node logged its first 1.x datum.
   private var datumSince: Instant?
   /// True if the node was upgraded from 1.x within its logs but has not yet logged `Upgrade to 2.0.X`.
@@ -291,15 +293,19 @@ package final class NodeState {
       }
       lastStop = lastStop ?? waited ?? Citation(event)
     case .identityChecked: checksIdentity = Citation(event)
+    case .upgradePending: oldModeSince = min(oldModeSince, event.at)
     case .upgradedToV2:
-      upgraded = upgraded ?? event.at
+      // The end of double writing is logged too by a node that has long left 1.x mode.
+      if isBeingUpgraded || v2CoreSince > min(oldModeSince, event.at) - Tolerance.oldMode {
+        upgraded = upgraded ?? event.at
+      }
       isBeingUpgraded = false
     case .datumAdded, .datumSame:
       if !hasDatum { datumSince = event.at }
       hasDatum = true
     case .clientChange:
       guard !hasV2Core else { break }
-      hasV2Core = true
+      (hasV2Core, v2CoreSince) = (true, event.at)
       // On a node that started as 2.0.x, the copy lags by only a few seconds.
       isBeingUpgraded = datumSince.map { event.at - $0 > Self.upgradeCopyMs } ?? false
     case .push:

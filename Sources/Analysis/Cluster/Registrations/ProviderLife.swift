@@ -18,14 +18,18 @@ package struct ProviderLife {
       /// Its heartbeats have stopped, and Nacos's timers still run.
       case silent
       case expired
+      /// Its connection has been silent for longer than Nacos should keep it.
+      case unresponsive
+      /// It keeps asking to register, and gets an error.
+      case rejected
       case offline, online, deleted
 
       /// Whether the nodes should list the instance; nil if either is right.
       package var shouldBeListed: Bool? {
         switch self {
         case .unknown, .vanished, .silent: nil
-        case .running, .registered, .reconnecting, .reconnected, .online: true
-        case .deregistered, .disconnected, .expired, .offline, .deleted: false
+        case .running, .registered, .reconnecting, .reconnected, .online, .rejected: true
+        case .deregistered, .disconnected, .expired, .unresponsive, .offline, .deleted: false
         }
       }
     }
@@ -59,6 +63,8 @@ package struct ProviderLife {
     var hasOldCopy = false
     /// True if the node has had no line about the instance since it started.
     package var isAfterStart = false
+    /// True if the node is in 1.x mode, and this is the content of its old store.
+    package var isInOldStore = false
     package var line: Citation?
   }
 

@@ -3,13 +3,14 @@ import Primitives
 // An HTTP provider lives as long as its heartbeats reach any node.
 extension ProviderLives {
   func lives(at address: AddressID) -> [ProviderLife] {
-    linesByService(of: .address(address)).compactMap { service, all in
+    let logged = linesByService(of: .address(address)).compactMap { service, all -> ProviderLife? in
       guard let instance = names.knownInstance(service, address), !isCopyOfConnection(instance)
       else { return nil }
       let earlier = all.prefix { $0.service.isNone }
       return life(
         of: instance, Array(all[earlier.endIndex...]), droppedBy: Set(earlier.map(\.node)))
     }
+    return withFailedRegistrations(logged, at: address).map(withOldStores)
   }
 
   /// While 2.0 and 2.1 keep a second store for 1.x, its lines name gRPC instances by their address too.
@@ -22,7 +23,8 @@ extension ProviderLives {
     else { return false }
     return connections(at: names.ip(instance)).contains { client in
       linesByService(of: .connection(client)).contains {
-        $0.service.isNone || $0.service == names.service(instance)
+        $0.service.isNone
+          || names.serviceName($0.service) == names.serviceName(names.service(instance))
       }
     }
   }
@@ -35,8 +37,12 @@ extension ProviderLives {
     let first = lines[0]
     let isDatum = cluster.state(of: first.node).isV1(at: first.at)
     let isCreated =
-      isDatum || log.connectedAddresses.contains(life.key.address) && !isRepair(first)
-      || cluster.coverage.showsAllRegistrations(on: first.node, at: first.at)
+      isDatum
+      || log.connectedAddresses.contains(life.key.address) && !isRepair(first)
+        && !log.refetchedAddresses.contains(life.key.address)
+      || (isRepair(first) ? cluster.servers : [first.node]).allSatisfy {
+        cluster.coverage.showsAllRegistrations(on: $0, at: first.at)
+      }
     let isNew = first.kind == .added && isCreated && !isLoad(first)
     life.enter(isNew ? .registered : .running, at: isNew ? first.at : .distantPast, first.citation)
     var dropping: Set<NodeID> = []

@@ -14,6 +14,17 @@ package final class ProviderLives {
   let clientFaults: [NodeProblem]
   /// The periods in which each server lost its memory, in node order.
   let restarts: [[Range<Instant>]]
+  /// The problems of nodes that list from their old store; `problems` has all others.
+  let oldModes: [NodeProblem]
+  /// The silences that no fault of a node explains, in time order.
+  package private(set) lazy var deadConnections = cluster.silentConnections.lasting.filter(isDead)
+  private(set) lazy var deadConnectionsByHost = Dictionary(grouping: deadConnections, by: \.host)
+  /// The instances that have kept trying to register; most applications exit after their first attempts.
+  private(set) lazy var rejectedInstances = Dictionary(
+    grouping: cluster.failedChanges.registrations.filter {
+      $1.last - $1.began > NacosTiming.beatTimeout && $1.began <= moment
+    }.keys
+  ) { names.address($0) }
   private var byHost: [NameID: [ProviderLife]] = [:]
 
   var names: SymbolTable { cluster.names }
@@ -22,7 +33,9 @@ package final class ProviderLives {
   init(
     _ cluster: ClusterState, nodes: [NodeHistory], problems: [NodeProblem], until moment: Instant
   ) {
-    (self.cluster, self.nodes, self.problems, self.moment) = (cluster, nodes, problems, moment)
+    (self.cluster, self.nodes, self.moment) = (cluster, nodes, moment)
+    self.problems = problems.filter { $0.kind != .oldMode }
+    oldModes = problems.filter { $0.kind == .oldMode }
     clientFaults = problems.filter { $0.blocks(.clients) && !$0.isMild }
     restarts = nodes.map(\.restarts)
   }
@@ -48,24 +61,29 @@ package final class ProviderLives {
   package func unusual() -> [ProviderLife] {
     let logging = cluster.servers.filter { cluster.coverage.has(.namingServer, on: $0) }
     let lastRestart = restarts.joined().map(\.lowerBound).max() ?? .distantPast
-    return lives { entry in
-      let at = entry.first.at
-      guard entry.kind != .unhealthy, let last = log.last(of: entry.holder) else { return true }
-      if at < lastRestart, !last.kind.isDeparture { return true }
-      if entry.kind.isDeparture {
-        // Only its heartbeats show whether an HTTP instance left for a reason.
-        if case .address = entry.holder,
-          !last.kind.isDeparture || last.first.at - at > Tolerance.oneExpiry
-        {
-          return true
+    let unlogged =
+      deadConnections.flatMap { lives(at: $0.host) }
+      + rejectedInstances.keys.flatMap { lives(at: $0) }
+    return unlogged
+      + lives { entry in
+        let at = entry.first.at
+        if oldModes.contains(where: { $0.lasts(at: at) }) { return true }
+        guard entry.kind != .unhealthy, let last = log.last(of: entry.holder) else { return true }
+        if at < lastRestart, !last.kind.isDeparture { return true }
+        if entry.kind.isDeparture {
+          // Only its heartbeats show whether an HTTP instance left for a reason.
+          if case .address = entry.holder,
+            !last.kind.isDeparture || last.first.at - at > Tolerance.oneExpiry
+          {
+            return true
+          }
+          if clientFaults.contains(where: { $0.lasts(at: at, within: Tolerance.recovery) }) {
+            return true
+          }
         }
-        if clientFaults.contains(where: { $0.lasts(at: at, within: Tolerance.recovery) }) {
-          return true
-        }
+        return !log.isShared(entry, by: logging)
+          && !log.isShared(entry, by: logging.filter { cluster.wasMember($0, at: at) })
       }
-      return !log.isShared(entry, by: logging)
-        && !log.isShared(entry, by: logging.filter { cluster.wasMember($0, at: at) })
-    }
   }
 
   /// The lives of all providers that a service or a host has had.
@@ -108,10 +126,10 @@ package final class ProviderLives {
     }
   }
 
-  private func lives(at host: NameID) -> [ProviderLife] {
+  package func lives(at host: NameID) -> [ProviderLife] {
     if let known = byHost[host] { return known }
-    let made = lives(
-      ofConnections: connections(at: host))
+    let made = withDeadConnections(lives(ofConnections: connections(at: host)), at: host).map(
+      withOldStores)
     byHost[host] = made
     return made
   }

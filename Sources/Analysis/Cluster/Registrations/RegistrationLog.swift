@@ -70,6 +70,9 @@ final class RegistrationLog {
   /// When each node began a process that has lost what the last one held.
   var restarts: [NodeID: [Instant]] = [:]
   var heartbeats = HeartbeatWatch()
+  /// The addresses from before the logs whose copy a node dropped, and got back with the next verification.
+  private(set) var refetchedAddresses = IDSet<AddressID>()
+  private var unloggedDrops: [AddressID: (node: NodeID, at: Instant)] = [:]
 
   private func slot(_ holder: Holder) -> Int {
     switch holder {
@@ -100,7 +103,18 @@ final class RegistrationLog {
     return nodes.allSatisfy { entry.time(on: $0) != nil }
   }
 
-  func recordConnect(of address: AddressID) { connectedAddresses.insert(address) }
+  func recordConnect(of address: AddressID, _ event: Event) {
+    if let drop = unloggedDrops.removeValue(forKey: address), drop.node == event.node,
+      event.at - drop.at <= Tolerance().split
+    {
+      refetchedAddresses.insert(address)
+    }
+    connectedAddresses.insert(address)
+  }
+
+  func recordDrop(ofUnlogged address: AddressID, _ event: Event) {
+    if !connectedAddresses.contains(address) { unloggedDrops[address] = (event.node, event.at) }
+  }
 
   func recordLoad(_ event: Event) { loads[event.node, default: []].append(event.at) }
 

@@ -154,6 +154,8 @@ extension Event {
   static func pushLag(_ sinceRebuilt: Int64) -> Int64 { min(max(sinceRebuilt, 0), 3_600_000) }
   /// The time in ms from a change until the push reached the subscriber.
   @inlinable public var pushDelay: Int64 { b }
+  /// How long a failed push was under way, in ms.
+  package var pushDuration: Int64 { max(0, a) }
   /// The number of instances in a push.
   @inlinable public var listSize: Int32 { c }
   /// The number of instances before hidden ones were filtered out of a push, or -1 if it was not logged.
@@ -193,8 +195,12 @@ extension Event {
   package var usesClientAPI: Bool { b == 1 }
   /// The time of a removed instance's last heartbeat by the Nacos server's clock, or nil if it was not logged.
   package var lastBeat: Instant? { a > 0 ? Instant(a) : nil }
+  /// The time without a heartbeat after which the instance of an `autoDelete` has asked to expire, in ms.
+  package var deleteTimeoutMs: Int64? { b > 0 ? b : nil }
   /// Whether a removal failed because the node's own HTTP client has stopped.
   package var isOwnClientDead: Bool { b == 1 }
+  /// Whether a `copyFailed` event is about a registration that became a batch.
+  var isOfBatch: Bool { b == 1 }
   /// Whether an `autoDeleteFailed` happened because the node answered its own request with 401 or 403.
   package var isOwnRequestRefused: Bool { b == 2 }
 }

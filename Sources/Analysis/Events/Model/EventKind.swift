@@ -427,6 +427,14 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case upgradedToV2 = "upgraded-to-v2"
   /// The node runs in 1.x mode until all members are on 2.x and ready; logged every 5 s.
   case upgradePending = "upgrade-pending"
+  /// The node could not apply the copy of a client that it has just received.
+  ///
+  /// Fields: b = 1 if the client had turned its registration into a batch.
+  case copyFailed = "copy-failed"
+  /// The node replaced the state of a raft group with a snapshot.
+  ///
+  /// Fields: name = the group.
+  case raftSnapshotLoaded = "raft-snapshot-loaded"
   /// All members run 3.x, so the node now rejects peers that do not present its server identity.
   case identityChecked = "identity-checked"
 

@@ -79,7 +79,7 @@ extension Event {
       addMembers(&parts, names)
     case .raftLeader, .raftBecameLeader, .raftNoLeader, .raftPreVote, .raftPreVoteIgnored,
       .raftStepDown, .raftRpcFailed, .raftApplyFailed, .voteRefused, .raftMembers, .raftExcluded,
-      .raftInitialized, .raftLogEmpty:
+      .raftInitialized, .raftLogEmpty, .raftSnapshotLoaded:
       addRaft(&parts, names)
     case .datumAdded, .datumRemoved, .datumEnabled, .datumDisabled, .datumHealthy,
       .datumUnhealthy, .datumSame:

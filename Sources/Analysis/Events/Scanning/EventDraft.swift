@@ -47,7 +47,8 @@ struct EventDraft: BitwiseCopyable, Sendable {
     switch kind {
     case .none, .datum, .checksumRepair, .version, .raftLeader, .raftBecameLeader, .raftNoLeader,
       .healthyListChanged, .memberList, .nodeStarting, .memberState, .metadataExpired, .autoDelete,
-      .autoDeleteFailed, .instanceList, .unlisted, .datumWeight, .changeChecked, .requestChecked,
+      .autoDeleteFailed, .copyFailed, .instanceList, .unlisted, .datumWeight, .changeChecked,
+      .requestChecked,
       .clientStarted, .raftMembers, .raftExcluded:
       false
     default: true

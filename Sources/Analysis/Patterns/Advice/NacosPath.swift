@@ -3,7 +3,7 @@
 /// Texts name one as `{path:ID}`.
 package enum NacosPath: String, CaseIterable, Sendable {
   case login, user, permission, members, mode, namespaces, metrics, switches, readiness, raft
-  case instance, service, services, publishers, clients, capacity
+  case instance, service, services, publishers, clients, connections, capacity
   case firstPassword = "first-password"
   case ownAddress = "own-address"
   case serviceNames = "service-names"
@@ -53,6 +53,7 @@ package enum NacosPath: String, CaseIterable, Sendable {
       ("/v2/ns/client/service/publisher/list", "/v3/admin/ns/client/service/publisher/list")
     case .readConfig: ("/v1/cs/configs", "/v3/client/cs/config")
     case .publishConfig: (Self.readConfig.paths.old, "/v3/admin/cs/config")
+    case .connections: ("/v2/core/loader/current", "/v3/admin/core/loader/current")
     case .capacity: ("/v1/cs/capacity", "/v3/admin/cs/capacity")
     }
   }

@@ -101,6 +101,8 @@ package enum NacosSettings {
       "nacos.remote.client.rpc.tls.trustCollectionChainPath"),
     "remote.server.grpc.cluster.max-inbound-message-size": NacosTerm(
       "nacos.remote.server.grpc.cluster.max-inbound-message-size"),
+    "remote.server.grpc.maxinbound.message.size": NacosTerm(
+      "nacos.remote.server.grpc.maxinbound.message.size"),
     "remote.server.grpc.sdk.max-inbound-message-size": NacosTerm(
       "nacos.remote.server.grpc.sdk.max-inbound-message-size"),
     "remote.server.rpc.tls": NacosTerm("nacos.remote.server.rpc.tls"),

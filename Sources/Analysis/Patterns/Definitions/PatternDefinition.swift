@@ -89,7 +89,8 @@ package struct PatternDefinition: Sendable {
   ///
   /// Lines with an event are left to its rule, but no rule reports `connection-lost`.
   package var canReportError: Bool {
-    declaredError != nil || !isHarmless && (event == nil || event == "connection-lost")
+    declaredError != nil
+      || !isHarmless && (event == nil || event == "connection-lost" || event == "copy-failed")
   }
   /// Whether the pattern identifies the cause of an error, and is searched for in every line of an error record and its
   /// stack trace.

@@ -11,6 +11,8 @@ package struct MemberListAnswer: Sendable {
     package var state = MemberView.State.unknown
     /// When the entry last changed, in ms since the epoch on the clock of the node that answers.
     var refreshedAt: Int64?
+    /// The failed reports to the member that the node has counted.
+    var failureCount: Int64?
   }
 
   package private(set) var entries: [Entry]
@@ -53,6 +55,8 @@ package struct MemberListAnswer: Sendable {
     var view = entries.first { $0.view.address == address }?.view ?? MemberView(address: address)
     view.members = Dictionary(firstOf: entries.map { ($0.view.address, $0.state) })
     let peers = entries.filter { $0.view.address != address }
+    view.uncounted = peers.filter { $0.state == .suspicious && $0.failureCount == 0 }.map(
+      \.view.address)
     // 1.4 completes its own entry only with the first raft event.
     if view.version == nil, view.groups == nil, !peers.isEmpty,
       peers.allSatisfy({ $0.view.groups?.isEmpty == true })
@@ -92,6 +96,8 @@ extension MemberListAnswer.Entry {
     view = MemberView(address: address, version: info?["version"]?.string?.clipped(to: 40))
     state = member["state"]?.string.flatMap(MemberView.State.init) ?? .unknown
     refreshedAt = info?["lastRefreshTime"]?.integer.flatMap { 0...1 << 43 ~= $0 ? $0 : nil }
+    failureCount = member["failAccessCnt"]?.integer
+    view.awaitsUpgrade = info?["readyToUpgrade"]?.bool == false
     let ability = member["abilities"]?["remoteAbility"]?["grpcReportEnabled"]
     view.reportsByGRPC = (member["grpcReportEnabled"] ?? ability)?.bool ?? false
     if let groups = info?["raftMetaData"]?["metaDataMap"] {

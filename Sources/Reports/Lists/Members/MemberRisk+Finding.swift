@@ -11,9 +11,11 @@ extension MemberRisk {
       switch RulePlaceholder(rawValue: name) {
       case .affected: NameList(nodes).message
       case .detail: detail.message
-      case .key: String(bug?.rawValue ?? 0).message
-      case .fixed: bug?.fixed.message
-      default: nil
+      case .key:
+        bugs.map { WordingBug.listed(issue: $0.number, what: $0.mechanism).message }.joined(
+          separator: Bilingual("; ", "；"))
+      case .fixed: fixedRelease?.text.message
+      default: Measure(rawValue: name) == .count ? bugs.count.message : nil
       }
     }
     return Report.Finding(
@@ -21,8 +23,11 @@ extension MemberRisk {
       rule: Rule.clusterRisk.rawValue, variant: variant.rawValue,
       severity: severity, verdict: verdict,
       nodes: Report.NodeRoles(affected: nodes), interval: interval, healed: isOver,
-      title: texts.title, text: texts.text, advice: texts.advice.map { AdviceFormatter.safe($0) },
-      references: bug.map { ["https://github.com/alibaba/nacos/issues/\($0.rawValue)"] } ?? [],
+      title: texts.title, text: texts.text,
+      advice: texts.advice.map {
+        ([AdviceFormatter.safe($0)] + bugs.compactMap(\.remains?.message)).paragraph
+      },
+      references: bugs.map(\.url),
       restsOnAnswers: true)
   }
 }

@@ -20,6 +20,8 @@ extension Report {
           continue
         }
         risks.append(risk.finding(during: interval, isOver: period.ended != nil, name: name))
+      case .malfunction(let one):
+        add(one, during: interval, isOver: period.ended != nil, name: name)
       case .fault(var fault):
         let nodes = fault.members.map(name)
         fault.problem.isOver = period.ended != nil

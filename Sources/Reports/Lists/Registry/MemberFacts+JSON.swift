@@ -16,6 +16,12 @@ extension Registry.MemberFacts {
     switches.checksHealth = json?["healthCheckEnabled"]?.bool ?? true
     switches.usesDistro = json?["distroEnabled"]?.bool ?? true
     switches.overriddenStatus = json?["overriddenServerStatus"]?.string
+    switches.writesTwice = json?["doubleWriteEnabled"]?.bool ?? false
+    for one in json?["hosts"]?.elements ?? [] {
+      if let ip = one["ip"]?.string {
+        idleMsByHost[ip] = one["idleMs"]?.integer.flatMap { 0...1 << 43 ~= $0 ? $0 : nil }
+      }
+    }
     view = json?["view"].flatMap(Self.view)
   }
 
@@ -24,6 +30,8 @@ extension Registry.MemberFacts {
     var view = MemberView(address: address, version: json["version"]?.string)
     view.reportsByGRPC = json["grpcReports"]?.bool ?? true
     view.hasJustStarted = json["justStarted"]?.bool ?? false
+    view.awaitsUpgrade = json["awaitsUpgrade"]?.bool ?? false
+    view.uncounted = json["uncounted"]?.elements.compactMap(\.string) ?? []
     let members = (json["members"]?.elements ?? []).compactMap { one in
       one["address"]?.string.map {
         ($0, one["state"]?.string.flatMap(MemberView.State.init) ?? .unknown)
@@ -54,12 +62,19 @@ extension JSONWriter {
     member("healthCheckEnabled", facts.switches.checksHealth)
     member("distroEnabled", facts.switches.usesDistro)
     member("overriddenServerStatus", facts.switches.overriddenStatus)
+    member("doubleWriteEnabled", facts.switches.writesTwice)
+    objects("hosts", facts.idleMsByHost.sorted { $0.key < $1.key }) { json, one in
+      json.member("ip", one.key)
+      json.member("idleMs", one.value)
+    }
     guard let view = facts.view else { return }
     object("view") { json in
       json.member("address", view.address)
       json.member("version", view.version)
       json.member("grpcReports", view.reportsByGRPC)
       json.member("justStarted", view.hasJustStarted)
+      json.member("awaitsUpgrade", view.awaitsUpgrade)
+      json.member("uncounted", view.uncounted)
       json.objects("members", (view.members ?? [:]).sorted { $0.key < $1.key }) { json, one in
         json.member("address", one.key)
         json.member("state", one.value.rawValue)

@@ -1,0 +1,66 @@
+package import Primitives
+
+/// The hosts that answer no push, although a node keeps their gRPC connection.
+///
+/// Nacos retries a push for as long as the connection is open, so the timeouts show both facts.
+package final class SilentConnections {
+  package struct Silence: Sendable {
+    package var host: NameID
+    package var first: Citation
+    package var last: Citation
+    /// The line in which the node closed the connection.
+    package var disconnect: Citation?
+
+    package var node: NodeID { first.node }
+    /// When the first unanswered push was sent.
+    package var began: Instant { first.at - NacosTiming.pushTimeout }
+    /// When the node should have dropped the connection.
+    package var overdue: Instant { began + Tolerance.silentConnection }
+    /// True if the node sent another push after that.
+    fileprivate var isLasting: Bool { last.at - NacosTiming.pushTimeout > overdue }
+
+    /// Nil while the node still has the connection.
+    package func end(asOf now: Instant) -> Instant? {
+      disconnect?.at ?? (now - last.at > Tolerance.retryGap ? last.at : nil)
+    }
+  }
+
+  private var open: [NameID: Silence] = [:]
+  private var closed: [Silence] = []
+
+  var isIdle: Bool { open.isEmpty }
+
+  /// Those that have outlasted the timers of Nacos, in time order.
+  var lasting: [Silence] {
+    (closed + open.values.filter(\.isLasting)).sorted {
+      ($0.began, $0.first.digest) < ($1.began, $1.first.digest)
+    }
+  }
+
+  func recordFailedPush(_ event: Event) {
+    // A push over UDP waits twice as long, and has no connection.
+    let isTimeout = abs(event.pushDuration - NacosTiming.pushTimeout) <= Tolerance.sameMoment
+    guard isTimeout, !event.service.isNone, !event.name.isNone else { return }
+    let line = Citation(event)
+    open[event.name, default: Silence(host: event.name, first: line, last: line)].last = line
+  }
+
+  /// Records that a host answered a push or asked for a list, so that it was only slow.
+  func recordSignOfLife(of host: NameID) { open[host] = nil }
+
+  func recordDisconnect(_ event: Event, of host: NameID) {
+    guard open[host]?.node == event.node else { return }
+    open[host]?.disconnect = Citation(event)
+    close(host)
+  }
+
+  func closeEnded(at now: Instant) {
+    for silence in open.values where silence.end(asOf: now) != nil { close(silence.host) }
+  }
+
+  private func close(_ host: NameID) {
+    if let silence = open.removeValue(forKey: host), silence.isLasting { closed.append(silence) }
+  }
+
+  func forget(before horizon: Instant) { closed.removeAll { $0.last.at < horizon } }
+}

@@ -1,0 +1,134 @@
+package import Primitives
+
+// Corrects the lives where a part of Nacos does not work, so that its lines about clients are not the whole truth.
+extension ProviderLives {
+  // MARK: dead connections
+
+  func isDead(_ silence: SilentConnections.Silence) -> Bool {
+    let isOfNode = clientFaults.contains {
+      $0.nodes.contains(silence.node) && $0.lasts(at: silence.overdue)
+    }
+    let hasReconnected = connections(at: silence.host).contains {
+      (silence.began...silence.overdue).contains(Instant(names.epochMilliseconds($0)))
+    }
+    return silence.overdue <= moment && !isOfNode && !hasReconnected
+      && cluster.coverage.has(.namingServer, on: silence.node)
+  }
+
+  func withDeadConnections(_ logged: [ProviderLife], at host: NameID) -> [ProviderLife] {
+    guard let silences = deadConnectionsByHost[host] else { return logged }
+    var all = logged + unloggedLives(at: host, besides: logged, silences[0])
+    for silence in silences {
+      for index in all.indices
+      where !all[index].sharesHost && all[index].stages[silence.overdue].kind.shouldBeListed == true
+      {
+        let next = all[index].stages.all.first { $0.from > silence.overdue }?.from ?? .distantFuture
+        all[index].stages.set(.init(.unknown, since: silence.began), from: silence.began, to: next)
+        all[index].stages.set(
+          .init(.unresponsive, since: silence.overdue, line: silence.first), from: silence.overdue,
+          to: min(next, silence.end(asOf: moment) ?? next))
+      }
+    }
+    return all
+  }
+
+  /// The instances of a connection from before the logs that only requests name.
+  private func unloggedLives(
+    at host: NameID, besides logged: [ProviderLife], _ silence: SilentConnections.Silence
+  ) -> [ProviderLife] {
+    guard !cluster.coverage.showsAllRegistrations(on: silence.node, at: silence.began) else {
+      return []
+    }
+    let instances = cluster.named.keys.compactMap { cluster.onlyNamed($0, at: host) }.filter {
+      instance in
+      !cluster.marks.everHeld.contains(instance)
+        && !logged.contains { $0.key.service == names.service(instance) }
+    }
+    let clients = connections(at: host).filter { cluster.predatesLogs($0) }
+    let ends = clients.flatMap {
+      log.lines(of: .connection($0), on: cluster.servers, until: moment)
+    }.filter { $0.kind == .disconnected && $0.at >= silence.overdue }
+    return instances.map { instance in
+      var life = ProviderLife(key: InstanceKey(instance, names), connections: clients)
+      life.enter(.running, at: .distantPast)
+      if let line = silence.disconnect { life.enter(.disconnected, at: line.at, line) }
+      life.holdings = nodes.indices.map { holdings(from: ends, on: $0, initially: .held) }
+      return life
+    }
+  }
+
+  /// True if a host had connections, and every node has logged the end of each, the last of them after `time`.
+  package func hasDisconnected(_ host: NameID, after time: Instant) -> Bool {
+    let ends = connections(at: host).compactMap { log.last(of: .connection($0)) }
+    return ends.contains { $0.first.at > time }
+      && ends.allSatisfy { $0.kind == .disconnected && log.isShared($0, by: cluster.servers) }
+  }
+
+  // MARK: failed changes
+
+  func withFailedRegistrations(_ logged: [ProviderLife], at address: AddressID) -> [ProviderLife] {
+    var all = logged
+    for instance in rejectedInstances[address] ?? [] {
+      guard let attempts = cluster.failedChanges.registrations[instance] else { continue }
+      let key = InstanceKey(instance, names)
+      let index = all.firstIndex { $0.key == key } ?? all.count
+      if index == all.count {
+        all.append(
+          ProviderLife(
+            key: key, holdings: nodes.indices.map { holdings(from: [], on: $0, initially: .absent) }
+          ))
+      }
+      let next = all[index].stages.all.first { $0.from > attempts.began }?.from ?? .distantFuture
+      all[index].stages.set(
+        .init(.rejected, since: attempts.began, line: attempts.opener), from: attempts.began,
+        to: min(next, attempts.last + Tolerance.beatExpiry))
+    }
+    return all
+  }
+
+  /// The service that a client had changed on another node just before its copy failed.
+  package func service(of copy: FailedChanges.Copy) -> ServiceID? {
+    let holder: Holder =
+      names.isConnection(copy.client)
+      ? .connection(copy.client) : .address(names.address(copy.client))
+    return log.lines(of: holder, on: cluster.servers, until: copy.line.at).last {
+      $0.node != copy.line.node && !$0.service.isNone && copy.line.at - $0.at <= Tolerance().split
+    }?.service
+  }
+
+  // MARK: 1.x mode
+
+  /// Replaces the holdings of each node in 1.x mode with the content of its old store.
+  func withOldStores(_ life: ProviderLife) -> ProviderLife {
+    var life = life
+    for problem in oldModes {
+      guard
+        let period = cluster.oldStores.periods.last(where: { problem.evidence.first == $0.first })
+      else { continue }
+      let (index, end) = (
+        Int(period.node.rawValue) - 1, problem.isOver ? problem.ended : .distantFuture
+      )
+      for (range, var holding) in holdings(of: life, in: period).periods {
+        holding.isInOldStore = true
+        life.holdings[index].set(
+          holding, from: max(range.lowerBound, problem.began), to: min(range.upperBound, end))
+      }
+    }
+    return life
+  }
+
+  private func holdings(of life: ProviderLife, in period: OldStores.Period) -> Steps<
+    ProviderLife.Holding
+  > {
+    let (key, stored) = (life.key, period.holdings[life.key.service])
+    let own = (stored ?? [:]).filter {
+      key.address.isNone ? names.ip($0.key) == key.host : $0.key == key.address
+    }
+    let isLogged =
+      stored != nil || cluster.coverage.showsAllRegistrations(on: period.node, at: period.last.at)
+    guard isLogged, own.count < 2, !life.sharesHost, !key.host.isNone else {
+      return Steps(.init(state: .unknown))
+    }
+    return own.first?.value ?? Steps(.init(state: .absent, line: period.first))
+  }
+}

@@ -1,0 +1,199 @@
+import Analysis
+import Primitives
+
+// The parts of Nacos that the histories show not to work.
+extension ListingTable {
+  /// The findings about them; `others` has the lost members.
+  package func malfunctions(besides others: [Finding]) -> [Finding] {
+    deadConnections + failedCopies + lateSyncs(besides: others)
+  }
+
+  /// The findings without those about whose lines one of the `malfunctions` says more.
+  package func removingRestated(_ findings: [Finding], by malfunctions: [Finding]) -> [Finding] {
+    malfunctions.isEmpty ? findings : findings.filter { !isRestated($0, by: malfunctions) }
+  }
+
+  private func isRestated(_ finding: Finding, by malfunctions: [Finding]) -> Bool {
+    guard finding.rule == .pushFailed || finding.logged != nil, let line = finding.opener else {
+      return false
+    }
+    return malfunctions.contains { one in
+      if one.rule == .copyFailed { return one.evidence.contains { $0.ref == line.ref } }
+      guard one.rule == .deadConnection, line.log == .namingPush,
+        (one.began...one.ended).contains(line.at)
+      else { return false }
+      return finding.logged != nil
+        || history.lives.deadConnections.contains { cluster.names.text($0.host) == finding.key }
+    }
+  }
+
+  // MARK: dead connections
+
+  /// One finding for the hosts that were silent together, except those that are known to be only subscribers.
+  private var deadConnections: [Finding] {
+    let each = history.lives.deadConnections.compactMap { silence -> Finding? in
+      let isProvider = history.lives.lives(at: silence.host).contains {
+        $0.stages[silence.overdue].kind == .unresponsive
+      }
+      guard
+        isProvider || !cluster.coverage.showsAllRegistrations(on: silence.node, at: silence.began)
+      else { return nil }
+      let end = silence.end(asOf: history.moment).flatMap { $0 <= history.moment ? $0 : nil }
+      return Finding(
+        rule: .deadConnection, severity: isProvider ? .critical : .warning, verdict: .likely,
+        began: silence.began,
+        ended: end ?? history.moment, healed: end != nil, affected: [silence.node],
+        evidence: [silence.first, silence.disconnect ?? silence.last], opener: silence.first,
+        detail: cluster.names.text(silence.host))
+    }
+    return NodeProblemFinder.runs(of: each, maxGapMs: 0).map { run in
+      var finding = Finding(joining: run)
+      let hosts = run.filter { $0.healed == finding.healed }.map(\.detail)
+      finding.detail = Finding.detail(naming: hosts)
+      finding.measured = [
+        .clients: Int64(Set(hosts).count), .silentMs: run.map { $0.ended - $0.began }.max() ?? 0,
+      ]
+      return finding
+    }
+  }
+
+  // MARK: failed copies
+
+  /// The copies that no retry repaired; a restart of the receiver ends one too.
+  private var lastingCopies: [(copy: FailedChanges.Copy, service: ServiceID, end: Instant?)] {
+    cluster.failedChanges.copies.compactMap { copy in
+      let restart = cluster.restarts(of: copy.line.node).first { $0.at > copy.line.at }?.at
+      let end = [copy.end, restart].compactMap(\.self).min()
+      guard (end ?? history.moment) - copy.line.at > Tolerance().lag,
+        cluster.coverage.has(.namingServer, on: copy.line.node),
+        let service = history.lives.service(of: copy)
+      else { return nil }
+      return (copy, service, end)
+    }
+  }
+
+  /// The rows for the instances that a batch added; no line has their addresses.
+  var rowsOfFailedBatches: [WrongListing] {
+    lastingCopies.filter(\.copy.isOfBatch).map { copy, service, end in
+      var key = InstanceKey(service, client: copy.client, cluster.names)
+      (key.host, key.client) = (.none, copy.client)
+      return WrongListing(
+        kind: .missing, key: key, node: copy.line.node, from: copy.line.at, to: end,
+        isCertain: true,
+        mechanism: .copyFailed, origin: copy.line.at, evidence: [copy.line])
+    }
+  }
+
+  private var failedCopies: [Finding] {
+    let each = lastingCopies.map { copy, service, end in
+      Finding(
+        rule: .copyFailed, severity: .critical, verdict: .likely, began: copy.line.at,
+        ended: end ?? history.moment, healed: end != nil,
+        subject: Finding.Subject(service: service, client: copy.client), affected: [copy.line.node],
+        evidence: [copy.line], opener: copy.line,
+        key: cluster.names.text(copy.client), variant: copy.isOfBatch ? .batch : .main)
+    }
+    return Dictionary(grouping: each, by: \.subject).values.flatMap {
+      NodeProblemFinder.runs(of: $0, maxGapMs: 0)
+    }.map(Finding.init(joining:)).inOrder()
+  }
+
+  // MARK: late syncs
+
+  /// The fewest late changes that say more about the nodes than about one client.
+  private static let minLateCount = 3
+
+  private func lateSyncs(besides others: [Finding]) -> [Finding] {
+    let each = records.compactMap(\.life).flatMap(lateChanges)
+    return NodeProblemFinder.runs(of: each, maxGapMs: Tolerance.retryGap).compactMap { run in
+      let count = Set(run.map(\.opener)).count
+      guard count >= Self.minLateCount, run.contains(where: { $0.healed == true }) else {
+        return nil
+      }
+      var finding = Finding(joining: run)
+      finding.measured = [
+        .count: Int64(count), .longestMs: run.map { $0.ended - $0.began }.max() ?? 0,
+      ]
+      let loss = others.borrowed.first {
+        $0.rule == .memberFlapping && $0.from == finding.from && !finding.affected.contains($0.to)
+          && $0.began <= run[0].ended && finding.began <= $0.ended
+      }
+      // A member without logs may have sent the changes, and lost the receiver.
+      guard let loss else {
+        return cluster.unreadMemberCount(at: finding.began) == 0 ? finding : nil
+      }
+      (finding.variant, finding.to, finding.key) = (.retries, loss.to, loss.key)
+      finding.evidence += loss.evidence.prefix(1)
+      if loss.healed != true, history.moment - finding.ended <= Tolerance.retryGap {
+        (finding.healed, finding.ended) = (false, history.moment)
+      }
+      return finding
+    }
+  }
+
+  /// A finding for each change that took longer than a retry and a verification from one sound node to another.
+  private func lateChanges(of life: ProviderLife) -> [Finding] {
+    life.stages.all.map(\.value).flatMap { stage -> [Finding] in
+      guard [.registered, .deregistered, .disconnected].contains(stage.kind), let line = stage.line
+      else { return [] }
+      let isV1 = cluster.state(of: line.node).isV1(at: line.at)
+      // From 2.0 on, a node does not send an HTTP instance for which it is not responsible.
+      guard isV1 || !life.connections.isEmpty else { return [] }
+      let due = stage.since + Tolerance(isV1: isV1).split
+      let before: ProviderLife.Holding.State = stage.kind == .registered ? .absent : .held
+      guard due < history.moment, life.stages[due].since == stage.since,
+        isSound(line.node, from: stage.since, to: due)
+      else { return [] }
+      return zip(cluster.servers, life.holdings).compactMap { node, holdings in
+        let next = holdings.all.first { $0.from > stage.since && $0.value.state != before }
+        guard node != line.node, holdings[stage.since].state == before,
+          holdings[due].replacedAt == nil, next?.from ?? history.moment > due,
+          next.map({ $0.value.line != nil }) ?? (life.stages.last.since == stage.since),
+          isSound(node, from: stage.since, to: due)
+        else { return nil }
+        return Finding(
+          rule: .syncBehind, severity: .critical, verdict: .likely, began: stage.since,
+          ended: next?.from ?? history.moment,
+          healed: next != nil, from: line.node, affected: [line.node, node],
+          evidence: [line] + [next?.value.line].compactMap(\.self), opener: line)
+      }
+    }
+  }
+
+  private func isSound(_ node: NodeID, from: Instant, to: Instant) -> Bool {
+    let own = history.nodes[Int(node.rawValue) - 1]
+    return !history.problems.contains {
+      $0.nodes.contains(node) && !$0.isMild
+        && $0.blockage.window(for: [.distro, .logs])?.overlaps(from...to) == true
+    }
+      && own.begin <= from && own.isMember(at: to) && own.isRunning(at: to)
+  }
+}
+
+extension Finding {
+  /// The most parts whose lines a joined finding cites.
+  private static let maxCitedParts = 8
+
+  /// One finding with the period, the nodes and the worst severity of several, which are in time order.
+  fileprivate init(joining all: [Finding]) {
+    self = all[0]
+    (ended, severity) = (
+      all.map(\.ended).reduce(ended, max), all.map(\.severity).reduce(severity, max)
+    )
+    healed = all.allSatisfy { $0.healed == true }
+    affected = Set(all.flatMap(\.affected)).sorted()
+    evidence = all.prefix(Self.maxCitedParts).flatMap(\.evidence)
+  }
+}
+
+extension RuleDescriptor {
+  static let syncBehind = RuleDescriptor(
+    .syncBehind, about: .spread, severities: [.critical], detector: nil, events: [],
+    role: .malfunction, consequence: .ofNodes, needs: [.distro])
+  static let deadConnection = RuleDescriptor(
+    .deadConnection, about: .view, severities: [.warning, .critical], detector: nil,
+    events: [.pushFailed], role: .malfunction)
+  static let copyFailed = RuleDescriptor(
+    .copyFailed, about: .spread, severities: [.critical], detector: nil, events: [.copyFailed],
+    role: .malfunction)
+}

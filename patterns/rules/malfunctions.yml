@@ -1,0 +1,81 @@
+# Parts of Nacos that do not work. patterns/bugs.yml says in which releases that is a known bug.
+
+sync-behind:
+  summary: {en: 'The sync between running nodes falls behind', zh: '运行中的节点之间同步滞后'}
+  says:
+    main:
+      title: {en: 'Changes between {affected} arrive up to {longestMs} late', zh: '{affected} 之间的变更最多延迟 {longestMs}'}
+      text:
+        en: '{count} changes arrived late or not yet, although these nodes run and reach each other. The logs do not show what {from} is busy with.'
+        zh: '这些节点都在运行且互通，但有 {count} 项变更迟到或尚未送达。日志未显示 {from} 在忙什么。'
+      advice:
+        - {en: 'Read protocol-distro.log of {from}, and take a thread dump there (tasks named distro).', zh: '请查看 {from} 的 protocol-distro.log，并导出其线程栈（Distro 相关任务）。'}
+    # The sender keeps failing to reach a third member.
+    retries:
+      title: {en: 'Changes between {affected} arrive up to {longestMs} late, behind the retries to {member}', zh: '{affected} 之间的变更排在对 {member} 的重试之后，最多延迟 {longestMs}'}
+      text:
+        en: '{count} changes arrived late or not yet, although these nodes run and reach each other. The same threads send to all members, and every attempt to reach {member} fails.'
+        zh: '这些节点都在运行且互通，但有 {count} 项变更迟到或尚未送达。向所有成员发送数据的是同一组线程，而对 {member} 的每次尝试都失败。'
+      advice:
+        - {en: 'Start {member}, or remove it from conf/cluster.conf on the other nodes.', zh: '请启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。'}
+    # The answers of the members show it, and they have no times.
+    answers:
+      title: {en: '{member} is down, and changes between {affected} arrive late', zh: '{member} 已停机，{affected} 之间的变更延迟送达'}
+      text:
+        en: 'They reach each other, but differ about {count} {count|instance|instances}.'
+        zh: '这些节点互通，但对 {count} 个实例的应答不一致。'
+      advice: retries
+  false-positives:
+    - {en: 'A link that is very slow, but loses no member report, looks the same.', zh: '链路很慢但成员上报没有失败时，现象相同。'}
+
+dead-connection:
+  summary: {en: 'A node keeps a silent connection, so that its instances stay listed', zh: '节点保留无响应的连接，其实例仍在列表中'}
+  says:
+    main:
+      title:
+        en: '{clients} {clients|client is|clients are} probably dead, but Nacos keeps {clients|its|their} instances listed: {detail}'
+        zh: '{clients} 个客户端很可能已宕机，但 Nacos 仍列出其实例：{detail}'
+      text:
+        en: 'The connections to {affected} were silent for up to {silentMs}. Nacos should drop one within 30 s, together with any instance that it registered.'
+        zh: '与 {affected} 的连接最长已有 {silentMs} 无响应。Nacos 本应在 30 秒内清除这种连接及其注册的实例。'
+      advice:
+        - en: 'Check {clients|that host|these hosts}, and take the dead instances offline; a DELETE changes nothing.'
+          zh: '请检查这些主机，并将已宕机的实例下线；DELETE 请求不起作用。'
+  false-positives:
+    - {en: 'A client whose handler of pushes hangs looks the same in the logs.', zh: '推送处理线程卡住的客户端，在日志中看起来相同。'}
+    - {en: 'A client that connected before the logs begin may have registered nothing.', zh: '在日志开始之前连接的客户端，可能没有注册任何实例。'}
+
+owner-unreachable:
+  summary: {en: 'A member that does not answer stays responsible', zh: '无应答的成员仍是责任节点'}
+  says:
+    main:
+      title:
+        en: '{member} does not answer but stays responsible, so instances of {services} {services|service|services} cannot register or go offline: {detail}'
+        zh: '{member} 无应答却仍是责任节点，{services} 个服务的实例无法注册或下线：{detail}'
+      text:
+        en: '{affected} still {affected|counts|count} it as healthy and {affected|forwards|forward} HTTP requests to it. Nacos should drop such a member after four failed reports.'
+        zh: '{affected} 仍视其为健康成员，并向它转发 HTTP 请求。Nacos 本应在四次上报失败后剔除该成员。'
+      advice:
+        - {en: 'Start {member} again, or remove it from conf/cluster.conf on the other nodes.', zh: '请重新启动 {member}，或把它从其他节点的 conf/cluster.conf 中移除。'}
+  false-positives:
+    - {en: 'Only the services that the input names are counted.', zh: '只统计输入中出现过的服务。'}
+
+copy-failed:
+  summary: {en: 'The copy of a change fails with an exception', zh: '变更同步时抛出异常'}
+  says:
+    main:
+      title: {en: '{affected} could not copy a change of {subject}, and {affected|lacks|lack} it', zh: '{affected} 未能同步 {subject} 的变更，因此缺少该变更'}
+      text:
+        en: 'The copy arrived, but applying it threw an exception. It is in naming-distro.log.'
+        zh: '副本已送达，但应用时抛出异常，详见 naming-distro.log。'
+      advice:
+        - {en: 'Restart the application at {subject}, so that it registers again.', zh: '请重启 {subject} 上的应用，使其重新注册。'}
+    # The client turned its registration into a batch.
+    batch:
+      title: {en: '{affected} could not copy the batch registration of {subject}, and {affected|lacks|lack} its new instances', zh: '{affected} 未能同步 {subject} 的批量注册，因此缺少其新增实例'}
+      text:
+        en: 'The client registered a single instance and then a batch, as Dubbo 3 does. Applying the copy threw a ClassCastException.'
+        zh: '客户端先单个注册、后批量注册（Dubbo 3 即如此），应用副本时抛出 ClassCastException。'
+      advice: main
+  false-positives:
+    - {en: 'The error does not name its client. It is taken from the line before, which may be of another thread.', zh: '错误本身不含客户端，取自前一行，而那一行可能属于其他线程。'}
