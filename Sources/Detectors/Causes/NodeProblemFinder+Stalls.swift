@@ -98,6 +98,7 @@ extension NodeProblemFinder {
       signs[.waitsForCPU] = true
       if !one.evidence.contains(starved.line) { one.evidence.append(starved.line) }
     }
+    one.lacksEarlierCollections = cluster.hasOnlyLaterCollections(on: node, than: from)
     (one.longestStallMs, one.count) = (spell.longest.lengthMs, spell.fullCollectionCount)
     one.longest =
       slow.filter { $0.affected == [node] && one.overlaps($0) }
@@ -114,7 +115,7 @@ extension NodeProblemFinder {
     }
   }
 
-  /// The first long collection of a period that mostly waited for the CPU.
+  /// The first long collection of a period that waited for the CPU.
   func starvedCollection(on node: NodeID, in period: ClosedRange<Instant>) -> GarbageCollection? {
     collections(on: node, in: period).first {
       $0.waitedForCPU == true && $0.pause.durationMs >= Tolerance.sameMoment
