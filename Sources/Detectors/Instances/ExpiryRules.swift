@@ -102,6 +102,8 @@ struct ExpiryRules: Detector {
     let goodbye = deregistrations[event.instance]
     let left = goodbye.map { $0.at + NacosTiming.accessLogResolution } ?? .distantPast
     var isAlive = false
+    // An instance can set a timeout that is shorter than the usual one for its health.
+    let aliveMs = event.deleteTimeoutMs.flatMap { $0 < NacosTiming.beatTimeout ? $0 : nil } ?? alive
     clusterState.eachBeat(
       of: event.instance, from: event.at - ClusterState.beatMemory, to: event.at
     ) {
@@ -109,7 +111,7 @@ struct ExpiryRules: Detector {
       last.keepLater(beat, of: node, at: at)
       if !beat.flags.contains(.forwarded) { sent.keepLater(beat, of: node, at: at) }
       if beat.status >= 500, at > event.at - NacosTiming.beatExpiry { failing += 1 }
-      if event.at - at < alive, at - Int64(beat.durationMs) >= left { isAlive = true }
+      if event.at - at < aliveMs, at - Int64(beat.durationMs) >= left { isAlive = true }
     }
     // Prefer the original heartbeat to its forwarded copy on another node.
     if let held = last, let own = sent, held.at - own.at <= ExpiryRules.oneBeat { last = own }

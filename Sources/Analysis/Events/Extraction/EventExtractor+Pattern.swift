@@ -55,6 +55,11 @@ extension EventExtractor {
         if EventExtractor.isClientDead(record, in: buffer) { made.b = 1 }
         if EventExtractor.isRefused(record, in: buffer) { made.b = 2 }
       }
+      if made.kind == .copyFailed {
+        made.b =
+          ByteSearch.find("BatchInstancePublishInfo", in: buffer, range: record.bytes) == nil
+          ? 0 : 1
+      }
       if captured.keys.exists {
         // One event for each list of the message: they share evidence and digest.
         let plain = made.flags
@@ -193,11 +198,22 @@ extension EventExtractor {
     }
     event.instance = names.instance(event.service, address)
     event.a = found.lastBeat
+    if event.kind == .autoDelete { event.b = Self.ownDeleteTimeout(in: captured.json, of: buffer) }
     if found.cluster.exists {
       names.setCluster(event.instance, EventExtractor.name(found.cluster, in: buffer, names))
     }
     if found.enabled == 1 { event.flags.insert(.enabled) }
     if found.enabled == 0 { event.flags.insert(.disabled) }
+  }
+
+  /// The time in ms after which an instance has asked to be removed without a heartbeat; 0 if it has not.
+  private static func ownDeleteTimeout(in json: ByteRange, of buffer: Span<UInt8>) -> Int64 {
+    let key: StaticString = #""preserved.ip.delete.timeout":""#
+    guard let found = ByteSearch.find(key, in: buffer, range: json) else { return 0 }
+    let start = found + key.utf8CodeUnitCount
+    let end = ByteSearch.find(
+      UInt8(ascii: "\""), in: buffer, range: ByteRange(start, Int(json.end)))
+    return end.flatMap { Digits.decimal(buffer, from: start, to: $0) } ?? 0
   }
 
   /// Whether the stack trace of a node's request to itself shows that its HTTP client has stopped.
