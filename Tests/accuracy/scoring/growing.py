@@ -30,7 +30,7 @@ def _records(file: Path, data: bytes, zone: ZoneInfo) -> Iterator[tuple[int, int
         # An access line has whole seconds, and counts as written when its second is over.
         for line in _ACCESS_LINE.finditer(data):
             yield line.start(), int(access_time(line[1], line[2]).timestamp()) * 1000 + 1000
-    elif GC_STAMP.match(data):
+    elif file.name.startswith("nacos_gc"):
         for stamp in GC_STAMP.finditer(data):
             yield stamp.start(), epoch_ms(stamp[1].decode())
     else:

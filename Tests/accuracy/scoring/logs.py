@@ -13,7 +13,7 @@ STAMP = re.compile(rb"^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)[.,](\d{3})", re.M)
 ACCESS_STAMP = re.compile(rb"\[(\d\d/\w{3}/\d{4}:\d\d:\d\d:\d\d) ([+-]\d{4})\]")
 ACCESS_FORMAT = "%d/%b/%Y:%H:%M:%S"
 # The time, with its zone, at the start of a line of the JVM's GC log.
-GC_STAMP = re.compile(rb"^\[(\d{4}-\d\d-\d\dT[\d:.]+[+-]\d{4})\]", re.M)
+GC_STAMP = re.compile(rb"^\[?(\d{4}-\d\d-\d\dT[\d:.]+[+-]\d{4})[\]:]", re.M)
 # The comment with which Nacos begins a cluster.conf that it has written.
 MEMBER_LIST_STAMP = re.compile(rb"#(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)")
 

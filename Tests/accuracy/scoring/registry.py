@@ -1,12 +1,14 @@
 """The scorers, by the name that `scorer` has in thresholds.toml."""
 
 from . import (
-    agreement, api, episodes, failed_calls, field, generated, guesses, harm, kubernetes, messages,
-    outside, pager, present_state, replay, report, same_answer, short_answer, traps, unhealthy, without,
+    agreement, api, episodes, failed_calls, field, generated, guesses, harm, kept, kubernetes,
+    messages, outside, pager, present_state, releases, replay, report, same_answer, short_answer,
+    traps, unhealthy, without,
 )
 from .api import followed
 from .episodes import followed_messages, followed_step
 from .generated import pods
+from .releases import answers
 from .suite import Scorer
 
 SCORERS: dict[str, Scorer] = {
@@ -23,6 +25,9 @@ SCORERS: dict[str, Scorer] = {
     "followed-step": followed_step.score,
     "episode-messages": followed_messages.score,
     "without": without.score,
+    "releases": releases.score,
+    "release-answers": answers.score,
+    "kept": kept.score,
     "generated": generated.score,
     "generated-pods": pods.score,
     "guesses": guesses.score,

@@ -8,6 +8,7 @@ from ..tool import Json
 from .server import Request
 
 V1, V3 = "/nacos/v1", "/nacos/v3/admin"
+CONNECTIONS = "/nacos/v2/core/loader/current"
 NAMES = f"{V1}/ns/service/names"
 METRICS = f"{V1}/ns/operator/metrics", f"{V3}/ns/ops/metrics"
 SWITCHES = f"{V1}/ns/operator/switches", f"{V3}/ns/ops/switches"
@@ -99,6 +100,8 @@ def _row(status: int, body: Any) -> Json:
 def row(version: str, rows: list[Json], request: Request) -> Json | None:
     """The answer of the node that `rows` are from. None if it cannot be derived."""
     path, release = request.path, tuple(map(int, version.split(".")))
+    if rows and path == CONNECTIONS:
+        return _row(200, {})
     if not rows or path not in (NAMES, *METRICS, *SWITCHES, *SELF, *PUBLISHERS):
         return None
     is_v3 = release >= (3,)

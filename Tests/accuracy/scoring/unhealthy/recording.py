@@ -11,12 +11,12 @@ from ..api.server import PORT, Network
 from ..tool import Json
 
 
-def _single_services(rows: list[Json]) -> Iterator[Json]:
-    """The answers about each large service alone. They were recorded only within the page."""
+def single_services(rows: list[Json], prefix: str = "") -> Iterator[Json]:
+    """The answers about each service with a prefix alone. They were recorded only within the page."""
     for node in sorted({row["node"] for row in rows}):
         answered = {"node": node, "method": "GET", "status": 200}
         for service in derived.services([row for row in rows if row["node"] == node]):
-            if not service.name.startswith("dubbo-"):
+            if not service.name.startswith(prefix):
                 continue
             query = {
                 "namespaceId": service.namespace,
@@ -46,7 +46,7 @@ def load(state: Path) -> list[Json]:
         address = re.escape(prefix) + r"(1?)([123])\b"
         text = re.sub(address, lambda match: f"{prefix}{'' if match[1] else '2'}{match[2]}", text)
     rows = [json.loads(line) for line in text.splitlines()]
-    return [*rows, *_single_services(rows)]
+    return [*rows, *single_services(rows, "dubbo-")]
 
 
 @contextmanager
