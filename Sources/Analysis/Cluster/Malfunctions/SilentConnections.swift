@@ -16,8 +16,12 @@ package final class SilentConnections {
     package var began: Instant { first.at - NacosTiming.pushTimeout }
     /// When the node should have dropped the connection.
     package var overdue: Instant { began + Tolerance.silentConnection }
-    /// True if the node sent another push after that.
-    fileprivate var isLasting: Bool { last.at - NacosTiming.pushTimeout > overdue }
+    /// True if the node still pushed a whole idle period after that.
+    ///
+    /// A client that hangs can send a last request after it has stopped answering, which restarts the node's timer.
+    fileprivate var isLasting: Bool {
+      last.at - NacosTiming.pushTimeout > overdue + NacosTiming.idleConnection
+    }
 
     /// Nil while the node still has the connection.
     package func end(asOf now: Instant) -> Instant? {
