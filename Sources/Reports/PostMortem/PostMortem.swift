@@ -166,11 +166,11 @@ struct PostMortem {
       + sections.leftOut(entries.count - Self.maxRoutineEvents)
   }
 
-  /// The open tasks that belong to no incident.
+  /// The open tasks that belong to no incident, and the risks that the members' answers show.
   private var standingRisks: [DocumentBlock] {
-    let tasks = sections.standingRisks.tasks
-    guard !tasks.isEmpty else { return [] }
-    let entries = ShortAnswerBuilder(sections).entries(tasks)
+    let builder = ShortAnswerBuilder(sections)
+    let entries = builder.entries(sections.standingRisks.tasks) + builder.risks()
+    guard !entries.isEmpty else { return [] }
     let risks = entries.flatMap { $0.lines(words) + $0.evidence.prefix(1).map(sections.link) }
     let label = RichText.strong(words(WordingReport.risks(count: entries.count)))
     guard incidents.count < 2 else {

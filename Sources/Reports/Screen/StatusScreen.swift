@@ -198,7 +198,9 @@ package struct StatusScreen {
   }
 
   private var caveats: [RichText] {
-    let risks = sections.report.risks.filter { $0.severity >= .warning }.map {
+    let risks = (sections.report.malfunctions + sections.report.risks).filter {
+      $0.severity >= .warning
+    }.map {
       sections.asSentence(sections.localized($0.title))
     }
     return (document.caveats + risks).prefix(Self.maxCaveats).map { .toned($0, .warning) }
