@@ -19,6 +19,7 @@ from .server import PORT, Network
 
 VERSION = "3.0.3"
 ARCHIVE = replay.RECORDINGS / f"{VERSION}-answers.tar.xz"
+VERSION_NOTICE = f"Nacos {VERSION} has a known bug"
 SIZE = 5
 CALM = "calm"
 SERVICE_PATH = f"{derived.V3}/ns/service"
@@ -123,7 +124,8 @@ def _case(context: Context, states: dict[str, list[Json]], name: str) -> None:
 
 def _play(cluster: replay.Cluster, follower: Follower, fault: str) -> list[Headline]:
     def messages() -> list[Headline]:
-        return headlines.parse(follower.output.rpartition("\n")[0])
+        found = headlines.parse(follower.output.rpartition("\n")[0])
+        return [one for one in found if not one.title.startswith(VERSION_NOTICE)]
 
     def has_asked_all() -> bool:
         return {request.node for request in cluster.requests} == set(cluster.nodes)
