@@ -200,6 +200,7 @@ package enum RuleVariant: String, Sendable {
   case `normal` = "normal"
   case `offline` = "offline"
   case `old` = "old"
+  case `overdue` = "overdue"
   case `persistent` = "persistent"
   case `pushEnabled` = "pushEnabled"
   case `raft` = "raft"

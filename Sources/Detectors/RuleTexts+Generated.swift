@@ -354,7 +354,7 @@ limits: ["at-once": Bilingual("instances that leave within this time leave at th
 references: [])
     case .instanceExpired: RuleTexts(
 summary: Bilingual("An instance was removed because its heartbeats stopped", "实例因心跳停止被移除"),
-variants: ["", "unheard", "stays", "told", "goodbye", "again", "host"],
+variants: ["", "unheard", "stays", "told", "overdue", "goodbye", "again", "host"],
 words: ["": RuleWords(
 title: Bilingual("{subject} was removed because its heartbeats stopped", "{subject} 因心跳停止被移除"),
 text: Bilingual("{affected} removed {subject} because no heartbeat arrived. {from} logged the last heartbeat {lastBeatBeforeMs} earlier.", "{affected} 因没有收到心跳移除了 {subject}。日志中最后一次心跳在 {lastBeatBeforeMs} 前，位于 {from}。"),
@@ -371,6 +371,10 @@ advice: [Bilingual("Nothing to do for the instance. See the related findings for
 title: Bilingual("{count} instances on {detail} were removed because no heartbeat came", "{detail} 上的 {count} 个实例因没有心跳被移除"),
 text: Bilingual("{affected} removed {count} instances on {detail} within seconds, because no heartbeat arrived from any of them. The common cause is the host.", "{affected} 在数秒内移除了 {detail} 上的 {count} 个实例，因为都没有收到心跳：问题都出在这台主机上。"),
 advice: [Bilingual("Check whether {detail} is running and can reach {affected}.", "请检查 {detail} 是否在运行，以及能否访问 {affected}。")]),
+"overdue": RuleWords(
+title: Bilingual("{subject} was removed far too late: its last heartbeat was at least {lastBeatBeforeMs} old", "{subject} 被移除得太晚：其最后一次心跳至少在 {lastBeatBeforeMs} 之前"),
+text: Bilingual("It stayed in the list of {affected} long after its timeout, or another node got its heartbeats until {affected} became responsible.", "该实例超时后仍长期留在 {affected} 的列表中；或者在 {affected} 接管之前，其心跳一直由其他节点接收。"),
+advice: [Bilingual("Run nacoscope on naming-server.log of all nodes: it shows whether earlier removals failed, or the nodes disagreed about their members.", "请用 nacoscope 分析所有节点的 naming-server.log：从中可以看出此前的移除是否失败，或各节点的成员列表是否不一致。")]),
 "stays": RuleWords(
 title: Bilingual("{subject} is removed again and again, always with the same old heartbeat", "{subject} 被反复移除，且最后一次心跳始终未变"),
 text: Bilingual("{affected} set out to remove {subject} {count} times, and no heartbeat came in between. So the removal does not work, or another node sends the instance back.", "{affected} {count} 次尝试移除 {subject}，其间没有新的心跳：移除没有生效，或其他节点又把该实例同步了回来。"),
@@ -862,11 +866,11 @@ Bilingual("If the addresses of the nodes have changed, alipay-jraft.log says tha
 "alone": RuleWords(
 title: Bilingual("{affected} knew no leader of the raft group {detail}", "{affected} 找不到 Raft 组 {detail} 的 Leader"),
 text: Bilingual("For {leaderlessMs} {affected} knew no leader of {detail}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work. Too few logs of the other members were read to know whether they had a leader.", "{affected} 有 {leaderlessMs} 不知道 {detail} 的 Leader。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。其他成员当时是否有 Leader 不得而知：读取到的成员日志太少。"),
-advice: [Bilingual("Check port 7848 (the main port minus 1000) between {affected} and the other members, and whether most of them ran. Add their logs: they show whether this node was cut off or the group had no leader.", "检查 {affected} 与其他成员之间的 7848 端口（主端口减 1000），以及多数成员是否在运行。加入其他成员的日志，才能区分单个节点被隔离与整个组没有 Leader。")]),
+advice: [Bilingual("From 2.0 on, no offline can work without a leader. Check port 7848 (the main port minus 1000) between {affected} and the other members, and whether most of them ran. Add their logs: they show whether this node was cut off or the group had no leader.", "2.0 起，没有 Leader 时下线无法生效。检查 {affected} 与其他成员之间的 7848 端口（主端口减 1000），以及多数成员是否在运行。加入其他成员的日志，才能区分单个节点被隔离与整个组没有 Leader。")]),
 "joining": RuleWords(
 title: Bilingual("{affected} could not join its raft groups: they had no leader", "{affected} 无法加入 Raft 组：没有 Leader"),
 text: Bilingual("{affected} tried for {leaderlessMs}. On 2.x and later these requests fail or hang during that time: offline, online, changes of weight or metadata, and registration of persistent instances. Heartbeats and ordinary registrations still work.", "{affected} 尝试了 {leaderlessMs}。2.x 及以后版本在此期间无法上线、下线实例，无法修改权重和元数据，也无法注册持久化实例：这些请求会失败或挂起。心跳和普通注册不受影响。"),
-advice: [Bilingual("Start a majority of the nodes, and check port 7848 (the main port minus 1000) between them.", "启动多数节点，并检查节点之间的 7848 端口（主端口减 1000）。"),
+advice: [Bilingual("From 2.0 on, no offline can work without a leader. Start a majority of the nodes, and check port 7848 (the main port minus 1000) between them.", "2.0 起，没有 Leader 时下线无法生效。启动多数节点，并检查节点之间的 7848 端口（主端口减 1000）。"),
 Bilingual("If the addresses of the nodes have changed, alipay-jraft.log says that they are \"not in conf\". Then give the old addresses back or, in a cluster of 2.2 or later, send resetPeers with the new ones to every node; it needs no restart and deletes nothing.", "若节点地址已变更，alipay-jraft.log 中会出现 \"not in conf\"。此时请恢复原来的地址；2.2 及以上的集群也可以向每个节点发送带新地址的 resetPeers；它无需重启，也不删除数据。")]),
 "old": RuleWords(
 title: Bilingual("{affected} found no raft leader", "{affected} 找不到 Raft Leader"),

@@ -474,7 +474,7 @@ Bilingual("all members run 3.x: from now on this node refuses peers that show an
 not: Bilingual("that the nodes have the same identity", "不能证明各节点的服务端身份一致"))
     case .timerRan:
       return EventMeaning(
-Bilingual("this node ran a task that it runs every 3 s; on a node that lacks CPU this task is often some tens of milliseconds late", "本节点执行了每 3 秒一次的例行任务：得不到 CPU 的节点会反复迟到几十毫秒"),
+Bilingual("this node ran a task that it runs every few seconds; on a node that lacks CPU this task is often some tens of milliseconds late", "本节点执行了每隔几秒一次的例行任务：得不到 CPU 的节点会反复迟到几十毫秒"),
 not: Bilingual("anything about instances", "与实例无关"))
     case .connectionsChecked:
       return EventMeaning(
@@ -484,6 +484,10 @@ not: Bilingual("which clients they are", "不能说明是哪些客户端"))
       return EventMeaning(
 Bilingual("the server has not finished starting", "服务端尚未完成启动"),
 not: Bilingual("that the start fails: every node of a cluster writes this until it is up", "不能证明启动失败：集群节点在就绪前都会输出该日志"))
+    case .namingStarting:
+      return EventMeaning(
+Bilingual("the node is starting, or has not loaded the registry since its start", "节点正在启动，或启动后尚未加载注册表"),
+not: Bilingual("that the start succeeds", "不能证明启动成功"))
     default: return nil
     }
   }

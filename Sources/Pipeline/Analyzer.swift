@@ -253,6 +253,7 @@ final class Analyzer {
       return
     }
     for node in clusterState.servers { clusterState.updateClock(of: node, from: &timeline) }
+    clusterState.updateRoundTrips(from: &timeline)
     detectors.advance(to: second, clusterState)
     updateArchive(at: second)
     clusterState.advance(to: second)

@@ -695,6 +695,7 @@ package struct WordingScope: MessageArgument, Hashable {
   package static func `notUnderstood`(records: any MessageArgument, unknown: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The result is not certain: {unknown} of {records} records were not understood. The full report lists them under “Lines no pattern knows”.", "无法判断是否有异常：{records} 条记录中有 {unknown} 条未能识别，见完整报告中的“未识别的日志”。"), ["records": records.message, "unknown": unknown.message])) }
   package static func `unreadMembers`(count: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("The logs of {count} more {count|member|members} of the cluster were not read, so a fault there may not show.", "未读取集群中另外 {count} 个成员的日志，可能看不出它们的故障。"), ["count": count.message])) }
   package static func `withValues`(says: any MessageArgument, values: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{says}: {values}", "{says}：{values}"), ["says": says.message, "values": values.message])) }
+  package static var `onlyCollections`: Self { Self(message: Message(generated: Bilingual("The GC log shows no heap that stays full, and no long standstill. Add the other logs to see whether Nacos works.", "GC 日志中没有持续占满的堆，也没有长时间停顿。要判断 Nacos 是否正常，请加入其他日志。"))) }
 }
 
 package struct WordingCoverage: MessageArgument, Hashable {
@@ -961,7 +962,7 @@ extension NodeProblem.Kind: MessageArgument {
     case .`missingCopy`: return Message(generated: Bilingual("copy missing", "副本缺失"))
     case .`split`: return Message(generated: Bilingual("split", "集群分裂"))
     case .`oneWay`: return Message(generated: Bilingual("one way only", "单向不通"))
-    case .`lossy`: return Message(generated: Bilingual("loses messages", "丢包"))
+    case .`lossy`: return Message(generated: Bilingual("unreliable network", "网络不稳定"))
     case .`majorityLost`: return Message(generated: Bilingual("no majority", "无多数派"))
     case .`heapFull`: return Message(generated: Bilingual("heap full", "堆占满"))
     case .`outOfFiles`: return Message(generated: Bilingual("out of files", "句柄耗尽"))
@@ -1374,7 +1375,7 @@ extension WordingEvent: MessageArgument {
     case .`log-hole`: return Message(generated: Bilingual("a node could not write its logs", "有节点无法写日志"))
     case .`split`: return Message(generated: Bilingual("the cluster was split", "集群分裂"))
     case .`one-way`: return Message(generated: Bilingual("connections failed in one direction", "节点之间单向不通"))
-    case .`lossy`: return Message(generated: Bilingual("the network lost messages", "网络丢包"))
+    case .`lossy`: return Message(generated: Bilingual("the network was unreliable", "网络不稳定"))
     case .`majority-lost`: return Message(generated: Bilingual("the majority was down", "多数节点不可用"))
     case .`heap-full`: return Message(generated: Bilingual("the heap of a node was full", "有节点堆占满"))
     case .`out-of-files`: return Message(generated: Bilingual("a node ran out of open files", "有节点文件句柄耗尽"))
@@ -1687,4 +1688,27 @@ package struct WordingBug: MessageArgument, Hashable {
   package static func `listed`(issue: any MessageArgument, what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what} ({issue})", "{what}（{issue}）"), ["issue": issue.message, "what": what.message])) }
   package static func `consequence`(what: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{what}.", "{what}。"), ["what": what.message])) }
   package static func `upgrade`(release: any MessageArgument, step: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Upgrade Nacos to {release} or later. If it happens again before that, {step}.", "请将 Nacos 升级到 {release} 或更高版本。升级前若再次发生，请{step}。"), ["release": release.message, "step": step.message])) }
+}
+
+package struct WordingTraffic: MessageArgument, Hashable {
+  package let message: Message
+  package static func `beat`(rhythm: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Heartbeats for {subject} still arrive ({rhythm}). While they do, it stays listed, and comes back if it is deleted.", "{subject} 的心跳仍在到达（{rhythm}）。只要心跳不停，它就留在列表中，删除后也会重新出现。"), ["rhythm": rhythm.message, "subject": subject.message])) }
+  package static func `sender`(peers: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("They come from {peers}: if the instance should be gone, stop that process. naming-server.log shows what the node lists.", "心跳来自 {peers}：若该实例应当消失，请停止该进程。节点列出了什么见 naming-server.log。"), ["peers": peers.message])) }
+  package static var `findSender`: Self { Self(message: Message(generated: Bilingual("The access log names the sender: search it on each node for \"beat\" and that IP.", "访问日志记录了发送方：请在各节点的访问日志中搜索 \"beat\" 和该 IP。"))) }
+  package static func `restored`(rhythm: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A heartbeat registered {subject} again after it had been removed ({rhythm}). So some process still sends them, and a deletion does not last.", "{subject} 被移除后又因心跳重新注册（{rhythm}）。说明仍有进程在发送心跳，删除不会持久。"), ["rhythm": rhythm.message, "subject": subject.message])) }
+  package static func `unhealthy`(rhythm: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("This node missed the heartbeats of {subject}, and marked it unhealthy ({rhythm}). Consumers do not call it until the next one arrives.", "本节点没有收到 {subject} 的心跳，将其标记为不健康（{rhythm}）。下一次心跳到达之前，消费者不会调用它。"), ["rhythm": rhythm.message, "subject": subject.message])) }
+  package static func `oldBeat`(age: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The last one was at least {age} old, so this node had not checked it for that long. naming-server.log shows whether its members had changed.", "最后一次心跳至少在 {age} 之前，说明本节点这段时间一直没有检查它。成员是否变化见 naming-server.log。"), ["age": age.message])) }
+  package static var `findBeats`: Self { Self(message: Message(generated: Bilingual("The access logs of all nodes show whether the client stopped sending, or reached another node.", "各节点的访问日志可以看出是客户端停止了发送，还是心跳到了其他节点。"))) }
+  package static func `differs`(rhythm: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Two nodes had different copies of {subject} ({rhythm}), and it was sent again. If that repeats every 5 s, they may list different instances.", "两个节点上 {subject} 的副本不一致（{rhythm}），已重新同步。若每 5 秒重复一次，它们列出的实例可能不同。"), ["rhythm": rhythm.message, "subject": subject.message])) }
+  package static func `deleted`(rhythm: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The responsible node said that {subject} is gone ({rhythm}), so this node no longer lists its instances.", "责任节点通知 {subject} 已消失（{rhythm}），本节点不再列出其实例。"), ["rhythm": rhythm.message, "subject": subject.message])) }
+  package static func `received`(rhythm: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("The responsible node sent its copy of {subject} ({rhythm}). This node lists what that copy has, whatever was deleted here.", "责任节点发来了 {subject} 的副本（{rhythm}）。本节点按该副本列出实例，与本地删除过什么无关。"), ["rhythm": rhythm.message, "subject": subject.message])) }
+  package static func `sent`(rhythm: any MessageArgument, subject: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("This node sent its state of {subject} to other nodes ({rhythm}), as it does after each change. They list what it sent, once the result is true.", "本节点把 {subject} 的状态发给了其他节点（{rhythm}），每次变更后都会如此。结果为 true 后，对方即按该状态列出实例。"), ["rhythm": rhythm.message, "subject": subject.message])) }
+  package static func `otherEnd`(peers: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("At the other end: {peers}.", "对端：{peers}。"), ["peers": peers.message])) }
+  package static var `findChange`: Self { Self(message: Message(generated: Bilingual("naming-server.log of both ends shows what changed.", "变更内容见两端的 naming-server.log。"))) }
+  package static var `findOwner`: Self { Self(message: Message(generated: Bilingual("The sender has a DISTRO-START for it in protocol-distro.log, and the reason in naming-server.log.", "发送方的 protocol-distro.log 中有对应的 DISTRO-START，原因见其 naming-server.log。"))) }
+  package static func `others`(names: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("There are such lines for {names} too.", "{names} 也有同类日志。"), ["names": names.message])) }
+  package static var `once`: Self { Self(message: Message(generated: Bilingual("once", "1 次"))) }
+  package static var `untimed`: Self { Self(message: Message(generated: Bilingual("the lines have no times", "日志没有时间"))) }
+  package static func `regular`(count: any CountedArgument, interval: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} times, every {interval}", "{count} 次，每 {interval} 一次"), ["count": count.message, "interval": interval.message])) }
+  package static func `irregular`(count: any CountedArgument, longest: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("{count} times, up to {longest} apart", "{count} 次，最长间隔 {longest}"), ["count": count.message, "longest": longest.message])) }
 }

@@ -215,6 +215,10 @@ extension NodeSign: MessageArgument {
     case .`isIrregular`: return Message(generated: Bilingual("some connections kept working, so no node or group was cut off", "部分连接仍然正常，没有节点或分组被完全隔离"))
     case .`lacksMajority`: return Message(generated: Bilingual("no majority was left", "已没有多数派"))
     case .`usesOldStore`: return Message(generated: Bilingual("it was in 1.x mode", "处于 1.x 模式"))
+    case .`standsWithOthers`: return Message(generated: Bilingual("several nodes stood still together", "多个节点同时停顿"))
+    case .`isAlwaysDelayed`: return Message(generated: Bilingual("every sync was slow", "每次同步都很慢"))
+    case .`isSometimesDelayed`: return Message(generated: Bilingual("some syncs were prompt and others late", "同步时快时慢"))
+    case .`failsInSpells`: return Message(generated: Bilingual("syncs were prompt between the failures", "两次中断之间同步正常"))
     }
   }
 }
@@ -247,6 +251,9 @@ extension NodeCause: MessageArgument {
     case .`changedAddress`: return Message(generated: Bilingual("changed addresses", "地址变更"))
     case .`memberList`: return Message(generated: Bilingual("a wrong member list", "成员列表有误"))
     case .`oldMode`: return Message(generated: Bilingual("1.x mode", "1.x 模式"))
+    case .`host`: return Message(generated: Bilingual("a pause of a shared host", "共用宿主机停顿"))
+    case .`slowLink`: return Message(generated: Bilingual("a slow link", "链路延迟高"))
+    case .`repeatedCuts`: return Message(generated: Bilingual("repeated cuts", "网络反复中断"))
     }
   }
 }
@@ -257,6 +264,7 @@ package struct WordingUnidentified: MessageArgument, Hashable {
   package static func `rulesOut`(causes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("That rules out each of these as the only cause: {causes}.", "因此以下各项都不是唯一的原因：{causes}。"), ["causes": causes.message])) }
   package static func `checkNode`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Read nacos.log of {nodes} from that time, and check the CPU, memory and disk of the host (vmstat 1, df -h, dmesg -T).", "请查看 {nodes} 在该时间的 nacos.log，并检查主机的 CPU、内存和磁盘（vmstat 1、df -h、dmesg -T）。"), ["nodes": nodes.message])) }
   package static func `checkPorts`(nodes: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Test the ports {port} and {raftPort} between {nodes} and the other nodes, in both directions (nc -vz).", "请双向测试 {nodes} 与其他节点之间的 {port} 和 {raftPort} 端口（nc -vz）。"), ["nodes": nodes.message, "port": port.message, "raftPort": raftPort.message])) }
+  package static var `sharedHost`: Self { Self(message: Message(generated: Bilingual("Another node did so at the same time: check first whether they share a host.", "其他节点同时出现了同样的情况：请先检查它们是否共用宿主机。"))) }
 }
 
 package struct WordingReach: MessageArgument, Hashable {

@@ -3,7 +3,7 @@
 
 import Primitives
 
-package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `shutDown`, `podStillDown`, `podShutDown`, `restartedByAnswers`, `downByAnswers`, `left`, `leaving`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `cpuOrEarlierHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `oldMode`, `nameLookup`, `clientsCut`, `allClientsCut`, `instancesVanished`, `instancesStayedAway`, `linkByAnswers`, `outboundByAnswers`, `splitByAnswers`, `majoritySilent`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `unidentified` }
+package enum WordingNodeProblem: String, CaseIterable, Sendable { case `cutOff`, `inboundBlocked`, `cutOffByAnswers`, `inboundOrPort`, `unreached`, `link`, `allLinks`, `identity`, `slow`, `slowAndFelt`, `logHole`, `misconfigured`, `portUnanswered`, `dataPortClosed`, `portClosed`, `raftPortOrCut`, `portPartlyRecovered`, `paused`, `pausedRepeatedly`, `silent`, `stillDown`, `stillStarting`, `shutDown`, `podStillDown`, `podShutDown`, `restartedByAnswers`, `downByAnswers`, `left`, `leaving`, `restarted`, `cameUp`, `startedAgain`, `down`, `cutOffOrPort`, `missedByPeers`, `unreachable`, `pausedOrRestarted`, `replaced`, `outsideRaft`, `wasOutsideRaft`, `addressHadChanged`, `outsidePersistentRaft`, `groupFailed`, `raftBehind`, `addressChanged`, `singleAddressChanged`, `persistentAddressChanged`, `leaderless`, `neverLed`, `singleLeaderless`, `persistentLeaderless`, `memberListsDiffer`, `missingCopy`, `longCollection`, `cpu`, `cpuOrHeap`, `cpuOrEarlierHeap`, `heapFull`, `outOfMemory`, `outOfFiles`, `diskFull`, `database`, `oldMode`, `nameLookup`, `clientsCut`, `allClientsCut`, `instancesVanished`, `instancesStayedAway`, `linkByAnswers`, `outboundByAnswers`, `splitByAnswers`, `majoritySilent`, `majorityLost`, `split`, `splitWithoutMajority`, `splitOrPort`, `oneWay`, `outboundBlocked`, `lossy`, `slowLink`, `repeatedCuts`, `unreliable`, `unreliableOrSlow`, `cutOffOrSlow`, `pausedOrUnreached`, `oneWayOrPort`, `host`, `downOrShutDown`, `startedLater`, `longCollectionOfG1`, `longCollectionOfParallel`, `unidentified` }
 
 extension WordingNodeProblem {
   func texts(count: any CountedArgument, detail: any MessageArgument, groups: any MessageArgument, longest: any MessageArgument, nodes: any CountedArgument, observed: any MessageArgument, others: any MessageArgument, peer: any MessageArgument, peers: any MessageArgument, port: any MessageArgument, raftPort: any MessageArgument, reporter: any MessageArgument, stall: any MessageArgument, time: any MessageArgument) -> ProblemTexts {
@@ -215,6 +215,10 @@ title: Message(generated: Bilingual("No node had a raft leader", "所有节点�
 text: Message(generated: Bilingual("An offline, an online and a change of weight fail; registrations still work. Either the addresses of the nodes have changed, or they do not reach each other's port {port}, or they have only just started.", "下线、上线和修改权重都会失败；注册不受影响。可能是节点地址已变更、彼此的 {port} 端口不通，或它们刚刚启动。"), ["port": port.message]),
 advice: [Message(generated: Bilingual("Add the logs, or look for \"not in conf\" in alipay-jraft.log. With that line the addresses changed, and resetPeers repairs it; without it, test port {port} between the nodes.", "请加入日志，或在 alipay-jraft.log 中查找 \"not in conf\"。有这一行说明地址已变更，可用 resetPeers 修复；没有则请测试节点之间的 {port} 端口。"), ["port": port.message])],
 ongoingTitle: Message(generated: Bilingual("No node has a raft leader", "所有节点都没有 Raft Leader")))
+    case .`neverLed`: return ProblemTexts(
+title: Message(generated: Bilingual("The cluster has had no Raft leader since its start, so no offline can work", "集群自启动以来一直没有 Raft Leader，下线无法生效")),
+text: Message(generated: Bilingual("An online, a change of weight and a persistent registration fail too; ephemeral instances can register.", "上线、修改权重和注册持久化实例同样会失败；临时实例可以注册。")),
+advice: [Message(generated: Bilingual("Test port {raftPort} between all nodes (nc -vz). If it is open, compare their cluster.conf, and read the first error in alipay-jraft.log.", "请测试所有节点之间的 {raftPort} 端口（nc -vz）。若畅通，请对比各节点的 cluster.conf，并查看 alipay-jraft.log 中的第一条错误。"), ["raftPort": raftPort.message])])
     case .`singleLeaderless`: return ProblemTexts(
 title: Message(generated: Bilingual("No node had a raft leader", "所有节点都曾没有 Raft Leader")),
 text: Message(generated: Bilingual("An offline, an online and a change of weight fail; registrations still work. Its address has probably changed, unless it has only just started.", "下线、上线和修改权重都会失败；注册不受影响。除非它刚刚启动，否则很可能是它的地址变了。")),
@@ -361,6 +365,60 @@ title: Message(generated: Bilingual("The network {nodes|of|between} {nodes} was 
 text: Message(generated: Bilingual("For {time} requests failed again and again, while others succeeded. Changes arrived late.", "{time} 内请求时而失败、时而成功，导致变更同步延迟。"), ["time": time.message]),
 advice: [Message(generated: Bilingual("Measure the packet loss of {nodes} (mtr), and check its interface (ip -s link) and connection tracking table.", "请测量 {nodes} 的丢包率（mtr），并检查网卡（ip -s link）和连接跟踪表。"), ["nodes": nodes.message])],
 ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {nodes} is unreliable, and loses messages", "{nodes} 的网络不稳定，丢失消息"), ["nodes": nodes.message]))
+    case .`slowLink`: return ProblemTexts(
+title: Message(generated: Bilingual("The network {nodes|of|between} {nodes} was slow", "{nodes} 的网络曾有高延迟"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("Every sync took long, up to {longest}, and for {time} requests timed out. Changes arrived late.", "每次同步都很慢（最长 {longest}），{time} 内请求超时，变更延迟到达。"), ["longest": longest.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Measure the latency of the network {nodes|of|between} {nodes} (ping), and check its route and bandwidth.", "请测量 {nodes} 的网络延迟（ping），并检查路由和带宽。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {nodes} is slow", "{nodes} 的网络延迟很高"), ["nodes": nodes.message]))
+    case .`repeatedCuts`: return ProblemTexts(
+title: Message(generated: Bilingual("The network {nodes|of|between} {nodes} was cut repeatedly", "{nodes} 的网络曾反复中断"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("Within {time} all requests failed several times for a while. In between, every sync was prompt.", "{time} 内请求多次全部失败；其间的同步都很及时。"), ["time": time.message]),
+advice: [Message(generated: Bilingual("Look for an interface that goes down and up on {nodes} (dmesg -T), and for routes or firewall rules that are reloaded.", "请检查 {nodes} 的网卡是否反复断开（dmesg -T），以及路由或防火墙规则是否被反复加载。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {nodes} is cut repeatedly", "{nodes} 的网络反复中断"), ["nodes": nodes.message]))
+    case .`unreliable`: return ProblemTexts(
+title: Message(generated: Bilingual("The network {nodes|of|between} {nodes} was unreliable", "{nodes} 的网络曾不稳定"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} requests failed again and again, while others succeeded. Only the times of more syncs, in protocol-distro.log, would show why.", "{time} 内请求反复失败，其间也有成功。需要 protocol-distro.log 中更多的同步耗时才能判断原因。"), ["time": time.message]),
+advice: [Message(generated: Bilingual("Measure the connection of {nodes} for some minutes (mtr), and check its interface (ip -s link).", "请持续几分钟测量 {nodes} 的连接质量（mtr），并检查网卡（ip -s link）。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("The network {nodes|of|between} {nodes} is unreliable", "{nodes} 的网络不稳定"), ["nodes": nodes.message]))
+    case .`unreliableOrSlow`: return ProblemTexts(
+title: Message(generated: Bilingual("The network of {nodes} was unreliable, or the node was slow", "{nodes} 的网络曾不稳定，或节点响应缓慢"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} requests failed again and again, while others succeeded. Its {detail} decides: a slow node writes its regular lines late.", "{time} 内请求反复失败，其间也有成功。其 {detail} 可以判定：缓慢的节点会推迟写出定时日志。"), ["detail": detail.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Add {detail} of {nodes}, or measure its connection (mtr) and the load of its host (vmstat 1).", "请加入 {nodes} 的 {detail}，或测量其连接质量（mtr）和主机负载（vmstat 1）。"), ["detail": detail.message, "nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("The network of {nodes} is unreliable, or the node is slow", "{nodes} 的网络不稳定，或节点响应缓慢"), ["nodes": nodes.message]))
+    case .`cutOffOrSlow`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was cut off from {others}, or was too slow to answer", "{nodes} 与 {others} 的网络中断，或响应过慢"), ["nodes": nodes.message, "others": others.message]),
+text: Message(generated: Bilingual("For {time} the requests between them failed. Its {detail} decides: a slow node writes its regular lines late.", "{time} 内它们之间的请求失败。其 {detail} 可以判定：缓慢的节点会推迟写出定时日志。"), ["detail": detail.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Add {detail} of {nodes}, or test its ports from another node (nc -vz) and check the load of its host (vmstat 1).", "请加入 {nodes} 的 {detail}，或从其他节点测试其端口（nc -vz）并检查主机负载（vmstat 1）。"), ["detail": detail.message, "nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} is cut off from {others}, or is too slow to answer", "{nodes} 与 {others} 的网络中断，或响应过慢"), ["nodes": nodes.message, "others": others.message]))
+    case .`pausedOrUnreached`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was paused, or nobody reached it", "{nodes} 曾暂停运行，或无法被访问"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("For {time} {nodes} did not answer the other nodes. Its {detail} decides: a node that runs keeps writing its regular lines.", "{time} 内 {nodes} 没有应答其他节点。其 {detail} 可以判定：运行中的节点会持续写出定时日志。"), ["detail": detail.message, "nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Add {detail} of {nodes}, or test its ports from another node (nc -vz) and check the load of its host (vmstat 1).", "请加入 {nodes} 的 {detail}，或从其他节点测试其端口（nc -vz）并检查主机负载（vmstat 1）。"), ["detail": detail.message, "nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{nodes} does not run, or nobody reaches it", "{nodes} 没有运行，或无法被访问"), ["nodes": nodes.message]))
+    case .`oneWayOrPort`: return ProblemTexts(
+title: Message(generated: Bilingual("{others} could not connect to {nodes}, although it reached them", "{others} 曾无法连接 {nodes}，反向正常"), ["nodes": nodes.message, "others": others.message]),
+text: Message(generated: Bilingual("For {time} requests to {nodes} failed, and its own worked. Its alipay-jraft.log decides whether all its ports were blocked, or only {port}.", "{time} 内发往 {nodes} 的请求失败，它发出的请求正常。其 alipay-jraft.log 可以判定是所有端口不通，还是只有 {port}。"), ["nodes": nodes.message, "port": port.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Check the inbound rules of {nodes}: its firewall, security group or network policy.", "请检查 {nodes} 的入站规则：防火墙、安全组或网络策略。"), ["nodes": nodes.message])],
+ongoingTitle: Message(generated: Bilingual("{others} cannot connect to {nodes}, although it reaches them", "{others} 无法连接 {nodes}，反向正常"), ["nodes": nodes.message, "others": others.message]))
+    case .`host`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} were paused together, probably by their host", "{nodes} 同时停顿，原因很可能在宿主机"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("They stopped and resumed at the same moments, {time} apart, without a restart. So the cause is something that they share.", "这些节点同时停止、同时恢复，历时 {time}，其间没有重启，因此原因在它们共用的部分。"), ["time": time.message]),
+advice: [Message(generated: Bilingual("Check the host or the storage that {nodes} share for a snapshot, a migration or swapping, and spread the nodes over several hosts.", "请检查 {nodes} 共用的宿主机或存储当时是否有快照、迁移或换页，并把节点分散到多台宿主机。"), ["nodes": nodes.message])])
+    case .`downOrShutDown`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was restarted", "{nodes} 重启"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("{nodes} stopped, and was up again {time} later. Its {detail} decides whether it was shut down or crashed.", "{nodes} 停止，{time} 后重新启动完成。其 {detail} 可以判定是正常关闭还是崩溃。"), ["detail": detail.message, "nodes": nodes.message, "time": time.message]),
+advice: [Message(generated: Bilingual("Unless this is maintenance, find out why {nodes} stopped.", "若不是计划内的维护，请查明 {nodes} 停止的原因。"), ["nodes": nodes.message])])
+    case .`startedLater`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was started after its peers", "{nodes} 晚于其他节点启动"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("The nodes that were started first missed it for {time}, until it was up.", "先启动的节点有 {time} 联系不上它，直到它启动完成。"), ["time": time.message]))
+    case .`longCollectionOfG1`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was paused by garbage collection", "{nodes} 因垃圾回收而停顿"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("A collection stopped {nodes} for {stall}. The collector had enough CPU time, and the heap did not stay full.", "一次垃圾回收使 {nodes} 停顿了 {stall}。回收线程的 CPU 充足，堆也没有持续占满。"), ["nodes": nodes.message, "stall": stall.message]),
+advice: [Message(generated: Bilingual("See in nacos_gc.log of {nodes} what started the collection. It already uses G1: give it more heap, and remove -Xmn, which keeps G1 from limiting its pauses.", "请在 {nodes} 的 nacos_gc.log 中查看回收的起因。它已在使用 G1：请加大堆，并去掉 -Xmn，该选项使 G1 无法控制停顿时间。"), ["nodes": nodes.message])])
+    case .`longCollectionOfParallel`: return ProblemTexts(
+title: Message(generated: Bilingual("{nodes} was paused by garbage collection", "{nodes} 因垃圾回收而停顿"), ["nodes": nodes.message]),
+text: Message(generated: Bilingual("A collection stopped {nodes} for {stall}. The collector had enough CPU time, and the heap did not stay full.", "一次垃圾回收使 {nodes} 停顿了 {stall}。回收线程的 CPU 充足，堆也没有持续占满。"), ["nodes": nodes.message, "stall": stall.message]),
+advice: [Message(generated: Bilingual("See in nacos_gc.log of {nodes} what started the collection. It uses the parallel collector; G1 has shorter pauses (-XX:+UseG1GC, in place of any -XX:+UseParallelGC).", "请在 {nodes} 的 nacos_gc.log 中查看回收的起因。它使用 Parallel 收集器；G1 的停顿更短（用 -XX:+UseG1GC 替换可能存在的 -XX:+UseParallelGC）。"), ["nodes": nodes.message])])
     case .`unidentified`: return ProblemTexts(
 title: Message(generated: Bilingual("{nodes} had trouble: cause not identified", "{nodes} 出现异常：原因未能确定"), ["nodes": nodes.message]),
 text: Message(generated: Bilingual("Observed within {time}: {observed}.", "{time} 内观察到：{observed}。"), ["observed": observed.message, "time": time.message]),
@@ -480,6 +538,7 @@ advice: [Message(generated: Bilingual("Find out why they died.", "请查明它�
     case .`singleAddressChanged`: return ProblemTexts()
     case .`persistentAddressChanged`: return ProblemTexts()
     case .`leaderless`: return ProblemTexts()
+    case .`neverLed`: return ProblemTexts()
     case .`singleLeaderless`: return ProblemTexts()
     case .`persistentLeaderless`: return ProblemTexts()
     case .`memberListsDiffer`: return ProblemTexts()
@@ -540,6 +599,38 @@ advice: [Message(generated: Bilingual("Find out why their network failed.", "请
     case .`lossy`: return ProblemTexts(
 title: Message(generated: Bilingual("The network of {count} nodes was unreliable", "{count} 个节点的网络不稳定"), ["count": count.message]),
 advice: [Message(generated: Bilingual("Measure the packet loss between them (mtr).", "请测量这些节点之间的丢包率（mtr）。"))])
+    case .`slowLink`: return ProblemTexts(
+title: Message(generated: Bilingual("The network of {count} nodes was unreliable", "{count} 个节点的网络不稳定"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Measure the connections between them (mtr).", "请测量这些节点之间的连接质量（mtr）。"))])
+    case .`repeatedCuts`: return ProblemTexts(
+title: Message(generated: Bilingual("The network of {count} nodes was unreliable", "{count} 个节点的网络不稳定"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Measure the connections between them (mtr).", "请测量这些节点之间的连接质量（mtr）。"))])
+    case .`unreliable`: return ProblemTexts(
+title: Message(generated: Bilingual("The network of {count} nodes was unreliable", "{count} 个节点的网络不稳定"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Measure the connections between them (mtr).", "请测量这些节点之间的连接质量（mtr）。"))])
+    case .`unreliableOrSlow`: return ProblemTexts(
+title: Message(generated: Bilingual("The network of {count} nodes was unreliable", "{count} 个节点的网络不稳定"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Measure the connections between them (mtr).", "请测量这些节点之间的连接质量（mtr）。"))])
+    case .`cutOffOrSlow`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes did not answer their peers", "{count} 个节点没有应答其他节点"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Add all their logs, or check their hosts and their network.", "请加入这些节点的全部日志，或检查其主机和网络。"))])
+    case .`pausedOrUnreached`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes did not answer their peers", "{count} 个节点没有应答其他节点"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Add all their logs, or check their hosts and their network.", "请加入这些节点的全部日志，或检查其主机和网络。"))])
+    case .`oneWayOrPort`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were cut off from the others", "{count} 个节点与其他节点的网络中断"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Find out why their network failed.", "请查明这些节点网络中断的原因。"))])
+    case .`host`: return ProblemTexts()
+    case .`downOrShutDown`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were restarted", "{count} 个节点重启"), ["count": count.message]))
+    case .`startedLater`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were started after their peers", "{count} 个节点晚于其他节点启动"), ["count": count.message]))
+    case .`longCollectionOfG1`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were paused", "{count} 个节点暂时无响应"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check their GC logs, CPU limits and hosts.", "请检查这些节点的 GC 日志、CPU 限制和主机。"))])
+    case .`longCollectionOfParallel`: return ProblemTexts(
+title: Message(generated: Bilingual("{count} nodes were paused", "{count} 个节点暂时无响应"), ["count": count.message]),
+advice: [Message(generated: Bilingual("Check their GC logs, CPU limits and hosts.", "请检查这些节点的 GC 日志、CPU 限制和主机。"))])
     case .`unidentified`: return ProblemTexts()
     }
   }

@@ -36,8 +36,8 @@ struct ScenarioResults {
 
 extension Scenario {
   /// Runs all rules on the scenario, as a batch run does.
-  func judged(to end: Double? = nil) -> ScenarioResults {
-    var detectors = DetectorSet(nodeCount: nodeCount)
+  func judged(to end: Double? = nil, limits: [(String, String, Int64)] = []) -> ScenarioResults {
+    var detectors = DetectorSet(nodeCount: nodeCount, limits: limits)
     var audit = LogAudit(nodeCount: nodeCount)
     let clusterState = play(
       to: end,

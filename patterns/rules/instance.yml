@@ -227,6 +227,17 @@ instance-expired:
       advice:
         - en: 'This is normal if the client was stopped or killed. If it took much more than 30 s, the instance has longer timeouts, or the node did not check it earlier.'
           zh: '若客户端已停止或被终止，属预期现象。若远超 30 秒，说明实例设置了更长的超时，或该节点此前没有检查该实例。'
+    # That was far longer ago than its timeout.
+    overdue:
+      title:
+        en: '{subject} was removed far too late: its last heartbeat was at least {lastBeatBeforeMs} old'
+        zh: '{subject} 被移除得太晚：其最后一次心跳至少在 {lastBeatBeforeMs} 之前'
+      text:
+        en: 'It stayed in the list of {affected} long after its timeout, or another node got its heartbeats until {affected} became responsible.'
+        zh: '该实例超时后仍长期留在 {affected} 的列表中；或者在 {affected} 接管之前，其心跳一直由其他节点接收。'
+      advice:
+        - en: 'Run nacoscope on naming-server.log of all nodes: it shows whether earlier removals failed, or the nodes disagreed about their members.'
+          zh: '请用 nacoscope 分析所有节点的 naming-server.log：从中可以看出此前的移除是否失败，或各节点的成员列表是否不一致。'
     # Its client had asked for its removal.
     goodbye:
       title: {en: '{subject} was removed after its client had left', zh: '{subject} 的客户端退出后，实例被移除'}

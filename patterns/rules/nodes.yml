@@ -493,15 +493,15 @@ raft-no-leader:
         en: 'For {leaderlessMs} {affected} knew no leader of {detail}. {meanwhile} Too few logs of the other members were read to know whether they had a leader.'
         zh: '{affected} 有 {leaderlessMs} 不知道 {detail} 的 Leader。{meanwhile}其他成员当时是否有 Leader 不得而知：读取到的成员日志太少。'
       advice:
-        - en: 'Check port 7848 (the main port minus 1000) between {affected} and the other members, and whether most of them ran. Add their logs: they show whether this node was cut off or the group had no leader.'
-          zh: '检查 {affected} 与其他成员之间的 7848 端口（主端口减 1000），以及多数成员是否在运行。加入其他成员的日志，才能区分单个节点被隔离与整个组没有 Leader。'
+        - en: 'From 2.0 on, no offline can work without a leader. Check port 7848 (the main port minus 1000) between {affected} and the other members, and whether most of them ran. Add their logs: they show whether this node was cut off or the group had no leader.'
+          zh: '2.0 起，没有 Leader 时下线无法生效。检查 {affected} 与其他成员之间的 7848 端口（主端口减 1000），以及多数成员是否在运行。加入其他成员的日志，才能区分单个节点被隔离与整个组没有 Leader。'
     # A node cannot join its groups, and no line names them.
     joining:
       title: {en: '{affected} could not join its raft groups: they had no leader', zh: '{affected} 无法加入 Raft 组：没有 Leader'}
       text: {en: '{affected} tried for {leaderlessMs}. {meanwhile}', zh: '{affected} 尝试了 {leaderlessMs}。{meanwhile}'}
       advice:
-        - en: 'Start a majority of the nodes, and check port 7848 (the main port minus 1000) between them.'
-          zh: '启动多数节点，并检查节点之间的 7848 端口（主端口减 1000）。'
+        - en: 'From 2.0 on, no offline can work without a leader. Start a majority of the nodes, and check port 7848 (the main port minus 1000) between them.'
+          zh: '2.0 起，没有 Leader 时下线无法生效。启动多数节点，并检查节点之间的 7848 端口（主端口减 1000）。'
         - {en: '{stored}', zh: '{stored}'}
     # The raft of 1.x.
     old:

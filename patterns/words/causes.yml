@@ -317,6 +317,10 @@ NodeSign:
   isIrregular: {en: 'some connections kept working, so no node or group was cut off', zh: '部分连接仍然正常，没有节点或分组被完全隔离'}
   lacksMajority: {en: 'no majority was left', zh: '已没有多数派'}
   usesOldStore: {en: 'it was in 1.x mode', zh: '处于 1.x 模式'}
+  standsWithOthers: {en: 'several nodes stood still together', zh: '多个节点同时停顿'}
+  isAlwaysDelayed: {en: 'every sync was slow', zh: '每次同步都很慢'}
+  isSometimesDelayed: {en: 'some syncs were prompt and others late', zh: '同步时快时慢'}
+  failsInSpells: {en: 'syncs were prompt between the failures', zh: '两次中断之间同步正常'}
 
 # The causes of node problems, as the object of "rules out".
 NodeCause:
@@ -345,6 +349,9 @@ NodeCause:
   changedAddress: {en: 'changed addresses', zh: '地址变更'}
   memberList: {en: 'a wrong member list', zh: '成员列表有误'}
   oldMode: {en: '1.x mode', zh: '1.x 模式'}
+  host: {en: 'a pause of a shared host', zh: '共用宿主机停顿'}
+  slowLink: {en: 'a slow link', zh: '链路延迟高'}
+  repeatedCuts: {en: 'repeated cuts', zh: '网络反复中断'}
 
 # The rest of the answer "cause not identified".
 WordingUnidentified:
@@ -356,6 +363,9 @@ WordingUnidentified:
   checkPorts:
     en: 'Test the ports {port} and {raftPort} between {nodes} and the other nodes, in both directions (nc -vz).'
     zh: '请双向测试 {nodes} 与其他节点之间的 {port} 和 {raftPort} 端口（nc -vz）。'
+  sharedHost:
+    en: 'Another node did so at the same time: check first whether they share a host.'
+    zh: '其他节点同时出现了同样的情况：请先检查它们是否共用宿主机。'
 
 # The table of who reached whom.
 WordingReach:

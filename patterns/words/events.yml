@@ -255,8 +255,8 @@ connected:
   not: {en: 'that it has registered anything over this connection', zh: '不能证明它已通过该连接完成注册'}
 timer-ran:
   proves:
-    en: 'this node ran a task that it runs every 3 s; on a node that lacks CPU this task is often some tens of milliseconds late'
-    zh: '本节点执行了每 3 秒一次的例行任务：得不到 CPU 的节点会反复迟到几十毫秒'
+    en: 'this node ran a task that it runs every few seconds; on a node that lacks CPU this task is often some tens of milliseconds late'
+    zh: '本节点执行了每隔几秒一次的例行任务：得不到 CPU 的节点会反复迟到几十毫秒'
   not: {en: 'anything about instances', zh: '与实例无关'}
 connections-checked:
   proves:
@@ -376,6 +376,9 @@ raft-apply-failed:
 node-starting:
   proves: {en: 'the server process is starting or has started', zh: '服务进程开始启动或启动完成'}
   not: {en: 'why it had stopped before', zh: '不能证明此前为何停止'}
+naming-starting:
+  proves: {en: 'the node is starting, or has not loaded the registry since its start', zh: '节点正在启动，或启动后尚未加载注册表'}
+  not: {en: 'that the start succeeds', zh: '不能证明启动成功'}
 still-starting:
   proves: {en: 'the server has not finished starting', zh: '服务端尚未完成启动'}
   not: {en: 'that the start fails: every node of a cluster writes this until it is up', zh: '不能证明启动失败：集群节点在就绪前都会输出该日志'}

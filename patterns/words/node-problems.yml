@@ -417,6 +417,14 @@ leaderless:
   advice:
     - en: 'Add the logs, or look for "not in conf" in alipay-jraft.log. With that line the addresses changed, and resetPeers repairs it; without it, test port {port} between the nodes.'
       zh: '请加入日志，或在 alipay-jraft.log 中查找 "not in conf"。有这一行说明地址已变更，可用 resetPeers 修复；没有则请测试节点之间的 {port} 端口。'
+neverLed:
+  title: {en: 'The cluster has had no Raft leader since its start, so no offline can work', zh: '集群自启动以来一直没有 Raft Leader，下线无法生效'}
+  text:
+    en: 'An online, a change of weight and a persistent registration fail too; ephemeral instances can register.'
+    zh: '上线、修改权重和注册持久化实例同样会失败；临时实例可以注册。'
+  advice:
+    - en: 'Test port {raftPort} between all nodes (nc -vz). If it is open, compare their cluster.conf, and read the first error in alipay-jraft.log.'
+      zh: '请测试所有节点之间的 {raftPort} 端口（nc -vz）。若畅通，请对比各节点的 cluster.conf，并查看 alipay-jraft.log 中的第一条错误。'
 singleLeaderless:
   title: leaderless
   ongoing: leaderless
@@ -705,6 +713,154 @@ lossy:
       zh: '请测量 {nodes} 的丢包率（mtr），并检查网卡（ip -s link）和连接跟踪表。'
   many: {en: 'The network of {count} nodes was unreliable', zh: '{count} 个节点的网络不稳定'}
   manyAdvice: {en: 'Measure the packet loss between them (mtr).', zh: '请测量这些节点之间的丢包率（mtr）。'}
+slowLink:
+  title:
+    en: 'The network {nodes|of|between} {nodes} was slow'
+    zh: '{nodes} 的网络曾有高延迟'
+  ongoing:
+    en: 'The network {nodes|of|between} {nodes} is slow'
+    zh: '{nodes} 的网络延迟很高'
+  text:
+    en: 'Every sync took long, up to {longest}, and for {time} requests timed out. Changes arrived late.'
+    zh: '每次同步都很慢（最长 {longest}），{time} 内请求超时，变更延迟到达。'
+  advice:
+    - en: 'Measure the latency of the network {nodes|of|between} {nodes} (ping), and check its route and bandwidth.'
+      zh: '请测量 {nodes} 的网络延迟（ping），并检查路由和带宽。'
+  many: unreliable
+  manyAdvice: unreliable
+repeatedCuts:
+  title:
+    en: 'The network {nodes|of|between} {nodes} was cut repeatedly'
+    zh: '{nodes} 的网络曾反复中断'
+  ongoing:
+    en: 'The network {nodes|of|between} {nodes} is cut repeatedly'
+    zh: '{nodes} 的网络反复中断'
+  text:
+    en: 'Within {time} all requests failed several times for a while. In between, every sync was prompt.'
+    zh: '{time} 内请求多次全部失败；其间的同步都很及时。'
+  advice:
+    - en: 'Look for an interface that goes down and up on {nodes} (dmesg -T), and for routes or firewall rules that are reloaded.'
+      zh: '请检查 {nodes} 的网卡是否反复断开（dmesg -T），以及路由或防火墙规则是否被反复加载。'
+  many: unreliable
+  manyAdvice: unreliable
+unreliable:
+  title:
+    en: 'The network {nodes|of|between} {nodes} was unreliable'
+    zh: '{nodes} 的网络曾不稳定'
+  ongoing:
+    en: 'The network {nodes|of|between} {nodes} is unreliable'
+    zh: '{nodes} 的网络不稳定'
+  text:
+    en: 'For {time} requests failed again and again, while others succeeded. Only the times of more syncs, in protocol-distro.log, would show why.'
+    zh: '{time} 内请求反复失败，其间也有成功。需要 protocol-distro.log 中更多的同步耗时才能判断原因。'
+  advice:
+    - en: 'Measure the connection of {nodes} for some minutes (mtr), and check its interface (ip -s link).'
+      zh: '请持续几分钟测量 {nodes} 的连接质量（mtr），并检查网卡（ip -s link）。'
+  many:
+    en: 'The network of {count} nodes was unreliable'
+    zh: '{count} 个节点的网络不稳定'
+  manyAdvice:
+    en: 'Measure the connections between them (mtr).'
+    zh: '请测量这些节点之间的连接质量（mtr）。'
+unreliableOrSlow:
+  title:
+    en: 'The network of {nodes} was unreliable, or the node was slow'
+    zh: '{nodes} 的网络曾不稳定，或节点响应缓慢'
+  ongoing:
+    en: 'The network of {nodes} is unreliable, or the node is slow'
+    zh: '{nodes} 的网络不稳定，或节点响应缓慢'
+  text:
+    en: 'For {time} requests failed again and again, while others succeeded. Its {detail} decides: a slow node writes its regular lines late.'
+    zh: '{time} 内请求反复失败，其间也有成功。其 {detail} 可以判定：缓慢的节点会推迟写出定时日志。'
+  advice:
+    - en: 'Add {detail} of {nodes}, or measure its connection (mtr) and the load of its host (vmstat 1).'
+      zh: '请加入 {nodes} 的 {detail}，或测量其连接质量（mtr）和主机负载（vmstat 1）。'
+  many: unreliable
+  manyAdvice: unreliable
+cutOffOrSlow:
+  title:
+    en: '{nodes} was cut off from {others}, or was too slow to answer'
+    zh: '{nodes} 与 {others} 的网络中断，或响应过慢'
+  ongoing:
+    en: '{nodes} is cut off from {others}, or is too slow to answer'
+    zh: '{nodes} 与 {others} 的网络中断，或响应过慢'
+  text:
+    en: 'For {time} the requests between them failed. Its {detail} decides: a slow node writes its regular lines late.'
+    zh: '{time} 内它们之间的请求失败。其 {detail} 可以判定：缓慢的节点会推迟写出定时日志。'
+  advice:
+    - en: 'Add {detail} of {nodes}, or test its ports from another node (nc -vz) and check the load of its host (vmstat 1).'
+      zh: '请加入 {nodes} 的 {detail}，或从其他节点测试其端口（nc -vz）并检查主机负载（vmstat 1）。'
+  many: pausedOrUnreached
+  manyAdvice: pausedOrUnreached
+pausedOrUnreached:
+  title:
+    en: '{nodes} was paused, or nobody reached it'
+    zh: '{nodes} 曾暂停运行，或无法被访问'
+  ongoing:
+    en: '{nodes} does not run, or nobody reaches it'
+    zh: '{nodes} 没有运行，或无法被访问'
+  text:
+    en: 'For {time} {nodes} did not answer the other nodes. Its {detail} decides: a node that runs keeps writing its regular lines.'
+    zh: '{time} 内 {nodes} 没有应答其他节点。其 {detail} 可以判定：运行中的节点会持续写出定时日志。'
+  advice: cutOffOrSlow
+  many:
+    en: '{count} nodes did not answer their peers'
+    zh: '{count} 个节点没有应答其他节点'
+  manyAdvice:
+    en: 'Add all their logs, or check their hosts and their network.'
+    zh: '请加入这些节点的全部日志，或检查其主机和网络。'
+oneWayOrPort:
+  title: oneWay
+  ongoing: oneWay
+  text:
+    en: 'For {time} requests to {nodes} failed, and its own worked. Its alipay-jraft.log decides whether all its ports were blocked, or only {port}.'
+    zh: '{time} 内发往 {nodes} 的请求失败，它发出的请求正常。其 alipay-jraft.log 可以判定是所有端口不通，还是只有 {port}。'
+  advice: oneWay
+  many: cutOff
+  manyAdvice: cutOff
+host:
+  title:
+    en: '{nodes} were paused together, probably by their host'
+    zh: '{nodes} 同时停顿，原因很可能在宿主机'
+  text:
+    en: 'They stopped and resumed at the same moments, {time} apart, without a restart. So the cause is something that they share.'
+    zh: '这些节点同时停止、同时恢复，历时 {time}，其间没有重启，因此原因在它们共用的部分。'
+  advice:
+    - en: 'Check the host or the storage that {nodes} share for a snapshot, a migration or swapping, and spread the nodes over several hosts.'
+      zh: '请检查 {nodes} 共用的宿主机或存储当时是否有快照、迁移或换页，并把节点分散到多台宿主机。'
+downOrShutDown:
+  title: restarted
+  text:
+    en: '{nodes} stopped, and was up again {time} later. Its {detail} decides whether it was shut down or crashed.'
+    zh: '{nodes} 停止，{time} 后重新启动完成。其 {detail} 可以判定是正常关闭还是崩溃。'
+  advice: restartedByAnswers
+  many: restarted
+startedLater:
+  title:
+    en: '{nodes} was started after its peers'
+    zh: '{nodes} 晚于其他节点启动'
+  text:
+    en: 'The nodes that were started first missed it for {time}, until it was up.'
+    zh: '先启动的节点有 {time} 联系不上它，直到它启动完成。'
+  many:
+    en: '{count} nodes were started after their peers'
+    zh: '{count} 个节点晚于其他节点启动'
+longCollectionOfG1:
+  title: longCollection
+  text: longCollection
+  advice:
+    - en: 'See in nacos_gc.log of {nodes} what started the collection. It already uses G1: give it more heap, and remove -Xmn, which keeps G1 from limiting its pauses.'
+      zh: '请在 {nodes} 的 nacos_gc.log 中查看回收的起因。它已在使用 G1：请加大堆，并去掉 -Xmn，该选项使 G1 无法控制停顿时间。'
+  many: paused
+  manyAdvice: paused
+longCollectionOfParallel:
+  title: longCollection
+  text: longCollection
+  advice:
+    - en: 'See in nacos_gc.log of {nodes} what started the collection. It uses the parallel collector; G1 has shorter pauses (-XX:+UseG1GC, in place of any -XX:+UseParallelGC).'
+      zh: '请在 {nodes} 的 nacos_gc.log 中查看回收的起因。它使用 Parallel 收集器；G1 的停顿更短（用 -XX:+UseG1GC 替换可能存在的 -XX:+UseParallelGC）。'
+  many: paused
+  manyAdvice: paused
 unidentified:
   title: {en: '{nodes} had trouble: cause not identified', zh: '{nodes} 出现异常：原因未能确定'}
   ongoing: {en: '{nodes} {nodes|has|have} trouble: cause not identified', zh: '{nodes} 出现异常：原因未能确定'}

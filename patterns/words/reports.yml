@@ -851,6 +851,9 @@ WordingScope:
     en: 'The logs of {count} more {count|member|members} of the cluster were not read, so a fault there may not show.'
     zh: '未读取集群中另外 {count} 个成员的日志，可能看不出它们的故障。'
   withValues: {en: '{says}: {values}', zh: '{says}：{values}'}
+  onlyCollections:
+    en: 'The GC log shows no heap that stays full, and no long standstill. Add the other logs to see whether Nacos works.'
+    zh: 'GC 日志中没有持续占满的堆，也没有长时间停顿。要判断 Nacos 是否正常，请加入其他日志。'
 
 # Where the bytes of the input went.
 WordingCoverage:
@@ -1073,7 +1076,7 @@ NodeProblem.Kind:
   missingCopy: {en: 'copy missing', zh: '副本缺失'}
   split: {en: 'split', zh: '集群分裂'}
   oneWay: {en: 'one way only', zh: '单向不通'}
-  lossy: {en: 'loses messages', zh: '丢包'}
+  lossy: {en: 'unreliable network', zh: '网络不稳定'}
   majorityLost: {en: 'no majority', zh: '无多数派'}
   heapFull: {en: 'heap full', zh: '堆占满'}
   outOfFiles: {en: 'out of files', zh: '句柄耗尽'}
@@ -1588,7 +1591,7 @@ WordingEvent:
   log-hole: {en: 'a node could not write its logs', zh: '有节点无法写日志'}
   split: {en: 'the cluster was split', zh: '集群分裂'}
   one-way: {en: 'connections failed in one direction', zh: '节点之间单向不通'}
-  lossy: {en: 'the network lost messages', zh: '网络丢包'}
+  lossy: {en: 'the network was unreliable', zh: '网络不稳定'}
   majority-lost: {en: 'the majority was down', zh: '多数节点不可用'}
   heap-full: {en: 'the heap of a node was full', zh: '有节点堆占满'}
   out-of-files: {en: 'a node ran out of open files', zh: '有节点文件句柄耗尽'}
@@ -1883,3 +1886,49 @@ WordingBug:
   upgrade:
     en: 'Upgrade Nacos to {release} or later. If it happens again before that, {step}.'
     zh: '请将 Nacos 升级到 {release} 或更高版本。升级前若再次发生，请{step}。'
+
+# The meaning of a few heartbeat or sync lines.
+WordingTraffic:
+  beat:
+    en: 'Heartbeats for {subject} still arrive ({rhythm}). While they do, it stays listed, and comes back if it is deleted.'
+    zh: '{subject} 的心跳仍在到达（{rhythm}）。只要心跳不停，它就留在列表中，删除后也会重新出现。'
+  sender:
+    en: 'They come from {peers}: if the instance should be gone, stop that process. naming-server.log shows what the node lists.'
+    zh: '心跳来自 {peers}：若该实例应当消失，请停止该进程。节点列出了什么见 naming-server.log。'
+  findSender:
+    en: 'The access log names the sender: search it on each node for "beat" and that IP.'
+    zh: '访问日志记录了发送方：请在各节点的访问日志中搜索 "beat" 和该 IP。'
+  restored:
+    en: 'A heartbeat registered {subject} again after it had been removed ({rhythm}). So some process still sends them, and a deletion does not last.'
+    zh: '{subject} 被移除后又因心跳重新注册（{rhythm}）。说明仍有进程在发送心跳，删除不会持久。'
+  unhealthy:
+    en: 'This node missed the heartbeats of {subject}, and marked it unhealthy ({rhythm}). Consumers do not call it until the next one arrives.'
+    zh: '本节点没有收到 {subject} 的心跳，将其标记为不健康（{rhythm}）。下一次心跳到达之前，消费者不会调用它。'
+  oldBeat:
+    en: 'The last one was at least {age} old, so this node had not checked it for that long. naming-server.log shows whether its members had changed.'
+    zh: '最后一次心跳至少在 {age} 之前，说明本节点这段时间一直没有检查它。成员是否变化见 naming-server.log。'
+  findBeats:
+    en: 'The access logs of all nodes show whether the client stopped sending, or reached another node.'
+    zh: '各节点的访问日志可以看出是客户端停止了发送，还是心跳到了其他节点。'
+  differs:
+    en: 'Two nodes had different copies of {subject} ({rhythm}), and it was sent again. If that repeats every 5 s, they may list different instances.'
+    zh: '两个节点上 {subject} 的副本不一致（{rhythm}），已重新同步。若每 5 秒重复一次，它们列出的实例可能不同。'
+  deleted:
+    en: 'The responsible node said that {subject} is gone ({rhythm}), so this node no longer lists its instances.'
+    zh: '责任节点通知 {subject} 已消失（{rhythm}），本节点不再列出其实例。'
+  received:
+    en: 'The responsible node sent its copy of {subject} ({rhythm}). This node lists what that copy has, whatever was deleted here.'
+    zh: '责任节点发来了 {subject} 的副本（{rhythm}）。本节点按该副本列出实例，与本地删除过什么无关。'
+  sent:
+    en: 'This node sent its state of {subject} to other nodes ({rhythm}), as it does after each change. They list what it sent, once the result is true.'
+    zh: '本节点把 {subject} 的状态发给了其他节点（{rhythm}），每次变更后都会如此。结果为 true 后，对方即按该状态列出实例。'
+  otherEnd: {en: 'At the other end: {peers}.', zh: '对端：{peers}。'}
+  findChange: {en: 'naming-server.log of both ends shows what changed.', zh: '变更内容见两端的 naming-server.log。'}
+  findOwner:
+    en: 'The sender has a DISTRO-START for it in protocol-distro.log, and the reason in naming-server.log.'
+    zh: '发送方的 protocol-distro.log 中有对应的 DISTRO-START，原因见其 naming-server.log。'
+  others: {en: 'There are such lines for {names} too.', zh: '{names} 也有同类日志。'}
+  once: {en: 'once', zh: '1 次'}
+  untimed: {en: 'the lines have no times', zh: '日志没有时间'}
+  regular: {en: '{count} times, every {interval}', zh: '{count} 次，每 {interval} 一次'}
+  irregular: {en: '{count} times, up to {longest} apart', zh: '{count} 次，最长间隔 {longest}'}

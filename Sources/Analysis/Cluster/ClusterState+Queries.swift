@@ -91,6 +91,12 @@ extension ClusterState {
   package func zoneMinutes(of node: NodeID) -> Int { clocks.zoneMinutes(of: node) }
   package func silence(_ removal: Event) -> Int64? { clocks.silence(removal) }
 
+  /// The time after which a node drops the copy of a connection that nobody verifies, in ms.
+  package func clientExpiry(on node: NodeID) -> Int64 {
+    version(of: node) == ServerVersion(2, 0, 0)
+      ? NacosTiming.firstClientExpiry : NacosTiming.clientExpiry
+  }
+
   /// Copies what the timeline has learnt about a node's clock and zone.
   ///
   /// `inout` only to avoid copying the timeline, which took 4 % of a day's analysis.
@@ -106,5 +112,12 @@ extension ClusterState {
     if nodeNames.revision != timeline.names.revision { nodeNames = timeline.names }
     nodeNames.horizon = timeline.names.horizon
     return timeline.isAfterServerLogs(second)
+  }
+
+  /// Takes over the durations of the syncs that the timeline has measured.
+  package func updateRoundTrips(from timeline: inout Timeline) {
+    guard !timeline.pairing.roundTrips.pending.isEmpty else { return }
+    for send in timeline.pairing.roundTrips.pending { observations.record(send) }
+    timeline.pairing.roundTrips.pending.removeAll(keepingCapacity: true)
   }
 }

@@ -64,6 +64,7 @@ package final class ClusterState {
   var leadingClients = LeadingClients()
   var partialLists = PartialLists()
   private var loadedClients = LoadedClients()
+  let quietDrops = QuietDrops()
   var disabledRegistrations = DisabledRegistrations()
   private(set) var mutedLogs = MutedLogs()
   package let interruptions: Interruptions
@@ -148,6 +149,7 @@ package final class ClusterState {
     resolveConsumerNamespace(&event)
     storage.resolveNamespace(&event)
     let node = Int(event.node.rawValue)
+    if event.kind == .namingStarting, nodes[node].impliesStart(event) { observeImpliedStart(event) }
     nodes[node].observe(&event, isConnection: isOfConnection(event))
     // Checked here because a call that borrows part of a value under mutation copies that part (Swift 6.3).
     if event.kind == .healthyListChanged {
@@ -265,6 +267,7 @@ package final class ClusterState {
     case .connectionsChecked: observations.recordConnections(event)
     case .distroEnd, .distroSyncFailed, .distroVerifyCancelled, .memberUnhealthy:
       observations.recordDistro(event, self)
+      if quietDrops.isWaiting { quietDrops.recordSync(event, names) }
     case .raftRpcFailed: observations.recordRaftFailure(event, self)
     case .loggedError where event.log == .alipayJraft: observations.recordRaftFailure(event, self)
     case .memberReportFailed:
@@ -350,6 +353,7 @@ package final class ClusterState {
       routines[index].expire(
         before: now - ClusterState.beatMemory + clocks.ahead(routines[index].node))
     }
+    if quietDrops.isWaiting { removeDroppedMembers() }
     guard now >= nextSweep else { return }
     nextSweep = now + Self.sweepMs
     membership.history.resolveNodes(nodeNames)
@@ -452,10 +456,18 @@ package final class ClusterState {
         citation: Citation(event)))
   }
 
+  private func observeImpliedStart(_ line: Event) {
+    var start = line
+    (start.kind, start.name) = (.nodeStarting, .none)
+    observe(&start)
+  }
+
   private func restart(_ event: Event) {
     let node = Int(event.node.rawValue)
     guard nodes[node].followsEarlierProcess(event) else { return }
-    let resumed = event.kind == .nodeStarted ? nodes[node].resumption(before: event.at) : nil
+    let isLate =
+      event.kind == .nodeStarted || event.log == .namingServer || event.log == .protocolDistro
+    let resumed = isLate ? nodes[node].resumption(before: event.at) : nil
     let loaded = loadedClients.remove(of: event.node, since: resumed ?? .distantFuture)
       .filter { !$0.service.isNone && servicesByClient[node].contains($0.client, $0.service) }
     servicesByClient[node].clear()

@@ -205,7 +205,8 @@ extension EventKind {
   private var causalRank: UInt8 {
     switch self {
     case .zoneSeen: 0
-    case .nodeStopping, .nodeStarting, .nodeStarted, .partStarted, .selfAddress, .version,
+    case .nodeStopping, .nodeStarting, .namingStarting, .nodeStarted, .partStarted, .selfAddress,
+      .version,
       .upgradedToV2,
       .upgradePending, .identityChecked, .shellOnWindows:
       1

@@ -95,6 +95,7 @@ struct RecordPairing: Sendable {
   /// The possible matches of sends and receipts since the sync matrix was last updated.
   var arrivals: ContiguousArray<SyncArrival> = []
   var matrix = SyncDelayMatrix()
+  var roundTrips = RoundTrips()
   /// The addresses to which 1.x nodes sync services, as the senders log them.
   private var servicePeers: ContiguousArray<NameID> = []
 
@@ -164,6 +165,10 @@ struct RecordPairing: Sendable {
     var walk = PairingRecordCursor(key, table, since: now - RecordPairing.reach)
     while let row = next(&walk, since: found < 0 ? 0 : recent) {
       guard row.kind == .open, row.node == node else { continue }
+      if found < 0, isOK {
+        roundTrips.record(
+          RoundTrips.Send(from: node, to: clue.peer, began: row.time, tookMs: now - row.time))
+      }
       found = walk.number
       send = row
       send.kind = isOK ? .sent : .failed
@@ -173,6 +178,7 @@ struct RecordPairing: Sendable {
     guard found >= 0 else { return }
     guard isOK else {
       matrix.update(node, clue.peer) { $0.addFailure(at: now) }
+      roundTrips.recordFailure(at: now)
       return
     }
     var candidates = 0

@@ -16,6 +16,10 @@ package enum ExternalTiming {
   ///
   /// Source: arp(7).
   package static let hostUnreachable: Int64 = 3_000
+  /// TCP sends a lost packet again after at least this time.
+  ///
+  /// Source: `TCP_RTO_MIN` of Linux.
+  package static let retransmission: Int64 = 200
   /// The longest pause before gRPC reconnects: 120 s and a fifth.
   ///
   /// Source: gRPC's `ExponentialBackoffPolicy`.

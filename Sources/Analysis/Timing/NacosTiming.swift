@@ -43,6 +43,10 @@ package struct NacosTiming: Sendable {
   ///
   /// Source: `ClientConfig.clientExpiredTime`.
   package static let clientExpiry: Int64 = 180_000
+  /// The same on 2.0.0.
+  ///
+  /// Source: `ConnectionBasedClient.isExpire`.
+  package static let firstClientExpiry: Int64 = 30_000
 
   // MARK: Distro
 
@@ -150,6 +154,10 @@ package struct NacosTiming: Sendable {
   ///
   /// Source: `ConnectionManager.start`.
   package static let connectionCheck: Int64 = 3_000
+  /// Every release logs the counters of its configuration module this long after the last time.
+  ///
+  /// Source: `MemoryMonitor.DELAY_SECONDS`.
+  package static let memoryReport: Int64 = 10_000
   /// The access log is written this often.
   ///
   /// Source: Tomcat's `AccessLogValve.buffered` and `backgroundProcessorDelay`.

@@ -184,6 +184,7 @@ extension Assessment.NodeProblem {
     }
     // A slow node without a slow request may be healthy.
     if problem.isMild, problem.longest == 0 { return .notice }
+    if problem.cause == .longCollection, problem.signs[.runsLate] == true { return .warning }
     return switch problem.definition.urgency {
     case .notice: .notice
     case .warning: .warning

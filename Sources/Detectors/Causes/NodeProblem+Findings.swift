@@ -18,6 +18,13 @@ extension NodeProblem {
       && last - (finding.healed == true ? Tolerance.recovery : 0) <= window.upperBound
   }
 
+  /// True if an address of no known node was lost just when this node was shut down; logs need not state their own.
+  func isShutdown(noticedAs loss: Finding) -> Bool {
+    isOrderly && loss.rule == .memberFlapping && loss.to.isNone && !nodes.contains(loss.from)
+      && (began - Tolerance.sameRequest...began + tolerance.detection).contains(loss.began)
+      && mayEnd(loss, [.distro])
+  }
+
   /// True if this node's absence explains why another node follows no leader.
   ///
   /// With a majority left, the others only need an election. `all` has the problems that may take away further nodes.
@@ -25,7 +32,8 @@ extension NodeProblem {
     guard definition.place == .process || isUnresponsive, !isMild else { return false }
     if finding.ended - max(began, finding.began) <= Tolerance.elections { return true }
     let stopped = all.borrowed.filter {
-      $0.blocks(.raft) && !$0.isMild && $0.nodes.count == 1 && $0.overlaps(finding)
+      $0.blocks(.raft) && !$0.isMild && ($0.nodes.count == 1 || $0.cause == .host)
+        && $0.overlaps(finding)
     }
     return 2 * Set(stopped.flatMap(\.nodes)).subtracting(finding.affected).count >= memberCount
   }
@@ -113,7 +121,8 @@ extension NodeProblemFinder {
         isLost && one.kind == .down
         || finding.rule == .raftGroupStuck && one.stopsGroup(finding, among: all)
       let isOfPod = one.pod?.isAt(finding.key) == true
-      return one.involves(anyOf: nodes) || isOfPod || isOfCluster || isOfGroup
+      return one.involves(anyOf: nodes) || isOfPod || one.isShutdown(noticedAs: finding)
+        || isOfCluster || isOfGroup
     }
     guard
       finding.rule.descriptor.topic != .nodes

@@ -20,7 +20,12 @@ extension NodeProblemFinder {
         ends.first { !state.failedStartStops.contains($0) }
         ?? (cluster.nodeCount > 1 ? stops.first : nil)
       // A silence that ended while the node still ran was a pause.
-      let gone = stop?.at ?? start.ended - Tolerance.longestStart
+      let downSince = state.downtimes.first { $0.upperBound == start.ended }?.lowerBound
+      let gone =
+        stop?.at
+        ?? min(
+          start.ended - Tolerance.longestStart,
+          max(before, downSince ?? start.ended) + Tolerance.logPause)
       let silence = absences.borrowed.first {
         $0.rule == .nodeSilent && $0.affected == [node] && $0.began > before
           && $0.began < start.ended && $0.ended >= gone
@@ -100,7 +105,7 @@ extension NodeProblemFinder {
   }
 
   /// True if a peer lost `node` at or before `moment`, and at `now` still does not list it or keeps failing to reach it.
-  private func isMissed(_ node: NodeID, since moment: Instant) -> Bool {
+  func isMissed(_ node: NodeID, since moment: Instant) -> Bool {
     absences.borrowed.contains { loss in
       guard loss.rule == .memberFlapping, loss.to == node, loss.healed != true, loss.began <= moment
       else { return false }
@@ -116,7 +121,8 @@ extension NodeProblemFinder {
     absences.borrowed.filter { silence in
       silence.rule == .nodeSilent && silence.variant == .main && !silence.affected.isEmpty
         && !found.borrowed.contains {
-          $0.signs[.isAbsent] == true && $0.nodes == silence.affected && $0.overlaps(silence)
+          $0.signs[.isAbsent] == true && $0.nodes.contains(silence.affected[0])
+            && $0.overlaps(silence)
             && ($0.signs[.hasEnded] == true
               || $0.began <= silence.began && silence.ended <= $0.ended)
         }
@@ -146,7 +152,12 @@ extension NodeProblemFinder {
         signs[.hasEnded] = isNew
       }
       if hasResumed, !isNew { observeCollector(on: node, during: one.period, &signs, &one) }
-      one = concluded(one, from: signs, likeliest: .pause)
+      // A node that nobody reaches has no requests to log.
+      let mayHaveRun =
+        signs[.hasEnded] == false && one.longestStallMs == 0
+        && !cluster.coverage.showsRunning(of: node, at: silence.began)
+      if mayHaveRun { signs[.isAbsent] = nil }
+      one = concluded(one, from: signs, hidden: mayHaveRun ? [.isAbsent] : [], likeliest: .pause)
       if !hasResumed, !one.candidates.isEmpty { one.kind = .silent }
       if isNew {
         one.isStarting = state.isStarting(at: now) && (isMissed || state.unfinishedStart != nil)
@@ -164,7 +175,9 @@ extension NodeProblemFinder {
   ///
   /// On 1.x an offline does not need Raft.
   mutating func addLostMajorities() {
-    let away = found.borrowed.filter { $0.isUnresponsive && $0.nodes.count == 1 }
+    let away = found.borrowed.filter {
+      $0.isUnresponsive && $0.nodes.count == 1 && !$0.isFirstStart && $0.decidingLog == nil
+    }
     let changes = away.indices.flatMap { index in
       [(at: away[index].began, index: index, isStart: true)]
         + (away[index].isOver ? [(max(away[index].began, away[index].ended), index, false)] : [])

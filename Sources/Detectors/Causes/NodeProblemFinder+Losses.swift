@@ -8,7 +8,9 @@ extension NodeProblemFinder {
     var losses = all.compactMap { unexplained($0, needing: .distro) }
       .filter { !$0.from.isNone && !$0.to.isNone && $0.from != $0.to }
       .sorted { ($0.began, $0.from, $0.to) < ($1.began, $1.from, $1.to) }
-    let unread = all.filter(\.to.isNone)
+    let unread = all.filter { loss in
+      loss.to.isNone && !found.borrowed.contains { $0.isShutdown(noticedAs: loss) }
+    }
     losses = Self.runs(of: losses, maxGapMs: Tolerance.recovery).flatMap {
       addUnsteadyLinks($0) ? [] : $0
     }
@@ -32,24 +34,6 @@ extension NodeProblemFinder {
       join(problem(of: group, unread: unread))
     }
     addUnreadPeers(unread.compactMap { unexplained($0, needing: .distro) })
-  }
-
-  /// Adds one problem for losses between which requests kept succeeding, and returns whether they are such.
-  private mutating func addUnsteadyLinks(_ losses: [Finding]) -> Bool {
-    let involved = Set(losses.flatMap(\.pair))
-    var one = makeProblem(of: losses.commonNode.map { [$0] } ?? Array(involved), losses)
-    let isUnsteady = losses.contains {
-      let direction = Direction(from: $0.from, to: $0.to)
-      return [direction, direction.reversed].contains { cluster.worksSometimes($0, in: one.period) }
-    }
-    guard isUnsteady else { return false }
-    // The next failure may be some time in coming.
-    if now - one.ended <= Tolerance.recovery { (one.isOver, one.ended) = (false, now) }
-    var signs = ownSigns(in: one)
-    (signs[.isMissed], signs[.worksSometimes]) = (true, true)
-    if involved.count == 2 { signs[.isOfPair] = true }
-    append(concluded(one, from: signs))
-    return true
   }
 
   /// Adds one cluster-wide problem if every pair of nodes fails at once, starting with the first loss.
@@ -121,7 +105,7 @@ extension NodeProblemFinder {
     cluster.servers.filter { node in
       cluster.wasMember(node, at: problem.began)
         && !found.borrowed.contains {
-          $0.definition.place == .process && $0.nodes == [node]
+          $0.definition.place == .process && $0.nodes.contains(node)
             && $0.blockage.window(for: [.distro])?.overlaps(problem.period) == true
         }
     }
@@ -143,6 +127,14 @@ extension NodeProblemFinder {
       return concluded(one, from: signs, likeliest: .cut)
     }
     if losses.allSatisfy({ $0.from == losses[0].from }) { one.reporter = losses[0].from }
+    // The other peers may have lost the node too, in a log that was not read.
+    if !one.reporter.isNone,
+      !cluster.servers.allSatisfy({ peer in
+        [LogKind.nacosCluster, .namingServer].contains { cluster.coverage.has($0, on: peer) }
+      })
+    {
+      one.verdict = .possible
+    }
     // Without a third node, and unless raft failed too, one closed port of either would look the same. A member whose
     // logs are missing may have lost one of the two as well.
     if cluster.unreadMemberCount(at: one.began) > 0
@@ -167,6 +159,7 @@ extension NodeProblemFinder {
     var signs = ownSigns(in: one)
     (signs[.isMissed], signs[.lacksLeader]) = (true, lacksLeader(node, during: one))
     let isLong = one.ended - one.began >= Tolerance.elections
+    var hidden = hiddenSigns(of: node, in: one)
     if !missesPeers, hasStarted(state, during: one) {
       signs = [.isMissed: true, .isAbsent: true, .hasEnded: true]
       one.isStarting = !one.isOver && state.isStarting(at: now)
@@ -175,10 +168,25 @@ extension NodeProblemFinder {
       signs[.isAbsent] = false
     } else if cluster.connectivity.wasActiveWhileUnreachable(node, from: one.began, to: one.ended) {
       (signs[.isAbsent], one.isInboundOnly) = (false, true)
+    } else if keptSending(node, during: one) {
+      (signs[.isAbsent], one.isInboundOnly) = (false, true)
+    } else if !isUnobserved, !cluster.coverage.hasRegularLines(on: node),
+      isLong || !cluster.coverage.showsRunning(of: node, at: one.began)
+    {
+      hidden = [.isAbsent]
+      if state.lastSeen ?? .distantPast > one.began,
+        cluster.coverage.showsStart(of: node, at: one.ended)
+      {
+        signs[.hasEnded] = false
+      }
     } else if !isUnobserved {
       // A node that all peers lose but that loses none stood still; its own logs would show a partition.
       signs[.isAbsent] = true
-      if state.lastSeen ?? .distantPast > one.began { signs[.hasEnded] = false }
+      if state.lastSeen ?? .distantPast > one.began,
+        cluster.coverage.showsStart(of: node, at: one.ended)
+      {
+        signs[.hasEnded] = false
+      }
       // A long pause would appear as a silence in its logs, and one that is not over may be a stop.
       if isLong || !one.isOver { one.verdict = min(one.verdict, .likely) }
     }
@@ -186,7 +194,11 @@ extension NodeProblemFinder {
     one.port = syncPort(of: node)
     let likeliest: NodeCause =
       signs[.isAbsent] == true ? .pause : signs[.isOneWay] == true ? .oneWay : .cut
-    one = concluded(one, from: signs, likeliest: likeliest)
+    if signs[.isAbsent] == true || isUnobserved { hidden = [] }
+    if !group.contains(where: { $0.from == node }), !isUnobserved, signs[.isAbsent] != true {
+      hidden.insert(.isOneWay)
+    }
+    one = concluded(one, from: signs, hidden: hidden, likeliest: likeliest)
     if likeliest == .pause, !one.candidates.isEmpty { one.kind = .silent }
     one.isIntermittent = one.kind == .paused && group.count > Set(group.map(\.pair)).count
     // A member whose logs are missing may be on its side.
@@ -194,6 +206,21 @@ extension NodeProblemFinder {
       one.verdict = min(one.verdict, .likely)
     }
     return one
+  }
+
+  /// True if a node's syncs succeeded in the middle of a time in which none reached it.
+  private func keptSending(_ node: NodeID, during problem: NodeProblem) -> Bool {
+    guard problem.ended - problem.began >= Tolerance.elections else { return false }
+    let slack = (problem.ended - problem.began) / 4
+    let middle = (problem.began + slack)...(problem.ended - slack)
+    let outbound = cluster.servers.filter { $0 != node }.map { Direction(from: node, to: $0) }
+    return outbound.contains { !cluster.syncTimes($0, in: middle).sends.isEmpty }
+      && outbound.allSatisfy { cluster.syncTimes($0.reversed, in: middle).sends.isEmpty }
+  }
+
+  /// Without its regular lines, a node that gets hardly any CPU looks like one whose network fails.
+  func hiddenSigns(of node: NodeID, in problem: NodeProblem) -> Set<NodeSign> {
+    cluster.coverage.hasRegularLines(on: node) ? [] : [.runsLate]
   }
 
   /// Adds whether a running node's connections fail only in one direction, or only with some of its peers.
@@ -260,7 +287,7 @@ extension NodeProblemFinder {
   }
 
   /// What the nodes of a problem show about themselves when it begins.
-  private func ownSigns(in problem: NodeProblem) -> NodeSigns {
+  func ownSigns(in problem: NodeProblem) -> NodeSigns {
     let tolerance = cluster.tolerance(at: problem.began)
     func lacks(_ resource: ErrorDefinition.Resource) -> Bool {
       problem.nodes.flatMap { errors(resource, on: $0) }.contains {
@@ -298,6 +325,7 @@ extension NodeProblemFinder {
     let wouldShow =
       hasDataPort(node) && one.ended - one.began >= Tolerance.elections
       && !cluster.isDisconnected(node, at: one.began + Tolerance.elections)
+      && cluster.coverage.has(.alipayJraft, on: node)
       && showsEnd(of: one, in: .alipayJraft, on: node, last: Tolerance.elections)
     return wouldShow ? false : nil
   }
@@ -318,7 +346,7 @@ extension NodeProblemFinder {
     MemberPort.sync.number(of: cluster.nodeNames.addresses(of: node).first)
   }
 
-  private func makeProblem(of nodes: [NodeID], _ losses: [Finding]) -> NodeProblem {
+  func makeProblem(of nodes: [NodeID], _ losses: [Finding]) -> NodeProblem {
     NodeProblem(
       of: nodes, losses.contains { $0.verdict == .proved } ? .proved : .likely, over: losses)
   }
@@ -326,12 +354,12 @@ extension NodeProblemFinder {
 
 extension Finding {
   /// The two nodes of a member loss, regardless of direction.
-  fileprivate var pair: Set<NodeID> { [from, to] }
+  var pair: Set<NodeID> { [from, to] }
 }
 
 extension [Finding] {
   /// The only node that is part of each of these member losses.
-  fileprivate var commonNode: NodeID? {
+  var commonNode: NodeID? {
     let common = reduce(first?.pair ?? []) { $0.intersection($1.pair) }
     return common.count == 1 ? common.first : nil
   }

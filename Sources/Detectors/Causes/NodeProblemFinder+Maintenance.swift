@@ -41,12 +41,43 @@ extension NodeProblemFinder {
     }
   }
 
+  /// Adds a problem for each node that was started after its peers, which have missed it since their own first start.
+  mutating func addFirstStarts() {
+    for node in cluster.servers {
+      guard cluster.state(of: node).firstStart != nil,
+        let up = cluster.state(of: node).started.first
+      else { continue }
+      let cluster = cluster
+      func isOfStart(_ loss: Finding) -> Bool {
+        loss.rule == .memberFlapping && loss.began < up.at
+          && loss.ended <= up.at + Tolerance.recovery
+          && loss.from != node
+          && cluster.node(of: loss.detail).map { $0 == node }
+            ?? (cluster.nodeNames.addresses(of: node).isEmpty
+              && loss.ended >= up.at - Tolerance.recovery)
+      }
+      let losses = absences.filter(isOfStart)
+      let wasNeverSeen = losses.allSatisfy { loss in
+        let peer = cluster.state(of: loss.from)
+        return peer.firstStart != nil
+          && loss.began <= peer.started[0].at + cluster.tolerance(at: loss.began).firstFailure
+      }
+      guard !losses.isEmpty, wasNeverSeen else { continue }
+      absences.removeAll(where: isOfStart)
+      var one = NodeProblem(of: [node], .proved, over: losses)
+      (one.ended, one.isOver, one.isFirstStart) = (up.at, true, true)
+      one.evidence = one.evidence.prefix(1) + [up]
+      append(concluded(one, from: [.hasEnded: true, .isAbsent: true]))
+    }
+  }
+
   /// True for an orderly stop that takes no longer than it should, has no failed start, and leaves a majority.
   ///
   /// A member that has left no longer counts for the majority.
   static func isPlanned(_ one: NodeProblem, among found: [NodeProblem], _ cluster: ClusterState)
     -> Bool
   {
+    if one.isFirstStart { return true }
     guard one.isOrderly, cluster.nodeCount > 1, let node = one.nodes.first,
       one.ended - one.began <= Self.plannedMs,
       !cluster.state(of: node).failedStartStops.contains(where: { one.period.contains($0.at) })

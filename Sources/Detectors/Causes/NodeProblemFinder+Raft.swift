@@ -30,6 +30,35 @@ extension NodeProblemFinder {
     }
   }
 
+  /// Adds one problem if most members run, but none has known a leader for offline states since its start.
+  mutating func addMissingLeader() {
+    let group = RaftGroup.instanceMetadata.rawValue
+    let symptoms = raft.borrowed.filter {
+      $0.healed == false && ($0.key == group || $0.variant == .joining)
+    }
+    guard !symptoms.isEmpty else { return }
+    let end = cluster.closing
+    let nodes = cluster.servers.filter { cluster.history(of: $0).isRunning(at: end) }
+    let wasNeverLed = nodes.allSatisfy { node in
+      cluster.state(of: node).isLoggedSinceStart(at: end) && hasDataPort(node)
+        && cluster.history(of: node).leader(of: group) == nil
+        && (cluster.coverage.showsLastStart(in: .protocolRaft, of: node)
+          || symptoms.contains { $0.affected == [node] })
+    }
+    let isExplained = found.borrowed.contains {
+      !$0.isOver && ($0.definition.place == .configuration || $0.kind == .majorityLost)
+    }
+    var one = NodeProblem(of: nodes, .proved, over: symptoms)
+    guard wasNeverLed, !isExplained, nodes.count > 1,
+      2 * nodes.count > cluster.memberCount(at: end),
+      end - one.began >= Tolerance.elections
+    else { return }
+    (one.kind, one.cause, one.signs) = (
+      .leaderless, NodeProblem.Kind.leaderless.usualCause, [.lacksLeader: true]
+    )
+    append(one)
+  }
+
   /// Adds a problem for each node that stops following its raft groups although all nodes see each other.
   mutating func addStuckGroups(_ findings: [Finding]) {
     let stuck = raft.filter { $0.rule == .raftGroupStuck && $0.variant != .unanswered }
@@ -66,10 +95,21 @@ extension NodeProblemFinder {
   private func isAheadOfUpgrade(_ node: NodeID, at moment: Instant) -> Bool {
     // Only the last version of a node is known, and an upgrade needs a restart.
     let old = cluster.servers.filter { peer in
-      peer != node && cluster.state(of: peer).isV1(at: moment)
+      peer != node && (cluster.state(of: peer).isV1(at: moment) || isUpgraded(peer, after: moment))
         && (!hasDataPort(peer) || cluster.restarts(of: peer).contains { $0.at > moment })
     }
-    return hasDataPort(node) && 2 * old.count >= cluster.memberCount(at: moment)
+    return hasDataPort(node) && !old.isEmpty
+      && 2 * (old.count + cluster.unreadMemberCount(at: moment)) >= cluster.memberCount(at: moment)
+  }
+
+  /// True if the node was started before `moment`, but its logs of gRPC, which 1.x lacks, begin only later.
+  private func isUpgraded(_ node: NodeID, after moment: Instant) -> Bool {
+    let answers = [LogKind.remote, .remoteDigest, .pluginControlConnection].map {
+      cluster.coverage.shows($0, on: node, at: moment, proof: .start)
+    }
+    return answers.contains(.beginsLater)
+      && answers.allSatisfy { $0 == .beginsLater || $0 == .missing }
+      && cluster.state(of: node).started.contains { $0.at < moment }
   }
 
   private static func durationMs(_ findings: [Finding]) -> Int64 {
@@ -107,7 +147,8 @@ extension NodeProblemFinder {
     guard finding.rule == .memberFlapping || finding.rule == .syncFailed else { return false }
     let peer = finding.from == node ? finding.to : finding.from
     return found.borrowed.contains {
-      $0.nodes == [peer] && $0.blockage.explains([.distro], at: finding.began)
+      ($0.nodes == [peer] || $0.cause == .host && $0.nodes.contains(peer))
+        && $0.blockage.explains([.distro], at: finding.began)
         && $0.mayEnd(finding, [.distro])
     }
   }
@@ -151,6 +192,8 @@ extension NodeProblemFinder {
     {
       var closed = NodeProblem(finding)
       closed.port = Int(finding.measured[.port] ?? 0)
+      // An address outside the members may belong to nobody.
+      if cluster.membership.excludes(finding.detail) { closed.verdict = .possible }
       (closed.reporter, closed.peers) = (finding.from, [finding.detail])
       append(concluded(closed, from: [.isMissed: false, .isAbsent: false, .lacksLeader: true]))
     }

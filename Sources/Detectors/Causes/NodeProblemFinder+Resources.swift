@@ -41,7 +41,8 @@ extension NodeProblemFinder {
     -> Bool
   {
     guard let node = error.affected.first, let logged = error.logged, error.severity > .info,
-      cluster.history(of: node).isSettled(at: error.ended)
+      (channel == .database ? [error.began, error.ended] : [error.ended]).contains(
+        where: cluster.history(of: node).isSettled)
     else { return false }
     let isExplained = found.borrowed.contains { problem in
       problem.nodes.contains(node)
@@ -80,8 +81,14 @@ extension NodeProblemFinder {
       let state = cluster.state(of: error.affected[0])
       // Every node checks its database every 10 s (`ExternalDataSourceServiceImpl`), and logs each failure.
       let quietMs = sign == .lacksDatabase ? Tolerance.retryGap : error.logged?.quietMs ?? 0
-      return error.healed == true || state.processStart > error.ended
-        || state.lastStop != nil || now - error.ended > quietMs
+      // The end of a process frees its files. Anything else is still lacking, unless some node has worked without the error.
+      let witnesses = sign == .lacksDatabase ? one.nodes.map(cluster.state(of:)) : [state]
+      return error.healed == true
+        || sign == .lacksFiles && (state.lastStop != nil || state.processStart > error.ended)
+        || witnesses.contains {
+          $0.processStart > error.ended && $0.hasComeUp
+            || ($0.lastStop?.at ?? now) - error.ended > quietMs
+        }
     }
     if !one.isOver { one.ended = max(one.ended, now) }
     one.evidence = one.nodes.flatMap { node in

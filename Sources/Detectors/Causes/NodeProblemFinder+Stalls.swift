@@ -14,6 +14,8 @@ extension NodeProblemFinder {
     var evidence: [Citation]
     var signs: NodeSigns = [:]
     var fullCollectionCount = 0
+    /// The time in long collections that no timer of the node could show, in ms.
+    var collectedMs: Int64 = 0
     /// True if it is only a silence that has not ended, which may as well be a crash.
     var isOpenSilence = false
 
@@ -21,9 +23,12 @@ extension NodeProblemFinder {
       period = period.lowerBound...max(period.upperBound, next.period.upperBound)
       if next.longest.lengthMs > longest.lengthMs { longest = next.longest }
       // A heap can stay full for hours.
-      if next.fullCollectionCount == 0 || fullCollectionCount < 2 { evidence += next.evidence }
+      if next.collectedMs == 0, next.fullCollectionCount == 0 || fullCollectionCount < 2 {
+        evidence += next.evidence
+      }
       signs.merge(next.signs) { $0 || $1 }
       fullCollectionCount += next.fullCollectionCount
+      collectedMs += next.collectedMs
       isOpenSilence = false
     }
   }
@@ -50,6 +55,17 @@ extension NodeProblemFinder {
         period: $0.from...$0.until, longest: $0.from...$0.until, evidence: [$0.line],
         fullCollectionCount: 1)
     }
+    if !cluster.coverage.hasConnectionChecks(on: node) {
+      parts += collections[node, default: []].filter {
+        $0.pause.durationMs >= Tolerance.sameMoment && !$0.leavesHeapFull
+          && cluster.history(of: node).isSettled(at: $0.from)
+          && $0.from >= cluster.state(of: node).firstSeen ?? .distantFuture
+      }.map {
+        Spell(
+          period: $0.from...$0.until, longest: $0.from...$0.until, evidence: [$0.line],
+          collectedMs: $0.pause.durationMs)
+      }
+    }
     for silence in silences where !endsWithNewProcess(silence) {
       let isOpen = silence.healed != true
       guard !isOpen || now - silence.began <= Self.longestStallMs else { continue }
@@ -75,13 +91,16 @@ extension NodeProblemFinder {
       $0.began <= until + TimerHistory.maxGapMs && from - TimerHistory.maxGapMs <= $0.ended
     }
     var signs = spell.signs
+    // A node that stands still for so long misses a round of heartbeats.
+    let collectsLong = spell.collectedMs >= NacosTiming.beatInterval
+    if collectsLong { signs[.runsLate] = true }
     if spell.fullCollectionCount > 1 || !errors.isEmpty {
       signs[.hasFullHeap] = true
     } else if cluster.showsCollections(on: node, from: from) {
       signs[.hasFullHeap] = false
     }
     // A single server is often on a desktop that sleeps or is busy, and its errors say enough.
-    let isAlone = cluster.standalone(node) != nil && spell.fullCollectionCount < 2
+    let isAlone = cluster.standalone(node) != nil && spell.fullCollectionCount < 2 && !collectsLong
     guard signs[.hasFullHeap] == true || signs[.runsLate] == true, !isAlone else { return }
     let state = cluster.state(of: node)
     let isOver =
@@ -133,7 +152,9 @@ extension NodeProblemFinder {
       let longest = within.max(by: { $0.pause.durationMs < $1.pause.durationMs })
     else { return }
     signs[longest.waitedForCPU == true ? .waitsForCPU : .collectsLong] = true
-    problem.longestStallMs = longest.pause.durationMs
+    (problem.longestStallMs, problem.collector) = (
+      longest.pause.durationMs, longest.pause.collector
+    )
     if !problem.evidence.contains(longest.line) { problem.evidence.append(longest.line) }
   }
 
@@ -207,5 +228,5 @@ extension NodeProblemFinder {
 }
 
 extension ClosedRange<Instant> {
-  fileprivate var lengthMs: Int64 { upperBound - lowerBound }
+  var lengthMs: Int64 { upperBound - lowerBound }
 }

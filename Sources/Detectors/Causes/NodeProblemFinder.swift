@@ -18,7 +18,7 @@ package struct NodeProblemFinder {
   /// The findings about restarts, silent nodes and lost members.
   ///
   /// Each of them searches this list, so it must not hold the thousands of findings on instances.
-  let absences: [Finding]
+  var absences: [Finding]
   /// The findings about stuck or leaderless raft groups.
   let raft: [Finding]
   /// The errors in which a server says what it lacks.
@@ -48,9 +48,11 @@ package struct NodeProblemFinder {
     all.addMisconfigured(findings)
     all.addExclusions(findings)
     all.addRestarts()
+    all.addFirstStarts()
     all.addDepartures(findings)
     all.addStops()
     all.addSlowSpells(findings)
+    all.addCommonStalls()
     all.addSilences()
     all.addStallsBeforeLosses(findings)
     all.addShortages(of: [.files, .lookup, .disk], findings)
@@ -60,6 +62,7 @@ package struct NodeProblemFinder {
     all.addClientLosses()
     all.addLogHoles(findings)
     all.addSlowNodes(findings)
+    all.addMissingLeader()
     all.addStuckGroups(findings)
     all.addUnansweredPorts()
     all.addOldModes()
@@ -78,6 +81,10 @@ package struct NodeProblemFinder {
       extendUntilServing(&all[index])
       let one = all[index]
       all[index].isPlanned = Self.isPlanned(one, among: found, cluster)
+      all[index].isShared = isShared(one)
+      if one.kind == .down, !one.isOrderly, !one.nodes.allSatisfy(cluster.coverage.showsStop) {
+        all[index].decidingLog = LogKind.nacos.name + ".log"
+      }
       if one.verdict == .proved, one.kind != .down,
         unexplained.contains(where: { $0.began <= one.ended && one.began <= $0.ended })
           || one.definition.place == .network && one.nodes.contains(where: { wasLate($0, in: one) })
@@ -103,13 +110,16 @@ package struct NodeProblemFinder {
   ///
   /// Of several causes it gets `likeliest`, and is no more than likely. A single one needs all its evidence, because
   /// the table cannot know every fault.
-  func concluded(_ problem: NodeProblem, from signs: NodeSigns, likeliest: NodeCause? = nil)
+  func concluded(
+    _ problem: NodeProblem, from signs: NodeSigns, hidden: Set<NodeSign> = [],
+    likeliest: NodeCause? = nil
+  )
     -> NodeProblem
   {
     // On 1.x, data, member reports and clients share the main port, so Raft decides nothing about them.
     let hasOnePort = problem.nodes.first.map { !hasDataPort($0) } ?? false
     let possible = causes.filter { !hasOnePort || $0 != .syncPort }
-    let remaining = NodeCause.remaining(given: signs, among: possible)
+    let remaining = NodeCause.remaining(given: signs, hidden: hidden, among: possible)
     var one = problem
     one.signs = signs
     one.cause = remaining.first { $0 == likeliest } ?? remaining.first
@@ -118,6 +128,9 @@ package struct NodeProblemFinder {
     }
     if remaining.count > 1 {
       (one.candidates, one.verdict) = (remaining, min(one.verdict, .likely))
+      if !hidden.isDisjoint(with: [.runsLate, .isAbsent]) {
+        one.decidingLog = problem.nodes.first.map(regularLog)
+      }
     } else if remaining.isEmpty || !isComplete {
       one.cause = nil
       one.excluded = NodeCause.suggested(by: signs, among: possible).filter {
@@ -126,6 +139,17 @@ package struct NodeProblemFinder {
     }
     (one.kind, one.verdict) = (one.definition.kind, min(one.verdict, one.definition.certainty))
     return one
+  }
+
+  /// The file with the lines that a node writes every few seconds.
+  private func regularLog(of node: NodeID) -> String {
+    guard let version = cluster.version(of: node), version.has(.instancesApart) else {
+      return "config-memory.log"
+    }
+    let log: LogKind =
+      version < ServerVersion(2, 2)
+      ? .remoteDigest : version < ServerVersion(2, 4) ? .nacos : .pluginControlConnection
+    return log.name + ".log"
   }
 
   /// True if the node has a separate port for synchronisation.

@@ -167,6 +167,12 @@ struct MemberRules: Detector {
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     let maxGapMs = maxGapMs + clusterState.tolerance(at: second).extraDetection
+    for (pair, _, lost) in losses.open.values where lost.byList && lost.failureCount <= 1 {
+      let hasLeft = peers[pair.peer].node.flatMap(clusterState.departure) != nil
+      if hasLeft || clusterState.hasRemoved(address(pair), on: pair.node) {
+        losses.close(pair, minCount: .max)
+      }
+    }
     // Without a list change the end of the failures is the only sign of health.
     for (pair, episode, lost) in losses.open.values
     where !lost.byList && second - episode.last > maxGapMs {

@@ -148,7 +148,9 @@ struct ClientCopyRules: Detector {
 
   private mutating func record(_ one: DroppedClientCopy, _ clusterState: ClusterState) {
     let pair = OwnerAndPeer(holder: one.holder, node: one.citation.node)
-    let since = one.citation.at - silent
+    let since =
+      one.citation.at - silent * clusterState.clientExpiry(on: one.citation.node)
+      / NacosTiming.clientExpiry
     let isSilent =
       sent[Int(one.holder.rawValue)] < since
       && !clusterState.failingDirections(in: since...one.citation.at).contains {

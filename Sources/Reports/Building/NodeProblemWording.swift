@@ -48,12 +48,16 @@ struct NodeProblemWording {
       : texts.advice.map { AdviceFormatter.safe($0) }
     made.wording = (templates.rawValue, problem.port)
     if problem.kind == .unidentified { describeUnidentified(&made) }
+    if problem.isShared {
+      made.text = [made.text, WordingUnidentified.sharedHost.message].paragraph
+    }
     return made
   }
 
   private func texts(lasting durationMs: Int64) -> ProblemTexts {
     templates.texts(
-      count: problem.count, detail: detail, groups: NameList(problem.groups.map { InputText($0) }),
+      count: problem.count, detail: problem.decidingLog.map { InputText($0) } ?? detail,
+      groups: NameList(problem.groups.map { InputText($0) }),
       longest: RoundedDuration(problem.longest), nodes: NameList(nodes), observed: observed,
       others: otherNames, peer: ends.peer, peers: peers, port: problem.port, raftPort: raftPort,
       reporter: ends.reporter, stall: RoundedDuration(problem.longestStallMs),
@@ -85,11 +89,23 @@ struct NodeProblemWording {
     made.advice = checks.map(\.message)
   }
 
-  private var isCutOrPort: Bool { problem.candidates == [.cut, .syncPort] }
+  private var isCutOrPort: Bool {
+    problem.candidates.filter { $0 != .oneWay } == [.cut, .syncPort]
+  }
 
   private var templates: WordingNodeProblem {
     let one = problem
     return switch one.kind {
+    case .cutOff where one.decidingLog != nil && !one.isInboundOnly,
+      .paused where one.decidingLog != nil:
+      one.candidates.contains(.pause) ? .pausedOrUnreached : .cutOffOrSlow
+    case .lossy where one.candidates.contains(.cpu): .unreliableOrSlow
+    case .lossy where !one.candidates.isEmpty || isFromAnswers: .unreliable
+    case .oneWay where one.isInboundOnly && !one.candidates.isEmpty && !isFromAnswers: .oneWayOrPort
+    case .paused where one.cause == .longCollection && one.collector == .g1: .longCollectionOfG1
+    case .paused where one.cause == .longCollection && one.collector == .parallel:
+      .longCollectionOfParallel
+    case .down where one.isFirstStart: .startedLater
     case .cutOff where one.isInboundOnly:
       isFromAnswers && isCutOrPort ? .inboundOrPort : .inboundBlocked
     case .cutOff where one.candidates.isEmpty: isFromAnswers ? .cutOffByAnswers : .cutOff
@@ -125,6 +141,7 @@ struct NodeProblemWording {
     case .addressChanged where one.isOver: .addressHadChanged
     case .addressChanged where one.sparesOfflines: .persistentAddressChanged
     case .addressChanged: isSingleServer ? .singleAddressChanged : .addressChanged
+    case .leaderless where !isFromAnswers: .neverLed
     case .leaderless where one.sparesOfflines: .persistentLeaderless
     case .leaderless: isSingleServer ? .singleLeaderless : .leaderless
     case .missingCopy: .missingCopy
@@ -138,7 +155,7 @@ struct NodeProblemWording {
     case .down where !one.isOver: isInPod ? .podStillDown : .stillDown
     case .down where one.lacksEarlierLogs: .replaced
     case .down where one.isOrderly: .restarted
-    case .down where one.ended > one.began: .down
+    case .down where one.ended > one.began: one.decidingLog == nil ? .down : .downOrShutDown
     case .down: one.hadFailed ? .cameUp : .startedAgain
     default: one.cause.flatMap { WordingNodeProblem(rawValue: "\($0)") } ?? .unidentified
     }

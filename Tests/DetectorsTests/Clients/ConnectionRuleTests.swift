@@ -169,6 +169,20 @@ struct CopyRuleTests {
     #expect(found.findings(.halfOpenConnection).isEmpty)
   }
 
+  @Test("A copy expires after 30 s on 2.0.0, so a shorter silence drops it")
+  func shortExpiry() {
+    func silences(on version: String) -> [Finding] {
+      var scene = Self.dropped(3)
+      for node in 1...3 {
+        scene.add(node, .version, .nacos, at: 0.5) { $0.name = $1.name(version) }
+      }
+      scene.sent(1, to: 2, ok: true, at: 350)
+      return scene.judged(to: 500).findings(.syncSilent)
+    }
+    #expect(silences(on: "2.0.0").count == 1)
+    #expect(silences(on: "2.0.1").isEmpty)
+  }
+
   @Test("A node whose syncs fail is not silent")
   func failing() {
     var scene = Self.dropped(3)

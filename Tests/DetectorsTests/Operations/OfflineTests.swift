@@ -278,6 +278,8 @@ struct OfflineTests {
     #expect(found.map(\.grade) == ["\(severity) proved raft"])
     #expect(found.first?.to == NodeID(3) && found.first?.healed == true)
     #expect(verdicts.findings(.splitView).isEmpty == (severity == "warning"))
+    let tolerant = scene.judged(to: 100, limits: [("sync-delay", "late", 8_000)])
+    #expect(tolerant.findings(.syncDelay).isEmpty == (severity == "warning"))
   }
 
   @Test("Large clock uncertainty makes a delay only possible")

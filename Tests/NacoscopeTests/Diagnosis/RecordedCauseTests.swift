@@ -32,9 +32,30 @@ struct RecordedCauseTests {
   /// A node that stands still from 12:03:20 to 12:03:50, which its peers notice.
   private static var paused: WrittenCluster {
     var logs = WrittenCluster()
-    logs.pause = (node: 2, seconds: 201..<230)
+    logs.pauses[2] = 201..<230
     for node in [1, 3] { logs.fail(node, 2, (203 + node)...229) }
     return logs
+  }
+
+  private static var pausedHost: Recording {
+    var logs = WrittenCluster()
+    for node in [2, 3] {
+      logs.pauses[node] = 201..<240
+      logs.fail(1, node, (203 + node)...239)
+    }
+    return logs.recording
+  }
+
+  /// The reports from and to the third node fail in these periods; its syncs take `duration` s at these seconds.
+  private static func unreliable(
+    failing periods: [ClosedRange<Int>], syncs: [Int], duration: Int
+  ) -> Recording {
+    var logs = WrittenCluster()
+    for (from, to) in [(1, 3), (3, 1), (2, 3), (3, 2)] {
+      for period in periods { logs.fail(from, to, period) }
+      logs.sync(from, to, at: syncs, duration: duration)
+    }
+    return logs.recording
   }
 
   private static func collection(cpuSeconds: Int) -> Recording {
@@ -105,6 +126,19 @@ struct RecordedCauseTests {
     Case(
       description: "identity", recording: allLinks(checksIdentity: true),
       titles: [.identity: "refuse each other"]),
+    Case(
+      description: "shared host", recording: pausedHost,
+      titles: [.host: "10.0.0.2 and 10.0.0.3 were paused together"]),
+    Case(
+      description: "slow link",
+      recording: unreliable(failing: [200...300], syncs: [210, 230, 250, 270], duration: 2),
+      titles: [.slowLink: "The network of 10.0.0.3 was slow"]),
+    Case(
+      description: "repeated cuts",
+      recording: unreliable(
+        failing: [150...170, 200...220, 250...270, 300...320],
+        syncs: [180, 185, 190, 230, 235, 240, 280, 285, 290], duration: 0),
+      titles: [.repeatedCuts: "The network of 10.0.0.3 was cut repeatedly"]),
     Case(
       description: "long collection", recording: collection(cpuSeconds: 50),
       titles: [.longCollection: "10.0.0.2 was paused by garbage collection"]),

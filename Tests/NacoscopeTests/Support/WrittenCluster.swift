@@ -1,7 +1,7 @@
 /// The logs of three nodes that run until second 450, to which a test adds a fault.
 struct WrittenCluster {
   /// The seconds in which a node writes nothing.
-  var pause: (node: Int, seconds: Range<Int>)?
+  var pauses: [Int: Range<Int>] = [:]
   /// The second at which each stopped node was shut down.
   private var stops: [Int: Int] = [:]
   private var lines: [String: [(Int, String)]] = [:]
@@ -26,6 +26,19 @@ struct WrittenCluster {
       at: stride(from: seconds.lowerBound, through: seconds.upperBound, by: 4))
   }
 
+  /// Adds a successful sync that begins at each of these seconds, and takes `duration` seconds.
+  mutating func sync(_ from: Int, _ to: Int, at seconds: some Sequence<Int>, duration: Int = 0) {
+    for second in seconds {
+      let task =
+        "DistroSyncChangeTask for DistroKey{resourceKey='10.1.0.\(second % 200):8080#true', "
+        + "resourceType='Nacos:Naming:v2:ClientData', targetServer='10.0.0.\(to):8848'}"
+      add("INFO [DISTRO-START] \(task)", to: "protocol-distro", of: from, at: [second])
+      add(
+        "INFO [DISTRO-END] \(task) result: true", to: "protocol-distro", of: from,
+        at: [second + duration])
+    }
+  }
+
   /// Adds a file with one full collection, which ends at `time`.
   mutating func collect(
     on node: Int, in file: String, until time: String, seconds: Int, cpuSeconds: Int, leavingMB: Int
@@ -45,7 +58,7 @@ struct WrittenCluster {
         "INFO The server IP list of Nacos is [10.0.0.1:8848, 10.0.0.2:8848, 10.0.0.3:8848]",
         to: "nacos", of: node, at: [node])
       let ticks = stride(from: node, through: stops[node] ?? 450, by: 3).filter {
-        pause?.node != node || pause?.seconds.contains($0) == false
+        pauses[node]?.contains($0) != true
       }
       for edge in ["start", "end"] {
         all.add("INFO Connection check task \(edge)", to: "remote-digest", of: node, at: ticks)

@@ -282,7 +282,7 @@ patterns:
       unless: [starting]
       title: {en: 'Spring could not close the bean {name}', zh: 'Spring 未能关闭 Bean {name}'}
       cause: {en: 'The application was shutting down, and something that the bean uses was closed already.', zh: '应用正在停止，而该 Bean 用到的资源已先行关闭。'}
-      remedy: {en: 'Nothing to do if the application was meant to stop. Otherwise look for the first error before this line.', zh: '若本来就要停止应用，则无需处理；否则请查找此行之前的第一个错误。'}
+      remedy: {en: 'Unless the application was meant to stop, look for the first error before this line.', zh: '若并非有意停止应用，请查找此行之前的第一个错误。'}
     source: {class: 'DisposableBeanAdapter', versions: 'all'}
     samples:
       - line: 'Destroy method ''close'' on bean with name ''nacosServiceRegistry'' threw an exception: java.lang.NullPointerException'

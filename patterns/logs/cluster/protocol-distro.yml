@@ -148,16 +148,25 @@ patterns:
         fields: {peer: '10.77.0.1:8848', result: 'true'}
       - line: '[DISTRO-INIT] load snapshot Nacos:Naming:v2:ClientData from 10.77.0.1:8848 result: false'
         fields: {peer: '10.77.0.1:8848', result: 'false'}
+  - id: protocol-distro.starting
+    says: {en: 'the node is starting: it waits for its naming module, or asks a peer for the registry', zh: '节点正在启动：等待注册模块就绪，或向其他节点请求全量数据'}
+    level: INFO
+    match: '^\[DISTRO-INIT\] (?:waiting (?!server list).+|(?<name>load) snapshot \S+ from \S+)$'
+    event: naming-starting
+    source: {class: 'DistroLoadDataTask', versions: '>=1.4.0'}
+    samples:
+      - line: '[DISTRO-INIT] waiting distro data storage register...'
+      - line: '[DISTRO-INIT] load snapshot Nacos:Naming:v2:ClientData from 10.77.0.2:8848'
+        fields: {name: 'load'}
+      - line: '[DISTRO-INIT] load snapshot com.alibaba.nacos.naming.iplist. from 10.77.0.2:8848'
+        fields: {name: 'load'}
   - id: protocol-distro.snapshot
     says: {en: 'the first copy of all data at a start', zh: '启动时加载全量数据'}
     level: INFO
-    match: '^\[DISTRO-INIT\] (?:waiting (?!server list).+|load snapshot data (?:success|failed\.\s*)|load snapshot \S+ from \S+|Can''t find component for type [^,]+, .*|it took \d+ ms to load snapshot \S+ from \S+ and snapshot size is -?\d+\.)$'
+    match: '^\[DISTRO-INIT\] (?:load snapshot data (?:success|failed\.\s*)|Can''t find component for type [^,]+, .*|it took \d+ ms to load snapshot \S+ from \S+ and snapshot size is -?\d+\.)$'
     source: {class: 'DistroLoadDataTask', versions: '>=1.4.0'}
     samples:
       - line: '[DISTRO-INIT] load snapshot data success'
-      - line: '[DISTRO-INIT] waiting distro data storage register...'
-      - line: '[DISTRO-INIT] load snapshot Nacos:Naming:v2:ClientData from 10.77.0.2:8848'
-      - line: '[DISTRO-INIT] load snapshot com.alibaba.nacos.naming.iplist. from 10.77.0.2:8848'
       - line: '[DISTRO-INIT] it took 80 ms to load snapshot Nacos:Naming:v2:ClientData from 10.77.0.1:8848 and snapshot size is 25.'
       - line: '[DISTRO-INIT] load snapshot data failed. '
       - line: '[DISTRO-INIT] Can''t find component for type Nacos:Naming:v2:ClientData, transportAgent: 8080, dataProcessor: value'
@@ -220,6 +229,7 @@ patterns:
     log: [protocol-distro, naming-server]
     match: '^\[TASK-FAILED\] java\.lang\.InterruptedException$'
     harmless: true
+    event: node-stopping
     source: {class: 'TaskExecuteWorker', versions: '>=2.0.0'}
     samples:
       - line: '[TASK-FAILED] java.lang.InterruptedException'

@@ -562,17 +562,24 @@ patterns:
     samples:
       - line: '[NamingServerHttpClientManager] Destruction of the end'
       - line: '[NamingServerHttpClientManager] Completed destruction of HTTP-Client'
+  - id: naming-server.initialising
+    says: {en: 'the node is starting: its naming module reads its settings', zh: '节点正在启动：注册模块读取设置'}
+    level: INFO
+    match: '^(?:\[SelectorManager\] Load |GlobalConfig\{|Using naming\.distro config ).*$'
+    event: naming-starting
+    source: {class: 'SelectorManager, GlobalConfig', versions: '>=1.4.0'}
+    samples:
+      - line: 'Using naming.distro config to replace core.distro config'
+      - line: '[SelectorManager] Load Selector(class com.alibaba.nacos.naming.selector.LabelSelector) type(label) contextType(CMDB) successfully.'
+      - line: 'GlobalConfig{taskDispatchPeriod=2000, batchSyncKeyCount=1000, syncRetryDelay=5000, dataWarmup=false, expireInstance=true, loadDataRetryDelayMillis=30000}'
   - id: naming-server.starting
     says: {en: 'part of a start', zh: '启动过程'}
     level: INFO
-    match: '^(?:\[SelectorManager\] Load |Load instance extension handler |GlobalConfig\{|open empty service auto clean job, |naming\.distro config will be removed|Using naming\.distro config |listen switch service failed\.|\[SERVER-INIT\] got ).*$'
+    match: '^(?:Load instance extension handler |open empty service auto clean job, |naming\.distro config will be removed|listen switch service failed\.|\[SERVER-INIT\] got ).*$'
     source: {class: 'NamingConfig', versions: 'all'}
     samples:
       - line: 'listen switch service failed.'
       - line: 'Load instance extension handler []'
-      - line: 'Using naming.distro config to replace core.distro config'
-      - line: '[SelectorManager] Load Selector(class com.alibaba.nacos.naming.selector.LabelSelector) type(label) contextType(CMDB) successfully.'
-      - line: 'GlobalConfig{taskDispatchPeriod=2000, batchSyncKeyCount=1000, syncRetryDelay=5000, dataWarmup=false, expireInstance=true, loadDataRetryDelayMillis=30000}'
       - line: 'open empty service auto clean job, initialDelay : 50000 ms, period : 30000 ms'
       - line: 'naming.distro config will be removed, please use core.protocol.distro replace.'
       - line: '[SERVER-INIT] got path: /home/nacos/data'

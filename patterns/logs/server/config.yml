@@ -221,7 +221,7 @@ patterns:
       - line: 'init default rocksdb write buffer size valueM for dir /home/nacos/data, maxHeapSize=12M'
   - id: config.cache-failed
     says: {en: 'configurations kept in memory and on disk of the node', zh: '节点内存与磁盘中的配置缓存', errors: true}
-    match: '^(?:\[dump-ignore\] ignore to save cache file\. groupKey=.*|\[dump-beta-ignore\] ignore to save cache file\. groupKey=.*|\[dump-tag-ignore\] ignore to save cache file\. groupKey=.*|reload fail:.*|\[md5-different\] dataId:.*|getLocalConfigMd5 fail,dataId:.*|checkMd5 cost:[^;]*+; diffCount:.*|\[read-lock\] failed, .*|\[write-lock\] failed, .*|clear all config-info failed\..*|clear all config-info-tenant failed\..*|clear all config-info-beta failed\..*|clear all config-info-beta-tenant failed\..*|clear all config-info-tag failed\..*|clear all config-info-tag-tenant failed\..*|An Exception occurred while thread sleep.*|\[dump-ignore\] the content is old\. groupKey=.*|\[dump-beta-ignore\] the content is old\. groupKey=.*|\[dump-tag-ignore\] the tag is old\. groupKey=.*|\[dump-ignore\] timestamp is outdated,groupKey=.*|\[dump-ignore\] ignore to save to disk cache\. md5 consistent,groupKey=.*|\[dump-ignore\] ignore to save to jvm cache\. md5 consistent and no new timestamp changed\.groupKey=.*|Local Disk Full,Exit.*|\[dump-beta-ignore\] timestamp is outdated,groupKey=.*|\[dump-beta\] ip list changed, update ip list & timestamp in jvm cache\. groupKey=.*|\[dump-beta\] timestamp changed, update timestamp in jvm cache\. groupKey=.*|\[dump-beta-ignore\] ignore to save jvm cache, md5 & ip list & timestamp no changed\. groupKey=.*|\[dump-tag-ignore\] timestamp is outdated,groupKey=.*|\[dump-tag\] md5 changed, update local jvm cache, groupKey=.*|\[dump-tag\] timestamp changed, update last modified in local jvm cache, groupKey=.*|\[dump-tag-ignore\] md5 & timestamp not changed\. groupKey=.*|\[dump-gray-ignore\] timestamp is outdated,groupKey=.*|\[dump-gray-exception\] \. .*|\[dump-gray-ignore\] md5 & timestamp not changed\. groupKey=.*|clear all config-info-gray failed\..*|clear all config-info-gray-tenant failed\..*|Remove dir=\[[^\]]*+\] config fail,dataId=.*)$'
+    match: '^(?:\[dump-ignore\] ignore to save cache file\. groupKey=.*|\[dump-beta-ignore\] ignore to save cache file\. groupKey=.*|\[dump-tag-ignore\] ignore to save cache file\. groupKey=.*|reload fail:.*|\[md5-different\] dataId:.*|getLocalConfigMd5 fail,dataId:.*|checkMd5 cost:[^;]*+; diffCount:.*|\[read-lock\] failed, .*|\[write-lock\] failed, .*|clear all config-info failed\..*|clear all config-info-tenant failed\..*|clear all config-info-beta failed\..*|clear all config-info-beta-tenant failed\..*|clear all config-info-tag failed\..*|clear all config-info-tag-tenant failed\..*|An Exception occurred while thread sleep.*|\[dump-ignore\] the content is old\. groupKey=.*000|\[dump-beta-ignore\] the content is old\. groupKey=.*|\[dump-tag-ignore\] the tag is old\. groupKey=.*|\[dump-ignore\] ignore to save to disk cache\. md5 consistent,groupKey=.*|\[dump-ignore\] ignore to save to jvm cache\. md5 consistent and no new timestamp changed\.groupKey=.*|Local Disk Full,Exit.*|\[dump-beta-ignore\] timestamp is outdated,groupKey=.*|\[dump-beta\] ip list changed, update ip list & timestamp in jvm cache\. groupKey=.*|\[dump-beta\] timestamp changed, update timestamp in jvm cache\. groupKey=.*|\[dump-beta-ignore\] ignore to save jvm cache, md5 & ip list & timestamp no changed\. groupKey=.*|\[dump-tag-ignore\] timestamp is outdated,groupKey=.*|\[dump-tag\] md5 changed, update local jvm cache, groupKey=.*|\[dump-tag\] timestamp changed, update last modified in local jvm cache, groupKey=.*|\[dump-tag-ignore\] md5 & timestamp not changed\. groupKey=.*|\[dump-gray-ignore\] timestamp is outdated,groupKey=.*|\[dump-gray-exception\] \. .*|\[dump-gray-ignore\] md5 & timestamp not changed\. groupKey=.*|clear all config-info-gray failed\..*|clear all config-info-gray-tenant failed\..*|Remove dir=\[[^\]]*+\] config fail,dataId=.*)$'
     source: {class: 'ConfigService, DiskUtil, ConfigCacheService, ConfigQueryRequestHandler, ConfigServletInner', versions: 'all'}
     samples:
       - line: '[dump-ignore] ignore to save cache file. groupKey=app.yml+DEFAULT_GROUP, md5=5d41402abc4b2a76b9719d911017c592, lastModifiedOld=app.yml+DEFAULT_GROUP, lastModifiedNew=12'
@@ -240,10 +240,9 @@ patterns:
       - line: 'clear all config-info-tag failed.'
       - line: 'clear all config-info-tag-tenant failed.'
       - line: 'An Exception occurred while thread sleep'
-      - line: '[dump-ignore] the content is old. groupKey=app.yml+DEFAULT_GROUP, md5=5d41402abc4b2a76b9719d911017c592, lastModifiedOld=12, lastModifiedNew=12'
+      - line: '[dump-ignore] the content is old. groupKey=app.yml+DEFAULT_GROUP, md5=5d41402abc4b2a76b9719d911017c592, lastModifiedOld=1695112233445, lastModifiedNew=1695112233000'
       - line: '[dump-beta-ignore] the content is old. groupKey=app.yml+DEFAULT_GROUP, md5=5d41402abc4b2a76b9719d911017c592, lastModifiedOld=12, lastModifiedNew=12'
       - line: '[dump-tag-ignore] the tag is old. groupKey=app.yml+DEFAULT_GROUP, md5=5d41402abc4b2a76b9719d911017c592, lastTagModifiedOld=12, lastModifiedNew=12'
-      - line: '[dump-ignore] timestamp is outdated,groupKey=app.yml+DEFAULT_GROUP'
       - line: '[dump-ignore] ignore to save to disk cache. md5 consistent,groupKey=app.yml+DEFAULT_GROUP, md5=5d41402abc4b2a76b9719d911017c592'
       - line: '[dump-ignore] ignore to save to jvm cache. md5 consistent and no new timestamp changed.groupKey=app.yml+DEFAULT_GROUP'
       - line: 'Local Disk Full,Exit'
@@ -291,6 +290,25 @@ patterns:
         fields: {name: 'app.yml+DEFAULT_GROUP'}
       - line: '[dump-gray-exception] save disk error. shop.yaml+shop'
         fields: {name: 'shop.yaml+shop'}
+  # A time in whole seconds comes from the regular copy of the database, which is no change.
+  - id: config.outdated
+    says: {en: 'the node ignored a change of a configuration, because its own copy has a later time', zh: '节点忽略了配置变更，因为本地副本的时间更晚'}
+    level: WARN
+    match: '^\[dump-ignore\] (?:timestamp is outdated,|the content is old\. (?!.*000$))groupKey=(?<name>[^,]++).*$'
+    trouble:
+      severity: warning
+      about: name
+      unless: [stored]
+      title: {en: '{node} ignored a change of the configuration {name} as outdated, and still serves the old one', zh: '{node} 把配置 {name} 的变更当作过期而忽略，仍在提供旧内容'}
+      cause: {en: 'Its copy has a later time than the change: the clocks or time zones of the nodes and the database differ, or a clock was set back.', zh: '本地副本的时间晚于该变更：各节点与数据库的时钟或时区不一致，或时钟曾被回拨。'}
+      remedy: {en: 'Make the clocks and time zones of the nodes and the database agree (serverTimezone in db.url.0). Then restart {node}, which reads all configurations again.', zh: '请统一各节点与数据库的时钟和时区（db.url.0 中的 serverTimezone），然后重启 {node}，它会重新读取全部配置。'}
+      see: https://github.com/alibaba/nacos/issues/12879
+    source: {class: 'ConfigCacheService', versions: '>=2.0.3'}
+    samples:
+      - line: '[dump-ignore] timestamp is outdated,groupKey=app.yml+DEFAULT_GROUP'
+        fields: {name: 'app.yml+DEFAULT_GROUP'}
+      - line: '[dump-ignore] the content is old. groupKey=app.yml+DEFAULT_GROUP, md5=5d41402abc4b2a76b9719d911017c592, lastModifiedOld=1695141033000, lastModifiedNew=1695112233445'
+        fields: {name: 'app.yml+DEFAULT_GROUP'}
   - id: config.write-lock-failed
     says: {en: 'the node could not take over a changed configuration at once, as somebody was reading it', zh: '配置正在被读取，节点未能立即更新'}
     level: WARN
@@ -497,13 +515,16 @@ patterns:
   - id: config.memory
     says: {en: 'counters of the configuration module', zh: '配置模块计数'}
     level: INFO
-    match: '^(?:groupCount=[^,]*+, subscriberClientCount=.*|notifySingleServiceThreadPool-.*|toNotifyTaskSize=.*|groupCount = [^,]*+, subscriberClientCount = .*)$'
+    match: '^(?:(?<name>groupCount) ?=[^,]*+, subscriberClientCount ?=.*|notifySingleServiceThreadPool-.*|toNotifyTaskSize=.*)$'
+    event: timer-ran
     source: {class: 'MemoryMonitor, PrintMemoryTask', versions: 'all'}
     samples:
       - line: 'groupCount=DEFAULT_GROUP, subscriberClientCount=12, subscriberCount=12'
+        fields: {name: 'groupCount'}
       - line: 'notifySingleServiceThreadPool-value, toNotifyTaskSize=value'
       - line: 'toNotifyTaskSize=12'
       - line: 'groupCount = DEFAULT_GROUP, subscriberClientCount = 12, subscriberCount = 12'
+        fields: {name: 'groupCount'}
   - id: config.fuzzy-watch
     says: {en: 'configurations that match a watched pattern', zh: '模糊订阅匹配的配置'}
     level: INFO

@@ -21,7 +21,7 @@ patterns:
       severity: notice
       title: {en: 'the Rust client asked before the server had accepted its connection', zh: 'Rust 客户端在服务端完成连接注册之前就发出了检查'}
       cause: {en: 'The client tries until the server knows the connection. One or a few such lines at the start are normal.', zh: '客户端会反复尝试，直到服务端登记该连接。启动时出现一条或几条是正常的。'}
-      remedy: {en: 'Nothing to do if it stops within seconds. If it continues, check whether the server runs and port 9848 goes straight to it, and update the crate nacos-sdk.', zh: '几秒内消失则无需处理。若持续出现，检查服务端是否运行、9848 端口是否直达服务端，并升级 nacos-sdk。'}
+      remedy: {en: 'If it continues, check whether the server runs and port 9848 goes straight to it, and update the crate nacos-sdk.', zh: '若持续出现，检查服务端是否运行、9848 端口是否直达服务端，并升级 nacos-sdk。'}
       see: https://github.com/nacos-group/nacos-sdk-rust/pull/205
     source: {class: 'nacos-sdk-rust', versions: 'all'}
     samples:

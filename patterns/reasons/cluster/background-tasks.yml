@@ -61,7 +61,7 @@ patterns:
       unless: [starting, disturbed]
       title: {en: '{node} could not send its instances to another node', zh: '{node} 未能把实例数据发送给其他节点'}
       cause: {en: 'The other node was restarting, is paused, or port 9849 between the nodes is closed (1.x: 8848). The node tries again automatically.', zh: '对方正在重启、停顿，或节点间的 9849 端口不通（1.x 为 8848）。会自动重试。'}
-      remedy: {en: 'Nothing to do if it ends within a minute. Otherwise try between the nodes: nc -vz HOST 9849, and check "cluster management" in the console.', zh: '一分钟内结束则无需处理。否则在节点间测试 nc -vz HOST 9849，并查看控制台的“集群管理”。'}
+      remedy: {en: 'If it lasts over a minute, try between the nodes: nc -vz HOST 9849, and check "cluster management" in the console.', zh: '若持续超过一分钟，请在节点间测试 nc -vz HOST 9849，并查看控制台的“集群管理”。'}
     source: {class: 'DistroClientTransportAgent, DistroVerifyTask', versions: '>=1.4'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR [DISTRO-FAILED] Sync distro data failed! key: DistroKey{resourceKey=''1750000000000_10.0.0.9_51234'', resourceType=''Nacos:Naming:v2:ClientData'', targetServer=''10.0.0.5:8848''}'
@@ -326,7 +326,7 @@ patterns:
       wraps: true
       title: {en: '{node} could not clean up services or metadata that nobody uses', zh: '{node} 未能清理无人使用的服务或元数据'}
       cause: {en: 'Cleaning up metadata needs raft, and raft has no leader at the moment. The node tries again a minute later.', zh: '清理元数据需要 Raft，而目前没有 Leader。一分钟后会重试。'}
-      remedy: {en: 'Nothing to do if it happens once. Otherwise check that most nodes run.', zh: '偶尔出现无需处理，否则确认多数节点在运行。'}
+      remedy: {en: 'If it repeats, check that most nodes run.', zh: '若反复出现，请确认多数节点在运行。'}
     source: {class: 'AbstractNamingCleaner', versions: '>=2.0.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR Clean emptyService fail.'
@@ -351,8 +351,9 @@ patterns:
     before: [reasons-core-log.member-removal]
     says: {en: 'a part of the server did not stop cleanly', zh: '服务端的某个组件未能正常停止'}
     reason: '^.*(?:There was an error in the raft protocol shutdown|Rpc server stopped fail)'
+    harmless: true
     trouble:
-      severity: info
+      severity: notice
       title: {en: 'a part of the server did not stop cleanly', zh: '服务端的某个组件未能正常停止'}
       cause: {en: 'This happens during shutdown and is harmless.', zh: '该行出现在进程结束时，没有影响。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}
@@ -377,8 +378,9 @@ patterns:
   - id: reasons-core-log.member-is-in
     says: {en: 'the node already belongs to the raft group that it wanted to join', zh: '节点已属于它要加入的 Raft 组'}
     reason: '^.*IllegalArgumentException: Peer already exists in current configuration'
+    harmless: true
     trouble:
-      severity: info
+      severity: notice
       title: {en: 'the node already belongs to the raft group that it wanted to join', zh: '节点已属于它要加入的 Raft 组'}
       cause: {en: 'Two requests to join came at the same time.', zh: '同时收到了两次加入请求。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}
@@ -444,7 +446,7 @@ patterns:
       wraps: true
       title: {en: '{node} failed while it checked or closed a connection', zh: '{node} 检查或关闭连接时出错'}
       cause: {en: 'The client had gone in the same moment. The check runs again a few seconds later.', zh: '客户端恰好断开，几秒后会再次检查。'}
-      remedy: {en: 'Nothing to do if it happens now and then.', zh: '偶尔出现无需处理。'}
+      remedy: {en: 'If it keeps coming, read the exception below the line.', zh: '若持续出现，请查看该行下方的异常。'}
     source: {class: 'ConnectionManager', versions: '>=2.0.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR error occurs when expel connection, connectionId: 1750000000000_10.0.0.9_51234'
@@ -475,7 +477,7 @@ patterns:
       wraps: true
       title: {en: '{node} could not push to a client over its connection', zh: '{node} 未能通过连接向客户端推送'}
       cause: {en: 'The client has just gone, or it reads too slowly. Nacos tries again while the connection is open.', zh: '客户端刚刚断开，或读取过慢。连接存在期间 Nacos 会重试。'}
-      remedy: {en: 'Nothing to do if it happens now and then. If it is always the same client, check CPU and garbage collection there.', zh: '偶尔出现无需处理。若总是同一客户端，检查其 CPU 和 GC。'}
+      remedy: {en: 'If it is always the same client, check CPU and garbage collection there.', zh: '若总是同一客户端，检查其 CPU 和 GC。'}
     source: {class: 'RpcPushService', versions: '>=2.0.0'}
     samples:
       - line: '2026-03-01 10:00:00,123 ERROR error to send push response to connectionId =1750000000000_10.0.0.9_51234,push response=NotifySubscriberRequest{}'

@@ -53,7 +53,7 @@ patterns:
       severity: notice
       title: {en: 'the gRPC port of {node} received data in another protocol', zh: '有人以其他协议访问了 {node} 的 gRPC 端口'}
       cause: {en: 'A port scanner or a health check that sends something, rarely a client that is set to another port. Nacos closes such connections.', zh: '端口扫描或会发送内容的健康检查，少数情况是客户端端口配置错误。Nacos 会关闭这类连接。'}
-      remedy: {en: 'Nothing to do if all clients work. A health check on 9848 should only open the port (TCP) and send nothing. Do not open this port to the internet.', zh: '若客户端均正常则无需处理。对 9848 的健康检查应只建立 TCP 连接而不发送内容。不要把该端口暴露到公网。'}
+      remedy: {en: 'A health check on 9848 should only open the port (TCP) and send nothing. Do not open this port to the internet.', zh: '对 9848 的健康检查应只建立 TCP 连接而不发送内容。不要把该端口暴露到公网。'}
       unless: [unattributed]
     source: {class: 'gRPC, Netty', versions: '>=2.0.0'}
     samples:
@@ -114,7 +114,7 @@ patterns:
       severity: info
       title: {en: 'the server wrote to a client that had just gone', zh: '服务端向刚断开的客户端写数据'}
       cause: {en: 'The connection closed in the same moment. The server forgets that client a few seconds later.', zh: '连接恰在此时关闭，服务端几秒后会清除该客户端。'}
-      remedy: {en: 'Nothing to do. If there are many such lines, many clients lose their connections at a time: check the network and any proxies in between.', zh: '无需处理。若大量出现，说明许多客户端同时断开，请检查网络和中间代理。'}
+      remedy: {en: 'If there are many such lines, many clients lose their connections at a time: check the network and any proxies in between.', zh: '若大量出现，说明许多客户端同时断开，请检查网络和中间代理。'}
       see: https://github.com/alibaba/nacos/issues/13955
     source: {class: 'gRPC', versions: '>=2.0.0', basis: log}
     samples:
@@ -177,7 +177,7 @@ patterns:
       wraps: true
       title: {en: 'a connection ended with an error that nobody handled', zh: '连接因未处理的异常结束'}
       cause: {en: 'The other end reset the connection. The exception on the next line gives the reason.', zh: '对端重置了连接，下一行的异常说明原因。'}
-      remedy: {en: 'Nothing to do if it names "Connection reset by peer" now and then.', zh: '若偶尔出现 Connection reset by peer 则无需处理。'}
+      remedy: {en: 'Read the exception in the line: "Connection reset by peer" now and then only means that a client went away.', zh: '请查看该行中的异常：偶尔出现 Connection reset by peer 只表示有客户端断开。'}
     source: {class: 'Netty', versions: 'all'}
     samples:
       - line: 'An exceptionCaught() event was fired, and it reached at the tail of the pipeline. It usually means the last handler in the pipeline did not handle the exception.'
@@ -367,8 +367,9 @@ patterns:
     before: [reasons-core-remote.serialise-not]
     says: {en: 'the data changed while Nacos was writing them out', zh: 'Nacos 输出数据时内容正好发生变化'}
     reason: '^.*\(was java\.util\.ConcurrentModificationException\)'
+    harmless: true
     trouble:
-      severity: info
+      severity: notice
       topics: [nacos]
       title: {en: 'the data changed while Nacos was writing them out', zh: 'Nacos 输出数据时内容正好发生变化'}
       cause: {en: 'A node reported itself while its own entry was being updated. The next report, two seconds later, goes through.', zh: '节点上报自身信息时，该信息恰好在更新。两秒后的下一次上报会成功。'}
@@ -448,7 +449,7 @@ patterns:
       unless: [disturbed, reconnected]
       title: {en: 'the other end or a proxy closed a connection over gRPC on purpose', zh: '对端或代理主动关闭了 gRPC 连接'}
       cause: {en: 'The server was restarted, or a proxy ends connections after a set time. Clients connect again by themselves.', zh: '服务端重启，或代理在固定时间后关闭连接。客户端会自动重连。'}
-      remedy: {en: 'Nothing to do after a restart. If it happens at regular intervals, raise the maximum connection age at the proxy or load balancer.', zh: '重启后出现无需处理。若定期出现，调大代理或负载均衡的连接最长存活时间。'}
+      remedy: {en: 'If it happens at regular intervals, raise the maximum connection age at the proxy or load balancer.', zh: '若定期出现，调大代理或负载均衡的连接最长存活时间。'}
     source: {class: 'gRPC', versions: 'all'}
     samples:
       - line: 'io.grpc.StatusRuntimeException: UNAVAILABLE: GOAWAY received'

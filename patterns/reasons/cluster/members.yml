@@ -292,7 +292,7 @@ patterns:
       severity: notice
       title: {en: 'a caller requested an id for a resource that has no id generator on this node', zh: '请求的资源在本节点上没有 ID 生成器'}
       cause: {en: 'That happens with MySQL as the database, or while the node starts.', zh: '使用 MySQL 作为数据库时，或节点启动期间会出现。'}
-      remedy: {en: 'Nothing to do when it comes at the start. Otherwise the caller names a wrong resource.', zh: '启动时出现无需处理，否则是调用方给出的资源名有误。'}
+      remedy: {en: 'Unless it comes at the start, correct the name of the resource in the caller.', zh: '若不是在启动时出现，请更正调用方给出的资源名。'}
     source: {class: 'IdGeneratorManager', versions: '>=1.3.0'}
     samples:
       - line: 'java.util.NoSuchElementException: The resource is not registered with the distributed ID resource for the time being.'

@@ -34,7 +34,7 @@ patterns:
       severity: notice
       title: {en: 'a node sent a change of a service that was gone already', zh: '节点发送了已不存在的服务的变更'}
       cause: {en: 'The last instance left before the change was sent, so there was nothing to send.', zh: '在变更与发送之间最后一个实例已下线，因此没有内容可发送。'}
-      remedy: {en: 'Nothing to do. While a cluster is updated from 1.x to 2.x it comes until all nodes are new; after that it should stop.', zh: '无需处理。从 1.x 升级到 2.x 期间会持续出现，直到所有节点升级完成。'}
+      remedy: {en: 'If the cluster is being updated from 1.x to 2.x, finish that: it comes until all nodes are new.', zh: '若集群正从 1.x 升级到 2.x，请完成升级：在所有节点升级之前它会持续出现。'}
       see: https://github.com/alibaba/nacos/issues/5403
     source: {class: 'DistroController', versions: '1.x–2.1'}
     samples:
@@ -148,7 +148,7 @@ patterns:
       severity: notice
       title: {en: 'the service exists already', zh: '服务已存在'}
       cause: {en: 'Somebody asked Nacos to create a service that already exists. Registering an instance creates its service by itself.', zh: '请求创建的服务已经存在。注册实例时会自动创建服务。'}
-      remedy: {en: 'Nothing to do. To change its settings edit it in the console, or send PUT in place of POST.', zh: '无需处理。若要修改其配置，在控制台编辑，或用 PUT 代替 POST。'}
+      remedy: {en: 'To change its settings edit it in the console, or send PUT in place of POST.', zh: '若要修改其配置，在控制台编辑，或用 PUT 代替 POST。'}
     source: {class: 'ServiceController, ServiceOperatorV2Impl', versions: 'all'}
     samples:
       - line: 'NacosException: service already exist'
@@ -227,7 +227,7 @@ patterns:
       severity: notice
       title: {en: 'the MySQL health check found a replica where it expects the main database', zh: 'MySQL 健康检查发现该实例是从库而不是主库'}
       cause: {en: 'That check treats only the writable server as healthy, so the replica is shown as unhealthy.', zh: '该检查只把可写的主库视为健康，因此从库显示为不健康。'}
-      remedy: {en: 'Nothing to do if it is a replica on purpose. To show replicas as healthy too, change the health check of the cluster to TCP.', zh: '若本来就是从库则无需处理。若希望从库也显示为健康，把该集群的健康检查改为 TCP。'}
+      remedy: {en: 'To show replicas as healthy too, change the health check of the cluster to TCP.', zh: '若希望从库也显示为健康，把该集群的健康检查改为 TCP。'}
     source: {class: 'MysqlHealthCheckProcessor', versions: 'all'}
     samples:
       - line: 'java.lang.IllegalStateException: current node is slave!'
@@ -490,7 +490,7 @@ patterns:
       wraps: true
       title: {en: '{node} could not notify the subscribers of {service} about a change at once', zh: '{node} 未能立即把 {service} 的变更通知订阅者'}
       cause: {en: 'A subscriber had just gone. Nacos tries again a second later.', zh: '某个订阅者刚刚断开。Nacos 会在一秒后重试。'}
-      remedy: {en: 'Nothing to do if it happens now and then. If it continues for one service, the exception below says why.', zh: '偶尔出现无需处理。若某个服务持续出现，查看下方的异常。'}
+      remedy: {en: 'If it continues for one service, the exception below says why.', zh: '若某个服务持续出现，查看下方的异常。'}
       see: https://github.com/alibaba/nacos/issues/7386
     source: {class: 'PushExecuteTask', versions: '>=2.0.0'}
     samples:
@@ -523,8 +523,9 @@ patterns:
   - id: reasons-core-naming.udp-ack
     says: {en: 'a confirmation of a push came after Nacos had given it up', zh: '推送确认在 Nacos 放弃等待之后才到达'}
     reason: '^.*unable to find ackEntry for key: '
+    harmless: true
     trouble:
-      severity: info
+      severity: notice
       topics: [nacos]
       title: {en: 'a client confirmed a push after Nacos had stopped waiting', zh: '推送确认在 Nacos 放弃等待之后才到达'}
       cause: {en: 'The client answered late. It does no harm.', zh: '客户端应答较晚，没有影响。'}

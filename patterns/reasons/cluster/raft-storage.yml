@@ -249,7 +249,7 @@ patterns:
       unless: [starting]
       title: {en: 'raft on {node} was asked for data after it had closed its files', zh: '{node} 的 Raft 关闭文件后仍收到读写请求'}
       cause: {en: 'That is normal while the server stops. At any other time the raft group has not started or has ended.', zh: '停止服务时属正常。其他时候说明该 Raft 组未能启动或已停止。'}
-      remedy: {en: 'Nothing to do if the server was being stopped. Otherwise look for the first ERROR in logs/alipay-jraft.log and restart the node.', zh: '若正在停止服务则无需处理。否则查看 logs/alipay-jraft.log 中的第一个 ERROR，并重启该节点。'}
+      remedy: {en: 'Unless the server was being stopped, look for the first ERROR in logs/alipay-jraft.log and restart the node.', zh: '若并非正在停止服务，请查看 logs/alipay-jraft.log 中的第一个 ERROR，并重启该节点。'}
     source: {class: 'RocksDB, JRaft', versions: 'all'}
     samples:
       - line: 'org.rocksdb.RocksDBException: Shutdown in progress'
@@ -361,8 +361,9 @@ patterns:
   - id: reasons-core-storage.snapshot-stale
     says: {en: 'the leader offered raft data that this node already has', zh: 'Leader 发来的 Raft 快照本节点已经具备'}
     reason: '^.*(?:Installing snapshot is older than local snapshot|Loading a stale snapshot|discards an stale snapshot|snapshot is not newer, request lastIncludedIndex)'
+    harmless: true
     trouble:
-      severity: info
+      severity: notice
       title: {en: 'the leader offered raft data that this node already has', zh: 'Leader 发来的 Raft 快照本节点已经具备'}
       cause: {en: 'That happens after a change of the leader and does no harm.', zh: '更换 Leader 后会出现，没有影响。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}

@@ -190,7 +190,7 @@ patterns:
       severity: info
       title: {en: 'a request reached a node that was no longer the leader of the raft group', zh: '请求到达的节点已不再是该 Raft 组的 Leader'}
       cause: {en: 'The leader had just changed, as happens when a node restarts or is paused. Nacos asks the new leader by itself.', zh: 'Leader 刚刚变更，常见于节点重启或停顿。Nacos 会自动转向新的 Leader。'}
-      remedy: {en: 'Nothing to do if it happens now and then. If leaders change all the time, check garbage collection and disk of the nodes, and port 7848 between them.', zh: '偶尔出现无需处理。若 Leader 频繁变更，检查各节点的 GC、磁盘以及彼此间的 7848 端口。'}
+      remedy: {en: 'If leaders change all the time, check garbage collection and disk of the nodes, and port 7848 between them.', zh: '若 Leader 频繁变更，检查各节点的 GC、磁盘以及彼此间的 7848 端口。'}
       unless: [application]
       see: https://github.com/alibaba/nacos/issues/11180
     source: {class: 'JRaft', versions: '>=1.3.0', basis: log}
@@ -253,7 +253,7 @@ patterns:
       severity: info
       title: {en: 'the raft group of that node was shutting down', zh: '该节点的 Raft 组正在关闭'}
       cause: {en: 'The server was being stopped, or its raft group had ended after an error.', zh: '服务端正在停止，或该 Raft 组出错后已结束。'}
-      remedy: {en: 'Nothing to do if the node was being restarted. Otherwise look for the first ERROR in its logs/alipay-jraft.log and restart it.', zh: '若节点正在重启则无需处理。否则查看其 logs/alipay-jraft.log 中的第一个 ERROR，并重启该节点。'}
+      remedy: {en: 'Unless the node was being restarted, look for the first ERROR in its logs/alipay-jraft.log and restart it.', zh: '若节点并非正在重启，请查看其 logs/alipay-jraft.log 中的第一个 ERROR，并重启该节点。'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'Status[ENODESHUTDOWN<10006>: Node is shutting down.]'
@@ -283,7 +283,7 @@ patterns:
       severity: info
       title: {en: 'the node was busy with the raft data', zh: '节点正在接收 Raft 数据'}
       cause: {en: 'While the node loads or writes this data, it accepts nothing new. The leader tries again by itself.', zh: '读写快照期间不接收新内容，Leader 会自动重试。'}
-      remedy: {en: 'Nothing to do, unless it continues for minutes: then see "df -h" and the disk of that node.', zh: '无需处理。若持续数分钟，检查该节点的 df -h 和磁盘。'}
+      remedy: {en: 'If it continues for minutes, see "df -h" and the disk of that node.', zh: '若持续数分钟，检查该节点的 df -h 和磁盘。'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'Status[EBUSY<1009>: Node nacos_config:10.0.0.5:7848 is installing snapshot.]'
@@ -520,7 +520,7 @@ patterns:
       severity: info
       title: {en: 'another node had begun a newer election of the raft group', zh: '另一个节点已发起更新的 Raft 选举'}
       cause: {en: 'This is normal: a group elects a leader after a restart or a network failure.', zh: '重启或网络中断后，Raft 组以此方式确定 Leader。'}
-      remedy: {en: 'Nothing to do if it ends within a minute. If elections never end, check port 7848 between all nodes and look for long garbage collections.', zh: '一分钟内结束则无需处理。若持续选举，检查所有节点间的 7848 端口和长时间 GC。'}
+      remedy: {en: 'If elections never end, check port 7848 between all nodes and look for long garbage collections.', zh: '若持续选举，检查所有节点间的 7848 端口和长时间 GC。'}
     source: {class: 'JRaft', versions: '>=1.3.0'}
     samples:
       - line: 'Status[EHIGHERTERMREQUEST<10007>: Raft node receives higher term request.]'

@@ -334,7 +334,7 @@ patterns:
       severity: notice
       title: {en: 'the clock of the machine was set back', zh: '系统时钟被回拨'}
       cause: {en: 'Time synchronization or a person corrected it, or a virtual machine woke up. The pool renews its database connections as a precaution.', zh: '时间同步或人工校正了时钟，或虚拟机刚被唤醒。连接池为保险起见会重建数据库连接。'}
-      remedy: {en: 'Nothing to do if it happens once. If it repeats, let only one service set the clock: chrony, or the host of the virtual machine (see "chronyc tracking").', zh: '偶尔一次无需处理。若反复出现，只保留一种时间同步方式：chrony 或虚拟机宿主机（见 chronyc tracking）。'}
+      remedy: {en: 'If it repeats, let only one service set the clock: chrony, or the host of the virtual machine (see "chronyc tracking").', zh: '若反复出现，只保留一种时间同步方式：chrony 或虚拟机宿主机（见 chronyc tracking）。'}
     source: {class: 'HikariCP', versions: 'all'}
     samples:
       - line: 'HikariPool-1 - Retrograde clock change detected (housekeeper delta=29s12ms), soft-evicting connections from pool.'
@@ -346,7 +346,7 @@ patterns:
       severity: notice
       title: {en: 'the machine slept, or its clock was set', zh: '机器曾休眠，或系统时钟被调整'}
       cause: {en: 'A garbage collection hardly ever takes that long. A laptop or a virtual machine was suspended, or a debugger held the program. Connections are made anew behind it. The first pause took {name}.', zh: 'GC 极少持续这么久。可能是笔记本或虚拟机被挂起，或程序停在调试器中。之后连接会重新建立。第一次停顿持续了 {name}。'}
-      remedy: {en: 'Nothing to do on a machine that may sleep. On a server ask who suspended it, and synchronize the clock with chrony. If nobody did, or it repeats, check for swapping (free -m) and full garbage collections.', zh: '允许休眠的机器无需处理。若是服务器，请查明是谁挂起了它，并用 chrony 同步时钟。若没有被挂起或反复出现，检查是否频繁换页（free -m）或 Full GC。'}
+      remedy: {en: 'On a server ask who suspended it, and synchronize the clock with chrony. If nobody did, or it repeats, check for swapping (free -m) and full garbage collections.', zh: '若是服务器，请查明是谁挂起了它，并用 chrony 同步时钟。若没有被挂起或反复出现，检查是否频繁换页（free -m）或 Full GC。'}
     source: {class: 'HikariCP', versions: 'all'}
     samples:
       - line: 'HikariPool-1 - Thread starvation or clock leap detected (housekeeper delta=7h2m5s40ms).'
@@ -366,7 +366,7 @@ patterns:
       follows: [reasons-operating.slept]
       title: {en: 'the process was paused or the clock jumped', zh: '进程停顿或系统时钟跳变'}
       cause: {en: 'A long garbage collection, a host that ran out of memory and swapped, a machine that slept or got no CPU, or a clock correction. Connections may break during the pause. The first pause took {name}.', zh: '可能是长时间 GC、主机内存耗尽而频繁换页、机器休眠或得不到 CPU，或校正了时钟。期间连接可能断开。第一次停顿持续了 {name}。'}
-      remedy: {en: 'Nothing to do if the machine slept or a debugger held the program. Otherwise check the memory of the host (free -m, dmesg -T): add memory or lower -Xmx. If memory is fine, look for long garbage collections, and synchronize the clock with chrony. {server-only}A Nacos server notes its garbage collections in logs/nacos_gc.log.', zh: '若机器曾休眠或程序停在调试器中，无需处理。否则检查主机内存（free -m、dmesg -T），加内存或调小 -Xmx。若内存正常，排查长时间 GC，并用 chrony 同步时间。{server-only}在 Nacos 服务端，GC 记录在 logs/nacos_gc.log 中。'}
+      remedy: {en: 'Unless the machine slept or a debugger held the program, check the memory of the host (free -m, dmesg -T): add memory or lower -Xmx. If memory is fine, look for long garbage collections, and synchronize the clock with chrony. {server-only}A Nacos server notes its garbage collections in logs/nacos_gc.log.', zh: '若机器没有休眠、程序也没有停在调试器中，请检查主机内存（free -m、dmesg -T），加内存或调小 -Xmx。若内存正常，排查长时间 GC，并用 chrony 同步时间。{server-only}在 Nacos 服务端，GC 记录在 logs/nacos_gc.log 中。'}
     source: {class: 'HikariCP', versions: 'all'}
     samples:
       - line: 'HikariPool-1 - Thread starvation or clock leap detected (housekeeper delta=1m30s123ms).'

@@ -7,7 +7,7 @@ patterns:
       severity: notice
       title: {en: 'the browser lacks a file that only developers of the console need', zh: '浏览器缺少仅控制台开发者需要的文件'}
       cause: {en: 'Source maps (.map) are not part of Nacos. The console works without them.', zh: 'Nacos 不包含 source map（.map）文件，控制台不需要它们。'}
-      remedy: {en: 'Nothing to do. If the page stays empty, look for other red lines in the same window, and press Ctrl+Shift+R.', zh: '无需处理。若页面空白，请查看同一窗口中的其他红色报错，并按 Ctrl+Shift+R。'}
+      remedy: {en: 'If the page stays empty, look for other red lines in the same window, and press Ctrl+Shift+R.', zh: '若页面空白，请查看同一窗口中的其他红色报错，并按 Ctrl+Shift+R。'}
       see: https://github.com/alibaba/nacos/issues/4553
     source: {class: 'browser', versions: 'all'}
     samples:

@@ -72,8 +72,9 @@ patterns:
   - id: reasons-core-web.async-over
     says: {en: 'a client had gone before its long wait was over', zh: '客户端在长轮询结束前已断开'}
     reason: '^.*(?:Calling \[async\w{1,20}\(\)\] is not valid for a request with Async state|AsyncRequestTimeoutException|The request object has been recycled and is no longer associated|AsyncContext .{0,40}(?:has already been completed|ended))'
+    harmless: true
     trouble:
-      severity: info
+      severity: notice
       title: {en: 'a client disconnected before its long poll ended', zh: '客户端在长轮询结束前已断开'}
       cause: {en: 'Clients of 1.x ask for changes and wait up to 30 seconds. If they stop during that time, Tomcat logs an error.', zh: '1.x 客户端查询变更时最多等待 30 秒，若期间断开，Tomcat 会输出该提示。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}
@@ -255,8 +256,9 @@ patterns:
   - id: reasons-core-web.cookie
     says: {en: 'a browser or scanner sent a cookie that Tomcat does not understand', zh: '浏览器或扫描器发送了 Tomcat 无法识别的 cookie'}
     reason: '^.*A cookie header was received \[.{0,200}that contained an invalid cookie'
+    harmless: true
     trouble:
-      severity: info
+      severity: notice
       title: {en: 'a browser or scanner sent a cookie that Tomcat does not understand', zh: '浏览器或扫描器发送了 Tomcat 无法识别的 cookie'}
       cause: {en: 'The cookie is left out and the request continues.', zh: '该 cookie 被忽略，请求继续处理。'}
       remedy: {en: 'Nothing to do.', zh: '无需处理。'}

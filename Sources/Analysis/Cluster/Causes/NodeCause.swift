@@ -3,7 +3,7 @@
 /// `definition` is the table of causes, and `remaining` the one function that turns observations into causes.
 /// docs/contributing/causes.md says how to add one.
 package enum NodeCause: String, CaseIterable, Sendable {
-  case restart, pause
+  case restart, pause, host
   case longCollection = "long-collection"
   case cpu
   case heapFull = "heap-full"
@@ -18,6 +18,8 @@ package enum NodeCause: String, CaseIterable, Sendable {
   case allLinks = "all-links"
   case oneWay = "one-way"
   case lossy
+  case slowLink = "slow-link"
+  case repeatedCuts = "repeated-cuts"
   case syncPort = "sync-port"
   case raftPort = "raft-port"
   case identity
@@ -50,6 +52,14 @@ package enum NodeCause: String, CaseIterable, Sendable {
       kind: .unidentified, place: .network, evidence: [:],
       blocks: Blocked.network.merging(Blocked.process, uniquingKeysWith: max), certainty: .possible,
       urgency: .warning)
+
+    /// A fault of the network that lets some requests through.
+    fileprivate static func unreliable(shownBy sign: NodeSign) -> Definition {
+      Definition(
+        kind: .lossy, place: .network, evidence: [.isMissed: true, sign: true],
+        explains: [.worksSometimes, .lacksLeader, .isOfPair, .isOfAll], blocks: Blocked.network,
+        certainty: .likely)
+    }
   }
 
   package var definition: Definition {
@@ -63,6 +73,12 @@ package enum NodeCause: String, CaseIterable, Sendable {
       Definition(
         kind: .paused, place: .process, evidence: [.isAbsent: true, .hasEnded: false],
         explains: [.isMissed, .lacksLeader, .waitsForCPU], blocks: Blocked.stalled)
+    case .host:
+      // A step of their common clock would look the same.
+      Definition(
+        kind: .paused, place: .process, evidence: [.isAbsent: true, .standsWithOthers: true],
+        explains: [.isMissed, .lacksLeader], blocks: Blocked.stalled, certainty: .likely,
+        urgency: .warning)
     case .longCollection:
       Definition(
         kind: .paused, place: .process, evidence: [.collectsLong: true],
@@ -70,7 +86,10 @@ package enum NodeCause: String, CaseIterable, Sendable {
     case .cpu:
       Definition(
         kind: .slow, place: .process, evidence: [.runsLate: true, .hasFullHeap: false],
-        explains: [.isAbsent, .waitsForCPU, .isMissed, .lacksLeader], blocks: Blocked.stalled,
+        explains: [
+          .isAbsent, .waitsForCPU, .isMissed, .lacksLeader, .worksSometimes, .isAlwaysDelayed,
+          .isSometimesDelayed,
+        ], blocks: Blocked.stalled,
         certainty: .likely, urgency: .warning)
     case .heapFull:
       Definition(
@@ -133,10 +152,9 @@ package enum NodeCause: String, CaseIterable, Sendable {
       Definition(
         kind: .oneWay, place: .network,
         evidence: [.isMissed: true, .isOneWay: true, .lacksLeader: true], blocks: Blocked.network)
-    case .lossy:
-      Definition(
-        kind: .lossy, place: .network, evidence: [.isMissed: true, .worksSometimes: true],
-        explains: [.lacksLeader, .isOfPair, .isOfAll], blocks: Blocked.network, certainty: .likely)
+    case .lossy: .unreliable(shownBy: .isSometimesDelayed)
+    case .slowLink: .unreliable(shownBy: .isAlwaysDelayed)
+    case .repeatedCuts: .unreliable(shownBy: .failsInSpells)
     case .syncPort:
       // That Raft kept working is known only from the silence of its log.
       Definition(
@@ -170,14 +188,18 @@ package enum NodeCause: String, CaseIterable, Sendable {
   }
 
   /// The causes that have their evidence and explain every sign, in the order of `causes`.
-  package static func remaining(given observed: NodeSigns, among causes: [NodeCause] = allCases)
+  ///
+  /// `hidden` has further signs that no given log could show, and that therefore exclude no cause.
+  package static func remaining(
+    given observed: NodeSigns, hidden: Set<NodeSign> = [], among causes: [NodeCause] = allCases
+  )
     -> [NodeCause]
   {
     causes.filter { cause in
       let row = cause.definition
       let hasEvidence = row.evidence.allSatisfy { sign, isExpected in
         observed[sign].map { $0 == isExpected }
-          ?? (!isExpected || sign.mayBeAssumed(given: observed))
+          ?? (!isExpected || hidden.contains(sign) || sign.mayBeAssumed(given: observed))
       }
       return hasEvidence
         && observed.allSatisfy { !$1 || row.evidence[$0] == true || row.explains.contains($0) }

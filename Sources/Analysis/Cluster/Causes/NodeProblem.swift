@@ -119,6 +119,14 @@ package struct NodeProblem: Sendable {
   package var candidates: [NodeCause] = []
   /// True if the logs of a node that was down begin with its start, as those of a replaced pod do.
   package var lacksEarlierLogs = false
+  /// True if a node that was down had not been started yet, while its peers had.
+  package var isFirstStart = false
+  /// True if other nodes fell silent or ran late at the same time.
+  package var isShared = false
+  /// The name of the missing log that would decide between the candidates, or between a crash and a shutdown.
+  package var decidingLog: String?
+  /// The collector whose pauses stopped the node, if its log names it.
+  package var collector: CollectorPause.Collector?
   /// True if the GC log of a slow node begins after the problem did.
   package var lacksEarlierCollections = false
   /// The outage according to the pod's status; `nodes` is empty if no log of that node was read.

@@ -6,6 +6,8 @@ package enum NodeSign: CaseIterable, Sendable {
   case hasEnded
   /// It did nothing for a while.
   case isAbsent
+  /// Other nodes stood still at the same moments.
+  case standsWithOthers
   /// Its timers ran late again and again.
   case runsLate
   /// Full collections freed little, or it ran out of memory.
@@ -45,6 +47,12 @@ package enum NodeSign: CaseIterable, Sendable {
   case lacksLeader
   /// Requests succeed between the failures.
   case worksSometimes
+  /// Every sync that succeeds is slow.
+  case isAlwaysDelayed
+  /// Some syncs are prompt, and others take as long as a packet that is sent again.
+  case isSometimesDelayed
+  /// All requests fail for a while, and all are prompt in between.
+  case failsInSpells
   /// Requests in the opposite direction work.
   case isOneWay
   /// Only two nodes lose each other.
@@ -68,6 +76,7 @@ package enum NodeSign: CaseIterable, Sendable {
     switch self {
     case .hasEnded, .isAbsent, .isMissed, .lacksLeader, .hasLostAddresses: true
     case .hasFullHeap: observed[.runsLate] == true
+    case .isAlwaysDelayed, .isSometimesDelayed, .failsInSpells: observed[.worksSometimes] == true
     default: false
     }
   }

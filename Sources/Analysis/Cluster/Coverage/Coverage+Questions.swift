@@ -12,12 +12,27 @@ extension Coverage {
     + connectionCheckLogs
   /// The logs that every start writes to.
   package static let startLogs: [LogKind] = [
-    .nacos, .startOut, .remote, .protocolRaft, .namingServer,
+    .nacos, .startOut, .remote, .protocolRaft, .namingServer, .protocolDistro,
   ]
 
   /// True if the node's connection checks were read, so that it is never silent while it runs.
   package func hasConnectionChecks(on node: NodeID) -> Bool {
     Self.connectionCheckLogs.contains { isRegular($0, on: node) }
+  }
+
+  /// True if a task that the node runs every few seconds was read, so that a stall would show.
+  package func hasRegularLines(on node: NodeID) -> Bool {
+    hasConnectionChecks(on: node) || cluster.observations.timers(of: node).hasRuns
+  }
+
+  /// True if a running node that nobody reaches would still write: its regular lines, or that it lacks a leader.
+  package func showsRunning(of node: NodeID, at moment: Instant) -> Bool {
+    hasRegularLines(on: node) || shows(.alipayJraft, on: node, at: moment, proof: .start).isComplete
+  }
+
+  /// True if an orderly shutdown would have been logged; the naming logs show only some.
+  package func showsStop(of node: NodeID) -> Bool {
+    [.nacos, .startOut, .remote, .protocolRaft].contains { has($0, on: node) }
   }
 
   /// True if the node logged its connection checks throughout a period.

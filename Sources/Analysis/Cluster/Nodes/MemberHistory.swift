@@ -164,7 +164,9 @@ extension ClusterState {
   /// Applies an event that may show the members.
   func observeMembers(_ event: Event) {
     switch event.kind {
-    case .healthyListChanged: membership.observe(event, names)
+    case .healthyListChanged:
+      membership.observe(event, names)
+      observeHealthyMembers(event)
     case .nodeStopping: membership.history.recordStop(of: event.node, at: event.at)
     default:
       guard !event.name.isNone else { return }

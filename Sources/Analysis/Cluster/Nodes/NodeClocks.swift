@@ -2,6 +2,9 @@ package import Primitives
 
 /// The offsets of the writers' timestamps from reference time.
 package final class NodeClocks {
+  /// The largest offset of a time zone, in ms.
+  package static let widestZoneMs = OwnDuration.hours(14)
+
   private var bounds: [ClockOffsetBounds?] = [nil]
   private var zoneMilliseconds: [Int64] = [0]
   /// Nodes whose time zone is known from a log line or an option.
@@ -26,7 +29,7 @@ package final class NodeClocks {
     if isKnown, !hasZone.contains(node) { hasZone.append(node) }
   }
 
-  func knowsZone(of node: NodeID) -> Bool { hasZone.contains(node) }
+  package func knowsZone(of node: NodeID) -> Bool { hasZone.contains(node) }
 
   /// A node's time zone in minutes east of UTC, or 0 if unknown.
   package func zoneMinutes(of node: NodeID) -> Int {
@@ -34,6 +37,8 @@ package final class NodeClocks {
   }
 
   /// Time from an instance's last heartbeat to its removal, in ms; nil if the line does not give it.
+  ///
+  /// If the zone is unknown, it is the least that any zone of whole hours leaves.
   package func silence(_ removal: Event) -> Int64? {
     guard let beat = removal.lastBeat else { return nil }
     // The heartbeat's time is in the message, which no step was removed from.
@@ -41,9 +46,13 @@ package final class NodeClocks {
     let stepped = steps[removal.node]?.reduce(0) { $0 + ($1.before < local ? $1.sizeMs : 0) }
     let silence = removal.written - beat + (stepped ?? 0)
     if hasZone.contains(removal.node) { return silence >= 0 ? silence : nil }
-    // The heartbeat is in UTC and the timestamp in an unknown zone, so discard whole hours.
-    let hour = CivilCalendar.hour
-    return (silence % hour + hour) % hour
+    return Self.leastAge(silence + zoneMilliseconds[Int(removal.node.rawValue)])
+  }
+
+  /// The least age of an epoch time that lies `difference` ms before a local time; nil if it is later in any zone.
+  package static func leastAge(_ difference: Int64) -> Int64? {
+    guard difference >= -widestZoneMs else { return nil }
+    return max(difference - widestZoneMs, (difference + widestZoneMs) % CivilCalendar.hour)
   }
 
   /// Converts a local time from a log that is not part of the timeline, as the timeline converts those of events.

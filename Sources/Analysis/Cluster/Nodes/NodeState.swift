@@ -42,7 +42,7 @@ package final class NodeState {
   /// The times at which the HTTP API or the console came up, which 3.x starts last.
   private(set) var partStarts: [Instant] = []
   /// For each start, the time from the end of the previous process to the line in `started`.
-  private(set) var downtimes: [ClosedRange<Instant>] = []
+  package private(set) var downtimes: [ClosedRange<Instant>] = []
   /// The time of the first line after `lastStop` that cannot be of the stopped process.
   private var resumedAfterStop: Instant?
   package private(set) var stopping: [Citation] = []
@@ -70,6 +70,11 @@ package final class NodeState {
   private var lastSilence: ClosedRange<Instant>?
   /// The latest such period before the latest process; a slow start has silences of its own.
   private var silenceBeforeProcess: ClosedRange<Instant>?
+  private var silenceBeforeLast: ClosedRange<Instant>?
+  /// The latest long periods without any line, if the node has a log that is otherwise written regularly.
+  package private(set) var silences: [(from: Instant, until: Citation)] = []
+  private static let maxSilenceCount = 1_024
+  var namingStart = NamingStart()
   /// The line at which the node began to check its peers' identity, as 3.x does once all members run 3.x.
   package private(set) var checksIdentity: Citation?
   /// The line that shows that the node runs standalone; nil for a cluster member or if unknown.
@@ -154,13 +159,52 @@ package final class NodeState {
   func begins(_ event: Event) -> Bool {
     guard NodeState.mayBegin(event) else { return false }
     let isNew = isOfNewProcess(event)
-    if isNew { (firstOfProcess, silenceBeforeProcess) = (event.at, lastSilence) }
+    if isNew { (firstOfProcess, silenceBeforeProcess) = (event.at, silence(beforeStart: event)) }
     if event.kind == .version { versionLoggedAt = event.at }
     processStart = max(processStart, event.at)
     return isNew
   }
 
+  /// The naming module starts late, and the one line about its members may have ended the silence long before.
+  private func silence(beforeStart start: Event) -> ClosedRange<Instant>? {
+    guard start.log == .namingServer || start.log == .protocolDistro, let last = lastSilence,
+      let earlier = silenceBeforeLast, start.at - earlier.upperBound <= Tolerance.oneStart,
+      last.lowerBound - earlier.upperBound <= Tolerance.sameMoment,
+      extent(of: .access).last < earlier.upperBound
+    else { return lastSilence }
+    return earlier.lowerBound...last.upperBound
+  }
+
+  /// True if a `namingStarting` event is the first sign of a new process.
+  func impliesStart(_ event: Event) -> Bool {
+    guard namingStart.isFirst(event, logBegin: min(extent(of: event.log).first, event.at)),
+      !isStillStarting(at: event.at)
+    else { return false }
+    return event.at - processStart > Tolerance.longestStart
+      || lastStop?.at ?? .distantPast > processStart
+      || hasComeUp && !wasStartExplicit && event.name.isNone
+  }
+
+  /// True if the latest process has just said that it has not finished starting, however long that takes.
+  private func isStillStarting(at moment: Instant) -> Bool {
+    !hasComeUp && lastStillStarting > processStart
+      && processStart > stopping.last?.at ?? .distantPast
+      && moment - lastStillStarting <= Tolerance.regularPause
+  }
+
+  /// True if some part of the server is starting, or has just done so, which keeps its other threads waiting.
+  func isWarmingUp(at moment: Instant) -> Bool {
+    let last = max(lastStillStarting, partStarts.last ?? .distantPast)
+    return abs(moment - last) <= Tolerance.afterStart
+      || !hasComeUp && processStart <= moment && moment - processStart <= Tolerance.longestStart
+  }
+
   private func isOfNewProcess(_ event: Event) -> Bool {
+    if event.kind != .version, event.kind == .nodeStarted || event.log != .nacos,
+      isStillStarting(at: event.at)
+    {
+      return false
+    }
     if event.at - processStart > Tolerance.longestStart { return true }
     // The node was up, fell silent and is starting again: it died soon after its last start.
     guard let gap = lastSilence, let up = started.last?.at else { return false }
@@ -222,7 +266,8 @@ package final class NodeState {
     let seen = lastSeen ?? event.at
     let latest = seen.moved(to: event.at)
     if latest - seen > Tolerance.logPause {
-      lastSilence = seen...latest
+      (silenceBeforeLast, lastSilence) = (lastSilence, seen...latest)
+      if latest - seen > Tolerance.regularPause { recordSilence(from: seen, until: event) }
       if latest - seen > Tolerance.longestStart { writesSince = latest }
     }
     lastSeen = latest
@@ -231,8 +276,8 @@ package final class NodeState {
     if event.at > logs[log].last { logs[log].last = event.at }
     if event.at < logs[log].first { logs[log].first = event.at }
     if event.log == .access, event.flags.contains(.v3) { hasV3 = true }
-    if let starting, shows(event, thatItStartedAfter: starting.at) {
-      comeUp(starting, isSaid: false)
+    if let starting, let line = end(ofStart: starting, shownBy: event) {
+      comeUp(line, isSaid: false)
     }
     switch event.kind {
     case .clientAdd where isConnection:
@@ -266,6 +311,8 @@ package final class NodeState {
     case .partStarted: partStarts.append(event.at)
     case .nodeStarting: starting = Citation(event)
     case .stillStarting: lastStillStarting = event.at
+    case .namingStarting: namingStart.record(event, ofProcessSince: min(firstOfProcess, event.at))
+    case .snapshotLoaded: namingStart.recordLoad(event)
     case .nodeStarted:
       comeUp(Citation(event), isSaid: true)
       // Up to 1.2 no other line shows standalone mode.
@@ -315,16 +362,30 @@ package final class NodeState {
     }
   }
 
-  /// True if an event proves a successful start when nacos.log is missing.
+  private func recordSilence(from: Instant, until event: Event) {
+    guard ([.access] + Coverage.connectionCheckLogs).contains(where: { extent(of: $0).isRegular })
+    else { return }
+    if silences.count == Self.maxSilenceCount { silences.removeFirst() }
+    silences.append((from, Citation(event)))
+  }
+
+  /// The line that stands for the end of a start, if nacos.log is missing and the event proves its success.
   ///
-  /// The node must serve requests, or run longer than a failing start would.
-  private func shows(_ event: Event, thatItStartedAfter start: Instant) -> Bool {
+  /// The node must serve requests or be reached by a peer, or run longer than a failing start would.
+  private func end(ofStart start: Citation, shownBy event: Event) -> Citation? {
     let own = extent(of: .nacos)
-    guard own.first > start || own.last < start - Tolerance.longestStart else { return false }
+    guard own.first > start.at || own.last < start.at - Tolerance.longestStart else { return nil }
     // A line without a date says nothing of how long it ran.
-    guard !SyntheticTime.isOrder(event.at.milliseconds) else { return false }
-    return (event.log == .access || event.kind == .push) && event.at > start
-      || event.at - max(start, writesSince, lastStillStarting) > Tolerance.longestStart
+    guard !SyntheticTime.isOrder(event.at.milliseconds) else { return nil }
+    let serves = (event.log == .access || event.kind == .push) && event.at > start.at
+    let hasRun = event.at - max(start.at, writesSince, lastStillStarting) > Tolerance.longestStart
+    guard let last = namingStart.lastLine, last.at >= firstOfProcess else {
+      return serves || hasRun ? start : nil
+    }
+    guard serves || hasRun || namingStart.isReached else { return nil }
+    // A quiet node may have been up long before its next line.
+    return event.at - last.at <= Tolerance.oneStart
+      ? Citation(event) : last.at > start.at ? last : start
   }
 
   private func comeUp(_ line: Citation, isSaid: Bool) {
@@ -355,7 +416,8 @@ package final class NodeState {
 
   /// True if the logs begin with a process that was already running: it stopped, or it served clients and fell silent.
   private var hadEarlierProcess: Bool {
-    let served = min(extent(of: .access).first, extent(of: .namingPush).first)
+    let served = min(
+      extent(of: .access).first, extent(of: .namingPush).first, extent(of: .protocolDistro).first)
     guard served < firstOfProcess else { return false }
     return stopping.contains { served < $0.at && $0.at < firstOfProcess }
       || silenceBeforeProcess.map { served <= $0.lowerBound } == true
@@ -389,9 +451,12 @@ package final class NodeState {
       && ![.access, .namingEvent, .namingPush].contains(event.log)
   }
 
-  /// True for one of the first lines of a new process, such as those of its GC log, if nacos.log will show its start.
+  /// True for one of the first lines of a new process, such as those of its GC log, if a log will show its start.
   private func mayPrecedeStart(_ event: Event, after stop: Instant) -> Bool {
-    guard processStart <= stop, extent(of: .nacos).last >= stop - Tolerance.sameMoment,
+    guard processStart <= stop,
+      [.nacos, .namingServer, .protocolDistro].contains(where: {
+        extent(of: $0).last >= stop - Tolerance.sameMoment
+      }),
       ![.access, .namingEvent, .namingPush].contains(event.log)
     else { return false }
     resumedAfterStop = resumedAfterStop ?? event.at

@@ -70,7 +70,6 @@ package struct GarbageCollection: Sendable {
 extension ClusterState {
   /// How long a server may go without any collection, in ms; an idle one with a large young generation does so.
   private static let longestWithoutCollection = OwnDuration.hours(1)
-  private static let widestZoneMs = OwnDuration.hours(14)
 
   /// The long and the full collections of a server that had ended by now, in time order.
   package func collections(on node: NodeID) -> [GarbageCollection] {
@@ -107,7 +106,7 @@ extension ClusterState {
     }
     guard time(last) < begin || time(first) > end else { return 0 }
     let shift = Timeline.floor(end + Tolerance.retryGap - time(last), to: CivilCalendar.hour)
-    return abs(shift) <= Self.widestZoneMs && time(last) + shift >= begin ? shift : 0
+    return abs(shift) <= NodeClocks.widestZoneMs && time(last) + shift >= begin ? shift : 0
   }
 
   private func collection(_ pause: CollectorPause, on node: NodeID) -> GarbageCollection {

@@ -10,12 +10,16 @@ package final class NodeObservations {
   private(set) var collectors: [CollectorHistory]
   private(set) var distroLinks: [Direction: LinkHistory] = [:]
   private(set) var raftLinks: [Direction: LinkHistory] = [:]
+  /// By sender id and the address of the receiver, in the order of their ends.
+  private(set) var sends: [[NameID: [RoundTrips.Send]]]
+  private static let maxSendCount = 4_096
   /// Changes whenever something remarkable is recorded.
   package private(set) var revision = 0
   private var timerLines = IDMap<NameID, TimerHistory.Line>()
   private var lastDistroFailure = Instant.distantPast
 
   init(nodeCount: Int) {
+    sends = Array(repeating: [:], count: nodeCount + 1)
     timers = Array(repeating: TimerHistory(), count: nodeCount + 1)
     clients = Array(repeating: ClientHistory(), count: nodeCount + 1)
     collectors = Array(repeating: CollectorHistory(), count: nodeCount + 1)
@@ -42,9 +46,17 @@ package final class NodeObservations {
   }
 
   func recordTimer(_ event: Event, _ cluster: ClusterState) {
-    let stall = timers[Int(event.node.rawValue)].record(
-      event, as: timerLine(named: event.name, cluster.names),
-      isStartingOrStopping: cluster.isStartingOrStopping(event.node, at: event.at))
+    guard event.log != .config || !event.name.isNone else {
+      return timers[Int(event.node.rawValue)].latest = nil
+    }
+    let isExcused =
+      cluster.isStartingOrStopping(event.node, at: event.at)
+      || cluster.state(of: event.node).isWarmingUp(at: event.at)
+    let stall =
+      event.log == .config
+      ? timers[Int(event.node.rawValue)].recordMemoryReport(event, isStartingOrStopping: isExcused)
+      : timers[Int(event.node.rawValue)].record(
+        event, as: timerLine(named: event.name, cluster.names), isStartingOrStopping: isExcused)
     guard let stall else { return }
     cluster.interruptions.recordStall(on: event.node, from: stall.due, until: event.at)
     revision += 1
@@ -77,6 +89,20 @@ package final class NodeObservations {
     let isNew = distroLinks[direction, default: LinkHistory()].recordFailure(
       at: event.at, maxGapMs: cluster.tolerance(at: event.at).reportGap, followsSuccess: false)
     if isNew { revision += 1 }
+  }
+
+  /// Stores a send, unless it shares the fate of the one before: those of one connection wait for the same packet.
+  func record(_ send: RoundTrips.Send) {
+    let sender = Int(send.from.rawValue)
+    if let last = sends[sender][send.to]?.last,
+      send.began < last.began + max(last.tookMs, Tolerance.sameMoment)
+    {
+      return
+    }
+    if sends[sender][send.to]?.count == Self.maxSendCount {
+      sends[sender][send.to]?.removeFirst(Self.maxSendCount / 4)
+    }
+    sends[sender][send.to, default: []].append(send)
   }
 
   /// Records a Raft request that failed, or an error about a peer in the Raft log.

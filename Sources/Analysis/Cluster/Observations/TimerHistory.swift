@@ -4,6 +4,7 @@ package import Primitives
 ///
 /// From 2.0 on a server checks its connections 3 s after the last check ended, and from 2.2 on it counts them in the same
 /// way (`ConnectionManager`, `ConnectionControlManager`). On a host with time for it, the next run is 1 or 2 ms late.
+/// Without these lines, the task that every release runs after 10 s takes their place.
 package struct TimerHistory: Sendable {
   /// The connection check logs when it begins and when it ends; the count is one line.
   enum Line { case checkStart, checkEnd, wholeTask }
@@ -44,7 +45,7 @@ package struct TimerHistory: Sendable {
   /// In time order.
   package private(set) var stalls: [StallSeries] = []
   /// The run that the node's latest timer line shows; nil if that line measures none.
-  package private(set) var latest: Run?
+  package internal(set) var latest: Run?
   /// The time at which the connection check last ended, until it begins again.
   private var checkEnded: Instant?
   /// The time at which each other task last ended, by its logged name.
@@ -52,9 +53,30 @@ package struct TimerHistory: Sendable {
   /// The runs since the last stall, and how many of them were late.
   private var sinceStall = (runCount: 0, lateCount: 0)
 
+  private var lastMemoryReport: Instant?
+  private var hasConnectionTasks = false
+  /// True if some run was measured.
+  private(set) var hasRuns = false
+
+  /// Records the line in `config-memory.log`, and returns its run if that ended a stall.
+  mutating func recordMemoryReport(_ event: Event, isStartingOrStopping: Bool) -> Run? {
+    latest = nil
+    defer { lastMemoryReport = event.written }
+    guard let before = lastMemoryReport, !hasConnectionTasks, !isStartingOrStopping else {
+      return nil
+    }
+    let lateMs = event.written - before - NacosTiming.memoryReport
+    // A delay of whole rounds comes from lines that are missing.
+    guard lateMs < NacosTiming.memoryReport || lateMs % NacosTiming.memoryReport >= Self.lateMs
+    else { return nil }
+    let stall = measure(Run(line: Citation(event), lateMs: lateMs))
+    latest = nil
+    return stall
+  }
+
   /// Records a timer line, and returns its run if that ended a stall.
   mutating func record(_ event: Event, as line: Line, isStartingOrStopping: Bool) -> Run? {
-    latest = nil
+    (latest, hasConnectionTasks) = (nil, true)
     let before: Instant?
     switch line {
     case .checkEnd: (before, checkEnded) = (nil, event.written)
@@ -62,12 +84,15 @@ package struct TimerHistory: Sendable {
     case .wholeTask: before = ended.updateValue(event.written, forKey: event.name)
     }
     guard let before, !isStartingOrStopping else { return nil }
-    let run = Run(
-      line: Citation(event), lateMs: event.written - before - NacosTiming.connectionCheck)
+    return measure(
+      Run(line: Citation(event), lateMs: event.written - before - NacosTiming.connectionCheck))
+  }
+
+  private mutating func measure(_ run: Run) -> Run? {
     guard run.lateMs > -NacosTiming.connectionCheck / 2, run.lateMs < Self.maxGapMs else {
       return nil
     }
-    latest = run
+    (latest, hasRuns) = (run, true)
     sinceStall.runCount += 1
     if run.lateMs >= Self.lateMs { sinceStall.lateCount += 1 }
     guard run.lateMs >= Tolerance.sameMoment else { return nil }

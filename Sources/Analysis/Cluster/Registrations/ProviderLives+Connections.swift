@@ -128,7 +128,7 @@ extension ProviderLives {
 
   private func kind(ofDisconnect line: Line, _ connection: Connection) -> ProviderLife.Stage.Kind {
     if connection.owner == nil {
-      let lastVerified = line.at - NacosTiming.clientExpiry
+      let lastVerified = line.at - cluster.clientExpiry(on: line.node)
       let mayBeCopy = problems.contains {
         $0.blocks(.distro) && $0.lasts(at: lastVerified, within: Tolerance.deadNode)
       }

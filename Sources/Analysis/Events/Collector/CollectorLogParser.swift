@@ -42,6 +42,10 @@ package struct CollectorLogParser: Sendable {
       #"\[\#(stamp)\].*? (?:Garbage|Major) Collection \(Allocation Stall\) \S+->(\d{1,9})M\(([1-9]\d{0,2})%\)"#
   )
 
+  private static let collectorName = LineExpression(
+    known: #".*?(?:\[(ParNew|CMS)|\((G1) |\[(PS)YoungGen)"#)
+
+  private var collector: CollectorPause.Collector?
   /// The longest allocation stall since the last collection, in ms.
   private var stallMs: Int64 = 0
   /// The pause whose further lines are awaited.
@@ -66,8 +70,9 @@ package struct CollectorLogParser: Sendable {
         let end = ByteSearch.find(0x0A, in: text, range: rest) ?? Int(record.bytes.end)
         ref.offset = record.ref.offset + Int64(start - Int(record.bytes.start))
         ref.length = UInt32(end - start)
-        if mayMatter(text.extracting(start..<end)), let pause = read(batch.buffer[start..<end], ref)
+        if mayMatter(text.extracting(start..<end)), var pause = read(batch.buffer[start..<end], ref)
         {
+          pause.collector = collector
           if found.last?.line == pause.line { found.removeLast() }
           found.append(pause)
         }
@@ -89,6 +94,9 @@ package struct CollectorLogParser: Sendable {
   }
 
   private mutating func read(_ line: ArraySlice<UInt8>, _ ref: RecordRef) -> CollectorPause? {
+    if let name = Self.collectorName.captures(in: line).first {
+      collector = name == "G1" ? .g1 : name == "PS" ? .parallel : .cms
+    }
     guard line.first == UInt8(ascii: "[") else { return readLegacy(line, ref) }
     return ByteSearch.find("Allocation Stall", in: line.span) == nil
       ? readUnified(line, ref) : readStall(line, ref)

@@ -2,6 +2,10 @@ package import Primitives
 
 /// A garbage collection that stopped the JVM, as `nacos_gc.log` records it.
 package struct CollectorPause: Sendable, Equatable {
+  package enum Collector: Sendable { case cms, g1, parallel }
+
+  /// The collector that the log has named so far.
+  package var collector: Collector?
   /// The local time at which the pause began, read as UTC, in epoch ms.
   package var localStart: Int64
   /// The offset of that time in minutes east of UTC.

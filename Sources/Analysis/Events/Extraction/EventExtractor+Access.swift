@@ -52,7 +52,7 @@ extension EventExtractor {
     if request.kind == .listPolled {
       access.read(record, in: buffer)
       var made = event(.listPolled, record, in: buffer)
-      made.name = EventExtractor.name(access.line.sender, in: buffer, names)
+      made.name = EventExtractor.name(access.line.subscriber(buffer), in: buffer, names)
       events.append(made)
       return
     }

@@ -440,7 +440,8 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
 
   /// A periodic server task ran, which repeats 3 s after it ends (Nacos 2.0 and later).
   ///
-  /// Fields: name = `ConnectionMetrics`, `Connection check task start` or `… end`.
+  /// Fields: name = `ConnectionMetrics`, `Connection check task start` or `… end`. In the logs of the configuration module it is
+  /// `groupCount` for a task that repeats after 10 s, on any release, and none for its other counters.
   case timerRan = "timer-ran"
   /// The periodic check of the gRPC connections counted the clients, or those that have fallen silent.
   ///
@@ -448,6 +449,10 @@ public enum EventKind: String, CaseIterable, Sendable, BitwiseCopyable {
   case connectionsChecked = "connections-checked"
   /// The node is still starting; in cluster mode it logs `Nacos is starting...` every second.
   case stillStarting = "still-starting"
+  /// The naming module or Distro initialises, which shows a start without `nacos.log`.
+  ///
+  /// Fields: name = `load` for a request for the registry, which is repeated until it succeeds.
+  case namingStarting = "naming-starting"
 
   /// A source revealed its node's time zone, or a change of it.
   ///
@@ -473,7 +478,7 @@ extension EventKind {
   /// Whether the event serves only to tell the rules that a node is running, and is of no interest to users.
   package var isPulse: Bool {
     self == .alive || self == .zoneSeen || self == .timerRan || self == .stillStarting
-      || self == .connectionsChecked
+      || self == .connectionsChecked || self == .namingStarting
   }
 
   /// Whether the event describes the instance list that an application holds.

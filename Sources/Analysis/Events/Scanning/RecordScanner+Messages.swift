@@ -363,7 +363,7 @@ extension RecordScanner {
         trackZone(batch.records[i].zoneMinutes, at: i, into: &found)
         if found.requests[place].classification.kind == .listRead, line.status == 200,
           !found.requests[place].isForwarded,
-          pollers.picks(line.sender, at: batch.records[i].timestamp, in: buffer)
+          pollers.picks(line.subscriber(buffer), at: batch.records[i].timestamp, in: buffer)
         {
           found.requests[place].classification.kind = .listPolled
         }
@@ -555,6 +555,17 @@ struct CachedRequest: BitwiseCopyable, Sendable {
 extension AccessLogLine {
   /// The address of the forwarding node: the Request-Source header, or else the remote address.
   var sender: ByteRange { requestSource.exists ? requestSource : remote }
+
+  /// The address to which a client that asks for a list wants its pushes; from a container it is not that of the request.
+  func subscriber(_ buffer: Span<UInt8>) -> ByteRange {
+    let key: StaticString = "clientIP="
+    guard query.exists, let found = ByteSearch.find(key, in: buffer, range: query) else {
+      return sender
+    }
+    let rest = ByteRange(found + key.utf8CodeUnitCount, Int(query.end))
+    let end = ByteSearch.find(UInt8(ascii: "&"), in: buffer, range: rest) ?? Int(rest.end)
+    return end > Int(rest.start) ? ByteRange(Int(rest.start), end) : sender
+  }
 
   func isFromNacoscope(_ buffer: Span<UInt8>) -> Bool {
     agent.exists && ByteSearch.hasPrefix("nacoscope", in: buffer, from: Int(agent.start))

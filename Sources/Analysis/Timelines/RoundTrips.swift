@@ -1,0 +1,30 @@
+import Primitives
+
+/// How long successful Distro sends took, from START to END, while some are delayed or fail.
+///
+/// Both lines come from the sender, so no other clock or log is needed.
+struct RoundTrips: Sendable {
+  struct Send: Sendable {
+    var from: NodeID
+    var to: NameID
+    /// In ms since the epoch, on the sender's clock.
+    var began: Int64
+    var tookMs: Int64
+  }
+
+  private static let maxCount = 1 << 16
+
+  /// The sends that the cluster state has not taken yet.
+  var pending: [Send] = []
+  private var lastTrouble = Int64.min
+
+  mutating func recordFailure(at time: Int64) { lastTrouble = time }
+
+  @inline(__always)
+  mutating func record(_ send: Send) {
+    if send.tookMs >= ExternalTiming.retransmission { lastTrouble = send.began + send.tookMs }
+    if send.began - Tolerance.retryGap <= lastTrouble, pending.count < Self.maxCount {
+      pending.append(send)
+    }
+  }
+}
