@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from . import tool
+from . import tool, without
 from .logs import epoch_ms
 from .suite import Context, Options, Result
 from .tally import Tally, over_captures
@@ -19,12 +19,21 @@ Judged = dict[Place, list[Period]]
 
 
 def score(context: Context, options: Options) -> Result:
-    return over_captures(context, options, _score_capture).result(PERCENTAGES, counts=("rows",))
+    """With the option `logs`, only files that begin so are given, and `drop` is what that costs."""
+    result = over_captures(context, options, _score_capture).result(PERCENTAGES, counts=("rows",))
+    if "logs" in options:
+        whole = score(context, {"captures": options["captures"]}).figures
+        drops = ((whole[one] or 0) - (result.figures[one] or 0) for one in PERCENTAGES)
+        result.figures["drop"] = max(drops)
+    return result
 
 
 def _score_capture(context: Context, options: Options, capture: Path) -> Tally:
     truth, tally = Truth(capture), Tally()
-    report = tool.cached_report(context, *truth.sources(servers_only=True), statuses=(0, 1, 2))
+    if "logs" in options:
+        report = without.analyse(context, capture, without.other_files(capture, options["logs"]))
+    else:
+        report = tool.cached_report(context, *truth.sources(servers_only=True), statuses=(0, 1, 2))
     tally.check("rows", True)
     for row in report["wrongListings"]:
         tally.check("rows", False, str(_period(row, truth.end)) if options.get("healthy") else "")

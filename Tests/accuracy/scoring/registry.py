@@ -7,7 +7,7 @@ from . import (
 )
 from .api import followed
 from .episodes import followed_messages, followed_step
-from .generated import pods
+from .generated import causes, pods
 from .releases import answers
 from .suite import Scorer
 
@@ -29,6 +29,7 @@ SCORERS: dict[str, Scorer] = {
     "release-answers": answers.score,
     "kept": kept.score,
     "generated": generated.score,
+    "generated-causes": causes.score,
     "generated-pods": pods.score,
     "guesses": guesses.score,
     "replay": replay.score,

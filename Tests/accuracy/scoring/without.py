@@ -1,15 +1,17 @@
 """Less evidence must not raise more alarm.
 
-The servers' logs of each capture are analysed without one node, and without one log on all nodes.
-Such a run is wrong if it has
+The servers' logs of each capture are analysed without one node, without one log on all nodes, and
+with seeded random subsets of the logs. Such a run is wrong if it has
 - a likely or proved finding of severity warning or worse, where the whole logs have neither that
   rule nor anything as severe within two minutes, or
-- a proved kind of node problem that the whole logs do not have.
+- a likely or proved cause that the whole logs do not have for those nodes at that time. Of several
+  candidates, one must be right.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from math import inf
 from pathlib import Path
+from random import Random
 from tempfile import TemporaryDirectory
 
 from . import tool
@@ -29,11 +31,15 @@ LOGS = (
 INPUT_RULE_PREFIXES = ("log-", "zone-", "clock-")
 # Kinds of node problem that name no cause.
 UNDECIDED_KINDS = frozenset({"silent", "unreachable", "leaderless", "unidentified"})
+# The causes that are a closer description of another.
+REFINEMENTS = {"pause": ("long-collection", "heap-full", "cpu", "host"), "cut": ("repeated-cuts",)}
+# Without the logs of a node, only a part of these faults shows: a broken link, or one node cut off.
+CONNECTION_KINDS = ("link", "cut-off", "split", "one-way", "lossy")
 NEAR_MS = 120_000
 
 
 def score(context: Context, options: Options) -> Result:
-    """Options: `captures`."""
+    """Options: `captures`, and `subsets`, the number of random subsets of each."""
     total = over_captures(context, options, _score_capture)
     result = total.result(counts=("wrong",))
     result.figures["runs"] = total.checked["wrong"]
@@ -42,15 +48,33 @@ def score(context: Context, options: Options) -> Result:
 
 def _score_capture(context: Context, options: Options, directory: Path) -> Tally:
     tally = Tally()
-    check(tally, "wrong", context, directory, analyse(context, directory))
+    random = Random("/".join(directory.parts[-3:]))
+    subsets = [_random_omission(directory, random) for _ in range(options["subsets"])]
+    check(tally, "wrong", context, directory, analyse(context, directory), subsets)
     return tally
 
 
-def check(tally: Tally, measure: str, context: Context, directory: Path, whole: Json) -> None:
+def check(
+    tally: Tally, measure: str, context: Context, directory: Path, whole: Json,
+    further: Collection[list[str]] = (),
+) -> None:
     """Counts a run for each omission. `whole` is the report on all logs of the directory."""
-    for left_out in omissions(directory):
+    for left_out in (*([one] for one in omissions(directory)), *further):
         claims = list(added_claims(whole, analyse(context, directory, left_out)))
-        tally.check(measure, not claims, f"without {left_out}: {' | '.join(claims)}")
+        tally.check(measure, not claims, f"without {' '.join(left_out)}: {' | '.join(claims)}")
+
+
+def _random_omission(directory: Path, random: Random) -> list[str]:
+    """Each kind of file is left out with an even chance, but one log of naming stays."""
+    kinds = sorted({file.name.partition(".")[0] + "." for file in _server_files(directory)})
+    kept = random.choice([kind for kind in kinds if kind.startswith(LOGS[:4])])
+    return [kind for kind in kinds if kind != kept and random.random() < 0.5]
+
+
+def other_files(directory: Path, logs: Collection[str]) -> list[str]:
+    """The names of the servers' files that begin with none of `logs`."""
+    names = {file.name for file in _server_files(directory)}
+    return sorted(name for name in names if not name.startswith(tuple(logs)))
 
 
 def _server_files(directory: Path) -> list[Path]:
@@ -67,11 +91,11 @@ def omissions(directory: Path) -> list[str]:
     return (nodes if len(nodes) > 1 else []) + logs
 
 
-def analyse(context: Context, directory: Path, left_out: str | None = None) -> Json:
-    """The report on the node folders of a directory, except for one of its `omissions`."""
+def analyse(context: Context, directory: Path, left_out: Collection[str] = ()) -> Json:
+    """The report on the node folders of a directory, except for some nodes or logs."""
     with TemporaryDirectory(prefix="nacoscope-without-") as copy:
         for file in _server_files(directory):
-            if left_out and (file.parts[0] == left_out or file.name.startswith(left_out)):
+            if file.parts[0] in left_out or file.name.startswith(tuple(left_out)):
                 continue
             link = Path(copy, file)
             link.parent.mkdir(parents=True, exist_ok=True)
@@ -93,10 +117,30 @@ def added_claims(whole: Json, part: Json) -> Iterator[str]:
         near = (one for a, b, one in periods if a - NEAR_MS <= end and begin <= b + NEAR_MS)
         if not any(one["rule"] == rule or RANKS[one["severity"]] >= rank for one in near):
             yield f"{finding['severity']} {rule}, {finding['verdict']}: {finding['title']['en']}"
-    kinds = UNDECIDED_KINDS | {problem["kind"] for problem in whole["disturbances"]}
+    lacks_node = len(part["nodes"]) < len(whole["nodes"])
     for problem in part["disturbances"]:
-        if problem["verdict"] == "proved" and problem["kind"] not in kinds:
-            yield f"{problem['kind']}, proved: {problem['title']['en']}"
+        is_claim = problem["verdict"] in SURE and problem["kind"] not in UNDECIDED_KINDS
+        if is_claim and not any(_agree(problem, one, lacks_node) for one in whole["disturbances"]):
+            yield f"{problem['kind']}, {problem['verdict']}: {problem['title']['en']}"
+
+
+def possible_causes(problem: Json) -> set[str]:
+    stated = {one for one in (*problem.get("candidates", ()), problem.get("cause")) if one}
+    return stated.union(*(REFINEMENTS.get(one, ()) for one in stated))
+
+
+def _agree(problem: Json, other: Json, lacks_node: bool) -> bool:
+    """Whether two node problems share a node, some time and a possible cause."""
+    (begin, end), (first, last) = _period(problem), _period(other)
+    own, others = possible_causes(problem), {*other.get("candidates", ()), other.get("cause")}
+    is_part = lacks_node and problem["kind"] in CONNECTION_KINDS[:2] and other["kind"] in CONNECTION_KINDS
+    return (
+        first - NEAR_MS <= end
+        and begin <= last + NEAR_MS
+        # A peer whose logs were left out is in no list of nodes.
+        and (not set(problem["nodes"]).isdisjoint(other["nodes"]) or problem["kind"] == "port-closed")
+        and (is_part or not own.isdisjoint(others))
+    )
 
 
 def _has_row(whole: Json, subject: Json, begin: float, end: float) -> bool:

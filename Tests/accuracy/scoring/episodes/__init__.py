@@ -7,24 +7,24 @@ and again just before the next episode.
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from .. import tool
+from .. import tool, without
 from ..growing import GrowingLogs
 from ..suite import Context, Options, Result
 from ..tally import Tally, over_captures
 from ..tool import Json
 from ..truth.cluster import Truth
 from ..truth.episodes import episodes
-from . import causes, clock, removals
+from . import causes, clock, removals, restarts
 
 # The JVM's own lines have no time, so they cannot be added when they were written.
 UNTIMED_FILES = ("start.out",)
 
 
 def score(context: Context, options: Options) -> Result:
-    """Options: `captures`."""
+    """Options: `captures`, and `logs`, the beginnings of the only file names to give."""
     total = over_captures(context, options, _score_capture)
     result = total.result(
-        percentages=("noticed", "named", "single", "cleared", "clock-found"),
+        percentages=("noticed", "named", "single", "cleared", "clock-found", "restarts"),
         counts=("wrong", "clock-false", "false-removals"),
     )
     result.figures["episodes"] = total.checked["single"]
@@ -35,7 +35,8 @@ def _score_capture(context: Context, options: Options, directory: Path) -> Tally
     truth, total = Truth(directory), Tally()
     refuted: set[removals.Claim] = set()
     with TemporaryDirectory(prefix="nacoscope-episodes-") as copy:
-        logs = GrowingLogs(truth, Path(copy), UNTIMED_FILES)
+        left_out = without.other_files(directory, options.get("logs", [""]))
+        logs = GrowingLogs(truth, Path(copy), (*UNTIMED_FILES, *left_out))
 
         def report_at(moment: int) -> Json:
             logs.advance(moment)
@@ -45,6 +46,7 @@ def _score_capture(context: Context, options: Options, directory: Path) -> Tally
             tally = Tally()
             during, after = report_at(episode.during), report_at(episode.after)
             causes.check(tally, truth, episode, during, after)
+            restarts.check(tally, truth, episode, after)
             if episode.name == "clock_step":
                 clock.check(tally, episode, during, after)
             removals.check(tally, truth, during, episode.during, refuted)

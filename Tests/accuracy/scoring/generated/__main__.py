@@ -4,7 +4,7 @@ import argparse
 from datetime import datetime
 from pathlib import Path
 
-from .cases import FAULTS, HEALTHY, SIZES, Case
+from .cases import FAULTS, HEALTHY, LOOK_ALIKES, SIZES, Case
 from .renaming import rename_nodes
 from .simulation import generate
 from .world import ZONE
@@ -12,7 +12,7 @@ from .world import ZONE
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python3 -m Tests.accuracy.scoring.generated", description=__doc__)
-    faults = ", ".join((HEALTHY, *FAULTS))
+    faults = ", ".join((HEALTHY, *FAULTS, *LOOK_ALIKES))
     parser.add_argument(
         "case",
         type=Case.parse,

@@ -14,6 +14,15 @@ FAULTS = {
     "kill": (1, 1),
     "raft-port": (1, 3),
 }
+# Faults that resemble others, with the number of nodes that each is on, and its cause in a report.
+LOOK_ALIKES = {
+    "host": (2, "host"),
+    "whole-host": (3, "host"),
+    "slow-start": (1, "restart"),
+    "slow-link": (1, "slow-link"),
+    "lossy": (1, "lossy"),
+    "repeated-cuts": (1, "repeated-cuts"),
+}
 
 
 @dataclass(frozen=True)
@@ -30,7 +39,7 @@ class Case:
         """Raises ValueError unless the name is FAULT-NODES-SEED, and the fault is possible."""
         fault, size, seed = name.rsplit("-", 2)
         case = Case(fault, int(size), int(seed))
-        if case not in cases(case.seed):
+        if case not in cases(case.seed) + look_alikes(case.seed):
             raise ValueError(name)
         return case
 
@@ -42,3 +51,7 @@ def cases(seed: int) -> list[Case]:
         for size in SIZES
         if size >= smallest
     ]
+
+
+def look_alikes(seed: int) -> list[Case]:
+    return [Case(fault, size, seed) for fault in LOOK_ALIKES for size in (3, 5)]

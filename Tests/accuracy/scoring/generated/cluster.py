@@ -33,7 +33,8 @@ class Cluster:
         for peer in self.world.peers(node):
             self.members[peer].handle_kill(node)
 
-    def restart(self, node: Node) -> Process:
+    def restart(self, node: Node, busy_seconds: int = 0) -> Process:
+        """For `busy_seconds` the timers of the node already run, but late."""
         world, peers = self.world, self.world.peers(node)
         began = world.now
         if peers:
@@ -49,6 +50,13 @@ class Cluster:
             yield 1000
             if peers:
                 world.log(node, "nacos", "INFO Nacos is starting...")
+        if busy_seconds:
+            node.lateness_ms = CONNECTION_CHECK_MS
+            world.spawn(node, self._log_metrics(node))
+            for _ in range(busy_seconds):
+                yield 1000
+                world.log(node, "nacos", "INFO Nacos is starting...")
+            node.run, node.lateness_ms = node.run + 1, 0
         for server, port in (("GrpcSdkServer", 9848), ("GrpcClusterServer", GRPC_PORT)):
             world.log(node, "remote", f"INFO Nacos {server} Rpc server starting at port {port}")
         world.log(node, "protocol-raft", "INFO ========= The raft protocol is starting... =========")

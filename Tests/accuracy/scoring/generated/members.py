@@ -2,11 +2,10 @@
 
 from itertools import count, cycle
 
-from .world import GRPC_PORT, Node, Process, World
+from .world import GRPC_PORT, REQUEST_TIMEOUT_MS, Node, Process, World
 
 REPORT_INTERVAL_MS = 2000
 UNHEALTHY_REPORT_INTERVAL_MS = 5000
-REQUEST_TIMEOUT_MS = 3000
 HEALTH_CHECKS = 3
 MAX_FAILURES = 3
 

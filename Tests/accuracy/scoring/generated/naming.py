@@ -4,8 +4,8 @@ from collections import Counter
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from .members import REQUEST_TIMEOUT_MS, Members, log_connection, log_disconnection
-from .world import GRPC_PORT, Node, Process, World
+from .members import Members, log_connection, log_disconnection
+from .world import GRPC_PORT, REQUEST_TIMEOUT_MS, Node, Process, World
 
 PUSH_DELAY_MS = 500
 SYNC_DELAY_MS = 1000
@@ -172,7 +172,7 @@ class Naming:
             if not self._members.is_up(peer):
                 self._log_cancel("sync", peer, key)
                 self._log("protocol-distro", f"INFO [DISTRO-END] {key} result: false")
-            elif self._world.answers(peer, self._node, GRPC_PORT):
+            elif (delay_ms := self._world.delay_ms(peer, self._node, GRPC_PORT)) < REQUEST_TIMEOUT_MS:
                 break
             else:
                 yield REQUEST_TIMEOUT_MS
@@ -183,7 +183,7 @@ class Naming:
                 )
             yield SYNC_RETRY_MS + self._world.random.randrange(100)
         self._due_syncs.discard((connection, peer))
-        yield self._world.random.randint(1, 6)
+        yield delay_ms + self._world.random.randint(1, 6)
         if self._world.is_serving(peer):
             self._everyone[peer]._receive(connection, self.clients)
             yield self._world.random.randint(1, 6)

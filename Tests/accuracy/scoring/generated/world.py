@@ -2,7 +2,7 @@
 
 import heapq
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, timezone
 from itertools import count
@@ -12,6 +12,7 @@ from random import Random
 ZONE = timezone(timedelta(hours=8))
 START_MS = int(datetime(2026, 5, 20, 10, tzinfo=ZONE).timestamp()) * 1000
 HTTP_PORT, RAFT_PORT, GRPC_PORT = 8848, 7848, 9849
+REQUEST_TIMEOUT_MS = 3000
 
 # Yields how many milliseconds it sleeps.
 Process = Iterator[int]
@@ -23,6 +24,8 @@ class Node:
     # A node that starts opens its ports some time after it begins to log.
     is_listening: bool = True
     paused_until: int = 0
+    # The most by which its timers run late.
+    lateness_ms: int = 0
     # A kill ends the processes of the current run.
     run: int = 0
     files: defaultdict[str, list[str]] = field(default_factory=lambda: defaultdict(list))
@@ -47,6 +50,8 @@ class World:
         # The pairs of nodes that drop each other's packets, and on which ports.
         self.broken_links: set[frozenset[Node]] = set()
         self.broken_ports: tuple[int, ...] = ()
+        # The time that a request takes on such a link. By default it never arrives.
+        self.draw_delay_ms: Callable[[], int] = lambda: REQUEST_TIMEOUT_MS
         self._queue: list[tuple[int, int, Node | None, int, Process]] = []
         self._order = count()
 
@@ -57,8 +62,14 @@ class World:
         return node.is_listening and node.paused_until <= self.now
 
     def answers(self, target: Node, sender: Node, port: int) -> bool:
-        is_dropped = port in self.broken_ports and frozenset((sender, target)) in self.broken_links
-        return self.is_serving(target) and not is_dropped
+        return self.delay_ms(target, sender, port) < REQUEST_TIMEOUT_MS
+
+    def delay_ms(self, target: Node, sender: Node, port: int) -> int:
+        """The time that a fault adds to one request."""
+        if not self.is_serving(target):
+            return REQUEST_TIMEOUT_MS
+        is_broken = port in self.broken_ports and frozenset((sender, target)) in self.broken_links
+        return self.draw_delay_ms() if is_broken else 0
 
     def spawn(self, node: Node | None, process: Process, delay_ms: int = 0) -> None:
         """A process of a node stands still and dies with it."""
@@ -73,7 +84,8 @@ class World:
             if node and node.paused_until > self.now:
                 self.spawn(node, process, node.paused_until - self.now)
             elif (sleep_ms := next(process, None)) is not None:
-                self.spawn(node, process, sleep_ms)
+                late_ms = self.random.randrange(node.lateness_ms) if node and node.lateness_ms else 0
+                self.spawn(node, process, sleep_ms + late_ms)
 
     @property
     def time(self) -> datetime:
