@@ -117,7 +117,8 @@ package struct BatchRun {
         let run = SourceProcessor(
           id: id, node: nodeID, kind: kind, plan: self.patterns, readSize: plan.readSize,
           redacts: plan.redacts, findsDamage: plan.status?.scrutiny == .everything,
-          isUserExcerpt: stream.isUserExcerpt)
+          isUserExcerpt: stream.isUserExcerpt && kind != .jvm)
+        run.isOnlyLog = logs.joined().allSatisfy { $0.kind == .jvm }
         run.reader.clock = ClockChangeCorrector(log.steps)
         run.watcher = eventLog?.watcher(node: nodeID)
         sources.append(FileSource(stream, run, input: input))

@@ -109,7 +109,7 @@ struct LogKindProbe: ~Copyable {
 
   mutating func verdict(on stream: DiscoveredStream) -> Classification {
     if stream.isClientLog { return Classification(kind: .client, writer: .application) }
-    if stream.files.contains(where: { $0.isCollectorLog && !$0.isExplicit }) {
+    if stream.files.contains(where: \.isCollectorLog) {
       return Classification(kind: .jvm)
     }
     var isFinal = false

@@ -249,11 +249,28 @@ extension DiscoveredFile {
 
   package var isNamedLog: Bool { DiscoveredFile.isNamedLog(path) }
 
-  /// Whether this is a JVM's log of garbage collections with dates, which only its name and first lines show.
+  /// Beside other logs, a GC log under another name may be that of an application.
+  var isNamedCollectorLog: Bool { LogKind.of(fileName: path.text) == .jvm && isCollectorLog }
+
+  /// Whether this is a JVM's log of garbage collections with dates.
+  ///
+  /// Under another name it must have nothing else, because a console has such lines among others.
   package var isCollectorLog: Bool {
-    [.text, .server].contains(probe.content) && LogKind.of(fileName: path.text) == .jvm
-      && Self.collectorHead.match(probe.head[...]) != nil
+    guard [.text, .server].contains(probe.content) else { return false }
+    let kind = LogKind.of(fileName: path.text)
+    guard kind == .unknown else {
+      return kind == .jvm && Self.collectorHead.match(probe.head[...]) != nil
+    }
+    return Self.collections.match(probe.head[...]) != nil
+      && Self.otherRecord.match((lastBytes() ?? [])[...]) == nil
   }
+
+  private static let otherRecord = LineExpression(
+    known: #"(?s).*?(?:Error|Exception|\n\d{4}-\d\d-\d\d )"#)
+  private static let collections = LineExpression(
+    known:
+      #"\s*\[?\d{4}-\d\d-\d\dT[\d:.,]+[+-]\d{4}"#
+      + #"(?:: (?:[\d.,]+: )?\[(?:Full )?GC |\](?:\[[^\]\n]*\])* GC\()"#)
 
   /// Java 8 begins each file with its version, and later releases begin each line with the date and the tags.
   private static let collectorHead = LineExpression(

@@ -66,7 +66,8 @@ struct ClassifiedNode {
   /// Splits this node by subdirectory or file name if its directory holds the logs of several nodes.
   func split() -> [ClassifiedNode] {
     guard !isGiven else { return [self] }
-    let all = splitByDirectory().flatMap { $0.splitByLabel() }
+    let folders = Self.joiningStrayFolders(splitByDirectory())
+    let all = (folders.count > 1 ? folders : [self]).flatMap { $0.splitByLabel() }
     guard all.count > 1 else { return [self] }
     return ClassifiedNode.joined(all) { $0.sharesLines(with: $1) }
   }

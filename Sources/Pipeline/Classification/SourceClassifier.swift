@@ -42,6 +42,7 @@ enum SourceClassifier {
     }
     let applications = separateApplications(&nodes, &discovery, given: given, &probe)
     if nodes.count > 1 {
+      nodes = ClassifiedNode.joiningStrayFolders(nodes)
       for i in nodes.indices { nodes[i].address = ClassifiedNode.address(in: nodes[i].logs) }
       nodes = ClassifiedNode.joined(nodes) { one, other in
         // `prod` and `test` may have the same addresses; `day1` and `day2` are one cluster.
@@ -82,9 +83,10 @@ enum SourceClassifier {
   ) -> [ClassifiedNode] {
     let all = nodes.flatMap(\.logs)
     let written = all.filter { $0.stream.files.contains { $0.size > 0 || $0.isStandardInput } }
-    let hasServers = (written.isEmpty ? all : written).contains {
-      $0.kind.isServerLog || $0.kind == .unknown
-    }
+    let hasServers =
+      (written.isEmpty ? all : written).contains {
+        $0.kind.isServerLog || $0.kind == .unknown
+      } || all.allSatisfy { $0.kind == .jvm } && !all.isEmpty
     var found = discovery.removeApplicationStreams { probe.verdict(on: $0).writer }
     for i in nodes.indices {
       guard hasServers else {

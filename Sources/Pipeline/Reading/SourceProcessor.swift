@@ -41,6 +41,8 @@ final class SourceProcessor {
   /// For a GC log, which has no events, the pauses of the last chunk.
   private(set) var pauses: [CollectorPause] = []
   private var collector = CollectorLogParser()
+  /// True for a GC log without any other log, whose pauses must then show when the node ran.
+  var isOnlyLog = false
   private let isUserExcerpt: Bool
 
   /// Creates both processing stages of a source; `isUserExcerpt` marks a short input that the user named or pasted.
@@ -78,6 +80,14 @@ final class SourceProcessor {
       extractor = EventExtractor(plan: plan, kind: kind, node: node)
     }
     if kind == .jvm { pauses = collector.pauses(in: scanned.batch) }
+    for pause in pauses where isOnlyLog {
+      for time in [pause.localStart, pause.localStart + pause.durationMs]
+      where newest == Record.noTimestamp || time > newest {
+        events.append(
+          Event(written: Instant(time), node: node, log: kind, kind: .alive, evidence: pause.line))
+        newest = time
+      }
+    }
     guard kind != .jvm || isUserExcerpt else {
       tally.records += scanned.batch.records.count
       (tally.known, isOver) = (tally.records, isOver || scanned.isLast)

@@ -1,3 +1,4 @@
+import Primitives
 import Detectors
 
 // The verdict of a report without findings.
@@ -24,6 +25,9 @@ extension ReportSections {
       && otherFilters.allSatisfy { ["--since", "--until", "--incident"].contains($0.option) }
     guard otherFilters.isEmpty || hidesOnlyThePast else {
       return unknown(words(WordingScope.nothingLeft))
+    }
+    if logs.allSatisfy({ $0.log == LogKind.jvm.name }) {
+      return unknown(words(WordingScope.onlyCollections))
     }
     if report.input.logs == .requests { return unknown(words(WordingScope.onlyRequests)) }
     if report.inputProblems.contains(where: \.isFullTable) {

@@ -91,8 +91,12 @@ extension SourceTreeBuilder {
       [.server, .client, .undecided].contains($0.probe.content) && !$0.probe.looksAltered
     }
     return files.map { file in
-      // Alone, a GC log is only a few lines to explain.
-      if file.isExplicit ? !isAlone : hasLogs, file.isCollectorLog { return file }
+      if file.isCollectorLog, file.isExplicit || !hasLogs || file.isNamedCollectorLog {
+        var log = file
+        // Without other logs, it is what makes its directory a node.
+        if !hasLogs { log.probe.content = .server }
+        return log
+      }
       return reversed(repaired(file, isWanted: file.isExplicit || file.isNamedLog || !hasLogs))
     }
   }

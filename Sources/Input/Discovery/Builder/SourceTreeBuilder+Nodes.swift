@@ -114,7 +114,7 @@ extension SourceTreeBuilder {
       let isKnown =
         isFollowed
         || all.contains { [.server, .client, .undecided].contains($0.probe.content) }
-        || hasServer && all.contains(where: \.isCollectorLog)
+        || hasServer && all.contains(where: \.isNamedCollectorLog)
       var kept: [DiscoveredFile] = []
       for file in all {
         guard isFollowed || isLog(file, isKnown, draft.explicit) else {

@@ -46,7 +46,7 @@ struct SourceTreeBuilder: Sendable {
   /// Whether this is the final build, in which deferred probes must run.
   var isLast = false
   /// Whether only one source was given.
-  private(set) var isAlone = false
+  private var isAlone = false
   /// Whether reading outside the current source is forbidden.
   private(set) var isConfined = false
   /// Whether the current source was fetched from a remote machine, which may host several nodes.
@@ -220,7 +220,7 @@ struct SourceTreeBuilder: Sendable {
   mutating func addExplicitFile(
     _ file: DiscoveredFile, sourceName told: String, _ key: NodeKey, _ draft: CollectedNodeFiles
   ) -> Bool {
-    switch file.isCollectorLog && !isAlone ? .server : file.probe.content {
+    switch file.isCollectorLog ? .server : file.probe.content {
     case .server, .empty, .undecided:
       drafts[key, default: draft].files.append(file)
       drafts[key]?.explicit.insert(file.path)
