@@ -28,6 +28,33 @@ extension ErrorFacts {
       && context.serverErrorCount(near: error.began) >= Self.burstCount
   }
 
+  /// True for a failed connection to a peer that had logged its shutdown, or was started later than this node.
+  var isAboutPeerThatDidNotRun: Bool {
+    guard !logged.isFromApplication, !logged.isPasted, !logged.isLasting,
+      logged.suppressionConditions.contains(.disturbed)
+        || logged.suppressionConditions.contains(.reconnected)
+    else { return false }
+    let cluster = context.clusterState
+    let peers = cluster.servers.filter { $0 != state.node }
+    let named = peers.filter { peer in
+      peer == error.to
+        || logged.server.map { host in
+          cluster.nodeNames.addresses(of: peer).contains { $0.hasPrefix("\(host):") }
+        } == true
+    }
+    // An address that belongs to no known node may be that of a peer whose logs do not state their own.
+    let unnamed = peers.filter {
+      logged.server == nil || cluster.nodeNames.addresses(of: $0).isEmpty
+    }
+    return (named.isEmpty ? unnamed : named).map(cluster.state(of:)).contains { peer in
+      if let stop = peer.lastStop, stop.at - Tolerance.sameRequest <= error.began {
+        return state.lastStop != nil
+      }
+      guard let own = state.firstStart, let other = peer.firstStart else { return false }
+      return error.began <= own.upperBound && error.ended <= other.upperBound
+    }
+  }
+
   private var isOpenServerError: Bool {
     !isOver && !logged.isFromApplication && !logged.isPasted
       && !SyntheticTime.holds(error.ended.milliseconds)

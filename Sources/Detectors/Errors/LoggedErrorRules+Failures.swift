@@ -78,6 +78,12 @@ extension LoggedErrorRules {
   /// True if `one` duplicates or causes `error` on the same node.
   private static func explains(_ one: Finding, _ error: Finding) -> Bool {
     guard let own = one.logged, let other = error.logged else { return false }
+    // A harmless reason says nothing about another record, even one with the same message.
+    if own.isKnownHarmless, !other.isKnownHarmless, !other.isPasted,
+      own.pattern == other.pattern || other.pattern == LoggedError.unknown
+    {
+      return false
+    }
     let isAsLate = one.healed != true || error.healed == true
     if own.hasHistory, own.isNacosConnectionError, other.isNacosConnectionError {
       return isAsLate && leadsOutage(one, error)

@@ -84,8 +84,8 @@ package struct LoggedErrorRules: UntimedDetector {
   private var written: [NodeID: [SourceID: Instant]] = [:]
   /// The time at which an application last registered each service.
   private var offered: [String: Instant] = [:]
-  /// The nodes that log which configurations they store.
-  private var storingNodes: Set<NodeID> = []
+  /// The last configuration that each node has stored, if it logs that.
+  private var lastStored: [NodeID: (name: NameID, at: Instant)] = [:]
   /// The last error of an application.
   private var last: (key: EpisodeKey, at: Instant, source: SourceID)?
   /// How long a node must keep logging without a one-off error for it to count as resolved, in ms.
@@ -98,6 +98,7 @@ package struct LoggedErrorRules: UntimedDetector {
     title: ErrorWords.flappingTitle(name: "{name}"),
     cause: ErrorWords.flappingCause,
     remedy: ErrorWords.flappingRemedy)
+  private static let outdatedChange = "config.outdated"
   private static let dubboOverrides = "client-spring.dubbo-overrides"
   private static let dubboEmptyList = "reasons-java-rpc.dubbo-empty-list"
   private static let outsiderWords = ErrorDefinition.ErrorTexts(
@@ -154,7 +155,7 @@ package struct LoggedErrorRules: UntimedDetector {
         episodes.heal(key, by: Citation(event))
       }
     case .configStored:
-      storingNodes.insert(event.node)
+      lastStored[event.node] = (event.name, event.at)
       for key in open(on: event.node, unless: .stored) where key.name == event.name {
         episodes.heal(key, by: Citation(event))
       }
@@ -243,6 +244,13 @@ package struct LoggedErrorRules: UntimedDetector {
       let at = elected[GroupOnNode(group: key.name, node: key.node)],
       event.at - at <= LoggedErrorRules.moment,
       definition(key)?.event == EventKind.raftNoLeader.rawValue
+    {
+      return
+    }
+    // Of two changes at once, the newer one has won.
+    if let stored = lastStored[key.node], stored.name == key.name,
+      event.at - stored.at <= Self.moment,
+      definition(key)?.id == Self.outdatedChange
     {
       return
     }
@@ -456,7 +464,7 @@ package struct LoggedErrorRules: UntimedDetector {
     finding.logged?.isBrief = isBrief
     finding.logged?.isKnownHarmless =
       isHarmless || definition?.isHarmless == true || errorDefinition.isDowngraded
-    finding.logged?.wouldLogSuccess = storingNodes.contains(key.node) && has(.stored, key)
+    finding.logged?.wouldLogSuccess = lastStored[key.node] != nil && has(.stored, key)
     finding.logged?.isProved = !isUnsettled
     finding.logged?.isRepeated = episode.count > 1
     finding.logged?.isPasted = isPasted

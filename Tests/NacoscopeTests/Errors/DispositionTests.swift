@@ -154,6 +154,14 @@ struct DispositionTests {
       return both(server([], life: restart), ["node2/nacos.log": peer]).mapValues {
         $0.replacing("stand alone", with: "cluster")
       }
+    case "peer-not-running":
+      let refused =
+        "ERROR Server check fail, please check server 10.0.0.2 ,port 9849 is available , error ={}"
+      let life = Server.run(until: 1_000) + [(1_010, stop)]
+      let peer = Server.log(Server.run(until: 980) + [(990, stop)])
+      return both(
+        server(repeated(refused, 991...1_009, every: 2), life: life), ["node2/nacos.log": peer]
+      ).mapValues { $0.replacing("stand alone", with: "cluster") }
     case "likely-mistaken": return unversioned(from: 5)
     case "not-about-nacos": return both(server([]), application(repeated(column, 900...1_000)))
     case "other-finding": return server(repeated(push, 500...1_000, every: 4), in: "naming-push")
