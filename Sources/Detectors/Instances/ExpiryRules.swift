@@ -144,6 +144,9 @@ struct ExpiryRules: Detector {
     } else {
       finding.variant = last != nil ? .main : silence != nil ? .told : .unheard
     }
+    if let silence, isOverdue(event, after: silence, clusterState) {
+      (finding.variant, finding.severity, finding.verdict) = (.overdue, .warning, .likely)
+    }
     // A client that tried to deregister and then stopped beating has left, even if the request failed.
     if !isAlive, let goodbye, let last, goodbye.at + NacosTiming.accessLogResolution >= last.at,
       event.at - goodbye.at < ClusterState.beatMemory
@@ -161,6 +164,23 @@ struct ExpiryRules: Detector {
     sweep(event, clusterState)
   }
 
+  /// True if neither the instance's timeout, a time zone nor a new responsible node explains the age of its heartbeat.
+  ///
+  /// Heartbeats are not copied, so a node that has just taken an instance over knows only an old one.
+  private func isOverdue(_ removal: Event, after silence: Int64, _ clusterState: ClusterState)
+    -> Bool
+  {
+    // Some zones are off by a part of an hour.
+    let slackMs =
+      clusterState.clocks.knowsZone(of: removal.node)
+      ? NacosTiming.clientExpiry : CivilCalendar.hour
+    let since = removal.at - Self.takeoverMs
+    return silence > (removal.deleteTimeoutMs ?? NacosTiming.beatExpiry) + slackMs
+      && !clusterState.membership.hasChanged(from: since, to: removal.at)
+      && clusterState.state(of: removal.node).runsContinuously(from: since, to: removal.at)
+      && !clusterState.isStartingOrStopping(removal.node, at: removal.at)
+  }
+
   var isIdle: Bool { waiting.isEmpty }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
@@ -176,7 +196,7 @@ struct ExpiryRules: Detector {
     let all = waiting.filter { $0.host == first.host }.map(\.finding)
     waiting.removeAll { $0.host == first.host }
     let instances = Set(all.map(\.subject.instance))
-    guard instances.count > 1 else {
+    guard instances.count > 1, !all.contains(where: { $0.variant == .overdue }) else {
       for finding in all { merge(finding) }
       return
     }
@@ -197,7 +217,7 @@ struct ExpiryRules: Detector {
   /// once.
   private mutating func merge(_ finding: Finding) {
     let key = InstanceOnNode(instance: finding.subject.instance, node: finding.affected[0])
-    guard let index = findingIndices[key] else {
+    guard let index = findingIndices[key], finding.severity <= done[index].severity else {
       findingIndices[key] = done.count
       done.append(finding)
       return
@@ -261,7 +281,7 @@ extension RuleDescriptor {
     limits: [RuleLimit("alive", \ExpiryRules.alive)])
 
   static let instanceExpired = RuleDescriptor(
-    .instanceExpired, about: .instance, severities: [.notice], detector: ExpiryRules.self,
+    .instanceExpired, about: .instance, severities: [.notice, .warning], detector: ExpiryRules.self,
     events: [.autoDelete, .autoDeleteFailed, .beat, .deregister, .unhealthy, .datumUnhealthy],
     consequence: .ofNodes, needs: [.clients, .distro],
     limits: [RuleLimit("one-host", \ExpiryRules.oneHost)])

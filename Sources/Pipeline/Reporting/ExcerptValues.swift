@@ -15,9 +15,10 @@ struct ExcerptValues {
   /// The distinct values of each field, by pattern id.
   private var values: [String: [String: [String]]] = [:]
   private var showsChange = false
+  private var traffic = ExcerptTraffic()
 
   init(_ sources: [SourceProcessor], _ plan: ExtractionPlan, _ texts: some EvidenceLoader) {
-    for source in sources where source.kind.isServerLog && source.kind != .access {
+    for source in sources where source.kind.isServerLog {
       let refs = source.coverage.files.filter { $0.counts.bytes <= Self.maxBytes }.map {
         // The last line terminator may not be in the file.
         RecordRef(
@@ -33,7 +34,8 @@ struct ExcerptValues {
   }
 
   private mutating func record(_ explanation: Explanation) {
-    guard let line = explanation.interpretations.first,
+    traffic.record(explanation)
+    guard let line = explanation.interpretations.first, !line.logs.contains(.access),
       let kind = line.pattern.event.flatMap(EventKind.init(rawValue:))
     else { return }
     showsChange = showsChange || Self.changes.contains(kind)
@@ -47,7 +49,7 @@ struct ExcerptValues {
 
   /// Appends the values to the meanings of the report.
   func add(to report: inout Report) {
-    report.showsChange = showsChange
+    (report.showsChange, report.readings) = (showsChange, traffic.readings)
     for (index, meaning) in report.meanings.enumerated() {
       func names(_ field: String) -> String? {
         values[meaning.pattern]?[field].map {

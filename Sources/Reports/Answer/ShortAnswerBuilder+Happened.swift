@@ -151,6 +151,11 @@ extension ShortAnswerBuilder {
         lines = [Statement(.harm, says), Statement(.impact, lines[0].text)]
         at = report.operations[place].began ?? at
       }
+      if first.matches(.instanceExpired, .overdue) {
+        lines +=
+          [Statement(.impact, sections.localized(first.text))] + self.first(.step, of: first.advice)
+        at = first.interval.to
+      }
       let time = lines.count > 1 ? time(at) : time(of: alike)
       return Entry(at: at ?? 0, time: time, statements: lines, evidence: first.evidence)
     }

@@ -16,6 +16,12 @@ extension ShortAnswerBuilder {
       && report.wrongListings.isEmpty
   }
 
+  /// True for a few lines whose errors are all harmless, so that the others are what the user asks about.
+  private var showsMoreThanHarmlessErrors: Bool {
+    isAboutErrors && (report.showsChange || !report.readings.isEmpty) && report.nodeProblems.isEmpty
+      && problems.allSatisfy { $0.disposition == .harmless }
+  }
+
   /// The verdict, given the numbers of entries to do and to check.
   func verdict(toDo: Int, toCheck: Int) -> ShortAnswer.Verdict {
     if toDo > 0 {
@@ -32,7 +38,7 @@ extension ShortAnswerBuilder {
     }
     if let stale = staleListVerdict() { return stale }
     let quiet = sections.quiet()
-    if isQuiet { return quiet }
+    if isQuiet || showsMoreThanHarmlessErrors { return quiet }
     // An all-clear requires logs that were fully read and understood.
     let isFew = isAboutErrors && report.inputProblems.isEmpty
     return quiet.state == .unknown
@@ -70,6 +76,9 @@ extension ShortAnswerBuilder {
   func closing(hasTasks: Bool, isEndKnown: Bool) -> RichText {
     if report.input == .answers { return isQuiet ? RichText() : words(WordingRegistry.addLogs) }
     if report.input == .responses { return RichText() }
+    if !report.readings.isEmpty, isQuiet || showsMoreThanHarmlessErrors {
+      return report.readings.map { sections.localized($0) }.joined(separator: words.gap)
+    }
     guard !isQuiet else {
       if !report.input.hasRecords || report.inputProblems.contains(where: \.isRejection) {
         return RichText()

@@ -60,6 +60,8 @@ package struct Report: Sendable {
   package var meanings: [PatternSummary] = []
   /// True if one of `meanings` is a change of the registry.
   package var showsChange = false
+  /// The conclusions from the heartbeats and syncs in a few lines.
+  package var readings: [Message] = []
   package private(set) var input = InputKind.nothing(.applications)
   /// True if dated application lines are followed by lines that have only a time of day.
   var endsUndated: Bool {
