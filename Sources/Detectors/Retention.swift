@@ -1,8 +1,8 @@
 package import Analysis
 package import Primitives
 
-// Once an hour, a live run computes a `Retention` from the same `LogAssessment` that a report uses: a horizon, and
-// the older records and operations that are still open or explain something open. Reports hide the rest. The
+// Every 20 minutes, a live run computes a `Retention` from the same `LogAssessment` that a report uses: a horizon, and
+// the older records and operations that are still open or explain something open. `FinishedResults` takes the rest. The
 // detectors and the cluster state drop it a quarter of an hour later, so that no finding loses its explanation while
 // it is shown. Every detector implements `forget`. Ids are never reused, so the symbol table stays.
 

@@ -288,6 +288,10 @@ final class Analyzer {
     archivedCount = detectors.operations.results.count - unarchivedCount
     archive.forget(before: horizon, except: retention.operations, clusterState)
     clusterState.forget(before: retention.limit, except: retention.operations)
+  }
+
+  /// Forgets the late records and the full tables from before `horizon`, which make a report incomplete.
+  func forgetLosses(before horizon: Instant) {
     late.forget(before: horizon)
     let now = clusterState.latest
     detectors.forEachTable(with: clusterState) { capacity, _ in

@@ -58,7 +58,7 @@ extension Assessment.Finding {
     // Differences are forgotten a day after their end.
     if isFromAnswers { return healed == true }
     let own = scope.writers.filter { nodes.affected.contains($0.name) }
-    // A report that covers only the last day still has what is open.
+    // A report that covers only the last hours still has what is open.
     let begin = scope.isRolling && healed == false ? nil : scope.span.from
     let begins = own.map(\.begin) + [begin]
     return interval.to ?? interval.from ?? .max < begins.compactMap(\.self).max() ?? .min

@@ -2,34 +2,39 @@ import Detectors
 import Primitives
 package import Reports
 
-/// How far a live run may forget; it outlasts a restart of the analysis.
+/// How far a live run has forgotten, and what it has kept of that time; it outlasts a restart of the analysis.
 struct ForgetSchedule {
   /// The log time of the first report.
   var start: Int64?
   /// The log time up to which everything was reported.
   var reported = Int64.min
+  /// What was over before this time is in `finished`, and no longer analysed.
+  var horizon = Instant.distantPast
+  var finished = FinishedResults()
   /// The log time at which each loss of input was first reported, by its source and text.
   var losses: [[Message]: Int64] = [:]
 }
 
-// Keeps the memory of a run that lasts for months in proportion to what is current.
+// Keeps the work and the memory of a run that lasts for months in proportion to what is current.
 extension LiveRun {
+  /// How long a run drops nothing after its start, and the shortest retention, in ms.
+  package static let minRetentionMs: Int64 = 3_600_000
   /// The log time between two passes that drop old data, in ms.
-  package static let forgetIntervalMs: Int64 = 3_600_000
+  private static let forgetIntervalMs: Int64 = 1_200_000
 
   /// Whether the last report is so old that another is needed before more can be dropped.
   package var isForgettingDue: Bool {
-    guard let start = schedule.start, let end = analyzer.lastAt, gapStart == nil else {
-      return false
-    }
-    return end.milliseconds - max(start, schedule.reported) >= Self.forgetIntervalMs
+    guard let start = schedule.start, let end = analyzer.lastAt?.milliseconds, gapStart == nil
+    else { return false }
+    return end - start >= Self.minRetentionMs && end - Self.forgetIntervalMs >= schedule.reported
   }
 
-  /// Allows the run to drop what `report` has shown, once that has been over for `plan.retentionMs`.
+  /// Allows the run to finish what `report` has shown, once that has been over for `plan.finalAfterMs`.
   ///
   /// Nothing is dropped in the first hour, so that a run over finished logs ends with the report of `analyze`.
   package mutating func markReported(_ report: Report) {
-    guard let end = analyzer.lastAt?.milliseconds, gapStart == nil else { return }
+    guard let first = analyzer.firstAt, let last = analyzer.lastAt, gapStart == nil else { return }
+    let end = last.milliseconds
     schedule.start = schedule.start ?? end
     // A loss gets a new text whenever its count rises. Only those that the report hides for their age must stay.
     let known = schedule.losses
@@ -37,22 +42,33 @@ extension LiveRun {
     for loss in report.inputProblems where loss.isPastLoss {
       schedule.losses[loss.key] = known[loss.key] ?? end
     }
-    guard end - (schedule.start ?? end) >= Self.forgetIntervalMs else { return }
+    guard end - (schedule.start ?? end) >= Self.minRetentionMs else { return }
     schedule.reported = end
+    let horizon = last - plan.finalAfterMs
+    guard horizon > first, horizon - schedule.horizon >= Self.forgetIntervalMs else { return }
+    let before = self.report()
+    schedule.horizon = horizon
     forgetIfDue()
+    schedule.finished.add(before, after: self.report(), horizon: horizon.milliseconds)
+    schedule.finished.forget(until: end - plan.retentionMs)
+    analyzer.forgetLosses(before: schedule.finished.begin)
   }
 
-  /// Drops old data if the last pass is long enough ago; a run that has restarted does so while it reads again.
+  /// The results that `report` lacks, as far as they are still retained.
+  package var finishedResults: FinishedResults { schedule.finished }
+
+  /// Drops old data up to the schedule's horizon; a run that has restarted does so in steps while it reads again.
   mutating func forgetIfDue() {
-    guard schedule.reported > .min, let first = analyzer.firstAt, let last = analyzer.lastAt else {
-      return
-    }
-    let horizon = min(last, Instant(schedule.reported)) - plan.retentionMs
-    guard horizon > first, horizon - analyzer.retention.horizon >= Self.forgetIntervalMs else {
-      return
-    }
+    guard analyzer.retention.horizon < schedule.horizon, let first = analyzer.firstAt,
+      let last = analyzer.lastAt
+    else { return }
+    let horizon = min(last - plan.finalAfterMs, schedule.horizon)
+    guard horizon > first,
+      horizon == schedule.horizon || horizon - analyzer.retention.horizon >= Self.minRetentionMs
+    else { return }
     analyzer.forget(before: horizon)
     textCache.forget(analyzer.retention, at: last)
+    analyzer.forgetLosses(before: schedule.finished.begin)
   }
 
   /// Removes the losses of input that are older than the report, since they would prevent an all-clear for ever.

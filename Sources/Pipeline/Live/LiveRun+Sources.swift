@@ -195,8 +195,8 @@ extension LiveRun {
   /// Whether a source path refers to a different file or directory than at the last poll.
   package var hasOtherSources: Bool { follow.haveSourcesChanged }
 
-  /// Builds a report of the current state.
-  /// - Complexity: O(operations and findings so far)
+  /// Builds a report of what is open or recent; `finishedResults` has the older results.
+  /// - Complexity: O(operations and findings that are not final)
   package func report(isLast: Bool = false, reusing snapshot: FindingsSnapshot? = nil) -> Report {
     let readBack = follow.readBack
     var leftOut: [SkippedFile] = []
@@ -217,7 +217,7 @@ extension LiveRun {
       errors: errors + (isLast ? [] : emptyMirrors) + blankSources,
       skipped: follow.skipped + follow.older + leftOut,
       duplicates: follow.duplicates,
-      analyzer: analyzer, countsSkipped: isLast)
+      analyzer: analyzer, countsSkipped: isLast, finished: schedule.finished)
     var report = facts.report(
       CachingEvidenceLoader(readBack: readBack, kept: textCache), reusing: snapshot)
     hideMirrorPaths(in: &report)

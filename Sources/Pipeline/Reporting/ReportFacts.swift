@@ -22,6 +22,8 @@ struct ReportFacts {
   let countsSkipped: Bool
   /// The files from which instance lists were read.
   var savedLists: [Path] = []
+  /// The results that a live run no longer analyses.
+  var finished = FinishedResults()
 
   /// A source and the files it was read from.
   struct Source {
@@ -64,9 +66,12 @@ struct ReportFacts {
     if let first = analyzer.firstAt, let last = analyzer.lastAt {
       let dated =
         SyntheticTime.holds(last.milliseconds) ? analyzer.clusterState.lastDated(of: primary) : nil
-      let horizon = min(analyzer.retention.horizon, last)
+      let horizon = min(finished.begin, last)
       base.span = Report.Interval(max(first, horizon), dated ?? last)
       base.isRolling = first < horizon
+      if first < analyzer.retention.horizon {
+        base.recentSince = min(analyzer.retention.horizon, last).milliseconds
+      }
     }
     base.nodes = primary.map(node)
     base.applications = nodeNames[(primary.count + 1)...].map { InputText($0) }.sorted()
@@ -109,6 +114,7 @@ struct ReportFacts {
     }
     reportBuilder.pods = plan.pods.map { ($0.outages, $0.readAt, $0.errors) }
     reportBuilder.retention = analyzer.retention
+    reportBuilder.earlierEvidenceCount = finished.evidenceCount
     reportBuilder.since = instant(plan.since)
     reportBuilder.until = instant(plan.until)
     reportBuilder.listsAllCauses = plan.listsAllCauses

@@ -9,6 +9,8 @@ final class EvidenceList {
   /// Records shown only as examples, in insertion order.
   private var examples: [Report.Citations.CitationRow] = []
 
+  /// The number after which the ids begin.
+  var earlierCount = 0
   /// The maximum number of records listed; further citations are only counted.
   var maxCount = Int.max
   /// Hashes of the cited records beyond `maxCount`, kept only to count them; they may far outnumber the listed ones.
@@ -48,12 +50,12 @@ final class EvidenceList {
     rows += examples.filter { numbers.find($0.ref.key) == 0 }
     citations = []
     for (place, row) in rows.enumerated() { numbers.set(row.ref.key, UInt32(place + 1)) }
-    return Report.Citations(rows, nodeNames: nodeNames, texts)
+    return Report.Citations(rows, after: earlierCount, nodeNames: nodeNames, texts)
   }
 
   func id(_ ref: RecordRef) -> String? {
     let number = numbers.find(ref.key)
-    return number == 0 ? nil : Report.Evidence.id(Int(number))
+    return number == 0 ? nil : Report.Evidence.id(earlierCount + Int(number))
   }
 
   /// The distinct evidence ids of the citations, in numeric order.
@@ -66,7 +68,7 @@ final class EvidenceList {
       found[count] = found[index]
       count += 1
     }
-    return (0..<count).map { Report.Evidence.id(Int(found[$0])) }
+    return (0..<count).map { Report.Evidence.id(earlierCount + Int(found[$0])) }
   }
 }
 

@@ -14,6 +14,8 @@ package final class ReportBuilder {
   package var until: Instant?
   /// Selects the findings, operations and node problems that a long live run still reports.
   package var retention = Retention()
+  /// The number of evidence ids that the finished results of a live run have taken.
+  package var earlierEvidenceCount = 0
   /// The instances whose present state to report; nil for none.
   package var statusQuery: StatusQuery?
   package var countsInstances = false
@@ -40,6 +42,7 @@ package final class ReportBuilder {
   private(set) var requestKinds: [RecordRef: Operation.Kind] = [:]
   /// The ids of the offlines whose state Nacos deleted.
   private(set) var lostOfflineStates: Set<Int> = []
+  var adviceScopes: [NodeID: AdviceScope] = [:]
   /// Converted cause lists by checksum; most operations have equal lists, which then share memory.
   private var causes: [Int64: [CauseList]] = [:]
   /// The list converted last, from which the next differs in few causes.
@@ -132,7 +135,7 @@ package final class ReportBuilder {
     truncate(
       &listed, "operations", on: { operationResults[$0].operation.span?.from ?? .distantPast },
       by: <)
-    evidence.maxCount = maxListLength
+    (evidence.maxCount, evidence.earlierCount) = (maxListLength, earlierEvidenceCount)
     for one in shownProblems { evidence.cite(one.evidence) }
     let retried = assessment.requests.retried.filter { $0.since <= until ?? .distantFuture }
     for one in open + retried { evidence.cite(one.evidence) }

@@ -73,7 +73,7 @@ struct OperationFeed {
     tracker.remove { [horizon] entry in
       entry.changedAt + OperationProgress.maxShiftMs < horizon
         && (entry.phase != .ongoing
-          || report.isRolling && listed.isDisjoint(with: entry.members.keys))
+          || report.recentSince != nil && listed.isDisjoint(with: entry.members.keys))
     }
     return lines
   }

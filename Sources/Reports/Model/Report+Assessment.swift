@@ -47,6 +47,7 @@ extension Report {
   var scope: Assessment.Scope {
     var scope = Assessment.Scope()
     (scope.span, scope.shutdown, scope.isRolling) = (span, shutdown, isRolling)
+    if let recentSince { (scope.span.from, scope.isRolling) = (recentSince, true) }
     scope.writers = nodes.map { node in
       Assessment.Scope.Writer(
         name: node.id, logs: node.logs.map(\.log), begin: node.logs.compactMap(\.span.from).min(),

@@ -1,4 +1,5 @@
 import Analysis
+import Detectors
 package import Primitives
 
 extension Report {
@@ -8,8 +9,9 @@ extension Report {
   package struct Citations: Sendable, ExpressibleByArrayLiteral {
     typealias CitationRow = (ref: RecordRef, node: NodeID, at: Instant?)
 
-    /// References to the records whose text is still on disk, numbered from "e1".
+    /// References to the records whose text is still on disk, numbered from `earlierCount` + 1.
     private var rows: [CitationRow] = []
+    private var earlierCount = 0
     private var nodeNames: [InputText] = []
     private var texts: (any EvidenceLoader)?
     /// Records that were added with their text; they are indexed after `rows`.
@@ -18,7 +20,11 @@ extension Report {
 
     package init(_ records: [Evidence]) { for record in records { append(record) } }
     package init(arrayLiteral records: Evidence...) { self.init(records) }
-    init(_ rows: [CitationRow], nodeNames: [InputText], _ texts: some EvidenceLoader) {
+    init(
+      _ rows: [CitationRow], after count: Int = 0, nodeNames: [InputText],
+      _ texts: some EvidenceLoader
+    ) {
+      earlierCount = count
       (self.rows, self.nodeNames, self.texts) = (rows, nodeNames, texts)
     }
 
@@ -30,7 +36,7 @@ extension Report {
     }
 
     private func recordIndex(_ id: String) -> Int? {
-      let number = Evidence.number(id)
+      let number = Evidence.number(id) - earlierCount
       return rows.indices.contains(number - 1) ? number - 1 : indexByID[id]
     }
 
@@ -39,7 +45,9 @@ extension Report {
 
     /// Loads the records with these ids and their text, sorted by id and without duplicates.
     package func read(_ ids: some Sequence<String>) -> [Evidence] {
-      read(indices: Set(ids.compactMap(recordIndex)).sorted())
+      let records = read(indices: Set(ids.compactMap(recordIndex)).sorted())
+      // The loaded records come last, but those of finished results have the lower ids.
+      return earlierCount == 0 ? records : records.sorted(on: { Evidence.number($0.id) }, by: <)
     }
 
     /// All records with their texts.
@@ -49,7 +57,8 @@ extension Report {
       guard place < rows.count else { return loadedRecords[place - rows.count] }
       let (ref, node) = (rows[place].ref, Int(rows[place].node.rawValue))
       return Evidence(
-        id: Evidence.id(place + 1), node: node < nodeNames.count ? nodeNames[node] : "",
+        id: Evidence.id(earlierCount + place + 1),
+        node: node < nodeNames.count ? nodeNames[node] : "",
         file: InputText(texts?.file(ref) ?? ""), line: texts?.line(ref) ?? 0, offset: ref.offset,
         length: Int64(ref.length), at: rows[place].at?.milliseconds)
     }

@@ -101,6 +101,8 @@ package struct Report: Sendable {
   package var older: Interval?
   /// True if a live run has dropped what was over before `span`, so that only open problems are older.
   package var isRolling = false
+  /// Set if the report lacks the finished results of a live run, which were over before this time; not part of the JSON report.
+  package var recentSince: Int64?
   /// Earlier nacoscope outputs that were found among the logs and skipped.
   ///
   /// No other part of the report may depend on them, or a second run would give a different result.

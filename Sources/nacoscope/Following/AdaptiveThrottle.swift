@@ -6,21 +6,24 @@ struct AdaptiveThrottle {
   let share: Int64
   /// The maximum interval between runs, in ms.
   var maxIntervalMs: Int64 = 30_000
-  /// The maximum interval between urgent runs, in ms.
-  private static let maxUrgentIntervalMs: Int64 = 5_000
-  /// The factor by which the pause between runs, as computed from their duration, is shortened for urgent runs.
-  private static let urgency: Int64 = 20
+  /// The maximum interval between urgent runs that take less than a fifth of it, in ms.
+  var maxUrgentIntervalMs: Int64 = 5_000
+  /// The ratio of the interval to the duration for urgent runs, until they have used up `burstMs`.
+  private static let urgentShare: Int64 = 5
+  /// The time that urgent runs may take beyond the task's share, in ms.
+  private static let burstMs: Int64 = 1_000
 
   private(set) var last = Int64.min / 2
   private(set) var cost: Int64 = 0
+  /// The time that runs had taken beyond the task's share when the last one ended, in ms.
+  private(set) var debtMs: Int64 = 0
 
   /// Whether the task should run now; `urgent` shortens the interval.
   func isDue(_ now: Int64, urgent: Bool = false) -> Bool {
-    let rest = cost * share
-    return now - last
-      >= (urgent
-        ? min(rest / AdaptiveThrottle.urgency, AdaptiveThrottle.maxUrgentIntervalMs)
-        : min(max(minIntervalMs, rest), maxIntervalMs))
+    let elapsed = now - last
+    guard urgent else { return elapsed >= min(max(minIntervalMs, cost * share), maxIntervalMs) }
+    let repayment = min((debtMs - Self.burstMs) * share, maxUrgentIntervalMs)
+    return elapsed >= max(min(cost * Self.urgentShare, maxIntervalMs), repayment)
   }
 
   /// Whether the task is due and at least `pause` ms have passed since its last run.
@@ -29,9 +32,15 @@ struct AdaptiveThrottle {
   /// Makes the task due, whatever it costs.
   mutating func reset() { last = Int64.min / 2 }
 
-  mutating func begin(_ now: Int64) { last = now }
+  mutating func begin(_ now: Int64) {
+    debtMs = max(0, debtMs - (now - last) / share)
+    last = now
+  }
 
-  mutating func end() { cost = MonotonicClock.milliseconds - last }
+  mutating func end(at now: Int64 = MonotonicClock.milliseconds) {
+    cost = now - last
+    debtMs = min(debtMs, Self.burstMs) + cost
+  }
 
   mutating func time<Value>(_ body: () -> Value) -> Value {
     begin(MonotonicClock.milliseconds)

@@ -7,8 +7,8 @@ import Reports
 
 /// The main loop of `follow`: waits for log writes, reads new lines, reports changes and updates the `-o` files.
 ///
-/// It may run for months. Expensive steps run less often, so they use a small fraction of a core however many findings
-/// there are.
+/// It may run for months. Messages come from a report of what is open or recent, and only the files have the older
+/// results. Expensive steps run less often, so they use a small fraction of a core however many findings there are.
 struct FollowLoop: ~Copyable {
   private let options: Options
   private let session: FollowSession
@@ -29,6 +29,10 @@ struct FollowLoop: ~Copyable {
   private var hasLeftovers = false
   private var outline = AdaptiveThrottle(minIntervalMs: 40, share: 100)
   private var reports = AdaptiveThrottle(minIntervalMs: 2_000, share: 100)
+  private var files = AdaptiveThrottle(
+    minIntervalMs: 0, share: 100, maxUrgentIntervalMs: FollowLoop.metricsIntervalMs)
+  /// The last report and the results that it lacks, until the `-o` files have been written from them.
+  private var unpublished: (recent: Report, finished: FinishedResults)?
   /// The number of events analysed at the last check for changes.
   private var analyzedEventCount = -1
   /// The number of events analysed at the last report.
@@ -120,6 +124,7 @@ struct FollowLoop: ~Copyable {
     reported = nil
     outline.reset()
     reports.reset()
+    files.reset()
   }
 
   /// Rereads all logs if the patterns have changed.
@@ -134,6 +139,7 @@ struct FollowLoop: ~Copyable {
     pollLogs(now)
     if live.run.hasCaughtUp { reportConnections() }
     if live.run.hasSettled(now: now), live.monitor?.hasSettled != false { reportChanges(now) }
+    publishIfDue()
     session.alarm?.poll()
     if let idle = options.untilIdleMilliseconds, live.isIdle(for: idle, now: now) {
       isOver = true
@@ -195,6 +201,17 @@ struct FollowLoop: ~Copyable {
     min(max(idleCheckMs, silenceMs / 4), maxIdleCheckMs)
   }
 
+  private mutating func publishIfDue() {
+    guard let (recent, finished) = unpublished,
+      files.isDue(MonotonicClock.milliseconds, urgent: true)
+    else { return }
+    unpublished = nil
+    files.begin(MonotonicClock.milliseconds)
+    session.publish(known.matched(finished.completing(recent)))
+    files.end()
+    hasLeftovers = true
+  }
+
   private mutating func reportChanges(_ now: Int64) {
     if live.run.plan.countsInstances, now - reports.last >= Self.metricsIntervalMs {
       isDirty = true
@@ -207,14 +224,16 @@ struct FollowLoop: ~Copyable {
     let present = outline.time { live.run.snapshot() }
     let isNews = present.hash != reported || hasPendingChanges
     let isAwaited = reporter.needsUpdate(hasNewLines: analyzedEventCount != reportedEventCount)
-    guard isNews || isDirty && showsAll || isAwaited || live.run.isForgettingDue else {
+    let canForget = live.run.isForgettingDue && live.run.isPastCheckpoint && !hasPendingChanges
+    guard isNews || isDirty && showsAll || isAwaited || canForget else {
       return save(now, isNews: false)
     }
-    guard reports.isDue(now, urgent: isNews) else { return }
+    guard canForget || reports.isDue(now, urgent: isNews) else { return }
     reports.begin(MonotonicClock.milliseconds)
     defer { reports.end() }
     let isUnchanged = !isNews && !isDirty && analyzedEventCount == reportedEventCount
     if !isUnchanged { awaitedReport = nil }
+    let isReused = awaitedReport != nil
     let analyzed = awaitedReport ?? live.report(reusing: present)
     let (whole, report) = known.partition(analyzed)
     isDirty = now - live.lastGrowth < LiveSession.idleMs
@@ -239,7 +258,7 @@ struct FollowLoop: ~Copyable {
         end - (tasks.compactMap { $0.asFinding(among: report.findings).interval.from }.min() ?? end)
     }
     save(now, isNews: reporter.isChanged)
-    session.publish(whole)
+    if showsAll, !isReused { unpublished = (analyzed, live.run.finishedResults) }
     if live.run.isPastCheckpoint, !hasPendingChanges { live.run.markReported(analyzed) }
     hasLeftovers = true
   }
@@ -279,7 +298,7 @@ struct FollowLoop: ~Copyable {
     if let position {
       sections[FollowLoop.position] = Array(String(position).utf8)
       // The next run can know of an open task only from its first lines.
-      let lookback = max(openAgeMs + LiveRun.forgetIntervalMs, LiveSession.lookbackMs)
+      let lookback = max(openAgeMs + LiveRun.minRetentionMs, LiveSession.lookbackMs)
       let begins = live.run.begins(before: position, atMost: lookback)
       sections[FollowLoop.resumed] = LogStartTimes(begins: begins).encoded
     }
@@ -302,7 +321,8 @@ struct FollowLoop: ~Copyable {
   }
 
   private func waitForChanges() {
-    let longest = hasPendingChanges ? LiveRun.quietMs : LiveSession.idleMs
+    let isPending = hasPendingChanges || unpublished != nil
+    let longest = isPending ? LiveRun.quietMs : LiveSession.idleMs
     live.wait(atMostMs: session.alarm?.sleepMs(atMost: longest) ?? longest)
   }
 
@@ -318,7 +338,8 @@ struct FollowLoop: ~Copyable {
       return nil
     }
     let reached = live.run.reached
-    let (whole, report) = known.partition(live.finish())
+    let recent = live.finish()
+    let report = known.partition(recent).reported
     checkNodeNames()
     adoptPast(beside: report)
     let moment = moment(of: report, reached: reached, isLast: true)
@@ -333,6 +354,6 @@ struct FollowLoop: ~Copyable {
     reporter.printSummary(of: report, at: moment)
     write()
     withExtendedLifetime(state) { session.alarm?.finish() }
-    return whole
+    return known.matched(live.run.finishedResults.completing(recent))
   }
 }

@@ -25,9 +25,15 @@ struct KnownIssueFilter {
     return ids.isEmpty ? nil : Array(ids.sorted().joined(separator: "\n").utf8)
   }
 
-  mutating func partition(_ report: Report) -> (whole: Report, reported: Report) {
+  /// The report with the findings that each entry matches.
+  func matched(_ report: Report) -> Report {
     var whole = report
     whole.match(entries)
+    return whole
+  }
+
+  mutating func partition(_ report: Report) -> (whole: Report, reported: Report) {
+    let whole = matched(report)
     present = Set(whole.known.flatMap(\.matches))
     return (whole, whole.withoutKnown)
   }

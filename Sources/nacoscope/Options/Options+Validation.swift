@@ -30,7 +30,7 @@ extension Options {
     stateDirectory = parsed.text("state")
     untilIdleMilliseconds = parsed.milliseconds("until-idle")
     retentionMs = parsed.milliseconds("retention")
-    if retentionMs ?? .max < LiveRun.forgetIntervalMs { throw UsageError(RunWords.shortRetention) }
+    if retentionMs ?? .max < LiveRun.minRetentionMs { throw UsageError(RunWords.shortRetention) }
     alerts = parsed.all("alert")
     followsFromNow = parsed.text("from") == "now"
     follows = parsed.command.name == "follow" || status?.follows == true

@@ -101,7 +101,8 @@ struct WatchLoop {
     guard isUrgent || reports.isDue(now, after: progress == shownProgress ? Self.idleReportMs : 0)
     else { return false }
     reports.begin(MonotonicClock.milliseconds)
-    var report = hasEnded ? live.finish() : live.report()
+    let recent = hasEnded ? live.finish() : live.report()
+    var report = live.run.finishedResults.completing(recent)
     options.cluster?.complete(&report)
     live.run.markReported(report)
     defer { reports.end() }

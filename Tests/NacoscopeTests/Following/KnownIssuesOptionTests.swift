@@ -41,8 +41,8 @@ struct KnownIssuesOptionTests {
       let rest = answer.out[apart.upperBound...]
       #expect(
         rest.contains(
-          "node3 was cut off from node1 and node2 · known until 2026-11-23: the switch is replaced, "
-            + "ticket 4711"))
+          "node3 was cut off from node1 and node2, or was too slow to answer · known until 2026-11-23: "
+            + "the switch is replaced, ticket 4711"))
       #expect(!answer.out[..<apart.lowerBound].contains("was cut off"))
 
       let json = try JSONValue(

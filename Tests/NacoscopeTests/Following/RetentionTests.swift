@@ -18,10 +18,15 @@ struct RetentionTests {
     var findings = FindingFeed(reportsEveryID: true)
     var messages: [String] = []
     var report = Report()
+    /// The report as the files of `-o` get it.
+    var whole = Report()
+    /// The results of the last such report, each with the lines that it cites.
+    var results: [String] = []
 
     mutating func step(at clock: Int64) {
       for now in [clock, clock + LiveRun.quietMs] { _ = run.poll(now: now) }
       report = run.report()
+      whole = run.finishedResults.completing(report)
       let moment = FollowMoment(of: report, reached: run.reached, retentionMs: run.plan.retentionMs)
       var new: [String] = []
       _ = incidents.update(report, at: moment) {
@@ -39,11 +44,13 @@ struct RetentionTests {
   }
 
   /// Follows a fixture and then four hours in which the nodes only show that they are running.
-  private func follow(_ name: String, retentionMs: Int64) throws -> Follower {
+  private func follow(_ name: String, retentionMs: Int64, finalAfterMs: Int64 = Self.hour) throws
+    -> Follower
+  {
     let logs = try FixtureReplayer(name)
     defer { logs.remove() }
     var plan = RunOptions()
-    plan.retentionMs = retentionMs
+    (plan.retentionMs, plan.finalAfterMs) = (retentionMs, finalAfterMs)
     plan.sources = [SourceArgument(node: nil, path: logs.plain.path)]
     var follower = Follower(run: LiveRun(plan, Analysis.patterns))
     follower.step(at: 0)
@@ -64,6 +71,7 @@ struct RetentionTests {
       }
       follower.step(at: elapsed)
     }
+    follower.results = results(of: follower.whole)
     return follower
   }
 
@@ -73,17 +81,47 @@ struct RetentionTests {
     }
   }
 
+  private func results(of report: Report) -> [String] {
+    func lines(_ ids: [String]) -> [String] { report.evidence.read(ids).map(\.text.unredacted) }
+    let findings = report.findings.map { "\($0.id) \($0.title.en) \(lines($0.evidence))" }
+    let problems = report.nodeProblems.map {
+      "\($0.id) \($0.findings.sorted()) \(lines($0.evidence))"
+    }
+    let operations = report.operations.map { "\($0.id) \(lines($0.evidence))" }
+    let rows = report.wrongListings.map { "\($0.node) \($0.from) \($0.to) \(lines($0.evidence))" }
+    return findings + problems + operations + rows.sorted()
+  }
+
+  private static let fixtures = [
+    "clicked-node-behind", "failed-calls", "long-running", "offline-forgotten", "stalled-node",
+    "heartbeat-after-offline", "delete-had-no-effect", "rolling-deploy",
+  ]
+
+  @Test(
+    "finished results stay in the files, as if the run had dropped nothing",
+    arguments: Sweep.cases(fixtures, keeping: ["stalled-node", "failed-calls"]))
+  func finishedResults(name: String) throws {
+    let finishing = try follow(name, retentionMs: 24 * Self.hour)
+    let keeping = try follow(name, retentionMs: 24 * Self.hour, finalAfterMs: 24 * Self.hour)
+    let (recent, whole, expected) = (finishing.report, finishing.whole, keeping.whole)
+    #expect(recent.recentSince != nil && whole.recentSince == nil)
+    #expect(whole.span == expected.span && !whole.isRolling)
+    let (results, expectedResults) = (finishing.results, keeping.results)
+    #expect(results == expectedResults && !results.isEmpty)
+    #expect(tasks(of: whole) == tasks(of: expected))
+    let (messages, expectedMessages) = (finishing.messages, keeping.messages)
+    #expect(messages == expectedMessages)
+    let ids = whole.evidence.all.map(\.id)
+    #expect(Set(ids).count == ids.count)
+  }
+
   @Test(
     "the tasks and messages are those of a run that keeps everything",
-    arguments: Sweep.cases(
-      [
-        "clicked-node-behind", "failed-calls", "long-running", "offline-forgotten", "stalled-node",
-        "heartbeat-after-offline", "delete-had-no-effect", "rolling-deploy",
-      ], keeping: ["delete-had-no-effect"]))
+    arguments: Sweep.cases(fixtures, keeping: ["delete-had-no-effect"]))
   func sameOutcome(name: String) throws {
     let short = try follow(name, retentionMs: Self.hour)
-    let long = try follow(name, retentionMs: 24 * Self.hour)
-    let (kept, whole) = (short.report, long.report)
+    let long = try follow(name, retentionMs: 24 * Self.hour, finalAfterMs: 24 * Self.hour)
+    let (kept, whole) = (short.whole, long.whole)
     #expect(kept.isRolling && !whole.isRolling)
     #expect(tasks(of: kept) == tasks(of: whole))
     let (messages, expected) = (short.messages, long.messages)
@@ -96,11 +134,12 @@ struct RetentionTests {
     "failed calls that are over leave the report and the state, with their operations and charts")
   func dropsWhatIsOver() throws {
     let long = try follow("failed-calls", retentionMs: 24 * Self.hour)
-    let whole = long.report
+    let (recent, whole) = (long.report, long.whole)
+    #expect(recent.operations.isEmpty && recent.findings.allSatisfy { $0.calls == nil })
     let id = try #require(whole.findings.first { $0.calls != nil }?.id)
     #expect(!whole.operations.isEmpty && !whole.timelines.isEmpty)
     let short = try follow("failed-calls", retentionMs: Self.hour)
-    let kept = short.report
+    let kept = short.whole
     #expect(kept.findings.allSatisfy { $0.calls == nil })
     #expect(kept.operations.isEmpty && kept.timelines.isEmpty)
     let states = [
