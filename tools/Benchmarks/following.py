@@ -3,6 +3,7 @@
 
 The day is the corpus `five-nodes` of day.py, appended one round at a time while `follow` runs. The next round is then
 written at the pace of its timestamps, and the CPU time and the resident memory are read from /proc.
+Exits with 1 if it then takes over 4 % of a core.
 """
 
 # mypy: allow-untyped-calls
@@ -21,6 +22,7 @@ import day
 import live
 import measure
 
+MAX_SHARE = 0.04
 IDLE_SHARE = 0.1
 POLL_SECONDS = 0.5
 STEP_TIMEOUT_SECONDS = 300
@@ -68,7 +70,7 @@ def share_at_real_pace(follower: subprocess.Popen[bytes], folder: Path, pieces: 
     return float(live.cpu(follower) - before) / (time.monotonic() - began)
 
 
-def table(tool: str, folder: Path, hours: float, seconds: int) -> list[str]:
+def table(tool: str, folder: Path, hours: float, seconds: int) -> tuple[float, list[str]]:
     sample = day.read_sample(day.CORPORA["five-nodes"].capture)
     day.write_settings(sample, folder)
     count = timedelta(hours=hours) // sample.length + 1
@@ -89,7 +91,7 @@ def table(tool: str, folder: Path, hours: float, seconds: int) -> list[str]:
             now, peak = memory_mib(follower, "VmRSS"), memory_mib(follower, "VmHWM")
         finally:
             follower.kill()
-    return [
+    return share, [
         f"{measure.machine()}. The share is that of the {seconds} s after the day.",
         "",
         "| corpus | share of a core | MiB after the day | peak MiB |",
@@ -108,10 +110,12 @@ def main() -> None:
     if args.hours <= 0 or args.seconds <= 0:
         parser.error("--hours and --seconds must be positive")
     with tempfile.TemporaryDirectory() as work:
-        lines = table(args.tool, Path(work), args.hours, args.seconds)
+        share, lines = table(args.tool, Path(work), args.hours, args.seconds)
     print("\n".join(lines))
     if args.write:
         measure.put(args.write, "following", lines)
+    if share > MAX_SHARE:
+        sys.exit(f"following.py: follow takes over {100 * MAX_SHARE:g} % of a core")
 
 
 if __name__ == "__main__":

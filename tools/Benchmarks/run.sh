@@ -54,6 +54,7 @@ compared=("${common[@]}" ${BASELINE:+--baseline "$BASELINE"} "${write[@]}")
 status=0
 tools/Benchmarks/day.py "${compared[@]}" --tenfold 2.5.1 --also busy "$corpus" || status=1
 tools/Benchmarks/following.py --tool "$tool" "${write[@]}" || status=1
+tools/Benchmarks/weeks.py --tool "$tool" "${write[@]}" || status=1
 tools/Benchmarks/storms.py "${compared[@]}" --megabytes 50 || status=1
 if $all; then
   for script in measure patterns commands; do "tools/Benchmarks/$script.py" "${common[@]}" "$corpus" || status=1; done

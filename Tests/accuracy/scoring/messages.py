@@ -64,6 +64,7 @@ def play_timed(
     step_seconds: int,
     begin: int | None = None,
     omitted_files: Collection[str] = (),
+    extra: Iterable[str] = (),
 ) -> list[tuple[int, str]]:
     """Like `play`, in pieces of whole lines, each with the true time at which its step ended."""
     with TemporaryDirectory(prefix="nacoscope-messages-") as temporary:
@@ -72,7 +73,7 @@ def play_timed(
         start = begin / 1000 if begin else capture.start / 1000 + HEAD_START_SECONDS
         steps = groupby(records, lambda one: max(-1, (one.seconds - start) // step_seconds))
         newest = _append(next(steps)[1], capture.clock_steps)
-        follower = SteppedFollower(context, work, capture.clock_steps)
+        follower = SteppedFollower(context, work, capture.clock_steps, extra)
         try:
             follower.await_report(newest)
             pieces = [(round(1000 * start), follower.new_lines())]

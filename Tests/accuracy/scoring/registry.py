@@ -3,7 +3,7 @@
 from . import (
     agreement, api, episodes, failed_calls, field, generated, guesses, harm, kept, kubernetes,
     messages, outside, pager, present_state, releases, replay, report, same_answer, short_answer,
-    traps, unhealthy, without,
+    stepped_replay, traps, unhealthy, without,
 )
 from .api import followed
 from .episodes import followed_messages, followed_step
@@ -33,6 +33,7 @@ SCORERS: dict[str, Scorer] = {
     "generated-pods": pods.score,
     "guesses": guesses.score,
     "replay": replay.score,
+    "stepped-replay": stepped_replay.score,
     "field": field.score,
     "outside": outside.score,
     "api": api.score,

@@ -47,11 +47,9 @@ def score(context: Context, options: Options) -> Result:
     rotations  how often a random file is renamed, or copied and truncated, in turn
     kills      how often the program is killed, and started again with its state
     tear       whether some records arrive in two writes
-
-    With `late-start`, a second `follow` starts without a state when the logs are complete.
     """
     total = over_captures(context, options, _score_capture)
-    percentages = ("nodes-analyze", "nodes-follow", "nodes-late-follow")
+    percentages = ("nodes-analyze", "nodes-follow")
     return total.result(percentages=percentages, counts=("differences",))
 
 
@@ -59,8 +57,6 @@ def _score_capture(context: Context, options: Options, directory: Path) -> Tally
     capture, tally = Capture(directory), Tally()
     with TemporaryDirectory(prefix="nacoscope-replay-") as temporary:
         reports = {"follow": _play(context, options, capture, Path(temporary))}
-        if options.get("late-start"):
-            reports["late-follow"] = _follow_complete_logs(context, capture)
     nodes = [f"{node.name}={node}" for node in capture.sources(servers_only=True)]
     reports["analyze"] = tool.report(
         context, "analyze", *nodes, "--fail-on", "never", statuses=(0, 2)
@@ -150,17 +146,6 @@ def _play(context: Context, options: Options, capture: Capture, work: Path) -> J
         return follower.finish()
     finally:
         follower.kill()
-
-
-def _follow_complete_logs(context: Context, capture: Capture) -> Json:
-    with TemporaryDirectory(prefix="nacoscope-replay-") as temporary:
-        for node in capture.sources(servers_only=True):
-            shutil.copytree(node, Path(temporary, node.name))
-        follower = Follower(context, Path(temporary))
-        try:
-            return follower.finish()
-        finally:
-            follower.kill()
 
 
 def prepare(capture: Capture, work: Path) -> list[Record]:
