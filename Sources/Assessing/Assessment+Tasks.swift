@@ -144,3 +144,18 @@ extension Assessment {
     return (scope.shutdown ?? end) - began >= (isAlone ? Self.minCoverageMs : Self.transientMs)
   }
 }
+
+extension Assessment {
+  /// The repeated clicks that may have been meant for one of these instances, unless that has been taken away.
+  package func clicks(among retried: [UnresolvedIssue], stillOpenOn instances: Set<Subject>)
+    -> [UnresolvedIssue]
+  {
+    let removed = timelines.filter { $0.removalPeriods.last.map { $0.to == nil } == true }
+    let online = instances.filter { one in !removed.contains { $0.subject.isSame(as: one) } }
+    return retried.filter { click in
+      click.subject.ip == nil
+        ? online.contains { $0.serviceOnly == click.subject.serviceOnly }
+        : instances.contains(click.subject)
+    }
+  }
+}

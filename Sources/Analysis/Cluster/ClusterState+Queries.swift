@@ -91,6 +91,11 @@ extension ClusterState {
   package func zoneMinutes(of node: NodeID) -> Int { clocks.zoneMinutes(of: node) }
   package func silence(_ removal: Event) -> Int64? { clocks.silence(removal) }
 
+  /// When a connection was made that replaced an earlier one; nil for other clients.
+  package func reconnectTime(of client: ClientID) -> Instant? {
+    !client.isNone && isReconnect(client) ? Instant(names.epochMilliseconds(client)) : nil
+  }
+
   /// The time after which a node drops the copy of a connection that nobody verifies, in ms.
   package func clientExpiry(on node: NodeID) -> Int64 {
     version(of: node) == ServerVersion(2, 0, 0)

@@ -94,6 +94,8 @@ package struct Tolerance: Sendable {
   package var extraDetection: Int64 { detection - Tolerance().detection }
   /// How long peers may still fail to reach a node that is back; a starting node answers slowly on a busy host.
   package static let recovery: Int64 = 45_000
+  /// How long a node may run on after it was removed from the members; until then it is only leaving.
+  package static let leaving: Int64 = 60_000
   /// A change of the members this close to a request may have moved its responsible node.
   package static let ownerChange = NacosTiming.beatExpiry
 
@@ -131,6 +133,8 @@ package struct Tolerance: Sendable {
   package static let afterStop: Int64 = 15_000
   /// The longest time from the first line of a shutdown to the last line of the process.
   package static let longestStop: Int64 = 30_000
+  /// The longest gap between two runs of a container that keeps crashing: its back-off, and a minute to start.
+  package static let crashLoop = ExternalTiming.containerBackoff + 60_000
   /// Clients are often stopped this long before their servers.
   package static let clientsLeave: Int64 = 15_000
 }

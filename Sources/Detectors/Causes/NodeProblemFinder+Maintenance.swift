@@ -74,9 +74,7 @@ extension NodeProblemFinder {
   /// True for an orderly stop that takes no longer than it should, has no failed start, and leaves a majority.
   ///
   /// A member that has left no longer counts for the majority.
-  static func isPlanned(_ one: NodeProblem, among found: [NodeProblem], _ cluster: ClusterState)
-    -> Bool
-  {
+  func isPlanned(_ one: NodeProblem) -> Bool {
     if one.isFirstStart { return true }
     guard one.isOrderly, cluster.nodeCount > 1, let node = one.nodes.first,
       one.ended - one.began <= Self.plannedMs,

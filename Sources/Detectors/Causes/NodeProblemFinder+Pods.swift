@@ -6,56 +6,53 @@ extension NodeProblemFinder {
   /// The problems, with the outages of pods in place of those that they explain; a node is nil for a pod without logs.
   package static func merging(
     _ outages: [(outage: PodOutage, node: NodeID?)], into problems: [NodeProblem], at now: Instant,
-    _ clusterState: ClusterState
+    _ cluster: ClusterState
   ) -> [NodeProblem] {
+    var all = NodeProblemFinder(cluster: cluster, now: now, found: problems)
     // An eviction says more than the creation of the next pod.
     let creations = outages.filter { $0.outage.cause == .created }
-    var all = (outages.filter { $0.outage.cause != .created } + creations).reduce(problems) {
-      merging($1.outage, of: $1.node, into: $0, at: now, clusterState)
+    for (outage, node) in outages.filter({ $0.outage.cause != .created }) + creations {
+      all.merge(outage, of: node)
     }
     for case (let outage, let node?) in creations.sorted(by: { $0.outage.began > $1.outage.began })
     {
-      guard let one = unloggedReplacement(outage, of: node, among: all, at: now, clusterState)
-      else { continue }
-      all.insert(one, at: all.firstIndex { $0.began > one.began } ?? all.count)
+      all.addUnloggedReplacement(outage, of: node)
     }
-    for index in all.indices where all[index].pod != nil {
-      all[index].isPlanned = isPlanned(all[index], among: all, clusterState)
+    return all.found.map { problem in
+      var one = problem
+      if one.pod != nil { one.isPlanned = all.isPlanned(one) }
+      return one
     }
-    return all
   }
 
-  /// The replacement of a pod at the beginning of a rollout, whose witnesses have since lost their own logs.
-  private static func unloggedReplacement(
-    _ creation: PodOutage, of node: NodeID, among problems: [NodeProblem], at now: Instant,
-    _ clusterState: ClusterState
-  ) -> NodeProblem? {
-    let (began, state) = (Instant(creation.began), clusterState.state(of: node))
+  private mutating func insertInOrder(_ problem: NodeProblem) {
+    insert(problem, at: found.firstIndex { $0.began > problem.began } ?? found.count)
+  }
+
+  /// Adds the replacement of a pod at the beginning of a rollout, whose witnesses have since lost their own logs.
+  private mutating func addUnloggedReplacement(_ creation: PodOutage, of node: NodeID) {
+    let (began, state) = (Instant(creation.began), cluster.state(of: node))
     guard let start = state.started.first, start.at >= began, !state.restarts.contains(start),
-      let end = state.servingTime(afterStartAt: start.at, asOf: now), end - began <= plannedMs,
-      !problems.contains(where: { $0.kind == .down && $0.nodes == [node] && $0.began <= end }),
-      problems.contains(where: {
+      let end = state.servingTime(afterStartAt: start.at, asOf: now), end - began <= Self.plannedMs,
+      !found.contains(where: { $0.kind == .down && $0.nodes == [node] && $0.began <= end }),
+      found.contains(where: {
         $0.pod?.cause == .created && $0.nodes != [node]
-          && (end...end + rolloutPauseMs).contains($0.began)
+          && (end...end + Self.rolloutPauseMs).contains($0.began)
       })
-    else { return nil }
+    else { return }
     var one = NodeProblem(
       kind: .down, nodes: [node], began: began, ended: end, isOver: true, verdict: .proved,
       evidence: [start], isOrderly: true)
-    (one.pod, one.memberCount) = (creation, clusterState.memberCount(at: end))
-    one.signs = [.hasEnded: true, .isAbsent: true]
-    return one
+    (one.pod, one.signs) = (creation, [.hasEnded: true, .isAbsent: true])
+    insertInOrder(one)
   }
 
-  private static func merging(
-    _ outage: PodOutage, of node: NodeID?, into problems: [NodeProblem], at now: Instant,
-    _ clusterState: ClusterState
-  ) -> [NodeProblem] {
+  private mutating func merge(_ outage: PodOutage, of node: NodeID?) {
     func isSame(_ one: NodeProblem) -> Bool {
-      node.map(one.mayBeOutage) == true && one.pod == nil && explains(outage, one, clusterState)
+      node.map(one.mayBeOutage) == true && one.pod == nil && explains(outage, one)
     }
-    let logged = problems.filter(isSame)
-    if outage.cause == .created, logged.isEmpty { return problems }
+    let (logged, others) = (found.filter(isSame), found.filter { !isSame($0) })
+    if outage.cause == .created, logged.isEmpty { return }
     let isRunning = outage.restartedAt != nil && !outage.isRepeated
     let began = logged.map(\.began).reduce(Instant(outage.began), min)
     // A probe can call a pod ready long before or after Nacos is up, so the logs decide once it runs.
@@ -68,17 +65,13 @@ extension NodeProblemFinder {
       evidence: logged.flatMap(\.evidence),
       // Kubernetes stops a pod with SIGTERM before it creates the next.
       isOrderly: !outage.isFault && outage.cause != .exited && !logged.isEmpty)
-    one.memberCount = clusterState.memberCount(at: began)
     one.signs = [.hasEnded: true, .isAbsent: true]
     (one.pod, one.isStarting) = (outage, !isOver && isRunning)
-    var merged = problems.filter { !isSame($0) }
-    merged.insert(one, at: merged.firstIndex { $0.began > began } ?? merged.count)
-    return merged
+    found = others
+    insertInOrder(one)
   }
 
-  private static func explains(
-    _ outage: PodOutage, _ one: NodeProblem, _ clusterState: ClusterState
-  ) -> Bool {
+  private func explains(_ outage: PodOutage, _ one: NodeProblem) -> Bool {
     let began = Instant(outage.began)
     guard !one.isOver || one.ended >= began else { return false }
     guard outage.cause == .created else {
@@ -86,8 +79,8 @@ extension NodeProblemFinder {
         ?? true
     }
     // In a new cluster, the first nodes miss the others from their own start on.
-    let hasRunBefore = clusterState.servers.contains { node in
-      let state = clusterState.state(of: node)
+    let hasRunBefore = cluster.servers.contains { node in
+      let state = cluster.state(of: node)
       return state.firstSeen ?? .distantFuture < one.began
         && !state.started.contains { abs($0.at - one.began) <= one.tolerance.detection }
     }

@@ -13,18 +13,18 @@ package struct NodeProblemFinder {
   let cluster: ClusterState
   let now: Instant
   /// The causes that may be concluded.
-  private let causes: [NodeCause]
+  var causes = NodeCause.allCases
   var found: [NodeProblem] = []
   /// The findings about restarts, silent nodes and lost members.
   ///
   /// Each of them searches this list, so it must not hold the thousands of findings on instances.
-  var absences: [Finding]
+  var absences: [Finding] = []
   /// The findings about stuck or leaderless raft groups.
-  let raft: [Finding]
+  var raft: [Finding] = []
   /// The errors in which a server says what it lacks.
-  let shortages: [Finding]
+  var shortages: [Finding] = []
   /// The long and the full garbage collections of each server.
-  let collections: [NodeID: [GarbageCollection]]
+  var collections: [NodeID: [GarbageCollection]] = [:]
 
   /// The node problems that `findings` and the cluster's observations indicate, sorted by start time.
   ///
@@ -60,6 +60,7 @@ package struct NodeProblemFinder {
     all.addMemberLosses()
     all.addShortages(of: [.database], findings)
     all.addClientLosses()
+    all.addMassReconnects(findings)
     all.addLogHoles(findings)
     all.addSlowNodes(findings)
     all.addMissingLeader()
@@ -80,7 +81,7 @@ package struct NodeProblemFinder {
     for index in all.indices {
       extendUntilServing(&all[index])
       let one = all[index]
-      all[index].isPlanned = Self.isPlanned(one, among: found, cluster)
+      all[index].isPlanned = isPlanned(one)
       all[index].isShared = isShared(one)
       if one.kind == .down, !one.isOrderly, !one.nodes.allSatisfy(cluster.coverage.showsStop) {
         all[index].decidingLog = LogKind.nacos.name + ".log"
@@ -90,6 +91,9 @@ package struct NodeProblemFinder {
           || one.definition.place == .network && one.nodes.contains(where: { wasLate($0, in: one) })
       {
         all[index].verdict = .likely
+      }
+      if one.blocksSync, !cluster.servers.contains(where: cluster.coverage.showsWhyPeersFail) {
+        all[index].verdict = .possible
       }
       let members = cluster.servers.filter { cluster.wasMember($0, at: one.began) }
       if one.definition.place == .network, (3...Self.maxReachCount).contains(members.count) {
@@ -157,9 +161,11 @@ package struct NodeProblemFinder {
     cluster.version(of: node)?.has(.instancesApart) ?? true
   }
 
-  mutating func append(_ problem: NodeProblem) {
-    found.append(problem)
-    found[found.count - 1].memberCount = cluster.memberCount(at: problem.began)
+  mutating func append(_ problem: NodeProblem) { insert(problem, at: found.count) }
+
+  mutating func insert(_ problem: NodeProblem, at index: Int) {
+    found.insert(problem, at: index)
+    found[index].memberCount = cluster.memberCount(at: problem.began)
   }
 
   /// Adds a problem, merging it with one of the same kind that ended seconds earlier.

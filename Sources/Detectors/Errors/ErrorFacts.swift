@@ -23,7 +23,7 @@ final class ErrorContext {
   private(set) var startFailures: [[NodeID]: [Finding]] = [:]
   /// The start of the last successful update of an instance that each node executed; filled only if an error needs it.
   private(set) var lastUpdates: [NodeID: Instant] = [:]
-  /// The last few critical errors of each writer that no line has ended.
+  /// The critical errors of each writer that no line has ended, sorted by their last line.
   let criticalErrors: [[NodeID]: [Finding]]
   /// The servers' merged errors; set before the last stage.
   var serverErrors: [Finding] = []
@@ -42,7 +42,7 @@ final class ErrorContext {
     criticalErrors = Dictionary(
       grouping: errors.borrowed.filter { $0.severity == .critical && $0.healed != true },
       by: \.affected
-    ).mapValues { $0.suffix(8) }
+    ).mapValues { $0.sorted { $0.ended < $1.ended } }
     others = OtherFindingsIndex(
       [standing, judged].flatMap { $0.borrowed.filter { $0.severity >= .warning } })
     starts = StartStopErrorClassifier(errors, clusterState)
@@ -114,9 +114,10 @@ final class ErrorFacts {
   /// The critical errors that followed from this one, and ended with it.
   private var causedFailures: [ErrorFacts] {
     let period = error.began...max(error.began, error.ended) + LoggedErrorRules.near
-    return context.criticalErrors[error.affected, default: []].filter {
-      period.contains($0.ended) && $0.logged?.follows(logged) == true
-    }.compactMap { ErrorFacts($0, context) }
+    let all = context.criticalErrors[error.affected, default: []]
+    return all[all.partitioningIndex { $0.ended >= period.lowerBound }...]
+      .prefix { $0.ended <= period.upperBound }.filter { $0.logged?.follows(logged) == true }
+      .compactMap { ErrorFacts($0, context) }
   }
 
   var isOver: Bool { error.healed == true }
@@ -154,8 +155,7 @@ final class ErrorFacts {
 
   /// The time from which the node was no member any more, if it has been shut down since.
   var departure: Instant? {
-    guard state.lastStop != nil else { return nil }
-    return context.clusterState.departure(of: state.node).map { $0 - Tolerance.sameMoment }
+    context.clusterState.retirement(of: state.node).map { $0 - Tolerance.sameMoment }
   }
 
   /// True for a bare "start failed" next to a more specific error.

@@ -13,7 +13,7 @@ struct GhostRules: Detector {
   /// How long before the last heartbeat the owner must have been the same, in ms.
   private static let stableMs = 2 * NacosTiming.beatExpiry
   /// How far the access logs may end before the silence does, in ms.
-  private static let accessMarginMs = 2 * NacosTiming.accessLogFlush + NacosTiming.beatInterval
+  private static let accessMarginMs = Tolerance.accessLogDelay + NacosTiming.beatInterval
   /// The time after the last heartbeat by which a removal must have been logged, in ms.
   private static let removalDueMs = NacosTiming.beatExpiry + Tolerance.oneExpiry
 

@@ -15,9 +15,6 @@ struct RaftMemberRules: Detector {
   /// Time without the line after which a node is in its group again, in ms; it repeats with each pre-vote.
   private static let quietMs = 4 * NacosTiming.electionTimeout
 
-  /// How long a node may run on after it was removed from the members, in ms; until then it is only leaving.
-  private static let leavingMs = OwnDuration.minutes(1)
-
   private struct Exclusion: Sendable {
     var address: String
     /// The members of each group that lacks the node.
@@ -74,8 +71,8 @@ struct RaftMemberRules: Detector {
     }
     if event.kind == .raftExcluded {
       let found = exclusions.open[node].map { causes(of: $0.note, on: node, clusterState) }
-      let isLeaving = clusterState.departure(of: node).map { event.at - $0 < Self.leavingMs }
-      exclusions.open[node]?.note.causes = isLeaving == true ? [] : found ?? []
+      let isLeaving = clusterState.isLeaving(node, at: event.at)
+      exclusions.open[node]?.note.causes = isLeaving ? [] : found ?? []
     }
   }
 
@@ -144,7 +141,7 @@ struct RaftMemberRules: Detector {
     // A node that is shut down right after it left its groups was removed on purpose.
     for (node, entry) in exclusions.open {
       guard let stop = clusterState.lastStop(of: node)?.at,
-        stop - entry.episode.began < Self.leavingMs
+        stop - entry.episode.began < Tolerance.leaving
       else { continue }
       exclusions.open[node]?.note.causes = []
     }

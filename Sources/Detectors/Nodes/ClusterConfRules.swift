@@ -7,7 +7,7 @@ import Primitives
 /// One cause is reported per node: for example, an unreadable file also explains why the node has no peers.
 struct ClusterConfRules: Detector {
   /// How long member lists may differ while a cluster starts or grows, in ms.
-  var settling = OwnDuration.minutes(1)
+  var settling = Tolerance.leaving
   /// Time without a "waiting for members" line after which the wait is over, in ms.
   private static let waiting = 10 * NacosTiming.memberWait
 
@@ -33,7 +33,7 @@ struct ClusterConfRules: Detector {
     var fileMembers: [String] = []
 
     var knownMembers: Set<String> {
-      members.isEmpty ? Set(fileMembers.map(MemberPort.main.address)) : members
+      members.isEmpty ? MemberList.addressSet(fileMembers) : members
     }
     /// An unfinished start with an empty member list; an address server may still supply members.
     var emptyStart: LogEpisode?
@@ -41,6 +41,8 @@ struct ClusterConfRules: Detector {
   private var confs: [NodeConfig] = []
   private var corrected: [(NodeID, RuleVariant, ClusterConfProblem)] = []
   private var isFinished = false
+  /// True from a change of a list until all nodes have the same again.
+  private var hasOutdatedList = false
   /// One line from each standalone node that ran alongside the others at the end of the logs.
   private var sideBySide: [Citation] = []
 
@@ -142,7 +144,9 @@ struct ClusterConfRules: Detector {
       resolve(node, .main, citation)
     }
     let former = confs[index].knownMembers
-    if !former.isEmpty, former != members { confs[index].change = citation }
+    if !former.isEmpty, former != members {
+      (confs[index].change, hasOutdatedList) = (citation, true)
+    }
     confs[index].members = members
     confs[index].source = citation
   }
@@ -167,7 +171,7 @@ struct ClusterConfRules: Detector {
   }
 
   /// A configured list changes only with events that this detector receives; after that, a node may leave.
-  var isIdle: Bool { confs.allSatisfy { $0.problems[.alone] == nil && $0.change == nil } }
+  var isIdle: Bool { !hasOutdatedList && confs.allSatisfy { $0.problems[.alone] == nil } }
 
   private mutating func findDepartures(_ clusterState: ClusterState) {
     for index in confs.indices.dropFirst() {
@@ -182,13 +186,13 @@ struct ClusterConfRules: Detector {
       let runsOn =
         isFinished && departure != nil && clusterState.now - lastSeen <= Tolerance.preVoteGap
       confs[index].hasLeft =
-        departure != nil && clusterState.lastStop(of: node) != nil
-        || lastSeen - since < settling && !runsOn
+        clusterState.retirement(of: node) != nil || lastSeen - since < settling && !runsOn
     }
   }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
     findDepartures(clusterState)
+    hasOutdatedList = hasOutdatedList && Set(confs.dropFirst().map(\.knownMembers)).count > 1
     for index in confs.indices {
       if confs[index].members.isEmpty, index > 0 {
         let file = clusterState.membership.configuredList(of: NodeID(UInt16(index)))

@@ -112,7 +112,9 @@ struct LeaderRules: Detector {
 
   private mutating func close(_ group: NameID, _ loss: LeaderLoss, _ clusterState: ClusterState) {
     lost[group] = nil
-    guard let end = loss.episode.healedAt, isReportable(loss), judges(clusterState) else { return }
+    guard let end = loss.episode.healedAt, isReportable(loss),
+      judges(witnessCount: witnessCount(clusterState), clusterState)
+    else { return }
     let leaderless = clusterState.idlePeriods.awake(from: loss.episode.began, to: end)
     guard leaderless >= self.leaderless else { return }
     closed.append((groupText[group] ?? "", loss, leaderless))
@@ -128,8 +130,8 @@ struct LeaderRules: Detector {
     return loss.isFelt && (loss.isGroupWide || searching * 2 > witnesses.count - formerWitnesses)
   }
 
-  private func judges(_ clusterState: ClusterState) -> Bool {
-    witnessCount(clusterState) * 2 > clusterState.readMemberCount(at: clusterState.now)
+  private func judges(witnessCount: Int, _ clusterState: ClusterState) -> Bool {
+    witnessCount * 2 > clusterState.readMemberCount(at: clusterState.now)
   }
 
   private func witnessCount(_ clusterState: ClusterState) -> Int {
@@ -137,9 +139,10 @@ struct LeaderRules: Detector {
   }
 
   mutating func advance(to second: Instant, _ clusterState: ClusterState) {
-    isJudged = judges(clusterState)
-    formerWitnesses = witnesses.count - witnessCount(clusterState)
-    isAlone = witnessCount(clusterState) * 2 <= clusterState.memberCount(at: second)
+    let count = witnessCount(clusterState)
+    isJudged = judges(witnessCount: count, clusterState)
+    formerWitnesses = witnesses.count - count
+    isAlone = count * 2 <= clusterState.memberCount(at: second)
     guard !lost.isEmpty else { return }
     idlePeriods = clusterState.idlePeriods
     let over = lost.filter { !$0.value.isGroupWide && second - $0.value.episode.last > quiet }

@@ -133,11 +133,13 @@ final class OperationFacts {
     let judged = effects.filter { $0.state != .notEvaluable }
     isReturnUnseen =
       returned.isEmpty && !judged.isEmpty && judged.allSatisfy { endsEarly($0, clusterState) }
-    if operation.kind == .offline { awayFor = absence(clusterState) }
-    showsExpiry = clusterState.servers.allSatisfy {
-      clusterState.coverage.shows(
-        .namingServer, on: $0, from: span.from, to: firstReturn ?? end, proof: .none
-      ).isComplete
+    if operation.kind == .offline {
+      awayFor = absence(clusterState)
+      showsExpiry = clusterState.servers.allSatisfy {
+        clusterState.coverage.shows(
+          .namingServer, on: $0, from: span.from, to: firstReturn ?? end, proof: .none
+        ).isComplete
+      }
     }
     if !missing.isEmpty || !returned.isEmpty || effects.contains(where: { $0.lag != nil }) {
       isHostDoubtful =

@@ -49,7 +49,7 @@ struct EmptyServiceTracker: Sendable {
   private var nextPoll = Instant.distantPast
 
   /// The longest time with instances between two empty periods of one outage, in ms.
-  private static let maxPauseMs = ExternalTiming.containerBackoff + OwnDuration.minutes(1)
+  private static let maxPauseMs = Tolerance.crashLoop
 
   mutating func suspect(_ service: ServiceID, at moment: Instant) {
     if suspects[service] == nil, gaps[service].map({ $0.ended != nil }) ?? true {

@@ -14,7 +14,7 @@ struct ServiceRules: Detector {
   /// Minimum number of departures of one instance to report as flapping.
   var minCount: Int64 = 5
   /// Longest gap between departures of a flapping instance, in ms.
-  var maxGapMs = ExternalTiming.containerBackoff + OwnDuration.minutes(1)
+  var maxGapMs = Tolerance.crashLoop
   /// Instances of one host that leave within this many ms count as leaving together.
   var atOnce = OwnDuration.seconds(2)
 

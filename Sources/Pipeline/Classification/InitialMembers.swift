@@ -82,7 +82,7 @@ struct InitialMembers {
   }
 
   private static func addresses(_ list: some StringProtocol) -> Set<String> {
-    Set(MemberList.addresses(String(list)).map(MemberPort.main.address))
+    MemberList.addressSet(MemberList.addresses(String(list)))
   }
 
   /// Reads the first line of `cluster.conf`, such as `#2027-01-01T17:40:37.505962738` (`MemberUtil.syncToFile`).

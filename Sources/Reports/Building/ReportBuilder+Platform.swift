@@ -22,10 +22,13 @@ extension ReportBuilder {
 
   /// The version and platform for advice about a node; for an application, those of the servers.
   func adviceScope(of node: NodeID) -> AdviceScope {
+    if let known = adviceScopes[node] { return known }
     let possible = VersionRange(since: hasV3 ? VersionFact.operatorAPIsOff.since : nil)
     let version = clusterState.nodeCount > 0 ? version(of: node) : nil
-    return AdviceScope(
+    let scope = AdviceScope(
       versions: version.map(VersionRange.init(only:)) ?? possible, isInPod: isInPod)
+    adviceScopes[node] = scope
+    return scope
   }
 
   /// The node's release, or that of another node if its own logs do not name one.

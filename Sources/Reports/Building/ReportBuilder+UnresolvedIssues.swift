@@ -18,8 +18,8 @@ extension ReportBuilder {
   /// When the provider of an instance that is held twice made its new connection; nil for other issues.
   private func reconnectTime(_ issue: UnresolvedIssue) -> Instant? {
     guard issue.reason == .heldTwice, issue.operation >= 0 else { return nil }
-    let client = clusterState.operations[issue.operation].client
-    return Instant(clusterState.names.epochMilliseconds(client))
+    let operation = clusterState.operations[issue.operation]
+    return clusterState.reconnectTime(of: operation.client) ?? operation.span?.to
   }
 
   /// The time by which the nodes drop the connection that keeps an instance listed; nil if there is none or it is overdue.

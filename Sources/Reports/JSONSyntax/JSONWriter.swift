@@ -197,7 +197,7 @@ extension JSONWriter {
     if let value { number(value) } else { null() }
   }
 
-  // Other files cannot specialise the generic form, which is ten times as slow.
+  // Other files cannot specialise the generic form.
   package mutating func member(_ name: String, _ value: Int?) {
     member(name, value.map { Int64($0) })
   }

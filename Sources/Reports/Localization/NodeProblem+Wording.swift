@@ -4,13 +4,20 @@ import Primitives
 extension Report.NodeProblem {
   private var templates: WordingNodeProblem? { wording.flatMap { .init(rawValue: $0.key) } }
 
-  /// True if the title says "probably" itself, so that a sentence around it needs no word of doubt.
-  var isHedged: Bool { templates == .cpu }
+  /// The doubt that a sentence around the title must add, given one of its own; none if the title says "probably" itself.
+  func verdictOfSentence(atMost limit: Report.Verdict = .proved) -> Report.Verdict {
+    templates == .cpu ? .proved : min(verdict, limit)
+  }
 
   /// Where to look for the reason why clients were cut off, once a test of the port no longer shows it.
   var checkOfClientPort: Message? {
     kind == .clientsCut && !isFromAnswers
       ? wording.map { WordingAction.checkClientPort(port: $0.port).message } : nil
+  }
+
+  /// True if these are only its own node or the two ends of its link, so that its own texts fit.
+  func namesAll(_ names: [InputText]) -> Bool {
+    names.count <= 1 || names.count == 2 && nodes.count == 2
   }
 
   /// The title and advice for `count` nodes that had this problem; empty if it has none.

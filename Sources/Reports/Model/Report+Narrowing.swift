@@ -96,8 +96,9 @@ extension Report {
           && (one.subject.service == nil || services.contains(one.subject.serviceOnly))
         return named.contains(one.subject) || mayBeMeant
       }
-      + retriedClicks(
-        on: ownSubjects.filter { $0.ip != nil && !$0.serviceOnly.names.contains(word) })
+      + assessment.clicks(
+        among: retriedClicks,
+        stillOpenOn: ownSubjects.filter { $0.ip != nil && !$0.serviceOnly.names.contains(word) })
     let operations = operations.filter {
       !named.isDisjoint(with: $0.subjects) || $0.requestedAt?.node == word
     }
@@ -150,17 +151,6 @@ extension Report {
     // Otherwise the answer would say that all nodes were healthy.
     if problems.isEmpty { copy.includesNodeProblems = false }
     return copy
-  }
-
-  /// The repeated clicks that may have been meant for one of these instances, unless that has been taken away.
-  private func retriedClicks(on instances: Set<Subject>) -> [UnresolvedIssue] {
-    let removed = timelines.filter { $0.removalPeriods.last.map { $0.to == nil } == true }
-    let online = instances.filter { one in !removed.contains { $0.subject.isSame(as: one) } }
-    return retriedClicks.filter { click in
-      click.subject.ip == nil
-        ? online.contains { $0.serviceOnly == click.subject.serviceOnly }
-        : instances.contains(click.subject)
-    }
   }
 
   /// True for a fault of a whole Nacos node that continues when the logs end.

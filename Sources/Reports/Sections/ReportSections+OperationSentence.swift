@@ -107,7 +107,7 @@ extension ReportSections {
       else {
         return listed
       }
-      return because(listed, words.clause(cause.title), cause.isHedged ? .proved : cause.verdict)
+      return because(listed, words.clause(cause.title), cause.verdictOfSentence())
     }
     let servers = Set(report.nodes.filter { !$0.logs.isEmpty }.map(\.id))
     let unknown = others.filter { $0.state == .notEvaluable && servers.contains($0.node) }

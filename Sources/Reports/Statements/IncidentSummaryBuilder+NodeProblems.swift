@@ -19,7 +19,7 @@ extension IncidentSummaryBuilder {
       effects.count < 2 && !statesMissing
       ? sections.missingInstances(.state, during: main).prefix(1) : []
     // After its effects, the problem is introduced as their cause.
-    let isProved = (main.verdict == .proved || main.isHedged) && leftOnline?.statement.role != .harm
+    let isProved = main.verdictOfSentence() == .proved && leftOnline?.statement.role != .harm
     func opening(_ text: RichText) -> Statement {
       let asCause: WordingSummary = isProved ? .causeIs(what: text) : .probableCauseIs(what: text)
       return Statement(.cause, effects.contains { $0.role == .harm } ? say(asCause) : text)

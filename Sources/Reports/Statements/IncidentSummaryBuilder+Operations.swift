@@ -138,8 +138,8 @@ extension IncidentSummaryBuilder {
   {
     if let problem {
       let explainsAll = lagging.allSatisfy { $0.lag?.cause == problem.id }
-      let verdict = min(problem.verdict, explainsAll ? .proved : .likely)
-      return sections.because(missed, cause(problem), problem.isHedged ? .proved : verdict)
+      let verdict = problem.verdictOfSentence(atMost: explainsAll ? .proved : .likely)
+      return sections.because(missed, cause(problem), verdict)
     }
     let nodes = lagging.map(\.node)
     let reason = incident.findings.borrowed.first { one in

@@ -65,9 +65,12 @@ package struct NodeProblem: Sendable {
       case .unreachable: .cut
       case .portClosed, .leaderless: .raftPort
       case .misconfigured: .memberList
-      default: NodeCause.allCases.first { $0.definition.kind == self }
+      default: Self.firstCauses[self]
       }
     }
+
+    private static let firstCauses = Dictionary(
+      NodeCause.allCases.map { ($0.definition.kind, $0) }, uniquingKeysWith: { first, _ in first })
   }
 
   package var kind: Kind

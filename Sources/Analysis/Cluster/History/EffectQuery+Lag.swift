@@ -69,11 +69,7 @@ extension EffectQuery {
   }
 
   /// When the connection that the operation removed was made; the time of the operation if that is unknown.
-  private var reconnectedAt: Instant {
-    let client = operation.client
-    guard !client.isNone, cluster.isReconnect(client) else { return span.to }
-    return Instant(cluster.names.epochMilliseconds(client))
-  }
+  private var reconnectedAt: Instant { cluster.reconnectTime(of: operation.client) ?? span.to }
 
   private func addLag(
     to effect: inout OperationEffect, on index: Int, due: Instant, _ isDoneSomewhere: Bool

@@ -39,13 +39,13 @@ struct MemberHistory: Sendable {
 
   /// Sets the list that a node had when its logs began; call it before any event.
   mutating func seed(_ node: NodeID, members: [String]) {
-    lists[Int(node.rawValue)].members = Self.addresses(members)
+    lists[Int(node.rawValue)].members = MemberList.addressSet(members)
     periods[0].members = electMembers(current: Set(lists.flatMap(\.members)))
   }
 
   /// Records a list that a node logged.
   mutating func record(_ members: [String], of node: NodeID, at moment: Instant) {
-    let (index, members) = (Int(node.rawValue), Self.addresses(members))
+    let (index, members) = (Int(node.rawValue), MemberList.addressSet(members))
     guard !members.isEmpty else { return }
     let dropped = lists[index].dropped.union(lists[index].members).subtracting(members)
     lists[index] = NodeList(members: members, dropped: dropped, isLogged: true)
@@ -63,7 +63,7 @@ struct MemberHistory: Sendable {
   ///
   /// One that no list has had so far was a member from the beginning, and `cluster.conf` is missing or newer.
   mutating func recordHealthy(_ members: [String], of node: NodeID, at moment: Instant) {
-    let healthy = Self.addresses(members)
+    let healthy = MemberList.addressSet(members)
     guard !healthy.isSubset(of: periods[periods.count - 1].members) else { return }
     let known = Set(periods.flatMap(\.members) + lists.flatMap(\.members))
     let unknown = healthy.subtracting(known)
@@ -113,7 +113,11 @@ struct MemberHistory: Sendable {
     }
   }
 
-  private static func addresses(_ members: [String]) -> Set<String> {
+}
+
+extension MemberList {
+  /// The members as `host:port`, with the default port where they have none.
+  package static func addressSet(_ members: [String]) -> Set<String> {
     Set(members.map(MemberPort.main.address))
   }
 }
@@ -151,6 +155,16 @@ extension ClusterState {
       last + 1 < periods.count
     else { return nil }
     return periods[last + 1].from
+  }
+
+  /// The time of `departure` if the server has also been shut down.
+  package func retirement(of node: NodeID) -> Instant? {
+    state(of: node).lastStop == nil ? nil : departure(of: node)
+  }
+
+  /// True if a server was removed from the members so recently that it may still be about to stop.
+  package func isLeaving(_ node: NodeID, at moment: Instant) -> Bool {
+    departure(of: node).map { moment - $0 < Tolerance.leaving } ?? false
   }
 
   /// The time until which these were the members; nil if they are now, or never were.

@@ -74,6 +74,8 @@ package final class NodeState {
   /// The latest long periods without any line, if the node has a log that is otherwise written regularly.
   package private(set) var silences: [(from: Instant, until: Citation)] = []
   private static let maxSilenceCount = 1_024
+  /// The logs that only a node with clients writes.
+  private static let servingLogs: [LogKind] = [.access, .namingEvent, .namingPush]
   var namingStart = NamingStart()
   /// The line at which the node began to check its peers' identity, as 3.x does once all members run 3.x.
   package private(set) var checksIdentity: Citation?
@@ -448,7 +450,7 @@ package final class NodeState {
   /// traffic.
   private func isLeftOver(_ event: Event) -> Bool {
     lingers && processStart <= stopping.last?.at ?? processStart
-      && ![.access, .namingEvent, .namingPush].contains(event.log)
+      && !Self.servingLogs.contains(event.log)
   }
 
   /// True for one of the first lines of a new process, such as those of its GC log, if a log will show its start.
@@ -457,7 +459,7 @@ package final class NodeState {
       [.nacos, .namingServer, .protocolDistro].contains(where: {
         extent(of: $0).last >= stop - Tolerance.sameMoment
       }),
-      ![.access, .namingEvent, .namingPush].contains(event.log)
+      !Self.servingLogs.contains(event.log)
     else { return false }
     resumedAfterStop = resumedAfterStop ?? event.at
     return event.at - (resumedAfterStop ?? event.at) <= Tolerance.longestStart

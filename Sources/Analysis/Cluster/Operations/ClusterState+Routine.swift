@@ -22,7 +22,8 @@ extension ClusterState {
         let departure = RoutineDeparture(
           at: host, views.observations(of: view), base: views.views[view].base, switches: switches,
           names),
-        client.isNone || client == departure.client,
+        client.isNone || client == departure.client, names.isConnection(departure.client),
+        !names.isStandIn(departure.client),
         let effect = isOffline
           ? effect(ofOffline: operation.id, span, end: end, departure, on: node)
           : effect(ofRemoval: span, end: end, departure, on: node),
@@ -31,9 +32,7 @@ extension ClusterState {
       (client, leftAt) = (departure.client, max(leftAt, departure.removal.at))
       effects.append(effect)
     }
-    guard names.isConnection(client), !names.isStandIn(client), !isReconnect(client) else {
-      return nil
-    }
+    guard !effects.isEmpty, !isReconnect(client) else { return nil }
     let hasExpiredEarly =
       isOffline
       && recent.metadataExpiries.contains { $0.instance == operation.instance && $0.at < leftAt }

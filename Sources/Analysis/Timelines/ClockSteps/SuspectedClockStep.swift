@@ -106,7 +106,7 @@ struct SuspectedClockStep: Sendable {
   ///
   /// `mayRepeat` is false if it is known to be in order, and so cannot be from a period that a step back repeats.
   mutating func record(_ event: Event, local: Int64, mayRepeat: Bool) {
-    guard Self.uses(event.kind), let offset = offsets[Int(event.node.rawValue)] else { return }
+    guard let offset = offsets[Int(event.node.rawValue)] else { return }
     let (at, isOwn) = (local - offset.ahead, event.node == node)
     guard at < end, mayRepeat || !isOwn || at >= unambiguousStart,
       let part = (isOwn ? ownStarts : peerStarts).lastIndex(where: { $0 <= at })

@@ -113,8 +113,8 @@ package struct PasteParser: ~Copyable {
     switch document.append(line, number: first, { knowledge.beginsRecord($0) }) {
     case .open: break
     case .none: giveUpDocument()
-    case .answer:
-      let (text, number) = (document.compactText, document.lines.first?.number ?? first)
+    case .answer(let text):
+      let number = document.lines.first?.number ?? first
       document.clear()
       read(text, number)
     case .whole(let found):

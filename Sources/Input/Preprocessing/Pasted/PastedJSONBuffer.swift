@@ -18,7 +18,7 @@ struct PastedJSONBuffer {
     /// The document is complete and contains these log lines.
     case whole([JSONLogLine])
     /// The document is complete, and is the answer to a request rather than an export of log lines.
-    case answer
+    case answer(compactText: [UInt8])
     /// The text is not JSON, or contains no log lines.
     case none
   }
@@ -67,7 +67,7 @@ struct PastedJSONBuffer {
       }
       text += content
       let found = JSONLogLine.all(in: text[...])
-      if lines.count > 1, isAnswer(found) { return .answer }
+      if lines.count > 1, let text = answer(found) { return .answer(compactText: text) }
       return found.isEmpty ? .none : .whole(found)
     }
     text += content
@@ -78,7 +78,7 @@ struct PastedJSONBuffer {
   mutating func clear() { self = PastedJSONBuffer() }
 
   /// The document on one line, as a server sends it.
-  var compactText: [UInt8] {
+  private var compactText: [UInt8] {
     var nesting = JSONNesting()
     return text.filter { byte in
       let isInString = nesting.isInString
@@ -87,16 +87,17 @@ struct PastedJSONBuffer {
     }
   }
 
-  /// Whether the document is one object with a status, in which no message has a level or a timestamp of its own.
-  private func isAnswer(_ found: [JSONLogLine]) -> Bool {
+  /// The compact text if the document is one object with a status, in which no message has a level or a timestamp of its own.
+  private func answer(_ found: [JSONLogLine]) -> [UInt8]? {
     guard found.count <= 1, found.allSatisfy({ $0.level.isEmpty && !$0.isWhole }) else {
-      return false
+      return nil
     }
     var hasStatus = false
-    let isObject = JSONLineReader.members(of: compactText[...]) { key, _ in
+    let text = compactText
+    let isObject = JSONLineReader.members(of: text[...]) { key, _ in
       hasStatus = hasStatus || Self.statusKeys.contains(String(decoding: key, as: UTF8.self))
     }
-    return isObject && hasStatus
+    return isObject && hasStatus ? text : nil
   }
 
   private static let statusKeys: Set = ["code", "status", "errorCode", "resultCode", "errCode"]
