@@ -1142,6 +1142,7 @@ package struct WordingRootCause: MessageArgument, Hashable {
   package static func `callsFailed`(certainty: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("Why calls failed ({certainty}):", "调用失败原因（{certainty}）："), ["certainty": certainty.message])) }
   package static var `ruledOut`: Self { Self(message: Message(generated: Bilingual("Ruled out:", "排查结论："))) }
   package static func `restart`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("{nodes|A restart|Restarts} of {nodes}", "{nodes} 重启"), ["nodes": nodes.message])) }
+  package static func `unreliableLink`(nodes: any CountedArgument) -> Self { Self(message: Message(generated: Bilingual("An unreliable connection {nodes|of|between} {nodes}", "{nodes} 的连接不稳定"), ["nodes": nodes.message])) }
   package static func `outage`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("An outage of {nodes}", "{nodes} 的进程退出"), ["nodes": nodes.message])) }
   package static func `pause`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A pause of the Nacos process on {nodes}", "{nodes} 上的 Nacos 进程停顿"), ["nodes": nodes.message])) }
   package static func `slowdown`(nodes: any MessageArgument) -> Self { Self(message: Message(generated: Bilingual("A slowdown of {nodes}", "{nodes} 运行变慢"), ["nodes": nodes.message])) }

@@ -1266,6 +1266,7 @@ WordingRootCause:
   callsFailed: {en: 'Why calls failed ({certainty}):', zh: '调用失败原因（{certainty}）：'}
   ruledOut: {en: 'Ruled out:', zh: '排查结论：'}
   restart: {en: '{nodes|A restart|Restarts} of {nodes}', zh: '{nodes} 重启'}
+  unreliableLink: {en: 'An unreliable connection {nodes|of|between} {nodes}', zh: '{nodes} 的连接不稳定'}
   outage: {en: 'An outage of {nodes}', zh: '{nodes} 的进程退出'}
   pause: {en: 'A pause of the Nacos process on {nodes}', zh: '{nodes} 上的 Nacos 进程停顿'}
   slowdown: {en: 'A slowdown of {nodes}', zh: '{nodes} 运行变慢'}

@@ -155,9 +155,10 @@ extension NodeProblemFinder {
       // A node that nobody reaches has no requests to log.
       let mayHaveRun =
         signs[.hasEnded] == false && one.longestStallMs == 0
-        && !cluster.coverage.showsRunning(of: node, at: silence.began)
+        && !cluster.coverage.showsStandstill(of: node, at: silence.began)
       if mayHaveRun { signs[.isAbsent] = nil }
-      one = concluded(one, from: signs, hidden: mayHaveRun ? [.isAbsent] : [], likeliest: .pause)
+      one = concluded(
+        one, from: signs, hidden: mayHaveRun ? [.isAbsent, .isOneWay] : [], likeliest: .pause)
       if !hasResumed, !one.candidates.isEmpty { one.kind = .silent }
       if isNew {
         one.isStarting = state.isStarting(at: now) && (isMissed || state.unfinishedStart != nil)

@@ -86,6 +86,12 @@ extension NodeProblemFinder {
     let groups = NodeGroups(of: running, lost: Set(lost))
     guard groups.minority.count > 1, groups.groups[0].count > 1 else { return nil }
     one.nodes = groups.minority
+    // The members whose logs are missing may make the smaller group the majority.
+    if groups.groups.count == 2, !one.nodes.contains(where: { hasRaftFailed($0, during: one) }),
+      groups.groups[0].allSatisfy({ hasRaftFailed($0, during: one) })
+    {
+      one.nodes = groups.groups[0]
+    }
     var signs = ownSigns(in: one)
     (signs[.isMissed], signs[.isOfGroup]) = (true, true)
     let leaderless = one.nodes.map { lacksLeader($0, during: one) }
@@ -118,7 +124,11 @@ extension NodeProblemFinder {
       one.nodes.contains($0.from)
         && abs($0.began - one.began) <= cluster.tolerance(at: one.began).oneFault
     }
-    if let node = others.first?.from, others.allSatisfy({ $0.from == node }) {
+    // A single unknown address may be that of the other node, if no line gives that.
+    let mayBeSameLink =
+      Set(others.map(\.detail)).count == 1
+      && one.nodes.contains { $0 != others[0].from && cluster.nodeNames.addresses(of: $0).isEmpty }
+    if !mayBeSameLink, let node = others.first?.from, others.allSatisfy({ $0.from == node }) {
       (one.nodes, one.verdict, one.port) = ([node], .likely, syncPort(of: node))
       one.evidence += others.flatMap(\.evidence)
       var signs = ownSigns(in: one)
@@ -143,9 +153,13 @@ extension NodeProblemFinder {
     {
       one.verdict = min(one.verdict, .likely)
     }
+    // Further losses of unnamed peers may make it a fault of either node.
+    if !others.isEmpty, !mayBeSameLink, !one.reporter.isNone { one.verdict = .possible }
     var signs = ownSigns(in: one)
     (signs[.isMissed], signs[.isOfPair]) = (true, true)
-    return concluded(one, from: signs)
+    let showsSyncs = one.nodes.contains { cluster.coverage.has(.protocolDistro, on: $0) }
+    return concluded(
+      one, from: signs, hidden: showsSyncs ? [] : [.isAlwaysDelayed], likeliest: .link)
   }
 
   /// The problem of the node that is common to all losses of a group.
@@ -159,7 +173,8 @@ extension NodeProblemFinder {
     var signs = ownSigns(in: one)
     (signs[.isMissed], signs[.lacksLeader]) = (true, lacksLeader(node, during: one))
     let isLong = one.ended - one.began >= Tolerance.elections
-    var hidden = hiddenSigns(of: node, in: one)
+    // A node that kept its Raft leader had CPU time.
+    var hidden = signs[.lacksLeader] == false ? [] : hiddenSigns(of: node)
     if !missesPeers, hasStarted(state, during: one) {
       signs = [.isMissed: true, .isAbsent: true, .hasEnded: true]
       one.isStarting = !one.isOver && state.isStarting(at: now)
@@ -189,6 +204,10 @@ extension NodeProblemFinder {
       }
       // A long pause would appear as a silence in its logs, and one that is not over may be a stop.
       if isLong || !one.isOver { one.verdict = min(one.verdict, .likely) }
+      // Only its member reports would show that it lost its peers for a few seconds too.
+      if !isLong, !cluster.coverage.has(.nacosCluster, on: node) {
+        one.verdict = .possible
+      }
     }
     if signs[.isAbsent] == false { observeDirections(of: node, group, &signs, &one) }
     one.port = syncPort(of: node)
@@ -219,7 +238,7 @@ extension NodeProblemFinder {
   }
 
   /// Without its regular lines, a node that gets hardly any CPU looks like one whose network fails.
-  func hiddenSigns(of node: NodeID, in problem: NodeProblem) -> Set<NodeSign> {
+  func hiddenSigns(of node: NodeID) -> Set<NodeSign> {
     cluster.coverage.hasRegularLines(on: node) ? [] : [.runsLate]
   }
 

@@ -56,6 +56,7 @@ extension NodeProblemFinder {
     (one.kind, one.cause, one.signs) = (
       .leaderless, NodeProblem.Kind.leaderless.usualCause, [.lacksLeader: true]
     )
+    one.candidates = [.raftPort, .memberList, .changedAddress]
     append(one)
   }
 
@@ -98,7 +99,8 @@ extension NodeProblemFinder {
       peer != node && (cluster.state(of: peer).isV1(at: moment) || isUpgraded(peer, after: moment))
         && (!hasDataPort(peer) || cluster.restarts(of: peer).contains { $0.at > moment })
     }
-    return hasDataPort(node) && !old.isEmpty
+    // Without nacos.log, the version may be that of an earlier start.
+    return (hasDataPort(node) || cluster.coverage.has(.remote, on: node)) && !old.isEmpty
       && 2 * (old.count + cluster.unreadMemberCount(at: moment)) >= cluster.memberCount(at: moment)
   }
 

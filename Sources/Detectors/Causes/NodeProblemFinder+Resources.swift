@@ -115,7 +115,10 @@ extension NodeProblemFinder {
   mutating func addClientLosses() {
     let losses = cluster.servers.flatMap(cluster.observations.clientLosses).filter { loss in
       let node = loss.doubt.node
+      // A node that has stood still for an idle period finds all its clients silent.
+      let stalls = cluster.observations.timers(of: node).stalls(from: loss.began, to: loss.doubt.at)
       return !cluster.isStartingOrStopping(node, at: loss.doubt.at)
+        && !stalls.contains { $0.longest.lateMs >= NacosTiming.idleConnection }
         && !found.borrowed.contains {
           $0.nodes.contains(node) && $0.blockage.explains([.clients], at: loss.began)
         }
@@ -138,6 +141,35 @@ extension NodeProblemFinder {
       one.count = count
       one.port = MemberPort.clients.number(
         of: cluster.nodeNames.addresses(of: first.doubt.node).first)
+      append(concluded(one, from: [.losesClients: true]))
+    }
+  }
+
+  /// Adds the same from the naming logs, where no connection check counts the clients.
+  ///
+  /// Providers that are killed and started again also come back together, but no push to them times out first.
+  mutating func addMassReconnects(_ findings: [Finding]) {
+    guard !cluster.servers.contains(where: cluster.coverage.hasConnectionChecks) else { return }
+    let failedPushes = findings.borrowed.filter { $0.rule == .pushFailed }
+    guard !failedPushes.isEmpty else { return }
+    for loss in cluster.massReconnects(minHostCount: Self.minLostClientCount) {
+      let silence = (loss.firstDrop.at - NacosTiming.idleConnection)...loss.lastDrop.at
+      let nodes = cluster.servers.filter { cluster.wasMember($0, at: loss.firstDrop.at) }
+      guard
+        failedPushes.contains(where: {
+          $0.began <= silence.upperBound && silence.lowerBound <= $0.ended
+        }),
+        !nodes.contains(where: { cluster.isStartingOrStopping($0, at: loss.firstDrop.at) }),
+        !found.borrowed.contains(where: {
+          $0.blocks(.clients) && $0.lasts(at: loss.firstDrop.at, within: Tolerance.recovery)
+        })
+      else { continue }
+      var one = NodeProblem(
+        kind: .unidentified, nodes: nodes, began: silence.lowerBound, ended: loss.firstReturn.at,
+        isOver: true, verdict: .likely, evidence: [loss.firstDrop, loss.lastDrop, loss.firstReturn])
+      one.count = loss.hostCount
+      one.port = MemberPort.clients.number(
+        of: cluster.nodeNames.addresses(of: loss.firstDrop.node).first)
       append(concluded(one, from: [.losesClients: true]))
     }
   }

@@ -20,7 +20,7 @@ extension NodeProblemFinder {
     if let sign = times.sign { signs[sign] = true }
     if involved.count == 2 { signs[.isOfPair] = true }
     one.longest = times.longestMs
-    let hidden = losses.commonNode.map { hiddenSigns(of: $0, in: one) } ?? []
+    let hidden = losses.commonNode.map(hiddenSigns) ?? []
     let likeliest = NodeCause.remaining(given: signs).first
     append(concluded(one, from: signs, hidden: hidden, likeliest: likeliest))
     return true
@@ -64,10 +64,12 @@ private struct LinkTimes {
   var sign: NodeSign? {
     // The members are back only some seconds after the network is.
     let end = fault.upperBound - Tolerance().firstFailure
-    let lastPrompt = prompt.last { $0.upperBound < end }?.upperBound ?? .distantPast
+    let lastPrompt = prompt.last { $0.upperBound < fault.lowerBound }?.upperBound ?? .distantPast
     let slow = delayed.filter { $0.lowerBound > lastPrompt && $0.upperBound < end }
-    if lastPrompt < fault.lowerBound, slow.count >= Self.minCount,
-      slow.allSatisfy({ 3 * $0.lengthMs >= NacosTiming.reportTimeout })
+    // A round trip that makes some reports time out is usually not far below their timeout.
+    if slow.count >= Self.minCount,
+      promptCount(from: lastPrompt, to: slow[slow.count - 1].lowerBound) == 0,
+      3 * slow.map(\.lengthMs).sorted()[(slow.count - 1) / 2] >= NacosTiming.reportTimeout
     {
       return .isAlwaysDelayed
     }
@@ -76,7 +78,8 @@ private struct LinkTimes {
       !spells.contains { abs($0.upperBound - send.upperBound) <= Tolerance.sameRequest }
     }
     if resent.count >= Self.minCount,
-      promptCount(from: resent[0].lowerBound, to: end) >= Self.minCount
+      promptCount(from: resent[0].lowerBound, to: resent[resent.count - 1].lowerBound)
+        >= Self.minCount
     {
       return .isSometimesDelayed
     }

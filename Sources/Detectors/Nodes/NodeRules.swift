@@ -37,6 +37,8 @@ package struct NodeRules: Detector {
     /// True if a log that would show a network partition begins only after a silence.
     var hasLaterPartitionLog = false
     var hasAccessLog = false
+    /// True if a peer's log that would show the node as unreachable had been read after its first silence.
+    var hasLaterWitness = false
     /// The time at which a peer first failed to reach the node or dropped it from its member list, since the node's
     /// last record.
     var missed: Instant?
@@ -138,6 +140,9 @@ package struct NodeRules: Detector {
             clusterState.coverage.shows(
               .access, on: node, at: silences[position].until.at, proof: .start) == .beginsLater
         }
+      }
+      if lives[index].lastSilence != nil, !lives[index].hasLaterWitness {
+        lives[index].hasLaterWitness = hasWitness(node, clusterState)
       }
       guard second - (lives[index].last?.at ?? second) > minSilenceMs else { continue }
       guard lives[index].silent == nil, let last = lives[index].last,
@@ -299,9 +304,10 @@ package struct NodeRules: Detector {
       // The node's only continuous log begins later: `tail` cut off its records from this period.
       if !silence.onset.hasRhythm, silence.precedesAccessLog { continue }
       // Without peer logs to check, assume that a pause in the log was a pause of the node.
+      let hasWitness = silence.onset.hasWitness || lives[Int(silence.node.rawValue)].hasLaterWitness
       var one = finding(
         silence.node, silence.onset, until: silence.until.at,
-        wasMissed: silence.wasMissed || !silence.onset.hasWitness, ender: silence.until)
+        wasMissed: silence.wasMissed || !hasWitness, ender: silence.until)
       if !silence.wasMissed { one.verdict = .likely }
       all.append(one)
     }

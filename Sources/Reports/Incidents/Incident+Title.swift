@@ -8,7 +8,7 @@ extension Incident {
     guard let main = mainProblem else { return titleOfDifferences }
     if let title = maintenance?.title { return title }
     let names = NodeProblemGroup.names(problemsLikeMain)
-    guard names.count > 1, !main.sharedTitle.isEmpty else { return main.title }
+    guard !main.namesAll(names), !main.sharedTitle.isEmpty else { return main.title }
     return [main.texts(forNodes: names.count).title, NameList(names).message]
       .joined(separator: Bilingual(": ", "："))
   }

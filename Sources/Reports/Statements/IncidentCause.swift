@@ -142,6 +142,7 @@ struct IncidentCause {
     case .paused: problem.isPlainPause ? .pause(nodes: nodes) : nil
     case .slow: problem.isMild ? .slowdown(nodes: nodes) : nil
     case .cutOff, .link, .unreachable: .lostContact(nodes: nodes)
+    case .lossy: problem.candidates.contains(.cpu) ? nil : .unreliableLink(nodes: nodes)
     case .portClosed: problem.isFromAnswers ? nil : .blockedPort(nodes: nodes)
     default: nil
     }

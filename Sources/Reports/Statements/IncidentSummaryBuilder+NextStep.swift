@@ -75,9 +75,9 @@ extension IncidentSummaryBuilder {
     }
     if problem.isOver, let check = problem.checkOfClientPort { return firstSentence(of: check) }
     let alike = incident.nodeProblems.filter { $0.sharedTitle == problem.sharedTitle }
-    let count = NodeProblemGroup.names(alike).count
-    return firstSentence(
-      of: (count > 1 ? problem.texts(forNodes: count).advice.first : nil) ?? problem.advice.first)
+    let names = NodeProblemGroup.names(alike)
+    let shared = problem.namesAll(names) ? nil : problem.texts(forNodes: names.count).advice.first
+    return firstSentence(of: shared ?? problem.advice.first)
   }
 
   private func step(for issue: Report.UnresolvedIssue) -> RichText? {

@@ -149,7 +149,9 @@ struct ExpiryRuleTests {
     scene.change(0) { $0.a = Scenario.at(2_000 - 1_160).milliseconds - off }
     scene.zones = isZoneKnown ? [3: 0] : [:]
     let one = try #require(scene.judged(to: 2_020).findings(.instanceExpired).first)
-    #expect(one.grade == "notice proved told" && one.began == Scenario.at(840))
+    // In an unknown zone, 19 minutes may be part of its offset.
+    #expect(one.grade == (isZoneKnown ? "warning likely overdue" : "notice proved told"))
+    #expect(one.began == Scenario.at(840))
     #expect(one.measured[.lastBeatBeforeMs] == 1_160_000)
   }
 

@@ -30,6 +30,9 @@ struct NodeProblemTests {
   func link() throws {
     var scene = Scenario()
     cut(&scene, 1, 2, from: 50, to: 95)
+    #expect(problems(scene.judged(to: 200)).map(\.candidates) == [[.link, .slowLink]])
+    // The Distro log would have shown the syncs over a slow link.
+    scene.sent(1, to: 2, ok: true, at: 5)
     let found = problems(scene.judged(to: 200))
     let one = try #require(found.first)
     #expect(found.count == 1 && one.kind == .link && one.nodes == [NodeID(1), NodeID(2)])
@@ -48,7 +51,7 @@ struct NodeProblemTests {
   }
 
   @Test(
-    "Peers that lose one node right after each other show a pause, not two broken links",
+    "Peers that lose one node right after each other show one fault, not two broken links",
     arguments: [1.0, 10])
   func adjoiningLosses(gap: Double) {
     var scene = Scenario()
@@ -59,7 +62,11 @@ struct NodeProblemTests {
       scene.list(node, [1, 3], from: [1, 2, 3], at: from + 3)
       scene.list(node, [1, 2, 3], from: [1, 3], at: from + 6)
     }
-    #expect(problems(scene.judged(to: 200)).map(\.kind) == (gap < 2 ? [.paused] : [.link, .link]))
+    let found = problems(scene.judged(to: 200))
+    guard gap < 2 else { return #expect(found.map(\.kind) == [.link, .link]) }
+    // No regular line of the node shows whether it ran.
+    #expect(found.map(\.nodes) == [[NodeID(2)]])
+    #expect(found.first?.candidates.contains(.pause) == true)
   }
 
   /// Makes node 2 unreachable for its peers, while it logs no failures itself.

@@ -88,7 +88,7 @@ struct FleetTests {
     let document = try JSONValue(reading: answer.out)
     let events = document["events"]?.elements ?? []
     #expect(events.count == 1)
-    #expect(events.first?["kinds"]?[0]?["kind"]?.string == "link")
+    #expect(events.first?["kinds"]?[0]?["kind"]?.string == "lossy")
     #expect(
       events.first?["clusters"]?.elements.compactMap(\.string) == (0..<6).map { "hit-\($0)" })
     let text = try fleet(reports).out

@@ -52,7 +52,10 @@ struct RecordedCauseTests {
   ) -> Recording {
     var logs = WrittenCluster()
     for (from, to) in [(1, 3), (3, 1), (2, 3), (3, 2)] {
-      for period in periods { logs.fail(from, to, period) }
+      for period in periods {
+        logs.fail(from, to, period)
+        logs.sync(from, to, at: [period.upperBound], succeeds: false)
+      }
       logs.sync(from, to, at: syncs, duration: duration)
     }
     return logs.recording
@@ -106,7 +109,7 @@ struct RecordedCauseTests {
       description: "lost log", recording: .capture("genuine", "2.5.1", "disk-full"),
       titles: [.lostLog: "log"]),
     Case(
-      description: "sync port", recording: unhealthy("sync-port-closed"),
+      description: "sync port", recording: .capture("genuine", "2.5.1", "grpc-port"),
       titles: [.syncPort: "Port 9849"]),
     Case(
       description: "member put back", recording: unhealthy("member-put-back"),

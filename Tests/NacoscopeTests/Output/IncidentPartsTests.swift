@@ -59,7 +59,7 @@ struct IncidentPartsTests {
       "Ruled out: the 23 heartbeats",
       "07:13:13 node3 drops 10.0.4.1:8080, because no heartbeat",
       "07:13:54 node3 lists 10.0.4.1:8080 again, without its offline state",
-      "Ask the user at 10.77.0.101", "network of node3 failed (07:12:47 – 07:13:50)",
+      "Ask the user at 10.77.0.101", "test its ports from another node",
     ],
     "clicked-node-behind": [
       "Consumer app-web wrongly listed", "app-web logged 10 failed calls",

@@ -50,7 +50,7 @@ struct IncidentSummaryTests {
         "offline-one-node-behind",
         [
           "10.0.4.1:8080", "because node3 was cut off", "ended at 07:14:36",
-          "network of node3", "on and off", "after the fault had ended",
+          "add remote-digest.log of node3", "on and off", "after the fault had ended",
         ]
       ),
       (

@@ -26,15 +26,17 @@ struct WrittenCluster {
       at: stride(from: seconds.lowerBound, through: seconds.upperBound, by: 4))
   }
 
-  /// Adds a successful sync that begins at each of these seconds, and takes `duration` seconds.
-  mutating func sync(_ from: Int, _ to: Int, at seconds: some Sequence<Int>, duration: Int = 0) {
+  /// Adds a sync that begins at each of these seconds, and takes `duration` seconds.
+  mutating func sync(
+    _ from: Int, _ to: Int, at seconds: some Sequence<Int>, duration: Int = 0, succeeds: Bool = true
+  ) {
     for second in seconds {
       let task =
         "DistroSyncChangeTask for DistroKey{resourceKey='10.1.0.\(second % 200):8080#true', "
         + "resourceType='Nacos:Naming:v2:ClientData', targetServer='10.0.0.\(to):8848'}"
       add("INFO [DISTRO-START] \(task)", to: "protocol-distro", of: from, at: [second])
       add(
-        "INFO [DISTRO-END] \(task) result: true", to: "protocol-distro", of: from,
+        "INFO [DISTRO-END] \(task) result: \(succeeds)", to: "protocol-distro", of: from,
         at: [second + duration])
     }
   }

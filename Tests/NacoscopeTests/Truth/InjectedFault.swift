@@ -51,7 +51,7 @@ extension InjectedFault {
     // Without its main port, a node is cut off.
     let closesOnePort = first.ports.map { !$0.contains(8848) } ?? false
     kinds = closesOnePort ? [.portClosed] : nodes.count == 1 ? [.cutOff, .unreachable] : [.link]
-    if first.delayMs != nil { kinds.append(.slow) }
+    if first.delayMs != nil { kinds += [.slow, .lossy] }
     mustBeReported = to - from >= 15_000 && first.delayMs ?? .max >= 1_500
   }
 }

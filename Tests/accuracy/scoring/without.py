@@ -105,13 +105,16 @@ def analyse(context: Context, directory: Path, left_out: Collection[str] = ()) -
 
 def added_claims(whole: Json, part: Json) -> Iterator[str]:
     """What the report on a part of the logs claims beyond the report on all of them."""
+    # Without the logs that show the time zone, all times are read as UTC.
+    is_assumed = all(zone["basis"] == "assumed" for node in part["nodes"] for zone in node["zone"])
+    shift = _zone_ms(part) - _zone_ms(whole) if is_assumed else 0
     periods = [(*_period(finding), finding) for finding in whole["findings"]]
     for finding in part["findings"]:
         rule, rank = finding["rule"], RANKS[finding["severity"]]
         is_alarm = rank >= RANKS["warning"] and finding["verdict"] in SURE
         if not is_alarm or rule.startswith(INPUT_RULE_PREFIXES):
             continue
-        begin, end = _period(finding)
+        begin, end = _period(finding, shift)
         if rule == "wrong-listing" and _has_row(whole, finding["subject"], begin, end):
             continue
         near = (one for a, b, one in periods if a - NEAR_MS <= end and begin <= b + NEAR_MS)
@@ -120,7 +123,8 @@ def added_claims(whole: Json, part: Json) -> Iterator[str]:
     lacks_node = len(part["nodes"]) < len(whole["nodes"])
     for problem in part["disturbances"]:
         is_claim = problem["verdict"] in SURE and problem["kind"] not in UNDECIDED_KINDS
-        if is_claim and not any(_agree(problem, one, lacks_node) for one in whole["disturbances"]):
+        others = whole["disturbances"]
+        if is_claim and not any(_agree(problem, one, lacks_node, shift) for one in others):
             yield f"{problem['kind']}, {problem['verdict']}: {problem['title']['en']}"
 
 
@@ -129,9 +133,9 @@ def possible_causes(problem: Json) -> set[str]:
     return stated.union(*(REFINEMENTS.get(one, ()) for one in stated))
 
 
-def _agree(problem: Json, other: Json, lacks_node: bool) -> bool:
+def _agree(problem: Json, other: Json, lacks_node: bool, shift: int) -> bool:
     """Whether two node problems share a node, some time and a possible cause."""
-    (begin, end), (first, last) = _period(problem), _period(other)
+    (begin, end), (first, last) = _period(problem, shift), _period(other)
     own, others = possible_causes(problem), {*other.get("candidates", ()), other.get("cause")}
     is_part = lacks_node and problem["kind"] in CONNECTION_KINDS[:2] and other["kind"] in CONNECTION_KINDS
     return (
@@ -153,7 +157,14 @@ def _has_row(whole: Json, subject: Json, begin: float, end: float) -> bool:
     return any(first <= end and begin <= last for first, last in periods)
 
 
-def _period(finding: Json) -> tuple[float, float]:
+def _zone_ms(report: Json) -> int:
+    """The offset of the first node, or 0 for a report without nodes."""
+    zones = [zone["offset"] for node in report["nodes"] for zone in node["zone"]]
+    midnight = "2000-01-01T00:00:00.000"
+    return epoch_ms(midnight + "Z") - epoch_ms(midnight + zones[0]) if zones else 0
+
+
+def _period(finding: Json, shift: int = 0) -> tuple[float, float]:
     interval = finding["interval"] or {}
     begin, end = interval.get("from"), interval.get("to")
-    return epoch_ms(begin) if begin else -inf, epoch_ms(end) if end else inf
+    return epoch_ms(begin) + shift if begin else -inf, epoch_ms(end) + shift if end else inf

@@ -30,6 +30,16 @@ extension Coverage {
     hasRegularLines(on: node) || shows(.alipayJraft, on: node, at: moment, proof: .start).isComplete
   }
 
+  /// True if a silence shows that the node did not run; one that only its peers cannot reach still serves its clients.
+  package func showsStandstill(of node: NodeID, at moment: Instant) -> Bool {
+    hasRegularLines(on: node) || showsRunning(of: node, at: moment) && has(.access, on: node)
+  }
+
+  /// True if a log was read that gives the error of a failed request to a peer, such as a failed name lookup.
+  package func showsWhyPeersFail(on node: NodeID) -> Bool {
+    has(.nacosCluster, on: node) || has(.protocolDistro, on: node)
+  }
+
   /// True if an orderly shutdown would have been logged; the naming logs show only some.
   package func showsStop(of node: NodeID) -> Bool {
     [.nacos, .startOut, .remote, .protocolRaft].contains { has($0, on: node) }

@@ -53,8 +53,8 @@ extension ClusterState {
       inferMembers(healthy.union(known), of: node, at: event.at)
     }
     let (state, since) = (state(of: node), event.at - tolerance(at: event.at).oneFault)
-    guard state.extent(of: .nacosCluster).isEmpty, !state.isStartingOrStopping(event.at),
-      !state.extent(of: state.hasV2Core ? .namingDistro : .protocolDistro).isEmpty,
+    guard !coverage.has(.nacosCluster, on: node), !state.isStartingOrStopping(event.at),
+      coverage.has(state.hasV2Core ? .namingDistro : .protocolDistro, on: node),
       quietDrops.lastDoubts[node] ?? .distantPast < since,
       !failingDirections(in: since...event.at).contains(where: { $0.from == node })
     else { return }

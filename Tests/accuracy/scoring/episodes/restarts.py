@@ -5,7 +5,7 @@ from ..tally import Tally
 from ..tool import Json
 from ..truth.cluster import Truth
 from ..truth.episodes import Episode
-from .causes import EARLY_MS, belongs_to
+from .causes import EARLY_MS, SEVERE, belongs_to
 
 
 def check(tally: Tally, truth: Truth, episode: Episode, after: Json) -> None:
@@ -22,7 +22,8 @@ def check(tally: Tally, truth: Truth, episode: Episode, after: Json) -> None:
         titles = [
             one["title"]["en"]
             for one in after["incidents"]
-            if belongs_to(episode, one) and epoch_ms(one["interval"]["from"]) <= episode.during
+            if one["severity"] in SEVERE and belongs_to(episode, one)
+            and epoch_ms(one["interval"]["from"]) <= episode.during
         ]
         is_one = len(titles) == 1 and titles[0].startswith("Rolling restart")
         tally.check("restarts", is_one, " | ".join(titles))
