@@ -116,7 +116,7 @@ extension ShortAnswerBuilder {
         return isEndKnown && !sections.incidents.isEmpty ? RichText() : over
       }
       let areNodesWell =
-        report.includesNodeProblems && report.input.logs != .requests
+        report.includesNodeProblems && report.input.isHistory && report.input.logs != .requests
         && problems.allSatisfy { $0.isAboutInstance || isApplicationNotice($0) }
         && lags.isEmpty
         && report.wrongListings.allSatisfy {

@@ -1,11 +1,12 @@
 """Judges whether each restart is reported as one, and a rolling restart as one incident."""
 
 from ..logs import epoch_ms
+from ..pager.judge import SEVERE
 from ..tally import Tally
 from ..tool import Json
 from ..truth.cluster import Truth
 from ..truth.episodes import Episode
-from .causes import EARLY_MS, SEVERE, belongs_to
+from .causes import EARLY_MS, belongs_to
 
 
 def check(tally: Tally, truth: Truth, episode: Episode, after: Json) -> None:
