@@ -510,6 +510,7 @@ patterns:
   - id: reasons-core-naming.udp-ack-mapped
     says: {en: 'a client confirms pushes from an address that Nacos reads as IPv6, so they count as lost', zh: '客户端确认推送所用的地址被 Nacos 当作 IPv6，推送因此被视为丢失'}
     reason: '^.*unable to find ackEntry for key: (?:0:){5}ffff:'
+    before: [reasons-core-naming.udp-ack]
     trouble:
       severity: warning
       topics: [nacos]
