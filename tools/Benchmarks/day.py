@@ -32,6 +32,7 @@ import measure  # noqa: E402
 from Tests.accuracy.scoring import archives  # noqa: E402
 
 LOGBACK, ACCESS, GC = "%Y-%m-%d %H:%M:%S", "[%d/%b/%Y:%H:%M:%S", "[%Y-%m-%dT%H:%M:%S"
+SPRING = "%Y-%m-%dT%H:%M:%S"
 TIMESTAMP = r"^\[?\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d|\[\d\d/\w{3}/\d{4}(?::\d\d){3}"
 TIMES = TIMESTAMP + r"|(?<!\d)1[78]\d{11}(?!\d)"
 LOG_ZONE = timezone(timedelta(hours=8))
@@ -70,7 +71,9 @@ class Run:
 
 
 def format_of(timestamp: str) -> str:
-    return ACCESS if "/" in timestamp else GC if timestamp.startswith("[") else LOGBACK
+    if "T" in timestamp:
+        return GC if timestamp.startswith("[") else SPRING
+    return ACCESS if "/" in timestamp else LOGBACK
 
 
 def gc_log(node: Path, begin: datetime, end: datetime) -> str:
