@@ -130,14 +130,14 @@ def write_settings(sample: Sample, folder: Path) -> None:
             (folder / name).write_text(text, "latin-1")
 
 
-def rounds_of(sample: Sample, count: int) -> Iterator[tuple[datetime, dict[Path, str]]]:
+def rounds_of(sample: Sample, count: int, earlier: timedelta = timedelta()) -> Iterator[tuple[datetime, dict[Path, str]]]:
     """The start of each round, and the text that it adds to each log."""
     variable = re.compile(rf"({TIMES}|(?:{'|'.join(map(re.escape, sample.pods))})(?!\d))", re.MULTILINE)
     # Fixed text and variable values alternate in each list.
     logs = {name: variable.split(text) for name, text in sample.files.items() if name.suffix == ".log"}
     values = {value for parts in logs.values() for value in parts[1::2]}
     for number in range(count):
-        shift = sample.length * number
+        shift = sample.length * number - earlier
         current = {value: in_round(value, number, shift) for value in values}
         texts: dict[Path, str] = {}
         for name, parts in logs.items():

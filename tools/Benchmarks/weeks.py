@@ -72,9 +72,12 @@ def daily_memory(follower: subprocess.Popen[bytes], folder: Path, rounds: Iterat
 def measure_days(tool: str, folder: Path, days: int) -> list[float]:
     starts, sample = read_capture()
     day.write_settings(sample, folder)
-    following.append_all(folder, starts)
+    # The logs end on the day of the capture, because follow does not analyse the future.
+    earlier = timedelta(days=days)
+    before = day.Sample(BEGIN, sample.length, PROVIDERS, starts)
+    following.append_all(folder, next(day.rounds_of(before, 1, earlier))[1])
     midnight = datetime.combine(BEGIN.date() + timedelta(days=days), datetime.min.time())
-    rounds = day.rounds_of(sample, (midnight - BEGIN) // sample.length)
+    rounds = day.rounds_of(sample, (midnight - BEGIN) // sample.length, earlier)
     following.append_all(folder, next(rounds)[1])
     command = [tool, "follow", str(folder), "--fail-on", "never"]
     with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as follower:
