@@ -117,8 +117,8 @@ extension ListingTable {
     cluster.servers.enumerated().flatMap { index, node in
       cluster.pushLog.lists(of: row.key.service, on: node, around: row.from).filter { list in
         !history.problems.contains {
-          !$0.kind.isOfNetwork && $0.nodes.contains(node)
-            && $0.lasts(at: list.at, within: Tolerance.usualSync)
+          $0.nodes.contains(node) && $0.lasts(at: list.at, within: Tolerance.usualSync)
+            && !$0.kind.isOfNetwork
         }
       }.map { (index, $0.at, $0.size) }
     }
