@@ -8,7 +8,7 @@ struct ForgetSchedule {
   var start: Int64?
   /// The log time up to which everything was reported.
   var reported = Int64.min
-  /// What was over before this time is in `finished`, and no longer analysed.
+  /// Results that ended before this time are in `finished` and are no longer analysed.
   var horizon = Instant.distantPast
   var finished = FinishedResults()
   /// The log time at which each loss of input was first reported, by its source and text.

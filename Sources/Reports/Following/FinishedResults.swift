@@ -2,11 +2,11 @@ import Analysis
 import Detectors
 package import Primitives
 
-/// What a live run still reports about the past, after it has dropped what that was built from.
+/// The older results that a live run still reports after it has discarded their source data.
 ///
 /// These results are final. They are already worded, and have the text of the lines that they cite.
 package struct FinishedResults: Sendable {
-  /// What one pass has dropped from the analysis.
+  /// The results that one pass removed from the analysis.
   private struct Batch: Sendable {
     /// The horizons before and after the pass.
     var period: Range<Int64>
