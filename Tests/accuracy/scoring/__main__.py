@@ -34,6 +34,9 @@ def make_parser() -> argparse.ArgumentParser:
         help="run only the suites that have deadlines, or only the others",
     )
     parser.add_argument(
+        "--skip-long", action="store_true", help="leave out the suites that are marked as long"
+    )
+    parser.add_argument(
         "--case",
         action="append",
         metavar="TEXT",
@@ -80,6 +83,8 @@ def main() -> int:
     if arguments.timing_sensitive:
         is_wanted = arguments.timing_sensitive == "only"
         suites = [suite for suite in suites if suite.is_timing_sensitive == is_wanted]
+    if arguments.skip_long:
+        suites = [suite for suite in suites if not suite.is_long]
     if arguments.case:
         suites = [with_cases(suite, arguments.case) for suite in suites]
 

@@ -31,6 +31,7 @@ class Suite:
     limits: list[Limit]
     is_timing_sensitive: bool
     mostly_waits: bool
+    is_long: bool
     options: Options
 
 
@@ -49,7 +50,8 @@ def load(root: Path) -> dict[str, Suite]:
         mostly_waits = section.get("mostly-waits", False)
         if mostly_waits and not is_timing_sensitive:
             raise ValueError(f"[{name}] has mostly-waits, which needs timing-sensitive")
+        is_long = section.get("long", False)
         suites[name] = Suite(
-            name, section["scorer"], limits, is_timing_sensitive, mostly_waits, section
+            name, section["scorer"], limits, is_timing_sensitive, mostly_waits, is_long, section
         )
     return suites
