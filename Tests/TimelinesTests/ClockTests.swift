@@ -186,6 +186,36 @@ struct ClockTests {
     }
   }
 
+  @Test("a silent log does not make a live run keep the corrections of all its days")
+  func silentLog() {
+    var scene = TimelineScenario(nodes: 2, members: ["10.77.0.1:8848", "10.77.0.2:8848"])
+    scene.fixZones()
+    scene.options.isLive = true
+    let ends = [scene.source(1, .protocolDistro), scene.source(2, .protocolDistro)]
+    _ = scene.source(1, .nacos)
+    var outcome = TimelineScenario.TimelineOutput(timeline: scene.timeline())
+    for minute in Int64(0)..<3 * 1_440 {
+      let begin = start + minute * 60_000
+      for step in Int64(0)..<4 {
+        let (at, took) = (begin + step * 1_000, 3 + minute % 50)
+        scene.sync(
+          "10.0.3.\(step):8080#true", from: 0, to: 1, start: at, receive: at + took,
+          end: at + 2 * took)
+      }
+      for index in ends {
+        let events = scene.sources[index].events
+        outcome.timeline.add(
+          EventBatch(events[...]), source: SourceID(UInt16(index)),
+          newest: events[events.count - 1].written.milliseconds, names: scene.names)
+        scene.sources[index].events = []
+      }
+      outcome.timeline.advance(liveLimit: begin + 30_000)
+      outcome.drain()
+    }
+    #expect(outcome.timeline.corrections.newest > 2 * 1_440)
+    #expect(outcome.timeline.corrections.count < 1_440 + 100)
+  }
+
   @Test("a clock step never moves time backward within a source")
   func clamp() throws {
     var scene = ClockTests.cluster(skew: [0, 3_000], minutes: 4)

@@ -260,8 +260,11 @@ extension Timeline {
   /// end of the input.
   private mutating func finishDelivery() {
     var oldest = Int.max
+    // A followed log can be silent for months, and its next line is then a recent one.
+    let recent = options.isLive ? corrections.newest - Int(CivilCalendar.day / options.piece) : .min
     for line in queues where line.head < line.events.end || !line.hasEnded {
-      oldest = min(oldest, line.cursor.piece)
+      let isWaiting = line.head < line.events.end
+      oldest = min(oldest, isWaiting ? line.cursor.piece : max(line.cursor.piece, recent))
     }
     if oldest != Int.max { corrections.drop(before: oldest) }
     guard isOver else { return }

@@ -1,3 +1,5 @@
+import Primitives
+
 extension SourceTreeBuilder {
   /// Names the nodes and groups their files by log.
   mutating func finish() {

@@ -55,6 +55,8 @@ struct SourceTreeBuilder: Sendable {
   var epochZones: [NodeKey: Int16] = [:]
   /// The cached probes; a live run adds whether a file that it cannot read may hold logs.
   var seen: [FileIdentity: (status: FileStatus, peek: FileProbe, holdsLogs: Bool?)] = [:]
+  /// The files of `seen` that the current build has found.
+  private var present: Set<FileIdentity> = []
   /// Cached comparisons of file pairs from different nodes: which file is the copy, if any, and their sizes then.
   var compared: [Set<FileIdentity>: (copy: FileIdentity?, sizes: [FileIdentity: Int64])] = [:]
   var drafts: [NodeKey: CollectedNodeFiles] = [:]
@@ -100,6 +102,8 @@ struct SourceTreeBuilder: Sendable {
     tree = SourceTree()
     filesByLayout = [:]
     fitting = []
+    seen = seen.filter { [present] in present.contains($0.key) }
+    present = []
     for stream in streams.all { add(stream) }
     let others = arguments.filter { !streams.contains($0) }
     let inputs = Set(others.filter { $0.path == "-" })
@@ -273,6 +277,7 @@ struct SourceTreeBuilder: Sendable {
   }
 
   mutating func cachedProbe(_ path: Path, _ status: FileStatus, _ name: Path) -> FileProbe? {
+    present.insert(status.identity)
     // In a batch run, a temporary file may have the inode of one that was deleted.
     let isTemporary = normalizer != nil && path.temporaryFile != nil
     if !isTemporary, let known = seen[status.identity] {
